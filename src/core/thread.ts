@@ -56,6 +56,9 @@ export interface Subject {
   readonly zone?: string | undefined
   /** The outages that its sums are about. */
   readonly told: readonly Outage[]
+  /** Their target in percent and their window, if no SLO is saved. */
+  readonly target?: number | undefined
+  readonly window?: string | undefined
 }
 
 /** What a reply has offered, so that a short message can answer it. */
@@ -84,6 +87,12 @@ export interface Thread {
   readonly hasUnsavedReport?: true | undefined
   /** The last call of a calculator, so that a follow-up can change one value. */
   readonly calculation?: Calculation | undefined
+  /** The last sum was a what-if, with these outages in place of the subject's. */
+  readonly scenario?: { readonly outages?: readonly Outage[] | undefined } | undefined
+  /** The `type` of the last answer, which says what "that" is. */
+  readonly answered?: string | undefined
+  /** The last question about a saved SLO, for "and last month?". */
+  readonly about?: Call | undefined
   /** The availability that the last sum came to, for "how much downtime is that?". */
   readonly result?: LastResult | undefined
   /** What the last list showed, in its order, for "the second one". */
@@ -117,4 +126,4 @@ export interface Calculation {
 }
 
 /** The fields that a reply replaces. */
-export type ThreadChanges = Omit<Thread, 'subject'>
+export type ThreadChanges = Omit<Thread, 'subject' | 'scenario'>

@@ -66,6 +66,7 @@ async function replyToWords(words: string, shows: 'best' | 'all', corpus: Corpus
 
 export const search = subcommand({
   ...SEARCH,
+  regardless: true,
   async run({ words }, context): Promise<Reply> {
     const corpus = await loadCorpus(context)
     return (await replyToAlert(words, corpus, context)) ?? replyToWords(words, 'best', corpus, context)

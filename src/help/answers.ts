@@ -134,6 +134,7 @@ const limitSubcommand = (limit: Limit): Subcommand<Record<never, never>> =>
     about: `Shows the help entry no-${limit}`,
     options: {},
     hidden: 'fixed',
+    regardless: true,
     run: async (_, context) => showEntry(await entriesWith(`no-${limit}`), context),
   })
 

@@ -1,9 +1,8 @@
 // What the old bot and its language model have to know of the subcommands outside this folder, which don't declare it.
 
-import { LIMITS } from '../help/answers.ts'
 import type { Command, Subcommand } from './declarations/command.ts'
 
-type Added = Pick<Subcommand, 'traits' | 'noun' | 'regardless' | 'stakes' | 'forModel' | 'schedules'>
+type Added = Pick<Subcommand, 'traits' | 'noun' | 'stakes' | 'forModel' | 'schedules'>
 
 const SCHEDULING = ['daily', 'pause', 'resume', 'skip', 'level', 'reveal', 'change', 'move', 'omit', 'leave-out']
 
@@ -23,7 +22,6 @@ const ADDED: Readonly<Record<string, Added>> = {
   'nines report': { noun: 'the report', stakes: 'adds', traits: { ignoresReview: true } },
   'nines reports': { schedules: true },
   'nines undo-upload': { traits: { undoes: true } },
-  ...Object.fromEntries(LIMITS.map((limit) => [`nines no-${limit}`, { regardless: true }])),
 }
 
 export function withTraits(command: Command): Command {

@@ -238,43 +238,37 @@ describe('inside the reader', () => {
   const READER = 'src/old/english/'
   /** From the bottom up. Each folder or file may only import those before it. */
   const PARTS = [
-    // Taking a message apart
-    ...[
-      'intent.ts',
-      'is-write.ts',
-      'about-alert.ts',
-      'yes-or-no',
-      'templates',
-      'models',
-      'known-symptom.ts',
-      'analyse.ts',
-      'tagger',
-      'topic',
-    ],
-    // Guesses, and the checks on them
-    ...['numbers', 'results', 'quiz-schedule.ts', 'readers', 'quiz.ts', 'rules', 'left-over.ts', 'offer.ts'],
-    // One subject each
-    ...['team-terms.ts', 'actions.ts', 'concepts.ts', 'slo', 'review', 'overheard', 'plain-forms', 'thread', 'sources'],
-    // Questions about real systems, which build on those about terms
-    'systems.ts',
-    // The last resort for a term
+    'intent.ts',
+    'yes-or-no',
+    'tagger',
+    'analyse.ts',
+    'topic',
+    'readers',
+    'quiz.ts',
+    'rules',
+    'left-over.ts',
+    'offer.ts',
+    'actions.ts',
+    'slo',
+    'review',
+    'overheard',
+    'plain-forms',
+    'thread',
+    'sources',
     'named-term.ts',
-    // The order in which they're heard
-    ...[
-      'plain.ts',
-      'intents.ts',
-      'understand.ts',
-      'named-day.ts',
-      'read.ts',
-      'without-aside.ts',
-      'report-beside.ts',
-      'guessed-outage.ts',
-      'missed-outage.ts',
-      'unstated-outage.ts',
-      'late-yes.ts',
-      'about-action.ts',
-      'explain.ts',
-    ],
+    'plain.ts',
+    'intents.ts',
+    'understand.ts',
+    'named-day.ts',
+    'read.ts',
+    'without-aside.ts',
+    'report-beside.ts',
+    'guessed-outage.ts',
+    'missed-outage.ts',
+    'unstated-outage.ts',
+    'late-yes.ts',
+    'about-action.ts',
+    'explain.ts',
   ]
   const isInside = (file: string): boolean => file.startsWith(READER)
   const partOf = (file: string): string => file.slice(READER.length).split('/')[0] ?? ''

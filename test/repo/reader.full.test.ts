@@ -112,7 +112,7 @@ test('the English patterns of the whole source stay under their cap', () => {
   const files = globSync(join(import.meta.dirname, '../../{src,adapters}/**/*.ts')).filter(
     (file) => !notEnglish.some((each) => file.endsWith(each)),
   )
-  const hasTemplates = (file: string): boolean => /english.(?:plain-forms|templates)/.test(file)
+  const hasTemplates = (file: string): boolean => /(?:english|sentences).(?:plain-forms|templates)/.test(file)
   const total = files.reduce((sum, file) => sum + englishIn([readFileSync(file, 'utf8')], !hasTemplates(file)), 0)
 
   expect(files).not.toEqual([])

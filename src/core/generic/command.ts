@@ -36,6 +36,8 @@ export interface Subcommand<C, O extends Options<C> = Options<C>> {
   readonly changes?: true
   /** It reads the files that come with its call. Any other subcommand's reply says that they weren't read. */
   readonly readsFiles?: true
+  /** Numbers in a sentence don't count against this subcommand, although it has no options for them. */
+  readonly regardless?: true
   /** The reply depends on neither the time nor the store, so it needs no time limit. */
   readonly timeless?: true
   /**

@@ -1,4 +1,4 @@
-// A message after it has been taken apart. `english/analyse.ts` makes it once, and every intent works from it.
+// A message after it has been taken apart. `sentences/analyse.ts` makes it once, and every intent works from it.
 
 import type { Refusal } from '../refusal.ts'
 import type { Outage, OutageChange } from './outage.ts'
@@ -61,6 +61,10 @@ export interface Message extends Clause {
   readonly mood: 'question' | 'order' | 'statement' | 'hypothetical'
   /** It has a question in it. "Can you log that?" isn't one. */
   readonly asks: boolean
+  /** It asks about earlier incidents, as in "have we seen this before?". */
+  readonly asksOfPast: boolean
+  /** It asks a colleague to do something. */
+  readonly handsOutTask: boolean
   /** True if it's just a yes, false if it's just a no. */
   readonly agrees: boolean | undefined
   /** Its clauses up to a note, without the questions. */

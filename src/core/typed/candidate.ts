@@ -1,10 +1,10 @@
 // What a typed line is read as: a call to make, or a question back.
 
 import { listText } from '../../format/text.ts'
-import { type Call, homeCall } from '../call.ts'
+import { type Call, type Choice, homeCall } from '../call.ts'
 import { caveat, type Part } from '../parts.ts'
-import type { Question } from '../read/question.ts'
 import { quoted, Refusal } from '../refusal.ts'
+import type { ThreadChanges } from '../thread.ts'
 
 /** One way to understand a line: a call to make, or a question back. */
 export interface Candidate {
@@ -17,8 +17,20 @@ export interface Candidate {
   readonly unread?: readonly string[]
   /** The unused numbers that the asker wants checked. */
   readonly claims?: readonly ClaimedFigure[]
-  /** The sum that it was read as, which a follow-up may change. */
-  readonly next?: { readonly question?: Question | undefined }
+  /** What the thread remembers of it, such as the sum that a follow-up may change. */
+  readonly next?: ThreadChanges
+  /** What the answer takes from earlier messages, in words. */
+  readonly carried?: readonly string[]
+  /** Sentences that say what an unsure message was taken for. */
+  readonly readings?: readonly string[]
+  /** Says how the window was worked out from the message. A saved SLO's window never replaces such a one. */
+  readonly windowNote?: string
+  /** A part of the message that the call leaves undone, and the button that does it. */
+  readonly also?: Choice & { readonly question: string }
+  /** The message asks for what is otherwise behind **Show the working**. */
+  readonly wantsWorking?: true
+  /** The message is certainly a request, even if it sounds like small talk. */
+  readonly isCertain?: true
 }
 
 /** A refusal as a candidate. The thread goes on from what it has understood. */

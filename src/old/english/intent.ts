@@ -1,34 +1,8 @@
-// What the reader is made of: intents that propose a call for a message, and rules that check the one that won.
+// The reader's intents and rules, with the types of the half that keeps the record.
 
-import type { Message } from '../../core/read/message.ts'
+import type * as shared from '../../sentences/intent.ts'
 import type { Candidate } from '../declarations/command.ts'
 import type { ReaderContext } from '../declarations/context.ts'
 
-/**
- * The order in which intents are heard. Only a plain message may write at once: an answer, a paste, a labelled line or a plain form. A
- * result goes on from the last sum's figure or system, a follow-up depends on the last answer, and a guess comes from the learned models, which have something to say about any message.
- */
-export const STAGES = ['plain', 'result', 'label', 'term', 'follow-up', 'write', 'question', 'ledger', 'guess'] as const
-
-/** Something that people can want in plain words. */
-export interface Intent {
-  readonly name: string
-  readonly stage: (typeof STAGES)[number]
-  /** A message that it takes and a similar one that it doesn't, both tested. Earlier messages stand before " || ", and "@" marks a direct one. */
-  readonly catches: string
-  readonly leaves: string
-  /** Undefined if the message wants something else. A value that can't be read may throw its Refusal. */
-  propose(message: Message, readerContext: ReaderContext): Candidate | undefined | Promise<Candidate | undefined>
-}
-
-/** Checks the candidate that won, and may put another in its place. */
-export interface Rule extends Pick<Intent, 'name' | 'catches' | 'leaves'> {
-  /** The stages whose candidates it sees. `typed` is a command. */
-  readonly after: readonly (Intent['stage'] | 'typed')[]
-  /** Undefined leaves the candidate alone. */
-  apply(
-    candidate: Candidate,
-    message: Message,
-    readerContext: ReaderContext,
-  ): Candidate | undefined | Promise<Candidate | undefined>
-}
+export type Intent = shared.Intent<ReaderContext, Candidate>
+export type Rule = shared.Rule<ReaderContext, Candidate>

@@ -1,8 +1,30 @@
 // Every intent and rule of the reader, in the order in which they're heard.
 
+import { STAGES } from '../../sentences/intent.ts'
+import { quizRequests } from '../../sentences/quiz/requests.ts'
+import { OVERLAP } from '../../sentences/readers/ask-back.ts'
+import { GUESSES } from '../../sentences/readers/guesses.ts'
+import { RECALCULATE, recalculate } from '../../sentences/readers/recalculate.ts'
+import { CLUSTER } from '../../sentences/results/cluster.ts'
+import { CONVERT_RESULT } from '../../sentences/results/convert.ts'
+import { EDIT_SYSTEM } from '../../sentences/results/edit-system.ts'
+import { NAMED_PARTS } from '../../sentences/results/part-names.ts'
+import { DECIDING_WORD_RULES } from '../../sentences/rules/deciding-words.ts'
+import { KEPT_ROLES, THING_AS_PERIOD } from '../../sentences/rules/kept-roles.ts'
+import { DURING_MAINTENANCE } from '../../sentences/rules/maintenance.ts'
+import { OTHER_OBJECTIVE } from '../../sentences/rules/objectives.ts'
+import { OTHER_LENGTH_RULES } from '../../sentences/rules/other-lengths.ts'
+import { STATED_PERIOD } from '../../sentences/rules/periods.ts'
+import { NO_ASSUMED_COPIES } from '../../sentences/rules/redundancy.ts'
+import { ADDRESSED, REPLY_RULES, SILENCE_RULES } from '../../sentences/rules/silence.ts'
+import { MISSED_CHANGE, THREAD_RULES } from '../../sentences/rules/thread.ts'
+import { BEST_GUESS, FOLLOW_UP, IN_THREAD, QUESTION as TERM_QUESTION } from '../../sentences/terms/concepts.ts'
+import { SYSTEM_FOLLOW_UP, SYSTEM_QUESTION } from '../../sentences/terms/systems.ts'
+import { TEAM_TERMS } from '../../sentences/terms/team-terms.ts'
+import { answersTo, openQuestions } from '../declarations/question-back.ts'
+import { isReview } from '../declarations/thread.ts'
 import { ACTIONS } from './actions.ts'
-import { BEST_GUESS, FOLLOW_UP, IN_THREAD, QUESTION as TERM_QUESTION } from './concepts.ts'
-import { type Intent, type Rule, STAGES } from './intent.ts'
+import type { Intent, Rule } from './intent.ts'
 import { TERM_SUMMARY } from './named-term.ts'
 import { DROP_ACTION } from './plain-forms/action-list.ts'
 import { CHANGE_MINIMUM } from './plain-forms/budget.ts'
@@ -10,30 +32,14 @@ import { COMPARED_INCIDENTS, NAMED_INCIDENT } from './plain-forms/named-incident
 import { OUTAGE_LINE } from './plain-forms/outage-line.ts'
 import { LATE_REWORDING } from './plain-forms/review.ts'
 import { PLAIN_FORM } from './plain-forms/table.ts'
-import { QUIZ_RULES, QUIZ_SCHEDULE } from './quiz.ts'
-import { OVERLAP } from './readers/ask-back.ts'
-import { GUESSES } from './readers/guesses.ts'
-import { RECALCULATE } from './readers/recalculate.ts'
+import { offeredSchedule } from './quiz.ts'
 import { OUTAGE_WITHOUT_LENGTH } from './readers/without-length.ts'
-import { CLUSTER } from './results/cluster.ts'
-import { CONVERT_RESULT } from './results/convert.ts'
-import { EDIT_SYSTEM } from './results/edit-system.ts'
-import { NAMED_PARTS } from './results/part-names.ts'
 import { CREDIT } from './review/credit.ts'
 import { DONE_ELSEWHERE, PASTED_ERROR } from './review/elsewhere.ts'
 import { LABELLED, PASTE } from './review/keep.ts'
 import { CORRECT_LOGGED } from './review/logged-correction.ts'
 import { AMEND, CORRECT } from './review/revise.ts'
 import { PICK_TIMES, RELATIVE } from './review/times.ts'
-import { DECIDING_WORD_RULES } from './rules/deciding-words.ts'
-import { KEPT_ROLES, THING_AS_PERIOD } from './rules/kept-roles.ts'
-import { DURING_MAINTENANCE } from './rules/maintenance.ts'
-import { OTHER_OBJECTIVE } from './rules/objectives.ts'
-import { OTHER_LENGTH_RULES } from './rules/other-lengths.ts'
-import { STATED_PERIOD } from './rules/periods.ts'
-import { NO_ASSUMED_COPIES } from './rules/redundancy.ts'
-import { ADDRESSED, REPLY_RULES, SILENCE_RULES } from './rules/silence.ts'
-import { MISSED_CHANGE, THREAD_RULES } from './rules/thread.ts'
 import { DOWNTIME_AHEAD } from './slo/ahead.ts'
 import { FREEZE, QUERY } from './slo/ask.ts'
 import { DECISION } from './slo/decisions.ts'
@@ -48,11 +54,35 @@ import { SAVED_SLO_RULES } from './slo/saved-target.ts'
 import { SET_HOURS } from './slo/set-hours.ts'
 import { WEEKLY } from './slo/weekly.ts'
 import { OTHER_TARGET, TELL_OUTAGE } from './slo/what-if.ts'
-import { SYSTEM_FOLLOW_UP, SYSTEM_QUESTION } from './systems.ts'
-import { TEAM_TERMS } from './team-terms.ts'
+import { partsOf } from './tagger/parts.ts'
 import { LISTED, LISTED_ACTION } from './thread/listed.ts'
 import { ANSWER } from './thread/pending.ts'
 import { NUMBERED_OUTAGE, UNLOGGED_PAST, UNLOGGED_SHOWN } from './thread/unlogged.ts'
+
+/** In a review, "could you check the backups?" hands out a task, and doesn't ask how it's done. */
+const TERM_QUESTION_UNLESS_TASK: Intent = {
+  ...TERM_QUESTION,
+  propose(message, readerContext) {
+    const { thread, context } = readerContext
+    const isTask =
+      isReview(thread) && !context.library.isName(message.unquotedText) && partsOf(message.text)[0]?.kind === 'other'
+    return isTask ? undefined : TERM_QUESTION.propose(message, readerContext)
+  },
+}
+
+/** A reply such as "the load" says which option the value that was asked about is for. */
+const RECALCULATE_OR_ANSWER: Intent = {
+  ...RECALCULATE,
+  propose(message, readerContext) {
+    const { form } = readerContext.thread.calculation?.call ?? {}
+    const asked = openQuestions(readerContext.context).find((each) =>
+      answersTo(each).every((call) => call.form === form),
+    )
+    return recalculate(message, readerContext, asked?.value)
+  },
+}
+
+const QUIZ = quizRequests(offeredSchedule)
 
 /** By stage, and then in this order. The last one takes any message. */
 export const INTENTS: readonly Intent[] = [
@@ -80,17 +110,17 @@ export const INTENTS: readonly Intent[] = [
   WHILE_AWAY,
   ACROSS,
   TERM_SUMMARY,
-  RECALCULATE,
+  RECALCULATE_OR_ANSWER,
   TEAM_TERMS,
   SYSTEM_FOLLOW_UP,
   FOLLOW_UP,
   SYSTEM_QUESTION,
-  TERM_QUESTION,
+  TERM_QUESTION_UNLESS_TASK,
   LATE_REWORDING,
   PICK_TIMES,
   AMEND,
   CORRECT_LOGGED,
-  QUIZ_SCHEDULE,
+  QUIZ.schedule,
   LISTED,
   UNLOGGED_SHOWN,
   UNLOGGED_PAST,
@@ -128,7 +158,7 @@ export const RULES: readonly Rule[] = [
   FREEZE,
   CREDIT,
   OTHER_OBJECTIVE,
-  ...QUIZ_RULES,
+  ...QUIZ.rules,
   ...REPLY_RULES,
   BEST_GUESS,
   ADDRESSED,

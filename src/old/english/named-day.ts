@@ -2,11 +2,11 @@
 
 import { ITS_LINE, Refusal } from '../../core/refusal.ts'
 import { questionCandidate } from '../../core/typed/candidate.ts'
+import { LONGEST_SENTENCE } from '../../sentences/analyse.ts'
 import { withDateForName } from '../../values/scan/chat-days.ts'
 import { type NamedDay, namedDaysIn, whichDateText } from '../../values/scan/named-days.ts'
 import { replaceRange } from '../../values/spots.ts'
 import type { Candidate } from '../declarations/command.ts'
-import { LONGEST_SENTENCE } from './analyse.ts'
 import type { Decision } from './understand.ts'
 
 type Read = (text: string) => Promise<Decision>

@@ -2,15 +2,16 @@
 
 import { HOME } from '../../core/call.ts'
 import type { Message } from '../../core/read/message.ts'
+import { LONGEST_SENTENCE } from '../../sentences/analyse.ts'
+import { isWrite } from '../../sentences/is-write.ts'
+import { isUnanswered } from '../../sentences/readers/ask-back.ts'
 import { TROUBLE } from '../../values/outage/roles.ts'
 import type { Candidate } from '../declarations/command.ts'
 import { hasTrait } from '../declarations/command.ts'
 import type { ReaderContext } from '../declarations/context.ts'
 import { isReview } from '../declarations/thread.ts'
-import { analyse, LONGEST_SENTENCE } from './analyse.ts'
-import { isWrite } from './is-write.ts'
+import { analyse } from './analyse.ts'
 import { readMessage } from './read.ts'
-import { isUnanswered } from './readers/ask-back.ts'
 import { sentencesOf } from './review/sentences.ts'
 
 /** The reading has nothing to do with the team's record, or only guesses at a calculator. */

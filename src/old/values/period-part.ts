@@ -5,8 +5,8 @@ import { periodIn } from '../../values/period.ts'
 import { wordSet } from '../../values/scan/chat-words.ts'
 import { numberOf } from '../../values/scan/numbers.ts'
 import { matchesOf } from '../../values/scan/patterns.ts'
+import { spanIn } from '../../values/span-in-sentence.ts'
 import { blankOut, valuesIn } from '../../values/values.ts'
-import { spanIn } from './span-in-sentence.ts'
 
 type Day = Temporal.PlainDate
 

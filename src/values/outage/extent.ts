@@ -1,5 +1,6 @@
-// Tells from its words whether a whole service was down, or only a part of it.
+// Tells from the words of a report whether the whole service was down. Errors and timeouts don't say how many were hit.
 
+import type { Message } from '../../core/read/message.ts'
 import { wordSet } from '../scan/chat-words.ts'
 import { words } from '../scan/words.ts'
 import { nameKey } from '../slo-names.ts'
@@ -8,22 +9,23 @@ import { replaceRange } from '../spots.ts'
 import { cuesOf, START } from '../timeline/cues.ts'
 import { COMPONENT, PARTIAL, SERVICE } from '../timeline/words.ts'
 import { phrasesIn } from './clauses.ts'
+import { failingServiceIn } from './failing-service.ts'
 import { vagueShares } from './report.ts'
 import { EVERYBODY } from './share.ts'
-import { isCommonWord } from './vocabulary.ts'
+import { isCommonWord, strangerIn } from './vocabulary.ts'
 
 const DOWN = wordSet('down downtime outage outages offline unavailable unreachable dark dead')
 const SYMPTOMS = wordSet(
   'errors erroring 5xx 500s 502s 503s 504s 502 503 504 timeouts timing degraded slow failing flaky elevated failures brownout',
 )
-export const PARTS = wordSet(
+const PARTS = wordSet(
   'partial partially partly some subset intermittent intermittently region regional zone az shard eu europe apac asia emea east west',
 )
 
-export const has = (phrase: string, list: ReadonlySet<string>): boolean => words(phrase).some((word) => list.has(word))
+const has = (phrase: string, list: ReadonlySet<string>): boolean => words(phrase).some((word) => list.has(word))
 
 /** "Android" in "for android users". */
-export const isGroup = (word: string, text: string): boolean =>
+const isGroup = (word: string, text: string): boolean =>
   !isCommonWord(word) &&
   ['users', 'customers'].some((who) => text.toLowerCase().includes(`for ${word.toLowerCase()} ${who}`))
 
@@ -43,8 +45,7 @@ function extentOf(phrase: string): Extent {
   return has(phrase, SYMPTOMS) ? 'symptom' : undefined
 }
 
-export const extentsIn = (text: string): Extent[] =>
-  phrasesIn(text).map(({ from, to }) => extentOf(text.slice(from, to)))
+const extentsIn = (text: string): Extent[] => phrasesIn(text).map(({ from, to }) => extentOf(text.slice(from, to)))
 
 /** Puts "it" in the place of SLOs' names that sound like a part. If one is called "payments eu" or "cache", that's the whole. */
 export function withoutNames(text: string, names: readonly string[]): string {
@@ -58,4 +59,29 @@ export function withoutNames(text: string, names: readonly string[]): string {
 export function saysAllFailed(lines: readonly string[]): boolean {
   const extents = lines.flatMap(extentsIn)
   return extents.includes('whole') && !extents.includes('part')
+}
+
+/** Whether a sentence only tells of symptoms, or of a part. "We lost 12 minutes" does neither, and states the downtime itself. */
+export const leavesShareOpen = (text: string): boolean => extentsIn(text).some(Boolean) && !saysAllFailed([text])
+
+/** Whether a message has words that its report can't place, other than those for an unknown share. */
+export function hasDoubts({ text, report }: Message): boolean {
+  const vague = vagueShares(text).map(({ from, to }) => text.slice(from, to))
+  return report.doubts.some((doubt) => !vague.includes(doubt))
+}
+
+/** Whether a word that stands where a service's name would only names a part of one: "the db was down", "for android users". */
+const namesPart = (word: string, text: string): boolean =>
+  isGroup(word, text) || (text.includes(`${word} was down`) && (has(word, PARTS) || COMPONENT.test(word)))
+
+const TRAFFIC = wordSet('calls queries connections reads writes pages endpoints')
+
+const isPart = (word: string): boolean => has(word, PARTS) || has(word, TRAFFIC) || COMPONENT.test(word)
+
+/** The name of a service that has no SLO. Where there's only one SLO, a part is a part of that. */
+export function otherServiceIn(text: string, slos: readonly unknown[]): string | undefined {
+  const failing = slos.length > 0 && failingServiceIn(text, isPart)
+  if (failing) return failing
+  const word = strangerIn(text)
+  return word && slos.length === 1 && namesPart(word, text) ? undefined : word
 }

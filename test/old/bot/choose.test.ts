@@ -3,9 +3,9 @@
 import fc from 'fast-check'
 import { describe, expect, test, vi } from 'vitest'
 import { DONT_KNOW } from '../../../src/core/replies/dont-know.ts'
-import { choose } from '../../../src/old/bot/choose/choose.ts'
-import type { SourceOffer } from '../../../src/old/declarations/offer.ts'
 import { SearchIndex } from '../../../src/runtime/search-index.ts'
+import { choose } from '../../../src/sentences/sources/choose.ts'
+import type { SourceOffer } from '../../../src/sentences/sources/offer.ts'
 import { openArchive } from '../documents/archive.ts'
 import { openChat } from '../support/chat.ts'
 

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { calc } from '../../../src/budgets/calculators/command.ts'
 import type { Subcommand } from '../../../src/old/declarations/command.ts'
 import type { Context } from '../../../src/old/declarations/context.ts'
-import { checkUnplacedValues } from '../../../src/old/english/readers/unplaced.ts'
+import { checkUnplacedValues } from '../../../src/sentences/readers/unplaced.ts'
 import { takeSpots } from '../../../src/values/take-values.ts'
 
 async function read(name: string, text: string) {

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { asCall } from '../../../src/core/call.ts'
 import { commands } from '../../../src/old/commands.ts'
 import type { Context } from '../../../src/old/declarations/context.ts'
-import { withoutText } from '../../../src/old/english/readers/recalculate.ts'
+import { withoutText } from '../../../src/sentences/readers/recalculate.ts'
 import { asker, openBot } from '../support/world.ts'
 
 const bot = await openBot()

@@ -2,8 +2,8 @@
 
 import { describe, expect, test } from 'vitest'
 import type { Question } from '../../../src/core/read/question.ts'
-import { rivalsOf } from '../../../src/old/english/numbers/doubts.ts'
-import { factsAfterChange } from '../../../src/old/english/numbers/relative.ts'
+import { rivalsOf } from '../../../src/sentences/numbers/doubts.ts'
+import { factsAfterChange } from '../../../src/sentences/numbers/relative.ts'
 import { matchCall } from '../../../src/sentences/sums/match-call.ts'
 import { merge } from '../../../src/sentences/sums/thread.ts'
 import { scan } from '../../../src/values/scan/scan.ts'

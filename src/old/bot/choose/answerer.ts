@@ -2,14 +2,14 @@
 
 import { homeCall } from '../../../core/call.ts'
 import type { Message } from '../../../core/read/message.ts'
+import { choose } from '../../../sentences/sources/choose.ts'
+import type { Alternatives, SourceChoice } from '../../../sentences/sources/offer.ts'
 import type { Candidate } from '../../declarations/command.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
 import type { Translation } from '../../declarations/model.ts'
-import type { Alternatives, SourceChoice } from '../../declarations/offer.ts'
 import { termInstead } from '../../english/named-term.ts'
 import { collectOffers, type Reading } from '../../english/sources/offers.ts'
 import type { Decision } from '../../english/understand.ts'
-import { choose } from './choose.ts'
 
 type Read = Reading & Partial<Pick<Decision, 'steps'>> & { readonly translation?: Translation }
 export type Chosen = Read & { readonly choice?: SourceChoice; readonly alternatives?: Alternatives }

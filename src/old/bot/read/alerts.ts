@@ -1,107 +1,14 @@
-// Reads a question about an alert that is pasted with it.
-//
-// An alert is a stranger's text. So is anything forwarded. It mostly becomes a search, and never writes without a Yes.
+// Makes the calls for an alert that is pasted with a question.
 
 import { type Call, homeCall, sloCall } from '../../../core/call.ts'
 import type { Input } from '../../../core/input.ts'
 import { LONGEST_TEXT } from '../../../format/text.ts'
+import { isForLedger, type PastedAlert, pastedAlert } from '../../../sentences/alerts/pasted.ts'
 import { stateOfAlert } from '../../../values/alert.ts'
 import { isIdentified, namesAndLinks, readAlert, searchableText } from '../../../values/alert-names.ts'
-import { targetsIn } from '../../../values/values.ts'
-import type { Asker } from '../../declarations/asker.ts'
 import type { Candidate } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
-import { asksForSteps, asksToCount, asksWhatToDo, pointsAtMessage } from '../../english/about-alert.ts'
 import { writerOf } from '../../replies/model-words.ts'
-
-const LONGEST_REQUEST = 60
-const LONGEST_BULLET = 4
-/** No alert knows its cause, so these are somebody's notes. */
-const CAUSE_LABELS = ['cause', 'root cause']
-const CLOCK_TIME = /(?<![\w.])\d\d?:\d\d(?!\d)/
-
-export interface PastedAlert {
-  readonly alert: string
-  /** What the person wrote above or below it. */
-  readonly words: string
-}
-
-/** What somebody wrote above the message that they forward. */
-export function ownWords(message: string, forwarded: string): string {
-  const lines = message.trim().split('\n')
-  return lines.slice(0, -forwarded.trim().split('\n').length).join('\n').trim()
-}
-
-/**
- * Whether a message may hold a stranger's words. The platform says so of a forward. A paste has no such mark, so it counts if it has
- * an alert's title or name, or if its sender asks what to do about it.
- */
-export function quotesStranger(message: string, { forwarded }: Asker): boolean {
-  if (forwarded) return true
-  if (message.startsWith('/')) return false
-  const { head = -1, names = [] } = readAlert(message) ?? {}
-  return head >= 0 || names.length > 0 || asksAboutPaste(message)
-}
-
-export function asksAboutPaste(message: string): boolean {
-  const [first, ...others] = message.split('\n')
-  const asks = (line = ''): boolean => line.endsWith('?') && asksWhatToDo(line) && pointsAtMessage(line)
-  return others.length > 0 && (asks(first) || asks(others.at(-1)))
-}
-
-/** A copied message starts with the app's name, its badge and the time, on one line or several. */
-function withoutHeader(lines: readonly string[]): readonly string[] {
-  const badge = lines.findLastIndex((line) => line.split(' ').includes('APP'))
-  return badge < 0 ? lines : lines.slice(0, Math.max(0, badge - (lines[badge]?.startsWith('APP') ? 1 : 0)))
-}
-
-/** Whether the lines are a timeline or a review's notes. Those may start with their alert, or name it in a label. */
-function isForReview(lines: readonly string[], head: number): boolean {
-  const startsWithTime = lines.slice(0, Math.max(head, 0) + 1).some((line) => CLOCK_TIME.test(line))
-  const timed = lines.filter((line) => CLOCK_TIME.test(line))
-  const onlyNamesAlert = head < 0 && timed.some((line) => line.search(CLOCK_TIME) <= LONGEST_BULLET)
-  const hasCause = head < 0 && lines.some((line) => CAUSE_LABELS.includes(line.toLowerCase().split(':')[0] ?? ''))
-  return hasCause || ((startsWithTime || onlyNamesAlert) && timed.length > 1)
-}
-
-/** Undefined if the message has no alert, or is a timeline that starts with one. */
-export function pastedAlert(message: string, forwarded = ''): PastedAlert | undefined {
-  const words = ownWords(message, forwarded)
-  if (forwarded && pointsAtMessage(words)) return { alert: searchableText(forwarded), words }
-  const { head = -1, names = [] } = readAlert(message) ?? {}
-  if (message.startsWith('/') || (head < 0 && names.length === 0)) return undefined
-  const lines = message.split('\n')
-  // No alert asks a question about a target, so that's somebody's own sum.
-  if (message.endsWith('?') && targetsIn(lines.at(-1) ?? '').length > 0) return undefined
-  const above = withoutHeader(lines.slice(0, Math.max(head, 0)))
-    .join(' ')
-    .trim()
-  // After a title's labels or its full stop, the question may stand on the same line.
-  const last = (lines.length > head + 1 ? lines.at(-1) : lines.at(-1)?.split(/[).] /).slice(1).at(-1)) ?? ''
-  const isRequest =
-    last.length <= LONGEST_REQUEST && !/[\d=:]/.test(last) && (asksToCount(last) || pointsAtMessage(last))
-  const below = above === '' && (last.endsWith('?') || isRequest) ? last.trim() : ''
-  if (isForReview(lines, head) && !pointsAtMessage(above || below)) return undefined
-  const alert = lines.slice(Math.max(head, 0)).join('\n')
-  return { alert: alert.slice(0, alert.length - ((below && last.length) || 0)).trim(), words: above || below }
-}
-
-export const isForLedger = ({ words }: PastedAlert): boolean =>
-  (asksToCount(words) || CLOCK_TIME.test(words)) && !asksForSteps(words)
-
-/** A group of alerts may be longer than any message that the bot takes, so only its names and links are kept. */
-export function withAlertShortened(input: Input): Input {
-  if ('call' in input && input.call.form === 'search') {
-    const { words = '' } = input.call.raw
-    return words.length > LONGEST_TEXT && readAlert(words)
-      ? { ...input, call: homeCall('search', { words: searchableText(words) }) }
-      : input
-  }
-  const pasted = 'say' in input && input.say.length > LONGEST_TEXT && pastedAlert(input.say)
-  return pasted && !isForLedger(pasted)
-    ? { ...input, say: `${searchableText(pasted.alert)}\n${pasted.words}`.trim() }
-    : input
-}
 
 /** With a model, Nines searches by itself, and only the request that answers gets the alert. */
 export function searchFor(text: string, words: string, mayShow: boolean, context: Context): Call {
@@ -120,4 +27,18 @@ export function readPasted(pasted: PastedAlert, context: Context): Candidate {
   const call = searchFor(pasted.alert, pasted.words, true, context)
   if (stateOfAlert(pasted.alert) !== 'resolved' || context.asker.readOnly) return { call }
   return { call, also: { question: 'Was it an outage?', label: 'Log as incident', call: logCall(pasted, context) } }
+}
+
+/** A group of alerts may be longer than any message that the bot takes, so only its names and links are kept. */
+export function withAlertShortened(input: Input): Input {
+  if ('call' in input && input.call.form === 'search') {
+    const { words = '' } = input.call.raw
+    return words.length > LONGEST_TEXT && readAlert(words)
+      ? { ...input, call: homeCall('search', { words: searchableText(words) }) }
+      : input
+  }
+  const pasted = 'say' in input && input.say.length > LONGEST_TEXT && pastedAlert(input.say)
+  return pasted && !isForLedger(pasted)
+    ? { ...input, say: `${searchableText(pasted.alert)}\n${pasted.words}`.trim() }
+    : input
 }

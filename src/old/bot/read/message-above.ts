@@ -3,11 +3,6 @@
 import { type Call, homeCall, sloCall } from '../../../core/call.ts'
 import type { Input } from '../../../core/input.ts'
 import { Refusal } from '../../../core/refusal.ts'
-import { alertInSight, readAlert, searchableText } from '../../../values/alert-names.ts'
-import type { Asker } from '../../declarations/asker.ts'
-import { hasTrait } from '../../declarations/command.ts'
-import type { Context } from '../../declarations/context.ts'
-import { isReview } from '../../declarations/thread.ts'
 import {
   asksForCause,
   asksForRunbook,
@@ -17,7 +12,12 @@ import {
   mayMeanAlert,
   pointsAtMessage,
   WEAK_GUESS,
-} from '../../english/about-alert.ts'
+} from '../../../sentences/alerts/questions.ts'
+import { alertInSight, readAlert, searchableText } from '../../../values/alert-names.ts'
+import type { Asker } from '../../declarations/asker.ts'
+import { hasTrait } from '../../declarations/command.ts'
+import type { Context } from '../../declarations/context.ts'
+import { isReview } from '../../declarations/thread.ts'
 import { writerOf } from '../../replies/model-words.ts'
 import type { CallRequest } from '../turn/turn.ts'
 import { candidatesOf } from '../turn/turn.ts'

@@ -4,18 +4,19 @@
 
 import { type Call, FORWARDED, homeCall, sloCall } from '../../../core/call.ts'
 import { confirmation } from '../../../core/refusal.ts'
+import { asksAboutPaste, isForLedger, ownWords, pastedAlert } from '../../../sentences/alerts/pasted.ts'
+import { isWrite } from '../../../sentences/is-write.ts'
 import { searchableText } from '../../../values/alert-names.ts'
 import { findTimeline } from '../../../values/timeline/find.ts'
 import type { Candidate } from '../../declarations/command.ts'
 import { hasTrait } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
 import { analyse } from '../../english/analyse.ts'
-import { isWrite } from '../../english/is-write.ts'
 import { askBeforeAll, offerWrite, writesOf } from '../../english/offer.ts'
 import { writerOf } from '../../replies/model-words.ts'
 import type { Lookups } from '../turn/lookups.ts'
 import type { CallRequest } from '../turn/turn.ts'
-import { asksAboutPaste, isForLedger, logCall, ownWords, pastedAlert, readPasted } from './alerts.ts'
+import { logCall, readPasted } from './alerts.ts'
 import { loadReaderContext } from './reader-context.ts'
 
 /** Keeps a forward's lines as somebody else's. A request under its timeline would run after the Yes, so it's taken off. */

@@ -4,11 +4,11 @@ import { type Call, defined, withoutWording } from '../../../core/call.ts'
 import { isCalculation } from '../../../core/command.ts'
 import type { Question } from '../../../core/read/question.ts'
 import { Refusal, unlessRefused } from '../../../core/refusal.ts'
+import { LENGTHS } from '../../../sentences/readers/ask-back.ts'
+import { withoutText } from '../../../sentences/readers/recalculate.ts'
 import { type Candidate, findSubcommand } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
 import type { QuestionBack } from '../../declarations/question-back.ts'
-import { LENGTHS } from '../../english/readers/ask-back.ts'
-import { withoutText } from '../../english/readers/recalculate.ts'
 
 export function unreadableOptions(call: Call, context: Context): string[] {
   const options = findSubcommand(context.commands, call)?.options ?? {}

@@ -2,10 +2,10 @@
 
 import type { CallPress, Press } from '../../../core/buttons.ts'
 import type { Message } from '../../../core/read/message.ts'
+import type { Alternatives, SourceChoice } from '../../../sentences/sources/offer.ts'
 import type { Candidate } from '../../declarations/command.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
 import type { Translation } from '../../declarations/model.ts'
-import type { Alternatives, SourceChoice } from '../../declarations/offer.ts'
 import type { Decision } from '../../english/understand.ts'
 
 /** What an input asks for. `message` is there if it was read from plain words. */

@@ -2,7 +2,7 @@
 //
 // `C` is always `Context`, which has the commands and so can't be imported here. Import these types from ../command.ts, which fills it in.
 
-import type { Call, Choice, Raw } from '../../../core/call.ts'
+import type { Call, Raw } from '../../../core/call.ts'
 import type * as core from '../../../core/generic/command.ts'
 import type { Options } from '../../../core/generic/option.ts'
 import type { Button, Part } from '../../../core/reply.ts'
@@ -25,8 +25,6 @@ export interface Subcommand<C, O extends Options<C> = Options<C>> extends core.S
   readonly noun?: string
   /** Everything that it waits for has its own timeout, so the usual timeout doesn't apply. */
   readonly waits?: true
-  /** Numbers in a sentence don't count against this subcommand, although it has no options for them. */
-  readonly regardless?: true
   /**
    * It only adds or corrects something, and that's easy to put back. Any other change that a language model proposes needs the asker's
    * press, and so does a correction in a message with a paste or a quote.
@@ -59,12 +57,6 @@ export interface Subcommand<C, O extends Options<C> = Options<C>> extends core.S
 export interface Candidate<C> extends LineCandidate {
   /** Works out the call and its question again, because earlier calls of the same message may have changed what they're about. */
   readonly askAgain?: (context: C) => Promise<Candidate<C> | undefined>
-  /** What the answer takes from earlier messages, in words. */
-  readonly carried?: readonly string[]
-  /** Sentences that say what an unsure question was taken for, or how the model read what our parsers can't. Any reply shows them, a question back too. */
-  readonly readings?: readonly string[]
-  /** Says how the window was worked out from the message. A saved SLO's window never replaces such a one. */
-  readonly windowNote?: string
   /** Says which end of a range was taken. Unlike `readings`, it's shown below a receipt too. */
   readonly rangeNote?: string
   /** The language model gave it a value that nothing in the message backs. */
@@ -77,12 +69,6 @@ export interface Candidate<C> extends LineCandidate {
   readonly following?: readonly Candidate<C>[]
   /** The parts of the thread that change. */
   readonly next?: Thread
-  /** A part of the message that the call leaves undone, and the button that does it. */
-  readonly also?: Choice & { readonly question: string }
-  /** The message asks for what is otherwise behind **Show the working**. */
-  readonly wantsWorking?: true
-  /** The message is certainly a request, even if it sounds like small talk. */
-  readonly isCertain?: true
   /** The whole message is a documented phrase such as "delete the last one", so it's trusted like a command. */
   readonly isCommand?: true
   /** For the question back, if the call leads to one. */

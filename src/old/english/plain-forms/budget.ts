@@ -2,13 +2,13 @@
 
 import { type Call, homeCall, sloCall } from '../../../core/call.ts'
 import type { Message } from '../../../core/read/message.ts'
+import { matchWhole } from '../../../sentences/templates/template.ts'
 import { words } from '../../../values/scan/words.ts'
 import { findName } from '../../../values/slo-names.ts'
 import type { Candidate } from '../../declarations/command.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
 import { isReview } from '../../declarations/thread.ts'
 import type { Intent } from '../intent.ts'
-import { matchWhole } from '../templates/template.ts'
 import { isSameSlo, sloOf } from '../topic/subject.ts'
 import { LOGGED, type PlainForm, SAVED } from './form.ts'
 

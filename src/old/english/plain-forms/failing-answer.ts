@@ -1,9 +1,9 @@
 // Reads an answer to "Is checkout failing right now?" that repeats the question's words, such as "yes it is" or "it's not failing".
 
 import type { Message } from '../../../core/read/message.ts'
+import { matchWhole } from '../../../sentences/templates/template.ts'
 import { findName } from '../../../values/slo-names.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
-import { matchWhole } from '../templates/template.ts'
 
 const IT = '(it|{service})'
 const FAILING = '[failing] [now|right now]'

@@ -3,10 +3,10 @@
 import type { Call } from '../../../core/call.ts'
 import type { Message } from '../../../core/read/message.ts'
 import { cachePerObject } from '../../../runtime/recent.ts'
+import { LONGEST_SENTENCE } from '../../../sentences/analyse.ts'
+import { matchWhole, type SlotValues } from '../../../sentences/templates/template.ts'
 import type { Candidate } from '../../declarations/command.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
-import { LONGEST_SENTENCE } from '../analyse.ts'
-import { matchWhole, type SlotValues } from '../templates/template.ts'
 
 export interface PlainForm {
   /** Such as "Logs an incident". The manual shows it in its table of changes. */

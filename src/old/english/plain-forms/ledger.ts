@@ -1,6 +1,7 @@
 // The plain forms for SLOs and incidents.
 
 import { homeCall, sloCall } from '../../../core/call.ts'
+import { ANOTHER } from '../../../sentences/cues.ts'
 import { logCall } from '../../../slo-command/log-call.ts'
 import { chooseSlo, requireChannelSlo } from '../../../slos/choose.ts'
 import { businessHoursIn } from '../../../values/business-hours.ts'
@@ -17,7 +18,7 @@ import { windowText } from '../slo/save.ts'
 import { withOwnSlo } from '../slo/saved-target.ts'
 import { weeklyCall } from '../slo/weekly.ts'
 import { TELL_OUTAGE, toldOutage } from '../slo/what-if.ts'
-import { ANOTHER, hasOwnTarget, inZoneOf, onlyThreadSlo, threadSlo } from '../topic/subject.ts'
+import { hasOwnTarget, inZoneOf, onlyThreadSlo, threadSlo } from '../topic/subject.ts'
 import { LOGGED, type PlainForm, SAVED } from './form.ts'
 
 export const LEDGER_FORMS: readonly PlainForm[] = [

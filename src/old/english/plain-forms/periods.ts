@@ -2,8 +2,8 @@
 
 import { sloCall } from '../../../core/call.ts'
 import { words } from '../../../values/scan/words.ts'
+import { spanIn } from '../../../values/span-in-sentence.ts'
 import { hasOutage } from '../../features/review/reading.ts'
-import { spanIn } from '../../values/span-in-sentence.ts'
 import { sloOf } from '../topic/subject.ts'
 import { LOGGED, type PlainForm } from './form.ts'
 

@@ -1,8 +1,8 @@
 // Tells whether a question about releases asks nothing else. Any further word may tell of trouble that no reader has understood.
 
 import type { Message } from '../../../core/read/message.ts'
+import { matchWhole } from '../../../sentences/templates/template.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
-import { matchWhole } from '../templates/template.ts'
 
 const HELLO = '[(hi|hello|morning|quick question) [nines] [,|!|:]] [so|and|then|but]'
 const WE = '(we|I|the team|{service})'

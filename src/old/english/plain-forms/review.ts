@@ -3,6 +3,8 @@
 import { allOf, type Call, sloCall } from '../../../core/call.ts'
 import type { Message } from '../../../core/read/message.ts'
 import { mention } from '../../../format/mentions.ts'
+import type { SlotValues } from '../../../sentences/templates/template.ts'
+import { matchWhole } from '../../../sentences/templates/template.ts'
 import { dueDayIn } from '../../../values/due-day.ts'
 import { clausesIn } from '../../../values/outage/clauses.ts'
 import { foreignWords } from '../../../values/outage/vocabulary.ts'
@@ -13,8 +15,6 @@ import { findLines, offerSwaps, ownedBy, timedLine } from '../../features/review
 import { distanceTo, linesOfKind, threadReview, utcText } from '../../features/review/reading.ts'
 import type { Intent } from '../intent.ts'
 import { knowsOutage } from '../review/asked.ts'
-import type { SlotValues } from '../templates/template.ts'
-import { matchWhole } from '../templates/template.ts'
 import { LOGGED, type PlainForm } from './form.ts'
 
 const WITH_ACTION = `${LOGGED} || cause: someone merged a regex || action: add fencing`

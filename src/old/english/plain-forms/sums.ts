@@ -1,6 +1,7 @@
 // The plain forms for everyday sums, such as counting nines or comparing two targets.
 
 import { availabilityCall, budgetCall, defined } from '../../../core/call.ts'
+import { inSeries } from '../../../sentences/rules/redundancy.ts'
 import { percentOf } from '../../../sentences/sums/parts.ts'
 import { knownIn, tellsCase } from '../../../sentences/sums/thread.ts'
 import { windowAsTyped } from '../../../slos/objective.ts'
@@ -10,7 +11,6 @@ import { findName } from '../../../values/slo-names.ts'
 import { targetsIn } from '../../../values/values.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
 import { hasOutage } from '../../features/review/reading.ts'
-import { inSeries } from '../rules/redundancy.ts'
 import { threadSlo } from '../topic/subject.ts'
 import { type PlainForm, SAVED } from './form.ts'
 

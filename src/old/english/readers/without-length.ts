@@ -2,10 +2,10 @@
 
 import { budgetCall, sloCall } from '../../../core/call.ts'
 import { Refusal } from '../../../core/refusal.ts'
+import { LENGTHS } from '../../../sentences/readers/ask-back.ts'
+import { matchWhole } from '../../../sentences/templates/template.ts'
 import { words } from '../../../values/scan/words.ts'
 import type { Intent } from '../intent.ts'
-import { matchWhole } from '../templates/template.ts'
-import { LENGTHS } from './ask-back.ts'
 
 const WAS_DOWN =
   '(we|[the|our] (site|website|service|system|app|{name})) (was|were) (down|offline|unavailable) [for ([quite] a (while|bit)|some time)] [earlier]'

@@ -1,6 +1,7 @@
 // What the intents of a review share: whether a thread is one, and which incident a message is about, if any.
 
 import type { Message } from '../../../core/read/message.ts'
+import { OF_BUDGET } from '../../../sentences/cues.ts'
 import { keywords } from '../../../values/keywords.ts'
 import { foreignWords, isCommonWord } from '../../../values/outage/vocabulary.ts'
 import { pointerIn } from '../../../values/pointer.ts'
@@ -10,7 +11,6 @@ import type { ReaderContext } from '../../declarations/context.ts'
 import { isReview, type Thread } from '../../declarations/thread.ts'
 import { affectedService, hasOutage, type Review, type Which } from '../../features/review/reading.ts'
 import { LIKELY } from '../tagger/parts.ts'
-import { OF_BUDGET } from '../topic/subject.ts'
 
 export const knowsOutage = (thread: Thread): boolean => isReview(thread) || hasOutage(thread.subject)
 

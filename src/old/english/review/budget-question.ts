@@ -2,6 +2,7 @@
 
 import { type Call, sloCall } from '../../../core/call.ts'
 import type { Message } from '../../../core/read/message.ts'
+import { otherServiceAsked } from '../../../sentences/yes-or-no/question.ts'
 import { words } from '../../../values/scan/words.ts'
 import { findName } from '../../../values/slo-names.ts'
 import { isTimed } from '../../../values/values.ts'
@@ -12,7 +13,6 @@ import { turnedForFreeze } from '../slo/ask.ts'
 import { splitPeriods } from '../slo/history.ts'
 import { isOf } from '../tagger/kinds.ts'
 import { partsOf, SURE } from '../tagger/parts.ts'
-import { otherServiceAsked } from '../yes-or-no/question.ts'
 
 /** Without one of these, "is it safe to deploy on a Friday?" asks for advice. */
 const OURS = ['we', 'i', 'us', 'our', 'my']

@@ -2,7 +2,7 @@
 
 import { unlessRefused } from '../../../core/refusal.ts'
 import type { Ms } from '../../../store/schema.ts'
-import { saysAllFailed } from '../../../values/outage/extent.ts'
+import { leavesShareOpen, saysAllFailed } from '../../../values/outage/extent.ts'
 import { plannedIn } from '../../../values/outage/planned.ts'
 import { BEGAN, vagueShares } from '../../../values/outage/report.ts'
 import { TROUBLE } from '../../../values/outage/roles.ts'
@@ -25,7 +25,6 @@ import {
   UNKNOWN_TIME,
   withSlots,
 } from '../../features/review/reading.ts'
-import { leavesShareOpen } from '../../values/outage/extent.ts'
 import { NOT_OVER } from '../slo/log.ts'
 import { isOf } from '../tagger/kinds.ts'
 import type { MessagePart } from '../tagger/parts.ts'

@@ -2,12 +2,12 @@
 
 import { type Call, sloCall } from '../../../core/call.ts'
 import { toNumber } from '../../../math/rational.ts'
+import { saysYes } from '../../../sentences/yes-or-no/question.ts'
 import { chatValuesIn } from '../../../values/scan/chat.ts'
 import { wordSet } from '../../../values/scan/chat-words.ts'
 import { words } from '../../../values/scan/words.ts'
 import { blankOut } from '../../../values/values.ts'
 import { doubtsOf, placeMoment, toldOutageOf } from '../../features/review/reading.ts'
-import { saysYes } from '../yes-or-no/question.ts'
 import { slotTime } from './slot-options.ts'
 import type { Tagged } from './tagged.ts'
 

@@ -1,12 +1,12 @@
 // Answers a question from what it names, if that isn't what its kind would answer: the RTO isn't the SLO, and a suspect isn't the cost.
 
 import { type Call, sloCall } from '../../../core/call.ts'
+import { OF_BUDGET } from '../../../sentences/cues.ts'
 import { SUSPECTS } from '../../../values/review/kinds.ts'
 import { words } from '../../../values/scan/words.ts'
 import { matchingLines } from '../../features/review/calls.ts'
 import { linesOfKind } from '../../features/review/reading.ts'
 import type { MessagePart } from '../tagger/parts.ts'
-import { OF_BUDGET } from '../topic/subject.ts'
 import { strangeIn } from './asked.ts'
 import { measureCall } from './figures.ts'
 import type { Tagged } from './tagged.ts'

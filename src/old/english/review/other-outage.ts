@@ -1,12 +1,12 @@
 // Tells a whole report of another outage from more about the thread's own. What a message states wins over its thread.
 
 import type { Message } from '../../../core/read/message.ts'
+import { CORRECTS } from '../../../sentences/cues.ts'
 import { ADDS, TROUBLE } from '../../../values/outage/roles.ts'
 import { HOUR_MS } from '../../../values/time.ts'
 import type { Review } from '../../declarations/domain/review.ts'
 import type { Outage } from '../../declarations/outage.ts'
 import { affectedService, dateOf, loggedIncidents, serviceNamed } from '../../features/review/reading.ts'
-import { CORRECTS } from '../topic/subject.ts'
 import { dayNamed } from './begin.ts'
 
 /** The first and the last day of each of a review's outages. Empty if their day was only assumed. */

@@ -5,6 +5,7 @@ import type { Message } from '../../../core/read/message.ts'
 import { Refusal } from '../../../core/refusal.ts'
 import { identifiersIn } from '../../../documents/identifiers.ts'
 import type { SloRow } from '../../../store/schema.ts'
+import { otherServiceIn } from '../../../values/outage/extent.ts'
 import { foreignWords, isCommonWord } from '../../../values/outage/vocabulary.ts'
 import { pointerIn } from '../../../values/pointer.ts'
 import { hasTooManyValues, MOST_VALUES } from '../../../values/scan/chat.ts'
@@ -27,7 +28,6 @@ import {
   threadReview,
   toldOutageOf,
 } from '../../features/review/reading.ts'
-import { otherServiceIn } from '../../values/outage/extent.ts'
 import { offerWrite } from '../offer.ts'
 import { ordersLog } from '../slo/log.ts'
 import { deniesOutage } from '../tagger/denials.ts'

@@ -2,11 +2,11 @@
 
 import { type Call, type Choice, printJson, sloCall } from '../../../core/call.ts'
 import { capitalized } from '../../../format/text.ts'
+import { OF_BUDGET } from '../../../sentences/cues.ts'
 import type { Candidate } from '../../declarations/command.ts'
 import type { Suggestion } from '../../features/review/calls.ts'
 import { isOf } from '../tagger/kinds.ts'
 import type { MessagePart } from '../tagger/parts.ts'
-import { OF_BUDGET } from '../topic/subject.ts'
 import { quoteCall, requestCall } from './requests.ts'
 import type { Tagged } from './tagged.ts'
 

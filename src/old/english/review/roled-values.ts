@@ -2,6 +2,7 @@
 
 import { hasQuestionMark } from '../../../format/text.ts'
 import { fromNumber, toNumber } from '../../../math/rational.ts'
+import { CORRECTS } from '../../../sentences/cues.ts'
 import { chatValuesIn } from '../../../values/scan/chat.ts'
 import { type ChatValue, wordsAfter } from '../../../values/scan/chat-words.ts'
 import { words } from '../../../values/scan/words.ts'
@@ -23,7 +24,7 @@ import type { MessagePart } from '../tagger/parts.ts'
 import { SURE } from '../tagger/parts.ts'
 import type { RoledValue, Told, ValueRole } from '../tagger/roles.ts'
 import { isClockValue, isWithin, roleInPart, rolesOf, withLikelierSide } from '../tagger/roles.ts'
-import { CORRECTS, ENDED } from '../topic/subject.ts'
+import { ENDED } from '../topic/subject.ts'
 import { slotTime } from './slot-options.ts'
 import type { Tagged } from './tagged.ts'
 

@@ -3,6 +3,7 @@
 import { type Call, defined, printJson, type Raw, sloCall } from '../../../core/call.ts'
 import type { Message } from '../../../core/read/message.ts'
 import { inDays } from '../../../slos/definition.ts'
+import { otherServiceIn } from '../../../values/outage/extent.ts'
 import { ADDS, TROUBLE } from '../../../values/outage/roles.ts'
 import { foreignWords, hasOtherTopic, strangerIn } from '../../../values/outage/vocabulary.ts'
 import { chatValuesIn } from '../../../values/scan/chat.ts'
@@ -21,7 +22,6 @@ import {
   toldOutageOf,
   toldOutagesOf,
 } from '../../features/review/reading.ts'
-import { otherServiceIn } from '../../values/outage/extent.ts'
 import { analyse } from '../analyse.ts'
 import { gistOf } from '../tagger/gist.ts'
 import type { PartKind } from '../tagger/kinds.ts'

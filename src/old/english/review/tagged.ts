@@ -2,11 +2,11 @@
 
 import type { Message } from '../../../core/read/message.ts'
 import type { TextRange } from '../../../core/read/values.ts'
+import { namesIn } from '../../../sentences/analyse.ts'
 import { chatValuesIn } from '../../../values/scan/chat.ts'
 import { findName, nameKey } from '../../../values/slo-names.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
 import { byService, type Review } from '../../features/review/reading.ts'
-import { namesIn } from '../analyse.ts'
 import { QUESTION_MARK, tokensOf } from '../tagger/features.ts'
 import { gistOf } from '../tagger/gist.ts'
 import { isOf } from '../tagger/kinds.ts'

@@ -3,12 +3,12 @@
 
 import { type Call, sloCall } from '../../../core/call.ts'
 import type { Message } from '../../../core/read/message.ts'
+import { triesTarget } from '../../../sentences/last-sum.ts'
 import { outagesText, printOutages } from '../../../values/outage/print.ts'
 import type { Candidate } from '../../declarations/command.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
 import { isOnLedger, isReview, type Subject } from '../../declarations/thread.ts'
 import { hasOutage } from '../../features/review/reading.ts'
-import { triesTarget } from '../topic/question.ts'
 
 const asksAboutToday = ({ asks, text }: Message): boolean => asks && /\b(?:right now|today)\b/i.test(text)
 

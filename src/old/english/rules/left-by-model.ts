@@ -6,6 +6,10 @@ import type { Message } from '../../../core/read/message.ts'
 import { omitUndefined, type Question } from '../../../core/read/question.ts'
 import { ITS_LINE, quoted, Refusal } from '../../../core/refusal.ts'
 import { listText } from '../../../format/text.ts'
+import { questionOf } from '../../../sentences/numbers/recall.ts'
+import { askAboutPlanned } from '../../../sentences/rules/maintenance.ts'
+import { STATED_PERIOD } from '../../../sentences/rules/periods.ts'
+import { withPlannedPartOff } from '../../../sentences/sums/maintenance.ts'
 import { inWords } from '../../../sentences/sums/paraphrase.ts'
 import { COUNTED } from '../../../sentences/sums/parts.ts'
 import { type Answerable, readQuestion, sameNumbers, verdictOn } from '../../../sentences/sums/question.ts'
@@ -13,8 +17,6 @@ import { doubtText } from '../../../values/outage/report.ts'
 import { AUDIENCE, TROUBLE } from '../../../values/outage/roles.ts'
 import type { Candidate } from '../../declarations/command.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
-import { questionOf } from '../numbers/recall.ts'
-import { askAboutPlanned } from './maintenance.ts'
 
 /** Its words say that it's about something else: "paged after 4 minutes", "12 hosts". */
 function isExplained(text: string, { unquotedText, report }: Message): boolean {
@@ -73,4 +75,22 @@ export function withUnusedAsked(
   const withUnused = unused.length > 0 ? askAbout(unused, calculation, message, readerContext) : calculation
   const asking = withUnused.ask ? withUnused : askAboutPlanned(withUnused, message)
   return candidates.map((each) => (each === calculation ? asking : each))
+}
+
+/** A model may give the whole outage and exclude its planned part. But an excluded length lies beside the outages, and takes nothing off. */
+export function withExcludedChecked(read: Candidate, { text }: Message, { clock }: ReaderContext): Candidate {
+  const { outages = '', excluded } = read.call.raw
+  const call = excluded && !outages.includes(';') && withPlannedPartOff(read.call, text, clock)
+  return call ? { ...read, call } : read
+}
+
+/** Holds a model's calculation to the same rule, unless the model chose a window other than the default. */
+export function withPeriodChecked(read: Candidate, message: Message, readerContext: ReaderContext): Candidate {
+  if ((read.call.raw.window ?? '30d') !== '30d') return read
+  try {
+    return STATED_PERIOD.apply(read, message, readerContext) ?? read
+  } catch (error) {
+    if (error instanceof Refusal) return { ...read, ask: error }
+    throw error
+  }
 }

@@ -5,6 +5,7 @@ import type { Message } from '../../../core/read/message.ts'
 import { quoted, Refusal } from '../../../core/refusal.ts'
 import { compact } from '../../../core/reply.ts'
 import { questionCandidate } from '../../../core/typed/candidate.ts'
+import { LONGEST_SENTENCE } from '../../../sentences/analyse.ts'
 import { readPeriod } from '../../../values/asked-period.ts'
 import { todayOf, weekdayText } from '../../../values/day.ts'
 import { words } from '../../../values/scan/words.ts'
@@ -13,7 +14,6 @@ import type { Candidate } from '../../declarations/command.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
 import { loadUnplannedIncidents } from '../../features/review/reading.ts'
 import { likelyDays, type PeriodPart, periodPartIn } from '../../values/period-part.ts'
-import { LONGEST_SENTENCE } from '../analyse.ts'
 
 type Day = Temporal.PlainDate
 

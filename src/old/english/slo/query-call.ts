@@ -2,10 +2,10 @@
 
 import { type Call, type Raw, sloCall } from '../../../core/call.ts'
 import { NAME } from '../../../core/read/message.ts'
+import { otherServiceAsked } from '../../../sentences/yes-or-no/question.ts'
 import { words } from '../../../values/scan/words.ts'
 import { valuesIn } from '../../../values/values.ts'
 import { isOtherService, isSameSlo, threadSlo, toldOutages } from '../topic/subject.ts'
-import { otherServiceAsked } from '../yes-or-no/question.ts'
 import { incidentsCall } from './history.ts'
 import type { Query, Topic } from './query.ts'
 import { wouldCall } from './what-if.ts'

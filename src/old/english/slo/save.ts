@@ -5,6 +5,9 @@ import type { Message } from '../../../core/read/message.ts'
 import type { ScannedValue } from '../../../core/read/values.ts'
 import { Refusal } from '../../../core/refusal.ts'
 import { questionCandidate } from '../../../core/typed/candidate.ts'
+import { CORRECTS } from '../../../sentences/cues.ts'
+import { chanceOf } from '../../../sentences/models/ledger.ts'
+import { matchWhole } from '../../../sentences/templates/template.ts'
 import { SET_EXAMPLE } from '../../../slos/choose.ts'
 import { latencyIn, latencyRefusal } from '../../../slos/definition.ts'
 import { firstDayIn } from '../../../slos/later-target.ts'
@@ -17,9 +20,7 @@ import { targetsIn, typedTarget, withoutDenied } from '../../../values/values.ts
 import type { ReaderContext } from '../../declarations/context.ts'
 import { isReview } from '../../declarations/thread.ts'
 import type { Intent } from '../intent.ts'
-import { chanceOf } from '../models/ledger.ts'
-import { matchWhole } from '../templates/template.ts'
-import { CORRECTS, proposerOf } from '../topic/subject.ts'
+import { proposerOf } from '../topic/subject.ts'
 
 const SAVES =
   /\b(?:rem[ea]m?ber|save|share|store|note|track|set|make|change|update|lower|raise|bump|tighten|relax|define|create|add)\b/i

@@ -3,6 +3,8 @@
 import { defined, type Raw, sloCall } from '../../../core/call.ts'
 import { type Message, NAME } from '../../../core/read/message.ts'
 import { unlessRefused } from '../../../core/refusal.ts'
+import { LONGEST_SENTENCE } from '../../../sentences/analyse.ts'
+import { LIMITS_SLO } from '../../../sentences/readers/service-hours.ts'
 import { type BusinessHours, businessHoursIn, hasRange } from '../../../values/business-hours.ts'
 import { MERIDIEM } from '../../../values/clock-time.ts'
 import { datesIn, qualifierIn } from '../../../values/hours/holiday-list.ts'
@@ -18,9 +20,7 @@ import { isStop, words } from '../../../values/scan/words.ts'
 import { otherRhythmIn, readDays } from '../../../values/schedule.ts'
 import { leadingPlace, ZONE_NAME } from '../../../values/time-zones.ts'
 import { valuesIn } from '../../../values/values.ts'
-import { LONGEST_SENTENCE } from '../analyse.ts'
 import type { Intent } from '../intent.ts'
-import { LIMITS_SLO } from '../readers/service-hours.ts'
 
 const SETS = wordSet('set add change save remember exclude make')
 const OF_SCHEDULE = wordSet('window windows hours slo sla')

@@ -4,9 +4,9 @@ import { type Call, withArguments } from '../../../core/call.ts'
 import type { Message } from '../../../core/read/message.ts'
 import { Refusal } from '../../../core/refusal.ts'
 import { questionCandidate } from '../../../core/typed/candidate.ts'
+import { isWrite } from '../../../sentences/is-write.ts'
 import type { Candidate } from '../../declarations/command.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
-import { isWrite } from '../is-write.ts'
 import { askBeforeAll } from '../offer.ts'
 
 const SEPARATORS = [',', 'and', ', and', '&', '+']

@@ -3,10 +3,10 @@
 import { type Call, sloCall } from '../../../core/call.ts'
 import type { Message } from '../../../core/read/message.ts'
 import { listText } from '../../../format/text.ts'
+import { isWrite } from '../../../sentences/is-write.ts'
 import { findName } from '../../../values/slo-names.ts'
 import type { Candidate } from '../../declarations/command.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
-import { isWrite } from '../is-write.ts'
 
 /** Whether a call asks about a deploy or a freeze, from the ledger or from a review. */
 export const verdictAsked = ({ form, raw }: Call): 'deploy' | 'freeze' | undefined =>

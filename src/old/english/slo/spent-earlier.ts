@@ -7,12 +7,12 @@ import { quoted, Refusal } from '../../../core/refusal.ts'
 import { UNSAID } from '../../../core/subcommand.ts'
 import { listText } from '../../../format/text.ts'
 import { incidentLength, splitIntoPhases } from '../../../imports/flat-incident.ts'
+import { questionOf } from '../../../sentences/numbers/recall.ts'
 import { scan } from '../../../values/scan/scan.ts'
 import type { Candidate } from '../../declarations/command.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
 import { isReview } from '../../declarations/thread.ts'
 import { affectedService, hasSeveralServices, loadReview } from '../../features/review/reading.ts'
-import { questionOf } from '../numbers/recall.ts'
 
 /** The lengths and the count of failures that a message states and its sum spends. */
 function spentIn(sum: Call, { clauses }: Message, { clock }: ReaderContext): ScannedValue[] {

@@ -3,6 +3,7 @@
 import { type Call, sloCall } from '../../../core/call.ts'
 import { optional } from '../../../core/option.ts'
 import type { Message } from '../../../core/read/message.ts'
+import { chanceOf } from '../../../sentences/models/ledger.ts'
 import { zoneBeside } from '../../../values/asker-zone.ts'
 import { limitIn } from '../../../values/dates.ts'
 import { words } from '../../../values/scan/words.ts'
@@ -10,7 +11,6 @@ import { days, readDays, timeOfDay } from '../../../values/schedule.ts'
 import { takeSpots } from '../../../values/take-values.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
 import type { Intent } from '../intent.ts'
-import { chanceOf } from '../models/ledger.ts'
 import { proposerOf } from '../topic/subject.ts'
 
 const WEEKLY_VALUES = { days: optional(days, ''), time: optional(timeOfDay, ''), zone: optional(zoneBeside, '') }

@@ -6,7 +6,12 @@ import { type Call, type defined, type Raw, sloCall } from '../../../core/call.t
 import type { Message } from '../../../core/read/message.ts'
 import { omitUndefined } from '../../../core/read/question.ts'
 import { questionCandidate } from '../../../core/typed/candidate.ts'
+import { IMAGINED, LONGEST_SENTENCE } from '../../../sentences/analyse.ts'
+import { ANOTHER, OF_BUDGET } from '../../../sentences/cues.ts'
+import { SUPPOSES_ANEW, standsAlone } from '../../../sentences/last-sum.ts'
+import { isWholeQuestion } from '../../../sentences/readers/in-thread.ts'
 import { asksForMore, unplacedIn } from '../../../sentences/sums/budget-line.ts'
+import { hasDoubts } from '../../../values/outage/extent.ts'
 import { printChange, printImpact, printOutages } from '../../../values/outage/print.ts'
 import { TROUBLE } from '../../../values/outage/roles.ts'
 import { foreignWords, isCommonWord } from '../../../values/outage/vocabulary.ts'
@@ -20,18 +25,12 @@ import type { ReaderContext } from '../../declarations/context.ts'
 import type { Outage } from '../../declarations/outage.ts'
 import { isOnLedger, isReview, type Scenario } from '../../declarations/thread.ts'
 import { hasOutage } from '../../features/review/reading.ts'
-import { hasDoubts } from '../../values/outage/extent.ts'
-import { IMAGINED, LONGEST_SENTENCE } from '../analyse.ts'
 import type { Intent } from '../intent.ts'
-import { isWholeQuestion } from '../readers/in-thread.ts'
 import { LIKELY, partsOf } from '../tagger/parts.ts'
-import { SUPPOSES_ANEW, standsAlone } from '../topic/question.ts'
 import {
-  ANOTHER,
   hasOwnTarget,
   inZoneOf,
   isSameSlo,
-  OF_BUDGET,
   tellsFurther,
   threadIncident,
   threadSlo,

@@ -6,18 +6,25 @@ import type { Message } from '../../../core/read/message.ts'
 import { compact } from '../../../core/reply.ts'
 import { type Corpus, isEmpty, loadCorpus, notSearchedText } from '../../../documents/readable.ts'
 import { TimeoutError } from '../../../runtime/timeout.ts'
+import { ownSentence } from '../../../sentences/readers/subcommands.ts'
+import { aboutOf, asksAboutUse, isTalkAmongPeople, namesTeam } from '../../../sentences/sources/about.ts'
+import { ASKING, commandOffer } from '../../../sentences/sources/command.ts'
+import { isSearchable } from '../../../sentences/sources/document-fit.ts'
+import { helpOffer } from '../../../sentences/sources/help.ts'
+import {
+  entriesOffer,
+  isLibraryQuestion,
+  isLookUp,
+  lookUpOffer,
+  writtenOffer,
+} from '../../../sentences/sources/library.ts'
+import type { About, SourceOffer } from '../../../sentences/sources/offer.ts'
 import { isStoreDown } from '../../../store/errors.ts'
 import { missingOf } from '../../../values/take-values.ts'
 import { type Candidate, findSubcommand } from '../../declarations/command.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
-import type { About, SourceOffer } from '../../declarations/offer.ts'
 import { callsOutagePlanned } from '../left-over.ts'
-import { ownSentence } from '../readers/subcommands.ts'
-import { aboutOf, asksAboutUse, isTalkAmongPeople, namesTeam } from '../topic/about.ts'
-import { ASKING, commandOffer } from './command.ts'
-import { documentsOffer, isSearchable, modelOffer } from './documents.ts'
-import { helpOffer } from './help.ts'
-import { entriesOffer, isLibraryQuestion, isLookUp, lookUpOffer, writtenOffer } from './library.ts'
+import { documentsOffer, modelOffer } from './documents.ts'
 
 export interface Reading extends Candidate {
   /** It's no guess: an answer to a question back, a paste, a labelled line or a plain form. */

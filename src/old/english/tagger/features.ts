@@ -2,10 +2,10 @@
 
 import { MENTION } from '../../../format/mentions.ts'
 import { cacheRecent } from '../../../runtime/recent.ts'
+import { LINK } from '../../../sentences/analyse.ts'
 import { EDGE, hashOf, kindOf, mix } from '../../../sentences/models/tokens.ts'
 import { matchesOf } from '../../../values/scan/patterns.ts'
 import { scan } from '../../../values/scan/scan.ts'
-import { LINK } from '../analyse.ts'
 
 export interface Token {
   readonly from: number

@@ -3,6 +3,7 @@
 import { sloCall, withArguments } from '../../../core/call.ts'
 import type { Message } from '../../../core/read/message.ts'
 import type { ListedItem } from '../../../core/thread.ts'
+import { pointedDocument } from '../../../sentences/pointed-document.ts'
 import { type Pointer, pointerIn } from '../../../values/pointer.ts'
 import { ORDINALS } from '../../../values/review/line-name.ts'
 import { isStop, words } from '../../../values/scan/words.ts'
@@ -23,7 +24,6 @@ import { requestCall } from '../review/requests.ts'
 import { tagMessage } from '../review/tag.ts'
 import { LIKELY, partsOf } from '../tagger/parts.ts'
 import { isComparing } from '../topic/subject.ts'
-import { pointedDocument } from './document.ts'
 import { isBareWhy, questionAbout } from './unlogged.ts'
 
 /** A list may be longer than the three outages that a pointer counts to. */

@@ -5,7 +5,9 @@
 import { type Call, type Choice, homeCall, isSeveral, type Raw, withArguments } from '../../../core/call.ts'
 import type { Message } from '../../../core/read/message.ts'
 import { Refusal } from '../../../core/refusal.ts'
+import { withoutGuess } from '../../../sentences/last-sum.ts'
 import { matchCall } from '../../../sentences/sums/match-call.ts'
+import { matchWhole } from '../../../sentences/templates/template.ts'
 import { words } from '../../../values/scan/words.ts'
 import { typedTarget } from '../../../values/values.ts'
 import { type Candidate, findSubcommand } from '../../declarations/command.ts'
@@ -15,8 +17,6 @@ import type { Thread } from '../../declarations/thread.ts'
 import type { Intent } from '../intent.ts'
 import { agreesThatItFails } from '../plain-forms/failing-answer.ts'
 import { windowText } from '../slo/save.ts'
-import { matchWhole } from '../templates/template.ts'
-import { withoutGuess } from '../topic/question.ts'
 
 /** A button's label, "the second one", or only words of one button: "no, a different one". */
 function findPickedChoice({ text, asks, agrees, values }: Message, choices: readonly Choice[]): Choice | undefined {

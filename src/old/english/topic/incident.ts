@@ -1,6 +1,7 @@
 // Which incident of the thread's review a message points at.
 
 import type { Message } from '../../../core/read/message.ts'
+import { LONGEST_SENTENCE } from '../../../sentences/analyse.ts'
 import { pointerIn } from '../../../values/pointer.ts'
 import { localOf } from '../../../values/time.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
@@ -13,7 +14,6 @@ import {
   type ReviewedIncident,
   unloggedIncidents,
 } from '../../features/review/reading.ts'
-import { LONGEST_SENTENCE } from '../analyse.ts'
 import { isSameSlo } from './subject.ts'
 
 const HOURS: Readonly<Record<string, readonly [from: number, to: number]>> = {

@@ -2,6 +2,8 @@
 
 import type { Call } from '../../../core/call.ts'
 import type { Message } from '../../../core/read/message.ts'
+import { LONGEST_SENTENCE } from '../../../sentences/analyse.ts'
+import { CORRECTS } from '../../../sentences/cues.ts'
 import { ADDS, TROUBLE } from '../../../values/outage/roles.ts'
 import { findName } from '../../../values/slo-names.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
@@ -9,7 +11,6 @@ import type { Outage } from '../../declarations/outage.ts'
 import { isOnLedger, type Thread } from '../../declarations/thread.ts'
 import { hasOutage } from '../../features/review/reading.ts'
 import { areApart } from '../../values/outage/known.ts'
-import { LONGEST_SENTENCE } from '../analyse.ts'
 import type { Intent } from '../intent.ts'
 
 /** Proposes the call that `read` finds in a sentence. A longer message is a story. */
@@ -53,14 +54,6 @@ export const hasOwnTarget = ({ names }: Message, { question }: Thread): boolean 
 
 export const ENDED =
   /\b(?:back(?! down)|recovered|resolved|restored|fixed|ended|all clear|(?:outage|incident) over|(?:is|'s|are|'re|was|came|theservice) (?:up|over(?! budget| by| the)|healthy|stable|online)|(?:up|works|working|green|fine|good|ok|okay|online|running|reachable|available) (?:again|since)|(?:end|close) (?:the|it|that|theservice))\b/i
-export const CORRECTS =
-  /\b(?:no|nope|nah|sorry|soz|oops|actually|in (?:fact|truth|reality)|wait|hang on|scratch|correct(?:ion)?|wrong|typo|my (?:bad|mistake)|to be exact|meant?|make (?:that|it)|change|edit|update|amend|adjust|fix|set|mark|should (?:be|have)|not|instead|turns out|more like|closer to)\b/i
-export const ANOTHER =
-  /\b(?:another|again|plus|also|add|more(?! like)|extra|additional|further|on top|second (?:one|outage|incident)|and then)\b/i
-
-/** Without one of these a message doesn't ask for the budget, however little else fits. */
-export const OF_BUDGET =
-  /\b(?:budgets?|sl[oa]s?|targets?|left|leaves? us|remain\w*|(?:head)?room|runway|spare|margin|allowance|breach\w*|bl[eo]wn?|burn\w*|spen[dt]|downtime|minutes|uptime|availability|cost|damage|afford|red|green|stand|doing|looking|status|numbers|(?:we|still) (?:over|under|within|inside|ok|good|fine|safe)|how bad|theservice)\b/i
 
 /** If a thread's first incident is told in a named zone, so is a later "it ended at 14:55". */
 export const inZoneOf = ([first]: readonly Outage[], { subject = { incidents: [], told: [] } }: Thread): Thread =>

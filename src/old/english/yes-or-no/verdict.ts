@@ -2,12 +2,12 @@
 
 import { type Call, withArguments } from '../../../core/call.ts'
 import type { Message } from '../../../core/read/message.ts'
+import { type Claim, claimAsked, releaseAsked } from '../../../sentences/yes-or-no/question.ts'
 import type { Candidate } from '../../declarations/command.ts'
 import type { Reply } from '../../declarations/reply.ts'
 import { dependsOnPastText } from '../../features/review/reading.ts'
 import { isUntracked } from '../../features/slo/ledger.ts'
 import { dependsText } from '../../features/slo/pending/text.ts'
-import { type Claim, claimAsked, releaseAsked } from './question.ts'
 
 /** The fields of an answer that settle a question. */
 interface Figures {

@@ -2,13 +2,12 @@
 
 import type { Call } from '../../../core/call.ts'
 import { unlessRefused } from '../../../core/refusal.ts'
-import { withoutNames } from '../../../values/outage/extent.ts'
+import { leavesShareOpen, withoutNames } from '../../../values/outage/extent.ts'
 import { readOutages } from '../../../values/outage/options.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import type { Context } from '../../declarations/context.ts'
 import { assumptionsOf, type Outage } from '../../declarations/outage.ts'
 import type { Thread } from '../../declarations/thread.ts'
-import { leavesShareOpen } from './extent.ts'
 
 /** Whether two outages have the same time and share. One that is running grows by the second. */
 export const isSameOutage = (a: Outage, b: Outage): boolean =>

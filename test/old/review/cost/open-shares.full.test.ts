@@ -1,8 +1,7 @@
 // An outage is only a full one if somebody said so. Until then its cost is an upper bound in every view.
 
 import { describe, expect, test } from 'vitest'
-import { leavesShareOpen } from '../../../../src/old/values/outage/extent.ts'
-import { saysAllFailed } from '../../../../src/values/outage/extent.ts'
+import { leavesShareOpen, saysAllFailed } from '../../../../src/values/outage/extent.ts'
 import { played } from '../../support/chat.ts'
 
 const SAVED = '/slo set shop 99.9 30d'

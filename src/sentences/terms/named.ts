@@ -1,0 +1,102 @@
+// Checks on a message that names a term: which name is meant, and whether the library answers it.
+
+import type { ReaderContext } from '../../core/context.ts'
+import type { Message } from '../../core/read/message.ts'
+import { answerCall } from '../../core/replies/calls.ts'
+import type { NameInText } from '../../core/services/library.ts'
+import type { Candidate } from '../../core/typed/candidate.ts'
+import { findAnswer, isSpecific, toldIn } from '../../terms/answer.ts'
+import { isFraming } from '../../terms/asked-name.ts'
+import type { Library } from '../../terms/library.ts'
+import { parseQuestion } from '../../terms/question.ts'
+import { findSystemAnswer } from '../../terms/system-answer.ts'
+import { chooseWording } from '../../terms/wording.ts'
+import { isStop, words } from '../../values/scan/words.ts'
+import { asksWhatToDo } from '../readers/guesses.ts'
+import { CLEARLY_TERM, isOwnState, isWithTime, TALK } from '../rules/weak-guess.ts'
+import { isLookUp } from '../sources/library.ts'
+
+const LIKELY = 0.5
+/** The score from which a passage goes before the definition. */
+export const GOOD_PASSAGE = 1.5
+
+const ARTICLES = ['a', 'an', 'the']
+/** "The failover" and "our cache" are one particular thing. */
+const PARTICULAR = ['the', 'this', 'that', 'our', 'my']
+
+/** Whether the name is only the end of a longer one, as in "a Kinesis partition". */
+export function endsLongerName({ from, isEveryday }: NameInText, text: string, library: Library): boolean {
+  const [article = '', before = ''] = [words(text)[from - 2], words(text)[from - 1]]
+  if (before === '' || isStop(before)) return false
+  return (
+    ARTICLES.includes(article) ||
+    (isEveryday &&
+      library
+        .answers()
+        .productsIn(text)
+        .some((product) => product.toLowerCase() === before))
+  )
+}
+
+/** Whether the name only begins the thing that is asked for, as in "what is a quorum queue?". */
+export function beginsLongerName({ from, to }: NameInText, text: string, { search }: Library): boolean {
+  const said = words(text)
+  const [last = '', more] = said.slice(to)
+  const isAskedFor = ARTICLES.includes(said[from - 1] ?? '') && parseQuestion(text).aspect === 'definition'
+  return isAskedFor && !more && last !== '' && !isStop(last) && !isFraming(last) && search.knows(last)
+}
+
+export const isParticular = ({ from }: NameInText, text: string): boolean =>
+  PARTICULAR.includes(words(text)[from - 1] ?? '')
+
+/** Whoever doesn't know what "our RPO" means wants the term, and not the team's figure. */
+const LACKS_MEANING =
+  /(?:n['’]?t know|\bno (?:idea|clue)|\bnot sure) what (?:(?:that|those|they|these|either)(?: \w+){0,2} (?:is|are)|(?:\w+ ){1,3}means?)\b/i
+
+/** "What are we giving up with sharding?" and "what was a saga again?" have the words of the team's own state, and ask in general. */
+export function asksInGeneral(message: Message, name: NameInText): boolean {
+  const { unquotedText: text, speech } = message
+  const said = words(text)
+  if (LACKS_MEANING.test(text)) return true
+  if (isWithTime(text) || !said.some((word) => ['what', 'whats', 'how'].includes(word))) return false
+  if (asksWhatToDo(message)) return true
+  // "How is our async replication set up?", "what load balancer do we use?"
+  const isTheirs =
+    said
+      .slice(0, name.from)
+      .slice(-2)
+      .some((word) => ['our', 'my'].includes(word)) || said.indexOf('we') > name.from
+  const isOfTeam = said.some((word) => ['we', 'my', 'our'].includes(word))
+  return !isTheirs && !isParticular(name, text) && speech.term > (isOfTeam ? CLEARLY_TERM : LIKELY)
+}
+
+export const isAnswered = (text: string, { context }: ReaderContext): boolean => {
+  const inquiry = { question: parseQuestion(text), told: toldIn(context) }
+  if (findSystemAnswer(inquiry, context.library)[0]) return true
+  const wording = chooseWording(inquiry, context.library.look(text), context.library)
+  return !wording || wording.passages.length > 0 || wording.topic !== undefined
+}
+
+export const AUXILIARIES = words('is are does do should will would did')
+
+export const OF_MEANING = ['definition', 'simpler', 'more']
+
+/** The definition of split brain doesn't say whether a product that the library has never heard of can have one. */
+export const isOnUnknownProduct = (text: string, library: Library): boolean =>
+  library.answers().unknownNamesIn(text).length > 0 && !OF_MEANING.includes(parseQuestion(text).aspect ?? '')
+
+/** "Give me an example for an API" names no term, and the thread's own has a passage for it. */
+export function followUpOn({ unquotedText: text, speech }: Message, { context }: ReaderContext): Candidate | undefined {
+  const question = parseQuestion(text)
+  if (!context.thread.term || !question.asks || speech.talk > TALK.overNumbers || isOwnState(text)) return undefined
+  const { best } = findAnswer({ question, told: toldIn(context) }, context.library)
+  const isAsked = best?.by === 'thread' && best.score >= 0 && best.evidence.section && isSpecific(best, question)
+  return isAsked ? { call: answerCall({ query: text }) } : undefined
+}
+
+export function isRefused({ call, ask }: Candidate, { unquotedText }: Message, readerContext: ReaderContext): boolean {
+  if (ask) return false
+  return isLookUp(call)
+    ? !isAnswered(call.raw.query ?? call.raw.term ?? unquotedText, readerContext)
+    : call.form === 'unsure' || call.form.startsWith('no-')
+}

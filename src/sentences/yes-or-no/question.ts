@@ -1,0 +1,184 @@
+// Tells what a yes would mean to a question. "Did we meet it?" and "did we breach it?" get the same figures and opposite answers, so
+// wording that leaves any doubt gets the figures alone.
+
+import { type Message, NAME } from '../../core/read/message.ts'
+import { mayNameService, withoutValues } from '../../values/outage/vocabulary.ts'
+import { scan } from '../../values/scan/scan.ts'
+import { isStop, words } from '../../values/scan/words.ts'
+
+/** The SLO is met or missed, a credit is due, or the budget lasts at its pace or runs out. */
+export type Claim = 'met' | 'missed' | 'credit' | 'lasts' | 'runs out'
+
+const CLAUSE_END = /[,.;:?!–—]| - |\bif\b/i
+const AUXILIARIES = words('is are am was were do does did have has can could will would')
+const FILLERS = words(
+  'the our my its their a an still any some error already then so and but just monthly whole entire us be been of',
+)
+const NAMES_OF_SLO = words('slo sla target objective goal')
+/** With one of these, the question is turned around, or is about something else than the balance that the answer has. */
+const SPOILERS =
+  words(`not no never or without avoid avoided prevent prevented stop stopped save saved from close near nearly almost
+  risk danger track likely by than twice before alone ever again always every need tell know show check you how what whether`)
+
+/** Beside its phrase, a question may only have these. Any other word may turn it around, as in "did we fail to meet it?". */
+const NEUTRAL = [
+  ...AUXILIARIES,
+  ...words(`we i they it its their that this there slo budget value uptime availability downtime down outage outages incident
+  incidents service customer customers stay stayed remain able going now right currently far yet really actually overall
+  each at in on for to per over against as all period more another maintenance rate pace`),
+]
+/** What follows one of these gives the facts. */
+const FACTS_FOLLOW = words('with after given despite using when')
+
+const pairs = (firsts: string, seconds: string): string[] =>
+  words(firsts).flatMap((first) => words(seconds).map((second) => `${first} ${second}`))
+
+/** `slo` stands for a target too, `period` for a day or a period, `value` for any other number, and `end` for the end of the question. */
+const PHRASES: readonly (readonly [Claim, readonly string[]])[] = [
+  [
+    'met',
+    [
+      ...pairs('meet met meeting make made hit keep kept hold reach achieve promise offer guarantee above give', 'slo'),
+      ...pairs('within inside in fit', 'slo budget'),
+      ...pairs('meet met make made within', 'it'),
+      ...pairs('we that it this value period downtime outage', 'ok okay fine good safe acceptable enough'),
+      ...pairs('slo', 'met allow achievable realistic possible feasible doable'),
+      ...['under budget', 'budget left', 'have budget', 'enough for', 'afford', 'survive', 'we do slo', 'fit end'],
+    ],
+  ],
+  [
+    'missed',
+    [
+      ...pairs(
+        'breach breached breaching violate violated miss missed break broke broken blow blown bust',
+        'slo budget it period end',
+      ),
+      ...pairs('over out outside exceed exceeded exhaust exhausted', 'budget'),
+      ...pairs('slo budget', 'breach breached blown missed gone'),
+      ...['out slo', 'outside slo', 'below slo', 'we over end'],
+    ],
+  ],
+  ['credit', pairs('owe owed get due', 'credit credits refund')],
+  ['lasts', ['last end', 'budget last']],
+  ['runs out', ['run out']],
+]
+
+/** The words of each clause that opens like a yes-or-no question, up to its condition. */
+function questionsIn({ unquotedText: text, targets }: Message): string[][] {
+  const masked = scan(text).reduceRight((rest, { kind, from, to, text: said }) => {
+    // "Another one" gives no length.
+    if (words(said).at(-1) === 'one' || said === 'another') return rest
+    const isTarget = kind === 'nines' || targets.some((target) => target.text === said)
+    const mask = isTarget ? 'slo' : kind === 'period' || kind === 'day' ? 'period' : 'value'
+    return `${rest.slice(0, from)} ${mask} ${rest.slice(to)}`
+  }, text)
+  return masked
+    .split(CLAUSE_END)
+    .map((clause) => (words(clause)[0] === 'still' && masked.includes(`${clause}?`) ? `are we ${clause}` : clause))
+    .map((clause) => words(clause).filter((word) => !FILLERS.includes(word)))
+    .filter(([first = '']) => AUXILIARIES.includes(first))
+    .map((clause) => clause.map((word) => (NAMES_OF_SLO.includes(word) ? 'slo' : word)))
+}
+
+/** "Ok" agrees too, but may only acknowledge an answer. */
+export const saysYes = ({ agrees, text }: Message): boolean =>
+  agrees === true && /^y/i.test(text) && words(text).length <= 2
+
+export const asksYesOrNo = (message: Message): boolean => questionsIn(message).length > 0
+
+/** Whether the question asks nothing but what its phrases say. */
+function isPlain(question: readonly string[], phrases: readonly string[], { name = '', mood }: Message): boolean {
+  const factsAt = question.findIndex((word) => FACTS_FOLLOW.includes(word))
+  const asked = factsAt < 0 ? question : question.slice(0, factsAt)
+  const has = (list: string): boolean => words(list).some((word) => asked.includes(word))
+  // Being above a target is good for uptime, and bad for downtime.
+  if (has('above below hit reach') && has('budget downtime down outage value')) return false
+  // The balance says nothing of a further outage of unknown length, or of the rest of the window.
+  const looksAhead = has('another more afford survive will going') && !has('last run that it')
+  if ((looksAhead || has('another')) && !question.includes('value') && mood !== 'hypothetical') return false
+  const known = [...NEUTRAL, ...words(`${name} ${phrases.join(' ')}`)]
+  // A word after a number says what was counted, as in "3 nodes".
+  return asked.every((word, at) => known.includes(word) || (asked[at - 1] === 'value' && word.endsWith('s')))
+}
+
+/** Undefined unless the message has exactly one yes-or-no question, with one meaning. */
+export function claimAsked(message: Message): Claim | undefined {
+  const [question, other] = questionsIn(message)
+  if (!question || other || question.some((word) => SPOILERS.includes(word))) return undefined
+  // "Is half the budget left?" asks about an amount.
+  const said = ` ${question.join(' ')} end `
+  if (said.includes(' value budget ')) return undefined
+  const isSaid = (phrase: string): boolean => said.includes(` ${phrase} `)
+  const [found, rival] = PHRASES.filter(([, phrases]) => phrases.some(isSaid))
+  if (!found || rival) return undefined
+  const [claim, phrases] = found
+  return isPlain(question, phrases.filter(isSaid), message) ? claim : undefined
+}
+
+const SHIPS = words('deploy ship release push launch go deploying shipping releasing')
+const HOLDS = words('freeze frozen hold stop pause block blocked halt delay postpone')
+const OPENERS = [...AUXILIARIES, ...words('should shall may must ok okay safe good clear')]
+const BEFORE_VERB = [...OPENERS, ...NEUTRAL, ...words('need allowed keep enough deploys releases')]
+
+/** What a yes would mean to a question about releases. Undefined if a word beside its verb may turn it around. */
+export function releaseAsked({ unquotedText, names }: Message): 'deploy' | 'freeze' | undefined {
+  const known = [...BEFORE_VERB, ...words(names.join(' '))]
+  for (const clause of unquotedText.split(CLAUSE_END)) {
+    // In "a release freeze", it's the freeze that is asked about.
+    const said = words(clause).filter(
+      (word, at, all) =>
+        !FILLERS.includes(word) && !(['release', 'deploy', 'code'].includes(word) && all[at + 1] === 'freeze'),
+    )
+    const verb = said.find((word) => !known.includes(word)) ?? ''
+    if (!OPENERS.includes(said[0] ?? '')) continue
+    // As in "stop the freeze" and "push it back".
+    if (said.slice(said.indexOf(verb) + 1).some((word) => HOLDS.includes(word) || word === 'back')) return undefined
+    if (HOLDS.includes(verb) && said.some((word) => ['we', 'i', 'are'].includes(word))) return 'freeze'
+    // In "is the deploy risky?", it's a noun.
+    if (SHIPS.includes(verb) && ['we', 'i', 'to', 'keep'].includes(said[said.indexOf(verb) - 1] ?? '')) return 'deploy'
+  }
+  return undefined
+}
+
+const mayBeName = (word = ''): boolean => word !== '' && mayNameService(word) && !isStop(word) && !/\d/.test(word)
+const isReleaseVerb = (word: string): boolean => word === 'freeze' || (word !== 'go' && SHIPS.includes(word))
+
+/** The rare words that stand as a release verb's subject, or as its object without an article. */
+function possibleServices({ masked }: Message): string[] {
+  return masked.split(CLAUSE_END).flatMap((clause) => {
+    if (!words(clause).some(isReleaseVerb)) return []
+    const said = words(withoutValues(clause))
+    const at = said.findIndex(isReleaseVerb)
+    const subject = OPENERS.includes(said[at - 2] ?? '') ? said[at - 1] : undefined
+    const object = said.slice(at + 1).find((word) => !['to', NAME, 'and'].includes(word))
+    return [subject ?? '', object ?? '', said[said.indexOf('service') - 1] ?? ''].filter(mayBeName)
+  })
+}
+
+const EXCEPTS = words('except excluding besides apart everything')
+
+/** In "everything except checkout", the name isn't what is to be deployed. */
+function namesException({ masked }: Message): boolean {
+  const [before = '', after] = masked.split(NAME)
+  return after !== undefined && words(before).some((word) => EXCEPTS.includes(word))
+}
+
+/** Whether a question about releases may mean a service that it has no SLO's name for. A reply mustn't claim to cover that. */
+export const mayNameOtherService = (message: Message): boolean =>
+  possibleServices(message).length > 0 || namesException(message)
+
+const HOW_OR_WHEN = words('anyway anyways regardless asap soon early late ahead forward live afterwards everywhere')
+const SHIPPED = words('code changes fixes hotfixes updates patches migrations deployments stuff something main master')
+const AFTER_SERVICE = words('deploy ship release service now today tonight tomorrow yet again to on at this before')
+
+/** The service without an SLO that a question about releases plainly names, as it was typed. */
+export function otherServiceAsked(message: Message): string | undefined {
+  const [word] = possibleServices(message)
+  if (!word || word.endsWith('ly') || HOW_OR_WHEN.includes(word) || SHIPPED.includes(word)) return undefined
+  const typed = message.masked.match(/[\p{L}\d_-]+/gu) ?? []
+  const at = typed.findLastIndex((each) => words(each)[0] === word)
+  const next = typed[at + 1]?.toLowerCase()
+  // "To staging" is a place, and "risky changes" a kind.
+  const standsAlone = typed[at - 1] !== 'to' && (next === undefined || AFTER_SERVICE.includes(next))
+  return standsAlone ? typed[at] : undefined
+}

@@ -1,0 +1,25 @@
+// Finds a run of days or periods in a sentence.
+
+import type { TextRange } from '../core/read/values.ts'
+import { MONTHS } from './day.ts'
+import { findMentions } from './mentions.ts'
+import { AND, splitSpan, UNTIL } from './span.ts'
+
+/** The first run of days or periods in a sentence, as `splitSpan` takes it. */
+export function spanIn(text: string): (TextRange & { readonly period: string }) | undefined {
+  const found = findMentions(text).filter(({ kind }) => kind === 'date' || kind === 'period')
+  for (const [at, { from, to: valueEnd, value }] of found.entries()) {
+    // The scanner only sees the first month of "Oct-Dec".
+    const [hyphenated = ''] = /^[-–]\p{L}{3,9}/u.exec(text.slice(valueEnd)) ?? []
+    let to =
+      valueEnd +
+      (MONTHS.some((month) => month.toLowerCase() === hyphenated.slice(1, 4).toLowerCase()) ? hyphenated.length : 0)
+    for (const next of found.slice(at + 1)) {
+      if (![...UNTIL, ...AND].includes(text.slice(to, next.from).trim().toLowerCase())) break
+      to = next.to
+    }
+    const between = text.slice(0, from).toLowerCase().endsWith('between ') ? 'between ' : ''
+    if (to > valueEnd || splitSpan(value?.text ?? '')) return { from, to, period: between + text.slice(from, to) }
+  }
+  return undefined
+}
