@@ -28,3 +28,6 @@ export function linesThatFit(lines: readonly string[], room: number): string[] {
     return used <= room
   })
 }
+
+export const withTitle = (title: string, lines: readonly string[]): string[] =>
+  lines.length > 0 ? [title, ...lines] : []

@@ -1,5 +1,6 @@
 // The context: what a command may use besides its arguments.
 
+import type { Edit } from '../store/record.ts'
 import type { OpenStore } from '../store/store.ts'
 import type { Asker } from './asker.ts'
 import type { Call } from './call.ts'
@@ -47,6 +48,8 @@ export interface Context extends Services {
   readonly commands: readonly Command<Context>[]
   /** Undefined if this workspace has no language model. */
   readonly model?: Model | undefined
+  /** Sees each change to the record before it's saved, and resolves to the edits to save. It rejects to stop the change. */
+  readonly screen?: ((change: ScreenedChange) => Promise<readonly Edit[]>) | undefined
   /** Tells what any channel of the workspace is like. Undefined if the platform can't. */
   readonly channels?: ChannelSource | undefined
   /** Whether the operator lets members override the gate. */
@@ -73,6 +76,14 @@ export interface Context extends Services {
   form(title: string, about: string, fields: readonly Field[], call: Call, reopen?: Call): Reply['blocks'][number]
   /** Parses a typed command. Undefined if the line isn't one. Throws a Refusal if it can't be read, or can be read in two ways. */
   readTyped(line: string, clock: Clock, prefix: string): Candidate | undefined
+}
+
+export interface ScreenedChange {
+  readonly edits: readonly Edit[]
+  /** What it would do, to follow "Should I". */
+  readonly summary: string
+  /** Its command would have asked this first. */
+  readonly question?: string | undefined
 }
 
 export interface TextFile {

@@ -259,6 +259,10 @@ export function revisionReceipt(change: Change, turn: Turn): Reply | Promise<Rep
 
 export const edit = subcommand({
   about: "Correct an incident, logged or not, or set its review's title or zone",
+  assistant: {
+    kind: 'edit',
+    usage: 'N [start=] [end=] [detected=] [share=] [severity=] [lead=] [planned=] [title=] [move=SLO]',
+  },
   changes: true,
   options: OPTIONS,
   fields: ['incident', 'when', 'share', 'planned', 'note'],
@@ -333,6 +337,7 @@ async function findRunning(name: string | undefined, call: Call, turn: Turn): Pr
 
 export const end = subcommand({
   about: 'End an incident that is running',
+  assistant: { kind: 'edit', usage: 'NAME [when=]' },
   changes: true,
   options: {
     name: optional(sloName, 'Which SLO'),

@@ -35,6 +35,7 @@ const named = (incidents: readonly Incident[], turn: Turn): string =>
 
 export const exclude = subcommand({
   about: 'Stop counting an outage',
+  assistant: { kind: 'edit', usage: 'N reason=' },
   hidden: 'askable',
   changes: true,
   options: { incident: INCIDENT, reason: optional(reasonKind, 'Why'), name: NAME },
@@ -65,6 +66,7 @@ export const exclude = subcommand({
 
 export const include = subcommand({
   about: 'Count it again',
+  assistant: { kind: 'edit' },
   hidden: 'askable',
   changes: true,
   options: { incident: INCIDENT, name: NAME },

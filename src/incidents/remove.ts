@@ -37,6 +37,7 @@ const droppedLines = ({ lines }: SeenReview, reader: Reader): Edit[] =>
 
 export const remove = subcommand({
   about: 'Remove an incident, logged or not',
+  assistant: { kind: 'edit', usage: 'N' },
   changes: true,
   options: {
     ...WHICH,
@@ -120,6 +121,7 @@ async function movedAlong(kept: Incident, gone: readonly Incident[], reader: Rea
 
 export const join = subcommand({
   about: "Make a review's incidents the phases of one",
+  assistant: { kind: 'edit' },
   hidden: 'askable',
   changes: true,
   options: { ...WHICH, incident: { ...WHICH.incident, about: 'Their numbers, such as "3, 4"' } },

@@ -1,6 +1,7 @@
 // All commands, in the order in which help lists them. The compiler checks known-names.ts against them.
 
 import { z } from 'zod'
+import { modelWords } from '../assistant/model-words.ts'
 import { availability } from '../budgets/availability/command.ts'
 import { budget } from '../budgets/budget/command.ts'
 import { calc } from '../budgets/calculators/command.ts'
@@ -23,7 +24,6 @@ import { inReview, several, undoAll } from './features/help/several.ts'
 import { sloWithReviews } from './features/slo-command/command.ts'
 import { documentsAnswer, searchSubcommands } from './features/slo-command/lookup.ts'
 import { withTraits } from './kept-traits.ts'
-import { modelWords } from './replies/model-words.ts'
 
 /** /nines has subcommands of other features too. `privacy` deletes all of a person's data, so it's where somebody who never plays the quiz would look. */
 const home = command({

@@ -50,6 +50,7 @@ const POST_TIMEOUT_MS = 1800
 
 export const now = subcommand({
   about: 'Posts a question here now, for everybody',
+  assistant: { kind: 'ask' },
   changes: true,
   options: {
     topic: optional({ ...focus, name: 'topic' }, 'A topic or a term (any by default)'),

@@ -63,7 +63,7 @@ function replacedSettings(old: DailySchedule | undefined, wanted?: ScheduleInput
 
 /** A subcommand that changes the schedule. The question before the change and the change itself come from the same plan, so they agree. */
 export function scheduleSubcommand<const O extends Options>(
-  declared: { about: string; options: O; example: string; hidden?: 'askable' | 'plumbing' },
+  declared: Pick<Subcommand, 'about' | 'hidden' | 'assistant'> & { options: O; example: string },
   act: ScheduleAction,
   plan: Plan<O>,
 ): Subcommand<O> {
@@ -158,7 +158,12 @@ async function withValues(
 }
 
 export const daily = scheduleSubcommand(
-  { about: 'Posts one question a day in this channel, at the time you choose', options: OPTIONS, example: EXAMPLE },
+  {
+    about: 'Posts one question a day in this channel, at the time you choose',
+    assistant: { kind: 'ask', usage: '09:00 [days=] [topics=]' },
+    options: OPTIONS,
+    example: EXAMPLE,
+  },
   'set',
   // It ends a pause, but not one that's still ahead.
   (args, old, context) =>
@@ -183,7 +188,11 @@ function changeNamed(
   return withValues(args, old?.pause?.reason ? { ...old, pause: undefined } : old, context)
 }
 const CHANGE = { about: 'Changes the daily question here, and keeps what you leave out', example: '/quiz time 10:00' }
-export const change = scheduleSubcommand({ ...CHANGE, hidden: 'askable', options: CHANGES }, 'set', changeNamed)
+export const change = scheduleSubcommand(
+  { ...CHANGE, hidden: 'askable', assistant: { kind: 'ask' }, options: CHANGES },
+  'set',
+  changeNamed,
+)
 /** "Change the quiz time" names no value, so the time is asked for. */
 export const move = scheduleSubcommand(
   {
@@ -216,6 +225,7 @@ export const leaveOut = scheduleSubcommand(
 export const level = scheduleSubcommand(
   {
     about: 'Makes the questions in this channel easier or harder',
+    assistant: { kind: 'ask', usage: 'easier/harder' },
     options: {
       level: needed(
         {
@@ -235,6 +245,7 @@ export const level = scheduleSubcommand(
 
 export const show = subcommand({
   about: 'Shows when the next daily questions come',
+  assistant: { kind: 'read' },
   options: {},
   example: '/quiz show',
   async run(_, context) {
@@ -269,6 +280,7 @@ function pastPause(from: Temporal.PlainDate, until: Temporal.PlainDate, today: T
 export const pause = scheduleSubcommand(
   {
     about: 'Pauses the daily question until you resume it, until a date, or between two dates',
+    assistant: { kind: 'ask', usage: '[until=] [during=]' },
     options: {
       until: optional(date, 'The day to start again, such as 2027-01-07'),
       during: optional(period, 'The first and last day without a question, such as 23 Dec to 2 Jan, or next week'),
@@ -296,7 +308,12 @@ export const pause = scheduleSubcommand(
 )
 
 export const resume = scheduleSubcommand(
-  { about: 'Resumes the daily question after a pause', options: {}, example: '/quiz resume' },
+  {
+    about: 'Resumes the daily question after a pause',
+    assistant: { kind: 'ask' },
+    options: {},
+    example: '/quiz resume',
+  },
   'resume',
   (_, old) => old && { ...old, pause: undefined },
 )
@@ -361,6 +378,7 @@ const skipping = {
 export const skip = subcommand({
   ...skipping,
   about: 'Skips the next daily question, or that of one day',
+  assistant: { kind: 'ask' },
   options: { day: optional(typedDay, 'The day without a question, such as 1 Jan') },
 })
 
@@ -373,6 +391,7 @@ export const omit = subcommand({
 
 export const off = subcommand({
   about: 'Stops the daily question here, and keeps the scores',
+  assistant: { kind: 'ask' },
   changes: true,
   options: {},
   example: '/quiz off',

@@ -53,6 +53,7 @@ const MOST_DUE_SHOWN = 10
 
 export const board = subcommand({
   about: 'Who has the most right answers here this week, this month or ever',
+  assistant: { kind: 'show' },
   options: { span: otherwise(span, 'week', 'week, month or all') },
   example: '/quiz board month',
   async run({ span: over }, context): Promise<Reply<z.infer<typeof boardAnswer>>> {

@@ -152,12 +152,27 @@ async function keepWaiting(edits: readonly Edit[], terms: Terms, reader: Reader)
   return approveCall(heading.change)
 }
 
-/** Throws a Refusal unless the asker may make these edits. A guest's edits that need a member are kept for one's Yes. */
-async function check(edits: readonly Edit[], terms: Terms, reader: Reader): Promise<void> {
+/** Throws a Refusal unless these edits may be made where the asker is. */
+async function checkAllowed(edits: readonly Edit[], reader: Reader): Promise<void> {
   const { asker } = reader.context
   if (asker.readOnly) throw new Refusal('not-yours', asker.readOnly)
   if (edits.length === 0) throw new Refusal('changed-since', "That's how it is already, so I've changed nothing.")
   checkPlace(edits, reader, await loadSurroundings(edits, reader))
+}
+
+/** The draft's edits, completed, and as the context's screen lets them pass. */
+async function screened(draft: Draft, reader: Reader, question?: string): Promise<readonly Edit[]> {
+  const edits = await tidied(draft.edits, reader)
+  const { screen } = reader.context
+  if (!screen) return edits
+  await checkAllowed(edits, reader)
+  return screen({ ...draft, edits, question })
+}
+
+/** Throws a Refusal unless the asker may make these edits. A guest's edits that need a member are kept for one's Yes. */
+async function check(edits: readonly Edit[], terms: Terms, reader: Reader): Promise<void> {
+  const { asker } = reader.context
+  await checkAllowed(edits, reader)
   if (!edits.some((edit) => needsMember(edit, reader)) || !(await isGuest(asker))) return
   if (terms.approves) throw new Refusal('not-yours', 'Only a member of this workspace can agree to that.')
   const question = `${await nameOf(asker)} wants to ${terms.summary}. That needs a member's Yes, so I haven't changed anything yet.`
@@ -185,24 +200,28 @@ async function commit(edits: readonly Edit[], terms: Terms, reader: Reader, ifCh
 }
 
 /** Throws a Refusal if the asker may not make the change, or if somebody else has changed one of its rows since it was read. */
-export const saveChange = async ({ edits, ...terms }: Draft, reader: Reader): Promise<Change> =>
+export const saveChange = async (draft: Draft, reader: Reader): Promise<Change> =>
   commit(
-    await tidied(edits, reader),
-    terms,
+    await screened(draft, reader),
+    draft,
     reader,
     "Somebody has just changed that, so I haven't. Check it, and try again.",
   )
 
 /** Returns the Refusal that asks before the change is made. Its Yes makes exactly that change, or none if its rows have changed since. */
 export async function askFirst(
-  { edits: given, ...terms }: Draft,
+  draft: Draft,
   reader: Reader,
-  question = `Should I ${terms.summary}?`,
+  question = `Should I ${draft.summary}?`,
 ): Promise<Refusal> {
-  const edits = await tidied(given, reader)
-  await check(edits, terms, reader)
-  return confirmation(question, await keepWaiting(edits, terms, reader))
+  const edits = await screened(draft, reader, question)
+  await check(edits, draft, reader)
+  return confirmation(question, await keepWaiting(edits, draft, reader))
 }
+
+/** Keeps a change that a screen has stopped, and resolves to the call that makes it. That call checks who may. */
+export const keepForYes = async (draft: Draft, reader: Reader): Promise<Call> =>
+  keepWaiting(await tidied(draft.edits, reader), draft, reader)
 
 const expired = (): Refusal => new Refusal('unknown-button', 'This button has expired. Ask again to get a new one.')
 

@@ -16,7 +16,7 @@ import { isCalled, readableBy } from '../values/slo-names.ts'
 import { type Filter, type RecordQueries, recordQueries } from './queries.ts'
 import { startOf } from './size.ts'
 
-export type ReadContext = Pick<Context, 'asker' | 'store' | 'thread' | 'prometheus' | 'channels'> & {
+export type ReadContext = Pick<Context, 'asker' | 'store' | 'thread' | 'prometheus' | 'channels' | 'screen'> & {
   readonly zones: Pick<Context['zones'], 'get'>
 }
 

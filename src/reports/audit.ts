@@ -99,6 +99,7 @@ function emptyText({ slos, viewer }: Reader): string {
 
 export const audit = subcommand({
   about: 'Who changed what, and why',
+  assistant: { kind: 'show' },
   hidden: 'askable',
   options: {
     name: optional(sloName, 'Which SLO'),

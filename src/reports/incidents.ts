@@ -112,6 +112,7 @@ const PERIODS = { 'This month': 'this month', 'Last 30 days': '30d', 'This year'
 
 export const incidents = subcommand({
   about: 'How many incidents, the times to detect and repair, and the worst',
+  assistant: { kind: 'read', usage: '[period=] [about=] [teams=all]' },
   options: LIST_OPTIONS,
   example: '/slo incidents this month',
   async run(args, context, raw): Promise<Reply> {

@@ -76,6 +76,7 @@ async function scheduleBlocks(
 
 export const monthly = subcommand({
   about: "Post last month's report here on the 1st of every month, or stop that",
+  assistant: { kind: 'ask', usage: 'on/off' },
   hidden: 'askable',
   changes: true,
   options: { turn: optional({ ...oneOf('switch', ['on', 'off']), example: EXAMPLE }, 'Leave it out to see how it is') },

@@ -146,6 +146,7 @@ async function requestFor(scope: Scope, given: string, reader: Reader<Context>):
 
 export const report = subcommand({
   about: 'A month, a quarter or a year on one page: budgets, incidents, times, causes and overdue actions',
+  assistant: { kind: 'read', usage: 'PERIOD' },
   options: {
     name: optional(sloName, 'Which SLO. All by default'),
     period: optional(

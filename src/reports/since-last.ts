@@ -28,6 +28,7 @@ function leadText(last: Incident, days: number, now: Ms): string {
 
 export const sinceLast = subcommand({
   about: 'Days since the last incident',
+  assistant: { kind: 'read' },
   hidden: 'askable',
   options: { name: optional(sloName, 'Which SLO') },
   async run(args, context): Promise<Reply<z.infer<typeof sinceLastAnswer>>> {

@@ -73,6 +73,7 @@ export const weeklyPost: WeeklyPost = {
   kind: 'slo-weekly',
   subject: 'your error budgets',
   about: 'A weekly post on the SLOs of this channel: set, show, pause or end it',
+  assistant: { kind: 'ask', usage: 'mon 09:00 or off' },
   example: '/slo weekly mon 09:00 Europe/Berlin',
   rhythm: WEEKLY,
   takeOver: '/slo weekly resume',

@@ -162,6 +162,7 @@ const OPTIONS = { name: optional(sloName, 'Which SLO') }
 
 export const deploy = subcommand({
   about: 'Whether the budgets allow a deploy, by your policy',
+  assistant: { kind: 'read' },
   options: OPTIONS,
   example: EXAMPLE,
   run: ({ name }, context) => verdictReply('deploy', name, context),
@@ -169,6 +170,7 @@ export const deploy = subcommand({
 
 export const freeze = subcommand({
   about: 'Whether the budgets call for a freeze, by your policy',
+  assistant: { kind: 'read' },
   hidden: 'askable',
   options: OPTIONS,
   run: ({ name }, context) => verdictReply('freeze', name, context),

@@ -105,6 +105,7 @@ const OPTIONS = {
 
 export const override = subcommand({
   about: 'Open the deploy gate for a while',
+  assistant: { kind: 'edit', usage: 'NAME length= reason=' },
   hidden: 'askable',
   changes: true,
   options: OPTIONS,

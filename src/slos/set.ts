@@ -180,6 +180,7 @@ function setSummary({ name, ...slo }: SloRow, raw: Raw): string {
 
 export const set = subcommand({
   about: 'Save an SLO for this channel',
+  assistant: { kind: 'edit', usage: 'NAME [target=] [window=] [hours=] [shared=]' },
   changes: true,
   options: OPTIONS,
   example: SET_EXAMPLE,
@@ -203,6 +204,7 @@ export const set = subcommand({
 
 export const rename = subcommand({
   about: 'Rename an SLO',
+  assistant: { kind: 'edit', usage: 'NAME TO' },
   hidden: 'askable',
   changes: true,
   options: {
@@ -241,6 +243,7 @@ async function openActionsText(slo: SloRow, reader: Reader): Promise<string> {
 
 export const forget = subcommand({
   about: 'Forget an SLO',
+  assistant: { kind: 'edit' },
   changes: true,
   options: { name: optional(sloName, 'Which SLO') },
   example: '/slo forget checkout',

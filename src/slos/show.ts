@@ -134,6 +134,7 @@ function overviewReply(all: readonly Shown[], asked: Asked, turn: Turn): Reply {
 
 export const show = subcommand({
   about: "What's left of a budget, or of all, and the uptime",
+  assistant: { kind: 'read', usage: '[name=] [period=]' },
   options: {
     name: optional(sloName, 'Which SLO'),
     period: optional(periodKind, 'Another window, such as October or "1 Nov to 10 Dec"'),

@@ -70,6 +70,7 @@ export const concept = command({
     show: subcommand({
       timeless: true,
       about: 'A term, up to four with "vs" between, or a symptom. Lists the topics by default',
+      assistant: { kind: 'read', usage: 'TERM' },
       options: {
         term: { ...optional(term, 'A term, "a vs b", or what you are seeing'), none: 'topics' },
         part: otherwise(

@@ -111,6 +111,7 @@ export const termSubcommands = {
 
   'term-save': subcommand({
     about: "Saves a team's term",
+    assistant: { kind: 'ask', usage: 'name= meaning=' },
     hidden: 'askable',
     changes: true,
     options: { name: nameOption, meaning: meaningOption },
@@ -153,6 +154,7 @@ export const termSubcommands = {
 
   'term-remove': subcommand({
     about: "Removes a team's term",
+    assistant: { kind: 'ask', usage: 'name=' },
     hidden: 'askable',
     changes: true,
     options: { name: nameOption },

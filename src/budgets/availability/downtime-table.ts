@@ -80,6 +80,7 @@ const answer = z.strictObject({
 
 export const allowance = calculation({
   about: 'How much downtime an SLO allows per hour, day, week, month, quarter and year',
+  assistant: { kind: 'read', usage: '99.95' },
   explains: 'nines',
   example: '/availability 99.95',
   options: {

@@ -22,6 +22,7 @@ const EXAMPLE = '/budget 99.9 30d 47m'
 
 export const left = calculation({
   about: "What's left of an error budget after outages or failed requests",
+  assistant: { kind: 'read', usage: '99.9 30d 47m' },
   explains: 'error-budget',
   example: EXAMPLE,
   options: {

@@ -47,7 +47,8 @@ export type CalculationSubcommand<O extends Options = Options> = Subcommand<O> &
   readonly answers: readonly z.ZodType<Answer>[]
 }
 
-export interface CalculationSpec<O extends Options, A> extends Pick<Subcommand, 'about' | 'hidden' | 'lacks'> {
+export interface CalculationSpec<O extends Options, A>
+  extends Pick<Subcommand, 'about' | 'hidden' | 'lacks' | 'assistant'> {
   readonly explains: string
   readonly options: O
   run(args: Args<O>, context: Context, raw: Raw): Result<A> | Promise<Result<A>>
@@ -58,6 +59,7 @@ export function calculation<const O extends Options, S extends z.ZodType<Answer>
 ): CalculationSubcommand<O> {
   const { answers, run, ...rest } = declared
   const made = subcommand({
+    assistant: { kind: 'read' },
     ...rest,
     async run(args, context, raw) {
       try {

@@ -98,7 +98,7 @@ export function maySee(viewer: Viewer, thing: Thing): Sight {
   if ('outage' in thing) return sightOfOutage(viewer, thing.outage)
   if ('document' in thing)
     return allIf(mayRead(viewer, thing.document) || (thing.document.isPublished === 1 && isInternal(viewer)))
-  if ('decisionsOf' in thing) return isAtHome(viewer, thing.decisionsOf) ? 'review' : 'figures'
+  if ('decisionsOf' in thing) return isAtHome(viewer, thing.decisionsOf) && !viewer.isModel ? 'review' : 'figures'
   return isAtHome(viewer, thing.watchesOf) && viewer.readers === 'company' ? 'review' : 'figures'
 }
 

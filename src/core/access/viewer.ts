@@ -23,6 +23,8 @@ export interface Standing {
   readonly isRestricted: (person?: string) => Promise<boolean>
   /** No adapter sets this. See `readingShared`. */
   readonly sharing?: Sharing | undefined
+  /** No adapter sets this either. See `asModel`. */
+  readonly isModel?: true
 }
 
 export interface Viewer extends Audience {
@@ -31,6 +33,8 @@ export interface Viewer extends Audience {
   /** Who can read the answer. Guests of its channel count as the company's. */
   readonly readers: 'company' | 'other-companies' | 'unknown'
   readonly mayWrite: boolean
+  /** The answer goes to a language model. */
+  readonly isModel?: true
 }
 
 /** What is known without asking the platform. */
@@ -45,6 +49,7 @@ export function viewerOf(asker: Standing): Viewer {
     role: isOutsider ? 'outsider' : 'unknown',
     readers: isOutsider ? 'other-companies' : 'unknown',
     mayWrite: !readOnly,
+    ...(asker.isModel && { isModel: true }),
   }
 }
 
@@ -73,6 +78,9 @@ export async function loadViewer(asker: Standing, ...parts: readonly ('role' | '
 export async function asAnyReader<A extends Standing>(asker: A): Promise<A> {
   return asker.isOutsider || !(await hasOtherCompany(asker)) ? asker : { ...asker, isOutsider: true }
 }
+
+/** The asker of a reply that a language model gets, which never learns who has made a decision, or why. */
+export const asModel = <A extends Standing>(asker: A): A => ({ ...asker, isModel: true })
 
 /** The asker of a reply that only they get. */
 export const asSoleReader = <A extends Standing>(asker: A): A => ({ ...asker, hasOutsiders: async () => false })

@@ -34,6 +34,10 @@ export interface Subcommand<C, O extends Options<C> = Options<C>> {
   readonly hidden?: 'askable' | 'fixed' | 'plumbing'
   /** It writes something that others see. A sentence that asks a question is never read as this subcommand. */
   readonly changes?: true
+  /** The assistant may only use a subcommand that has this. */
+  readonly assistant?: ForAssistant
+  /** With a language model, it waits for that, and so has no time limit of its own. */
+  readonly asksModel?: true
   /** It reads the files that come with its call. Any other subcommand's reply says that they weren't read. */
   readonly readsFiles?: true
   /** Numbers in a sentence don't count against this subcommand, although it has no options for them. */
@@ -48,6 +52,18 @@ export interface Subcommand<C, O extends Options<C> = Options<C>> {
   /** What the call would delete or replace. A button asks again if that has changed since it was shown. */
   overwrites?(raw: Raw, context: C): Promise<Overwrite | undefined>
   call(raw: Raw, context: C): Promise<Reply>
+}
+
+export interface ForAssistant {
+  /**
+   * - `read`: the language model gets its reply.
+   * - `show`: people get its reply, and the model only learns that.
+   * - `edit`: all that it changes goes through record/change.ts, so it can be tried without being saved.
+   * - `ask`: it changes something else, and only runs after a Yes.
+   */
+  readonly kind: 'read' | 'show' | 'edit' | 'ask'
+  /** Its commonest values, for the model's list of commands. */
+  readonly usage?: string
 }
 
 export interface Command<C> {

@@ -26,6 +26,7 @@ export interface WeeklyPost<S extends Store = Store, C = Context> extends Schedu
   readonly subject: string
   /** Describes the subcommand in help and menus. */
   readonly about: string
+  readonly assistant?: Subcommand['assistant']
   readonly example: string
   /** Only people who manage the workspace may change the schedule. */
   readonly managersOnly?: true
@@ -61,6 +62,7 @@ export function weeklySubcommand(post: WeeklyPost): Subcommand<{ when: Option<st
   const words: ValueKind<string> = { name: 'schedule', expects: 'a day and a time', example, rest: true, read: String }
   return subcommand({
     about,
+    ...(post.assistant && { assistant: post.assistant }),
     changes: true,
     options: {
       when: optional(words, 'A day, a time and a zone, such as "mon 09:00 Europe/Berlin", "pause", "resume" or "off"'),

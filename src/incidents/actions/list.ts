@@ -120,6 +120,7 @@ async function replyFor(
 
 export const listActions = subcommand({
   about: 'Who owns which action, and when it is due',
+  assistant: { kind: 'read', usage: '[owner=] [teams=all]' },
   options: OPTIONS,
   example: '/slo actions csv',
   async run(asked, context, raw): Promise<Reply<ActionsAnswer>> {

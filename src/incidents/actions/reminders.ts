@@ -69,6 +69,7 @@ export function mutedReceipt(change: Change, turn: Turn): Reply<RemindersAnswer>
 
 export const reminders = subcommand({
   about: 'Turn the reminders of actions in this channel on or off',
+  assistant: { kind: 'edit' },
   hidden: 'askable',
   changes: true,
   options: { turn: optional(oneOf('switch', ['on', 'off']), 'Leave it out to see how it is') },

@@ -84,6 +84,7 @@ export function trackerReceipt(change: Change, turn: Turn): Reply<TrackerAnswer>
 
 export const tracker = subcommand({
   about: 'Where your tickets go, so that each action gets a link that opens one',
+  assistant: { kind: 'edit' },
   hidden: 'askable',
   changes: true,
   options: {

@@ -54,6 +54,10 @@ export async function changeLines(lines: readonly [Line, ...Line[]], change: Lin
 
 export const line = subcommand({
   about: "Reword, move, split or drop a line of a review, or set an action's owner, day, ticket or state",
+  assistant: {
+    kind: 'edit',
+    usage: 'incident=N line="action 2" [to=done/open/drop] [owner=] [due=] [ticket=] [text=]',
+  },
   changes: true,
   options: {
     line: needed(freeText, 'Such as "action 2", "cause", 14:22, or words that it has', 'Which line do you mean?'),

@@ -94,6 +94,10 @@ function alreadyThere(lines: readonly Line[]): Reply<LinesAnswer> {
 
 export const note = subcommand({
   about: "Add a cause, an action, a lesson or a timeline to an incident's review",
+  assistant: {
+    kind: 'edit',
+    usage: 'incident=N kind=cause/fix/action/lesson/timeline text="…" [owner=] [due=] [ticket=]',
+  },
   changes: true,
   options: {
     text: needed(prose, 'Such as "cause: the disk filled up" or "14:22 rollback started"', 'What should I add?'),

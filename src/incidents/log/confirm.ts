@@ -72,6 +72,7 @@ export function loggingDraft(incidents: readonly Incident[], args: LogArgs, turn
 
 export const confirm = subcommand({
   about: 'Log or confirm an outage',
+  assistant: { kind: 'edit', usage: 'N' },
   hidden: 'askable',
   changes: true,
   options: { incident: optional(incidentNumber, '"last", its number or its day'), share: LOG_OPTIONS.share },

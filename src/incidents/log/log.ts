@@ -126,6 +126,10 @@ async function logThread(args: LogArgs, raw: Raw, turn: Turn): Promise<Reply> {
 
 export const log = subcommand({
   about: "Log an incident. Without a time, the outage of this thread's review",
+  assistant: {
+    kind: 'edit',
+    usage: 'NAME when="2026-11-16 14:02-14:49" or "since 14:40" [share=] [planned=yes] [severity=] [lead=]',
+  },
   changes: true,
   options: LOG_OPTIONS,
   example: '/slo log checkout 14:02-14:49 30% database failover',

@@ -165,6 +165,7 @@ async function incidentsMeant(asked: Asked, call: Call, turn: Turn): Promise<rea
 
 export const measure = subcommand({
   about: "A number of this thread's incident, logged or not",
+  assistant: { kind: 'read' },
   hidden: 'askable',
   options: OPTIONS,
   async run(asked, context, raw): Promise<Reply> {

@@ -171,6 +171,7 @@ async function deployText(budget: Budget, { slo, turn }: Subject): Promise<strin
 
 export const whatIf = subcommand({
   about: 'The budget with one more outage, if an incident had gone differently, or the SLO were another',
+  assistant: { kind: 'read' },
   hidden: 'askable',
   options: OPTIONS,
   async run(asked, context, raw): Promise<Reply> {

@@ -98,6 +98,7 @@ export async function partReply(part: TextPart, view: View<Turn>): Promise<Reply
 
 export const review = subcommand({
   about: "An incident's review: its card, summary, timeline, actions, what's missing, a text for customers",
+  assistant: { kind: 'read', usage: '[part=] incident=N' },
   options: { part: optional(oneOf('part', PARTS), 'What to show'), ...WHICH },
   example: '/slo review summary',
   async run({ part = 'card', ...which }, context, raw): Promise<Reply> {

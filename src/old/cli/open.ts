@@ -1,5 +1,6 @@
 // Wires up the bot that keeps the record, with its store, model, watches and reminders.
 
+import { areReadable } from '../../assistant/documents/citations.ts'
 import { type OpenedBot, type OpenOptions, openFiles, type Settings } from '../../cli/edition.ts'
 import * as base from '../../cli/parts.ts'
 import { threadKey } from '../../core/run/thread.ts'
@@ -11,7 +12,6 @@ import { parseThread } from '../bot/thread/row.ts'
 import { commands } from '../commands.ts'
 import type { Services } from '../declarations/context.ts'
 import { isReview } from '../declarations/thread.ts'
-import { areReadable } from '../features/documents/citations.ts'
 import { weeklySlos } from '../features/slo/weekly.ts'
 import {
   askAboutUnconfirmed,

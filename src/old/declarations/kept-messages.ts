@@ -1,10 +1,10 @@
 // Loads the messages of a thread that are kept for the language model, and says under which key.
 
+import type { MessagesKey } from '../../assistant/thread/queries.ts'
 import { maskSecrets } from '../../format/secrets.ts'
 import { unlessSlow } from '../../store/attempt.ts'
 import type { KeptMessage } from '../../store/schema.ts'
 import { turnSources } from '../../store/turn-reads.ts'
-import type { MessagesKey } from '../store/messages.ts'
 import type { Context } from './context.ts'
 
 const STORE_TIMEOUT_MS = 1800

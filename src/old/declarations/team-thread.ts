@@ -1,6 +1,5 @@
 // Tells a team's thread from other conversations, and whether its talk has got ahead of its record.
 
-import { hash } from 'node:crypto'
 import { asAnyReader } from '../../core/access/viewer.ts'
 import type { ThreadMessage } from '../../core/platform/history.ts'
 import type { Context } from './context.ts'
@@ -35,27 +34,6 @@ export async function hasNewTalk(context: InThread): Promise<boolean> {
 export function withTalkUnsettled(reply: Reply, { thread }: InThread): Reply {
   if (!thread.settledAt && !thread.caughtUp) return reply
   return { ...reply, thread: { ...reply.thread, settledAt: 0, caughtUp: 0 } }
-}
-
-const RESTS_ON_TALK = 'Rests on the thread: '
-
-function digestUntil(until: number, talk: readonly ThreadMessage[]): string {
-  const words = talk.flatMap(({ at, text, forwarded }) => (at <= until ? [at, text, forwarded] : []))
-  return hash('sha256', JSON.stringify(words), 'base64url').slice(0, 12)
-}
-
-/** Ties a model's words to the messages that it had read, since it may have repeated any of them. */
-export function tiedToTalk(words: string, talk: readonly ThreadMessage[]): string {
-  const until = Math.max(0, ...talk.map(({ at }) => at))
-  return until > 0 ? `${RESTS_ON_TALK}${until} ${digestUntil(until, talk)}\n${words}` : words
-}
-
-/** The words of a kept reply, unless a message behind them has been edited or deleted, or can't be read now. */
-export function ifTalkUnchanged(reply: string, talk: readonly ThreadMessage[]): string {
-  if (!reply.startsWith(RESTS_ON_TALK)) return reply
-  const [marker = '', ...words] = reply.slice(RESTS_ON_TALK.length).split('\n')
-  const [until, digest] = marker.split(' ')
-  return digest === digestUntil(Number(until), talk) ? words.join('\n') : '(An answer from messages that have changed.)'
 }
 
 /** For a model's words that rest on another thread. Nothing here would notice if one of its messages were deleted. */

@@ -1,54 +1,20 @@
 // Loads what was said in a thread for the language model: the messages to Nines, its replies and posts, and what people said to each other.
 
-import type { OwnMessage, ThreadMessage } from '../../core/platform/history.ts'
+import {
+  asPost,
+  type Conversation,
+  type ConversationMessage,
+  OF_SERIES,
+  withoutSecrets,
+} from '../../assistant/thread/conversation.ts'
+import { postsToShow } from '../../assistant/thread/own-posts.ts'
+import { ifTalkUnchanged } from '../../assistant/thread/ties.ts'
+import type { ThreadMessage } from '../../core/platform/history.ts'
 import { compact } from '../../core/reply.ts'
 import { mention } from '../../format/mentions.ts'
-import { maskSecrets } from '../../format/secrets.ts'
 import { hasSeries, markedAsSeries } from '../../prometheus/series.ts'
 import type { Context } from '../declarations/context.ts'
 import { ifStillShared, keptMessages, MOST_KEPT } from '../declarations/kept-messages.ts'
-import { ifTalkUnchanged } from '../declarations/team-thread.ts'
-import { isDraft, postsToShow } from './own-posts.ts'
-
-export interface ConversationMessage extends ThreadMessage {
-  readonly isToNines?: true
-  /** What Nines answered. */
-  readonly reply?: string
-  /** Nines has posted `reply` by itself, so there's no `text`. */
-  readonly post?: 'draft' | 'other'
-  /** `reply` may hold label values from Prometheus. */
-  readonly hasSeries?: boolean
-  /** The message that is being answered replies to this one. */
-  readonly isRepliedTo?: true
-}
-
-export interface Conversation {
-  /** The messages, oldest first, without the one that is being answered. */
-  readonly messages: readonly ConversationMessage[]
-  /** `all` if the messages include what people said to each other, or else the reason why some of that is missing. */
-  readonly others: 'all' | 'off' | 'part' | 'slow' | 'refused'
-  /** Older messages to Nines weren't loaded. */
-  readonly isCut: boolean
-}
-
-const OF_SERIES = "(An answer from Prometheus' labels, which is left out.)"
-
-/** Every request is masked as a whole, but by then a long message may have been cut in the middle of a secret. */
-const withoutSecrets = ({ text, forwarded, ...message }: ThreadMessage): ThreadMessage => ({
-  ...message,
-  text: maskSecrets(text),
-  forwarded: forwarded && maskSecrets(forwarded),
-})
-
-const asPost = (own: OwnMessage, { asker }: Context): ConversationMessage => ({
-  author: 'Nines',
-  text: '',
-  reply: maskSecrets(own.text),
-  at: own.at,
-  hasSeries: hasSeries(own.text),
-  post: isDraft(own) ? 'draft' : 'other',
-  ...(own === asker.repliedToOwn && { isRepliedTo: true }),
-})
 
 /**
  * Loads a thread's messages from the store and the platform. Throws if the store fails, but a platform that fails only

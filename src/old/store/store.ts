@@ -1,5 +1,6 @@
 // The store with the queries of the half that keeps the record.
 
+import { storedMessages } from '../../assistant/thread/queries.ts'
 import { storedDocuments } from '../../documents/queries.ts'
 import { storedReports } from '../../help/queries.ts'
 import { withQuizQueries } from '../../quiz/store.ts'
@@ -14,7 +15,6 @@ import { storedBreakdowns } from './breakdowns.ts'
 import { withTraces } from './card-inputs.ts'
 import { storedDecisions } from './decisions.ts'
 import { storedImports } from './imports.ts'
-import { storedMessages } from './messages.ts'
 import { storedOutages } from './outages.ts'
 import { storedPastReadings } from './past-readings.ts'
 import { CARD_RETENTION_MS, storedReviewCards } from './review-cards.ts'

@@ -2,10 +2,10 @@
 
 import { describe, expect, onTestFinished, test } from 'vitest'
 import type { ModelConfig } from '../../../src/assistant/config.ts'
+import { MARKS } from '../../../src/assistant/model-words.ts'
 import { readEnvironment } from '../../../src/cli/config.ts'
 import { commands } from '../../../src/old/commands.ts'
 import { openModel } from '../../../src/old/llm/model.ts'
-import { MARKS } from '../../../src/old/replies/model-words.ts'
 import type { Seen } from '../../adapters/contract.ts'
 import { BOT as DISCORD_BOT, user } from '../../adapters/discord/world.ts'
 import { BOT as SLACK_BOT } from '../../adapters/slack/web-api.ts'

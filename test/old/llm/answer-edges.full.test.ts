@@ -2,11 +2,11 @@
 
 import { afterAll, describe, expect, test } from 'vitest'
 import { estimateLinesTokens } from '../../../src/assistant/size.ts'
+import { textWithin } from '../../../src/assistant/thread/text.ts'
 import { unnamedReply } from '../../../src/core/replies/plain-text.ts'
 import { type Block, person } from '../../../src/core/reply.ts'
 import { mention } from '../../../src/format/mentions.ts'
 import type { Asker } from '../../../src/old/declarations/asker.ts'
-import { textWithin } from '../../../src/old/llm/write/thread-text.ts'
 import { serveDrafts } from '../drafts/drafting.ts'
 import { FRIDAY, openChat } from '../support/chat.ts'
 import { calls, openModelBot, wrote } from '../support/model.ts'

@@ -1,6 +1,6 @@
 // Runs the checks on a text, as if a model had written it from the given material.
 
-import { checkRound } from '../../../src/old/llm/write/check.ts'
+import { checkRound } from '../../../src/assistant/check/check.ts'
 
 export const BERLIN = { zone: 'Europe/Berlin', day: '2026-11-17' }
 
@@ -25,7 +25,7 @@ export function checked(
   const quoted = documents === undefined ? undefined : [{ title: 'Drain a queue', text: documents }]
   const evidence = { facts: `${firstHand}\n${replies}`, firstHand, documents: quoted, typed, today: BERLIN.day }
   return checkRound(
-    { calls: [], text, note: '', entries: [] },
+    { text, note: '' },
     { ...evidence, measured: values && { values, texts: [] } },
     BERLIN,
     longest,

@@ -3,8 +3,8 @@
 import { describe, expect, test } from 'vitest'
 import { render as renderDiscord } from '../../../adapters/discord/render.ts'
 import { render as renderSlack } from '../../../adapters/slack/render.ts'
+import { marked } from '../../../src/assistant/model-words.ts'
 import { markdownReply } from '../../../src/core/replies/markdown.ts'
-import { marked } from '../../../src/old/replies/model-words.ts'
 import { checked } from './checked.ts'
 
 const fenced = (code: string): string => `\`\`\`\n${code}\n\`\`\``

@@ -2,9 +2,9 @@
 
 import { afterAll, describe, expect, test } from 'vitest'
 import type { ModelConfig } from '../../../src/assistant/config.ts'
+import { isForCustomers } from '../../../src/assistant/drafts/readers.ts'
 import { readEnvironment } from '../../../src/cli/config.ts'
 import { adviseOnContext } from '../../../src/old/cli/model-doctor.ts'
-import { isForCustomers } from '../../../src/old/features/review/views/draft-calls.ts'
 import { fieldsText } from '../../../src/old/llm/write/results.ts'
 import { openChat } from '../support/chat.ts'
 import { calls, openModelBot, type Script, serveModel, wrote } from '../support/model.ts'

@@ -2,9 +2,9 @@
 
 import { fromMarkdown } from 'mdast-util-from-markdown'
 import { expect, test } from 'vitest'
+import { marked } from '../../../src/assistant/model-words.ts'
 import { markdownReply } from '../../../src/core/replies/markdown.ts'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
-import { marked } from '../../../src/old/replies/model-words.ts'
 import { withinEffort } from '../../support/effort.ts'
 import { checked as checkedAgainst } from './checked.ts'
 

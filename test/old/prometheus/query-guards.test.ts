@@ -2,9 +2,9 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
+import { printTable, readRange } from '../../../src/assistant/metrics/table.ts'
 import type { Indicator } from '../../../src/core/services/prometheus.ts'
 import { hasMention, mention } from '../../../src/format/mentions.ts'
-import { printTable, readRange } from '../../../src/old/llm/write/metric-table.ts'
 import { costOf, parseQuery } from '../../../src/prometheus/query-cost.ts'
 import { confine, scopesOf, scopeText, selectorsIn } from '../../../src/prometheus/scope.ts'
 import { labelText } from '../../../src/prometheus/series.ts'

@@ -8,7 +8,7 @@ import { stateOfAlert } from '../../../values/alert.ts'
 import { isIdentified, namesAndLinks, readAlert, searchableText } from '../../../values/alert-names.ts'
 import type { Candidate } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
-import { writerOf } from '../../replies/model-words.ts'
+import { writerOf } from '../../replies/writer.ts'
 
 /** With a model, Nines searches by itself, and only the request that answers gets the alert. */
 export function searchFor(text: string, words: string, mayShow: boolean, context: Context): Call {

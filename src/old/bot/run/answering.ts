@@ -1,5 +1,6 @@
 // Decides when the language model adds an answer in its own words to a message's calls, and which of their replies that answer replaces.
 
+import { MODEL_FAILED } from '../../../assistant/model-words.ts'
 import { type Call, partsOf, sloCall } from '../../../core/call.ts'
 import { isCalculation } from '../../../core/command.ts'
 import { NOT_PERSONAL } from '../../../core/outcome.ts'
@@ -12,7 +13,7 @@ import type { Context } from '../../declarations/context.ts'
 import { mayReadBreakdown } from '../../declarations/model.ts'
 import type { Reply } from '../../declarations/reply.ts'
 import { isTeamThread, loadTalk, opensConversation } from '../../declarations/team-thread.ts'
-import { MODEL_FAILED, writerOf } from '../../replies/model-words.ts'
+import { writerOf } from '../../replies/writer.ts'
 import { isForMemberAlone } from '../deliver/outsiders.ts'
 import { addParts, type TurnResult } from '../turn/turn.ts'
 

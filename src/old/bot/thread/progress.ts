@@ -1,5 +1,6 @@
 // Saves what an input has done to its thread: at its end, and before a call that may take minutes, so that the thread can go on meanwhile.
 
+import { tiedToTalk } from '../../../assistant/thread/ties.ts'
 import { isMember } from '../../../core/access/checks.ts'
 import type { Input } from '../../../core/input.ts'
 import { NOT_PERSONAL, type Outcome } from '../../../core/outcome.ts'
@@ -13,7 +14,7 @@ import { hasTrait } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
 import { messagesKey, tiedToSharing } from '../../declarations/kept-messages.ts'
 import type { Result } from '../../declarations/model.ts'
-import { loadTalk, tiedToTalk } from '../../declarations/team-thread.ts'
+import { loadTalk } from '../../declarations/team-thread.ts'
 import type { Thread } from '../../declarations/thread.ts'
 import type { Store } from '../../store/store.ts'
 import type { Progress } from '../turn/turn.ts'

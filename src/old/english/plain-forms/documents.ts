@@ -3,7 +3,7 @@
 import { homeCall, sloCall } from '../../../core/call.ts'
 import { hasSubject } from '../../../documents/query.ts'
 import { isReview } from '../../declarations/thread.ts'
-import { writerOf } from '../../replies/model-words.ts'
+import { writerOf } from '../../replies/writer.ts'
 import { LOGGED, type PlainForm } from './form.ts'
 
 const DOCUMENTS = '(documents|docs|runbooks|postmortems)'

@@ -16,7 +16,7 @@ import type { SourceOffer } from '../../../sentences/sources/offer.ts'
 import type { Context } from '../../declarations/context.ts'
 import { isReview } from '../../declarations/thread.ts'
 import { cacheSearch, isIncident, type Match, searchInThread } from '../../features/slo-command/lookup.ts'
-import { writerOf } from '../../replies/model-words.ts'
+import { writerOf } from '../../replies/writer.ts'
 
 const [CAUSE = ''] = termsOf('cause')
 

@@ -1,5 +1,6 @@
 // Ask the model: passes a question that the library can't answer on to /slo ask, and shows the answer only to the asker.
 
+import { writingIsOff } from '../../../assistant/model-words.ts'
 import { sloCall } from '../../../core/call.ts'
 import { needed } from '../../../core/option.ts'
 import { ranked, withParts } from '../../../core/parts.ts'
@@ -8,7 +9,7 @@ import type { ConceptReply } from '../../../terms/answer-types.ts'
 import { LONGEST_QUESTION } from '../../../terms/ask-model.ts'
 import { plainText } from '../../../values/literals.ts'
 import { subcommand } from '../../declarations/subcommand.ts'
-import { writerOf, writingIsOff } from '../../replies/model-words.ts'
+import { writerOf } from '../../replies/writer.ts'
 
 export const askModel = subcommand({
   about: 'Asks the language model about a term that the library lacks',

@@ -1,32 +1,25 @@
 // Shows what a language model has drafted: as a file or a text, with its mark, its buttons and its JSON.
 
+import { citationButtons, citationsToJson, sourcesText, withVersions } from '../../../assistant/documents/citations.ts'
+import { withBareNames } from '../../../assistant/drafts/bare-names.ts'
+import { BLOG, CUSTOMERS, isForCustomers, MANAGERS, POSTMORTEM, wantsStory } from '../../../assistant/drafts/readers.ts'
+import { type ModelWords, marked, repeatCall, uncheckedText, wordsToKeep } from '../../../assistant/model-words.ts'
 import type { Answer } from '../../../core/answer.ts'
 import { printJson, sloCall } from '../../../core/call.ts'
 import { note, ranked, withParts } from '../../../core/parts.ts'
-import { namesOf } from '../../../core/people.ts'
 import { markdownReply } from '../../../core/replies/markdown.ts'
 import { plainBlock } from '../../../core/replies/plain-text.ts'
 import { type Block, type Button, buttons, compact, heading, text } from '../../../core/reply.ts'
-import { mentionsIn, replaceMentions } from '../../../format/mentions.ts'
 import { listText } from '../../../format/text.ts'
 import type { Context } from '../../declarations/context.ts'
 import type { Written } from '../../declarations/model.ts'
 import type { Reply } from '../../declarations/reply.ts'
 import type { LastDraft } from '../../declarations/thread.ts'
-import { type ModelWords, marked, repeatCall, uncheckedText, wordsToKeep } from '../../replies/model-words.ts'
-import { citationButtons, citationsToJson, sourcesText, withVersions } from '../documents/citations.ts'
 import { costsOfReview, knownCosts } from '../review/cost/cost.ts'
 import { NO_OUTAGE, pointerTo, type Which } from '../review/record/find.ts'
 import type { Review } from '../review/record/review.ts'
 import { threadAfter } from '../review/record/thread.ts'
-import {
-  CUSTOMERS,
-  callWithoutModel,
-  draftButton,
-  isForCustomers,
-  MANAGERS,
-  POSTMORTEM,
-} from '../review/views/draft-calls.ts'
+import { callWithoutModel, draftButton } from '../review/views/draft-calls.ts'
 import { postmortemGraph } from '../review/views/graph.ts'
 import { loadPostmortem } from '../review/views/postmortem.ts'
 import { documentText, fileName } from '../review/views/postmortem-parts.ts'
@@ -37,12 +30,6 @@ import { withExpiryNote } from '../review/wording/expiry-note.ts'
 import { numbersText } from '../review/wording/what-happened.ts'
 import { shorterWish } from './wishes.ts'
 
-const BLOG = 'blog'
-
-/** A reader outside the company who expects the whole story, and no status notice. */
-export const wantsStory = (name: string): boolean =>
-  isForCustomers(name) && [BLOG, POSTMORTEM].some((word) => name.toLowerCase().includes(word))
-
 /** The file also says that a model drafted it, because people pass the file on without the chat message. */
 const FILE_MARK = "Drafted by a language model from the team's review."
 
@@ -52,18 +39,6 @@ const unconfirmedText = ({ waiting }: Review): string =>
 
 /** Whether only the asker should see the draft. A text for customers stays private until the asker shares it. */
 export const isPrivateFor = (name: string, { asker }: Context): boolean => isForCustomers(name) && !asker.direct
-
-/**
- * Replaces the mentions in a draft with bare names, which no platform treats as a mention. This has to happen before
- * the text is escaped.
- */
-async function withBareNames(blocks: readonly Block[], { asker }: Context): Promise<Block[]> {
-  const whole = JSON.stringify(blocks)
-  const names = await namesOf(asker, mentionsIn(whole))
-  const named = (words: string): string =>
-    replaceMentions(words, (id) => names.get(id)?.replace(/^@+/, '') ?? 'somebody')
-  return JSON.parse(whole, (_, value: unknown) => (typeof value === 'string' ? named(value) : value))
-}
 
 /** A draft as it's shown. Its JSON answer is that of the text without a model, plus the draft. */
 interface Shown extends Pick<ModelWords, 'title' | 'text' | 'file'> {

@@ -2,6 +2,7 @@
 //
 // The translator never sees the channel's outages, so it can't name one.
 
+import { isForCustomers, MANAGERS, POSTMORTEM } from '../../../assistant/drafts/readers.ts'
 import { placeOf } from '../../../core/asker.ts'
 import { type Call, type Choice, withArguments } from '../../../core/call.ts'
 import { isAtTopLevel } from '../../../core/platform/history.ts'
@@ -19,7 +20,6 @@ import { loadTalk, opensConversation } from '../../declarations/team-thread.ts'
 import { referredKey } from '../review/record/channel.ts'
 import { hasOwnReview, NO_OUTAGE, RECENT_DAYS } from '../review/record/find.ts'
 import { incidentMatcher } from '../review/search/incident-index.ts'
-import { isForCustomers, MANAGERS, POSTMORTEM } from '../review/views/draft-calls.ts'
 import { loadSlos } from '../slo/command-context.ts'
 import { listIncidents } from '../slo/incidents/list.ts'
 import { isReviewable, latestFirst, onePerReview, optionsToFind, REPORTED, titleOf } from '../slo/incidents/record.ts'

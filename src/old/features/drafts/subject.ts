@@ -1,12 +1,12 @@
 // Tells the words that say what a draft is about from those that only order it.
 
+import { isForCustomers } from '../../../assistant/drafts/readers.ts'
 import type { Call } from '../../../core/call.ts'
 import { compact } from '../../../core/reply.ts'
 import { isSubject } from '../../../documents/query.ts'
 import { hasAnyOf, termsOf } from '../../../documents/terms.ts'
 import { words } from '../../../values/scan/words.ts'
 import type { Context } from '../../declarations/context.ts'
-import { isForCustomers } from '../review/views/draft-calls.ts'
 
 export const namesIncident = hasAnyOf('incident, outage, downtime, down, failure, happened, apology')
 

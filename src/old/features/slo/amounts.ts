@@ -31,7 +31,7 @@ import {
 } from '../../../math/rational.ts'
 import type { Context } from '../../declarations/context.ts'
 import type { Spending } from '../../declarations/domain/budget.ts'
-import { writerOf } from '../../replies/model-words.ts'
+import { writerOf } from '../../replies/writer.ts'
 import { isUpperBound } from './assumptions.ts'
 import { shownBudgetText, shownCase, shownLeftText, shownSpentText } from './estimate-text.ts'
 import type { BudgetStatus, SloPeriod, SloStatus } from './ledger.ts'

@@ -1,5 +1,6 @@
 // What Nines adds to an answer from a language model's reading: the Log button, and its own verdict.
 
+import { POSTMORTEM } from '../../../assistant/drafts/readers.ts'
 import { placeOf } from '../../../core/asker.ts'
 import { sloCall } from '../../../core/call.ts'
 import { type Part, withParts } from '../../../core/parts.ts'
@@ -26,7 +27,6 @@ import { pendingFacts } from '../review/facts/told-outage.ts'
 import { isDismissedHere } from '../review/outages/rows.ts'
 import { loadReview, threadReview } from '../review/record/load.ts'
 import { byService, loggedIncidents, type Review } from '../review/record/review.ts'
-import { POSTMORTEM } from '../review/views/draft-calls.ts'
 import { loadBudgetStatusForPeriod } from '../slo/budget-status.ts'
 import { loadSlos } from '../slo/command-context.ts'
 import { statusWithIncidents } from '../slo/cost.ts'

@@ -2,34 +2,20 @@
 //
 // A partly invented line passes these checks. So a line that the model has worded is marked as its own.
 
+import { knownFigures } from '../../../assistant/check/figures.ts'
+import { overlap } from '../../../assistant/check/overlap.ts'
 import { quoted } from '../../../core/refusal.ts'
 import { LINKABLE } from '../../../core/replies/links.ts'
 import { UNSAID } from '../../../core/subcommand.ts'
 import { MENTION } from '../../../format/mentions.ts'
 import { listText } from '../../../format/text.ts'
 import { actionsIn } from '../../../values/actions.ts'
-import { keywords } from '../../../values/keywords.ts'
 import { linesToKeep } from '../../../values/review/labels.ts'
 import { clausesAt, findExactly, isCause, mayMislead, statesDenied, stemsIn } from '../../../values/review/quoting.ts'
-import { knownFigures } from '../write/figures.ts'
 import { findFigures } from './numbers.ts'
 import { isAboutLine } from './proposals.ts'
 import { findQuote, mayMean } from './quotes.ts'
 import { type CheckedValue, isInMessage, type ModelCall, type Sources } from './sources.ts'
-
-const SEGMENTER = new Intl.Segmenter(undefined, { granularity: 'word' })
-
-/** The words of a text that carry its meaning, also in a script without spaces. */
-function realWords(text: string): string[] {
-  const spaced = text.replace(/\p{Lo}+/gu, (run) => [...SEGMENTER.segment(run)].map(({ segment }) => segment).join(' '))
-  return keywords(spaced).filter((word) => /\p{L}{2}/u.test(word))
-}
-
-/** The share of a text's real words that the other text has too, from 0 to 1. */
-export function overlap(text: string, other: string): number {
-  const [words, known] = [realWords(text), new Set(realWords(other))]
-  return words.filter((word) => known.has(word)).length / Math.max(1, words.length)
-}
 
 /** Finds a text in the first source that has it. Gives its spelling there, and the clauses that it's a part of. */
 function findCopied(text: string, sources: readonly string[]): { exact: string; clauses: string } | undefined {

@@ -4,7 +4,7 @@
 // was overheard or pasted, the words of people who may not write, or Nines' own replies, which may repeat any of those.
 
 import { peopleLines } from '../../../assistant/people-lines.ts'
-import { estimateLinesTokens, linesThatFit } from '../../../assistant/size.ts'
+import { estimateLinesTokens, linesThatFit, withTitle } from '../../../assistant/size.ts'
 import { type Call, partsOf, sloCall, withoutWording } from '../../../core/call.ts'
 import type { Clock } from '../../../core/read/values.ts'
 import { unlessRefused } from '../../../core/refusal.ts'
@@ -51,9 +51,6 @@ const RECENT_MS = 120 * DAY_MS
 const ACTIONS_ROOM = { share: 0.15, most: 600 }
 const OTHER_ACTIONS = 'Open actions of other incidents. To change one, give "slo line" its name and incident too:'
 const EARLIER = 'Earlier messages to Nines:'
-
-export const withTitle = (title: string, lines: readonly string[]): string[] =>
-  lines.length > 0 ? [title, ...lines] : []
 
 /** @param zoneText words a zone, since a model that writes for people copies it */
 export function clockLines([review, writer]: State['clocks'], zoneText = (zone: string) => zone): string[] {

@@ -1,5 +1,6 @@
 // Combines the model's calls for a pasted timeline with the call that keeps its lines as they were written, so that each is stored once.
 
+import { overlap } from '../../../assistant/check/overlap.ts'
 import { type Call, defined, type Raw, sloCall } from '../../../core/call.ts'
 import type { Clock } from '../../../core/read/values.ts'
 import { UNSAID } from '../../../core/subcommand.ts'
@@ -11,7 +12,6 @@ import type { Layout, TimelineEntry } from '../../../values/timeline/layout.ts'
 import { stampsIn } from '../../../values/timeline/stamps.ts'
 import type { Candidate } from '../../declarations/command.ts'
 import { affectedService, type Review, toldOutageOf } from '../../features/review/reading.ts'
-import { overlap } from './kept-text.ts'
 import { findFigures } from './numbers.ts'
 import { resolveOffsets } from './offsets.ts'
 import { callName, isAboutLine, setsSlots, tellsOutage } from './proposals.ts'

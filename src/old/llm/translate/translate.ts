@@ -1,7 +1,7 @@
 // Turns a message into calls with the model: one request, the guards, and one more request if a value can't be used.
 
 import { isDeepStrictEqual } from 'node:util'
-import { estimateLinesTokens, REPLY_TOKENS } from '../../../assistant/size.ts'
+import { estimateLinesTokens, REPLY_TOKENS, withTitle } from '../../../assistant/size.ts'
 import { type Call, MOST_CALLS, sloCall } from '../../../core/call.ts'
 import { isCalculation } from '../../../core/command.ts'
 import { hasBlockQuote, hasForeignText } from '../../../format/text.ts'
@@ -19,7 +19,7 @@ import { callName, isAboutLine, parseProposals } from './proposals.ts'
 import { withServicesJoined } from './same-message.ts'
 import { withOneSlotAsked, withoutEmptySlots } from './slots.ts'
 import { collectSources, type ModelCall } from './sources.ts'
-import { callText, loadState, withTitle } from './state.ts'
+import { callText, loadState } from './state.ts'
 import { isKeptByPaste, TIMELINE_HINT, withTimelineKept } from './timeline.ts'
 
 /** The most calls in one reply that do anything but add or change a line of a review. */

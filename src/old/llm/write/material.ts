@@ -3,8 +3,14 @@
 //
 // The material only has what everybody who sees the answer may read.
 
+import { speaksOfBudget } from '../../../assistant/check/common-figures.ts'
+import type { Measured } from '../../../assistant/check/origins.ts'
+import { type Archive, openArchive, unmatchedLines } from '../../../assistant/documents/archive.ts'
+import { ifStillReadable } from '../../../assistant/documents/citations.ts'
 import { peopleLines } from '../../../assistant/people-lines.ts'
-import { estimateLinesTokens, linesThatFit } from '../../../assistant/size.ts'
+import { estimateLinesTokens, linesThatFit, withTitle } from '../../../assistant/size.ts'
+import type { Conversation, ConversationMessage } from '../../../assistant/thread/conversation.ts'
+import { conversationWithin, indentLaterLines, textWithin } from '../../../assistant/thread/text.ts'
 import { givesFigure, sloCall } from '../../../core/call.ts'
 import type { ThreadMessage } from '../../../core/platform/history.ts'
 import type { Clock } from '../../../core/read/values.ts'
@@ -24,7 +30,6 @@ import type { Context } from '../../declarations/context.ts'
 import type { BudgetStatus } from '../../declarations/domain/budget.ts'
 import { type Model, mayReadBreakdown, type Result, type Task } from '../../declarations/model.ts'
 import { hasNewTalk } from '../../declarations/team-thread.ts'
-import { ifStillReadable } from '../../features/documents/citations.ts'
 import {
   findReview,
   joinedCauses,
@@ -38,15 +43,12 @@ import { listIncidents } from '../../features/slo/incidents/list.ts'
 import { mayOpenReview, type ReportedRecord } from '../../features/slo/incidents/record.ts'
 import { unseenText } from '../../features/slo/sharing.ts'
 import { isInScope, searchHistory } from '../../features/slo-command/lookup.ts'
-import { type Conversation, type ConversationMessage, loadConversation } from '../conversation.ts'
+import { loadConversation } from '../conversation.ts'
 import { linesWithin, reviewHeader } from '../record-text.ts'
-import { clockLines, withTitle } from '../translate/state.ts'
-import { speaksOfBudget } from './common-figures.ts'
+import { clockLines } from '../translate/state.ts'
 import { costLines, loadBudgets, openBudgetRows, SURE_BUDGETS } from './costs.ts'
-import { type Archive, documentsTitle, openArchive, unmatchedLines } from './documents.ts'
 import { type History, historyWithin, loadHistory } from './history.ts'
 import { METRICS_TITLE, type Metrics, openMetrics, slosWithSeries } from './metrics.ts'
-import type { Measured } from './origins.ts'
 import {
   isOnlyForPeople,
   lookUp,
@@ -55,7 +57,6 @@ import {
   printOwnResult,
   printSeriesResult,
 } from './results.ts'
-import { conversationWithin, indentLaterLines, textWithin } from './thread-text.ts'
 import { withoutUnsortedNotes } from './unsorted-notes.ts'
 
 /** The most that each part may take, as a share of the room that the parts before it have left. The conversation gets the rest. */
@@ -383,3 +384,10 @@ function budgetsTitle({ incidents }: Review, isAhead: boolean): string {
   const scope = isAhead ? "which may lack the thread's latest talk" : incidents[0] && "with this thread's outage"
   return compact(['\nBUDGETS TODAY', scope]).join(', ')
 }
+
+const FOR_ANSWERS = `
+Give commands ready to run, as code, with this thread's names filled in, after the runbook's conditions and warnings. If the documents don't cover the question, say so, cite none, and help from general knowledge, marked as that.`
+
+export const documentsTitle = (isDraft: boolean): string => `
+THE TEAM'S DOCUMENTS, found by their words, so they may be about something else. In the text, name a document by its date or title.${isDraft ? '' : FOR_ANSWERS}
+For more, call "documents grep" (words: whole words or literal strings with ";" between them, also in front matter), "documents search" (words), "documents read" (key, part) or "documents list" (words in a title or path, from).`

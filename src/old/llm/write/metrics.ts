@@ -1,5 +1,8 @@
 // What the writer may see of Prometheus beyond a budget's totals: where the outage failed, the metrics of its SLOs' services, and the lookup `metrics query`.
 
+import type { Measured } from '../../../assistant/check/origins.ts'
+import { MOST_SHOWN, printTable, readRange, valueText } from '../../../assistant/metrics/table.ts'
+import { repeatCall } from '../../../assistant/model-words.ts'
 import { estimateLinesTokens, linesThatFit } from '../../../assistant/size.ts'
 import { seesSeries } from '../../../core/access/checks.ts'
 import { placeOf } from '../../../core/asker.ts'
@@ -22,10 +25,7 @@ import type { Context } from '../../declarations/context.ts'
 import type { Model, Task } from '../../declarations/model.ts'
 import { byService, type Review, reviewBreakdown } from '../../features/review/reading.ts'
 import { loadClaims } from '../../features/slo/claims.ts'
-import { repeatCall } from '../../replies/model-words.ts'
 import { breakdownLines } from './breakdown-lines.ts'
-import { MOST_SHOWN, printTable, readRange, valueText } from './metric-table.ts'
-import type { Measured } from './origins.ts'
 import type { PrintedResult } from './results.ts'
 
 /** Each query takes two requests. */

@@ -1,5 +1,7 @@
 // Checks the changes that the model proposes with an answer. They wait for a yes.
 
+import { knownFigures } from '../../../assistant/check/figures.ts'
+import { hasBraces } from '../../../assistant/check/restated.ts'
 import { type Call, defined } from '../../../core/call.ts'
 import { Refusal } from '../../../core/refusal.ts'
 import { pinRaw, readArgs } from '../../../core/subcommand.ts'
@@ -16,9 +18,7 @@ import { cachedCatalogue } from '../translate/prompt.ts'
 import { callName } from '../translate/proposals.ts'
 import { collectSources, type ModelCall, type Sources } from '../translate/sources.ts'
 import { callText } from '../translate/state.ts'
-import { knownFigures } from './figures.ts'
 import type { FittedMaterial, Material } from './material.ts'
-import { hasBraces } from './restated.ts'
 
 /** One button can make this many calls. */
 export const MOST_PROPOSED = 24

@@ -1,5 +1,6 @@
 // Makes the calls that only read for the model while it writes, and prints a call's reply with its exact figures.
 
+import type { Measured } from '../../../assistant/check/origins.ts'
 import { partOfBudget } from '../../../budgets/replies/balance-lead.ts'
 import type { Call } from '../../../core/call.ts'
 import { Refusal } from '../../../core/refusal.ts'
@@ -33,7 +34,6 @@ import { withExactShares } from '../translate/guards.ts'
 import { describeSubcommand } from '../translate/prompt.ts'
 import { callName } from '../translate/proposals.ts'
 import { callText } from '../translate/state.ts'
-import type { Measured } from './origins.ts'
 import { mayBeLookedUp, SEARCH } from './prompt.ts'
 
 /** Length limits in characters. */

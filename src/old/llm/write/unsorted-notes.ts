@@ -1,7 +1,7 @@
 // Keeps unsorted notes out of a draft's material. A draft is meant to leave the thread, and those notes aren't.
 
+import type { Conversation } from '../../../assistant/thread/conversation.ts'
 import { linesOfKind, type Review } from '../../features/review/reading.ts'
-import type { Conversation } from '../conversation.ts'
 
 interface Sources {
   readonly review: Review

@@ -1,5 +1,12 @@
 // Has the language model answer a question, and shows the answer, marked as a model's, with any changes it proposes.
 
+import {
+  citationButtons,
+  citationsToJson,
+  sourcesText,
+  withVersions,
+} from '../../../../assistant/documents/citations.ts'
+import { MARKS, repeatCall, uncheckedText, wordsToKeep } from '../../../../assistant/model-words.ts'
 import { allOf, type Call, conceptCall, homeCall, printJson } from '../../../../core/call.ts'
 import { caveat, note, ranked, withParts } from '../../../../core/parts.ts'
 import { quoted } from '../../../../core/refusal.ts'
@@ -13,14 +20,7 @@ import type { Context } from '../../../declarations/context.ts'
 import type { Model, Written } from '../../../declarations/model.ts'
 import type { Reply } from '../../../declarations/reply.ts'
 import { isReview } from '../../../declarations/thread.ts'
-import { MARKS, repeatCall, uncheckedText, wordsToKeep } from '../../../replies/model-words.ts'
-import {
-  citationButtons,
-  citationsToJson,
-  sourcesText,
-  threadAfterCiting,
-  withVersions,
-} from '../../documents/citations.ts'
+import { threadAfterCiting } from '../../documents/citations.ts'
 import type { Which } from '../record/find.ts'
 import { proposalBlocks } from './proposal-text.ts'
 

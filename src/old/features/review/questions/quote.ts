@@ -1,6 +1,7 @@
 // /slo ask: answers a question in the language model's words. If it can't or may not write, the team's own lines are quoted instead.
 
 import { z } from 'zod'
+import { MODEL_FAILED } from '../../../../assistant/model-words.ts'
 import { type Raw, sloCall } from '../../../../core/call.ts'
 import { optional } from '../../../../core/option.ts'
 import { Refusal } from '../../../../core/refusal.ts'
@@ -18,7 +19,7 @@ import type { Context } from '../../../declarations/context.ts'
 import type { Reply } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import { actionText } from '../../../replies/action-text.ts'
-import { MODEL_FAILED, writerOf } from '../../../replies/model-words.ts'
+import { writerOf } from '../../../replies/writer.ts'
 import { WHICH } from '../../slo/edit.ts'
 import { titleOfLine } from '../record/cause-and-fix.ts'
 import { findReview, pointerTo, type Which } from '../record/find.ts'

@@ -1,6 +1,7 @@
 // /slo postmortem: everything that a review has kept, in the team's own words. It invents nothing, and names what's still missing.
 
 import { z } from 'zod'
+import { POSTMORTEM } from '../../../../assistant/drafts/readers.ts'
 import { type Call, sloCall } from '../../../../core/call.ts'
 import { bold, buttons, spans, text } from '../../../../core/reply.ts'
 import type { SloBreakdown } from '../../../../core/services/prometheus.ts'
@@ -31,7 +32,7 @@ import { assumedText, hiddenText, unseenInReview, waitingText } from '../wording
 import { withExpiryNote } from '../wording/expiry-note.ts'
 import { numbersText } from '../wording/what-happened.ts'
 import { reviewBreakdown } from './breakdown.ts'
-import { draftButton, draftCall, POSTMORTEM } from './draft-calls.ts'
+import { draftButton, draftCall } from './draft-calls.ts'
 import { POSTMORTEM_WAIT_MS, postmortemGraph } from './graph.ts'
 import { buildDocument, missingParts } from './postmortem-document.ts'
 import { fileName, type Postmortem } from './postmortem-parts.ts'

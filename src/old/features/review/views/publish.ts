@@ -1,5 +1,6 @@
 // Publishes a review: stores its postmortem as it stands, or a language model's draft of it, as a document that the whole workspace may read.
 
+import { type ModelWords, wordsKind } from '../../../../assistant/model-words.ts'
 import { allOf, homeCall, sloCall } from '../../../../core/call.ts'
 import { optional } from '../../../../core/option.ts'
 import { digestOf } from '../../../../core/overwrite.ts'
@@ -18,7 +19,6 @@ import type { Context } from '../../../declarations/context.ts'
 import type { Reply } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
 import { changesBudget, changeText } from '../../../replies/change-text.ts'
-import { type ModelWords, wordsKind } from '../../../replies/model-words.ts'
 import { costsOfReview } from '../cost/cost.ts'
 import { asMeasured } from '../cost/impact.ts'
 import { noOutage, optionsToFindReview, POINTER, pointedReview, pointerTo } from '../record/find.ts'

@@ -1,6 +1,7 @@
 // /slo review: starts the review of an incident, or shows one part of it, such as the summary or the open actions.
 
 import { z } from 'zod'
+import { CUSTOMERS } from '../../../../assistant/drafts/readers.ts'
 import { type Call, sloCall } from '../../../../core/call.ts'
 import { optional } from '../../../../core/option.ts'
 import { caveat } from '../../../../core/parts.ts'
@@ -59,7 +60,7 @@ import { unconfirmedLinesText } from '../record/waiting.ts'
 import { timelineItems } from '../timeline/events.ts'
 import { assumedText, hiddenText } from '../wording/caveats.ts'
 import { customerText, serviceNamesText, storyText } from '../wording/what-happened.ts'
-import { CUSTOMERS, draftButton, draftCall } from './draft-calls.ts'
+import { draftButton, draftCall } from './draft-calls.ts'
 import { noCauseText } from './no-cause.ts'
 import { actionsLead, actionsText, causeText, detectionText, lineWords, progressText } from './summary-text.ts'
 

@@ -1,10 +1,9 @@
 // Prints as much of a thread as fits into the model's context.
 
-import { estimateLinesTokens } from '../../../assistant/size.ts'
-import { cut } from '../../../format/text.ts'
-import { dateTimeText, localOf } from '../../../values/time.ts'
-import type { Conversation, ConversationMessage } from '../conversation.ts'
-import { withTitle } from '../translate/state.ts'
+import { cut } from '../../format/text.ts'
+import { dateTimeText, localOf } from '../../values/time.ts'
+import { estimateLinesTokens, withTitle } from '../size.ts'
+import type { Conversation, ConversationMessage } from './conversation.ts'
 
 /**
  * Nines' older replies are mostly receipts and get cut, but the last ones stay whole

@@ -2,12 +2,12 @@
 //
 // The checks hold for any reply. They may warn, but never alter a command. They can't tell whether plain words are true.
 
-import { blocksOfModel, LEFT_OUT, linesOf, type Origin } from '../../../assistant/markdown.ts'
-import { quoted } from '../../../core/refusal.ts'
-import { markdownReply } from '../../../core/replies/markdown.ts'
-import { type Block, compact, type Span } from '../../../core/reply.ts'
-import { cut, listText } from '../../../format/text.ts'
-import { type Ratio, toFixed } from '../../../math/rational.ts'
+import { quoted } from '../../core/refusal.ts'
+import { markdownReply } from '../../core/replies/markdown.ts'
+import { type Block, compact, type Span } from '../../core/reply.ts'
+import { cut, listText } from '../../format/text.ts'
+import { type Ratio, toFixed } from '../../math/rational.ts'
+import { blocksOfModel, LEFT_OUT, linesOf, type Origin } from '../markdown.ts'
 import {
   isCommonFactor,
   makesWindow,
@@ -18,7 +18,6 @@ import {
 } from './common-figures.ts'
 import { type KnownFigures, knownFigures } from './figures.ts'
 import { byDeleting, commandsIn, deletingWords, type Evidence, findOrigins, type Measured } from './origins.ts'
-import type { Round } from './prompt.ts'
 import { CODE, type Restated, withRestated } from './restated.ts'
 import { type Calendar, type Sum, withExactOperands, withSums } from './sums.ts'
 
@@ -151,7 +150,7 @@ function wordsOnBudget(blocks: readonly Block[]): string {
  * @param isAnswer only its lengths, shares and money have to be backed
  */
 export function checkRound(
-  round: Round,
+  round: { readonly text: string; readonly note: string },
   evidence: Evidence,
   calendar: Calendar,
   longest: number,

@@ -1,14 +1,14 @@
 // Chooses the times of a model's query to Prometheus, and prints its result as a small table.
 
-import { estimateLinesTokens } from '../../../assistant/size.ts'
-import type { Clock } from '../../../core/read/values.ts'
-import { quoted, Refusal } from '../../../core/refusal.ts'
-import { compact } from '../../../core/reply.ts'
-import type { QueryRange, QueryResult } from '../../../core/services/prometheus.ts'
-import { labelText } from '../../../prometheus/series.ts'
-import type { Ms } from '../../../store/schema.ts'
-import { readDuration } from '../../../values/promql-duration.ts'
-import { DAY_MS, dateTimeText, localOf } from '../../../values/time.ts'
+import type { Clock } from '../../core/read/values.ts'
+import { quoted, Refusal } from '../../core/refusal.ts'
+import { compact } from '../../core/reply.ts'
+import type { QueryRange, QueryResult } from '../../core/services/prometheus.ts'
+import { labelText } from '../../prometheus/series.ts'
+import type { Ms } from '../../store/schema.ts'
+import { readDuration } from '../../values/promql-duration.ts'
+import { DAY_MS, dateTimeText, localOf } from '../../values/time.ts'
+import { estimateLinesTokens } from '../size.ts'
 
 export const MOST_SHOWN = { series: 20, points: 30 }
 const MOST_LABELS = 10

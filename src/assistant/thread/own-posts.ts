@@ -4,7 +4,7 @@
 
 import { LONGEST_WAIT_MS, type OwnMessage } from '../../core/platform/history.ts'
 import type { KeptMessage } from '../../store/schema.ts'
-import { MARKS } from '../replies/model-words.ts'
+import { MARKS } from '../model-words.ts'
 
 /** How the words end that are stored in place of a reply. */
 const NOT_KEPT = "which isn't kept.)"

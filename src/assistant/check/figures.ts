@@ -3,11 +3,11 @@
 // It compares values, so "20k" backs "20,000" and "43.2 minutes" backs "43 minutes". It can't tell whether a figure is in the right place.
 // Only what could be a wrong cost counts as a figure, so a year, a version, a ticket's number and "Route 53" don't.
 
-import type { ScannedValue } from '../../../core/read/values.ts'
-import { minutesOf, startBefore } from '../../../values/clock-time.ts'
-import { chatValuesIn } from '../../../values/scan/chat.ts'
-import { scan } from '../../../values/scan/scan.ts'
-import { DAY } from '../../../values/scan/times.ts'
+import type { ScannedValue } from '../../core/read/values.ts'
+import { minutesOf, startBefore } from '../../values/clock-time.ts'
+import { chatValuesIn } from '../../values/scan/chat.ts'
+import { scan } from '../../values/scan/scan.ts'
+import { DAY } from '../../values/scan/times.ts'
 import { isUsualTarget, isWindowLength, SMALL, speaksOfBudget } from './common-figures.ts'
 
 /** An address, or a name with a digit in it, such as "us-east-1", "SEV1", "7.0.1" or "24/7". */

@@ -3,22 +3,20 @@
 // Asking again would give other words, so a Share button carries the words themselves.
 
 import { z } from 'zod'
-import { seesPublished } from '../../core/access/checks.ts'
-import { badButton } from '../../core/buttons.ts'
-import { type Call, homeCall, parseJsonAs, printJson } from '../../core/call.ts'
-import { needed } from '../../core/option.ts'
-import { caveat, note, withParts } from '../../core/parts.ts'
-import { quoted, Refusal } from '../../core/refusal.ts'
-import { type Block, bold, text } from '../../core/reply.ts'
-import { maskSecrets } from '../../format/secrets.ts'
-import { listText } from '../../format/text.ts'
-import { markedAsSeries, SERIES_MARK } from '../../prometheus/series.ts'
-import type { modelWordsAnswer } from '../../terms/answer-types.ts'
-import type { Context } from '../declarations/context.ts'
-import type { Model, Written } from '../declarations/model.ts'
-import type { ValueKind } from '../declarations/option.ts'
-import type { Reply } from '../declarations/reply.ts'
-import { subcommand } from '../declarations/subcommand.ts'
+import { seesPublished } from '../core/access/checks.ts'
+import { badButton } from '../core/buttons.ts'
+import { type Call, homeCall, parseJsonAs, printJson } from '../core/call.ts'
+import { needed, type ValueKind } from '../core/option.ts'
+import { caveat, note, withParts } from '../core/parts.ts'
+import { quoted, Refusal } from '../core/refusal.ts'
+import { type Block, bold, type Reply, text } from '../core/reply.ts'
+import { subcommand } from '../core/subcommand.ts'
+import { maskSecrets } from '../format/secrets.ts'
+import { listText } from '../format/text.ts'
+import { markedAsSeries, SERIES_MARK } from '../prometheus/series.ts'
+import type { modelWordsAnswer } from '../terms/answer-types.ts'
+import type { CheckedText } from './check/check.ts'
+import { areReadable } from './documents/citations.ts'
 
 export const MARKS = {
   draft: 'A language model wrote this, so somebody has to read it before it goes out.',
@@ -46,13 +44,10 @@ const schema = z.object({
 })
 export type ModelWords = z.infer<typeof schema>
 
-/** Undefined if the workspace has no model, or the operator doesn't let it write. */
-export const writerOf = ({ model }: Pick<Context, 'model'>): Model | undefined => (model?.mayWrite ? model : undefined)
-
 export const writingIsOff = (): Refusal => new Refusal('not-now', "I can't show a language model's words here.")
 
 /** Empty if every figure is backed. */
-export const uncheckedText = ({ unchecked }: Pick<Written, 'unchecked'>): string =>
+export const uncheckedText = ({ unchecked }: Pick<CheckedText, 'unchecked'>): string =>
   unchecked.length > 0 ? `I couldn't check ${listText(unchecked.map((figure) => quoted(figure)))}.` : ''
 
 /** Matches it except as a part of a longer number or of a time. */
@@ -63,7 +58,10 @@ function wholeFigure(figure: string): RegExp {
 }
 
 /** The words as their thread keeps them. An unchecked figure goes, so that it isn't backed next time by having been said before. */
-export function wordsToKeep(words: string, { unbacked, hasSeries }: Pick<Written, 'unbacked' | 'hasSeries'>): string {
+export function wordsToKeep(
+  words: string,
+  { unbacked, hasSeries }: Pick<CheckedText, 'unbacked'> & { readonly hasSeries?: boolean | undefined },
+): string {
   const kept = unbacked
     .toSorted((a, b) => b.length - a.length)
     .reduce((rest, figure) => rest.replace(wholeFigure(figure), '(unchecked)'), words)
@@ -72,7 +70,7 @@ export function wordsToKeep(words: string, { unbacked, hasSeries }: Pick<Written
 
 /** The parser is only loaded where there's a model. */
 async function parseAgain(markdown: string): Promise<Block[]> {
-  const { blocksOfModel, CHECKED } = await import('../../assistant/markdown.ts')
+  const { blocksOfModel, CHECKED } = await import('./markdown.ts')
   return blocksOfModel(markdown, CHECKED)
 }
 
@@ -115,13 +113,13 @@ export const modelWords = subcommand({
   hidden: 'plumbing',
   options: { words: needed(wordsKind, 'The words') },
   async run({ words: given }, context): Promise<Reply<z.infer<typeof modelWordsAnswer>>> {
-    if (!writerOf(context)) throw writingIsOff()
+    if (!context.model?.mayWrite) throw writingIsOff()
     if (given.hasSeries && !(await seesPublished(context.asker)))
       throw new Refusal(
         'not-yours',
         "That comes from Prometheus, so I don't show it to guests or where another company reads.",
       )
-    if (given.cites?.length && !(await context.documents?.areReadable(given.cites, context)))
+    if (!(await areReadable(given.cites ?? [], context)))
       throw new Refusal('changed-since', "That rests on a document that has changed, or can't be read here. Ask again.")
     return {
       ...(await marked(given)),

@@ -1,31 +1,22 @@
 // The team's documents for the model: the best ones whole, the list of dated ones, calls to grep, search and read, and what it may cite.
 
-import { estimateLinesTokens, linesThatFit } from '../../../assistant/size.ts'
-import type { Call } from '../../../core/call.ts'
-import { compact } from '../../../core/reply.ts'
-import type { Citation } from '../../../documents/citations.ts'
-import type { Document } from '../../../documents/document.ts'
-import { frontMatterText } from '../../../documents/front-matter.ts'
-import { isPostmortem, isPostmortemTemplate } from '../../../documents/genre.ts'
-import { parseParagraphs } from '../../../documents/paragraphs.ts'
-import { type Passage, passagesOf } from '../../../documents/passages.ts'
-import { parseQuery } from '../../../documents/query.ts'
-import { MOST_HITS, rankPassages } from '../../../documents/rank.ts'
-import { type Corpus, documentsIn } from '../../../documents/readable.ts'
-import { COVERAGE, type DocumentHit, unmatchedWords } from '../../../documents/search.ts'
-import { plural } from '../../../format/numbers.ts'
-import type { HistoryMatches } from '../../features/slo-command/lookup.ts'
-import { overlap } from '../translate/kept-text.ts'
+import type { ForeignCall, Raw } from '../../core/call.ts'
+import { compact } from '../../core/reply.ts'
+import type { Citation } from '../../documents/citations.ts'
+import type { Document } from '../../documents/document.ts'
+import { frontMatterText } from '../../documents/front-matter.ts'
+import { isPostmortem, isPostmortemTemplate } from '../../documents/genre.ts'
+import { parseParagraphs } from '../../documents/paragraphs.ts'
+import { type Passage, passagesOf } from '../../documents/passages.ts'
+import { parseQuery, type Query } from '../../documents/query.ts'
+import { MOST_HITS, rankPassages } from '../../documents/rank.ts'
+import { type Corpus, documentsIn } from '../../documents/readable.ts'
+import { COVERAGE, type DocumentHit, unmatchedWords } from '../../documents/search.ts'
+import { plural } from '../../format/numbers.ts'
+import type { QuotedDocument } from '../check/origins.ts'
+import { overlap } from '../check/overlap.ts'
+import { estimateLinesTokens, linesThatFit } from '../size.ts'
 import { grep } from './grep.ts'
-import type { QuotedDocument } from './origins.ts'
-import type { PrintedResult } from './results.ts'
-
-const FOR_ANSWERS = `
-Give commands ready to run, as code, with this thread's names filled in, after the runbook's conditions and warnings. If the documents don't cover the question, say so, cite none, and help from general knowledge, marked as that.`
-
-export const documentsTitle = (isDraft: boolean): string => `
-THE TEAM'S DOCUMENTS, found by their words, so they may be about something else. In the text, name a document by its date or title.${isDraft ? '' : FOR_ANSWERS}
-For more, call "documents grep" (words: whole words or literal strings with ";" between them, also in front matter), "documents search" (words), "documents read" (key, part) or "documents list" (words in a title or path, from).`
 
 /** Shares of the documents' room. */
 const SHARE = { dated: 0.3, titles: 0.25, whole: 0.7, wholeIfLoose: 0.15 }
@@ -34,6 +25,13 @@ const MOST = { excerpted: 4, passagesOfBest: 5, citations: 100 }
 const LEAST_TITLE = 10
 const KEY = /\bD\d+\b/g
 const KEYS_IN_BRACKETS = / [[(]D\d+(?:, ?D\d+)*[\])]/g
+
+/** What a search has found. */
+export interface Matches {
+  readonly query: Query
+  readonly corpus: Corpus
+  readonly documents: readonly DocumentHit[]
+}
 
 /** What to show first. */
 export interface Found {
@@ -51,7 +49,8 @@ export interface Archive {
   print(found: Found, room: number): string[]
   /** Prints the team's template for postmortems, or else the headings of their latest one. */
   layout(room: number): string[]
-  lookUp(call: Call, room: number): Promise<PrintedResult>
+  /** Only `facts` may back a figure or a link, since `text` may repeat the words of the call. */
+  lookUp<C extends ForeignCall>(call: C, room: number): Promise<{ call: C; text: string; facts: string }>
   /** The documents that a reply names, of those that stood in `given`. */
   cited(entries: readonly string[], text: string, given: string): Citation[]
   /** All that stood in `given`, if only by their title. */
@@ -142,7 +141,7 @@ function choosePassages(
 }
 
 /** These words are the model's own, so they back no figure. */
-export function unmatchedLines(searches: readonly HistoryMatches[]): string[] {
+export function unmatchedLines(searches: readonly Matches[]): string[] {
   const words = new Set(searches.flatMap(({ corpus, query }) => unmatchedWords(corpus, query)))
   return words.size > 0 ? [`No document has: ${[...words].join(', ')}`] : []
 }
@@ -150,7 +149,7 @@ export function unmatchedLines(searches: readonly HistoryMatches[]): string[] {
 /** @param isWanted which documents to list and grep. `search` has to keep to the same. */
 export function openArchive(
   corpus: Corpus,
-  search: (words: string) => Promise<HistoryMatches>,
+  search: (words: string) => Promise<Matches>,
   isWanted: (document: Document) => boolean,
 ): Archive {
   // A text that is both in the folder and uploaded would be counted twice.
@@ -224,7 +223,7 @@ export function openArchive(
     return [...printHits(found, room - estimateLinesTokens(list)), ...list]
   }
 
-  function read({ key, part }: Call['raw'], room: number): readonly string[] {
+  function read({ key, part }: Raw, room: number): readonly string[] {
     const document = byKey(key)
     if (!document) return ['Give the key of a document that you were shown.']
     const head = headLine(document)
@@ -235,7 +234,7 @@ export function openArchive(
     return quote(document, [head, ...(page.length > 0 ? page : texts.slice(0, 1))])
   }
 
-  function list({ words = '', from }: Call['raw'], room: number): string[] {
+  function list({ words = '', from }: Raw, room: number): string[] {
     const wanted = words.toLowerCase().split(/\s+/)
     const fitting = all.filter(({ title, path, date = '' }) =>
       wanted.every((word) => `${title} ${path} ${date}`.toLowerCase().includes(word)),
@@ -283,7 +282,7 @@ export function openArchive(
     layout,
     async lookUp(call, room) {
       const words = Object.values(call.raw).join(' ')
-      const form: string = call.form
+      const { form } = call
       if (form === 'search') {
         const found = await search(words)
         const unmatched = unmatchedLines([found])

@@ -1,0 +1,25 @@
+// Ties a kept reply to what it rests on, so that the language model doesn't get it again once that has changed.
+
+import { hash } from 'node:crypto'
+import type { ThreadMessage } from '../../core/platform/history.ts'
+
+const RESTS_ON_TALK = 'Rests on the thread: '
+
+function digestUntil(until: number, talk: readonly ThreadMessage[]): string {
+  const words = talk.flatMap(({ at, text, forwarded }) => (at <= until ? [at, text, forwarded] : []))
+  return hash('sha256', JSON.stringify(words), 'base64url').slice(0, 12)
+}
+
+/** Ties a model's words to the messages that it had read, since it may have repeated any of them. */
+export function tiedToTalk(words: string, talk: readonly ThreadMessage[]): string {
+  const until = Math.max(0, ...talk.map(({ at }) => at))
+  return until > 0 ? `${RESTS_ON_TALK}${until} ${digestUntil(until, talk)}\n${words}` : words
+}
+
+/** The words of a kept reply, unless a message behind them has been edited or deleted, or can't be read now. */
+export function ifTalkUnchanged(reply: string, talk: readonly ThreadMessage[]): string {
+  if (!reply.startsWith(RESTS_ON_TALK)) return reply
+  const [marker = '', ...words] = reply.slice(RESTS_ON_TALK.length).split('\n')
+  const [until, digest] = marker.split(' ')
+  return digest === digestUntil(Number(until), talk) ? words.join('\n') : '(An answer from messages that have changed.)'
+}
