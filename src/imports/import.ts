@@ -116,23 +116,35 @@ function pasteForm(context: Context): ImportReply {
   return { private: true, blocks: [{ ...form, takesFile: true } as Block], answer: NOTHING }
 }
 
+async function begin(pasted: string | undefined, context: Context, { isAsked = false } = {}): Promise<ImportReply> {
+  const file = fileText(pasted, context)
+  if (file === undefined) return pasteForm(context)
+  const turn = await openTurn(context)
+  const plan = await readFile(file, {}, turn)
+  if (plan instanceof ImportQuestion) return ask(plan, file, {}, turn)
+  return isAsked && plan.isCertain ? save(plan, [plan.additions], turn) : showPreview(plan, file, {}, turn)
+}
+
 const start = subcommand({
   about: 'Import incidents from CSV or JSON, or SLOs from OpenSLO, Sloth or Pyrra',
   changes: true,
   options: { text: optional(note, 'The text to import. Leave it out to paste or upload it') },
   example: '/slo import',
-  async run(args, context): Promise<ImportReply> {
-    const file = fileText(args.text, context)
-    if (file === undefined) return pasteForm(context)
-    const turn = await openTurn(context)
-    const plan = await readFile(file, {}, turn)
-    if (plan instanceof ImportQuestion) return ask(plan, file, {}, turn)
-    return plan.isCertain ? save(plan, [plan.additions], turn) : showPreview(plan, file, {}, turn)
-  },
+  run: ({ text: pasted }, context) => begin(pasted, context, { isAsked: true }),
 })
 
 /** Without `readsFiles`, the runner says that the files were not read. */
 export const importFile = { ...start, readsFiles: true as const }
+
+const preview = subcommand({
+  about: 'Show what a table would import',
+  hidden: 'plumbing',
+  changes: true,
+  options: start.options,
+  run: ({ text: pasted }, context) => begin(pasted, context),
+})
+
+export const previewImport = { ...preview, readsFiles: true as const }
 
 const ANSWERS = Object.fromEntries(
   DOUBTS.map((name) => [name, optional(note, 'The answer to a question about the file')]),

@@ -10,6 +10,9 @@ interface Plumbing {
   'answer-suggestion': 'suggestion' | 'update'
   'log-form': string
   'send-form': string
+  timeline: 'text' | 'later' | 'hold'
+  pick: string
+  'import-preview': 'text'
 }
 
 export const plumbingCall = <F extends keyof Plumbing>(

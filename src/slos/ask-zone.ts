@@ -77,7 +77,7 @@ export const zoned = subcommand({
         ? sloCall('once', { after: WHOLE_LEDGER, ...raw })
         : { command: 'slo', form: name, raw: defined(raw) }
     const next =
-      /^(?:once|end|edit|would|tell|what-if|note)$/.test(call.form) &&
+      /^(?:once|end|edit|would|tell|what-if|note|timeline)$/.test(call.form) &&
       /^\d{1,14}$/.test(said) &&
       findSubcommand(commands, call)
     if (!next) throw new Refusal('bad-button', "I can't read this button. Ask again to get a new one.", '/slo')

@@ -27,7 +27,7 @@ export const sendCall = (raw: Raw): Call => plumbingCall('send-form', raw)
 /** The call behind **Change**. */
 export const changeCall = (incident: Incident): Call => formCall({ incident: refOf(incident) })
 
-const zoneText = ({ zone, isAssumed }: Clock): string =>
+export const zoneText = ({ zone, isAssumed }: Clock): string =>
   isAssumed ? 'Give the times a zone, such as UTC.' : `Times are in ${zoneLabel(zone)}.`
 
 const MOST_CHOICES = 25
@@ -40,7 +40,7 @@ function sloField(value: string | undefined, { slos, context }: Turn): Field {
 }
 
 /** Five, since some platforms allow no more. */
-function fieldsFor({ name, when, share, note }: Values, incident: Incident | undefined, turn: Turn): Field[] {
+export function fieldsFor({ name, when, share, note }: Values, incident: Incident | undefined, turn: Turn): Field[] {
   const needsShare = incident !== undefined && hasUnknownShare(incident)
   return [
     sloField(name, turn),

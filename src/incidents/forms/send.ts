@@ -54,7 +54,7 @@ function checkZone(times: string, clock: Clock): void {
 }
 
 /** Moves a refusal to the field that can mend it. One that has whole calls to choose from is a question, and stays one. */
-function besideField(error: unknown): unknown {
+export function besideField(error: unknown): unknown {
   if (!(error instanceof Refusal) || error.choices.length > 0) return error
   const { code, message, example, likely, option = '' } = error
   if (['name', 'when', 'share', 'note'].includes(option)) return error

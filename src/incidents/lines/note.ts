@@ -1,7 +1,8 @@
 // /slo note: adds a cause, an action, a lesson or an event to a review.
 
-import { type Call, sloCall } from '../../core/call.ts'
-import { needed, optional } from '../../core/option.ts'
+import type { Context } from '../../core/context.ts'
+import { type Call, sloCall, withArguments } from '../../core/call.ts'
+import { type Args, needed, optional } from '../../core/option.ts'
 import { Refusal } from '../../core/refusal.ts'
 import { type Reply, text } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
@@ -68,7 +69,7 @@ async function findDestination(
   return { seen: { review, incidents: [], lines: [] }, edits: [added('review', review)], hasThreadReview }
 }
 
-const isSameLine = (line: Line, draft: LineDraft): boolean =>
+export const isSameLine = (line: Line, draft: LineDraft): boolean =>
   line.kind === draft.kind &&
   line.text === draft.text &&
   line.owner === (draft.owner ?? null) &&
@@ -92,6 +93,41 @@ function alreadyThere(lines: readonly Line[]): Reply<LinesAnswer> {
   return { blocks: [text("The review has that already, so I've added nothing.")], answer }
 }
 
+export const NOTE_OPTIONS = {
+  text: needed(prose, 'Such as "cause: the disk filled up" or "14:22 rollback started"', 'What should I add?'),
+  kind: optional(lineKind, 'What it is. Its text is then kept as it stands'),
+  time: optional(freeText, 'When it happened, such as 14:22 or "now"'),
+  ...fieldOptions(ACTION_FIELDS),
+  ...WHICH,
+}
+
+/** Somebody else's message that the lines come from. */
+interface Source {
+  readonly author?: string | undefined
+  readonly link?: string | undefined
+}
+
+export async function keepNote(args: Args<typeof NOTE_OPTIONS>, given: Call, context: Context, source: Source = {}): Promise<Reply> {
+  const turn = await openReader(context)
+  const words = maskSecrets(args.text)
+  const lines = sortedLines(words, args)
+  const lead = (hasActionValues(args) && lines.find(({ kind }) => kind === 'action')) || lines[0]
+  if (!lead) throw new Refusal('missing', 'What should I add?', NOTE_EXAMPLE)
+  checkValuesFit(lead.kind, args)
+  const which = { incident: args.incident ?? incidentInLabel(lines), name: args.name }
+  const call = withArguments(given, { text: words })
+  const { seen, edits: ofReview, hasThreadReview } = await findDestination(which, lines, call, turn)
+  const drafts = lines.flatMap((line) => draftsOf(line, args, seen, turn).map((draft) => ({ line, draft })))
+  const fresh = drafts.filter(({ draft }) => !seen.lines.some((line) => isSameLine(line, draft)))
+  if (fresh.length === 0)
+    return alreadyThere(seen.lines.filter((line) => drafts.some(({ draft }) => isSameLine(line, draft))))
+  const origin = { author: source.author ?? null, link: source.link ?? (await context.asker.link?.()) ?? null }
+  const edits = fresh.map(({ line, draft }) => editFor({ ...draft, ...origin }, line, seen, turn))
+  checkRoom(edits, seen)
+  const reply = await saveLines([...edits, ...ofReview], turn)
+  return hasThreadReview ? reply : { ...reply, thread: { ...reply.thread, review: seen.review.id } }
+}
+
 export const note = subcommand({
   about: "Add a cause, an action, a lesson or a timeline to an incident's review",
   assistant: {
@@ -99,32 +135,7 @@ export const note = subcommand({
     usage: 'incident=N kind=cause/fix/action/lesson/timeline text="…" [owner=] [due=] [ticket=]',
   },
   changes: true,
-  options: {
-    text: needed(prose, 'Such as "cause: the disk filled up" or "14:22 rollback started"', 'What should I add?'),
-    kind: optional(lineKind, 'What it is. Its text is then kept as it stands'),
-    time: optional(freeText, 'When it happened, such as 14:22 or "now"'),
-    ...fieldOptions(ACTION_FIELDS),
-    ...WHICH,
-  },
+  options: NOTE_OPTIONS,
   example: NOTE_EXAMPLE,
-  async run(args, context, raw): Promise<Reply> {
-    const turn = await openReader(context)
-    const words = maskSecrets(args.text)
-    const lines = sortedLines(words, args)
-    const lead = (hasActionValues(args) && lines.find(({ kind }) => kind === 'action')) || lines[0]
-    if (!lead) throw new Refusal('missing', 'What should I add?', NOTE_EXAMPLE)
-    checkValuesFit(lead.kind, args)
-    const which = { incident: args.incident ?? incidentInLabel(lines), name: args.name }
-    const call = sloCall('note', { ...raw, text: words })
-    const { seen, edits: ofReview, hasThreadReview } = await findDestination(which, lines, call, turn)
-    const drafts = lines.flatMap((line) => draftsOf(line, args, seen, turn).map((draft) => ({ line, draft })))
-    const fresh = drafts.filter(({ draft }) => !seen.lines.some((line) => isSameLine(line, draft)))
-    if (fresh.length === 0)
-      return alreadyThere(seen.lines.filter((line) => drafts.some(({ draft }) => isSameLine(line, draft))))
-    const link = (await context.asker.link?.()) ?? null
-    const edits = fresh.map(({ line, draft }) => editFor({ ...draft, link }, line, seen, turn))
-    checkRoom(edits, seen)
-    const reply = await saveLines([...edits, ...ofReview], turn)
-    return hasThreadReview ? reply : { ...reply, thread: { ...reply.thread, review: seen.review.id } }
-  },
+  run: (args, context, raw) => keepNote(args, sloCall('note', raw), context),
 })

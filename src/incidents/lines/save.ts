@@ -14,8 +14,8 @@ import { NOTE_EXAMPLE } from '../options.ts'
 import type { LineDraft } from './drafts.ts'
 import { linesReceipt } from './receipt.ts'
 
-const MOST_LINES = 500
-const LONGEST_LINE = 1000
+export const MOST_LINES = 500
+export const LONGEST_LINE = 1000
 const MOST_QUOTED = 5
 
 /** If the review's channel passes its lines on, this one goes along. */

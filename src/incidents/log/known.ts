@@ -35,7 +35,8 @@ export const hasSameFigures = (a: Figures, b: Figures, now: Ms): boolean =>
   isRunning(a) === isRunning(b) &&
   isDeepStrictEqual(sizeOf(a, 'seen', now), sizeOf(b, 'seen', now))
 
-const timesOf = (figures: Figures, now: Ms): Spell[] =>
+/** What people saw of it, whatever its share. */
+export const timesOf = (figures: Figures, now: Ms): Spell[] =>
   sizeOf(figures, 'seen', now).map((spell) => ({ ...spell, share: EVERYTHING }))
 
 /** Whether the logged times take in all that people saw of an unconfirmed outage. A length does if it's that day's only outage and no shorter. */

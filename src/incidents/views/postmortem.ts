@@ -5,7 +5,7 @@ import { pagesAfter } from '../../budgets/math/alerts.ts'
 import { sloCall } from '../../core/call.ts'
 import { loadMentionReplacer } from '../../core/people.ts'
 import { Refusal } from '../../core/refusal.ts'
-import { bold, type Reply, text } from '../../core/reply.ts'
+import { bold, buttons, type Reply, text } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { listText } from '../../format/text.ts'
 import { div, least, mul, ONE, type Ratio, ratio, toNumber } from '../../math/rational.ts'
@@ -22,7 +22,7 @@ import { postmortemText } from './document.ts'
 import { incidentsJson, reviewedFields } from './json.ts'
 import { findRepeated, type Similar } from './search.ts'
 import { minutesText } from './story.ts'
-import { findView, gapsOf, gapsText, type View } from './view.ts'
+import { findView, gapsOf, gapsText, publishButton, type View } from './view.ts'
 
 export const postmortemAnswer = z.strictObject({
   type: z.literal('postmortem'),
@@ -107,6 +107,7 @@ export async function postmortemReply(view: View<Turn>): Promise<Reply<z.infer<t
         gaps && ` ${gaps}`,
       ),
       { kind: 'file', name: `postmortem-${day}.md`, text: markdown },
+      ...buttons([publishButton(view, reader.context)]),
     ],
     answer: {
       type: 'postmortem',

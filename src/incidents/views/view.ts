@@ -1,8 +1,8 @@
 // Gathers what every view of a review shows: its lines, title, detection, costs and gaps.
 
-import type { Call } from '../../core/call.ts'
+import { type Call, sloCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
-import { compact } from '../../core/reply.ts'
+import { type Button, compact } from '../../core/reply.ts'
 import { listText } from '../../format/text.ts'
 import { openReader, type Reader, type SeenReview, withSharedReviews } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
@@ -92,6 +92,12 @@ export async function findView(which: Which, call: Call, context: Context): Prom
 /** The options with which a button finds this review again. Without an incident, that's the thread's. */
 export const pointerTo = ({ incidents: [first] }: Pick<View, 'incidents'>): { incident?: string } =>
   first ? { incident: refOf(first) } : {}
+
+/** Undefined in the terminal, which has no workspace to publish to. */
+export function publishButton(view: Pick<View, 'incidents'>, context: Pick<Context, 'asker' | 'button'>): Button | undefined {
+  if (context.asker.isAlone || view.incidents.length === 0) return undefined
+  return context.button('Publish', sloCall('publish', pointerTo(view)))
+}
 
 export interface Gap {
   readonly what: string

@@ -1,5 +1,6 @@
 // What /slo has for forms and the card.
 
+import { logMessage } from '../../incidents/forms/from-message.ts'
 import { updateCards } from '../../incidents/cards/update.ts'
 import { formAnswer, logForm, startReview } from '../../incidents/forms/open.ts'
 import { sendForm } from '../../incidents/forms/send.ts'
@@ -14,6 +15,7 @@ export const forms: SloPart = {
     'save-hours': saveHours,
     'start-review': startReview,
     'log-form': logForm,
+    draft: logMessage,
     'send-form': sendForm,
     'answer-suggestion': answerSuggestion,
     'answer-hold': answerHold,

@@ -1,5 +1,6 @@
 // What /slo has for a review's lines and actions.
 
+import { addForm, addSent } from '../../incidents/lines/from-message.ts'
 import { changeAction } from '../../incidents/actions/change.ts'
 import { listActions, myActions, myActionsPage } from '../../incidents/actions/list.ts'
 import { remindOwners } from '../../incidents/actions/remind.ts'
@@ -15,6 +16,8 @@ import type { SloPart } from './part.ts'
 export const lines: SloPart = {
   subcommands: {
     note,
+    add: addForm,
+    added: addSent,
     line,
     actions: listActions,
     'my-actions': myActions,

@@ -1,5 +1,6 @@
 // What /slo has for a review's summary, postmortem and searches.
 
+import { publish } from '../../incidents/views/publish.ts'
 import { ask, quotesAnswer } from '../../incidents/views/ask.ts'
 import { reviewAnswer } from '../../incidents/views/json.ts'
 import { postmortem, postmortemAnswer } from '../../incidents/views/postmortem.ts'
@@ -10,6 +11,6 @@ import { write } from '../../incidents/views/write.ts'
 import type { SloPart } from './part.ts'
 
 export const views: SloPart = {
-  subcommands: { review, similar, postmortem, write, ask, prevent },
+  subcommands: { review, similar, postmortem, write, ask, prevent, publish },
   answers: [reviewAnswer, similarAnswer, postmortemAnswer, quotesAnswer],
 }

@@ -17,7 +17,7 @@ import type { Context } from '../../declarations/context.ts'
 import { isForImport, isUnknownTable } from '../../english/slo/import.ts'
 import { fileOffer, READ_WITH_MODEL, tableOffer } from '../../replies/file-offer.ts'
 import type { StoreBreaker } from '../../store/lazy-store.ts'
-import { isPostmortem } from '../../values/review/document.ts'
+import { isPostmortem } from '../../../imports/documents/postmortem.ts'
 import type { TurnResult } from '../turn/turn.ts'
 
 /** A document's length limits in characters. A shorter file tells no story, and a longer one doesn't fit a request. */

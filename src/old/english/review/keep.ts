@@ -12,7 +12,7 @@ import { isShare, isTimed, valuesIn } from '../../../values/values.ts'
 import type { Candidate } from '../../declarations/command.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
 import { isReview } from '../../declarations/thread.ts'
-import { readPostmortem } from '../../values/review/document.ts'
+import { readPostmortem } from '../../../imports/documents/postmortem.ts'
 import type { Intent } from '../intent.ts'
 import { knowsOutage } from './asked.ts'
 

@@ -9,17 +9,12 @@ import { isSloFile } from '../../../imports/read/slo-files.ts'
 import { hasTimes } from '../../../values/table/columns.ts'
 import { findHeader } from '../../../values/table/table.ts'
 import type { Candidate } from '../../declarations/command.ts'
-import { isDocumentFile } from '../../features/slo/import/document-file.ts'
-import { isMostlyTimed, isPostmortem, isProse } from '../../values/review/document.ts'
+import { isDocumentFile } from '../../../imports/documents/document-file.ts'
+import { isMostlyTimed, isPostmortem, isProse } from '../../../imports/documents/postmortem.ts'
 import type { Intent } from '../intent.ts'
+import { ASKS_TO_IMPORT, ONLY_ASKS, ASKS_RECOVERY } from '../../../imports/read/requests.ts'
 
 export { isUnknownTable } from '../../../imports/read/recognise.ts'
-
-export const ASKS_TO_IMPORT = /^(?:\/\S*slo |(?:please|(?:can|could) you|how (?:do|can) (?:i|we)) )*import\b/i
-const ONLY_ASKS =
-  /^[a-z ]*import(?: (?:this|these|it|our|my|the|an?|old|incidents|outages|slos|history|csv|file|from \w+))*\W*$/i
-/** The calculator for these reads a table's columns by itself. */
-const ASKS_RECOVERY = /\bmt(?:t[rdam]|bf)\b|\b(?:mean|median|average) time\b/i
 
 const isOnlyTimeline = ({ text }: TextFile, said: string): boolean =>
   text.length <= LONGEST_PASTE && (said.includes('timeline') || isMostlyTimed(text))

@@ -1,6 +1,5 @@
 // Checks the outages that were read from a timeline against all that came with it, and lists what could still change them.
 
-import type { OutageChange } from '../../../core/read/outage.ts'
 import type { Clock } from '../../../core/read/values.ts'
 import { dayOf } from '../../../values/day.ts'
 import {
@@ -11,8 +10,6 @@ import {
   type Mention,
   percentHit,
 } from '../../../values/mentions.ts'
-import { readReport } from '../../../values/outage/report.ts'
-import { EVERYBODY } from '../../../values/outage/share.ts'
 import type { SloName } from '../../../values/slo-names.ts'
 import { localOf } from '../../../values/time.ts'
 import { cuesOf, START } from '../../../values/timeline/cues.ts'
@@ -23,15 +20,7 @@ import { lineLabel } from '../../../values/timeline/timeline.ts'
 import { stretchAt, uncountedLines } from '../../../values/timeline/uncounted.ts'
 import { PARTIAL, REMEDY } from '../../../values/timeline/words.ts'
 import { targetsIn } from '../../../values/values.ts'
-
-export type Share = Pick<OutageChange, 'percent' | 'of'>
-
-/** A text that came with the timeline. */
-export interface Passage {
-  readonly text: string
-  /** It tells of the outage as a whole, as a title, a summary or an impact does. A cause or a lesson doesn't. */
-  readonly isSummary: boolean
-}
+import { type Share, type Passage, shareIn } from '../../../imports/documents/stated-share.ts'
 
 export interface CountedTimeline {
   readonly lines: readonly TimedLine[]
@@ -82,11 +71,6 @@ interface Against extends CountedTimeline {
 const MINUTE_MS = 60_000
 const minuteOf = (at: number): number => Math.floor(at / MINUTE_MS)
 const timeOfDay = (at: number): number => minuteOf(at) % 1440
-
-const shareIn = (mention: Mention, clock: Clock): Share => {
-  const { of } = readReport(mention.phrase, clock).change
-  return { percent: percentHit(mention) as number, ...(of && { of }) }
-}
 
 /** While it was down, any share may be that of the outage, unless the line only tells how far a fix has got. */
 function mayBeImpact(found: Found, { stretches }: Against): boolean {
@@ -266,15 +250,4 @@ export function leftOverIn(
     ...byMeaning.values().map(([first]) => first as LeftOver),
     ...(some ? [{ kind: 'some' as const, text: some }] : []),
   ]
-}
-
-/** The one share that a document's summary states for its outage. Undefined if it names none, or may mean several. */
-export function statedShare(passages: readonly Passage[], clock: Clock): Share | undefined {
-  const summaries = passages.filter(({ isSummary }) => isSummary).map(({ text }) => text)
-  const shares = summaries.flatMap((text) => findMentions(text)).filter((each) => percentHit(each) !== undefined)
-  // "Math 100/140" is a name, and "4/26" may be a date.
-  const isBareFraction = ({ text, phrase }: Mention): boolean => text.includes('/') && !phrase.includes(`${text} of `)
-  const stated = shares.find((each) => isStatedShare(each) && !isBareFraction(each))
-  const isOnly = new Set(shares.map(percentHit)).size === 1 && !summaries.some((text) => EVERYBODY.test(text))
-  return stated && isOnly && percentHit(stated) !== 100 ? shareIn(stated, clock) : undefined
 }

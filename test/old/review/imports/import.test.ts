@@ -1,7 +1,7 @@
 // An old postmortem becomes a review.
 
 import { expect, test } from 'vitest'
-import { type Postmortem, readPostmortem } from '../../../../src/old/values/review/document.ts'
+import { type Postmortem, readPostmortem } from '../../../../src/imports/documents/postmortem.ts'
 import { readTranscript } from '../../../../src/old/values/transcript.ts'
 import { readLayout } from '../../../../src/values/timeline/layout.ts'
 import { effort } from '../../../support/effort.ts'

@@ -7,7 +7,7 @@ import { maskSecrets } from '../../../../format/secrets.ts'
 import { clean } from '../../../../format/text.ts'
 import { freeText } from '../../../../incidents/options.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
-import { LONGEST_POSTMORTEM, readPostmortem } from '../../../values/review/document.ts'
+import { LONGEST_POSTMORTEM, readPostmortem } from '../../../../imports/documents/postmortem.ts'
 import { keepPostmortem } from './paste.ts'
 
 export const postmortemFile = subcommand({

@@ -17,7 +17,7 @@ import type { Context } from '../../../declarations/context.ts'
 import type { Outage } from '../../../declarations/outage.ts'
 import type { Reply } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
-import type { LeftOver, Share } from '../../../values/timeline/left-over.ts'
+import type { LeftOver } from '../../../values/timeline/left-over.ts'
 import { tell } from '../editing/tell.ts'
 import { CARRIED, carriedReview, pointerTo, reviewArguments } from '../record/find.ts'
 import { loadReview } from '../record/load.ts'
@@ -27,6 +27,7 @@ import { fromToText, minutesText } from '../record/time-text.ts'
 import { timesReply } from '../timeline/times.ts'
 import { serviceNamesText } from '../wording/what-happened.ts'
 import { withStretchTimes } from './stretches.ts'
+import type { Share } from '../../../../imports/documents/stated-share.ts'
 
 /** One way to count the outage. */
 interface OutageCount {

@@ -5,11 +5,11 @@ import { withDuration } from '../../../../values/outage/change.ts'
 import { localOf } from '../../../../values/time.ts'
 import type { Stretch } from '../../../../values/timeline/roles.ts'
 import type { Outage } from '../../../declarations/outage.ts'
-import type { Share } from '../../../values/timeline/left-over.ts'
 import { outageToIncident } from '../../slo/incident-time.ts'
 import type { Edit } from '../record/edits.ts'
 import { planEdits } from '../record/planner.ts'
 import { type Review, unloggedIncidents } from '../record/review.ts'
+import type { Share } from '../../../../imports/documents/stated-share.ts'
 
 export const withStretchTimes = (outage: Outage | undefined, { from, to }: Stretch, zone: string): Outage => ({
   ...withDuration(outage ?? { seconds: 0 }, (to - from) / 1000),

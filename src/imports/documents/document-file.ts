@@ -1,18 +1,18 @@
 // Tells a document from a file that can be imported.
 
 import { extname } from 'node:path'
-import type { TextFile } from '../../../../core/context.ts'
-import { isWebPage } from '../../../../format/decode.ts'
+import type { TextFile } from '../../core/context.ts'
+import { isWebPage } from '../../format/decode.ts'
 import {
   isCalendarFile,
   isImportable,
   isLogFile,
   isUnknownTable,
   unsupportedFormat,
-} from '../../../../imports/read/recognise.ts'
-import { hasTimes } from '../../../../values/table/columns.ts'
-import { findHeader } from '../../../../values/table/table.ts'
-import { DATA_FILE, isPostmortem, isProse } from '../../../values/review/document.ts'
+} from '../read/recognise.ts'
+import { hasTimes } from '../../values/table/columns.ts'
+import { findHeader } from '../../values/table/table.ts'
+import { DATA_FILE, isPostmortem, isProse } from './postmortem.ts'
 
 /** Whether a file is text to keep whole, and not a table or a list of SLOs. */
 export function isDocumentFile(file: TextFile): boolean {

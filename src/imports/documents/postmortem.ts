@@ -1,8 +1,8 @@
 // Reads a postmortem in Markdown: its title, its timeline, the lines under the headings that a review knows, and what that leaves out.
 
-import type { TextFile } from '../../../core/context.ts'
-import { unlessRefused } from '../../../core/refusal.ts'
-import { clean, LONGEST_TEXT, matchesInAnyScript } from '../../../format/text.ts'
+import type { TextFile } from '../../core/context.ts'
+import { unlessRefused } from '../../core/refusal.ts'
+import { clean, LONGEST_TEXT, matchesInAnyScript } from '../../format/text.ts'
 import {
   CAUSES,
   kindOfLabel,
@@ -11,14 +11,13 @@ import {
   LINE_KINDS,
   type LineKind,
   SUGGESTS,
-} from '../../../values/review/kinds.ts'
-import { type LineToKeep, saysNothing } from '../../../values/review/labels.ts'
-import { readSeverity } from '../../../values/severity.ts'
-import { readLayout } from '../../../values/timeline/layout.ts'
-import { dayIn, stampsIn, zoneIn, zoneNamesIn } from '../../../values/timeline/stamps.ts'
-import type { Passage } from '../timeline/left-over.ts'
-import { listedActions, saysDone, tabledActions } from './document-actions.ts'
-import { type KnownSection, latestDay, leadOf, passagesOf, timedSections, timelineText } from './document-summary.ts'
+} from '../../values/review/kinds.ts'
+import { type LineToKeep, saysNothing } from '../../values/review/labels.ts'
+import { readSeverity } from '../../values/severity.ts'
+import { readLayout } from '../../values/timeline/layout.ts'
+import { dayIn, stampsIn, zoneIn, zoneNamesIn } from '../../values/timeline/stamps.ts'
+import { listedActions, saysDone, tabledActions } from './actions.ts'
+import { type KnownSection, latestDay, leadOf, passagesOf, timedSections, timelineText } from './summary.ts'
 import {
   BOLD,
   type Item,
@@ -30,6 +29,7 @@ import {
   splitSections,
   unescapeMarkdown,
 } from './sections.ts'
+import type { Passage } from './stated-share.ts'
 
 export interface Postmortem {
   /** The whole document. */

@@ -1,10 +1,10 @@
 // Reads what a postmortem says of its outage besides its timeline: its summary, its lead, and the day that each heading gives its lines.
 
-import { daysMeant } from '../../../values/day.ts'
-import { kindOfLabel, type LineKind } from '../../../values/review/kinds.ts'
-import { dayIn, stampsIn } from '../../../values/timeline/stamps.ts'
-import type { Passage } from '../timeline/left-over.ts'
+import { daysMeant } from '../../values/day.ts'
+import { kindOfLabel, type LineKind } from '../../values/review/kinds.ts'
+import { dayIn, stampsIn } from '../../values/timeline/stamps.ts'
 import { type Section, type SectionPart, splitLabel, splitParts, unescapeMarkdown } from './sections.ts'
+import type { Passage } from './stated-share.ts'
 
 export interface KnownSection extends Section {
   readonly kind: LineKind | undefined

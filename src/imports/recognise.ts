@@ -1,0 +1,44 @@
+// Recognises a message that is meant for an import: a pasted table or list of SLOs, or attached files.
+
+import { sloCall } from '../core/call.ts'
+import type { Context, TextFile } from '../core/context.ts'
+import type { Candidate } from '../core/typed/candidate.ts'
+import { hasQuestionMark } from '../format/text.ts'
+import { plumbingCall } from '../record/calls.ts'
+import { findHeader } from '../values/table/table.ts'
+import { isMostlyTimed, isPostmortem } from './documents/postmortem.ts'
+import { isDocumentFile } from './documents/document-file.ts'
+import { ASKS_RECOVERY, ASKS_TO_IMPORT, ONLY_ASKS } from './read/requests.ts'
+import { isCalendarFile, isImportable, isLogFile, unsupportedFormat } from './read/recognise.ts'
+import { isSloFile } from './read/slo-files.ts'
+
+/** Unless somebody asks for the import, even Nines' own CSV gets a preview. */
+const importOf = (text: string | undefined, isAsked: boolean): Candidate => ({
+  call: isAsked ? sloCall('import', { text }) : plumbingCall('import-preview', { text }),
+})
+
+const isTable = ({ text }: TextFile): boolean =>
+  isImportable(text) || isLogFile(text) || isCalendarFile(text) || unsupportedFormat(text) !== undefined
+
+const isTimeline = (file: TextFile): boolean => !isTable(file) && !isPostmortem(file) && isMostlyTimed(file.text)
+
+function readFiles(text: string, files: readonly TextFile[]): Candidate | undefined {
+  const isAsked = ASKS_TO_IMPORT.test(text)
+  if (files.length === 1 && files.every(isTimeline)) return undefined
+  if (files.some(isDocumentFile)) {
+    const isMeant = isAsked || (files.every(isPostmortem) && (text === '' || text.toLowerCase().startsWith('log ')))
+    return isMeant ? { call: sloCall('import-documents') } : undefined
+  }
+  return isAsked || (files.some(isTable) && !ASKS_RECOVERY.test(text)) ? importOf(undefined, isAsked) : undefined
+}
+
+/** Ask this before `readPastedTimeline`, since a table's rows have times too. */
+export function readImport(text: string, { files }: Pick<Context, 'files'>): Candidate | undefined {
+  if (files.length > 0) return readFiles(text, files)
+  const isAsked = ASKS_TO_IMPORT.test(text)
+  if (!text.includes('\n')) return isAsked && ONLY_ASKS.test(text) ? importOf(undefined, true) : undefined
+  const paste = isAsked ? text.replace(/^.*?(?:\n|(?=```))/, '') : text
+  const unfenced = paste.replace(/^```\w*\n/, '')
+  const isBare = isSloFile(unfenced) || (!hasQuestionMark(paste) && findHeader(unfenced)?.line === 0)
+  return (isAsked || isBare) && isImportable(unfenced) ? importOf(paste, isAsked) : undefined
+}

@@ -1,0 +1,142 @@
+// Keeps a pasted timeline: its lines as they are, and the outage that they tell of as an unconfirmed incident.
+
+import { isGuest } from '../../core/access/viewer.ts'
+import { needed, optional } from '../../core/option.ts'
+import { caveat, question, ranked, withParts } from '../../core/parts.ts'
+import { Refusal } from '../../core/refusal.ts'
+import type { Reply } from '../../core/reply.ts'
+import { subcommand } from '../../core/subcommand.ts'
+import { plural } from '../../format/numbers.ts'
+import { maskSecrets } from '../../format/secrets.ts'
+import { askFirst, type Change, newId, saveChange } from '../../record/change.ts'
+import { figuresText, incidentName } from '../../record/describe.ts'
+import { checkTimes, inSequence } from '../../record/phases.ts'
+import { loadReview, openReader, type SeenReview, sloOf, threadReview } from '../../record/reader.ts'
+import { editsOf, type Turn } from '../../record/receipt.ts'
+import { added, newIncident, newReview, originOf } from '../../record/rows.ts'
+import { isExact, liesWithin, mayOverlap, sizeOf, startOf } from '../../record/size.ts'
+import { usualSlos } from '../../slos/choose.ts'
+import type { Edit, Figures, Incident } from '../../store/record.ts'
+import { NAMES_A_SERVICE } from '../../values/alert.ts'
+import { findName } from '../../values/slo-names.ts'
+import { sloNamesIn } from '../../values/slo-names-in.ts'
+import { readTimeline } from '../../values/timeline/timeline.ts'
+import { targetsIn } from '../../values/values.ts'
+import { draftsOf } from '../lines/drafts.ts'
+import { linesReceipt } from '../lines/receipt.ts'
+import { checkRoom } from '../lines/save.ts'
+import { type Affected, affectedBy } from '../log/affected.ts'
+import { findSame, timesOf } from '../log/known.ts'
+import { reviewFor, takesTold } from '../log/review-for.ts'
+import { freeText, instant, NOTE_EXAMPLE, prose } from '../options.ts'
+import { incidentReceipt } from '../receipt.ts'
+import { suggestionButtons } from '../suggestions.ts'
+import { withNextQuestion } from './next-question.ts'
+import { settleTimes } from './open-times.ts'
+import { phasesOf } from './phases.ts'
+import { type Paste, readPaste, shareIn } from './read.ts'
+import { eventsOf, newLines } from './lines.ts'
+
+/** The one SLO that its summary names, or else its lines. With no name it's the thread's or the channel's only one. */
+function affectedIn({ text, summary }: Paste, own: SeenReview | undefined, turn: Turn): Affected {
+  const namesIn = (words: string): string[] => [
+    ...new Set(sloNamesIn(words, turn.slos).flatMap(({ from, to }) => findName(words.slice(from, to), turn.slos)?.name ?? [])),
+  ]
+  const [inSummary, inText] = [summary, text].map(namesIn) as [string[], string[]]
+  const [known] = own?.incidents ?? []
+  if (inSummary.length === 0 && known && own?.incidents.length === 1) return affectedBy({}, known, turn)
+  const usual = NAMES_A_SERVICE.test(summary) ? [] : usualSlos(turn.slos, turn.viewer.place).map(({ name }) => name)
+  const names = [inSummary, inText, usual].find(({ length }) => length > 0) ?? []
+  if (names.length === 1) return affectedBy({ name: names[0] }, undefined, turn)
+  const targets = turn.slos.length === 0 ? targetsIn(summary) : []
+  return affectedBy({ target: targets.length === 1 ? targets[0]?.text : undefined }, undefined, turn)
+}
+
+/** Where a paste goes: to a known incident's review, or to a new incident. */
+interface Home {
+  readonly seen: SeenReview
+  readonly edits: readonly Edit[]
+  readonly known?: Incident
+}
+
+/** The known incident keeps its figures. The timeline's are suggested if they go beyond those, or make them exact. */
+async function suggestionEdits(figures: Figures, known: Incident, turn: Turn): Promise<Edit[]> {
+  const [{ share }] = known.phases as [Incident['phases'][number]]
+  const hasOneShare = known.phases.every((each) => each.share.high === share.high)
+  const phases = figures.phases.map((each) => (hasOneShare && !each.share.isStated ? { ...each, share } : each))
+  const isInside = liesWithin(timesOf(figures, turn.now), timesOf(known, turn.now))
+  const isSharper = phases.every(isExact) && (!known.phases.every(isExact) || known.endsAt === null)
+  const isLarger = !liesWithin(sizeOf({ phases }, 'certain', turn.now), sizeOf(known, 'seen', turn.now))
+  if (isInside && !isSharper && !isLarger) return []
+  const origin = await originOf(sloOf(known, turn), turn)
+  const ids = { workspace: turn.workspace, place: origin.toldIn, id: newId(), incident: known.id }
+  return [added('suggestion', { ...ids, ...figures, phases, failed: known.failed, ...origin })]
+}
+
+async function findHome(paste: Paste, figures: Figures, thread: SeenReview | undefined, turn: Turn): Promise<Home> {
+  const own = thread && takesTold(thread, figures) ? thread : undefined
+  const affected = affectedIn(paste, own, turn)
+  const isMeant = (each: Incident): boolean => [each.slo, null].includes(affected.slo) && mayOverlap(each, figures)
+  const known = own?.incidents.find(isMeant) ?? (await findSame(figures, affected, turn))
+  if (known) {
+    const seen = (await loadReview(turn, known.review)) as SeenReview
+    return { seen, known, edits: await suggestionEdits(figures, known, turn) }
+  }
+  const { id, edits } = await reviewFor(own, turn)
+  const origin = await originOf(sloOf(affected, turn), turn)
+  const incident = newIncident({ ...figures, ...affected, ...origin, review: id }, turn)
+  const review = own?.review ?? { ...newReview(turn), id }
+  return { seen: { review, incidents: [], lines: own?.lines ?? [] }, edits: [added('incident', incident), ...edits] }
+}
+
+async function pasteReceipt(change: Change, { known }: Home, turn: Turn): Promise<Reply> {
+  if (!known) return withNextQuestion(await incidentReceipt(change, turn), turn)
+  const reply = await linesReceipt(change, turn)
+  const bound = { ...reply, thread: { ...reply.thread, review: known.review } }
+  const suggestion = editsOf('suggestion', change)[0]?.after
+  if (!suggestion) return bound
+  const words = `The timeline says ${figuresText(suggestion, turn.clock)}, but ${incidentName(known, turn)} has ${figuresText(known, turn.clock)}. Should I update it?`
+  return withParts(bound, question(words), ranked('answer', ...suggestionButtons(suggestion, known, turn)))
+}
+
+const keep = subcommand({
+  about: 'Keep a pasted timeline',
+  hidden: 'plumbing',
+  changes: true,
+  options: {
+    text: needed(prose, 'The timeline'),
+    later: optional(instant, 'From when on its times are those after the clocks went back'),
+    hold: optional(freeText, 'The Hold that waits for its times'),
+  },
+  async run({ text, later }, context, raw): Promise<Reply> {
+    const opened = await openReader(context)
+    const thread = await threadReview(opened)
+    const paste = readPaste(maskSecrets(text))
+    // A direct chat's last review may be weeks old, so it doesn't date the next paste.
+    const [first] = context.asker.direct ? [] : (thread?.incidents ?? [])
+    const setting = { ...opened.clock, near: first && startOf(first), secondPassFrom: later }
+    const lifted = await settleTimes(paste, setting, { ...raw, text: paste.text }, opened)
+    const timeline = readTimeline(paste.layout, setting)
+    if (!timeline) throw new Refusal('bad-when', "I can't read the times of that timeline.", NOTE_EXAMPLE)
+
+    const turn = { ...opened, clock: { ...opened.clock, zone: timeline.zone } }
+    const phases = inSequence(phasesOf(timeline, shareIn(paste, timeline, turn.clock)))
+    const figures: Figures = { phases, failed: null, counts: 'yes' }
+    checkTimes(figures, turn.now)
+    const home = await findHome(paste, figures, thread, turn)
+    const labelled = paste.labelled.flatMap((line) => draftsOf(line, {}, home.seen, turn))
+    const lines = newLines([...eventsOf(timeline), ...labelled], home.seen, turn)
+    checkRoom(lines, home.seen)
+    if (home.known && lines.length === 0)
+      throw new Refusal('changed-since', "The review has that already, so I've added nothing.")
+
+    const edits = home.known ? [...lines, ...home.edits, ...lifted] : [...home.edits, ...lines, ...lifted]
+    const draft = { edits, summary: `keep this timeline (${figuresText(figures, turn.clock)})` }
+    if (await isGuest(context.asker)) throw await askFirst(draft, turn)
+    const skipped = timeline.unread > 0 && `I left out ${plural(timeline.unread, 'line')} whose time doesn't exist.`
+    return withParts(await pasteReceipt(await saveChange(draft, turn), home, turn), caveat(skipped))
+  },
+})
+
+/** Its text may have come as a file. */
+export const keepTimeline = { ...keep, readsFiles: true as const }

@@ -1,0 +1,29 @@
+// Turns a timeline into a review's new lines.
+
+import { cut } from '../../format/text.ts'
+import type { SeenReview } from '../../record/reader.ts'
+import type { Turn } from '../../record/receipt.ts'
+import type { Edit } from '../../store/record.ts'
+import { clockText } from '../../values/time-text.ts'
+import type { Timeline } from '../../values/timeline/timeline.ts'
+import type { LineDraft } from '../lines/drafts.ts'
+import { isSameLine } from '../lines/note.ts'
+import { addedLine, LONGEST_LINE } from '../lines/save.ts'
+
+/** A range's end stays in the text, since a line has one time. */
+export const eventsOf = ({ lines, zone }: Timeline): LineDraft[] =>
+  lines
+    .filter(({ isRecalled, text }) => !isRecalled && text !== '')
+    .map(({ at, until, text, role = null }) => ({
+      kind: 'timeline',
+      text: until === undefined ? text : `${text} (until ${clockText(until, zone)})`,
+      happenedAt: at,
+      role,
+    }))
+
+/** Leaves out what the review has already, so a timeline can be pasted again as it grows. */
+export const newLines = (drafts: readonly LineDraft[], seen: SeenReview, turn: Turn): Edit[] =>
+  drafts
+    .map((draft) => ({ ...draft, text: cut(draft.text, LONGEST_LINE) }))
+    .filter((draft) => !seen.lines.some((line) => isSameLine(line, draft)))
+    .map((draft) => addedLine(draft, seen, turn))
