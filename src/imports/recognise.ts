@@ -6,10 +6,10 @@ import type { Candidate } from '../core/typed/candidate.ts'
 import { hasQuestionMark } from '../format/text.ts'
 import { plumbingCall } from '../record/calls.ts'
 import { findHeader } from '../values/table/table.ts'
-import { isMostlyTimed, isPostmortem } from './documents/postmortem.ts'
 import { isDocumentFile } from './documents/document-file.ts'
-import { ASKS_RECOVERY, ASKS_TO_IMPORT, ONLY_ASKS } from './read/requests.ts'
+import { isMostlyTimed, isPostmortem } from './documents/postmortem.ts'
 import { isCalendarFile, isImportable, isLogFile, unsupportedFormat } from './read/recognise.ts'
+import { ASKS_RECOVERY, ASKS_TO_IMPORT, ONLY_ASKS } from './read/requests.ts'
 import { isSloFile } from './read/slo-files.ts'
 
 /** Unless somebody asks for the import, even Nines' own CSV gets a preview. */

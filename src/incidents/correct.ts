@@ -12,11 +12,11 @@ import {
   endOf,
   exactly,
   inSequence,
+  LEEWAY_MS,
   noonOf,
   overlaid,
   phaseOf,
   phasesBetween,
-  SLACK_MS,
   shareOf,
   timedPhase,
 } from '../record/phases.ts'
@@ -304,7 +304,7 @@ export function keepingEnd(phases: readonly Phase[], values: NewValues, clock: C
   if (values.end || values.phases || values.phase || values.when?.includes(';')) return values
   const { seconds, percent: _, of: __, ...others } = readTimes(values, asOutage(phases, clock), clock)
   if (seconds === undefined || Object.keys(others).length > 0) return values
-  const endsAhead = phase.start.high + seconds * 1000 > clock.now.epochMilliseconds + SLACK_MS
+  const endsAhead = phase.start.high + seconds * 1000 > clock.now.epochMilliseconds + LEEWAY_MS
   return endsAhead ? { ...values, end: utcText(endOf(phase)) } : values
 }
 

@@ -94,11 +94,11 @@ export const merged = (phases: readonly Phase[]): Phase[] =>
   )
 
 /** An end this far ahead still counts as now, since people round. */
-export const SLACK_MS = 60_000
+export const LEEWAY_MS = 60_000
 
 /** Throws a Refusal for times that can't be saved. Only planned work may lie ahead. */
 export function checkTimes(figures: Pick<Figures, 'phases' | 'counts'>, now: Ms): void {
-  const endsAhead = figures.phases.some((phase) => phase.kind === 'timed' && phase.end.low > now + SLACK_MS)
+  const endsAhead = figures.phases.some((phase) => phase.kind === 'timed' && phase.end.low > now + LEEWAY_MS)
   const startsAhead = figures.phases.some((phase) => startOf({ phases: [phase] }) > now)
   if (figures.counts !== 'planned' && (startsAhead || endsAhead))
     throw badWhen("That's in the future. Log it once it has happened, or call it planned.")

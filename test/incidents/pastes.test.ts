@@ -26,10 +26,11 @@ function paste(team: Team, text: string, who: Who = THREAD, files: { name: strin
 function submit({ reply }: Awaited<ReturnType<Team['send']>>, changes = {}): Input {
   const form = formOf(reply)
   const values = Object.fromEntries(form?.fields.map(({ name, value = '' }) => [name, value]) ?? [])
-  return { fill: form?.token ?? '', values: { ...values, ...changes } }
+  return { fill: form?.submit ?? '', values: { ...values, ...changes } }
 }
 
-const CLEAR = '14:00 deploy went out\n14:05 checkout is down\n14:11 pager fired\n14:38 rolled back\n14:41 fully recovered'
+const CLEAR =
+  '14:00 deploy went out\n14:05 checkout is down\n14:11 pager fired\n14:38 rolled back\n14:41 fully recovered'
 
 test("a clear timeline becomes an unconfirmed outage with its lines, and pasting it again adds only what's new", async () => {
   const team = await teamWithSlo()
@@ -45,7 +46,10 @@ test("a clear timeline becomes an unconfirmed outage with its lines, and pasting
 test('a timeline without a clear end gives no yes, until its questions are answered', async () => {
   const team = await teamWithSlo()
 
-  const first = await paste(team, '10:05 errors started\n10:11 pager fired\n10:20 Ben looks at the logs\n10:30 rolled back')
+  const first = await paste(
+    team,
+    '10:05 errors started\n10:11 pager fired\n10:20 Ben looks at the logs\n10:30 rolled back',
+  )
 
   expect(first.text).toContain('When was it over?')
   expect((await team.gate()).verdict).not.toBe('yes')
@@ -57,7 +61,10 @@ test('a timeline without a clear end gives no yes, until its questions are answe
 test('deploys wait while a timeline has two readings', async () => {
   const team = await teamWithSlo()
 
-  const asked = await paste(team, 'Timeline, all times IST\n09:05 checkout is down\n09:07 pager fired\n09:10 fully recovered')
+  const asked = await paste(
+    team,
+    'Timeline, all times IST\n09:05 checkout is down\n09:07 pager fired\n09:10 fully recovered',
+  )
 
   expect((await team.gate()).verdict).not.toBe('yes')
   await team.press(asked, asked.buttons[0]?.label ?? '')

@@ -3,15 +3,9 @@
 import { extname } from 'node:path'
 import type { TextFile } from '../../core/context.ts'
 import { isWebPage } from '../../format/decode.ts'
-import {
-  isCalendarFile,
-  isImportable,
-  isLogFile,
-  isUnknownTable,
-  unsupportedFormat,
-} from '../read/recognise.ts'
 import { hasTimes } from '../../values/table/columns.ts'
 import { findHeader } from '../../values/table/table.ts'
+import { isCalendarFile, isImportable, isLogFile, isUnknownTable, unsupportedFormat } from '../read/recognise.ts'
 import { DATA_FILE, isPostmortem, isProse } from './postmortem.ts'
 
 /** Whether a file is text to keep whole, and not a table or a list of SLOs. */

@@ -52,7 +52,9 @@ export async function readStored(version: string, { context, clock, slos }: Turn
   const { text, frontMatter, path, date } = document
   const source = text.length > LONGEST_POSTMORTEM ? '' : clean(withFrontMatter(frontMatter, text))
   const postmortem = readPostmortem(source, true, path) as Postmortem
-  const summary = [document.title, ...postmortem.passages.flatMap((each) => (each.isSummary ? each.text : []))].join('\n')
+  const summary = [document.title, ...postmortem.passages.flatMap((each) => (each.isSummary ? each.text : []))].join(
+    '\n',
+  )
   const names = new Set(sloNamesIn(summary, slos).map(({ from, to }) => findName(summary.slice(from, to), slos)?.name))
   return {
     version,

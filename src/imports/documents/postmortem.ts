@@ -3,21 +3,12 @@
 import type { TextFile } from '../../core/context.ts'
 import { unlessRefused } from '../../core/refusal.ts'
 import { clean, LONGEST_TEXT, matchesInAnyScript } from '../../format/text.ts'
-import {
-  CAUSES,
-  kindOfLabel,
-  LABEL,
-  LESSONS,
-  LINE_KINDS,
-  type LineKind,
-  SUGGESTS,
-} from '../../values/review/kinds.ts'
+import { CAUSES, kindOfLabel, LABEL, LESSONS, LINE_KINDS, type LineKind, SUGGESTS } from '../../values/review/kinds.ts'
 import { type LineToKeep, saysNothing } from '../../values/review/labels.ts'
 import { readSeverity } from '../../values/severity.ts'
 import { readLayout } from '../../values/timeline/layout.ts'
 import { dayIn, stampsIn, zoneIn, zoneNamesIn } from '../../values/timeline/stamps.ts'
 import { listedActions, saysDone, tabledActions } from './actions.ts'
-import { type KnownSection, latestDay, leadOf, passagesOf, timedSections, timelineText } from './summary.ts'
 import {
   BOLD,
   type Item,
@@ -30,6 +21,7 @@ import {
   unescapeMarkdown,
 } from './sections.ts'
 import type { Passage } from './stated-share.ts'
+import { type KnownSection, latestDay, leadOf, passagesOf, timedSections, timelineText } from './summary.ts'
 
 export interface Postmortem {
   /** The whole document. */

@@ -3,8 +3,8 @@
 import type { OutageChange } from '../../core/read/outage.ts'
 import type { Clock } from '../../core/read/values.ts'
 import { findMentions, isStatedShare, type Mention, percentHit } from '../../values/mentions.ts'
-import { EVERYBODY } from '../../values/outage/share.ts'
 import { readReport } from '../../values/outage/report.ts'
+import { EVERYBODY } from '../../values/outage/share.ts'
 
 export type Share = Pick<OutageChange, 'percent' | 'of'>
 

@@ -26,7 +26,9 @@ const FURTHEST_MS = 60 * DAY_MS
 /** An alert or a deploy only suggests a start, and a fix an end. */
 function isStatedBy({ lines }: Timeline, { start, end }: TimedPhase): boolean {
   const saysStart = lines.some(({ at, text }) => at === start.high && cuesOf(text).start >= START.symptom)
-  const saysEnd = lines.some(({ at, until, text }) => until === end.low || (at === end.low && cuesOf(text).end >= END.closed))
+  const saysEnd = lines.some(
+    ({ at, until, text }) => until === end.low || (at === end.low && cuesOf(text).end >= END.closed),
+  )
   return start.isStated && end.isStated && saysStart && saysEnd
 }
 

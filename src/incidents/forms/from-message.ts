@@ -1,6 +1,6 @@
 // **Log as incident** in a message's menu: the outage's form, with the SLO, times and share that the message gives.
 
-import { defined } from '../../core/call.ts'
+import { defined, sloCall } from '../../core/call.ts'
 import { optional } from '../../core/option.ts'
 import type { Clock } from '../../core/read/values.ts'
 import { compact, type Reply } from '../../core/reply.ts'
@@ -30,7 +30,6 @@ import { sloNamesIn } from '../../values/slo-names-in.ts'
 import { clockText } from '../../values/time-text.ts'
 import { instant, prose } from '../options.ts'
 import { fieldsFor, sendCall, zoneText } from './open.ts'
-import { sloCall } from '../../core/call.ts'
 
 const LONGEST_NOTE = 100
 

@@ -1,7 +1,7 @@
 // /slo note: adds a cause, an action, a lesson or an event to a review.
 
-import type { Context } from '../../core/context.ts'
 import { type Call, sloCall, withArguments } from '../../core/call.ts'
+import type { Context } from '../../core/context.ts'
 import { type Args, needed, optional } from '../../core/option.ts'
 import { Refusal } from '../../core/refusal.ts'
 import { type Reply, text } from '../../core/reply.ts'
@@ -107,7 +107,12 @@ interface Source {
   readonly link?: string | undefined
 }
 
-export async function keepNote(args: Args<typeof NOTE_OPTIONS>, given: Call, context: Context, source: Source = {}): Promise<Reply> {
+export async function keepNote(
+  args: Args<typeof NOTE_OPTIONS>,
+  given: Call,
+  context: Context,
+  source: Source = {},
+): Promise<Reply> {
   const turn = await openReader(context)
   const words = maskSecrets(args.text)
   const lines = sortedLines(words, args)

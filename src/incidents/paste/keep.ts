@@ -31,16 +31,18 @@ import { reviewFor, takesTold } from '../log/review-for.ts'
 import { freeText, instant, NOTE_EXAMPLE, prose } from '../options.ts'
 import { incidentReceipt } from '../receipt.ts'
 import { suggestionButtons } from '../suggestions.ts'
+import { eventsOf, newLines } from './lines.ts'
 import { withNextQuestion } from './next-question.ts'
 import { settleTimes } from './open-times.ts'
 import { phasesOf } from './phases.ts'
 import { type Paste, readPaste, shareIn } from './read.ts'
-import { eventsOf, newLines } from './lines.ts'
 
 /** The one SLO that its summary names, or else its lines. With no name it's the thread's or the channel's only one. */
 function affectedIn({ text, summary }: Paste, own: SeenReview | undefined, turn: Turn): Affected {
   const namesIn = (words: string): string[] => [
-    ...new Set(sloNamesIn(words, turn.slos).flatMap(({ from, to }) => findName(words.slice(from, to), turn.slos)?.name ?? [])),
+    ...new Set(
+      sloNamesIn(words, turn.slos).flatMap(({ from, to }) => findName(words.slice(from, to), turn.slos)?.name ?? []),
+    ),
   ]
   const [inSummary, inText] = [summary, text].map(namesIn) as [string[], string[]]
   const [known] = own?.incidents ?? []

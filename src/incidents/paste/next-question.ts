@@ -61,7 +61,10 @@ function aboutShare({ phases }: Incident, lines: readonly Line[]): Open | undefi
 function aboutSlo({ slo, service, objective }: Incident, { slos, viewer }: Turn): Open | undefined {
   const names = usualSlos(slos, viewer.place).map(({ name }) => name)
   if ((slo ?? service ?? objective) !== null || names.length === 0) return undefined
-  return { words: 'Which service was it?', choices: names.slice(0, MOST_SLOS).map((name) => ({ label: name, values: { move: name } })) }
+  return {
+    words: 'Which service was it?',
+    choices: names.slice(0, MOST_SLOS).map((name) => ({ label: name, values: { move: name } })),
+  }
 }
 
 function findOpen(incident: Incident, lines: readonly Line[], zone: string, turn: Turn): Open | undefined {

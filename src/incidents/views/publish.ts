@@ -73,7 +73,10 @@ async function publishView(view: View<Turn>, confirmed: string | undefined, call
   // The document's own digest changes by the minute while an incident runs.
   const digest = digestOf([view.title, view.incidents, view.lines, old?.digest])
   if (confirmed !== digest) {
-    const remarks = compact([confirmed && 'That has changed since I last asked.', old && 'It replaces the published one.'])
+    const remarks = compact([
+      confirmed && 'That has changed since I last asked.',
+      old && 'It replaces the published one.',
+    ])
     throw askToPublish(what, withArguments(call, { ...pointerTo(view), confirmed: digest }), remarks.join(' '))
   }
   const row = old ? { ...document, id: old.id, revision: old.revision + 1 } : document

@@ -94,7 +94,10 @@ export const pointerTo = ({ incidents: [first] }: Pick<View, 'incidents'>): { in
   first ? { incident: refOf(first) } : {}
 
 /** Undefined in the terminal, which has no workspace to publish to. */
-export function publishButton(view: Pick<View, 'incidents'>, context: Pick<Context, 'asker' | 'button'>): Button | undefined {
+export function publishButton(
+  view: Pick<View, 'incidents'>,
+  context: Pick<Context, 'asker' | 'button'>,
+): Button | undefined {
   if (context.asker.isAlone || view.incidents.length === 0) return undefined
   return context.button('Publish', sloCall('publish', pointerTo(view)))
 }

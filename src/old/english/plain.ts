@@ -2,12 +2,12 @@
 
 import type { Message } from '../../core/read/message.ts'
 import { orQuestionBack } from '../../core/typed/candidate.ts'
+import { readPostmortem } from '../../imports/documents/postmortem.ts'
 import { ownPractice } from '../../quiz/command-practice.ts'
 import { type Candidate, findSubcommand } from '../declarations/command.ts'
 import type { ReaderContext } from '../declarations/context.ts'
 import { openQuestion } from '../declarations/question-back.ts'
 import { isReview } from '../declarations/thread.ts'
-import { readPostmortem } from '../../imports/documents/postmortem.ts'
 import { ACTIONS } from './actions.ts'
 import { readPlainForm } from './plain-forms/form.ts'
 import { LEARNING_FORMS } from './plain-forms/learning.ts'

@@ -1,7 +1,7 @@
 // What /slo has for forms and the card.
 
-import { logMessage } from '../../incidents/forms/from-message.ts'
 import { updateCards } from '../../incidents/cards/update.ts'
+import { logMessage } from '../../incidents/forms/from-message.ts'
 import { formAnswer, logForm, startReview } from '../../incidents/forms/open.ts'
 import { sendForm } from '../../incidents/forms/send.ts'
 import { answerHold, holdReceipt } from '../../incidents/holds.ts'

@@ -1,12 +1,12 @@
 // What /slo has for a review's lines and actions.
 
-import { addForm, addSent } from '../../incidents/lines/from-message.ts'
 import { changeAction } from '../../incidents/actions/change.ts'
 import { listActions, myActions, myActionsPage } from '../../incidents/actions/list.ts'
 import { remindOwners } from '../../incidents/actions/remind.ts'
 import { mutedReceipt, reminders, remindersAnswer } from '../../incidents/actions/reminders.ts'
 import { actionsAnswer } from '../../incidents/actions/rows.ts'
 import { tracker, trackerAnswer, trackerReceipt } from '../../incidents/actions/tracker.ts'
+import { addForm, addSent } from '../../incidents/lines/from-message.ts'
 import { line } from '../../incidents/lines/line.ts'
 import { note } from '../../incidents/lines/note.ts'
 import { linesAnswer, linesReceipt } from '../../incidents/lines/receipt.ts'

@@ -1,10 +1,10 @@
 // What /slo has for a review's summary, postmortem and searches.
 
-import { publish } from '../../incidents/views/publish.ts'
 import { ask, quotesAnswer } from '../../incidents/views/ask.ts'
 import { reviewAnswer } from '../../incidents/views/json.ts'
 import { postmortem, postmortemAnswer } from '../../incidents/views/postmortem.ts'
 import { prevent } from '../../incidents/views/prevent.ts'
+import { publish } from '../../incidents/views/publish.ts'
 import { review } from '../../incidents/views/review.ts'
 import { similar, similarAnswer } from '../../incidents/views/similar.ts'
 import { write } from '../../incidents/views/write.ts'

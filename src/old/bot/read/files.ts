@@ -9,9 +9,9 @@ import { unreadFiles, unreadText } from '../../../core/run/unread-files.ts'
 import { isWebPage } from '../../../format/decode.ts'
 import { countText } from '../../../format/numbers.ts'
 import { LONGEST_PASTE } from '../../../format/text.ts'
+import { ASKS_TO_IMPORT } from '../../../imports/read/requests.ts'
 import { CATCH_UP } from '../../english/actions.ts'
 import { isForImport, isForSearch } from '../../english/slo/import.ts'
-import { ASKS_TO_IMPORT } from '../../../imports/read/requests.ts'
 
 /** Moves the text of files that no subcommand takes into the message, where it may be a timeline or a list of numbers. A pasted transcript becomes a file. */
 export function withFilesPasted(input: Input): Input {

@@ -2,6 +2,7 @@
 
 import { sloCall } from '../../../core/call.ts'
 import type { Message } from '../../../core/read/message.ts'
+import { readPostmortem } from '../../../imports/documents/postmortem.ts'
 import { keywords } from '../../../values/keywords.ts'
 import { foreignWords } from '../../../values/outage/vocabulary.ts'
 import { linesToKeep } from '../../../values/review/labels.ts'
@@ -12,7 +13,6 @@ import { isShare, isTimed, valuesIn } from '../../../values/values.ts'
 import type { Candidate } from '../../declarations/command.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
 import { isReview } from '../../declarations/thread.ts'
-import { readPostmortem } from '../../../imports/documents/postmortem.ts'
 import type { Intent } from '../intent.ts'
 import { knowsOutage } from './asked.ts'
 

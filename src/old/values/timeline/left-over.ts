@@ -1,6 +1,7 @@
 // Checks the outages that were read from a timeline against all that came with it, and lists what could still change them.
 
 import type { Clock } from '../../../core/read/values.ts'
+import { type Passage, type Share, shareIn } from '../../../imports/documents/stated-share.ts'
 import { dayOf } from '../../../values/day.ts'
 import {
   findMentions,
@@ -20,7 +21,6 @@ import { lineLabel } from '../../../values/timeline/timeline.ts'
 import { stretchAt, uncountedLines } from '../../../values/timeline/uncounted.ts'
 import { PARTIAL, REMEDY } from '../../../values/timeline/words.ts'
 import { targetsIn } from '../../../values/values.ts'
-import { type Share, type Passage, shareIn } from '../../../imports/documents/stated-share.ts'
 
 export interface CountedTimeline {
   readonly lines: readonly TimedLine[]

@@ -13,6 +13,13 @@ import { changeReply, mayBeLogged, storedHere, versionsOf } from '../../../../do
 import { keepUploads } from '../../../../documents/upload.ts'
 import { maskSecrets } from '../../../../format/secrets.ts'
 import { clean, cut } from '../../../../format/text.ts'
+import { isDocumentFile } from '../../../../imports/documents/document-file.ts'
+import {
+  isPostmortem,
+  LONGEST_POSTMORTEM,
+  type Postmortem,
+  readPostmortem,
+} from '../../../../imports/documents/postmortem.ts'
 import { freeText } from '../../../../incidents/options.ts'
 import type { ListedDocument } from '../../../../store/document-rows.ts'
 import type { DocumentRow } from '../../../../store/schema.ts'
@@ -23,9 +30,7 @@ import { readTimeline } from '../../../../values/timeline/timeline.ts'
 import type { Context } from '../../../declarations/context.ts'
 import type { Reply } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
-import { isPostmortem, LONGEST_POSTMORTEM, type Postmortem, readPostmortem } from '../../../../imports/documents/postmortem.ts'
 import { loadSlos } from '../../slo/command-context.ts'
-import { isDocumentFile } from '../../../../imports/documents/document-file.ts'
 import { isLoggableTime } from '../../slo/incident-time.ts'
 import { unloggedIncidents } from '../record/review.ts'
 import { withSecondOpinion } from '../timeline/edge-lines.ts'

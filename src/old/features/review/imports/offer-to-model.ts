@@ -5,9 +5,9 @@ import { sloCall } from '../../../../core/call.ts'
 import { type Block, buttons } from '../../../../core/reply.ts'
 import { withStore } from '../../../../core/with-store.ts'
 import { maskSecrets } from '../../../../format/secrets.ts'
+import type { Postmortem } from '../../../../imports/documents/postmortem.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { READ_WITH_MODEL } from '../../../replies/file-offer.ts'
-import type { Postmortem } from '../../../../imports/documents/postmortem.ts'
 
 /** The id of a file that only waits for a press has no dot. */
 export const isVersion = (id: string): boolean => id.includes('.')

@@ -3,15 +3,15 @@
 
 import type { Clock } from '../../../../core/read/values.ts'
 import { groupBySize } from '../../../../core/replies/plain-text.ts'
+import type { Postmortem } from '../../../../imports/documents/postmortem.ts'
+import { type Passage, type Share, statedShare } from '../../../../imports/documents/stated-share.ts'
 import { actionsIn } from '../../../../values/actions.ts'
 import { findMentions, isStatedShare } from '../../../../values/mentions.ts'
 import type { Layout } from '../../../../values/timeline/layout.ts'
 import { stampsIn } from '../../../../values/timeline/stamps.ts'
 import type { Timeline } from '../../../../values/timeline/timeline.ts'
-import type { Postmortem } from '../../../../imports/documents/postmortem.ts'
 import { type CountedTimeline, type LeftOver, leftOverIn } from '../../../values/timeline/left-over.ts'
 import { leftOverInStory } from './story.ts'
-import { type Passage, type Share, statedShare } from '../../../../imports/documents/stated-share.ts'
 
 export interface PasteCheck {
   /** The share that a postmortem states, which is applied to the outage. */

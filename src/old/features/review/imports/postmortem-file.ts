@@ -5,9 +5,9 @@ import { Refusal } from '../../../../core/refusal.ts'
 import { countText } from '../../../../format/numbers.ts'
 import { maskSecrets } from '../../../../format/secrets.ts'
 import { clean } from '../../../../format/text.ts'
+import { LONGEST_POSTMORTEM, readPostmortem } from '../../../../imports/documents/postmortem.ts'
 import { freeText } from '../../../../incidents/options.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
-import { LONGEST_POSTMORTEM, readPostmortem } from '../../../../imports/documents/postmortem.ts'
 import { keepPostmortem } from './paste.ts'
 
 export const postmortemFile = subcommand({

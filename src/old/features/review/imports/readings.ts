@@ -7,6 +7,7 @@ import { quoted } from '../../../../core/refusal.ts'
 import { bold, buttons, text } from '../../../../core/reply.ts'
 import { countText, plural } from '../../../../format/numbers.ts'
 import { listText } from '../../../../format/text.ts'
+import type { Share } from '../../../../imports/documents/stated-share.ts'
 import { fieldOptions, INCIDENT_FIELDS } from '../../../../incidents/fields.ts'
 import { freeText } from '../../../../incidents/options.ts'
 import { dateText } from '../../../../values/day.ts'
@@ -27,7 +28,6 @@ import { fromToText, minutesText } from '../record/time-text.ts'
 import { timesReply } from '../timeline/times.ts'
 import { serviceNamesText } from '../wording/what-happened.ts'
 import { withStretchTimes } from './stretches.ts'
-import type { Share } from '../../../../imports/documents/stated-share.ts'
 
 /** One way to count the outage. */
 interface OutageCount {

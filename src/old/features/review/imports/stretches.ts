@@ -1,5 +1,6 @@
 // Turns a timeline's stretches of downtime into incidents of a review.
 
+import type { Share } from '../../../../imports/documents/stated-share.ts'
 import type { Details } from '../../../../store/schema.ts'
 import { withDuration } from '../../../../values/outage/change.ts'
 import { localOf } from '../../../../values/time.ts'
@@ -9,7 +10,6 @@ import { outageToIncident } from '../../slo/incident-time.ts'
 import type { Edit } from '../record/edits.ts'
 import { planEdits } from '../record/planner.ts'
 import { type Review, unloggedIncidents } from '../record/review.ts'
-import type { Share } from '../../../../imports/documents/stated-share.ts'
 
 export const withStretchTimes = (outage: Outage | undefined, { from, to }: Stretch, zone: string): Outage => ({
   ...withDuration(outage ?? { seconds: 0 }, (to - from) / 1000),
