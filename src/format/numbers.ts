@@ -300,3 +300,5 @@ export function exactText(value: Ratio): string | undefined {
   }
   return undefined
 }
+
+export const percentText = (share: number): string => aboutShare(fromNumber(share))

@@ -8,8 +8,9 @@ import type { Incident } from '../store/record.ts'
 import type { Ms } from '../store/schema.ts'
 import type { Period } from '../values/budget-period.ts'
 import { isoText } from '../values/time-text.ts'
-import { type Budget, incidentCosts, isUntracked, leftAfter, uptimeOf } from './budget.ts'
-import { targetAsRatio } from './objective.ts'
+import { type Budget, incidentCosts, isUntracked, leftAfter, overWholePeriod, uptimeOf, withData } from './budget.ts'
+import { countsRequests } from './measured/measure.ts'
+import { countedSeconds, targetAsRatio } from './objective.ts'
 
 const orNull = z.number().nullable()
 
@@ -105,9 +106,10 @@ function eventFields(budget: Budget, spent: Ratio): Partial<BalanceJson> {
 }
 
 export function balanceJson(budget: Budget, spent = budget.spent.logged): BalanceJson {
+  if (budget.problem) return { budgetSeconds: null, spentSeconds: null, remainingSeconds: null }
   const { least, seen, estimate, most: worst } = budget.spent
   const left = (after: Ratio): number => toNumber(leftAfter(budget, after))
-  const count = budget.unconfirmed.length + budget.suggestions.length
+  const count = budget.unconfirmed.length + budget.suggestions.length + budget.unseen.length
   return {
     budgetSeconds: toNumber(budget.allowed),
     spentSeconds: toNumber(spent),
@@ -125,8 +127,10 @@ export function balanceJson(budget: Budget, spent = budget.spent.logged): Balanc
   }
 }
 
-export const shareOfBudget = ({ allowed }: Pick<Budget, 'allowed'>, seconds: Ratio): number | null =>
-  sign(allowed) === 0 ? null : toNumber(div(seconds, allowed))
+export const shareOfBudget = (
+  { allowed, problem }: Pick<Budget, 'allowed' | 'problem'>,
+  seconds: Ratio,
+): number | null => (sign(allowed) === 0 || problem ? null : toNumber(div(seconds, allowed)))
 
 /** When an incident is out of a rolling window. Undefined if it's running, or the window doesn't roll. */
 export function leavesAt(incident: Incident, { from, to, kind }: Period, now: Ms): Ms | undefined {
@@ -137,7 +141,7 @@ export function leavesAt(incident: Incident, { from, to, kind }: Period, now: Ms
 
 function listedJson(budget: Budget, incidents: readonly Incident[]): z.infer<typeof listedFields>[] {
   const { slo, period, now } = budget
-  const costOf = incidentCosts(incidents, budget, now)
+  const costOf = incidentCosts(incidents, overWholePeriod(budget), now)
   return incidents.slice(-MOST_LISTED).map((incident) => {
     const leaves = leavesAt(incident, period, now)
     const spentSeconds = toNumber(costOf(incident.id))
@@ -149,9 +153,19 @@ function listedJson(budget: Budget, incidents: readonly Incident[]): z.infer<typ
   })
 }
 
-/** @param taken `seen` for the reply to a report, whose plain fields count that report too */
+/** Where a budget's figures come from. */
+export function sourceJson({ slo, measured }: Budget): Pick<BudgetJson, 'source' | 'coveredRatio'> {
+  const source = slo.indicator ? 'prometheus' : 'ledger'
+  return measured ? { source, coveredRatio: measured.coveredMs / measured.passedMs } : { source }
+}
+
+/**
+ * Throws a Refusal if Prometheus gave no figures.
+ * @param taken `seen` for the reply to a report, whose plain fields count that report too
+ */
 export function budgetJson(budget: Budget, taken: 'logged' | 'seen' = 'logged'): BudgetJson {
-  const { slo, period, target, whole, traffic } = budget
+  const { slo, period, target, whole, traffic, measured } = withData(budget)
+  const requests = measured && countsRequests(measured) ? measured : undefined
   const spent = budget.spent[taken]
   const left = leftAfter(budget, spent)
   const isCalendar = period.kind === 'calendar'
@@ -162,13 +176,14 @@ export function budgetJson(budget: Budget, taken: 'logged' | 'seen' = 'logged'):
     // Without a saved SLO it's the answer of /budget, which has the target as a ratio.
     targetText: slo.id === '' ? String(toNumber(targetAsRatio(target))) : target,
     windowSeconds: (period.to - period.from) / 1000,
-    ...(period.schedule && { countedSeconds: toNumber(whole) }),
+    ...(period.schedule && { countedSeconds: toNumber(countedSeconds(period)) }),
     windowKind: period.kind,
     from: isCalendar ? isoText(period.from) : null,
     to: isCalendar ? isoText(period.to) : null,
-    source: 'ledger',
+    ...sourceJson(budget),
     ...balanceJson(budget, spent),
-    basis: traffic ? 'events' : 'time',
+    ...(requests && { badEvents: requests.bad, totalEvents: requests.total }),
+    basis: traffic || requests ? 'events' : 'time',
     spentRatio: shareOfBudget(budget, spent),
     remainingRatio: shareOfBudget(budget, left),
     availability: isUntracked(budget) ? null : toNumber(most(ZERO, sub(ONE, div(spent, whole)))),
@@ -187,7 +202,7 @@ export const budgetRowJson = (budget: Budget): BudgetsJson['slos'][number] => ({
   windowSeconds: (budget.period.to - budget.period.from) / 1000,
   ...balanceJson(budget),
   spentRatio: shareOfBudget(budget, budget.spent.logged),
-  uptime: isUntracked(budget) ? null : toNumber(uptimeOf(budget, budget.spent.logged)),
-  source: 'ledger',
+  uptime: isUntracked(budget) || budget.problem ? null : toNumber(uptimeOf(budget, budget.spent.logged)),
+  ...sourceJson(budget),
   count: budget.incidents.filter(({ isLogged, counts }) => isLogged && counts === 'yes').length,
 })

@@ -1,15 +1,23 @@
 // Words what's left of a budget. A range is worded as a range, and never as its middle.
 
 import { bold, compact, type Span, spans } from '../core/reply.ts'
-import { aboutBalance, aboutText, countText, plural } from '../format/numbers.ts'
+import { aboutBalance, aboutShare, aboutText, countText, plural } from '../format/numbers.ts'
 import { capitalized, listText, uncapitalized } from '../format/text.ts'
-import { abs, ceil, equal, floor, mul, type Ratio, sign } from '../math/rational.ts'
+import { abs, add, ceil, div, equal, floor, mul, type Ratio, ratio, sign, sub, ZERO } from '../math/rational.ts'
 import { type Budget, leftAfter } from './budget.ts'
 import { limitText } from './hours/text.ts'
+import { countsRequests, type Measured } from './measured/measure.ts'
+import { countsText, sourceText } from './measured/text.ts'
+
+/** Minutes would mislead for measured requests, since a busy one costs more than a quiet one. */
+export const goesByShare = ({ measured, allowed }: Pick<Budget, 'measured' | 'allowed'>): boolean =>
+  measured !== undefined && countsRequests(measured) && sign(allowed) > 0
 
 /** Seconds of budget in the SLO's own unit, without a sign. */
-export const amountText = ({ traffic }: Pick<Budget, 'traffic'>, seconds: Ratio): string =>
-  traffic ? plural(ceil(mul(abs(seconds), traffic)), 'event') : aboutText(seconds)
+export function amountText(budget: Pick<Budget, 'traffic' | 'measured' | 'allowed'>, seconds: Ratio): string {
+  if (goesByShare(budget)) return `${aboutShare(div(abs(seconds), budget.allowed))} of the budget`
+  return budget.traffic ? plural(ceil(mul(abs(seconds), budget.traffic)), 'event') : aboutText(seconds)
+}
 
 /** What was spent, what's allowed and the gap, rounded so that they add up. A part of an event can't fail. */
 export function balanceParts({ allowed, traffic }: Budget, spent: Ratio): ReturnType<typeof aboutBalance> {
@@ -27,17 +35,27 @@ export function leftText(budget: Budget, spent: Ratio): string {
   const { gap } = balanceParts(budget, spent)
   const side = sign(leftAfter(budget, spent))
   if (side === 0) return 'No budget left'
+  if (goesByShare(budget)) {
+    const left = leftAfter(budget, spent)
+    return side > 0
+      ? `${capitalized(amountText(budget, left))} left`
+      : `Over budget by ${aboutShare(div(abs(left), budget.allowed))}`
+  }
   return side > 0 ? `${capitalized(gap)} left` : `Over budget by ${gap}`
 }
 
 /** Such as "47 spent, 43 allowed". */
 export function spentText(budget: Budget, spent: Ratio): string {
+  if (budget.measured && goesByShare(budget)) return countsText(budget.measured, budget.measured)
   const parts = balanceParts(budget, spent)
   return `${sign(spent) === 0 ? 'nothing' : parts.spent} spent, ${parts.allowed} allowed`
 }
 
 /** Such as "99.9% over 30 days, in service hours". */
-export const objectiveText = ({ target, period }: Budget): string => `${target}% ${period.text}${limitText(period)}`
+export function objectiveText({ target, period, measured, now, withTimeToCome }: Budget): string {
+  const isPace = measured !== undefined && period.to > now && !withTimeToCome
+  return `${target}% ${period.text}${isPace ? ', at the pace so far' : ''}${limitText(period)}`
+}
 
 const MOST_NAMED = 3
 
@@ -47,7 +65,7 @@ function numbersText(numbers: readonly number[], one: string): string {
 }
 
 /** Such as "the unconfirmed #3 and other figures for #1". Empty if all is logged. */
-export function pendingText({ unconfirmed, suggestions, incidents }: Budget): string {
+export function pendingText({ unconfirmed, suggestions, incidents, unseen }: Budget): string {
   const suggested = incidents.filter(({ id }) => suggestions.some(({ incident }) => incident === id))
   const own = numbersText(
     unconfirmed.map(({ number }) => number),
@@ -61,6 +79,11 @@ export function pendingText({ unconfirmed, suggestions, incidents }: Budget): st
           suggested.map(({ number }) => number),
           'incident',
         )}`,
+      unseen.length > 0 &&
+        `${numbersText(
+          unseen.map(({ number }) => number),
+          'logged incident',
+        )}, which Prometheus doesn't show`,
     ]),
   )
 }
@@ -80,13 +103,30 @@ function rangeText(budget: Budget): readonly [headline: string, rest: string] {
   return [best, `. ${worst}, because of ${pendingText(budget)}.`]
 }
 
+/** Says what a measured balance has beyond the counters, with a space before it. */
+function estimateText(budget: Budget, { bad, secondsEach, imagined }: Measured): string {
+  const supposed = imagined?.seconds ?? ZERO
+  const inGaps = sub(budget.spent.least, add(mul(ratio(bad), secondsEach), supposed))
+  return compact([
+    sign(inGaps) > 0 && ` I added an estimated ${amountText(budget, inGaps)} for incidents at times without data.`,
+    sign(supposed) > 0 && ` I added ${amountText(budget, supposed)} for the what-if, at average traffic.`,
+  ]).join('')
+}
+
 /** Such as "**Over budget by 4 minutes**: 47 spent, 43 allowed (99.9% over 30 days)." It counts whatever is unconfirmed. */
 export function balanceSpans(budget: Budget): readonly Span[] {
+  if (budget.problem) return spans(bold("I can't tell what's left"), `. ${budget.problem}`)
+  const source = budget.measured && ` ${sourceText(budget.measured)}${estimateText(budget, budget.measured)}`
   if (!isSettled(budget)) {
     const [headline, rest] = rangeText(budget)
-    return spans(bold(headline), ` (${objectiveText(budget)})${rest}`)
+    return spans(bold(headline), ` (${objectiveText(budget)})${rest}`, source)
   }
   const { least: spent } = budget.spent
-  const pending = budget.unconfirmed.length > 0 && ` That counts ${pendingText({ ...budget, suggestions: [] })}.`
-  return spans(bold(leftText(budget, spent)), `: ${spentText(budget, spent)} (${objectiveText(budget)}).`, pending)
+  const pending =
+    budget.unconfirmed.length > 0 && ` That counts ${pendingText({ ...budget, suggestions: [], unseen: [] })}.`
+  return spans(
+    bold(leftText(budget, spent)),
+    `: ${spentText(budget, spent)} (${objectiveText(budget)}).`,
+    source ?? pending,
+  )
 }

@@ -1,8 +1,8 @@
 // Works out an SLO's budget for a period: what the logged incidents spend, and the cases with whatever is unconfirmed.
 
 import { budgetOf } from '../budgets/math/error-budget.ts'
-import { Refusal } from '../core/refusal.ts'
 import { div, most, ONE, type Ratio, ratio, sub, sum, ZERO } from '../math/rational.ts'
+import { NoData } from '../prometheus/client.ts'
 import { incidentsOn, isNamedFor, type Reader, suggestionsFor } from '../record/reader.ts'
 import { type Case, isExact, isFailing, mayOverlap, type Sized, sizeOf, widestOf } from '../record/size.ts'
 import type { Figures, Incident, Suggestion } from '../store/record.ts'
@@ -10,7 +10,10 @@ import type { Ms, SloRow } from '../store/schema.ts'
 import type { Period } from '../values/budget-period.ts'
 import { countedBetween, countedLength } from '../values/hours/counted.ts'
 import { DAY_MS } from '../values/time.ts'
-import { type Account, costsOf, type Ledger, spentBy, touches } from './ledger.ts'
+import { type Account, asMeasured, costsOf, type Ledger, type Spent, spentBy, touches } from './ledger.ts'
+import { type Measured, measure } from './measured/measure.ts'
+import { BRIEF_WAIT_MS, loadSeries, type Problem, type Series } from './measured/series.ts'
+import { findUnseen, measuredSpent } from './measured/spent.ts'
 import { objectiveUntil, periodAt, periodTraffic, savedAt, targetAsRatio, withSchedule } from './objective.ts'
 
 /** What a budget is worked out from. */
@@ -21,16 +24,10 @@ export interface Basis {
   readonly incidents: readonly Incident[]
   readonly suggestions: readonly Suggestion[]
   readonly now: Ms
-}
-
-/** In seconds. The cases are those of size.ts, and all include the logged incidents. */
-export interface Spent extends Record<'logged' | 'certain' | 'least' | 'seen', Ratio> {
-  /** Undefined if too little is known of an outage. */
-  readonly estimate: Ratio | undefined
-  /** Undefined if it has no bound. It covers every suggestion. */
-  readonly most: Ratio | undefined
-  /** The most, but only what's certain of an outage on which a member has decided to go ahead. */
-  readonly forDeploy: Ratio | undefined
+  /** A connected SLO needs this, for at least its period. */
+  readonly series?: Series | Problem | undefined
+  /** See `overWholePeriod`. */
+  readonly withTimeToCome?: boolean
 }
 
 export interface Budget extends Basis, Ledger {
@@ -42,6 +39,11 @@ export interface Budget extends Basis, Ledger {
   readonly spent: Spent
   /** The counted incidents that aren't logged. */
   readonly unconfirmed: readonly Incident[]
+  readonly measured?: Measured | undefined
+  /** The logged incidents that only the worst case has, because Prometheus doesn't show them. */
+  readonly unseen: readonly Incident[]
+  /** Why a connected SLO has no figures, as a sentence. Anything may have been spent then. */
+  readonly problem?: string | undefined
 }
 
 export function accountOf(outage: Figures & Sized, taken: 'certain' | 'least' | 'seen', now: Ms): Account
@@ -133,6 +135,26 @@ export function mayTouch(outage: Figures & Sized, period: Period, now: Ms): bool
   return spells.some((spell) => touches(spell, period))
 }
 
+const NOT_READ: Problem = { problem: "I haven't asked Prometheus for that time." }
+const UNKNOWN: Spent = {
+  logged: ZERO,
+  certain: ZERO,
+  least: ZERO,
+  seen: ZERO,
+  estimate: undefined,
+  most: undefined,
+  forDeploy: undefined,
+}
+
+function withMeasurement(budget: Budget, series: Series | Problem): Budget {
+  const { slo, target, withTimeToCome = false } = budget
+  const measured = 'problem' in series ? series : measure(series, { ...budget, name: slo.name, withTimeToCome })
+  if ('problem' in measured) return { ...budget, problem: measured.problem }
+  const { whole } = measured
+  const known = { ...budget, measured, whole, allowed: budgetOf(targetAsRatio(target), whole) }
+  return { ...known, spent: measuredSpent(known), unseen: findUnseen(known) }
+}
+
 /** The period gets the hours, the target and the traffic that the SLO had then. Incidents outside it are left out. Pure. */
 export function computeBudget(given: Basis): Budget {
   const { slo, now } = given
@@ -151,32 +173,71 @@ export function computeBudget(given: Basis): Budget {
   const { target } = objectiveUntil(slo, period.to, now)
   const whole = ratio(Math.max(1, countedLength(period)), 1000)
   const unconfirmed = incidents.filter(({ isLogged, counts }) => !isLogged && counts === 'yes')
-  const spent = spentIn(basis, unconfirmed, ledger)
-  return { ...basis, ...ledger, target, whole, allowed: budgetOf(targetAsRatio(target), whole), unconfirmed, spent }
+  const allowed = budgetOf(targetAsRatio(target), whole)
+  const budget = { ...basis, ...ledger, target, whole, allowed, unconfirmed, unseen: [] }
+  if (!slo.indicator) return { ...budget, spent: spentIn(basis, unconfirmed, ledger) }
+  const { series = NOT_READ, withTimeToCome = false } = given
+  return withMeasurement({ ...budget, series, withTimeToCome, spent: UNKNOWN }, series)
+}
+
+/** A measured budget only covers the time that has passed. This one also has the rest of a running period, as if traffic went on. */
+export const overWholePeriod = (budget: Budget): Budget =>
+  budget.measured && budget.period.to > budget.now ? computeBudget({ ...budget, withTimeToCome: true }) : budget
+
+/** Throws a Refusal if Prometheus gave no figures. */
+export function withData(budget: Budget): Budget {
+  if (budget.problem) throw new NoData(`I can't tell where ${budget.slo.name} stands. ${budget.problem}`)
+  return budget
 }
 
 /** An incident with neither an SLO nor a service may be on any SLO of its channel. */
 export const mayBeOn = (incident: Incident, slo: SloRow): boolean =>
   incident.slo === null ? isNamedFor(incident, slo) : incident.slo === slo.id
 
-/** The budgets of these SLOs, in a fixed number of queries. Each is for its own window unless `periodOf` gives another. */
-export async function loadBudgets(
+type PeriodOf = (slo: SloRow) => Period
+
+/**
+ * The budgets of these SLOs, in a fixed number of queries to the database. Each is for its own window unless `periodOf` gives another.
+ * One has a `problem` if Prometheus gives no figures for it within `waitMs`.
+ */
+export async function tryBudgets(
   reader: Reader,
   slos: readonly SloRow[],
-  periodOf = (slo: SloRow): Period => periodAt(slo, reader.clock.now),
+  {
+    periodOf = (slo) => periodAt(slo, reader.clock.now),
+    waitMs,
+  }: { periodOf?: PeriodOf | undefined; waitMs?: number } = {},
 ): Promise<Budget[]> {
-  const connected = slos.find(({ indicator }) => indicator)
-  if (connected) throw new Refusal('no-data', `${connected.name} goes by Prometheus, which I can't ask yet.`)
   const periods = slos.map(periodOf)
   const [from, to] = [Math.min(...periods.map((it) => it.from)), Math.max(...periods.map((it) => it.to))]
   // An incident from just before a period may reach into it, by a suggestion or for want of an all-clear.
-  const all = await incidentsOn(reader, slos, from - DAY_MS, to)
+  const [all, series] = await Promise.all([
+    incidentsOn(reader, slos, from - DAY_MS, to),
+    Promise.all(slos.map((slo, at) => loadSeries(slo, periods[at] as Period, reader, waitMs))),
+  ])
   const suggestions = await suggestionsFor(reader, all)
   return slos.map((slo, at) => {
     const incidents = all.filter((each) => mayBeOn(each, slo))
-    return computeBudget({ slo, period: periods[at] as Period, incidents, suggestions, now: reader.now })
+    return computeBudget({
+      slo,
+      period: periods[at] as Period,
+      incidents,
+      suggestions,
+      now: reader.now,
+      series: series[at],
+    })
   })
 }
+
+/** Today's budget for a reply that is still useful without it, and so only waits briefly for Prometheus. */
+export async function tryBudget(reader: Reader, slo: SloRow): Promise<Budget> {
+  const [budget] = await tryBudgets(reader, [slo], { waitMs: BRIEF_WAIT_MS })
+  return budget as Budget
+}
+
+/** Like `tryBudgets`, but throws a Refusal if one has no figures. */
+export const loadBudgets = async (reader: Reader, slos: readonly SloRow[], periodOf?: PeriodOf): Promise<Budget[]> =>
+  (await tryBudgets(reader, slos, { periodOf })).map(withData)
 
 export async function loadBudget(reader: Reader, slo: SloRow, period?: Period): Promise<Budget> {
   const [budget] = await loadBudgets(reader, [slo], period && (() => period))
@@ -187,14 +248,15 @@ export async function loadBudget(reader: Reader, slo: SloRow, period?: Period): 
 export const leftAfter = ({ allowed }: Pick<Budget, 'allowed'>, spent: Ratio): Ratio => sub(allowed, spent)
 
 /** The availability over the time that has passed. */
-export function uptimeOf({ period, whole, now }: Budget, spent: Ratio): Ratio {
-  const passed = period.to <= now ? 0 : countedBetween(period.from, now, period.schedule)
+export function uptimeOf({ period, whole, now, measured, withTimeToCome }: Budget, spent: Ratio): Ratio {
+  const passed =
+    period.to <= now || (measured && !withTimeToCome) ? 0 : countedBetween(period.from, now, period.schedule)
   return most(ZERO, sub(ONE, div(spent, passed === 0 ? whole : ratio(passed, 1000))))
 }
 
 /** Whether the period ended before the SLO was saved, and has no incident. Having no record doesn't mean that it was always up. */
 export const isUntracked = ({ slo, period, incidents, now }: Budget): boolean =>
-  incidents.length === 0 && period.to < now && savedAt(slo) >= period.to
+  !slo.indicator && incidents.length === 0 && period.to < now && savedAt(slo) >= period.to
 
 /**
  * What each incident costs, as people saw it, by its id. An overlap is charged to a logged incident before an unconfirmed one, to an exact
@@ -204,7 +266,7 @@ export function incidentCosts(incidents: readonly Incident[], ledger: Ledger, no
   const rank = ({ isLogged, phases }: Incident): number => (isLogged ? 0 : phases.every(isExact) ? 1 : 2)
   const counted = incidents.filter(({ counts }) => counts === 'yes').sort((a, b) => rank(a) - rank(b))
   const costAt = costsOf(
-    counted.map((each) => accountOf(each, 'seen', now)),
+    counted.map((each) => accountOf(asMeasured(each, ledger), 'seen', now)),
     ledger,
   )
   const places = new Map(counted.map(({ id }, at) => [id, at]))

@@ -9,6 +9,7 @@ import { accountOf, type Budget, leftAfter } from './budget.ts'
 import { budgetLine, MOST_STEPS, roundMinutes, type Steps } from './budget-line.ts'
 import { amountText, balanceParts, isSettled } from './budget-text.ts'
 import { costsOf } from './ledger.ts'
+import { measuredChart } from './measured/chart.ts'
 
 /** Converts seconds of budget to the chart's unit, which is minutes or events. */
 const inUnits = ({ traffic }: Budget, seconds: Ratio): number =>
@@ -43,6 +44,7 @@ export function budgetChart(budget: Budget, zone: string): Block[] {
   const { least: spent } = budget.spent
   if (sign(allowed) <= 0 || sign(spent) === 0 || !isSettled(budget)) return []
   const span = Math.max(1, Math.min(period.to - 1, now) - period.from)
+  if (budget.measured) return [measuredChart(budget, budget.measured, span, zone)]
   const below = sign(leftAfter(budget, spent)) < 0 ? ' below zero' : ''
   const line = budgetLine({
     name: slo.name,

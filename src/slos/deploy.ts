@@ -29,12 +29,14 @@ import { isRunning } from '../record/size.ts'
 import type { Hold } from '../store/record.ts'
 import { count } from '../values/literals.ts'
 import { shortTimeText } from '../values/time-text.ts'
-import { leftAfter } from './budget.ts'
+import { leftAfter, withData } from './budget.ts'
 import { balanceFields, balanceJson, budgetJson, budgetRowJson, shareOfBudget } from './budget-json.ts'
 import { balanceSpans, pendingText } from './budget-text.ts'
 import { correctedNameText, maySeeNames } from './choose.ts'
 import { holdButtons } from './hold-buttons.ts'
 import { sloMeant, slosMeant } from './meant.ts'
+import { stillBurningText, troubleText } from './measured/text.ts'
+import { troubleOf } from './measured/trouble.ts'
 import { sloName } from './options.ts'
 import { hasNewTrouble } from './override-cover.ts'
 import { EXAMPLE_POLICY, ownText } from './policy-words.ts'
@@ -56,6 +58,10 @@ function groundText({ ground, budget, policy }: Verdict, reader: Reader): string
       const state = isRunning(ground.incident) ? 'is still down' : 'has had no all-clear'
       return `${name} ${state} (#${ground.incident.number}), so only deploy the fix.`
     }
+    case 'burning':
+      return `${name} ${troubleText(ground, reader.clock)}, so only deploy the fix.`
+    case 'silent':
+      return `${name} ${troubleText(ground, reader.clock)}, so it may be down.`
     case 'spent':
       return policy.minimum === null ? '' : `Your policy needs ${policy.minimum}% of the budget left.`
     case 'held':
@@ -68,6 +74,7 @@ function groundText({ ground, budget, policy }: Verdict, reader: Reader): string
       const who = isNamed ? `${mention(person)} has` : 'A member has'
       return `${who} opened the gate until ${shortTimeText(until, reader.clock)}${isNamed && reason ? ` (${reason})` : ''}.`
     }
+    case 'unmeasured':
     case 'words':
     case 'enough':
       return ''
@@ -77,7 +84,11 @@ function groundText({ ground, budget, policy }: Verdict, reader: Reader): string
 function verdictSpans(verdict: Verdict, reader: Reader): readonly Span[] {
   const { budget, override, ground } = verdict
   const hasEnded = override && ground.kind !== 'enough' && hasNewTrouble(budget, override)
-  const why = compact([groundText(verdict, reader), hasEnded && "The override doesn't cover what has come up since."])
+  const why = compact([
+    groundText(verdict, reader),
+    ground.kind !== 'burning' && stillBurningText(budget),
+    hasEnded && !budget.problem && "The override doesn't cover what has come up since.",
+  ])
   return spans(why.length > 0 && `${why.join(' ')} `, ...balanceSpans(budget))
 }
 
@@ -113,7 +124,7 @@ function unseenText(verdicts: readonly Verdict[], { viewer }: Reader): string {
 /** Lead to where a "that depends" can be settled. */
 function settleButtons({ ground, budget }: Verdict, turn: Turn): Maybe<Button>[] {
   if (ground.kind === 'held') return holdButtons(ground.hold, turn)
-  const id = budget.suggestions.at(-1)?.incident ?? budget.unconfirmed.at(-1)?.id
+  const id = budget.suggestions.at(-1)?.incident ?? (budget.unconfirmed.at(-1) ?? budget.unseen.at(-1))?.id
   const open = ground.kind === 'unsure' ? budget.incidents.find((each) => each.id === id) : undefined
   return open
     ? [turn.context.button(`Show #${open.number}`, sloCall('review', { part: 'card', incident: `id:${open.id}` }))]
@@ -126,6 +137,7 @@ async function verdictReply(question: keyof typeof LEADS, name: string | undefin
   const slos = slosMeant(name, turn)
   const verdicts = (await loadStandings(turn, slos, context.allowsOverrides)).map(decide)
   const [first] = verdicts as [Verdict]
+  if (verdicts.length === 1) withData(first.budget)
   const answer = overall(verdicts)
   const lead = bold(LEADS[question][answer])
   const rows = verdicts.map((each) => spans(`${each.budget.slo.name}: `, ...verdictSpans(each, turn)))
@@ -192,7 +204,7 @@ type GateJson = z.infer<typeof gateAnswer>
 /** A No that only rests on chat is `unconfirmed`, like a verdict that depends on something. */
 function gateReason({ ground, budget, policy }: Verdict): GateJson['reason'] {
   if (ground.kind === 'enough' || ground.kind === 'override') return ground.kind
-  if (ground.kind === 'failing' && ground.incident.isLogged) return 'running'
+  if (troubleOf(budget) || (ground.kind === 'failing' && ground.incident.isLogged)) return 'running'
   return leavesEnough(budget, budget.spent.logged, policy.minimum) ? 'unconfirmed' : 'budget'
 }
 
@@ -240,7 +252,8 @@ export const gate = subcommand({
     }
     const [standing] = await loadStandings(reader, [slo], context.allowsOverrides && !override)
     const verdict = decide(forPipeline(standing as Standing, min))
-    const { budget, answer, policy } = verdict
+    const { answer, policy } = verdict
+    const budget = withData(verdict.budget)
     const message = plainBlock(text(LEADS.deploy[answer], ' ', ...verdictSpans(verdict, reader)))
     return {
       blocks: [text(message)],

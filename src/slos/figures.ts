@@ -47,6 +47,7 @@ export function isMet(budget: Budget): boolean | undefined {
 
 /** When the record begins, if that's inside the period. */
 function recordStart({ slo, period, incidents }: Budget): Ms | undefined {
+  if (slo.indicator) return undefined
   const start = Math.min(savedAt(slo), ...incidents.slice(0, 1).map(startOf))
   return start > period.from ? start : undefined
 }
@@ -64,6 +65,8 @@ export const hasBegun = ({ period, now }: Budget): boolean => period.from <= now
 /** The counted seconds of the period that the record covers. Undefined if that's under a day, which gives no pace. */
 function recordedSeconds(budget: Budget): Ratio | undefined {
   const { period, now } = budget
+  // A measured budget is a pace already.
+  if (budget.measured) return budget.whole
   const [from, to] = [recordStart(budget) ?? period.from, Math.min(now, period.to)]
   const counted = to - from < DAY_MS ? 0 : countedBetween(from, to, period.schedule)
   return counted > 0 ? ratio(counted, 1000) : undefined
@@ -83,7 +86,7 @@ function paceText(budget: Budget): string {
   const recorded = recordedSeconds(budget)
   if (!recorded) return 'I need a day on record for a pace'
   const ahead = ratio(countedBetween(now, period.to, period.schedule), 1000)
-  const span = period.kind === 'rolling' ? whole : add(recorded, ahead)
+  const span = period.kind === 'rolling' || budget.measured ? whole : add(recorded, ahead)
   const shareAtEnd = (soFar: Ratio): Ratio => div(mul(div(soFar, recorded), span), allowed)
   const used = `${rangeText(budget, 'up', (soFar) => aboutShare(shareAtEnd(soFar)))} of the budget`
   if (compare(shareAtEnd(spent.least), ONE) > 0) return `At this pace you'll miss ${target}%, with ${used}`
@@ -96,6 +99,7 @@ function paceText(budget: Budget): string {
 export function figureText(budget: Budget, figure: Figure): string {
   if (figure === 'target') return `The target is ${objectiveText(budget)}`
   if (!hasBegun(budget)) return "That period hasn't begun"
+  if (budget.problem) return 'I have no figures from Prometheus'
   if (figure === 'uptime') return `${uptimeSentence(budget)} ${soFarText(budget.period, budget.now)}`
   if (sign(budget.allowed) === 0) return 'This SLO has no budget'
   if (figure === 'used') return `${capitalized(usedText(budget))} of the budget is used`
@@ -106,7 +110,9 @@ export function figureText(budget: Budget, figure: Figure): string {
 /** Empty if the figures are exact, or too little is known. */
 export function estimateText(budget: Budget): string {
   const { estimate } = budget.spent
-  return estimate && !isSettled(budget) ? `By my estimate, it's ${uncapitalized(leftText(budget, estimate))}.` : ''
+  return estimate && !isSettled(budget) && budget.unseen.length === 0
+    ? `By my estimate, it's ${uncapitalized(leftText(budget, estimate))}.`
+    : ''
 }
 
 export const untrackedText = ({ period, slo }: Budget, clock: Clock): string =>
@@ -119,6 +125,7 @@ const beats = (a: Budget, b: Budget): boolean =>
 /** Sets a period's uptime beside another's. */
 export function comparedText(budget: Budget, other: Budget, clock: Clock): string {
   if (isUntracked(other)) return untrackedText(other, clock)
+  if (other.problem) return `I can't compare. ${other.problem}`
   if (!hasBegun(other) || !hasBegun(budget)) return "I can't compare with a period that hasn't begun."
   const then = `${uptimeText(other)} ${soFarText(other.period, other.now)}`
   const caveat = recordStart(budget) === undefined ? youngRecordText(other, clock) : ''

@@ -3,8 +3,11 @@
 // At each moment the largest share counts, so that two accounts of one outage aren't added up. Every amount is in seconds. For an SLO
 // that counts events, a second stands for the events of one second of its usual traffic.
 
+import type { Step, TimeSpan } from '../core/services/prometheus.ts'
 import { add, compare, div, mul, type Ratio, ratio, sub, sum, ZERO } from '../math/rational.ts'
+import { countsDuring } from '../prometheus/counts.ts'
 import { lengthOf, type Spell, shareRatio } from '../record/size.ts'
+import type { Incident } from '../store/record.ts'
 import type { Ms } from '../store/schema.ts'
 import type { Period } from '../values/budget-period.ts'
 import { countedBetween, isOnDayOff } from '../values/hours/counted.ts'
@@ -21,6 +24,43 @@ export interface Ledger {
   readonly period: Period
   /** Events a second, if the SLO counts events. */
   readonly traffic?: Ratio | undefined
+  /** Only if the SLO is connected to Prometheus. */
+  readonly measured?: Counters | undefined
+}
+
+/** What an outage's cost comes from on a connected SLO. */
+export interface Counters {
+  /** The steps in counted time, without planned work. */
+  readonly counted: readonly Step[]
+  /** The times without data, in which an outage counts by its own figures. */
+  readonly gaps: readonly TimeSpan[]
+  /** What one failed request spends, or one second of a gauge's downtime. */
+  readonly secondsEach: Ratio
+  /** The vague incidents that a burn or a gap has given times, by their ids. */
+  readonly matched: ReadonlyMap<string, Incident>
+}
+
+/** The incident with the times that Prometheus shows for it, if its own are vague. */
+export const asMeasured = (incident: Incident, { measured }: Pick<Ledger, 'measured'>): Incident =>
+  measured?.matched.get(incident.id) ?? incident
+
+/** The parts of these spells that lie in some spans. One without a time of day has none. */
+export const partsIn = (spells: readonly Spell[], spans: readonly TimeSpan[]): Spell[] =>
+  spells
+    .filter(({ isTimed }) => isTimed)
+    .flatMap((spell) =>
+      spans.map(({ from, to }) => ({ ...spell, from: Math.max(from, spell.from), to: Math.min(to, spell.to) })),
+    )
+    .filter(({ from, to }) => from < to)
+
+/** The seconds of a budget that are spent. The cases are those of size.ts, and all include the logged incidents. */
+export interface Spent extends Record<'logged' | 'certain' | 'least' | 'seen', Ratio> {
+  /** Undefined if too little is known of an outage. */
+  readonly estimate: Ratio | undefined
+  /** Undefined if it has no bound. It covers every suggestion. */
+  readonly most: Ratio | undefined
+  /** The most, but only what's certain of an outage on which a member has decided to go ahead. */
+  readonly forDeploy: Ratio | undefined
 }
 
 const beginsIn = ({ from }: Spell, period: Period): boolean => from >= period.from && from < exclusiveEnd(period)
@@ -68,6 +108,15 @@ function spentByTime(unsorted: readonly Spell[], period: Period): Ratio {
   )
 }
 
+export const spentInGaps = (spells: readonly Spell[], gaps: readonly TimeSpan[], period: Period): Ratio =>
+  spentByTime(partsIn(spells, gaps), period)
+
+/** The errors that were counted in their time, and their own figures in a gap. */
+function spentByCounters(spells: readonly Spell[], { counted, gaps, secondsEach }: Counters, period: Period): Ratio {
+  const { bad } = countsDuring(counted, partsIn(spells, [period]))
+  return add(mul(ratio(Math.max(0, Math.round(bad))), secondsEach), spentInGaps(spells, gaps, period))
+}
+
 /** A count is spread evenly over its outage's time. */
 function failedIn({ spells, failed }: Account, period: Period): Ratio {
   const [count, length] = [BigInt(failed ?? 0), lengthOf(spells)]
@@ -79,7 +128,13 @@ const goesByCount = ({ failed }: Account, { traffic }: Ledger): boolean => traff
 
 /** What these accounts spend together. Counts of failed events add up, even if they overlap. */
 export function spentBy(accounts: readonly Account[], ledger: Ledger): Ratio {
-  const { period, traffic } = ledger
+  const { period, traffic, measured } = ledger
+  if (measured)
+    return spentByCounters(
+      accounts.flatMap(({ spells }) => spells),
+      measured,
+      period,
+    )
   const byTime = spentByTime(
     accounts.flatMap((each) => (goesByCount(each, ledger) ? [] : each.spells)),
     period,
@@ -106,6 +161,7 @@ export function costsOf(accounts: readonly Account[], ledger: Ledger): (at: numb
   return (at) => {
     const [account, spells] = [accounts[at] as Account, earlier[at] ?? []]
     if (spells.length === 0) return spentBy([account], ledger)
-    return sub(spentByTime([...spells, ...account.spells], ledger.period), spentByTime(spells, ledger.period))
+    const before = { spells, failed: null }
+    return sub(spentBy([before, account], ledger), spentBy([before], ledger))
   }
 }

@@ -11,7 +11,9 @@ import { clockText } from '../values/time-text.ts'
 import { accountOf, type Budget, leftAfter } from './budget.ts'
 import { leavesAt } from './budget-json.ts'
 import { amountText, isSettled } from './budget-text.ts'
-import { spentBy } from './ledger.ts'
+import { asMeasured, spentBy } from './ledger.ts'
+import type { Measured } from './measured/measure.ts'
+import { measuredRecoveryText, rightNowText } from './measured/outlook.ts'
 import { countedSeconds, targetAsRatio } from './objective.ts'
 
 const counted = ({ incidents }: Budget): Incident[] => incidents.filter(({ counts }) => counts === 'yes')
@@ -71,9 +73,17 @@ function comesBackText(budget: Budget, { zone }: Clock): string {
   return at === undefined ? '' : `You get ${amountText(budget, gainAt(at))} back on ${dateText(at, zone)}.`
 }
 
+function measuredOutlookText(budget: Budget, measured: Measured, clock: Clock): string {
+  const isOver = isSettled(budget) && sign(leftAfter(budget, budget.spent.seen)) < 0
+  const hasRecovery = isOver && !counted(budget).some(isRunning)
+  return rightNowText(budget, clock) || (hasRecovery ? measuredRecoveryText(budget, measured, clock) : '')
+}
+
 /** What happens next to a budget. Empty if its period is over, nothing is spent, or its outages are ranges. */
 export function outlookText(budget: Budget, clock: Clock): string {
-  if (!isCurrent(budget) || !isSettled(budget)) return ''
+  if (!isCurrent(budget) || budget.problem) return ''
+  if (budget.measured) return measuredOutlookText(budget, budget.measured, clock)
+  if (!isSettled(budget)) return ''
   if (counted(budget).some(isRunning)) return runsOutText(budget, clock)
   if (sign(budget.spent.seen) === 0) return ''
   if (budget.period.kind === 'rolling') return comesBackText(budget, clock)
@@ -84,10 +94,11 @@ export function outlookText(budget: Budget, clock: Clock): string {
 export function recoveryText(budget: Budget, clock: Clock): string {
   const { now, period } = budget
   if (!isCurrent(budget)) return "That period isn't running, so no budget comes back in it."
-  if (counted(budget).some((each) => isFailing(each, now)))
+  if (counted(budget).some((each) => isFailing(asMeasured(each, budget), now)))
     return `I can't tell until the outage is over. ${outlookText(budget, clock)}`.trim()
   if (!isSettled(budget)) return "I can't tell without knowing the outages' sizes."
   if (sign(budget.spent.seen) === 0) return 'You have the whole budget already.'
+  if (budget.measured) return measuredRecoveryText(budget, budget.measured, clock)
   const next = outlookText(budget, clock)
   if (period.kind === 'calendar') return next
   const at = firstTime(now, horizonOf(budget) + 1, (then) => sign(balanceAt(budget, then).spent) === 0)

@@ -1,10 +1,12 @@
 // Works out whether an override still covers a budget. It covers the trouble that was known when it was made, and nothing new. It's all pure.
 
 import { endOf } from '../record/phases.ts'
-import { largerShare, lengthOf, liesWithin, type Spell, widestOf } from '../record/size.ts'
+import { EVERYTHING, largerShare, lengthOf, liesWithin, type Spell, widestOf } from '../record/size.ts'
 import type { Figures, Known, Override } from '../store/record.ts'
 import type { Ms } from '../store/schema.ts'
 import type { Budget } from './budget.ts'
+import { LAG_MS } from './measured/match.ts'
+import { hasTroubleSince, notableBurns, runningBurnOf } from './measured/trouble.ts'
 
 const orNull = (value: number): number | null => (Number.isFinite(value) ? value : null)
 
@@ -29,11 +31,23 @@ const versionsIn = ({ incidents, suggestions }: Budget): (readonly [string, Figu
     ...suggestions.map((each) => [each.incident, each] as const),
   ].filter(([, { counts }]) => counts === 'yes')
 
+/** The larger burns that Prometheus shows, so that logging one later is no news. One that is running has no end. */
+function knownBurns(budget: Budget): Known[] {
+  const running = runningBurnOf(budget)?.burn
+  return notableBurns(budget).map((burn) => {
+    const from = burn.from - LAG_MS
+    const to = burn === running ? null : burn.to + LAG_MS
+    return { incident: 'burn', from, to, length: to && to - from, share: EVERYTHING, failed: null, isTimed: true }
+  })
+}
+
 /** Each phase is known by itself, so that neither a gap nor another phase's share covers anything. */
-export const knownTrouble = (budget: Budget): Known[] =>
-  versionsIn(budget).flatMap(([id, figures]) =>
+export const knownTrouble = (budget: Budget): Known[] => [
+  ...versionsIn(budget).flatMap(([id, figures]) =>
     figures.phases.map((phase) => knownOf(id, { ...figures, phases: [phase] })),
-  )
+  ),
+  ...knownBurns(budget),
+]
 
 /** When it began, or last came back. A change of share goes on from the phase before. */
 function lastStartOf({ phases }: Figures): Ms {
@@ -62,8 +76,9 @@ const spellsOf = (known: readonly Known[]): Spell[] =>
     .map(({ from, to, share }) => ({ from, to: to ?? Infinity, share, isTimed: true }))
     .sort((a, b) => a.from - b.from)
 
-/** Whether another outage, a relapse or more of a known outage has come up since. Another account of a known time is none. */
+/** Whether another outage, a burn, a relapse or more of a known outage has come up since. Another account of a known time is none. */
 export function hasNewTrouble(budget: Budget, { known, since }: Override): boolean {
+  if (hasTroubleSince(budget, since)) return true
   const byIncident = Map.groupBy(known, ({ incident }) => incident)
   const down = spellsOf(known)
   return versionsIn(budget).some(([id, figures]) => {

@@ -15,7 +15,7 @@ import type { Ms, SloRow } from '../store/schema.ts'
 import { scan } from '../values/scan/scan.ts'
 import { DAY_MS } from '../values/time.ts'
 import { shortTimeText } from '../values/time-text.ts'
-import { loadBudget } from './budget.ts'
+import { tryBudget } from './budget.ts'
 import { chooseSlo } from './choose.ts'
 import { reasonKind } from './decision.ts'
 import { checkDecider, slosMeant, sloToDecideOn } from './meant.ts'
@@ -71,7 +71,7 @@ async function endOverride(name: string | undefined, turn: Turn): Promise<Reply>
 async function beginOverride(slo: SloRow, lengthMs: Ms, reason: string, turn: Turn): Promise<Reply> {
   const { workspace, now, viewer, context, queries } = turn
   // It covers what the gate sees, and not what only this thread has.
-  const budget = await loadBudget({ ...turn, viewer: { ...viewer, thread: undefined } }, slo)
+  const budget = await tryBudget({ ...turn, viewer: { ...viewer, thread: undefined } }, slo)
   const [before = null] = await queries.find('override', { workspace, id: slo.id })
   const terms = { since: now, until: now + lengthMs, known: knownTrouble(budget), person: context.asker.person, reason }
   const edit: Edit = { kind: 'override', before, after: { workspace, place: slo.place, id: slo.id, ...terms } }

@@ -71,6 +71,13 @@ function hoursText(slo: SloRow, before: SloRow | undefined, { now }: Reader): st
   return ` It counts ${scheduleText(schedule, now, Infinity)}.`
 }
 
+function sourceText({ indicator }: SloRow, before: SloRow | undefined): string {
+  if ((before?.indicator ?? null) === (indicator ?? null)) return ''
+  return indicator
+    ? ' It goes by Prometheus.'
+    : " It's disconnected from Prometheus, and goes by logged incidents again."
+}
+
 function namesakeText({ key, name }: SloRow, { slos, viewer }: Reader): string {
   const isTaken = slos.some((other) => other.place !== viewer.place && (other.plainKey ?? other.key) === key)
   return isTaken ? ` Another channel shares an SLO called ${name} too, but here I use this channel's own.` : ''
@@ -95,6 +102,7 @@ export function sloReceipt(change: Change, turn: Turn): Reply {
     return receipt(change, [text(words)], { type: 'decision', act: 'rename', name: slo.name }, turn)
   }
   const details = [
+    sourceText(slo, before),
     sharingText(slo, before),
     unitText(slo, before),
     scheduledText(slo, before),

@@ -12,7 +12,7 @@ import type { Turn } from '../record/receipt.ts'
 import { isRunning } from '../record/size.ts'
 import type { SloRow } from '../store/schema.ts'
 import type { Period } from '../values/budget-period.ts'
-import { type Budget, isUntracked, leftAfter, loadBudget, loadBudgets } from './budget.ts'
+import { type Budget, isUntracked, leftAfter, loadBudget, tryBudgets, withData } from './budget.ts'
 import { budgetJson, budgetRowJson, shareOfBudget } from './budget-json.ts'
 import { balanceSpans } from './budget-text.ts'
 import { budgetChart } from './chart.ts'
@@ -29,7 +29,11 @@ import {
   uptimeSentence,
   youngRecordText,
 } from './figures.ts'
+import { asMeasured } from './ledger.ts'
 import { sloMeant, slosMeant } from './meant.ts'
+import { rightNowText } from './measured/outlook.ts'
+import { caveatsText } from './measured/text.ts'
+import { measuredDetails } from './measured/working.ts'
 import { period as periodKind, sloName, words } from './options.ts'
 import { outlookText } from './outlook.ts'
 import { comparedPeriods, periodFor } from './periods.ts'
@@ -66,7 +70,8 @@ async function loadShown(slos: readonly SloRow[], { period, versus }: Asked, tur
       versus ? comparedPeriods(slo, period, versus, turn) : [await periodFor(slo, period, turn)],
     ),
   )
-  const load = (nth: number) => loadBudgets(turn, slos, (slo) => periods[slos.indexOf(slo)]?.[nth] as Period)
+  const load = (nth: number) =>
+    tryBudgets(turn, slos, { periodOf: (slo) => periods[slos.indexOf(slo)]?.[nth] as Period })
   const [budgets, others] = await Promise.all([load(0), versus ? load(1) : []])
   const decidedOn = await loadDecided(budgets, turn)
   return budgets.map((budget, at) => ({ budget, other: others[at], decided: decidedOn(budget) }))
@@ -77,7 +82,8 @@ const sentences = (...all: readonly (string | false | undefined)[]): string => c
 /** The figure that was asked for, the balance and the uptime. */
 function standingSpans({ budget, other }: Shown, figure: Figure | undefined, { clock }: Turn): Text {
   if (isUntracked(budget)) return spans(untrackedText(budget, clock))
-  const running = budget.incidents.find((each) => each.counts === 'yes' && isRunning(each))
+  if (budget.problem) return balanceSpans(budget)
+  const running = budget.incidents.find((each) => each.counts === 'yes' && isRunning(asMeasured(each, budget)))
   const rest = sentences(
     estimateText(budget),
     figure !== 'uptime' && hasBegun(budget) && `${uptimeSentence(budget)}.`,
@@ -96,8 +102,8 @@ function standingSpans({ budget, other }: Shown, figure: Figure | undefined, { c
 
 function oneReply(shown: Shown, name: string, { figure }: Asked, turn: Turn): Reply {
   const { budget, decided } = shown
-  const { incidents, slo } = budget
-  const next = sentences(outlookText(budget, turn.clock), decided)
+  const { incidents, slo } = withData(budget)
+  const next = sentences(outlookText(budget, turn.clock), caveatsText(budget, turn.clock), decided)
   const rows = incidents.slice(-MOST_SHOWN).map((each) => spans(incidentLine(each, turn, { withService: false })))
   const notes = sentences(
     incidents.length > MOST_SHOWN && `Those are the latest ${MOST_SHOWN} of ${incidents.length} incidents.`,
@@ -109,6 +115,7 @@ function oneReply(shown: Shown, name: string, { figure }: Asked, turn: Turn): Re
       ...(rows.length > 0 ? [list(rows)] : []),
       ...budgetChart(budget, turn.clock.zone),
       ...smallText(notes),
+      ...measuredDetails(budget, turn),
     ],
     answer: budgetJson(budget),
   }
@@ -118,9 +125,10 @@ const shareLeft = ({ budget }: Shown): number => shareOfBudget(budget, leftAfter
 
 function overviewReply(all: readonly Shown[], asked: Asked, turn: Turn): Reply {
   const worstFirst = all.toSorted((a, b) => shareLeft(a) - shareLeft(b))
-  const rows = worstFirst.map((each) =>
-    spans(`${each.budget.slo.name}: `, ...standingSpans(each, asked.figure, turn), each.decided && ` ${each.decided}`),
-  )
+  const rows = worstFirst.map((each) => {
+    const rest = sentences(rightNowText(each.budget, turn.clock), each.decided)
+    return spans(`${each.budget.slo.name}: `, ...standingSpans(each, asked.figure, turn), rest && ` ${rest}`)
+  })
   const details = worstFirst
     .slice(0, MOST_BUTTONS)
     .map(({ budget: { slo } }) =>

@@ -6,7 +6,9 @@ import { isFailing } from '../record/size.ts'
 import type { Hold, Incident, Override } from '../store/record.ts'
 import type { SloRow } from '../store/schema.ts'
 import { isInMaintenance } from '../values/hours/counted.ts'
-import { type Budget, isOnAnySlo, leftAfter, loadBudgets } from './budget.ts'
+import { type Budget, isOnAnySlo, leftAfter, tryBudgets } from './budget.ts'
+import { asMeasured } from './ledger.ts'
+import { runningBurnOf, type Trouble, troubleOf } from './measured/trouble.ts'
 import { hasNewTrouble } from './override-cover.ts'
 import type { Policy } from './policy-words.ts'
 
@@ -22,6 +24,10 @@ export interface Standing {
 /** What decides a verdict. The first that fits does, unless an override covers it. */
 export type Ground =
   | { readonly kind: 'failing'; readonly incident: Incident }
+  /** Prometheus shows a burn rate of 6 or more, or has gone silent. */
+  | Trouble
+  /** Prometheus gave no figures, which no override covers. */
+  | { readonly kind: 'unmeasured' }
   /** Even what's certain leaves too little. */
   | { readonly kind: 'spent' }
   | { readonly kind: 'held'; readonly hold: Hold }
@@ -39,7 +45,10 @@ export interface Verdict extends Standing {
 
 const ANSWERS: Readonly<Record<Ground['kind'], Verdict['answer']>> = {
   failing: 'no',
+  burning: 'no',
   spent: 'no',
+  silent: 'depends',
+  unmeasured: 'depends',
   held: 'depends',
   unsure: 'depends',
   words: 'depends',
@@ -55,16 +64,30 @@ export function leavesEnough(budget: Budget, spent: Ratio | undefined, minimum: 
 }
 
 /** An outage holds deploys outside the service hours too, but not while it has stayed in one maintenance window. */
-function isFailingNow(incident: Incident, { period: { schedule }, now }: Budget): boolean {
-  if (incident.counts !== 'yes' || !isFailing(incident, now)) return false
+function isFailingNow(incident: Incident, budget: Budget): boolean {
+  const { now } = budget
+  const { schedule } = budget.period
+  if (incident.counts !== 'yes' || !isFailing(asMeasured(incident, budget), now)) return false
   const hasStatedStart = incident.phases.every((phase) => phase.kind === 'timed' && phase.start.isStated)
   return !(schedule && hasStatedStart && isInMaintenance({ from: incident.startsAt, to: now, schedule }))
 }
 
+/** People may say that it's still down while Prometheus shows healthy requests. Unless they've logged that, it's only a doubt. */
+function findFailing(budget: Budget, trouble: Trouble | undefined): Incident | undefined {
+  const isDoubted = budget.measured !== undefined && !trouble && !runningBurnOf(budget)
+  return budget.incidents.find(
+    (each) => !isOnAnySlo(each) && (each.isLogged || !isDoubted) && isFailingNow(each, budget),
+  )
+}
+
 function groundOf({ budget, holds: [hold], policy: { text, minimum } }: Standing): Ground {
-  const incident = budget.incidents.find((each) => !isOnAnySlo(each) && isFailingNow(each, budget))
+  const trouble = troubleOf(budget)
+  const incident = findFailing(budget, trouble)
   if (incident) return { kind: 'failing', incident }
+  if (budget.problem) return { kind: 'unmeasured' }
+  if (trouble?.kind === 'burning') return trouble
   if (!leavesEnough(budget, budget.spent.certain, minimum)) return { kind: 'spent' }
+  if (trouble) return trouble
   if (hold) return { kind: 'held', hold }
   const mayBeFailing =
     budget.unconfirmed.some((each) => isFailingNow(each, budget)) ||
@@ -92,7 +115,7 @@ export async function loadStandings(
 ): Promise<Standing[]> {
   const { queries, workspace, now, viewer } = reader
   const [budgets, holds, overrides, policies] = await Promise.all([
-    loadBudgets(reader, slos),
+    tryBudgets(reader, slos),
     queries.holds(workspace, now),
     allowsOverrides ? queries.overrides(workspace, now) : [],
     queries.policies(workspace, [...new Set(slos.map(({ place }) => place))]),

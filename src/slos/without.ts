@@ -10,10 +10,11 @@ import type { Incident } from '../store/record.ts'
 import { readPeriod } from '../values/asked-period.ts'
 import { bareSeverity, severityIn } from '../values/severity.ts'
 import { namesDay, valuesIn } from '../values/values.ts'
-import { type Budget, computeBudget } from './budget.ts'
+import type { Budget } from './budget.ts'
 import { budgetJson } from './budget-json.ts'
 import { balanceSpans } from './budget-text.ts'
 import { type Figure, figureText, uptimeText, youngRecordText } from './figures.ts'
+import { computeWhatIf } from './measured/what-if.ts'
 
 const EXAMPLE = '/slo checkout without=1'
 const MOST_NAMED = 5
@@ -57,7 +58,7 @@ export async function withoutReply(
   const gone = await leftOut(given, real, turn)
   const incidents = real.incidents.filter((each) => !gone.includes(each))
   const suggestions = real.suggestions.filter(({ incident }) => incidents.some(({ id }) => id === incident))
-  const budget = computeBudget({ ...real, incidents, suggestions })
+  const budget = computeWhatIf(real, { ...real, incidents, suggestions })
   const names =
     gone.length > MOST_NAMED ? plural(gone.length, 'incident') : listText(gone.map(({ number }) => `#${number}`))
   const young = youngRecordText(real, turn.clock)

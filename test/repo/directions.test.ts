@@ -31,10 +31,10 @@ const FEATURES: Readonly<Record<string, readonly string[]>> = {
   help: ['terms'],
   sentences: ['budgets', 'terms', 'documents', 'help', 'quiz', 'record', 'slos', 'incidents', 'reports'],
   record: [],
-  slos: ['budgets', 'record'],
-  incidents: ['budgets', 'terms', 'documents', 'record', 'slos'],
+  slos: ['budgets', 'prometheus', 'record'],
+  incidents: ['budgets', 'prometheus', 'terms', 'documents', 'record', 'slos'],
   imports: ['budgets', 'prometheus', 'documents', 'record', 'slos', 'incidents'],
-  reports: ['budgets', 'terms', 'documents', 'record', 'slos', 'incidents'],
+  reports: ['budgets', 'prometheus', 'terms', 'documents', 'record', 'slos', 'incidents'],
   'slo-command': ['record', 'slos', 'incidents', 'imports', 'reports'],
 }
 

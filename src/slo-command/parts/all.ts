@@ -3,10 +3,11 @@
 import { files } from './files.ts'
 import { forms } from './forms.ts'
 import { lines } from './lines.ts'
+import { measured } from './measured.ts'
 import { migration } from './migration.ts'
 import type { SloPart } from './part.ts'
 import { questions } from './questions.ts'
 import { reports } from './reports.ts'
 import { views } from './views.ts'
 
-export const PARTS: readonly SloPart[] = [questions, reports, files, views, lines, forms, migration]
+export const PARTS: readonly SloPart[] = [questions, reports, files, views, measured, lines, forms, migration]

@@ -3,11 +3,11 @@
 import { shareText } from '../../../format/numbers.ts'
 import { listText } from '../../../format/text.ts'
 import { shareAsRatio } from '../../../imports/flat-incident.ts'
+import { isGauge } from '../../../slos/measured/series.ts'
 import type { Context } from '../../declarations/context.ts'
 import { costsOfReview } from '../review/cost/cost.ts'
 import { asMeasured } from '../review/cost/impact.ts'
 import { byService, type Review } from '../review/record/review.ts'
-import { isGauge } from '../slo/measured.ts'
 import { sortedPhases } from '../slo/phases.ts'
 import { hasStatedShare } from '../slo/seen.ts'
 

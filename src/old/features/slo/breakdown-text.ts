@@ -4,12 +4,11 @@ import { withoutLinks } from '../../../core/replies/links.ts'
 import { plainText } from '../../../core/replies/plain-text.ts'
 import { type Block, bold, compact, spans, type Text, text } from '../../../core/reply.ts'
 import type { Counts, LabelCounts, SeriesChange, Slice, SloBreakdown } from '../../../core/services/prometheus.ts'
-import { countText, numberText, plural } from '../../../format/numbers.ts'
+import { countText, numberText, percentText, plural } from '../../../format/numbers.ts'
 import { capitalized, listText } from '../../../format/text.ts'
 import { MOST_VALUES, PROCESS_LABELS } from '../../../prometheus/breakdown/changes.ts'
 import { SERIES_MARK } from '../../../prometheus/series.ts'
 import { tookText } from './incident.ts'
-import { percentText } from './measured-text.ts'
 
 const MOST_CHANGE_SENTENCES = 3
 const MOST_NAMED = 2

@@ -5,16 +5,17 @@ import type { BreakdownSpan, Indicator, SloBreakdown, Step, TimeSpan } from '../
 import { withStore } from '../../../core/with-store.ts'
 import { findBurns } from '../../../prometheus/burns.ts'
 import { NoData } from '../../../prometheus/client.ts'
+import { countedSpan, findDataGaps, SCRAPE_MS } from '../../../prometheus/gaps.ts'
 import { isBucket, parseIndicator } from '../../../prometheus/indicator.ts'
 import { prometheusOf } from '../../../prometheus/prometheus.ts'
 import { overlapOf, sumOf } from '../../../prometheus/steps.ts'
+import { objectiveToMeasure } from '../../../slos/measured/series.ts'
 import { asUpkeep } from '../../../store/attempt.ts'
 import type { Ms, SloRow } from '../../../store/schema.ts'
 import { DAY_MS, HOUR_MS } from '../../../values/time.ts'
 import type { Context } from '../../declarations/context.ts'
 import { loadClaims } from './claims.ts'
 import { tookText } from './incident.ts'
-import { countedSpan, findDataGaps, objectiveToMeasure, SCRAPE_MS } from './measured.ts'
 
 /** The time that is asked about. People's times for an outage give way to those of its burn. */
 export interface AskedSpan extends TimeSpan {

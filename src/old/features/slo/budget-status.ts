@@ -7,6 +7,7 @@ import { NoData } from '../../../prometheus/client.ts'
 import { type Indicator, parseIndicator } from '../../../prometheus/indicator.ts'
 import { prometheusOf } from '../../../prometheus/prometheus.ts'
 import { sumOf } from '../../../prometheus/steps.ts'
+import { objectiveToMeasure } from '../../../slos/measured/series.ts'
 import {
   exclusiveEnd,
   objectiveUntil,
@@ -23,7 +24,7 @@ import type { Context } from '../../declarations/context.ts'
 import type { Incident } from '../../store/slos.ts'
 import { asCorrected } from './assumptions.ts'
 import { type BudgetStatus, computeSpending, type SloPeriod, type SloStatus, type UnmeasuredStatus } from './ledger.ts'
-import { elapsedSpan, isMeasured, measuredStatus, objectiveToMeasure, windowEnding } from './measured.ts'
+import { elapsedSpan, isMeasured, measuredStatus, windowEnding } from './measured.ts'
 import { findOverride } from './pending/override-cover.ts'
 
 const MOST_DAYS_READ = 410

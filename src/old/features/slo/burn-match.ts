@@ -12,12 +12,12 @@ import {
 import type { Step, TimeSpan } from '../../../core/services/prometheus.ts'
 import { type Burn, findBurns, isFastBurn } from '../../../prometheus/burns.ts'
 import { floorTo } from '../../../prometheus/chunks.ts'
+import { findDataGaps } from '../../../prometheus/gaps.ts'
 import { STEP_MS } from '../../../prometheus/indicator.ts'
 import { overlapOf, sumOf } from '../../../prometheus/steps.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { HOUR_MS } from '../../../values/time.ts'
 import type { BurnMatch } from '../../store/slos.ts'
-import { findDataGaps } from './measured.ts'
 import { gapBetween, LEEWAY_MS } from './same-outage.ts'
 
 /** How far people's times may lag behind the counters, or run ahead of them. */

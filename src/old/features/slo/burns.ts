@@ -6,7 +6,7 @@ import { optional } from '../../../core/option.ts'
 import type { Clock } from '../../../core/read/values.ts'
 import { Refusal } from '../../../core/refusal.ts'
 import { type Block, type Button, bold, list, spans, text } from '../../../core/reply.ts'
-import { numberText, plural } from '../../../format/numbers.ts'
+import { numberText, percentText, plural } from '../../../format/numbers.ts'
 import { capitalized, cut, listText } from '../../../format/text.ts'
 import type { Burn } from '../../../prometheus/burns.ts'
 import { NoData } from '../../../prometheus/client.ts'
@@ -52,7 +52,6 @@ import {
   failedText,
   gapsText,
   impactText,
-  percentText,
   troubleText,
   unloggedGaps,
 } from './measured-text.ts'

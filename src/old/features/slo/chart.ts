@@ -1,7 +1,7 @@
 // The chart of a budget over its window: full at first, and a step down for each incident or burn.
 
 import type { Block } from '../../../core/reply.ts'
-import { bareShare, countText } from '../../../format/numbers.ts'
+import { bareShare, countText, percentText } from '../../../format/numbers.ts'
 import { abs, fromNumber, mul, type Ratio, sign, sub, toNumber } from '../../../math/rational.ts'
 import { STEP_MS } from '../../../prometheus/indicator.ts'
 import { budgetLine, MOST_STEPS, roundMinutes, type Steps } from '../../../slos/budget-line.ts'
@@ -9,7 +9,6 @@ import { dateText } from '../../../values/day.ts'
 import { amountText, gapText } from './amounts.ts'
 import { type SloStatus, secondsSpent } from './ledger.ts'
 import { budgetShareSpent, isMeasured, type MeasuredStatus, notableBurns, spentBefore } from './measured.ts'
-import { percentText } from './measured-text.ts'
 import { rangeOf } from './range.ts'
 import { inWholeEvents } from './whole-events.ts'
 

@@ -1,6 +1,6 @@
 // /slo connect, disconnect and discover: which series in Prometheus measure an SLO.
 
-import { z } from 'zod'
+import type { z } from 'zod'
 import { isOfCompany, seesWorkspace } from '../../../core/access/checks.ts'
 import { sloCall } from '../../../core/call.ts'
 import { optional } from '../../../core/option.ts'
@@ -8,74 +8,46 @@ import { note, withParts } from '../../../core/parts.ts'
 import { quoted, Refusal } from '../../../core/refusal.ts'
 import { type Button, bold, code, list, spans, text } from '../../../core/reply.ts'
 import type { MetricsAccess } from '../../../core/services/model.ts'
-import type { Origin } from '../../../core/services/prometheus.ts'
-import { plural } from '../../../format/numbers.ts'
-import { clean, cut, oneLine } from '../../../format/text.ts'
+import { percentText, plural } from '../../../format/numbers.ts'
+import { clean } from '../../../format/text.ts'
 import { toNumber } from '../../../math/rational.ts'
 import { labelsOnlyOfTotal } from '../../../prometheus/check.ts'
 import { LIMITS } from '../../../prometheus/client.ts'
 import type { Indicator } from '../../../prometheus/indicator.ts'
 import { prometheusOf, tooSlow } from '../../../prometheus/prometheus.ts'
-import { CONNECT_EXAMPLE, readSelector, stripCodeMarks } from '../../../prometheus/promql.ts'
-import { buttonsOrMenu, correctedNameText, requireChannelSlo, SET_EXAMPLE } from '../../../slos/choose.ts'
+import { CONNECT_EXAMPLE } from '../../../prometheus/promql.ts'
+import { buttonsOrMenu, correctedNameText, requireChannelSlo } from '../../../slos/choose.ts'
 import { promiseText, readName, readWindow } from '../../../slos/definition.ts'
+import type { discoveredAnswer } from '../../../slos/measured/discover.ts'
+import {
+  discoveredObjective,
+  type Selectors,
+  selector,
+  shownName,
+  toolsName,
+  typedIndicator,
+  whichSeries,
+} from '../../../slos/measured/indicator.ts'
 import { targetAsRatio, windowDays } from '../../../slos/objective.ts'
 import type { SloRow } from '../../../store/schema.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
-import { LONGEST_NAME, nameKey } from '../../../values/slo-names.ts'
+import { nameKey } from '../../../values/slo-names.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import type { Overwrite } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
-import type { ValueKind } from '../../declarations/option.ts'
 import type { Reply } from '../../declarations/reply.ts'
 import { subcommand } from '../../declarations/subcommand.ts'
 import { writerOf } from '../../replies/writer.ts'
 import { loadBudgetStatusForPeriod } from './budget-status.ts'
 import { sloMeant } from './command-context.ts'
-import { percentText } from './measured-text.ts'
 import { sloName } from './options.ts'
 import { savedReply, saveSlo } from './set.ts'
 import { outlook, statusLine } from './status.ts'
-
-const selector: ValueKind<string> = {
-  name: 'selector',
-  expects: 'a metric with its labels',
-  example: SET_EXAMPLE,
-  read: String,
-}
-const toolsName: ValueKind<string> = {
-  ...selector,
-  name: 'name',
-  expects: 'a name from /slo discover',
-  read: stripCodeMarks,
-}
-
-/** Cleans and shortens a name from Prometheus, where a label's value can hold anything. */
-const shownName = (name: string): string => cut(oneLine(clean(name)), LONGEST_NAME)
-const discoveredObjective = ({ target, days }: Origin) => ({ target, window: `${days}d` })
 
 /** Somebody from another company in a shared channel may read its SLOs, but not look around in Prometheus. */
 function refuseOutsider({ asker }: Context): void {
   if (!seesWorkspace(asker))
     throw new Refusal('not-yours', 'Only people from the workspace that added me can do that.', '/slo')
-}
-
-const whichSeries = (): Refusal =>
-  new Refusal(
-    'missing',
-    'Which series measure it? Give me errors: and total:, good: and total:, only up:, or only from:.',
-    CONNECT_EXAMPLE,
-  ).offering([{ label: 'Look for Sloth and Pyrra', call: sloCall('discover') }])
-
-type Selectors = Readonly<Record<'errors' | 'good' | 'total' | 'up', string | undefined>>
-
-async function typedIndicator(given: Selectors): Promise<Indicator> {
-  const [kind, second] = (['errors', 'good', 'up'] as const).filter((each) => given[each] !== undefined)
-  if (!kind || second || (kind === 'up') !== (given.total === undefined)) throw whichSeries()
-  const series = await readSelector(given[kind] ?? '', kind)
-  return kind === 'up'
-    ? { kind, selector: series }
-    : { kind, selector: series, total: await readSelector(given.total ?? '', 'total') }
 }
 
 async function discoveredIndicator(from: string, context: Context): Promise<Indicator> {
@@ -207,19 +179,6 @@ export const disconnect = subcommand({
       workingButton(slo, context),
     )
   },
-})
-
-export const discoveredAnswer = z.strictObject({
-  type: z.literal('slo-discovered'),
-  slos: z.array(
-    z.strictObject({
-      name: z.string(),
-      target: z.number(),
-      windowSeconds: z.number(),
-      tool: z.enum(['Sloth', 'Pyrra']),
-      hasCounts: z.boolean(),
-    }),
-  ),
 })
 
 const MOST_SHOWN = 10

@@ -6,6 +6,7 @@
 import type { Clock } from '../../../core/read/values.ts'
 import { fromNumber, type Ratio, sub } from '../../../math/rational.ts'
 import type { Burn } from '../../../prometheus/burns.ts'
+import { SCRAPE_MS } from '../../../prometheus/gaps.ts'
 import {
   exclusiveEnd,
   isCalendar,
@@ -36,7 +37,6 @@ import {
   measuredAt,
   measuredStatus,
   notableBurns,
-  SCRAPE_MS,
   secondsSpentBy,
   withIncidents,
 } from './measured.ts'

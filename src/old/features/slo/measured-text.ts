@@ -4,16 +4,17 @@ import { workingBlocks } from '../../../budgets/replies/working.ts'
 import { type Block, compact } from '../../../core/reply.ts'
 import type { Step, TimeSpan } from '../../../core/services/prometheus.ts'
 import {
-  aboutShare,
   aboutText,
   achievedText,
   countText,
   durationText,
+  percentText,
   plural,
   shareText,
 } from '../../../format/numbers.ts'
-import { div, fromNumber, ratio, sign, sub, toNumber } from '../../../math/rational.ts'
+import { div, ratio, sign, sub, toNumber } from '../../../math/rational.ts'
 import { holdsDeploys } from '../../../prometheus/burns.ts'
+import { countedSpan, findDataGaps, SCRAPE_MS } from '../../../prometheus/gaps.ts'
 import { isBucket, queriesOf, STEP_MS } from '../../../prometheus/indicator.ts'
 import { overlapOf, sumOf } from '../../../prometheus/steps.ts'
 import { countedTimeAssumed } from '../../../slos/hours/text.ts'
@@ -29,11 +30,9 @@ import { tookText } from './incident.ts'
 import type { SloPeriod, SloStatus } from './ledger.ts'
 import {
   allowedErrorRate,
-  countedSpan,
   countsRequests,
   elapsedLength,
   elapsedSpan,
-  findDataGaps,
   incidentSpan,
   isMeasured,
   isPace,
@@ -41,15 +40,12 @@ import {
   type MeasuredStatus,
   measuredImpact,
   partlyCovered,
-  SCRAPE_MS,
   shareSpentBy,
   spentDuringGaps,
   withIncidents,
   withoutPlannedWork,
 } from './measured.ts'
 import { mayLieInGap, placedInGaps, unplacedName, unplacedOutages } from './unplaced.ts'
-
-export const percentText = (share: number): string => aboutShare(fromNumber(share))
 
 /** Returns the verb for bad requests, which is "were too slow" for a latency bucket and otherwise "failed". */
 export const failedText = ({ measured: { indicator } }: MeasuredStatus): string =>

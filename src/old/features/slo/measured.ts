@@ -2,8 +2,7 @@
 //
 // Each moment has one source. Where there's data the counters decide, and in a gap a logged incident counts as an estimate.
 
-import { compact } from '../../../core/reply.ts'
-import type { Counts, Objective, Step, TimeSpan } from '../../../core/services/prometheus.ts'
+import type { Step, TimeSpan } from '../../../core/services/prometheus.ts'
 import { shareAsRatio } from '../../../imports/flat-incident.ts'
 import {
   add,
@@ -19,9 +18,10 @@ import {
   toNumber,
   ZERO,
 } from '../../../math/rational.ts'
-import { type Burn, errorRate, findBurns, SPREAD } from '../../../prometheus/burns.ts'
+import { type Burn, errorRate, findBurns } from '../../../prometheus/burns.ts'
 import { NoData } from '../../../prometheus/client.ts'
-import { parseIndicator } from '../../../prometheus/indicator.ts'
+import { addUp, countsDuring, inCountedTime, overlapShare, touches } from '../../../prometheus/counts.ts'
+import { blindSpans, countedSpan, SCRAPE_MS } from '../../../prometheus/gaps.ts'
 import { overlapOf, sumOf } from '../../../prometheus/steps.ts'
 import {
   countedSeconds,
@@ -29,13 +29,10 @@ import {
   objectiveUntil,
   periodAt,
   targetAsRatio,
-  windowDays,
   withSchedule,
 } from '../../../slos/objective.ts'
-import type { Ms, SloRow } from '../../../store/schema.ts'
-import type { Period } from '../../../values/budget-period.ts'
+import type { Ms } from '../../../store/schema.ts'
 import { countedBetween, countedLength } from '../../../values/hours/counted.ts'
-import { DAY_MS } from '../../../values/time.ts'
 import type { MeasuredEvents, PrometheusSeries } from '../../declarations/domain/budget.ts'
 import { EXCLUDED, type Incident } from '../../store/slos.ts'
 import { budgetBalance, computeSpending, type SloPeriod, type SloStatus, secondsSpent } from './ledger.ts'
@@ -45,20 +42,10 @@ import { withSize } from './size.ts'
 export type MeasuredStatus = SloStatus & { readonly measured: MeasuredEvents }
 export const isMeasured = (status: SloPeriod): status is MeasuredStatus => 'measured' in status
 
-/** Its shares are of time or of instances, and say nothing of requests. */
-export const isGauge = (slo: SloRow | undefined): boolean =>
-  Boolean(slo?.indicator && parseIndicator(slo)?.total === undefined)
-
 export const countsRequests = ({ measured }: SloStatus): boolean => measured?.indicator.total !== undefined
 
 /** Returns the share of failures that the target allows, such as 0.001 for a target of 99.9. */
 export const allowedErrorRate = ({ target }: SloPeriod): number => toNumber(complement(targetAsRatio(target)))
-
-/** It's today's whatever period is read, so that a burn has the same counts in all of them. */
-export const objectiveToMeasure = ({ target, window }: SloRow): Objective => ({
-  allowed: toNumber(complement(targetAsRatio(target))),
-  windowMs: windowDays(window) * DAY_MS,
-})
 
 /** The part of the period that has passed. */
 export const elapsedSpan = ({ period, clock }: SloPeriod): TimeSpan => ({
@@ -71,36 +58,6 @@ export const incidentSpan = ({ startsAt, endsAt, clocked }: Incident, now: Ms): 
   from: startsAt,
   to: clocked ? (endsAt ?? now) : startsAt,
 })
-
-/** An error only shows up at the next scrape, so an incident's errors may appear this long after its end. */
-export const SCRAPE_MS = 60_000
-const touches = (step: TimeSpan, { from, to }: TimeSpan): boolean =>
-  from < to && overlapOf(step, { from, to: to + SCRAPE_MS }) > 0
-/** The first step after missed scrapes has all that was counted meanwhile. */
-export const countedSpan = ({ since, from, to }: Step): TimeSpan => ({ from: since ?? from, to })
-const overlapShare = (step: TimeSpan, span: TimeSpan): number => overlapOf(step, span) / (step.to - step.from)
-
-/** The spans of time for which Prometheus has no data. */
-export function findDataGaps(steps: readonly Step[], { from, to }: TimeSpan): readonly TimeSpan[] {
-  return [...steps, undefined]
-    .map((step, at) => ({ from: steps[at - 1]?.to ?? from, to: step?.since ?? step?.from ?? to }))
-    .filter((gap) => gap.to - gap.from > SCRAPE_MS)
-}
-
-/**
- * Returns the gaps in the data, each widened by the step on either side, because such a step has data for only part of
- * its time. A step that saw the outage still counts as data, and so does one that ends exactly at the gap.
- */
-function blindSpans(steps: readonly Step[], elapsed: TimeSpan): readonly TimeSpan[] {
-  const edges = new Set(findDataGaps(steps, elapsed).flatMap(({ from, to }) => [from, to]))
-  return findDataGaps(
-    steps.filter(
-      ({ from, to, bad, total, hasExactEdges }) =>
-        hasExactEdges || bad > total / 100 || !(edges.has(from) || edges.has(to)),
-    ),
-    elapsed,
-  )
-}
 
 /** The seconds that incidents spent while there was no data. */
 export function spentDuringGaps(
@@ -127,10 +84,6 @@ export function withoutPlannedWork(steps: readonly Step[], { incidents, clock }:
     .map((each) => ({ ...incidentSpan(each, clock.now.epochMilliseconds), rate: excusedRate(each) }))
   return steps.filter((step) => !planned.some((work) => touches(step, work) && errorRate(step) <= work.rate))
 }
-
-/** A step across an edge of counted time goes with its larger part. */
-const inCountedTime = (steps: readonly Step[], { schedule }: Period): readonly Step[] =>
-  schedule ? steps.filter(({ from, to }) => 2 * countedBetween(from, to, schedule) >= to - from) : steps
 
 /** How much of a period's counted time has passed. */
 export const elapsedLength = (of: SloPeriod): Ms => countedLength({ ...of.period, ...elapsedSpan(of) })
@@ -299,63 +252,6 @@ export function notableBurns(
 ): readonly Burn[] {
   const each = budgetShareSpent(status, 1)
   return findBurns(steps, allowedErrorRate(status)).filter(({ bad }) => bad * each >= smallest)
-}
-
-/**
- * The part of a step's errors and requests that belongs to these spans, both over the same time. If trouble begins or ends in the step,
- * that's all of the trouble, since people's times are less exact than the counters. If it goes on beyond, it's the spans' own time.
- * @param around the steps before and after it
- */
-function countsInStep(step: Step, around: readonly Step[], spans: readonly TimeSpan[]): Counts {
-  const part = Math.min(1, addUp(spans.map((span) => overlapShare(step, span))))
-  if (step.since !== undefined) return step
-  if (part === 1) return step.minutes ? sumOf(step.minutes) : step
-  const rate = errorRate(step)
-  const isInside = (other: Step): boolean => spans.some((span) => overlapOf(other, span) > 0)
-  const inner = Math.max(0, ...around.filter(isInside).map(errorRate))
-  const outer = Math.max(0, ...around.filter((other) => !isInside(other)).map(middleRate))
-  const goesOn = rate > 0 && outer >= rate / 2
-  if (step.minutes) return countsInMinutes(step, around, spans, goesOn)
-  if (goesOn) return { bad: step.bad * part, total: step.total * part }
-  const failing = inner >= rate / 2 && rate > 0 ? Math.min(1, rate / inner) : 0
-  return { bad: step.bad, total: step.total * Math.max(part, failing) }
-}
-
-/** A step's first and last minute may only have the errors of a scrape across its edge. */
-const middleRate = (step: Step): number => errorRate(step.minutes?.[2] ? sumOf(step.minutes.slice(1, -1)) : step)
-
-/** Like `countsInStep`, for a step whose minutes show when the trouble was. */
-function countsInMinutes(step: Step, around: readonly Step[], spans: readonly TimeSpan[], goesOn: boolean): Counts {
-  const partOf = (minute: TimeSpan): number => Math.min(1, addUp(spans.map((span) => overlapShare(minute, span))))
-  const minutes = step.minutes ?? []
-  if (goesOn) return sumOf(minutes.map((each) => ({ bad: each.bad * partOf(each), total: each.total * partOf(each) })))
-  const near = around.flatMap((other) => other.minutes?.filter((each) => partOf(each) > 0) ?? [])
-  const peak = Math.max(...[...minutes, ...near].map(errorRate))
-  const isFailing = (minute: Counts): boolean => peak > 0 && errorRate(minute) >= SPREAD * peak
-  return {
-    bad: sumOf(minutes).bad,
-    total: addUp(minutes.map((each) => each.total * (isFailing(each) ? 1 : partOf(each)))),
-  }
-}
-
-const addUp = (all: readonly number[]): number => all.reduce((total, each) => total + each, 0)
-
-/** The errors that a scrape interval has spread into the last minute of the step before a span. */
-function countsJustBefore(step: Step, next: Step | undefined, spans: readonly TimeSpan[]): Counts | [] {
-  const [last, first] = [step.minutes?.at(-1), next?.minutes?.[0]]
-  if (!last || !first || !spans.some((span) => overlapOf(first, span) > 0)) return []
-  return errorRate(last) < SPREAD * errorRate(first) ? { bad: last.bad, total: 0 } : []
-}
-
-/** What these steps counted during some spans of time. */
-function countsDuring(steps: readonly Step[], spans: readonly TimeSpan[]): Counts {
-  return sumOf(
-    steps.flatMap((step, at) =>
-      spans.some((span) => touches(countedSpan(step), span))
-        ? countsInStep(step, compact([steps[at - 1], steps[at + 1]]), spans)
-        : countsJustBefore(step, steps[at + 1], spans),
-    ),
-  )
 }
 
 const spansOf = (incidents: readonly Incident[], { clock }: SloPeriod): TimeSpan[] =>

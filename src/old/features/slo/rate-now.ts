@@ -1,6 +1,7 @@
 // How fast a measured SLO's running burn spends its budget right now, going by the last scrapes.
 
 import type { Counts } from '../../../core/services/prometheus.ts'
+import { percentText } from '../../../format/numbers.ts'
 import { type Ratio, toNumber } from '../../../math/rational.ts'
 import { type Burn, errorRate } from '../../../prometheus/burns.ts'
 import { isBucket, STEP_MS } from '../../../prometheus/indicator.ts'
@@ -14,7 +15,6 @@ import {
   type MeasuredStatus,
   notableBurns,
 } from './measured.ts'
-import { percentText } from './measured-text.ts'
 
 export interface RunningBurn {
   readonly burn: Burn

@@ -10,11 +10,11 @@ import { complement, toNumber } from '../../../math/rational.ts'
 import { type Burn, findBurns } from '../../../prometheus/burns.ts'
 import { type Indicator, parseIndicator } from '../../../prometheus/indicator.ts'
 import { prometheusOf } from '../../../prometheus/prometheus.ts'
+import { objectiveToMeasure } from '../../../slos/measured/series.ts'
 import { targetAsRatio } from '../../../slos/objective.ts'
 import type { SloRow } from '../../../store/schema.ts'
 import { DAY_MS, HOUR_MS } from '../../../values/time.ts'
 import type { Context } from '../../declarations/context.ts'
-import { objectiveToMeasure } from '../slo/measured.ts'
 
 const MOST = { slos: 4, burns: 3, waitMs: 4000 }
 /** Errors only show at the next scrape, so less calm than this after a burn is no recovery. */

@@ -3,10 +3,9 @@
 import { compact } from '../../../core/reply.ts'
 import type { LabelCounts, SeriesChange, SloBreakdown } from '../../../core/services/prometheus.ts'
 import { withoutMentions } from '../../../format/mentions.ts'
-import { countText, numberText } from '../../../format/numbers.ts'
+import { countText, numberText, percentText } from '../../../format/numbers.ts'
 import { dateTimeText } from '../../../values/time.ts'
 import { breakdownText, watchesProcesses } from '../../features/slo/breakdown-text.ts'
-import { percentText } from '../../features/slo/measured-text.ts'
 
 const MOST = { labels: 8, values: 6, changes: 8 }
 

@@ -1,6 +1,7 @@
 // What a cost on a measured SLO rests on: the burn that its outage was matched with, or nothing.
 
 import { compact } from '../../../../core/reply.ts'
+import { percentText } from '../../../../format/numbers.ts'
 import { meanShare } from '../../../../imports/flat-incident.ts'
 import { type Ratio, toNumber } from '../../../../math/rational.ts'
 import { STEP_MS } from '../../../../prometheus/indicator.ts'
@@ -19,7 +20,7 @@ import {
   overWholePeriod,
   partlyCovered,
 } from '../../slo/measured.ts'
-import { countedImpactText, coveredText, impactText, isUnscraped, percentText } from '../../slo/measured-text.ts'
+import { countedImpactText, coveredText, impactText, isUnscraped } from '../../slo/measured-text.ts'
 import { accountsForBurn, isDuring, SAME_OUTAGE } from '../../slo/same-outage.ts'
 import { affectedService, type Review } from '../record/review.ts'
 

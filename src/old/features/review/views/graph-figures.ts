@@ -3,6 +3,7 @@
 import type { Clock } from '../../../../core/read/values.ts'
 import type { Counts, Step, TimeSpan } from '../../../../core/services/prometheus.ts'
 import { floorTo } from '../../../../prometheus/chunks.ts'
+import { findDataGaps } from '../../../../prometheus/gaps.ts'
 import { STEP_MS } from '../../../../prometheus/indicator.ts'
 import { overlapOf, sumOf } from '../../../../prometheus/steps.ts'
 import type { Ms } from '../../../../store/schema.ts'
@@ -11,7 +12,7 @@ import { timeText } from '../../../../values/time-text.ts'
 import type { Context } from '../../../declarations/context.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { loadBudgetStatusForPeriod } from '../../slo/budget-status.ts'
-import { findDataGaps, isMeasured, type MeasuredStatus, measuredImpact } from '../../slo/measured.ts'
+import { isMeasured, type MeasuredStatus, measuredImpact } from '../../slo/measured.ts'
 import type { MeasuredOutage } from './measured-outage.ts'
 
 export interface GraphData {

@@ -1,6 +1,7 @@
 // Words what each incident of a list has cost. The figures are those of `incidentCosts`, without the balances that take a query each.
 
 import type { Clock } from '../../../../core/read/values.ts'
+import { percentText } from '../../../../format/numbers.ts'
 import { equal, fromNumber } from '../../../../math/rational.ts'
 import { periodAt, periodTraffic, withSchedule } from '../../../../slos/objective.ts'
 import type { Ms, SloRow } from '../../../../store/schema.ts'
@@ -20,7 +21,7 @@ import {
   secondsSpentBy,
   shareSpentBy,
 } from '../measured.ts'
-import { coveredText, isUnscraped, percentText } from '../measured-text.ts'
+import { coveredText, isUnscraped } from '../measured-text.ts'
 import { sizedIncident } from '../pending/impact.ts'
 import { costRange } from '../range.ts'
 import { type IncidentRecord, incidentsOf, isInTotals, isOutage } from './record.ts'

@@ -1,0 +1,114 @@
+// Budgets and verdicts of an SLO that a real Prometheus measures. The target is 99%, so a percentage of errors is also its burn rate.
+
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { type Job, openMeasuredTeam, samples } from '../support/measured.ts'
+import { hasPrometheus, type PrometheusServer, startPrometheus } from '../support/prometheus.ts'
+import { GUEST } from '../support/team.ts'
+
+describe.skipIf(!hasPrometheus)('with a real Prometheus', () => {
+  let server: PrometheusServer
+  beforeAll(async () => {
+    server = await startPrometheus([samples()])
+  })
+  afterAll(() => server?.stop())
+
+  const connected = (job: Job, slo?: string) => openMeasuredTeam(server, job, slo)
+
+  test('the budget goes by the counters, and a logged incident only labels its burn', async () => {
+    const team = await connected('burnt')
+    await team.say('/slo log checkout 09:00-09:30')
+    const { answer, text } = await team.say('/slo checkout')
+
+    expect(answer).toMatchObject({ source: 'prometheus', basis: 'events', badEvents: 6000 })
+    expect(answer.spentRatio).toBeCloseTo(6000 / 43_200, 3)
+    expect(text).toMatch(/^86% of the budget left: 6,000 of 4.32 million requests failed/)
+    expect(await team.gate()).toMatchObject({ allowed: true })
+  })
+
+  test('disconnecting goes back to logged incidents, and a guest can do neither', async () => {
+    const team = await connected('burnt')
+    const asGuest = await team.say('/slo connect name:checkout errors:errors_total total:requests_total', GUEST)
+    expect(asGuest.answer).toMatchObject({ type: 'refusal', code: 'not-yours' })
+    await team.say('/slo disconnect checkout', GUEST)
+    expect((await team.say('/slo checkout')).answer).toMatchObject({ source: 'prometheus' })
+    await team.say('/slo disconnect checkout')
+
+    expect((await team.say('/slo checkout')).answer).toMatchObject({ source: 'ledger', spentSeconds: 0 })
+  })
+
+  test.each(['high', 'six', 'young'] as const)('a burn rate of 6 or more gets a no (%s)', async (job) => {
+    const team = await connected(job)
+
+    expect((await team.say('/slo deploy')).text).toMatch(/^No, hold releases. checkout is burning/)
+    expect(await team.gate()).toMatchObject({ allowed: false, reason: 'running' })
+    expect((await team.say('/slo')).text).toContain('burning')
+  })
+
+  test('a slower burn gets a yes that names it', async () => {
+    const gate = await (await connected('low')).gate()
+
+    expect(gate).toMatchObject({ allowed: true, message: expect.stringContaining('at 3 times the rate') })
+  })
+
+  test('data that has stopped gets no yes', async () => {
+    const gate = await (await connected('silent')).gate()
+
+    expect(gate).toMatchObject({ verdict: 'depends', message: expect.stringContaining('no data since') })
+  })
+
+  test('an override covers a burn that was running, and none that begins later', async () => {
+    const known = await connected('high')
+    const unknown = await connected('later')
+    for (const team of [known, unknown]) {
+      await team.say('/slo override checkout 2h reason=launch')
+      await team.wait(23)
+    }
+
+    expect(await known.gate()).toMatchObject({ allowed: true, reason: 'override' })
+    expect(await unknown.gate()).toMatchObject({ allowed: false })
+  })
+
+  test.each([
+    ['planned=yes share=5%', false],
+    ['planned=yes', true],
+  ])('planned work only hides what it was meant to do (%s)', async (options, allowed) => {
+    const team = await connected('full')
+    await team.say(`/slo log checkout today 14:00-16:30 ${options}`)
+
+    expect(await team.gate()).toMatchObject({ allowed })
+  })
+
+  test("a logged outage that Prometheus doesn't show is only in the worst case", async () => {
+    const team = await connected('calm')
+    await team.say('/slo log checkout 10:00-11:00')
+    const gate = await team.gate()
+
+    expect(gate).toMatchObject({ verdict: 'depends', spentSeconds: 0 })
+    expect(gate.message).toContain("#1, which Prometheus doesn't show")
+  })
+
+  test('a gap is pointed out, and counts once it is logged', async () => {
+    const team = await connected('vanishes')
+    const shown = await team.say('/slo checkout')
+    expect(shown.text).toMatch(/Nothing was counted for 47 minutes/)
+    await team.press(shown, 'Log the gap')
+
+    expect(await team.gate()).toMatchObject({ verdict: 'no', reason: 'budget' })
+  })
+
+  test('an outage without a time of day may lie in a gap, until its start settles that', async () => {
+    const team = await connected('vanishes')
+    await team.say('/slo log checkout 45m today')
+    expect(await team.gate()).toMatchObject({ verdict: 'depends' })
+    await team.say('/slo edit 1 start=08:20')
+
+    expect(await team.gate()).toMatchObject({ verdict: 'no' })
+  })
+
+  test('leaving an incident out takes its errors out', async () => {
+    const team = await connected('burnt')
+    await team.say('/slo log checkout 09:00-09:30')
+
+    expect((await team.say('/slo checkout without=1')).answer).toMatchObject({ badEvents: 0, hypothetical: true })
+  })
+})
