@@ -12,6 +12,7 @@ import type { Db, Engine, IncidentRow, InPlace, Ms, ReviewLine, UnloggedRow } fr
 import { allOrNothing, Conflict, table } from '../../store/table.ts'
 import { type ThreadWrite, writeThread } from '../../store/threads.ts'
 import { forgetReads, readOnce } from '../../store/turn-reads.ts'
+import { type CursorMove, moveCursor } from '../../store/watches.ts'
 import { auditingOutages } from './audit-outages.ts'
 import type { Actor } from './decisions.ts'
 import {
@@ -27,7 +28,6 @@ import {
 } from './outage-writes.ts'
 import { advancePast, type PastStep } from './past-readings.ts'
 import { addIncident, changeIncident } from './slos.ts'
-import { type CursorMove, moveCursor } from './watches.ts'
 
 /** A review in the channel that writes it. */
 export type ReviewKey = Pick<ReviewLine, 'workspace' | 'place' | 'review'>

@@ -1,57 +1,13 @@
 // What each team watches, and how far it has read in each thread. Neither table has anybody's words.
 
-import { sql } from 'kysely'
-import { prepared } from '../../store/prepared.ts'
-import {
-  type Act,
-  type CursorRow,
-  type Db,
-  HAS_THE_APP,
-  type InPlace,
-  type Ms,
-  type ReviewLine,
-  type WatchRow,
-} from '../../store/schema.ts'
-import { Conflict, inTransaction, table } from '../../store/table.ts'
+import type { Act, CursorRow, Db, InPlace, Ms, ReviewLine, WatchRow } from '../../store/schema.ts'
+import { inTransaction, table } from '../../store/table.ts'
+import { endWatchRow, type WatchKey, watchQueries } from '../../store/watches.ts'
 import { audit, currentActor } from './decisions.ts'
 import { addGap, type Gap } from './watch-gaps.ts'
 
-export type WatchKey = Pick<WatchRow, 'workspace' | 'place' | 'source'>
-export type CursorKey = WatchKey & Pick<CursorRow, 'thread'>
-export type UnreadChannel = WatchKey & { readonly since: Ms }
-
 /** The row of a team's list that holds up its verdicts while talk is unread. */
 export const holdKey = ({ workspace, place }: InPlace) => ({ workspace, place, review: 'unread/watch' })
-
-/** A watch that is on, or about to be. */
-export const ACTIVE_STATES: readonly WatchRow['state'][] = ['on', 'new', 'found']
-
-/** Moves a cursor on, in the transaction that saves what was read. */
-export interface CursorMove {
-  /** As it was before the messages were fetched. */
-  readonly seen: CursorRow
-  readonly readUntil: Ms
-  /** The first message that is left for the next reading, if there is one. */
-  readonly rest: Ms | undefined
-  /** Some of the fetched messages are left, and they may be edits from before `rest`. */
-  readonly keepsEdits?: boolean
-  readonly about: string | null
-  readonly at: Ms
-}
-
-/** Throws a Conflict if another replica has read the thread meanwhile, or its watch has ended. */
-export async function moveCursor(db: Db, { seen, readUntil, rest, keepsEdits, about, at }: CursorMove): Promise<void> {
-  const { workspace, place, source, thread, revision } = seen
-  const cursors = table(db, 'watchCursors')
-  const key = { workspace, place, source, thread, readUntil: seen.readUntil }
-  const left = rest === undefined ? { unreadSince: null, unreadFrom: null } : { unreadFrom: rest }
-  const edits = keepsEdits ? {} : { editedFrom: null }
-  if (await cursors.update({ ...key, revision }, { readUntil, about, ...left, ...edits })) return
-  // People have written again since the fetch. A check that came before them needn't wait for that, but a rest stays as old as it is.
-  const unreadSince = (await cursors.find(key))?.unfetchedSince ?? at
-  const unread = rest === undefined ? { unreadFrom: readUntil, unreadSince } : left
-  if (!(await cursors.update(key, { readUntil, about, ...unread }))) throw new Conflict()
-}
 
 /** Only a team's own people learn which channels it watches, so the entry doesn't say. */
 const auditWatch = (db: Db, { workspace, place, source }: WatchKey, act: Act): Promise<unknown> =>
@@ -64,111 +20,34 @@ const auditWatch = (db: Db, { workspace, place, source }: WatchKey, act: Act): P
   })
 
 export function storedWatches(db: Db) {
-  const watches = table(db, 'watches', 'place', 'source')
-  const cursors = table(db, 'watchCursors', 'place', 'source', 'thread')
-  const least = (column: string) =>
-    sql`case when excluded.${sql.raw(column)} < coalesce(watch_cursors.${sql.raw(column)}, ${Number.MAX_SAFE_INTEGER})
-      then excluded.${sql.raw(column)} else watch_cursors.${sql.raw(column)} end`
-  const unreadChannels = prepared(db, () =>
-    db
-      .selectFrom('watchCursors')
-      .select(['workspace', 'place', 'source', (eb) => eb.fn.min('unreadSince').as('since')])
-      .where('unreadSince', 'is not', null)
-      .where(HAS_THE_APP)
-      .groupBy(['workspace', 'place', 'source']),
-  )
   return {
-    /** Those of all workspaces that are on, or about to be. */
-    active: (): Promise<WatchRow[]> =>
-      db.selectFrom('watches').selectAll().where('state', 'in', ACTIVE_STATES).where(HAS_THE_APP).execute(),
-    /** The same with those that have ended. */
-    ever: (): Promise<WatchKey[]> =>
-      db.selectFrom('watches').select(['workspace', 'place', 'source']).where(HAS_THE_APP).execute(),
-    ofTeam: ({ workspace, place }: InPlace): Promise<WatchRow[]> =>
-      watches.select({ workspace, place }).orderBy('source').execute(),
-    ofSource: (workspace: string, source: string): Promise<WatchRow[]> =>
-      watches.select({ workspace, source }).execute(),
+    ...watchQueries(db),
     put: (row: WatchRow): Promise<unknown> =>
       inTransaction(db, async (step) => {
         await table(step, 'watches', 'place', 'source').put(row)
         await auditWatch(step, row, row.state === 'barred' ? 'unwatch' : 'watch')
       }),
-    /** False if it has a row already. */
-    add: async (row: WatchRow): Promise<boolean> => (await watches.add(row)) > 0,
-    /** False if somebody has changed its state meanwhile. */
-    change: async ({ workspace, place, source, state }: WatchRow, to: Partial<WatchRow>): Promise<boolean> =>
-      (await watches.update({ workspace, place, source, state }, to)) > 0,
     /**
      * Ends a watch, and stores the gap that it leaves. Resolves to its unread threads, or to undefined if its state had changed already.
      * @param next without it, its row is removed
      */
     end: (
-      { workspace, place, source, state }: WatchRow,
+      watch: WatchRow,
       next: WatchRow['state'] | undefined,
       gapOf: (unread: readonly CursorRow[]) => Gap = () => ({}),
     ): Promise<CursorRow[] | undefined> =>
       db.transaction().execute(async (step) => {
-        const rows = table(step, 'watches')
-        const key = { workspace, place, source }
-        const ending = next ? rows.update({ ...key, state }, { state: next, setBy: '' }) : rows.remove(key)
-        if (!(await ending)) return undefined
-        await auditWatch(step, key, 'unwatch')
-        const removal = step.deleteFrom('watchCursors').where((eb) => eb.and(key))
-        const unread = (await removal.returningAll().execute()).filter(({ unreadSince }) => unreadSince !== null)
+        const unread = await endWatchRow(step, watch, next)
+        if (!unread) return undefined
+        await auditWatch(step, watch, 'unwatch')
         await addGap(step, gapOf(unread))
         return unread
       }),
-    postponeFound: ({ workspace, place }: InPlace, now: Ms): Promise<unknown> =>
-      watches.update({ workspace, place, state: 'found' }, { sweptAt: now }),
-
-    /** Notes that a thread has a new or an edited message, unless its watch has ended. */
-    async mark({ workspace, place, source, thread }: CursorKey, at: Ms, isEdit: boolean, now: Ms): Promise<void> {
-      const time = (value: Ms | null) => sql`cast(${value} as bigint)`
-      await sql`insert into watch_cursors
-          (workspace, place, source, thread, read_until, unread_since, noted_at, unfetched_since, unread_from, edited_from, last_at, revision)
-        select workspace, place, source, ${thread}, 0, ${time(now)}, ${time(now)}, ${time(now)},
-          ${time(isEdit ? null : at)}, ${time(isEdit ? at : null)}, ${time(at)}, 1
-          from watches where workspace = ${workspace} and place = ${place} and source = ${source} and state = 'on'
-        on conflict (workspace, place, source, thread) do update set revision = watch_cursors.revision + 1,
-          noted_at = excluded.noted_at, unfetched_since = ${least('unfetched_since')},
-          unread_since = ${least('unread_since')}, unread_from = ${least('unread_from')}, edited_from = ${least('edited_from')},
-          last_at = case when excluded.last_at > watch_cursors.last_at then excluded.last_at else watch_cursors.last_at end`.execute(
-        db,
-      )
-    },
-    cursors: ({ workspace, place }: InPlace): Promise<CursorRow[]> => cursors.select({ workspace, place }).execute(),
-    unread: ({ workspace, place }: InPlace): Promise<CursorRow[]> =>
-      cursors.select({ workspace, place }).where('unreadSince', 'is not', null).orderBy('unreadSince').execute(),
-    /** Call it before loading the cursors that a reading will fetch. */
-    beginFetch: ({ workspace, place }: InPlace): Promise<unknown> =>
-      cursors
-        .updating({ workspace, place })
-        .where('unreadSince', 'is not', null)
-        .set({ unfetchedSince: null })
-        .execute(),
-    /** The watches that have unread talk, each with the time since when. */
-    unreadChannels: async (): Promise<UnreadChannel[]> =>
-      (await unreadChannels()).map(({ since, ...watch }) => ({ ...watch, since: Number(since) })),
-    /** Forgets a channel's threads in which nobody has written since then. Its top level stays, or it would be read again from its start. */
-    prune: ({ workspace, place, source }: WatchKey, before: Ms): Promise<unknown> =>
-      db
-        .deleteFrom('watchCursors')
-        .where((eb) => eb.and({ workspace, place, source }))
-        .where('lastAt', '<', before)
-        .where('thread', '<>', '')
-        .where('unreadSince', 'is', null)
-        .execute(),
-    removeCursor: ({ workspace, place, source, thread }: CursorKey): Promise<boolean> =>
-      cursors.remove({ workspace, place, source, thread }),
-
     /** A channel's lines that a reading took from the message that was written then, or from any. */
     linesFrom: ({ workspace, place }: InPlace, at?: Ms): Promise<ReviewLine[]> =>
       table(db, 'reviewLines')
         .select({ workspace, place })
         .where('reading', 'like', `%"at":${at ?? '%'},%`)
         .execute(),
-    /** When each of the workspace's people has deleted their data, by their `personHash`. */
-    forgotten: async (workspace: string): Promise<Map<string, Ms>> =>
-      new Map((await table(db, 'forgottenPeople').select({ workspace }).execute()).map((row) => [row.hash, row.at])),
   }
 }

@@ -324,3 +324,5 @@ export function printMessages({ items }: Shown, wanted: readonly number[], clock
   )
   return ['NEW', ...messages].join('\n')
 }
+
+export const RECORD_DAYS = 45

@@ -1,5 +1,6 @@
 // Names the watched talk of a period that hasn't been read, for reports and for a watch's status.
 
+import { BECAUSE } from '../../../assistant/watching/reasons.ts'
 import { seesWatches } from '../../../core/access/checks.ts'
 import type { Clock } from '../../../core/read/values.ts'
 import { compact } from '../../../core/reply.ts'
@@ -12,7 +13,7 @@ import type { Context } from '../../declarations/context.ts'
 import type { Store } from '../../store/store.ts'
 import { holdKey } from '../../store/watches.ts'
 import { pastRecordText } from './past-text.ts'
-import { BECAUSE, channelsText } from './unread-text.ts'
+import { channelsText } from './unread-text.ts'
 
 /** Until then, unread talk is only waiting for its turn. */
 const OVERDUE_MS = 20 * 60_000

@@ -1,6 +1,7 @@
 // /slo with the subcommands and the plain words of incident reviews.
 
 import { z } from 'zod'
+import { watchAnswer } from '../../../assistant/watching/watch-answer.ts'
 import type { Opening } from '../../../core/alias.ts'
 import { placeOf } from '../../../core/asker.ts'
 import type { Call } from '../../../core/call.ts'
@@ -121,7 +122,6 @@ import { watchDelete } from '../watching/forget.ts'
 import { openAndWatch, pastRead, watchFirst, watchSubcommand, withWatchOffer } from '../watching/order.ts'
 import { pastClose, pastRemove, pastStop } from '../watching/past/tidy.ts'
 import { shareAnswer, shareReviews, shareSubcommand } from '../watching/share.ts'
-import { watchAnswer } from '../watching/status.ts'
 
 /** No reply makes these calls any more, but buttons in old messages do. Every other hidden subcommand is in use. */
 const FOR_OLD_BUTTONS = { settle, 'keep-outage': keepOutage }

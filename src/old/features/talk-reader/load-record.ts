@@ -1,6 +1,7 @@
 // Loads the part of a team's record that a reading may be about.
 
 import type { Figures, TalkLine } from '../../../assistant/talk/reading/items.ts'
+import { RECORD_DAYS } from '../../../assistant/talk/reading/request.ts'
 import { seesChannel } from '../../../core/access/checks.ts'
 import { viewerOf } from '../../../core/access/viewer.ts'
 import { placeOf } from '../../../core/asker.ts'
@@ -21,7 +22,7 @@ import { listAsStored } from '../slo/incidents/as-stored.ts'
 import { hasStatus, latestFirst, type ReportedRecord } from '../slo/incidents/record.ts'
 import { hasReview, type UnloggedOutage } from '../slo/pending/impact.ts'
 import { figuresOfIncident } from './findings.ts'
-import { type Entry, RECORD_DAYS, type RecordOutage, type TalkRecord } from './record.ts'
+import type { Entry, RecordOutage, TalkRecord } from './record.ts'
 import {
   droppedFacts,
   formerReading,

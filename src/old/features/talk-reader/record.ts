@@ -9,8 +9,6 @@ import type { Rows } from '../review/record/load.ts'
 import type { Review } from '../review/record/review.ts'
 import { isUpdate, type UnloggedOutage } from '../slo/pending/impact.ts'
 import { figuresKey } from '../slo/phases.ts'
-
-export const RECORD_DAYS = 45
 /** A review with the rows that it was made of. */
 export interface Entry {
   readonly review: Review

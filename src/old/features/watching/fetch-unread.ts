@@ -1,16 +1,17 @@
 // Fetches a team's unread threads, and tells their new messages from the earlier ones.
 
 import type { Said } from '../../../assistant/talk/reading/items.ts'
+import { checkWatches, startCheck } from '../../../assistant/watching/check-watch.ts'
+import { endWatch } from '../../../assistant/watching/end-watch.ts'
+import { loadLeftOut, noteMissed } from '../../../assistant/watching/left-out.ts'
+import { fetchReadable, keepReadable } from '../../../assistant/watching/readable.ts'
+import { isReading, QUIET_DAYS } from '../../../assistant/watching/team.ts'
 import { mergeMessages, type ThreadMessage } from '../../../core/platform/history.ts'
 import type { ChannelHistory } from '../../../core/platform/watching.ts'
 import type { CursorRow, Ms, WatchRow } from '../../../store/schema.ts'
 import { DAY_MS } from '../../../values/time.ts'
-import { isReading, QUIET_DAYS, type Team } from './channels.ts'
-import { checkWatches, startCheck } from './check-watch.ts'
-import { endWatch } from './end-watch.ts'
+import type { Team } from './channels.ts'
 import { forgetEditedAmong } from './forget.ts'
-import { loadLeftOut, noteMissed } from './left-out.ts'
-import { fetchReadable, keepReadable } from './readable.ts'
 
 /** The most threads that are fetched at once. */
 const MOST_THREADS = 30

@@ -1,6 +1,7 @@
 // Removes what watching has stored: a line whose words are deleted or edited away, and the findings of a watch that has ended.
 
 import { isDeepStrictEqual } from 'node:util'
+import { noteDeleted } from '../../../assistant/watching/left-out.ts'
 import { type Call, sloCall, withArguments } from '../../../core/call.ts'
 import { needed, optional } from '../../../core/option.ts'
 import type { ThreadMessage } from '../../../core/platform/history.ts'
@@ -32,7 +33,6 @@ import { untilWritten } from '../slo/history.ts'
 import { loadChannelList } from '../slo/pending/channel-list.ts'
 import type { UnloggedOutage } from '../slo/pending/impact.ts'
 import type { Team } from './channels.ts'
-import { noteDeleted } from './left-out.ts'
 import { wordsFrom } from './line-words.ts'
 
 type Message = Pick<TalkEvent, 'place' | 'thread' | 'at' | 'isWholeThread'>

@@ -2,41 +2,17 @@
 //
 // A hold is a row of the channel's list. Its `changedAt` is the time up to which it covers talk, and the list drops it a day later.
 
-import { hash } from 'node:crypto'
-import type { InPlace, MissedTalkRow, Ms, OutageRow, WatchRow } from '../../../store/schema.ts'
+import { BECAUSE, type Delay } from '../../../assistant/watching/reasons.ts'
+import { tell } from '../../../assistant/watching/team.ts'
+import type { InPlace, Ms } from '../../../store/schema.ts'
 import { DAY_MS } from '../../../values/time.ts'
-import type { ReviewKey } from '../../store/reviews.ts'
 import type { Store } from '../../store/store.ts'
 import { holdKey } from '../../store/watches.ts'
-import { BECAUSE, channelsText, type Delay } from '../reports/unread-text.ts'
+import { channelsText } from '../reports/unread-text.ts'
 import { lateText, unreadSince } from '../review/channel/watched-verdict.ts'
-import { NO_SUBJECT } from '../review/record/review.ts'
-import { type ListingOf, listingColumns, parseListing } from '../slo/pending/listing.ts'
-import { type Team, tell } from './channels.ts'
-
-type HoldFields = Pick<ListingOf<'unread'>, 'zone' | 'about' | 'unread' | 'posted'>
-
-function holdRow(key: ReviewKey, fields: HoldFields, now: Ms): OutageRow {
-  return {
-    ...key,
-    ...listingColumns({ kind: 'unread', subject: NO_SUBJECT, watched: [], ...fields }),
-    thread: '',
-    audience: 'channel',
-    toldBy: 'overheard',
-    isLasting: 0,
-    isCounted: 1,
-    listedAt: now,
-    changedAt: now,
-  }
-}
-
-/** The hold for talk that will never be read. Only a press or the end of its day lifts it. */
-export function holdForMissed({ startsAt, reason }: MissedTalkRow, watch: WatchRow, now: Ms): OutageRow {
-  const { workspace, place, source, zone } = watch
-  const unread = { where: channelsText([watch]), because: BECAUSE[reason] }
-  const key = { workspace, place, review: `unread/watch/${startsAt}/${hash('sha256', source).slice(0, 6)}` }
-  return holdRow(key, { zone, about: startsAt, unread }, now)
-}
+import { listingColumns, parseListing } from '../slo/pending/listing.ts'
+import type { Team } from './channels.ts'
+import { holdRow } from './hold-row.ts'
 
 /** The team's one hold for all the talk that may still be read. */
 async function findHold(team: InPlace, store: Store) {

@@ -1,8 +1,8 @@
 // Finds the threads below Nines' card or question on an outage. A reply there is read at once, and as the answer.
 
 import type { CursorRow, Ms, ReviewCard } from '../../../store/schema.ts'
+import type { CursorKey } from '../../../store/watches.ts'
 import type { Store } from '../../store/store.ts'
-import type { CursorKey } from '../../store/watches.ts'
 import { readChannelList } from '../slo/pending/channel-list.ts'
 import { hasReview, sizedIncident, type UnloggedOutage } from '../slo/pending/impact.ts'
 import { rangesOf } from '../slo/size.ts'

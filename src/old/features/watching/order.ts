@@ -1,5 +1,16 @@
 // /slo watch: turns a team's watches on and off, and shows how far they've read.
 
+import {
+  cannot,
+  checkRoom,
+  EXAMPLE,
+  findSource,
+  findStopped,
+  liftBar,
+  startWatch,
+  watchesAlready,
+} from '../../../assistant/watching/start-watch.ts'
+import { bareWatch, ownSlos } from '../../../assistant/watching/team.ts'
 import { isMember, seesChannel, seesWatches } from '../../../core/access/checks.ts'
 import { OPEN } from '../../../core/access/rules.ts'
 import { placeOf } from '../../../core/asker.ts'
@@ -14,25 +25,17 @@ import { listText } from '../../../format/text.ts'
 import { freeText, oneOf } from '../../../incidents/options.ts'
 import { checkMember } from '../../../slos/choose.ts'
 import { isStoreDown } from '../../../store/errors.ts'
-import type { SloRow, WatchRow } from '../../../store/schema.ts'
-import { clockOf } from '../../../values/asker-zone.ts'
+import type { SloRow } from '../../../store/schema.ts'
 import type { Effect } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
 import type { Reply } from '../../declarations/reply.ts'
 import { subcommand } from '../../declarations/subcommand.ts'
-import { BECAUSE } from '../reports/unread-text.ts'
 import { saveSlo } from '../slo/set.ts'
 import { set } from '../slo/set-command.ts'
-import { begin } from './begin-watch.ts'
-import { bareWatch, isPattern, isReading, MOST_CHANNELS, ownSlos, type Team, teamOf } from './channels.ts'
-import { checkWatches, startCheck } from './check-watch.ts'
+import { type Team, teamOf } from './channels.ts'
 import { orderPast, readSince, withPastOffer } from './past/offer-past.ts'
-import { beginPattern } from './patterns.ts'
 import { statusReply } from './status.ts'
 import { turnOff } from './turn-off.ts'
-
-const EXAMPLE = '/slo watch #incidents'
-const PATTERN = /^#?([^\s*#]{3,79})\*$/
 
 interface Order {
   readonly channel?: string | undefined
@@ -63,8 +66,6 @@ function firstSloForm({ channel, since }: Order, context: Context): Reply {
   return { private: true, blocks: [form], answer: { type: 'review-form' } }
 }
 
-const cannot = (why: string): Refusal => new Refusal('not-here', why, EXAMPLE)
-
 /** A watch can be ended after its operator has turned watching off, or its unread talk would stay in every verdict. */
 async function openTeam(context: Context, isEnding: boolean): Promise<Team> {
   const { asker } = context
@@ -76,19 +77,6 @@ async function openTeam(context: Context, isEnding: boolean): Promise<Team> {
   throw cannot(`Watching is off. Whoever runs me can turn it on with NINES_READ_THREADS=watch.${needsModel}`)
 }
 
-/** The channel or the pattern that somebody has given. Throws a Refusal if it's neither. */
-async function findSource(given: string | undefined, { workspace, place, channels }: Team) {
-  if (given?.endsWith('*')) {
-    const prefix = PATTERN.exec(given)?.[1]
-    if (!prefix) throw cannot('A pattern needs the first three characters of a name or more, such as inc-*.')
-    return { source: `${prefix.toLowerCase()}*`, name: '', isIn: true }
-  }
-  if (!given) return { source: place, name: (await channels.describe(workspace, place))?.name ?? '', isIn: true }
-  const found = await channels.lookUp(workspace, given)
-  if (!found) throw cannot("I can't find a public channel of that name.")
-  return { ...found, source: found.place }
-}
-
 /** Another channel's people see the figures of its outages, and log them. So the SLOs have to be open. */
 async function checkOpen(slos: readonly SloRow[], { channel, since, opens }: Order, { context }: Team): Promise<void> {
   const closed = slos.filter(({ shared }) => shared !== OPEN).map(({ name }) => name)
@@ -98,51 +86,6 @@ async function checkOpen(slos: readonly SloRow[], { channel, since, opens }: Ord
   throw new Refusal('not-here', why).offering([
     { label: 'Open and watch', call: sloCall('open-and-watch', { channel, since }) },
   ])
-}
-
-/** Lets teams watch this channel again. Resolves to whether a member had barred that. */
-async function liftBar(team: Team): Promise<boolean> {
-  const bar = (await team.store.watches.ofTeam(team)).find(({ state }) => state === 'barred')
-  return bar !== undefined && team.store.watches.change(bar, { state: 'idle', setBy: '' })
-}
-
-/** Throws a Refusal if a member has barred that channel, or the team watches too many. */
-async function checkRoom(source: string, team: Team): Promise<void> {
-  const { workspace, store } = team
-  if ((await store.watches.ofSource(workspace, source)).some(({ state }) => state === 'barred'))
-    throw cannot('Somebody there has stopped watching. A member can allow it again there, with /slo watch on.')
-  if ((await store.watches.ofTeam(team)).filter(({ state }) => state === 'on').length >= MOST_CHANNELS)
-    throw cannot(`A team can watch ${MOST_CHANNELS} channels.`)
-}
-
-/** Throws a Refusal, and reads nothing, if the channel or the pattern can't be watched. */
-async function startWatch(source: string, name: string, team: Team): Promise<void> {
-  const { store, context, watcher, now } = team
-  const { zone } = await clockOf(context)
-  const watch: WatchRow = { ...bareWatch(source, 'new', team), name, setBy: context.asker.person, zone, orderedAt: now }
-  const obstacle = await startCheck(team).obstacleTo(watch)
-  if (obstacle) throw cannot(`I can't watch that, because ${BECAUSE[obstacle]}.`)
-  if (isPattern(watch)) return beginPattern(watch, team)
-
-  await store.watches.put(watch)
-  try {
-    if (!(await begin(watch, team)))
-      throw cannot("I couldn't post my notice there, so I won't read it. Invite me to that channel, and try again.")
-  } catch (error) {
-    await store.watches.end(watch, 'idle')
-    await watcher.refresh()
-    throw error
-  }
-}
-
-/** Whether the team watches that already. The status that follows has to be true, so this first ends the watches that can't go on. */
-async function watchesAlready(source: string, team: Team): Promise<boolean> {
-  const rows = await team.store.watches.ofTeam(team)
-  const known = rows.find((each) => each.source === source && each.state === 'on')
-  if (!known) return false
-  await checkWatches(rows.filter(isReading), team)
-  // A channel that is ordered by its name no longer ends with its pattern.
-  return team.store.watches.change(known, { pattern: null })
 }
 
 /** Several teams may watch one channel, but few would expect what follows from that. */
@@ -192,13 +135,6 @@ async function turnOn(given: Order, team: Team): Promise<Reply> {
       context.answerButton('Stop watching', sloCall('watch', { turn: 'off' })),
     ])
   return watchSource(given, team)
-}
-
-/** Its name may be all that is left of a channel that somebody turns off. */
-async function findStopped(channel: string | undefined, team: Team): Promise<string | undefined> {
-  if (!channel) return undefined
-  const named = (await team.store.watches.ofTeam(team)).filter(({ name }) => name && channel === `#${name}`)
-  return (named.find(isReading) ?? named[0] ?? (await findSource(channel, team))).source
 }
 
 async function order(context: Context, work: (team: Team) => Promise<Reply>, isEnding = false): Promise<Reply> {

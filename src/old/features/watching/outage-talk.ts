@@ -1,5 +1,8 @@
 // Fetches what people said about an outage in the asker's own watched channel, for a question or a draft in another of its threads.
 
+import { startCheck } from '../../../assistant/watching/check-watch.ts'
+import { keepReadable } from '../../../assistant/watching/readable.ts'
+import { isReading } from '../../../assistant/watching/team.ts'
 import { seesChannel } from '../../../core/access/checks.ts'
 import { placeOf } from '../../../core/asker.ts'
 import { mergeMessages, RECENT_MS, type ThreadMessage } from '../../../core/platform/history.ts'
@@ -8,9 +11,7 @@ import type { CursorRow, Ms, WatchRow } from '../../../store/schema.ts'
 import { DAY_MS, HOUR_MS } from '../../../values/time.ts'
 import type { Context } from '../../declarations/context.ts'
 import { affectedService, type Review } from '../review/record/review.ts'
-import { isReading, type Team, teamOf } from './channels.ts'
-import { startCheck } from './check-watch.ts'
-import { keepReadable } from './readable.ts'
+import { type Team, teamOf } from './channels.ts'
 import { ABOUT_NONE, type About } from './watched-writes.ts'
 
 /** Each is a request to the platform, while somebody waits. */

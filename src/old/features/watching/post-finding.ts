@@ -1,6 +1,7 @@
 // Posts what watching has found once its talk is quiet: an outage's card, or the offer to update a logged one.
 
 import { RUNNING_MS } from '../../../assistant/talk/reading/told-phase.ts'
+import { isReading } from '../../../assistant/watching/team.ts'
 import { sloCall } from '../../../core/call.ts'
 import type { Poster } from '../../../core/platform/adapter.ts'
 import { bold, buttons, compact, link, text } from '../../../core/reply.ts'
@@ -20,7 +21,6 @@ import { type Listing, listingColumns, parseListing, parseReviewListing } from '
 import { needsRanges } from '../slo/size.ts'
 import { sizeQuestion } from '../slo/size-text.ts'
 import { howToAnswer, outageName } from '../slo/verdict-text.ts'
-import { isReading } from './channels.ts'
 
 export const QUIET_MS = 30 * 60_000
 

@@ -2,13 +2,13 @@
 
 import { MOST_EARLIER } from '../../../assistant/talk/reading/read.ts'
 import { roomForItems, sizeForModel } from '../../../assistant/talk/reading/request.ts'
+import { giveUpOn } from '../../../assistant/watching/left-out.ts'
+import type { Delay } from '../../../assistant/watching/reasons.ts'
 import { groupBySize } from '../../../core/replies/plain-text.ts'
 import type { Ms } from '../../../store/schema.ts'
 import type { Model } from '../../declarations/model.ts'
-import type { Delay } from '../reports/unread-text.ts'
 import type { Team } from './channels.ts'
 import { changedAt, type Fetched, fetchUnread, type Heard, inOrder, isIn } from './fetch-unread.ts'
-import { giveUpOn } from './left-out.ts'
 import { Overtaken, type Part, type Reading, readPart, worksWithout } from './read-part.ts'
 
 /** A message is given up once it has failed this often, each time right after the model has taken the same request without it. */

@@ -2,19 +2,20 @@
 
 import { setTimeout as pause } from 'node:timers/promises'
 import { LRUCache } from 'lru-cache'
+import type { KnownWatches } from '../../../assistant/watching/known-watches.ts'
+import { needsProbe, probeFound } from '../../../assistant/watching/patterns.ts'
+import type { Delay } from '../../../assistant/watching/reasons.ts'
+import { keyOf } from '../../../assistant/watching/team.ts'
+import { keepUp, needsUpkeep } from '../../../assistant/watching/upkeep.ts'
 import type { Event, LogProblem } from '../../../core/platform/adapter.ts'
 import { TimeoutError, within } from '../../../runtime/timeout.ts'
 import type { InPlace, Ms } from '../../../store/schema.ts'
+import type { UnreadChannel } from '../../../store/watches.ts'
 import type { OpenStore } from '../../store/store.ts'
-import type { UnreadChannel } from '../../store/watches.ts'
-import type { Delay } from '../reports/unread-text.ts'
-import { keyOf, type Team } from './channels.ts'
+import type { Team } from './channels.ts'
 import { holdVerdicts, releaseVerdicts, tellIfLate } from './hold.ts'
-import type { KnownWatches } from './known-watches.ts'
-import { needsProbe, probeFound } from './patterns.ts'
 import { readUnread, type Setback } from './read-team.ts'
 import { type AsTeam, type JobOutcome, shareJob } from './team-jobs.ts'
-import { keepUp, needsUpkeep } from './upkeep.ts'
 
 export const READ_AFTER_MS = 15 * 60_000
 /** Incident tools archive a channel as soon as it's resolved, and the bot may lose its access then. */

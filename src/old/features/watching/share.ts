@@ -1,6 +1,7 @@
 // /slo share: lets the whole workspace read a channel's reviews, or ends that. Each channel that the team has watched is told first.
 
 import { z } from 'zod'
+import { isReading, loadSharingRows, ownSlos, tell } from '../../../assistant/watching/team.ts'
 import { seesChannel } from '../../../core/access/checks.ts'
 import { placeOf } from '../../../core/asker.ts'
 import { sloCall } from '../../../core/call.ts'
@@ -22,7 +23,7 @@ import type { Reply } from '../../declarations/reply.ts'
 import { subcommand } from '../../declarations/subcommand.ts'
 import { channelsOf } from '../../store/past-readings.ts'
 import { saveSlo } from '../slo/set.ts'
-import { isReading, loadSharingRows, ownSlos, type Team, teamOf, tell } from './channels.ts'
+import { type Team, teamOf } from './channels.ts'
 
 export const shareAnswer = z.strictObject({ type: z.literal('sharing'), on: z.boolean() })
 

@@ -1,34 +1,18 @@
 // The reply that says what a team watches, and how far that is read.
 
-import { z } from 'zod'
+import type { z } from 'zod'
+import { QUIET_DAYS } from '../../../assistant/watching/team.ts'
+import { orderText, type watchAnswer } from '../../../assistant/watching/watch-answer.ts'
 import { type Button, buttons, compact, type Maybe, text } from '../../../core/reply.ts'
-import { plural } from '../../../format/numbers.ts'
 import { listText } from '../../../format/text.ts'
-import type { Ms, WatchRow } from '../../../store/schema.ts'
+import type { Ms } from '../../../store/schema.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { isoText, timeText } from '../../../values/time-text.ts'
 import type { Reply } from '../../declarations/reply.ts'
 import { unreadText } from '../reports/missed-talk.ts'
 import { unreadSince } from '../review/channel/watched-verdict.ts'
-import { isPattern, QUIET_DAYS, sourceText, type Team } from './channels.ts'
-
-export const watchAnswer = z.strictObject({
-  type: z.literal('watch'),
-  /** Channels by their ids, and patterns. */
-  watching: z.array(z.string()),
-  /** Since when there has been talk that isn't read yet. */
-  unreadSince: z.string().optional(),
-})
-
-function orderText(order: WatchRow, rows: readonly WatchRow[]): string {
-  if (!isPattern(order)) return sourceText(order)
-  const count = (state: WatchRow['state']): number =>
-    rows.filter((each) => each.pattern === order.source && each.state === state).length
-  const waiting = count('found') + count('new')
-  const rest = waiting > 0 ? `, and I'll look at ${waiting} more in the next minutes` : ''
-  return `${order.source} (now ${plural(count('on'), 'channel')}${rest})`
-}
+import type { Team } from './channels.ts'
 
 async function progressText(since: Ms | undefined, team: Team): Promise<string> {
   const { store, context, now } = team

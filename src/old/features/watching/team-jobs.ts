@@ -2,10 +2,11 @@
 
 import { randomUUID } from 'node:crypto'
 import { TIMEOUT_MS } from '../../../assistant/talk/reading/request.ts'
+import type { Delay } from '../../../assistant/watching/reasons.ts'
+import { keyOf } from '../../../assistant/watching/team.ts'
 import type { LogProblem } from '../../../core/platform/adapter.ts'
 import type { InPlace, Ms } from '../../../store/schema.ts'
-import type { Delay } from '../reports/unread-text.ts'
-import { keyOf, type Team } from './channels.ts'
+import type { Team } from './channels.ts'
 
 /** It's renewed before each request to the model. */
 export const LEASE_MS = 2 * TIMEOUT_MS + 60_000

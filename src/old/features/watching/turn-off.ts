@@ -1,39 +1,18 @@
 // /slo watch off: ends a team's watches, and those of other teams on its channel. It's the only way to drop unread talk.
 
+import { stopWatch, tellSource } from '../../../assistant/watching/end-watch.ts'
+import { droppedText, stopOthers, stoppedText } from '../../../assistant/watching/stop-others.ts'
+import { isActive, isPattern, isReading } from '../../../assistant/watching/team.ts'
 import { sloCall } from '../../../core/call.ts'
 import { compact } from '../../../core/reply.ts'
 import type { CursorRow, WatchRow } from '../../../store/schema.ts'
-import { clockOf } from '../../../values/asker-zone.ts'
-import { timeText } from '../../../values/time-text.ts'
 import type { Reply } from '../../declarations/reply.ts'
 import { channelsOf } from '../../store/past-readings.ts'
-import { bareWatch, isActive, isPattern, isReading, sourceText, type Team, tell } from './channels.ts'
-import { firstUnreadAt, stopWatch, tellSource } from './end-watch.ts'
+import type { Team } from './channels.ts'
 import { ALL, findWatched } from './forget.ts'
 import { releaseVerdicts } from './hold.ts'
 import { watchFor } from './past/sources.ts'
 import { statusReply } from './status.ts'
-
-async function droppedText(unread: readonly CursorRow[], { context, now }: Team): Promise<string | undefined> {
-  if (unread.length === 0) return undefined
-  const since = timeText(firstUnreadAt(unread, now), await clockOf(context))
-  return `What people wrote since ${since} stays unread, so please log any outage that it tells of.`
-}
-
-/** Ends other teams' watches of this channel, tells them, and bars new ones. Resolves to the threads that were unread. */
-async function stopOthers(others: readonly WatchRow[], team: Team): Promise<CursorRow[]> {
-  const { place, store, watcher, context, now } = team
-  await store.watches.put({ ...bareWatch(place, 'barred', team), setBy: context.asker.person })
-  const dropped: CursorRow[] = []
-  for (const watch of others) dropped.push(...(await stopWatch(watch, 'idle', team)))
-  for (const watch of others.filter(isReading)) {
-    await releaseVerdicts(watch, store)
-    const theirs = dropped.filter((each) => each.place === watch.place)
-    const words = [`Somebody in #${watch.name} has stopped my watching there.`, await droppedText(theirs, team)]
-    await tell(watcher.poster, watch, `watch-off-${place}-${now}`, compact(words).join(' '))
-  }
-  return dropped
-}
 
 /** The watches that are active, and the quiet channels whose past a team has ordered and may still read. */
 async function inUse(watches: readonly WatchRow[], team: Team): Promise<WatchRow[]> {
@@ -45,12 +24,6 @@ async function inUse(watches: readonly WatchRow[], team: Team): Promise<WatchRow
   const used: WatchRow[] = []
   for (const watch of watches) if (isActive(watch) || (await isPastRead(watch))) used.push(watch)
   return used
-}
-
-function stoppedText(source: string | undefined, stopped: readonly WatchRow[]): string {
-  const named = stopped.find((each) => each.source === source)
-  if (named) return sourceText(named)
-  return stopped.some((each) => each.source !== each.place) ? 'every channel for this team' : 'this channel'
 }
 
 /** @param source a channel or a pattern. Without one, it ends all. */
@@ -73,6 +46,7 @@ export async function turnOff(source: string | undefined, team: Team): Promise<R
     if (watch.state !== next) dropped.push(...(await stopWatch(watch, next, team)))
   }
   if (others.length > 0) dropped.push(...(await stopOthers(others, team)))
+  for (const watch of others.filter(isReading)) await releaseVerdicts(watch, store)
   await watcher.refresh()
   await releaseVerdicts(team, store)
   for (const watch of own) await tellSource(watch, team)

@@ -1,12 +1,13 @@
 // The background job that reads teams' pasts, a step for each tick, and keeps each team's message up to date.
 
 import { randomUUID } from 'node:crypto'
+import { keyOf } from '../../../../assistant/watching/team.ts'
 import type { LogProblem } from '../../../../core/platform/adapter.ts'
 import { plainReply } from '../../../../core/replies/plain-text.ts'
 import type { Ms, PastReadingRow } from '../../../../store/schema.ts'
 import type { Reply } from '../../../declarations/reply.ts'
 import type { OpenStore, Store } from '../../../store/store.ts'
-import { keyOf, type Team } from '../channels.ts'
+import type { Team } from '../channels.ts'
 import { Overtaken } from '../read-part.ts'
 import { LEASE_MS } from '../team-jobs.ts'
 import { progressReply, summaryReply } from './message.ts'

@@ -1,5 +1,7 @@
 // The one message of a reading of the past: its progress, and then its summary.
 
+import { BECAUSE } from '../../../../assistant/watching/reasons.ts'
+import { ownSlos } from '../../../../assistant/watching/team.ts'
 import { type Call, sloCall } from '../../../../core/call.ts'
 import {
   type Block,
@@ -26,7 +28,6 @@ import { channelsOf, wholeFrom } from '../../../store/past-readings.ts'
 import { OF_PERIOD } from '../../reports/listing.ts'
 import { pastRecordText } from '../../reports/past-text.ts'
 import { recurringCauses } from '../../reports/recurring.ts'
-import { BECAUSE } from '../../reports/unread-text.ts'
 import { KEPT_MS, tokenFor } from '../../review/actions/post.ts'
 import { logFormCall, mayLogByForm } from '../../review/channel/log-form.ts'
 import { listIncidents, since } from '../../slo/incidents/list.ts'
@@ -37,7 +38,7 @@ import type { UnloggedOutage } from '../../slo/pending/impact.ts'
 import { type Assessed, decideVerdict, vagueOutages } from '../../slo/pending/verdict.ts'
 import { loadAssessedStatus, overviewRow, worstFirst } from '../../slo/remaining.ts'
 import { outageName } from '../../slo/verdict-text.ts'
-import { ownSlos, type Team } from '../channels.ts'
+import type { Team } from '../channels.ts'
 import { obstaclesText } from './sources.ts'
 import type { Wait } from './step.ts'
 import { MOST_PAST_MESSAGES } from './survey.ts'

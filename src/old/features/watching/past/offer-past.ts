@@ -1,6 +1,7 @@
 // /slo watch since=: says what reading the past means, and begins it once a member has pressed the button.
 
 import { hash } from 'node:crypto'
+import { ownSlos } from '../../../../assistant/watching/team.ts'
 import { seesWatches } from '../../../../core/access/checks.ts'
 import { sloCall } from '../../../../core/call.ts'
 import { Refusal } from '../../../../core/refusal.ts'
@@ -15,7 +16,7 @@ import { dateText } from '../../../../values/day.ts'
 import { DAY_MS } from '../../../../values/time.ts'
 import type { Reply } from '../../../declarations/reply.ts'
 import { channelsOf } from '../../../store/past-readings.ts'
-import { ownSlos, type Team } from '../channels.ts'
+import type { Team } from '../channels.ts'
 import { statusReply } from '../status.ts'
 import { listChannels, namesText, obstaclesText } from './sources.ts'
 

@@ -2,13 +2,13 @@
 
 import type { Findings } from '../../../../assistant/talk/reading/items.ts'
 import { MOST_EARLIER } from '../../../../assistant/talk/reading/read.ts'
+import { deletedKey, loadLeftOut } from '../../../../assistant/watching/left-out.ts'
+import { keepReadable } from '../../../../assistant/watching/readable.ts'
 import type { ThreadMessage } from '../../../../core/platform/history.ts'
 import type { Ms } from '../../../../store/schema.ts'
 import type { Team } from '../channels.ts'
 import type { Heard } from '../fetch-unread.ts'
 import { inOrder } from '../fetch-unread.ts'
-import { deletedKey, loadLeftOut } from '../left-out.ts'
-import { keepReadable } from '../readable.ts'
 import { watchFor } from './sources.ts'
 import { type PastPage, type Room, roomName, type Stretch, type Stub } from './survey.ts'
 

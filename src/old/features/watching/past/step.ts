@@ -1,12 +1,13 @@
 // One step of reading the past: tell the channels, survey them, and read the next part. Each stage goes on where the last step left it.
 
 import { roomForItems } from '../../../../assistant/talk/reading/request.ts'
+import { startCheck } from '../../../../assistant/watching/check-watch.ts'
+import type { Delay } from '../../../../assistant/watching/reasons.ts'
+import { fitsPattern, isPattern } from '../../../../assistant/watching/team.ts'
 import type { PastChannel } from '../../../../store/schema.ts'
 import { DAY_MS } from '../../../../values/time.ts'
 import { wholeFrom } from '../../../store/past-readings.ts'
-import type { Delay } from '../../reports/unread-text.ts'
-import { fitsPattern, isPattern, type Team } from '../channels.ts'
-import { startCheck } from '../check-watch.ts'
+import type { Team } from '../channels.ts'
 import { Overtaken } from '../read-part.ts'
 import { READ_AFTER_MS } from '../schedule.ts'
 import { addToPart, pickPart } from './part.ts'

@@ -1,10 +1,10 @@
 // Begins the watch of one channel. Nothing is read there before its notice stands.
 
-import { code, type Span } from '../../../core/reply.ts'
-import { mention } from '../../../format/mentions.ts'
-import type { WatchRow } from '../../../store/schema.ts'
-import { loadSharingRows, QUIET_DAYS, type Team, tell } from './channels.ts'
+import { code, type Span } from '../../core/reply.ts'
+import { mention } from '../../format/mentions.ts'
+import type { WatchRow } from '../../store/schema.ts'
 import { startCheck } from './check-watch.ts'
+import { loadSharingRows, QUIET_DAYS, type Team, tell } from './team.ts'
 
 const LEASE_MS = 60_000
 

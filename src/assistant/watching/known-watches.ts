@@ -1,8 +1,8 @@
 // Keeps all workspaces' watches in memory, so that an event from a channel that nobody watches costs no query.
 
-import type { InPlace, WatchRow } from '../../../store/schema.ts'
+import type { InPlace, WatchRow } from '../../store/schema.ts'
 import type { OpenStore } from '../../store/store.ts'
-import { isReading, keyOf } from './channels.ts'
+import { isReading, keyOf, type WatchStore } from './team.ts'
 
 export type KnownWatches = ReturnType<typeof createKnownWatches>
 
@@ -10,7 +10,7 @@ const sourceKey = ({ workspace, source }: Pick<WatchRow, 'workspace' | 'source'>
   keyOf({ workspace, place: source })
 
 /** @param isOn without it, no channel counts as watched, but the teams are still known */
-export function createKnownWatches(store: OpenStore, isOn: boolean) {
+export function createKnownWatches(store: OpenStore<Pick<WatchStore, 'watches'>>, isOn: boolean) {
   let bySource = new Map<string, WatchRow[]>()
   let byTeam = new Map<string, WatchRow[]>()
   let everBySource = new Map<string, InPlace[]>()

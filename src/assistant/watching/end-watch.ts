@@ -1,13 +1,12 @@
 // Ends a watch. It stores the stop, so that nothing written from then on is ever read, and names the talk that was still unread.
 
-import { compact } from '../../../core/reply.ts'
-import type { CursorRow, EndReason, MissedTalkRow, Ms, WatchRow, WatchStopRow } from '../../../store/schema.ts'
-import { clockOf } from '../../../values/asker-zone.ts'
-import { timeText } from '../../../values/time-text.ts'
-import type { Gap } from '../../store/watch-gaps.ts'
-import { BECAUSE } from '../reports/unread-text.ts'
-import { isActive, isPattern, isReading, sourceText, type Team, tell } from './channels.ts'
-import { holdForMissed } from './hold.ts'
+import { compact } from '../../core/reply.ts'
+import type { CursorRow, EndReason, MissedTalkRow, Ms, WatchRow, WatchStopRow } from '../../store/schema.ts'
+import type { WatchGap } from '../../store/watches.ts'
+import { clockOf } from '../../values/asker-zone.ts'
+import { timeText } from '../../values/time-text.ts'
+import { BECAUSE } from './reasons.ts'
+import { isActive, isPattern, isReading, sourceText, type Team, tell } from './team.ts'
 
 /** When the first unread message of these threads was written or edited, or `now` if there's none. */
 export const firstUnreadAt = (unread: readonly CursorRow[], now: Ms): Ms =>
@@ -18,13 +17,13 @@ function stopOf({ workspace, place, source }: WatchRow, unread: readonly CursorR
   return { workspace, place, source, startsAt: firstUnreadAt(unread, now), endsAt: null }
 }
 
-function gapOf(watch: WatchRow, reason: EndReason, unread: readonly CursorRow[], now: Ms): Gap {
+function gapOf(watch: WatchRow, reason: EndReason, unread: readonly CursorRow[], now: Ms): WatchGap {
   const stop = stopOf(watch, unread, now)
   // Nobody has objected to reading a channel that has only gone quiet.
   if (unread.length === 0) return reason === 'quiet' ? {} : { stop }
   const endsAt = Math.max(stop.startsAt, ...unread.map(({ notedAt, lastAt }) => notedAt ?? lastAt))
   const missed: MissedTalkRow = { ...stop, endsAt, reason }
-  return { stop, missed, hold: holdForMissed(missed, watch, now) }
+  return { stop, missed }
 }
 
 /** Ends a watch that a member has turned off. Its unread threads are dropped, and it resolves to those. */
@@ -32,7 +31,7 @@ export async function stopWatch(watch: WatchRow, next: 'idle' | 'off', team: Tea
   const { store, now } = team
   // A quiet channel's stop counts too, if it's meant for that very channel.
   const isStop = isActive(watch) || next === 'off' || watch.place !== team.place
-  const gap = (unread: readonly CursorRow[]): Gap => (isStop ? { stop: stopOf(watch, unread, now) } : {})
+  const gap = (unread: readonly CursorRow[]): WatchGap => (isStop ? { stop: stopOf(watch, unread, now) } : {})
   return (await store.watches.end(watch, isPattern(watch) ? undefined : next, gap)) ?? []
 }
 

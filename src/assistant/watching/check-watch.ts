@@ -1,11 +1,11 @@
 // Checks whether a team may watch a channel, as its audience is right now, and ends the watches that may not go on.
 
-import { OPEN } from '../../../core/access/rules.ts'
-import type { WatchedChannel } from '../../../core/platform/watching.ts'
-import { MOST_ASKED_ALONE } from '../../../core/platform/watching.ts'
-import type { EndReason, WatchRow } from '../../../store/schema.ts'
-import { fitsPattern, isPattern, ownSlos, type Team } from './channels.ts'
+import { OPEN } from '../../core/access/rules.ts'
+import type { WatchedChannel } from '../../core/platform/watching.ts'
+import { MOST_ASKED_ALONE } from '../../core/platform/watching.ts'
+import type { EndReason, WatchRow } from '../../store/schema.ts'
 import { endWatch } from './end-watch.ts'
+import { fitsPattern, isPattern, ownSlos, type Team } from './team.ts'
 
 function memoize<T>(load: (key: string) => T): (key: string) => T {
   const loaded = new Map<string, T>()

@@ -1,14 +1,14 @@
 // Makes up for lost events: finds the talk and the channels that no event told of, and ends the watches whose time is over.
 
-import type { ThreadActivity } from '../../../core/platform/watching.ts'
-import type { CursorRow, Ms, WatchRow } from '../../../store/schema.ts'
-import { DAY_MS } from '../../../values/time.ts'
-import { RECORD_DAYS } from '../talk-reader/record.ts'
+import type { ThreadActivity } from '../../core/platform/watching.ts'
+import type { CursorRow, Ms, WatchRow } from '../../store/schema.ts'
+import { DAY_MS } from '../../values/time.ts'
+import { RECORD_DAYS } from '../talk/reading/request.ts'
 import { begin } from './begin-watch.ts'
-import { isPattern, QUIET_DAYS, type Team } from './channels.ts'
 import { startCheck, type WatchCheck } from './check-watch.ts'
 import { endWatch } from './end-watch.ts'
 import { adoptNewChannels } from './patterns.ts'
+import { isPattern, QUIET_DAYS, type Team } from './team.ts'
 
 /** Another replica may take this long to learn of a new watch, and drops its events until then. */
 const SPREAD_MS = 60_000

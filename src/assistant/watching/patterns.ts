@@ -1,10 +1,10 @@
 // Finds the channels that fit a pattern such as inc-*, and begins to watch them.
 
-import type { FoundChannel } from '../../../core/platform/watching.ts'
-import type { Ms, WatchRow } from '../../../store/schema.ts'
-import { DAY_MS } from '../../../values/time.ts'
+import type { FoundChannel } from '../../core/platform/watching.ts'
+import type { Ms, WatchRow } from '../../store/schema.ts'
+import { DAY_MS } from '../../values/time.ts'
 import { begin } from './begin-watch.ts'
-import { isReading, MOST_CHANNELS, QUIET_DAYS, type Team } from './channels.ts'
+import { isReading, MOST_CHANNELS, QUIET_DAYS, type Team } from './team.ts'
 
 /** A platform may allow only 25 reads of channels a minute, and unread talk needs some of those. */
 const PROBES = { channels: 20, everyMs: 60_000 }

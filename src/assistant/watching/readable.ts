@@ -1,13 +1,13 @@
 // Fetches the messages of a watched channel that may go to the language model.
 
-import type { Said } from '../../../assistant/talk/reading/items.ts'
-import { toSaid } from '../../../assistant/talk/reading/read.ts'
-import type { ThreadMessage } from '../../../core/platform/history.ts'
-import { mention, personOf, replaceMentions, SOMEBODY } from '../../../format/mentions.ts'
-import { personHash } from '../../../store/people.ts'
-import type { Ms, WatchRow, WatchStopRow } from '../../../store/schema.ts'
-import { fitsPattern, isPattern, type Team } from './channels.ts'
+import type { ThreadMessage } from '../../core/platform/history.ts'
+import { mention, personOf, replaceMentions, SOMEBODY } from '../../format/mentions.ts'
+import { personHash } from '../../store/people.ts'
+import type { Ms, WatchRow, WatchStopRow } from '../../store/schema.ts'
+import type { Said } from '../talk/reading/items.ts'
+import { toSaid } from '../talk/reading/read.ts'
 import { loadLeftOut, unreadableKey } from './left-out.ts'
+import { fitsPattern, isPattern, type Team } from './team.ts'
 
 export interface Readable {
   /** The oldest comes first. */

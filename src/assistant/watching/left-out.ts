@@ -1,13 +1,12 @@
 // Remembers the messages that a reading has to leave out: those that are deleted while it runs, and those that the model can't read.
 
-import type { ThreadMessage } from '../../../core/platform/history.ts'
-import { link } from '../../../core/reply.ts'
-import type { MissedTalkRow, Ms, WatchRow } from '../../../store/schema.ts'
-import { clockOf } from '../../../values/asker-zone.ts'
-import { DAY_MS } from '../../../values/time.ts'
-import { timeText } from '../../../values/time-text.ts'
-import { QUIET_DAYS, type Team, tell } from './channels.ts'
-import { holdForMissed } from './hold.ts'
+import type { ThreadMessage } from '../../core/platform/history.ts'
+import { link } from '../../core/reply.ts'
+import type { MissedTalkRow, Ms, WatchRow } from '../../store/schema.ts'
+import { clockOf } from '../../values/asker-zone.ts'
+import { DAY_MS } from '../../values/time.ts'
+import { timeText } from '../../values/time-text.ts'
+import { QUIET_DAYS, type Team, tell } from './team.ts'
 
 const startOf = ({ place }: Team): string => `watch-left-out/${place}/`
 
@@ -31,11 +30,11 @@ export const noteUnreadable = (source: string, message: ThreadMessage, team: Tea
 export async function noteMissed(
   talk: Pick<MissedTalkRow, 'startsAt' | 'endsAt' | 'reason'>,
   watch: WatchRow,
-  { store, now }: Team,
+  { store }: Team,
 ): Promise<void> {
   const { workspace, place, source } = watch
   const missed: MissedTalkRow = { workspace, place, source, ...talk }
-  await store.watchGaps.add({ missed, hold: holdForMissed(missed, watch, now) })
+  await store.watchGaps.add({ missed }, watch)
 }
 
 /** It may tell of an outage, so it holds up deploys for a day, and the team is asked to look at it. */

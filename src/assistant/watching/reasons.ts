@@ -1,0 +1,29 @@
+// Says why talk is unread, or why a watch has ended.
+
+import type { MissedTalkRow, PastObstacle } from '../../store/schema.ts'
+
+/** Why talk is unread for now. A later reading may still get it. */
+export type Delay = 'slow' | 'limit' | 'model' | 'unusable' | 'no-model' | 'platform' | 'elsewhere'
+
+/** Each follows "because". */
+export const BECAUSE: Record<Delay | PastObstacle | MissedTalkRow['reason'], string> = {
+  slow: 'the reading is still under way',
+  limit: 'the daily limit is used up',
+  model: "the language model isn't answering",
+  unusable: "I can't use the language model's replies",
+  'no-model': 'I have no language model for watching',
+  platform: 'a request to the chat or my database failed',
+  elsewhere: "this copy of me doesn't read channels",
+  skipped: 'the language model kept failing on a message',
+  gone: 'I have no access there',
+  archived: "it's archived",
+  shared: 'another company can read along',
+  private: "it's private",
+  renamed: 'its name no longer fits the pattern',
+  'no-slo': 'it has no SLO any more',
+  closed: 'the team has no open SLO any more',
+  left: 'whoever ordered the reading is no longer a member',
+  quiet: 'it had gone quiet',
+  stopped: 'watching was stopped there',
+  untold: "I couldn't post my notice there",
+}
