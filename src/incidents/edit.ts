@@ -24,7 +24,7 @@ import {
 } from '../record/reader.ts'
 import { editsOf, receipt, type Turn } from '../record/receipt.ts'
 import { added, changed, newLine, originOf } from '../record/rows.ts'
-import { isRunning, startOf } from '../record/size.ts'
+import { isFailing, startOf } from '../record/size.ts'
 import { clockForTimes } from '../slos/ask-zone.ts'
 import { requireChannelSlo } from '../slos/choose.ts'
 import { sloMeant, slosMeant } from '../slos/meant.ts'
@@ -321,7 +321,9 @@ async function findRunning(name: string | undefined, call: Call, turn: Turn): Pr
   const ofThread = (await threadReview(turn))?.incidents.filter(isMeant) ?? []
   const slos =
     ofThread.length > 0 ? [...new Set(ofThread.flatMap((each) => sloOf(each, turn) ?? []))] : slosMeant(name, turn)
-  const onSlos = (await incidentsOn(turn, slos, turn.now, turn.now)).filter((each) => isMeant(each) && isRunning(each))
+  const onSlos = (await incidentsOn(turn, slos, turn.now, turn.now)).filter(
+    (each) => isMeant(each) && isFailing(each, turn.now),
+  )
   const all = [...new Map([...ofThread, ...onSlos].map((each) => [each.id, each])).values()]
   if (all.length === 0)
     throw new Refusal(

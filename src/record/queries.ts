@@ -3,7 +3,7 @@
 import { type RawBuilder, sql } from 'kysely'
 import { prepared } from '../store/prepared.ts'
 import type { Entry, Hold, Incident, Line, Override, Suggestion } from '../store/record.ts'
-import type { Db, Ms, PolicyRow, SloRow } from '../store/schema.ts'
+import type { Db, InPlace, Ms, PolicyRow, SloRow } from '../store/schema.ts'
 import { decode, type RowOf, type Stored, TABLES, type TableKind, untyped } from './tables.ts'
 
 /** The values that columns must have. A list stands for any of its values. */
@@ -43,12 +43,12 @@ export function recordQueries(db: Db) {
   const slos = prepared(db, (workspace: string, place: string) =>
     select('slo', workspace).where(sql<boolean>`(place = ${place} or shared >= 1)`).orderBy('key').orderBy('place'),
   )
-  const isOn = (workspace: string, ids: readonly string[]): RawBuilder<boolean> =>
-    sql`(slo in (${sql.join(ids)}) or (slo is null
-      and told_in in (select place from slos where workspace = ${workspace} and id in (${sql.join(ids)}))))`
-  const onSlos = prepared(db, (workspace: string, from: Ms, to: Ms, ...ids: string[]) =>
+  const isOn = (workspace: string, place: string, ids: readonly string[]): RawBuilder<boolean> =>
+    sql`(slo in (${sql.join(ids)}) or (slo is null and (told_in = ${place}
+      or told_in in (select place from slos where workspace = ${workspace} and id in (${sql.join(ids)})))))`
+  const onSlos = prepared(db, (workspace: string, place: string, from: Ms, to: Ms, ...ids: string[]) =>
     select('incident', workspace)
-      .where(isOn(workspace, ids))
+      .where(isOn(workspace, place, ids))
       .where(sql<boolean>`is_removed = 0 and starts_at <= ${to} and (ends_at is null or ends_at >= ${from})`),
   )
   const suggestions = prepared(db, (workspace: string) => select('suggestion', workspace))
@@ -63,8 +63,13 @@ export function recordQueries(db: Db) {
     /** Those of a channel, and those that others share. Forgotten ones too. */
     slos: async (workspace: string, place: string): Promise<SloRow[]> => decode('slo', await slos(workspace, place)),
     /** Those that may lie in a stretch of time, on at least one of these SLOs. */
-    incidentsOn: async (workspace: string, ids: readonly string[], from: Ms, to: Ms): Promise<Incident[]> =>
-      ids.length > 0 ? decode('incident', await onSlos(workspace, from, to, ...ids)) : [],
+    incidentsOn: async (
+      { workspace, place }: InPlace,
+      ids: readonly string[],
+      from: Ms,
+      to: Ms,
+    ): Promise<Incident[]> =>
+      ids.length > 0 ? decode('incident', await onSlos(workspace, place, from, to, ...ids)) : [],
     /** The latest that were told in a place, or that lie on these SLOs. */
     async latestIncidents(
       workspace: string,

@@ -117,14 +117,14 @@ export async function findIncidents(
   return asSeen(all, reader)
 }
 
-/** Whether an incident without an SLO counts on one of its channel: it names no service, or was told before that one's SLO was saved. */
+/** Whether an incident without an SLO counts on one: it names no service, or its channel has saved that one's SLO since. */
 export const isNamedFor = ({ toldIn, service }: Incident, slo: SloRow): boolean =>
-  toldIn === slo.place && (service === null || isCalled(slo, service))
+  service === null || (toldIn === slo.place && isCalled(slo, service))
 
 /** The incidents that may lie on these SLOs between two times, in order. */
 export async function incidentsOn(reader: Reader, slos: readonly SloRow[], from: Ms, to: Ms): Promise<Incident[]> {
   const ids = slos.map(({ id }) => id)
-  const all = await reader.queries.incidentsOn(reader.workspace, ids, from, to)
+  const all = await reader.queries.incidentsOn(reader.viewer, ids, from, to)
   const isOnOne = (each: Incident): boolean => each.slo !== null || slos.some((slo) => isNamedFor(each, slo))
   return asSeen(all.filter(isOnOne), reader)
 }

@@ -123,7 +123,7 @@ export async function loadStandings(
   const holdsOn = ({ id, place }: SloRow): Hold[] =>
     holds.filter(
       (hold) =>
-        (hold.slo === null ? hold.place === place : hold.slo === id) &&
+        (hold.slo === null ? [place, viewer.place].includes(hold.place) : hold.slo === id) &&
         (hold.onlyIn === null ? hold.place === place || hold.place === viewer.place : hold.onlyIn === viewer.thread),
     )
   return budgets.map((budget) => ({
