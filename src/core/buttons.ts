@@ -87,6 +87,9 @@ const HASH_LENGTH = 22
 export const badButton = (what = 'button'): Refusal =>
   new Refusal('bad-button', `I can't read this ${what}. Ask again to get a new one.`)
 
+export const expiredButton = (): Refusal =>
+  new Refusal('unknown-button', 'This button has expired. Ask again to get a new one.')
+
 /** Decodes a token. Throws a Refusal if it's malformed, or comes from a later version of Nines. */
 export function decodePress(token: string): Press | StoredPress {
   const digest = DIGEST.exec(token)?.[1]

@@ -1,5 +1,6 @@
 // Finds the incident or the review that a command means: the one that it names, or else the thread's, or else the latest.
 
+import { expiredButton } from '../core/buttons.ts'
 import { type Call, withArguments } from '../core/call.ts'
 import { optional } from '../core/option.ts'
 import { quoted, Refusal } from '../core/refusal.ts'
@@ -117,6 +118,8 @@ export async function incidentsNamed(given: string, name: string | undefined, tu
       "U numbers are gone, so I've changed nothing. Every incident has a number such as #3 now, logged or not.",
       EXAMPLE,
     )
+  // Buttons of 1.14 named an unconfirmed outage like this.
+  if (given.startsWith('review:')) throw expiredButton()
   const number = /^#?(\d{1,9})$/.exec(given)?.[1]
   let found: Incident[]
   if (given.startsWith(BY_ID)) found = await findIncidents(turn, { id: given.slice(BY_ID.length) })

@@ -2,6 +2,7 @@
 
 import { randomBytes } from 'node:crypto'
 import { isGuest } from '../core/access/viewer.ts'
+import { expiredButton } from '../core/buttons.ts'
 import type { Call } from '../core/call.ts'
 import { nameOf } from '../core/people.ts'
 import { confirmation, Refusal } from '../core/refusal.ts'
@@ -223,13 +224,12 @@ export async function askFirst(
 export const keepForYes = async (draft: Draft, reader: Reader): Promise<Call> =>
   keepWaiting(await tidied(draft.edits, reader), draft, reader)
 
-const expired = (): Refusal => new Refusal('unknown-button', 'This button has expired. Ask again to get a new one.')
-
 async function loadEntries(id: string, { queries, workspace, now }: Reader): Promise<[Entry, ...Entry[]]> {
   const [first, ...others] = await queries.entries(workspace, id)
   // Deleting a channel or a person's data may take a part of a change.
   const isWhole = first?.nth === 0 && (others.at(-1)?.nth ?? 0) === others.length
-  if (!isWhole || first.at < now - UNDO_MS || [first, ...others].some((it) => !it.before && !it.after)) throw expired()
+  if (!isWhole || first.at < now - UNDO_MS || [first, ...others].some((it) => !it.before && !it.after))
+    throw expiredButton()
   return [first, ...others]
 }
 
@@ -240,7 +240,7 @@ export async function approveChange(id: string, reader: Reader): Promise<Change>
   const entries = await loadEntries(id, reader)
   const [first] = entries
   if (!first.isWaiting) throw new Refusal('changed-since', 'Somebody has agreed to that already.')
-  if (first.madeIn !== hereOf(reader.viewer)) throw expired()
+  if (first.madeIn !== hereOf(reader.viewer)) throw expiredButton()
   const terms = { summary: '', reason: first.reason, purpose: first.purpose, undoes: first.undoes, approves: id }
   return commit(
     entries.map(editOf),
@@ -263,7 +263,7 @@ function reversed(edit: Edit, now: Ms): Edit[] {
 /** Gives a change's rows their earlier values, unless something has changed them since. */
 export async function undoChange(id: string, reader: Reader): Promise<Change> {
   const entries = await loadEntries(id, reader)
-  if (entries[0].isWaiting) throw expired()
+  if (entries[0].isWaiting) throw expiredButton()
   const edits = entries.flatMap((entry) => reversed(editOf(entry), reader.now))
   const purpose = { import: 'unimport', unimport: 'import' }[entries[0].purpose ?? ''] ?? null
   const terms = { summary: 'take back that change', undoes: id, purpose }

@@ -24,7 +24,7 @@ const ABOUT_VALUES =
  * Picks the options to show, in the order of their declaration. Options that are needed or have a value are never
  * crowded out by empty ones.
  */
-function shownOptions(call: Call, commands: Commands): readonly string[] {
+export function shownOptions(call: Call, commands: Commands): readonly string[] {
   const { options = {}, fields } = findSubcommand(commands, call) ?? {}
   if (fields || !isCalculation(commands, call)) return fields ?? []
   const names = Object.keys(options)

@@ -7,6 +7,7 @@ import { type Input, type Pressed, parsePress } from '../input.ts'
 import { Refusal } from '../refusal.ts'
 import { splitCommand } from '../typed/aliases.ts'
 import type { Candidate } from '../typed/candidate.ts'
+import { checkNotExpired } from './expired-buttons.ts'
 import { filledIn } from './form-fields.ts'
 import { findStoredCall } from './stored-calls.ts'
 import type { Turn } from './turn.ts'
@@ -36,6 +37,7 @@ async function readPress(input: Pressed, { context, lookups }: Turn): Promise<Re
     found.act === 'kept'
       ? { act: found.as, call: await findStoredCall(lookups, asker, found), digest: found.digest }
       : found
+  if ('press' in input || 'fill' in input) checkNotExpired(press, context.commands)
   if ('fill' in input)
     return { ...press, call: { ...press.call, raw: await filledIn(press.call.raw, input.values, asker) } }
   if ('call' in input) return { ...press, ...(await readMenuAlias(press.call, context)) }

@@ -4,7 +4,15 @@
 import { hasMention } from '../../format/mentions.ts'
 import type { StoreBreaker } from '../../store/lazy-store.ts'
 import type { Asker } from '../asker.ts'
-import { type CallPress, decodePress, encodePress, encodeStored, type Press, type StoredPress } from '../buttons.ts'
+import {
+  type CallPress,
+  decodePress,
+  encodePress,
+  encodeStored,
+  expiredButton,
+  type Press,
+  type StoredPress,
+} from '../buttons.ts'
 import type { Call } from '../call.ts'
 import { Refusal } from '../refusal.ts'
 import { type Block, type Button, buttonsIn, mapButtons, type Reply } from '../reply.ts'
@@ -103,7 +111,7 @@ export async function findStoredCall(
     throw new Refusal('not-now', "I can't look up this button right now. Press it again in a minute, or ask again.")
   const press = text === undefined ? undefined : decodePress(text)
   if (press?.act === 'call') return press.call
-  throw new Refusal('unknown-button', 'This button has expired. Ask again to get a new one.')
+  throw expiredButton()
 }
 
 /** Makes a button. Undefined if the press doesn't fit a token. */

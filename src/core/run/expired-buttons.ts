@@ -1,0 +1,19 @@
+// Tells the buttons and forms of earlier releases whose calls no longer exist.
+
+import { type CallPress, expiredButton } from '../buttons.ts'
+import { partsOf, withoutWording } from '../call.ts'
+import { type Commands, findSubcommand } from '../command.ts'
+import { shownOptions } from './numbers-form.ts'
+
+/** Throws a Refusal unless today's commands could have made this press. A digest that nothing checks may stand for outdated data. */
+export function checkNotExpired({ act, call, digest }: CallPress, commands: Commands): void {
+  if (!findSubcommand(commands, call)) throw expiredButton()
+  if (act === 'edit' && shownOptions(call, commands).length === 0) throw expiredButton()
+  const subcommands = partsOf(call).map((part) => {
+    const subcommand = findSubcommand(commands, part)
+    if (!subcommand || Object.keys(withoutWording(part.raw)).some((name) => !Object.hasOwn(subcommand.options, name)))
+      throw expiredButton()
+    return subcommand
+  })
+  if (digest !== undefined && !subcommands.some(({ overwrites }) => overwrites)) throw expiredButton()
+}
