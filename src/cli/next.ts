@@ -13,6 +13,7 @@ import { within } from '../runtime/timeout.ts'
 import { readTyped } from '../sentences/typed-line.ts'
 import { homePage } from '../slo-command/home.ts'
 import { PARTS } from '../slo-command/parts/all.ts'
+import { createOpening } from '../slo-command/parts/migration.ts'
 import { createLostMessages } from '../slos/lost-messages.ts'
 import { isTemporary } from '../store/errors.ts'
 import { IN_MEMORY, openStoreLazily, STORE_TIMEOUT_MS } from '../store/lazy-store.ts'
@@ -42,8 +43,10 @@ function createBot(
   /** If this fails, so does the check of the database that comes before each verdict. */
   const saveHolds = ({ workspace, now }: Asker): Promise<void> =>
     within(STORE_TIMEOUT_MS, lost.saveHolds(workspace, now)).catch(() => {})
-  const read: Bot['read'] = (call, asker) => saveHolds(asker).then(() => runner.read(call, asker))
-  const answer: Bot['answer'] = (input, asker) => saveHolds(asker).then(() => runner.answer(input, asker))
+  const finishUpgrade = createOpening(store, options.channels)
+  const catchUp = (asker: Asker): Promise<unknown> => Promise.all([saveHolds(asker), finishUpgrade(asker.workspace)])
+  const read: Bot['read'] = (call, asker) => catchUp(asker).then(() => runner.read(call, asker))
+  const answer: Bot['answer'] = (input, asker) => catchUp(asker).then(() => runner.answer(input, asker))
   return { ...runner, read, answer, ...homePage(store, read) }
 }
 

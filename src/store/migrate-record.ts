@@ -16,7 +16,7 @@ const TABLES: Readonly<Record<string, Columns>> = {
     ms: 'failed? toldAt startsAt endsAt? expiresAt? remindAt?',
     integer: 'number isLogged isRemoved isWaived',
   },
-  suggestions: { text: `id incident phases counts ${ORIGIN}`, ms: 'failed? toldAt' },
+  suggestions: { text: `id incident phases counts ${ORIGIN}`, ms: 'failed? toldAt expiresAt?' },
   lines: {
     text: 'id review privateTo? sharedWith? kind text role? owner? due? ticket? author? link? reading? setBy remindedOf?',
     ms: 'happenedAt? addedAt expiresAt?',

@@ -1,6 +1,7 @@
 // Deletes what has expired in the record, and erases words that were removed or replaced once Undo has had its time.
 
 import { type RawBuilder, sql } from 'kysely'
+import { DAY_MS } from './expiring.ts'
 import { ERASED_LINE } from './record-person.ts'
 import {
   deleteIncidents,
@@ -11,8 +12,16 @@ import {
   recordOf,
   rewriteEntries,
 } from './record-rows.ts'
-import { emptyLog } from './removed-text.ts'
+import { emptyLog, REMOVED_TEXT_RETENTION_MS } from './removed-text.ts'
 import type { Db, Engine, Ms } from './schema.ts'
+import { extentOf } from './to-record/phases.ts'
+
+/** Deletes those of these reviews that have nothing left, and marks the cards of all. */
+async function tidyReviews(db: Db, workspace: string, reviews: readonly string[]): Promise<void> {
+  for (const id of new Set(reviews))
+    await sql`delete from reviews where workspace = ${workspace} and id = ${id} and ${IS_EMPTY_REVIEW}`.execute(db)
+  await markReviewCards(db, workspace, reviews)
+}
 
 /** A guest's lines go with their report. Members' lines stay. */
 async function expireIncident(db: Db, workspace: string, id: string, now: Ms): Promise<void> {
@@ -21,8 +30,7 @@ async function expireIncident(db: Db, workspace: string, id: string, now: Ms): P
   const { review, toldBy, author } = incident
   if (toldBy === 'guest')
     await deleteLines(db, workspace, sql`review = ${review} and set_by = ${author} and not ${hasIncident()}`)
-  await sql`delete from reviews where workspace = ${workspace} and id = ${review} and ${IS_EMPTY_REVIEW}`.execute(db)
-  await markReviewCards(db, workspace, [review])
+  await tidyReviews(db, workspace, [review])
 }
 
 /** Deletes the lines that fit, in all workspaces. */
@@ -31,7 +39,7 @@ async function expireLines(db: Db, condition: RawBuilder<boolean>): Promise<void
   for (const { workspace } of workspaces)
     await db.transaction().execute(async (step) => {
       const lines = await deleteLines(step, workspace, condition)
-      await markReviewCards(
+      await tidyReviews(
         step,
         workspace,
         lines.map(({ review }) => review),
@@ -39,10 +47,41 @@ async function expireLines(db: Db, condition: RawBuilder<boolean>): Promise<void
     })
 }
 
+const CALENDAR_DAYS: Readonly<Record<string, number>> = { week: 7, month: 31, quarter: 92, year: 366 }
+
+/** The longest that something can stay in an SLO's window, and a day more. */
+export const windowMs = (window: string): Ms => ((CALENDAR_DAYS[window] ?? Number.parseInt(window, 10)) + 1) * DAY_MS
+
+/** A suggestion goes once it and its incident have left the window, but never before Undo has had its time. */
+async function expireSuggestions(db: Db, now: Ms): Promise<void> {
+  const candidates = await recordOf(db)
+    .selectFrom('suggestions as s')
+    .innerJoin('reviewIncidents as i', (join) =>
+      join.onRef('i.workspace', '=', 's.workspace').onRef('i.id', '=', 's.incident'),
+    )
+    .select(['s.workspace', 's.id', 's.phases', 's.expiresAt', 'i.review', 'i.endsAt', 'i.objective'])
+    .select(
+      sql<string | null>`(select o.window from slos o where o.workspace = i.workspace and o.id = i.slo)`.as('span'),
+    )
+    .where((eb) => eb('s.toldAt', '<', now - REMOVED_TEXT_RETENTION_MS).or('s.expiresAt', '<=', now))
+    .execute()
+  for (const { workspace, id, phases, expiresAt, review, endsAt, objective, span } of candidates) {
+    const window = span ?? JSON.parse(objective ?? '{}').window ?? 'year'
+    const lastEnd = Math.max(endsAt ?? Infinity, extentOf(JSON.parse(phases ?? '[]')).endsAt ?? Infinity)
+    if (Math.min(lastEnd + windowMs(window), expiresAt ?? Infinity) > now) continue
+    await recordOf(db)
+      .deleteFrom('suggestions')
+      .where((eb) => eb.and({ workspace, id }))
+      .execute()
+    await markReviewCards(db, workspace, [review])
+  }
+}
+
 /** Resolves to how many incidents it deleted, at most `limit`. */
 export async function expireRecord(db: Db, now: Ms, limit: number): Promise<number> {
   const record = recordOf(db)
   for (const name of ['holds', 'overrides'] as const) await record.deleteFrom(name).where('until', '<=', now).execute()
+  await expireSuggestions(db, now)
   const due = await record
     .selectFrom('reviewIncidents')
     .select(['workspace', 'id'])
@@ -79,7 +118,7 @@ async function eraseRemoved(db: Db, before: Ms): Promise<void> {
 }
 
 /** The field in which a logged row of each kind has somebody's words, or leads to them. */
-const WORDS = { incident: 'note', policy: 'text', hold: 'link', review: 'link' } as const
+const WORDS = { incident: 'note', policy: 'text', tracker: 'address', hold: 'link', review: 'link' } as const
 
 const hasWords = (column: string, field: string): RawBuilder<boolean> =>
   sql`(${sql.ref(column)} like ${`%"${field}":"%`} and ${sql.ref(column)} not like ${`%"${field}":""%`})`

@@ -16,7 +16,7 @@ type Encoded<Row> = {
 export interface RecordTables {
   readonly reviews: Encoded<Review>
   readonly reviewIncidents: Encoded<Incident>
-  readonly suggestions: Encoded<Suggestion>
+  readonly suggestions: Encoded<Required<Suggestion>>
   readonly lines: Encoded<Line>
   readonly holds: Encoded<Hold>
   readonly overrides: Encoded<Override>

@@ -91,7 +91,7 @@ export interface Incident extends InPlace, Figures, Origin {
   readonly review: string
   /** 0 until it's saved. */
   readonly number: number
-  /** The id of its SLO. With neither that nor a `service`, it may be on any SLO of its channel. */
+  /** The id of its SLO. With neither that nor a `service`, it may be on any SLO that its channel can see. */
   readonly slo: string | null
   readonly service: string | null
   readonly objective: Objective | null
@@ -116,6 +116,8 @@ export interface Incident extends InPlace, Figures, Origin {
 export interface Suggestion extends InPlace, Figures, Origin {
   readonly id: string
   readonly incident: string
+  /** Only one from before the upgrade has a date. Any other goes once its incident has left the window. */
+  readonly expiresAt?: Ms | null
 }
 
 /** A cause, an action, an event and so on. Its `place` is the channel that wrote it. */
@@ -156,7 +158,7 @@ export interface Line extends InPlace {
 /** Something that may tell of an outage, and wasn't read. Its `place` is the channel whose deploys it holds. */
 export interface Hold extends InPlace {
   readonly id: string
-  /** Null if it may be about any SLO of the channel. */
+  /** Null if it may be about any SLO that the channel can see. */
   readonly slo: string | null
   /** Talk that couldn't be read, a sign of trouble that may be no outage, or a message that couldn't be saved. */
   readonly reason: 'unread' | 'trouble' | 'unsaved'

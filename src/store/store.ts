@@ -33,7 +33,6 @@ import { eraseOldWords, expireRecord } from './record-expiry.ts'
 import { eraseRemovedText, eraseReplacedDocuments, REMOVED_TEXT_RETENTION_MS } from './removed-text.ts'
 import type { Db, Engine, Ms, Tables } from './schema.ts'
 import { storedThreads, THREAD_RETENTION_MS } from './threads.ts'
-import { expireOldRows } from './to-record/leftovers.ts'
 import { storedTokens, TOKEN_LIFETIME_MS } from './tokens.ts'
 import { storedUncheckedThreads } from './unchecked-threads.ts'
 import { storedWeeklyPosts } from './weekly-posts.ts'
@@ -77,13 +76,11 @@ export async function openStore(config: StoreConfig, onConnectionLost: (error: E
   const { checkWrites } = withStoreErrors(createWriteCheck(db))
   const ofRecord = withStoreErrors({
     expire: (now: Ms, limit: number) => expireRecord(db, now, limit),
-    expireOld: (before: Ms, limit: number) => expireOldRows(db, before, limit),
     eraseWords: (before: Ms, limit: number) => eraseOldWords(db, engine, before, limit),
   })
   const recordSteps: readonly ExpiryStep[] = [
     [0, ofRecord.expire],
     [REMOVED_TEXT_RETENTION_MS, ofRecord.eraseWords],
-    [REMOVED_TEXT_RETENTION_MS, ofRecord.expireOld],
   ]
   const oldest = (name: ExpiringTable) => (before: Ms, limit: number) => deletion.deleteOldest(name, before, limit)
   const expirySteps: readonly ExpiryStep[] = [

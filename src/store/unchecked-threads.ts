@@ -12,6 +12,12 @@ async function openToChannel(
   await table(db, 'reviewCards').update(ofThread, { privateTo: null })
   await table(db, 'reviewLines').updating(ofThread).set({ privateTo: null }).where('kind', '<>', 'unsorted').execute()
   if (!isNext) return
+  const { privateTo: thread, ...channel } = ofThread
+  await recordOf(db)
+    .updateTable('reviews')
+    .set({ isPrivate: 0 })
+    .where((eb) => eb.and({ ...channel, thread }))
+    .execute()
   const lines = recordOf(db)
     .updateTable('lines')
     .where((eb) => eb.and(ofThread))

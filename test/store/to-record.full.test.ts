@@ -1,60 +1,32 @@
-// The next version converts the stores of earlier releases. No worst case or verdict gets better, and no viewer sees more.
+// The next version converts the stores of earlier releases whole. No worst case or verdict gets better, and no viewer sees more.
 
-import { copyFileSync, globSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { DatabaseSync } from 'node:sqlite'
-import { expect, onTestFinished, test } from 'vitest'
-import { readEnvironment } from '../../src/cli/config.ts'
-import { next } from '../../src/cli/next.ts'
-import type { Poster } from '../../src/core/platform/adapter.ts'
-import { plainReply } from '../../src/core/replies/plain-text.ts'
-import type { Reply } from '../../src/core/reply.ts'
-import { openStore } from '../../src/store/store.ts'
-import { askAgain, type Budget, type Door, nowAfter, SHARED_CHANNEL, type View } from '../support/every-kind.ts'
-import { watchFaults } from '../support/faults.ts'
+import { globSync } from 'node:fs'
+import { afterAll, describe, expect, test } from 'vitest'
+import type { StoreConfig } from '../../src/store/config.ts'
+import { askAgain, type Budget, budgetOf, type Door, nowAfter, type View } from '../support/every-kind.ts'
+import { hasPostgres, type PostgresServer, startPostgres } from '../support/postgres.ts'
+import {
+  allRows,
+  copyOf,
+  linesOf,
+  memberIn,
+  migrated,
+  openBotOn,
+  query,
+  restoreDump,
+  STORED,
+  said,
+} from '../support/stored.ts'
 
-const STORED = join(import.meta.dirname, '../stored')
-const VIEWS: View[] = readFileSync(`${STORED}/every-kind.jsonl`, 'utf8')
-  .trim()
-  .split('\n')
-  .map((line) => JSON.parse(line))
+const VIEWS = linesOf<View>('every-kind.jsonl')
 
-function copyOf(name: string): string {
-  const folder = mkdtempSync(join(tmpdir(), 'nines-to-record-'))
-  onTestFinished(() => rmSync(folder, { recursive: true }))
-  copyFileSync(join(STORED, name), join(folder, 'nines.db'))
-  return join(folder, 'nines.db')
-}
-
-function query(file: string, text: string) {
-  using database = new DatabaseSync(file)
-  return database.prepare(text).all()
-}
-
-const REFUSED: Readonly<Record<string, string>> = {
-  'releases/1.11.0.db': "a team's exclusion",
-}
-
-const convert = async (file: string): Promise<void> =>
-  (await openStore({ engine: 'sqlite', file, isNext: true })).close()
-
-const said = (reply: Reply) => ({ answer: reply.answer, text: plainReply(reply) })
-
-async function openEveryKind(days: number, isPrivate = false) {
-  const file = copyOf('every-kind.db')
-  const describe = async (_: string, id: string) => ({ id, name: id, isPrivate, isShared: id === SHARED_CHANNEL })
-  const posted = async () => ({ outcome: 'posted', reference: '1' })
-  const poster = { post: posted, edit: posted, channels: () => ({ describe }) } as unknown as Poster
-  const config = readEnvironment({ NINES_NEXT: '1', NINES_NEXT_EXISTING: '1' })
-  const { bot, parts } = await next.open({ ...config, store: { engine: 'sqlite', file } }, { poster, ...watchFaults() })
-  onTestFinished(() => parts.close())
-  await parts.tick(nowAfter(days))
+async function openEveryKind({ isPrivate = false } = {}) {
+  const { bot, parts } = await openBotOn(copyOf('every-kind.db'), { isPrivate })
   const door: Door = {
     say: async (command, asker) => said((await bot.answer({ command }, asker)).reply),
     gate: async (slo, asker) => said(await bot.read({ command: 'slo', form: 'gate', raw: { slo } }, asker)),
   }
-  return { door }
+  return { door, parts }
 }
 
 const STRICTNESS = ['yes', 'depends', 'no']
@@ -64,7 +36,7 @@ function isBetter(now: Budget | null | undefined, then: Budget | null): boolean 
   if (!now || !then) return Boolean(now) !== Boolean(then)
   if (STRICTNESS.indexOf(now.verdict) < STRICTNESS.indexOf(then.verdict)) return true
   if (now.worst === null) return false
-  return then.worst === null ? now.verdict === 'yes' : now.worst > then.worst
+  return then.worst === null ? now.verdict === 'yes' && then.verdict !== 'yes' : now.worst > then.worst
 }
 
 function gainsOf(now: View, then: View): string[] {
@@ -77,78 +49,139 @@ function gainsOf(now: View, then: View): string[] {
   return [...better, ...seen].map((each) => `${then.viewer} ${each}`)
 }
 
-test.each([0, 2, 31])('after %i days, nobody gets a better answer or sees more', { timeout: 200_000 }, async (days) => {
-  const { door } = await openEveryKind(days)
-  const gains: string[] = []
-  for (const view of VIEWS.filter((each) => each.days === days)) {
-    const now = await askAgain(view, door)
-    gains.push(...gainsOf(now, view))
+describe('a store with every kind of outage', { timeout: 200_000 }, () => {
+  test.each([0, 2, 31])('after %i days, nobody gets a better answer or sees more', async (days) => {
+    const { door, parts } = await openEveryKind()
+    // On the day of the upgrade, a question may come before the first tick.
+    if (days > 0) await parts.tick(nowAfter(days))
+    const gains: string[] = []
+    for (const view of VIEWS.filter((each) => each.days === days))
+      gains.push(...gainsOf(await askAgain(view, door), view))
+
+    expect(gains).toEqual([])
+  })
+
+  test("a private channel's unconfirmed outage stays there", async () => {
+    const { door, parts } = await openEveryKind({ isPrivate: true })
+    await parts.tick(nowAfter(0))
+    const lobby = VIEWS.find(({ viewer }) => viewer === 'member W1/lobby') as View
+
+    expect((await askAgain(lobby, door)).starts).not.toContain('login 09:00')
+  })
+
+  test("teams' copies become one review, and an unconfirmed outage gets the next number", async () => {
+    const store = await migrated(copyOf('every-kind.db'))
+    const incidents = (columns: string, places: string) =>
+      query(store, `select distinct ${columns} from review_incidents where place in (${places}) order by 1`)
+
+    expect(await incidents('review', "'checkout', 'search', 'login'")).toHaveLength(1)
+    expect(await incidents('number, is_logged', "'billing'")).toEqual([
+      { number: 1, is_logged: 1 },
+      { number: 2, is_logged: 0 },
+    ])
+    // It named no SLO, so it's one incident that may be on any.
+    expect(await incidents('id, slo', "'inc-tax'")).toMatchObject([{ slo: null }])
+  })
+})
+
+/** A line of releases/verdicts.jsonl. */
+interface Verdicts {
+  readonly release: string
+  readonly days: number
+  readonly now: string
+  /** By who asks about which SLO, such as "W1/C1/new login". */
+  readonly budgets: Readonly<Record<string, readonly [verdict: string, worst: number | null] | null>>
+}
+
+const VERDICTS = linesOf<Verdicts>('releases/verdicts.jsonl')
+
+async function askOn({ release, now, budgets }: Verdicts) {
+  const { bot, parts } = await openBotOn(copyOf(`releases/${release}.db`))
+  await parts.tick(Temporal.Instant.from(now))
+  const answers = new Map<string, Budget | null>()
+  for (const asked of Object.keys(budgets)) {
+    const [workspace = '', place = '', thread = '', slo] = asked.split(/[/ ]/)
+    const { reply } = await bot.answer({ command: `/slo deploy ${slo}` }, memberIn(workspace, place, thread, now))
+    answers.set(asked, budgetOf(said(reply)))
   }
+  return answers
+}
 
-  expect(gains).toEqual([])
+/** The SLO's team had excluded the outage that this channel told. Its worst case still has that, as a suggestion. */
+const OVERRULED = '1.11.0 W26/C2/new login'
+
+test.each(VERDICTS)('the store of $release gives no better answer after $days days', async (recorded) => {
+  const answers = await askOn(recorded)
+  const better = Object.entries(recorded.budgets).filter(([asked, old]) => {
+    const verdict = `${recorded.release} ${asked}` === OVERRULED ? old?.[0].replace('no', 'depends') : old?.[0]
+    return isBetter(answers.get(asked), old && { verdict: verdict ?? '', worst: old[1] })
+  })
+
+  expect(better).toEqual([])
 })
 
-test("a private channel's unconfirmed outage stays there", async () => {
-  const { door } = await openEveryKind(0, true)
-  const lobby = VIEWS.find(({ viewer }) => viewer === 'member W1/lobby') as View
+test.each([
+  ['a go-ahead', '1.11.0', 'W10/C1/new login'],
+  ["a team's exclusion of another channel's outage", '1.11.0', 'W26/C1/new login'],
+  ['an override', '1.12.0', 'W15/C1/new login'],
+])('%s stays in force', async (_, release, asked) => {
+  const answers = await askOn(VERDICTS.find((each) => each.release === release && each.days === 0) as Verdicts)
 
-  expect((await askAgain(lobby, door)).starts).not.toContain('login 09:00')
-})
-
-test("teams' copies become one review, and an unconfirmed outage gets the next number", async () => {
-  const file = copyOf('every-kind.db')
-  await convert(file)
-
-  expect(
-    query(file, "select distinct review from review_incidents where place in ('checkout', 'search', 'login')"),
-  ).toHaveLength(1)
-  expect(query(file, "select number, is_logged from review_incidents where place = 'billing' order by 1")).toEqual([
-    { number: 1, is_logged: 1 },
-    { number: 2, is_logged: 0 },
-  ])
+  expect(answers.get(asked)?.verdict).toBe('yes')
 })
 
 test("a reading in a channel that's named after an SLO still counts on that SLO", async () => {
-  const file = copyOf('releases/1.9.0.db')
-  await convert(file)
+  const store = await migrated(copyOf('releases/1.9.0.db'))
 
-  expect(query(file, "select place, audience from review_incidents where workspace = 'W5' and slo = 'login'")).toEqual([
-    { place: 'C1', audience: 'public' },
-  ])
+  expect(
+    await query(store, "select place, audience from review_incidents where workspace = 'W5' and slo = 'login'"),
+  ).toEqual([{ place: 'C1', audience: 'public' }])
 })
 
-test('an outage that named none of the shared SLOs may be on each of them, in its own channel', async () => {
-  const file = copyOf('every-kind.db')
-  await convert(file)
-  const rows = query(file, "select * from review_incidents where told_in = 'inc-tax' and place = 'inc-tax'")
+test('a reading with several phases whose figures were corrected goes by the correction', async () => {
+  const store = copyOf('every-kind.db')
+  const at = (time: string): number => Date.parse(`2027-05-06T${time}Z`)
+  const ranges = { of: 'its earlier figures', phases: [{ from: at('08:00'), to: at('08:05') }] }
+  const phases = [
+    { from: at('10:00'), seconds: 600, percent: 50, ranges },
+    { from: at('11:00'), seconds: 1200, continues: true },
+  ]
+  await query(store, `update unlogged_incidents set outages = '${JSON.stringify(phases)}' where place = 'ocr'`)
+  const { bot } = await openBotOn(store)
+  const { reply } = await bot.answer({ command: '/slo deploy ocr' }, memberIn('W1', 'ocr', 'new', `${nowAfter(0)}`))
 
-  const shared = query(file, "select id from slos where workspace = 'W1' and shared > 0 and removed = 0")
-  expect(rows.map(({ slo }) => slo)).toEqual(expect.arrayContaining(shared.map(({ id }) => id)))
-  expect(new Set(rows.map(({ review, place, audience }) => `${review} ${place} ${audience}`)).size).toBe(1)
-  expect(rows.filter(({ phases }) => JSON.parse(String(phases))[0].share.isStated)).toEqual([])
+  expect(budgetOf(said(reply))?.worst).toBe(64.8 * 60 - 300 - 1200)
 })
 
-test.each(globSync('**/*.db', { cwd: STORED }).filter((name) => !(name in REFUSED)))(
-  '%s keeps its incidents, lines and audit log',
-  async (name) => {
-    const file = copyOf(name)
-    await convert(file)
-    const rowsOf = (columns: string, from: string) => query(file, `select ${columns} from ${from} order by ${columns}`)
+async function expectKept(before: StoreConfig, after: StoreConfig): Promise<void> {
+  const rowsOf = (store: StoreConfig, columns: string, from: string) =>
+    query(store, `select ${columns} from ${from} order by ${columns}`)
+  const logged = 'workspace, place, number, slo, note, starts_at, ends_at'
+  expect(await rowsOf(after, logged, 'review_incidents where is_logged = 1')).toEqual(
+    await rowsOf(before, logged, 'incidents'),
+  )
+  const lines = 'workspace, place, private_to, shared_with, kind, text, owner, due, link'
+  expect(await rowsOf(after, lines, 'lines')).toEqual(
+    await rowsOf(before, lines, "review_lines where kind not in ('zone', 'facts')"),
+  )
+  const log = 'workspace, place, at, act, person, reason'
+  expect(await rowsOf(after, log, 'changes')).toEqual(await rowsOf(before, log, 'decisions'))
+}
 
-    const logged = 'workspace, place, number, slo, note, starts_at, ends_at'
-    expect(rowsOf(logged, 'review_incidents where is_logged = 1')).toEqual(rowsOf(logged, 'incidents'))
-    const lines = 'workspace, place, private_to, shared_with, kind, text, owner, due, link'
-    expect(rowsOf(lines, 'lines')).toEqual(rowsOf(lines, "review_lines where kind not in ('zone', 'facts')"))
-    const log = 'workspace, place, at, act, person, reason'
-    expect(rowsOf(log, 'changes')).toEqual(rowsOf(log, 'decisions'))
-  },
-)
+test.each(globSync('**/*.db', { cwd: STORED }))('%s keeps its incidents, lines and audit log', async (name) => {
+  await expectKept(await migrated(copyOf(name), { isNext: false }), await migrated(copyOf(name)))
+})
 
-test.each(Object.entries(REFUSED))('%s is refused, and stays as it was', async (name, reason) => {
-  const file = copyOf(name)
-  const version = query(file, 'select version from nines_schema')
+describe.runIf(hasPostgres)('on PostgreSQL', { timeout: 60_000 }, () => {
+  let server: PostgresServer | undefined
+  afterAll(() => server?.stop())
 
-  await expect(convert(file)).rejects.toThrow(reason)
-  expect(query(file, 'select version from nines_schema')).toEqual(version)
-  expect(query(file, "select name from sqlite_master where name = 'review_incidents'")).toEqual([])
+  const TABLES = ['reviews', 'review_incidents', 'suggestions', 'lines', 'holds', 'overrides', 'changes']
+
+  test.each(globSync('*.sql', { cwd: STORED }))('%s becomes the same record as on SQLite', async (name) => {
+    server ??= await startPostgres()
+    const record = await allRows(await migrated(await restoreDump(name, server)), TABLES)
+
+    expect(record).toEqual(await allRows(await migrated(copyOf(name.replace('.sql', '.db'))), TABLES))
+  })
 })

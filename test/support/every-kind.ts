@@ -123,7 +123,7 @@ function verdictOf({ answer, text }: Said): string {
   return verdict
 }
 
-function budgetOf(said: Said): Budget | null {
+export function budgetOf(said: Said): Budget | null {
   const { type, unconfirmed, remainingSeconds = null } = said.answer
   if (type === 'refusal') return null
   return { worst: unconfirmed ? unconfirmed.worstRemainingSeconds : remainingSeconds, verdict: verdictOf(said) }

@@ -1,9 +1,10 @@
 // Works out which SLO a row of a channel's list was on, and who could see it.
 
 import type { Hold, Incident, Origin } from '../record.ts'
+import { windowMs } from '../record-expiry.ts'
 import { type Ms, SEVERAL, type SloRow } from '../schema.ts'
 import { idFor } from './logged.ts'
-import { DAY_MS, type Old, type OldOutage, type OldSubject } from './old.ts'
+import { KEPT_MS, type Old, type OldOutage, type OldSubject, OPEN } from './old.ts'
 
 export interface Affected extends Pick<Incident, 'service' | 'objective'> {
   readonly slo: SloRow | undefined
@@ -11,10 +12,11 @@ export interface Affected extends Pick<Incident, 'service' | 'objective'> {
   readonly isGuess?: boolean
 }
 
-const keyOf = (name: string): string => name.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase()
+const keyOf = (name: string): string =>
+  name.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase().replace(/\s+/g, ' ').trim()
 
 /** A channel's own SLOs, or else those that others share. */
-export function usualSlos({ slos }: Old, place: string): SloRow[] {
+function usualSlos({ slos }: Old, place: string): SloRow[] {
   const own = slos.filter((slo) => !slo.removed && slo.place === place)
   return own.length > 0 ? own : slos.filter((slo) => !slo.removed && slo.shared > 0)
 }
@@ -36,29 +38,28 @@ function fittingSlos(name: string | undefined, { target }: OldSubject, place: st
   return usual.length === 1 && (target === undefined || target === Number(usual[0]?.target)) ? usual : []
 }
 
-/** An incident without an SLO only counts on its own channel's, so one that may be on others' gets a row for each. */
-function affectedHere(row: OldOutage, subject: OldSubject, old: Old, stranger?: string): Affected[] {
+const isReadableIn = (place: string, slo: SloRow): boolean => !slo.removed && (slo.place === place || slo.shared > 0)
+
+/** A name that several teams have gets a row for each, since it held the deploys of all. */
+function affectedHere(row: OldOutage, subject: OldSubject, old: Old): Affected[] {
   const { target, window = '30d', sloId } = subject
+  const { stranger } = row.listing
+  const saved = old.slos.find((slo) => slo.id === sloId && isReadableIn(row.place, slo))
+  if (saved && !stranger) return [on(saved)]
   const name = stranger ?? subject.slo ?? subject.service
-  const usual = usualSlos(old, row.place)
   const fitting = fittingSlos(name, subject, row.place, old)
-  const slo = old.slos.find(({ id }) => id === sloId && !stranger) ?? (fitting.length === 1 ? fitting[0] : undefined)
-  if (slo || (stranger && fitting.length === 0)) return [on(slo)]
+  if (fitting.length > 1) return fitting.map((slo) => ({ ...on(slo), isGuess: true }))
+  if (fitting.length === 1 || stranger) return [on(fitting[0])]
   const objective = target === undefined ? null : { target: String(target), window, traffic: null }
-  const isCountedOn = (each: SloRow): boolean =>
-    !each.removed && each.place !== row.place && (each.place === row.countsIn || usual.includes(each))
-  const withoutName = objective ? [] : old.slos.filter(isCountedOn)
-  const others = name ? fitting : withoutName
-  const hasOwnRow = others.length === 0 || (!name && usual.some(({ place }) => place === row.place))
-  return [
-    ...(hasOwnRow ? [{ slo, service: name ?? (objective && ''), objective }] : []),
-    ...others.map((each) => ({ ...on(each), isGuess: true })),
-  ]
+  const unsaved = { slo: undefined, service: name ?? (objective && ''), objective }
+  // The channel that counted it took it for its only open SLO.
+  const open = old.slos.filter((slo) => !slo.removed && slo.place === row.countsIn && slo.shared === OPEN)
+  return unsaved.service === null && open.length === 1 ? [unsaved, { ...on(open[0]), isGuess: true }] : [unsaved]
 }
 
 /** A channel that's named after an SLO mustn't learn of it, so each of the two gets rows of its own. */
 export function affectedBy(row: OldOutage, subject: OldSubject, old: Old): Affected[] {
-  const here = affectedHere(row, subject, old, row.listing.stranger)
+  const here = affectedHere(row, subject, old)
   const namesake = old.slos.find(({ id }) => id === row.listing.namesake)
   return namesake ? [...here.filter(({ slo }) => slo !== namesake), on(namesake)] : here
 }
@@ -66,46 +67,48 @@ export function affectedBy(row: OldOutage, subject: OldSubject, old: Old): Affec
 /** Whether a channel is public isn't stored, so a team's own outage stays in its channel until the platform has been asked. */
 function audienceOf(row: OldOutage, slo: SloRow | undefined): Origin['audience'] {
   if (row.audience === 'thread') return 'thread'
-  const countsElsewhere = slo && slo.place !== row.place && (row.countsIn === slo.place || row.countsIn === SEVERAL)
-  return row.audience === 'channel' && countsElsewhere ? 'public' : 'place'
+  if (row.audience === 'direct' || !slo || slo.place === row.place) return 'place'
+  const isOpenToIt = slo.shared === OPEN || slo.id === row.listing.namesake
+  return isOpenToIt && (row.countsIn === slo.place || row.countsIn === SEVERAL) ? 'public' : 'place'
 }
 
-function tellerOf(row: OldOutage): Origin['toldBy'] {
-  if (row.toldBy === 'guests') return 'guest'
-  const isOfModel = 'watched' in row.listing || row.kind === 'guess' || row.kind === 'update'
-  return isOfModel && row.kind !== 'review' ? 'model' : 'member'
+/** A model's finding without an SLO lapses, which one that had lost its SLO didn't. */
+function tellerOf({ toldBy, kind, listing }: OldOutage, isRead: boolean): Origin['toldBy'] {
+  if (toldBy === 'guests') return 'guest'
+  return (isRead || kind === 'update') && !listing.hasLostSlo ? 'model' : 'member'
 }
 
-export function originOf(row: OldOutage, slo: SloRow | undefined): Origin {
+export function originOf(row: OldOutage, slo: SloRow | undefined, isRead = false): Origin {
   return {
     toldIn: row.place,
     thread: row.thread || null,
     audience: audienceOf(row, slo),
-    toldBy: tellerOf(row),
+    toldBy: tellerOf(row, isRead),
     author: '',
     toldAt: row.listedAt,
   }
 }
 
-/** The longest that something can stay in an SLO's window. */
-function windowMs({ window }: SloRow): Ms {
-  const days = /^(\d+)d$/.exec(window)?.[1] ?? { week: 7, month: 31, quarter: 92 }[window] ?? 366
-  return (Number(days) + 1) * DAY_MS
-}
-
-/** One for each of these SLOs. Without `lastsMs`, it lasts until it has left the window. */
-export function holdsFor(row: OldOutage, slos: readonly SloRow[], reason: Hold['reason'], lastsMs?: Ms): Hold[] {
+/** Without `lastsMs`, it lasts until it has left the window. */
+export function holdFor(
+  row: OldOutage,
+  slo: SloRow | undefined,
+  { reason, lastsMs }: { readonly reason: Hold['reason']; readonly lastsMs: Ms | undefined },
+  { slos }: Old,
+): Hold {
   const { seenAt, about, link = null } = row.listing
   const since = seenAt ?? about ?? row.changedAt
-  return slos.map((slo) => ({
+  const held = slo ? [slo] : slos.filter((each) => isReadableIn(row.place, each))
+  const until = Math.max(since, row.changedAt) + (lastsMs ?? Math.max(0, ...held.map(({ window }) => windowMs(window))))
+  return {
     workspace: row.workspace,
-    place: originOf(row, slo).audience === 'public' ? slo.place : row.place,
-    id: idFor(row.place, row.review, row.part, slo.id),
-    slo: slo.id,
+    place: slo && audienceOf(row, slo) === 'public' ? slo.place : row.place,
+    id: idFor(row.place, row.review, row.part, slo?.id),
+    slo: slo?.id ?? null,
     reason,
     onlyIn: row.audience === 'thread' ? row.thread : null,
     link,
     since,
-    until: Math.max(since, row.changedAt) + (lastsMs ?? windowMs(slo)),
-  }))
+    until: row.isLasting === 1 ? until : Math.min(until, row.listedAt + KEPT_MS),
+  }
 }

@@ -1,19 +1,23 @@
-// Fills the record's tables from those of schema 29, one workspace at a time. The old rows stay, until deletion or expiry takes them.
+// Fills the record's tables from those of schema 29, one workspace at a time, and empties those.
 
 import { sql } from 'kysely'
 import { type RecordTables, recordOf } from '../record-rows.ts'
 import type { Db } from '../schema.ts'
-import { table } from '../table.ts'
-import { convertLog, convertOverrides } from './decisions.ts'
+import { convertLog } from './decisions.ts'
 import { type Converted, convertLogged } from './logged.ts'
-import { loadOld, loggedName, type Old, type OldSubject, reviewName } from './old.ts'
+import { loadOld } from './old.ts'
+import { convertOverrides } from './overrides.ts'
+import { repoint } from './repoint.ts'
 import { convertLines, convertReviews, type ReviewIds, reviewIds } from './reviews.ts'
 import { convertUnconfirmed } from './unconfirmed.ts'
 
 const ROWS_AT_ONCE = 200
 
+const OLD_TABLES = ['incidents', 'unloggedIncidents', 'reviewLines', 'outages', 'outageNumbers', 'decisions'] as const
+
 function encoded(value: unknown): unknown {
   if (typeof value === 'boolean') return Number(value)
+  if (typeof value === 'number') return Math.round(value)
   return value instanceof Object ? JSON.stringify(value) : value
 }
 
@@ -38,36 +42,6 @@ function numbered(all: readonly Converted[], idOf: ReviewIds): Converted[] {
   })
 }
 
-/** Gives threads, cards and documents the ids of their reviews. */
-async function repoint(
-  db: Db,
-  { workspace, slos }: Old,
-  find: (...names: string[]) => string | undefined,
-): Promise<void> {
-  const threads = table(db, 'threads')
-  for (const { place, thread, question } of await threads
-    .select({ workspace })
-    .where('question', 'like', '{%"subject":%')
-    .execute()) {
-    const stored: { subject?: OldSubject } = JSON.parse(question)
-    const { review: key = '', sloId, incidents = [] } = stored.subject ?? {}
-    const home = slos.find(({ id }) => id === sloId)?.place ?? place
-    const review = find(reviewName(place, key), ...incidents.map((number) => loggedName(home, number)))
-    if (review) await threads.update({ workspace, place, thread }, { question: JSON.stringify({ ...stored, review }) })
-  }
-  const cards = table(db, 'reviewCards')
-  for (const { place, id, names } of await cards.select({ workspace }).orderBy('at', 'desc').execute()) {
-    const review = find(...[id, ...names.split('\n')].flatMap((name) => [reviewName(place, name), name]))
-    if (review && !(await cards.find({ workspace, place, id: review })))
-      await cards.update({ workspace, place, id }, { id: review })
-  }
-  const documents = table(db, 'documents')
-  for (const row of await documents.select({ workspace }).clearSelect().select(['id', 'place', 'review']).execute()) {
-    const review = row.review && find(reviewName(row.place, row.review))
-    if (review) await documents.update({ workspace, id: row.id }, { review })
-  }
-}
-
 async function convertWorkspace(db: Db, workspace: string): Promise<void> {
   const old = await loadOld(db, workspace)
   const found = convertUnconfirmed(old, convertLogged(old))
@@ -84,7 +58,7 @@ async function convertWorkspace(db: Db, workspace: string): Promise<void> {
   await insert(db, 'suggestions', found.suggestions)
   await insert(db, 'lines', convertLines(old, incidents, idOf))
   await insert(db, 'holds', [...new Map(found.holds.map((hold) => [hold.id, hold])).values()])
-  await insert(db, 'overrides', convertOverrides(old, named))
+  await insert(db, 'overrides', convertOverrides(old, named, found.aliases))
   await insert(db, 'changes', convertLog(old, named))
   const ids = new Set(reviews.map(({ id }) => id))
   await repoint(db, old, (...names) => names.map(idOf).find((id) => ids.has(id)))
@@ -92,6 +66,9 @@ async function convertWorkspace(db: Db, workspace: string): Promise<void> {
 
 export async function convertRecord(db: Db): Promise<void> {
   const { rows } = await sql<{ workspace: string }>`select workspace from incidents union select workspace from outages
-    union select workspace from review_lines union select workspace from decisions`.execute(db)
+    union select workspace from review_lines union select workspace from decisions
+    union select workspace from threads union select workspace from review_cards`.execute(db)
   for (const { workspace } of rows) await convertWorkspace(db, workspace)
+  // A second copy of people's words would outlive whatever they delete or correct from now on.
+  for (const name of OLD_TABLES) await db.deleteFrom(name).execute()
 }

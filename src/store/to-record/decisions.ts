@@ -1,52 +1,12 @@
-// Converts the audit log, and the overrides that are in force.
+// Converts the audit log.
 
-import { fractionOf } from '../../math/fraction.ts'
-import type { Entry, Figures, Incident, Known, Override, RowKind } from '../record.ts'
-import type { DecisionRow, Ms } from '../schema.ts'
-import { blankIncident, idFor, type LoggedFigures, loggedFigures } from './logged.ts'
-import { cannotConvert, loggedName, type Old, type OldRange, type OldTold } from './old.ts'
-import { extentOf, rangedPhase, toldOutages, unboundedPhase } from './phases.ts'
-
-/** The incidents by what the log called them, such as "C1#3" or "C1 U2". */
-export type Named = ReadonlyMap<string, Incident>
-
-interface OldKnown {
-  readonly id: string
-  readonly from: Ms
-  readonly to: Ms | null
-  readonly isTimed: boolean
-  readonly extent?: { from: Ms; lengthMs: Ms | null; share: number; failed: number | null }
-}
-
-function knownOf({ id, from, to, isTimed, extent }: OldKnown, place: string, named: Named): Known[] {
-  // Without its size, the override would cover any growth.
-  if (!extent) return []
-  const incident = named.get(id.startsWith('#') ? `${place}${id}` : `${place} ${id}`)?.id ?? id
-  const { lengthMs: length, share, failed } = extent
-  return [
-    {
-      incident,
-      from: Math.min(from, extent.from),
-      to: length === null ? null : to,
-      length,
-      share: fractionOf(share),
-      failed,
-      isTimed,
-    },
-  ]
-}
-
-function overrideOf({ workspace, place, slo, person, reason, details, at }: DecisionRow, named: Named): Override {
-  const { since = at, until = at, known = [] } = JSON.parse(details)
-  const converted = (known as OldKnown[]).flatMap((each) => knownOf(each, place, named))
-  return { workspace, place, id: slo ?? '', since, until, known: converted, person, reason }
-}
-
-export function convertOverrides({ decisions }: Old, named: Named): Override[] {
-  if (decisions.some(({ governs }) => governs !== null && !/^(?:override|go-ahead)\//.test(governs)))
-    throw cannotConvert("a team's exclusion of an outage that another channel has told")
-  return decisions.filter(({ governs }) => governs?.startsWith('override/')).map((row) => overrideOf(row, named))
-}
+import type { Entry, Figures, Incident, RowKind } from '../record.ts'
+import type { DecisionRow } from '../schema.ts'
+import { blankIncident, idFor, type LoggedFigures, loggedFigures, type Named } from './logged.ts'
+import { loggedName, type Old, type OldRange, type OldTold } from './old.ts'
+import { overrideOf } from './overrides.ts'
+import { extentOf, rangedPhase, unboundedPhase } from './phases.ts'
+import { toldOutages } from './told.ts'
 
 type Side = 'before' | 'after'
 type Sides = Pick<Entry, 'kind' | Side>
@@ -91,7 +51,7 @@ function incidentSides(row: DecisionRow, incident: Incident | undefined, zone: s
   }
 }
 
-function sidesOf(row: DecisionRow, incident: Incident | undefined, old: Old, named: Named): Sides {
+function sidesOf(row: DecisionRow, incident: Incident | undefined, old: Old): Sides {
   const { workspace, place, act } = row
   const { before, after } = JSON.parse(row.details)
   const slo = old.slos.find(({ id }) => id === row.slo)
@@ -113,9 +73,9 @@ function sidesOf(row: DecisionRow, incident: Incident | undefined, old: Old, nam
       return { kind: 'policy', before: rowFor(before), after: rowFor(after) }
     }
     case 'override':
-      return { kind: 'override', before: null, after: overrideOf(row, named) }
+      return { kind: 'override', before: null, after: overrideOf(row) }
     case 'end-override':
-      return { kind: 'override', before: overrideOf(row, named), after: null }
+      return { kind: 'override', before: overrideOf(row), after: null }
     case 'share':
     case 'unshare':
       return { kind: 'sharing', before: null, after: null }
@@ -156,7 +116,7 @@ export function convertLog(old: Old, named: Named): Entry[] {
       },
       incident: incident?.id ?? null,
       number: incident?.place === place ? incident.number : null,
-      ...sidesOf(row, incident, old, named),
+      ...sidesOf(row, incident, old),
     }
   })
 }

@@ -1,25 +1,26 @@
 // Converts the logged incidents, which keep their numbers.
 
-import { hash } from 'node:crypto'
 import type { Figures, Incident } from '../record.ts'
 import type { IncidentRow, InPlace, Ms, Phase as OldPhase } from '../schema.ts'
 import { loggedName, type Old } from './old.ts'
-import { exactPhase, extentOf, figuresKey } from './phases.ts'
+import { exactPhase, extentOf } from './phases.ts'
+import { type Account, keyFor } from './told.ts'
 
 /** Every converted row's id begins like this. */
 export const CONVERTED = 'old.'
 
-export const idFor = (...names: readonly unknown[]): string =>
-  `${CONVERTED}${hash('sha256', JSON.stringify(names), 'base64url').slice(0, 12)}`
+export const idFor = (...names: readonly unknown[]): string => `${CONVERTED}${keyFor(names)}`
 
 /** An incident whose `review` is still a name of old.ts. */
 export interface Converted {
   readonly incident: Incident
-  /** Its `figuresKey`. */
-  readonly key: string
+  readonly account: Account | undefined
   /** What an override or the audit log called it, such as "C1#3" or "C1 U2". */
   readonly name: string
 }
+
+/** The incidents by what the log called them, such as "C1#3" or "C1 U2". */
+export type Named = ReadonlyMap<string, Incident>
 
 export const blankIncident = ({ workspace, place }: InPlace, figures: Figures, at: Ms): Incident => ({
   ...{ workspace, place, id: '', review: '', number: 0, slo: null, service: null, objective: null },
@@ -41,7 +42,7 @@ export function convertLogged({ incidents, decisions }: Old): Converted[] {
   const logs = decisions.filter(({ act }) => act === 'log').toReversed()
   const loggedAt = new Map(logs.map(({ place, incident, at }) => [loggedName(place, incident ?? 0), at]))
   return incidents.map((stored) => {
-    const row = { ...stored, phases: stored.phases ? (JSON.parse(stored.phases) as OldPhase[]) : null }
+    const row = { ...stored, phases: stored.phases ? (JSON.parse(stored.phases) as Account['phases']) : null }
     const name = loggedName(row.place, row.number)
     const incident = {
       ...blankIncident(row, loggedFigures(row, row.changedAt), loggedAt.get(name) ?? row.changedAt),
@@ -49,6 +50,7 @@ export function convertLogged({ incidents, decisions }: Old): Converted[] {
       ...{ severity: row.severity || null, lead: row.lead || null, note: row.note },
       ...{ isLogged: true, isRemoved: row.removed === 1 },
     }
-    return { incident, name, key: figuresKey(row.phases ?? [row], row.planned, row.failed) }
+    const phases = row.phases ?? ([row] as const)
+    return { incident, name, account: { phases, planned: row.planned, failed: row.failed } }
   })
 }

@@ -1,6 +1,5 @@
 // A workspace's record as schema 29 has it, with as much of its JSON as the migration reads.
 
-import { StoreError } from '../errors.ts'
 import type { Db, Details, Ms, StoredOutage } from '../schema.ts'
 import { table } from '../table.ts'
 
@@ -14,6 +13,7 @@ export interface OldRange {
   readonly settlesAt?: Ms
   readonly shortest?: number
   readonly seconds?: number
+  readonly began?: readonly [earliest: Ms, latest: Ms]
   readonly percent?: number
   readonly shares?: readonly [low: number, high: number]
   readonly isEstimate?: true
@@ -31,7 +31,7 @@ export interface OldTold extends Details {
   readonly planned?: true
   readonly continues?: true
   readonly openShare?: object
-  readonly read?: { readonly rough: readonly string[] }
+  readonly read?: { readonly rough: readonly string[]; readonly mayRepeat?: object }
   readonly ranges?: { readonly of: string; readonly phases: readonly OldRange[] }
 }
 
@@ -43,6 +43,15 @@ export interface OldSubject {
   readonly window?: string
   readonly review?: string
   readonly incidents?: readonly number[]
+  readonly isApart?: boolean
+  readonly round?: number
+  readonly zone?: string
+  readonly told?: readonly OldTold[]
+}
+
+export interface OldSpan {
+  readonly from: Ms
+  readonly to: Ms
 }
 
 export interface OldListing {
@@ -61,6 +70,12 @@ export interface OldListing {
   readonly parts?: readonly Partial<OldListing>[]
   readonly open?: 'correction' | 'part'
   readonly replaces?: readonly Ms[]
+  readonly corrects?: OldSpan
+  readonly during?: OldSpan
+  readonly besides?: readonly Ms[]
+  readonly unread?: object
+  readonly watched?: readonly string[]
+  readonly hasLostSlo?: true
   readonly of?: string
   readonly gainedBy?: string
   readonly isPartial?: true
@@ -71,18 +86,17 @@ export interface OldListing {
 
 export type OldOutage = StoredOutage & { readonly listing: OldListing }
 
+/** The `shared` of an SLO that other channels may log on. */
+export const OPEN = 2
+
 export const DAY_MS = 86_400_000
 /** How long schema 29 kept what wasn't lasting. */
 export const KEPT_MS = 30 * DAY_MS
 
-export const cannotConvert = (what: string): StoreError =>
-  new StoreError(
-    `NINES_NEXT can't convert ${what} yet, so nothing was changed. Start without it, or use a new database`,
-  )
-
 export async function loadOld(db: Db, workspace: string) {
   const filter = { workspace }
   const outages = await table(db, 'outages').select(filter).orderBy('listedAt').orderBy('part', 'desc').execute()
+  const decisions = await table(db, 'decisions').select(filter).orderBy('at').orderBy('id').execute()
   return {
     workspace,
     outages: outages.map(
@@ -93,7 +107,8 @@ export async function loadOld(db: Db, workspace: string) {
     unlogged: await table(db, 'unloggedIncidents').select({ workspace, removed: 0 }).execute(),
     numbers: await table(db, 'outageNumbers').select(filter).execute(),
     lines: await table(db, 'reviewLines').select(filter).orderBy('id').execute(),
-    decisions: await table(db, 'decisions').select(filter).orderBy('at').orderBy('id').execute(),
+    decisions,
+    inForce: decisions.filter(({ governs }) => governs !== null),
   }
 }
 

@@ -1,16 +1,21 @@
 // Converts a channel's list: outages become incidents, amendments suggestions, and unread talk Holds.
 
-import type { Figures, Hold, Incident, Suggestion } from '../record.ts'
+import type { Figures, Hold, Incident, Origin, Suggestion } from '../record.ts'
 import type { Ms, ReviewLine, UnloggedRow } from '../schema.ts'
-import { type Affected, affectedBy, holdsFor, originOf, usualSlos } from './affected.ts'
+import { type Affected, affectedBy, holdFor, originOf } from './affected.ts'
 import { blankIncident, type Converted, idFor } from './logged.ts'
-import { DAY_MS, KEPT_MS, type Old, type OldListing, type OldOutage, type OldTold, reviewName } from './old.ts'
-import { mostMsOf, rangedPhase, type Told, toldOutages, unboundedPhase } from './phases.ts'
+import { DAY_MS, KEPT_MS, type Old, type OldListing, type OldOutage, type OldTold, OPEN, reviewName } from './old.ts'
+import { mostMsOf, rangedPhase, unboundedPhase } from './phases.ts'
+import { isExcludedByTeam, isWaived } from './rulings.ts'
+import { hasLostOutage, isAccountedFor, isRepeat, type Known, knownOn } from './settled.ts'
+import { figuresKey, type Told, toldOutages } from './told.ts'
 
 export interface Found {
   readonly incidents: Converted[]
   readonly suggestions: Suggestion[]
   readonly holds: Hold[]
+  /** The ids of incidents, by what an override called a row that had no number. */
+  readonly aliases: Map<string, string>
 }
 
 /** A row, or one of its parts, with what it was on. */
@@ -34,63 +39,74 @@ function figuresOf({ listing, listedAt, changedAt }: OldOutage, told: readonly O
   const phases = ranges?.map((range) => rangedPhase(range, { at: seenAt, zone })) ?? [
     unboundedPhase({ at: about, zone }, percent),
   ]
-  return [{ phases, failed: null, counts: 'yes', key: '', severity: null, lead: null }]
-}
-
-/** Whether a member has pressed Go ahead, and it hasn't grown since. */
-function isWaived({ row, affected }: Item, figures: Figures | undefined, { decisions }: Old): boolean {
-  const governs = `go-ahead/${row.kind}/${row.ofReview ?? row.review}/${affected.slo?.id ?? affected.service ?? ''}`
-  const place = originOf(row, affected.slo).audience === 'public' ? affected.slo?.place : row.place
-  const press = decisions.find((each) => each.governs === governs && each.place === place)
-  if (!press) return false
-  const { mostMs, seenAt = 0 } = JSON.parse(press.details)
-  const most = figures ? mostMsOf(figures.phases) : Infinity
-  return mostMs === undefined || most === Infinity ? (row.listing.seenAt ?? row.changedAt) <= seenAt : most <= mostMs
+  const isRead = listing.seenAt !== undefined && ranges !== undefined
+  return [{ phases, failed: null, counts: 'yes', account: undefined, severity: null, lead: null, isRead }]
 }
 
 /** The least was nothing unless members had given the figures in a review. */
 function withDoubt({ row: { kind, toldBy, listing }, affected }: Item, { phases }: Figures): Figures['phases'] {
-  const isFirm =
-    (kind === 'review' || kind === 'counted') && toldBy !== 'both' && toldBy !== 'unknown' && !listing.stranger
-  return isFirm && !affected.isGuess
-    ? phases
-    : phases.map((phase) => ({ ...phase, share: { ...phase.share, isStated: false } }))
+  const hasKnownTeller = toldBy !== 'both' && toldBy !== 'unknown'
+  const isDoubted = listing.stranger !== undefined || listing.joined !== undefined || affected.isGuess
+  if ((kind === 'review' || kind === 'counted') && hasKnownTeller && !isDoubted) return phases
+  return phases.map((phase) => ({ ...phase, share: { ...phase.share, isStated: false } }))
+}
+
+/** The channel or the private thread that numbers it. */
+function placeFor({ row, affected: { slo } }: Item, { audience, toldBy }: Origin): string {
+  if (audience === 'public' && slo) return slo.place
+  return audience === 'thread' && toldBy !== 'guest' && row.thread !== '' ? row.thread : row.place
+}
+
+function noteAliases({ row, affected }: Item, { id }: Incident, { aliases }: Found): void {
+  const { about = row.listedAt, seenAt = about } = row.listing
+  for (const alias of [row.review, `${row.kind} ${seenAt}`]) aliases.set(`${affected.slo?.id ?? ''} ${alias}`, id)
+}
+
+function suggest(item: Item, figures: Figures, incident: Incident, found: Found, origin: Partial<Origin> = {}): void {
+  const { row, affected, expiresAt } = item
+  const { phases, failed, counts } = figures
+  noteAliases(item, incident, found)
+  found.suggestions.push({
+    ...{ workspace: incident.workspace, place: incident.place, incident: incident.id },
+    id: idFor(row.place, row.review, found.suggestions.length),
+    ...{ phases, failed, counts, expiresAt },
+    ...originOf(row, affected.slo),
+    ...origin,
+  })
 }
 
 function addIncident(item: Item, told: Told, old: Old, found: Found): Incident {
   const { row, affected, expiresAt } = item
   const { slo, service, objective } = affected
-  const origin = originOf(row, slo)
-  const isPrivate = origin.audience === 'thread' && origin.toldBy !== 'guest' && row.thread !== ''
-  const toldIn = isPrivate ? row.thread : row.place
-  const place = origin.audience === 'public' && slo ? slo.place : toldIn
-  const figures = { ...told, phases: withDoubt(item, told), counts: row.isCounted ? told.counts : 'excluded' } as const
+  const origin = originOf(row, slo, told.isRead)
+  const place = placeFor(item, origin)
+  const isTeamsExclusion = row.isCounted === 1 && isExcludedByTeam(row, slo, told.account, old)
+  const counts = row.isCounted && !isTeamsExclusion ? told.counts : 'excluded'
+  const figures = { ...told, phases: withDoubt(item, told), counts } as const
   const incident = {
     ...blankIncident({ workspace: row.workspace, place }, figures, row.listedAt),
     ...origin,
     id: idFor(row.place, row.review, found.incidents.length),
     review: reviewName(row.place, row.listing.gainedBy ?? row.ofReview ?? row.review),
     ...{ slo: slo?.id ?? null, service, objective, severity: told.severity, lead: told.lead },
-    ...{ isWaived: isWaived(item, told, old), expiresAt, remindAt: row.remindAt || null },
+    ...{ isWaived: isWaived(row, affected, told, old), expiresAt, remindAt: row.remindAt || null },
   }
+  noteAliases(item, incident, found)
   const isNumberedHere = row.number !== null && row.numberedIn === place
-  found.incidents.push({ incident, key: told.key, name: isNumberedHere ? `${place} U${row.number}` : '' })
+  found.incidents.push({ incident, account: told.account, name: isNumberedHere ? `${place} U${row.number}` : '' })
+  // The team's decision didn't reach the channel that told it, so that one's worst case still has it.
+  if (isTeamsExclusion && slo?.shared) suggest(item, told, incident, found, { audience: 'place' })
   return incident
 }
 
-function suggest({ row, affected }: Item, { phases, failed, counts }: Figures, incident: Incident, found: Found): void {
-  const id = idFor(row.place, row.review, found.suggestions.length)
-  const { workspace, place } = incident
-  found.suggestions.push({
-    workspace,
-    place,
-    id,
-    incident: incident.id,
-    phases,
-    failed,
-    counts,
-    ...originOf(row, affected.slo),
-  })
+const knownFor = ({ row, affected }: Item, { incidents }: Found): Known[] => knownOn(affected.slo?.id, row, incidents)
+
+/** Whether a known incident stands for these figures, so that they spent nothing. */
+function isSettled(item: Item, { account }: Told, found: Found): boolean {
+  const { row } = item
+  if (!row.isCounted) return false
+  if (!account) return isAccountedFor(row, knownFor(item, found))
+  return row.kind !== 'review' && row.kind !== 'sum' && isRepeat(row, account, knownFor(item, found))
 }
 
 function subjectOf({ listing }: OldOutage, part: UnloggedRow | undefined): OldListing['subject'] {
@@ -98,6 +114,16 @@ function subjectOf({ listing }: OldOutage, part: UnloggedRow | undefined): OldLi
   const { window } = listing.subject
   const target = part.target === null ? {} : { target: Number(part.target) }
   return { service: part.service, ...target, ...(window && { window }), ...(part.sloId && { sloId: part.sloId }) }
+}
+
+/** If people have told of more than it has, such as a relapse without times, that's a suggestion without a bound. */
+function addOutage(item: Item, told: Told, old: Old, found: Found): void {
+  if (isSettled(item, told, found)) return
+  const { isPartial, zone } = item.row.listing
+  const incident = addIncident(item, told, old, found)
+  if (!isPartial || mostMsOf(told.phases) === Infinity || incident.counts !== 'yes' || incident.isWaived) return
+  const phases = [unboundedPhase({ at: incident.startsAt, zone })]
+  suggest(item, { phases, failed: null, counts: 'yes' }, incident, found)
 }
 
 function convertReview(
@@ -115,14 +141,7 @@ function convertReview(
   if (row.kind === 'sum' && !hasLines && !listing.isReported && row.audience === 'channel') return
   const expiresAt = row.isLasting === 1 ? null : expiryOf(part?.at ?? row.changedAt, lines)
   const items = affectedBy(row, subjectOf(row, part), old).map((affected) => ({ row, affected, expiresAt }))
-  for (const item of items)
-    for (const figures of figuresOf(row, told)) {
-      const incident = addIncident(item, figures, old, found)
-      const isOpenEnded = listing.isPartial && told.length > 0 && mostMsOf(figures.phases) < Infinity
-      if (!isOpenEnded || incident.counts !== 'yes' || incident.isWaived) continue
-      const phases = [unboundedPhase({ at: incident.startsAt, zone: listing.zone })]
-      suggest(item, { phases, failed: null, counts: 'yes' }, incident, found)
-    }
+  for (const item of items) for (const figures of figuresOf(row, told)) addOutage(item, figures, old, found)
 }
 
 /** The incidents that a suggestion from this row could be seen with, for as long as the row was kept. */
@@ -130,51 +149,84 @@ const candidatesFor = ({ row, affected, expiresAt }: Item, { incidents }: Found)
   incidents.filter(({ incident }) => {
     if (incident.isRemoved || incident.slo !== (affected.slo?.id ?? null)) return false
     const isSeenAlike = incident.toldIn === row.place && incident.audience === originOf(row, affected.slo).audience
-    return incident.isLogged || (isSeenAlike && (incident.expiresAt ?? Infinity) >= (expiresAt ?? Infinity))
+    const isOpenToAll = incident.audience === 'public' && affected.slo?.shared === OPEN && row.audience !== 'thread'
+    return (
+      incident.isLogged || ((isSeenAlike || isOpenToAll) && (incident.expiresAt ?? Infinity) >= (expiresAt ?? Infinity))
+    )
   })
 
-function convertAmendment(item: Item, old: Old, found: Found): void {
+const hasKey = ({ account }: Converted, key: string | undefined): boolean =>
+  account !== undefined && figuresKey(account) === key
+
+function amendedBy(item: Item, found: Found): Converted | undefined {
   const { row } = item
-  const { of, replaces = [], about, reported, open } = row.listing
+  const { of, replaces = [], about } = row.listing
   const review = reviewName(row.place, row.ofReview ?? row.review)
-  // It only held while an incident had those figures.
-  if (of !== undefined && !found.incidents.some(({ key, incident }) => key === of && !incident.isRemoved)) return
   const candidates = candidatesFor(item, found)
-  const { incident } =
-    candidates.find(({ key }) => key === of) ??
-    candidates.find(({ incident: { startsAt } }) => replaces.includes(startsAt) || startsAt === about) ??
-    candidates.find((each) => each.incident.review === review) ??
-    {}
-  const isMoot = row.kind === 'held-cost' || (row.kind === 'doubt' && !incident?.isLogged)
-  if (isMoot && incident?.counts === 'excluded') return
+  return (
+    candidates.find((each) => hasKey(each, of)) ??
+    candidates.find(({ account }) => [...replaces, about ?? 0].includes(account?.phases[0].startsAt ?? -1)) ??
+    candidates.find(({ incident }) => incident.review === review)
+  )
+}
+
+/** Whether the outage that it was about has changed, has gone or was decided on, so that it no longer counted. */
+function isMoot(item: Item, told: Told, amended: Converted | undefined, found: Found): boolean {
+  const { row, affected } = item
+  const { of, replaces } = row.listing
+  const standing = found.incidents.filter(({ incident }) => !incident.isRemoved)
+  const { counts, isLogged } = amended?.incident ?? {}
+  if (counts === 'excluded' && (row.kind === 'held-cost' || (row.kind === 'doubt' && !isLogged))) return true
+  // Logging an outage was the press that a held cost waited for.
+  if (of !== undefined)
+    return !standing.some((each) => hasKey(each, of) && !(row.kind === 'held-cost' && each.incident.isLogged))
+  const isMade = row.kind === 'correction' && replaces && told.account?.phases[0].clocked && amended
+  if (isMade && told.account && hasKey(amended, figuresKey(told.account))) return true
+  const onSlo = standing.filter(({ incident }) => !affected.slo || [null, affected.slo.id].includes(incident.slo))
+  const outages = onSlo.flatMap(({ account }) => account ?? [])
+  return hasLostOutage(row, told.account, outages) || (!told.account && isAccountedFor(row, knownFor(item, found)))
+}
+
+function convertAmendment(item: Item, old: Old, found: Found): void {
+  const { row, affected } = item
+  const { reported, open } = row.listing
+  const amended = amendedBy(item, found)
   const all = figuresOf(row, reported)
   // A suggestion can neither add to its incident nor have a go-ahead.
   const addsUp = all.length > 1 || (open === 'part' && reported !== undefined)
-  for (const told of all)
-    if (incident && !addsUp && !isWaived(item, told, old)) suggest(item, told, incident, found)
+  for (const told of all.filter((each) => !isMoot(item, each, amended, found))) {
+    const origin = isExcludedByTeam(row, affected.slo, told.account, old) ? ({ audience: 'place' } as const) : {}
+    if (amended && !addsUp && !isWaived(row, affected, told, old)) suggest(item, told, amended.incident, found, origin)
     else addIncident(item, told, old, found)
+  }
 }
 
 /** Why it held deploys without being an outage, and for how long. Unread talk with a sign of trouble never lapsed. */
-function holdOf({ kind, review, listing }: OldOutage): readonly [Hold['reason'], Ms?] | undefined {
+function holdTerms({ kind, review, listing }: OldOutage): readonly [Hold['reason'], Ms?] | undefined {
   if (kind === 'unread') return listing.seenAt ? ['unread'] : ['unread', DAY_MS]
   if (kind === 'doubt' && review.startsWith('failing/')) return ['trouble', HOUR_MS]
   return kind === 'report' && !listing.reported ? ['trouble', DAY_MS] : undefined
 }
 
+function addHold(item: Item, [reason, lastsMs]: readonly [Hold['reason'], Ms?], old: Old, found: Found): void {
+  const { row, affected } = item
+  if (!row.isCounted || affected.service !== null || isWaived(row, affected, undefined, old)) return
+  if (row.kind !== 'doubt' && isAccountedFor(row, knownFor(item, found))) return
+  const hold = holdFor(row, affected.slo, { reason, lastsMs }, old)
+  found.holds.push(isExcludedByTeam(row, affected.slo, undefined, old) ? { ...hold, place: row.place } : hold)
+}
+
 function convertOther(row: OldOutage, affected: Affected, old: Old, found: Found): void {
   const item = { row, affected, expiresAt: row.isLasting === 1 ? null : row.listedAt + KEPT_MS }
-  const hold = holdOf(row)
-  if (hold) {
-    if (!row.isCounted || affected.service !== null || isWaived(item, undefined, old)) return
-    found.holds.push(...holdsFor(row, affected.slo ? [affected.slo] : usualSlos(old, row.place), ...hold))
-  } else if (row.kind === 'report' || row.kind === 'guess' || row.kind === 'counted') {
-    for (const told of figuresOf(row, row.listing.reported)) addIncident(item, told, old, found)
-  } else if (row.isCounted) convertAmendment(item, old, found)
+  const terms = holdTerms(row)
+  if (terms) addHold(item, terms, old, found)
+  else if (row.kind === 'report' || row.kind === 'guess' || row.kind === 'counted')
+    for (const told of figuresOf(row, row.listing.reported)) addOutage(item, told, old, found)
+  else if (row.isCounted) convertAmendment(item, old, found)
 }
 
 export function convertUnconfirmed(old: Old, logged: readonly Converted[]): Found {
-  const found: Found = { incidents: [...logged], suggestions: [], holds: [] }
+  const found: Found = { incidents: [...logged], suggestions: [], holds: [], aliases: new Map() }
   const nameOf = ({ place, review }: { place: string; review: string }): string => reviewName(place, review)
   const lines = Map.groupBy(
     old.lines.filter(({ incident }) => incident === null),
@@ -185,10 +237,11 @@ export function convertUnconfirmed(old: Old, logged: readonly Converted[]): Foun
   const { reviews = [], others = [] } = Object.groupBy(open, ({ kind }) =>
     kind === 'review' || kind === 'sum' ? 'reviews' : 'others',
   )
-  for (const row of reviews) {
-    const part = parts.get(nameOf(row))?.find(({ number }) => number === row.part)
-    convertReview(row, part, lines.get(nameOf(row)) ?? [], old, found)
-  }
+  const partOf = (row: OldOutage): UnloggedRow | undefined =>
+    parts.get(nameOf(row))?.find(({ number }) => number === row.part)
+  // One without figures may turn out to be any of the others.
+  for (const row of reviews.toSorted((a, b) => Number(!partOf(a)) - Number(!partOf(b))))
+    convertReview(row, partOf(row), lines.get(nameOf(row)) ?? [], old, found)
   for (const row of others)
     for (const part of row.listing.parts ?? [{}]) {
       const ofPart = { ...row, listing: { ...row.listing, ...part } }

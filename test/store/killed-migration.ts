@@ -1,0 +1,33 @@
+// A process that tests kill: it migrates a store, says so once it has run a statement that starts with given words, and then hangs.
+
+import { writeSync } from 'node:fs'
+import { Kysely } from 'kysely'
+import { ColumnNames } from '../../src/store/column-names.ts'
+import type { StoreConfig } from '../../src/store/config.ts'
+import { migrate } from '../../src/store/migrate.ts'
+import { postgresDialect } from '../../src/store/postgres.ts'
+import type { Tables } from '../../src/store/schema.ts'
+import { openSqlite, sqliteDialect } from '../../src/store/sqlite.ts'
+
+const [json = '', words = ''] = process.argv.slice(2)
+const config: StoreConfig = JSON.parse(json)
+
+/** With so small a cache, SQLite has to write pages before the commit, as it does for a large store. */
+function openSpilling(file: string) {
+  const database = openSqlite(file)
+  database.exec('pragma cache_size = 2')
+  return database
+}
+
+const db = new Kysely<Tables>({
+  dialect:
+    config.engine === 'sqlite' ? sqliteDialect(openSpilling(config.file)) : postgresDialect(config.url, () => {}),
+  plugins: [new ColumnNames()],
+  log({ query }) {
+    if (!query.sql.startsWith(words)) return
+    writeSync(1, 'halfway\n')
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0)
+  },
+})
+await migrate(db, config.engine, 'the store', { isNext: true })
+await db.destroy()
