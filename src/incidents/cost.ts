@@ -3,17 +3,23 @@
 import { z } from 'zod'
 import { aboutPart, aboutShare, countText, plural } from '../format/numbers.ts'
 import { uncapitalized } from '../format/text.ts'
-import { ceil, div, equal, floor, mul, type Ratio, sign, sub, sum, toNumber, ZERO } from '../math/rational.ts'
+import { ceil, div, equal, floor, most, mul, type Ratio, sign, sub, sum, toNumber, ZERO } from '../math/rational.ts'
 import { incidentsOn, inOrder, type Reader, suggestionsFor } from '../record/reader.ts'
 import { isExact, isRunning, sizeOf, startOf } from '../record/size.ts'
 import { accountOf, type Budget, computeBudget, incidentCosts, leftAfter, mayBeOn } from '../slos/budget.ts'
 import { shareOfBudget } from '../slos/budget-json.ts'
-import { leftText } from '../slos/budget-text.ts'
-import { spentBy } from '../slos/ledger.ts'
+import { goesByShare, leftText } from '../slos/budget-text.ts'
+import { asMeasured, spentBy } from '../slos/ledger.ts'
+import { measuredUntil, scrapedBy, sightOf, sightText } from '../slos/measured/cost.ts'
+import { hasExactTimes } from '../slos/measured/match.ts'
+import { BRIEF_WAIT_MS, loadSeries, type Problem, type Series } from '../slos/measured/series.ts'
+import { worstAdded } from '../slos/measured/spent.ts'
+import { coveredText } from '../slos/measured/text.ts'
 import { isCalendar, periodAt, targetAsRatio } from '../slos/objective.ts'
 import type { Incident, Suggestion } from '../store/record.ts'
 import type { Ms, SloRow } from '../store/schema.ts'
 import type { Period } from '../values/budget-period.ts'
+import { DAY_MS } from '../values/time.ts'
 import { isoText } from '../values/time-text.ts'
 import { objectiveOf } from './unsaved.ts'
 
@@ -42,6 +48,8 @@ export interface CostBasis {
   readonly others: readonly Incident[]
   readonly suggestions: readonly Suggestion[]
   readonly now: Ms
+  /** For a connected SLO, over `spanToRead`. */
+  readonly series?: Series | Problem | undefined
 }
 
 const firstStart = (incidents: readonly Incident[]): Ms => Math.min(...incidents.map(startOf))
@@ -111,25 +119,78 @@ function costIn(budget: Budget, incidents: readonly Incident[]): Cost {
   }
 }
 
+/** Its time's errors are only its own if its times are known, and Prometheus may not show it at all. */
+function measuredCostIn(budget: Budget, incidents: readonly Incident[]): Cost {
+  const { measured, now } = budget
+  const cost = costIn(budget, incidents)
+  if (!measured) return { ...cost, spent: ZERO, least: ZERO, most: undefined, isBalanceExact: false }
+  const own = incidents.filter(isCounted)
+  const { kind } = sightOf(own, measured, now)
+  const unseen = budget.unseen.filter(({ id }) => own.some((each) => each.id === id))
+  const added = worstAdded(unseen, { ...budget, measured, suggestions: [] })
+  const isUnknown = kind === 'untimed' && unseen.length === 0
+  const all = budget.incidents.filter(isCounted).map((each) => asMeasured(each, budget))
+  return {
+    ...cost,
+    least: kind === 'unscraped' ? ZERO : cost.least,
+    most: isUnknown || !added ? undefined : cost.most && most(cost.most, added),
+    spentAtStart: measuredUntil(firstStart(incidents), 'start', all, { ...budget, measured }),
+    spentAtEnd: measuredUntil(lastEnd(incidents, now), 'end', all, { ...budget, measured }),
+    isBalanceExact: cost.isBalanceExact && budget.unseen.length === 0,
+  }
+}
+
+/** An outage's burn may lie this far outside the times that people gave. */
+const MARGIN_MS = DAY_MS
+
+function spanToRead(slo: SloRow, incidents: readonly Incident[], now: Ms): Period {
+  const windows = windowsOf(slo, incidents, now)
+  const to = Math.min(now, (windows.at(-1)?.to ?? now) + MARGIN_MS)
+  return { from: (windows[0]?.from ?? now) - MARGIN_MS, to, kind: 'rolling', text: 'around that time' }
+}
+
+/** A vague outage first gets the times of its burn, since its window ends with that. */
+function measuredCosts({ slo, incidents, suggestions, now, series }: CostBasis, all: readonly Incident[]): Cost[] {
+  const around = computeBudget({
+    slo,
+    period: spanToRead(slo, incidents, now),
+    incidents: all,
+    suggestions,
+    now,
+    series,
+  })
+  const { measured } = around
+  const own = incidents.map((each) => asMeasured(each, around))
+  const known = measured ? { indicator: measured.indicator, steps: measured.steps, matched: measured.matched } : series
+  return windowsOf(slo, own, now).map((window) => {
+    const later = measured && window.kind === 'rolling' ? Math.min(now, scrapedBy(window.to, measured)) - window.to : 0
+    const period = { ...window, from: window.from + later, to: window.to + later }
+    const basis = { slo, period, incidents: all, suggestions, now, series: known, withTimeToCome: true }
+    return measuredCostIn(computeBudget(basis), own)
+  })
+}
+
 /** One cost for each window, the earliest first. Pure. */
-export function computeCosts({ slo, incidents, others, suggestions, now }: CostBasis): Cost[] {
+export function computeCosts(basis: CostBasis): Cost[] {
+  const { slo, incidents, others, suggestions, now } = basis
   const ids = new Set(incidents.map(({ id }) => id))
   const all = inOrder([...others.filter((each) => !ids.has(each.id) && mayBeOn(each, slo)), ...incidents])
+  if (slo.indicator) return measuredCosts(basis, all)
   return windowsOf(slo, incidents, now).map((period) =>
     costIn(computeBudget({ slo, period, incidents: all, suggestions, now }), incidents),
   )
 }
 
 /**
- * One cost for each review, SLO and window, in a fixed number of queries. An incident has none if it has no target, or if its SLO goes by
- * Prometheus.
+ * One cost for each review, SLO and window, in a fixed number of queries. An incident has none if it has no target. If Prometheus
+ * gives no figures, its budget has a `problem` and its cost no bound.
  */
 export async function loadCosts(incidents: readonly Incident[], reader: Reader): Promise<Cost[]> {
   const { now } = reader
   const byService = Map.groupBy(incidents, ({ review, slo, service }) => JSON.stringify([review, slo ?? service]))
   const groups = [...byService.values()].flatMap((own) => {
     const slo = objectiveOf(own[0] as Incident, reader)
-    return slo && !slo.indicator ? { slo, incidents: own } : []
+    return slo ? { slo, incidents: own } : []
   })
   const saved = groups.filter(({ slo }) => slo.id !== '')
   const windows = saved.flatMap((group) => windowsOf(group.slo, group.incidents, now))
@@ -137,7 +198,12 @@ export async function loadCosts(incidents: readonly Incident[], reader: Reader):
   const slos = [...new Set(saved.map(({ slo }) => slo))]
   const others = slos.length > 0 ? await incidentsOn(reader, slos, from, to) : []
   const suggestions = await suggestionsFor(reader, [...others, ...incidents])
-  return groups.flatMap((group) => computeCosts({ ...group, others: group.slo.id ? others : [], suggestions, now }))
+  const series = await Promise.all(
+    groups.map(({ slo, incidents: own }) => loadSeries(slo, spanToRead(slo, own, now), reader, BRIEF_WAIT_MS)),
+  )
+  return groups.flatMap((group, at) =>
+    computeCosts({ ...group, others: group.slo.id ? others : [], suggestions, now, series: series[at] }),
+  )
 }
 
 export const costFields = z.strictObject({
@@ -198,15 +264,19 @@ export function costJson(cost: Cost): CostJson {
 }
 
 /** Such as "42% of the budget (18 of 43 minutes)". A calendar window is named. */
-export function partText({ allowed, traffic, period }: Budget, seconds: Ratio): string {
+export function partText(budget: Budget, seconds: Ratio): string {
+  const { allowed, traffic, period } = budget
+  const which = `${period.kind === 'calendar' ? ` ${period.text}` : ''}${coveredText(budget)}`
+  if (goesByShare(budget)) return `${aboutShare(div(seconds, allowed))} of the budget${which}`
   const amounts = traffic
     ? `${countText(ceil(mul(seconds, traffic)))} of ${plural(floor(mul(allowed, traffic)), 'event')}`
     : aboutPart(seconds, allowed)
   if (sign(allowed) === 0) return amounts
-  return `${aboutShare(div(seconds, allowed))} of the budget${period.kind === 'calendar' ? ` ${period.text}` : ''} (${amounts})`
+  return `${aboutShare(div(seconds, allowed))} of the budget${which} (${amounts})`
 }
 
 function rangeText({ budget, least, most }: Cost): string {
+  if (budget.problem) return `I can't tell what it cost. ${budget.problem}`
   const hasLeast = sign(least) > 0
   if (!most) return hasLeast ? `It took at least ${partText(budget, least)}.` : "I can't tell yet what it cost."
   if (!hasLeast) return `It took at most ${partText(budget, most)}.`
@@ -228,13 +298,20 @@ function sizeText(cost: Cost): string {
   if (!most || !equal(least, most)) return rangeText(cost)
   const part = `${isEstimated(cost) ? 'an estimated ' : ''}${partText(budget, most)}`
   if (counted.some(isRunning)) return `So far it has taken ${part}${balanceText(cost)}.`
-  const isCovered = sign(most) === 0 && sign(spentUntil(budget.period.to, counted, budget)) > 0
+  const isCovered = !budget.measured && sign(most) === 0 && sign(spentUntil(budget.period.to, counted, budget)) > 0
   if (isCovered) return `It took no more of the budget, because another outage already counts that time.`
   return `It took ${part}${balanceText(cost)}.`
+}
+
+/** Says whose figures a cost on a connected SLO has, with a space before it. */
+function sourceText({ budget: { measured, now }, incidents }: Cost): string {
+  const counted = incidents.filter(isCounted)
+  if (!measured || counted.length === 0) return ''
+  return ` ${sightText(sightOf(counted, measured, now), measured, { isExact: counted.every(hasExactTimes) })}`
 }
 
 /** Such as "It took 42% of the budget (18 of 43 minutes), with 25 minutes left after it." A range is worded as a range. */
 export function costText(cost: Cost): string {
   const isDisputed = cost.budget.suggestions.some(({ incident }) => cost.incidents.some(({ id }) => id === incident))
-  return `${sizeText(cost)}${isDisputed ? ' Other figures have been suggested for it, so that may change.' : ''}`
+  return `${sizeText(cost)}${sourceText(cost)}${isDisputed ? ' Other figures have been suggested for it, so that may change.' : ''}`
 }

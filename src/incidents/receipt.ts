@@ -15,7 +15,7 @@ import { findIncidents, isLineFromHere, openReader, type Reader, seesIncident, s
 import { editsOf, receipt, type Turn } from '../record/receipt.ts'
 import { isRunning, mayOverlap } from '../record/size.ts'
 import { actOf } from '../record/writes.ts'
-import { type Budget, loadBudget, mayTouch } from '../slos/budget.ts'
+import { type Budget, mayTouch, tryBudget } from '../slos/budget.ts'
 import { balanceFields, balanceJson, budgetJson } from '../slos/budget-json.ts'
 import { balanceSpans } from '../slos/budget-text.ts'
 import { promiseText } from '../slos/definition.ts'
@@ -23,6 +23,7 @@ import { EXAMPLE_POLICY, ownText } from '../slos/policy-words.ts'
 import { leavesEnough } from '../slos/verdict.ts'
 import type { Edit, Incident } from '../store/record.ts'
 import { nameAtHome } from '../values/slo-names.ts'
+import { costText, loadCosts } from './cost.ts'
 import { refOf } from './find.ts'
 import { loadBudgetOf } from './unsaved.ts'
 
@@ -127,6 +128,14 @@ async function closedGateText(edit: IncidentEdit, budget: Budget, reader: Reader
   return `\nThat leaves too little budget for a deploy. ${ownText(policy) ?? (policy.minimum === null ? EXAMPLE_POLICY : '')}`.trimEnd()
 }
 
+/** On a connected SLO, an incident's own figures don't tell what it cost. It has a space before it. */
+async function measuredCostText(incident: Incident, { measured }: Budget, reader: Reader): Promise<string> {
+  if (!measured || incident.isRemoved || incident.counts !== 'yes') return ''
+  return (await loadCosts([incident], reader))
+    .map((cost) => ` ${costText({ ...cost, isBalanceExact: false })}`)
+    .join('')
+}
+
 interface Part {
   readonly edits: readonly IncidentEdit[]
   readonly budget: Budget | undefined
@@ -146,7 +155,8 @@ async function partSpans(part: Part, change: Change, reader: Reader): Promise<re
   const headline = headlineOf(part, change, reader, (each) => incidentName(each, reader))
   if (!budget) return spans(headline, !last.after.isRemoved && " I have no target for it, so I can't say what it cost.")
   const remarks = remarksOn(last.after, budget).map((remark) => ` ${remark}`)
-  return spans(`${headline}\n`, ...balanceSpans(budget), ...remarks, await closedGateText(last, budget, reader))
+  const cost = await measuredCostText(last.after, budget, reader)
+  return spans(`${headline}${cost}\n`, ...balanceSpans(budget), ...remarks, await closedGateText(last, budget, reader))
 }
 
 /** Tells an SLO's channel of a change from elsewhere, with the budget as that channel sees it, and without a decision's reason. */
@@ -166,7 +176,7 @@ async function noticeFor(part: Part, change: Change, turn: Turn): Promise<NonNul
   )
   const isOnlyItsOwn = change.edits.every((edit) => edit.kind === 'review' || part.edits.includes(edit as IncidentEdit))
   const blocks = [
-    text(`From another channel: ${headline}\n`, ...balanceSpans(await loadBudget(home, slo))),
+    text(`From another channel: ${headline}\n`, ...balanceSpans(await tryBudget(home, slo))),
     ...buttons([isOnlyItsOwn && turn.context.button('Undo', undoCall(change))]),
   ]
   return [{ place: slo.place, blocks }]
@@ -192,7 +202,7 @@ async function answerFor(change: Change, { edits, budget }: Part, reader: Reader
   const services = new Set(left.map((each) => serviceOf(each, reader)))
   const only =
     services.size > 1 ? undefined : left[0] && !services.has(name) ? await loadBudgetOf(left[0], reader) : budget
-  if (only) return budgetJson(only, 'seen')
+  if (only && !only.problem) return budgetJson(only, 'seen')
   const incidents = left.map((each) => incidentJson(each, serviceOf(each, reader), reader.now))
   return Object.assign({ type: 'timeline' as const }, { incidents, lines: [] })
 }

@@ -1,7 +1,7 @@
 // Gives an incident its budget, whether that's of a saved SLO or of a target that only its review has.
 
 import { findIncidents, type Reader, sloOf, suggestionsFor } from '../record/reader.ts'
-import { type Budget, computeBudget, loadBudget } from '../slos/budget.ts'
+import { type Budget, computeBudget, loadBudget, tryBudget } from '../slos/budget.ts'
 import { periodAt } from '../slos/objective.ts'
 import type { Incident } from '../store/record.ts'
 import { FIRST_REVISION } from '../store/revisions.ts'
@@ -28,10 +28,10 @@ export function objectiveOf(incident: Incident, reader: Reader): SloRow | undefi
   }
 }
 
-/** The budget that an incident counts against, today unless a period is given. Undefined if it has no target. */
+/** The budget that an incident counts against, today unless a period is given. Undefined if it has no target. Today's may have a `problem`. */
 export async function loadBudgetOf(incident: Incident, reader: Reader, period?: Period): Promise<Budget | undefined> {
   const slo = objectiveOf(incident, reader)
-  if (slo?.id !== '') return slo && loadBudget(reader, slo, period)
+  if (slo?.id !== '') return slo && (period ? loadBudget(reader, slo, period) : tryBudget(reader, slo))
   const incidents = await findIncidents(reader, { review: incident.review, slo: null, service: incident.service })
   const suggestions = await suggestionsFor(reader, incidents)
   return computeBudget({

@@ -31,7 +31,7 @@ interface GivenBack {
 
 function costOf(incident: Incident | null | undefined, taken: 'least' | 'seen', budget: Budget): Ratio {
   if (!incident || incident.isRemoved || incident.counts !== 'yes' || incident.slo !== budget.slo.id) return ZERO
-  return spentBy([accountOf(incident, taken, budget.now)], budget)
+  return spentBy([accountOf(incident, taken, budget.now)], { ...budget, measured: undefined })
 }
 
 /** The first late change of each incident that lowered its cost, if that's still lower. Exclusions are listed apart. */

@@ -5,6 +5,7 @@ import { type Reader, suggestionsFor } from '../record/reader.ts'
 import { type Budget, computeBudget, mayBeOn } from '../slos/budget.ts'
 import { shareOfBudget } from '../slos/budget-json.ts'
 import { keepsZone } from '../slos/hours/change.ts'
+import { loadSeries } from '../slos/measured/series.ts'
 import { windowDays } from '../slos/objective.ts'
 import type { Suggestion } from '../store/record.ts'
 import type { Ms, SloRow } from '../store/schema.ts'
@@ -17,6 +18,7 @@ import { type Decisions, decisionsOn } from './decisions.ts'
 import { figuresIn, type PeriodFigures } from './figures.ts'
 import { lacks } from './filter.ts'
 import { logQueries } from './log-queries.ts'
+import { loadMeasurements, type Measurements } from './measured-rows.ts'
 import { loadOpenActions, type OpenActions } from './open-actions.ts'
 import { type Recurring, recurringCauses } from './recurring.ts'
 import { mayBeMissed, type Result, rankOf, resultOf } from './result.ts'
@@ -56,6 +58,7 @@ export interface Report {
   readonly months: readonly PeriodFigures[]
   readonly recurring: readonly Recurring[]
   readonly actions: OpenActions
+  readonly measurements: Measurements
   readonly unreviewed: readonly Listed[]
   /** Something in the period may tell of an outage, and wasn't read. */
   readonly hasHold: boolean
@@ -79,13 +82,25 @@ const LONGEST_MONTH_DAYS = 31
 /** An SLO's month begins at midnight in its own zone, which is less than this from the report's. */
 const ZONES_APART = 2 * DAY_MS
 
-function budgetsOf(slo: SloRow, request: ReportRequest, rows: readonly Listed[], all: readonly Suggestion[], now: Ms) {
+async function budgetsOf(
+  slo: SloRow,
+  request: ReportRequest,
+  rows: readonly Listed[],
+  all: readonly Suggestion[],
+  reader: Reader,
+) {
+  const { now } = reader
   const zone = keepsZone(slo) ? slo.zone : request.zone
   const middle = periodAround(request.at, request.unit, request.zone).from + 10 * DAY_MS
   const period = periodAround(middle, request.unit, zone)
   const incidents = rows.flatMap(({ incident }) => (mayBeOn(incident, slo) ? incident : []))
-  const budgetIn = (each: Period): Budget => computeBudget({ slo, period: each, incidents, suggestions: all, now })
-  const hasMonths = request.unit !== 'month' && incidents.length > 0 && windowDays(slo.window) <= LONGEST_MONTH_DAYS
+  const series = await loadSeries(slo, period, reader)
+  const budgetIn = (each: Period): Budget =>
+    computeBudget({ slo, period: each, incidents, suggestions: all, now, series })
+  const hasMonths =
+    request.unit !== 'month' &&
+    (incidents.length > 0 || series !== undefined) &&
+    windowDays(slo.window) <= LONGEST_MONTH_DAYS
   return { budget: budgetIn(period), months: hasMonths ? monthsIn(period, zone, now).map(budgetIn) : [] }
 }
 
@@ -109,17 +124,18 @@ export async function gatherReport(request: ReportRequest, reader: Reader): Prom
   const period = periodAround(request.at, unit, zone)
   const earlier = periodBefore(period, zone)
   const places = [...new Set(slos.map(({ place }) => place))]
-  const [loaded, entries, actions, holds] = await Promise.all([
+  const [loaded, entries, actions, holds, measurements] = await Promise.all([
     loadListed(reader, slos, { from: earlier.from, to: period.to + ZONES_APART }),
     reader.store.use(logQueries).revisions(workspace, places, period.from - ZONES_APART),
     loadOpenActions(reader, slos, { withOwn: !request.isNamed }),
     queries.holds(workspace, now),
+    loadMeasurements(slos, period, reader),
   ])
   const incidents = loaded.map(({ incident }) => incident)
   const suggestions = await suggestionsFor(reader, incidents)
-  const standings = slos.map((slo) => {
-    const { budget, months } = budgetsOf(slo, request, loaded, suggestions, now)
-    const own = entries.filter(({ place, at }) => place === slo.place && at >= budget.period.from)
+  const budgets = await Promise.all(slos.map((slo) => budgetsOf(slo, request, loaded, suggestions, reader)))
+  const standings = budgets.map(({ budget, months }) => {
+    const own = entries.filter(({ place, at }) => place === budget.slo.place && at >= budget.period.from)
     return standingOf(budget, months, (each) => decisionsOn(each, own, reader))
   })
   const [figures, before] = [figuresIn(loaded, period, now), figuresIn(loaded, earlier, now)]
@@ -134,6 +150,7 @@ export async function gatherReport(request: ReportRequest, reader: Reader): Prom
     months: months.map((month) => figuresIn(loaded, month, now)),
     recurring: await recurringCauses(figures.outages, before.outages, request.library),
     actions,
+    measurements,
     unreviewed: figures.outages.flatMap(([row]) => (lacks(row, 'review') ? row : [])),
     hasHold: holds.some(
       (hold) =>

@@ -5,7 +5,7 @@ import { sloCall } from '../core/call.ts'
 import type { Context } from '../core/context.ts'
 import { note } from '../core/parts.ts'
 import { withoutButtons } from '../core/replies/layout.ts'
-import { type Block, buttons, compact, divider, type Reply, type Row, rows, spans } from '../core/reply.ts'
+import { type Block, buttons, compact, divider, list, type Reply, type Row, rows, spans, text } from '../core/reply.ts'
 import { subcommand } from '../core/subcommand.ts'
 import { countText } from '../format/numbers.ts'
 import { refOf } from '../incidents/find.ts'
@@ -20,6 +20,7 @@ import { figuresIn, figuresJson, trendJson } from './figures.ts'
 import { filterText } from './filter.ts'
 import { LIST_OPTIONS, type Listing, loadListing } from './listing.ts'
 import { limitsText, summaryBlock } from './listing-text.ts'
+import { burnCountText, burnLines } from './measured-rows.ts'
 import { budgetShares, costsIn, isLogged, type Listed, textsOf } from './rows.ts'
 import { figuresAnswer, trendAnswer } from './spread.ts'
 
@@ -59,7 +60,7 @@ function filterJson({ filter, all, figures }: Listing, { now }: Reader): NonNull
 
 function loggedJson(listing: Listing, { now, clock }: Reader): ListJson['incidents'] {
   const costOf = costsIn(listing.all, listing.figures.period, now)
-  const shareOf = budgetShares(listing.all, now)
+  const shareOf = budgetShares(listing.all, listing.measurements, now)
   const windows = new Map(listing.slos.map((slo) => [slo.id, periodAt(slo, clock.now)]))
   const latest = listing.rows.filter(isLogged).slice(-MOST_LISTED)
   return latest.map((row) => {
@@ -68,7 +69,7 @@ function loggedJson(listing: Listing, { now, clock }: Reader): ListJson['inciden
     const spentRatio = shareOf(row)
     return {
       ...incidentJson(row.incident, row.name, now),
-      spentSeconds: toNumber(costOf(row)),
+      spentSeconds: listing.measurements.costOf(row.incident)?.seconds ?? toNumber(costOf(row)),
       ...(leaves !== undefined && { leaves: isoText(leaves) }),
       ...(spentRatio !== undefined && { spentRatio }),
     }
@@ -108,6 +109,12 @@ function rowBlocks(listing: Listing, reader: Reader<Context>): Block[] {
   return [divider, rows(compact([earlier > 0 && { text: spans(`${countText(earlier)} earlier`) }, ...shown]))]
 }
 
+/** A burn has nothing that a filter could go by. */
+function burnBlocks({ measurements, filter }: Listing, { clock }: Reader): Block[] {
+  const lines = filterText(filter) ? [] : burnLines(measurements, clock)
+  return lines.length > 0 ? [text(burnCountText(measurements)), list(lines.map((line) => spans(line)))] : []
+}
+
 const PERIODS = { 'This month': 'this month', 'Last 30 days': '30d', 'This year': 'this year' }
 
 export const incidents = subcommand({
@@ -122,7 +129,12 @@ export const incidents = subcommand({
       .filter(([, period]) => period !== listing.periodName)
       .map(([label, period]) => context.button(label, sloCall('incidents', { ...raw, period })))
     return {
-      blocks: [summaryBlock(args, listing, reader), ...rowBlocks(listing, reader), ...buttons(otherPeriods)],
+      blocks: [
+        summaryBlock(args, listing, reader),
+        ...rowBlocks(listing, reader),
+        ...burnBlocks(listing, reader),
+        ...buttons(otherPeriods),
+      ],
       parts: compact([note(limitsText(listing, reader))]),
       answer: listJson(listing, reader),
       thread: { listed: listing.rows.slice(-MOST_SHOWN).map(({ incident }) => ({ incident: refOf(incident) })) },

@@ -88,13 +88,14 @@ export function summaryBlock({ figure: asked, name }: ListArgs, listing: Listing
 }
 
 /** What the figures leave out, for the small print. */
-export function limitsText({ slos, filter, all, rows, figures }: Listing, reader: Reader): string {
+export function limitsText({ slos, filter, all, rows, figures, measurements }: Listing, reader: Reader): string {
   const vague = unconfirmedIn(rows).filter(({ incident }) => !incident.phases.every(isExact))
   const hidden = [...new Set(all.flatMap(({ isHidden, name }) => (isHidden && name ? name : [])))]
   const needsReviews = Boolean(filter.about ?? filter.missing) && hidden.length > 0
   return compact([
     slos.some(({ indicator }) => indicator) &&
       'These totals are of logged outages. The budget counts all that Prometheus measured.',
+    measurements.limits,
     figures.outages.some((outage) => outage.length > 1) && 'An incident that hit several services counts once.',
     vague.length > 0 &&
       rows.length > 1 &&

@@ -16,6 +16,7 @@ import { findName, nameKey } from '../values/slo-names.ts'
 import { figure, type Standout } from './asked-figure.ts'
 import { figuresIn, lengthSeen, type PeriodFigures } from './figures.ts'
 import { FILTERS, type Filter, passes } from './filter.ts'
+import { loadMeasurements, type Measurements } from './measured-rows.ts'
 import { budgetShares, inPeriod, isCounted, type Listed, loadListed } from './rows.ts'
 import { type Scope, slosIn } from './scope.ts'
 
@@ -44,6 +45,7 @@ export interface Listing {
   readonly rows: readonly Listed[]
   readonly figures: PeriodFigures
   readonly before: PeriodFigures | undefined
+  readonly measurements: Measurements
 }
 
 /** None for a channel or a service without an SLO, which may still have outages. */
@@ -95,15 +97,16 @@ export async function loadListing(args: ListArgs, reader: Reader<Context>): Prom
     rows: inPeriod(passing, period, now),
     figures: figuresIn(passing, period, now),
     before: earlier && figuresIn(passing, earlier, now),
+    measurements: await loadMeasurements(slos, period, reader),
   }
 }
 
 /** An outage whose size is a range has its place in time, but no rank. */
-export function standoutOf(standout: Standout, { rows, all }: Listing, now: Ms): Listed | undefined {
+export function standoutOf(standout: Standout, { rows, all, measurements }: Listing, now: Ms): Listed | undefined {
   const counted = rows.filter(isCounted)
   if (standout === 'latest') return counted.at(-1)
   if (standout === 'earliest') return counted[0]
-  const shareOf = budgetShares(all, now)
+  const shareOf = budgetShares(all, measurements, now)
   const sizeOf = (row: Listed): number => (standout === 'worst' ? (shareOf(row) ?? 0) : lengthSeen(row, now))
   const ranked = counted
     .filter(({ incident }) => incident.phases.every(isExact))

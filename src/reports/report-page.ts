@@ -2,19 +2,20 @@
 
 import { markdownReply } from '../core/replies/markdown.ts'
 import { type Block, bold, compact, heading, list, spans, text } from '../core/reply.ts'
-import { countText, plural } from '../format/numbers.ts'
+import { countText, percentText, plural } from '../format/numbers.ts'
 import { type Ratio, sign, toNumber } from '../math/rational.ts'
 import { figuresText, incidentName, lengthText } from '../record/describe.ts'
 import type { Reader } from '../record/reader.ts'
 import { isExact } from '../record/size.ts'
 import type { Budget } from '../slos/budget.ts'
 import { MOST_LISTED } from '../slos/budget-json.ts'
-import { amountText } from '../slos/budget-text.ts'
+import { amountText, goesByShare } from '../slos/budget-text.ts'
 import { rangeText, uptimeText } from '../slos/figures.ts'
 import { limitText } from '../slos/hours/text.ts'
 import type { Outage } from './figures.ts'
 import { comparedText } from './figures-text.ts'
 import type { Report } from './gather.ts'
+import { burnLines } from './measured-rows.ts'
 import { headline, incidentsSummary, limitsText, recurringText, reportName, resultText } from './report-text.ts'
 import { costsIn, isLogged, type Listed, textsOf } from './rows.ts'
 import { TIMES } from './spread.ts'
@@ -44,7 +45,7 @@ export function severityCounts(outages: readonly Outage[]): { severity: string |
 
 /** Times are all in minutes, so that the rows can be compared. */
 const cellText = (budget: Budget, amount: Ratio): string =>
-  budget.traffic
+  budget.traffic || goesByShare(budget)
     ? amountText(budget, amount)
     : `${(toNumber(amount) / 60).toLocaleString('en-US', { maximumFractionDigits: 2 })} min`
 
@@ -63,7 +64,7 @@ function budgetTable({ standings }: Report): Block[] {
   return [...table('Error budgets', ['Service', 'Result', 'Uptime', 'Target', 'Used', 'Allowed'], rows), ...star]
 }
 
-function incidentTable({ rows, standings }: Report, reader: Reader): Block[] {
+function incidentTable({ rows, standings, measurements }: Report, reader: Reader): Block[] {
   const bySlo = Map.groupBy(rows, ({ slo }) => slo?.id)
   const ledgers = new Map(
     standings.map(({ budget }) => {
@@ -73,6 +74,8 @@ function incidentTable({ rows, standings }: Report, reader: Reader): Block[] {
   )
   function costText(row: Listed): string {
     const ledger = ledgers.get(row.slo?.id ?? '')
+    const measured = measurements.costOf(row.incident)
+    if (measured) return measured.share === 0 ? 'nothing' : `${percentText(measured.share)} of the budget`
     if (!ledger || row.slo?.indicator || !row.incident.phases.every(isExact)) return 'unknown'
     const cost = ledger.costOf(row)
     return sign(cost) === 0 ? 'nothing' : amountText(ledger.budget, cost)
@@ -117,6 +120,7 @@ export function reportPage(report: Report, reader: Reader): string {
     ...budgetTable(report),
     ...section('Decisions and uncounted time', decisions),
     ...incidentTable(report, reader),
+    ...section('Burns without an outage', burnLines(report.measurements, reader.clock)),
     ...section('Times to repair and detect', times),
     ...section('By severity', counts.some(({ severity }) => severity) ? severities : []),
     ...monthTable(report),

@@ -9,10 +9,12 @@ import { lengthText } from '../record/describe.ts'
 import type { Reader } from '../record/reader.ts'
 import type { Budget } from '../slos/budget.ts'
 import { amountText, isSettled } from '../slos/budget-text.ts'
+import { caveatsText, coverageText } from '../slos/measured/text.ts'
 import { savedAt } from '../slos/objective.ts'
 import { DAY_MS } from '../values/time.ts'
 import { countAndDowntimeText, incidentsText } from './figures-text.ts'
 import type { Report, Standing } from './gather.ts'
+import { burnCountText } from './measured-rows.ts'
 import type { Recurring } from './recurring.ts'
 import { LABELS, resultOf } from './result.ts'
 import { isCounted, isLogged } from './rows.ts'
@@ -94,15 +96,28 @@ export function followUpText({ actions, unreviewed }: Report): string {
   ]).join(' ')
 }
 
+/** How much of the period a connected SLO's result covers, or why it has none. */
+function measuredText(budget: Budget, { clock }: Reader): string {
+  const { slo, measured, problem } = budget
+  if (problem) return `I have no result for ${slo.name}. ${problem}`
+  if (!measured) return ''
+  return compact([`${slo.name} goes by Prometheus, with ${coverageText(measured)}.`, caveatsText(budget, clock)]).join(
+    ' ',
+  )
+}
+
 /** What the report can't know of. */
-export function limitsText({ request: { slos }, hasHold, figures: { period } }: Report, reader: Reader): string {
-  const young = slos.filter((slo) => savedAt(slo) >= period.from + DAY_MS && savedAt(slo) < period.to)
-  const measured = slos.flatMap(({ indicator, name }) => (indicator ? name : []))
+export function limitsText(
+  { request: { slos }, standings, measurements, hasHold, figures: { period } }: Report,
+  reader: Reader,
+): string {
+  const young = slos.filter((slo) => !slo.indicator && savedAt(slo) >= period.from + DAY_MS && savedAt(slo) < period.to)
   return compact([
     hasHold && "There may be an outage that I don't know of. /slo deploy says why.",
     young.length > 0 &&
       `The record of ${namesText(young.map(({ name }) => name))} began during this period, so earlier outages may be missing.`,
-    measured.length > 0 && `I can't ask Prometheus yet, so I have no result for ${namesText(measured)}.`,
+    ...standings.map(({ budget }) => measuredText(budget, reader)),
+    burnCountText(measurements),
     unseenText(slos, reader),
   ]).join(' ')
 }

@@ -12,7 +12,7 @@ import { subcommand } from '../core/subcommand.ts'
 import { TEAMS } from '../incidents/options.ts'
 import { toNumber } from '../math/rational.ts'
 import { openReader, type Reader, withSharedReviews } from '../record/reader.ts'
-import { balanceFields, balanceJson } from '../slos/budget-json.ts'
+import { balanceFields, balanceJson, sourceJson } from '../slos/budget-json.ts'
 import { correctedNameText } from '../slos/choose.ts'
 import { targetAsRatio } from '../slos/objective.ts'
 import { period as periodKind, sloName } from '../slos/options.ts'
@@ -71,7 +71,12 @@ function standingJson({ budget, result, badMonths }: Standing): ReportJson['slos
       source: 'prometheus',
     }
   const isMet = [budget, ...badMonths].every((each) => !isOver(each, each.spent.logged))
-  return { ...named, ...balanceJson(budget), met: result === 'untracked' ? null : isMet, source: 'ledger' }
+  return {
+    ...named,
+    ...balanceJson(budget),
+    met: result === 'untracked' ? null : isMet,
+    source: sourceJson(budget).source,
+  }
 }
 
 function reportJson(report: Report, markdown: string): ReportJson {

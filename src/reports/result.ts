@@ -1,7 +1,7 @@
 // Says whether an SLO met its target in a period. It's all pure, and no deploy's verdict goes by it.
 
 import { abs, compare, mul, type Ratio, ratio, sign } from '../math/rational.ts'
-import { type Budget, isUntracked, leftAfter } from '../slos/budget.ts'
+import { type Budget, isUntracked, leftAfter, overWholePeriod } from '../slos/budget.ts'
 import type { Incident } from '../store/record.ts'
 
 /** The worst comes first. */
@@ -29,11 +29,17 @@ const TOO_CLOSE = ratio(1, 4)
 const hasEnded = ({ phases }: Incident): boolean =>
   phases.every((phase) => phase.kind === 'untimed' || (phase.end.isStated && !phase.isRunning))
 
+/** A measured budget only covers the time that has passed, so the rest of a running period may still make up for it. */
+function isOnlyOverAtItsPace(budget: Budget): boolean {
+  const whole = overWholePeriod(budget)
+  return !isOver(whole, whole.spent.certain)
+}
+
 export function resultOf(budget: Budget): Result {
-  const { slo, spent, allowed, suggestions, unconfirmed } = budget
-  if (slo.indicator) return 'unmeasured'
+  const { problem, spent, allowed, suggestions, unconfirmed } = budget
+  if (problem) return 'unmeasured'
   if (isUntracked(budget)) return 'untracked'
-  if (isOver(budget, spent.certain)) return 'missed'
+  if (isOver(budget, spent.certain)) return isOnlyOverAtItsPace(budget) ? 'probably-missed' : 'missed'
   if (spent.most && !isOver(budget, spent.most)) return 'met'
   // The estimate covers neither suggestions nor an outage that may be another SLO's.
   if (!spent.estimate || suggestions.length > 0 || unconfirmed.some((each) => each.slo === null)) return 'open'

@@ -19,6 +19,7 @@ import type { LineKind } from '../store/line-groups.ts'
 import type { Incident, Line, Review } from '../store/record.ts'
 import type { Ms, SloRow } from '../store/schema.ts'
 import type { Period } from '../values/budget-period.ts'
+import type { Measurements } from './measured-rows.ts'
 
 export interface Listed {
   readonly incident: Incident
@@ -98,12 +99,16 @@ export function costsIn(rows: readonly Listed[], period: Period, now: Ms): (row:
 }
 
 /** What all of each row cost, as a share of the budget at its end. Undefined if there's no such budget. */
-export function budgetShares(rows: readonly Listed[], now: Ms): (row: Listed) => number | undefined {
+export function budgetShares(
+  rows: readonly Listed[],
+  measurements: Measurements,
+  now: Ms,
+): (row: Listed) => number | undefined {
   const from = rows.reduce((first, { incident }) => Math.min(first, incident.startsAt), now)
   const costOf = costsIn(rows, { from, to: now, kind: 'rolling', text: '' }, now)
   return (row) => {
     const { slo, incident } = row
-    if (!slo || slo.indicator) return undefined
+    if (!slo || slo.indicator) return measurements.costOf(incident)?.share
     const end = Math.min(now, incident.endsAt ?? now)
     const objective = objectiveUntil(slo, end, now)
     const window = withSchedule(slo, periodAt(objective, Temporal.Instant.fromEpochMilliseconds(end)), now)

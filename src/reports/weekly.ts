@@ -7,8 +7,9 @@ import { scheduleAnswerOf, type WeeklyPost, weeklySubcommand } from '../core/sch
 import { plural } from '../format/numbers.ts'
 import { figuresText } from '../record/describe.ts'
 import { incidentsOn, type Reader } from '../record/reader.ts'
-import { type Budget, loadBudgets, mayBeOn, mayTouch } from '../slos/budget.ts'
+import { type Budget, mayBeOn, mayTouch, tryBudgets } from '../slos/budget.ts'
 import { balanceSpans } from '../slos/budget-text.ts'
+import { caveatsText } from '../slos/measured/text.ts'
 import { periodAt } from '../slos/objective.ts'
 import { outlookText } from '../slos/outlook.ts'
 import type { Incident } from '../store/record.ts'
@@ -32,7 +33,11 @@ function weekText(incidents: readonly Incident[], { clock }: Reader): string {
 
 function budgetLine(budget: Budget, ofWeek: readonly Incident[], reader: Reader): Text {
   const own = ofWeek.filter((each) => mayBeOn(each, budget.slo))
-  const sentences = compact([weekText(own, reader), outlookText(budget, reader.clock).trim()])
+  const sentences = compact([
+    weekText(own, reader),
+    outlookText(budget, reader.clock).trim(),
+    caveatsText(budget, reader.clock),
+  ])
   return spans(`${budget.slo.name}: `, ...balanceSpans(budget), ` ${sentences.join(' ')}`)
 }
 
@@ -47,19 +52,15 @@ function actionBlocks({ count, overdue }: OpenActions): Block[] {
 
 async function weeklyBlocks({ reader, slos }: Posting): Promise<Block[]> {
   const { clock, now } = reader
-  const { logged = [], measured = [] } = Object.groupBy(slos, ({ indicator }) => (indicator ? 'measured' : 'logged'))
   const week = periodAt({ window: '7d', zone: clock.zone }, clock.now)
   const [budgets, incidents, actions] = await Promise.all([
-    logged.length > 0 ? loadBudgets(reader, logged) : [],
-    incidentsOn(reader, logged, week.from, week.to),
+    tryBudgets(reader, slos),
+    incidentsOn(reader, slos, week.from, week.to),
     loadOpenActions(reader, slos, { withOwn: true }),
   ])
   const ofWeek = incidents.filter((each) => each.counts === 'yes' && mayTouch(each, week, now))
   const worstFirst = budgets.toSorted((a, b) => rankOf(resultOf(a)) - rankOf(resultOf(b)))
-  const lines = [
-    ...worstFirst.map((budget) => budgetLine(budget, ofWeek, reader)),
-    ...measured.map(({ name }) => spans(`${name} goes by Prometheus, which I can't ask yet.`)),
-  ]
+  const lines = worstFirst.map((budget) => budgetLine(budget, ofWeek, reader))
   return [
     text(bold('Error budgets this week')),
     list(lines),

@@ -111,4 +111,54 @@ describe.skipIf(!hasPrometheus)('with a real Prometheus', () => {
 
     expect((await team.say('/slo checkout without=1')).answer).toMatchObject({ badEvents: 0, hypothetical: true })
   })
+
+  test('an outage has the same cost in its receipt, its card, a list and a report', async () => {
+    const team = await connected('burnt')
+    expect((await team.say('/slo incidents')).text).toMatch(/Only in Prometheus: checkout, .* took 14% of the budget/)
+    const receipt = await team.say('/slo log checkout 09:00-09:30')
+    const card = await team.say('/slo review')
+    const list = await team.say('/slo incidents')
+    const { markdown } = (await team.say('/slo report this month')).answer
+
+    for (const text of [receipt.text, card.text]) expect(text).toContain('It took 14% of the budget')
+    expect(markdown).toMatch(/\| #1 on checkout .*\| 14% of the budget \|/)
+    expect(list.answer.incidents[0].spentRatio).toBeCloseTo(card.answer.costs[0].spentRatio, 3)
+    expect(list.text).not.toContain('Only in Prometheus')
+  })
+
+  test('a what-if goes on failing at the share that was measured', async () => {
+    const team = await connected('burnt')
+    await team.say('/slo log checkout 09:00-09:30')
+
+    expect((await team.say('/slo what-if length=60m')).answer).toMatchObject({ badEvents: 12_000 })
+  })
+
+  test('a report of trouble ends with its burn, after five healthy minutes', async () => {
+    const team = await connected('ending')
+    await team.say('/slo tell name=checkout when="since 16:45"')
+    await team.wait(7)
+    expect(await team.gate()).toMatchObject({ verdict: 'no' })
+    await team.wait(6)
+
+    expect(await team.gate()).toMatchObject({ verdict: 'yes' })
+  })
+
+  test("a report of trouble that Prometheus doesn't show is a doubt", async () => {
+    const team = await connected('calm')
+    await team.say('/slo tell name=checkout when="since 16:45"')
+
+    expect(await team.gate()).toMatchObject({ verdict: 'depends', reason: 'unconfirmed' })
+  })
+
+  test('without figures from Prometheus there is no number and no yes, and logging still works', async () => {
+    const team = await connected('calm')
+    await team.say('/slo set search 99.9')
+    await team.wait(4 * 1440)
+    await team.say('/slo override checkout 2h reason=launch')
+
+    expect((await team.say('/slo checkout')).answer).toMatchObject({ type: 'refusal', code: 'no-data' })
+    await expect(team.gate('checkout')).resolves.toMatchObject({ type: 'refusal', code: 'no-data' })
+    expect((await team.say('/slo deploy')).answer).toMatchObject({ verdict: 'depends' })
+    expect((await team.say('/slo log checkout 10m')).answer).toMatchObject({ budget: { spentSeconds: null } })
+  })
 })

@@ -7,6 +7,7 @@ import { loadReview, type SeenReview, sloOf, suggestionsFor, threadReview } from
 import type { Turn } from '../../record/receipt.ts'
 import { added, changed, newIncident, originOf } from '../../record/rows.ts'
 import { isFailing } from '../../record/size.ts'
+import { sizedByPrometheus } from '../../slos/measured/size.ts'
 import type { Edit, Figures, RowKind } from '../../store/record.ts'
 import { HOUR_MS } from '../../values/time.ts'
 import { addedLine } from '../lines/save.ts'
@@ -31,8 +32,9 @@ async function destinationOf(key: string | undefined, { turn, reviews }: Saving)
 }
 
 async function outageEdits(found: NewOutage, saving: Saving): Promise<Edit[]> {
-  const { on, figures, details } = found
+  const { on, details } = found
   const { turn, isReading } = saving
+  const figures = isReading ? await sizedByPrometheus(found.figures, sloOf(on, turn), turn) : found.figures
   if (await findSame(figures, on, turn)) return []
   const told = found.origin ?? (await originOf(sloOf(on, turn), turn))
   const origin = isReading && told.toldBy === 'member' ? { ...told, toldBy: 'model' as const } : told
@@ -51,10 +53,12 @@ function mayReplace({ incident, figures, isBacked }: OtherFigures, { turn, isRea
 async function figuresEdits(found: OtherFigures, saving: Saving): Promise<Edit[]> {
   const { incident } = found
   const { turn } = saving
-  const figures = figuresOnly(found.figures)
+  const isUntouched = saving.isReading && incident.toldBy === 'model'
+  const slo = isUntouched ? sloOf(incident, turn) : undefined
+  const figures = figuresOnly(await sizedByPrometheus(found.figures, slo, turn, incident.id))
   const hasThem = (other: Figures): boolean => isDeepStrictEqual(figuresOnly(other), figures)
   if (hasThem(incident)) return []
-  if (mayReplace(found, saving))
+  if (mayReplace({ ...found, figures }, saving))
     return [changed('incident', incident, figures.counts === 'excluded' ? { isRemoved: true } : figures)]
   if ((await suggestionsFor(turn, [incident])).some(hasThem)) return []
   const origin = found.origin ?? (await originOf(sloOf(incident, turn), turn))

@@ -13,6 +13,7 @@ import { type Spell, shareRatio, sizeOf } from '../../record/size.ts'
 import type { Budget } from '../../slos/budget.ts'
 import { isSettled, objectiveText } from '../../slos/budget-text.ts'
 import { spentBy } from '../../slos/ledger.ts'
+import { atMeasuredShare } from '../../slos/measured/cost.ts'
 import { targetAsRatio, windowDays } from '../../slos/objective.ts'
 import { isCurrent } from '../../slos/outlook.ts'
 import type { Incident } from '../../store/record.ts'
@@ -31,9 +32,10 @@ export const sizeUnknown = (): Refusal =>
   )
 
 /** Its phases at exact values. A count of failed events gives their share, if the SLO counts events. */
-function exactSpells(incident: Incident, { traffic, now }: Budget): Spell[] {
+function exactSpells(incident: Incident, { traffic, now, measured: counters }: Budget): Spell[] {
   if (!hasExactSize(incident)) throw sizeUnknown()
   const spells = sizeOf(incident, 'seen', now)
+  if (counters) return spells.map((spell) => atMeasuredShare(spell, counters))
   const length = spells.reduce((total, { from, to }) => total + to - from, 0)
   if (!traffic || incident.failed === null || length === 0) return spells
   const { n, d } = div(ratio(incident.failed), mul(traffic, ratio(length, 1000)))

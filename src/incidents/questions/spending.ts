@@ -3,10 +3,10 @@
 import { bold, type Reply, text } from '../../core/reply.ts'
 import { plural } from '../../format/numbers.ts'
 import { capitalized } from '../../format/text.ts'
-import { div, floor, most, type Ratio, ratio, sign, sum, ZERO } from '../../math/rational.ts'
+import { div, equal, floor, most, type Ratio, ratio, sign, sum, ZERO } from '../../math/rational.ts'
 import { lengthText } from '../../record/describe.ts'
 import { isExact, isFailing } from '../../record/size.ts'
-import { type Budget, incidentCosts, isUntracked, leftAfter } from '../../slos/budget.ts'
+import { type Budget, incidentCosts, isUntracked, leftAfter, overWholePeriod, withData } from '../../slos/budget.ts'
 import { balanceJson, leavesAt } from '../../slos/budget-json.ts'
 import { balanceSpans, isSettled, leftText, objectiveText } from '../../slos/budget-text.ts'
 import { figureText, isMet, untrackedText, youngRecordText } from '../../slos/figures.ts'
@@ -27,6 +27,7 @@ export interface Spending extends Subject {
 
 export async function loadSpending(subject: Subject, period: string | undefined): Promise<Spending> {
   const [budget, costs] = await Promise.all([loadBudgetFor(subject, period), loadCostsOf(subject)])
+  for (const cost of costs) withData(cost.budget)
   return { ...subject, budget, costs, hasPeriod: period !== undefined }
 }
 
@@ -58,8 +59,9 @@ const balanceOf = (budget: Budget, subject: Subject): Sentence => [
 
 function costInPeriodText({ budget, incidents }: Spending): string {
   if (!incidents.every(hasExactSize)) return "I can't tell what it cost in that period without knowing its size."
-  const costOf = incidentCosts(budget.incidents, budget, budget.now)
-  return `It took ${partText(budget, sum(incidents.map(({ id }) => costOf(id))))}.`
+  const whole = overWholePeriod(budget)
+  const costOf = incidentCosts(budget.incidents, whole, budget.now)
+  return `It took ${partText(whole, sum(incidents.map(({ id }) => costOf(id))))}.`
 }
 
 export function costReply(spending: Spending): Reply {
@@ -141,6 +143,8 @@ export function fitsReply(length: Ms, { budget }: Spending): Reply {
 function againText({ budget, costs, incidents, turn }: Spending): string {
   if (!incidents.every(hasExactSize)) return "I can't tell without knowing this outage's size"
   if (incidents.some((each) => isFailing(each, turn.now))) return "I can't tell while it's running"
+  if (costs.some(({ least, most: worst }) => !worst || !equal(least, worst)))
+    return "I can't tell without knowing what it cost"
   const cost = sum(costs.map(({ spent }) => spent))
   return sign(cost) > 0 ? `${fittingText(budget, cost, 'outage')} like it` : 'This one took nothing of the budget'
 }

@@ -17,12 +17,13 @@ import {
 } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { EVERYTHING, isRunning, lengthOf, sizeOf, startOf } from '../../record/size.ts'
-import { type Budget, computeBudget, isUntracked } from '../../slos/budget.ts'
+import { type Budget, isUntracked } from '../../slos/budget.ts'
 import { balanceJson } from '../../slos/budget-json.ts'
 import { amountText, balanceSpans, isSettled } from '../../slos/budget-text.ts'
 import { targetToPercent } from '../../slos/definition.ts'
 import { untrackedText, youngRecordText } from '../../slos/figures.ts'
 import { sloMeant } from '../../slos/meant.ts'
+import { computeWhatIf } from '../../slos/measured/what-if.ts'
 import { periodAt } from '../../slos/objective.ts'
 import { minimumRule, ownText } from '../../slos/policy-words.ts'
 import { decide, loadStandings } from '../../slos/verdict.ts'
@@ -110,7 +111,7 @@ function imaginedBudget(base: Budget, scenario: Scenario, subject: Subject, hasP
     ...compact([next]),
     ...extra.map((each, nth) => asIncident(each, nth, subject)),
   ]
-  return computeBudget({
+  return computeWhatIf(base, {
     slo: base.slo,
     period: movesOn ? periodAt(base.slo, Temporal.Instant.fromEpochMilliseconds(now)) : base.period,
     incidents: inOrder(incidents),

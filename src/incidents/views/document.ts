@@ -10,7 +10,7 @@ import { zoneLabel } from '../../format/zone.ts'
 import { equal, type Ratio, toNumber } from '../../math/rational.ts'
 import { incidentName } from '../../record/describe.ts'
 import { startOf } from '../../record/size.ts'
-import { objectiveText } from '../../slos/budget-text.ts'
+import { goesByShare, objectiveText } from '../../slos/budget-text.ts'
 import type { LineKind } from '../../store/line-groups.ts'
 import type { Incident, Line } from '../../store/record.ts'
 import { CAUSES, KINDS, LESSONS, lineTitle, REMEDIES, SUSPECTS } from '../../values/review/kinds.ts'
@@ -73,7 +73,7 @@ function caveatsOf({ incidents, lines }: View): string[] {
 
 /** A sentence rounds to whole minutes, and a file also has them to one decimal. */
 function exactText({ budget, least, most }: Cost): string {
-  if (budget.traffic || !most || !equal(least, most)) return ''
+  if (budget.traffic || goesByShare(budget) || !most || !equal(least, most)) return ''
   const minutes = (seconds: Ratio): string => countText(Math.round(toNumber(seconds) / 6) / 10)
   return `. That allows ${minutes(budget.allowed)} minutes, and this outage spent ${minutes(most)}.`
 }

@@ -2,7 +2,6 @@
 
 import { z } from 'zod'
 import { incidentFields, incidentJson, serviceOf } from '../../record/describe.ts'
-import { sloOf } from '../../record/reader.ts'
 import { balanceFields, balanceJson } from '../../slos/budget-json.ts'
 import { isoText } from '../../values/time-text.ts'
 import { costFields, costJson } from '../cost.ts'
@@ -40,7 +39,8 @@ export function incidentsJson({ incidents, detectedAt, reader }: View): z.infer<
 export async function reviewJson(part: Part, view: View): Promise<ReviewJson> {
   const { incidents, lines, unsorted, title, costs, reader } = view
   const [first] = incidents
-  const budget = first && !sloOf(first, reader)?.indicator ? await loadBudgetOf(first, reader) : undefined
+  const budget = first && (await loadBudgetOf(first, reader))
+  const known = costs.filter((cost) => !cost.budget.problem)
   return {
     type: 'review',
     part,
@@ -50,6 +50,6 @@ export async function reviewJson(part: Part, view: View): Promise<ReviewJson> {
     lines: [...lines, ...(part === 'notes' ? unsorted : [])].map(lineJson),
     missing: gapsOf(view).map(({ what }) => what),
     ...(budget && { budget: balanceJson(budget, budget.spent.seen) }),
-    ...(costs.length > 0 && { costs: costs.map(costJson) }),
+    ...(known.length > 0 && { costs: known.map(costJson) }),
   }
 }

@@ -19,7 +19,7 @@ import { matchAll } from './match.ts'
 import type { Problem, Series } from './series.ts'
 
 /** `bad` and `total` add up the counted steps. They're requests, or seconds for a gauge. */
-export interface Measured extends Series, Counters, Counts {
+export interface Measured extends Omit<Series, 'matched'>, Counters, Counts {
   /** The share that may fail, 0.001 for 99.9%. */
   readonly allowedRate: number
   /** Of the counted steps, in order and however small. */
@@ -120,6 +120,6 @@ export function measure(series: Series, of: Measuring): Measured | Problem {
     allowedRate,
     burns,
     bad: Math.min(total, Math.max(0, Math.round(sums.bad))),
-    matched: matchAll(incidents, { steps, burns, allowedRate, span: passed, now }),
+    matched: series.matched ?? matchAll(incidents, { steps, burns, allowedRate, span: passed, now }),
   }
 }

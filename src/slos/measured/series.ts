@@ -8,6 +8,7 @@ import { parseIndicator } from '../../prometheus/indicator.ts'
 import { prometheusOf } from '../../prometheus/prometheus.ts'
 import { sumOf } from '../../prometheus/steps.ts'
 import type { Reader } from '../../record/reader.ts'
+import type { Incident } from '../../store/record.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { targetAsRatio, windowDays } from '../objective.ts'
@@ -28,6 +29,8 @@ export interface Series {
   readonly steps: readonly Step[]
   /** The share of the budget that Sloth or Pyrra says is spent. */
   readonly recordedFigure?: number | undefined
+  /** Set if its incidents were matched with more of the data than a period has. */
+  readonly matched?: ReadonlyMap<string, Incident> | undefined
   /** A what-if's incidents, whose errors are in the steps. `seconds` is what those without a time of day add. */
   readonly imagined?: { readonly ids: ReadonlySet<string>; readonly seconds: Ratio } | undefined
 }

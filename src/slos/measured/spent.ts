@@ -69,7 +69,8 @@ function worstSpells(phase: Phase, { id, isLogged }: Incident, spending: Spendin
   return partsIn(spells ?? [{ ...widestOf(phase), to: now }], measured.gaps)
 }
 
-function worstOf(incidents: readonly Incident[], spending: Spending): Ratio | undefined {
+/** The most that these incidents and their suggestions add to the errors that were counted. Undefined if that has no bound. */
+export function worstAdded(incidents: readonly Incident[], spending: Spending): Ratio | undefined {
   const { suggestions, period } = spending
   const byIncident = Map.groupBy(suggestions, ({ incident }) => incident)
   const all = incidents.flatMap((incident) =>
@@ -131,7 +132,7 @@ export function measuredSpent(spending: Spending): Spent {
 
   const disputed = mul(ratio(disputedErrors(spending)), measured.secondsEach)
   const worstWith = (some: readonly Incident[], atLeast: Ratio): Ratio | undefined => {
-    const added = worstOf(some, spending)
+    const added = worstAdded(some, spending)
     return added && most(atLeast, sum([base, disputed, added]))
   }
   const isWaived = ({ id, isWaived }: Incident): boolean =>

@@ -9,7 +9,7 @@ import { sumOf } from '../../prometheus/steps.ts'
 import { type Spell, shareRatio, sizeOf } from '../../record/size.ts'
 import type { Incident } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
-import { type Basis, type Budget, computeBudget } from '../budget.ts'
+import { type Basis, type Budget, computeBudget, withData } from '../budget.ts'
 import { asMeasured, spentBy } from '../ledger.ts'
 import type { Measured } from './measure.ts'
 import { troubleOf } from './trouble.ts'
@@ -75,5 +75,5 @@ export function computeWhatIf(real: Budget, basis: Omit<Basis, 'series'>): Budge
       seconds: spentBy([{ spells: untimed, failed: null }], { period }),
     },
   }
-  return computeBudget({ ...basis, series })
+  return withData(computeBudget({ ...basis, series, withTimeToCome: real.withTimeToCome ?? false }))
 }
