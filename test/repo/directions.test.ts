@@ -32,10 +32,11 @@ const FEATURES: Readonly<Record<string, readonly string[]>> = {
   sentences: ['budgets', 'terms', 'documents', 'help', 'quiz', 'record', 'slos', 'incidents', 'reports'],
   record: [],
   slos: ['budgets', 'prometheus', 'record'],
-  incidents: ['budgets', 'prometheus', 'terms', 'documents', 'record', 'slos'],
+  burns: ['prometheus', 'record', 'slos'],
+  incidents: ['budgets', 'prometheus', 'terms', 'documents', 'record', 'slos', 'burns'],
   imports: ['budgets', 'prometheus', 'documents', 'record', 'slos', 'incidents'],
   reports: ['budgets', 'prometheus', 'terms', 'documents', 'record', 'slos', 'incidents'],
-  'slo-command': ['record', 'slos', 'incidents', 'imports', 'reports'],
+  'slo-command': ['record', 'slos', 'incidents', 'imports', 'reports', 'burns'],
 }
 
 /** The features that build on reviews, from the bottom up. Each may import those before it, and any file of `review`. */

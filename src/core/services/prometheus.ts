@@ -186,6 +186,8 @@ export interface BreakdownSpan extends TimeSpan {
 export interface SloBreakdown extends Breakdown {
   /** Its requests over those of the same time a day earlier. Null if either has a gap. */
   readonly trafficRatio: number | null
+  /** As every other reply counts its time, which may differ a little from the sum of its series. Earlier releases didn't store it. */
+  readonly counted?: Counts
   /** How much of its time has no data. */
   readonly gapMs: Ms
   /** Its bad requests were too slow, and didn't fail. */

@@ -1,6 +1,7 @@
 // The store with the queries of the half that keeps the record.
 
 import { storedMessages } from '../../assistant/thread/queries.ts'
+import { storedBreakdowns } from '../../burns/stored.ts'
 import { storedDocuments } from '../../documents/queries.ts'
 import { storedReports } from '../../help/queries.ts'
 import { withQuizQueries } from '../../quiz/store.ts'
@@ -11,7 +12,6 @@ import * as base from '../../store/store.ts'
 import { THREAD_RETENTION_MS } from '../../store/threads.ts'
 import { storedTerms } from '../../terms/queries.ts'
 import { RENEW_AFTER_MS, storedActions } from './actions.ts'
-import { storedBreakdowns } from './breakdowns.ts'
 import { withTraces } from './card-inputs.ts'
 import { storedDecisions } from './decisions.ts'
 import { storedImports } from './imports.ts'

@@ -82,7 +82,7 @@ export function unexplainedGaps({ measured, period, incidents, now }: Budget): T
     .sort((a, b) => b.to - b.from - (a.to - a.from))
 }
 
-function gapsText(budget: Budget, clock: Clock): string {
+export function gapsText(budget: Budget, clock: Clock): string {
   const [gap, ...others] = unexplainedGaps(budget)
   if (!gap) return ''
   const more = others.length > 0 ? ` and in ${plural(others.length, 'other gap')}` : ''

@@ -46,7 +46,7 @@ function workingOf(budget: Budget, measured: Measured): Block[] {
 }
 
 /** An incident that Prometheus doesn't show may lie in the gap, and would then be logged twice. */
-function logGapButton(budget: Budget, { context, viewer }: Turn): Button | undefined {
+export function logGapButton(budget: Budget, { context, viewer }: Turn): Button | undefined {
   const [gap] = unexplainedGaps(budget)
   if (!gap || budget.slo.place !== viewer.place || budget.unseen.length > 0) return undefined
   const when = `${isoText(gap.from).slice(0, 19).replace('T', ' ')} UTC for ${Math.round((gap.to - gap.from) / 1000)}s`

@@ -1,7 +1,12 @@
 // /slo with the subcommands and the plain words of incident reviews.
 
 import { z } from 'zod'
+
 import { watchAnswer } from '../../../assistant/watching/watch-answer.ts'
+
+import { graphAnswer } from '../../../burns/answers.ts'
+import { breakdownAnswer } from '../../../burns/breakdown-answer.ts'
+
 import type { Opening } from '../../../core/alias.ts'
 import { placeOf } from '../../../core/asker.ts'
 import type { Call } from '../../../core/call.ts'
@@ -89,9 +94,9 @@ import { linesAnswer } from '../review/record/json.ts'
 import { reviewRunbook } from '../review/search/review-runbook.ts'
 import { searchAnswer, searchSubcommand } from '../review/search/search.ts'
 import { timesAnswer } from '../review/timeline/times.ts'
-import { breakdown, breakdownAnswer } from '../review/views/breakdown.ts'
+import { breakdown } from '../review/views/breakdown.ts'
 import { card, withCard } from '../review/views/card.ts'
-import { graph, graphAnswer } from '../review/views/graph.ts'
+import { graph } from '../review/views/graph.ts'
 import { draft, draftAnswer } from '../review/views/log-message.ts'
 import { postmortem, postmortemAnswer } from '../review/views/postmortem.ts'
 import { postmortemOf } from '../review/views/postmortem-of.ts'

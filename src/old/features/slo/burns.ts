@@ -1,6 +1,8 @@
 // /slo burns: when a connected SLO's budget burned and what that cost, each with a button to log it.
 
-import { z } from 'zod'
+import type { z } from 'zod'
+import type { burnsAnswer } from '../../../burns/answers.ts'
+import { readTimes } from '../../../burns/times.ts'
 import { sloCall } from '../../../core/call.ts'
 import { optional } from '../../../core/option.ts'
 import type { Clock } from '../../../core/read/values.ts'
@@ -16,13 +18,10 @@ import { buttonsOrMenu, correctedNameText } from '../../../slos/choose.ts'
 import { periodAt } from '../../../slos/objective.ts'
 import { period as periodKind } from '../../../slos/options.ts'
 import type { SloRow } from '../../../store/schema.ts'
-import { readPeriod } from '../../../values/asked-period.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
 import type { Period } from '../../../values/budget-period.ts'
-import { dateText, readDay } from '../../../values/day.ts'
 import { DAY_MS, localOf } from '../../../values/time.ts'
 import { isoText, timeText } from '../../../values/time-text.ts'
-import { valuesIn } from '../../../values/values.ts'
 import type { Context } from '../../declarations/context.ts'
 import type { Outage } from '../../declarations/outage.ts'
 import type { Reply } from '../../declarations/reply.ts'
@@ -32,7 +31,6 @@ import type { Incident } from '../../store/slos.ts'
 import { loadStatus, withWindowsTraffic } from './budget-status.ts'
 import { slosMeant } from './command-context.ts'
 import { incidentLine, threadAboutSlo, tookText } from './incident.ts'
-import { readIncidentTime } from './incident-time.ts'
 import type { SloPeriod } from './ledger.ts'
 import {
   allowedErrorRate,
@@ -61,68 +59,7 @@ import { hasReview, isOnSlo, mayBeChanged, type UnloggedOutage } from './pending
 import { accountsForBurn } from './same-outage.ts'
 import { logButton } from './status.ts'
 
-export const burnsAnswer = z.strictObject({
-  type: z.literal('burns'),
-  source: z.literal('prometheus'),
-  coveredRatio: z.number(),
-  burns: z.array(
-    z.strictObject({
-      name: z.string(),
-      from: z.string(),
-      to: z.string(),
-      badEvents: z.number(),
-      totalEvents: z.number(),
-      /** Of a whole window's budget. If only a part of that window has data, the text gives `coveredSpentRatio`. */
-      spentRatio: z.number(),
-      coveredSpentRatio: z.number().optional(),
-      timeUnknown: z.literal(true).optional(),
-      incident: z.number().optional(),
-    }),
-  ),
-})
-
-/** The hours at which each part of a day starts and ends. The night runs until 08:00 of the next day. */
-const PARTS_OF_DAY: Readonly<Record<string, readonly [number, number]>> = {
-  morning: [0, 12],
-  afternoon: [12, 18],
-  evening: [17, 24],
-  night: [18, 32],
-}
 const HOUR_MS = 3_600_000
-
-/**
- * Reads the period to look for burns in. Besides the usual periods, it accepts "yesterday afternoon", "14:00-16:00" and
- * "around 14:30".
- */
-export async function readTimes(given: string, context: Context, clock: Clock): Promise<Period> {
-  const words = given.replace(/^overnight$/i, 'last night')
-  const now = clock.now.epochMilliseconds
-  const isSince = /^since /i.test(words)
-  const period = (from: number, to: number, label: string): Period =>
-    isSince
-      ? { from, to: now, kind: 'calendar', text: `since ${timeText(from, clock)}` }
-      : { from, to, kind: 'calendar', text: label }
-  if (/^(?:since )?(?:the |last |this )?weekend$/i.test(words)) {
-    const today = localOf(now, clock.zone).startOfDay()
-    const sinceSaturday = (today.dayOfWeek + 1) % 7
-    const start = today.subtract({ days: sinceSaturday + (sinceSaturday < 2 && /last/i.test(words) ? 7 : 0) })
-    const from = start.epochMilliseconds
-    return period(from, start.add({ days: 2 }).epochMilliseconds, `on the weekend of ${dateText(from, clock.zone)}`)
-  }
-  const found = valuesIn(words)
-  if (found.some(({ kind }) => kind === 'time' || kind === 'range')) {
-    // The parser for outages needs "since" before a single time, and then gives it no end.
-    const { startsAt: from, endsAt: to } = readIncidentTime(isSince ? words : `since ${words}`, clock)
-    if (to !== null || isSince)
-      return period(from, to ?? now, `in the ${tookText((to ?? now) - from)} from ${timeText(from, clock)}`)
-    return period(from - HOUR_MS, from + HOUR_MS, `within an hour of ${timeText(from, clock)}`)
-  }
-  const hours = PARTS_OF_DAY[/(?:morning|afternoon|evening|night)$/i.exec(words)?.[0].toLowerCase() ?? '']
-  if (!hours || found[0]?.kind !== 'day') return readPeriod(words, context, clock.zone)
-  const midnight = readDay(found[0].text, clock).toPlainDateTime()
-  const at = (hour: number): number => midnight.add({ hours: hour }).toZonedDateTime(clock.zone).epochMilliseconds
-  return period(at(hours[0]), at(hours[1]), found[0].text)
-}
 
 interface Found extends Burn {
   /** The SLO over its window, whose budget the burn is measured against. */

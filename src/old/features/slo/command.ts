@@ -1,6 +1,7 @@
 // Defines /slo, which remembers a team's SLOs and incidents.
 
 import { z } from 'zod'
+import { burnsAnswer } from '../../../burns/answers.ts'
 import { exportAnswer, importAnswer } from '../../../imports/answers.ts'
 import { zoned } from '../../../slos/ask-zone.ts'
 import { decisionAnswer } from '../../../slos/decision.ts'
@@ -9,7 +10,7 @@ import { discoveredAnswer } from '../../../slos/measured/discover.ts'
 import { policyAnswer } from '../../../slos/policy-words.ts'
 import { formerKeysOf } from '../../../values/slo-names.ts'
 import { command } from '../../declarations/command.ts'
-import { burns, burnsAnswer } from './burns.ts'
+import { burns } from './burns.ts'
 import { loadSlos } from './command-context.ts'
 import { connect, disconnect, discover } from './connect.ts'
 import { auditAnswer, auditLog } from './decisions/audit.ts'

@@ -1,19 +1,21 @@
 // /slo graph: the share that failed around an outage or in a period, from Prometheus. Without that, it's the chart of the budget.
 
-import { z } from 'zod'
+import { graphJson } from '../../../../burns/answers.ts'
+import type { GraphFigures } from '../../../../burns/graph-figures.ts'
+import { periodReply, periodText } from '../../../../burns/graph-period.ts'
+import { loadGraphSlice } from '../../../../burns/graph-slice.ts'
+import { outageText } from '../../../../burns/graph-text.ts'
+import { checkNotBoth, PERIOD } from '../../../../burns/spans.ts'
+import { readTimes } from '../../../../burns/times.ts'
 import { sloCall } from '../../../../core/call.ts'
 import { Refusal } from '../../../../core/refusal.ts'
 import { delegateTo } from '../../../../core/replies/delegate.ts'
 import { plainText } from '../../../../core/replies/plain-text.ts'
 import { type Block, buttons, text } from '../../../../core/reply.ts'
-import type { TimeSpan } from '../../../../core/services/prometheus.ts'
-import { overlapOf, sumOf } from '../../../../prometheus/steps.ts'
 import { clockOf } from '../../../../values/asker-zone.ts'
-import { isoText } from '../../../../values/time-text.ts'
 import type { Context } from '../../../declarations/context.ts'
 import type { Reply } from '../../../declarations/reply.ts'
 import { subcommand } from '../../../declarations/subcommand.ts'
-import { readTimes } from '../../slo/burns.ts'
 import { loadSlos, slosMeant } from '../../slo/command-context.ts'
 import { WHICH } from '../../slo/edit.ts'
 import { findReview, type Which } from '../record/find.ts'
@@ -21,26 +23,11 @@ import type { Review } from '../record/review.ts'
 import { threadOfFacts } from '../record/thread.ts'
 import { assumedText } from '../wording/caveats.ts'
 import { breakdownChoice, reviewBreakdown } from './breakdown.ts'
-import { type GraphData, type GraphFigures, loadGraphFigures, shareOfStep, worstOf } from './graph-figures.ts'
-import { loadPeriodGraph, periodPicture, periodText } from './graph-period.ts'
-import { graphPicture, outageText } from './graph-picture.ts'
-import { loadGraphSlice } from './graph-slice.ts'
-import { checkNotBoth, findMeasuredOutage, onlyMeasuredSlo, PERIOD } from './measured-outage.ts'
+import { loadGraphFigures } from './graph-figures.ts'
+import { loadPeriodGraph } from './graph-period.ts'
+import { graphPicture } from './graph-picture.ts'
+import { findMeasuredOutage, onlyMeasuredSlo } from './measured-outage.ts'
 import { withNames } from './with-names.ts'
-
-export const graphAnswer = z.strictObject({
-  type: z.literal('outage-graph'),
-  name: z.string(),
-  /** The outage's start and end, all the time in which it may have run, or the period. */
-  from: z.string(),
-  to: z.string(),
-  /** The share that failed in its worst five minutes. Like the counts, it's null if the whole outage lies in a gap. */
-  peakRatio: z.number().nullable(),
-  badEvents: z.number().nullable(),
-  totalEvents: z.number().nullable(),
-  /** How much of the outage has no data. */
-  gapSeconds: z.number(),
-})
 
 /** A postmortem is still useful without its picture. */
 export const POSTMORTEM_WAIT_MS = 3000
@@ -86,36 +73,12 @@ async function budgetInstead(why: string, name: string | undefined, context: Con
   return why ? { ...reply, blocks: [text(`${why} Here's the budget instead.`), ...reply.blocks] } : reply
 }
 
-type GraphAnswer = z.infer<typeof graphAnswer>
-
-function answerOf({ status }: GraphData, span: TimeSpan, seen: GraphFigures['seen'], blindMs: number): GraphAnswer {
-  return {
-    type: 'outage-graph',
-    name: status.slo.name,
-    from: isoText(span.from),
-    to: isoText(span.to),
-    peakRatio: seen ? shareOfStep(seen.peak) : null,
-    badEvents: seen ? Math.round(seen.bad) : null,
-    totalEvents: seen ? Math.round(seen.total) : null,
-    gapSeconds: blindMs / 1000,
-  }
-}
-
 async function graphPeriod(name: string | undefined, period: string, context: Context): Promise<Reply> {
   const slo = await onlyMeasuredSlo(name, sloCall('graph', { period }), context)
   const clock = await clockOf(context)
   const drawn = await loadPeriodGraph(slo, await readTimes(period, context, clock), clock, context)
-  const { status, shown, gaps, steps, burns } = drawn
-  const peak = worstOf(steps)
-  const blindMs = gaps.reduce((sum, gap) => sum + overlapOf(gap, shown), 0)
-  const again = { name: slo.name, period }
   return {
-    blocks: [
-      text(...periodText(drawn)),
-      periodPicture(drawn),
-      ...buttons([burns[0] && context.button('List the burns', sloCall('burns', again))]),
-    ],
-    answer: answerOf(drawn, shown, peak && { ...sumOf(status.measured.steps), peak }, blindMs),
+    ...periodReply(drawn, period, context),
     ...(drawn.slice && { forModel: plainText(periodText({ ...drawn, slice: undefined })) }),
   }
 }
@@ -147,7 +110,7 @@ export const graph = subcommand({
         graphPicture(figures, slice, await withNames(review, context)),
         ...buttons([offer && context.button(offer.label, offer.call)]),
       ],
-      answer: answerOf(figures, figures.outage, figures.seen, figures.blindMs),
+      answer: graphJson(figures, figures.outage, figures.seen, figures.blindMs),
       thread: threadOfFacts(review, context),
       ...(slice && { forModel: plainText(outageText(figures, undefined)) }),
     }

@@ -1,16 +1,13 @@
 // Finds the SLO and the times that a graph or a breakdown is about.
 
+import { joinSpans, NOT_CONNECTED, type OutageTimes } from '../../../../burns/spans.ts'
 import { type Call, withArguments } from '../../../../core/call.ts'
-import { optional } from '../../../../core/option.ts'
 import type { Clock } from '../../../../core/read/values.ts'
 import { Refusal } from '../../../../core/refusal.ts'
 import type { TimeSpan } from '../../../../core/services/prometheus.ts'
 import { CONNECT_EXAMPLE } from '../../../../prometheus/promql.ts'
-import { period } from '../../../../slos/options.ts'
 import type { SloRow } from '../../../../store/schema.ts'
-import { dateText } from '../../../../values/day.ts'
 import { localOf } from '../../../../values/time.ts'
-import { clockText, timeText } from '../../../../values/time-text.ts'
 import type { Context } from '../../../declarations/context.ts'
 import type { Incident } from '../../../store/slos.ts'
 import { toldSpan } from '../../slo/burn-match.ts'
@@ -22,24 +19,8 @@ import { hasVagueTimes } from '../../slo/size-text.ts'
 import { byService, type Review } from '../record/review.ts'
 import { serviceNamed } from '../record/services.ts'
 
-export interface MeasuredOutage {
-  readonly slo: SloRow
+export interface MeasuredOutage extends OutageTimes {
   readonly incidents: readonly [Incident, ...Incident[]]
-  /** From the outage's start to its end, and each of its times without a recovery. */
-  readonly outage: TimeSpan
-  readonly spells: readonly TimeSpan[]
-  /** Its start or its end is only known as a range, so `outage` is all the time in which it may have run. */
-  readonly isVague: boolean
-  readonly isRunning: boolean
-}
-
-const NOT_CONNECTED = "That needs an SLO that's connected to Prometheus."
-
-export const PERIOD = optional(period, 'Such as yesterday')
-
-export function checkNotBoth(incident: string | undefined, asked: string | undefined): void {
-  if (incident !== undefined && asked !== undefined)
-    throw new Refusal('left-over', 'Give me an incident or a period, not both.', '/slo graph period:yesterday')
 }
 
 /** Chat may only say how long it lasted, and between which times it began. */
@@ -56,17 +37,6 @@ function possibleSpan(incident: Incident, { now, zone }: Clock): TimeSpan | unde
     zone,
     now.epochMilliseconds,
   )
-}
-
-/** Joins the spans that touch. They're in the order of their starts. */
-function joinSpans(spans: readonly TimeSpan[]): TimeSpan[] {
-  const joined: TimeSpan[] = []
-  for (const span of spans) {
-    const last = joined.at(-1)
-    if (last && span.from <= last.to) joined[joined.length - 1] = { from: last.from, to: Math.max(last.to, span.to) }
-    else joined.push(span)
-  }
-  return joined
 }
 
 /** The outage of the review's first connected service, or of the named one. Otherwise it's a sentence that says why there's none. */
@@ -111,11 +81,3 @@ export async function onlyMeasuredSlo(name: string | undefined, call: Call, cont
     [slo, ...others].map((each) => ({ label: each.name, call: withArguments(call, { name: each.name }) })),
   )
 }
-
-/** The end of a span, without its day if that's the start's. */
-export const endText = ({ from, to }: TimeSpan, clock: Clock): string =>
-  dateText(from, clock.zone) === dateText(to, clock.zone) ? clockText(to, clock.zone) : timeText(to, clock)
-
-/** Such as "yesterday 14:02 UTC to 14:32". */
-export const spanText = (span: TimeSpan, clock: Clock): string =>
-  `${timeText(span.from, clock)} to ${endText(span, clock)}`

@@ -1,3 +1,4 @@
+import { breakdownSpans } from '../../../../burns/breakdown-text.ts'
 import { type Block, bold, heading, type Span, spans, text } from '../../../../core/reply.ts'
 import { plural } from '../../../../format/numbers.ts'
 import { listText, oneLine, withStop } from '../../../../format/text.ts'
@@ -15,7 +16,6 @@ import {
   SUSPECTS,
 } from '../../../../values/review/kinds.ts'
 import { clockText } from '../../../../values/time-text.ts'
-import { breakdownSpans } from '../../slo/breakdown-text.ts'
 import { conditionText } from '../../slo/condition.ts'
 import { tookText } from '../../slo/incident.ts'
 import { isShareOpen } from '../../slo/phases.ts'

@@ -1,14 +1,14 @@
 // The words for a breakdown. They say what happened at the same time, and never that it was the cause.
 
-import { withoutLinks } from '../../../core/replies/links.ts'
-import { plainText } from '../../../core/replies/plain-text.ts'
-import { type Block, bold, compact, spans, type Text, text } from '../../../core/reply.ts'
-import type { Counts, LabelCounts, SeriesChange, Slice, SloBreakdown } from '../../../core/services/prometheus.ts'
-import { countText, numberText, percentText, plural } from '../../../format/numbers.ts'
-import { capitalized, listText } from '../../../format/text.ts'
-import { MOST_VALUES, PROCESS_LABELS } from '../../../prometheus/breakdown/changes.ts'
-import { SERIES_MARK } from '../../../prometheus/series.ts'
-import { tookText } from './incident.ts'
+import { withoutLinks } from '../core/replies/links.ts'
+import { plainText } from '../core/replies/plain-text.ts'
+import { type Block, bold, compact, spans, type Text, text } from '../core/reply.ts'
+import type { Counts, LabelCounts, SeriesChange, Slice, SloBreakdown } from '../core/services/prometheus.ts'
+import { countText, numberText, percentText, plural } from '../format/numbers.ts'
+import { capitalized, listText } from '../format/text.ts'
+import { MOST_VALUES, PROCESS_LABELS } from '../prometheus/breakdown/changes.ts'
+import { SERIES_MARK } from '../prometheus/series.ts'
+import { lengthText } from '../record/describe.ts'
 
 const MOST_CHANGE_SENTENCES = 3
 const MOST_NAMED = 2
@@ -78,7 +78,7 @@ function trafficText({ trafficRatio: ratio }: SloBreakdown): string {
 function whenText(at: number, { from, to }: SloBreakdown): string {
   if (Math.abs(at - from) < 2 * MINUTE_MS) return 'around the start'
   if (Math.abs(at - to) < 2 * MINUTE_MS) return 'around the end'
-  return `${tookText(Math.round(Math.abs(at - from) / MINUTE_MS) * MINUTE_MS)} ${at < from ? 'before' : 'after'} the start`
+  return `${lengthText(Math.round(Math.abs(at - from) / MINUTE_MS) * MINUTE_MS)} ${at < from ? 'before' : 'after'} the start`
 }
 
 const VERBS = { appeared: 'first appeared', vanished: 'stopped reporting', restarted: 'restarted' }
@@ -103,7 +103,7 @@ function changesText(found: SloBreakdown): string {
 
 /** The finding, and then the status codes, the traffic and what changed. */
 export function breakdownSpans(found: SloBreakdown): Text {
-  const gap = found.gapMs > 0 && `Prometheus shows a gap for ${tookText(found.gapMs)} of it, which this leaves out.`
+  const gap = found.gapMs > 0 && `Prometheus shows a gap for ${lengthText(found.gapMs)} of it, which this leaves out.`
   const more = compact([outcomeText(found), trafficText(found), changesText(found), gap]).join(' ')
   return spans(...findingLine(found), ...withoutLinks(spans(more && ` ${more}`)))
 }

@@ -1,7 +1,7 @@
 // Where each measured outage failed, since Prometheus soon forgets. It has label values, and nobody's words.
 
-import type { BreakdownRow, Db, Ms, SloRow } from '../../store/schema.ts'
-import { table } from '../../store/table.ts'
+import type { BreakdownRow, Db, Ms, SloRow } from '../store/schema.ts'
+import { table } from '../store/table.ts'
 
 export function storedBreakdowns(db: Db) {
   const breakdowns = table(db, 'breakdowns', 'slo', 'startsAt')

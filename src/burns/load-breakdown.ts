@@ -1,21 +1,22 @@
 // Loads where a measured SLO failed during an outage or a period.
 
-import { seesSeries } from '../../../core/access/checks.ts'
-import type { BreakdownSpan, Indicator, SloBreakdown, Step, TimeSpan } from '../../../core/services/prometheus.ts'
-import { withStore } from '../../../core/with-store.ts'
-import { findBurns } from '../../../prometheus/burns.ts'
-import { NoData } from '../../../prometheus/client.ts'
-import { countedSpan, findDataGaps, SCRAPE_MS } from '../../../prometheus/gaps.ts'
-import { isBucket, parseIndicator } from '../../../prometheus/indicator.ts'
-import { prometheusOf } from '../../../prometheus/prometheus.ts'
-import { overlapOf, sumOf } from '../../../prometheus/steps.ts'
-import { objectiveToMeasure } from '../../../slos/measured/series.ts'
-import { asUpkeep } from '../../../store/attempt.ts'
-import type { Ms, SloRow } from '../../../store/schema.ts'
-import { DAY_MS, HOUR_MS } from '../../../values/time.ts'
-import type { Context } from '../../declarations/context.ts'
-import { loadClaims } from './claims.ts'
-import { tookText } from './incident.ts'
+import { seesSeries } from '../core/access/checks.ts'
+import type { BreakdownSpan, Indicator, SloBreakdown, Step, TimeSpan } from '../core/services/prometheus.ts'
+import { withStore } from '../core/with-store.ts'
+import { findBurns } from '../prometheus/burns.ts'
+import { NoData } from '../prometheus/client.ts'
+import { countedSpan, findDataGaps, SCRAPE_MS } from '../prometheus/gaps.ts'
+import { isBucket, parseIndicator } from '../prometheus/indicator.ts'
+import { prometheusOf } from '../prometheus/prometheus.ts'
+import { overlapOf, sumOf } from '../prometheus/steps.ts'
+import { lengthText } from '../record/describe.ts'
+import { objectiveToMeasure } from '../slos/measured/series.ts'
+import { asUpkeep } from '../store/attempt.ts'
+import type { Ms, SloRow } from '../store/schema.ts'
+import { DAY_MS, HOUR_MS } from '../values/time.ts'
+import type { SeriesSource } from './claims.ts'
+import { countsInSpell } from './graph-figures.ts'
+import { storedBreakdowns } from './stored.ts'
 
 /** The time that is asked about. People's times for an outage give way to those of its burn. */
 export interface AskedSpan extends TimeSpan {
@@ -71,12 +72,17 @@ function mostErrorsIn(steps: readonly Step[], span: TimeSpan): number {
   return 1.5 * sumOf(touching(steps, reach)).bad + 100 + uncounted * Math.max(0, ...latest)
 }
 
-async function readBreakdown(slo: SloRow, asked: AskedSpan, context: Context, waitMs?: number): Promise<SloBreakdown> {
-  const now = context.asker.now.epochMilliseconds
+async function readBreakdown(
+  slo: SloRow,
+  asked: AskedSpan,
+  source: SeriesSource,
+  waitMs?: number,
+): Promise<SloBreakdown> {
+  const now = source.asker.now.epochMilliseconds
   if (asked.from >= now) throw new NoData("That hasn't begun yet.")
   if (asked.to - asked.from > LONGEST_MS)
     throw new NoData('I can break down 31 days at most. Ask for a shorter period.')
-  const prometheus = prometheusOf(context, slo.workspace)
+  const prometheus = prometheusOf(source, slo.workspace)
   const indicator = parseIndicator(slo) as Indicator
   const around = { from: asked.from - DAY_MS - 2 * MOST_BEYOND_MS, to: Math.min(now, asked.to + 2 * MOST_BEYOND_MS) }
   const steps = await prometheus.steps(indicator, objectiveToMeasure(slo), around, now, waitMs)
@@ -86,7 +92,7 @@ async function readBreakdown(slo: SloRow, asked: AskedSpan, context: Context, wa
     throw new MissingData("Prometheus has no data for that time, so I can't break it down.")
   if (gapMs > MOST_IN_GAPS * (span.to - span.from))
     throw new MissingData(
-      `Prometheus shows a gap for ${tookText(gapMs)} of that time, so I can't tell where it failed.`,
+      `Prometheus shows a gap for ${lengthText(gapMs)} of that time, so I can't tell where it failed.`,
     )
 
   const found = await prometheus.breakdown(indicator, span, now, waitMs)
@@ -99,6 +105,7 @@ async function readBreakdown(slo: SloRow, asked: AskedSpan, context: Context, wa
   return {
     ...found,
     trafficRatio: isComparable ? found.total / dayBefore : null,
+    counted: countsInSpell(span, steps),
     gapMs,
     isLatency: isBucket(indicator.selector),
   }
@@ -112,8 +119,8 @@ interface Stored {
   readonly fits: boolean
 }
 
-async function loadStored(slo: SloRow, asked: TimeSpan, context: Context): Promise<Stored | undefined> {
-  const row = await withStore(context, ({ breakdowns }) => breakdowns.during(slo, asked.from, asked.to))
+async function loadStored(slo: SloRow, asked: TimeSpan, source: SeriesSource): Promise<Stored | undefined> {
+  const row = await withStore(source, (store) => store.use(storedBreakdowns).during(slo, asked.from, asked.to))
   if (!row || row.indicator !== slo.indicator) return undefined
   const found = JSON.parse(row.result) as SloBreakdown
   const isSame = row.startsAt === asked.from && row.endsAt === asked.to
@@ -125,22 +132,22 @@ async function loadStored(slo: SloRow, asked: TimeSpan, context: Context): Promi
   }
 }
 
-async function save(slo: SloRow, { from, to }: TimeSpan, found: SloBreakdown, context: Context): Promise<void> {
+async function save(slo: SloRow, { from, to }: TimeSpan, found: SloBreakdown, source: SeriesSource): Promise<void> {
   const { workspace, place, id, indicator } = slo
-  const at = context.asker.now.epochMilliseconds
+  const at = source.asker.now.epochMilliseconds
   const row = { workspace, place, slo: id, indicator: indicator ?? '', startsAt: from, endsAt: to, at }
   await asUpkeep(() =>
-    withStore(context, ({ breakdowns }) => breakdowns.put({ ...row, result: JSON.stringify(found) })),
+    withStore(source, (store) => store.use(storedBreakdowns).put({ ...row, result: JSON.stringify(found) })),
   )
 }
 
 /** It looks up to now, since Prometheus may have forgotten the time of a stored breakdown. */
-async function checkClaims(slo: SloRow, asked: TimeSpan, context: Context, waitMs?: number): Promise<void> {
-  const claims = await loadClaims(context)
+async function checkClaims(slo: SloRow, asked: TimeSpan, source: SeriesSource, waitMs?: number): Promise<void> {
+  const claims = await source.claims()
   if (claims.length === 0) return
-  const now = context.asker.now.epochMilliseconds
+  const now = source.asker.now.epochMilliseconds
   const span = { from: Math.min(asked.from, now) - DAY_MS, to: now }
-  await prometheusOf(context, slo.workspace).checkClaims(parseIndicator(slo) as Indicator, claims, span, waitMs)
+  await prometheusOf(source, slo.workspace).checkClaims(parseIndicator(slo) as Indicator, claims, span, waitMs)
 }
 
 /**
@@ -150,17 +157,17 @@ async function checkClaims(slo: SloRow, asked: TimeSpan, context: Context, waitM
 export async function loadBreakdown(
   slo: SloRow,
   asked: AskedSpan,
-  context: Context,
+  source: SeriesSource,
   waitMs?: number,
 ): Promise<SloBreakdown> {
-  await checkClaims(slo, asked, context, waitMs)
-  const isOver = asked.isOutage && asked.to < context.asker.now.epochMilliseconds
-  if (!isOver) return readBreakdown(slo, asked, context, waitMs)
-  const stored = await loadStored(slo, asked, context)
+  await checkClaims(slo, asked, source, waitMs)
+  const isOver = asked.isOutage && asked.to < source.asker.now.epochMilliseconds
+  if (!isOver) return readBreakdown(slo, asked, source, waitMs)
+  const stored = await loadStored(slo, asked, source)
   if (stored?.isFinal && waitMs !== undefined) return stored.found
   try {
-    const found = await readBreakdown(slo, asked, context, waitMs)
-    if (!stored?.isFinal) await save(slo, asked, found, context)
+    const found = await readBreakdown(slo, asked, source, waitMs)
+    if (!stored?.isFinal) await save(slo, asked, found, source)
     return found
   } catch (error) {
     const takesStored = error instanceof (waitMs === undefined ? MissingData : NoData)
@@ -173,11 +180,11 @@ export async function loadBreakdown(
 export async function tryBreakdown(
   slo: SloRow,
   asked: AskedSpan,
-  context: Context,
+  source: SeriesSource,
   waitMs?: number,
 ): Promise<SloBreakdown | undefined> {
-  if (parseIndicator(slo)?.total === undefined || !(await seesSeries(context.asker, slo))) return undefined
-  return loadBreakdown(slo, asked, context, waitMs).catch((error: unknown) => {
+  if (parseIndicator(slo)?.total === undefined || !(await seesSeries(source.asker, slo))) return undefined
+  return loadBreakdown(slo, asked, source, waitMs).catch((error: unknown) => {
     if (error instanceof NoData) return undefined
     throw error
   })
