@@ -2,11 +2,24 @@
 
 import type { Context } from './core/context.ts'
 import { Refusal } from './core/refusal.ts'
-import { type Answered, type AnswerTurn, answerCall, answerRequest } from './core/run/answer.ts'
+import type { Reply } from './core/reply.ts'
+import {
+  type Answered,
+  type AnswerTurn,
+  afterReceipt,
+  answerCall,
+  answerReply,
+  answerRequest,
+  withReceipt,
+  writeFor,
+} from './core/run/answer.ts'
 import { readCommand } from './core/run/request.ts'
 import { readShortAnswer } from './core/run/short-answer.ts'
 import { type Candidate, orQuestionBack } from './core/typed/candidate.ts'
+import type { Finding } from './incidents/findings/finding.ts'
+import { keepFindings } from './incidents/findings/keep.ts'
 import { readLabelledLines } from './incidents/lines/labelled.ts'
+import { readStatements } from './sentences/reader/read.ts'
 
 /** Reads a message into a call. It may throw a Refusal, which is then the question back. */
 type Step = (text: string, context: Context) => Candidate | undefined | Promise<Candidate | undefined>
@@ -26,9 +39,20 @@ async function readBy(steps: readonly Step[], text: string, context: Context): P
   return undefined
 }
 
+/** Resolves to the receipt, if there are any findings. */
+const keep = async (findings: readonly Finding[], text: string, turn: AnswerTurn): Promise<Reply | undefined> =>
+  findings.length > 0 ? writeFor(text, (context) => keepFindings(findings, context), turn) : undefined
+
 async function withoutModel(text: string, turn: AnswerTurn): Promise<Answered> {
-  const read = await readBy([...PLAIN_FORMS, ...QUESTIONS], text, turn.context)
-  if (read) return answerCall(read, turn)
+  const form = await readBy(PLAIN_FORMS, text, turn.context)
+  if (form) return answerCall(form, turn)
+  // What a message states is saved first, so that the answer to its question counts it.
+  const { findings, write, rest, note } = await readStatements(text, turn.context)
+  const receipt = await keep(findings, text, turn)
+  const after = afterReceipt(turn, receipt)
+  const read = write ?? (rest === '' ? undefined : await readBy(QUESTIONS, rest, after.context)) ?? note
+  if (read) return withReceipt(await answerCall(read, after), receipt, turn)
+  if (receipt) return answerReply(receipt, turn, { writes: true })
   throw new Refusal('not-understood', "I didn't understand that, so I've changed nothing.", '/nines commands')
 }
 

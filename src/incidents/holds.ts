@@ -5,16 +5,15 @@ import { Refusal } from '../core/refusal.ts'
 import { type Reply, text } from '../core/reply.ts'
 import { subcommand } from '../core/subcommand.ts'
 import { type Change, saveChange } from '../record/change.ts'
+import { failingPhase } from '../record/phases.ts'
 import { openReader, sloOf } from '../record/reader.ts'
 import { editsOf, receipt, type Turn } from '../record/receipt.ts'
 import { added, deleted, newIncident, newReview, originOf } from '../record/rows.ts'
-import { EVERYTHING, NOTHING } from '../record/size.ts'
 import { sloMeant } from '../slos/meant.ts'
 import { sloName, words } from '../slos/options.ts'
-import type { Edit, Hold, TimedPhase } from '../store/record.ts'
+import type { Edit, Hold } from '../store/record.ts'
 import type { SloRow } from '../store/schema.ts'
 import { yesOrNo } from '../values/choice.ts'
-import { localOf } from '../values/time.ts'
 import { shortTimeText } from '../values/time-text.ts'
 import { incidentReceipt } from './receipt.ts'
 
@@ -28,17 +27,8 @@ export function holdReceipt(change: Change, turn: Turn): Reply {
   return receipt(change, [text(words)], { type: 'review-lines', change: 'none', lines: [] }, turn)
 }
 
-/** Nobody has said when it began or what share fails, so both stay open. */
 async function failingEdits(hold: Hold, slo: SloRow, turn: Turn): Promise<Edit[]> {
-  const firstSign = Math.min(hold.since, turn.now)
-  const midnight = localOf(firstSign, turn.clock.zone).startOfDay().epochMilliseconds
-  const phase: TimedPhase = {
-    kind: 'timed',
-    start: { low: midnight, high: firstSign, isStated: false },
-    end: { low: turn.now, high: null, isStated: false },
-    isRunning: true,
-    share: { low: NOTHING, high: EVERYTHING, isStated: false },
-  }
+  const phase = failingPhase(Math.min(hold.since, turn.now), turn.clock)
   const review = newReview(turn, hold.link)
   const values = { phases: [phase], failed: null, counts: 'yes', review: review.id, slo: slo.id } as const
   const incident = newIncident({ ...values, ...(await originOf(slo, turn)) }, turn)

@@ -21,10 +21,11 @@ import { balanceSpans } from '../slos/budget-text.ts'
 import { promiseText } from '../slos/definition.ts'
 import { EXAMPLE_POLICY, ownText } from '../slos/policy-words.ts'
 import { leavesEnough } from '../slos/verdict.ts'
-import type { Edit, Incident } from '../store/record.ts'
+import type { Edit, Figures, Incident } from '../store/record.ts'
 import { nameAtHome } from '../values/slo-names.ts'
 import { costText, loadCosts } from './cost.ts'
 import { refOf } from './find.ts'
+import { hasSameFigures } from './log/known.ts'
 import { loadBudgetOf } from './unsaved.ts'
 
 export const incidentAnswer = incidentFields.extend({
@@ -215,8 +216,10 @@ function othersText(change: Change, reader: Reader): string {
   const lines = editsOf('line', change).filter(({ after }) => after && isLineFromHere(after, reader))
   const dropped = lines.filter(({ before, after }) => after?.isRemoved && !before?.isRemoved).length
   const kept = lines.filter(({ before, after }) => !after?.isRemoved && (!before || before.isRemoved)).length
+  const isTaken = (suggested: Figures): boolean =>
+    editsOf('incident', change).some(({ after }) => after && hasSameFigures(after, suggested, reader.now))
   const answered = editsOf('suggestion', change).flatMap(({ before, after }) =>
-    before && !after ? figuresText(before, reader.clock) : [],
+    before && !after && !isTaken(before) ? figuresText(before, reader.clock) : [],
   )
   return compact([
     slos.length > 0 && `I've saved ${listText(slos)}.`,

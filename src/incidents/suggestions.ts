@@ -10,7 +10,14 @@ import { cut } from '../format/text.ts'
 import { plumbingCall } from '../record/calls.ts'
 import { saveChange } from '../record/change.ts'
 import { figuresText, incidentName, phaseShareText } from '../record/describe.ts'
-import { findIncidents, openReader, type ReadContext, type Reader, seesSuggestion } from '../record/reader.ts'
+import {
+  findIncidents,
+  openReader,
+  type ReadContext,
+  type Reader,
+  seesSuggestion,
+  suggestionsFor,
+} from '../record/reader.ts'
 import type { Turn } from '../record/receipt.ts'
 import { deleted } from '../record/rows.ts'
 import { isExact } from '../record/size.ts'
@@ -47,19 +54,20 @@ export function suggestionButtons(
   ])
 }
 
-/** Such as "End 08:42 → 08:47", if only one value of one phase differs. Otherwise it gives all figures. */
+/** Such as "end 08:42 → 08:47". With several phases, it gives all of the new figures. */
 function differenceText(suggestion: Suggestion, incident: Incident, { clock }: Reader): string {
-  const whole = `${figuresText(incident, clock)} → ${figuresText(suggestion, clock)}`
+  const whole = figuresText(suggestion, clock)
   const [before] = incident.phases
   const [after] = suggestion.phases
   const areSingle = incident.phases.length + suggestion.phases.length === 2 && incident.counts === suggestion.counts
-  if (!areSingle || before?.kind !== 'timed' || after?.kind !== 'timed' || !isExact(before) || !isExact(after))
+  if (!areSingle || before?.kind !== 'timed' || after?.kind !== 'timed' || incident.failed !== suggestion.failed)
     return whole
-  const time = (at: number): string => timeBeside(at, before.start.low, clock.zone)
+  const time = ({ low, high }: TimedPhase['end']): string =>
+    low === high ? timeBeside(low, before.start.high, clock.zone) : 'unknown'
   const valuesOf = ({ start, end, share, isRunning }: TimedPhase): string[] => [
-    time(start.low),
-    isRunning ? 'running' : time(end.low),
-    phaseShareText(share),
+    time(start),
+    isRunning ? 'running' : time(end),
+    phaseShareText(share).replace('an unknown share', 'unknown'),
   ]
   const [old, next] = [before, after].map(valuesOf) as [string[], string[]]
   const changes = ['start', 'end', 'share'].flatMap((name, at) =>
@@ -86,13 +94,24 @@ export function suggestionQuestion(
   return { words, buttons: compact([context.button('Yes', answerCall(suggestion, 'yes')), keep]) }
 }
 
+/** While an incident lacks values, each of a thread's suggestions adds to the one before it. */
+async function stepsTowards(latest: Suggestion, incident: Incident, turn: Turn): Promise<Suggestion[]> {
+  if (incident.phases.every(isExact)) return []
+  const isStep = ({ toldIn, thread, toldAt, toldBy }: Suggestion): boolean =>
+    toldBy === 'member' && toldIn === latest.toldIn && thread === latest.thread && toldAt < latest.toldAt
+  return (await suggestionsFor(turn, [incident])).filter(isStep)
+}
+
 async function updateEdits(suggestion: Suggestion, incident: Incident, turn: Turn): Promise<Edit[]> {
   const { failed, counts } = suggestion
   const edits = await revise(incident, { phases: phasesFor(suggestion, incident, turn.now), failed, counts }, turn)
   if (edits[0]?.kind !== 'incident')
     throw new Refusal('not-here', "Only its SLO's own channel can agree to that.", '/slo').sendingTo(incident.place)
-  const others = edits.filter((edit) => edit.kind !== 'suggestion' || edit.before?.id !== suggestion.id)
-  return [...others, deleted('suggestion', suggestion)]
+  const answered = [...(await stepsTowards(suggestion, incident, turn)), suggestion]
+  const others = edits.filter(
+    (edit) => edit.kind !== 'suggestion' || answered.every(({ id }) => id !== edit.before?.id),
+  )
+  return [...others, ...answered.map((each) => deleted('suggestion', each))]
 }
 
 export const answerSuggestion = subcommand({

@@ -8,8 +8,8 @@ import type { Ms } from '../store/schema.ts'
 import { todayOf } from '../values/day.ts'
 import { badWhen, MOST_PHASES } from '../values/outage/report.ts'
 import { fractionOf } from '../values/outage/share.ts'
-import { DAY_MS } from '../values/time.ts'
-import { EVERYTHING, largerShare, startOf, widestOf } from './size.ts'
+import { DAY_MS, localOf } from '../values/time.ts'
+import { EVERYTHING, largerShare, NOTHING, startOf, widestOf } from './size.ts'
 
 /** A value that somebody has stated. */
 export const exactly = <T>(value: T): Range<T> => ({ low: value, high: value, isStated: true })
@@ -23,6 +23,19 @@ export function shareOf({ percent = 100, of }: Pick<Outage, 'percent' | 'of'>): 
 export function timedPhase(from: Ms, to: Ms | null, share: Share, now: Ms): TimedPhase {
   const end = to === null ? { low: Math.max(from, now), high: null, isStated: false } : exactly(to)
   return { kind: 'timed', start: exactly(from), end, isRunning: to === null, share }
+}
+
+export const UNKNOWN_SHARE: Share = { low: NOTHING, high: EVERYTHING, isStated: false }
+
+/** It's going on, and nobody has said when it began or what share fails, so both stay open. */
+export function failingPhase(firstSign: Ms, { now, zone }: Clock): TimedPhase {
+  return {
+    kind: 'timed',
+    start: { low: localOf(firstSign, zone).startOfDay().epochMilliseconds, high: firstSign, isStated: false },
+    end: { low: now.epochMilliseconds, high: null, isStated: false },
+    isRunning: true,
+    share: UNKNOWN_SHARE,
+  }
 }
 
 /** Noon is the same day for colleagues in most other zones. */

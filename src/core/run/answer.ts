@@ -20,7 +20,7 @@ import { type Candidate, ignoredCaveat } from '../typed/candidate.ts'
 import { fitReply } from './brief.ts'
 import { callLogFields, cleanCall } from './calls.ts'
 import { aloud, deliver, takeBack } from './delivery.ts'
-import { dispatch, pinCall } from './dispatch.ts'
+import { dispatch, pinCall, runWithTimeout } from './dispatch.ts'
 import { numbersForm } from './numbers-form.ts'
 import { isKeptFromPlace, toMember } from './outsiders.ts'
 import { errorReference, errorReply, refusalOutcome } from './refusal-reply.ts'
@@ -112,9 +112,27 @@ async function finishReply(
   return { outcome, event, changes: { ...MOVED_ON, ...request.next, ...reply.thread } }
 }
 
+/** Makes a write that a message has led to without a call, under the same checks and limits. Resolves to its receipt. */
+export async function writeFor(
+  text: string,
+  write: (context: Context) => Promise<Reply>,
+  turn: AnswerTurn,
+): Promise<Reply> {
+  if ('edited' in turn.input) throw new Refusal('edited', EDIT_NOT_USED)
+  await checkWrite(turn)
+  const work = { changes: true, call: (_: unknown, context: Context) => write(context) } as const
+  return runWithTimeout(work, homeCall('explain', { text }), turn.context, turn.tell)
+}
+
+/** The turn as a receipt leaves its thread, for the answer that follows. */
+export const afterReceipt = (turn: AnswerTurn, receipt: Reply | undefined): AnswerTurn => ({
+  ...turn,
+  context: { ...turn.context, thread: { ...turn.context.thread, ...receipt?.thread } },
+})
+
 /** Adds a receipt for what was saved before a message was answered. The answer keeps its own Undo, if it has one. */
 export async function withReceipt(answered: Answered, receipt: Reply | undefined, turn: AnswerTurn): Promise<Answered> {
-  if (!receipt) return answered
+  if (!receipt || receipt.answer.type === 'refusal') return answered
   const saved = await answerReply(receipt, turn, { writes: true })
   const { outcome, changes } = answered
   if (outcome.reply.answer.type === 'quiet' && outcome.reply.blocks.length === 0) return saved
@@ -140,12 +158,16 @@ async function openForm(call: Call, { input, context, buttons }: Turn): Promise<
 }
 
 /** Throws a Refusal if this asker may not make the call, or not now. */
-async function checkAccess(call: Call, { input, context, lookups }: Turn): Promise<void> {
-  const { asker, commands } = context
+async function checkAccess(call: Call, turn: Turn): Promise<void> {
+  const { input } = turn
+  const { commands } = turn.context
   const subcommand = findSubcommand(commands, call)
   const canBeRepeated = subcommand?.timeless || isCalculation(commands, call)
   if ('edited' in input && !canBeRepeated) throw new Refusal('edited', EDIT_NOT_USED)
-  if (!subcommand?.changes) return
+  if (subcommand?.changes) await checkWrite(turn)
+}
+
+async function checkWrite({ context: { asker }, lookups }: Turn): Promise<void> {
   if (asker.readOnly) throw new Refusal('not-yours', asker.readOnly)
   // A write may look up the zone halfway through, so a failure has to show before it starts.
   await lookups.zones.get()

@@ -31,12 +31,12 @@ export function stopWaitingForWrites(): void {
 type Post = (reply: Reply) => void
 
 /** Runs a call within its time limit. A call that is writing or waiting for Prometheus gets more time. */
-function runWithTimeout(
-  subcommand: Subcommand,
+export function runWithTimeout(
+  subcommand: Pick<Subcommand, 'call' | 'changes'>,
   call: Call,
   context: Context,
   tell: Post,
-  patienceMs: number,
+  patienceMs = PATIENCE_MS,
 ): Promise<Reply> {
   const { prometheus, asker } = context
   let usesPrometheus = false

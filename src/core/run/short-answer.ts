@@ -37,6 +37,13 @@ const YES = keysOf('yes, y, yep, yeah, yup, sure, ok, okay, do it, yes do it, go
 const NO = keysOf("no, n, nope, no thanks, don't, cancel, never mind")
 const YES_KEY = labelKey('Yes')
 
+/** The labels that a message may stand for. An "ok" agrees to a change, but doesn't say that anything is failing. */
+function labelsMeant(key: string): string[] {
+  if (key === YES_KEY) return [key, labelKey("It's failing now")]
+  if (NO.has(key)) return [key, ...keysOf('No, Keep it, It was nothing')]
+  return YES.has(key) ? [key, YES_KEY] : [key]
+}
+
 /** "More: Quorum" may also be typed as "more". A label that two buttons share is left out, since it could mean either. */
 function tokensByLabel(row: readonly Button[]): Record<string, string> {
   const named = row.flatMap(({ label, token }) =>
@@ -108,7 +115,7 @@ export async function readShortAnswer(text: string, turn: Turn): Promise<Request
   const shown = isOwn || !thread.lastReply?.isPrivate ? thread.lastReply : undefined
   const mayDecide = isOwn && asker.now.epochMilliseconds <= (shown?.waitsUntil ?? 0) && !hasQuestionMark(text)
   const key = labelKey(text)
-  const token = shown?.tokens[YES.has(key) ? YES_KEY : key] ?? HELP_TOKENS[key]
+  const token = labelsMeant(key).flatMap((label) => shown?.tokens[label] ?? [])[0] ?? HELP_TOKENS[key]
   if (token !== undefined) {
     const request = await readRequest({ press: token, on: 'public' }, turn)
     if (mayDecide || !decides(request, context)) return request

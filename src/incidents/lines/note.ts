@@ -93,9 +93,15 @@ function alreadyThere(lines: readonly Line[]): Reply<LinesAnswer> {
   return { blocks: [text("The review has that already, so I've added nothing.")], answer }
 }
 
+/** Only a new line can be unsorted, since that hides it from everybody outside its thread. */
+const newKind: typeof lineKind = {
+  ...lineKind,
+  read: (given, context) => (given === 'unsorted' ? given : lineKind.read(given, context)),
+}
+
 export const NOTE_OPTIONS = {
   text: needed(prose, 'Such as "cause: the disk filled up" or "14:22 rollback started"', 'What should I add?'),
-  kind: optional(lineKind, 'What it is. Its text is then kept as it stands'),
+  kind: optional(newKind, 'What it is. Its text is then kept as it stands'),
   time: optional(freeText, 'When it happened, such as 14:22 or "now"'),
   ...fieldOptions(ACTION_FIELDS),
   ...WHICH,

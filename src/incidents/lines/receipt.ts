@@ -2,6 +2,7 @@
 
 import { z } from 'zod'
 import { sloCall } from '../../core/call.ts'
+import { ranked, withParts } from '../../core/parts.ts'
 import { quoted } from '../../core/refusal.ts'
 import {
   type Block,
@@ -63,6 +64,10 @@ function editText(edit: LineEdit, incidents: IncidentsByReview, turn: Turn): Tex
 }
 
 function editBlocks(edits: readonly LineEdit[], incidents: IncidentsByReview, turn: Turn): Block[] {
+  const [from, to] = edits.map(lineOf)
+  // A line that gets another kind is dropped and added anew.
+  if (edits.length === 2 && from?.isRemoved && to && !to.isRemoved && from.text === to.text)
+    return [text(bold(`That's ${lineName(to, incidents, turn)} now`), `: ${lineText(to, turn)}`)]
   const items = edits.slice(0, MOST_SHOWN).map((edit) => editText(edit, incidents, turn))
   if (items.length === 1) return [text(...items.flat())]
   const more = edits.length > MOST_SHOWN ? [text(`And ${plural(edits.length - MOST_SHOWN, 'more line')}.`)] : []
@@ -118,7 +123,7 @@ export async function linesReceipt(change: Change, turn: Turn): Promise<Reply> {
     lines: (kept.length > 0 ? kept : all).map(lineJson),
   }
   const next = fresh.length === 1 ? fresh.flatMap((line) => nextButtons(line, turn)) : []
-  const reply = receipt(change, blocks, answer, turn, ...next)
+  const reply = withParts(receipt(change, blocks, answer, turn), { ...ranked('first', ...next), isKept: true })
   if (!all.every((line) => isLineFromHere(line, turn))) return fromAfar(reply, all, incidents)
   const begun = editsOf('review', change).find(({ before }) => !before)?.after
   return begun ? { ...reply, thread: { ...reply.thread, review: begun.id } } : reply

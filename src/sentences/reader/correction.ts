@@ -1,0 +1,134 @@
+// Reads other figures for the thread's incident out of a statement. They only become a suggestion, which a member's Yes applies.
+
+import { sloCall } from '../../core/call.ts'
+import { unlessRefused } from '../../core/refusal.ts'
+import { correctedPhases, type NewValues } from '../../incidents/correct.ts'
+import { readInstant, utcText } from '../../incidents/instants.ts'
+import { checkTimes, endOf } from '../../record/phases.ts'
+import { EVERYTHING, isExact, isRunning, startOf } from '../../record/size.ts'
+import type { Figures, Phase } from '../../store/record.ts'
+import type { Ms } from '../../store/schema.ts'
+import { dateText } from '../../values/day.ts'
+import { phrasesIn } from '../../values/outage/clauses.ts'
+import { printImpact } from '../../values/outage/print.ts'
+import { hasOtherTopic } from '../../values/outage/vocabulary.ts'
+import { sloNamesIn } from '../../values/slo-names-in.ts'
+import { cuesOf, END } from '../../values/timeline/cues.ts'
+import { blankOut, isShare, valuesIn, withoutDenied } from '../../values/values.ts'
+import { CORRECTS, LONGER, WIDER } from './cues.ts'
+import { type Edge, edgesIn } from './edges.ts'
+import { phaseByEdges } from './first-report.ts'
+import type { Scene } from './scene.ts'
+import { isPresent, tellsOfTrouble } from './trouble.ts'
+
+/** When it began and ended, as far as people have said. */
+function statedEdges({ phases }: Figures): { readonly start: Ms | undefined; readonly end: Ms | undefined } {
+  const [first] = phases
+  const last = phases.at(-1)
+  return {
+    start: first?.kind === 'timed' && first.start.isStated ? first.start.high : undefined,
+    end: last?.kind === 'timed' && last.end.isStated ? endOf(last) : undefined,
+  }
+}
+
+/** Trouble in the middle of an outage isn't its start, so a time that isn't named as an edge may only fill one or widen it. */
+function edgeValues({ stated, turn }: Scene, known: Figures): NewValues {
+  const old = statedEdges(known)
+  const { start, end } = edgesIn(stated)
+  const take = (edge: Edge | undefined, was: Ms | undefined, outwards: 1 | -1): string | undefined => {
+    const at = edge && unlessRefused(() => readInstant(edge.time.text, 'when', was ?? startOf(known), turn.clock))
+    if (!edge || at === undefined) return undefined
+    const isMeant = edge.isNamed || CORRECTS.test(stated) || was === undefined || (at - was) * outwards > 0
+    return isMeant ? utcText(at) : undefined
+  }
+  return { start: take(start, old.start, -1), end: take(end, old.end, 1) }
+}
+
+/** The values in clauses that are about nothing else: "it took 30 minutes", but not "the rollback took 30 minutes". */
+function plainValues({ stated, turn }: Scene): ReturnType<typeof valuesIn> {
+  const text = withoutDenied(stated)
+  const unnamed = blankOut(text, sloNamesIn(text, turn.slos))
+  const plain = phrasesIn(text).filter(({ from, to }) => !hasOtherTopic(unnamed.slice(from, to)))
+  return valuesIn(text).filter((value) => plain.some(({ from, to }) => from <= value.from && value.from < to))
+}
+
+function timeValues(scene: Scene, known: Figures): NewValues {
+  const { stated, report } = scene
+  const { endBy, startBy } = report.change
+  const old = statedEdges(known)
+  if (startBy !== undefined && old.start !== undefined) return { start: utcText(old.start + startBy * 1000) }
+  const edges = edgeValues(scene, known)
+  if (edges.start ?? edges.end) return edges
+  const plain = plainValues(scene)
+  const isAboutOutage = plain.length > 0 || CORRECTS.test(stated)
+  if (endBy !== undefined && old.end !== undefined && isAboutOutage) return { end: utcText(old.end + endBy * 1000) }
+  const ranges = (tellsOfTrouble(stated) ? valuesIn(withoutDenied(stated)) : plain).filter(
+    ({ kind }) => kind === 'range',
+  )
+  const timed = ranges.length > 0 ? ranges : plain.filter(({ kind }) => kind === 'length' || kind === 'time')
+  const [value] = timed
+  if (!value || timed.length > 1) return {}
+  if (value.kind === 'length') return { length: value.text }
+  if (value.kind === 'range') return { when: value.text }
+  // A bare time answers the question for the edge that's missing.
+  if (old.start === undefined) return { start: value.text }
+  return old.end === undefined ? { end: value.text } : {}
+}
+
+function shareValue({ stated, report }: Scene): string | undefined {
+  const { percent, of } = report.change
+  const shares = valuesIn(withoutDenied(stated)).filter(isShare)
+  const isClear =
+    percent !== undefined && shares.length <= 1 && (shares.length === 1 || tellsOfTrouble(stated) || stated.length < 40)
+  return isClear ? printImpact({ percent, ...(of && { of }) }) : undefined
+}
+
+/** "We're back" ends a running outage now. */
+function endsNow({ stated }: Scene, known: Figures): boolean {
+  return isRunning(known) && valuesIn(stated).length === 0 && isPresent(stated) && cuesOf(stated).end >= END.works
+}
+
+function newValues(scene: Scene, known: Figures): NewValues {
+  if (endsNow(scene, known)) return { end: utcText(scene.turn.now) }
+  const times = timeValues(scene, known)
+  const share = shareValue(scene)
+  const isWhole = known.phases.every(isExact)
+  // A range with a share of its own is a part of a known outage, and doesn't replace it.
+  if (times.when && share && isWhole && !CORRECTS.test(scene.stated)) return { phase: times.when, share }
+  return { ...times, share }
+}
+
+/** "It was longer than we thought" takes the bound off the end or the share. */
+function withoutBound(phases: readonly Phase[], stated: string): readonly Phase[] | undefined {
+  if (WIDER.test(stated))
+    return phases.map((phase) => ({ ...phase, share: { ...phase.share, high: EVERYTHING, isStated: false } }))
+  const last = phases.at(-1)
+  if (!last || !LONGER.test(stated) || hasOtherTopic(stated.replace(/than .*/i, ''))) return undefined
+  const open = { high: null, isStated: false }
+  return phases.with(
+    -1,
+    last.kind === 'timed'
+      ? { ...last, end: { ...last.end, ...open } }
+      : { ...last, length: { ...last.length, ...open } },
+  )
+}
+
+/** Undefined if the statement gives none, or none that can be. */
+export function findCorrection(scene: Scene, known: Figures): Figures | undefined {
+  const { stated, turn } = scene
+  const { failed, counts } = known
+  const [first] = known.phases
+  // An outage that only has a day has no length that a first time of day could keep.
+  const day = first?.kind === 'untimed' && first.length.high === null && dateText(first.day, turn.clock.zone)
+  const placed = day && phaseByEdges(scene, first.share, day)
+  if (placed && placed.end.low <= turn.now) return { phases: [placed], failed, counts }
+  const values = newValues(scene, known)
+  const hasValues = Object.values(values).some((value) => value !== undefined)
+  return unlessRefused(() => {
+    const phases = hasValues
+      ? correctedPhases(known.phases, values, sloCall('edit'), turn.clock)
+      : withoutBound(known.phases, stated)
+    if (phases) checkTimes({ phases, counts }, turn.now)
+    return phases && { phases, failed, counts }
+  })
+}

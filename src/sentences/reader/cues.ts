@@ -1,0 +1,73 @@
+// The cue words of the small reader. A sentence that has none of them gets a question back, so none is added for one missed sentence.
+
+const any = (...parts: readonly string[]): RegExp =>
+  new RegExp(String.raw`(?<![\p{L}\d])(?:${parts.join('|')})(?!\p{L})`, 'iu')
+const opening = (...parts: readonly string[]): RegExp =>
+  new RegExp(String.raw`^\W*(?:(?:${FILLERS}),? )*(?:${parts.join('|')})(?!\p{L})`, 'iu')
+
+const FILLERS = 'and|but|so|ok|okay|oh|hey|hi|also|now|then|please|pls|kindly|right|anyway|btw|just'
+const AUXILIARY = "(?:is|are|was|were|do|does|did|has|have|had|ca|can|could|should|would|will|wo|may|am)(?:n'?t)?"
+
+/** A clause that asks. "Was down for an hour" and "when we rolled back" don't. */
+export const ASKS = opening(
+  "(?:what|how|why|who)(?:'?s)?|wat|any(?:thing|one)?|(?:ok|okay|safe|good|clear) to",
+  `(?:when|where|which(?: \\w+){0,2}) ${AUXILIARY}`,
+  String.raw`${AUXILIARY} (?!down|back|up|out|over|about|only|actually|been|not|\d|an? (?:\w+ )?(?:outage|incident))\S+`,
+)
+/** A clause that tells Nines to do something. */
+export const ORDERS = opening(
+  'show|give|tell|list|write|draft|summari[sz]e|explain|define|find|search|look|pull|send|post|remind|export|generate|prepare|help|quiz|teach',
+  'compare|calculate|check|make|create|add|put|set|save|log|record|remember|mark|close|assign|move|change|update|remove|delete|drop|forget',
+  "undo|page|open|(?:i|we) (?:need|want|would like) (?:an?|the|some|you)|let'?s|tl;?dr",
+)
+/** These begin a statement inside a question, as in "can we ship while the db is failing over?". */
+export const MEANWHILE = / (?=(?:while|even though|although|despite) )/i
+
+export const WHAT_IF = any(
+  "if|suppos\\w+|assum\\w+|imagine|hypothetical\\w*|^say|let'?s say|would(?:'ve)?|^had it|in case",
+)
+/** It hasn't happened yet, or wasn't in production. */
+export const NOT_REAL = any(
+  'will|going to|plan(?:ning)? to|tomorrow|next week|staging|sandbox|drill|game ?day|test env\\w*',
+)
+export const DEPLOYS = any('deploy\\w*|ship\\w*|releas\\w+|push\\w*|roll(?:ing)? ?out|green light|go ahead')
+
+/** The team's own service, without its name. */
+export const OURS = any('we|our|us|prod(?:uction)?|(?:web)?site|everything|users|customers|nobody|^it|^outage|^there')
+/** Nothing worked, unless a share says otherwise. "Down to two tickets" is about something else. */
+export const DOWN = any(
+  "(?:is|are|was|were|been|went|goes|gone|\\p{L}+'(?:s|re))(?: \\w+)? (?:down(?! (?:to (?:\\p{L}|\\d+(?![\\d:]))|with|by))|offline|unavailable|unreachable|dead)",
+  'down (?:for|from|since|\\d)|(?:full|total|complete) outage',
+)
+/** An outage in so many words, whatever share it hit. */
+export const OUTAGE = any(
+  "(?:had|have|having|has|was|is|\\p{L}+'s) (?:an?|another) (?:\\S+ ){0,3}?(?:outage|incident)|outage (?:is )?ongoing",
+  "(?:is|are|was|were|been|\\p{L}+'(?:s|re)) (?:\\w+ )?(?:failing|erroring|timing out)|(?:\\p{L}+n't|not) (?:responding|working|loading)",
+)
+export const PRESENT = any(
+  "is|are|isn't|aren't|\\p{L}+'(?:s|re)|(?:has|have|\\p{L}+'ve) been|keeps?|still|again|now|ongoing|counting|can'?t|won'?t|have an?",
+)
+export const GOES_ON = any("(?:has|have|\\p{L}+'(?:s|ve)) been|and counting|so far|still")
+export const PAST = any('was|were|had|yesterday|earlier|last (?:night|week|month|\\p{L}+day)')
+
+const IT = '(?:it|this|that|outage|incident|impact|downtime|errors?|failures?|problems?|trouble|thing)'
+export const STARTED = any(
+  `${IT} (?:\\w+ ){0,2}(?:start(?:ed)?|beg[aiu]n)|^\\W*(?:actually )?(?:start(?:ed)?|began)(?= (?:at|around|about|was|time|\\d))`,
+  'the (?:start|begin(?:ning)?)(?! of)|went down|(?:down|failing|broken) (?:since|from)',
+)
+export const ENDED = any(
+  `${IT} (?:\\w+ ){0,2}(?:end(?:ed)?|stopped(?! \\w+ing)|over)|^\\W*(?:actually )?end(?:ed)?|the end(?! of)`,
+  '(?:ran|lasted|went on|down|failing|broken) (?:on )?(?:until|till?)|recover(?:ed|y)|(?:was|were|came) back|back (?:up|online|to normal)|resolved',
+)
+export const CORRECTS = any(
+  'actually|correct(?:ion|ed)?|really|in fact|not \\d\\S*|rather than|instead of|my bad|wrong|^no|should (?:be|say)|more like',
+)
+/** The outage was larger, and nobody says by how much. */
+export const LONGER = any('(?:longer|earlier|later) than')
+export const WIDER = any('(?:worse|bigger|wider|more (?:people|users|customers|requests)) than')
+
+/** The words after these are a line of that kind. */
+export const LEAD_INS = [
+  ['cause', any('caused by|(?:was|happened|down|failed|\\d\\w*,?) (?:because(?: of)?|due to)')],
+  ['fix', any('(?:fixed|mitigated|resolved)(?: it)? by|the fix (?:was|is)')],
+] as const

@@ -1,0 +1,127 @@
+// Reads the first report of an outage. It takes one clear range or length, or the times that cue words pick, and leaves the rest open.
+
+import type { Clock } from '../../core/read/values.ts'
+import { unlessRefused } from '../../core/refusal.ts'
+import type { NewOutage } from '../../incidents/findings/finding.ts'
+import type { Affected } from '../../incidents/log/affected.ts'
+import { figuresOf } from '../../incidents/log/given.ts'
+import { checkTimes, exactly, failingPhase, noonOf, shareOf, UNKNOWN_SHARE } from '../../record/phases.ts'
+import type { Figures, Phase, Share, TimedPhase } from '../../store/record.ts'
+import type { Ms } from '../../store/schema.ts'
+import { dayOf, todayOf } from '../../values/day.ts'
+import { failingServiceIn } from '../../values/outage/failing-service.ts'
+import { vagueShares } from '../../values/outage/report.ts'
+import { EVERYBODY } from '../../values/outage/share.ts'
+import { severityIn } from '../../values/severity.ts'
+import { localOf, readTimeOption } from '../../values/time.ts'
+import { SYMPTOM } from '../../values/timeline/words.ts'
+import { hasTime, isShare, namesDay, valuesIn } from '../../values/values.ts'
+import { DOWN, GOES_ON, OUTAGE } from './cues.ts'
+import { type Edge, edgesIn } from './edges.ts'
+import type { Scene } from './scene.ts'
+import { isAboutUs, isPresent, tellsOfTrouble } from './trouble.ts'
+
+/** "Down" means everybody, unless some share stands beside it. */
+function shareIn({ stated, report }: Scene): Share {
+  const { percent, of } = report.change
+  const shares = valuesIn(stated).filter((value) => isShare(value) && !report.aside.includes(value.text))
+  if (shares.length > 1 || vagueShares(stated).length > 0) return UNKNOWN_SHARE
+  if (percent !== undefined && percent > 0 && percent <= 100) return shareOf({ percent, ...(of && { of }) })
+  return shares.length === 0 && (DOWN.test(stated) || EVERYBODY.test(stated)) ? shareOf({}) : UNKNOWN_SHARE
+}
+
+/** The outages whose times leave no doubt. One that has a share of its own keeps it. */
+function clearFigures(scene: Scene): Figures[] {
+  const { report, turn, stated } = scene
+  const hasOpenTime = report.problem !== undefined || report.doubts.some(hasTime)
+  const isGuessedRunning = report.outages.some(({ running }) => running) && !isPresent(stated)
+  if (hasOpenTime || isGuessedRunning) return []
+  const share = shareIn(scene)
+  const hasOwnShares = report.outages.length > 1 && report.outages.some(({ percent }) => percent !== undefined)
+  // "It has been down for 10 minutes" isn't over.
+  const outages = report.outages.map((outage) =>
+    outage.from === undefined && GOES_ON.test(stated)
+      ? { ...outage, from: turn.now - 1000 * outage.seconds, running: true as const }
+      : outage,
+  )
+  const all = unlessRefused(() => figuresOf(outages, turn.clock)) ?? []
+  if (hasOwnShares) return all
+  return all.map((figures) => ({ ...figures, phases: figures.phases.map((phase) => ({ ...phase, share })) }))
+}
+
+function dayIn(stated: string, clock: Clock): Temporal.PlainDate | undefined {
+  const days = valuesIn(stated).filter(({ kind }) => kind === 'day')
+  return days.length === 1 && days[0] ? unlessRefused(() => dayOf(days[0]?.text ?? '', clock)) : undefined
+}
+
+/** Undefined if no cue word gives either edge. */
+export function phaseByEdges(
+  { stated, turn: { clock, now } }: Scene,
+  share: Share,
+  knownDay?: string,
+): TimedPhase | undefined {
+  const edges = edgesIn(stated)
+  const day = dayIn(stated, clock)?.toString() ?? knownDay
+  const read = (edge: Edge | undefined, near?: Ms): Ms | undefined =>
+    edge && unlessRefused(() => readTimeOption(edge.time, 'when', clock, near === undefined ? { day } : { near }))
+  const from = read(edges.start)
+  const to = read(edges.end, from)
+  if (from !== undefined && to !== undefined)
+    return to > from ? { kind: 'timed', start: exactly(from), end: exactly(to), isRunning: false, share } : undefined
+  if (from !== undefined) {
+    const isRunning = isPresent(stated)
+    const end = { low: isRunning ? now : from, high: null, isStated: false }
+    return { kind: 'timed', start: exactly(from), end, isRunning, share }
+  }
+  if (to === undefined) return undefined
+  const start = { low: localOf(to, clock.zone).startOfDay().epochMilliseconds, high: to, isStated: false }
+  return { kind: 'timed', start, end: exactly(to), isRunning: false, share }
+}
+
+/** Without a usable time, only plain words such as "was down" make it an outage. */
+function openPhase(scene: Scene): Phase | undefined {
+  const { stated, turn } = scene
+  const share = shareIn(scene)
+  const byEdges = phaseByEdges(scene, share)
+  if (byEdges && (isAboutUs(scene) || (byEdges.start.isStated && byEdges.end.isStated))) return byEdges
+  if (!DOWN.test(stated) && !OUTAGE.test(stated)) return undefined
+  if (isPresent(stated)) return { ...failingPhase(turn.now, turn.clock), share }
+  const day = dayIn(stated, turn.clock) ?? (hasTime(stated) ? todayOf(turn.clock) : undefined)
+  return (
+    day && { kind: 'untimed', day: noonOf(day, turn.clock), length: { low: 0, high: null, isStated: false }, share }
+  )
+}
+
+const UNNAMED: Affected = { slo: null, service: null, objective: null }
+
+/** What it hit: the SLOs that it names, or another service, or the channel's only SLO. Empty if it may be nothing of the team's. */
+function affectedIn(scene: Scene): Affected[] {
+  const { stated, named, turn, review } = scene
+  if (named.length > 0) return named.map(({ id }) => ({ ...UNNAMED, slo: id }))
+  const service = failingServiceIn(stated, (word) => turn.context.library.search.knows(word))
+  if (service) return hasTime(stated) ? [{ ...UNNAMED, service }] : []
+  const [known] = review?.incidents ?? []
+  if (known) return [{ slo: known.slo, service: known.service, objective: known.objective }]
+  if (!isAboutUs(scene) && !hasTime(stated)) return []
+  const own = turn.slos.filter(({ place }) => place === turn.viewer.place)
+  return [{ ...UNNAMED, slo: own.length === 1 ? (own[0]?.id ?? null) : null }]
+}
+
+/** Without a saved SLO, "we were down 47 minutes" is the start of a sum. */
+const isDated = (stated: string): boolean =>
+  isPresent(stated) ||
+  valuesIn(stated).some((value) => namesDay(value) || value.kind === 'range' || value.kind === 'time')
+
+export function findOutages(scene: Scene): NewOutage[] {
+  const { stated, turn } = scene
+  const isFelt = DOWN.test(stated) || OUTAGE.test(stated) || SYMPTOM.test(stated)
+  if (!(isFelt || (scene.named.length > 0 && tellsOfTrouble(stated))) || (turn.slos.length === 0 && !isDated(stated)))
+    return []
+  const clear = clearFigures(scene)
+  const open = clear.length === 0 ? openPhase(scene) : undefined
+  const all: Figures[] = open ? [{ phases: [open], failed: null, counts: 'yes' }] : clear
+  const possible = all.filter((figures) => unlessRefused(() => checkTimes(figures, turn.now) ?? true))
+  const severity = severityIn(stated)
+  const details = severity ? { severity } : {}
+  return affectedIn(scene).flatMap((on) => possible.map((figures) => ({ kind: 'outage', on, figures, details })))
+}

@@ -1,0 +1,42 @@
+// What a statement is read against: the thread's review, and the SLOs that it names.
+
+import type { Context } from '../../core/context.ts'
+import type { OutageReport } from '../../core/read/message.ts'
+import { openReader, type SeenReview, threadReview } from '../../record/reader.ts'
+import type { Turn } from '../../record/receipt.ts'
+import type { Incident } from '../../store/record.ts'
+import type { SloRow } from '../../store/schema.ts'
+import { readReport } from '../../values/outage/report.ts'
+import { findName } from '../../values/slo-names.ts'
+import { sloNamesIn } from '../../values/slo-names-in.ts'
+import type { Split } from './split.ts'
+
+export interface Scene extends Split {
+  readonly turn: Turn
+  /** Undefined unless the thread has a review with something in it. */
+  readonly review: SeenReview | undefined
+  /** The SLOs that the statement names, or else those that the question beside it does. */
+  readonly named: readonly SloRow[]
+  /** The review's incidents that it may be about. */
+  readonly incidents: readonly Incident[]
+  /** Its times, lengths and shares. */
+  readonly report: OutageReport
+}
+
+function slosIn(text: string, { slos }: Turn): SloRow[] {
+  const found = sloNamesIn(text, slos).flatMap(({ from, to }) => findName(text.slice(from, to), slos) ?? [])
+  return [...new Set(found)]
+}
+
+export async function openScene(split: Split, context: Context): Promise<Scene> {
+  const turn = await openReader(context)
+  const seen = await threadReview(turn)
+  const review = seen && seen.incidents.length + seen.lines.length > 0 ? seen : undefined
+  const own = slosIn(split.stated, turn)
+  const named = own.length > 0 ? own : slosIn(split.asked, turn)
+  const incidents = (review?.incidents ?? []).filter(
+    (each) => own.length === 0 || own.some(({ id }) => id === each.slo),
+  )
+  const report = readReport(split.stated, turn.clock, sloNamesIn(split.stated, turn.slos))
+  return { ...split, turn, review, named, incidents, report }
+}

@@ -1,0 +1,136 @@
+// Without a model, words are kept at once, figures ask, and trouble always leaves a trace.
+
+import { describe, expect, test } from 'vitest'
+import { GUEST, openTeam } from '../support/team.ts'
+
+const T = { thread: 'T' }
+
+async function open(first?: string) {
+  const team = await openTeam()
+  await team.say('/slo set checkout 99.9 30d')
+  if (first) await team.say(first, T)
+  return {
+    ...team,
+    tell: (say: string, who = {}) => team.send({ say }, { ...T, ...who }),
+    review: async () => (await team.say('/slo review summary', T)).answer,
+    verdict: async () => (await team.say('/slo deploy')).answer.verdict,
+  }
+}
+const LOGGED = '/slo log checkout 14:00-14:10'
+const times = ({ incidents }: { incidents: { from?: string; to?: string }[] }) =>
+  incidents.map(({ from, to }) => `${from?.slice(11, 16)}-${to?.slice(11, 16)}`)
+
+describe('a first report', () => {
+  test('takes the times that cue words pick, and leaves the share open', async () => {
+    const team = await open()
+
+    const got = await team.tell('errors started at 09:12, we restarted the pods at 09:30, and it recovered at 09:41')
+
+    expect(times(await team.review())).toEqual(['09:12-09:41'])
+    expect(got.text).toContain('What share of requests failed?')
+  })
+
+  test('without values holds deploys for days, until one Yes takes all the answers', async () => {
+    const team = await open()
+    await team.tell('checkout had a big outage yesterday')
+    await team.wait(3 * 1440)
+    expect(await team.verdict()).toBe('depends')
+
+    await team.tell('it started at 14:02')
+    await team.tell('and it was back at 14:12')
+    await team.tell('everybody was affected')
+    await team.tell('yes')
+
+    expect(times(await team.review())).toEqual(['14:02-14:12'])
+    expect(await team.verdict()).toBe('yes')
+  })
+
+  test.each(['checkout has been down for 10 minutes, can we deploy?', "checkout isn't responding"])(
+    '"%s" is still going on',
+    async (said) => {
+      const team = await open()
+
+      await team.tell(said)
+
+      expect(await team.verdict()).toBe('no')
+    },
+  )
+})
+
+describe('a correction', () => {
+  test('asks, counts in the worst case meanwhile, and is no line', async () => {
+    const team = await open(LOGGED)
+
+    const got = await team.tell('the graphs say that it went on until 16:00')
+
+    expect(got.text).toContain('end 14:10 → 16:00?')
+    expect(await team.verdict()).toBe('depends')
+    await team.tell('no')
+    expect(await team.review()).toMatchObject({ incidents: [{ seconds: 600 }], lines: [] })
+    expect(await team.verdict()).toBe('yes')
+  })
+
+  test("isn't made by somebody else's typed yes, or by a late one", async () => {
+    const team = await open(LOGGED)
+    await team.tell('actually it started at 13:58, the alert just fired late')
+
+    await team.tell('yes', { person: 'ben' })
+    await team.wait(11)
+    await team.tell('yes')
+
+    expect(times(await team.review())).toEqual(['14:00-14:10'])
+  })
+
+  test("isn't found in trouble in the middle of the outage, or in another thing's length", async () => {
+    const team = await open(LOGGED)
+
+    await team.tell('errors spiked at 14:05')
+    await team.tell('the rollback of the payment worker took 20 minutes')
+
+    expect((await team.review()).lines).toContainEqual(expect.objectContaining({ kind: 'timeline' }))
+    expect((await team.say('/slo')).text).not.toContain('suggested')
+  })
+})
+
+test('a statement is kept as it was typed, and one press gives it a kind', async () => {
+  const team = await open(LOGGED)
+  const said = 'the connection limit of the pooler had been halved'
+
+  await team.press(await team.tell(said), 'Cause')
+
+  expect((await team.review()).lines).toMatchObject([{ kind: 'cause', text: said }])
+})
+
+test("a guest's words wait for a Yes", async () => {
+  const team = await open(LOGGED)
+
+  const got = await team.tell('it was caused by the pooler running dry', GUEST)
+
+  expect(got.buttons.map(({ label }) => label)).toEqual(['Yes'])
+  expect((await team.review()).lines).toEqual([])
+})
+
+describe('a sign of trouble', () => {
+  test('holds deploys for an hour', async () => {
+    const team = await open()
+
+    await team.tell("we're seeing lots of timeouts on checkout. what is a circuit breaker?")
+
+    expect(await team.verdict()).toBe('depends')
+    await team.wait(61)
+    expect(await team.verdict()).toBe('yes')
+  })
+
+  test.each([
+    'what if checkout was down for two hours?',
+    'why was checkout down last Tuesday?',
+    'we were down 47 minutes, SLO 99.5 over 30 days',
+    'checkout is failing on staging',
+  ])('isn\'t seen in "%s"', async (said) => {
+    const team = await open()
+
+    await team.tell(said)
+
+    expect(await team.verdict()).toBe('yes')
+  })
+})
