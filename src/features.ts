@@ -1,6 +1,9 @@
 // The list of features: their commands, in the order in which help lists them.
 
 import { z } from 'zod'
+import { askModel } from './assistant/assistant.ts'
+import { several, undoAll } from './assistant/commands/several.ts'
+import { modelWords } from './assistant/model-words.ts'
 import { availability } from './budgets/availability/command.ts'
 import { budget } from './budgets/budget/command.ts'
 import { calc } from './budgets/calculators/command.ts'
@@ -14,6 +17,7 @@ import { revokeToken, token, tokensAnswer } from './help/tokens.ts'
 import { quiz } from './quiz/command.ts'
 import { privacy, privacyAnswer } from './quiz/command-privacy.ts'
 import { slo } from './slo-command/command.ts'
+import { modelWordsAnswer } from './terms/answer-types.ts'
 import { concept } from './terms/command.ts'
 
 /** /nines has subcommands of other features too. `privacy` deletes all of a person's data, so it's where somebody who never plays the quiz would look. */
@@ -24,11 +28,24 @@ const home = command({
     search,
     'search-results': searchResults,
     ...documentSubcommands,
+    several,
+    'undo-all': undoAll,
+    'model-words': modelWords,
     token,
     'revoke-token': revokeToken,
     privacy: { ...privacy, example: '/nines privacy off' },
   },
-  answer: z.union([nines.answer, privacyAnswer, searchAnswer, listAnswer, storedAnswer, tokensAnswer]),
+  answer: z.union([
+    nines.answer,
+    privacyAnswer,
+    searchAnswer,
+    listAnswer,
+    storedAnswer,
+    tokensAnswer,
+    modelWordsAnswer,
+  ]),
 })
 
-export const commands: Commands = [concept, availability, budget, slo, calc, quiz, home]
+const concepts = command({ ...concept, subcommands: { ...concept.subcommands, 'ask-model': askModel } })
+
+export const commands: Commands = [concepts, availability, budget, slo, calc, quiz, home]

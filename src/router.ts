@@ -1,5 +1,6 @@
 // The path of a message: each step may answer it, and the first that does wins.
 
+import { askAssistant, withModelFailure } from './assistant/assistant.ts'
 import type { Context } from './core/context.ts'
 import { Refusal } from './core/refusal.ts'
 import type { Reply } from './core/reply.ts'
@@ -8,6 +9,7 @@ import {
   type AnswerTurn,
   afterReceipt,
   answerCall,
+  answerError,
   answerReply,
   answerRequest,
   withReceipt,
@@ -61,5 +63,9 @@ export async function route(text: string, turn: AnswerTurn): Promise<Answered> {
   if (request) return answerRequest(request, turn)
   const exact = await readBy(EXACT, text, turn.context)
   if (exact) return answerCall(exact, turn)
-  return withoutModel(text, turn)
+  const assisted = await askAssistant(text, turn)
+  return (
+    assisted ??
+    withModelFailure(await withoutModel(text, turn).catch((error) => answerError(error, turn)), text, turn.context)
+  )
 }

@@ -109,9 +109,8 @@ export async function openModel(options: ModelOptions): Promise<WithModel> {
     let fallback: string | undefined
     let stopWorking: (() => void) | undefined
 
-    /** A request without limits of its own has as long as an answer. */
     function deadlineFor({ limits, signal, sharesTimeAs }: ModelRequest<unknown>): Deadline {
-      const ms = limits ? Math.max(config.timeoutMs, limits.timeoutMs) : config.timeoutMs * ANSWER_TIMEOUTS
+      const ms = limits?.timeoutMs ? Math.max(config.timeoutMs, limits.timeoutMs) : config.timeoutMs * ANSWER_TIMEOUTS
       if (sharesTimeAs === undefined) return deadlineIn(ms, signal)
       const deadline = deadlines.get(sharesTimeAs) ?? deadlineIn(ms, signal)
       deadlines.set(sharesTimeAs, deadline)

@@ -1,6 +1,7 @@
 // Wires up the next version of the bot, which NINES_NEXT starts: the features on the core's runner.
 
 import { setImmediate } from 'node:timers/promises'
+import { forgetMessagesIn, keepExchange } from '../assistant/thread/kept.ts'
 import { type Asker, INSIDER } from '../core/asker.ts'
 import type { Bot } from '../core/bot.ts'
 import { createRunner, type RunnerOptions } from '../core/run/runner.ts'
@@ -33,6 +34,7 @@ function createBot(
     ...options,
     commands,
     route,
+    keep: keepExchange,
     termCache: createTermCache(async (workspace) =>
       store.isEmpty?.() ? [] : (await store()).use(storedTerms).ofWorkspace(workspace),
     ),
@@ -47,7 +49,7 @@ function createBot(
   const catchUp = (asker: Asker): Promise<unknown> => Promise.all([saveHolds(asker), finishUpgrade(asker.workspace)])
   const read: Bot['read'] = (call, asker) => catchUp(asker).then(() => runner.read(call, asker))
   const answer: Bot['answer'] = (input, asker) => catchUp(asker).then(() => runner.answer(input, asker))
-  return { ...runner, read, answer, ...homePage(store, read) }
+  return { ...runner, read, answer, forgetMessages: forgetMessagesIn(store), ...homePage(store, read) }
 }
 
 export const next: Edition = {

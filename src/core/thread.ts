@@ -79,6 +79,8 @@ export interface Thread {
   readonly subject?: Subject | undefined
   /** The id of the review that it last worked on. Empty once somebody has started over. */
   readonly review?: string | undefined
+  /** The first message of a chain of replies, under which its messages are kept for a language model. */
+  readonly firstConversation?: string | undefined
   /** The last reply that had buttons or asked for a value. */
   readonly lastReply?: Shown | undefined
   /** The last question about numbers, which a follow-up changes. */

@@ -16,6 +16,8 @@ export interface Calendar {
   readonly zone: string
   /** The day as an ISO date, such as 2026-11-17. */
   readonly day: string
+  /** A converted time doesn't get its zone's name. */
+  readonly addsNoZone?: boolean
 }
 
 export interface Sum {
@@ -261,7 +263,7 @@ function workOut(written: string, calendar: Calendar, isBudget: IsBudget, of: st
       factors,
       costs: isCost ? termsOf(tokens) : shares,
       isTarget: format === 'target',
-      zone: zone === calendar.zone ? undefined : zone,
+      zone: zone === calendar.zone || calendar.addsNoZone ? undefined : zone,
       unrounded,
     }
   } catch (error) {

@@ -2,6 +2,7 @@
 
 import { hash } from 'node:crypto'
 import type { ThreadMessage } from '../../core/platform/history.ts'
+import type { Reader } from '../../record/reader.ts'
 
 const RESTS_ON_TALK = 'Rests on the thread: '
 
@@ -23,3 +24,28 @@ export function ifTalkUnchanged(reply: string, talk: readonly ThreadMessage[]): 
   const [until, digest] = marker.split(' ')
   return digest === digestUntil(Number(until), talk) ? words.join('\n') : '(An answer from messages that have changed.)'
 }
+
+const RESTS_ON_SHARED = 'Rests on shared reviews: '
+
+/** Stands for which teams' reviews a reader gets, and on which SLOs. Empty if there are none. */
+function sharingDigest({ viewer: { sharing }, slos }: Reader): string {
+  if (!sharing?.size) return ''
+  const teams = [...sharing].map(([place, { withheld }]) => [place, ...withheld.toSorted()].join())
+  const ids = slos.flatMap(({ id, place }) => (sharing.has(place) ? id : []))
+  return hash('sha256', [...teams, ...ids].toSorted().join(' '), 'base64url').slice(0, 12)
+}
+
+/** Ties a model's words to what other teams have shared, since they may repeat any of that. */
+export function tiedToSharing(words: string, reader: Reader): string {
+  const digest = sharingDigest(reader)
+  return digest ? `${RESTS_ON_SHARED}${digest}\n${words}` : words
+}
+
+export function ifStillShared(reply: string, reader: Reader): string {
+  if (!reply.startsWith(RESTS_ON_SHARED)) return reply
+  const [digest, ...words] = reply.slice(RESTS_ON_SHARED.length).split('\n')
+  return digest === sharingDigest(reader) ? words.join('\n') : "(An answer from reviews that can't be read now.)"
+}
+
+/** Marks words that a model wrote after it had seen text that anybody may have planted, which they may repeat. */
+export const AFTER_OUTSIDE_TEXT = '(After outside text:) '

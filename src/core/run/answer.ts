@@ -48,6 +48,8 @@ export interface Answered {
   readonly event: Event
   /** What the thread remembers of it. */
   readonly changes?: Thread
+  /** What a language model gets of the reply later, if that's not the usual. */
+  readonly remembered?: string | undefined
   /** The value that its reply asks for. */
   readonly awaits?: Shown['awaits']
 }
@@ -97,6 +99,9 @@ export function answerReply(reply: Reply, turn: AnswerTurn, { writes = false } =
   return finishReply(reply, { act: 'call', call: homeCall('unsure') }, { ...turn, isWhole: true }, writes)
 }
 
+/** Turns a Refusal, a failure of the store or a bug into a reply. */
+export const answerError = (error: unknown, turn: AnswerTurn): Promise<Answered> => refuse(error, undefined, turn)
+
 async function finishReply(
   reply: Reply,
   request: CallRequest,
@@ -109,7 +114,7 @@ async function finishReply(
   // The change is saved, so its receipt has to go out even if this fails.
   if (outcome.writes && reply.thread?.review) await wantCard(reply.thread.review, context).catch(turn.onStoreProblem)
   const event = { ...callLogFields(context.commands, request.call), outcome: reply.answer.type }
-  return { outcome, event, changes: { ...MOVED_ON, ...request.next, ...reply.thread } }
+  return { outcome, event, remembered: reply.remembered, changes: { ...MOVED_ON, ...request.next, ...reply.thread } }
 }
 
 /** Makes a write that a message has led to without a call, under the same checks and limits. Resolves to its receipt. */

@@ -43,6 +43,8 @@ export interface RunnerOptions
   readonly withModel?: WithModel
   /** Hears of each input that the database has failed, and that may have been a change. The command is unknown if it couldn't be read. */
   onUnsaved?(asker: Asker, command: string | undefined): void
+  /** Keeps an input and its reply for a language model, and resolves to what the thread has to remember for that. */
+  keep?(answered: Answered, turn: AnswerTurn): Promise<Answered['changes']>
   /** What the operator has put before each command's name. */
   readonly prefix: string
   readonly onEvent?: ((event: Event) => void) | undefined
@@ -103,17 +105,18 @@ export function createRunner(options: RunnerOptions): Bot {
   }
 
   /** Lays out the reply, and stores its long buttons and the thread. */
-  async function finishTurn(
-    { outcome, changes, awaits }: Answered,
-    { context, buttons, lookups }: AnswerTurn,
-  ): Promise<Outcome> {
+  async function finishTurn(answered: Answered, turn: AnswerTurn): Promise<Outcome> {
+    const { outcome, changes, awaits } = answered
+    const { context, buttons, lookups } = turn
     const { asker, thread } = context
     const after = { ...context, thread: { ...thread, ...changes } }
     const reply = await addDigests(await buttons.keep(layOut(outcome.reply)), after, buttons)
     // A thread that couldn't be loaded mustn't be overwritten.
     if (asker.conversation && !lookups.failure) {
       const lastReply = shownAfter({ ...outcome, reply }, awaits, context)
-      const saved = store().then((opened) => saveThread(opened, asker, thread, { ...changes, lastReply }))
+      const saved = Promise.all([store(), options.keep?.(answered, turn).catch(onStoreProblem)]).then(
+        ([opened, kept]) => saveThread(opened, asker, thread, { ...changes, ...kept, lastReply }),
+      )
       await within(STORE_TIMEOUT_MS, saved).catch(onStoreProblem)
     }
     return { ...outcome, reply }

@@ -12,8 +12,8 @@ export interface ModelRequest<T> {
   readonly turns: readonly string[]
   /** Providers want an object at the root, every field required, and no unions or bounds. */
   readonly schema: z.ZodType<T>
-  /** For a request that takes longer than a message. It gets this timeout to itself, or NINES_MODEL_TIMEOUT if that's longer. */
-  readonly limits?: { readonly timeoutMs: number; readonly outputTokens: number }
+  /** It gets this timeout, or NINES_MODEL_TIMEOUT if that's longer. Without one, it has as long as an answer. */
+  readonly limits?: { readonly timeoutMs?: number | undefined; readonly outputTokens: number }
   /** An input's requests that have the same name here share one timeout, which starts with the first. */
   readonly sharesTimeAs?: string
   /** Whose words it holds, besides the asker and those it mentions. Its reply is dropped if one deletes their data meanwhile. */

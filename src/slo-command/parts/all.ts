@@ -1,6 +1,7 @@
 // The parts of /slo that build on the record's own commands.
 
 import { burns } from './burns.ts'
+import { drafts } from './drafts.ts'
 import { files } from './files.ts'
 import { forms } from './forms.ts'
 import { lines } from './lines.ts'
@@ -11,4 +12,15 @@ import { questions } from './questions.ts'
 import { reports } from './reports.ts'
 import { views } from './views.ts'
 
-export const PARTS: readonly SloPart[] = [burns, questions, reports, files, views, measured, lines, forms, migration]
+export const PARTS: readonly SloPart[] = [
+  burns,
+  questions,
+  reports,
+  files,
+  views,
+  drafts,
+  measured,
+  lines,
+  forms,
+  migration,
+]

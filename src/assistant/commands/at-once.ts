@@ -1,0 +1,52 @@
+// Decides which of the assistant's edits may be saved without a Yes. It's all pure.
+
+import { LINKABLE } from '../../core/replies/links.ts'
+import { changedFields } from '../../record/permissions.ts'
+import type { Edit, Incident, Line } from '../../store/record.ts'
+import { knownFigures } from '../check/figures.ts'
+
+const OF_INCIDENT: readonly (keyof Incident)[] = ['severity', 'lead']
+/** Any other field drops a line, moves it, or changes who may read it. */
+const OF_LINE: readonly (keyof Line)[] = [
+  ...(['text', 'kind', 'number', 'happenedAt', 'role', 'isDone', 'owner', 'due', 'ticket'] as const),
+  ...(['setBy', 'isWorded', 'reading', 'author', 'link', 'expiresAt', 'remindedOf'] as const),
+]
+
+function isHarmless(edit: Edit): boolean {
+  if (edit.kind === 'review') return edit.before === null
+  if (edit.kind === 'incident') {
+    const { before, after } = edit
+    // Whoever changes a reading's incident has made it their own.
+    const changed =
+      before && after && changedFields(before, after).filter((name) => name !== 'toldBy' || before.toldBy !== 'model')
+    return changed?.every((name) => OF_INCIDENT.includes(name)) ?? false
+  }
+  if (edit.kind !== 'line' || !edit.after || edit.after.isRemoved || edit.after.kind === 'detected') return false
+  return !edit.before || changedFields(edit.before, edit.after).every((name) => OF_LINE.includes(name))
+}
+
+/** Whether they only add or change lines, titles, severities and leads. */
+export const areHarmless = (edits: readonly Edit[]): boolean => edits.every(isHarmless)
+
+const hasNewWords = (edit: Edit): edit is Edit<'line'> & { readonly after: Line } =>
+  edit.kind === 'line' && edit.after !== null && edit.after.text !== edit.before?.text
+
+/** The words that these edits give lines. */
+export const newWords = (edits: readonly Edit[]): string[] => edits.filter(hasNewWords).map(({ after }) => after.text)
+
+export const isCopied = (words: string, message: string): boolean => message.toLowerCase().includes(words.toLowerCase())
+
+/** Whether the material has each address in a text. One that the model made up could carry private words to a stranger. */
+export const hasKnownLinks = (text: string, facts: string): boolean =>
+  (text.match(LINKABLE) ?? []).every((address) => facts.includes(address))
+
+export const hasKnownFigures = (text: string, facts: string): boolean =>
+  !/\d/.test(text) || knownFigures(facts).missingFrom(text, [], true).length === 0
+
+/** Marks the lines whose words the model has chosen. */
+export const markedAsWorded = (edits: readonly Edit[], message: string): Edit[] =>
+  edits.map((edit) =>
+    hasNewWords(edit) && !isCopied(edit.after.text, message)
+      ? { ...edit, after: { ...edit.after, isWorded: true } }
+      : edit,
+  )

@@ -1,0 +1,186 @@
+// Runs the assistant's commands as the asker could: it looks things up, makes harmless changes at once, and keeps all others for a Yes.
+
+import { asModel } from '../../core/access/viewer.ts'
+import type { Call } from '../../core/call.ts'
+import { findSubcommand, type Subcommand } from '../../core/command.ts'
+import type { Context, ScreenedChange } from '../../core/context.ts'
+import { Refusal } from '../../core/refusal.ts'
+import { unnamedReply } from '../../core/replies/plain-text.ts'
+import { compact, type Reply } from '../../core/reply.ts'
+import { cleanCall } from '../../core/run/calls.ts'
+import { dispatch, pinCall } from '../../core/run/dispatch.ts'
+import { parseLine, readAlias } from '../../core/run/typed-command.ts'
+import { splitCommand } from '../../core/typed/aliases.ts'
+import { clean, LONGEST_TEXT } from '../../format/text.ts'
+import { hasSeries } from '../../prometheus/series.ts'
+import type { Edit } from '../../store/record.ts'
+import type { Dialogue, Result } from '../dialogue.ts'
+import { documentCall } from '../documents/lookups.ts'
+import { areHarmless, hasKnownFigures, hasKnownLinks, isCopied, markedAsWorded, newWords } from './at-once.ts'
+import { plan, Stopped, type Waiting, type Write } from './waiting.ts'
+
+const SHOWN = "Nines shows people this reply below your text. You don't get it."
+const WAITS =
+  "Not done yet. Nines asks people for a Yes below your text, so don't ask for it, and don't say that it's done."
+
+/** What the commands of one message have come to. */
+export interface Work {
+  /** The asker's context, with what the changes so far have done to the thread. */
+  context: Context
+  readonly receipts: Reply[]
+  waiting: Waiting
+  /** The replies that people get. */
+  readonly shown: Reply[]
+  /** The lookups that have answered. */
+  readonly lookups: Call[]
+  readonly drafts: Call[]
+  /** The writes that were refused, unless a later round has tried again. */
+  failed: (Write & { readonly refusal: Refusal })[]
+}
+
+export interface Running {
+  readonly work: Work
+  readonly dialogue: Dialogue
+  readonly message: string
+  /** Every change waits, whoever has written what. */
+  readonly asksAlways: boolean
+}
+
+export const startWork = (context: Context): Work => ({
+  context,
+  receipts: [],
+  waiting: [],
+  shown: [],
+  lookups: [],
+  drafts: [],
+  failed: [],
+})
+
+async function readLine(line: string, context: Context): Promise<Call> {
+  const split = line.length <= LONGEST_TEXT ? splitCommand(line, context.commands, '') : undefined
+  const read = split && ((await readAlias(split, context)) ?? (await parseLine(line, context)))
+  if (!read) throw new Refusal('unknown-command', "That isn't one of the commands.")
+  if (read.ask && read.ask.code !== 'confirm') throw read.ask
+  if (read.unread?.length)
+    throw new Refusal('not-understood', `I can't use ${read.unread.join(', ')}. Name each value.`)
+  const pinned = await pinCall({ call: cleanCall(read.call) }, context)
+  if (pinned instanceof Refusal) throw pinned
+  return pinned
+}
+
+async function show(call: Call, work: Work): Promise<Result> {
+  work.shown.push(await dispatch(call, work.context))
+  return { text: SHOWN }
+}
+
+async function lookUp({ line, call }: Write, { timeless }: Subcommand, { work, dialogue }: Running): Promise<Result> {
+  const asker = { ...asModel(work.context.asker), readOnly: 'This only looks something up.' }
+  const reply = await dispatch(call, { ...work.context, asker })
+  const text = unnamedReply(reply)
+  const hasLabels = hasSeries(text)
+  // A document only reaches the model through the archive, which knows what an answer rests on.
+  const hasDocuments = 'documents' in reply.answer && JSON.stringify(reply.answer.documents ?? []) !== '[]'
+  if (reply.private && call.form !== 'usage') return { text: 'Only the asker may see that, so tell them to type it.' }
+  if (hasDocuments || (hasLabels && !dialogue.material.metrics)) return show(call, work)
+  work.lookups.push(call)
+  if (hasLabels) return { text, measured: { values: [], texts: [text] }, isFromOutside: true }
+  const isBacked = hasKnownLinks(line, dialogue.facts()) && hasKnownFigures(line, dialogue.facts())
+  return { text, facts: isBacked ? text : '', isFromOutside: !timeless && call.form !== 'usage' }
+}
+
+/** Resolves to the edits to save at once. Rejects if they have to wait. */
+async function screen(change: ScreenedChange, running: Running): Promise<Edit[]> {
+  const { dialogue, message, work, asksAlways } = running
+  const { edits, question } = change
+  const isSound = (words: string): boolean =>
+    work.context.model?.mayWrite ? hasKnownFigures(words, dialogue.facts()) : isCopied(words, message)
+  const isAtOnce = !asksAlways && !question && areHarmless(edits) && newWords(edits).every(isSound)
+  if (!isAtOnce || !(await dialogue.isTrusted())) throw new Stopped(change)
+  return markedAsWorded(edits, message)
+}
+
+/** Undefined if it has to wait. */
+async function makeAtOnce({ call }: Write, running: Running): Promise<Reply | undefined> {
+  try {
+    return await dispatch(call, { ...running.work.context, screen: (change) => screen(change, running) })
+  } catch (error) {
+    if (error instanceof Stopped) return undefined
+    throw error
+  }
+}
+
+async function change(write: Write, { assistant }: Subcommand, running: Running): Promise<Result> {
+  const { work, dialogue } = running
+  const { context } = work
+  if (context.asker.readOnly) throw new Refusal('not-yours', context.asker.readOnly)
+  if (!hasKnownLinks(write.line, dialogue.facts()))
+    throw new Refusal('not-known', "It has an address that isn't in the thread or the record.")
+  const reply = assistant?.kind === 'edit' ? await makeAtOnce(write, running) : undefined
+  if (!reply) {
+    if (!work.waiting.some(({ line }) => line === write.line))
+      work.waiting = [...work.waiting, await plan(write, work.waiting, context)]
+    return { text: WAITS }
+  }
+  // Without a change, a command such as /slo policy only tells how things are.
+  if (!reply.thread?.undo) return lookUp(write, findSubcommand(context.commands, write.call) as Subcommand, running)
+  work.receipts.push(reply)
+  work.context = { ...context, thread: { ...context.thread, ...reply.thread } }
+  return { text: `Done, and people see this:\n${unnamedReply(reply)}`, facts: unnamedReply(reply) }
+}
+
+async function runCall(write: Write, running: Running): Promise<Result> {
+  const { work } = running
+  const { call } = write
+  const subcommand = findSubcommand(work.context.commands, call)
+  const kind = call.form === 'usage' ? 'read' : subcommand?.assistant?.kind
+  if (!subcommand || !kind) return { text: "You can't use that command, so tell people to type it." }
+  if (subcommand.asksModel) {
+    work.drafts.push(call)
+    return { text: SHOWN }
+  }
+  if (kind === 'show') return show(call, work)
+  if (kind === 'read') return lookUp(write, subcommand, running)
+  try {
+    return await change(write, subcommand, running)
+  } catch (error) {
+    if (error instanceof Refusal) work.failed.push({ ...write, refusal: error })
+    throw error
+  }
+}
+
+function refusalText({ message, choices, likely }: Refusal): string {
+  const answers = [...choices.map(({ label }) => label), ...likely].filter((label) => label !== 'Yes')
+  return compact([`Not run. ${message}`, answers.length > 0 && `(${answers.join(' | ')})`]).join(' ')
+}
+
+/** Only rejects if the store fails, or for a bug. A document's text should fit into `room` tokens. */
+export async function runCommand(given: string, room: number, running: Running): Promise<Result> {
+  const line = clean(given).trim()
+  const { documents } = running.dialogue.material
+  const ofDocuments = documentCall(line)
+  if (ofDocuments)
+    return documents
+      ? { ...(await documents.lookUp(ofDocuments, room)), isFromOutside: true }
+      : { text: 'There are no documents.' }
+  try {
+    return await runCall({ line, call: await readLine(line, running.work.context) }, running)
+  } catch (error) {
+    if (!(error instanceof Refusal)) throw error
+    return { text: refusalText(error), isFromOutside: error.choices.length > 0 }
+  }
+}
+
+/** The writes that wait, planned again, since a change that was made at once may have touched their rows. */
+export async function replan(work: Work): Promise<void> {
+  if (work.receipts.length === 0) return
+  const writes = work.waiting
+  work.waiting = []
+  for (const write of writes) {
+    try {
+      work.waiting = [...work.waiting, await plan(write, work.waiting, work.context)]
+    } catch (error) {
+      if (!(error instanceof Refusal)) throw error
+      work.failed.push({ ...write, refusal: error })
+    }
+  }
+}

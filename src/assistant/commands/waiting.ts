@@ -1,0 +1,122 @@
+// Turns the assistant's writes that have to wait into one question, whose Yes makes exactly what it lists.
+
+import { type Call, homeCall, printJson } from '../../core/call.ts'
+import { findSubcommand, type Subcommand } from '../../core/command.ts'
+import type { Context, ScreenedChange } from '../../core/context.ts'
+import { quoted, Refusal } from '../../core/refusal.ts'
+import { planText } from '../../core/replies/values-text.ts'
+import { type Block, code, compact, list, spans, type Text, text } from '../../core/reply.ts'
+import { dispatch } from '../../core/run/dispatch.ts'
+import { capitalized } from '../../format/text.ts'
+import { lineText } from '../../incidents/lines/json.ts'
+import { keepForYes } from '../../record/change.ts'
+import { incidentName } from '../../record/describe.ts'
+import { changedFields } from '../../record/permissions.ts'
+import { openReader, type Reader } from '../../record/reader.ts'
+import { keyOf } from '../../record/tables.ts'
+import type { Edit } from '../../store/record.ts'
+
+/** Stops a command at the change that it was about to save. */
+export class Stopped extends Error {
+  readonly change: ScreenedChange
+  constructor(change: ScreenedChange) {
+    super('a change waits for a yes')
+    this.change = change
+  }
+}
+
+/** A command of the model's, and what it was read as. */
+export interface Write {
+  readonly line: string
+  readonly call: Call
+}
+
+interface Planned extends Write {
+  /** Of a command that changes the record. */
+  readonly change?: ScreenedChange
+  /** What it would do. */
+  readonly words: string
+}
+
+const rowKey = ({ kind, before }: Edit): string => (before ? JSON.stringify([kind, keyOf(kind, before)]) : '')
+
+/** An edit as it has to be made after an earlier one of the same row. Throws a Refusal if both change one field. */
+function following(edit: Edit, earlier: readonly Edit[]): Edit {
+  const last = edit.before && earlier.findLast((each) => rowKey(each) === rowKey(edit))
+  if (!last) return edit
+  const fields = edit.after ? changedFields<object>(edit.before, edit.after) : []
+  if (!last.after || changedFields<object>(edit.before, last.after).some((name) => fields.includes(name)))
+    throw new Refusal('changed-since', 'An earlier command changes the same values. Give them all in one.')
+  const after = edit.after && { ...last.after, ...Object.fromEntries(fields.map((name) => [name, edit.after?.[name]])) }
+  return { kind: edit.kind, before: last.after, after } as Edit
+}
+
+/** Lines, severities and leads in full, since a change's own summary leaves them out. */
+function detailText(edit: Edit, reader: Reader): string {
+  if (edit.kind === 'incident' && edit.before && edit.after) {
+    const { before, after } = edit
+    const changed = (['severity', 'lead'] as const).filter((name) => before[name] !== after[name])
+    return changed
+      .map((name) => `set the ${name} of ${incidentName(before, reader)} to ${after[name] ?? 'none'}`)
+      .join(', and ')
+  }
+  if (edit.kind !== 'line' || !edit.after) return ''
+  const { before, after } = edit
+  if (!before) return `add the ${after.kind} ${quoted(lineText(after, reader), Number.POSITIVE_INFINITY)}`
+  if (after.isRemoved) return `drop ${before.kind} ${before.number}, ${quoted(before.text, 200)}`
+  return `change ${before.kind} ${before.number} to ${quoted(lineText(after, reader), Number.POSITIVE_INFINITY)}`
+}
+
+function changeText({ edits, summary }: ScreenedChange, reader: Reader): string {
+  const isDetail = ({ kind, before, after }: Edit): boolean =>
+    kind === 'line' ||
+    kind === 'review' ||
+    (kind === 'incident' &&
+      !!before &&
+      !!after &&
+      changedFields(before, after).every((name) => ['severity', 'lead', 'toldBy'].includes(name)))
+  const details = compact(edits.map((edit) => detailText(edit, reader)))
+  return (edits.every(isDetail) && details.length > 0 ? details : [summary, ...details]).join(', and ')
+}
+
+/** What a write would do after the earlier ones. It changes nothing, and throws the Refusal that the write would. */
+export async function plan(write: Write, earlier: readonly Planned[], context: Context): Promise<Planned> {
+  const { call } = write
+  const subcommand = findSubcommand(context.commands, call) as Subcommand
+  if (subcommand.assistant?.kind !== 'edit') {
+    const effect = await subcommand.effect?.(call.raw, context)
+    return { ...write, call: effect?.call ?? call, words: planText(call, subcommand) }
+  }
+  const screen = (change: ScreenedChange): Promise<never> => Promise.reject(new Stopped(change))
+  const stopped: unknown = await dispatch(call, { ...context, screen }).catch((error: unknown) => error)
+  if (stopped instanceof Error && !(stopped instanceof Stopped)) throw stopped
+  if (!(stopped instanceof Stopped)) throw new Refusal('changed-since', 'That changes nothing.')
+  const before = earlier.flatMap(({ change }) => change?.edits ?? [])
+  const change = { ...stopped.change, edits: stopped.change.edits.map((edit) => following(edit, before)) }
+  return { ...write, change, words: changeText(stopped.change, await openReader(context)) }
+}
+
+export type Waiting = readonly Planned[]
+
+export interface Question {
+  readonly blocks: readonly Block[]
+  readonly yes: Call
+}
+
+/** The line has every value, whatever the words leave out. */
+const itemOf = ({ line, words, change }: Planned, lead = capitalized(words)): Text =>
+  change?.edits.every(({ kind }) => kind === 'line' || kind === 'review') ? spans(lead) : spans(lead, ' ', code(line))
+
+/** Keeps the changes for a Yes. Undefined if there are none. */
+export async function askAbout(waiting: Waiting, context: Context): Promise<Question | undefined> {
+  const [first] = waiting
+  if (!first) return undefined
+  const reader = await openReader(context)
+  const calls: Call[] = []
+  for (const { call, change } of waiting) calls.push(change ? await keepForYes(change, reader) : call)
+  const blocks =
+    waiting.length === 1
+      ? [text(...itemOf(first, `Should I ${first.words}?`))]
+      : [text('Should I make these changes?'), list(waiting.map((each) => itemOf(each)))]
+  return { blocks, yes: homeCall('several', { calls: printJson(calls) }) }
+}

@@ -1,0 +1,196 @@
+// One exchange with the language model, for an answer or a draft: its requests within the context's size, and the check of its text.
+
+import { Refusal } from '../core/refusal.ts'
+import { compact } from '../core/reply.ts'
+import type { Citation } from '../core/services/documents.ts'
+import type { Model } from '../core/services/model.ts'
+import { versionOf } from '../documents/citations.ts'
+import { notSearchedText } from '../documents/readable.ts'
+import { startOf } from '../record/size.ts'
+import { dateTimeText } from '../values/time.ts'
+import { assumedFigures } from './check/assumptions.ts'
+import { type CheckedText, checkRound } from './check/check.ts'
+import type { Measured } from './check/origins.ts'
+import { areReadable, withVersions } from './documents/citations.ts'
+import type { Material } from './material/material.ts'
+import { uncheckedText, wordsToKeep } from './model-words.ts'
+import { ROUND, type Round } from './prompt.ts'
+import { estimateLinesTokens } from './size.ts'
+import type { Conversation } from './thread/conversation.ts'
+import { AFTER_OUTSIDE_TEXT, tiedToSharing, tiedToTalk } from './thread/ties.ts'
+
+/**
+ * `ms` covers all requests, and ends long before the platforms stop taking a reply. An answer has the operator's time. `characters` keeps
+ * an answer or a short text within one message everywhere.
+ */
+const LIMITS = {
+  answer: { ms: undefined, tokens: 2000, characters: 3000 },
+  text: { ms: 120_000, tokens: 1500, characters: 2500 },
+  document: { ms: 240_000, tokens: 6000, characters: 20_000 },
+}
+/** Of the context. */
+const REPLY_SHARE = 0.22
+/** With fewer tokens than this left for the material, another request would make things worse. */
+const LEAST_MATERIAL = 800
+const MOST_FAULTS = 20
+
+const GAPS: Readonly<Record<Conversation['others'], string>> = {
+  all: '',
+  off: '',
+  part: 'It only saw a part of this thread.',
+  slow: "I couldn't read all of this thread in time.",
+  refused: "I couldn't read what you said to each other here.",
+}
+
+/** What the model is told about one of its commands or queries. */
+export interface Result {
+  readonly text: string
+  /** The part of it that may back a figure or a link. A reply may repeat what the model made up. */
+  readonly facts?: string
+  readonly measured?: Measured
+  /** It may hold words that anybody has planted. */
+  readonly isFromOutside?: boolean
+}
+
+export interface Written extends CheckedText {
+  readonly round: Round
+  /** What Nines has to add, such as a figure that it couldn't check. */
+  readonly remarks: string
+  readonly citations: readonly Citation[]
+  /** Of the documents that it may rest on. */
+  readonly versions: readonly string[]
+  readonly hasSeries: boolean
+}
+
+export interface Dialogue {
+  readonly material: Material
+  readonly results: Result[]
+  /** All that backs a figure or a link by now. */
+  facts(): string
+  /** The tokens that further turns may take. */
+  spare(): number
+  /** Sends the next request, with our answer to the model's last reply. Undefined if the model fails, or nothing more fits. */
+  ask(after?: { readonly round: Round; readonly message: string }): Promise<Round | undefined>
+  /** Checks a reply's text, and gives the model one more try if that finds faults. */
+  finish(round: Round): Promise<Written>
+  /** Whether the model has seen nothing but what members have typed. */
+  isTrusted(): Promise<boolean>
+  /** The model's words as their thread keeps them. */
+  toKeep(words: string, written: Pick<Written, 'unbacked' | 'hasSeries' | 'versions'>): Promise<string>
+}
+
+/** A reply without its empty fields, which would only take room. */
+const shortJson = (round: Round): string =>
+  JSON.stringify(round, (_, value) =>
+    value === '' || (Array.isArray(value) && value.length === 0) ? undefined : value,
+  )
+
+export function openDialogue(kind: keyof typeof LIMITS, system: string, material: Material, model: Model): Dialogue {
+  const { reader, documents, thread, authors, view } = material
+  const { ms, tokens, characters } = LIMITS[kind]
+  const outputTokens = Math.min(tokens, Math.floor(model.contextTokens * REPLY_SHARE))
+  const room = model.contextTokens - outputTokens - estimateLinesTokens([system])
+  const fitted = material.within(room)
+  const turns: string[] = []
+  const results: Result[] = []
+  const looked = (): string[] => compact(results.map((result) => result.facts))
+  const facts = (): string => [fitted.facts, ...looked()].join('\n')
+
+  /** A request can take minutes, in which somebody may remove a document. */
+  async function checkDocuments(): Promise<void> {
+    const shown = [...thread.versions, ...(documents?.shown(facts()) ?? []).map(versionOf)]
+    if (!(await areReadable(shown, reader.context)))
+      throw new Refusal(
+        'not-now',
+        "A document was removed or changed while I was using it, so I've dropped that. Ask again.",
+      )
+  }
+
+  const ask: Dialogue['ask'] = async (after) => {
+    if (after) turns.push(shortJson(after.round), after.message)
+    const left = room - estimateLinesTokens(turns)
+    if (left < LEAST_MATERIAL) return undefined
+    const { text } = estimateLinesTokens([fitted.text]) <= left ? fitted : material.within(left)
+    await checkDocuments()
+    const limits = { timeoutMs: ms, outputTokens }
+    const round = await model.ask({
+      system,
+      turns: [text, ...turns],
+      schema: ROUND,
+      limits,
+      sharesTimeAs: kind,
+      authors,
+    })
+    await checkDocuments()
+    return round
+  }
+
+  function check(round: Round): Written {
+    const { zone } = reader.clock
+    const dayOf = (at: number): string => dateTimeText(at, zone).slice(0, 10)
+    const measured = compact([fitted.measured, ...results.map((result) => result.measured)])
+    const text = documents?.withoutKeys(round.text) ?? round.text
+    const evidence = {
+      facts: [facts(), ...assumedFigures(text)].join('\n'),
+      firstHand: [fitted.firstHand, ...looked()].join('\n'),
+      measured: measured[0] && {
+        values: measured.flatMap((it) => it.values),
+        texts: measured.flatMap((it) => it.texts),
+      },
+      documents: documents?.quoted(),
+      typed: fitted.typed,
+      today: dayOf(reader.now),
+    }
+    const calendar = {
+      zone,
+      day: dayOf(view?.incidents[0] ? startOf(view.incidents[0]) : reader.now),
+      addsNoZone: true,
+    }
+    const checked = checkRound({ text, note: '' }, evidence, calendar, characters, kind === 'answer')
+    const citations = documents?.cited(round.sources, round.text, facts()) ?? []
+    const behind = [...(documents?.behind(text, facts()) ?? []), ...citations.map(({ document }) => document)]
+    const remarks = [
+      uncheckedText(checked),
+      ...checked.warnings,
+      GAPS[thread.others] || (fitted.isThreadCut && GAPS.part),
+      citations.length > 0 && notSearchedText(material.corpus, true),
+    ]
+    const versions = [...new Set([...thread.versions, ...behind.map(versionOf)])]
+    return {
+      ...checked,
+      round,
+      remarks: compact(remarks).join(' '),
+      citations,
+      versions,
+      hasSeries: measured.length > 0,
+    }
+  }
+
+  async function finish(round: Round): Promise<Written> {
+    const first = check(round)
+    if (first.faults.length === 0) return first
+    for (const fault of first.faults) model.explain(`one more try: ${fault}`)
+    const wish =
+      'Give the whole reply again, without commands. An assumption of yours may stay if you word it with "if".'
+    const again = await ask({ round, message: [...first.faults.slice(0, MOST_FAULTS), wish].join('\n') })
+    const second = again && check({ ...again, advice: again.advice || round.advice })
+    return second && second.blocks.length > 0 ? second : first
+  }
+
+  const isTrusted = async (): Promise<boolean> =>
+    !results.some(({ isFromOutside }) => isFromOutside) && (await material.isFromMembers())
+
+  return {
+    material,
+    results,
+    facts,
+    spare: () => room - estimateLinesTokens(turns) - LEAST_MATERIAL,
+    ask,
+    finish,
+    isTrusted,
+    async toKeep(words, written) {
+      const marked = `${(await isTrusted()) ? '' : AFTER_OUTSIDE_TEXT}${wordsToKeep(words, written)}`
+      return tiedToTalk(tiedToSharing(withVersions(marked, written.versions), reader), thread.talk)
+    },
+  }
+}

@@ -1,0 +1,111 @@
+// Words each SLO's budget and its verdict on a deploy for the language model.
+
+import { plainText } from '../../core/replies/plain-text.ts'
+import { compact } from '../../core/reply.ts'
+import { achievedText, percentText } from '../../format/numbers.ts'
+import { listText } from '../../format/text.ts'
+import { mul, ratio, sign } from '../../math/rational.ts'
+import type { Reader } from '../../record/reader.ts'
+import { type Budget, uptimeOf } from '../../slos/budget.ts'
+import { balanceSpans, isSettled, objectiveText, pendingText } from '../../slos/budget-text.ts'
+import { troubleText } from '../../slos/measured/text.ts'
+import { notableBurns } from '../../slos/measured/trouble.ts'
+import { savedAt, targetAsRatio } from '../../slos/objective.ts'
+import { outlookText } from '../../slos/outlook.ts'
+import { decide, loadStandings, type Verdict } from '../../slos/verdict.ts'
+import type { SloRow } from '../../store/schema.ts'
+import { amountOf, dayStamp, lacksShare, leftOf, partOf, stamp } from './outage.ts'
+
+function rangeText(budget: Budget): string {
+  const { least, most } = budget.spent
+  const open = `that turns on ${pendingText(budget)}`
+  if (budget.unconfirmed.some(lacksShare) && sign(least) === 0) return `What's left is unknown: ${open}.`
+  const worst = most && !budget.unconfirmed.some(lacksShare) && ` At worst it's ${leftOf(budget, most)}.`
+  return `At least ${amountOf(budget, least)} spent, so ${leftOf(budget, least, true)}: ${open}.${worst || ''}`
+}
+
+function balanceText(budget: Budget, { clock }: Reader): string {
+  const { slo, period, spent } = budget
+  const isYoung = savedAt(slo) > period.from
+  const begins = isYoung && `The record only begins on ${dayStamp(savedAt(slo), clock.zone)}.`
+  if (!isSettled(budget)) return compact([rangeText(budget), begins]).join(' ')
+  if (sign(spent.least) === 0) return compact(['Nothing is spent.', begins]).join(' ')
+  const uptime = achievedText(uptimeOf(budget, spent.least), targetAsRatio(budget.target))
+  const balance = `${partOf(budget, spent.least)} spent, ${leftOf(budget, spent.least)}.`
+  return compact([balance, begins || `Its uptime is ${uptime}.`, outlookText(budget, clock)]).join(' ')
+}
+
+function verdictText({ ground, budget, answer }: Verdict, { clock }: Reader): string {
+  switch (ground.kind) {
+    case 'failing':
+      return `no, because #${ground.incident.number} has had no all-clear, so only its fix.`
+    case 'burning':
+      return `no, because it ${troubleText(ground, clock)}, so only its fix.`
+    case 'silent':
+      return `that depends, because it ${troubleText(ground, clock)}.`
+    case 'spent':
+      return 'no, too little is left.'
+    case 'held':
+      return "that depends on a sign of trouble that nobody has answered, or on talk that Nines couldn't read."
+    case 'unsure':
+      return `that depends on the size of ${pendingText(budget)}.`
+    case 'override':
+      return `yes, because a member has overridden the gate until ${stamp(ground.override.until, clock.zone)}.`
+    case 'words':
+      return "enough is left, but go by the policy's words."
+    default:
+      return answer === 'depends' ? 'that depends.' : `${answer}.`
+  }
+}
+
+const deployLine = (verdict: Verdict, reader: Reader): string =>
+  `Only if you're asked whether the budget allows a deploy: ${verdictText(verdict, reader)}`
+
+function measuredText(budget: Budget, { clock }: Reader): string {
+  const what = `${budget.slo.name}, ${objectiveText(budget)}, whose failures Prometheus measures:`
+  return compact([what, plainText(balanceSpans(budget)), !budget.problem && outlookText(budget, clock)]).join(' ')
+}
+
+const MOST_BURNS = 6
+
+function burnLines(budget: Budget, { clock: { zone } }: Reader): string[] {
+  const { measured } = budget
+  if (!measured) return []
+  return notableBurns(budget)
+    .slice(-MOST_BURNS)
+    .map(({ from, to, bad, total }) => {
+      const cost = partOf(budget, mul(ratio(Math.round(bad)), measured.secondsEach))
+      return `- a burn from ${stamp(from, zone)} to ${stamp(to, zone, from)}, ${percentText(bad / total)} failing: ${cost}`
+    })
+}
+
+function budgetRow(verdict: Verdict, reader: Reader): string {
+  const { budget } = verdict
+  if (budget.slo.indicator)
+    return [measuredText(budget, reader), ...burnLines(budget, reader), deployLine(verdict, reader)].join('\n  ')
+  const allows = `${budget.slo.name}: ${objectiveText(budget)} allows ${amountOf(budget, budget.allowed)}.`
+  return `${allows} ${balanceText(budget, reader)}\n  ${deployLine(verdict, reader)}`
+}
+
+function policyLine(verdicts: readonly Verdict[], { viewer }: Reader): string {
+  const own = verdicts.find(({ budget }) => budget.slo.place === viewer.place)
+  if (!own) return ''
+  const { text, minimum } = own.policy
+  const parts = compact([
+    text && JSON.stringify(text),
+    minimum !== null && `a deploy needs ${minimum}% of the budget left`,
+  ])
+  return parts.length > 0 ? `The team's policy: ${parts.join(', and ')}` : 'The team has saved no policy.'
+}
+
+const WORST_FIRST: readonly Verdict['answer'][] = ['no', 'depends', 'yes']
+
+/** The policy, a row for each of these SLOs, and the names of any others. */
+export async function budgetRows(slos: readonly SloRow[], reader: Reader, allowsOverrides: boolean): Promise<string[]> {
+  if (reader.slos.length === 0) return ['No SLO is saved here.']
+  const others = reader.slos.filter((slo) => !slos.includes(slo)).map(({ name }) => name)
+  const more = others.length > 0 && `Other SLOs that you can look up: ${listText(others.slice(0, 40))}.`
+  const verdicts = (slos.length > 0 ? await loadStandings(reader, slos, allowsOverrides) : []).map(decide)
+  verdicts.sort((a, b) => WORST_FIRST.indexOf(a.answer) - WORST_FIRST.indexOf(b.answer))
+  return compact([policyLine(verdicts, reader), ...verdicts.map((each) => budgetRow(each, reader)), more])
+}

@@ -1,0 +1,213 @@
+// Gathers what the language model writes from, and fits it into its context. It only has what everybody who sees the reply may read.
+
+import { asAnyReader, asModel, isGuest } from '../../core/access/viewer.ts'
+import type { Context } from '../../core/context.ts'
+import { compact } from '../../core/reply.ts'
+import { type Corpus, loadCorpus } from '../../documents/readable.ts'
+import { mention } from '../../format/mentions.ts'
+import { maskSecrets } from '../../format/secrets.ts'
+import { zoneLabel } from '../../format/zone.ts'
+import { linesOf, type View } from '../../incidents/views/view.ts'
+import { openReader, withSharedReviews } from '../../record/reader.ts'
+import type { Turn } from '../../record/receipt.ts'
+import type { Measured } from '../check/origins.ts'
+import { type Documents, openDocuments } from '../documents/lookups.ts'
+import { type Metrics, openMetrics, slosWithSeries } from '../metrics/lookups.ts'
+import { peopleLines } from '../people-lines.ts'
+import { estimateLinesTokens, linesThatFit, withTitle } from '../size.ts'
+import { isMembersOwn } from '../thread/kept.ts'
+import { type LoadedThread, loadThread } from '../thread/load.ts'
+import { conversationWithin, indentLaterLines, textWithin } from '../thread/text.ts'
+import { stamp } from './outage.ts'
+import { leftOutText, loadRecord, type RecordRows, recordForOutsiders } from './record.ts'
+
+/** The most that each part may take of the room that those before it have left. The thread gets the rest. */
+const SHARE = { message: 0.5, given: 0.5, budgets: 0.2, review: 0.4, metrics: 0.3, others: 0.35, documents: 0.3 }
+/** With more authors than this, one may be a guest, and asking the platform about each would take too long. */
+const MOST_AUTHORS = 40
+/** A reply only quotes the start of a long note. */
+const QUOTED_LENGTH = 60
+/** The library is cached by its array of terms, so the empty one always has to be the same. */
+const NO_TERMS = [] as const
+
+export interface Subject {
+  /** The new message, or the wish for a draft. */
+  readonly message: string
+  /** The thread's review, or the one that a draft is about. */
+  readonly view: View<Turn> | undefined
+  readonly purpose: 'answer' | 'postmortem' | 'insiders' | 'outsiders'
+  /** What Nines adds to it, such as a period's report. */
+  readonly given?: string | undefined
+}
+
+export interface Fitted {
+  readonly text: string
+  /** The text without earlier drafts and label values. Only this backs a figure or a link. */
+  readonly facts: string
+  /** The facts without Nines' earlier replies. */
+  readonly firstHand: string
+  /** What people have typed. */
+  readonly typed: string
+  readonly measured: Measured | undefined
+  readonly isThreadCut: boolean
+}
+
+export interface Material {
+  readonly reader: Turn
+  readonly view: View | undefined
+  readonly thread: LoadedThread
+  readonly corpus: Corpus
+  readonly documents: Documents | undefined
+  readonly metrics: Metrics | undefined
+  readonly authors: readonly string[]
+  within(room: number): Fitted
+  /** Whether members have typed all of it, so that nobody else can have planted an instruction there. */
+  isFromMembers(): Promise<boolean>
+}
+
+/** The context of the least trusted of those who read along. */
+export async function forAllReaders(context: Context): Promise<Context> {
+  const asker = await asAnyReader(context.asker)
+  return asker === context.asker ? context : { ...context, asker, library: context.library.withTerms(NO_TERMS) }
+}
+
+/** The record as a language model may read it for all those readers. */
+export const openModelReader = (context: Context): Promise<Turn> =>
+  openReader({ ...context, asker: asModel(context.asker) }).then(withSharedReviews)
+
+/** A draft is meant to leave the thread, and unsorted notes aren't. The messages that have their words go too. */
+function withoutNotes(thread: LoadedThread, view: View | undefined): LoadedThread {
+  const notes = (view?.unsorted ?? []).map(({ text }) => text.slice(0, QUOTED_LENGTH))
+  const hasNote = (words = ''): boolean => notes.some((note) => words.includes(note))
+  return { ...thread, messages: thread.messages.filter(({ text, reply }) => !hasNote(text) && !hasNote(reply)) }
+}
+
+function messageLines({ message, purpose }: Subject, { asker, files }: Context): string[] {
+  const head = purpose === 'answer' ? `THE LAST MESSAGE, from ${mention(asker.person)}` : 'WHAT WAS ASKED FOR'
+  const pasted = files.filter(({ isPasted }) => isPasted).map(({ text }) => text)
+  const words = [message, ...pasted, asker.hasPicture && "(It has a picture that you can't see.)"]
+  return withTitle(`\n${head}`, compact([maskSecrets(indentLaterLines(compact(words).join('\n')))]))
+}
+
+interface Parts extends Pick<Material, 'thread' | 'metrics' | 'reader'> {
+  readonly start: readonly string[]
+  readonly record: RecordRows
+  readonly asked: readonly string[]
+  readonly given: string
+  printDocuments(room: number): readonly string[]
+}
+
+function fitted({ start, record, asked, given, thread, metrics, reader, printDocuments }: Parts, most: number): Fitted {
+  const message = textWithin(asked.join('\n'), most * SHARE.message)
+  let room = most - estimateLinesTokens([...start, ...record.channel, message])
+  function take(share: number, print: (limit: number) => readonly string[]): readonly string[] {
+    const lines = print(room * share)
+    room -= estimateLinesTokens(lines)
+    return lines
+  }
+  const rows = (all: readonly string[]) => (limit: number) => {
+    const lines = linesThatFit(all, limit)
+    return compact([...lines, lines.length < all.length && "(More didn't fit here.)"])
+  }
+  const added = take(SHARE.given, (limit) => compact([given && textWithin(given, limit)]))
+  const budgets = take(SHARE.budgets, rows(record.budgets))
+  const review = take(SHARE.review, rows(withTitle('The outage at hand:', record.review)))
+  const series = take(SHARE.metrics, (limit) => metrics?.print(limit) ?? [])
+  const others = take(SHARE.others, (limit) => {
+    const lines = linesThatFit(record.others, limit)
+    const none = record.otherCount === 0 && record.slos.length > 0 && 'No other outage is on record.'
+    return compact([
+      ...withTitle('Other incidents, the latest first:', lines),
+      leftOutText(record.otherCount - lines.length),
+      none,
+    ])
+  })
+  const documents = take(SHARE.documents, printDocuments)
+  const talk = conversationWithin(thread, reader.clock.zone, room)
+  const facts = [
+    ...start,
+    ...withTitle('\nTHE RECORD', [...budgets, ...review, ...others, ...record.channel]),
+    ...documents,
+  ]
+  const typed = [...talk.seen.flatMap(({ text, forwarded = '' }) => [text, forwarded]), message]
+  return {
+    text: [...facts, ...series, ...talk.lines, message, ...added].join('\n'),
+    facts: [...facts, ...talk.facts, message, ...added].join('\n'),
+    firstHand: [...facts, ...typed, ...added].join('\n'),
+    typed: [...typed, ...review].join('\n'),
+    measured: metrics && { values: metrics.measured.values, texts: [...metrics.measured.texts, ...talk.measured] },
+    isThreadCut: talk.isThreadCut,
+  }
+}
+
+/** An answer looks up what it needs. A postmortem gets the team's layout, and earlier ones with a like cause. */
+async function documentPrinter({ purpose, view }: Subject, documents?: Documents): Promise<Parts['printDocuments']> {
+  if (!documents || purpose === 'insiders') return () => []
+  if (purpose === 'answer') return () => [documents.offer]
+  const causes = view && compact([view.title, ...linesOf(view, 'cause', 'trigger').map(({ text }) => text)]).join(' ')
+  const hits = causes
+    ? (await documents.search(causes)).documents.filter(({ isClose, item }) => isClose && item.date)
+    : []
+  return (room) => [
+    ...withTitle(
+      "\nTHE TEAM'S LAYOUT. Use its headings, and leave out those for which you have nothing.",
+      documents.layout(room / 2),
+    ),
+    ...withTitle(
+      '\nEARLIER POSTMORTEMS, which may be about something else',
+      hits[0] ? documents.print({ searches: [hits], isDraft: true }, room / 2) : [],
+    ),
+  ]
+}
+
+/** Throws if the store fails. */
+export async function loadMaterial(subject: Subject, reader: Turn): Promise<Material> {
+  const { message, purpose } = subject
+  const { context, clock, now } = reader
+  const isInside = purpose !== 'outsiders'
+  const view = purpose === 'answer' ? subject.view : subject.view && { ...subject.view, unsorted: [] }
+  const [record, corpus] = await Promise.all([
+    isInside ? loadRecord(view, message, reader) : recordForOutsiders(view, reader),
+    isInside ? loadCorpus(context) : { indexes: [] },
+  ])
+  const measured = await slosWithSeries(record.slos, reader)
+  // A draft mustn't take its own published postmortem for an earlier incident's.
+  const documents = openDocuments(corpus, ({ review }) => purpose === 'answer' || !view || review !== view.review.id)
+  const [whole, metrics, printDocuments] = await Promise.all([
+    loadThread(reader, { corpus, withSeries: measured.length > 0, withReplies: isInside }),
+    openMetrics(measured, view, reader),
+    documentPrinter(subject, documents),
+  ])
+  const thread = purpose === 'answer' ? whole : withoutNotes(whole, subject.view)
+  const asked = messageLines(subject, context)
+  const said = [
+    ...asked,
+    ...thread.messages.flatMap(({ author, text }) => [author, text]),
+    ...record.review,
+    ...record.others,
+  ]
+  const start = [
+    `Now: ${stamp(now, clock.zone)} ${zoneLabel(clock.zone)}. All times are in that zone.`,
+    ...(await peopleLines(said.join('\n'), context)),
+  ]
+  const parts = { start, record, asked, given: subject.given ?? '', thread, metrics, reader, printDocuments }
+  const authors = [...new Set([...thread.authors, ...record.authors])]
+
+  async function isFromMembers(): Promise<boolean> {
+    if (thread.hasOutsideText || record.hasOutsideText || metrics?.hasLabelValues || authors.length > MOST_AUTHORS)
+      return false
+    if (!(await isMembersOwn(message, context))) return false
+    return !(await Promise.all(authors.map((person) => isGuest(context.asker, person)))).includes(true)
+  }
+  return {
+    reader,
+    view,
+    thread,
+    corpus,
+    documents,
+    metrics,
+    authors,
+    within: (room) => fitted(parts, room),
+    isFromMembers,
+  }
+}

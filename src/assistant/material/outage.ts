@@ -1,0 +1,131 @@
+// Words an incident for the language model. Without a share it gets times and no sums, because it would repeat any figure that it's given.
+
+import { compact } from '../../core/reply.ts'
+import { aboutShare, countText, plural } from '../../format/numbers.ts'
+import { type Cost, costText, partText } from '../../incidents/cost.ts'
+import { abs, ceil, div, equal, mul, type Ratio, ratio, sign, toFixed } from '../../math/rational.ts'
+import { phaseShareText } from '../../record/describe.ts'
+import type { Reader } from '../../record/reader.ts'
+import { EVERYTHING, lengthOf, NOTHING, shareRatio, sizeOf } from '../../record/size.ts'
+import { type Budget, leftAfter } from '../../slos/budget.ts'
+import type { Figures, Incident, Phase, Share, TimedPhase, UntimedPhase } from '../../store/record.ts'
+import type { Ms } from '../../store/schema.ts'
+import { dateTimeText, localOf } from '../../values/time.ts'
+
+const weekdayOf = (at: Ms, zone: string): string =>
+  localOf(at, zone).toPlainDate().toLocaleString('en', { weekday: 'short' })
+
+/** Such as "Thu 2027-05-06". */
+export const dayStamp = (at: Ms, zone: string): string =>
+  `${weekdayOf(at, zone)} ${dateTimeText(at, zone).slice(0, 10)}`
+
+/** Such as "Thu 2027-05-06 14:04", or only the time on the day of `after`. */
+export function stamp(at: Ms, zone: string, after?: Ms): string {
+  const time = dateTimeText(at, zone).slice(11, 16)
+  return after !== undefined && dayStamp(after, zone) === dayStamp(at, zone) ? time : `${dayStamp(at, zone)} ${time}`
+}
+
+const minutesText = (seconds: Ratio): string => `${toFixed(div(abs(seconds), ratio(60)), 1)} minutes`
+const lengthText = (length: Ms): string => minutesText(ratio(Math.round(length), 1000))
+
+/** Seconds of budget in the SLO's own unit, without a sign. */
+export const amountOf = ({ traffic }: Pick<Budget, 'traffic'>, seconds: Ratio): string =>
+  traffic ? `${countText(ceil(mul(abs(seconds), traffic)))} requests` : minutesText(seconds)
+
+/** Such as "14.1 minutes (33% of the budget)". */
+export function partOf(budget: Budget, seconds: Ratio): string {
+  if (budget.measured) return partText(budget, seconds)
+  const share = sign(budget.allowed) > 0 ? ` (${aboutShare(div(abs(seconds), budget.allowed))} of the budget)` : ''
+  return amountOf(budget, seconds) + share
+}
+
+/** @param isLeast more than this may have been spent */
+export function leftOf(budget: Budget, spent: Ratio, isLeast = false): string {
+  const left = leftAfter(budget, spent)
+  if (sign(left) < 0) return `over budget by ${isLeast ? 'at least ' : ''}${amountOf(budget, left)}`
+  return `${isLeast ? 'at most ' : ''}${partOf(budget, left)} left`
+}
+
+const isUnknown = ({ low, high }: Share): boolean => low === NOTHING && high === EVERYTHING
+export const lacksShare = ({ phases, failed }: Figures): boolean =>
+  failed === null && phases.some(({ share }) => isUnknown(share))
+
+function startText({ start }: TimedPhase, zone: string): string {
+  if (!start.isStated) return `first reported ${stamp(start.high, zone)}, and nobody knows when it began,`
+  if (start.low === start.high) return `from ${stamp(start.high, zone)}`
+  return `beginning between ${stamp(start.low, zone)} and ${stamp(start.high, zone, start.low)},`
+}
+
+function endText({ start, end, isRunning }: TimedPhase, zone: string): string {
+  const time = (at: Ms): string => stamp(at, zone, start.high)
+  if (isRunning) return "and it's still failing"
+  if (!end.isStated || end.high === null) return `last seen failing ${time(end.low)}, with no all-clear since`
+  return end.low === end.high ? `to ${time(end.high)}` : `ending between ${time(end.low)} and ${time(end.high)}`
+}
+
+function untimedText({ day, length: { low, high, isStated } }: UntimedPhase, zone: string): string {
+  const on = `on ${dayStamp(day, zone)} at an unknown time`
+  if (!isStated || low === high) return on
+  return `${on}, for ${high === null ? `at least ${lengthText(low)}` : `${lengthText(low)} to ${lengthText(high)}`}`
+}
+
+function hasLength(phase: Phase): boolean {
+  const ranges = phase.kind === 'untimed' ? [phase.length] : compact([phase.start, !phase.isRunning && phase.end])
+  return ranges.every(({ low, high, isStated }) => isStated && low === high)
+}
+
+/** Such as "47 minutes × 30% = 14.1 minutes". */
+function sizeText(phase: Phase, hasSum: boolean, now: Ms): string {
+  const { share } = phase
+  const isKnown = hasLength(phase)
+  const length = lengthOf(sizeOf({ phases: [phase] }, isKnown ? 'seen' : 'least', now))
+  const soFar = phase.kind === 'timed' && phase.isRunning ? ' so far' : ''
+  if (isUnknown(share)) return isKnown ? `it lasted ${lengthText(length)}${soFar}` : 'its length is unknown'
+  if (!isKnown && length === 0) return 'its length is unknown'
+  const least = isKnown ? '' : 'at least '
+  if (!hasSum || share.low !== share.high || share.low === EVERYTHING) return `${least}${lengthText(length)}${soFar}`
+  const product = minutesText(mul(ratio(Math.round(length), 1000), shareRatio(share.low)))
+  return `${least}${lengthText(length)} × ${phaseShareText({ ...share, of: undefined })} = ${least}${product}${soFar}`
+}
+
+function shareText(share: Share): string {
+  if (isUnknown(share)) return 'nobody has said what share failed'
+  return `${phaseShareText(share)} failing${share.isStated ? '' : " (nobody has stated that figure, so it's a guess)"}`
+}
+
+/** One line for each phase. */
+export function phaseLines({ phases, failed }: Figures, { clock: { zone }, now }: Reader, hasSums = true): string[] {
+  const lines = phases.map((phase) => {
+    const times =
+      phase.kind === 'timed' ? `${startText(phase, zone)} ${endText(phase, zone)}` : untimedText(phase, zone)
+    return `${times}, ${shareText(phase.share)}: ${sizeText(phase, hasSums, now)}`
+  })
+  return compact([...lines, failed !== null && `${plural(failed, 'request')} failed`])
+}
+
+function ledgerCostText(cost: Cost): string {
+  const { budget, least, most, isBalanceExact, spentAtEnd } = cost
+  const of = `${budget.slo.name}'s ${budget.target}% ${budget.period.text}, which allows ${amountOf(budget, budget.allowed)}`
+  if (most && equal(least, most))
+    return `it cost ${partOf(budget, most)} of ${of}${isBalanceExact ? `, with ${leftOf(budget, spentAtEnd)} after it` : ''}`
+  const ends = compact([
+    sign(least) > 0 && `at least ${partOf(budget, least)}`,
+    most && `at most ${partOf(budget, most)}`,
+  ])
+  return ends.length > 0 ? `it cost ${ends.join(' and ')} of ${of}` : 'its cost is unknown'
+}
+
+/** @param costs of any incidents. One that covers several of a review is given with the last of them. */
+export function costLines(incident: Incident, costs: readonly Cost[], { isBrief = false } = {}): string[] {
+  if (incident.counts !== 'yes') return [`it's ${incident.counts}, so it costs no budget`]
+  return costs
+    .filter(({ incidents }) => incidents.findLast(({ counts }) => counts === 'yes')?.id === incident.id)
+    .map((cost) => {
+      const { incidents, budget, least, most } = cost
+      const together = incidents.length > 1 ? `together with this review's earlier ones, ` : ''
+      if (budget.slo.indicator) return together + costText(cost)
+      const isExact = most !== undefined && equal(least, most)
+      if (!isExact && incidents.some(lacksShare)) return `${together}its cost is unknown`
+      return together + (isBrief && isExact ? `it cost ${partOf(budget, most)}` : ledgerCostText(cost))
+    })
+}

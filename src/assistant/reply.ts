@@ -1,0 +1,101 @@
+// Puts the assistant's reply together: Nines' verdict, the model's words or a draft, the commands' own replies, a receipt and a question.
+
+import { conceptCall } from '../core/call.ts'
+import type { Context } from '../core/context.ts'
+import { caveat, note, type Part, ranked, withParts } from '../core/parts.ts'
+import { partsOfReply } from '../core/replies/layout.ts'
+import { plainBlock } from '../core/replies/plain-text.ts'
+import { code, compact, type Maybe, type Reply, spans } from '../core/reply.ts'
+import type { Work } from './commands/run.ts'
+import { joinReceipts } from './commands/several.ts'
+import type { Question } from './commands/waiting.ts'
+import type { Dialogue, Written } from './dialogue.ts'
+import { citationButtons, citationsToJson, sourcesText } from './documents/citations.ts'
+import { MARKS } from './model-words.ts'
+import type { Verdict } from './verdict.ts'
+
+const MOST_ENTRIES = 2
+
+/** Buttons for the library's entries that the model has looked up, if it names any source. */
+function entryButtons({ round }: Written, { lookups, context }: Work): Part {
+  const terms = lookups.flatMap(
+    ({ command, raw }) => (command === 'concept' && round.sources.length > 0 && raw.term) || [],
+  )
+  const entries = compact(terms.map((term) => context.library.entry(context.library.mentioned(term)[0] ?? '')))
+  const row = [...new Set(entries)].slice(0, MOST_ENTRIES)
+  return ranked('spare', ...row.map(({ id, title }) => context.button(title, conceptCall('show', { term: id }))))
+}
+
+/** The model's answer with its mark and its sources. */
+export async function wordsReply(written: Written, dialogue: Dialogue, work: Work): Promise<Reply> {
+  const { context } = work
+  const { blocks, remarks, citations } = written
+  const words = blocks.map(plainBlock).join('\n\n')
+  const queries = dialogue.material.metrics?.queries()
+  const answer = { type: 'quotes', lines: [], words, ...citationsToJson(citations) } as const
+  return withParts<Reply>(
+    {
+      blocks,
+      answer,
+      remembered: await dialogue.toKeep(words, written),
+      thread: { document: citations[0]?.document.id },
+    },
+    caveat(remarks),
+    note(MARKS.answer),
+    note(...sourcesText(written)),
+    ranked('usual', ...citationButtons(citations, context)),
+    entryButtons(written, work),
+    queries && ranked('extra', context.button('Show the queries', queries)),
+  )
+}
+
+function questionReply({ blocks, yes }: Question, context: Context): Reply {
+  const answer = { type: 'refusal', code: 'confirm', message: blocks.map(plainBlock).join('\n') } as const
+  return withParts<Reply>({ blocks, answer }, ranked('answer', context.answerButton('Yes', yes)))
+}
+
+/** The model may say "done" whatever it was told. */
+const notRunNote = ({ failed }: Work): Maybe<Part> =>
+  failed.length > 0 &&
+  caveat("I couldn't run ", ...failed.flatMap(({ line }, at) => spans(at > 0 && ', ', code(line))), '.')
+
+export interface Pieces {
+  /** The model's answer or its draft. */
+  readonly written: Reply | undefined
+  readonly question: Question | undefined
+  readonly verdict: Verdict
+}
+
+/** Undefined if there's nothing to show. */
+export function joinReply({ written, question, verdict }: Pieces, work: Work): Reply | undefined {
+  const { context, receipts } = work
+  const answers = compact([written, ...work.shown])
+  const receipt = receipts.length > 0 ? joinReceipts(receipts, context) : undefined
+  const asked = question && questionReply(question, context)
+  const all = compact([...answers, receipt, asked])
+  const [first] = all
+  if (!first) return undefined
+  const parts = [
+    { role: 'answer' as const, blocks: verdict.lead },
+    ...answers.flatMap((each) => partsOfReply(each, 'answer', 'usual')),
+    ...(receipt ? partsOfReply(receipt, 'change', 'usual') : []),
+    ...(asked ? partsOfReply(asked, 'question', 'answer') : []),
+    ...verdict.parts,
+    notRunNote(work),
+  ]
+  const waits = asked && '(Nines asked for a Yes to some changes. The record shows whether it got one.)'
+  return withParts<Reply>(
+    {
+      ...(all.some((each) => each.private) && { private: true }),
+      ...(first.again && { again: first.again }),
+      blocks: [],
+      answer: Object.assign({}, first.answer, verdict.answer && { verdict: verdict.answer }),
+      thread: Object.assign({}, ...all.map(({ thread }) => thread)),
+      notices: receipt?.notices ?? [],
+      remembered:
+        compact([written?.remembered, receipt && '(Nines made the changes.)', waits]).join('\n') ||
+        "(A reply, which isn't kept.)",
+    },
+    ...parts,
+  )
+}

@@ -1,0 +1,91 @@
+// Keeps the messages to Nines with their public replies, so that the language model understands a later "why?". docs/privacy.md has the rules.
+
+import { isMember } from '../../core/access/checks.ts'
+import type { Asker } from '../../core/asker.ts'
+import type { Bot } from '../../core/bot.ts'
+import { findSubcommand } from '../../core/command.ts'
+import type { Context } from '../../core/context.ts'
+import { NOT_PERSONAL } from '../../core/outcome.ts'
+import { unnamedReply } from '../../core/replies/plain-text.ts'
+import type { Answered, AnswerTurn } from '../../core/run/answer.ts'
+import { maskSecrets } from '../../format/secrets.ts'
+import { clean, cut, hasForeignText, LONGEST_PASTE } from '../../format/text.ts'
+import type { KeptMessage } from '../../store/schema.ts'
+import type { OpenStore } from '../../store/store.ts'
+import { readAlert } from '../../values/alert-names.ts'
+import { type MessagesKey, storedMessages } from './queries.ts'
+
+/** This many short messages, with their replies, fill a context of 32,000 tokens. */
+export const MOST_KEPT = 400
+
+/** Undefined outside a conversation, and if no messages are kept. */
+function keyOf({ asker, thread, model }: Context): MessagesKey | undefined {
+  const { workspace, place: room, channel: place = room, conversation } = asker
+  if (!conversation || !model?.keepsMessages) return undefined
+  return { workspace, place, room, thread: thread.firstConversation ?? conversation.before ?? conversation.id }
+}
+
+const deletionKey = ({ place }: Pick<Asker, 'place'>, id: string): string => `deleted-message/${place}/${id}`
+
+/** Without the message that is being answered. */
+export async function loadKept(context: Context): Promise<KeptMessage[]> {
+  const { asker } = context
+  const key = keyOf(context)
+  if (!key) return []
+  const all = await (await context.store()).use(storedMessages).latest(key, MOST_KEPT, asker.now.epochMilliseconds)
+  return all.filter(({ id }) => id !== asker.messageId)
+}
+
+/** Whether a text may hold a paste, a quote or an alert. */
+export const mayBePasted = (text: string): boolean => hasForeignText(text) || readAlert(text) !== undefined
+
+/** Whether a member has typed all of this message. */
+export const isMembersOwn = async (text: string, { asker, files }: Context): Promise<boolean> =>
+  asker.forwarded === undefined && files.length === 0 && !mayBePasted(text) && (await isMember(asker))
+
+/** A reply on the record isn't kept, since it may name who made a decision, and the model gets the record as it is by then. */
+function wordsOf({ outcome, event, remembered }: Answered, { commands }: Context): string {
+  if (outcome.to !== 'place') return ''
+  if (remembered !== undefined) return remembered
+  const { command = '', form = '' } = event
+  const isLookup = command !== 'slo' && findSubcommand(commands, { command, form })?.assistant?.kind === 'read'
+  return isLookup && !('documents' in outcome.reply.answer)
+    ? unnamedReply(outcome.reply)
+    : "(A reply, which isn't kept.)"
+}
+
+/** Stores an input's message and its reply. Resolves to what the thread has to remember for that. */
+export async function keepExchange(answered: Answered, { input, context }: AnswerTurn): Promise<Answered['changes']> {
+  const { asker, model } = context
+  const { workspace, place: room, messageId: id, person, conversation } = asker
+  const key = keyOf(context)
+  if (!key || model?.isAskerGone()) return undefined
+  const store = await context.store()
+  const messages = store.use(storedMessages)
+  const { event, outcome } = answered
+  if (event.form === 'start-over' && event.outcome !== 'refusal') return void (await messages.remove(key))
+  const changes = conversation?.before === undefined ? undefined : { firstConversation: key.thread }
+  const text = 'say' in input ? cut(maskSecrets(clean(input.say)).trim(), LONGEST_PASTE) : ''
+  // Otherwise "delete my data" would be the first thing that is stored again.
+  const isPersonal = outcome.reply.private && !NOT_PERSONAL.has(outcome.reply.answer.type) && !('edited' in input)
+  if (!id || isPersonal || !(text || answered.remembered)) return changes
+
+  const reply = cut(maskSecrets(wordsOf(answered, context)), LONGEST_PASTE)
+  const words = { text, reply, isTrusted: (await isMembersOwn(text, context)) ? 1 : 0 } as const
+  if ('edited' in input) await messages.edit({ workspace, room, id }, words)
+  else await messages.keep({ ...key, ...words, id, person, at: asker.now.epochMilliseconds })
+  // The message may have been deleted while the model was reading it.
+  if (await store.claims.has(workspace, deletionKey(asker, id))) await messages.forget({ workspace, room, id })
+  return changes
+}
+
+export const forgetMessagesIn =
+  (open: OpenStore): NonNullable<Bot['forgetMessages']> =>
+  async (where, ids, deletedAt) => {
+    const { workspace, place: room } = where
+    const store = await open()
+    for (const id of ids) {
+      if (deletedAt) await store.claims.claim(workspace, deletionKey(where, id), deletedAt.epochMilliseconds)
+      await store.use(storedMessages).forget({ workspace, room, id })
+    }
+  }

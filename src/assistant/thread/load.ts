@@ -1,0 +1,88 @@
+// Loads a thread for the language model: the messages to Nines with their replies, its own posts, and what people said to each other.
+
+import type { Context } from '../../core/context.ts'
+import type { ThreadMessage } from '../../core/platform/history.ts'
+import { compact } from '../../core/reply.ts'
+import type { Corpus } from '../../documents/readable.ts'
+import { mention, personOf } from '../../format/mentions.ts'
+import { hasSeries, markedAsSeries } from '../../prometheus/series.ts'
+import type { Reader } from '../../record/reader.ts'
+import type { KeptMessage } from '../../store/schema.ts'
+import { ifStillReadable } from '../documents/citations.ts'
+import { asPost, type Conversation, type ConversationMessage, OF_SERIES, withoutSecrets } from './conversation.ts'
+import { loadKept, MOST_KEPT, mayBePasted } from './kept.ts'
+import { postsToShow } from './own-posts.ts'
+import { AFTER_OUTSIDE_TEXT, ifStillShared, ifTalkUnchanged } from './ties.ts'
+
+export interface LoadedThread extends Conversation {
+  /** What people said to each other, as the platform has it. */
+  readonly talk: readonly ThreadMessage[]
+  /** The versions of the documents behind earlier answers, which a new one may repeat. */
+  readonly versions: readonly string[]
+  /** The ids of those who wrote its messages. */
+  readonly authors: readonly string[]
+  /** It has a paste, a forward, a document's words, a label's value, or the words of an app or of another company. */
+  readonly hasOutsideText: boolean
+}
+
+export interface ThreadOptions {
+  readonly corpus: Corpus
+  /** The model may have label values from Prometheus. */
+  readonly withSeries: boolean
+  /** Without them, it gets nothing that Nines has said. */
+  readonly withReplies: boolean
+}
+
+function isFromOutside({ author, text, forwarded, isApp, isOutsider, post, hasSeries }: ConversationMessage): boolean {
+  if (post) return post === 'draft' || hasSeries === true
+  return Boolean(isApp || isOutsider || forwarded || hasSeries) || personOf(author) === undefined || mayBePasted(text)
+}
+
+function othersOf({ asker, overhears }: Context, missing: Conversation['others'] | undefined): Conversation['others'] {
+  const isAmongPeople = asker.conversation !== undefined && !asker.direct
+  return isAmongPeople && !overhears ? 'off' : (missing ?? 'all')
+}
+
+/** Throws if the store fails, but a platform that fails only leaves a gap. */
+export async function loadThread(reader: Reader<Context>, options: ThreadOptions): Promise<LoadedThread> {
+  const { context } = reader
+  const { asker, overhears } = context
+  const [kept, recent, inThread = recent] = await Promise.all([
+    loadKept(context),
+    overhears ? asker.recent?.() : undefined,
+    overhears ? asker.recentInThread?.() : undefined,
+  ])
+  const talk = recent?.messages ?? []
+  const isAllowed = (words: string): boolean => options.withReplies && (options.withSeries || !hasSeries(words))
+  const versions: string[] = []
+
+  function asMessage({ person, text, reply, at }: KeptMessage): ConversationMessage {
+    const message = { author: mention(person), text, at, isToNines: true } as const
+    if (!isAllowed(reply)) return options.withReplies ? { ...message, reply: OF_SERIES } : message
+    const readable = ifStillReadable(ifStillShared(ifTalkUnchanged(reply, talk), reader), options.corpus)
+    versions.push(...readable.versions)
+    const words = readable.words.replace(markedAsSeries(''), '').replace(AFTER_OUTSIDE_TEXT, '')
+    return { ...message, reply: words, hasSeries: hasSeries(reply) }
+  }
+
+  const own = compact([...(inThread?.own ?? []), asker.repliedToOwn]).filter(({ text }) => isAllowed(text))
+  // A replied-to message may come blank, and outside a thread nothing else has its text.
+  const parent = asker.repliedTo ?? (overhears && !recent ? await asker.parent?.().catch(() => undefined) : undefined)
+  const messages: ConversationMessage[] = [
+    ...talk.filter(({ author, at }) => author !== parent?.author || at !== parent.at).map(withoutSecrets),
+    ...(parent ? [{ ...withoutSecrets(parent), isRepliedTo: true as const }] : []),
+    ...postsToShow(own, kept).map((each) => asPost(each, context)),
+    ...kept.map(asMessage),
+  ]
+  return {
+    messages: messages.sort((a, b) => a.at - b.at),
+    others: othersOf(context, recent?.missing),
+    isCut: kept.length >= MOST_KEPT,
+    talk,
+    versions,
+    authors: [...new Set(compact(messages.map(({ author }) => personOf(author))))],
+    hasOutsideText:
+      messages.some(isFromOutside) ||
+      kept.some(({ isTrusted, reply }) => !isTrusted || reply.includes(AFTER_OUTSIDE_TEXT)),
+  }
+}

@@ -1,0 +1,58 @@
+// Puts Nines' own verdict on a deploy beside the assistant's answer, so that no model can clear one by itself.
+
+import { sloCall } from '../core/call.ts'
+import type { Context } from '../core/context.ts'
+import { type Part, ranked } from '../core/parts.ts'
+import { Refusal } from '../core/refusal.ts'
+import { buttonsOf } from '../core/replies/layout.ts'
+import { plainText } from '../core/replies/plain-text.ts'
+import { type Block, type Reply, spans, type Text, text } from '../core/reply.ts'
+import { dispatch } from '../core/run/dispatch.ts'
+import type { Reader } from '../record/reader.ts'
+import { words } from '../values/scan/words.ts'
+import { mentionsIn } from '../values/slo-names.ts'
+
+const DEPLOYING = ['deploy', 'ship', 'release', 'rollout', 'freeze']
+
+export const speaksOfDeploying = (message: string): boolean =>
+  words(message.toLowerCase()).some((word) => DEPLOYING.some((stem) => word.startsWith(stem)))
+
+export interface Verdict {
+  /** It stands before the answer. */
+  readonly lead: readonly Block[]
+  readonly parts: readonly Part[]
+  readonly answer?: string | undefined
+}
+
+export const NO_VERDICT: Verdict = { lead: [], parts: [] }
+
+/** The reply of /slo deploy in one line. Of several SLOs, it only has those that are held. */
+function oneLine({ blocks: [first, second], answer }: Reply): Text {
+  const lead = first?.kind === 'text' ? first.text : []
+  if (second?.kind !== 'list') return lead
+  const { slos = [] } = answer as { slos?: readonly { verdict: string }[] }
+  const held = second.items.filter((_, at) => slos[at]?.verdict !== 'yes')
+  return spans(...lead, ...held.flatMap((item) => [' ', ...item]))
+}
+
+/** It's for the one SLO that the message names, or else for all of the channel's. The model has no say in that. */
+export async function verdictFor(
+  message: string,
+  advice: string,
+  { slos }: Reader,
+  context: Context,
+): Promise<Verdict> {
+  if (slos.length === 0) return NO_VERDICT
+  const named = slos.filter((slo) => mentionsIn(message, [slo]).length > 0)
+  const call = sloCall('deploy', { name: named.length === 1 ? named[0]?.name : undefined })
+  const reply = await dispatch(call, context).catch((error: unknown) => {
+    if (error instanceof Refusal) return error
+    throw error
+  })
+  if (reply instanceof Refusal && reply.code !== 'no-data') return NO_VERDICT
+  const line = reply instanceof Refusal ? spans(`I can't clear a deploy. ${reply.message}`) : oneLine(reply)
+  const { verdict: answer } = reply instanceof Refusal ? {} : (reply.answer as { verdict?: string })
+  const row = ranked('usual', ...(reply instanceof Refusal ? [] : buttonsOf(reply)))
+  if (answer !== 'yes' && advice !== 'hold') return { lead: [text(...line)], parts: [row], answer }
+  return { lead: [], parts: [{ role: 'note', blocks: [text(`By the budget: ${plainText(line)}`)] }, row], answer }
+}
