@@ -103,9 +103,12 @@ export interface Question {
   readonly yes: Call
 }
 
-/** The line has every value, whatever the words leave out. */
-const itemOf = ({ line, words, change }: Planned, lead = capitalized(words)): Text =>
-  change?.edits.every(({ kind }) => kind === 'line' || kind === 'review') ? spans(lead) : spans(lead, ' ', code(line))
+/** The command goes along if its words leave out one of its values. */
+function itemOf({ line, call, words, change }: Planned): Text {
+  const isOfLines = change?.edits.every(({ kind }) => kind === 'line' || kind === 'review')
+  const isWhole = isOfLines || Object.values(call.raw).every((value) => words.includes(value))
+  return isWhole ? spans(words) : spans(words, ' (', code(line), ')')
+}
 
 /** Keeps the changes for a Yes. Undefined if there are none. */
 export async function askAbout(waiting: Waiting, context: Context): Promise<Question | undefined> {
@@ -116,7 +119,10 @@ export async function askAbout(waiting: Waiting, context: Context): Promise<Ques
   for (const { call, change } of waiting) calls.push(change ? await keepForYes(change, reader) : call)
   const blocks =
     waiting.length === 1
-      ? [text(...itemOf(first, `Should I ${first.words}?`))]
-      : [text('Should I make these changes?'), list(waiting.map((each) => itemOf(each)))]
+      ? [text('Should I ', ...itemOf(first), '?')]
+      : [
+          text('Should I make these changes?'),
+          list(waiting.map((each) => itemOf({ ...each, words: capitalized(each.words) }))),
+        ]
   return { blocks, yes: homeCall('several', { calls: printJson(calls) }) }
 }
