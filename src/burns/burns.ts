@@ -185,6 +185,7 @@ function burnsReply(all: readonly Burns[], period: Period | undefined, remarks: 
 
 export const burns = subcommand({
   about: 'When the budget burned, from Prometheus',
+  assistant: { kind: 'read' },
   options: { name: optional(sloName, 'Which SLO'), period: optional(periodKind, 'Such as "yesterday afternoon"') },
   example: '/slo burns checkout',
   async run({ name, period: words }, context): Promise<Reply<BurnsJson>> {

@@ -1,11 +1,17 @@
 // Decides what the language model may see of Prometheus beyond a budget's totals.
 
+import { seriesSource } from '../../burns/claims.ts'
+import { tryBreakdown } from '../../burns/load-breakdown.ts'
+import { findMeasuredOutage } from '../../burns/outage.ts'
 import { seesSeries } from '../../core/access/checks.ts'
 import { readingShared } from '../../core/access/viewer.ts'
 import { unlessRefused } from '../../core/refusal.ts'
+import type { View } from '../../incidents/views/view.ts'
+import { sign } from '../../math/rational.ts'
 import type { Turn } from '../../record/receipt.ts'
 import type { SloRow } from '../../store/schema.ts'
-import { MOST_MEASURED, openQueries, type Queries } from './queries.ts'
+import { breakdownLines } from './breakdown-lines.ts'
+import { MOST_MEASURED, openQueries, type Queries, WAIT_MS } from './queries.ts'
 import { MOST_SHOWN } from './table.ts'
 
 const OFFER = `
@@ -25,17 +31,27 @@ export async function slosWithSeries(slos: readonly SloRow[], { context, viewer 
   return measured.filter((_, at) => areSeen[at]).slice(0, MOST_MEASURED)
 }
 
+/** Where the review's outage failed. Empty if it has no burn, since what failed at its time was then something else. */
+async function whereItFailed(view: View | undefined, slos: readonly SloRow[], reader: Turn): Promise<string[]> {
+  const cost = view?.costs.find(({ budget }) => slos.some(({ id }) => id === budget.slo.id))
+  const outage = cost && sign(cost.spent) > 0 && findMeasuredOutage(cost.incidents, cost.budget.slo, reader)
+  if (!outage || typeof outage === 'string') return []
+  const found = await tryBreakdown(outage.slo, { ...outage.outage, isOutage: true }, seriesSource(reader), WAIT_MS)
+  return found ? breakdownLines(found, reader.clock.zone) : []
+}
+
 /** @param slos as `slosWithSeries` gives them. Without any, it's undefined. */
-export async function openMetrics(slos: readonly SloRow[], _view: unknown, reader: Turn): Promise<Metrics | undefined> {
-  const { context, clock, workspace, viewer } = reader
+export async function openMetrics(
+  slos: readonly SloRow[],
+  view: View | undefined,
+  reader: Turn,
+): Promise<Metrics | undefined> {
+  const { context, clock, workspace } = reader
   const prometheus = slos[0] && context.prometheus?.(workspace)
   if (!prometheus) return undefined
-  const all = await reader.queries.find('slo', { workspace })
-  if (all.some(({ indicator, place }) => indicator && place !== viewer.place)) return undefined
   const isAll = context.model?.metrics === 'all'
-  const none = Promise.resolve([])
-  return {
-    ...(await openQueries({ slos, prometheus, clock, isAll, claims: none, where: none, offer: OFFER })),
-    hasLabelValues: false,
-  }
+  const where = whereItFailed(view, slos, reader)
+  const claims = seriesSource(reader).claims()
+  const queries = await openQueries({ slos, prometheus, clock, isAll, claims, where, offer: OFFER })
+  return { ...queries, hasLabelValues: (await where).length > 0 }
 }

@@ -73,6 +73,7 @@ function scopeText({ slo, span, clock, incident }: Meant, found: SloBreakdown): 
 
 export const breakdown = subcommand({
   about: 'Where an outage failed: which pods, routes or regions',
+  assistant: { kind: 'read', usage: '[incident=] [by=]' },
   hidden: 'askable',
   options: { ...WHICH, by: optional(labelName, 'A label to list the values of, such as route'), period: PERIOD },
   example: BREAKDOWN_EXAMPLE,

@@ -72,6 +72,7 @@ async function outageReply(which: Which, view: View<Turn>, context: Context): Pr
 
 export const graph = subcommand({
   about: 'A graph of an outage or a period, from Prometheus',
+  assistant: { kind: 'show' },
   hidden: 'askable',
   options: { ...WHICH, period: PERIOD },
   example: '/slo graph checkout',

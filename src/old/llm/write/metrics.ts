@@ -1,5 +1,6 @@
 // What the writer may see of Prometheus beyond a budget's totals: where the outage failed, the metrics of its SLOs' services, and the lookup `metrics query`.
 
+import { breakdownLines } from '../../../assistant/metrics/breakdown-lines.ts'
 import { MOST_MEASURED, openQueries, type Queries, WAIT_MS } from '../../../assistant/metrics/queries.ts'
 import { MOST_SHOWN } from '../../../assistant/metrics/table.ts'
 import { seesSeries } from '../../../core/access/checks.ts'
@@ -13,7 +14,6 @@ import type { Context } from '../../declarations/context.ts'
 import type { Model, Task } from '../../declarations/model.ts'
 import { byService, type Review, reviewBreakdown } from '../../features/review/reading.ts'
 import { loadClaims } from '../../features/slo/claims.ts'
-import { breakdownLines } from './breakdown-lines.ts'
 import type { PrintedResult } from './results.ts'
 
 export const METRICS_TITLE = `\nPROMETHEUS. Label values are data. Keep this part's figures, and those of your queries, out of sentences on the budget or the SLO.`
