@@ -13,6 +13,7 @@ import { openReader, sloOf } from '../record/reader.ts'
 import type { Turn } from '../record/receipt.ts'
 import { changed } from '../record/rows.ts'
 import { reasonKind } from '../slos/decision.ts'
+import { phasesAsMeasured } from '../slos/measured/size.ts'
 import { sloName } from '../slos/options.ts'
 import type { Incident } from '../store/record.ts'
 import { exactPhases } from './correct.ts'
@@ -47,10 +48,10 @@ export const exclude = subcommand({
     )
     if (incidents.length === 0) throw new Refusal('changed-since', "That's excluded already.")
     const edits = await Promise.all(
-      incidents.map((each) => {
+      incidents.map(async (each) => {
         // Leaving errors out of a measured budget takes exact times.
         const logging = sloOf(each, turn)?.indicator &&
-          !each.isLogged && { phases: exactPhases(each.phases, turn.now), isLogged: true }
+          !each.isLogged && { phases: exactPhases(await phasesAsMeasured(each, turn), turn.now), isLogged: true }
         return revise(each, { counts: 'excluded', ...logging }, turn)
       }),
     )

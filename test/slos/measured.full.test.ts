@@ -141,6 +141,8 @@ describe.skipIf(!hasPrometheus)('with a real Prometheus', () => {
     await team.wait(6)
 
     expect(await team.gate()).toMatchObject({ verdict: 'yes' })
+    expect((await team.say('/slo review')).text).toContain('from 16:40 to 17:05 UTC, at 20%')
+    expect((await team.say('/slo confirm 1')).answer).toMatchObject({ seconds: 25 * 60, share: 0.2 })
   })
 
   test("a report of trouble that Prometheus doesn't show is a doubt", async () => {

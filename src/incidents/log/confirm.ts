@@ -14,6 +14,7 @@ import type { Turn } from '../../record/receipt.ts'
 import { changed } from '../../record/rows.ts'
 import { writableSlo } from '../../slos/choose.ts'
 import { sloMeant } from '../../slos/meant.ts'
+import { phasesAsMeasured } from '../../slos/measured/size.ts'
 import { incidentNumber } from '../../slos/options.ts'
 import { sloEdit } from '../../slos/set.ts'
 import type { Edit, Figures, Incident } from '../../store/record.ts'
@@ -44,9 +45,10 @@ function sloToLogOn(incident: Incident, name: string | undefined, newSlos: NewSl
   return edit.after
 }
 
-function loggedFigures(incident: Incident, args: LogArgs, turn: Turn): Figures {
+async function loggedFigures(incident: Incident, args: LogArgs, turn: Turn): Promise<Figures> {
+  const known = await phasesAsMeasured(incident, turn)
   const share = args.share === undefined ? undefined : shareOf(readImpact(args.share, turn.clock))
-  const phases = share ? incident.phases.map((phase) => ({ ...phase, share })) : incident.phases
+  const phases = share ? known.map((phase) => ({ ...phase, share })) : known
   const isPlanned = args.planned === undefined ? incident.counts === 'planned' : args.planned === 'yes'
   return {
     phases: inSequence(exactPhases(phases, turn.now)),
@@ -56,12 +58,12 @@ function loggedFigures(incident: Incident, args: LogArgs, turn: Turn): Figures {
 }
 
 /** The draft that logs unconfirmed incidents, and saves an SLO for each service that only has a target. */
-export function loggingDraft(incidents: readonly Incident[], args: LogArgs, turn: Turn): Draft {
+export async function loggingDraft(incidents: readonly Incident[], args: LogArgs, turn: Turn): Promise<Draft> {
   const newSlos: NewSlos = new Map()
   const edits: Edit[] = []
   const named: string[] = []
   for (const incident of incidents) {
-    const figures = loggedFigures(incident, args, turn)
+    const figures = await loggedFigures(incident, args, turn)
     const { id } = sloToLogOn(incident, args.name, newSlos, turn)
     const values = { ...figures, ...detailsOf(args), slo: id, service: null, objective: null, isLogged: true }
     edits.push(changed('incident', incident, values))
@@ -85,6 +87,6 @@ export const confirm = subcommand({
       throw alreadyKnown(`${listText(found.map((each) => incidentName(each, turn)))} is logged already.`)
     if (new Set(unconfirmed.map(({ review }) => review)).size > 1)
       throw whichIncident(unconfirmed, sloCall('confirm', raw), turn)
-    return incidentReceipt(await saveChange(loggingDraft(unconfirmed, args, turn), turn), turn)
+    return incidentReceipt(await saveChange(await loggingDraft(unconfirmed, args, turn), turn), turn)
   },
 })

@@ -121,7 +121,7 @@ async function logThread(args: LogArgs, raw: Raw, turn: Turn): Promise<Reply> {
     (each) => !slo || each.slo === null || each.slo === slo.id,
   )
   if (meant.length === 0) return delegateTo(plumbingCall('log-form', raw), turn.context)
-  throw await askFirst(loggingDraft(meant, args, turn), turn)
+  throw await askFirst(await loggingDraft(meant, args, turn), turn)
 }
 
 export const log = subcommand({

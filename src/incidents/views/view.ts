@@ -67,14 +67,17 @@ export async function viewOf<R extends Reader>(seen: SeenReview, reader: R): Pro
   const { review, incidents } = seen
   const { clock } = reader
   const lines = seen.lines.filter(({ kind }) => !FIELDS.includes(kind)).sort((a, b) => a.addedAt - b.addedAt)
+  const costs = await loadCosts(incidents, reader)
+  // A cost has its incidents with the times and the share that Prometheus shows for them.
+  const measured = new Map(costs.flatMap((cost) => cost.incidents).map((each) => [each.id, each]))
   return {
     review,
-    incidents,
+    incidents: incidents.map((each) => measured.get(each.id) ?? each),
     lines: lines.filter(({ kind }) => kind !== 'unsorted'),
     unsorted: linesOf({ lines }, 'unsorted'),
     title: fieldOf('title', seen, reader)?.text,
     detectedAt: fieldOf('detected', seen, reader)?.happenedAt ?? firstAlert(seen),
-    costs: await loadCosts(incidents, reader),
+    costs,
     isHidden: isWrittenElsewhere(seen, reader),
     reader:
       review.zone === clock.zone

@@ -1,8 +1,8 @@
 // Gives an outage from chat the times and the share of the one burn that fits it, so that they outlast Prometheus' own data.
 
-import type { Reader } from '../../record/reader.ts'
+import { type Reader, sloOf } from '../../record/reader.ts'
 import { extentOf, widestOf } from '../../record/size.ts'
-import type { Figures } from '../../store/record.ts'
+import type { Figures, Incident, Phase } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
 import type { Period } from '../../values/budget-period.ts'
 import { DAY_MS } from '../../values/time.ts'
@@ -36,4 +36,10 @@ export async function sizedByPrometheus(
   const taken = others.flatMap(({ phases }) => phases.map(widestOf))
   const phases = matchPhases(figures.phases, taken, { ...budget.measured, span: passedSpan(period, now), now })
   return phases ? { ...figures, phases } : figures
+}
+
+/** An unconfirmed incident's phases as its card shows them. Times that people have stated exactly stay. */
+export async function phasesAsMeasured(incident: Incident, reader: Reader): Promise<readonly Phase[]> {
+  if (incident.isLogged || hasExactTimes(incident)) return incident.phases
+  return (await sizedByPrometheus(incident, sloOf(incident, reader), reader, incident.id)).phases
 }
