@@ -176,9 +176,11 @@ async function noticeFor(part: Part, change: Change, turn: Turn): Promise<NonNul
     ({ number }) => `#${number} on ${nameAtHome(slo)}`,
   )
   const isOnlyItsOwn = change.edits.every((edit) => edit.kind === 'review' || part.edits.includes(edit as IncidentEdit))
+  // Undo would hand such an incident back to where it was told, which only that place may do.
+  const wasHidden = edits.some(({ before }) => before && !seesIncident(before, home))
   const blocks = [
     text(`From another channel: ${headline}\n`, ...balanceSpans(await tryBudget(home, slo))),
-    ...buttons([isOnlyItsOwn && turn.context.button('Undo', undoCall(change))]),
+    ...buttons([isOnlyItsOwn && !wasHidden && turn.context.button('Undo', undoCall(change))]),
   ]
   return [{ place: slo.place, blocks }]
 }

@@ -146,3 +146,12 @@ test("a guest's report counts for the gate once a member states its figures", as
 
   expect(await team.gate()).toMatchObject({ allowed: false })
 })
+
+test("the SLO's channel isn't offered an Undo that would hand an incident back to a direct chat", async () => {
+  const team = await withCheckout('open')
+  const told = await team.say('/slo tell name=checkout when=10:00-11:00 share=40%', { place: 'mia', direct: true })
+
+  await team.press(told, 'Log it')
+
+  expect(team.posts).toMatchObject([{ place: 'team', text: expect.stringContaining('Logged #1'), buttons: [] }])
+})
