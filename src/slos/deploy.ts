@@ -26,6 +26,7 @@ import { mention } from '../format/mentions.ts'
 import { openReader, type Reader } from '../record/reader.ts'
 import type { Turn } from '../record/receipt.ts'
 import { isRunning } from '../record/size.ts'
+import { isStoreDown } from '../store/errors.ts'
 import type { Hold } from '../store/record.ts'
 import { count } from '../values/literals.ts'
 import { shortTimeText } from '../values/time-text.ts'
@@ -131,9 +132,17 @@ function settleButtons({ ground, budget }: Verdict, turn: Turn): Maybe<Button>[]
     : []
 }
 
+/** An outage that somebody has just told may be missing. */
+async function refuseUnlessSaving({ store }: Turn): Promise<void> {
+  await store.checkWrites({ isOnlyAfterFailure: true }).catch((error: unknown) => {
+    if (!isStoreDown(error)) throw error
+    throw new Refusal('not-now', "I can't say, because my database can't save right now. I may have missed an outage.")
+  })
+}
+
 async function verdictReply(question: keyof typeof LEADS, name: string | undefined, context: Context): Promise<Reply> {
   const turn: Turn = await openReader(context)
-  await turn.store.checkWrites({ isOnlyAfterFailure: true })
+  await refuseUnlessSaving(turn)
   const slos = slosMeant(name, turn)
   const verdicts = (await loadStandings(turn, slos, context.allowsOverrides)).map(decide)
   const [first] = verdicts as [Verdict]
