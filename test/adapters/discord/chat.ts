@@ -18,7 +18,7 @@ export interface DiscordChat extends Chat {
 
 const INTERACTION = { command: 2, button: 3, completion: 4, form: 5 }
 
-function toSeen(effect: Effect): Seen {
+export function toSeen(effect: Effect): Seen {
   const { how } = effect
   if (how === 'form')
     return { how, to: 'asker', text: formText(effect.form), fields: fieldsOf(effect.form), buttons: [], handle: effect }

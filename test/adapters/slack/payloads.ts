@@ -30,3 +30,12 @@ let last = 0
 /** A time stamp that no other message has. */
 export const stamp = (): string =>
   `${1_795_340_000 + Math.floor(++last / 1000)}.${String(last % 1000).padStart(6, '0')}`
+
+/** What Slack sends for an input of this type. */
+export function inputState(type: unknown = 'plain_text_input', text: string): Fields {
+  const options = text.split(';').flatMap((value) => (value ? { value } : []))
+  if (type === 'users_select') return { type, selected_user: text || null }
+  if (type === 'datepicker') return { type, selected_date: text || null }
+  if (type === 'static_select') return { type, selected_option: options[0] ?? null }
+  return type === 'checkboxes' ? { type, selected_options: options } : { type, value: text }
+}

@@ -60,7 +60,7 @@ export async function startWebApi(socketUrl: () => string): Promise<WebApi> {
     seed: {
       slack: {
         strict_scopes: true,
-        users: [{ name: 'ada', real_name: 'Ada' }, { name: 'bob' }],
+        users: [{ name: 'ada', real_name: 'Ada' }, { name: 'bob' }, { name: 'gus' }, { name: 'oz' }],
         channels: [{ name: 'incidents' }],
         oauth_apps: [
           { client_id: '1.2', client_secret: '-', app_id: APP, name: 'Nines', redirect_uris: [], bot_user_id: BOT },

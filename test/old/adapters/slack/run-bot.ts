@@ -7,7 +7,7 @@ import type { Bot } from '../../../../src/old/bot/bot.ts'
 import type { Store } from '../../../../src/old/store/store.ts'
 import type { Seen } from '../../../adapters/contract.ts'
 import { byHttp, bySocket, type Delivery, SIGNING_SECRET } from '../../../adapters/slack/deliver.ts'
-import { escaped, payload, stamp } from '../../../adapters/slack/payloads.ts'
+import { escaped, inputState, payload, stamp } from '../../../adapters/slack/payloads.ts'
 import { type Handle, see } from '../../../adapters/slack/seen.ts'
 import { type Origin, type Slack, startSlack } from '../../../adapters/slack/server.ts'
 import { APP_TOKEN, BOT, BOT_TOKEN, type Fields } from '../../../adapters/slack/web-api.ts'
@@ -32,15 +32,6 @@ export interface Running {
   explain(text: string, more?: Fields): Promise<Seen[]>
   restart(): Promise<void>
   stop(): Promise<void>
-}
-
-/** What Slack sends for an input of this type. */
-function inputState(type: unknown = 'plain_text_input', text: string): Fields {
-  const options = text.split(';').flatMap((value) => (value ? { value } : []))
-  if (type === 'users_select') return { type, selected_user: text || null }
-  if (type === 'datepicker') return { type, selected_date: text || null }
-  if (type === 'static_select') return { type, selected_option: options[0] ?? null }
-  return type === 'checkboxes' ? { type, selected_options: options } : { type, value: text }
 }
 
 /** The adapter on this Slack, not started. */
