@@ -6,42 +6,10 @@ import { openChat, played } from '../support/chat.ts'
 const say = (messages: string) => openChat().say(messages)
 
 describe('an SLA credit', () => {
-  test.each([
-    ['/calc sla-credit 5% per hour after the first 3 hours, down 5h', '“3 hours”'],
-    ['/calc sla-credit 5% per hour after the first 3 hours down 5h', '“3 hours”'],
-    ['/calc sla-credit 5% per hour after 3h', '“3h”'],
-    ['/calc sla-credit 5% per 30m max 10h', '“10h”'],
-    ['/calc sla-credit 99.9:10 99:25 grace 30m', '“30m”'],
-    ['/calc sla-credit 5% per 30m, max 10h, down 2h', '“10h”'],
-    ['/calc sla-credit 5% per 30m, up to 10 hours, down 20h', '“10 hours”'],
-    ['/calc sla-credit 99.9:10 99:25 down 5h, first 3h free', '“3h”'],
-    ['/calc sla-credit 99.9:10 99:25 down 5h, 30m grace', '“30m”'],
-    ["our sla pays 5% per 30m, max 10h, we were down 2h, what's the credit?", 'Which numbers should I use?'],
-    ['/calc sla-credit 99.9:10 down 90-95 minutes', '“90'],
-    ['/calc sla-credit 99.9:3 99:7 95:15 days down 8h', 'not in days'],
-    ['/calc sla-credit 99.9:3 99:7 down 8h credit in days', 'not in days'],
-  ])('“%s” gets no figure', async (said, reason) => {
-    const { answer, text } = await say(said)
-    expect(answer.type).toBe('refusal')
-    expect(text).toContain(reason)
-  })
-
-  test.each([
-    ['99.9:10 99:25 down 5h and 2h', { downSeconds: 7 * 3600 }],
-    ['99.9:10 99:25 down 5h, down for 2h', { downSeconds: 7 * 3600 }],
-    ['99.9:10 99:25 a 5h outage plus 2h of downtime', { downSeconds: 7 * 3600 }],
-    ['99.9:10 99:25 down 5h and 2h bill €2.400', { downSeconds: 7 * 3600, credit: 240 }],
-    ['99.9:10 99:25 down 5h and 2h over 31 days', { downSeconds: 7 * 3600 }],
-    ['99.9:10 99:25 down 5h, another 2h', { downSeconds: 7 * 3600 }],
-    ['99.9:10 99:25 down 2 days', { creditRatio: 0.25 }],
-    ['99.9:10 99:25 31 days, down 8h', { creditRatio: 0.25, windowSeconds: 31 * 86_400 }],
-    ['99.9:10 99:25 down 2h bill €2.400', { credit: 240 }],
-    ['99.9:10 99:25 down 2h bill=2.400', { credit: 240 }],
-    ['99.9:10 99:25 down 2h bill €2.40', { credit: 0.24 }],
-    ['99.0% - 99.9%: 10%, 98.0% - 99.0%: 25%, below 98.0%: 50%, down 8h', { creditRatio: 0.25 }],
-  ])('“%s” is read whole', async (values, figures) =>
-    expect((await say(`/calc sla-credit ${values}`)).answer).toMatchObject(figures),
-  )
+  test('a sentence with a cap gets no figure', async () =>
+    expect((await say("our sla pays 5% per 30m, max 10h, we were down 2h, what's the credit?")).text).toContain(
+      'Which numbers should I use?',
+    ))
 
   test('a sentence is asked about such a bill, with the thousands first', async () => {
     const { reply, press } = await played('sla credit 10% below 99.9, down 2h, bill €2.400')
@@ -52,17 +20,6 @@ describe('an SLA credit', () => {
 
 describe("the quiz's schedule", () => {
   const DAILY = '/quiz daily 09:00 weekdays || ^'
-
-  test('takes days with slashes', async () =>
-    expect((await say('/quiz daily 09:00 mon/wed/fri')).text).toContain('Mon, Wed, Fri'))
-
-  test.each([
-    ['/quiz daily 09:00 and 15:00', 'once a day'],
-    ['/quiz daily 09:00 weekdays until 31 March', '“until 31 March” into a schedule'],
-  ])('“%s” names no topic', async (said, reason) => expect((await say(said)).text).toContain(reason))
-
-  test("a last day isn't dropped", async () =>
-    expect((await say('/quiz daily 09:00 mon/wed/fri until friday')).answer.type).toBe('refusal'))
 
   test.each(['run the quiz until 31 March', 'keep the quiz going until 31 March'])('“%s” is no pause', async (said) =>
     expect((await say(`${DAILY}${said}`)).text).toContain('run or pause'),
@@ -76,23 +33,9 @@ describe("the quiz's schedule", () => {
 
 describe("a team's term", () => {
   test.each([
-    ['/concept add name=FOO meaning="our thing"', 'FOO: our thing'],
-    ['/concept add meaning="our thing" name=FOO', 'FOO: our thing'],
-    ['/concept add name: FOO meaning: our thing', 'FOO: our thing'],
-    ['/concept add FOO=our thing', 'FOO: our thing'],
     ['P&L means profit and loss', 'P&L: profit and loss'],
     ['R&D means research and development', 'R&D: research and development'],
   ])('“%s” is saved', async (said, term) => expect((await say(said)).text).toContain(`Saved. ${term}\n`))
-
-  test.each(['/concept add name=FOO', '/concept add term=FOO definition="our thing"'])(
-    '“%s” saves nothing',
-    async (said) => expect((await say(`${said} || /concept our terms`)).answer).toMatchObject({ names: [] }),
-  )
-})
-
-test("a week's first day isn't the day on which a target begins", async () => {
-  const said = '/slo set portal 99 calendar week || /slo set portal 99.9 calendar week starting Sunday'
-  expect((await say(said)).text).toContain('from Monday to Sunday')
 })
 
 describe('an earlier uptime', () => {

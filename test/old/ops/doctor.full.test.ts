@@ -23,10 +23,11 @@ import { APPLICATION, TOKEN } from '../../adapters/discord/world.ts'
 import { SIGNING_SECRET } from '../../adapters/slack/deliver.ts'
 import { type Slack, startSlack } from '../../adapters/slack/server.ts'
 import { type Answer, APP_TOKEN, BOT_TOKEN } from '../../adapters/slack/web-api.ts'
+import { environment } from '../../ops/child.ts'
+import { direct } from '../../support/direct.ts'
 import { hasPostgres } from '../../support/postgres.ts'
 import { configFor } from '../adapters/discord/run-bot.ts'
-import { direct, ENGINES, freshPostgres } from '../support/stores.ts'
-import { environment } from './child.ts'
+import { ENGINES, freshPostgres } from '../support/stores.ts'
 import { run as runHere } from './command-line.ts'
 
 const SCOPES = manifest(commands, '').oauth_config.scopes.bot

@@ -16,7 +16,7 @@ import { byHttp, SIGNING_SECRET } from '../../adapters/slack/deliver.ts'
 import { payload } from '../../adapters/slack/payloads.ts'
 import { startSlack } from '../../adapters/slack/server.ts'
 import { BOT_TOKEN } from '../../adapters/slack/web-api.ts'
-import { environment, startProgram } from './child.ts'
+import { environment, startProgram } from '../../ops/child.ts'
 import { runProcess } from './command-line.ts'
 
 const SMALL_HEAP = { NODE_OPTIONS: '--max-old-space-size=256' }

@@ -16,12 +16,12 @@ import { byHttp, SIGNING_SECRET } from '../../adapters/slack/deliver.ts'
 import { payload } from '../../adapters/slack/payloads.ts'
 import { startSlack } from '../../adapters/slack/server.ts'
 import { BOT_TOKEN } from '../../adapters/slack/web-api.ts'
+import { environment, startProgram } from '../../ops/child.ts'
 import { tied } from '../../support/children.ts'
 import { between } from '../../support/database-proxy.ts'
 import { hasPostgres } from '../../support/postgres.ts'
 import { at, openQuizWorld } from '../quiz/world.ts'
 import { freshPostgres } from '../support/stores.ts'
-import { environment, startProgram } from './child.ts'
 
 test.runIf(hasPostgres)(
   'without its database the bot starts, answers lookups, logs once, and is ready when the database is back',

@@ -7,9 +7,9 @@ import { payload, stamp } from '../../adapters/slack/payloads.ts'
 import { see } from '../../adapters/slack/seen.ts'
 import { type Sent, type Slack, startSlack } from '../../adapters/slack/server.ts'
 import { BOT_TOKEN, type Fields } from '../../adapters/slack/web-api.ts'
+import { startProgram } from '../../ops/child.ts'
+import { direct } from '../../support/direct.ts'
 import { type PostgresServer, startPostgres } from '../../support/postgres.ts'
-import { direct } from '../support/stores.ts'
-import { startProgram } from './child.ts'
 
 let server: PostgresServer
 let slack: Slack

@@ -8,8 +8,8 @@ import { startDiscord } from '../../adapters/discord/server.ts'
 import { APPLICATION, TOKEN } from '../../adapters/discord/world.ts'
 import { startSlack } from '../../adapters/slack/server.ts'
 import { APP_TOKEN, BOT_TOKEN } from '../../adapters/slack/web-api.ts'
+import { startProgram } from '../../ops/child.ts'
 import * as people from '../adapters/discord/people.ts'
-import { startProgram } from './child.ts'
 
 /** Passes requests and tunnels on to the same port on loopback, and keeps what the client sent. */
 async function startProxy() {

@@ -8,8 +8,8 @@ import { byHttp, SIGNING_SECRET } from '../../adapters/slack/deliver.ts'
 import { payload } from '../../adapters/slack/payloads.ts'
 import { startSlack } from '../../adapters/slack/server.ts'
 import { BOT_TOKEN } from '../../adapters/slack/web-api.ts'
+import { startProgram } from '../../ops/child.ts'
 import { CONTENT } from '../../support/library.ts'
-import { startProgram } from './child.ts'
 
 /** A folder of content with one entry of its own: that of "quorum" under another name. */
 function folder() {

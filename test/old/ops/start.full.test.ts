@@ -10,11 +10,11 @@ import { APPLICATION, TOKEN } from '../../adapters/discord/world.ts'
 import { payload } from '../../adapters/slack/payloads.ts'
 import { startSlack } from '../../adapters/slack/server.ts'
 import { type Answer, APP_TOKEN, BOT_TOKEN } from '../../adapters/slack/web-api.ts'
+import { startProgram } from '../../ops/child.ts'
 import * as people from '../adapters/discord/people.ts'
 import { makeProgram } from '../adapters/discord/run-bot.ts'
 import { type Mode, makeAdapter } from '../adapters/slack/run-bot.ts'
 import { openBot } from '../support/world.ts'
-import { startProgram } from './child.ts'
 
 const PAGE = `<!doctype html>\n<h1>Bad gateway</h1><p>${'your token is secret '.repeat(100)}</p>`
 const HTML = { 'content-type': 'text/html' }

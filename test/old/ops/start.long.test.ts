@@ -6,9 +6,9 @@ import { APPLICATION, TOKEN } from '../../adapters/discord/world.ts'
 import { SIGNING_SECRET } from '../../adapters/slack/deliver.ts'
 import { startSlack } from '../../adapters/slack/server.ts'
 import { APP_TOKEN, BOT_TOKEN } from '../../adapters/slack/web-api.ts'
+import { startProgram } from '../../ops/child.ts'
 import { makeAdapter } from '../adapters/slack/run-bot.ts'
 import { openBot } from '../support/world.ts'
-import { startProgram } from './child.ts'
 
 const onDiscord = (url: string) => ({
   DISCORD_API_URL: url,

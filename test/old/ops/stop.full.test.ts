@@ -9,8 +9,8 @@ import { FORM_TYPE, JSON_TYPE, post, SIGNING_SECRET } from '../../adapters/slack
 import { payload } from '../../adapters/slack/payloads.ts'
 import { type Slack, startSlack } from '../../adapters/slack/server.ts'
 import { BOT_TOKEN } from '../../adapters/slack/web-api.ts'
+import { startProgram } from '../../ops/child.ts'
 import { mentioned } from '../adapters/slack/run-bot.ts'
-import { startProgram } from './child.ts'
 
 const home = (): string => mkdtempSync(join(tmpdir(), 'nines-stop-'))
 const overHttp = ({ apiUrl }: Slack, DATA_DIR = home()) => ({

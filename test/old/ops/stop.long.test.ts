@@ -11,10 +11,10 @@ import { SIGNING_SECRET } from '../../adapters/slack/deliver.ts'
 import { payload, stamp } from '../../adapters/slack/payloads.ts'
 import { type Slack, startSlack } from '../../adapters/slack/server.ts'
 import { APP_TOKEN, BOT_TOKEN } from '../../adapters/slack/web-api.ts'
+import { startProgram } from '../../ops/child.ts'
 import * as people from '../adapters/discord/people.ts'
 import { mentioned } from '../adapters/slack/run-bot.ts'
 import { serveModel } from '../support/model.ts'
-import { startProgram } from './child.ts'
 
 const home = (): string => mkdtempSync(join(tmpdir(), 'nines-stop-'))
 const overHttp = ({ apiUrl }: Slack, DATA_DIR = home()) => ({

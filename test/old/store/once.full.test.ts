@@ -8,7 +8,8 @@ import { beforeEach, describe, expect, test } from 'vitest'
 import { openStore, type Store } from '../../../src/old/store/store.ts'
 import type { StoreConfig } from '../../../src/store/config.ts'
 import { tied } from '../../support/children.ts'
-import { DAY_MS, dayPlan, direct, ENGINES, newPost, schedule } from '../support/stores.ts'
+import { direct } from '../../support/direct.ts'
+import { DAY_MS, dayPlan, ENGINES, newPost, schedule } from '../support/stores.ts'
 
 const CHILD = join(import.meta.dirname, 'child.ts')
 /** As many at once as two pools have connections. More would only queue, and time out on a slow machine. */

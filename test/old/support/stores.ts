@@ -3,15 +3,16 @@
 import { mkdtempSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { DatabaseSync } from 'node:sqlite'
-import pg from 'pg'
 import { actingAs } from '../../../src/old/store/decisions.ts'
 import type { Store } from '../../../src/old/store/store.ts'
 import type { NewPost } from '../../../src/quiz/queries/posts.ts'
 import type { SchedulePlan } from '../../../src/quiz/queries/schedules.ts'
 import type { StoreConfig } from '../../../src/store/config.ts'
 import type { DocumentRow, ScheduleRow } from '../../../src/store/schema.ts'
+import { direct } from '../../support/direct.ts'
 import { hasPostgres } from '../../support/postgres.ts'
+
+export { direct }
 
 /** An empty database. Its folder is deleted after the run. */
 export const freshSqlite = async () =>
@@ -32,25 +33,6 @@ export const ENGINES: readonly { name: string; fresh(): Promise<StoreConfig> }[]
   { name: 'SQLite', fresh: freshSqlite },
   ...(hasPostgres ? [{ name: 'PostgreSQL', fresh: freshPostgres }] : []),
 ]
-
-/** Runs a statement past the store, over a connection of its own. */
-export async function direct(config: StoreConfig, sql: string): Promise<readonly Record<string, unknown>[]> {
-  if (config.engine === 'sqlite') {
-    const database = new DatabaseSync(config.file, { timeout: 5000 })
-    try {
-      return database.prepare(sql).all()
-    } finally {
-      database.close()
-    }
-  }
-  const client = new pg.Client({ connectionString: config.url })
-  await client.connect()
-  try {
-    return (await client.query(sql)).rows
-  } finally {
-    await client.end()
-  }
-}
 
 export const schedule = (given: Partial<ScheduleRow> = {}): ScheduleRow => ({
   workspace: 'W1',

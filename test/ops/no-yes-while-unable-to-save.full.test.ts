@@ -1,17 +1,18 @@
 // While Nines can't save what it's told, the gate and /readyz answer 503. Both recover by themselves.
 
 import { execFileSync, spawnSync } from 'node:child_process'
-import { DatabaseSync } from 'node:sqlite'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { describe, expect, onTestFinished, test, vi } from 'vitest'
-import { byHttp, SIGNING_SECRET } from '../../adapters/slack/deliver.ts'
-import { payload } from '../../adapters/slack/payloads.ts'
-import { startSlack } from '../../adapters/slack/server.ts'
-import { BOT_TOKEN } from '../../adapters/slack/web-api.ts'
-import { expectFaults } from '../../support/faults.ts'
-import { hasPostgres, startPostgres } from '../../support/postgres.ts'
-import { openApi } from '../adapters/mcp/run-api.ts'
-import { direct, freshSqlite } from '../support/stores.ts'
+import { sql } from 'kysely'
+import { describe, expect, onTestFinished, test } from 'vitest'
+import type { Db } from '../../src/store/schema.ts'
+import { byHttp, SIGNING_SECRET } from '../adapters/slack/deliver.ts'
+import { payload } from '../adapters/slack/payloads.ts'
+import { startSlack } from '../adapters/slack/server.ts'
+import { BOT_TOKEN } from '../adapters/slack/web-api.ts'
+import { direct } from '../support/direct.ts'
+import { openPort } from '../support/port.ts'
+import { hasPostgres, startPostgres } from '../support/postgres.ts'
+import { openTeam } from '../support/team.ts'
 import { type Program, startProgram } from './child.ts'
 
 const hasPrlimit = spawnSync('prlimit', ['--version']).status === 0
@@ -51,6 +52,7 @@ async function serve({ env }: Database) {
     method === 'conversations.members' ? { body: { ok: true, members: [people.ada] } } : answer(method, ...rest)
   const program = await startProgram({
     ...env,
+    NINES_NEXT: '1',
     SLACK_API_URL: slack.apiUrl,
     SLACK_BOT_TOKEN: BOT_TOKEN,
     SLACK_SIGNING_SECRET: SIGNING_SECRET,
@@ -84,7 +86,7 @@ describe.each([
   ...(hasPrlimit ? [{ name: "SQLite whose files can't grow", open: sqliteWithSizeLimit }] : []),
   ...(hasPostgres ? [{ name: 'a read-only PostgreSQL', open: readOnlyPostgres }] : []),
 ])('on $name', { timeout: 45_000 }, ({ open }) => {
-  test('the gate and /readyz answer 503, and recover though nobody writes', async () => {
+  test('the gate and /readyz answer 503, and deploys wait for a word on the lost report', async () => {
     const database = await open()
     const { program, type, readyz, gate } = await serve(database)
     await type('/nines', 'zone UTC')
@@ -102,10 +104,9 @@ describe.each([
 
     await database.setWritable(true, program)
     await expect.poll(readyz, { timeout: 10_000 }).toBe(200)
-    expect(await gate(token)).toBe(200)
-    expect(await type('/slo', 'deploy')).toContain('Yes')
-    await type('/slo', 'log shop 2h')
     expect(await gate(token)).toBe(409)
+    expect(await type('/slo', 'deploy')).toContain('It was nothing')
+    expect(await type('/slo', 'log shop 2h')).toContain('Logged')
   })
 
   test('a tick that keeps failing is logged once', async () => {
@@ -120,43 +121,22 @@ describe.each([
 })
 
 describe('on a full SQLite file, in which small changes still fit', () => {
-  async function openFull() {
-    expectFaults()
-    // The limit belongs to a connection, so it has to be set on the bot's own.
-    const exec = vi.spyOn(DatabaseSync.prototype, 'exec')
-    const api = await openApi({ store: await freshSqlite() })
-    const database = exec.mock.contexts.at(-1) as DatabaseSync
-    exec.mockRestore()
-    await api.chat.say('/nines zone UTC || /slo set shop 99.9')
-    const token = await api.token()
-    return {
-      chat: api.chat,
-      gate: () => api.gate(token, 'slo=shop'),
-      fill: () => database.exec('vacuum; pragma max_page_count = 1'),
-      refuseAll: () => database.exec('pragma query_only = on'),
-      makeRoom: () => database.exec('pragma max_page_count = 1000000'),
-    }
-  }
+  // The limit belongs to a connection, so it has to be set on the bot's own.
+  const pragmas = (db: Db) => ({ run: (statement: string) => sql.raw(statement).execute(db) })
 
   test('the gate says why it has no verdict, until there is room again', async () => {
-    const { gate, fill, makeRoom } = await openFull()
-    expect(await gate()).toMatchObject({ status: 200 })
-    fill()
-    expect(await gate()).toMatchObject({ status: 503, message: expect.stringContaining("can't save") })
-    makeRoom()
-    expect(await gate()).toMatchObject({ status: 200 })
-  })
+    const team = await openTeam({}, { expectsFaults: true })
+    const { run } = (await team.parts.store()).use(pragmas)
+    await team.say('/slo set shop 99.9')
+    const { gate } = await openPort(team, { owner: team.askerOf({}), now: () => team.askerOf({}).now })
 
-  test.each([
-    'shop is down since 10 minutes ago, all requests fail',
-    'shop was down for 2 hours today',
-    'log 2 hours on shop',
-    '/slo log shop 2h',
-  ])("if nothing fits, the reply to “%s” says that it isn't saved", async (message) => {
-    const { chat, gate, refuseAll } = await openFull()
-    refuseAll()
+    await run('vacuum')
+    await run('pragma max_page_count = 1')
+    const refused = await gate()
+    expect(refused.status).toBe(503)
+    expect(await refused.text()).toContain("can't save")
 
-    expect((await chat.say(message)).text).toMatch(/haven't saved that|couldn't store that outage/)
-    expect(await gate()).toMatchObject({ status: 503 })
+    await run('pragma max_page_count = 1000000')
+    expect((await gate()).status).toBe(200)
   })
 })

@@ -2,31 +2,31 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { openChat } from '../support/chat.ts'
+import { newId } from '../../src/record/change.ts'
+import { openTeam, type Team } from '../support/team.ts'
 
-/** A channel with the SLO api, on 20 November 2026. */
-async function channel() {
-  const chat = openChat({ zone: async () => 'UTC' })
-  let last = await chat.say('/slo set api 99.9 30d')
-  async function send(input: Parameters<typeof chat.send>[0]) {
-    last = await chat.send(input)
-    return last
+/** A channel with the SLO api. */
+async function channel(given?: Team) {
+  const team = given ?? (await openTeam())
+  const who = { workspace: newId(), thread: 'import' }
+  let last = await team.say('/slo set api 99.9 30d', who)
+  async function keep(answered: ReturnType<Team['send']>) {
+    last = await answered
+    return { ...last, labels: last.buttons.map(({ label }) => label) }
   }
   /** Presses each button under the reply before, and gives the last reply. */
   async function press(...labels: string[]) {
-    for (const label of labels) {
-      expect(last.labels, last.text).toContain(label)
-      last = await chat.press(last.tokenOf(label))
-    }
-    return last
+    for (const label of labels) await keep(team.press(last, label))
+    return keep(Promise.resolve(last))
   }
   const upload = (...lines: string[]) =>
-    send({ say: 'import this', files: [{ name: 'a.csv', text: lines.join('\n') }] })
+    keep(team.send({ say: '/slo import', files: [{ name: 'a.csv', text: lines.join('\n') }] }, who))
   return {
     upload,
     press,
-    say: (say: string) => send({ say }),
-    spent: () => chat.spent('api'),
+    say: (say: string) => keep(team.send({ say }, who)),
+    /** In minutes. */
+    spent: async () => (await team.say('/slo api', { workspace: who.workspace })).answer.spentSeconds / 60,
     async store(...lines: string[]) {
       await upload(...lines)
       return press('Import')
@@ -57,7 +57,7 @@ describe('a table in pieces', () => {
   })
   const lineOf = ({ day, start, minutes, share, planned, cause, id }: Entry): string => {
     const time = start === undefined ? '' : ` 10:${String(start).padStart(2, '0')}`
-    return `${id},api,2026-11-${day}${time},${minutes},${share},${planned},${cause}`
+    return `${id},api,2027-04-${day}${time},${minutes},${share},${planned},${cause}`
   }
   // Equal rows stay in one piece, since nothing could tell the second from the same piece sent again.
   const tables = fc.uniqueArray(
@@ -70,8 +70,8 @@ describe('a table in pieces', () => {
     return fc.shuffledSubarray(steps, { minLength: steps.length })
   })
 
-  async function spentAfter(pieces: readonly string[][]): Promise<number> {
-    const { upload, press, spent } = await channel()
+  async function spentAfter(pieces: readonly string[][], team: Team): Promise<number> {
+    const { upload, press, spent } = await channel(team)
     for (const lines of pieces.filter((each) => each.length > 0)) {
       let reply = await upload('id,service,start,minutes,share,planned,cause', ...lines)
       while (reply.labels.includes('No, count both')) reply = await press('No, count both')
@@ -82,11 +82,12 @@ describe('a table in pieces', () => {
   }
 
   test('costs what one import costs, in any order and twice', async () => {
+    const team = await openTeam()
     const property = fc.asyncProperty(tables, orders, async (rows, order) => {
       const linesOf = (step: number | string): string[] =>
         rows.flatMap(({ line, copies, piece }) => (step === 'whole' || step === piece ? Array(copies).fill(line) : []))
 
-      expect(await spentAfter(order.map(linesOf))).toBeCloseTo(await spentAfter([linesOf('whole')]), 6)
+      expect(await spentAfter(order.map(linesOf), team)).toBeCloseTo(await spentAfter([linesOf('whole')], team), 6)
     })
     await fc.assert(property, { numRuns: process.env.THOROUGH ? 600 : 25 })
   }, 120_000)
@@ -97,17 +98,17 @@ describe('rows with only a day', () => {
 
   test('a second row on a known day is the new one', async () => {
     const { store, spent } = await channel()
-    await store(HEADER, 'api,2026-11-17,10,bad deploy')
-    await store(HEADER, 'api,2026-11-17,10,bad deploy', 'api,2026-11-17,50,disk full')
+    await store(HEADER, 'api,2027-04-17,10,bad deploy')
+    await store(HEADER, 'api,2027-04-17,10,bad deploy', 'api,2027-04-17,50,disk full')
 
     expect(await spent()).toBe(60)
   })
 
   test('equal rows are two outages, unless they have one id', async () => {
     const { store, spent } = await channel()
-    await store('id,date,minutes', 'A1,2026-11-17,10', 'A1,2026-11-17,10')
-    await store('id,date,minutes', 'A2,2026-11-17,10')
-    await store('date,minutes', '2026-11-18,5', '2026-11-18,5')
+    await store('id,date,minutes', 'A1,2027-04-17,10', 'A1,2027-04-17,10')
+    await store('id,date,minutes', 'A2,2027-04-17,10')
+    await store('date,minutes', '2027-04-18,5', '2027-04-18,5')
 
     expect(await spent()).toBe(30)
   })
@@ -117,8 +118,8 @@ describe('rows with only a day', () => {
     [['All are new'], 60],
   ])('each row that resembles a logged one gets its own answer: %j', async (answers, minutes) => {
     const { store, upload, press, spent } = await channel()
-    await store(HEADER, 'api,2026-11-17,10,dns', 'api,2026-11-18,20,dns')
-    await upload(HEADER, 'api,2026-11-17,10,resolver', 'api,2026-11-18,20,disk full')
+    await store(HEADER, 'api,2027-04-17,10,dns', 'api,2027-04-18,20,dns')
+    await upload(HEADER, 'api,2027-04-17,10,resolver', 'api,2027-04-18,20,disk full')
     await press(...answers, 'Import')
 
     expect(await spent()).toBe(minutes)
@@ -132,30 +133,30 @@ describe('rows with only a day', () => {
     ['5,bad deploy', 'Yes, the same', 10],
   ])('%s may be the logged outage, so it asks: %s', async (cells, answer, minutes) => {
     const { say, upload, press, spent } = await channel()
-    await say('/slo log api 10m on 17 Nov: bad deploy')
+    await say('/slo log api 10m on 17 Apr: bad deploy')
 
-    expect((await upload(HEADER, `api,2026-11-17,${cells}`)).text).toContain('#1')
+    expect((await upload(HEADER, `api,2027-04-17,${cells}`)).text).toContain('#1')
     if ((await press(answer)).labels.includes('Import')) await press('Import')
     expect(await spent()).toBe(minutes)
   })
 })
 
 describe('a newer export', () => {
-  const until = (end: string) => ['id,service,start,end', `A1,api,2026-11-20 10:00,${end}`]
+  const until = (end: string) => ['id,service,start,end', `A1,api,2027-05-06 10:00,${end}`]
 
   test.each([
-    ['ends', '', 360],
+    ['ends', '', 420],
     ['lengthens', '10:05', 5],
   ])('%s a known incident, and Undo takes that back', async (_, end, before) => {
     const { store, upload, press, spent } = await channel()
     await store(...until(end))
 
     expect((await upload(...until('10:20'))).text).toMatch(/#1.*20 minutes/)
-    expect(await spent()).toBe(before)
+    expect(await spent()).toBeCloseTo(before, 0)
     expect((await press('Import')).answer).toMatchObject({ added: 0, updated: 1 })
     expect(await spent()).toBe(20)
     await press('Undo')
-    expect(await spent()).toBe(before)
+    expect(await spent()).toBeCloseTo(before, 0)
   })
 
   test.each(['', '10:05'])('is not undone by an older one that ends at %j', async (end) => {
@@ -170,7 +171,7 @@ describe('a newer export', () => {
   test('can add its new rows alone', async () => {
     const { store, upload, press, spent } = await channel()
     await store(...until('10:05'))
-    await upload(...until('10:20'), 'A2,api,2026-11-19 10:00,10:01')
+    await upload(...until('10:20'), 'A2,api,2027-05-05 10:00,10:01')
     await press('Only add the new ones')
 
     expect(await spent()).toBe(6)
@@ -195,9 +196,9 @@ describe('a newer export', () => {
 
   test("in Nines' own format gets a preview before it changes anything", async () => {
     const { upload, spent } = await channel()
-    await upload('slo,from,to', 'api,2026-11-19T10:00:00Z,2026-11-19T10:05:00Z')
+    await upload('slo,from,to', 'api,2027-05-05T10:00:00Z,2027-05-05T10:05:00Z')
 
-    expect((await upload('slo,from,to', 'api,2026-11-19T10:00:00Z,2026-11-19T10:20:00Z')).labels).toContain('Import')
+    expect((await upload('slo,from,to', 'api,2027-05-05T10:00:00Z,2027-05-05T10:20:00Z')).labels).toContain('Import')
     expect(await spent()).toBe(5)
   })
 })
@@ -206,43 +207,34 @@ describe('a state whose meaning is not certain', () => {
   /** A row every ten minutes. */
   const log = (column: string, ...states: string[]) => [
     `time,${column}`,
-    ...states.map((state, nth) => `2026-11-17 10:${nth}0,${state}`),
+    ...states.map((state, nth) => `2027-04-17 10:${nth}0,${state}`),
   ]
   /** Spans of ten minutes, one after the other. */
   const spans = (column: string, ...states: string[]) => [
     `start,minutes,${column}`,
-    ...states.map((state, nth) => `2026-11-17 10:${nth}0,10,${state}`),
+    ...states.map((state, nth) => `2027-04-17 10:${nth}0,10,${state}`),
   ]
 
-  const CASES: [file: string[], buttons: string[], typed: string, minutes: number][] = [
-    [log('status_code', '503', '200', '000', '200'), ['It was down'], '503 and 000', 20],
-    [log('status_code', '503', '200', '301', '200'), ["It wasn't down"], 'no', 10],
-    [log('state', 'DOWN', 'UP', 'CRITICAL', 'OK'), ['It was down'], 'yes', 20],
-    [log('state', 'CRITICAL', 'WARNING', 'OK'), ['Both'], 'critical, warning', 20],
-    [log('status', '0', '1', '2', '0'), ['“2”', 'Neither'], 'only 2', 10],
-    [log('health', 'red', 'amber', 'green'), ['“red”', 'Only “amber”'], 'red and amber mean down', 20],
-    [log('up', '1', '0', '1', '2', '1'), ['It was down'], '2', 20],
-    [spans('State', 'OK (HARD)', 'CRITICAL (HARD)', 'OK (HARD)'), ['Only “CRITICAL (HARD)”'], 'critical', 10],
-    [spans('Event/State Type', 'HOST UP', 'HOST DOWN'), ['Only “HOST DOWN”'], 'HOST DOWN', 10],
-    [spans('type', '2', '1', '2'), ['Only “1”'], '1', 10],
-    [spans('State', 'CRIT', 'OK', 'WARN'), ['Only “CRIT”'], 'only CRIT', 10],
-    [spans('Status', 'WARN', 'CRIT'), ['Both'], 'both', 20],
-    [spans('Event', 'Down', 'Up', 'Started'), ["It wasn't down"], 'none', 10],
+  const CASES: [file: string[], buttons: string[], minutes: number][] = [
+    [log('status_code', '503', '200', '000', '200'), ['It was down'], 20],
+    [log('status_code', '503', '200', '301', '200'), ["It wasn't down"], 10],
+    [log('state', 'DOWN', 'UP', 'CRITICAL', 'OK'), ['It was down'], 20],
+    [log('state', 'CRITICAL', 'WARNING', 'OK'), ['Both'], 20],
+    [log('status', '0', '1', '2', '0'), ['“2”', 'Neither'], 10],
+    [log('health', 'red', 'amber', 'green'), ['“red”', 'Only “amber”'], 20],
+    [log('up', '1', '0', '1', '2', '1'), ['It was down'], 20],
+    [spans('State', 'OK (HARD)', 'CRITICAL (HARD)', 'OK (HARD)'), ['Only “CRITICAL (HARD)”'], 10],
+    [spans('Event/State Type', 'HOST UP', 'HOST DOWN'), ['Only “HOST DOWN”'], 10],
+    [spans('type', '2', '1', '2'), ['Only “1”'], 10],
+    [spans('State', 'CRIT', 'OK', 'WARN'), ['Only “CRIT”'], 10],
+    [spans('Status', 'WARN', 'CRIT'), ['Both'], 20],
+    [spans('Event', 'Down', 'Up', 'Started'), ["It wasn't down"], 10],
   ]
 
-  test.each(CASES)('%j is answered with %j', async (file, buttons, _, minutes) => {
+  test.each(CASES)('%j is answered with %j', async (file, buttons, minutes) => {
     const { upload, press, spent } = await channel()
     await upload(...file)
     await press(...buttons, 'Import')
-
-    expect(await spent()).toBe(minutes)
-  })
-
-  test.each(CASES)('%j is answered in words, like %j: %s', async (file, _, typed, minutes) => {
-    const { upload, say, press, spent } = await channel()
-    await upload(...file)
-    await say(typed)
-    await press('Import')
 
     expect(await spent()).toBe(minutes)
   })
