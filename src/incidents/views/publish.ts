@@ -20,15 +20,7 @@ import { findReview, WHICH } from '../find.ts'
 import { freeText } from '../options.ts'
 import { postmortemText } from './document.ts'
 import { titleOf } from './story.ts'
-import { pointerTo, type View, viewOf } from './view.ts'
-
-/** Throws a Refusal unless all of the review is this channel's to publish. */
-function checkOwn({ lines, incidents, isHidden, reader }: View): void {
-  const { place } = reader.viewer
-  const isForeign = incidents.some((each) => !each.isLogged && each.toldIn !== place && each.place !== place)
-  if (isHidden || isForeign || lines.some((line) => line.place !== place))
-    throw new Refusal('not-yours', 'Some of this review was written somewhere else, so publish it there.')
-}
+import { isWhollyOwn, pointerTo, type View, viewOf } from './view.ts'
 
 /** Mentions stay as they are and links to messages go, so that deleting a person's data reaches the document too. */
 function documentOf(view: View<Turn>): DocumentRow {
@@ -66,7 +58,8 @@ async function findPublished({ review, incidents, reader: { context } }: View<Tu
 /** Asks first, and again if the review has changed since. */
 async function publishView(view: View<Turn>, confirmed: string | undefined, call: Call): Promise<Reply> {
   const { context } = view.reader
-  checkOwn(view)
+  if (!isWhollyOwn(view))
+    throw new Refusal('not-yours', 'Some of this review was written somewhere else, so publish it there.')
   const document = documentOf(view)
   const old = await findPublished(view)
   const what = `the postmortem ${quoted(document.title)}`

@@ -97,11 +97,8 @@ export const pointerTo = ({ incidents: [first] }: Pick<View, 'incidents'>): { in
   first ? { incident: refOf(first) } : {}
 
 /** Undefined in the terminal, which has no workspace to publish to. */
-export function publishButton(
-  view: Pick<View, 'incidents'>,
-  context: Pick<Context, 'asker' | 'button'>,
-): Button | undefined {
-  if (context.asker.isAlone || view.incidents.length === 0) return undefined
+export function publishButton(view: View, context: Pick<Context, 'asker' | 'button'>): Button | undefined {
+  if (context.asker.isAlone || view.incidents.length === 0 || !isWhollyOwn(view)) return undefined
   return context.button('Publish', sloCall('publish', pointerTo(view)))
 }
 
@@ -139,4 +136,11 @@ export function gapsText(view: View): string {
   if (view.isHidden) return HIDDEN_TEXT
   const gaps = gapsOf(view).map(({ what }) => what)
   return gaps.length > 0 ? `Still missing: ${listText(gaps)}.` : ''
+}
+
+/** Whether all of the review is this channel's to publish. */
+export function isWhollyOwn({ lines, incidents, isHidden, reader }: View): boolean {
+  const { place } = reader.viewer
+  const isForeign = incidents.some((each) => !each.isLogged && each.toldIn !== place && each.place !== place)
+  return !isHidden && !isForeign && lines.every((line) => line.place === place)
 }
