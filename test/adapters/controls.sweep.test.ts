@@ -93,7 +93,9 @@ async function logElsewhere({ say }: Office, spot: Spot): Promise<Shown[]> {
 }
 
 /** These refusals are questions, if they come with buttons. */
-const QUESTIONS = ['confirm', 'which', 'missing']
+const QUESTIONS = ['confirm', 'which']
+/** With these, Nines says what it needs. */
+const NEEDS = ['missing', 'no-prometheus']
 /** Only buttons and forms lead to these, so the crawl has to. */
 const REACHED = ['undo', 'send-form', 'log-form', 'save-hours', 'answer-suggestion', 'change-action']
 
@@ -112,7 +114,8 @@ async function pressEverything(office: Office): Promise<string[]> {
     // That form opens with the value that was refused.
     const isSentAgain = path.at(-2) === 'Fill it in' && code.startsWith('bad-')
     if (shown.length === 0) faults.push(`${path.join(' > ')}: silence`)
-    if (type === 'refusal' && !isQuestion && !isSentAgain) faults.push(`${path.join(' > ')}: ${code}: ${message}`)
+    if (type === 'refusal' && !isQuestion && !isSentAgain && !NEEDS.includes(code))
+      faults.push(`${path.join(' > ')}: ${code}: ${message}`)
     answers.mockClear()
   }
 
