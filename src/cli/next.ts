@@ -74,7 +74,9 @@ export const next: Edition = {
     const ofRecord = PARTS.flatMap(({ jobs = [] }) => jobs).map(
       (job): Job =>
         async (now) =>
-          job({ store: await store(), poster, log, withModel }, now).catch(jobFailed(log, job.name)),
+          job({ store: await store(), poster, log, prometheus: base.prometheus, withModel }, now).catch(
+            jobFailed(log, job.name),
+          ),
     )
     const jobs = [...base.jobs, ...ofRecord]
     const parts = { ...base, jobs, tick: inOrder(jobs) }

@@ -24,6 +24,7 @@ import { refOf } from '../find.ts'
 import { changeCall } from '../forms/open.ts'
 import { suggestionButtons } from '../suggestions.ts'
 import { cardReply } from '../views/card.ts'
+import { breakdownChoice } from '../views/measured.ts'
 
 type CardReader = Reader<ReadContext & Pick<Context, 'button'>>
 
@@ -54,7 +55,12 @@ async function controls({ incidents }: SeenReview, reader: CardReader): Promise<
     const number = incidents.length > 1 ? ` #${each.number}` : ''
     return button(each.isLogged ? `Change${number}` : `Log${number}…`, changeCall(each))
   })
-  const own = buttons([...changes, first && button('Postmortem', sloCall('postmortem', { incident: refOf(first) }))])
+  const where = breakdownChoice(incidents, reader)
+  const own = buttons([
+    ...changes,
+    first && button('Postmortem', sloCall('postmortem', { incident: refOf(first) })),
+    where && button(where.label, where.call),
+  ])
   const latest = (await suggestionsFor(reader, incidents)).at(-1)
   const incident = incidents.find(({ id }) => id === latest?.incident)
   if (!latest || !incident) return own
@@ -62,11 +68,15 @@ async function controls({ incidents }: SeenReview, reader: CardReader): Promise<
   return [text(words), ...buttons(suggestionButtons(latest, incident, reader))]
 }
 
+export interface Drawing extends Pick<Context, 'prometheus'> {
+  readonly store: Store
+  readonly poster: Poster
+}
+
 /** Resolves to undefined if the platform doesn't say who would see the card. */
 export async function drawCard(
   card: ReviewCard,
-  store: Store,
-  poster: Poster,
+  { store, poster, prometheus }: Drawing,
   now: Temporal.Instant,
 ): Promise<Drawn | undefined> {
   const { workspace, place, id, thread } = card
@@ -78,6 +88,7 @@ export async function drawCard(
   const reader = await openReader({
     asker,
     store: async () => store,
+    prometheus,
     thread: {},
     zones: { get: async () => undefined },
     button: (label: string, call: Call) => maker.button(label, { act: 'call', call }),

@@ -5,9 +5,8 @@ import type { LogProblem, Poster } from '../../core/platform/adapter.ts'
 import { plainReply } from '../../core/replies/plain-text.ts'
 import { type CardState, cardQueue } from '../../store/card-queue.ts'
 import type { Ms, ReviewCard } from '../../store/schema.ts'
-import type { Store } from '../../store/store.ts'
 import { DAY_MS, localOf } from '../../values/time.ts'
-import { type Drawn, drawCard } from './draw.ts'
+import { type Drawing, type Drawn, drawCard } from './draw.ts'
 
 const BATCH = 20
 const RETRY_MS = 30_000
@@ -36,15 +35,17 @@ async function send(card: ReviewCard, drawn: Drawn, poster: Poster, now: Ms): Pr
 }
 
 export async function updateCards(
-  { store, poster, log }: { readonly store: Store; readonly poster: Poster; readonly log: LogProblem },
+  ticking: Drawing & { readonly log: LogProblem },
   instant: Temporal.Instant,
 ): Promise<void> {
-  const [queue, now] = [store.use(cardQueue), instant.epochMilliseconds]
+  const { store, poster, log } = ticking
+  const queue = store.use(cardQueue)
+  const now = instant.epochMilliseconds
   const due = await queue.due(now, BATCH)
   for (const key of due) {
     const card = await queue.claim(key, now)
     if (!card) continue
-    const drawn = await drawCard(card, store, poster, instant).catch((error: unknown) => {
+    const drawn = await drawCard(card, ticking, instant).catch((error: unknown) => {
       log('error', "a review's card couldn't be drawn", error)
       return undefined
     })

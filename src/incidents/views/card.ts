@@ -12,6 +12,7 @@ import type { Incident } from '../../store/record.ts'
 import { LESSONS } from '../../values/review/kinds.ts'
 import { lineText } from '../lines/json.ts'
 import { type ReviewJson, reviewJson } from './json.ts'
+import { sliceLine } from './measured.ts'
 import { findRepeated, similarText } from './search.ts'
 import {
   actionsText,
@@ -92,6 +93,7 @@ export async function cardReply(seen: SeenReview, reader: Reader): Promise<Reply
     blocks: [
       text(bold(titleOf(view))),
       ...compact(paragraphs.map((rows) => compact(rows).join('\n'))).map((paragraph) => text(paragraph)),
+      ...(await sliceLine(view)),
       ...actionBlocks(view),
       ...smallText(countsText(view)),
       ...smallText(gapsText(view)),

@@ -1,9 +1,11 @@
 // Writes a review as a postmortem in Markdown. It's made of blocks, so people's words can't turn into markup.
 
+import { breakdownSpans } from '../../burns/breakdown-text.ts'
 import { table } from '../../core/replies/blocks.ts'
 import { withLinks } from '../../core/replies/links.ts'
 import { markdownReply } from '../../core/replies/markdown.ts'
 import { type Block, bold, compact, heading, link, list, type Maybe, spans, type Text, text } from '../../core/reply.ts'
+import type { SloBreakdown } from '../../core/services/prometheus.ts'
 import { countText } from '../../format/numbers.ts'
 import { listText, oneLine } from '../../format/text.ts'
 import { zoneLabel } from '../../format/zone.ts'
@@ -120,9 +122,11 @@ export interface Findings {
   /** Whether the usual burn rate alerts would have paged, as a sentence. */
   readonly paging: string
   readonly earlier: readonly Similar[]
+  /** It has label values, so only for readers who may see those. */
+  readonly breakdown?: SloBreakdown | undefined
 }
 
-export function postmortemText(view: View, { paging, earlier }: Findings): string {
+export function postmortemText(view: View, { paging, earlier, breakdown }: Findings): string {
   const { reader } = view
   const ofKind = (kind: LineKind): Block[] => section(KINDS[kind].title, linesOf(view, kind).map(quote))
   const events = timelineOf(view).map(({ time, line, text: told }) =>
@@ -135,6 +139,7 @@ export function postmortemText(view: View, { paging, earlier }: Findings): strin
     heading('Summary'),
     ...summaryParagraphs(view).map((paragraph) => text(...words(paragraph))),
     ...section('Impact', impactItems(view)),
+    ...(breakdown ? [heading('Where it failed'), text(...breakdownSpans(breakdown))] : []),
     ...section('Detection', [detectionText(view), paging]),
     ...section('Causes', causeItems(view)),
     ...section('What was suspected', linesOf(view, ...SUSPECTS).map(labelled)),

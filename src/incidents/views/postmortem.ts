@@ -20,6 +20,7 @@ import { type Cost, costFields, costJson } from '../cost.ts'
 import { WHICH } from '../find.ts'
 import { postmortemText } from './document.ts'
 import { incidentsJson, reviewedFields } from './json.ts'
+import { breakdownOf, graphOf, outageOf, WAIT_MS } from './measured.ts'
 import { findRepeated, type Similar } from './search.ts'
 import { minutesText } from './story.ts'
 import { findView, gapsOf, gapsText, publishButton, type View } from './view.ts'
@@ -97,7 +98,10 @@ export async function postmortemReply(view: View<Turn>): Promise<Reply<z.infer<t
   const page = cost && firstPage(first, cost)
   const repeated = await findRepeated(view, { library: reader.context.library })
   const [named, earlier] = await withNames(view, repeated.slice(0, MOST_EARLIER))
-  const markdown = postmortemText(named, { paging: pagingText(page, name), earlier })
+  const outage = outageOf(view)
+  const breakdown = await breakdownOf(outage, reader)
+  const graph = await graphOf(outage, breakdown, view, WAIT_MS)
+  const markdown = postmortemText(named, { paging: pagingText(page, name), earlier, breakdown })
   const day = localOf(startOf(first), reader.clock.zone).toPlainDate()
   const gaps = gapsText(view)
   return {
@@ -106,6 +110,7 @@ export async function postmortemReply(view: View<Turn>): Promise<Reply<z.infer<t
         bold(`Postmortem for ${listText(incidents.map((each) => incidentName(each, reader)))}.`),
         gaps && ` ${gaps}`,
       ),
+      ...(typeof graph === 'string' ? [] : [graph.picture]),
       { kind: 'file', name: `postmortem-${day}.md`, text: markdown },
       ...buttons([publishButton(view, reader.context)]),
     ],

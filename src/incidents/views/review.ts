@@ -1,7 +1,6 @@
 // /slo review: a review's card, or one part of it.
 
 import { sloCall } from '../../core/call.ts'
-import type { Context } from '../../core/context.ts'
 import { optional } from '../../core/option.ts'
 import { delegateTo } from '../../core/replies/delegate.ts'
 import { type Block, bold, buttons, code, compact, list, type Reply, spans, type Text, text } from '../../core/reply.ts'
@@ -18,6 +17,7 @@ import { oneOf } from '../options.ts'
 import { PARTS, type Part } from '../parts.ts'
 import { cardReply } from './card.ts'
 import { reviewJson } from './json.ts'
+import { breakdownChoice } from './measured.ts'
 import { causeText, customerText, summaryParagraphs } from './story.ts'
 import { timelineOf } from './timeline.ts'
 import { findView, gapsOf, gapsText, HIDDEN_TEXT, linesOf, pointerTo, type View } from './view.ts'
@@ -80,17 +80,20 @@ const BLOCKS: Readonly<Record<TextPart, (view: View) => Block[]>> = {
   customers: (view) => [text(customerText(view) ?? NO_TIMES)],
 }
 
-function viewButtons(view: Pick<View, 'incidents'>, context: Context): Block[] {
+function viewButtons(view: Pick<View, 'incidents'>, turn: Turn): Block[] {
   if (view.incidents.length === 0) return []
+  const { context } = turn
+  const where = breakdownChoice(view.incidents, turn)
   return buttons([
     context.button('Timeline', sloCall('review', { ...pointerTo(view), part: 'timeline' })),
     context.button('Postmortem', sloCall('postmortem', pointerTo(view))),
+    where && context.button(where.label, where.call),
   ])
 }
 
 export async function partReply(part: TextPart, view: View<Turn>): Promise<Reply> {
   return {
-    blocks: [...BLOCKS[part](view), ...(part === 'summary' ? viewButtons(view, view.reader.context) : [])],
+    blocks: [...BLOCKS[part](view), ...(part === 'summary' ? viewButtons(view, view.reader) : [])],
     answer: await reviewJson(part, view),
     thread: { review: view.review.id },
   }
@@ -108,7 +111,7 @@ export const review = subcommand({
       const turn = await openReader(context)
       const seen = await findReview(which, call, turn)
       const card = await cardReply(seen, turn)
-      return { ...card, blocks: [...card.blocks, ...viewButtons(seen, context)], thread: { review: seen.review.id } }
+      return { ...card, blocks: [...card.blocks, ...viewButtons(seen, turn)], thread: { review: seen.review.id } }
     }
     if (part === 'actions' && which.incident === undefined && !(await threadReview(await openReader(context))))
       return delegateTo(sloCall('actions', { name: which.name }), context)

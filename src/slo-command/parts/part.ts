@@ -3,6 +3,7 @@
 import type { z } from 'zod'
 import type { Answer } from '../../core/answer.ts'
 import type { Command } from '../../core/command.ts'
+import type { Services } from '../../core/context.ts'
 import type { LogProblem, Poster } from '../../core/platform/adapter.ts'
 import type { ScheduledPost } from '../../core/schedule/send-posts.ts'
 import type { WithModel } from '../../core/services/model.ts'
@@ -10,7 +11,7 @@ import type { Receipt } from '../../record/receipt.ts'
 import type { Store } from '../../store/store.ts'
 
 /** What a job of the clock works with. */
-export interface Ticking {
+export interface Ticking extends Pick<Services, 'prometheus'> {
   readonly store: Store
   readonly poster: Poster
   readonly log: LogProblem
