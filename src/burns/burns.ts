@@ -102,16 +102,17 @@ function logButton(label: string, row: Row, { context, viewer }: Turn): Button |
     window: { slo },
   } = row
   if (slo.place !== viewer.place || incident?.isLogged) return undefined
-  const share = `${Number(((100 * bad) / total).toPrecision(2))}% of requests`
   if (incident && hasExactTimes(incident))
-    return context.button(label, sloCall('confirm', { incident: `id:${incident.id}`, share }))
+    return context.button(`Log #${incident.number}`, sloCall('confirm', { incident: `id:${incident.id}` }))
+  const share = `${Number(((100 * bad) / total).toPrecision(2))}% of requests`
   const start = `${isoText(from).slice(0, 19).replace('T', ' ').replace(/:00$/, '')} UTC`
   const when = isBurning(row) ? `since ${start}` : `${start} for ${exactLengthText((to - from) / 1000)}`
   return context.button(label, sloCall('once', { name: slo.name, when, share }))
 }
 
 function logButtons(shown: readonly Row[], all: readonly Burns[], turn: Turn): Block[] {
-  const offers = shown.map((row) => {
+  const offers = shown.map((row, at) => {
+    if (row.incident && shown.findIndex(({ incident }) => incident?.id === row.incident?.id) < at) return undefined
     const on = all.length > 1 ? ` on ${cut(row.window.slo.name, 30)}` : ''
     return logButton(shown.length === 1 ? 'Log it' : `Log ${timeText(row.from, turn.clock)}${on}`, row, turn)
   })

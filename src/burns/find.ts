@@ -1,20 +1,20 @@
 // Loads the burns of a connected SLO in a period, each with its cost and the incident that accounts for it.
 
-import type { TimeSpan } from '../core/services/prometheus.ts'
 import { div, sign, toNumber } from '../math/rational.ts'
 import type { Burn } from '../prometheus/burns.ts'
 import { overlapOf } from '../prometheus/steps.ts'
 import type { Reader } from '../record/reader.ts'
-import { lengthOf, sizeOf } from '../record/size.ts'
 import { type Budget, overWholePeriod, tryBudgets } from '../slos/budget.ts'
-import { asMeasured } from '../slos/ledger.ts'
+import { incidentOfBurn } from '../slos/measured/cost.ts'
 import type { Measured } from '../slos/measured/measure.ts'
+import { SMALLEST_BURN } from '../slos/measured/trouble.ts'
 import { periodAt } from '../slos/objective.ts'
 import type { Incident } from '../store/record.ts'
 import type { SloRow } from '../store/schema.ts'
 import type { Period } from '../values/budget-period.ts'
 import { countedLength } from '../values/hours/counted.ts'
-import { DAY_MS, HOUR_MS, localOf } from '../values/time.ts'
+import { DAY_MS, localOf } from '../values/time.ts'
+import { countsInSpell } from './graph-figures.ts'
 
 export interface CostedBurn extends Burn {
   /** As a share of the budget that the SLO's balance is of, which leaves out time without data. */
@@ -33,38 +33,24 @@ export interface Burns {
   readonly window: MeasuredBudget
   readonly burns: readonly CostedBurn[]
 }
-
-/** As a share of the budget. */
-const SMALLEST_BURN = 0.01
 /** This much more is read on each side, so that a burn which only partly lies in the period is shown whole. */
 const MARGIN_MS = 2 * DAY_MS
-/** A burn up to this long belongs to any outage that overlaps it. */
-const RELAPSE_MS = 4 * HOUR_MS
 
-export const isMeasured = (budget: Budget): budget is MeasuredBudget => budget.measured !== undefined
+const isMeasured = (budget: Budget): budget is MeasuredBudget => budget.measured !== undefined
 
-/** The incident that overlaps a burn, a logged one first. A short outage during a slow burn doesn't account for that. */
-function incidentOf(burn: TimeSpan, budget: Budget): Incident | undefined {
-  const fitting = budget.incidents.filter((incident) => {
-    const spells = sizeOf(asMeasured(incident, budget), 'seen', budget.now).filter(({ isTimed }) => isTimed)
-    const overlaps = spells.some(({ from, to }) => from < burn.to && to >= burn.from)
-    return incident.counts === 'yes' && overlaps && burn.to - burn.from <= Math.max(RELAPSE_MS, 2 * lengthOf(spells))
-  })
-  return fitting.find(({ isLogged }) => isLogged) ?? fitting[0]
-}
-
-/** Those that took 1% of `window`'s budget or more. Pure. */
-export function costedBurns(budget: MeasuredBudget, window: MeasuredBudget): CostedBurn[] {
+/** Those that took 1% of `window`'s budget or more, each counted as its incident would be. Pure. */
+function costedBurns(budget: MeasuredBudget, window: MeasuredBudget): CostedBurn[] {
   const { measured = window.measured, allowed, period } = overWholePeriod(window)
   const each = sign(allowed) === 0 ? 0 : toNumber(div(measured.secondsEach, allowed))
   const known = 1 - (measured.passedMs - measured.coveredMs) / countedLength(period)
   return budget.measured.burns
     .filter(({ bad }) => bad * each >= SMALLEST_BURN)
+    .map((burn) => (burn.isInGap ? burn : { ...burn, ...countsInSpell(burn, budget.measured.counted) }))
     .map((burn) => ({
       ...burn,
       cost: burn.bad * each,
       wholeCost: burn.bad * each * known,
-      incident: incidentOf(burn, budget),
+      incident: incidentOfBurn(burn, budget),
     }))
 }
 

@@ -1,9 +1,9 @@
 // Reads from Prometheus what the graph of an outage or a period shows.
 
-import type { TimeSpan } from '../core/services/prometheus.ts'
+import type { Step, TimeSpan } from '../core/services/prometheus.ts'
 import { findBurns } from '../prometheus/burns.ts'
 import { NoData } from '../prometheus/client.ts'
-import { findDataGaps } from '../prometheus/gaps.ts'
+import { findDataGaps, SCRAPE_MS } from '../prometheus/gaps.ts'
 import { STEP_MS } from '../prometheus/indicator.ts'
 import { overlapOf } from '../prometheus/steps.ts'
 import type { Reader } from '../record/reader.ts'
@@ -23,6 +23,10 @@ async function loadGraphed(slo: SloRow, shown: TimeSpan, reader: Reader, waitMs?
   if (series && 'problem' in series) return series.problem
   const all = series?.steps.filter((step) => overlapOf(step, shown) > 0) ?? []
   if (all.length === 0) return `Prometheus shows no data for ${slo.name} at that time.`
+  // A step that has only begun may have no scrape yet, and that's no gap.
+  const last = all.at(-1) as Step
+  const isUnscraped = all.length > 1 && last.total === 0 && reader.now - last.from < 2 * SCRAPE_MS
+  if (isUnscraped) return { slo, clock: reader.clock, shown: { ...shown, to: last.from }, all: all.slice(0, -1) }
   return { slo, clock: reader.clock, shown, all }
 }
 

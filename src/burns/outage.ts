@@ -5,24 +5,30 @@ import { Refusal } from '../core/refusal.ts'
 import type { TimeSpan } from '../core/services/prometheus.ts'
 import { CONNECT_EXAMPLE } from '../prometheus/promql.ts'
 import { type Reader, sloOf } from '../record/reader.ts'
-import { isRunning } from '../record/size.ts'
 import { slosMeant } from '../slos/meant.ts'
 import type { Incident, TimedPhase } from '../store/record.ts'
 import type { Ms, SloRow } from '../store/schema.ts'
 import { DAY_MS } from '../values/time.ts'
 import { joinSpans, NOT_CONNECTED, type OutageTimes } from './spans.ts'
+import { LAG_MS } from '../slos/measured/match.ts'
 
 export interface MeasuredOutage extends OutageTimes {
   readonly incident: Incident
 }
 
+/** Nobody has seen its end, and its last sign of trouble is recent. */
+const goesOn = ({ end, isRunning }: TimedPhase, now: Ms): boolean => isRunning || (end.high === null && now - end.low < LAG_MS)
+
 /** All the time in which it may have run. */
-function spanOf({ start, end, isRunning: runs }: TimedPhase, now: Ms): TimeSpan {
-  return { from: start.low, to: runs ? now : Math.min(now, end.high ?? end.low + DAY_MS) }
+function spanOf(phase: TimedPhase, now: Ms): TimeSpan {
+  const { start, end } = phase
+  return { from: start.low, to: phase.isRunning ? now : Math.min(now, end.high ?? end.low + DAY_MS) }
 }
 
-const isVague = ({ start, end, isRunning: runs }: TimedPhase): boolean =>
-  start.low !== start.high || (!runs && end.low !== end.high)
+function hasVagueTimes(phase: TimedPhase, now: Ms): boolean {
+  const { start, end } = phase
+  return start.low !== start.high || (!goesOn(phase, now) && end.low !== end.high)
+}
 
 /**
  * The outage on a review's first connected SLO, or on the given one. Otherwise it's a sentence that says why there's none.
@@ -44,7 +50,8 @@ export function findMeasuredOutage(
   const spells = joinSpans(phases.map((phase) => spanOf(phase, now)).sort((a, b) => a.from - b.from))
   const outage = { from: spells[0]?.from ?? now, to: spells.at(-1)?.to ?? now }
   if (outage.from > now) return "That hasn't begun yet."
-  return { slo, incident, outage, spells, isVague: phases.some(isVague), isRunning: own.some(isRunning) }
+  const isVague = phases.some((phase) => hasVagueTimes(phase, now))
+  return { slo, incident, outage, spells, isVague, isRunning: phases.some((phase) => goesOn(phase, now)) }
 }
 
 /** The named SLO, or the usual ones, as far as Prometheus measures them. Throws a Refusal if it measures none. */

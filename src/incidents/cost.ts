@@ -304,10 +304,12 @@ function sizeText(cost: Cost): string {
 }
 
 /** Says whose figures a cost on a connected SLO has, with a space before it. */
-function sourceText({ budget: { measured, now }, incidents }: Cost): string {
+function sourceText({ budget: { measured, series, now }, incidents }: Cost): string {
   const counted = incidents.filter(isCounted)
   if (!measured || counted.length === 0) return ''
-  return ` ${sightText(sightOf(counted, measured, now), measured, { isExact: counted.every(hasExactTimes) })}`
+  // Its window ends with it, and only the steps after that tell its last errors from everyday ones.
+  const { steps } = series && 'steps' in series ? series : measured
+  return ` ${sightText(sightOf(counted, { ...measured, steps }, now), measured, { isExact: counted.every(hasExactTimes) })}`
 }
 
 /** Such as "It took 42% of the budget (18 of 43 minutes), with 25 minutes left after it." A range is worded as a range. */

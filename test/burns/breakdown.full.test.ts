@@ -26,12 +26,13 @@ describe.skipIf(!hasPrometheus)('with a real Prometheus', () => {
     return team
   }
 
-  test('a breakdown, its graph and the card count the same failures', async () => {
+  test('a breakdown, its burn, its graph and the card count the same failures', async () => {
     const team = await connected('corner')
 
     const { answer } = await team.say('/slo breakdown 1')
 
     expect(answer.where).toMatchObject([{ labels: { region: ['eu-west'], route: ['/cart'] } }])
+    expect((await team.say('/slo burns')).answer.burns[0].badEvents).toBe(answer.badEvents)
     expect((await team.say('/slo graph 1')).answer.badEvents).toBe(answer.badEvents)
     expect((await team.say('/slo review 1')).text).toContain(answer.badEvents.toLocaleString('en'))
   })
@@ -66,7 +67,8 @@ describe.skipIf(!hasPrometheus)('with a real Prometheus', () => {
   })
 
   test('the standing card says where it failed, and a postmortem has the graph', async () => {
-    const team = await connected('corner')
+    const team = await connected('corner', [])
+    await team.bot.answer({ command: LOG }, { ...team.askerOf(THREAD), thread: THREAD.thread })
     await team.wait(1)
 
     const card = team.posts.find(({ text }) => text.includes('Only route /cart in region eu-west failed'))
@@ -92,7 +94,7 @@ describe.skipIf(!hasPrometheus)('with a real Prometheus', () => {
 
     test('reach members at home, and in other channels once reviews are shared', async () => {
       expect(await shownTo({})).toEqual(ASKED)
-      expect(await shownTo({ place: 'other' }, ['/slo share on'])).toContain('breakdown 1')
+      expect(await shownTo({ place: 'other' }, ['/slo share reviews'])).toContain('breakdown 1')
     })
 
     test.each<[string, Who]>([

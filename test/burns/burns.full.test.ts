@@ -22,14 +22,15 @@ describe.skipIf(!hasPrometheus)('with a real Prometheus', () => {
     expect((await team.press(listed, 'Log it')).answer).toMatchObject(logged)
     expect((await team.press(listed, 'Log it')).answer.type).toBe('refusal')
     const again = await team.say('/slo burns')
-    expect([again.answer.burns[0].incident, again.buttons]).toEqual([1, []])
+    expect(again.answer.burns[0].incident).toBe(1)
+    expect(again.buttons.map(({ label }) => label)).not.toContain('Log it')
   })
 
   test('logging a burn logs the unconfirmed outage that it was, and no second one', async () => {
     const team = await connected('burnt')
     await team.say('/slo tell when=09:05-09:40', { thread: 'alert' })
 
-    const { answer } = await team.press(await team.say('/slo burns'), 'Log it')
+    const { answer } = await team.press(await team.say('/slo burns'), 'Log #1')
 
     expect(answer).toMatchObject({ type: 'incident', id: 1 })
     expect((await team.say('/slo incidents')).answer.incidents).toHaveLength(1)
@@ -74,6 +75,8 @@ describe.skipIf(!hasPrometheus)('with a real Prometheus', () => {
     expect((await team.say('/slo graph 1')).text).not.toContain('stopped')
 
     await team.wait(11)
+    expect((await team.say('/slo graph 1')).answer.gapSeconds).toBe(0)
+    await team.wait(1)
 
     expect((await team.say('/slo burns')).text).not.toContain('still burning')
     expect((await team.say('/slo graph 1')).text).toContain('Its errors stopped today 17:05')

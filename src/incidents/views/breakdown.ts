@@ -6,7 +6,7 @@ import { checkMaySee, seriesSource } from '../../burns/claims.ts'
 import { findLatestBurn } from '../../burns/latest-burn.ts'
 import { type AskedSpan, loadBreakdown } from '../../burns/load-breakdown.ts'
 import { connectedSlos, onlyMeasuredSlo } from '../../burns/outage.ts'
-import { checkNotBoth, PERIOD, spanText } from '../../burns/spans.ts'
+import { checkNotBoth, PERIOD, spanText, NOT_CONNECTED } from '../../burns/spans.ts'
 import { readTimes } from '../../burns/times.ts'
 import { seesSeries } from '../../core/access/checks.ts'
 import { type Call, type Raw, sloCall } from '../../core/call.ts'
@@ -47,7 +47,8 @@ async function findMeant(which: Which, call: Call, turn: Turn): Promise<Meant> {
   if (burn) return { ...burn, raw: { name: burn.slo.name }, clock: turn.clock }
   const view = await viewOf(await findReview(which, call, turn), turn)
   const found = await outageMeant(which, view)
-  if (typeof found === 'string') throw new Refusal('not-connected', found, CONNECT_EXAMPLE)
+  if (found === NOT_CONNECTED) throw new Refusal('not-connected', found, CONNECT_EXAMPLE)
+  if (typeof found === 'string') throw new Refusal('no-incident', found, '/slo breakdown period=yesterday')
   const { slo, outage, incident } = found
   return {
     slo,

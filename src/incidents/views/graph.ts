@@ -74,7 +74,6 @@ export const graph = subcommand({
   about: 'A graph of an outage or a period, from Prometheus',
   assistant: { kind: 'show' },
   hidden: 'askable',
-  assistant: { kind: 'show', usage: '[incident=N] [name=] [period=]' },
   options: { ...WHICH, period: PERIOD },
   example: '/slo graph checkout',
   async run({ period, ...which }, context): Promise<Reply> {

@@ -45,7 +45,7 @@ export function troubleOf(budget: Budget): Trouble | undefined {
 }
 
 /** As a share of the budget. */
-const SMALLEST_BURN = 0.01
+export const SMALLEST_BURN = 0.01
 
 /** The burns that took at least this share of the budget, in order. */
 export function notableBurns({ measured, allowed }: Budget, smallest = SMALLEST_BURN): Burn[] {
