@@ -6,18 +6,19 @@ import type { TimeSpan } from '../core/services/prometheus.ts'
 import { CONNECT_EXAMPLE } from '../prometheus/promql.ts'
 import { type Reader, sloOf } from '../record/reader.ts'
 import { slosMeant } from '../slos/meant.ts'
+import { LAG_MS } from '../slos/measured/match.ts'
 import type { Incident, TimedPhase } from '../store/record.ts'
 import type { Ms, SloRow } from '../store/schema.ts'
 import { DAY_MS } from '../values/time.ts'
 import { joinSpans, NOT_CONNECTED, type OutageTimes } from './spans.ts'
-import { LAG_MS } from '../slos/measured/match.ts'
 
 export interface MeasuredOutage extends OutageTimes {
   readonly incident: Incident
 }
 
 /** Nobody has seen its end, and its last sign of trouble is recent. */
-const goesOn = ({ end, isRunning }: TimedPhase, now: Ms): boolean => isRunning || (end.high === null && now - end.low < LAG_MS)
+const goesOn = ({ end, isRunning }: TimedPhase, now: Ms): boolean =>
+  isRunning || (end.high === null && now - end.low < LAG_MS)
 
 /** All the time in which it may have run. */
 function spanOf(phase: TimedPhase, now: Ms): TimeSpan {

@@ -3,14 +3,17 @@
 import type { Overview, OverviewDay, OverviewRow } from '../core/pictures/overview.ts'
 import { canDraw } from '../core/pictures/svg.ts'
 import { type Block, compact, smallText } from '../core/reply.ts'
+import type { TimeSpan } from '../core/services/prometheus.ts'
 import { plural } from '../format/numbers.ts'
 import { listText, uncapitalized } from '../format/text.ts'
 import { type Ratio, sign } from '../math/rational.ts'
+import { overlapOf } from '../prometheus/steps.ts'
 import type { Reader } from '../record/reader.ts'
 import { sizeOf } from '../record/size.ts'
 import type { Budget } from '../slos/budget.ts'
 import { shareOfBudget } from '../slos/budget-json.ts'
 import { touches } from '../slos/ledger.ts'
+import { notableBurns } from '../slos/measured/trouble.ts'
 import { savedAt } from '../slos/objective.ts'
 import type { Incident } from '../store/record.ts'
 import type { Period } from '../values/budget-period.ts'
@@ -77,16 +80,25 @@ function rowOf(standing: Standing): OverviewRow {
   }
 }
 
+/** A connected SLO has a record of the days with data, and any other of those since it was saved. */
+function hasRecord({ slo, measured }: Budget, day: TimeSpan): boolean {
+  if (!slo.indicator) return day.to > savedAt(slo)
+  return measured?.steps.some((step) => overlapOf(step, day) > 0) ?? false
+}
+
 function daysOf({ standings, period, incidents, zone }: Pictured, { now }: Reader): OverviewDay[] {
+  const budgets = standings.map(({ budget }) => budget)
+  const burns = budgets.flatMap((budget) => notableBurns(budget))
   const spells = incidents.flatMap((incident) => sizeOf(incident, 'seen', now))
-  const firstSaved = Math.min(...standings.map(({ budget }) => savedAt(budget.slo)))
   const days: OverviewDay[] = []
   let day = localOf(period.from, zone)
   while (day.epochMilliseconds < period.to) {
     const next = day.add({ days: 1 }).startOfDay()
     const span = { from: day.epochMilliseconds, to: next.epochMilliseconds }
-    const hadOutage = spells.some((spell) => touches(spell, { ...period, ...span, kind: 'calendar' }))
-    const quiet = span.from <= now && span.to > firstSaved ? 'quiet' : 'unknown'
+    const hadOutage =
+      burns.some((burn) => overlapOf(burn, span) > 0) ||
+      spells.some((spell) => touches(spell, { ...period, ...span, kind: 'calendar' }))
+    const quiet = span.from <= now && budgets.some((budget) => hasRecord(budget, span)) ? 'quiet' : 'unknown'
     days.push({ label: dateText(span.from, zone), dayOfMonth: day.day, state: hadOutage ? 'outage' : quiet })
     day = next
   }

@@ -82,8 +82,9 @@ describe.skipIf(!hasPrometheus)('with a real Prometheus', () => {
   describe('label values', () => {
     const ASKED = ['breakdown 1', 'breakdown 1 by=pod', 'graph 1', 'postmortem 1', 'review 1', 'graph period=today']
 
-    async function shownTo(who: Who, setUp: readonly string[] = []): Promise<string[]> {
-      const team = await connected('pod', [LOG, '/slo set checkout 99.9 shared', ...setUp])
+    async function shownTo(who: Who, { sharesReviews = false } = {}): Promise<string[]> {
+      const team = await connected('pod', [LOG, '/slo set checkout 99.9 shared'])
+      if (sharesReviews) await team.press(await team.say('/slo share reviews'), 'Yes')
       const shown: string[] = []
       for (const asked of ASKED) {
         const { reply, to } = await team.say(`/slo ${asked}`, who)
@@ -94,7 +95,7 @@ describe.skipIf(!hasPrometheus)('with a real Prometheus', () => {
 
     test('reach members at home, and in other channels once reviews are shared', async () => {
       expect(await shownTo({})).toEqual(ASKED)
-      expect(await shownTo({ place: 'other' }, ['/slo share reviews'])).toContain('breakdown 1')
+      expect(await shownTo({ place: 'other' }, { sharesReviews: true })).toContain('breakdown 1')
     })
 
     test.each<[string, Who]>([

@@ -82,6 +82,15 @@ describe.skipIf(!hasPrometheus)('with a real Prometheus', () => {
     expect((await team.say('/slo graph 1')).text).toContain('Its errors stopped today 17:05')
   })
 
+  test('pictures begin with the data, and mark a burn that nobody has logged', async () => {
+    const team = await connected('burnt', '99 30d')
+
+    const chart = (await team.say('/slo checkout')).reply.blocks.find((block) => block.kind === 'chart')?.chart
+
+    expect(chart?.stepped).toMatchObject({ axis: ['2 May', '4 May', '6 May'], steps: [{ label: '6 May −11%' }] })
+    expect((await team.say('/slo report')).text).toContain('1 day with an outage: 6 May')
+  })
+
   test('without Prometheus, a graph is the chart of the budget', async () => {
     const team = await connected('burnt')
     await team.say('/slo disconnect checkout')
