@@ -2,7 +2,6 @@
 
 import { askAssistant, withModelFailure } from './assistant/assistant.ts'
 import type { Context } from './core/context.ts'
-import { Refusal } from './core/refusal.ts'
 import type { Reply } from './core/reply.ts'
 import {
   type Answered,
@@ -15,23 +14,24 @@ import {
   withReceipt,
   writeFor,
 } from './core/run/answer.ts'
-import { readCommand } from './core/run/request.ts'
 import { readShortAnswer } from './core/run/short-answer.ts'
 import { type Candidate, orQuestionBack } from './core/typed/candidate.ts'
 import type { Finding } from './incidents/findings/finding.ts'
 import { keepFindings } from './incidents/findings/keep.ts'
 import { readLabelledLines } from './incidents/lines/labelled.ts'
 import { readStatements } from './sentences/reader/read.ts'
+import { readExact, readQuestion, readSum, readUnknown } from './sentences/steps.ts'
+import { readTypedLine } from './sentences/typed/line.ts'
 
 /** Reads a message into a call. It may throw a Refusal, which is then the question back. */
 type Step = (text: string, context: Context) => Candidate | undefined | Promise<Candidate | undefined>
 
 /** What needs no understanding, and so never reaches a language model. */
-const EXACT: readonly Step[] = [readLabelledLines]
+const EXACT: readonly Step[] = [readLabelledLines, readExact]
 /** Without a model: the wordings that are listed in the manual. */
 const PLAIN_FORMS: readonly Step[] = []
 /** Without a model: whatever only asks. */
-const QUESTIONS: readonly Step[] = []
+const QUESTIONS: readonly Step[] = [readSum, readQuestion]
 
 async function readBy(steps: readonly Step[], text: string, context: Context): Promise<Candidate | undefined> {
   for (const step of steps) {
@@ -55,12 +55,14 @@ async function withoutModel(text: string, turn: AnswerTurn): Promise<Answered> {
   const read = write ?? (rest === '' ? undefined : await readBy(QUESTIONS, rest, after.context)) ?? note
   if (read) return withReceipt(await answerCall(read, after), receipt, turn)
   if (receipt) return answerReply(receipt, turn, { writes: true })
-  throw new Refusal('not-understood', "I didn't understand that, so I've changed nothing.", '/nines commands')
+  return answerCall(await readUnknown(text, turn.context), turn)
 }
 
-export async function route(text: string, turn: AnswerTurn): Promise<Answered> {
-  const request = (await readShortAnswer(text, turn)) ?? (await readCommand(text, turn))
+export async function route(typed: string, turn: AnswerTurn): Promise<Answered> {
+  const request = (await readShortAnswer(typed, turn)) ?? (await readTypedLine(typed, turn))
   if (request) return answerRequest(request, turn)
+  // A sentence may follow /nines.
+  const text = typed.replace(/^\/\S+\s+/, '')
   const exact = await readBy(EXACT, text, turn.context)
   if (exact) return answerCall(exact, turn)
   const assisted = await askAssistant(text, turn)

@@ -11,6 +11,8 @@ import { commands } from '../features.ts'
 import { weeklyReports } from '../help/report.ts'
 import { route } from '../router.ts'
 import { within } from '../runtime/timeout.ts'
+import { remember } from '../sentences/remember.ts'
+import { completeCall } from '../sentences/typed/line.ts'
 import { readTyped } from '../sentences/typed-line.ts'
 import { homePage } from '../slo-command/home.ts'
 import { PARTS } from '../slo-command/parts/all.ts'
@@ -35,6 +37,8 @@ function createBot(
     commands,
     route,
     keep: keepExchange,
+    complete: completeCall,
+    remember,
     termCache: createTermCache(async (workspace) =>
       store.isEmpty?.() ? [] : (await store()).use(storedTerms).ofWorkspace(workspace),
     ),

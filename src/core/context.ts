@@ -60,6 +60,8 @@ export interface Context extends Services {
   readonly files: readonly TextFile[]
   /** The call comes from a sentence or a button, and not from a typed command. */
   readonly isInWords?: boolean
+  /** The words were typed after a slash command, so they're meant for Nines, and nobody else has seen them. */
+  readonly isCommand?: boolean
   /** Whether the operator lets a question read its thread. */
   readonly overhears: boolean
   /** The terms that workspaces have defined in chat, so that a lookup needn't wait for the store. */

@@ -59,6 +59,10 @@ export interface Subject {
   /** Their target in percent and their window, if no SLO is saved. */
   readonly target?: number | undefined
   readonly window?: string | undefined
+  /** Its review, that review's one SLO, and the numbers of its incidents. A message is read with these, but they aren't stored. */
+  readonly review?: string | undefined
+  readonly slo?: string | undefined
+  readonly incidents?: readonly number[]
 }
 
 /** What a reply has offered, so that a short message can answer it. */

@@ -31,7 +31,7 @@ export const SEARCH = { about: 'Search your postmortems, runbooks and incidents'
 export const SEARCH_RESULTS = { about: 'All that a search has found', hidden: 'plumbing', options } as const
 
 /** Words without a subject, such as "how did we fix it?", are about the document that was quoted last. */
-async function find(words: string, corpus: Corpus, { thread }: Context) {
+export async function findDocuments(words: string, corpus: Corpus, { thread }: Context) {
   const query = parseQuery(tellingLines(words), corpus.indexes)
   const quoted = hasSubject(words) ? undefined : documentIn(corpus, thread.document)
   const matches = quoted ? searchWithin(quoted, query) : await searchDocuments(corpus, query)
@@ -50,7 +50,7 @@ async function replyToAlert(words: string, corpus: Corpus, context: Context): Pr
 }
 
 async function replyToWords(words: string, shows: 'best' | 'all', corpus: Corpus, context: Context): Promise<Reply> {
-  const { answer, ...found } = await find(words, corpus, context)
+  const { answer, ...found } = await findDocuments(words, corpus, context)
   const [best] = found.matches
   if (!best) {
     const why = corpus.gap ?? (await limitText(corpus, context))

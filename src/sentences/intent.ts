@@ -1,8 +1,10 @@
 // What the reader is made of: intents that propose a call for a message, and rules that check the one that won.
 
+import type { Call } from '../core/call.ts'
 import type { ReaderContext } from '../core/context.ts'
 import type { Message } from '../core/read/message.ts'
 import type { Candidate } from '../core/typed/candidate.ts'
+import { LONGEST_SENTENCE } from './analyse.ts'
 
 /**
  * The order in which intents are heard. Only a plain message may write at once: an answer, a paste, a labelled line or a plain form. A
@@ -28,3 +30,11 @@ export interface Rule<R = ReaderContext, C = Candidate> extends Pick<Intent, 'na
   /** Undefined leaves the candidate alone. */
   apply(candidate: C, message: Message, readerContext: R): C | undefined | Promise<C | undefined>
 }
+
+/** Proposes the call that `read` finds in a sentence. A longer message is a story. */
+export const proposerOf =
+  <R>(read: (message: Message, readerContext: R) => Call | Promise<Call> | undefined): Intent<R>['propose'] =>
+  async (message, readerContext) => {
+    const call = message.text.length <= LONGEST_SENTENCE && (await read(message, readerContext))
+    return call ? { call } : undefined
+  }

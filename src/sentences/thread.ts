@@ -1,20 +1,35 @@
-// What the readers ask of a thread.
+// What the readers ask of a thread: whether it's a review, and which SLO it's about.
 
-import type { Thread } from '../core/thread.ts'
+import type { ReaderContext } from '../core/context.ts'
+import type { Message } from '../core/read/message.ts'
+import type { Subject, Thread } from '../core/thread.ts'
 
-/** The half that the switch turns off keeps its review in the subject. */
-interface WithReview {
-  readonly review?: string | undefined
-  readonly slo?: string | undefined
-  readonly incidents?: readonly number[]
-}
+export const hasOutage = (subject: Subject | undefined): boolean =>
+  !!subject && (subject.incidents?.length ?? 0) + subject.told.length > 0
+
+/** Whether the thread is reviewing something of a saved SLO. */
+export const isOnLedger = (subject: Subject | undefined): boolean => subject?.slo !== undefined && hasOutage(subject)
 
 /** Whether the thread has worked on incidents or lines. One that only calculates with an outage hasn't. */
-export function hasRecord({ review, subject }: Thread): boolean {
-  const { review: key, slo, incidents = [], told = [] }: WithReview & Partial<Thread['subject']> = subject ?? {}
-  return Boolean(review) || key !== undefined || (slo !== undefined && incidents.length + told.length > 0)
-}
+export const hasRecord = ({ subject }: Thread): boolean => subject?.review !== undefined || isOnLedger(subject)
 
 /** A sum on an outage that is still running is a review too. */
 export const isReview = (thread: Thread): boolean =>
-  hasRecord(thread) || (thread.subject?.told.some(({ running }) => running) ?? false)
+  hasRecord(thread) || !!thread.subject?.told.some(({ running }) => running)
+
+/** The SLO under review, or else the one that was last spoken of. */
+export const threadSlo = ({ subject, about }: Thread): string | undefined =>
+  isOnLedger(subject) ? subject?.slo : about?.form === 'forget' || about?.form === 'offer' ? undefined : about?.raw.name
+
+/** The thread works with a target that somebody typed, and not with a saved one. */
+export const hasOwnTarget = ({ names }: Message, { question }: Thread): boolean =>
+  names.length === 0 && question?.facts.target !== undefined && !question.isSaved
+
+/** Undefined without a saved SLO or in a thread with a target of its own, because then the calculators take the question. */
+export const sloOf = (
+  service: string | undefined,
+  { slos, thread }: ReaderContext,
+): { name: string | undefined } | undefined =>
+  slos[0] && !(thread.question && !thread.question.isSaved && !service)
+    ? { name: service ?? threadSlo(thread) ?? (slos[1] ? undefined : slos[0].name) }
+    : undefined

@@ -41,6 +41,10 @@ export interface AnswerTurn extends Turn {
   onStoreProblem(error: Error): void
   /** Answers a message, whose text has been cleaned and still has its mentions. It may throw a Refusal. */
   route(text: string, turn: AnswerTurn): Promise<Answered>
+  /** Fills in what a menu's or a button's call lacks, such as the target of a saved SLO. */
+  complete(request: Request, context: Context): Promise<Request>
+  /** What a thread needs of an answer to understand a follow-up. */
+  remember(request: CallRequest, reply: Reply, context: Context, refusal?: Refusal): Thread
 }
 
 export interface Answered {
@@ -63,7 +67,8 @@ export async function answerTurn(turn: AnswerTurn): Promise<Answered> {
   try {
     checkLength(input)
     if ('say' in input) return await turn.route(clean(input.say).trim(), turn)
-    return await answerRequest(await readRequest(input, turn), turn)
+    if ('command' in input) return await turn.route(clean(input.command).trim(), turn)
+    return await answerRequest(await turn.complete(await readRequest(input, turn), turn.context), turn)
   } catch (error) {
     return refuse(error, undefined, turn)
   }
@@ -114,7 +119,18 @@ async function finishReply(
   // The change is saved, so its receipt has to go out even if this fails.
   if (outcome.writes && reply.thread?.review) await wantCard(reply.thread.review, context).catch(turn.onStoreProblem)
   const event = { ...callLogFields(context.commands, request.call), outcome: reply.answer.type }
-  return { outcome, event, remembered: reply.remembered, changes: { ...MOVED_ON, ...request.next, ...reply.thread } }
+  return {
+    outcome,
+    event,
+    remembered: reply.remembered,
+    changes: { ...MOVED_ON, ...request.next, ...forFollowUps(request, reply, outcome, turn), ...reply.thread },
+  }
+}
+
+/** Whoever presses a button for a private look doesn't change the sum that the others go on from. */
+function forFollowUps(request: CallRequest, reply: Reply, { to }: Outcome, { context, remember }: AnswerTurn): Thread {
+  const isAside = request.isPress && to === 'asker' && !context.asker.direct && context.thread.question !== undefined
+  return isAside ? {} : remember(request, reply, context)
 }
 
 /** Makes a write that a message has led to without a call, under the same checks and limits. Resolves to its receipt. */
@@ -197,8 +213,9 @@ async function address(whole: Reply, request: CallRequest, writes: boolean, turn
   const { input, context, buttons } = turn
   const { asker, commands } = context
   const calculates = isCalculation(commands, call)
-  const short = turn.isWhole ? whole : fitReply(whole, { act, call, calculates, isSentence }, turn)
-  const fitted = withParts(short, ignoredCaveat(unread))
+  const short =
+    turn.isWhole || request.wantsWorking ? whole : fitReply(whole, { act, call, calculates, isSentence }, turn)
+  const fitted = withParts(request.finish?.(short) ?? short, ignoredCaveat(unread))
   const lacksPrivateReplies = asker.canWhisper === false && !asker.direct
   const reply = lacksPrivateReplies && !writes ? aloud(fitted, call, buttons.button) : fitted
   const named = act === 'share' ? { ...asker, name: await nameOf(asker) } : asker
@@ -226,12 +243,17 @@ async function refuse(error: unknown, request: CallRequest | undefined, turn: An
   const call = refusal.understood?.call ?? read
   const isInChat = request?.isSentence === true && turn.context.asker.conversation !== undefined
   const refused = { call, usage: request?.usage, isInChat, isAnswer: request?.act === 'answer' }
-  const outcome = await refusalOutcome(refusal, refused, turn)
+  const bare = await refusalOutcome(refusal, refused, turn)
+  const outcome = { ...bare, reply: request?.finish?.(bare.reply) ?? bare.reply }
   const isKept = outcome.to === 'place' && (await isKeptFromPlace(outcome.reply, call, turn.context))
   return {
     outcome: isKept ? toMember(outcome, turn.input) : outcome,
     event: { ...callLogFields(turn.context.commands, call), outcome: 'refusal', code: refusal.code },
-    changes: { ...MOVED_ON, ...request?.next },
+    changes: {
+      ...MOVED_ON,
+      ...request?.next,
+      ...(request && turn.remember(request, outcome.reply, turn.context, refusal)),
+    },
     ...(call && refusal.option !== undefined && { awaits: awaited(call, refusal.option, turn.context) }),
   }
 }

@@ -3,7 +3,7 @@
 import { withoutMentions } from '../../format/mentions.ts'
 import { clean } from '../../format/text.ts'
 import type { CallPress, Press } from '../buttons.ts'
-import { type Input, type Pressed, parsePress } from '../input.ts'
+import { type Pressed, parsePress } from '../input.ts'
 import { Refusal } from '../refusal.ts'
 import { splitCommand } from '../typed/aliases.ts'
 import type { Candidate } from '../typed/candidate.ts'
@@ -22,14 +22,7 @@ export interface CallRequest extends CallPress, Candidate {
 export type Request = CallRequest | Extract<Press, { act: 'take-back' }>
 
 /** Throws a Refusal if the input can't be read. */
-export async function readRequest(input: Exclude<Input, { say: string }>, turn: Turn): Promise<Request> {
-  if (!('command' in input)) return readPress(input, turn)
-  const read = await readCommand(input.command, turn)
-  if (!read) throw new Refusal('not-understood', "That isn't one of my commands.", '/nines commands')
-  return read
-}
-
-async function readPress(input: Pressed, { context, lookups }: Turn): Promise<Request> {
+export async function readRequest(input: Pressed, { context, lookups }: Turn): Promise<Request> {
   const found = parsePress(input)
   if (found.act === 'take-back') return found
   const { asker } = context

@@ -33,7 +33,7 @@ import { createWorked } from './worked-examples.ts'
 export interface RunnerOptions
   extends Omit<Services, 'library'>,
     Pick<Context, 'termCache' | 'readTyped' | 'allowsOverrides'>,
-    Pick<AnswerTurn, 'meantBy' | 'route'> {
+    Pick<AnswerTurn, 'meantBy' | 'route' | 'complete' | 'remember'> {
   readonly commands: Commands
   /** Returns the current library, which may be reloaded while the bot runs. */
   readonly library: () => Services['library']
@@ -60,6 +60,9 @@ export function createRunner(options: RunnerOptions): Bot {
     termCache,
     readTyped,
     meantBy,
+    route,
+    complete,
+    remember,
     prefix,
     withModel = WITHOUT_MODEL,
     onEvent = () => {},
@@ -95,13 +98,14 @@ export function createRunner(options: RunnerOptions): Bot {
       channels: options.channels?.(asker.workspace),
       files: readableFiles(input),
       overhears: false,
+      isCommand: 'command' in input,
       library: libraryFor(asker),
       zones: lookups.zones,
       typed: (line) => typed(line, asker.notation),
       ...controlsFor(asker, commands, buttons),
     }
     const tell = (reply: Reply, place = asker.place): void => options.tell(asker.workspace, place, reply)
-    return { input, context, buttons, lookups, prefix, meantBy, route: options.route, tell, onStoreProblem }
+    return { input, context, buttons, lookups, prefix, meantBy, route, complete, remember, tell, onStoreProblem }
   }
 
   /** Lays out the reply, and stores its long buttons and the thread. */

@@ -3,7 +3,9 @@
 import { listText } from '../../format/text.ts'
 import { type Call, type Choice, homeCall } from '../call.ts'
 import { caveat, type Part } from '../parts.ts'
+import type { Message } from '../read/message.ts'
 import { quoted, Refusal } from '../refusal.ts'
+import type { Reply } from '../reply.ts'
 import type { ThreadChanges } from '../thread.ts'
 
 /** One way to understand a line: a call to make, or a question back. */
@@ -31,6 +33,10 @@ export interface Candidate {
   readonly wantsWorking?: true
   /** The message is certainly a request, even if it sounds like small talk. */
   readonly isCertain?: true
+  /** The plain words that it was read from. */
+  readonly message?: Message
+  /** Adds what the reading has to say to the reply, which has been shortened by then. */
+  readonly finish?: (reply: Reply) => Reply
 }
 
 /** A refusal as a candidate. The thread goes on from what it has understood. */

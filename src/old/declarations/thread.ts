@@ -208,14 +208,6 @@ export interface Thread extends core.Thread {
 /** How many of the reviews that it has left a thread remembers. */
 export const MOST_EARLIER = 20
 
-/** Whether the thread is reviewing something of a saved SLO. */
-export const isOnLedger = (subject: Subject | undefined): boolean =>
-  subject?.slo !== undefined && subject.incidents.length + subject.told.length > 0
-
-/** A thread that only calculates with an outage isn't a review yet. It becomes one with a logged or running incident, or a kept line. */
-export const isReview = ({ subject }: Thread): boolean =>
-  subject?.review !== undefined || isOnLedger(subject) || !!subject?.told.some(({ running }) => running)
-
 interface InThread {
   readonly thread: Thread
   readonly asker: Standing & { readonly recent?: unknown; readonly parent?: unknown }
@@ -224,3 +216,5 @@ interface InThread {
 /** A thread that Nines knows nothing of yet, but that has earlier messages, is being joined late right now. */
 export const isJoinedLate = ({ thread, asker }: InThread): boolean =>
   thread.isJoinedLate ?? (Object.keys(thread).length === 0 && !!asker.recent && (!!asker.parent || !seesChannel(asker)))
+
+export { isOnLedger, isReview } from '../../sentences/thread.ts'

@@ -11,8 +11,10 @@ import { questionCandidate } from '../../core/typed/candidate.ts'
 import { listText } from '../../format/text.ts'
 import { LONGEST_SENTENCE } from '../../sentences/analyse.ts'
 import { isUnanswered } from '../../sentences/readers/ask-back.ts'
+import { overWholeRecord } from '../../sentences/record/whole-record.ts'
 import { LEAVES_OUT } from '../../sentences/rules/deciding-words.ts'
 import { UNSURE } from '../../sentences/sums/ask-back.ts'
+import { threadSlo } from '../../sentences/thread.ts'
 import { findMentions, type Mention } from '../../values/mentions.ts'
 import { PLANNED } from '../../values/outage/planned.ts'
 import { doubtText } from '../../values/outage/report.ts'
@@ -25,8 +27,6 @@ import { spanIn } from '../../values/span-in-sentence.ts'
 import { namesDay } from '../../values/values.ts'
 import { type Candidate, findSubcommand } from '../declarations/command.ts'
 import type { ReaderContext } from '../declarations/context.ts'
-import { threadSlo } from './topic/subject.ts'
-import { overWholeRecord } from './topic/whole-record.ts'
 
 type Part = Pick<Mention, 'text' | 'from' | 'to'> & { readonly kind: Mention['kind'] | 'incident' | 'span' }
 
@@ -230,18 +230,6 @@ function withIgnored(read: Candidate, message: Message, readerContext: ReaderCon
   return questionCandidate(
     new Refusal('which', `${doubtText(ignored)} Which do you mean?`, ITS_LINE).offering(choices, { call }),
   )
-}
-
-/** "Budget for Q3 and Q4" and "availability without 14 Oct" only start like a command, whose options have no place for these days. */
-export function isAboutDays(line: string): boolean {
-  if (
-    !['budget', 'availability'].includes(line.split(' ', 1)[0]?.toLowerCase() ?? '') ||
-    line.length > LONGEST_SENTENCE
-  )
-    return false
-  const kinds = findMentions(line).map(({ kind }) => kind)
-  const hasOutage = kinds.includes('time') || kinds.includes('length') || line.includes('=')
-  return !hasOutage && (kinds.includes('date') || spanIn(line) !== undefined || LEAVES_OUT.test(line))
 }
 
 /** Whether another call of the same message may be what a part was for, such as the due day of an action. */

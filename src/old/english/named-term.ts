@@ -7,25 +7,18 @@ import type { Message } from '../../core/read/message.ts'
 import { answerCall } from '../../core/replies/calls.ts'
 import type { NameInText } from '../../core/services/library.ts'
 import { isLimit } from '../../help/answers.ts'
-import { CLEARLY_TERM, isOnTerm, isOwnState, likeliestOf, TALK, wantsFigure } from '../../sentences/rules/weak-guess.ts'
+import { isOnTerm, isOwnState, likeliestOf, wantsFigure } from '../../sentences/rules/weak-guess.ts'
 import { LONGEST } from '../../sentences/terms/concepts.ts'
 import {
-  AUXILIARIES,
+  answerOn,
   asksInGeneral,
-  beginsLongerName,
-  endsLongerName,
   followUpOn,
-  GOOD_PASSAGE,
-  isAnswered,
+  isNoQuestionOnTerm,
   isOnUnknownProduct,
   isParticular,
   isRefused,
-  OF_MEANING,
+  termsIn,
 } from '../../sentences/terms/named.ts'
-import { findAnswer, isForeignWord, isSpecific } from '../../terms/answer.ts'
-import type { Concept } from '../../terms/content/entry.ts'
-import type { Library } from '../../terms/library.ts'
-import { parseQuestion } from '../../terms/question.ts'
 import { words } from '../../values/scan/words.ts'
 import type { Candidate } from '../declarations/command.ts'
 import type { ReaderContext } from '../declarations/context.ts'
@@ -42,43 +35,15 @@ const WRITE_UPS: readonly PartKind[] = ['summary', 'postmortem', 'customers']
 const mayAskTerm = ({ kind, chance, ranked }: MessagePart): boolean =>
   kind === 'term' || (chance < LIKELY && ranked[1]?.kind === 'term')
 
-/** "A bulkhead for my van" is another thing, but "explain a bulkhead for my grandma" only says who wants to know. */
-function hasForeignSetting({ isEveryday, from, to }: NameInText, text: string, library: Library): boolean {
-  const [preposition = '', ...setting] = words(text).slice(to, to + 4)
-  const isPlaced = isEveryday && ['in', 'on', 'of', 'at'].includes(preposition)
-  const { aspect = '' } = parseQuestion(text)
-  const wantsMeaning =
-    ['definition', 'simpler'].includes(aspect) ||
-    partsOf(text).some((part) => mayAskTerm(part) || WRITE_UPS.includes(part.kind))
-  if (wantsMeaning && words(text)[from - 1] !== 'my')
-    return isPlaced && setting.some((word) => isForeignWord(word, library))
-  return words(text).some((word) => word === 'my' || isForeignWord(word, library))
-}
-
-/** The terms that a text names. An everyday word only counts if there's no other name. */
-function termsIn(text: string, library: Library): NameInText[] {
-  const all = library.namesIn(text)
-  const names = all.some(({ isEveryday }) => !isEveryday) ? all.filter(({ isEveryday }) => !isEveryday) : all
-  if (
-    names.some(
-      (name) =>
-        endsLongerName(name, text, library) ||
-        beginsLongerName(name, text, library) ||
-        hasForeignSetting(name, text, library),
-    )
-  )
-    return []
-  return [...new Map(names.map((name) => [name.entry, name])).values()]
-}
+const wantsMeaning = (text: string): boolean =>
+  partsOf(text).some((part) => mayAskTerm(part) || WRITE_UPS.includes(part.kind))
+const wantsExplanation = (text: string): boolean =>
+  partsOf(text).some(({ kind }) => kind === 'term' || kind === 'summary')
 
 /** Whether the learned models take a message for a question on a term, rather than for talk or something that Nines can't know. */
 function asksAboutTerm(message: Message, name: NameInText, thread: Thread): boolean {
-  const { text, unquotedText, speech } = message
-  if (speech.talk > (isParticular(name, unquotedText) ? LIKELY : TALK.overNumbers)) return false
-  // "Who broke the load balancer?" asks for a colleague.
-  if (words(unquotedText)[0] === 'who' && isParticular(name, unquotedText)) return false
-  // "How many retries does the worker have?" asks for a setting, and no definition has that.
-  if (unquotedText.toLowerCase().startsWith('how many') && speech.term < CLEARLY_TERM) return false
+  const { text, speech } = message
+  if (isNoQuestionOnTerm(message, name)) return false
   const [part] = partsOf(text)
   if (part && ['term', 'summary'].includes(part.kind) && part.chance >= LIKELY) return true
   const kind = likeliestOf(speech)
@@ -87,26 +52,6 @@ function asksAboutTerm(message: Message, name: NameInText, thread: Thread): bool
   const hasNoSum = isOnTerm(thread) || (message.asks && !thread.answered)
   if (kind === 'numbers' && hasNoSum && !wantsFigure(message)) return true
   return !(isLimit(kind) && speech[kind] > LIKELY) && (!part || mayAskTerm(part))
-}
-
-function answerOn(entry: Concept, { unquotedText: text, mood }: Message, readerContext: ReaderContext): Candidate {
-  const question = parseQuestion(text)
-  const { best } = findAnswer({ question }, readerContext.context.library)
-  const isGood = best?.passage.entries.includes(entry) && best.score >= GOOD_PASSAGE && isSpecific(best, question)
-  if (isGood && isAnswered(text, readerContext)) return { call: answerCall({ query: text }) }
-  const asksMore =
-    ![undefined, ...OF_MEANING].includes(question.aspect) ||
-    mood === 'hypothetical' ||
-    readerContext.context.library.systemsIn(text).length > 0 ||
-    AUXILIARIES.includes(words(text)[0] ?? '')
-  const isToExplain =
-    partsOf(text).some(({ kind }) => kind === 'term' || kind === 'summary') &&
-    ['how', 'cause'].includes(question.aspect ?? '')
-  return {
-    call: answerCall({ term: entry.id }),
-    ...(asksMore &&
-      !isToExplain && { readings: ["That's the term in general. I have nothing on your exact question."] }),
-  }
 }
 
 /** What to answer in place of "I don't know", once no source has anything better. Undefined if the reading stands. */
@@ -122,11 +67,11 @@ export function termInstead(read: Candidate, message: Message, readerContext: Re
   // A message with several figures wants them worked out.
   if (message.values.filter((value) => /\d/.test(value.text)).length > 1) return undefined
   if (isOnUnknownProduct(text, library)) return undefined
-  const [name, other, third] = termsIn(text, library)
+  const [name, other, third] = termsIn(text, library, wantsMeaning)
   if (!name) return followUpOn(message, readerContext)
   if (third || !asksAboutTerm(message, name, thread) || (isOwnState(text) && !asksInGeneral(message, name)))
     return undefined
-  if (!other) return answerOn(name.entry, message, readerContext)
+  if (!other) return answerOn(name.entry, message, readerContext, wantsExplanation)
   const isCompared = library.comparison(name.entry.id, other.entry.id) !== undefined
   return isCompared ? { call: conceptCall('answer', { term: name.entry.id, other: other.entry.id }) } : undefined
 }
@@ -140,7 +85,7 @@ export const TERM_SUMMARY: Intent = {
     const { unquotedText: text, names, speech, targets } = message
     const { thread, context } = readerContext
     if (text.length > LONGEST || names[0] || targets[0] || isReview(thread)) return undefined
-    const [name, other] = termsIn(text, context.library)
+    const [name, other] = termsIn(text, context.library, wantsMeaning)
     if (!name || name.from === 0) return undefined
     const [part, more] = partsOf(message.text)
     if (!part || more || !WRITE_UPS.includes(part.kind) || isOwnState(text)) return undefined
@@ -149,6 +94,8 @@ export const TERM_SUMMARY: Intent = {
     const mayBeIncident =
       isParticular(name, text) && (speech.term < LIKELY || hasOutage(thread.subject) || context.readsThreads)
     if (mayBeIncident || (part.kind !== 'summary' && !isSubject)) return undefined
-    return other ? { call: answerCall({ query: text }) } : answerOn(name.entry, message, readerContext)
+    return other
+      ? { call: answerCall({ query: text }) }
+      : answerOn(name.entry, message, readerContext, wantsExplanation)
   },
 }

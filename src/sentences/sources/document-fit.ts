@@ -1,14 +1,19 @@
 // Grades a document that a search has found, as an answer to a message.
 
+import type { Call } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import type { Message } from '../../core/read/message.ts'
+import { spans } from '../../core/reply.ts'
+import { documentToJson, sourceText } from '../../documents/document.ts'
 import { isPostmortem } from '../../documents/genre.ts'
 import { headingsOver } from '../../documents/locate.ts'
 import { outlineOf } from '../../documents/outline.ts'
 import { termLine } from '../../documents/passages.ts'
 import { asksAspect, asksForSteps, hasSubject, isSubject, type Query } from '../../documents/query.ts'
 import { coverageOf } from '../../documents/rank.ts'
-import { COVERAGE, type DocumentHit } from '../../documents/search.ts'
+import type { Corpus } from '../../documents/readable.ts'
+import { COVERAGE, type DocumentHit, unmatchedText } from '../../documents/search.ts'
+import { answerButton } from '../../documents/show.ts'
 import { isNear } from '../../documents/sure.ts'
 import { termsOf } from '../../documents/terms.ts'
 import { isReview } from '../thread.ts'
@@ -82,4 +87,47 @@ export function fitOf(hit: DocumentHit, query: Query, message: Message): SourceO
     asksHow(message) &&
     headings.some((heading) => termsOf(heading).length > 1 && termsOf(heading).join() === termsOf(message.text).join())
   return isThisQuestion || isHowTo || proof === 'identifier' ? 'exact' : 'good'
+}
+
+/** What a search has found, and the call that shows it. */
+interface Found {
+  readonly documents: readonly DocumentHit[]
+  readonly query: Query
+  readonly corpus: Corpus
+  readonly call: Call
+  /** That call may have the answer even without a hit. */
+  readonly mayAnswer: boolean
+}
+
+export function offerOfHits(
+  { documents, query, corpus, call, mayAnswer }: Found,
+  message: Message,
+  context: Context,
+): SourceOffer | undefined {
+  const isInReview = isReview(context.thread)
+  const hits = documents
+    .filter((hit) => hit.proof || hit.isClose || hit.coverage >= COVERAGE.offered)
+    .slice(0, MOST_OFFERED)
+  const [best] = hits
+  if (!best) return mayAnswer ? { source: 'documents', fit: 'fair', call, buttons: () => [] } : undefined
+  const isOutranked =
+    best !== documents[0] || (isInReview && isForReview(best, message)) || isByChance(best, query, message)
+  const fit = isOutranked ? 'weak' : fitOf(best, query, message)
+  return {
+    source: 'documents',
+    fit: mayAnswer && fit === 'weak' ? 'fair' : fit,
+    lists: !isOutranked,
+    call,
+    buttons: (each) => hits.map((hit) => answerButton(hit, each)),
+    hint: best.isClose
+      ? spans(
+          'I also searched your documents. ',
+          unmatchedText(corpus, query),
+          'The closest is ',
+          ...sourceText(best.item),
+          '.',
+        )
+      : undefined,
+    documents: hits.map(({ item, passages }) => documentToJson(item, passages[0].text)),
+  }
 }

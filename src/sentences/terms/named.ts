@@ -5,8 +5,9 @@ import type { Message } from '../../core/read/message.ts'
 import { answerCall } from '../../core/replies/calls.ts'
 import type { NameInText } from '../../core/services/library.ts'
 import type { Candidate } from '../../core/typed/candidate.ts'
-import { findAnswer, isSpecific, toldIn } from '../../terms/answer.ts'
+import { findAnswer, isForeignWord, isSpecific, toldIn } from '../../terms/answer.ts'
 import { isFraming } from '../../terms/asked-name.ts'
+import type { Concept } from '../../terms/content/entry.ts'
 import type { Library } from '../../terms/library.ts'
 import { parseQuestion } from '../../terms/question.ts'
 import { findSystemAnswer } from '../../terms/system-answer.ts'
@@ -99,4 +100,71 @@ export function isRefused({ call, ask }: Candidate, { unquotedText }: Message, r
   return isLookUp(call)
     ? !isAnswered(call.raw.query ?? call.raw.term ?? unquotedText, readerContext)
     : call.form === 'unsure' || call.form.startsWith('no-')
+}
+
+/** Whether a text asks what something means, in whatever words. */
+type AsksMeaning = (text: string) => boolean
+
+/** "A bulkhead for my van" is another thing, but "explain a bulkhead for my grandma" only says who wants to know. */
+function hasForeignSetting(
+  { isEveryday, from, to }: NameInText,
+  text: string,
+  library: Library,
+  asksMeaning: AsksMeaning,
+): boolean {
+  const [preposition = '', ...setting] = words(text).slice(to, to + 4)
+  const isPlaced = isEveryday && ['in', 'on', 'of', 'at'].includes(preposition)
+  const { aspect = '' } = parseQuestion(text)
+  const isForMeaning = ['definition', 'simpler'].includes(aspect) || asksMeaning(text)
+  if (isForMeaning && words(text)[from - 1] !== 'my')
+    return isPlaced && setting.some((word) => isForeignWord(word, library))
+  return words(text).some((word) => word === 'my' || isForeignWord(word, library))
+}
+
+/** The terms that a text names. An everyday word only counts if there's no other name. */
+export function termsIn(text: string, library: Library, asksMeaning: AsksMeaning): NameInText[] {
+  const all = library.namesIn(text)
+  const names = all.some(({ isEveryday }) => !isEveryday) ? all.filter(({ isEveryday }) => !isEveryday) : all
+  if (
+    names.some(
+      (name) =>
+        endsLongerName(name, text, library) ||
+        beginsLongerName(name, text, library) ||
+        hasForeignSetting(name, text, library, asksMeaning),
+    )
+  )
+    return []
+  return [...new Map(names.map((name) => [name.entry, name])).values()]
+}
+
+/** Whether it's talk, or asks for something that no term's entry has. */
+export function isNoQuestionOnTerm({ unquotedText, speech }: Message, name: NameInText): boolean {
+  if (speech.talk > (isParticular(name, unquotedText) ? LIKELY : TALK.overNumbers)) return true
+  // "Who broke the load balancer?" asks for a colleague.
+  if (words(unquotedText)[0] === 'who' && isParticular(name, unquotedText)) return true
+  // "How many retries does the worker have?" asks for a setting, and no definition has that.
+  return unquotedText.toLowerCase().startsWith('how many') && speech.term < CLEARLY_TERM
+}
+
+export function answerOn(
+  entry: Concept,
+  { unquotedText: text, mood }: Message,
+  readerContext: ReaderContext,
+  asksMeaning: AsksMeaning,
+): Candidate {
+  const question = parseQuestion(text)
+  const { best } = findAnswer({ question }, readerContext.context.library)
+  const isGood = best?.passage.entries.includes(entry) && best.score >= GOOD_PASSAGE && isSpecific(best, question)
+  if (isGood && isAnswered(text, readerContext)) return { call: answerCall({ query: text }) }
+  const asksMore =
+    ![undefined, ...OF_MEANING].includes(question.aspect) ||
+    mood === 'hypothetical' ||
+    readerContext.context.library.systemsIn(text).length > 0 ||
+    AUXILIARIES.includes(words(text)[0] ?? '')
+  const isToExplain = asksMeaning(text) && ['how', 'cause'].includes(question.aspect ?? '')
+  return {
+    call: answerCall({ term: entry.id }),
+    ...(asksMore &&
+      !isToExplain && { readings: ["That's the term in general. I have nothing on your exact question."] }),
+  }
 }

@@ -11,39 +11,28 @@ import {
   readAlias,
   readMenuAlias,
 } from '../../../core/run/typed-command.ts'
-import { UNSAID } from '../../../core/subcommand.ts'
 import { splitCommand, withOwningCommand } from '../../../core/typed/aliases.ts'
 import { GuessedName } from '../../../core/typed/subcommand-names.ts'
 import { clean } from '../../../format/text.ts'
 import { ownWords, quotesStranger } from '../../../sentences/alerts/pasted.ts'
+import { isAboutDays } from '../../../sentences/typed/about-days.ts'
+import { readAfterHome } from '../../../sentences/typed/after-home.ts'
+import { isSentence, mayNameSlo } from '../../../sentences/typed/incomplete.ts'
 import { ELSEWHERE, turnSources } from '../../../store/turn-reads.ts'
 import { withTeamTerms } from '../../../terms/definitions.ts'
-import { canUseRecord } from '../../../values/asked-figure.ts'
 import { missingOf } from '../../../values/take-values.ts'
 import type { Asker } from '../../declarations/asker.ts'
 import { type Candidate, findSubcommand } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
-import type { Thread } from '../../declarations/thread.ts'
-import { isAboutDays } from '../../english/left-over.ts'
 import type { Lookups } from '../turn/lookups.ts'
 import type { Request } from '../turn/request.ts'
 import { findStoredCall, withSloName } from '../turn/slo-buttons.ts'
 import type { CallRequest } from '../turn/turn.ts'
-import { readAfterHome } from './after-home.ts'
 import { callForMessageAbove, orAboutAlert } from './message-above.ts'
 
 /** A complete command needs none of the reader's intents and rules, so a start doesn't wait for them. */
 const loadReader = () => import('./sentence.ts')
 const loadSavedSlo = () => import('./saved-slo.ts')
-
-/**
- * Whether a line that parses as a command is really a sentence. "Availability of checkout this month?" only starts like
- * a command, and "budget left" in a thread follows up on the thread's numbers.
- */
-const isSentence = (line: string, { call }: Candidate, { question }: Thread): boolean =>
-  /^(?:budget|availability)\b/i.test(line) &&
-  (/^\w+ (?:left )?(?:of|for|on) \D+$/i.test(line) ||
-    (question !== undefined && Object.keys(call.raw).length < 2 && call.form !== 'compose'))
 
 /** The same with its whole call, in the names that SLOs have by now. */
 export async function loadPress(input: Pressed, asker: Asker, lookups: Lookups): Promise<Press> {
@@ -68,15 +57,6 @@ async function completeCommand(typed: Candidate, context: Context, lookups: Look
     return { act: 'call', ...typed, call: withTeamTerms(typed.call, context.library) }
   const { fillIn } = await loadReader()
   return { act: 'call', ...(await fillIn(typed, context, lookups)) }
-}
-
-/** Whether a calculation is incomplete in a way that a saved SLO's name could explain. Only then does it wait for the store. */
-function mayNameSlo({ call, ask, unread = [] }: Candidate, { commands }: Context): boolean {
-  const subcommand = findSubcommand(commands, call)
-  const values = Object.values(call.raw).join()
-  const lacksValue =
-    call.command === 'calc' ? canUseRecord(call) : subcommand && missingOf(subcommand, call.raw).includes('target')
-  return Boolean(ask || unread[0] || lacksValue || call.raw.rate === UNSAID || (values !== '' && !/\d/.test(values)))
 }
 
 /** Works out which call an input asks for. Throws a Refusal if the input can't be read. */

@@ -5,6 +5,8 @@ import { parseLine } from '../../../core/run/typed-command.ts'
 import type { CommandLine } from '../../../core/typed/aliases.ts'
 import { orQuestionBack } from '../../../core/typed/candidate.ts'
 import { IMAGINED } from '../../../sentences/analyse.ts'
+import { USUAL_NAMES } from '../../../sentences/typed/incomplete.ts'
+import { asSystem } from '../../../sentences/typed/system.ts'
 import type { SloRow } from '../../../store/schema.ts'
 import { canUseRecord } from '../../../values/asked-figure.ts'
 import { periodIn } from '../../../values/period.ts'
@@ -18,9 +20,6 @@ import { calculationOn, FIGURE } from '../../english/slo/figure.ts'
 import { check } from '../../english/understand.ts'
 import type { Lookups } from '../turn/lookups.ts'
 import { loadReaderContext } from './reader-context.ts'
-
-/** The subcommands whose names ask for nothing that their command doesn't. */
-const USUAL_NAMES = ['table', 'observed', 'left', 'incidents']
 
 /** Completes a calculation that has no target with one SLO. */
 async function onSlo(typed: Candidate, slo: SloRow, all: ReaderContext, isImagined = false): Promise<Candidate> {
@@ -58,21 +57,6 @@ async function asFigure({ command, rest }: CommandLine, all: ReaderContext): Pro
   const figure = await orQuestionBack(() => FIGURE.propose(message, fresh))
   // Without a name, an empty record mustn't keep anybody from the calculator.
   return figure?.ask?.code === 'no-data' && !message.names[0] ? undefined : figure
-}
-
-/** "/availability checkout > db 99.9" has an SLO's target for each name that has no figure after it. */
-async function asSystem(
-  { command, rest }: CommandLine,
-  { slos, context }: ReaderContext,
-): Promise<Candidate | undefined> {
-  const bare = mentionsIn(rest, slos).filter(({ to }) => Number.isNaN(Number.parseFloat(rest.slice(to))))
-  const line = bare.reduceRight(
-    (text, { from, to }) => replaceRange(text, { from: to, to }, ` ${findName(rest.slice(from, to), slos)?.target}`),
-    rest,
-  )
-  const typed = bare[0] && (await parseLine(`/${command.name} ${line}`, context))
-  if (!typed || typed.ask || typed.call.form !== 'compose') return undefined
-  return { ...typed, readings: ["That's from your SLOs' targets."] }
 }
 
 async function withOneName(line: CommandLine, all: ReaderContext): Promise<Candidate | undefined> {

@@ -2,9 +2,7 @@
 
 import { type Call, defined, withoutWording } from '../../../core/call.ts'
 import { isCalculation } from '../../../core/command.ts'
-import type { Question } from '../../../core/read/question.ts'
-import { Refusal, unlessRefused } from '../../../core/refusal.ts'
-import { LENGTHS } from '../../../sentences/readers/ask-back.ts'
+import { type Refusal, unlessRefused } from '../../../core/refusal.ts'
 import { withoutText } from '../../../sentences/readers/recalculate.ts'
 import { type Candidate, findSubcommand } from '../../declarations/command.ts'
 import type { Context } from '../../declarations/context.ts'
@@ -61,28 +59,4 @@ export function toQuestionBack(
 export function withDetails(question: QuestionBack | undefined, { askedAbout }: Candidate): QuestionBack | undefined {
   if (question) return { ...question, ...askedAbout }
   return askedAbout?.value === undefined ? undefined : { kind: 'choose', choices: [], ...askedAbout }
-}
-
-/**
- * Throws a Refusal that asks for a value which a typed command may leave out, but which this question in words needs.
- * @param inThread an answer can follow, so example tiers needn't stand in for those of the contract
- */
-export function askAwaited({ awaits, facts }: Question, { command, form, raw }: Call, inThread: boolean): void {
-  if (awaits === 'outages' && command === 'budget' && raw.target !== undefined)
-    throw new Refusal(
-      'missing',
-      'How long was it down?',
-      '/budget 99.9 30d 12m; 5m',
-      facts.outages ? LENGTHS.map((each) => `${raw.outages}; ${each}`) : LENGTHS,
-      'outages',
-    )
-  const lacksOnlyTiers = raw.tiers === undefined && (raw.downtime ?? raw.availability) !== undefined
-  if (inThread && form === 'sla-credit' && lacksOnlyTiers)
-    throw new Refusal(
-      'missing',
-      'Which credits does the contract give?',
-      '/calc sla-credit 99.9:10 99:25 down 50m',
-      ['10% below 99.9, 25% below 99', '10% below 99.99, 30% below 99'],
-      'tiers',
-    )
 }

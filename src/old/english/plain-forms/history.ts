@@ -2,6 +2,7 @@
 
 import { homeCall, sloCall, withArguments } from '../../../core/call.ts'
 import { quoted, unlessRefused } from '../../../core/refusal.ts'
+import { figureAsked, incidentsCall } from '../../../sentences/record/history.ts'
 import { readPeriod } from '../../../values/asked-period.ts'
 import type { Period } from '../../../values/budget-period.ts'
 import { todayOf } from '../../../values/day.ts'
@@ -13,7 +14,6 @@ import { spanIn } from '../../../values/span-in-sentence.ts'
 import { listIncidents } from '../../features/slo/incidents/list.ts'
 import { REPORTED } from '../../features/slo/incidents/record.ts'
 import { loadPostmortems, mentions } from '../../features/slo-command/lookup.ts'
-import { figureAsked, incidentsCall } from '../slo/history.ts'
 import { LOGGED, type PlainForm } from './form.ts'
 import { PERIOD_FORMS } from './periods.ts'
 

@@ -2,6 +2,8 @@
 
 import { homeCall, sloCall } from '../../../core/call.ts'
 import { ANOTHER } from '../../../sentences/cues.ts'
+import { weeklyCall } from '../../../sentences/record/weekly.ts'
+import { hasOwnTarget, threadSlo } from '../../../sentences/thread.ts'
 import { logCall } from '../../../slo-command/log-call.ts'
 import { chooseSlo, requireChannelSlo } from '../../../slos/choose.ts'
 import { businessHoursIn } from '../../../values/business-hours.ts'
@@ -16,9 +18,8 @@ import { hasRunningIncident, isCertainOutage, isDuringReviewed, logTold } from '
 import { removalCall } from '../slo/remove.ts'
 import { windowText } from '../slo/save.ts'
 import { withOwnSlo } from '../slo/saved-target.ts'
-import { weeklyCall } from '../slo/weekly.ts'
 import { TELL_OUTAGE, toldOutage } from '../slo/what-if.ts'
-import { hasOwnTarget, inZoneOf, onlyThreadSlo, threadSlo } from '../topic/subject.ts'
+import { inZoneOf, onlyThreadSlo } from '../topic/subject.ts'
 import { LOGGED, type PlainForm, SAVED } from './form.ts'
 
 export const LEDGER_FORMS: readonly PlainForm[] = [

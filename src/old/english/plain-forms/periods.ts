@@ -1,10 +1,10 @@
 // The plain forms for a budget or an uptime without some incidents or over several periods, and for one incident by its day.
 
 import { sloCall } from '../../../core/call.ts'
+import { sloOf } from '../../../sentences/thread.ts'
 import { words } from '../../../values/scan/words.ts'
 import { spanIn } from '../../../values/span-in-sentence.ts'
 import { hasOutage } from '../../features/review/reading.ts'
-import { sloOf } from '../topic/subject.ts'
 import { LOGGED, type PlainForm } from './form.ts'
 
 const ASKS = "[(what|how) (is|was|'s|would be|would|are)] [the|our] [{service}]"

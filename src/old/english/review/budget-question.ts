@@ -2,6 +2,8 @@
 
 import { type Call, sloCall } from '../../../core/call.ts'
 import type { Message } from '../../../core/read/message.ts'
+import { splitPeriods } from '../../../sentences/record/history.ts'
+import { turnedForFreeze } from '../../../sentences/record/topic.ts'
 import { otherServiceAsked } from '../../../sentences/yes-or-no/question.ts'
 import { words } from '../../../values/scan/words.ts'
 import { findName } from '../../../values/slo-names.ts'
@@ -9,8 +11,6 @@ import { isTimed } from '../../../values/values.ts'
 import type { Candidate } from '../../declarations/command.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
 import { hasOutage } from '../../features/review/reading.ts'
-import { turnedForFreeze } from '../slo/ask.ts'
-import { splitPeriods } from '../slo/history.ts'
 import { isOf } from '../tagger/kinds.ts'
 import { partsOf, SURE } from '../tagger/parts.ts'
 

@@ -6,6 +6,7 @@ import type { OutageChange } from '../../../core/read/outage.ts'
 import { omitUndefined } from '../../../core/read/question.ts'
 import { unlessRefused } from '../../../core/refusal.ts'
 import { CORRECTS } from '../../../sentences/cues.ts'
+import { hasOwnTarget, threadSlo } from '../../../sentences/thread.ts'
 import { editValues } from '../../../slo-command/log-call.ts'
 import { applyChange, changeTo } from '../../../values/outage/change.ts'
 import { indexOfNoteColon } from '../../../values/outage/clauses.ts'
@@ -38,7 +39,7 @@ import { mayAskToWrite, NOT_OVER, ORDERS_LOG } from '../slo/log.ts'
 import { wouldCall } from '../slo/what-if.ts'
 import { LIKELY, partsOf } from '../tagger/parts.ts'
 import { BY_DAYTIME, pointedAt, reviewFor } from '../topic/incident.ts'
-import { ENDED, hasOwnTarget, isSameSlo, tellsFurther, threadIncident, threadSlo } from '../topic/subject.ts'
+import { ENDED, isSameSlo, tellsFurther, threadIncident } from '../topic/subject.ts'
 
 /** The options of /slo edit or what-if. */
 export function changeOptions(

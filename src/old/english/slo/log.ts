@@ -6,6 +6,7 @@ import { Refusal, unlessRefused } from '../../../core/refusal.ts'
 import { withStore } from '../../../core/with-store.ts'
 import { LONGEST_SENTENCE } from '../../../sentences/analyse.ts'
 import { chanceOf } from '../../../sentences/models/ledger.ts'
+import { threadSlo } from '../../../sentences/thread.ts'
 import { logCall } from '../../../slo-command/log-call.ts'
 import { applyChange } from '../../../values/outage/change.ts'
 import { otherServiceIn } from '../../../values/outage/extent.ts'
@@ -25,7 +26,7 @@ import { isLeftRunning } from '../../features/slo/gained-time.ts'
 import type { Incident } from '../../store/slos.ts'
 import type { Intent } from '../intent.ts'
 import { reviewFor } from '../topic/incident.ts'
-import { inZoneOf, isSameSlo, threadIncident, threadSlo, toldOutages } from '../topic/subject.ts'
+import { inZoneOf, isSameSlo, threadIncident, toldOutages } from '../topic/subject.ts'
 
 const LOGS = /\b(?:log|logging|record|register|book|books|track|note|add|enter|file|save|charge|put|write|ledger)\b/i
 export const ORDERS_LOG =

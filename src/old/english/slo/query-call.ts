@@ -1,14 +1,16 @@
 // Builds the call that answers a question to the ledger, once `ask.ts` has decided what it asks.
 
 import { type Call, type Raw, sloCall } from '../../../core/call.ts'
-import { NAME } from '../../../core/read/message.ts'
+import { exportCall, listCall } from '../../../sentences/record/list-call.ts'
+import type { Query as SharedQuery, Topic } from '../../../sentences/record/query.ts'
+import { threadSlo } from '../../../sentences/thread.ts'
 import { otherServiceAsked } from '../../../sentences/yes-or-no/question.ts'
-import { words } from '../../../values/scan/words.ts'
 import { valuesIn } from '../../../values/values.ts'
-import { isOtherService, isSameSlo, threadSlo, toldOutages } from '../topic/subject.ts'
-import { incidentsCall } from './history.ts'
-import type { Query, Topic } from './query.ts'
+import type { ReaderContext } from '../../declarations/context.ts'
+import { isOtherService, isSameSlo, toldOutages } from '../topic/subject.ts'
 import { wouldCall } from './what-if.ts'
+
+type Query = SharedQuery & { readonly readerContext: ReaderContext }
 
 export const CALL_BY_TOPIC: Readonly<Record<Topic, (query: Query) => Call | Promise<Call>>> = {
   left: leftCall,
@@ -83,26 +85,4 @@ function deployCall(query: Query): Call {
   if (unlogged) return sloCall('would', { ...unlogged, deploy: 'yes' })
   const named = query.followed ? query.named : query.message.names[0]
   return sloCall('deploy', { name: named ?? otherServiceAsked(query.message) })
-}
-
-function listCall({ message, readerContext, text, named, name, period, followed }: Query): Call | Promise<Call> {
-  const { about } = readerContext.thread
-  const lastList = about?.form === 'incidents' ? about : undefined
-  const ever = /\b(?:ever|all time|on record)\b|\bwhen\b.*\blast\b/i.test(text) ? 'all' : undefined
-  // A question that has its own subject doesn't go on from the last list.
-  const isWhole = words(text).some((word) => ['our', 'we', NAME].includes(word))
-  return incidentsCall(message, readerContext, {
-    ...followed?.raw,
-    name: lastList || /\b(?:it|its|(?:is|was) (?:this|that))\b/i.test(text) ? name : named,
-    period: period ?? followed?.raw.period ?? ever ?? (isWhole ? undefined : lastList?.raw.period),
-  })
-}
-
-function exportCall({ message, text }: Query): Call {
-  // The audit log has no file, and the incidents' mustn't pass for it.
-  if (words(text).includes('audit')) return sloCall('audit', { name: message.names[0] })
-  return sloCall('export', {
-    name: message.names[0],
-    as: /csv|spreadsheet|excel/i.test(text) ? 'csv' : /alert|rule|prometheus|openslo|yaml/i.exec(text)?.[0],
-  })
 }

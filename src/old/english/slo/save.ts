@@ -6,6 +6,7 @@ import type { ScannedValue } from '../../../core/read/values.ts'
 import { Refusal } from '../../../core/refusal.ts'
 import { questionCandidate } from '../../../core/typed/candidate.ts'
 import { CORRECTS } from '../../../sentences/cues.ts'
+import { proposerOf } from '../../../sentences/intent.ts'
 import { chanceOf } from '../../../sentences/models/ledger.ts'
 import { matchWhole } from '../../../sentences/templates/template.ts'
 import { SET_EXAMPLE } from '../../../slos/choose.ts'
@@ -20,7 +21,6 @@ import { targetsIn, typedTarget, withoutDenied } from '../../../values/values.ts
 import type { ReaderContext } from '../../declarations/context.ts'
 import { isReview } from '../../declarations/thread.ts'
 import type { Intent } from '../intent.ts'
-import { proposerOf } from '../topic/subject.ts'
 
 const SAVES =
   /\b(?:rem[ea]m?ber|save|share|store|note|track|set|make|change|update|lower|raise|bump|tighten|relax|define|create|add)\b/i

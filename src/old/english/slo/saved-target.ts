@@ -1,6 +1,6 @@
 // Lets /budget use the channel's SLO when no target is given: its target, its window, and what logged incidents have spent.
 
-import { budgetCall, type Call, homeCall, printJson, sloCall, withArguments } from '../../../core/call.ts'
+import { type Call, homeCall, printJson, sloCall, withArguments } from '../../../core/call.ts'
 import type { Message } from '../../../core/read/message.ts'
 import { omitUndefined } from '../../../core/read/question.ts'
 import type { Clock } from '../../../core/read/values.ts'
@@ -10,12 +10,14 @@ import { LONGEST_SENTENCE } from '../../../sentences/analyse.ts'
 import { ANOTHER, OF_BUDGET } from '../../../sentences/cues.ts'
 import { standsAlone } from '../../../sentences/last-sum.ts'
 import { isOurs } from '../../../sentences/readers/budget-question.ts'
+import { sumOfOwnNumbers, withoutLowTarget } from '../../../sentences/record/own-numbers.ts'
+import { hasOwnTarget, threadSlo } from '../../../sentences/thread.ts'
 import { windowAsTyped } from '../../../slos/objective.ts'
 import type { SloRow } from '../../../store/schema.ts'
 import { canUseRecord } from '../../../values/asked-figure.ts'
 import { readPeriod } from '../../../values/asked-period.ts'
 import { clockOf } from '../../../values/asker-zone.ts'
-import { outagesText, printOutages } from '../../../values/outage/print.ts'
+import { printOutages } from '../../../values/outage/print.ts'
 import { TROUBLE } from '../../../values/outage/roles.ts'
 import { parseListedOutages } from '../../../values/outages.ts'
 import { findName } from '../../../values/slo-names.ts'
@@ -27,7 +29,7 @@ import type { Outage } from '../../declarations/outage.ts'
 import { isOnLedger, isReview } from '../../declarations/thread.ts'
 import { withRecord } from '../../features/slo/from-record.ts'
 import type { Rule } from '../intent.ts'
-import { hasOwnTarget, threadSlo, toldOutages } from '../topic/subject.ts'
+import { toldOutages } from '../topic/subject.ts'
 import { calculationOn } from './figure.ts'
 import { windowText } from './save.ts'
 import { wouldCall } from './what-if.ts'
@@ -49,13 +51,6 @@ function onLedger(call: Call, clock: Clock): Call | undefined {
     )
     throw new Refusal(error.code, error.message, error.example).offering(choices)
   }
-}
-
-/** Without a target, the only percentage of "/budget burn 2%" is its error rate. */
-function withoutLowTarget(call: Call): Call {
-  const { target = '', errors } = call.raw
-  const isErrorRate = call.form === 'burn' && !errors && target.endsWith('%') && Number.parseFloat(target) < 50
-  return isErrorRate ? withArguments(call, { target: '', errors: target }) : call
 }
 
 const TYPED: Rule = {
@@ -96,15 +91,6 @@ function savedSloOf(message: Message, { thread, slos }: ReaderContext): SavedSlo
   return omitUndefined({ name, slo: name === undefined ? undefined : findName(name, slos) })
 }
 
-/** For a budget or an availability that has no part in the ledger. */
-export const APART_FROM_LEDGER: Pick<Candidate, 'also'> = {
-  also: {
-    question: "That's from your numbers alone, without what's logged here.",
-    label: "What's logged",
-    call: sloCall('show'),
-  },
-}
-
 /** An outage with its own target and window. It only goes to the ledger if those are a saved SLO's. */
 export function withOwnSlo(message: Message, readerContext: ReaderContext): Candidate | undefined {
   const { slos, thread } = readerContext
@@ -116,18 +102,6 @@ export function withOwnSlo(message: Message, readerContext: ReaderContext): Cand
   )
   if (slo && !other) return { call: sloCall('would', { name: slo.name, outages: printOutages(outages) }) }
   return sumOfOwnNumbers(message)
-}
-
-/** The budget from a message's own outage, target and window. Its last value is the window. */
-function sumOfOwnNumbers({ values, targets: [goal], report }: Message): Candidate | undefined {
-  const window = values.at(-1)?.text
-  if (!goal || !report.outages[0]) return undefined
-  const raw = {
-    target: `${Number.parseFloat(typedTarget(goal))}`,
-    window,
-    outages: outagesText(report.outages.slice(0, 1)),
-  }
-  return { call: budgetCall('left', raw), ...APART_FROM_LEDGER }
 }
 
 /** "Three hours in April" were on some day of April. */

@@ -11,6 +11,7 @@ import { ANOTHER, OF_BUDGET } from '../../../sentences/cues.ts'
 import { SUPPOSES_ANEW, standsAlone } from '../../../sentences/last-sum.ts'
 import { isWholeQuestion } from '../../../sentences/readers/in-thread.ts'
 import { asksForMore, unplacedIn } from '../../../sentences/sums/budget-line.ts'
+import { hasOwnTarget, threadSlo } from '../../../sentences/thread.ts'
 import { hasDoubts } from '../../../values/outage/extent.ts'
 import { printChange, printImpact, printOutages } from '../../../values/outage/print.ts'
 import { TROUBLE } from '../../../values/outage/roles.ts'
@@ -27,15 +28,7 @@ import { isOnLedger, isReview, type Scenario } from '../../declarations/thread.t
 import { hasOutage } from '../../features/review/reading.ts'
 import type { Intent } from '../intent.ts'
 import { LIKELY, partsOf } from '../tagger/parts.ts'
-import {
-  hasOwnTarget,
-  inZoneOf,
-  isSameSlo,
-  tellsFurther,
-  threadIncident,
-  threadSlo,
-  toldOutages,
-} from '../topic/subject.ts'
+import { inZoneOf, isSameSlo, tellsFurther, threadIncident, toldOutages } from '../topic/subject.ts'
 
 const RECURRED =
   /(?<!(?:\bnot|n['’]?t|never) )\b(?:(?:happened|(?:was|were) down|broke|failed|crashed) (?:again|once more|a second time)|(?:had|there was) (?:another|a second) (?:one|outage|incident))\b|\b(?:what if|imagine|suppose) (?:it|that|this) happens (?:again|(?:once|twice) more)\b/i

@@ -2,16 +2,12 @@
 
 import { homeCall, sloCall } from '../../../core/call.ts'
 import type { Message } from '../../../core/read/message.ts'
-import { spans } from '../../../core/reply.ts'
-import { documentToJson, sourceText } from '../../../documents/document.ts'
 import { literalMatch } from '../../../documents/literal.ts'
 import type { Query } from '../../../documents/query.ts'
 import { type Corpus, isEmpty } from '../../../documents/readable.ts'
-import { COVERAGE, unmatchedText } from '../../../documents/search.ts'
 import { STILL_READING } from '../../../documents/search-index.ts'
-import { answerButton } from '../../../documents/show.ts'
 import { termsOf } from '../../../documents/terms.ts'
-import { fitOf, isByChance, isForReview, MOST_OFFERED } from '../../../sentences/sources/document-fit.ts'
+import { offerOfHits } from '../../../sentences/sources/document-fit.ts'
 import type { SourceOffer } from '../../../sentences/sources/offer.ts'
 import type { Context } from '../../declarations/context.ts'
 import { isReview } from '../../declarations/thread.ts'
@@ -39,34 +35,10 @@ export async function documentsOffer(
   cacheSearch(message.text, found, context)
   const { documents, matches, query } = found
   const isInReview = isReview(context.thread)
-  const hits = documents
-    .filter((hit) => hit.proof || hit.isClose || hit.coverage >= COVERAGE.offered)
-    .slice(0, MOST_OFFERED)
-  const [best] = hits
   const call = homeCall('search', { words: message.text })
   // The search's reply says that the answer may be in a document that isn't indexed yet.
   const mayAnswer = (!isInReview && isAnsweringIncident(matches[0], query)) || corpus.gap === STILL_READING
-  if (!best) return mayAnswer ? { source: 'documents', fit: 'fair', call, buttons: () => [] } : undefined
-  const isOutranked =
-    best !== documents[0] || (isInReview && isForReview(best, message)) || isByChance(best, query, message)
-  const fit = isOutranked ? 'weak' : fitOf(best, query, message)
-  return {
-    source: 'documents',
-    fit: mayAnswer && fit === 'weak' ? 'fair' : fit,
-    lists: !isOutranked,
-    call,
-    buttons: (each) => hits.map((hit) => answerButton(hit, each)),
-    hint: best.isClose
-      ? spans(
-          'I also searched your documents. ',
-          unmatchedText(corpus, query),
-          'The closest is ',
-          ...sourceText(best.item),
-          '.',
-        )
-      : undefined,
-    documents: hits.map(({ item, passages }) => documentToJson(item, passages[0].text)),
-  }
+  return offerOfHits({ documents, query, corpus, call, mayAnswer }, message, context)
 }
 
 /** A language model reads the documents itself, so it gets any question that nothing else has an answer to. */

@@ -1,13 +1,10 @@
 // Collects what each source offers for a message that has been read.
 
-import { isDeclined } from '../../../core/call.ts'
-import { isCalculation } from '../../../core/command.ts'
 import type { Message } from '../../../core/read/message.ts'
 import { compact } from '../../../core/reply.ts'
 import { type Corpus, isEmpty, loadCorpus, notSearchedText } from '../../../documents/readable.ts'
-import { TimeoutError } from '../../../runtime/timeout.ts'
 import { ownSentence } from '../../../sentences/readers/subcommands.ts'
-import { aboutOf, asksAboutUse, isTalkAmongPeople, namesTeam } from '../../../sentences/sources/about.ts'
+import { aboutOf, asksAboutUse, namesTeam } from '../../../sentences/sources/about.ts'
 import { ASKING, commandOffer } from '../../../sentences/sources/command.ts'
 import { isSearchable } from '../../../sentences/sources/document-fit.ts'
 import { helpOffer } from '../../../sentences/sources/help.ts'
@@ -19,8 +16,7 @@ import {
   writtenOffer,
 } from '../../../sentences/sources/library.ts'
 import type { About, SourceOffer } from '../../../sentences/sources/offer.ts'
-import { isStoreDown } from '../../../store/errors.ts'
-import { missingOf } from '../../../values/take-values.ts'
+import { hasNoAnswer, isStuckSum, isTalk, unlessStoreDown } from '../../../sentences/sources/reading.ts'
 import { type Candidate, findSubcommand } from '../../declarations/command.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
 import { callsOutagePlanned } from '../left-over.ts'
@@ -34,10 +30,6 @@ export interface Reading extends Candidate {
   readonly lacksStore?: boolean
 }
 
-/** Whether the reading only says that Nines doesn't know or can't, or says nothing. */
-const hasNoAnswer = ({ call, ask }: Candidate): boolean =>
-  !ask && (isDeclined(call) || call.form === 'cannot' || call.form.startsWith('no-'))
-
 /** The reading as an offer. A model's own choice only gives way to help's very question. */
 function readingOffer(read: Reading, message: Message, readerContext: ReaderContext): SourceOffer | undefined {
   if (hasNoAnswer(read)) return undefined
@@ -50,21 +42,9 @@ function readingOffer(read: Reading, message: Message, readerContext: ReaderCont
   return isTrusted ? { ...offer, fit: 'good' } : offer
 }
 
-function unlessStoreDown(error: unknown): undefined {
-  if (!isStoreDown(error) && !(error instanceof TimeoutError)) throw error
-}
-
 async function corpusFor(read: Reading, message: Message, { context }: ReaderContext): Promise<Corpus | undefined> {
   if (!isSearchable(message, context) || (read.lacksStore && !context.documents?.folder)) return undefined
   return loadCorpus(context).catch(unlessStoreDown)
-}
-
-/** Whether the reading is a calculation that can't go on without asking. */
-function isStuckSum({ call, ask }: Reading, { commands }: ReaderContext['context']): boolean {
-  const subcommand = findSubcommand(commands, call)
-  if (!subcommand || !isCalculation(commands, call)) return false
-  // The usual targets are one press away.
-  return ask !== undefined || missingOf(subcommand, call.raw).some((option) => option !== 'target')
 }
 
 async function otherOffers(
@@ -104,11 +84,6 @@ export interface Offers {
   readonly all: readonly SourceOffer[]
   /** A sentence on the documents that couldn't be searched. */
   gap(hasAnswer: boolean): string | undefined
-}
-
-function isTalk({ call }: Reading, message: Message, { context }: ReaderContext): boolean {
-  if (call.form === 'quiet' && !message.asks) return true
-  return isDeclined(call) && !context.asker.direct && isTalkAmongPeople(message)
 }
 
 /** Undefined if there's nothing to choose: for a sum, a write, an answer to a question back, or a bare term. */

@@ -1,5 +1,6 @@
 // Finds the outages of other threads that a statement describes, logged or not: "the search outage", "Tuesday's incident".
 
+import { threadSlo } from '../../../sentences/thread.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { keywords } from '../../../values/keywords.ts'
 import { foreignWords, withoutValues } from '../../../values/outage/vocabulary.ts'
@@ -20,7 +21,7 @@ import {
 } from '../../features/slo/incidents/record.ts'
 import { mayBeChanged } from '../../features/slo/pending/impact.ts'
 import { RECENT_DAYS, searchWords } from '../../features/slo-command/lookup.ts'
-import { threadIncident, threadSlo } from './subject.ts'
+import { threadIncident } from './subject.ts'
 
 const MOST_CHOICES = 4
 

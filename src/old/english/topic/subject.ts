@@ -1,29 +1,15 @@
 // Which SLO and which incident a message is about: the one that it points at, or the thread's.
 
-import type { Call } from '../../../core/call.ts'
 import type { Message } from '../../../core/read/message.ts'
-import { LONGEST_SENTENCE } from '../../../sentences/analyse.ts'
 import { CORRECTS } from '../../../sentences/cues.ts'
+import { threadSlo } from '../../../sentences/thread.ts'
 import { ADDS, TROUBLE } from '../../../values/outage/roles.ts'
 import { findName } from '../../../values/slo-names.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
 import type { Outage } from '../../declarations/outage.ts'
-import { isOnLedger, type Thread } from '../../declarations/thread.ts'
+import type { Thread } from '../../declarations/thread.ts'
 import { hasOutage } from '../../features/review/reading.ts'
 import { areApart } from '../../values/outage/known.ts'
-import type { Intent } from '../intent.ts'
-
-/** Proposes the call that `read` finds in a sentence. A longer message is a story. */
-export const proposerOf =
-  (read: (message: Message, readerContext: ReaderContext) => Call | Promise<Call> | undefined): Intent['propose'] =>
-  async (message, readerContext) => {
-    const call = message.text.length <= LONGEST_SENTENCE && (await read(message, readerContext))
-    return call ? { call } : undefined
-  }
-
-/** The SLO under review, or else the one that was last spoken of. */
-export const threadSlo = ({ subject, about }: Thread): string | undefined =>
-  isOnLedger(subject) ? subject?.slo : about?.form === 'forget' || about?.form === 'offer' ? undefined : about?.raw.name
 
 /** The same, but none in a review of several services, where "it" may be any of them. */
 export const onlyThreadSlo = (thread: Thread): string | undefined =>
@@ -48,10 +34,6 @@ export function toldOutages(name: string | undefined, readerContext: ReaderConte
   return (Object.hasOwn(toldOfOthers, key) && toldOfOthers[key]) || []
 }
 
-/** The thread works with a target that somebody typed, and not with a saved one. */
-export const hasOwnTarget = ({ names }: Message, { question }: Thread): boolean =>
-  names.length === 0 && question?.facts.target !== undefined && !question.isSaved
-
 export const ENDED =
   /\b(?:back(?! down)|recovered|resolved|restored|fixed|ended|all clear|(?:outage|incident) over|(?:is|'s|are|'re|was|came|theservice) (?:up|over(?! budget| by| the)|healthy|stable|online)|(?:up|works|working|green|fine|good|ok|okay|online|running|reachable|available) (?:again|since)|(?:end|close) (?:the|it|that|theservice))\b/i
 
@@ -68,15 +50,6 @@ export function tellsFurther({ masked, report }: Message, earlier: readonly Outa
   if (!report.outages[0] || !TROUBLE.test(masked) || CORRECTS.test(masked)) return false
   return ADDS.test(masked) || (earlier.length > 0 && earlier.every((a) => report.outages.every((b) => areApart(a, b))))
 }
-
-/** Undefined without a saved SLO or in a thread with a target of its own, because then the calculators take the question. */
-export const sloOf = (
-  service: string | undefined,
-  { slos, thread }: ReaderContext,
-): { name: string | undefined } | undefined =>
-  slos[0] && !(thread.question && !thread.question.isSaved && !service)
-    ? { name: service ?? threadSlo(thread) ?? (slos[1] ? undefined : slos[0].name) }
-    : undefined
 
 /** The thread's own outage has just been compared with an earlier one, and is still the topic. */
 export const isComparing = ({ subject, answered }: Thread): boolean =>

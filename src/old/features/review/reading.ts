@@ -2,6 +2,7 @@
 
 export { type FieldDeclaration, fieldEntries, INCIDENT_FIELDS, REVIEW_FIELDS } from '../../../incidents/fields.ts'
 export { MILESTONES, utcText } from '../../../incidents/instants.ts'
+export { hasOutage } from '../../../sentences/thread.ts'
 export { bestMatches, sharedWords } from '../../../values/best-matches.ts'
 export { dateOf } from '../../../values/time.ts'
 export type { ClockMoment } from '../../declarations/domain/review.ts'
@@ -42,7 +43,6 @@ export { loadReview, loadUnplannedIncidents, threadReview } from './record/load.
 export {
   affectedService,
   byService,
-  hasOutage,
   hasSeveralServices,
   incidentKeys,
   isRunning,

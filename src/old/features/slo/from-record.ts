@@ -5,15 +5,11 @@ import { Refusal } from '../../../core/refusal.ts'
 import { compact } from '../../../core/reply.ts'
 import { possessive } from '../../../format/text.ts'
 import { div, floor, most, mul, ratio, sign, toFixed, toNumber, ZERO } from '../../../math/rational.ts'
-import { allHoursText } from '../../../slos/hours/all-hours.ts'
-import { countedTimeText } from '../../../slos/hours/text.ts'
-import { periodAt, windowAsTyped, withSchedule } from '../../../slos/objective.ts'
+import { countedHours, type Filled, withHours } from '../../../sentences/record/counted-time.ts'
+import { windowAsTyped } from '../../../slos/objective.ts'
 import type { SloRow } from '../../../store/schema.ts'
 import { canUseRecord } from '../../../values/asked-figure.ts'
-import type { Period } from '../../../values/budget-period.ts'
-import { countedLength } from '../../../values/hours/counted.ts'
-import { DAY_MS, dayText, HOUR_MS, lengthText } from '../../../values/time.ts'
-import type { Candidate } from '../../declarations/command.ts'
+import { DAY_MS, dayText, lengthText } from '../../../values/time.ts'
 import type { Context } from '../../declarations/context.ts'
 import { isBounded } from './amounts.ts'
 import { requireData } from './budget-status.ts'
@@ -24,8 +20,6 @@ import { assessmentOf, holdsEitherWay } from './pending/verdict.ts'
 import { loadAssessedStatus } from './remaining.ts'
 import { notBegunText, usedText } from './standing.ts'
 import { basisText, lateStartOf, uptimeText } from './status.ts'
-
-export type Filled = Pick<Candidate, 'call' | 'readings'>
 
 /** Says whose record a figure rests on, and what is unsure about it. */
 function sourceText(status: SloStatus, detail = ''): string {
@@ -66,8 +60,6 @@ async function withBalance(call: Call, slo: SloRow, context: Context): Promise<F
   const share = Number(Math.max(0, 100 - used).toFixed(6))
   return { call: withArguments(call, { left: sign(status.spent) === 0 ? '' : `${share}% left` }), readings }
 }
-
-const countedHours = (period: Period): string => `${Number((countedLength(period) / HOUR_MS).toFixed(4))}h`
 
 /** The values of /calc sla-credit for a period. Rounding down keeps a missed tier missed, and a credit that grows in steps whole. */
 export function creditValues({ availability, period }: SloStatus): Raw {
@@ -117,21 +109,6 @@ async function withFailures(call: Call, slo: SloRow, period: string | undefined,
   }
 }
 
-/** These calculations only need a window's length, so they can take its counted time. An alert goes by the clock. */
-const BY_COUNTED_TIME = ['table', 'left', 'burn', 'rate']
-
-/** Gives a calculation the counted time of the SLO's own window, or else says that it takes every hour. */
-function withHours({ call, readings = [] }: Filled, slo: SloRow, { asker }: Context): Filled {
-  if (!slo.schedule) return { call, readings }
-  const period = withSchedule(slo, periodAt(slo, asker.now), asker.now.epochMilliseconds)
-  const { window, outages = '' } = call.raw
-  const canCount = BY_COUNTED_TIME.includes(call.form) && window === windowAsTyped(slo) && !outages.includes(':')
-  if (!canCount || countedLength(period) === 0)
-    return { call, readings: [...readings, allHoursText('That counts', [slo]).trim()] }
-  const counts = `${countedTimeText(slo.name, period)} Times here are in those hours, without the ones between.`
-  return { call: withArguments(call, { window: countedHours(period) }), readings: [...readings, counts.trim()] }
-}
-
 /**
  * Completes a calculation from an SLO's record. The call's own values always win.
  * @param period what the question is about, if the call has no option for that
@@ -147,18 +124,3 @@ export async function withRecord(call: Call, slo: SloRow, context: Context, peri
 /** What an SLO stands for as a part of a system: its uptime in a period, or else its target. */
 export const availabilityOfPart = async (slo: SloRow, period: string | undefined, context: Context): Promise<string> =>
   period === undefined ? `${slo.target}%` : uptimeText(await loadTracked(slo, period, context))
-
-const MOST_OFFERED = 8
-
-/** Asks which SLO is meant, with a button for each that makes its call. One without numbers gets no button. */
-export async function whichSlo(
-  slos: readonly SloRow[],
-  callFor: (slo: SloRow) => Call | Promise<Call>,
-): Promise<Refusal> {
-  const choices = await Promise.allSettled(
-    slos.slice(0, MOST_OFFERED).map(async (slo) => ({ label: slo.name, call: await callFor(slo) })),
-  )
-  return new Refusal('which', 'Which SLO do you mean?', '/slo').offering(
-    choices.flatMap((each) => (each.status === 'fulfilled' ? each.value : [])),
-  )
-}

@@ -3,6 +3,7 @@
 import { allOf, type Call, sloCall } from '../../../../core/call.ts'
 import { caveat, ranked } from '../../../../core/parts.ts'
 import { compact, type Maybe, type Part } from '../../../../core/reply.ts'
+import { hasOutage } from '../../../../sentences/thread.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { isReview } from '../../../declarations/thread.ts'
 import { isSavedSlo, type SloStatus } from '../../slo/ledger.ts'
@@ -11,7 +12,6 @@ import { dayAskedAbout, questionText } from '../../slo/pending/questions.ts'
 import type { Verdict } from '../../slo/pending/verdict.ts'
 import { RUNNING } from '../facts/slots.ts'
 import { dismissCall } from '../record/channel.ts'
-import { hasOutage } from '../record/review.ts'
 
 const OF_NOW = { yes: "It's failing now", no: "It's not failing" }
 const OF_PAST = { yes: 'It had an outage', no: 'It had none' }

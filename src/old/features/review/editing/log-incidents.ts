@@ -7,6 +7,7 @@ import { compact } from '../../../../core/reply.ts'
 import { listText } from '../../../../format/text.ts'
 import { incidentLength } from '../../../../imports/flat-incident.ts'
 import { wholeNote } from '../../../../incidents/options.ts'
+import { hasOutage } from '../../../../sentences/thread.ts'
 import { clockForTimes } from '../../../../slos/ask-zone.ts'
 import { mayLog, placeKey, writableSlo } from '../../../../slos/choose.ts'
 import { WHOLE_LEDGER } from '../../../../slos/options.ts'
@@ -32,7 +33,6 @@ import { addToLedger, type LedgerEntry, type LoggingResult } from '../record/mov
 import {
   affectedService,
   byService,
-  hasOutage,
   hasSeveralServices,
   NO_SUBJECT,
   type Review,

@@ -9,6 +9,7 @@ import { buttonsOf } from '../../../../core/replies/layout.ts'
 import { compact, text } from '../../../../core/reply.ts'
 import { withStore } from '../../../../core/with-store.ts'
 import { fieldOptions, INCIDENT_FIELDS } from '../../../../incidents/fields.ts'
+import { hasOutage } from '../../../../sentences/thread.ts'
 import { SET_EXAMPLE } from '../../../../slos/choose.ts'
 import { inDays, promiseText, readWindow } from '../../../../slos/definition.ts'
 import {
@@ -46,7 +47,6 @@ import { withMovedIncidents } from '../record/move.ts'
 import {
   affectedService,
   byService,
-  hasOutage,
   hasSeveralServices,
   type Review,
   toldTraffic,

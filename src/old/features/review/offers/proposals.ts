@@ -9,6 +9,7 @@ import { confirmation, Refusal, unlessRefused } from '../../../../core/refusal.t
 import { compact } from '../../../../core/reply.ts'
 import { haveSamePhases } from '../../../../imports/flat-incident.ts'
 import { utcText } from '../../../../incidents/instants.ts'
+import { hasOutage } from '../../../../sentences/thread.ts'
 import type { Ms, SloRow } from '../../../../store/schema.ts'
 import { clockOf } from '../../../../values/asker-zone.ts'
 import { todayOf } from '../../../../values/day.ts'
@@ -44,7 +45,7 @@ import { isLessThanShown } from '../editing/told-length.ts'
 import { weightedMs } from '../facts/doubts.ts'
 import { applyEdits } from '../record/edits.ts'
 import { loggedAround } from '../record/load.ts'
-import { hasOutage, NO_SUBJECT, type Review, type ReviewedIncident, unloggedIncidents } from '../record/review.ts'
+import { NO_SUBJECT, type Review, type ReviewedIncident, unloggedIncidents } from '../record/review.ts'
 import { withConditions } from './conditions.ts'
 
 const REPORTS = ['log', 'once', 'tell']

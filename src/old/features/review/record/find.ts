@@ -7,6 +7,7 @@ import type { Clock } from '../../../../core/read/values.ts'
 import { quoted, Refusal } from '../../../../core/refusal.ts'
 import { cut } from '../../../../format/text.ts'
 import { freeText } from '../../../../incidents/options.ts'
+import { hasOutage } from '../../../../sentences/thread.ts'
 import { SET_EXAMPLE } from '../../../../slos/choose.ts'
 import type { SloRow } from '../../../../store/schema.ts'
 import { clockOf } from '../../../../values/asker-zone.ts'
@@ -28,7 +29,6 @@ import { parseReviewListing } from '../../slo/pending/listing.ts'
 import { loadReview, loadUnplannedIncidents } from './load.ts'
 import {
   affectedService,
-  hasOutage,
   hasSeveralServices,
   NO_SUBJECT,
   type Review,

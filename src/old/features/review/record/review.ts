@@ -23,9 +23,6 @@ export type {
 
 export const NO_SUBJECT: Subject = { incidents: [], told: [] }
 
-export const hasOutage = (subject: Subject | undefined): boolean =>
-  !!subject && subject.incidents.length + subject.told.length > 0
-
 export const loggedIncidents = ({ incidents }: Pick<Review, 'incidents'>): readonly ReviewedIncident[] =>
   incidents.filter(isLogged)
 

@@ -2,10 +2,11 @@
 
 import { sloCall } from '../../../../core/call.ts'
 import { omitUndefined } from '../../../../core/read/question.ts'
+import { hasOutage } from '../../../../sentences/thread.ts'
 import type { Context } from '../../../declarations/context.ts'
 import type { Thread } from '../../../declarations/thread.ts'
 import { threadAboutSlo } from '../../slo/incident.ts'
-import { hasOutage, type Review } from './review.ts'
+import type { Review } from './review.ts'
 
 /** Returns the thread state that makes this review the topic, so that later budget questions use its outages. */
 export function threadAboutReview({ subject, slo, incidents }: Review): Thread {

@@ -16,6 +16,7 @@ import { costFields } from '../../../../incidents/cost.ts'
 import { oneOf } from '../../../../incidents/options.ts'
 import { PARTS, type Part } from '../../../../incidents/parts.ts'
 import { entryFor } from '../../../../incidents/views/failures.ts'
+import { hasOutage } from '../../../../sentences/thread.ts'
 import { CAUSES, LESSONS, type LineKind, NOTES, REMEDIES } from '../../../../values/review/kinds.ts'
 import { DAY_MS } from '../../../../values/time.ts'
 import type { Context } from '../../../declarations/context.ts'
@@ -46,7 +47,6 @@ import { findGaps } from '../record/gaps.ts'
 import { fieldsOfLine, incidentAnswers, lineFields, reviewedFields } from '../record/json.ts'
 import { asSharedReview } from '../record/read-only.ts'
 import {
-  hasOutage,
   hasSeveralServices,
   isRunning,
   joinedCauses,

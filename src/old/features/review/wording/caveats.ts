@@ -3,11 +3,12 @@
 import { note, withParts } from '../../../../core/parts.ts'
 import { type Block, text } from '../../../../core/reply.ts'
 import { listText } from '../../../../format/text.ts'
+import { hasOutage } from '../../../../sentences/thread.ts'
 import type { Context } from '../../../declarations/context.ts'
 import type { Reply } from '../../../declarations/reply.ts'
 import { unseenAmong, unseenText, withSharedReviews } from '../../slo/sharing.ts'
 import type { Which } from '../record/find.ts'
-import { byService, hasOutage, loggedIncidents, type Review } from '../record/review.ts'
+import { byService, loggedIncidents, type Review } from '../record/review.ts'
 
 /** Adds to "I can't answer that" that a language model could, once in a thread. */
 export function withModelHint(reply: Reply, { model, thread }: Context): Reply {

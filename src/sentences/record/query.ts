@@ -1,12 +1,12 @@
 // Takes a question to the ledger apart: which SLO and period it's about, and whether it only follows up the last one.
 
-import type { Call } from '../../../core/call.ts'
-import { type Message, NAME } from '../../../core/read/message.ts'
-import { withoutValues } from '../../../values/outage/vocabulary.ts'
-import { pointerIn } from '../../../values/pointer.ts'
-import { targetsIn, valuesIn } from '../../../values/values.ts'
-import type { ReaderContext } from '../../declarations/context.ts'
-import { threadSlo } from '../topic/subject.ts'
+import type { Call } from '../../core/call.ts'
+import type { ReaderContext } from '../../core/context.ts'
+import { type Message, NAME } from '../../core/read/message.ts'
+import { withoutValues } from '../../values/outage/vocabulary.ts'
+import { pointerIn } from '../../values/pointer.ts'
+import { targetsIn, valuesIn } from '../../values/values.ts'
+import { threadSlo } from '../thread.ts'
 import { splitPeriods } from './history.ts'
 
 /** What can be asked of the ledger. */

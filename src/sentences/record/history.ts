@@ -2,30 +2,30 @@
 //
 // Whatever else narrows it is named in a question back, because the count of all incidents would be the answer to another question.
 
-import { type Call, type Raw, sloCall } from '../../../core/call.ts'
-import { type Message, NAME } from '../../../core/read/message.ts'
-import { quoted, Refusal } from '../../../core/refusal.ts'
-import { hasMention } from '../../../format/mentions.ts'
-import { LONGEST_SENTENCE } from '../../../sentences/analyse.ts'
-import { readPeriod } from '../../../values/asked-period.ts'
-import { calendarName } from '../../../values/calendar-names.ts'
-import { calendarUnit } from '../../../values/calendar-unit.ts'
-import { todayOf } from '../../../values/day.ts'
-import { placeValues } from '../../../values/outage/place.ts'
-import { ABSENCE, TROUBLE } from '../../../values/outage/roles.ts'
-import { isCommonWord, withoutValues } from '../../../values/outage/vocabulary.ts'
-import { periodIn } from '../../../values/period.ts'
-import { periodBefore } from '../../../values/period-before.ts'
-import { lengthBoundIn } from '../../../values/review/filters.ts'
-import { words } from '../../../values/scan/words.ts'
-import { spanIn } from '../../../values/span-in-sentence.ts'
-import { lengthText } from '../../../values/time.ts'
-import { blankOut, valuesIn } from '../../../values/values.ts'
-import type { ReaderContext } from '../../declarations/context.ts'
-import { hasOutage } from '../../features/review/reading.ts'
-import { isStandout } from '../../features/slo-command/lookup.ts'
+import { type Call, type Raw, sloCall } from '../../core/call.ts'
+import type { ReaderContext } from '../../core/context.ts'
+import { type Message, NAME } from '../../core/read/message.ts'
+import { quoted, Refusal } from '../../core/refusal.ts'
+import { hasMention } from '../../format/mentions.ts'
+import { isStandout } from '../../reports/asked-figure.ts'
+import { readPeriod } from '../../values/asked-period.ts'
+import { calendarName } from '../../values/calendar-names.ts'
+import { calendarUnit } from '../../values/calendar-unit.ts'
+import { todayOf } from '../../values/day.ts'
+import { placeValues } from '../../values/outage/place.ts'
+import { ABSENCE, TROUBLE } from '../../values/outage/roles.ts'
+import { isCommonWord, withoutValues } from '../../values/outage/vocabulary.ts'
+import { periodIn } from '../../values/period.ts'
+import { periodBefore } from '../../values/period-before.ts'
+import { lengthBoundIn } from '../../values/review/filters.ts'
+import { words } from '../../values/scan/words.ts'
+import { spanIn } from '../../values/span-in-sentence.ts'
+import { lengthText } from '../../values/time.ts'
+import { blankOut, valuesIn } from '../../values/values.ts'
+import { LONGEST_SENTENCE } from '../analyse.ts'
 import type { Intent } from '../intent.ts'
-import { overWholeRecord } from '../topic/whole-record.ts'
+import { hasOutage } from '../thread.ts'
+import { overWholeRecord } from './whole-record.ts'
 
 const LEVEL = String.raw`(?:sev(?:erity)?[ -]?\d|p[0-5])(?:'?s)?(?![\d.%])`
 
@@ -310,7 +310,7 @@ export const ACROSS: Intent = {
     if (text.length > LONGEST_SENTENCE || text.includes('\n')) return undefined
     if (slos.length === 0 && (thread.question || !picksByNumber(text))) return undefined
     // One incident has no mean.
-    if (thread.subject?.incidents.length === 1 && MEAN.test(text))
+    if (thread.subject?.incidents?.length === 1 && MEAN.test(text))
       return { call: await incidentsCall(message, readerContext, { figure: 'repair' }), isCertain: true }
     const isOrder = /^(?:list|show|count|compare|only|just|incidents|outages)\b/i.test(text)
     if (!(asks || isOrder) || context.library.asksMeaning(message.text)) return undefined

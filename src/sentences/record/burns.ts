@@ -1,10 +1,10 @@
 // Plain words for Prometheus: "what happened yesterday afternoon?", "what burned the budget?".
 
-import { sloCall } from '../../../core/call.ts'
-import type { Message } from '../../../core/read/message.ts'
-import { periodIn } from '../../../values/period.ts'
-import { findName } from '../../../values/slo-names.ts'
-import { blankOut, valuesIn } from '../../../values/values.ts'
+import { sloCall } from '../../core/call.ts'
+import type { Message } from '../../core/read/message.ts'
+import { periodIn } from '../../values/period.ts'
+import { findName } from '../../values/slo-names.ts'
+import { blankOut, valuesIn } from '../../values/values.ts'
 import type { Intent } from '../intent.ts'
 
 /** These ask what spent the budget, with or without a time. */

@@ -1,15 +1,16 @@
 // Reads a line of /slo that was typed after /nines.
 
-import { HOME } from '../../../core/call.ts'
-import { isWrite } from '../../../core/command.ts'
-import type { Context } from '../../../core/context.ts'
-import { parseLine, readAlias } from '../../../core/run/typed-command.ts'
-import { type CommandLine, lookUpLine, splitCommand } from '../../../core/typed/aliases.ts'
-import type { Candidate } from '../../../core/typed/candidate.ts'
-import { isWholeSentence } from '../../../core/typed/subcommand-names.ts'
-import { beginningsOf } from '../../../values/leading.ts'
-import { nameKey } from '../../../values/slo-names.ts'
-import { hasTrait } from '../../declarations/command.ts'
+import { type Call, HOME } from '../../core/call.ts'
+import { isWrite } from '../../core/command.ts'
+import type { Context } from '../../core/context.ts'
+import { parseLine, readAlias } from '../../core/run/typed-command.ts'
+import { type CommandLine, lookUpLine, splitCommand } from '../../core/typed/aliases.ts'
+import type { Candidate } from '../../core/typed/candidate.ts'
+import { isWholeSentence } from '../../core/typed/subcommand-names.ts'
+import { beginningsOf } from '../../values/leading.ts'
+import { nameKey } from '../../values/slo-names.ts'
+
+const OF_LINES: readonly Call['form'][] = ['note', 'line', 'change-action']
 
 /**
  * Reads "/nines actions" and "/nines action done 1" as lines of /slo. Undefined if the words may be a sentence or a term, which
@@ -33,5 +34,5 @@ export async function readAfterHome(line: CommandLine, context: Context): Promis
   const { name } = read.call.raw
   if (name && !(await owned.command.names?.(context))?.some((each) => nameKey(each) === nameKey(name))) return undefined
   // "/nines incident severity levels" mustn't change an incident.
-  return lookUp || !isWrite(commands, read.call) || hasTrait(commands, read.call, 'changesOnlyLines') ? read : undefined
+  return lookUp || !isWrite(commands, read.call) || OF_LINES.includes(read.call.form) ? read : undefined
 }

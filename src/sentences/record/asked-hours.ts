@@ -1,14 +1,14 @@
 // Tells the hours that a message asks about from those of an outage, which would be stored and hold deploys.
 
-import { type Message, NAME } from '../../../core/read/message.ts'
-import { askedFigure } from '../../../values/asked-figure.ts'
-import { TROUBLE } from '../../../values/outage/roles.ts'
-import { hasOtherTopic } from '../../../values/outage/vocabulary.ts'
-import { chatValuesIn } from '../../../values/scan/chat.ts'
-import { wordSet } from '../../../values/scan/chat-words.ts'
-import { words } from '../../../values/scan/words.ts'
-import { cuesOf, START } from '../../../values/timeline/cues.ts'
-import { valuesIn } from '../../../values/values.ts'
+import { type Message, NAME } from '../../core/read/message.ts'
+import { askedFigure } from '../../values/asked-figure.ts'
+import { TROUBLE } from '../../values/outage/roles.ts'
+import { hasOtherTopic } from '../../values/outage/vocabulary.ts'
+import { chatValuesIn } from '../../values/scan/chat.ts'
+import { wordSet } from '../../values/scan/chat-words.ts'
+import { words } from '../../values/scan/words.ts'
+import { cuesOf, START } from '../../values/timeline/cues.ts'
+import { valuesIn } from '../../values/values.ts'
 import { splitPeriods } from './history.ts'
 
 const BEFORE_HOURS = wordSet('between from since until')

@@ -1,17 +1,16 @@
 // Plain words that show, schedule or stop the weekly post or the monthly report: "post a summary every monday at 9".
 
-import { type Call, sloCall } from '../../../core/call.ts'
-import { optional } from '../../../core/option.ts'
-import type { Message } from '../../../core/read/message.ts'
-import { chanceOf } from '../../../sentences/models/ledger.ts'
-import { zoneBeside } from '../../../values/asker-zone.ts'
-import { limitIn } from '../../../values/dates.ts'
-import { words } from '../../../values/scan/words.ts'
-import { days, readDays, timeOfDay } from '../../../values/schedule.ts'
-import { takeSpots } from '../../../values/take-values.ts'
-import type { ReaderContext } from '../../declarations/context.ts'
-import type { Intent } from '../intent.ts'
-import { proposerOf } from '../topic/subject.ts'
+import { type Call, sloCall } from '../../core/call.ts'
+import type { ReaderContext } from '../../core/context.ts'
+import { optional } from '../../core/option.ts'
+import type { Message } from '../../core/read/message.ts'
+import { zoneBeside } from '../../values/asker-zone.ts'
+import { limitIn } from '../../values/dates.ts'
+import { words } from '../../values/scan/words.ts'
+import { days, readDays, timeOfDay } from '../../values/schedule.ts'
+import { takeSpots } from '../../values/take-values.ts'
+import { type Intent, proposerOf } from '../intent.ts'
+import { chanceOf } from '../models/ledger.ts'
 
 const WEEKLY_VALUES = { days: optional(days, ''), time: optional(timeOfDay, ''), zone: optional(zoneBeside, '') }
 /** "Monthly" or "every month" makes it the monthly report, unless the weekly post is named too. */

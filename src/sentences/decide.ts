@@ -1,0 +1,108 @@
+// Guesses the call for free words: the intents are heard in order, and the rules check the one that won.
+
+import type { Message } from '../core/read/message.ts'
+import { type Candidate, orQuestionBack } from '../core/typed/candidate.ts'
+import { type Intent, type Rule, STAGES } from './intent.ts'
+import type { Scene } from './message.ts'
+import { isScheduleChange, quizRequests } from './quiz/requests.ts'
+import { OVERLAP } from './readers/ask-back.ts'
+import { GUESSES } from './readers/guesses.ts'
+import { RECALCULATE } from './readers/recalculate.ts'
+import { DOWNTIME_AHEAD } from './record/ahead.ts'
+import { BURNS } from './record/burns.ts'
+import { FIGURE } from './record/figure.ts'
+import { ACROSS, WHILE_AWAY } from './record/history.ts'
+import { INCIDENT_QUESTION } from './record/incident-question.ts'
+import { LEDGER_QUESTION } from './record/ledger-question.ts'
+import { SAVED_SLO_RULES } from './record/saved-slo.ts'
+import { FREEZE } from './record/topic.ts'
+import { WHAT_IF } from './record/what-if.ts'
+import { CLUSTER } from './results/cluster.ts'
+import { CONVERT_RESULT } from './results/convert.ts'
+import { EDIT_SYSTEM } from './results/edit-system.ts'
+import { NAMED_PARTS } from './results/part-names.ts'
+import { DECIDING_WORD_RULES } from './rules/deciding-words.ts'
+import { KEPT_ROLES, THING_AS_PERIOD } from './rules/kept-roles.ts'
+import { DURING_MAINTENANCE } from './rules/maintenance.ts'
+import { OTHER_OBJECTIVE } from './rules/objectives.ts'
+import { OTHER_LENGTH_RULES } from './rules/other-lengths.ts'
+import { STATED_PERIOD } from './rules/periods.ts'
+import { NO_ASSUMED_COPIES } from './rules/redundancy.ts'
+import { ADDRESSED, REPLY_RULES, SILENCE_RULES } from './rules/silence.ts'
+import { MISSED_CHANGE, THREAD_RULES } from './rules/thread.ts'
+import { BEST_GUESS, FOLLOW_UP, IN_THREAD, QUESTION as TERM_QUESTION } from './terms/concepts.ts'
+import { SYSTEM_FOLLOW_UP, SYSTEM_QUESTION } from './terms/systems.ts'
+import { TEAM_TERMS } from './terms/team-terms.ts'
+
+/** A schedule that lacks a value waits for it as the thread's open question. */
+const QUIZ = quizRequests(({ thread }) => {
+  const { call } = thread.lastReply?.awaits ?? {}
+  return call && isScheduleChange(call) ? call.raw : undefined
+})
+
+/** By stage, and then in this order. The last one takes any message. */
+const INTENTS: readonly Intent<Scene>[] = [
+  FIGURE,
+  DOWNTIME_AHEAD,
+  EDIT_SYSTEM,
+  CONVERT_RESULT,
+  CLUSTER,
+  WHILE_AWAY,
+  ACROSS,
+  QUIZ.schedule,
+  RECALCULATE,
+  SYSTEM_FOLLOW_UP,
+  FOLLOW_UP,
+  BURNS,
+  WHAT_IF,
+  INCIDENT_QUESTION,
+  TEAM_TERMS,
+  SYSTEM_QUESTION,
+  TERM_QUESTION,
+  LEDGER_QUESTION,
+  ...GUESSES,
+].sort((a, b) => STAGES.indexOf(a.stage) - STAGES.indexOf(b.stage))
+
+const RULES: readonly Rule<Scene>[] = [
+  ...THREAD_RULES,
+  ...DECIDING_WORD_RULES,
+  NO_ASSUMED_COPIES,
+  NAMED_PARTS,
+  STATED_PERIOD,
+  ...SILENCE_RULES,
+  ...OTHER_LENGTH_RULES,
+  ...KEPT_ROLES,
+  MISSED_CHANGE,
+  IN_THREAD,
+  DURING_MAINTENANCE,
+  ...SAVED_SLO_RULES,
+  OVERLAP,
+  FREEZE,
+  OTHER_OBJECTIVE,
+  ...QUIZ.rules,
+  ...REPLY_RULES,
+  BEST_GUESS,
+  ADDRESSED,
+  THING_AS_PERIOD,
+]
+
+export interface Guess {
+  readonly read: Candidate
+  readonly stage: Intent['stage']
+}
+
+async function checked({ read, stage }: Guess, message: Message, scene: Scene): Promise<Guess> {
+  let current = read
+  for (const { apply } of RULES.filter(({ after }) => after.includes(stage)))
+    current = (await orQuestionBack(() => apply(current, message, scene))) ?? current
+  return { read: current, stage }
+}
+
+/** The first intent that proposes something wins. The models' scores aren't comparable, so the order decides. */
+export async function guessCall(message: Message, scene: Scene): Promise<Guess> {
+  for (const { stage, propose } of INTENTS) {
+    const read = await orQuestionBack(() => propose(message, scene))
+    if (read) return checked({ read, stage }, message, scene)
+  }
+  throw new Error('The last intent has to take any message.')
+}

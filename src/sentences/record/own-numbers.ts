@@ -1,0 +1,35 @@
+// A sum that goes by a message's own numbers, although the channel has saved SLOs.
+
+import { budgetCall, type Call, sloCall, withArguments } from '../../core/call.ts'
+import type { Message } from '../../core/read/message.ts'
+import type { Candidate } from '../../core/typed/candidate.ts'
+import { outagesText } from '../../values/outage/print.ts'
+import { typedTarget } from '../../values/values.ts'
+
+/** Without a target, the only percentage of "/budget burn 2%" is its error rate. */
+export function withoutLowTarget(call: Call): Call {
+  const { target = '', errors } = call.raw
+  const isErrorRate = call.form === 'burn' && !errors && target.endsWith('%') && Number.parseFloat(target) < 50
+  return isErrorRate ? withArguments(call, { target: '', errors: target }) : call
+}
+
+/** For a budget or an availability that has no part in the ledger. */
+export const APART_FROM_LEDGER: Pick<Candidate, 'also'> = {
+  also: {
+    question: "That's from your numbers alone, without what's logged here.",
+    label: "What's logged",
+    call: sloCall('show'),
+  },
+}
+
+/** The budget from a message's own outage, target and window. Its last value is the window. */
+export function sumOfOwnNumbers({ values, targets: [goal], report }: Message): Candidate | undefined {
+  const window = values.at(-1)?.text
+  if (!goal || !report.outages[0]) return undefined
+  const raw = {
+    target: `${Number.parseFloat(typedTarget(goal))}`,
+    window,
+    outages: outagesText(report.outages.slice(0, 1)),
+  }
+  return { call: budgetCall('left', raw), ...APART_FROM_LEDGER }
+}

@@ -1,0 +1,117 @@
+// Reads a what-if on the record: one more outage, another target, or an incident that went differently.
+
+import { type Arguments, sloCall } from '../../core/call.ts'
+import type { Message } from '../../core/read/message.ts'
+import type { ScannedValue } from '../../core/read/values.ts'
+import { Refusal } from '../../core/refusal.ts'
+import { hasAnyOf } from '../../documents/terms.ts'
+import { printOutages } from '../../values/outage/print.ts'
+import { blankOut, isShare, typedTarget } from '../../values/values.ts'
+import { LONGEST_SENTENCE } from '../analyse.ts'
+import type { Intent } from '../intent.ts'
+import type { Scene } from '../message.ts'
+import { hasOwnTarget, threadSlo } from '../thread.ts'
+import { releaseAsked } from '../yes-or-no/question.ts'
+import { incidentMeant } from './meant-incident.ts'
+import { ONLY_GOES_ON } from './query.ts'
+
+type Tried = Arguments<'slo', 'what-if'>
+
+const supposes = hasAnyOf('if, suppose, imagine, would, afford, had it, had we')
+const isFurther = hasAnyOf('another, again, one more, a second, further, additional, afford, next')
+const isSooner = hasAnyOf('sooner, earlier, faster, quicker, shorter, less')
+const isLater = hasAnyOf('later, longer, slower, more')
+const isOfDetection = hasAnyOf('detected, noticed, caught, spotted, paged, alerted, alert')
+const isOfEnd = hasAnyOf('ended, over, recovered, fixed, resolved, back up, until, restored')
+const isOfLength = hasAnyOf('lasted, been, was, taken, took, gone on, went on')
+const hitsAll = hasAnyOf(
+  'everybody, everyone, all users, all customers, all requests, all traffic, full outage, total outage',
+)
+const isOfOutage = hasAnyOf('down, outage, downtime, offline, incident, maintenance, blip, another')
+const neverHappens = hasAnyOf('never happened, hadn t happened, not happened')
+const FACTORS = ['half as long', 'twice as long']
+
+function withLength({ text }: ScannedValue, said: string): Tried | undefined {
+  if (isSooner(said)) return { length: `${text} shorter` }
+  if (isLater(said)) return { length: `${text} longer` }
+  return isOfLength(said) && !isOfDetection(said) ? { length: text } : undefined
+}
+
+function withValue(value: ScannedValue, said: string): Tried | undefined {
+  if (isShare(value)) return { share: value.text }
+  if (value.kind === 'length') return withLength(value, said)
+  if (value.kind !== 'time') return undefined
+  if (isOfDetection(said)) return { detected: value.text }
+  return isOfEnd(said) ? { end: value.text } : { step: said, at: value.text }
+}
+
+/** How the thread's incident is imagined. Undefined unless every value has its part. */
+function changeIn(values: readonly ScannedValue[], said: string): Tried | undefined {
+  const factor = FACTORS.find((each) => said.includes(each))
+  if (factor) return values.every(({ text }) => factor.includes(text)) ? { length: factor } : undefined
+  const [value] = values
+  if (value) return values.length === 1 ? withValue(value, said) : undefined
+  if (neverHappens(said)) return { times: '0' }
+  if (isFurther(said)) return { times: '2' }
+  return hitsAll(said) ? { share: '100%' } : undefined
+}
+
+function furtherOutage({ report, masked }: Message): Tried | undefined {
+  const isWhole = report.outages.length > 0 && report.doubts.length + report.aside.length === 0 && !report.problem
+  return isWhole && isOfOutage(masked) ? { another: printOutages(report.outages) } : undefined
+}
+
+/** "And for 99.95?" or "what about 30 minutes?" changes one value of the last what-if. */
+function followUp(message: Message, { thread: { about, answered } }: Scene): Tried | undefined {
+  const { masked, values, targets, report } = message
+  const goesOn = answered === 'error-budget' && values.length === 1 && ONLY_GOES_ON.test(blankOut(message.text, values))
+  if (!about || !goesOn || masked !== message.text) return undefined
+  const last = about.form === 'what-if' ? about.raw : { name: about.raw.name, period: about.raw.period }
+  if (targets[0]) return { ...last, target: typedTarget(targets[0]) }
+  const isLength = about.raw.another && report.outages.length > 0 && !message.period
+  return isLength ? { ...last, another: printOutages(report.outages) } : undefined
+}
+
+async function triedIn(message: Message, scene: Scene): Promise<Tried | undefined> {
+  const { masked, names, targets, period, values } = message
+  const meant = await incidentMeant(message, scene)
+  const name = names[0] ?? threadSlo(scene.thread)
+  const others = values.filter((value) => value.kind !== 'period' && !targets.some(({ from }) => from === value.from))
+  const own = others.filter(({ text }) => !meant || meant.rest.includes(text))
+  const isAboutMore = (isFurther(masked) && own.length > 0) || !meant
+  // Without an incident, an outage with a target of its own is a sum.
+  if (isAboutMore) return targets.length > 0 && !meant ? undefined : withName(furtherOutage(message), name, message)
+  const change = changeIn(own, meant.rest)
+  const isOnlyTarget = own.length === 0 && targets.length > 0
+  if (change || isOnlyTarget) return { ...change, ...meant.which, target: targets.map(typedTarget)[0], period }
+  return withName(furtherOutage(message), name, message)
+}
+
+const withName = (
+  tried: Tried | undefined,
+  name: string | undefined,
+  { targets, period }: Message,
+): Tried | undefined => tried && { ...tried, name, period, target: targets.map(typedTarget)[0] }
+
+const UNCLEAR = "I can't tell what to try, so I've changed nothing. Give me another length, share or target."
+
+export const WHAT_IF: Intent<Scene> = {
+  name: 'a what-if on the record',
+  stage: 'follow-up',
+  catches: '/slo set api 99.9 || /slo log 20m || what if it had lasted 5 minutes?',
+  leaves: '/slo set api 99.9 || /slo log 20m || it lasted 5 minutes',
+  async propose(message, scene) {
+    const { slos, review, thread } = scene
+    const { text, masked, asks } = message
+    if ((slos.length === 0 && !review) || text.length > LONGEST_SENTENCE) return undefined
+    if (hasOwnTarget(message, thread) && !review) return undefined
+    const opensWhatIf = masked.toLowerCase().includes('what if')
+    // "How many 5 minute outages could we afford?" is a sum.
+    const isAsked = (asks || opensWhatIf) && supposes(masked) && !masked.toLowerCase().includes('how many')
+    const tried = followUp(message, scene) ?? (isAsked ? await triedIn(message, scene) : undefined)
+    const deploy = releaseAsked(message) === 'deploy' ? 'yes' : undefined
+    if (tried) return { call: sloCall('what-if', { deploy, ...tried }), isCertain: true }
+    if (review && opensWhatIf) throw new Refusal('left-over', UNCLEAR, '/slo what-if length=20m')
+    return undefined
+  },
+}

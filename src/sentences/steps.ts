@@ -1,0 +1,72 @@
+// The router's steps for plain words without a language model. All but the plain forms only read, or ask before they write.
+
+import { homeCall, isDeclined } from '../core/call.ts'
+import { isCalculation } from '../core/command.ts'
+import type { Context } from '../core/context.ts'
+import type { Message } from '../core/read/message.ts'
+import { storeIsDown } from '../core/refusal.ts'
+import type { Candidate } from '../core/typed/candidate.ts'
+import { cachePerObject } from '../runtime/recent.ts'
+import { valuesIn } from '../values/values.ts'
+import { readAlertQuestion } from './alerts/read.ts'
+import { answerFor } from './answer.ts'
+import { type OpenMessage, openMessage, type Scene } from './message.ts'
+import { withNotes } from './notes.ts'
+import { isForSmallReader } from './statement.ts'
+import { refuseUnsaved } from './unsaved.ts'
+
+type Step = (text: string, context: Context) => Promise<Candidate | undefined>
+
+/** The steps share one reading, and each only returns it if it's of its own kind. */
+const readingOf = cachePerObject((opened: OpenMessage) => answerFor(opened))
+
+const finished = (read: Candidate, message: Message, scene: Scene): Candidate =>
+  withNotes({ ...read, message }, message, scene.context)
+
+/** A term's exact name, or a pasted alert. */
+export const readExact: Step = async (text, context) => {
+  const { library, thread } = context
+  if (text === '') return { call: homeCall('greeting') }
+  const alert = readAlertQuestion(text, context)
+  if (alert) return alert
+  // In a review or after a sum, a word such as "postmortem" or "uptime" asks for the thread's own.
+  if (thread.review || thread.question || thread.about || !library.isName(text) || valuesIn(text).length > 0)
+    return undefined
+  const opened = await openMessage(text, context)
+  const read = opened.scene.review ? undefined : await readingOf(opened)
+  return read?.call.command === 'concept' ? finished(read, opened.message, opened.scene) : undefined
+}
+
+const stepFor =
+  (isOwn: (read: Candidate, context: Context) => boolean): Step =>
+  async (text, context) => {
+    const opened = await openMessage(text, context)
+    const { message, scene } = opened
+    const read = await readingOf(opened)
+    return isOwn(read, context) && !isForSmallReader(read, message, scene) ? finished(read, message, scene) : undefined
+  }
+
+const isSum = ({ call }: Candidate, { commands }: Context): boolean => isCalculation(commands, call)
+const isUnanswered = ({ call, ask }: Candidate): boolean => !ask && (isDeclined(call) || call.form.startsWith('no-'))
+
+/** A calculation, or a follow-up on one. */
+export const readSum: Step = stepFor(isSum)
+
+/** A question for the record, the library, the team's documents or help. */
+export const readQuestion: Step = stepFor((read, context) => !isSum(read, context) && !isUnanswered(read))
+
+/** For whatever is left: says that nothing was saved or what Nines can't do, or stays quiet. */
+export async function readUnknown(text: string, context: Context): Promise<Candidate> {
+  const opened = await openMessage(text, context)
+  const { message, scene } = opened
+  const read = await readingOf(opened)
+  if (isUnanswered(read) && scene.lacksStore && read.call.form !== 'quiet') throw storeIsDown()
+  if (isUnanswered(read)) refuseUnsaved(message, scene)
+  return finished(read, message, scene)
+}
+
+/** For the words of a guessed command, which never reach the small reader and never write without a Yes. */
+export async function readAsSentence(text: string, context: Context): Promise<Candidate> {
+  const opened = await openMessage(text, context)
+  return finished(await readingOf(opened), opened.message, opened.scene)
+}

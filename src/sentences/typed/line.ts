@@ -1,0 +1,95 @@
+// Reads a typed command as people guess it: under another command's name, with a saved SLO in place of numbers, or as plain words.
+
+import { HOME, isDeclined, withArguments } from '../../core/call.ts'
+import { findSubcommand, isCalculation } from '../../core/command.ts'
+import type { Context } from '../../core/context.ts'
+import { type CallRequest, type Request, readCommand } from '../../core/run/request.ts'
+import type { Turn } from '../../core/run/turn.ts'
+import { type CommandLine, splitCommand, withOwningCommand } from '../../core/typed/aliases.ts'
+import { type Candidate, orQuestionBack } from '../../core/typed/candidate.ts'
+import { GuessedName, isWholeSentence } from '../../core/typed/subcommand-names.ts'
+import { canUseRecord } from '../../values/asked-figure.ts'
+import { findName } from '../../values/slo-names.ts'
+import { missingOf } from '../../values/take-values.ts'
+import { loadScene } from '../message.ts'
+import { withNotes } from '../notes.ts'
+import { askAwaited } from '../readers/ask-back.ts'
+import { helpOnCommand } from '../sources/help.ts'
+import { readAsSentence } from '../steps.ts'
+import { isAboutDays } from './about-days.ts'
+import { readAfterHome } from './after-home.ts'
+import { isSentence, mayNameSlo } from './incomplete.ts'
+import { onSavedSlo, readWithSavedSlo } from './saved-slo.ts'
+
+const asRequest = (read: Candidate, context: Context): CallRequest => ({
+  act: 'call',
+  ...withNotes(read, undefined, context),
+})
+
+/** Fills in a calculation's target from the saved SLOs. A menu asks for a target, so people put their SLO's name there. */
+export async function completeCall(request: Request, context: Context): Promise<Request> {
+  if (request.act === 'answer' && context.thread.question) {
+    // A button gives one value, and the question may lack another.
+    const { question } = context.thread
+    const asked = await orQuestionBack(() => void askAwaited(question, request.call, true))
+    return asked?.ask && !request.call.raw.outages ? { ...request, ask: asked.ask } : request
+  }
+  if (request.act !== 'call' || request.ask || !isCalculation(context.commands, request.call)) return request
+  const { call, unread = [] } = request
+  const subcommand = findSubcommand(context.commands, call)
+  const name = /^\D+$/.exec(call.raw.target ?? '')?.[0]
+  if (!subcommand || (!name && missingOf(subcommand, call.raw).length === 0)) return request
+  const scene = await loadScene('', context)
+  const slo = findName(name ?? '', scene.slos)
+  if (name && !slo) return request
+  if (slo && !canUseRecord(call)) return { ...request, call: withArguments(call, { target: slo.target }) }
+  const filled = await onSavedSlo(slo ? withArguments(call, { target: '' }) : call, slo, scene)
+  return filled ? asRequest({ ...filled, unread }, context) : request
+}
+
+/** Only a whole sentence may mean another command. A calculation may go by a saved SLO, though. */
+function isFarFetched({ command, rest }: CommandLine, { call, message }: Candidate, { commands }: Context): boolean {
+  if (isWholeSentence(rest) || (message?.names[0] && isCalculation(commands, call))) return false
+  // The reader takes any word beside an SLO's name for a question about its budget.
+  if (command.reads && call.form === 'show' && !call.raw.figure && !call.raw.versus) return true
+  return call.command !== command.name && !(command.calculates && call.command !== HOME)
+}
+
+/** Reads a guessed command as plain words. Undefined if that leads nowhere. */
+async function readGuess(
+  typed: string,
+  line: CommandLine | undefined,
+  context: Context,
+): Promise<Candidate | undefined> {
+  const text = line?.command.reads ? line.rest : typed
+  const read = await readAsSentence(text, { ...context, isCommand: true })
+  const { call, ask } = read
+  const isSearch = call.command === 'concept' && context.library.namesIn(text).length === 0
+  const isLost = ask ? ask.code === 'not-understood' : isDeclined(call) || call.form.startsWith('no-')
+  const leadsNowhere = isLost || isSearch || ['help', 'search'].includes(call.form)
+  // Whoever types "/postmortem" wants one, and not its definition.
+  const [name = ''] = text.split(' ')
+  const help = !line && (leadsNowhere || call.command === 'concept') && (await helpOnCommand(name))
+  if (help) return { call: help }
+  return leadsNowhere || (line && isFarFetched(line, read, context)) ? undefined : read
+}
+
+/** Undefined if the text is a sentence. */
+export async function readTypedLine(text: string, turn: Turn): Promise<Request | undefined> {
+  const { context, prefix } = turn
+  const line = withOwningCommand(text, context.commands, prefix)
+  const split = splitCommand(line, context.commands, prefix)
+  const typed = await readCommand(line, turn)
+  if (context.asker.forwarded !== undefined) return typed
+  const isDeclared = typed && !typed.ask && split?.command.name === HOME && typed.call.form !== split.command.usual
+  const afterHome = split && !isDeclared && (await readAfterHome(split, context))
+  if (afterHome) return { act: 'call', ...afterHome }
+  if (!typed || isAboutDays(line) || (!typed.ask && isSentence(line, typed, context.thread))) return undefined
+
+  const isIncomplete = split?.hasSlash && split.command.calculates && mayNameSlo(typed, context)
+  const named = isIncomplete && (await readWithSavedSlo(split, await loadScene('', context)))
+  if (named) return asRequest(named, context)
+  const words = line.replace(`/${prefix}`, '').replace(/^\//, '')
+  const guessed = typed.ask instanceof GuessedName && (await readGuess(words, split, context))
+  return guessed ? { act: 'call', ...guessed } : completeCall(typed, context)
+}
