@@ -9,6 +9,7 @@ import { figuresText, incidentName } from '../record/describe.ts'
 import { isNoCheaper } from '../record/permissions.ts'
 import { checkTimes } from '../record/phases.ts'
 import { type Reader, sloOf, suggestionsFor } from '../record/reader.ts'
+import { editsOf } from '../record/receipt.ts'
 import { added, changed, deleted, originOf } from '../record/rows.ts'
 import { EVERYTHING, isRunning, lengthOf, liesWithin, sizeOf, widestOf } from '../record/size.ts'
 import { tooManyText } from '../slos/checks.ts'
@@ -123,10 +124,24 @@ export function revisionSummary(edits: readonly Edit[], reader: Reader): string 
   return parts.join(', and ') || 'change that review'
 }
 
+/** A longer outage may be no typo, so it's a suggestion while its question is open. Resolves to the edits that answer it. */
+async function suggestMeanwhile(drastic: readonly Edit[], { summary }: Draft, reader: Reader): Promise<Edit[]> {
+  if (await isGuest(reader.context.asker)) return []
+  const longer = editsOf('incident', { edits: drastic }).flatMap(({ before, after }) =>
+    before && after?.counts === 'yes' ? suggested(before, { ...after, slo: before.slo }, reader) : [],
+  )
+  if (longer.length === 0) return []
+  const change = await saveChange({ edits: await Promise.all(longer), summary }, reader)
+  return editsOf('suggestion', change).flatMap(({ after }) => (after ? deleted('suggestion', after) : []))
+}
+
 /** Saves a revision. Throws a Refusal that asks first if it makes an incident ten times as long. */
 export async function saveRevision(edits: readonly Edit[], reader: Reader): Promise<Change> {
   const draft: Draft = { edits, summary: revisionSummary(edits, reader) }
-  if (edits.some((edit) => isDrastic(edit, reader.now)))
-    throw await askFirst(draft, reader, `That's over ten times as long. Should I ${draft.summary}?`)
-  return saveChange(draft, reader)
+  const drastic = edits.filter((edit) => isDrastic(edit, reader.now))
+  if (drastic.length === 0) return saveChange(draft, reader)
+  const answering = await suggestMeanwhile(drastic, draft, reader)
+  const meanwhile = answering.length > 0 ? ' Until somebody answers, the worst case counts that.' : ''
+  const question = `That's over ten times as long.${meanwhile} Should I ${draft.summary}?`
+  throw await askFirst({ ...draft, edits: [...edits, ...answering] }, reader, question)
 }

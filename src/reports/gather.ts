@@ -7,7 +7,8 @@ import { shareOfBudget } from '../slos/budget-json.ts'
 import { keepsZone } from '../slos/hours/change.ts'
 import { loadSeries } from '../slos/measured/series.ts'
 import { windowDays } from '../slos/objective.ts'
-import type { Suggestion } from '../store/record.ts'
+import { LONGEST_OVERRIDE_MS } from '../slos/override.ts'
+import type { Edit, Entry, Suggestion } from '../store/record.ts'
 import type { Ms, SloRow } from '../store/schema.ts'
 import type { Period } from '../values/budget-period.ts'
 import { calendarName } from '../values/calendar-names.ts'
@@ -116,6 +117,12 @@ function standingOf(budget: Budget, months: readonly Budget[], decisionsOf: (bud
   return { budget, result, badMonths, decisions: { ...decisions, effect: decisions.effect ?? ofMonth?.effect } }
 }
 
+/** An override also bears on the period that it reaches into. */
+function lastsUntil(entry: Entry): Ms {
+  const { kind, after } = entry as Edit
+  return kind === 'override' && after ? Math.max(entry.at, after.until - 1) : entry.at
+}
+
 const usedShare = ({ budget }: Standing): number => shareOfBudget(budget, budget.spent.seen) ?? 0
 
 export async function gatherReport(request: ReportRequest, reader: Reader): Promise<Report> {
@@ -126,7 +133,7 @@ export async function gatherReport(request: ReportRequest, reader: Reader): Prom
   const places = [...new Set(slos.map(({ place }) => place))]
   const [loaded, entries, actions, holds, measurements] = await Promise.all([
     loadListed(reader, slos, { from: earlier.from, to: period.to + ZONES_APART }),
-    reader.store.use(logQueries).revisions(workspace, places, period.from - ZONES_APART),
+    reader.store.use(logQueries).revisions(workspace, places, period.from - ZONES_APART - LONGEST_OVERRIDE_MS),
     loadOpenActions(reader, slos, { withOwn: !request.isNamed }),
     queries.holds(workspace, now),
     loadMeasurements(slos, period, reader),
@@ -135,7 +142,7 @@ export async function gatherReport(request: ReportRequest, reader: Reader): Prom
   const suggestions = await suggestionsFor(reader, incidents)
   const budgets = await Promise.all(slos.map((slo) => budgetsOf(slo, request, loaded, suggestions, reader)))
   const standings = budgets.map(({ budget, months }) => {
-    const own = entries.filter(({ place, at }) => place === budget.slo.place && at >= budget.period.from)
+    const own = entries.filter((entry) => entry.place === budget.slo.place && lastsUntil(entry) >= budget.period.from)
     return standingOf(budget, months, (each) => decisionsOn(each, own, reader))
   })
   const [figures, before] = [figuresIn(loaded, period, now), figuresIn(loaded, earlier, now)]

@@ -23,12 +23,12 @@ import { sloName, words } from './options.ts'
 import { knownTrouble } from './override-cover.ts'
 
 const EXAMPLE = '/slo override checkout 2h shipping the fix'
-const LONGEST_MS = 7 * DAY_MS
+export const LONGEST_OVERRIDE_MS = 7 * DAY_MS
 
 function readLength(given: string): Ms {
   const [value] = scan(given)
   const ms = value?.kind === 'length' && value.text.length === given.length ? 1000 * value.value : 0
-  if (ms >= 60_000 && ms <= LONGEST_MS) return Math.round(ms)
+  if (ms >= 60_000 && ms <= LONGEST_OVERRIDE_MS) return Math.round(ms)
   throw new Refusal(
     'bad-when',
     'An override can last from a minute to a week. How long do you need?',
