@@ -4,9 +4,9 @@ import type { Overview, OverviewDay, OverviewRow } from '../core/pictures/overvi
 import { canDraw } from '../core/pictures/svg.ts'
 import { type Block, compact, smallText } from '../core/reply.ts'
 import type { TimeSpan } from '../core/services/prometheus.ts'
-import { plural } from '../format/numbers.ts'
+import { percentText, plural } from '../format/numbers.ts'
 import { listText, uncapitalized } from '../format/text.ts'
-import { type Ratio, sign } from '../math/rational.ts'
+import { equal, type Ratio, sign } from '../math/rational.ts'
 import { overlapOf } from '../prometheus/steps.ts'
 import type { Reader } from '../record/reader.ts'
 import { sizeOf } from '../record/size.ts'
@@ -73,9 +73,12 @@ function rowOf(standing: Standing): OverviewRow {
   }
   if (row.tone === 'none') return { ...row, figures: '' }
   const { least, estimate, most } = budget.spent
+  // The bar is filled up to the estimate.
+  const isEstimated = estimate && !equal(estimate, least) && sign(budget.allowed) > 0
+  const probably = isEstimated && `probably ${percentText(share(estimate))}`
   return {
     ...row,
-    figures: compact([usedText(budget), monthsNote(standing)]).join(', '),
+    figures: compact([usedText(budget), probably, monthsNote(standing)]).join(', '),
     bar: { least: share(least), estimate: estimate && share(estimate), most: most && share(most) },
   }
 }

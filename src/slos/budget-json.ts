@@ -206,3 +206,9 @@ export const budgetRowJson = (budget: Budget): BudgetsJson['slos'][number] => ({
   ...sourceJson(budget),
   count: budget.incidents.filter(({ isLogged, counts }) => isLogged && counts === 'yes').length,
 })
+
+/** For `without`, if an answer's plain fields count unconfirmed outages. */
+export const loggedJson = (budget: Budget): NonNullable<BudgetJson['without']> => ({
+  spentSeconds: toNumber(budget.spent.logged),
+  remainingSeconds: toNumber(leftAfter(budget, budget.spent.logged)),
+})

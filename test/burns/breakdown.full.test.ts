@@ -1,8 +1,12 @@
 // Breakdowns and graphs against a real Prometheus: what they find, and who gets label values.
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { loadBreakdown } from '../../src/burns/load-breakdown.ts'
 import type { OutageGraph } from '../../src/core/pictures/outage-graph.ts'
 import type { Reply } from '../../src/core/reply.ts'
+import type { Prometheus } from '../../src/core/services/prometheus.ts'
+import { recordQueries } from '../../src/record/queries.ts'
+import type { SloRow } from '../../src/store/schema.ts'
 import { connectingTo, labelledSamples, MARKER, ROLLOUT_REVIEW } from '../prometheus/labelled.ts'
 import { NOW } from '../prometheus/outages.ts'
 import { hasPrometheus, type PrometheusServer, startPrometheus } from '../support/prometheus.ts'
@@ -77,6 +81,23 @@ describe.skipIf(!hasPrometheus)('with a real Prometheus', () => {
     expect(card && (await team.press(card, 'Where did it fail?')).answer).toMatchObject({ finding: 'slice' })
     expect(graphIn(reply).slice).toBeDefined()
     expect(answer.markdown).toContain('## Where it failed')
+  })
+
+  test("what was found outlasts Prometheus' data", async () => {
+    const team = await connected('pod')
+    const { answer } = await team.say('/slo breakdown 1 by=route')
+    const prometheus = team.parts.prometheus?.('acme')
+    const forgetful = { ...(prometheus as Prometheus), steps: async () => [] }
+    const source = {
+      asker: team.askerOf({}),
+      store: team.parts.store,
+      prometheus: () => forgetful,
+      claims: async () => [],
+    }
+    const [slo] = await (await team.parts.store()).use(recordQueries).slos('acme', 'team')
+    const span = { from: Date.parse(answer.from), to: Date.parse(answer.to), isOutage: true }
+
+    expect((await loadBreakdown(slo as SloRow, span, source)).finding).toMatchObject({ slice: answer.where[0].labels })
   })
 
   describe('label values', () => {

@@ -57,3 +57,12 @@ test('a limit counts the gap before a relapse, and an unknown moment gives no fi
   expect((await say('/slo measure what=within length=30m')).answer).toMatchObject({ met: false, seconds: 3600 })
   expect((await say('/slo measure what=between to=detected')).answer.seconds).toBeUndefined()
 })
+
+test('an answer that counts an unconfirmed outage has the logged figures in `without`', async () => {
+  const { team } = await withOutage('10:00-10:10')
+  await team.say('/slo tell when=12:00-12:20', { thread: 'later' })
+
+  const { answer } = await team.say('/slo measure what=left', { thread: 'later' })
+
+  expect(answer).toMatchObject({ spentSeconds: 1800, without: { spentSeconds: 600, remainingSeconds: 1992 } })
+})

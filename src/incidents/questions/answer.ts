@@ -2,7 +2,7 @@
 
 import { z } from 'zod'
 import { type Maybe, type Reply, type Span, text } from '../../core/reply.ts'
-import { balanceFields } from '../../slos/budget-json.ts'
+import { balanceFields, budgetAnswer } from '../../slos/budget-json.ts'
 
 export const measureAnswer = z.strictObject({
   type: z.literal('review-measure'),
@@ -13,6 +13,7 @@ export const measureAnswer = z.strictObject({
   met: z.boolean().optional(),
   hypothetical: z.literal(true).optional(),
   budget: balanceFields.optional(),
+  without: budgetAnswer.shape.without,
   ...balanceFields.partial().shape,
 })
 

@@ -7,7 +7,7 @@ import { div, equal, floor, most, type Ratio, ratio, sign, sum, ZERO } from '../
 import { lengthText } from '../../record/describe.ts'
 import { isExact, isFailing } from '../../record/size.ts'
 import { type Budget, incidentCosts, isUntracked, leftAfter, overWholePeriod, withData } from '../../slos/budget.ts'
-import { balanceJson, leavesAt } from '../../slos/budget-json.ts'
+import { balanceJson, leavesAt, loggedJson } from '../../slos/budget-json.ts'
 import { balanceSpans, isSettled, leftText, objectiveText } from '../../slos/budget-text.ts'
 import { figureText, isMet, untrackedText, youngRecordText } from '../../slos/figures.ts'
 import { isCurrent, outlookText, recoveryText } from '../../slos/outlook.ts'
@@ -49,7 +49,8 @@ function budgetReply(what: string, budget: Budget, subject: Subject, ...sentence
   const shown = isUntracked(budget) ? [untrackedText(budget, subject.turn.clock)] : sentence
   if (budget.slo.id !== '') return { blocks: [text(...shown)], answer: subjectJson(budget, subject) }
   const met = isMet(budget)
-  return measured({ what, ...(met !== undefined && { met }), ...balanceJson(budget, budget.spent.seen) }, ...shown)
+  const balance = { ...balanceJson(budget, budget.spent.seen), without: loggedJson(budget) }
+  return measured({ what, ...(met !== undefined && { met }), ...balance }, ...shown)
 }
 
 const balanceOf = (budget: Budget, subject: Subject): Sentence => [

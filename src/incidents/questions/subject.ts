@@ -3,7 +3,7 @@
 import { Refusal } from '../../core/refusal.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { type Budget, loadBudget } from '../../slos/budget.ts'
-import { type BudgetJson, budgetJson } from '../../slos/budget-json.ts'
+import { type BudgetJson, budgetJson, loggedJson } from '../../slos/budget-json.ts'
 import { SET_EXAMPLE } from '../../slos/choose.ts'
 import { periodFor } from '../../slos/periods.ts'
 import type { Incident, Objective } from '../../store/record.ts'
@@ -62,7 +62,8 @@ export const holdsSubject = (budget: Budget, { incidents }: Subject): boolean =>
 /** Its plain fields count an unconfirmed incident that was asked about. A rolling window other than today's says when it is. */
 export function subjectJson(budget: Budget, { incidents, turn }: Subject): BudgetJson {
   const { from, to } = budget.period
-  const json = budgetJson(budget, incidents.every(({ isLogged }) => isLogged) ? 'logged' : 'seen')
+  const isLogged = incidents.every((each) => each.isLogged)
+  const json = isLogged ? budgetJson(budget) : { ...budgetJson(budget, 'seen'), without: loggedJson(budget) }
   return to === turn.now ? json : { ...json, from: isoText(from), to: isoText(to) }
 }
 
