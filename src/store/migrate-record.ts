@@ -45,6 +45,8 @@ const INDEXES = [
   ['changes', 'sequence'],
   ['changes', 'place sequence'],
   ['changes', 'place number'],
+  ['changes', 'incident'],
+  ['reviewCards', 'id'],
 ] as const
 
 function withColumns(

@@ -28,7 +28,7 @@ const wasToldIn = (place: string): RawBuilder<boolean> =>
 async function removeRest(db: Db, workspace: string, place: string): Promise<void> {
   const beganHere = sql`(place = ${place} or (is_private = 1 and thread = ${place}))`
   const conditions = {
-    suggestions: wasToldIn(place),
+    suggestions: sql`place = ${place} or ${wasToldIn(place)}`,
     holds: sql`place = ${place} or only_in = ${place}`,
     overrides: sql`place = ${place}`,
     changes: sql`place = ${place} or (made_in = ${place} and (is_waiting = 1 or kind in ('review', 'line', 'hold')))`,

@@ -35,7 +35,7 @@ const types: pg.CustomTypesConfig = {
 
 export async function query(config: StoreConfig, text: string): Promise<Row[]> {
   if (config.engine === 'sqlite') {
-    using database = new DatabaseSync(config.file)
+    using database = new DatabaseSync(config.file, { enableForeignKeyConstraints: false })
     return database
       .prepare(text)
       .all()

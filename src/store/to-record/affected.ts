@@ -4,7 +4,7 @@ import type { Hold, Incident, Origin } from '../record.ts'
 import { windowMs } from '../record-expiry.ts'
 import { type Ms, SEVERAL, type SloRow } from '../schema.ts'
 import { idFor } from './logged.ts'
-import { KEPT_MS, type Old, type OldOutage, type OldSubject, OPEN } from './old.ts'
+import { DAY_MS, KEPT_MS, type Old, type OldOutage, type OldSubject, OPEN } from './old.ts'
 
 export interface Affected extends Pick<Incident, 'service' | 'objective'> {
   readonly slo: SloRow | undefined
@@ -111,4 +111,13 @@ export function holdFor(
     since,
     until: row.isLasting === 1 ? until : Math.min(until, row.listedAt + KEPT_MS),
   }
+}
+
+/** Only its team sees a watch's finding without an SLO, but for a day it held the deploys of that team's open SLOs everywhere. */
+export function holdsForOthers(row: OldOutage, { slo, service }: Incident, old: Old): Hold[] {
+  const { watched, hasLostSlo } = row.listing
+  if (slo !== null || service !== null || !watched) return []
+  const open = old.slos.filter(({ place, removed, shared }) => place === row.place && !removed && shared === OPEN)
+  const terms = { reason: 'trouble', lastsMs: hasLostSlo ? undefined : DAY_MS } as const
+  return open.map((each) => ({ ...holdFor(row, each, terms, old), link: null }))
 }

@@ -4,7 +4,7 @@ import type { Figures, Incident } from '../record.ts'
 import type { IncidentRow, InPlace, Ms, Phase as OldPhase } from '../schema.ts'
 import { loggedName, type Old } from './old.ts'
 import { exactPhase, extentOf } from './phases.ts'
-import { type Account, keyFor } from './told.ts'
+import { type Account, figuresKey, keyFor } from './told.ts'
 
 /** Every converted row's id begins like this. */
 export const CONVERTED = 'old.'
@@ -15,6 +15,10 @@ export const idFor = (...names: readonly unknown[]): string => `${CONVERTED}${ke
 export interface Converted {
   readonly incident: Incident
   readonly account: Account | undefined
+  /** The `figuresKey` of that. */
+  readonly key: string | undefined
+  /** Only its SLO's team has excluded it, and the channel that told it hasn't. */
+  readonly isTeamsExclusion?: boolean
   /** What an override or the audit log called it, such as "C1#3" or "C1 U2". */
   readonly name: string
 }
@@ -50,7 +54,7 @@ export function convertLogged({ incidents, decisions }: Old): Converted[] {
       ...{ severity: row.severity || null, lead: row.lead || null, note: row.note },
       ...{ isLogged: true, isRemoved: row.removed === 1 },
     }
-    const phases = row.phases ?? ([row] as const)
-    return { incident, name, account: { phases, planned: row.planned, failed: row.failed } }
+    const account: Account = { phases: row.phases ?? [row], planned: row.planned, failed: row.failed }
+    return { incident, name, account, key: figuresKey(account) }
   })
 }

@@ -14,10 +14,10 @@ export interface Known {
 /** What counted on an SLO, wherever a row could be seen. */
 export const knownOn = (slo: string | undefined, row: OldOutage, all: readonly Converted[]): Known[] =>
   all.flatMap(({ incident, account }) => {
-    const { isLogged, isRemoved, counts, toldIn, audience, expiresAt } = incident
+    const { isLogged, isRemoved, counts, place, toldIn, audience, expiresAt } = incident
     if (!account || isRemoved || incident.slo !== slo) return []
-    const isSeenAlike = toldIn === row.place && audience !== 'thread' && counts === 'yes' && expiresAt === null
-    return isLogged || isSeenAlike ? { account, isLogged } : []
+    const isSeenAlike = audience !== 'thread' && [toldIn, place].includes(row.place)
+    return isLogged || (isSeenAlike && counts === 'yes' && expiresAt === null) ? { account, isLogged } : []
   })
 
 const startOf = ({ phases }: Account): Ms => phases[0].startsAt
@@ -38,24 +38,30 @@ function overlaps(account: Account, { from, to }: OldSpan): boolean {
 function isSameDay(one: Ms, other: Ms, zone: string): boolean {
   const dayOf = (at: Ms): Temporal.PlainDate =>
     Temporal.Instant.fromEpochMilliseconds(at).toZonedDateTimeISO(zone).toPlainDate()
-  return dayOf(one).equals(dayOf(other))
+  // Finding a local day is slow.
+  return Math.abs(one - other) < 2 * DAY_MS && dayOf(one).equals(dayOf(other))
+}
+
+/** Only its day is left to go by. */
+function mayBeOfItsDay({ kind, listing }: OldOutage, isLoggedSince: boolean): boolean {
+  if (kind === 'review' || kind === 'sum' || kind === 'counted') return !listing.subject.isApart
+  return isLoggedSince && (kind === 'guess' || listing.during !== undefined)
+}
+
+function accountsFor(row: OldOutage, { account, isLogged }: Known): boolean {
+  const { kind, listing, listedAt } = row
+  const { about = listedAt, during, besides, zone } = listing
+  const isLoggedSince = isLogged && !besides?.includes(startOf(account))
+  if (account.planned && kind === 'doubt') return false
+  if (kind === 'unread' || (kind === 'report' && besides))
+    return isLoggedSince && Math.abs(startOf(account) - about) < DAY_MS
+  if (during && account.phases[0].clocked) return account.phases.some((phase) => isDuring(phase, during))
+  return isSameDay(startOf(account), about, zone) && mayBeOfItsDay(row, isLoggedSince)
 }
 
 /** Whether an incident is the outage of a row that has no figures. */
-export function isAccountedFor({ kind, listing, listedAt }: OldOutage, known: readonly Known[]): boolean {
-  const { about = listedAt, during, besides, zone, subject } = listing
-  if (listing.unread || listing.ranges) return false
-  return known.some(({ account, isLogged }) => {
-    const isLoggedSince = isLogged && !besides?.includes(startOf(account))
-    if (account.planned && kind === 'doubt') return false
-    if (kind === 'unread' || (kind === 'report' && besides))
-      return isLoggedSince && Math.abs(startOf(account) - about) < DAY_MS
-    if (during && account.phases[0].clocked) return account.phases.some((phase) => isDuring(phase, during))
-    if (!isSameDay(startOf(account), about, zone)) return false
-    if (kind === 'review' || kind === 'sum' || kind === 'counted') return !subject.isApart
-    return (during !== undefined || kind === 'guess') && isLoggedSince
-  })
-}
+export const isAccountedFor = (row: OldOutage, known: readonly Known[]): boolean =>
+  !row.listing.unread && !row.listing.ranges && known.some((each) => accountsFor(row, each))
 
 /** Whether a length without a time of day is that of a known incident on its day. It would be added to that. */
 export function isRepeat({ listing }: OldOutage, told: Account, known: readonly Known[]): boolean {

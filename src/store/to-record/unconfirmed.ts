@@ -2,7 +2,7 @@
 
 import type { Figures, Hold, Incident, Origin, Suggestion } from '../record.ts'
 import type { Ms, ReviewLine, UnloggedRow } from '../schema.ts'
-import { type Affected, affectedBy, holdFor, originOf } from './affected.ts'
+import { type Affected, affectedBy, holdFor, holdsForOthers, originOf } from './affected.ts'
 import { blankIncident, type Converted, idFor } from './logged.ts'
 import { DAY_MS, KEPT_MS, type Old, type OldListing, type OldOutage, type OldTold, OPEN, reviewName } from './old.ts'
 import { mostMsOf, rangedPhase, unboundedPhase } from './phases.ts'
@@ -93,7 +93,9 @@ function addIncident(item: Item, told: Told, old: Old, found: Found): Incident {
   }
   noteAliases(item, incident, found)
   const isNumberedHere = row.number !== null && row.numberedIn === place
-  found.incidents.push({ incident, account: told.account, name: isNumberedHere ? `${place} U${row.number}` : '' })
+  const name = isNumberedHere ? `${place} U${row.number}` : ''
+  const { account } = told
+  found.incidents.push({ incident, account, key: account && figuresKey(account), name, isTeamsExclusion })
   // The team's decision didn't reach the channel that told it, so that one's worst case still has it.
   if (isTeamsExclusion && slo?.shared) suggest(item, told, incident, found, { audience: 'place' })
   return incident
@@ -121,7 +123,9 @@ function addOutage(item: Item, told: Told, old: Old, found: Found): void {
   if (isSettled(item, told, found)) return
   const { isPartial, zone } = item.row.listing
   const incident = addIncident(item, told, old, found)
-  if (!isPartial || mostMsOf(told.phases) === Infinity || incident.counts !== 'yes' || incident.isWaived) return
+  if (incident.counts !== 'yes' || incident.isWaived) return
+  found.holds.push(...holdsForOthers(item.row, incident, old))
+  if (!isPartial || mostMsOf(told.phases) === Infinity) return
   const phases = [unboundedPhase({ at: incident.startsAt, zone })]
   suggest(item, { phases, failed: null, counts: 'yes' }, incident, found)
 }
@@ -155,16 +159,13 @@ const candidatesFor = ({ row, affected, expiresAt }: Item, { incidents }: Found)
     )
   })
 
-const hasKey = ({ account }: Converted, key: string | undefined): boolean =>
-  account !== undefined && figuresKey(account) === key
-
 function amendedBy(item: Item, found: Found): Converted | undefined {
   const { row } = item
   const { of, replaces = [], about } = row.listing
   const review = reviewName(row.place, row.ofReview ?? row.review)
   const candidates = candidatesFor(item, found)
   return (
-    candidates.find((each) => hasKey(each, of)) ??
+    candidates.find(({ key }) => of !== undefined && key === of) ??
     candidates.find(({ account }) => [...replaces, about ?? 0].includes(account?.phases[0].startsAt ?? -1)) ??
     candidates.find(({ incident }) => incident.review === review)
   )
@@ -176,12 +177,13 @@ function isMoot(item: Item, told: Told, amended: Converted | undefined, found: F
   const { of, replaces } = row.listing
   const standing = found.incidents.filter(({ incident }) => !incident.isRemoved)
   const { counts, isLogged } = amended?.incident ?? {}
-  if (counts === 'excluded' && (row.kind === 'held-cost' || (row.kind === 'doubt' && !isLogged))) return true
+  const isExcluded = counts === 'excluded' && !amended?.isTeamsExclusion
+  if (isExcluded && (row.kind === 'held-cost' || (row.kind === 'doubt' && !isLogged))) return true
   // Logging an outage was the press that a held cost waited for.
   if (of !== undefined)
-    return !standing.some((each) => hasKey(each, of) && !(row.kind === 'held-cost' && each.incident.isLogged))
-  const isMade = row.kind === 'correction' && replaces && told.account?.phases[0].clocked && amended
-  if (isMade && told.account && hasKey(amended, figuresKey(told.account))) return true
+    return !standing.some((each) => each.key === of && !(row.kind === 'held-cost' && each.incident.isLogged))
+  const isTimedCorrection = row.kind === 'correction' && replaces && told.account?.phases[0].clocked
+  if (isTimedCorrection && told.account && amended?.key === figuresKey(told.account)) return true
   const onSlo = standing.filter(({ incident }) => !affected.slo || [null, affected.slo.id].includes(incident.slo))
   const outages = onSlo.flatMap(({ account }) => account ?? [])
   return hasLostOutage(row, told.account, outages) || (!told.account && isAccountedFor(row, knownFor(item, found)))
