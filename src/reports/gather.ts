@@ -97,7 +97,7 @@ async function budgetsOf(
   const incidents = rows.flatMap(({ incident }) => (mayBeOn(incident, slo) ? incident : []))
   const series = await loadSeries(slo, period, reader)
   const budgetIn = (each: Period): Budget =>
-    computeBudget({ slo, period: each, incidents, suggestions: all, now, series })
+    computeBudget({ slo, period: each, incidents, suggestions: all, now, series, withTimeToCome: true })
   const hasMonths =
     request.unit !== 'month' &&
     (incidents.length > 0 || series !== undefined) &&

@@ -15,7 +15,7 @@ import { type Budget, tryBudgets } from '../slos/budget.ts'
 import { asMeasured, spentInGaps } from '../slos/ledger.ts'
 import { incidentOfBurn } from '../slos/measured/cost.ts'
 import type { Measured } from '../slos/measured/measure.ts'
-import { shareOfWindow } from '../slos/measured/window-share.ts'
+import { shareOfWindow, type WindowShare } from '../slos/measured/window-share.ts'
 import { windowDays } from '../slos/objective.ts'
 import type { Incident } from '../store/record.ts'
 import type { SloRow } from '../store/schema.ts'
@@ -33,27 +33,27 @@ const MOST_BURNS = 10
 
 export interface UnreportedBurn extends Burn {
   readonly name: string
-  /** As a share of the budget of the window that ended with it. */
-  readonly cost: number
+  /** In the window that ended with it. */
+  readonly cost: WindowShare
 }
 
 export interface Measurements {
   /** Like a burn's cost. Undefined if Prometheus can't tell. */
-  readonly costOf: (incident: Incident) => { readonly seconds: number; readonly share: number } | undefined
+  readonly costOf: (incident: Incident) => WindowShare | undefined
   /** In order. */
   readonly burns: readonly UnreportedBurn[]
   /** What they leave out, for the small print. */
   readonly limits: string
 }
 
-function costIn(told: Incident, budget: Budget, measured: Measured, since: number): ReturnType<Measurements['costOf']> {
+function costIn(told: Incident, budget: Budget, measured: Measured, since: number): WindowShare | undefined {
   const { now, period } = budget
   const incident = asMeasured(told, budget)
   const spells = sizeOf(incident, 'seen', now)
   const end = spells.at(-1)?.to ?? 0
   const isKnown = incident.phases.every((phase) => phase.kind === 'timed' && phase.start.low === phase.start.high)
   if (!isKnown || end < since || budget.unseen.some(({ id }) => id === incident.id)) return undefined
-  if (incident.counts !== 'yes') return { seconds: 0, share: 0 }
+  if (incident.counts !== 'yes') return { seconds: 0, share: 0, text: 'nothing' }
   const bad = Math.max(0, Math.round(countsDuring(measured.counted, spells).bad))
   return shareOfWindow({ bad, seconds: toNumber(spentInGaps(spells, measured.gaps, period)) }, end, budget, measured)
 }
@@ -63,12 +63,12 @@ function unreportedIn(budget: Budget, span: TimeSpan): UnreportedBurn[] {
   if (!measured) return []
   return measured.burns
     .filter((burn) => overlapOf(burn, span) > 0)
-    .map((burn) => ({
-      ...burn,
-      name: slo.name,
-      cost: shareOfWindow({ bad: burn.bad, seconds: 0 }, burn.to, budget, measured)?.share ?? 0,
-    }))
-    .filter((burn) => burn.cost >= SMALLEST_BURN && !incidentOfBurn(burn, budget))
+    .flatMap((burn) => {
+      const cost = shareOfWindow({ bad: burn.bad, seconds: 0 }, burn.to, budget, measured)
+      return cost && cost.share >= SMALLEST_BURN && !incidentOfBurn(burn, budget)
+        ? { ...burn, name: slo.name, cost }
+        : []
+    })
 }
 
 export async function loadMeasurements(
@@ -109,12 +109,12 @@ export const burnCountText = ({ burns }: Measurements): string =>
 
 /** The costliest, in order. */
 export function burnLines({ burns }: Measurements, clock: Clock): string[] {
-  const largest = burns.toSorted((a, b) => b.cost - a.cost).slice(0, MOST_BURNS)
+  const largest = burns.toSorted((a, b) => b.cost.share - a.cost.share).slice(0, MOST_BURNS)
   return burns
     .filter((burn) => largest.includes(burn))
     .map((burn) => {
       const when = `${lengthText(burn.to - burn.from)} from ${timeText(burn.from, clock)}`
       const size = burn.isInGap ? `some time in the ${when}` : `${when} at ${percentText(errorRate(burn))}`
-      return `Only in Prometheus: ${burn.name}, ${size}, which took ${percentText(burn.cost)} of the budget`
+      return `Only in Prometheus: ${burn.name}, ${size}, which took ${burn.cost.text}`
     })
 }

@@ -2,7 +2,7 @@
 
 import { markdownReply } from '../core/replies/markdown.ts'
 import { type Block, bold, compact, heading, list, spans, text } from '../core/reply.ts'
-import { countText, percentText, plural } from '../format/numbers.ts'
+import { countText, plural } from '../format/numbers.ts'
 import { type Ratio, sign, toNumber } from '../math/rational.ts'
 import { figuresText, incidentName, lengthText } from '../record/describe.ts'
 import type { Reader } from '../record/reader.ts'
@@ -75,7 +75,7 @@ function incidentTable({ rows, standings, measurements }: Report, reader: Reader
   function costText(row: Listed): string {
     const ledger = ledgers.get(row.slo?.id ?? '')
     const measured = measurements.costOf(row.incident)
-    if (measured) return measured.share === 0 ? 'nothing' : `${percentText(measured.share)} of the budget`
+    if (measured) return measured.share === 0 ? 'nothing' : measured.text
     if (!ledger || row.slo?.indicator || !row.incident.phases.every(isExact)) return 'unknown'
     const cost = ledger.costOf(row)
     return sign(cost) === 0 ? 'nothing' : amountText(ledger.budget, cost)

@@ -27,6 +27,7 @@ import { isCounted } from './rows.ts'
 const TONES: Readonly<Record<Result, OverviewRow['tone']>> = {
   missed: 'bad',
   'probably-missed': 'bad',
+  'off-track': 'unsure',
   close: 'unsure',
   open: 'unsure',
   'probably-met': 'unsure',

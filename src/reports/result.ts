@@ -1,13 +1,14 @@
 // Says whether an SLO met its target in a period. It's all pure, and no deploy's verdict goes by it.
 
 import { abs, compare, mul, type Ratio, ratio, sign } from '../math/rational.ts'
-import { type Budget, isUntracked, leftAfter, overWholePeriod } from '../slos/budget.ts'
+import { type Budget, computeBudget, isUntracked, leftAfter } from '../slos/budget.ts'
 import type { Incident } from '../store/record.ts'
 
 /** The worst comes first. */
 export const LABELS = {
   missed: 'Missed',
   'probably-missed': 'Probably missed',
+  'off-track': 'Off track',
   close: 'Too close to call',
   open: "Can't tell",
   'probably-met': 'Probably met',
@@ -29,17 +30,22 @@ const TOO_CLOSE = ratio(1, 4)
 const hasEnded = ({ phases }: Incident): boolean =>
   phases.every((phase) => phase.kind === 'untimed' || (phase.end.isStated && !phase.isRunning))
 
-/** A measured budget only covers the time that has passed, so the rest of a running period may still make up for it. */
-function isOnlyOverAtItsPace(budget: Budget): boolean {
-  const whole = overWholePeriod(budget)
-  return !isOver(whole, whole.spent.certain)
+/** Whether a running period is only overspent at the pace that Prometheus has measured so far. The rest of it may make up for that. */
+function isOffTrack(budget: Budget): boolean {
+  if (!budget.measured || budget.period.to <= budget.now) return false
+  const isOverWith = (withTimeToCome: boolean): boolean => {
+    const other = computeBudget({ ...budget, withTimeToCome })
+    return isOver(other, other.spent.certain)
+  }
+  return isOverWith(false) && !isOverWith(true)
 }
 
 export function resultOf(budget: Budget): Result {
   const { problem, spent, allowed, suggestions, unconfirmed } = budget
   if (problem) return 'unmeasured'
   if (isUntracked(budget)) return 'untracked'
-  if (isOver(budget, spent.certain)) return isOnlyOverAtItsPace(budget) ? 'probably-missed' : 'missed'
+  if (isOffTrack(budget)) return 'off-track'
+  if (isOver(budget, spent.certain)) return 'missed'
   if (spent.most && !isOver(budget, spent.most)) return 'met'
   // The estimate covers neither suggestions nor an outage that may be another SLO's.
   if (!spent.estimate || suggestions.length > 0 || unconfirmed.some((each) => each.slo === null)) return 'open'

@@ -248,9 +248,9 @@ export async function loadBudget(reader: Reader, slo: SloRow, period?: Period): 
 export const leftAfter = ({ allowed }: Pick<Budget, 'allowed'>, spent: Ratio): Ratio => sub(allowed, spent)
 
 /** The availability over the time that has passed. */
-export function uptimeOf({ period, whole, now, measured, withTimeToCome }: Budget, spent: Ratio): Ratio {
-  const passed =
-    period.to <= now || (measured && !withTimeToCome) ? 0 : countedBetween(period.from, now, period.schedule)
+export function uptimeOf({ period, whole, now, measured }: Budget, spent: Ratio): Ratio {
+  if (measured) return most(ZERO, sub(ONE, div(spent, measured.wholeSoFar)))
+  const passed = period.to <= now ? 0 : countedBetween(period.from, now, period.schedule)
   return most(ZERO, sub(ONE, div(spent, passed === 0 ? whole : ratio(passed, 1000))))
 }
 

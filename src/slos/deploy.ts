@@ -23,6 +23,8 @@ import {
 } from '../core/reply.ts'
 import { subcommand } from '../core/subcommand.ts'
 import { mention } from '../format/mentions.ts'
+import { shareBeside } from '../format/numbers.ts'
+import { div, ratio, sign } from '../math/rational.ts'
 import { openReader, type Reader } from '../record/reader.ts'
 import type { Turn } from '../record/receipt.ts'
 import { isRunning } from '../record/size.ts'
@@ -30,13 +32,13 @@ import { isStoreDown } from '../store/errors.ts'
 import type { Hold } from '../store/record.ts'
 import { count } from '../values/literals.ts'
 import { shortTimeText } from '../values/time-text.ts'
-import { leftAfter, withData } from './budget.ts'
+import { type Budget, leftAfter, withData } from './budget.ts'
 import { balanceFields, balanceJson, budgetJson, budgetRowJson, shareOfBudget } from './budget-json.ts'
-import { balanceSpans, pendingText } from './budget-text.ts'
+import { balanceSpans, goesByShare, isSettled, pendingText } from './budget-text.ts'
 import { correctedNameText, maySeeNames } from './choose.ts'
 import { holdButtons } from './hold-buttons.ts'
 import { sloMeant, slosMeant } from './meant.ts'
-import { stillBurningText, troubleText } from './measured/text.ts'
+import { gapsText, stillBurningText, troubleText } from './measured/text.ts'
 import { troubleOf } from './measured/trouble.ts'
 import { sloName } from './options.ts'
 import { hasNewTrouble } from './override-cover.ts'
@@ -49,6 +51,14 @@ const HOLD_TEXTS: Readonly<Record<Hold['reason'], string>> = {
   unread: "there's talk that I couldn't read",
   trouble: 'somebody has told of trouble, and nobody has said whether it was an outage',
   unsaved: "I couldn't save a message, which may have told of an outage",
+}
+
+/** A measured balance is a rounded share, which may look as if it reached the minimum. */
+function minimumText(budget: Budget, minimum: number): string {
+  const needs = `Your policy needs ${minimum}% of the budget left`
+  const left = leftAfter(budget, budget.spent.certain)
+  if (!goesByShare(budget) || !isSettled(budget) || sign(left) <= 0) return `${needs}.`
+  return `${needs}, and you have ${shareBeside(div(left, budget.allowed), ratio(minimum, 100))}.`
 }
 
 /** Why the verdict is what it is, as a sentence. Empty if the balance says it all. */
@@ -64,7 +74,7 @@ function groundText({ ground, budget, policy }: Verdict, reader: Reader): string
     case 'silent':
       return `${name} ${troubleText(ground, reader.clock)}, so it may be down.`
     case 'spent':
-      return policy.minimum === null ? '' : `Your policy needs ${policy.minimum}% of the budget left.`
+      return policy.minimum === null ? '' : minimumText(budget, policy.minimum)
     case 'held':
       return `${name} may have an outage that I don't know of, because ${HOLD_TEXTS[ground.hold.reason]}.`
     case 'unsure':
@@ -90,7 +100,8 @@ function verdictSpans(verdict: Verdict, reader: Reader): readonly Span[] {
     ground.kind !== 'burning' && stillBurningText(budget),
     hasEnded && !budget.problem && "The override doesn't cover what has come up since.",
   ])
-  return spans(why.length > 0 && `${why.join(' ')} `, ...balanceSpans(budget))
+  const gaps = gapsText(budget, reader.clock)
+  return spans(why.length > 0 && `${why.join(' ')} `, ...balanceSpans(budget), gaps && ` ${gaps}`)
 }
 
 const LEADS = {

@@ -87,10 +87,21 @@ describe.skipIf(!hasPrometheus)('with a real Prometheus', () => {
     expect(gate.message).toContain("#1, which Prometheus doesn't show")
   })
 
+  test.each([
+    ['08:50-10:00', 'yes'],
+    ['09:00-13:00', 'depends'],
+  ])('a burn of half an hour only accounts for an outage of about its length (%s)', async (times, verdict) => {
+    const team = await connected('burnt')
+    await team.say(`/slo log checkout ${times}`)
+
+    expect(await team.gate()).toMatchObject({ verdict })
+  })
+
   test('a gap is pointed out, and counts once it is logged', async () => {
     const team = await connected('vanishes')
     const shown = await team.say('/slo checkout')
     expect(shown.text).toMatch(/Nothing was counted for 47 minutes/)
+    expect((await team.gate()).message).toMatch(/Nothing was counted for 47 minutes/)
     await team.press(shown, 'Log the gap')
 
     expect(await team.gate()).toMatchObject({ verdict: 'no', reason: 'budget' })
@@ -124,6 +135,24 @@ describe.skipIf(!hasPrometheus)('with a real Prometheus', () => {
     expect(markdown).toMatch(/\| #1 on checkout .*\| 14% of the budget \|/)
     expect(list.answer.incidents[0].spentRatio).toBeCloseTo(card.answer.costs[0].spentRatio, 3)
     expect(list.text).not.toContain('Only in Prometheus')
+  })
+
+  test.each([
+    ['99 30d', 'Met so far'],
+    ['99.9 30d', 'Off track'],
+    ['99.99 30d', 'Missed'],
+  ])('a running month is only missed once its whole budget is spent (%s)', async (slo, result) => {
+    const { markdown } = (await (await connected('burnt', slo)).say('/slo report this month')).answer
+
+    expect(markdown).toContain(`| checkout | ${result} | 99.89`)
+  })
+
+  test.each([
+    ['hours="daily 08:00-12:00"', false],
+    ['maintenance="Thu 16:00-18:00"', true],
+    ['maintenance="Thu 16:45-18:00"', false],
+  ])('a burn since 16:30 with %s allows a deploy: %s', async (options, allowed) => {
+    expect(await (await connected('high', `99 3d ${options}`)).gate()).toMatchObject({ allowed })
   })
 
   test('a what-if goes on failing at the share that was measured', async () => {

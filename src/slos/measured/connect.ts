@@ -6,7 +6,8 @@ import type { Overwrite } from '../../core/command.ts'
 import type { Context } from '../../core/context.ts'
 import { type Args, optional } from '../../core/option.ts'
 import { quoted, Refusal } from '../../core/refusal.ts'
-import { bold, code, compact, type Reply, text } from '../../core/reply.ts'
+import { bold, code, compact, type Reply, smallText, text } from '../../core/reply.ts'
+import type { MetricsAccess } from '../../core/services/model.ts'
 import type { Indicator } from '../../core/services/prometheus.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { labelsOnlyOfTotal } from '../../prometheus/check.ts'
@@ -74,6 +75,12 @@ function remarksOn({ indicator, hasSeries }: Tried, slo: SloRow, before: SloRow 
   ])
 }
 
+export const MODEL_SEES: Readonly<Record<MetricsAccess, string>> = {
+  0: 'The language model only gets its totals. Whoever runs me can set NINES_MODEL_METRICS to let it look at pods and routes.',
+  slo: "The language model may query this service's metrics for its answers, so their label values go to it.",
+  all: 'The language model may query all of Prometheus for its answers here, so label values go to it.',
+}
+
 async function connectSlo(args: Args<typeof OPTIONS>, context: Context): Promise<Reply> {
   refuseOutsider(context)
   if (!(await isOfCompany(context.asker)))
@@ -106,8 +113,9 @@ async function connectSlo(args: Args<typeof OPTIONS>, context: Context): Promise
     ...balanceSpans(budget),
     outlook && ` ${outlook}`,
   )
+  const blocks = [connected, ...smallText(context.model?.mayWrite === true && MODEL_SEES[context.model.metrics])]
   const working = context.button('Show the working', sloCall('show', { name: slo.name }))
-  return receipt(change, [connected], buildSloAnswer(slo, before ? 'changed' : 'new', turn.clock.now), turn, working)
+  return receipt(change, blocks, buildSloAnswer(slo, before ? 'changed' : 'new', turn.clock.now), turn, working)
 }
 
 export const connect = subcommand({

@@ -70,13 +70,13 @@ export type Sight =
   | { readonly kind: 'nothing' }
   | ({ readonly kind: 'errors' } & Counts)
 
-export function sightOf(incidents: readonly Incident[], { steps, gaps, burns, allowedRate }: Measured, now: Ms): Sight {
+export function sightOf(incidents: readonly Incident[], measured: Measured, now: Ms): Sight {
+  const { steps, gaps, burns, allowedRate } = measured
   const widest = incidents.flatMap(({ phases }) => phases.map(widestOf))
   if (widest.some(({ isTimed }) => !isTimed)) return { kind: 'untimed' }
   if (partsIn(widest, gaps).length > 0) return { kind: 'gap' }
   const spells = timedSpells(incidents, now)
-  const unscraped = steps.filter(({ since }) => since !== undefined).map(countedSpan)
-  if (partsIn(spells, unscraped).length > 0) return { kind: 'unscraped' }
+  if (partsIn(spells, measured.unscraped).length > 0) return { kind: 'unscraped' }
   const counts = countsDuring(steps, spells)
   const bad = Math.max(0, Math.round(counts.bad))
   const total = Math.max(bad, Math.round(counts.total))

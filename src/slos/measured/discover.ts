@@ -36,7 +36,7 @@ export const discoveredAnswer = z.strictObject({
 })
 
 /** Somebody from another company in a shared channel may read its SLOs, but not look around in Prometheus. */
-export function refuseOutsider({ asker }: Context): void {
+export function refuseOutsider({ asker }: Pick<Context, 'asker'>): void {
   if (!seesWorkspace(asker))
     throw new Refusal('not-yours', 'Only people from the workspace that added me can do that.', '/slo')
 }

@@ -6,7 +6,7 @@ import type { Counts, Indicator, Step, TimeSpan } from '../../core/services/prom
 import { add, complement, div, mul, ONE, type Ratio, ratio, toNumber } from '../../math/rational.ts'
 import { type Burn, errorRate, findBurns } from '../../prometheus/burns.ts'
 import { addUp, inCountedTime, touches } from '../../prometheus/counts.ts'
-import { blindSpans } from '../../prometheus/gaps.ts'
+import { blindSpans, countedSpan } from '../../prometheus/gaps.ts'
 import { overlapOf, sumOf } from '../../prometheus/steps.ts'
 import { shareRatio, sizeOf } from '../../record/size.ts'
 import type { Incident } from '../../store/record.ts'
@@ -24,11 +24,15 @@ export interface Measured extends Omit<Series, 'matched'>, Counters, Counts {
   readonly allowedRate: number
   /** Of the counted steps, in order and however small. */
   readonly burns: readonly Burn[]
+  /** The times without scrapes through which the counters ran on. Their errors are known, but not when they were. */
+  readonly unscraped: readonly TimeSpan[]
   /** How much of the counted time that has passed has data. */
   readonly coveredMs: Ms
   readonly passedMs: Ms
   /** The seconds that the budget is a share of. */
   readonly whole: Ratio
+  /** As much of those as stands for the time that has passed. */
+  readonly wholeSoFar: Ratio
 }
 
 /** What a period is measured from. */
@@ -84,16 +88,18 @@ function scaleOf(
     indicator,
   }: Pick<Measured, 'total' | 'coveredMs' | 'passedMs' | 'gaps' | 'indicator'>,
   { period, incidents, now, withTimeToCome }: Measuring,
-): Pick<Measured, 'whole' | 'secondsEach'> {
+): Pick<Measured, 'whole' | 'wholeSoFar' | 'secondsEach'> {
   const aheadMs = withTimeToCome ? countedLength(period) - passedMs : 0
   if (countsRequests({ indicator })) {
     const whole = countedSeconds(period)
     const soFar = aheadMs > 0 ? ratio(Math.round(coveredMs), Math.round(coveredMs + aheadMs)) : ONE
-    return { whole, secondsEach: mul(soFar, div(whole, ratio(total))) }
+    const wholeSoFar = mul(soFar, whole)
+    return { whole, wholeSoFar, secondsEach: div(wholeSoFar, ratio(total)) }
   }
   const logged = incidents.filter(({ isLogged, counts }) => isLogged && counts === 'yes')
   const spells = logged.flatMap((each) => sizeOf(each, 'seen', now))
-  return { whole: add(ratio(1000 * total + aheadMs, 1000), spentInGaps(spells, gaps, period)), secondsEach: ONE }
+  const wholeSoFar = add(ratio(total), spentInGaps(spells, gaps, period))
+  return { whole: add(wholeSoFar, ratio(aheadMs, 1000)), wholeSoFar, secondsEach: ONE }
 }
 
 export function measure(series: Series, of: Measuring): Measured | Problem {
@@ -119,6 +125,7 @@ export function measure(series: Series, of: Measuring): Measured | Problem {
     counted,
     allowedRate,
     burns,
+    unscraped: steps.filter(({ since }) => since !== undefined).map(countedSpan),
     bad: Math.min(total, Math.max(0, Math.round(sums.bad))),
     matched: series.matched ?? matchAll(incidents, { steps, burns, allowedRate, span: passed, now }),
   }

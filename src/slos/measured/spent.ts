@@ -6,7 +6,6 @@
 import type { TimeSpan } from '../../core/services/prometheus.ts'
 import { add, most, mul, type Ratio, ratio, sum, ZERO } from '../../math/rational.ts'
 import { addUp, inCountedTime } from '../../prometheus/counts.ts'
-import { countedSpan } from '../../prometheus/gaps.ts'
 import { overlapOf, sumOf } from '../../prometheus/steps.ts'
 import { type Case, type Sized, type Spell, sizeOf, widestOf } from '../../record/size.ts'
 import type { Figures, Incident, Phase, Suggestion } from '../../store/record.ts'
@@ -30,25 +29,29 @@ const isCounted = ({ counts }: Figures): boolean => counts === 'yes'
 /** An outage without a time of day only takes a burn that no other has, and that lasted at least half as long. */
 function hasBurnOnItsDay(phase: Phase, { measured, incidents }: Spending): boolean {
   const { from, to } = widestOf(phase)
-  const taken = incidents.filter(hasExactTimes).flatMap(({ phases }) => phases.map(widestOf))
+  const isTaken = (burn: TimeSpan): boolean =>
+    incidents.some((each) => hasExactTimes(each) && each.phases.some((other) => overlapOf(widestOf(other), burn) > 0))
   return measured.burns.some(
-    (burn) =>
-      burnFits(burn, toldOf([phase])) &&
-      2 * (burn.to - burn.from) >= to - from &&
-      !taken.some((other) => overlapOf(other, burn) > 0),
+    (burn) => burnFits(burn, toldOf([phase])) && 2 * (burn.to - burn.from) >= to - from && !isTaken(burn),
   )
 }
+
+/** People log a burn with generous edges, but a blip at the start of a long outage doesn't account for that. */
+const LEAST_SHOWN = 0.25
 
 /** Whether a burn fits a phase, or burns and gaps cover it but for its edges. Missed scrapes count, since their errors came later. */
 function isShown(phase: Phase, spending: Spending): boolean {
   if (phase.kind === 'untimed') return hasBurnOnItsDay(phase, spending)
   const { measured, period, now } = spending
-  if (measured.burns.some((burn) => burnFits(burn, toldOf([phase])))) return true
   const { from, to } = widestOf(phase)
   const span = { from: Math.max(from, period.from), to: Math.min(phase.isRunning ? now : to, period.to) }
-  const unscraped = measured.steps.filter(({ since }) => since !== undefined).map(countedSpan)
-  const covered = addUp([...measured.burns, ...measured.gaps, ...unscraped].map((each) => overlapOf(each, span)))
-  return covered > 0 && span.to - span.from - covered <= 2 * LAG_MS
+  const covered = addUp(
+    [...measured.burns, ...measured.gaps, ...measured.unscraped].map((each) => overlapOf(each, span)),
+  )
+  const length = span.to - span.from
+  const isAllButEdges = length - covered <= 2 * LAG_MS
+  const hasBurn = measured.burns.some((burn) => burnFits(burn, toldOf([phase])))
+  return hasBurn ? isAllButEdges || covered >= LEAST_SHOWN * length : isAllButEdges && covered > 0
 }
 
 /** As much of a phase without a time of day as the gaps on its day hold. */

@@ -31,11 +31,13 @@ export function countsText(measured: Pick<Measured, 'indicator'>, { bad, total }
   return `${bad === 0 ? 'none' : countText(bad)} of ${all} ${isBucket(measured.indicator.selector) ? 'were too slow' : 'failed'}`
 }
 
+export type Coverage = Pick<Measured, 'coveredMs' | 'passedMs'>
+
 /** Less missing time than this changes no figure that is shown by much. */
 const NEARLY_ALL = 0.95
 
 /** Follows "the budget" in a cost, with a space before it. Empty if nearly all of the window has data. */
-export function coveredText({ measured }: Pick<Budget, 'measured'>): string {
+export function coveredText({ measured }: { readonly measured?: Coverage | undefined }): string {
   if (!measured || measured.coveredMs >= NEARLY_ALL * measured.passedMs) return ''
   const { coveredMs } = measured
   const unit = [DAY_MS, HOUR_MS].find((each) => coveredMs > 2 * each) ?? STEP_MS
@@ -82,6 +84,7 @@ export function unexplainedGaps({ measured, period, incidents, now }: Budget): T
     .sort((a, b) => b.to - b.from - (a.to - a.from))
 }
 
+/** Empty if every gap has an incident. */
 export function gapsText(budget: Budget, clock: Clock): string {
   const [gap, ...others] = unexplainedGaps(budget)
   if (!gap) return ''

@@ -1,5 +1,6 @@
 // Gives errors their cost in the window that ended with them, without working out that window's whole budget. It's pure.
 
+import { percentText } from '../../format/numbers.ts'
 import { toNumber } from '../../math/rational.ts'
 import { overlapOf } from '../../prometheus/steps.ts'
 import type { Ms } from '../../store/schema.ts'
@@ -7,6 +8,14 @@ import { countedBetween, countedLength } from '../../values/hours/counted.ts'
 import type { Budget } from '../budget.ts'
 import { isCalendar, objectiveUntil, periodAt, targetAsRatio, withSchedule } from '../objective.ts'
 import { countsRequests, type Measured } from './measure.ts'
+import { coveredText } from './text.ts'
+
+export interface WindowShare {
+  readonly seconds: number
+  readonly share: number
+  /** Such as "14% of the budget for the 3 days with data". */
+  readonly text: string
+}
 
 /**
  * Undefined if that window has no data.
@@ -18,7 +27,7 @@ export function shareOfWindow(
   end: Ms,
   { slo, now }: Budget,
   measured: Measured,
-): { readonly seconds: number; readonly share: number } | undefined {
+): WindowShare | undefined {
   const at = Math.round(Math.min(end, now))
   // An outage that ends at midnight doesn't touch the next month.
   const last = Temporal.Instant.fromEpochMilliseconds(isCalendar(slo.window) ? at - 1 : at)
@@ -36,5 +45,7 @@ export function shareOfWindow(
   const whole = countsRequests(measured) ? countedLength(window) / 1000 : total + spent.seconds + aheadMs / 1000
   const each = countsRequests(measured) ? (whole * coveredMs) / (coveredMs + aheadMs) / total : 1
   const seconds = spent.bad * each + spent.seconds
-  return { seconds, share: seconds / (allowedRate * whole) }
+  const share = seconds / (allowedRate * whole)
+  const coverage = { coveredMs, passedMs: countedLength(window) - aheadMs }
+  return { seconds, share, text: `${percentText(share)} of the budget${coveredText({ measured: coverage })}` }
 }

@@ -1,13 +1,12 @@
 // /slo connect, disconnect and discover: which series in Prometheus measure an SLO.
 
 import type { z } from 'zod'
-import { isOfCompany, seesWorkspace } from '../../../core/access/checks.ts'
+import { isOfCompany } from '../../../core/access/checks.ts'
 import { sloCall } from '../../../core/call.ts'
 import { optional } from '../../../core/option.ts'
 import { note, withParts } from '../../../core/parts.ts'
 import { quoted, Refusal } from '../../../core/refusal.ts'
 import { type Button, bold, code, list, spans, text } from '../../../core/reply.ts'
-import type { MetricsAccess } from '../../../core/services/model.ts'
 import { percentText, plural } from '../../../format/numbers.ts'
 import { clean } from '../../../format/text.ts'
 import { toNumber } from '../../../math/rational.ts'
@@ -18,7 +17,8 @@ import { prometheusOf, tooSlow } from '../../../prometheus/prometheus.ts'
 import { CONNECT_EXAMPLE } from '../../../prometheus/promql.ts'
 import { buttonsOrMenu, correctedNameText, requireChannelSlo } from '../../../slos/choose.ts'
 import { promiseText, readName, readWindow } from '../../../slos/definition.ts'
-import type { discoveredAnswer } from '../../../slos/measured/discover.ts'
+import { MODEL_SEES } from '../../../slos/measured/connect.ts'
+import { type discoveredAnswer, refuseOutsider } from '../../../slos/measured/discover.ts'
 import {
   discoveredObjective,
   type Selectors,
@@ -43,12 +43,6 @@ import { sloMeant } from './command-context.ts'
 import { sloName } from './options.ts'
 import { savedReply, saveSlo } from './set.ts'
 import { outlook, statusLine } from './status.ts'
-
-/** Somebody from another company in a shared channel may read its SLOs, but not look around in Prometheus. */
-function refuseOutsider({ asker }: Context): void {
-  if (!seesWorkspace(asker))
-    throw new Refusal('not-yours', 'Only people from the workspace that added me can do that.', '/slo')
-}
 
 async function discoveredIndicator(from: string, context: Context): Promise<Indicator> {
   const { workspace, now } = context.asker
@@ -78,12 +72,6 @@ async function tryIndicator(name: string | undefined, from: string | undefined, 
 
 const workingButton = ({ name }: SloRow, context: Context): Button | undefined =>
   context.button('Show the working', sloCall('show', { name }))
-
-const MODEL_SEES: Readonly<Record<MetricsAccess, string>> = {
-  0: 'The language model only gets its totals. Whoever runs me can set NINES_MODEL_METRICS to let it look at pods and routes.',
-  slo: "The language model may query this service's metrics for its answers, so their label values go to it.",
-  all: 'The language model may query all of Prometheus for its answers here, so label values go to it.',
-}
 
 /** How long the reply waits for the first figures. The read of a large SLO goes on in the background after that. */
 const FIRST_READ_MS = 4000
