@@ -1,6 +1,6 @@
 // The path of a message: each step may answer it, and the first that does wins.
 
-import { askAssistant, withModelFailure } from './assistant/assistant.ts'
+import { askAssistant, readStartOver, withModelFailure } from './assistant/assistant.ts'
 import type { Context } from './core/context.ts'
 import type { Reply } from './core/reply.ts'
 import {
@@ -27,7 +27,7 @@ import { readTypedLine } from './sentences/typed/line.ts'
 type Step = (text: string, context: Context) => Candidate | undefined | Promise<Candidate | undefined>
 
 /** What needs no understanding, and so never reaches a language model. */
-const EXACT: readonly Step[] = [readLabelledLines, readExact]
+const EXACT: readonly Step[] = [readStartOver, readLabelledLines, readExact]
 /** Without a model: the wordings that are listed in the manual. */
 const PLAIN_FORMS: readonly Step[] = []
 /** Without a model: whatever only asks. */

@@ -1,6 +1,7 @@
 // The assistant: a language model answers a message as one more user of the commands.
 
-import { type Call, conceptCall } from '../core/call.ts'
+import { type Call, conceptCall, sloCall } from '../core/call.ts'
+import type { Subcommand } from '../core/command.ts'
 import type { Context } from '../core/context.ts'
 import { EDIT_NOT_USED } from '../core/input.ts'
 import { needed } from '../core/option.ts'
@@ -9,9 +10,12 @@ import { Refusal, unlessBug } from '../core/refusal.ts'
 import type { Reply } from '../core/reply.ts'
 import { type Answered, type AnswerTurn, answerReply } from '../core/run/answer.ts'
 import { dispatch } from '../core/run/dispatch.ts'
+import { labelKey } from '../core/run/short-answer.ts'
 import type { Model } from '../core/services/model.ts'
-import { subcommand } from '../core/subcommand.ts'
+import { readArgs, subcommand } from '../core/subcommand.ts'
+import type { Candidate } from '../core/typed/candidate.ts'
 import { maskSecrets } from '../format/secrets.ts'
+import { ask as quoteLines } from '../incidents/views/ask.ts'
 import { viewOf } from '../incidents/views/view.ts'
 import { threadReview } from '../record/reader.ts'
 import { LONGEST_QUESTION } from '../terms/ask-model.ts'
@@ -30,6 +34,7 @@ import { NO_VERDICT, speaksOfDeploying, verdictFor } from './verdict.ts'
 const ONLY_COMMANDS =
   "\nPeople don't see your text, but the replies of your commands. So answer with commands alone, or with none."
 const MOST_OWN_REPLIES = 2
+const NOTHING_TO_ADD: Reply = { blocks: [], answer: { type: 'quiet' } }
 
 interface Asking {
   /** What Nines has already saved from this message, as people see it. */
@@ -88,6 +93,8 @@ async function assist(message: string, context: Context, model: Model, asking: A
   const isOnDeploy = round !== undefined && written !== undefined && (advice !== '' || speaksOfDeploying(message))
   const verdict = isOnDeploy ? await verdictFor(message, advice, dialogue.material.reader, work.context) : NO_VERDICT
   const reply = joinReply({ written, question: await askAbout(work.waiting, work.context), verdict }, work)
+  // What was saved from a message may be all that there's to say.
+  if (!reply && asking.recorded) return { reply: NOTHING_TO_ADD, writes: false }
   if (!reply) model.overrule('silent')
   return reply && { reply, writes: work.receipts.length > 0 }
 }
@@ -118,17 +125,36 @@ export function withModelFailure(answered: Answered, message: string, { model, a
   return { ...answered, outcome: { ...outcome, reply: withParts(outcome.reply, note(why), ranked('retry', again)) } }
 }
 
+/** For a command or a button. Whoever presses one may not have written its question, so every change waits. */
+async function answerQuestion(question: string, context: Context): Promise<Reply | undefined> {
+  const { model } = context
+  return model?.mayWrite ? (await assist(question, context, model, { asksAlways: true }))?.reply : undefined
+}
+
 export const askModel = subcommand({
   about: 'Ask the language model',
   hidden: 'plumbing',
   asksModel: true,
   options: { question: needed(plainText('question', LONGEST_QUESTION, '/concept quorum'), 'The question') },
   async run({ question }, context): Promise<Reply> {
-    const { model } = context
-    if (!model?.mayWrite) throw writingIsOff()
-    // Whoever presses the button may not have written its question.
-    const done = await assist(question, context, model, { asksAlways: true })
-    if (!done) throw new Refusal('not-now', MODEL_FAILED)
-    return { ...done.reply, answer: { type: 'model-words', text: done.reply.answer.words ?? '' } as Reply['answer'] }
+    if (!context.model?.mayWrite) throw writingIsOff()
+    const reply = await answerQuestion(question, context)
+    if (!reply) throw new Refusal('not-now', MODEL_FAILED)
+    return { ...reply, answer: Object.assign({ type: 'model-words' } as const, { text: reply.answer.words ?? '' }) }
   },
 })
+
+/** /slo ask, which only quotes lines if there's no model to answer. */
+export const ask: Subcommand = {
+  ...quoteLines,
+  asksModel: true,
+  async call(raw, context) {
+    const { question, incident, lines } = readArgs(quoteLines.options, raw, context, quoteLines.example)
+    const asked = question && !lines && `${question}${raw.incident ? ` (about incident ${incident})` : ''}`
+    return (asked && (await answerQuestion(asked, context))) || quoteLines.call(raw, context)
+  },
+}
+
+/** The router's step for the words that make Nines forget a thread. A model never gets a say in that. */
+export const readStartOver = (text: string): Candidate | undefined =>
+  labelKey(text) === labelKey('start over') ? { call: sloCall('start-over') } : undefined

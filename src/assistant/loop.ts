@@ -43,9 +43,20 @@ async function runRound({ commands, queries }: Round, room: number, running: Run
   const hasTriedAgain = work.failed.length > 0 || work.receipts.length + work.waiting.length > writesBefore
   if (!hasTriedAgain) work.failed = failedBefore
   const heads = [...commands, ...queries.map(({ query }) => query)]
-  return results
-    .map(({ text }, at) => textWithin(`> ${shortened(heads[at] ?? '', MOST.repeated)}\n${text}`, each))
-    .join('\n')
+  const texts = results.map(({ text }, at) => `> ${shortened(heads[at] ?? '', MOST.repeated)}\n${text}`)
+  return sharing(texts, room).join('\n')
+}
+
+/** Cuts the longest texts, so that all fit into `room` tokens together. */
+function sharing(texts: readonly string[], room: number): string[] {
+  const sizes = texts.map((text) => estimateLinesTokens([text])).sort((a, b) => a - b)
+  let left = room
+  for (const [at, size] of sizes.entries()) {
+    const each = left / (sizes.length - at)
+    if (size > each) return texts.map((text) => textWithin(text, each))
+    left -= size
+  }
+  return [...texts]
 }
 
 /** Resolves to the model's last reply. Undefined if it fails, or if a draft or the commands' own replies take the place of an answer. */

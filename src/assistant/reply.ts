@@ -4,6 +4,7 @@ import { conceptCall } from '../core/call.ts'
 import type { Context } from '../core/context.ts'
 import { caveat, note, type Part, ranked, withParts } from '../core/parts.ts'
 import { partsOfReply } from '../core/replies/layout.ts'
+import { markdownReply } from '../core/replies/markdown.ts'
 import { plainBlock } from '../core/replies/plain-text.ts'
 import { code, compact, type Maybe, type Reply, spans } from '../core/reply.ts'
 import type { Work } from './commands/run.ts'
@@ -11,7 +12,7 @@ import { joinReceipts } from './commands/several.ts'
 import type { Question } from './commands/waiting.ts'
 import type { Dialogue, Written } from './dialogue.ts'
 import { citationButtons, citationsToJson, sourcesText } from './documents/citations.ts'
-import { MARKS } from './model-words.ts'
+import { MARKS, repeatCall } from './model-words.ts'
 import type { Verdict } from './verdict.ts'
 
 const MOST_ENTRIES = 2
@@ -29,7 +30,7 @@ function entryButtons({ round }: Written, { lookups, context }: Work): Part {
 /** The model's answer with its mark and its sources. */
 export async function wordsReply(written: Written, dialogue: Dialogue, work: Work): Promise<Reply> {
   const { context } = work
-  const { blocks, remarks, citations } = written
+  const { blocks, remarks, citations, versions, hasSeries } = written
   const words = blocks.map(plainBlock).join('\n\n')
   const queries = dialogue.material.metrics?.queries()
   const answer = { type: 'quotes', lines: [], words, ...citationsToJson(citations) } as const
@@ -37,6 +38,14 @@ export async function wordsReply(written: Written, dialogue: Dialogue, work: Wor
     {
       blocks,
       answer,
+      again: repeatCall({
+        kind: 'answer',
+        title: '',
+        text: markdownReply({ blocks }),
+        remarks,
+        cites: [...versions],
+        hasSeries,
+      }),
       remembered: await dialogue.toKeep(words, written),
       thread: { document: citations[0]?.document.id },
     },

@@ -74,6 +74,8 @@ export interface Context extends Services {
   button(label: string, call: Call): Button | undefined
   /** A button that answers a question back. The whole thread sees its reply. */
   answerButton(label: string, call: Call): Button | undefined
+  /** **Share**, which posts this call's reply for everybody. */
+  shareButton(call: Call): Button | undefined
   /** A form whose texts are added to the call's arguments. `reopen` shows it again, if `call` without the texts doesn't. */
   form(title: string, about: string, fields: readonly Field[], call: Call, reopen?: Call): Reply['blocks'][number]
   /** Parses a typed command. Undefined if the line isn't one. Throws a Refusal if it can't be read, or can be read in two ways. */

@@ -36,7 +36,7 @@ const FEATURES: Readonly<Record<string, readonly string[]>> = {
   incidents: ['budgets', 'prometheus', 'terms', 'documents', 'record', 'slos', 'burns'],
   imports: ['budgets', 'prometheus', 'documents', 'record', 'slos', 'incidents'],
   reports: ['budgets', 'prometheus', 'terms', 'documents', 'record', 'slos', 'incidents'],
-  'slo-command': ['record', 'slos', 'incidents', 'imports', 'reports', 'burns', 'assistant', 'terms'],
+  'slo-command': ['record', 'slos', 'incidents', 'imports', 'reports', 'burns', 'assistant', 'documents', 'terms'],
 }
 
 /** The features that build on reviews, from the bottom up. Each may import those before it, and any file of `review`. */

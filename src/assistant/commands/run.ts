@@ -7,16 +7,14 @@ import type { Context, ScreenedChange } from '../../core/context.ts'
 import { Refusal } from '../../core/refusal.ts'
 import { unnamedReply } from '../../core/replies/plain-text.ts'
 import { compact, type Reply } from '../../core/reply.ts'
-import { cleanCall } from '../../core/run/calls.ts'
-import { dispatch, pinCall } from '../../core/run/dispatch.ts'
-import { parseLine, readAlias } from '../../core/run/typed-command.ts'
-import { splitCommand } from '../../core/typed/aliases.ts'
-import { clean, LONGEST_TEXT } from '../../format/text.ts'
+import { dispatch } from '../../core/run/dispatch.ts'
+import { clean } from '../../format/text.ts'
 import { hasSeries } from '../../prometheus/series.ts'
 import type { Edit } from '../../store/record.ts'
 import type { Dialogue, Result } from '../dialogue.ts'
 import { documentCall } from '../documents/lookups.ts'
 import { areHarmless, hasKnownFigures, hasKnownLinks, isCopied, markedAsWorded, newWords } from './at-once.ts'
+import { helpFor, readLine } from './read.ts'
 import { plan, Stopped, type Waiting, type Write } from './waiting.ts'
 
 const SHOWN = "Nines shows people this reply below your text. You don't get it."
@@ -56,18 +54,6 @@ export const startWork = (context: Context): Work => ({
   failed: [],
 })
 
-async function readLine(line: string, context: Context): Promise<Call> {
-  const split = line.length <= LONGEST_TEXT ? splitCommand(line, context.commands, '') : undefined
-  const read = split && ((await readAlias(split, context)) ?? (await parseLine(line, context)))
-  if (!read) throw new Refusal('unknown-command', "That isn't one of the commands.")
-  if (read.ask && read.ask.code !== 'confirm') throw read.ask
-  if (read.unread?.length)
-    throw new Refusal('not-understood', `I can't use ${read.unread.join(', ')}. Name each value.`)
-  const pinned = await pinCall({ call: cleanCall(read.call) }, context)
-  if (pinned instanceof Refusal) throw pinned
-  return pinned
-}
-
 async function show(call: Call, work: Work): Promise<Result> {
   work.shown.push(await dispatch(call, work.context))
   return { text: SHOWN }
@@ -80,12 +66,12 @@ async function lookUp({ line, call }: Write, { timeless }: Subcommand, { work, d
   const hasLabels = hasSeries(text)
   // A document only reaches the model through the archive, which knows what an answer rests on.
   const hasDocuments = 'documents' in reply.answer && JSON.stringify(reply.answer.documents ?? []) !== '[]'
-  if (reply.private && call.form !== 'usage') return { text: 'Only the asker may see that, so tell them to type it.' }
+  if (reply.private) return { text: 'Only the asker may see that, so tell them to type it.' }
   if (hasDocuments || (hasLabels && !dialogue.material.metrics)) return show(call, work)
   work.lookups.push(call)
   if (hasLabels) return { text, measured: { values: [], texts: [text] }, isFromOutside: true }
   const isBacked = hasKnownLinks(line, dialogue.facts()) && hasKnownFigures(line, dialogue.facts())
-  return { text, facts: isBacked ? text : '', isFromOutside: !timeless && call.form !== 'usage' }
+  return { text, facts: isBacked ? text : '', isFromOutside: !timeless }
 }
 
 /** Resolves to the edits to save at once. Rejects if they have to wait. */
@@ -99,40 +85,54 @@ async function screen(change: ScreenedChange, running: Running): Promise<Edit[]>
   return markedAsWorded(edits, message)
 }
 
-/** Undefined if it has to wait. */
-async function makeAtOnce({ call }: Write, running: Running): Promise<Reply | undefined> {
+type Attempt = { readonly kind: 'made'; readonly receipt: Reply } | { readonly kind: 'waits' | 'reads' }
+
+/** Without its values, a command such as /slo policy only tells how things are. */
+async function tryAtOnce({ call }: Write, running: Running): Promise<Attempt> {
+  let isChange = false
+  const screening: Context['screen'] = (change) => {
+    isChange = true
+    return screen(change, running)
+  }
   try {
-    return await dispatch(call, { ...running.work.context, screen: (change) => screen(change, running) })
+    const receipt = await dispatch(call, { ...running.work.context, screen: screening })
+    return isChange ? { kind: 'made', receipt } : { kind: 'reads' }
   } catch (error) {
-    if (error instanceof Stopped) return undefined
+    if (error instanceof Stopped) return { kind: 'waits' }
     throw error
   }
 }
 
-async function change(write: Write, { assistant }: Subcommand, running: Running): Promise<Result> {
+async function keepForLater(write: Write, work: Work): Promise<Result> {
+  if (work.waiting.some(({ line }) => line === write.line)) return { text: WAITS }
+  const planned = await plan(write, work.waiting, work.context)
+  if (!planned) return { text: "That changes nothing without values. The record has how it's set." }
+  work.waiting = [...work.waiting, planned]
+  return { text: WAITS }
+}
+
+async function change(write: Write, subcommand: Subcommand, running: Running): Promise<Result> {
   const { work, dialogue } = running
   const { context } = work
   if (context.asker.readOnly) throw new Refusal('not-yours', context.asker.readOnly)
   if (!hasKnownLinks(write.line, dialogue.facts()))
     throw new Refusal('not-known', "It has an address that isn't in the thread or the record.")
-  const reply = assistant?.kind === 'edit' ? await makeAtOnce(write, running) : undefined
-  if (!reply) {
-    if (!work.waiting.some(({ line }) => line === write.line))
-      work.waiting = [...work.waiting, await plan(write, work.waiting, context)]
-    return { text: WAITS }
-  }
-  // Without a change, a command such as /slo policy only tells how things are.
-  if (!reply.thread?.undo) return lookUp(write, findSubcommand(context.commands, write.call) as Subcommand, running)
-  work.receipts.push(reply)
-  work.context = { ...context, thread: { ...context.thread, ...reply.thread } }
-  return { text: `Done, and people see this:\n${unnamedReply(reply)}`, facts: unnamedReply(reply) }
+  if (subcommand.assistant?.kind !== 'edit') return keepForLater(write, work)
+  const attempt = await tryAtOnce(write, running)
+  if (attempt.kind === 'reads') return lookUp(write, subcommand, running)
+  if (attempt.kind !== 'made') return keepForLater(write, work)
+  const { receipt } = attempt
+  work.receipts.push(receipt)
+  work.context = { ...context, thread: { ...context.thread, ...receipt.thread } }
+  // A receipt may name who has made a decision, so the model doesn't get it.
+  return { text: 'Done. Nines shows people that below your text.' }
 }
 
 async function runCall(write: Write, running: Running): Promise<Result> {
   const { work } = running
   const { call } = write
   const subcommand = findSubcommand(work.context.commands, call)
-  const kind = call.form === 'usage' ? 'read' : subcommand?.assistant?.kind
+  const kind = subcommand?.assistant?.kind
   if (!subcommand || !kind) return { text: "You can't use that command, so tell people to type it." }
   if (subcommand.asksModel) {
     work.drafts.push(call)
@@ -156,6 +156,8 @@ function refusalText({ message, choices, likely }: Refusal): string {
 /** Only rejects if the store fails, or for a bug. A document's text should fit into `room` tokens. */
 export async function runCommand(given: string, room: number, running: Running): Promise<Result> {
   const line = clean(given).trim()
+  const help = helpFor(line, running.work.context)
+  if (help) return { text: help }
   const { documents } = running.dialogue.material
   const ofDocuments = documentCall(line)
   if (ofDocuments)
@@ -177,7 +179,7 @@ export async function replan(work: Work): Promise<void> {
   work.waiting = []
   for (const write of writes) {
     try {
-      work.waiting = [...work.waiting, await plan(write, work.waiting, work.context)]
+      await keepForLater(write, work)
     } catch (error) {
       if (!(error instanceof Refusal)) throw error
       work.failed.push({ ...write, refusal: error })

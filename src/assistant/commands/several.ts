@@ -6,9 +6,10 @@ import { type Call, callsIn, homeCall, printJson } from '../../core/call.ts'
 import { findSubcommand } from '../../core/command.ts'
 import type { Context } from '../../core/context.ts'
 import { needed, type ValueKind } from '../../core/option.ts'
+import { caveat, ranked, withParts } from '../../core/parts.ts'
 import { Refusal } from '../../core/refusal.ts'
-import { withoutButtons } from '../../core/replies/layout.ts'
-import { buttons, compact, type Reply, text } from '../../core/reply.ts'
+import { partsOfReply, withoutButtons } from '../../core/replies/layout.ts'
+import { compact, type Reply } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 
 /** One receipt for the replies of some changes, in the order in which they were made. There has to be one at least. */
@@ -19,9 +20,11 @@ export function joinReceipts(receipts: readonly Reply[], context: Context): Repl
   const undo = undos.length > 0 ? homeCall('undo-all', { calls: printJson(undos) }) : undefined
   return {
     ...(receipts.some((each) => each.private) ? { private: true } : { public: true }),
-    blocks: [
-      ...receipts.flatMap((each) => withoutButtons(each).blocks),
-      ...buttons([undo && context.button('Undo', undo)]),
+    // As parts, since a reply to a Yes is cut to its first block.
+    blocks: [],
+    parts: [
+      ...receipts.flatMap((each) => partsOfReply(withoutButtons(each), 'change', 'usual')),
+      ranked('first', undo && context.button('Undo', undo)),
     ],
     answer: last.answer,
     thread: { ...Object.assign({}, ...receipts.map(({ thread }) => thread)), undo },
@@ -50,11 +53,7 @@ async function makeAll(calls: readonly Call[], context: Context): Promise<Reply>
       receipts.push((await findSubcommand(context.commands, call)?.call(call.raw, context)) as Reply)
     } catch (error) {
       if (!(error instanceof Refusal) || receipts.length === 0) throw error
-      const done = joinReceipts(receipts, context)
-      return {
-        ...done,
-        parts: [...(done.parts ?? []), { role: 'caveat', blocks: [text(`I stopped there. ${error.message}`)] }],
-      }
+      return withParts(joinReceipts(receipts, context), caveat(`I stopped there. ${error.message}`))
     }
   }
   return joinReceipts(receipts, context)

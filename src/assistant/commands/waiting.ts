@@ -34,8 +34,10 @@ export interface Write {
 interface Planned extends Write {
   /** Of a command that changes the record. */
   readonly change?: ScreenedChange
-  /** What it would do. */
+  /** What it would do, to follow "Should I". */
   readonly words: string
+  /** Its command's own question, if that says more. */
+  readonly question?: string | undefined
 }
 
 const rowKey = ({ kind, before }: Edit): string => (before ? JSON.stringify([kind, keyOf(kind, before)]) : '')
@@ -79,18 +81,20 @@ function changeText({ edits, summary }: ScreenedChange, reader: Reader): string 
   return (edits.every(isDetail) && details.length > 0 ? details : [summary, ...details]).join(', and ')
 }
 
-/** What a write would do after the earlier ones. It changes nothing, and throws the Refusal that the write would. */
-export async function plan(write: Write, earlier: readonly Planned[], context: Context): Promise<Planned> {
+/** What a write would do after the earlier ones. It changes nothing, and throws the Refusal that the write would. Undefined if it would do nothing. */
+export async function plan(write: Write, earlier: readonly Planned[], context: Context): Promise<Planned | undefined> {
   const { call } = write
   const subcommand = findSubcommand(context.commands, call) as Subcommand
   if (subcommand.assistant?.kind !== 'edit') {
     const effect = await subcommand.effect?.(call.raw, context)
-    return { ...write, call: effect?.call ?? call, words: planText(call, subcommand) }
+    if (subcommand.effect && !effect && Object.keys(call.raw).length === 0) return undefined
+    const question = effect?.isSummary ? undefined : effect?.question
+    return { ...write, call: effect?.call ?? call, words: planText(call, subcommand), question }
   }
   const screen = (change: ScreenedChange): Promise<never> => Promise.reject(new Stopped(change))
   const stopped: unknown = await dispatch(call, { ...context, screen }).catch((error: unknown) => error)
   if (stopped instanceof Error && !(stopped instanceof Stopped)) throw stopped
-  if (!(stopped instanceof Stopped)) throw new Refusal('changed-since', 'That changes nothing.')
+  if (!(stopped instanceof Stopped)) return undefined
   const before = earlier.flatMap(({ change }) => change?.edits ?? [])
   const change = { ...stopped.change, edits: stopped.change.edits.map((edit) => following(edit, before)) }
   return { ...write, change, words: changeText(stopped.change, await openReader(context)) }
@@ -119,7 +123,7 @@ export async function askAbout(waiting: Waiting, context: Context): Promise<Ques
   for (const { call, change } of waiting) calls.push(change ? await keepForYes(change, reader) : call)
   const blocks =
     waiting.length === 1
-      ? [text('Should I ', ...itemOf(first), '?')]
+      ? [first.question ? text(first.question) : text('Should I ', ...itemOf(first), '?')]
       : [
           text('Should I make these changes?'),
           list(waiting.map((each) => itemOf({ ...each, words: capitalized(each.words) }))),

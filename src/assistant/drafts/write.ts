@@ -161,7 +161,7 @@ async function draft(raw: Raw, asked: Context): Promise<Reply | undefined> {
   return withParts(
     reply,
     note(...sourcesText(written)),
-    ranked('first', isPrivate(kind, context) && context.answerButton('Share', again)),
+    ranked('first', isPrivate(kind, context) && context.shareButton(again)),
     ranked('usual', ...nextButtons(raw, whole, kind, view, context), ...citationButtons(written.citations, context)),
   )
 }

@@ -27,7 +27,8 @@ function rangeText(budget: Budget): string {
 function balanceText(budget: Budget, { clock }: Reader): string {
   const { slo, period, spent } = budget
   const isYoung = savedAt(slo) > period.from
-  const begins = isYoung && `The record only begins on ${dayStamp(savedAt(slo), clock.zone)}.`
+  const begins =
+    isYoung && `It was only saved on ${dayStamp(savedAt(slo), clock.zone)}, so earlier outages may be missing.`
   if (!isSettled(budget)) return compact([rangeText(budget), begins]).join(' ')
   if (sign(spent.least) === 0) return compact(['Nothing is spent.', begins]).join(' ')
   const uptime = achievedText(uptimeOf(budget, spent.least), targetAsRatio(budget.target))

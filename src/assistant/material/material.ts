@@ -115,7 +115,10 @@ function fitted({ start, record, asked, given, thread, metrics, reader, printDoc
   const series = take(SHARE.metrics, (limit) => metrics?.print(limit) ?? [])
   const others = take(SHARE.others, (limit) => {
     const lines = linesThatFit(record.others, limit)
-    const none = record.otherCount === 0 && record.slos.length > 0 && 'No other outage is on record.'
+    const none =
+      record.otherCount === 0 &&
+      record.slos.length > 0 &&
+      `No ${record.review.length > 0 ? 'other ' : ''}outage is on record.`
     return compact([
       ...withTitle('Other incidents, the latest first:', lines),
       leftOutText(record.otherCount - lines.length),

@@ -107,7 +107,7 @@ function ledgerCostText(cost: Cost): string {
   const { budget, least, most, isBalanceExact, spentAtEnd } = cost
   const of = `${budget.slo.name}'s ${budget.target}% ${budget.period.text}, which allows ${amountOf(budget, budget.allowed)}`
   if (most && equal(least, most))
-    return `it cost ${partOf(budget, most)} of ${of}${isBalanceExact ? `, with ${leftOf(budget, spentAtEnd)} after it` : ''}`
+    return `it cost ${partOf(budget, most)} of ${of}${isBalanceExact ? `. After it: ${leftOf(budget, spentAtEnd)}` : ''}`
   const ends = compact([
     sign(least) > 0 && `at least ${partOf(budget, least)}`,
     most && `at most ${partOf(budget, most)}`,

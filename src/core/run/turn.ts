@@ -23,13 +23,14 @@ export function controlsFor(
   asker: Asker,
   commands: Commands,
   buttons: ButtonMaker,
-): Pick<Context, 'button' | 'answerButton' | 'form'> {
+): Pick<Context, 'button' | 'answerButton' | 'shareButton' | 'form'> {
   /** Nobody is offered a change that they may not make. */
   const isBarred = (call: Call): boolean =>
     asker.readOnly !== undefined && findSubcommand(commands, call)?.changes === true
   return {
     button: (label, call) => (isBarred(call) ? undefined : buttons.button(label, { act: 'call', call })),
     answerButton: (label, call) => (isBarred(call) ? undefined : buttons.button(label, { act: 'answer', call })),
+    shareButton: (call) => buttons.button('Share', { act: 'share', call }),
     form(title, about, given, call, reopen = call) {
       if (isBarred(call)) throw new Refusal('not-yours', asker.readOnly ?? '')
       const fields = given.map(shownField)

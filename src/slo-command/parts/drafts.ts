@@ -1,7 +1,20 @@
-// What /slo has for a language model's drafts. Its `write` takes the place of the one without a model.
+// What /slo has for a language model's answers and drafts. These take the place of the subcommands without one, and fall back on them.
 
+import { z } from 'zod'
+import { ask } from '../../assistant/assistant.ts'
 import { draftAnswers, write } from '../../assistant/drafts/write.ts'
+import { documentsField } from '../../documents/document.ts'
+import { quotesAnswer } from '../../incidents/views/ask.ts'
 import { modelWordsAnswer } from '../../terms/answer-types.ts'
 import type { SloPart } from './part.ts'
 
-export const drafts: SloPart = { subcommands: { write }, answers: [...draftAnswers, modelWordsAnswer] }
+const wordsAnswer = quotesAnswer.extend({
+  words: z.string(),
+  documents: documentsField.optional(),
+  verdict: z.enum(['yes', 'no', 'depends']).optional(),
+})
+
+export const drafts: SloPart = {
+  subcommands: { ask, write },
+  answers: [...draftAnswers, wordsAnswer, modelWordsAnswer],
+}

@@ -1,0 +1,176 @@
+// The assistant's answers: what it's told, what people get, and what happens if it fails.
+
+import { expect, test } from 'vitest'
+import { estimateLinesTokens } from '../../src/assistant/size.ts'
+import { commands } from '../../src/features.ts'
+import { openTeamWithModel, running } from '../support/scripted-model.ts'
+
+const T = { thread: 'T' }
+const MARK = 'A language model wrote this answer.'
+
+test('a plain question takes one request that fits 8,192 tokens, however long the record and the thread are', async () => {
+  const team = await openTeamWithModel({ NINES_READ_THREADS: 'questions' })
+  for (let day = 10; day < 30; day++) {
+    await team.say(`/slo log checkout 2027-04-${day} 14:00-14:01`, { thread: `T${day}` })
+    await team.say(`/slo note cause: ${'the pool ran dry, '.repeat(30)}`, { thread: `T${day}` })
+  }
+  const messages = Array.from({ length: 300 }, (_, at) => ({
+    author: 'Ben',
+    text: 'we talked at length '.repeat(9),
+    at,
+  }))
+  const got = await team.ask('what should we fix first?', [{ text: 'The pool.' }], {
+    ...T,
+    recent: async () => ({ messages }),
+  })
+
+  expect(got.answer.words).toBe('The pool.')
+  expect(team.model.requests).toHaveLength(1)
+  expect(estimateLinesTokens(team.model.requests.flat())).toBeLessThan(8192 - 1500)
+})
+
+test('each option in the list of commands exists', () => {
+  const unknown = commands.flatMap(({ subcommands }) =>
+    Object.entries(subcommands).flatMap(([form, { assistant, options }]) =>
+      [...(assistant?.usage ?? '').matchAll(/(\w+)=/g)].flatMap(([, name = '']) =>
+        name in options ? [] : `${form} ${name}`,
+      ),
+    ),
+  )
+
+  expect(unknown).toEqual([])
+})
+
+test('an outage with a share comes with its sum, and one without gets none', async () => {
+  const team = await openTeamWithModel()
+  await team.say('/slo log checkout 14:02-14:49 30%', T)
+  const known = await team.ask('how bad was it?', [{ text: 'Bad.' }])
+  const other = await openTeamWithModel()
+  other.model.says(400)
+  await other.send({ say: 'checkout had trouble from 14:02 to 14:49, some requests failed' }, T)
+  const unknown = await other.ask('how bad was it?', [{ text: 'Bad.' }])
+
+  expect(known.sent).toContain('47 minutes × 30% = 14.1 minutes')
+  expect(known.sent).toContain('29.1 minutes (67% of the budget) left')
+  expect(unknown.sent.split('THE RECORD')[1]).toMatch(/nobody has said what share failed.*47 minutes/)
+  expect(unknown.sent.split('THE RECORD')[1]).not.toMatch(/×|% of the budget/)
+})
+
+test('sums are worked out, an assumption may stay, and nothing else is added', async () => {
+  const team = await openTeamWithModel()
+  const text = 'If it lasts 17 minutes, that is {= 17 / 43.2 as percent}. It is {= 17:00 as time in Asia/Tokyo} there.'
+
+  expect((await team.ask('is a short outage a problem?', [{ text }])).text).toBe(
+    `If it lasts 17 minutes, that is 39%. It is 02:00 there.\n${MARK}`,
+  )
+})
+
+test('an invented figure gets one more try, is then named, and backs nothing later', async () => {
+  const team = await openTeamWithModel()
+  const got = await team.ask('how long was it?', [
+    { commands: ['/budget 99.9 30d 83m'] },
+    { text: 'It took 83 minutes.' },
+  ])
+
+  expect(team.model.requests).toHaveLength(3)
+  expect(got.text).toContain("I couldn't check “83 minutes”.")
+  expect((await team.ask('really?', [{ text: 'Yes.' }])).sent).toContain('Nines: It took (unchecked).')
+})
+
+test.each([
+  ['ship', /^No, hold releases\./],
+  ['', /^No, hold releases\./],
+  ['hold', /^Mind the budget\.\n.*No, hold releases\./],
+])('with a closed gate and the advice "%s", the verdict is there', async (advice, expected) => {
+  const team = await openTeamWithModel()
+  await team.say('/slo log checkout 14:00-16:00')
+
+  expect((await team.ask('ok to ship?', [{ text: 'Mind the budget.', advice }])).text).toMatch(expected)
+})
+
+test("the model never learns who made a decision or why, nor another channel's review", async () => {
+  const team = await openTeamWithModel()
+  await team.say('/slo log checkout 14:00-16:00')
+  await team.say('/slo log checkout 10:00-10:10')
+  await team.say('/slo exclude 2 the quokka vendor')
+  await team.say('/slo override checkout 2h the quokka launch')
+  await team.say('/slo set ledger 99.9 30d shared=yes', { place: 'books' })
+  await team.say('/slo log ledger 09:00-09:05', { place: 'books', thread: 'B' })
+  await team.say('/slo note cause: the quokka job', { place: 'books', thread: 'B' })
+  await team.ask('/slo deploy', [])
+  const lookups = [
+    '/slo checkout',
+    '/slo deploy',
+    '/slo report this month',
+    '/slo audit',
+    '/slo review incident=1 name=ledger',
+  ]
+  const got = await team.ask('who opened the gate?', [{ commands: lookups }, { text: 'See below.' }])
+
+  expect(got.sent).toContain('overridden the gate')
+  expect(got.sent).not.toContain('quokka')
+  expect(got.text).toContain('the quokka launch')
+})
+
+test('a follow-up sees the thread, until its message is deleted or somebody starts over', async () => {
+  const team = await openTeamWithModel()
+  await team.ask('is the quokka cache a risk?', [{ text: 'The wombat is.' }], { ...T, messageId: 'first' })
+  expect((await team.ask('why?', [{ text: 'Numbats.' }])).sent).toMatch(/quokka.*\nNines: The wombat is\./)
+
+  await team.bot.forgetMessages?.({ workspace: 'acme', place: 'team' }, ['first'])
+  const later = await team.ask('are you sure about the emu?', [{ text: 'Yes.' }])
+  expect(later.sent).not.toMatch(/quokka|wombat|Numbats/)
+
+  await team.ask('start over', [])
+  expect((await team.ask('and what now?', [{ text: 'Rest.' }])).sent).not.toContain('emu')
+})
+
+test('NINES_MODEL_MEMORY=0 keeps no message', async () => {
+  const team = await openTeamWithModel({ NINES_MODEL_MEMORY: '0' })
+  await team.ask('is the quokka cache a risk?', [{ text: 'No.' }])
+
+  expect((await team.ask('why?', [{ text: 'Because.' }])).sent).not.toContain('quokka')
+})
+
+test("with NINES_MODEL_WRITING=0, people get the commands' own replies", async () => {
+  const team = await openTeamWithModel({ NINES_MODEL_WRITING: '0' })
+  const got = await team.ask('how are we doing?', [{ commands: ['/slo checkout'], text: 'Quokkas.' }])
+
+  expect(got.text).toMatch(/^43(\.2)? minutes left/)
+  expect(team.model.requests).toHaveLength(1)
+  expect((await team.ask('tell me a joke', [{ text: 'Quokkas.' }])).text).not.toContain('Quokkas')
+})
+
+test('a model that never answers gets five requests', async () => {
+  const team = await openTeamWithModel({ NINES_MODEL_CONTEXT: '32000' })
+
+  expect((await team.ask('how are we doing?', [{ commands: ['/slo'] }])).text).toContain('minutes left')
+  expect(team.model.requests).toHaveLength(5)
+})
+
+test('if the model fails, the message takes the path without one, and Try again asks it', async () => {
+  const team = await openTeamWithModel()
+  const got = await team.ask('what do quokkas make of us?', [400])
+  team.model.says({ text: 'Not much.' })
+
+  expect(got.text).toContain("I couldn't get an answer from the language model.")
+  expect((await team.press(got, 'Try again')).text).toContain('Not much.')
+})
+
+test('a change keeps its receipt if the model fails after it', async () => {
+  const team = await openTeamWithModel()
+  await team.say('/slo log checkout 14:00-14:10', T)
+  const got = await team.ask('make it a sev one', [{ commands: ['/slo edit 1 severity=SEV1'] }, 400])
+
+  expect(got.text).toContain('SEV1')
+  expect(got.labels).toContain('Undo')
+})
+
+test('at its daily limit the model gets no request, and the reply says so', async () => {
+  const team = await openTeamWithModel({ NINES_MODEL_DAILY_LIMIT: '1' })
+  await team.ask('what do quokkas eat?', [{ text: 'Leaves.' }])
+  const got = await team.ask('what do wombats eat?', running())
+
+  expect(got.sent).toBe('')
+  expect(got.text).toContain("today's limit")
+})
