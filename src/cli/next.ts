@@ -9,6 +9,7 @@ import { WITHOUT_MODEL } from '../core/services/model.ts'
 import { createTermCache } from '../core/services/term-cache.ts'
 import { commands } from '../features.ts'
 import { weeklyReports } from '../help/report.ts'
+import { withCardUpdates } from '../incidents/cards/update.ts'
 import { route } from '../router.ts'
 import { within } from '../runtime/timeout.ts'
 import { remember } from '../sentences/remember.ts'
@@ -92,7 +93,10 @@ export const next: Edition = {
       channels: options.poster?.channels,
       onEvent: options.onEvent,
     })
-    return { bot, parts, library, leftOut, reload: () => content.reload(parts.reloadQuestions) }
+    const openSender = async () => ({ store: await store(), poster, log, prometheus: base.prometheus })
+    const answer: Bot['answer'] = async (input, asker) =>
+      withCardUpdates(await bot.answer(input, asker), asker, openSender)
+    return { bot: { ...bot, answer }, parts, library, leftOut, reload: () => content.reload(parts.reloadQuestions) }
   },
 
   async warmUp(stage, library, stop) {

@@ -91,7 +91,7 @@ export function openParts<S extends Store>(
   }
 
   async function tickPosts(now: Temporal.Instant): Promise<void> {
-    const sending = { store: await store(), poster, log, prometheus }
+    const sending = { store: await store(), poster, log, prometheus, library: given.library }
     await sendScheduledPosts(posts, sending, now).catch(jobFailed(log, 'sending scheduled posts'))
   }
 

@@ -114,3 +114,7 @@ export const nobodyIn = ({ workspace, place }: Pick<Asker, 'workspace' | 'place'
   direct: false,
   manager: false,
 })
+
+/** The platform's id of the asker's thread. Empty in the channel itself. */
+export const roomOf = ({ channel, place, thread = '' }: Pick<Asker, 'channel' | 'place' | 'thread'>): string =>
+  channel === undefined ? thread : place

@@ -23,8 +23,8 @@ import { EXAMPLE_POLICY, ownText } from '../slos/policy-words.ts'
 import { leavesEnough } from '../slos/verdict.ts'
 import type { Edit, Figures, Incident } from '../store/record.ts'
 import { nameAtHome } from '../values/slo-names.ts'
+import { sameButton, settlingButtons } from './buttons.ts'
 import { costText, loadCosts } from './cost.ts'
-import { refOf } from './find.ts'
 import { hasSameFigures } from './log/known.ts'
 import { loadBudgetOf } from './unsaved.ts'
 
@@ -246,11 +246,9 @@ export async function incidentReceipt(change: Change, given: Turn): Promise<Repl
   const first = parts[0] as Part
   const kept = edits.findLast(({ after }) => !after.isRemoved)?.after
   const { context } = turn
-  const log =
-    kept &&
-    !kept.isLogged &&
-    kept.counts === 'yes' &&
-    context.button('Log it', sloCall('confirm', { incident: refOf(kept) }))
+  const isNew = edits.some(({ before, after }) => !before && after === kept)
+  const same = kept && isNew && sameButton(kept, first.budget?.incidents ?? [], context)
+  const settling = kept && !change.isUndo ? settlingButtons(kept, context) : []
   const working =
     parts.length === 1 &&
     first.budget?.slo.id &&
@@ -260,7 +258,8 @@ export async function incidentReceipt(change: Change, given: Turn): Promise<Repl
     others ? [...blocks, text(others)] : blocks,
     await answerFor(change, first, turn),
     turn,
-    log,
+    same,
+    ...settling,
     working,
   )
   const notices = (await Promise.all(parts.map((part) => noticeFor(part, change, turn)))).flat()

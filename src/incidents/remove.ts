@@ -101,7 +101,7 @@ function checkJoinable(incidents: readonly Incident[], turn: Turn): void {
 }
 
 /** Moves all that belongs to the reviews of the incidents that go, whoever may see it. The lines get new numbers. */
-async function movedAlong(kept: Incident, gone: readonly Incident[], reader: Reader): Promise<Edit[]> {
+export async function movedAlong(kept: Incident, gone: readonly Incident[], reader: Reader): Promise<Edit[]> {
   const { queries, workspace } = reader
   const review = [...new Set(gone.map((each) => each.review))].filter((id) => id !== kept.review)
   const [lines, incidents, suggestions] = await Promise.all([

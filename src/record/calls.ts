@@ -12,6 +12,8 @@ interface Plumbing {
   'send-form': string
   timeline: 'text' | 'later' | 'hold'
   pick: string
+  same: 'incident' | 'as'
+  'end-form': 'incident'
   'import-preview': 'text'
 }
 

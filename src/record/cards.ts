@@ -26,14 +26,15 @@ function showsChange(edits: readonly Edit[]): RawBuilder<boolean> {
     or (${matching({ slo: spentOn })} and (ends_at is null or ends_at >= ${earliest})))`
 }
 
-/** A card shows its own review, and what was left of the budget after each of its incidents. */
+/** A card shows its own review, what was left of the budget after each of its incidents, and the earlier review in its `names`. */
 export async function markCards(db: Db, workspace: string, edits: readonly Edit[], now: Ms): Promise<void> {
-  const isOwn = matching({ id: distinct(edits.flatMap(reviewsOf)) })
+  const changed = distinct(edits.flatMap(reviewsOf))
+  const isOwn = matching({ id: changed })
   const others = sql`select review from review_incidents where workspace = ${workspace} and ${showsChange(edits)}`
   await db
     .updateTable('reviewCards')
     .set({ dueAt: now, revision: sql`revision + 1`, at: sql`case when ${isOwn} then ${now} else at end` })
     .where('workspace', '=', workspace)
-    .where(sql<boolean>`(${isOwn} or id in (${others}))`)
+    .where(sql<boolean>`(${isOwn} or ${matching({ names: changed })} or id in (${others}))`)
     .execute()
 }

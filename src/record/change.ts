@@ -8,7 +8,7 @@ import { nameOf } from '../core/people.ts'
 import { confirmation, Refusal } from '../core/refusal.ts'
 import type { Edit, Entry, Incident } from '../store/record.ts'
 import type { Ms, SloRow } from '../store/schema.ts'
-import { DAY_MS } from '../values/time.ts'
+import { DAY_MS, localOf } from '../values/time.ts'
 import { plumbingCall } from './calls.ts'
 import { changedFields, checkPlace, needsMember, type Surroundings } from './permissions.ts'
 import { findLines, hereOf, type Reader, seesOnlyFigures, withSharedReviews } from './reader.ts'
@@ -60,6 +60,16 @@ function expiryOf(incident: Incident, isNew: boolean, hasNewFigures: boolean, no
   return isRenewed ? now + REPORT_MS : incident.expiresAt
 }
 
+const FRIDAY = 5
+
+/** We ask at 09:00 on the next weekday whether to log a report. A direct chat isn't asked, nor about what a job has found. */
+function reminderFor({ isLogged }: Incident, { context: { asker }, clock, now }: Reader): Ms | null {
+  if (isLogged || asker.direct || asker.person === '') return null
+  const today = localOf(now, clock.zone)
+  const days = today.dayOfWeek < FRIDAY ? 1 : today.daysInWeek + 1 - today.dayOfWeek
+  return today.add({ days }).withPlainTime('09:00').epochMilliseconds
+}
+
 /** Sets the fields of an incident that follow from its others. */
 function completed(incident: Incident, before: Incident | null, slos: readonly SloRow[], reader: Reader): Incident {
   const slo = slos.find(({ id }) => id === incident.slo)
@@ -72,6 +82,7 @@ function completed(incident: Incident, before: Incident | null, slos: readonly S
     place,
     number: before?.place === place ? incident.number : 0,
     isWaived: incident.isWaived && !hasNewFigures && (before ?? incident).slo === incident.slo,
+    remindAt: before ? incident.remindAt : (incident.remindAt ?? reminderFor(incident, reader)),
     expiresAt: expiryOf(incident, before === null, hasNewFigures, reader.now),
   }
 }
@@ -266,6 +277,8 @@ export async function undoChange(id: string, reader: Reader): Promise<Change> {
   if (entries[0].isWaiting) throw expiredButton()
   const edits = entries.flatMap((entry) => reversed(editOf(entry), reader.now))
   const purpose = { import: 'unimport', unimport: 'import' }[entries[0].purpose ?? ''] ?? null
-  const terms = { summary: 'take back that change', undoes: id, purpose }
+  // Taking back an Undo makes its change anew, which then has an Undo of its own.
+  const undoes = entries[0].undoes === null ? id : null
+  const terms = { summary: 'take back that change', undoes, purpose }
   return commit(edits, terms, reader, "I can't undo that, because it has changed since.")
 }

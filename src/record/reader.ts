@@ -3,10 +3,12 @@
 import { seesPublished } from '../core/access/checks.ts'
 import { mayRead, maySee, OPEN } from '../core/access/rules.ts'
 import { type Viewer, viewerOf } from '../core/access/viewer.ts'
+import { roomOf } from '../core/asker.ts'
 import type { Context } from '../core/context.ts'
 import { describeChannels, isInternalAndPublic } from '../core/platform/watching.ts'
 import type { Clock } from '../core/read/values.ts'
 import type { SharedReviews } from '../store/audience.ts'
+import { cardQueue } from '../store/card-queue.ts'
 import { sourcesOf } from '../store/line-sources.ts'
 import type { Incident, Line, Origin, Review, Suggestion } from '../store/record.ts'
 import type { Ms, SloRow } from '../store/schema.ts'
@@ -185,12 +187,15 @@ export async function loadReview(reader: Reader, id: string): Promise<SeenReview
   return review && { review, incidents, lines }
 }
 
-/** The review that the thread last worked on. Once the thread has forgotten that, it's the one that began there. */
+/** The review that the thread last worked on. Once the thread has forgotten that, it's the one that began there, or whose card it stands under. */
 export async function threadReview(reader: Reader): Promise<SeenReview | undefined> {
   const { context, viewer, workspace, queries } = reader
   const { review: remembered } = context.thread
   if (remembered !== undefined) return remembered ? loadReview(reader, remembered) : undefined
   if (viewer.thread === undefined || context.asker.direct) return undefined
   const begun = await queries.find('review', { workspace, place: viewer.place, thread: viewer.thread })
-  return begun[0] && begun.length === 1 ? loadReview(reader, begun[0].id) : undefined
+  if (begun.length > 1) return undefined
+  const id =
+    begun[0]?.id ?? (await reader.store.use(cardQueue).reviewAbove(workspace, viewer.place, roomOf(context.asker)))
+  return id === undefined ? undefined : loadReview(reader, id)
 }

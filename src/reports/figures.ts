@@ -3,12 +3,12 @@
 // "Across incidents" in docs/reference/counting.md has the rules.
 
 import type { z } from 'zod'
+import { detectionOf } from '../incidents/detection.ts'
 import { isRunning, lengthOf, sizeOf, startOf } from '../record/size.ts'
 import { downtime } from '../slos/ledger.ts'
 import type { Incident } from '../store/record.ts'
 import type { Ms } from '../store/schema.ts'
 import type { Period } from '../values/budget-period.ts'
-import { DAY_MS } from '../values/time.ts'
 import { inPeriod, isCounted, isLogged, type Listed } from './rows.ts'
 import { compareSpreads, type figuresAnswer, type Spread, summarizeTimes, type trendAnswer } from './spread.ts'
 
@@ -48,20 +48,12 @@ function timeToRepair(outage: Outage, now: Ms): Ms | undefined {
 }
 
 /** @param others the outages of the same review, since a detection belongs to the nearest */
-function timeToDetect(outage: Outage, others: readonly Outage[], now: Ms): Ms | undefined {
+function timeToDetect(outage: Outage, others: readonly Outage[]): Ms | undefined {
   const [{ incident, lines }] = outage
-  if (!isTimed(incident)) return undefined
+  if (!isTimed(incident) || lines.length === 0) return undefined
   const start = startOf(incident)
-  const distance = ([first]: Outage, at: Ms): Ms =>
-    Math.max(0, startOf(first.incident) - at, at - endSeen(first.incident, now))
-  const isOwn = (at: Ms): boolean =>
-    at >= start - DAY_MS && others.every((other) => distance(other, at) >= distance(outage, at))
-  const set = lines.filter(({ kind }) => kind === 'detected')
-  const marks = set.length > 0 ? set : lines.filter(({ kind, role }) => kind === 'timeline' && role === 'detected')
-  const times = marks
-    .flatMap(({ happenedAt }) => (happenedAt !== null && isOwn(happenedAt) ? happenedAt : []))
-    .sort((a, b) => a - b)
-  const at = times.find((each) => each >= start) ?? times[0]
+  const incidentsOf = (rows: readonly Listed[]): Incident[] => rows.map((row) => row.incident)
+  const at = detectionOf({ incidents: incidentsOf(outage), all: incidentsOf(others.flat()), lines })?.happenedAt
   // An alert exactly at the start means that the real start was probably earlier.
   return at === undefined || at === start ? undefined : Math.max(0, at - start)
 }
@@ -84,7 +76,7 @@ export function figuresIn(rows: readonly Listed[], period: Period, now: Ms): Per
     outages,
     downtime: downtime(spells, period),
     repair: spreadOf(outages, (outage) => timeToRepair(outage, now)),
-    detect: spreadOf(outages, (outage) => timeToDetect(outage, byReview.get(outage[0].incident.review) ?? [], now)),
+    detect: spreadOf(outages, (outage) => timeToDetect(outage, byReview.get(outage[0].incident.review) ?? [])),
   }
 }
 

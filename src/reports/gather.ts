@@ -33,7 +33,7 @@ export interface ReportRequest {
   /** Any time in the period. */
   readonly at: Ms
   readonly zone: string
-  readonly library?: Context['library']
+  readonly library?: Context['library'] | undefined
 }
 
 export interface Standing {

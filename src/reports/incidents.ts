@@ -1,26 +1,30 @@
 // /slo incidents and /slo list: how many incidents a period had, how long they took to detect and repair, and which was the worst.
 
 import { z } from 'zod'
-import { sloCall } from '../core/call.ts'
+import { isForModel } from '../core/access/viewer.ts'
+import { type Raw, sloCall } from '../core/call.ts'
 import type { Context } from '../core/context.ts'
 import { note } from '../core/parts.ts'
 import { withoutButtons } from '../core/replies/layout.ts'
 import { type Block, buttons, compact, divider, list, type Reply, type Row, rows, spans, text } from '../core/reply.ts'
 import { subcommand } from '../core/subcommand.ts'
 import { countText } from '../format/numbers.ts'
+import { awaitsLogging, logButton } from '../incidents/buttons.ts'
 import { refOf } from '../incidents/find.ts'
 import { toNumber } from '../math/rational.ts'
 import { incidentJson, incidentLine } from '../record/describe.ts'
-import { openReader, type Reader, withSharedReviews } from '../record/reader.ts'
+import { findIncidents, openReader, type Reader, withSharedReviews } from '../record/reader.ts'
 import { leavesAt, listedFields, MOST_LISTED } from '../slos/budget-json.ts'
 import { periodAt } from '../slos/objective.ts'
 import { show } from '../slos/show.ts'
 import { isoText } from '../values/time-text.ts'
+import { isStandout } from './asked-figure.ts'
 import { figuresIn, figuresJson, trendJson } from './figures.ts'
 import { filterText } from './filter.ts'
-import { LIST_OPTIONS, type Listing, loadListing } from './listing.ts'
+import { LIST_OPTIONS, type ListArgs, type Listing, loadListing } from './listing.ts'
 import { limitsText, summaryBlock } from './listing-text.ts'
 import { burnCountText, burnLines } from './measured-rows.ts'
+import { loadPostmortems, postmortemsReply, within, withPostmortems } from './postmortems.ts'
 import { budgetShares, costsIn, isLogged, type Listed, textsOf } from './rows.ts'
 import { figuresAnswer, trendAnswer } from './spread.ts'
 
@@ -96,7 +100,10 @@ function rowOf(row: Listed, { only }: Listing, reader: Reader<Context>): Row {
   return {
     text: spans(incidentLine(incident, reader, { withService: only === undefined || row.slo !== only })),
     note: spans(title !== incident.note && title),
-    buttons: [reader.context.button('Open', sloCall('review', { part: 'summary', ...which }))],
+    buttons: [
+      reader.context.button('Open', sloCall('review', { part: 'summary', ...which })),
+      awaitsLogging(incident) ? logButton(incident, reader.context) : undefined,
+    ],
   }
 }
 
@@ -117,6 +124,29 @@ function burnBlocks({ measurements, filter }: Listing, { clock }: Reader): Block
 
 const PERIODS = { 'This month': 'this month', 'Last 30 days': '30d', 'This year': 'this year' }
 
+function listReply(listing: Listing, args: ListArgs, raw: Raw, reader: Reader<Context>): Reply {
+  const { context } = reader
+  const otherPeriods = Object.entries(PERIODS)
+    .filter(([, period]) => period !== listing.periodName)
+    .map(([label, period]) => context.button(label, sloCall('incidents', { ...raw, period })))
+  return {
+    blocks: [
+      summaryBlock(args, listing, reader),
+      ...rowBlocks(listing, reader),
+      ...burnBlocks(listing, reader),
+      ...buttons(otherPeriods),
+    ],
+    parts: compact([note(limitsText(listing, reader))]),
+    answer: listJson(listing, reader),
+    thread: { listed: listing.rows.slice(-MOST_SHOWN).map(({ incident }) => ({ incident: refOf(incident) })) },
+  }
+}
+
+/** A document only has a day, so it can't pass any other filter. */
+function isOnlyByPeriod({ period: _, teams: __, figure, ...filters }: ListArgs): boolean {
+  return (figure === undefined || isStandout(figure)) && Object.values(filters).every((value) => value === undefined)
+}
+
 export const incidents = subcommand({
   about: 'How many incidents, the times to detect and repair, and the worst',
   assistant: { kind: 'read', usage: '[period=] [about=] [teams=all]' },
@@ -124,21 +154,22 @@ export const incidents = subcommand({
   example: '/slo incidents this month',
   async run(args, context, raw): Promise<Reply> {
     const reader = await withSharedReviews(await openReader(context))
+    // A document only reaches a model through the archive.
+    if (!isOnlyByPeriod(args) || isForModel(context.asker))
+      return listReply(await loadListing(args, reader), args, raw, reader)
+    const hasRecord =
+      reader.slos.length > 0 || (await findIncidents(reader, { toldIn: reader.viewer.place })).length > 0
+    const ofDocuments = hasRecord ? undefined : await postmortemsReply(args.period ?? 'all', context)
+    if (ofDocuments) return ofDocuments
     const listing = await loadListing(args, reader)
-    const otherPeriods = Object.entries(PERIODS)
-      .filter(([, period]) => period !== listing.periodName)
-      .map(([label, period]) => context.button(label, sloCall('incidents', { ...raw, period })))
-    return {
-      blocks: [
-        summaryBlock(args, listing, reader),
-        ...rowBlocks(listing, reader),
-        ...burnBlocks(listing, reader),
-        ...buttons(otherPeriods),
-      ],
-      parts: compact([note(limitsText(listing, reader))]),
-      answer: listJson(listing, reader),
-      thread: { listed: listing.rows.slice(-MOST_SHOWN).map(({ incident }) => ({ incident: refOf(incident) })) },
+    const { period } = listing.figures
+    const unlogged = (await loadPostmortems(context)).dated.filter(({ incident }) => incident === undefined)
+    const beside = {
+      found: within(unlogged, period, reader.clock.zone),
+      when: period.text,
+      hasLogged: listing.rows.length > 0,
     }
+    return withPostmortems(listReply(listing, args, raw, reader), beside, context)
   },
 })
 

@@ -55,13 +55,18 @@ export function slosOrNone(scope: Scope, reader: Reader): readonly SloRow[] {
 }
 
 /** Throws a Refusal if the scope has neither an SLO nor an outage. */
-export async function loadInScope(scope: Scope, span: { from: Ms; to: Ms }, reader: Reader): Promise<Listed[]> {
+export async function loadInScope(
+  scope: Scope,
+  span: { from: Ms; to: Ms },
+  reader: Reader,
+  { mayBeEmpty = false } = {},
+): Promise<Listed[]> {
   const { name } = scope
   const slos = slosOrNone(scope, reader)
   const all = await loadListed(reader, slos, span, { withServices: name === undefined || slos.length === 0 })
   if (slos.length > 0) return all
   const named = all.filter((row) => name === undefined || nameKey(row.name) === nameKey(name))
-  if (named.length === 0) slosIn(scope, reader)
+  if (named.length === 0 && !mayBeEmpty) slosIn(scope, reader)
   return named
 }
 

@@ -4,6 +4,7 @@ import type { Context } from '../core/context.ts'
 import { optional } from '../core/option.ts'
 import { Refusal } from '../core/refusal.ts'
 import { type Block, code, type Reply, text } from '../core/reply.ts'
+import { postButton } from '../core/schedule/post-button.ts'
 import { MONTHLY, nextReportAt } from '../core/schedule/rhythms.ts'
 import type { ScheduledPost } from '../core/schedule/send-posts.ts'
 import { scheduleAnswer, scheduleAnswerOf } from '../core/schedule/weekly.ts'
@@ -16,7 +17,7 @@ import { placeKey } from '../slos/choose.ts'
 import { keepsZone } from '../slos/hours/change.ts'
 import type { WeeklyRow } from '../store/schema.ts'
 import { zoneFor } from './listing.ts'
-import { lackOfSlos, openPosting, postButton } from './posting.ts'
+import { lackOfSlos, openPosting } from './posting.ts'
 import { reportReply } from './report.ts'
 
 const KIND = 'slo-monthly'
@@ -38,7 +39,12 @@ export const monthlyPost: ScheduledPost = {
     if (waitsUntil > reader.now) return { waitsUntil }
     const zone = zoneFor(slos, reader)
     const at = first.subtract({ days: 1 }).toZonedDateTime(zone).epochMilliseconds
-    return reportReply({ slos, isNamed: false, unit: 'month', at, zone }, {}, reader, postButton)
+    return reportReply(
+      { slos, isNamed: false, unit: 'month', at, zone, library: writing.library?.() },
+      {},
+      reader,
+      postButton,
+    )
   },
 }
 

@@ -1,10 +1,7 @@
 // What the weekly and the monthly post share: who reads the record for them, and their buttons.
 
 import { hasOtherCompany } from '../core/access/viewer.ts'
-import { encodePress } from '../core/buttons.ts'
-import type { Call } from '../core/call.ts'
 import type { Context } from '../core/context.ts'
-import type { Button } from '../core/reply.ts'
 import type { ScheduledPost } from '../core/schedule/send-posts.ts'
 import { openReader, type Reader, withSharedReviews } from '../record/reader.ts'
 import { usualSlos } from '../slos/choose.ts'
@@ -34,11 +31,6 @@ export async function openPosting(
   if (slos.some((slo) => slo.place !== place) && (await hasOtherCompany(author.asker)))
     return "I only had other channels' SLOs, and another company may be reading along"
   return { reader: await withSharedReviews(reader), slos }
-}
-
-export function postButton(label: string, call: Call): Button | undefined {
-  const token = encodePress({ act: 'call', call })
-  return token ? { label, token } : undefined
 }
 
 /** Warns whoever schedules a post that it has no SLO to tell of. Empty if it has. */

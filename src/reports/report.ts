@@ -25,9 +25,10 @@ import { zoneFor } from './listing.ts'
 import { reportPage, severityCounts } from './report-page.ts'
 import { reportPicture } from './report-picture.ts'
 import { followUpText, headline, incidentsSummary, limitsText, recurringText } from './report-text.ts'
-import { isOver } from './result.ts'
+import { resultOf } from './result.ts'
 import { type Scope, slosIn } from './scope.ts'
 import { figuresAnswer, trendAnswer } from './spread.ts'
+import { settleBlocks } from './to-settle.ts'
 
 export const reportAnswer = figuresAnswer.extend({
   type: z.literal('slo-report'),
@@ -38,7 +39,7 @@ export const reportAnswer = figuresAnswer.extend({
     balanceFields.extend({
       name: z.string(),
       target: z.number(),
-      /** By the logged incidents. It's false if one of the period's months was missed, and null without a record. */
+      /** It's false if the period or one of its months was missed, and null unless the result is certain. */
       met: z.boolean().nullable(),
       source: z.enum(['ledger', 'prometheus']),
     }),
@@ -59,7 +60,14 @@ const EXAMPLE = '/slo report last month'
 const LIKELY = ['this month', 'last month', 'this quarter', 'last quarter', 'this year']
 const MOST_RECURRING = 20
 
-function standingJson({ budget, result, badMonths }: Standing): ReportJson['slos'][number] {
+function wasMet({ result, badMonths }: Standing, hasHold: boolean): boolean | null {
+  const results = [result, ...badMonths.map(resultOf)]
+  if (results.includes('missed')) return false
+  return !hasHold && results.every((each) => each === 'met') ? true : null
+}
+
+function standingJson(standing: Standing, { hasHold }: Report): ReportJson['slos'][number] {
+  const { budget, result } = standing
   const named = { name: budget.slo.name, target: toNumber(targetAsRatio(budget.target)) }
   if (result === 'unmeasured')
     return {
@@ -70,11 +78,10 @@ function standingJson({ budget, result, badMonths }: Standing): ReportJson['slos
       met: null,
       source: 'prometheus',
     }
-  const isMet = [budget, ...badMonths].every((each) => !isOver(each, each.spent.logged))
   return {
     ...named,
     ...balanceJson(budget),
-    met: result === 'untracked' ? null : isMet,
+    met: wasMet(standing, hasHold),
     source: sourceJson(budget).source,
   }
 }
@@ -86,7 +93,7 @@ function reportJson(report: Report, markdown: string): ReportJson {
     period: report.id,
     from: isoText(figures.period.from),
     to: isoText(figures.period.to),
-    slos: report.standings.map(standingJson),
+    slos: report.standings.map((each) => standingJson(each, report)),
     ...figuresJson(figures),
     severities: severityCounts(figures.outages),
     before: figuresJson(before),
@@ -122,6 +129,7 @@ export async function reportReply(
   return {
     blocks: [
       text(bold(headline(report, reader)), ...lines.map((line) => `\n${line}`)),
+      ...settleBlocks(report, reader),
       ...reportPicture(report, reader),
       { kind: 'file', name: `reliability-${id}.md`, text: markdown },
       ...buttons([

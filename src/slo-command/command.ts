@@ -29,6 +29,7 @@ import { ALIASES, GROUPS, JOBS, USAGE } from './aliases/aliases.ts'
 import { FIGURE_ALIASES } from './aliases/figures.ts'
 import { approve, undo } from './changes.ts'
 import type { DescribeOutages } from './log-call.ts'
+import { isAboutOutside } from './outside.ts'
 import { PARTS } from './parts/all.ts'
 import { openingOf, readSloLine } from './typed-line.ts'
 
@@ -75,6 +76,7 @@ export const slo: Command = command({
     const rows = await withStore(context, (store) => store.use(recordQueries).slos(asker.workspace, placeOf(asker)))
     return readableBy(asker, rows).flatMap((each) => [each.name, ...formerKeysOf(each)])
   },
+  isAboutOutside,
   asked: {},
   examples: ['/slo set checkout 99.9 30d'],
   aliases: [...ALIASES, ...FIGURE_ALIASES],

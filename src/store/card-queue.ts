@@ -5,7 +5,11 @@ import { type Db, HAS_THE_APP, type Ms, type ReviewCard } from './schema.ts'
 import { table } from './table.ts'
 
 export type CardKey = Pick<ReviewCard, 'workspace' | 'place' | 'id'>
-export type CardState = Pick<ReviewCard, 'ref' | 'shown' | 'dueAt'>
+export type CardState = Pick<ReviewCard, 'ref' | 'shown' | 'dueAt' | 'names'>
+export type CardPlace = CardKey & Pick<ReviewCard, 'room' | 'thread' | 'privateTo'>
+
+/** The value of `shown` for a card that is to be posted again. */
+export const MOVED = 'moved'
 
 /** A replica that has had a card for this long has died. */
 const CLAIM_MS = 60_000
@@ -17,10 +21,31 @@ export function cardQueue(db: Db) {
 
   return {
     /** A review has one card in a channel, so this does nothing if it has that. */
-    async want(card: CardKey & Pick<ReviewCard, 'room' | 'thread' | 'privateTo'>, now: Ms): Promise<void> {
+    async want(card: CardPlace, now: Ms): Promise<void> {
       const blank = { names: '', zone: 'UTC', call: '{}', ref: null, shown: '', revision: 0, claimedAt: null }
       await cards.add({ ...card, ...blank, dueAt: now, at: now })
     },
+    /** Has a card posted again, unless it would enter or leave a private thread. */
+    async move({ room, thread, privateTo = null, ...key }: CardPlace, now: Ms): Promise<void> {
+      await updating(key)
+        .set({ room, thread, shown: MOVED, dueAt: now, revision: sql`revision + 1` })
+        .where(sql<boolean>`coalesce(private_to, '') = ${privateTo ?? ''}`)
+        .execute()
+    },
+    /** The id of the review whose card a thread stands under. Such a thread has the card's id, or in the console its reference. */
+    async reviewAbove(workspace: string, place: string, room: string): Promise<string | undefined> {
+      const isAbove = sql<boolean>`room = '' and (ref = ${room} or ref like ${`%/${room}`})`
+      return (await cards.select({ workspace, place }).where(isAbove).executeTakeFirst())?.id
+    },
+    /** A workspace's due cards, that of the review that changed last first. */
+    dueIn: (workspace: string, now: Ms, limit: number): Promise<CardKey[]> =>
+      cards
+        .select({ workspace })
+        .where(isReady(now))
+        .orderBy('dueAt', 'desc')
+        .orderBy('at', 'desc')
+        .limit(limit)
+        .execute(),
     due: (now: Ms, limit: number): Promise<CardKey[]> =>
       db
         .selectFrom('reviewCards')
@@ -34,9 +59,9 @@ export function cardQueue(db: Db) {
     claim: (key: CardKey, now: Ms): Promise<ReviewCard | undefined> =>
       updating(key).set({ claimedAt: now }).where(isReady(now)).returningAll().executeTakeFirst(),
     /** It stays due if its review has changed since the claim. */
-    async release(claimed: ReviewCard, { ref, shown, dueAt }: CardState): Promise<void> {
+    async release(claimed: ReviewCard, { ref, shown, dueAt, names }: CardState): Promise<void> {
       const next = sql<Ms | null>`case when revision = ${claimed.revision} then ${dueAt} else due_at end`
-      await updating(claimed).set({ ref, shown, dueAt: next, claimedAt: null }).execute()
+      await updating(claimed).set({ ref, shown, names, dueAt: next, claimedAt: null }).execute()
     },
     async removeUnchangedSince(time: Ms): Promise<void> {
       await db.deleteFrom('reviewCards').where('at', '<', time).execute()

@@ -139,10 +139,11 @@ describe.each([
     ])
   })
 
-  test("what the bot can't do yet gets a reply that says so", async () => {
+  test("Log as incident opens the outage's form", async () => {
     const chat = await open()
+    await chat.mention('/slo set checkout 99.9 30d')
 
-    expect(only(await chat.menu('Log as incident', 'down 47 minutes')).text).toContain("I can't do that yet")
+    expect(only(await chat.menu('Log as incident', 'down 47 minutes')).how).toBe('form')
   })
 })
 

@@ -82,7 +82,41 @@ test('the weekly and the monthly post go out when they are due', async () => {
     '/slo monthly on',
   )
   await team.wait(16 * 60)
-  expect(team.posts.at(-1)?.text).toMatch(/checkout: 23 minutes left.*#1 \(20 minutes/)
+  expect(team.posts.find(({ answer }) => answer.type !== 'review')?.text).toMatch(
+    /checkout: 23 minutes left.*#1 \(20 minutes/,
+  )
   await team.wait(25 * DAY)
   expect(team.posts.at(-1)?.answer).toMatchObject({ type: 'slo-report', period: '2027-05', count: 1 })
+})
+
+test('a report only says met in its JSON if its text has no doubt, and asks what would settle that', async () => {
+  const team = await teamWith('/slo set checkout 99.9 30d', '/slo log 10:00-10:10')
+  const resultOf = async () => (await team.say('/slo report')).answer.slos[0].met
+  expect(await resultOf()).toBe(true)
+
+  await team.say('/slo tell when="since 16:55"', { thread: 'running' })
+  expect(await resultOf()).toBe(null)
+  expect((await team.say('/slo report')).text).toMatch(/Still to settle:.*#2 on checkout.*Is it over/s)
+
+  await team.say('/slo tell when=12:00-13:00', { thread: 'long' })
+  expect(await resultOf()).toBe(false)
+})
+
+test('a list has the dated postmortems, with or without an SLO, and can log an unconfirmed outage', async () => {
+  const team = await openTeam()
+  const text =
+    '# Postmortem: the queue stalled\n\nDate: 2026-03-04\n\n## Root cause\n\nA full disk.\n\n## Lessons\n\nWatch it.'
+  await team.send({
+    call: { command: 'slo', form: 'import-documents', raw: {} },
+    files: [{ name: '2026-03-04.md', text }],
+  })
+  expect((await team.say('/slo incidents period=2026')).text).toContain('the queue stalled')
+  expect((await team.send({ call: { command: 'slo', form: 'since-last', raw: {} } })).answer.days).toBe(428)
+
+  await team.say('/slo set checkout 99.9 30d')
+  await team.say('/slo tell when=12:00-12:10', { thread: 'told' })
+  const listed = await team.say('/slo incidents period=all')
+
+  expect(listed.text).toContain('the queue stalled')
+  expect((await team.press(listed, 'Log it')).answer).toMatchObject({ logged: 'new', seconds: 600 })
 })

@@ -82,6 +82,8 @@ export async function asAnyReader<A extends Standing>(asker: A): Promise<A> {
 /** The asker of a reply that a language model gets, which never learns who has made a decision, or why. */
 export const asModel = <A extends Standing>(asker: A): A => ({ ...asker, isModel: true })
 
+export const isForModel = (asker: Standing): boolean => asker.isModel === true
+
 /** The asker of a reply that only they get. */
 export const asSoleReader = <A extends Standing>(asker: A): A => ({ ...asker, hasOutsiders: async () => false })
 

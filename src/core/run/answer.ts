@@ -115,9 +115,13 @@ async function finishReply(
 ): Promise<Answered> {
   const { context } = turn
   await sendNotices(reply, turn)
-  const outcome = await address(reply, request, writes, turn)
+  const addressed = await address(reply, request, writes, turn)
+  const isCard = reply.look === 'card' && addressed.to === 'place' && 'say' in turn.input
+  const outcome: Outcome = isCard ? { ...addressed, isCard } : addressed
+  const review = reply.thread?.review
   // The change is saved, so its receipt has to go out even if this fails.
-  if (outcome.writes && reply.thread?.review) await wantCard(reply.thread.review, context).catch(turn.onStoreProblem)
+  if (review && (outcome.writes || isCard))
+    await wantCard(review, context, { isAgain: isCard }).catch(turn.onStoreProblem)
   const event = { ...callLogFields(context.commands, request.call), outcome: reply.answer.type }
   return {
     outcome,

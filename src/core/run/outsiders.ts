@@ -32,7 +32,7 @@ const hasTeamTerm = (texts: readonly string[], { library }: Context): boolean =>
   library.teamTerms.length > 0 && namesIn(texts).some((name) => library.teamTerm(name))
 
 /** Whether a reply uses something that its command has stored, such as an SLO, and that another company's people can't ask for here. */
-async function usesHiddenName(texts: readonly string[], call: Call, context: Context): Promise<boolean> {
+async function usesHidden(reply: Reply, texts: readonly string[], call: Call, context: Context): Promise<boolean> {
   const command = context.commands.find(({ name }) => name === call.command)
   const all = (await command?.names?.(context)) ?? []
   if (all.length === 0) return false
@@ -44,7 +44,8 @@ async function usesHiddenName(texts: readonly string[], call: Call, context: Con
   // The longest comes first, so that the channel's own "api-gateway" isn't taken for another's "api".
   const names = all.toSorted((a, b) => b.length - a.length).map(RegExp.escape)
   const anyName = new RegExp(`(?<![\\p{L}\\p{N}])(?:${names.join('|')})(?![\\p{L}\\p{N}])`, 'giu')
-  return texts.some((each) => each.match(anyName)?.some((name) => hidden.has(name.toLowerCase())))
+  if (texts.some((each) => each.match(anyName)?.some((name) => hidden.has(name.toLowerCase())))) return true
+  return (await command?.isAboutOutside?.(reply, call, context)) ?? false
 }
 
 /** Whether a reply may only go to its asker. If the store can't say what it uses, it may use anything. */
@@ -52,6 +53,6 @@ export async function isKeptFromPlace(reply: Reply, call: Call | undefined, cont
   const texts = textsIn([reply.blocks, reply.parts, reply.answer, call?.raw])
   const isFromOutside =
     hasTeamTerm(texts, context) ||
-    (call !== undefined && (await usesHiddenName(texts, call, context).catch(() => true)))
+    (call !== undefined && (await usesHidden(reply, texts, call, context).catch(() => true)))
   return isFromOutside && hasOtherCompany(context.asker)
 }

@@ -1,9 +1,8 @@
 // Reminds an action's owner once, on the morning of its due day, in its review's thread.
 
-import { encodePress } from '../../core/buttons.ts'
-import type { Call } from '../../core/call.ts'
 import type { LogProblem, Poster, PostOutcome } from '../../core/platform/adapter.ts'
-import { type Button, buttons, main, type Reply, type Span, smallText, text } from '../../core/reply.ts'
+import { buttons, main, type Reply, type Span, smallText, text } from '../../core/reply.ts'
+import { postButton } from '../../core/schedule/post-button.ts'
 import { personOf } from '../../format/mentions.ts'
 import { recordQueries } from '../../record/queries.ts'
 import type { Incident, Line, Review } from '../../store/record.ts'
@@ -30,11 +29,6 @@ interface Reminder {
 /** No reminder goes out for this long after a change to its review, because people are still at it. */
 const QUIET_MS = HOUR_MS
 
-function button(label: string, call: Call): Button | undefined {
-  const token = encodePress({ act: 'call', call })
-  return token === undefined ? undefined : { label, token }
-}
-
 function reminderReply({ action, review, incidents }: Reminder, isAway: boolean, now: Temporal.Instant): Reply {
   const owner = action.owner ?? ''
   const due = action.due ?? ''
@@ -47,9 +41,9 @@ function reminderReply({ action, review, incidents }: Reminder, isAway: boolean,
   const name = `action ${action.number}${incident ? ` of #${incident.number}` : ''}`
   const when = due === todayOf(clock).toString() ? 'is due today' : `was due on ${dueText(due, clock)}`
   const row = [
-    main(button('Done', actionCall(action, { to: 'done' }))),
-    button('Another week', actionCall(action, { later: '1 week' })),
-    button('Reassign', actionCall(action)),
+    main(postButton('Done', actionCall(action, { to: 'done' }))),
+    postButton('Another week', actionCall(action, { later: '1 week' })),
+    postButton('Reassign', actionCall(action)),
   ]
   const note = smallText(isAway && "They can't read this, so somebody has to tell them.")
   return {

@@ -2,37 +2,25 @@
 
 import { asAskerIn } from '../../core/access/viewer.ts'
 import { nobodyIn } from '../../core/asker.ts'
-import { type Call, sloCall } from '../../core/call.ts'
+import type { Call } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import type { Poster } from '../../core/platform/adapter.ts'
 import { layOut } from '../../core/replies/layout.ts'
-import { type Block, buttons, type Reply, text } from '../../core/reply.ts'
+import { type Reply, text } from '../../core/reply.ts'
 import { createButtonMaker } from '../../core/run/stored-calls.ts'
-import { figuresText, incidentName } from '../../record/describe.ts'
-import {
-  loadReview,
-  openReader,
-  type ReadContext,
-  type Reader,
-  type SeenReview,
-  sloOf,
-  suggestionsFor,
-} from '../../record/reader.ts'
+import { loadReview, openReader, sloOf } from '../../record/reader.ts'
 import type { ReviewCard } from '../../store/schema.ts'
 import type { Store } from '../../store/store.ts'
-import { refOf } from '../find.ts'
-import { changeCall } from '../forms/open.ts'
-import { suggestionButtons } from '../suggestions.ts'
-import { cardReply } from '../views/card.ts'
-import { breakdownChoice } from '../views/measured.ts'
-
-type CardReader = Reader<ReadContext & Pick<Context, 'button'>>
+import { cardOf } from '../views/card.ts'
+import { cardControls } from './controls.ts'
 
 export interface Drawn {
   readonly reply: Reply
   /** It only replaces a card that is there, and is never posted. */
   readonly isNotice: boolean
   readonly zone: string
+  /** The id of the earlier review that it tells of. */
+  readonly earlier?: string | undefined
 }
 
 const REMOVED = 'This review was removed, or it has expired.'
@@ -40,33 +28,11 @@ const HIDDEN =
   "I don't show this card any more, because it's about another channel's SLO and another company can read this channel."
 const OUTDATED = "I don't keep this card up to date any more. Ask me for the review to see it as it is now."
 
-const notice = (words: string): Drawn => ({
+export const notice = (words: string): Drawn => ({
   reply: { blocks: [text(words)], answer: { type: 'review-card' } },
   isNotice: true,
   zone: 'UTC',
 })
-
-const MOST_CHANGEABLE = 2
-
-async function controls({ incidents }: SeenReview, reader: CardReader): Promise<Block[]> {
-  const { button } = reader.context
-  const [first] = incidents
-  const changes = incidents.slice(-MOST_CHANGEABLE).map((each) => {
-    const number = incidents.length > 1 ? ` #${each.number}` : ''
-    return button(each.isLogged ? `Change${number}` : `Log${number}…`, changeCall(each))
-  })
-  const where = breakdownChoice(incidents, reader)
-  const own = buttons([
-    ...changes,
-    first && button('Postmortem', sloCall('postmortem', { incident: refOf(first) })),
-    where && button(where.label, where.call),
-  ])
-  const latest = (await suggestionsFor(reader, incidents)).at(-1)
-  const incident = incidents.find(({ id }) => id === latest?.incident)
-  if (!latest || !incident) return own
-  const words = `Somebody suggests this for ${incidentName(incident, reader)}: ${figuresText(latest, reader.clock)}.`
-  return [text(words), ...buttons(suggestionButtons(latest, incident, reader))]
-}
 
 export interface Drawing extends Pick<Context, 'prometheus'> {
   readonly store: Store
@@ -102,7 +68,7 @@ export async function drawCard(
 
   const { zone } = seen.review
   const inZone = { ...reader, clock: { now, zone } }
-  const drawn = await cardReply(seen, inZone)
-  const reply = await maker.keep(layOut({ ...drawn, blocks: [...drawn.blocks, ...(await controls(seen, inZone))] }))
-  return { reply, isNotice: false, zone }
+  const { reply: drawn, earlier } = await cardOf(seen, inZone)
+  const reply = await maker.keep(layOut({ ...drawn, blocks: [...drawn.blocks, ...(await cardControls(seen, inZone))] }))
+  return { reply, isNotice: false, zone, earlier }
 }

@@ -1,31 +1,25 @@
 // Words what findings have become, with the buttons that settle each: a new outage, a suggestion, a Hold and lines.
 
-import { sloCall } from '../../core/call.ts'
 import { question, ranked, withParts } from '../../core/parts.ts'
 import { partsOfReply, withoutButtons } from '../../core/replies/layout.ts'
 import { type Button, compact, type Maybe, type Reply } from '../../core/reply.ts'
 import { type Change, undoCall } from '../../record/change.ts'
 import { findIncidents, sloOf } from '../../record/reader.ts'
 import { editsOf, type Turn } from '../../record/receipt.ts'
-import { isExact, isRunning } from '../../record/size.ts'
+import { isRunning } from '../../record/size.ts'
 import { holdButtons } from '../../slos/hold-buttons.ts'
 import type { Incident } from '../../store/record.ts'
-import { refOf } from '../find.ts'
-import { changeCall } from '../forms/open.ts'
+import { dismissButton, settlingButtons } from '../buttons.ts'
 import { linesReceipt } from '../lines/receipt.ts'
 import { incidentReceipt } from '../receipt.ts'
 import { suggestionQuestion } from '../suggestions.ts'
 
 const NO_LINES = { type: 'review-lines', change: 'none', lines: [] } as const
 
-/** An outage that lacks a value can only be logged through the form. */
-function outageButtons(incident: Incident, { context }: Turn): Maybe<Button>[] {
-  const which = { incident: refOf(incident) }
-  const isWhole = incident.phases.every(isExact)
-  const dismiss = incident.counts === 'yes' && context.button("Don't count it", sloCall('exclude', which))
-  if (!isWhole) return [context.button('Log…', changeCall(incident)), dismiss]
-  return [context.button('Log it', sloCall('confirm', which)), context.button('Change', changeCall(incident)), dismiss]
-}
+const outageButtons = (incident: Incident, { context }: Turn): Maybe<Button>[] => [
+  ...settlingButtons(incident, context),
+  incident.counts === 'yes' && dismissButton(incident, context),
+]
 
 /** The first value that nobody has given. */
 function missingText({ phases }: Incident): Maybe<string> {
@@ -44,7 +38,11 @@ async function outageReply(change: Change, turn: Turn): Promise<Reply | undefine
   const [only] = kept
   if (!only || kept.length > 1 || only.isRemoved) return reply
   const row = ranked('first', ...outageButtons(only, turn))
-  return withParts(withoutButtons(reply), question(missingText(only)), row)
+  return withParts(
+    withoutButtons(reply, ({ label }) => !label.startsWith('Same as')),
+    question(missingText(only)),
+    row,
+  )
 }
 
 async function suggestionReply(change: Change, turn: Turn): Promise<Reply | undefined> {

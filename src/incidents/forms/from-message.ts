@@ -1,6 +1,6 @@
 // **Log as incident** in a message's menu: the outage's form, with the SLO, times and share that the message gives.
 
-import { defined, sloCall } from '../../core/call.ts'
+import { defined } from '../../core/call.ts'
 import { optional } from '../../core/option.ts'
 import type { Clock } from '../../core/read/values.ts'
 import { compact, type Reply } from '../../core/reply.ts'
@@ -8,8 +8,7 @@ import { subcommand } from '../../core/subcommand.ts'
 import { maskSecrets } from '../../format/secrets.ts'
 import { cut } from '../../format/text.ts'
 import { plumbingCall } from '../../record/calls.ts'
-import { figuresText, incidentName } from '../../record/describe.ts'
-import { incidentsOn, openReader, sloOf } from '../../record/reader.ts'
+import { incidentsOn, openReader } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { isRunning } from '../../record/size.ts'
 import { usualSlos, writableSlo } from '../../slos/choose.ts'
@@ -29,6 +28,7 @@ import { findName } from '../../values/slo-names.ts'
 import { sloNamesIn } from '../../values/slo-names-in.ts'
 import { clockText } from '../../values/time-text.ts'
 import { instant, prose } from '../options.ts'
+import { endFormReply } from './end.ts'
 import { fieldsFor, sendCall, zoneText } from './open.ts'
 
 const LONGEST_NOTE = 100
@@ -43,16 +43,11 @@ function noteFor(text: string): string {
 const namedIn = (text: string, { slos }: Turn): SloRow | undefined =>
   compact(sloNamesIn(text, slos).map(({ from, to }) => findName(text.slice(from, to), slos)))[0]
 
-/** A resolved alert is about the incident that's still running, if one SLO has any. */
+/** A resolved alert is about the incident that's still running, if there's just one. */
 async function endForm(end: number, slos: readonly SloRow[], turn: Turn): Promise<Reply | undefined> {
   const running = (await incidentsOn(turn, slos, end, end)).filter(isRunning)
   const [down] = running
-  const slo = down && sloOf(down, turn)
-  if (!down || !slo || running.some((each) => each.slo !== slo.id)) return undefined
-  const field = { name: 'when', label: 'When it was back', value: localText(end, turn.clock.zone) }
-  const about = `Sending this ends ${incidentName(down, turn)} (${figuresText(down, turn.clock)}). ${zoneText(turn.clock)}`
-  const form = turn.context.form('End the incident', about, [field], sloCall('end', { name: slo.name }))
-  return { private: true, blocks: [form], answer: { type: 'review-form' } }
+  return down && running.length === 1 ? endFormReply(down, turn, localText(end, turn.clock.zone)) : undefined
 }
 
 function logForm(text: string, slo: SloRow | undefined, sent: Clock, turn: Turn): Reply {

@@ -15,6 +15,7 @@ import { mayLog, usualSlos, writableSlo } from '../../slos/choose.ts'
 import { sloMeant } from '../../slos/meant.ts'
 import type { Incident } from '../../store/record.ts'
 import { toLocalTimesText } from '../../values/unpinned.ts'
+import { changeCall } from '../buttons.ts'
 import { findIncident, refOf, WHICH } from '../find.ts'
 import { log } from '../log/log.ts'
 import { digestOf, hasUnknownShare, type Values, valuesOf } from './shown.ts'
@@ -23,9 +24,6 @@ export const formAnswer = z.strictObject({ type: z.literal('review-form') })
 
 const formCall = (raw: Raw): Call => plumbingCall('log-form', raw)
 export const sendCall = (raw: Raw): Call => plumbingCall('send-form', raw)
-
-/** The call behind **Change**. */
-export const changeCall = (incident: Incident): Call => formCall({ incident: refOf(incident) })
 
 export const zoneText = ({ zone, isAssumed }: Clock): string =>
   isAssumed ? 'Give the times a zone, such as UTC.' : `Times are in ${zoneLabel(zone)}.`

@@ -4,13 +4,14 @@ import type { Clock } from '../../core/read/values.ts'
 import { quoted } from '../../core/refusal.ts'
 import type { SeenReview } from '../../record/reader.ts'
 import { startOf } from '../../record/size.ts'
-import type { Incident, Line, Range } from '../../store/record.ts'
+import type { Incident, Range } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { bestMatches } from '../../values/best-matches.ts'
 import { namedEventIn } from '../../values/review/named-event.ts'
 import { clockText } from '../../values/time-text.ts'
 import type { LineRole } from '../../values/timeline/roles.ts'
 import { valuesIn } from '../../values/values.ts'
+import { detectionOf, type TimedLine, timedLinesOf } from '../detection.ts'
 import { readInstant } from '../instants.ts'
 import { searchWords } from '../views/line-match.ts'
 
@@ -36,18 +37,8 @@ export const storyOf = (seen: SeenReview, incidents: readonly Incident[], clock:
   clock: { ...clock, zone: seen.review.zone },
 })
 
-const distance = ({ startsAt, endsAt }: Incident, at: Ms): Ms => Math.max(0, startsAt - at, at - (endsAt ?? at))
-
-/** The lines that have a time, the earliest first. Those that lie nearer to another of the review's outages are left out. */
-function timedLines({ lines, incidents, all, clock }: Story): (Moment & Pick<Line, 'kind' | 'role'>)[] {
-  const nearest = (some: readonly Incident[], at: Ms): Ms => Math.min(...some.map((each) => distance(each, at)))
-  return lines
-    .flatMap(({ kind, role, text, happenedAt: at }) => {
-      if (at === null || nearest(incidents, at) > nearest(all, at)) return []
-      const label = `${kind === 'detected' ? 'the detection' : quoted(text)} at ${clockText(at, clock.zone)}`
-      return { kind, role, text, at, label }
-    })
-    .sort((a, b) => a.at - b.at)
+function momentOf({ kind, text, happenedAt: at }: TimedLine, { clock }: Story): Moment {
+  return { at, text, label: `${kind === 'detected' ? 'the detection' : quoted(text)} at ${clockText(at, clock.zone)}` }
 }
 
 /** Undefined unless people have stated one exact time for it. */
@@ -62,17 +53,18 @@ function edgeOf(edge: 'start' | 'end', { incidents, clock }: Story): Moment | un
   return { at, label: `the ${edge} at ${clockText(at, clock.zone)}`, text: '' }
 }
 
-/** A detection that somebody has set wins over the timeline's first alert. */
 export function milestoneOf(role: LineRole, story: Story): Moment | undefined {
   if (role === 'start' || role === 'end') return edgeOf(role, story)
-  const lines = timedLines(story)
-  return lines.find(({ kind }) => role === 'detected' && kind === role) ?? lines.find((line) => line.role === role)
+  const line = role === 'detected' ? detectionOf(story) : timedLinesOf(story).find((each) => each.role === role)
+  return line && momentOf(line, story)
 }
 
 /** The steps whose words fit best, the earliest first. */
 export const stepsFor = (phrase: string, story: Story): readonly Moment[] =>
   bestMatches(
-    timedLines(story).filter(({ kind }) => ['timeline', 'tried', 'fix'].includes(kind)),
+    timedLinesOf(story)
+      .filter(({ kind }) => ['timeline', 'tried', 'fix'].includes(kind))
+      .map((line) => momentOf(line, story)),
     phrase,
   )
 

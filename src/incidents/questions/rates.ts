@@ -1,6 +1,5 @@
 // Measures that need an outage's shares: its burn rate, whether an alert would have paged, what each phase cost, and an SLA's credit.
 
-import { pagesAfter } from '../../budgets/math/alerts.ts'
 import { budgetCall, calcCall } from '../../core/call.ts'
 import { Refusal } from '../../core/refusal.ts'
 import { delegateTo } from '../../core/replies/delegate.ts'
@@ -13,13 +12,13 @@ import { type Spell, shareRatio, sizeOf } from '../../record/size.ts'
 import type { Budget } from '../../slos/budget.ts'
 import { isSettled, objectiveText } from '../../slos/budget-text.ts'
 import { spentBy } from '../../slos/ledger.ts'
-import { atMeasuredShare } from '../../slos/measured/cost.ts'
 import { targetAsRatio, windowDays } from '../../slos/objective.ts'
 import { isCurrent } from '../../slos/outlook.ts'
 import type { Incident } from '../../store/record.ts'
 import { exact } from '../../values/scan/numbers.ts'
 import { DAY_MS, lengthText as typedLength } from '../../values/time.ts'
 import { type Cost, partText } from '../cost.ts'
+import { failingSpells, firstPage } from '../paging.ts'
 import { measured } from './answer.ts'
 import { hasExactSize, type Spending } from './spending.ts'
 import { loadCostsOf, type Subject, withTerms } from './subject.ts'
@@ -31,15 +30,9 @@ export const sizeUnknown = (): Refusal =>
     '/slo edit 14:02-14:49 30%',
   )
 
-/** Its phases at exact values. A count of failed events gives their share, if the SLO counts events. */
-function exactSpells(incident: Incident, { traffic, now, measured: counters }: Budget): Spell[] {
+function exactSpells(incident: Incident, budget: Budget): Spell[] {
   if (!hasExactSize(incident)) throw sizeUnknown()
-  const spells = sizeOf(incident, 'seen', now)
-  if (counters) return spells.map((spell) => atMeasuredShare(spell, counters))
-  const length = spells.reduce((total, { from, to }) => total + to - from, 0)
-  if (!traffic || incident.failed === null || length === 0) return spells
-  const { n, d } = div(ratio(incident.failed), mul(traffic, ratio(length, 1000)))
-  return spells.map((spell) => ({ ...spell, share: n < d ? `${n}/${d}` : '1/1' }))
+  return failingSpells(incident, budget)
 }
 
 const ownBudget = ({ costs }: Spending): Budget => (costs[0] as Cost).budget
@@ -70,15 +63,10 @@ export async function pagedReply(spending: Spending): Promise<Reply> {
     return delegateTo(budgetCall('paged', { target, window: `${days}d`, errors, lasts }), spending.turn.context)
   }
   // The calculator only takes one error rate.
-  const stretches = spells.map(({ from, to, share }) => ({
-    from: ratio(from - first.from, 1000),
-    lasts: ratio(to - from, 1000),
-    errorRatio: shareRatio(share),
-  }))
-  const after = pagesAfter({ target: targetAsRatio(target), window: ratio(days * DAY_MS, 1000) }, stretches)
+  const after = firstPage(spells, budget)
   return measured(
-    { what: 'paged', ...(after && { seconds: toNumber(after) }) },
-    bold(after ? `It would have paged after ${lengthText(toNumber(after) * 1000)}` : "It wouldn't have paged"),
+    { what: 'paged', ...(after !== null && { seconds: after / 1000 }) },
+    bold(after === null ? "It wouldn't have paged" : `It would have paged after ${lengthText(after)}`),
     `, by the SRE Workbook's burn rate alerts over all its phases (${objectiveText(budget)}).`,
   )
 }

@@ -13,7 +13,7 @@ import { LESSONS } from '../../values/review/kinds.ts'
 import { lineText } from '../lines/json.ts'
 import { type ReviewJson, reviewJson } from './json.ts'
 import { sliceLine } from './measured.ts'
-import { findRepeated, similarText } from './search.ts'
+import { findRepeated, type Similar, similarText } from './search.ts'
 import {
   actionsText,
   causeText,
@@ -61,12 +61,11 @@ function actionBlocks(view: View): Block[] {
 }
 
 /** Only from the channel's own record, and never where another company reads. */
-async function earlierText(view: View): Promise<string> {
+async function findEarlier(view: View): Promise<Similar | undefined> {
   const { context, viewer } = view.reader
-  if (!seesWorkspace(context.asker)) return ''
+  if (!seesWorkspace(context.asker)) return undefined
   const [earlier] = await findRepeated(view, { keeps: ({ place }) => place === viewer.place })
-  if (!earlier || (await hasOtherCompany(context.asker))) return ''
-  return `An earlier outage had a similar cause. ${similarText(earlier, view.reader)}`
+  return earlier && !(await hasOtherCompany(context.asker)) ? earlier : undefined
 }
 
 function countsText(view: View): string {
@@ -74,11 +73,18 @@ function countsText(view: View): string {
   return compact([events > 0 && plural(events, 'timeline line'), lessons > 0 && plural(lessons, 'lesson')]).join(' · ')
 }
 
+interface Card {
+  readonly reply: Reply<ReviewJson>
+  /** The id of the earlier review that it tells of. */
+  readonly earlier: string | undefined
+}
+
 /** The card without buttons. It never shows another team's lines, whichever reader has loaded the review. */
-export async function cardReply(seen: SeenReview, reader: Reader): Promise<Reply<ReviewJson>> {
+export async function cardOf(seen: SeenReview, reader: Reader): Promise<Card> {
   const lines = seen.lines.filter((line) => isLineFromHere(line, reader))
   const view = await viewOf({ ...seen, lines }, { ...reader, viewer: { ...reader.viewer, sharing: undefined } })
   const { incidents } = view
+  const earlier = await findEarlier(view)
   const paragraphs = [
     [
       ...incidents.slice(0, MOST_INCIDENTS).map((each) => incidentText(each, view)),
@@ -87,9 +93,9 @@ export async function cardReply(seen: SeenReview, reader: Reader): Promise<Reply
     ],
     costSentences(view),
     [labelledText(linesOf(view, 'impact')), causeText(view), labelledText(linesOf(view, 'fix'))],
-    [await earlierText(view)],
+    [earlier && `An earlier outage had a similar cause. ${similarText(earlier, view.reader)}`],
   ]
-  return {
+  const reply: Card['reply'] = {
     blocks: [
       text(bold(titleOf(view))),
       ...compact(paragraphs.map((rows) => compact(rows).join('\n'))).map((paragraph) => text(paragraph)),
@@ -101,4 +107,5 @@ export async function cardReply(seen: SeenReview, reader: Reader): Promise<Reply
     answer: await reviewJson('card', view),
     look: 'card',
   }
+  return { reply, earlier: earlier?.incident.review }
 }

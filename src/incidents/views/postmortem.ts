@@ -1,23 +1,21 @@
 // /slo postmortem: a review as a Markdown file, in the team's own words.
 
 import { z } from 'zod'
-import { pagesAfter } from '../../budgets/math/alerts.ts'
 import { sloCall } from '../../core/call.ts'
 import { loadMentionReplacer } from '../../core/people.ts'
 import { Refusal } from '../../core/refusal.ts'
 import { bold, buttons, type Reply, text } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { listText } from '../../format/text.ts'
-import { div, least, mul, ONE, type Ratio, ratio, toNumber } from '../../math/rational.ts'
 import { incidentFields, incidentJson, incidentName, serviceOf } from '../../record/describe.ts'
 import type { Turn } from '../../record/receipt.ts'
-import { isExact, lengthOf, type Spell, shareRatio, sizeOf, startOf } from '../../record/size.ts'
-import { targetAsRatio } from '../../slos/objective.ts'
+import { isExact, startOf } from '../../record/size.ts'
 import type { Incident, Line } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { localOf } from '../../values/time.ts'
-import { type Cost, costFields, costJson } from '../cost.ts'
+import { costFields, costJson } from '../cost.ts'
 import { WHICH } from '../find.ts'
+import { failingSpells, firstPage } from '../paging.ts'
 import { postmortemText } from './document.ts'
 import { incidentsJson, reviewedFields } from './json.ts'
 import { breakdownOf, graphOf, outageOf, WAIT_MS } from './measured.ts'
@@ -41,25 +39,7 @@ export const postmortemAnswer = z.strictObject({
 
 const MOST_EARLIER = 3
 
-/** When the SRE Workbook's alerts would have paged, or null if never. Undefined if its figures aren't exact. */
-function firstPage(incident: Incident, { budget }: Cost): Ms | null | undefined {
-  if (!incident.phases.every(isExact)) return undefined
-  const { period, traffic, target, now } = budget
-  const spells = sizeOf(incident, 'seen', now)
-  const length = lengthOf(spells)
-  const errorRatio = ({ share }: Spell): Ratio =>
-    traffic && incident.failed !== null && length > 0
-      ? least(ONE, div(ratio(incident.failed), mul(traffic, ratio(length, 1000))))
-      : shareRatio(share)
-  const errors = spells.map((spell) => ({
-    from: ratio(spell.from - startOf(incident), 1000),
-    lasts: ratio(spell.to - spell.from, 1000),
-    errorRatio: errorRatio(spell),
-  }))
-  const after = pagesAfter({ target: targetAsRatio(target), window: ratio(period.to - period.from, 1000) }, errors)
-  return after ? toNumber(after) * 1000 : null
-}
-
+/** @param after undefined if the incident's figures aren't exact */
 function pagingText(after: Ms | null | undefined, name: string): string {
   if (after === undefined) return ''
   const verdict = after === null ? "wouldn't have paged" : `would have paged after ${minutesText(after)}`
@@ -95,7 +75,8 @@ export async function postmortemReply(view: View<Turn>): Promise<Reply<z.infer<t
   const name = serviceOf(first, reader)
   const cost = costs.findLast((each) => each.incidents.includes(first))
   const balance = cost && costJson(cost)
-  const page = cost && firstPage(first, cost)
+  const page =
+    cost && first.phases.every(isExact) ? firstPage(failingSpells(first, cost.budget), cost.budget) : undefined
   const repeated = await findRepeated(view, { library: reader.context.library })
   const [named, earlier] = await withNames(view, repeated.slice(0, MOST_EARLIER))
   const outage = outageOf(view)

@@ -11,11 +11,12 @@ import { openReader, threadReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import type { Line } from '../../store/record.ts'
 import { CAUSES, LESSONS, lineTitle, REMEDIES, SUSPECTS } from '../../values/review/kinds.ts'
+import { cardControls } from '../cards/controls.ts'
 import { findReview, WHICH } from '../find.ts'
 import { lineText } from '../lines/json.ts'
 import { oneOf } from '../options.ts'
 import { PARTS, type Part } from '../parts.ts'
-import { cardReply } from './card.ts'
+import { cardOf } from './card.ts'
 import { reviewJson } from './json.ts'
 import { breakdownChoice } from './measured.ts'
 import { causeText, customerText, summaryParagraphs } from './story.ts'
@@ -110,8 +111,12 @@ export const review = subcommand({
     if (part === 'card') {
       const turn = await openReader(context)
       const seen = await findReview(which, call, turn)
-      const card = await cardReply(seen, turn)
-      return { ...card, blocks: [...card.blocks, ...viewButtons(seen, turn)], thread: { review: seen.review.id } }
+      const { reply: card } = await cardOf(seen, turn)
+      return {
+        ...card,
+        blocks: [...card.blocks, ...(await cardControls(seen, turn))],
+        thread: { review: seen.review.id },
+      }
     }
     if (part === 'actions' && which.incident === undefined && !(await threadReview(await openReader(context))))
       return delegateTo(sloCall('actions', { name: which.name }), context)

@@ -6,13 +6,13 @@ import { type Button, compact } from '../../core/reply.ts'
 import { listText } from '../../format/text.ts'
 import { openReader, type Reader, type SeenReview, withSharedReviews } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
-import { isRunning, startOf } from '../../record/size.ts'
+import { isRunning } from '../../record/size.ts'
 import type { LineKind } from '../../store/line-groups.ts'
 import type { Incident, Line, Phase, Review } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { FIELDS } from '../../values/review/kinds.ts'
-import { DAY_MS } from '../../values/time.ts'
 import { type Cost, loadCosts } from '../cost.ts'
+import { detectionOf } from '../detection.ts'
 import { findReview, refOf, type Which } from '../find.ts'
 
 export interface View<R extends Reader = Reader> {
@@ -41,20 +41,10 @@ export const hasExactStart = (phase: Phase | undefined): boolean =>
 export const hasExactEnd = (phase: Phase | undefined): boolean =>
   phase?.kind === 'timed' && !phase.isRunning && phase.end.low === phase.end.high
 
-/** Each channel that writes has its own title and detection, and the reader's own comes first. */
-function fieldOf(kind: 'title' | 'detected', { lines }: SeenReview, { viewer }: Reader): Line | undefined {
-  const all = linesOf({ lines }, kind)
+/** Each channel that writes has its own title, and the reader's own comes first. */
+function titleLine({ lines }: SeenReview, { viewer }: Reader): Line | undefined {
+  const all = linesOf({ lines }, 'title')
   return all.find(({ place }) => place === viewer.place) ?? all[0]
-}
-
-/** The timeline's first alert or report during the outage, or else in the day before it. */
-function firstAlert({ incidents: [first], lines }: SeenReview): Ms | undefined {
-  if (first?.phases[0]?.kind !== 'timed') return undefined
-  const alerts = linesOf({ lines }, 'timeline')
-    .flatMap(({ role, happenedAt }) => (role === 'detected' && happenedAt !== null ? happenedAt : []))
-    .filter((at) => first.endsAt === null || at < first.endsAt)
-    .sort((a, b) => a - b)
-  return alerts.find((at) => at >= startOf(first)) ?? alerts.find((at) => at >= startOf(first) - DAY_MS)
 }
 
 function isWrittenElsewhere({ review, lines }: SeenReview, { viewer }: Reader): boolean {
@@ -75,8 +65,8 @@ export async function viewOf<R extends Reader>(seen: SeenReview, reader: R): Pro
     incidents: incidents.map((each) => measured.get(each.id) ?? each),
     lines: lines.filter(({ kind }) => kind !== 'unsorted'),
     unsorted: linesOf({ lines }, 'unsorted'),
-    title: fieldOf('title', seen, reader)?.text,
-    detectedAt: fieldOf('detected', seen, reader)?.happenedAt ?? firstAlert(seen),
+    title: titleLine(seen, reader)?.text,
+    detectedAt: detectionOf({ ...seen, all: incidents }, reader.viewer.place)?.happenedAt,
     costs,
     isHidden: isWrittenElsewhere(seen, reader),
     reader:

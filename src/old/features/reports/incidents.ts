@@ -19,6 +19,7 @@ import {
 } from '../../../core/reply.ts'
 import { countText } from '../../../format/numbers.ts'
 import { isStandout } from '../../../reports/asked-figure.ts'
+import { loadPostmortems, postmortemsReply, within, withPostmortems } from '../../../reports/postmortems.ts'
 import { compareSpreads, figuresAnswer, trendAnswer } from '../../../reports/spread.ts'
 import { periodAt } from '../../../slos/objective.ts'
 import { readPeriod } from '../../../values/asked-period.ts'
@@ -42,7 +43,6 @@ import { figureFields, periodFigures } from './figures.ts'
 import { passes } from './filter.ts'
 import { type Listing, loadListings, OPTIONS, standoutIncident } from './listing.ts'
 import { areAllNamed, limitsText, listedLine, listedRow, namedLines, summaryBlock } from './listing-text.ts'
-import { loadPostmortems, postmortemsReply, within, withPostmortems } from './postmortems.ts'
 import { unconfirmedRowButtons, withUnconfirmedButtons } from './unconfirmed-buttons.ts'
 
 export const incidentsAnswer = figuresAnswer.extend({
@@ -183,7 +183,8 @@ export const incidents = subcommand({
     const isByPeriod = Object.values(narrowing).every((value) => value === undefined)
     const lacksSlo = isByPeriod && (await loadSlos(context)).length === 0
     const ofDocuments = lacksSlo && (await postmortemsReply(asked ?? 'all', context))
-    const withoutSlo = await listWithoutSlo(args, ofDocuments || undefined, context)
+    const thread = { about: sloCall('incidents', { period: asked ?? 'all' }), question: undefined }
+    const withoutSlo = await listWithoutSlo(args, ofDocuments ? { ...ofDocuments, thread } : undefined, context)
     if (withoutSlo) return withoutSlo
     const [listing, logged] = await loadListings(args, context)
     const { slos, only, periodName, figures, entries, clock } = listing
@@ -220,9 +221,7 @@ export const incidents = subcommand({
     const unlogged = (await loadPostmortems(context)).dated.filter(({ incident }) => incident === undefined)
     return withPostmortems(
       reply,
-      within(unlogged, figures.period, clock.zone),
-      figures.period.text,
-      entries.length > 0,
+      { found: within(unlogged, figures.period, clock.zone), when: figures.period.text, hasLogged: entries.length > 0 },
       context,
     )
   },

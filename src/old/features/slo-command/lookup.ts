@@ -2,8 +2,8 @@
 
 export { searchWords } from '../../../incidents/views/line-match.ts'
 export { isStandout } from '../../../reports/asked-figure.ts'
+export { loadPostmortems } from '../../../reports/postmortems.ts'
 export { mentions } from '../reports/filter.ts'
-export { loadPostmortems } from '../reports/postmortems.ts'
 export { findConfirmation } from '../review/channel/lowered.ts'
 export { whyNotFromHere } from '../review/channel/subcommands.ts'
 export { RECENT_DAYS } from '../review/record/find.ts'

@@ -1,19 +1,19 @@
 // Lists and counts the dated postmortems among the team's documents. They're history too, and need no SLO.
 
-import { sloCall } from '../../../core/call.ts'
-import { caveat, note, withParts } from '../../../core/parts.ts'
-import { type Block, bold, buttons, compact, list, menu, spans, text } from '../../../core/reply.ts'
-import { type Document, documentToJson, NOT_REMEMBERED, sourceText } from '../../../documents/document.ts'
-import { isPostmortem } from '../../../documents/genre.ts'
-import { documentsIn, loadCorpus, notSearchedText } from '../../../documents/readable.ts'
-import { answerButton } from '../../../documents/show.ts'
-import { countText, plural } from '../../../format/numbers.ts'
-import { exclusiveEnd } from '../../../slos/objective.ts'
-import { readPeriod } from '../../../values/asked-period.ts'
-import { clockOf } from '../../../values/asker-zone.ts'
-import type { Period } from '../../../values/budget-period.ts'
-import type { Context } from '../../declarations/context.ts'
-import type { Reply } from '../../declarations/reply.ts'
+import { sloCall } from '../core/call.ts'
+import type { Context } from '../core/context.ts'
+import { caveat, note, withParts } from '../core/parts.ts'
+import type { Reply } from '../core/reply.ts'
+import { type Block, bold, buttons, compact, list, menu, spans, text } from '../core/reply.ts'
+import { type Document, documentToJson, NOT_REMEMBERED, sourceText } from '../documents/document.ts'
+import { isPostmortem } from '../documents/genre.ts'
+import { documentsIn, loadCorpus, notSearchedText } from '../documents/readable.ts'
+import { answerButton } from '../documents/show.ts'
+import { countText, plural } from '../format/numbers.ts'
+import { exclusiveEnd } from '../slos/objective.ts'
+import { readPeriod } from '../values/asked-period.ts'
+import { clockOf } from '../values/asker-zone.ts'
+import type { Period } from '../values/budget-period.ts'
 
 export type Postmortem = Document & { readonly date: string }
 
@@ -52,7 +52,8 @@ export const dayOf = (at: number, zone: string): string =>
   Temporal.Instant.fromEpochMilliseconds(at).toZonedDateTimeISO(zone).toPlainDate().toString()
 
 export function within(dated: readonly Postmortem[], period: Period, zone: string): Postmortem[] {
-  const [first, last] = [dayOf(period.from, zone), dayOf(exclusiveEnd(period) - 1, zone)]
+  const first = dayOf(period.from, zone)
+  const last = dayOf(exclusiveEnd(period) - 1, zone)
   return dated.filter(({ date }) => date >= first && date <= last)
 }
 
@@ -79,7 +80,8 @@ export async function postmortemsReply(periodName: string, context: Context): Pr
   const blocks = compact([
     text(
       bold(`Your documents have ${count} ${period.text}`),
-      found.length > 1 ? ', the latest first:' : found.length > 0 ? ':' : '.',
+      found.length > 1 && ', the latest first',
+      found.length > 0 ? ':' : '.',
     ),
     found.length > 0
       ? listBlock(found, MOST.listed)
@@ -88,24 +90,29 @@ export async function postmortemsReply(periodName: string, context: Context): Pr
     ...openMenu(found, context),
   ])
   const documents = found.slice(0, MOST.inMenu).map((each) => documentToJson(each, ''))
-  const thread = { about: sloCall('incidents', { period: periodName }), question: undefined }
   const answer = { type: 'document-list' as const, count: found.length, documents }
   const onlyDates = note('I only go by their dates. For downtime and the time to repair, save an SLO and log them.')
-  return withParts<Reply>({ blocks, answer, thread, remembered: NOT_REMEMBERED }, caveat(doubt), onlyDates)
+  return withParts<Reply>({ blocks, answer, remembered: NOT_REMEMBERED }, caveat(doubt), onlyDates)
+}
+
+interface Beside {
+  readonly found: readonly Postmortem[]
+  /** Such as "in 2023". */
+  readonly when: string
+  /** Whether the reply lists any incident. */
+  readonly hasLogged: boolean
 }
 
 /** Names postmortems under a reply about logged incidents. They aren't added up, because one may tell of a logged incident. */
-export function withPostmortems(
-  reply: Reply,
-  found: readonly Postmortem[],
-  when: string,
-  hasLogged: boolean,
+export function withPostmortems<R extends Pick<Reply, 'blocks' | 'parts' | 'remembered'>>(
+  reply: R,
+  { found, when, hasLogged }: Beside,
   context: Context,
-): Reply {
+): R {
   if (found.length === 0) return reply
   const lead = `Your documents ${hasLogged ? 'also ' : ''}have ${plural(found.length, 'postmortem')} ${when}${hasLogged ? ", which I haven't counted" : ''}:`
   const blocks = [text(lead), listBlock(found, hasLogged ? MOST.beside : MOST.listed)]
-  return withParts<Reply>(
+  return withParts<R>(
     { ...reply, blocks: [...reply.blocks, ...openMenu(found, context)], remembered: NOT_REMEMBERED },
     { role: 'caveat', blocks },
   )

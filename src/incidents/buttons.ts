@@ -1,0 +1,51 @@
+// The buttons that log, change or dismiss an incident, wherever it's shown.
+
+import { type Call, sloCall } from '../core/call.ts'
+import type { Context } from '../core/context.ts'
+import type { Button } from '../core/reply.ts'
+import { plumbingCall } from '../record/calls.ts'
+import { isExact, mayOverlap } from '../record/size.ts'
+import type { Incident } from '../store/record.ts'
+import { refOf } from './find.ts'
+
+type Maker = Pick<Context, 'button'>
+
+/** The call behind **Change**. */
+export const changeCall = (incident: Incident): Call => plumbingCall('log-form', { incident: refOf(incident) })
+
+export const awaitsLogging = ({ isLogged, isRemoved, counts }: Incident): boolean =>
+  !isLogged && !isRemoved && counts === 'yes'
+
+/** An outage that lacks a value can only be logged through the form. */
+export function logButton(incident: Incident, { button }: Maker): Button | undefined {
+  if (!incident.phases.every(isExact)) return button('Log…', changeCall(incident))
+  return button('Log it', sloCall('confirm', { incident: refOf(incident) }))
+}
+
+export const dismissButton = (incident: Incident, { button }: Maker): Button | undefined =>
+  button("Don't count it", sloCall('exclude', { incident: refOf(incident) }))
+
+/** **Log it** and **Change**. Both would open the same form if a value is missing, so that gets one. */
+export function settlingButtons(incident: Incident, maker: Maker): (Button | undefined)[] {
+  const change = maker.button('Change', changeCall(incident))
+  if (!awaitsLogging(incident)) return [change]
+  return incident.phases.every(isExact) ? [logButton(incident, maker), change] : [logButton(incident, maker)]
+}
+
+/** Whether a known incident counts wherever a report does, so that nothing is lost if the report is taken for it. */
+export function mayStandFor(known: Incident, report: Incident): boolean {
+  if (known.review === report.review || known.slo !== report.slo || known.counts !== 'yes') return false
+  return (
+    known.isLogged ||
+    known.audience === 'public' ||
+    (known.audience === 'place' && report.audience !== 'public' && known.toldIn === report.toldIn)
+  )
+}
+
+/** Offers to take a report for an incident that it overlaps. */
+export function sameButton(report: Incident, others: readonly Incident[], { button }: Maker): Button | undefined {
+  const known =
+    awaitsLogging(report) && others.findLast((each) => mayStandFor(each, report) && mayOverlap(each, report))
+  if (!known) return undefined
+  return button(`Same as #${known.number}`, plumbingCall('same', { incident: refOf(report), as: refOf(known) }))
+}

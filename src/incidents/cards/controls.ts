@@ -1,0 +1,55 @@
+// The buttons under a review's card.
+
+import { sloCall } from '../../core/call.ts'
+import type { Context } from '../../core/context.ts'
+import { type Block, type Button, buttons, type Maybe, menu, text } from '../../core/reply.ts'
+import { figuresText, incidentName } from '../../record/describe.ts'
+import { type ReadContext, type Reader, type SeenReview, suggestionsFor } from '../../record/reader.ts'
+import type { Incident } from '../../store/record.ts'
+import { awaitsLogging, changeCall, dismissButton, settlingButtons } from '../buttons.ts'
+import { suggestionButtons } from '../suggestions.ts'
+import { breakdownChoice } from '../views/measured.ts'
+import { pointerTo, publishButton } from '../views/view.ts'
+
+type CardReader = Reader<ReadContext & Pick<Context, 'button'>>
+
+const MOST_CHANGEABLE = 2
+
+function changeButtons(incidents: readonly Incident[], { context }: CardReader): Maybe<Button>[] {
+  if (incidents.length === 1) return incidents.flatMap((only) => settlingButtons(only, context))
+  return incidents
+    .slice(-MOST_CHANGEABLE)
+    .map((each) => context.button(each.isLogged ? `Change #${each.number}` : `Log #${each.number}…`, changeCall(each)))
+}
+
+function usualControls(seen: SeenReview, reader: CardReader): Block[] {
+  const { context } = reader
+  const { incidents } = seen
+  const which = pointerTo(seen)
+  const add = context.button('Add', sloCall('add', which))
+  if (incidents.length === 0) return buttons([add])
+  const dismissible = incidents.length === 1 ? incidents.filter(awaitsLogging) : []
+  const where = breakdownChoice(incidents, reader)
+  return [
+    ...buttons([
+      ...changeButtons(incidents, reader),
+      context.button('Postmortem', sloCall('postmortem', which)),
+      where && context.button(where.label, where.call),
+    ]),
+    ...menu('More', [
+      add,
+      context.button('Timeline', sloCall('review', { ...which, part: 'timeline' })),
+      ...dismissible.map((each) => dismissButton(each, context)),
+      publishButton(seen, context),
+    ]),
+  ]
+}
+
+/** While a suggestion waits, the card asks about the latest one instead. */
+export async function cardControls(seen: SeenReview, reader: CardReader): Promise<Block[]> {
+  const latest = (await suggestionsFor(reader, seen.incidents)).at(-1)
+  const incident = seen.incidents.find(({ id }) => id === latest?.incident)
+  if (!latest || !incident) return usualControls(seen, reader)
+  const words = `Somebody suggests this for ${incidentName(incident, reader)}: ${figuresText(latest, reader.clock)}.`
+  return [text(words), ...buttons(suggestionButtons(latest, incident, reader))]
+}

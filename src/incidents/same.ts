@@ -1,0 +1,63 @@
+// **Same as #3**: a report turns out to be of a known incident. Its lines go to that review, and its figures become a suggestion.
+
+import { needed } from '../core/option.ts'
+import { question, ranked, withParts } from '../core/parts.ts'
+import { Refusal } from '../core/refusal.ts'
+import { type Reply, text } from '../core/reply.ts'
+import { subcommand } from '../core/subcommand.ts'
+import { type Change, newId, saveChange } from '../record/change.ts'
+import { figuresText, incidentName } from '../record/describe.ts'
+import { isNoCheaper } from '../record/permissions.ts'
+import { findIncidents, openReader } from '../record/reader.ts'
+import { editsOf, receipt, type Turn } from '../record/receipt.ts'
+import { added, changed } from '../record/rows.ts'
+import { incidentNumber } from '../slos/options.ts'
+import type { Edit, Incident } from '../store/record.ts'
+import { mayStandFor } from './buttons.ts'
+import { incidentsNamed } from './find.ts'
+import { movedAlong } from './remove.ts'
+import { suggestionQuestion } from './suggestions.ts'
+
+/** The suggestion keeps the report's origin, so it counts wherever the report did. */
+function suggestionEdits(report: Incident, known: Incident, { now }: Turn): Edit[] {
+  if (isNoCheaper(report, known, now)) return []
+  const { workspace, phases, failed, counts, toldIn, thread, audience, toldBy, author, toldAt } = report
+  const origin = { toldIn, thread, audience, toldBy, author, toldAt }
+  const row = { workspace, place: toldIn, id: newId(), incident: known.id }
+  return [added('suggestion', { ...row, phases, failed, counts, ...origin })]
+}
+
+/** The first edit removes the report, and leaves it in the known incident's review. */
+export async function sameReceipt(change: Change, turn: Turn): Promise<Reply> {
+  const report = editsOf('incident', change)[0]?.after as Incident
+  const suggestion = editsOf('suggestion', change).find(({ before }) => !before)?.after
+  const all = await findIncidents(turn, { review: report.review })
+  const known = all.find(({ id }) => id === suggestion?.incident) ?? all.find(({ slo }) => slo === report.slo) ?? report
+  const words = `#${report.number} is part of ${incidentName(known, turn)} now (${figuresText(known, turn.clock)}).`
+  const reply = receipt(change, [text(words)], { type: 'review-lines', change: 'none', lines: [] }, turn)
+  const bound = { ...reply, thread: { ...reply.thread, review: known.review, hasUnsavedReport: true as const } }
+  if (!suggestion) return bound
+  const asked = suggestionQuestion(suggestion, known, turn)
+  return withParts(bound, question(asked.words), ranked('answer', ...asked.buttons))
+}
+
+export const sameAs = subcommand({
+  about: 'Say that a report is of a known incident',
+  hidden: 'plumbing',
+  changes: true,
+  options: { incident: needed(incidentNumber, 'The report'), as: needed(incidentNumber, 'The known incident') },
+  async run({ incident, as }, context): Promise<Reply> {
+    const turn = await openReader(context)
+    const [report] = (await incidentsNamed(incident, undefined, turn)) as [Incident]
+    const [known] = (await incidentsNamed(as, undefined, turn)) as [Incident]
+    if (report.isLogged || !mayStandFor(known, report))
+      throw new Refusal('changed-since', "One of those has changed since, so I've left them apart.")
+    const edits = [
+      changed('incident', report, { isRemoved: true, review: known.review }),
+      ...suggestionEdits(report, known, turn),
+      ...(await movedAlong(known, [report], turn)),
+    ]
+    const summary = `take ${incidentName(report, turn)} for ${incidentName(known, turn)}`
+    return sameReceipt(await saveChange({ edits, summary, purpose: 'same' }, turn), turn)
+  },
+})

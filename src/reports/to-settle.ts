@@ -1,0 +1,50 @@
+// Lists what a team has to answer before a report's results are certain. It's for the team, so it stays out of the report's file.
+
+import { type Block, compact, list, spans, text } from '../core/reply.ts'
+import { capitalized } from '../format/text.ts'
+import { figuresText, incidentName } from '../record/describe.ts'
+import type { Reader } from '../record/reader.ts'
+import { isRunning } from '../record/size.ts'
+import type { Budget } from '../slos/budget.ts'
+import type { Incident, Phase } from '../store/record.ts'
+import type { Report } from './gather.ts'
+import { type Result, resultOf } from './result.ts'
+
+const UNCERTAIN: readonly Result[] = ['probably-missed', 'close', 'open', 'probably-met']
+const MOST_QUESTIONS = 5
+
+const hasOpenLength = (phase: Phase): boolean =>
+  phase.kind === 'untimed'
+    ? phase.length.low !== phase.length.high
+    : phase.start.low !== phase.start.high || phase.end.low !== phase.end.high
+
+/** Undefined if its figures are exact. */
+function questionOn(incident: Incident): string | undefined {
+  if (incident.slo === null) return 'Which service was it?'
+  if (isRunning(incident)) return 'Is it over?'
+  const hasOpenShare = incident.phases.some(({ share }) => share.low !== share.high)
+  if (!incident.phases.some(hasOpenLength)) return hasOpenShare ? 'What share failed?' : undefined
+  return hasOpenShare ? 'How long did it last, and what share failed?' : 'How long did it last?'
+}
+
+function questionsOn({ incidents, unconfirmed, suggestions }: Budget, reader: Reader): string[] {
+  const about = (incident: Incident, words: string | undefined): string | undefined =>
+    words && `${capitalized(incidentName(incident, reader))} (${figuresText(incident, reader.clock)}): ${words}`
+  const suggested = suggestions.map((suggestion) => {
+    const incident = incidents.find(({ id }) => id === suggestion.incident)
+    return incident && about(incident, `Was it ${figuresText(suggestion, reader.clock)}?`)
+  })
+  return compact([...unconfirmed.map((each) => about(each, questionOn(each))), ...suggested])
+}
+
+/** Each SLO whose result isn't certain gets one question before any gets a second. */
+export function settleBlocks({ standings }: Report, reader: Reader): Block[] {
+  const bySlo = standings.map(({ budget, badMonths }) =>
+    [budget, ...badMonths]
+      .filter((each) => UNCERTAIN.includes(resultOf(each)))
+      .flatMap((each) => questionsOn(each, reader)),
+  )
+  const rounds = Array.from({ length: MOST_QUESTIONS }, (_, round) => bySlo.flatMap((each) => each[round] ?? []))
+  const questions = [...new Set(rounds.flat())].slice(0, MOST_QUESTIONS)
+  return questions.length > 0 ? [text('Still to settle:'), list(questions.map((each) => spans(each)))] : []
+}
