@@ -155,6 +155,18 @@ describe.skipIf(!hasPrometheus)('with a real Prometheus', () => {
     expect(await (await connected('high', `99 3d ${options}`)).gate()).toMatchObject({ allowed })
   })
 
+  test('the weekly post and the Home tab have the measured budget', async () => {
+    const team = await connected('burnt')
+    await team.say('/slo weekly thu 18:00')
+    await team.wait(61)
+    const home = await team.bot.teamBudgets?.(team.askerOf({}))
+
+    expect(team.posts.at(-1)?.text).toContain('checkout: 86% of the budget left')
+    expect(home?.channels[0]?.reply.answer).toMatchObject({
+      slos: [{ source: 'prometheus', coveredRatio: expect.closeTo(1) }],
+    })
+  })
+
   test('a what-if goes on failing at the share that was measured', async () => {
     const team = await connected('burnt')
     await team.say('/slo log checkout 09:00-09:30')

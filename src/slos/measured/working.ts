@@ -9,7 +9,7 @@ import { queriesOf } from '../../prometheus/indicator.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { isoText } from '../../values/time-text.ts'
 import { type Budget, leftAfter } from '../budget.ts'
-import { goesByShare } from '../budget-text.ts'
+import { goesByShare, isSettled } from '../budget-text.ts'
 import { countedTimeAssumed } from '../hours/text.ts'
 import { countsRequests, type Measured } from './measure.ts'
 import { unexplainedGaps } from './text.ts'
@@ -45,10 +45,10 @@ function workingOf(budget: Budget, measured: Measured): Block[] {
   return blocks.toSpliced(1, 0, { kind: 'code', text: queriesOf(measured.indicator).join('\n') })
 }
 
-/** An incident that Prometheus doesn't show may lie in the gap, and would then be logged twice. */
+/** An incident whose cost is a range may lie in the gap, and would then be logged twice. */
 export function logGapButton(budget: Budget, { context, viewer }: Turn): Button | undefined {
   const [gap] = unexplainedGaps(budget)
-  if (!gap || budget.slo.place !== viewer.place || budget.unseen.length > 0) return undefined
+  if (!gap || budget.slo.place !== viewer.place || !isSettled(budget)) return undefined
   const when = `${isoText(gap.from).slice(0, 19).replace('T', ' ')} UTC for ${Math.round((gap.to - gap.from) / 1000)}s`
   return context.button('Log the gap', sloCall('once', { name: budget.slo.name, when }))
 }
