@@ -1,7 +1,11 @@
 // The path of a message: each step may answer it, and the first that does wins.
 
 import { askAssistant, readStartOver, withModelFailure } from './assistant/assistant.ts'
+import type { ThreadReading } from './assistant/talk/read-thread.ts'
+import { withTalkRead } from './assistant/talk/step.ts'
 import type { Context } from './core/context.ts'
+import { layOut } from './core/replies/layout.ts'
+import { plainReply } from './core/replies/plain-text.ts'
 import type { Reply } from './core/reply.ts'
 import {
   type Answered,
@@ -20,6 +24,7 @@ import type { Finding } from './incidents/findings/finding.ts'
 import { keepFindings } from './incidents/findings/keep.ts'
 import { readLabelledLines } from './incidents/lines/labelled.ts'
 import { readStatements } from './sentences/reader/read.ts'
+import { tellsOfTrouble } from './sentences/reader/trouble.ts'
 import { readExact, readQuestion, readSum, readUnknown } from './sentences/steps.ts'
 import { readTypedLine } from './sentences/typed/line.ts'
 
@@ -65,7 +70,11 @@ export async function route(typed: string, turn: AnswerTurn): Promise<Answered> 
   const text = typed.replace(/^\/\S+\s+/, '')
   const exact = await readBy(EXACT, text, turn.context)
   if (exact) return answerCall(exact, turn)
-  const assisted = await askAssistant(text, turn)
+  return withTalkRead(text, turn, tellsOfTrouble, (next, reading) => inWords(text, next, reading))
+}
+
+async function inWords(text: string, turn: AnswerTurn, reading: ThreadReading | undefined): Promise<Answered> {
+  const assisted = await askAssistant(text, turn, { recorded: reading?.receipt && plainReply(layOut(reading.receipt)) })
   return (
     assisted ??
     withModelFailure(await withoutModel(text, turn).catch((error) => answerError(error, turn)), text, turn.context)

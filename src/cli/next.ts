@@ -2,8 +2,12 @@
 
 import { setImmediate } from 'node:timers/promises'
 import { forgetMessagesIn, keepExchange } from '../assistant/thread/kept.ts'
+import { openTalk, readingChannel } from '../assistant/watching/open.ts'
 import { type Asker, INSIDER } from '../core/asker.ts'
 import type { Bot } from '../core/bot.ts'
+import type { Input } from '../core/input.ts'
+import type { Outcome } from '../core/outcome.ts'
+import { createNotation } from '../core/run/notation.ts'
 import { createRunner, type RunnerOptions } from '../core/run/runner.ts'
 import { WITHOUT_MODEL } from '../core/services/model.ts'
 import { createTermCache } from '../core/services/term-cache.ts'
@@ -28,7 +32,10 @@ import { connectionLost, inOrder, type Job, jobFailed, NOWHERE, openParts, type 
 
 function createBot(
   parts: Parts,
-  options: Pick<RunnerOptions, 'library' | 'prefix' | 'onEvent' | 'allowsOverrides' | 'channels' | 'withModel'>,
+  options: Pick<
+    RunnerOptions,
+    'library' | 'prefix' | 'onEvent' | 'allowsOverrides' | 'channels' | 'withModel' | 'talkReader'
+  >,
 ): Bot {
   const { store } = parts
   const lost = createLostMessages(store)
@@ -53,7 +60,10 @@ function createBot(
   const finishUpgrade = createOpening(store, options.channels)
   const catchUp = (asker: Asker): Promise<unknown> => Promise.all([saveHolds(asker), finishUpgrade(asker.workspace)])
   const read: Bot['read'] = (call, asker) => catchUp(asker).then(() => runner.read(call, asker))
-  const answer: Bot['answer'] = (input, asker) => catchUp(asker).then(() => runner.answer(input, asker))
+  async function answer(input: Input, asker: Asker): Promise<Outcome> {
+    await catchUp(asker)
+    return runner.answer(input, runner.readsChannels ? await readingChannel(asker, store) : asker)
+  }
   return { ...runner, read, answer, forgetMessages: forgetMessagesIn(store), ...homePage(store, read) }
 }
 
@@ -83,20 +93,33 @@ export const next: Edition = {
             jobFailed(log, job.name),
           ),
     )
-    const jobs = [...base.jobs, ...ofRecord]
+    const typed = createNotation(commands, prefix)
+    const { talk, watcher } = openTalk(config.core, { ...options, ...base, store, poster, log, withModel, typed })
+    // What a reading finds gets its card in the same tick.
+    const jobs = [...base.jobs, watcher.tick, ...ofRecord]
     const parts = { ...base, jobs, tick: inOrder(jobs) }
     const bot = createBot(parts, {
       library,
       prefix,
       allowsOverrides,
       withModel,
+      talkReader: talk,
       channels: options.poster?.channels,
       onEvent: options.onEvent,
     })
     const openSender = async () => ({ store: await store(), poster, log, prometheus: base.prometheus })
     const answer: Bot['answer'] = async (input, asker) =>
       withCardUpdates(await bot.answer(input, asker), asker, openSender)
-    return { bot: { ...bot, answer }, parts, library, leftOut, reload: () => content.reload(parts.reloadQuestions) }
+    await watcher.refresh().catch(jobFailed(log, 'loading the watches'))
+    const watching = watcher.isOn ? watcher : undefined
+    return {
+      bot: { ...bot, answer, watching },
+      parts,
+      library,
+      leftOut,
+      unreadSince: watcher.unreadSince,
+      reload: () => content.reload(parts.reloadQuestions),
+    }
   },
 
   async warmUp(stage, library, stop) {

@@ -14,6 +14,7 @@ import type { Library } from './services/library.ts'
 import type { Model } from './services/model.ts'
 import type { Prometheus } from './services/prometheus.ts'
 import type { Quiz } from './services/quiz.ts'
+import type { Talk } from './services/talk.ts'
 import type { TermCache } from './services/term-cache.ts'
 import type { Thread } from './thread.ts'
 import type { Candidate } from './typed/candidate.ts'
@@ -62,6 +63,8 @@ export interface Context extends Services {
   readonly isInWords?: boolean
   /** The words were typed after a slash command, so they're meant for Nines, and nobody else has seen them. */
   readonly isCommand?: boolean
+  /** Reads what people write to each other. Undefined where nothing is ever read, as in a warm-up. */
+  readonly talkReader?: Talk<Context> | undefined
   /** Whether the operator lets a question read its thread. */
   readonly overhears: boolean
   /** The terms that workspaces have defined in chat, so that a lookup needn't wait for the store. */

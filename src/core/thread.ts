@@ -91,6 +91,8 @@ export interface Thread {
   readonly question?: Question | undefined
   /** Its last report lay within a known incident and added nothing, so a change that names no incident asks first. */
   readonly hasUnsavedReport?: true | undefined
+  /** A language model has read what people wrote in it until this time, in epoch milliseconds. */
+  readonly readUntil?: number | undefined
   /** The last call of a calculator, so that a follow-up can change one value. */
   readonly calculation?: Calculation | undefined
   /** The last sum was a what-if, with these outages in place of the subject's. */

@@ -95,7 +95,8 @@ export async function revise(before: Incident, values: Partial<Incident>, reader
   const covered = (isByMember ? await suggestionsFor(reader, [before]) : []).filter(
     (each) => mayAnswer(each) && each.counts === 'yes' && isNoCheaper(each, after, reader.now),
   )
-  const origin = isByMember && (await vouchedFor(after, reader))
+  const isTouched = before.toldBy === 'model' && { toldBy: 'member' as const }
+  const origin = isByMember ? await vouchedFor(after, reader) : isTouched
   return [changed('incident', before, { ...after, ...origin }), ...covered.map((each) => deleted('suggestion', each))]
 }
 

@@ -169,6 +169,8 @@ async function checkAllowed(edits: readonly Edit[], reader: Reader): Promise<voi
   const { asker } = reader.context
   if (asker.readOnly) throw new Refusal('not-yours', asker.readOnly)
   if (edits.length === 0) throw new Refusal('changed-since', "That's how it is already, so I've changed nothing.")
+  // A watch writes for all the teams that have ordered it, wherever their rows are.
+  if (asker.isUnasked) return
   checkPlace(edits, reader, await loadSurroundings(edits, reader))
 }
 

@@ -8,7 +8,7 @@ import type { Edit, Figures, Incident, Line, Rows } from '../store/record.ts'
 import { withDueTarget } from '../store/revisions.ts'
 import type { Ms, SloRow } from '../store/schema.ts'
 import { findName } from '../values/slo-names.ts'
-import { hereOf, isLineFromHere, type Reader, seesIncident, sloOf } from './reader.ts'
+import { hereOf, isLineFromHere, type Reader, seesIncident, sloOf, teamsOf } from './reader.ts'
 import { isFailing, liesWithin, sizeOf, widestOf } from './size.ts'
 
 /** The fields that differ between two versions of a row. */
@@ -68,7 +68,7 @@ function checkIncident({ before, after }: Edit<'incident'>, reader: Reader, hasO
 /** @param isOnOpenSlo its review has an incident on an open SLO, and the viewer may read it */
 function checkLine({ before, after }: Edit<'line'>, reader: Reader, isReadable: boolean, isOnOpenSlo: boolean): void {
   const isOwn = (line: Line | null): boolean =>
-    line === null || (line.place === reader.viewer.place && isLineFromHere(line, reader))
+    line === null || (teamsOf(line).includes(reader.viewer.place) && isLineFromHere(line, reader))
   if (isOwn(before) && isOwn(after)) return
   if (before && after) {
     // Joining two incidents takes all their lines along, and shows them to nobody new.

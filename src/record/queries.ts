@@ -5,6 +5,7 @@ import { prepared } from '../store/prepared.ts'
 import type { Entry, Hold, Incident, Line, Override, Suggestion } from '../store/record.ts'
 import type { Db, InPlace, Ms, PolicyRow, SloRow } from '../store/schema.ts'
 import { decode, type RowOf, type Stored, TABLES, type TableKind, untyped } from './tables.ts'
+import { createUnreadHolds } from './unread-holds.ts'
 
 /** The values that columns must have. A list stands for any of its values. */
 export type Filter<K extends TableKind> = { readonly workspace: string } & {
@@ -53,6 +54,7 @@ export function recordQueries(db: Db) {
   )
   const suggestions = prepared(db, (workspace: string) => select('suggestion', workspace))
   const holds = prepared(db, (workspace: string, now: Ms) => select('hold', workspace).where('until', '>', now))
+  const unreadHolds = createUnreadHolds(db)
   const overrides = prepared(db, (workspace: string, now: Ms) => select('override', workspace).where('until', '>', now))
   const policies = prepared(db, (workspace: string, ...places: string[]) =>
     select('policy', workspace).where('place', 'in', places),
@@ -86,13 +88,16 @@ export function recordQueries(db: Db) {
     /** A workspace has few, since each waits for an answer. */
     suggestions: async (workspace: string): Promise<Suggestion[]> => decode('suggestion', await suggestions(workspace)),
     holds: async (workspace: string, now: Ms): Promise<Hold[]> => decode('hold', await holds(workspace, now)),
+    /** One for each team's watched channel with talk that was written by now and hasn't been read. None of them is stored. */
+    unreadHolds: (workspace: string, now: Ms): Promise<Hold[]> => unreadHolds(workspace, now),
     overrides: async (workspace: string, now: Ms): Promise<Override[]> =>
       decode('override', await overrides(workspace, now)),
     policies: async (workspace: string, places: readonly string[]): Promise<PolicyRow[]> =>
       decode('policy', await policies(workspace, ...places)),
     /** Those that these channels wrote, or that were shared with the first. */
     async lines(places: readonly [string, ...string[]], filter: Filter<'line'>): Promise<Line[]> {
-      const isOfPlaces = sql<boolean>`(place in (${sql.join(places)}) or shared_with = ${places[0]})`
+      const ofTeams = places.map((place) => sql`teams like ${`% ${place} %`}`)
+      const isOfPlaces = sql<boolean>`(place in (${sql.join(places)}) or shared_with = ${places[0]} or ${sql.join(ofTeams, sql` or `)})`
       const rows: Stored[] = await select('line', filter.workspace).where(matching(filter)).where(isOfPlaces).execute()
       return decode('line', rows)
     },

@@ -142,16 +142,20 @@ export async function suggestionsFor(reader: Reader, incidents: readonly Inciden
   return all.filter(isSeen).sort((a, b) => a.toldAt - b.toldAt)
 }
 
+/** The channels that a line belongs to. */
+export const teamsOf = ({ place, teams }: Pick<Line, 'place' | 'teams'>): string[] =>
+  teams ? [place, ...teams.trim().split(' ')] : [place]
+
 /** Whether the line was written where the viewer is, or shared with their channel. */
 export const isLineFromHere = (line: Line, { viewer }: Reader): boolean =>
-  mayRead({ ...viewer, sharing: undefined }, line)
+  mayRead({ ...viewer, sharing: undefined }, line) || (!viewer.isPrivate && teamsOf(line).includes(viewer.place))
 
 /** @param incidents all of its review, since one on an SLO of the team that isn't shared keeps the lines at home */
-function isSharedLine(line: Line, incidents: readonly Incident[], reader: Reader): boolean {
-  const shared = reader.viewer.sharing?.get(line.place)
+function isSharedBy(team: string, line: Line, incidents: readonly Incident[], reader: Reader): boolean {
+  const shared = reader.viewer.sharing?.get(team)
   if (!shared || line.privateTo !== null || line.kind === 'unsorted') return false
   if (sourcesOf(line).some(({ place = '' }) => shared.withheld.includes(place))) return false
-  const ofTeam = incidents.filter(({ place, slo }) => place === line.place && slo !== null)
+  const ofTeam = incidents.filter(({ place, slo }) => place === team && slo !== null)
   return ofTeam.length > 0 && ofTeam.every((each) => sloOf(each, reader) && seesIncident(each, reader))
 }
 
@@ -166,9 +170,9 @@ export async function findLines(reader: Reader, filter: Omit<Filter<'line'>, 'wo
       ? await queries.find('incident', { workspace, review: [...others], isRemoved: false })
       : []
   const byReview = Map.groupBy(incidents, ({ review }) => review)
-  return all
-    .filter((line) => isLineFromHere(line, reader) || isSharedLine(line, byReview.get(line.review) ?? [], reader))
-    .sort((a, b) => a.number - b.number)
+  const isShared = (line: Line): boolean =>
+    teamsOf(line).some((team) => isSharedBy(team, line, byReview.get(line.review) ?? [], reader))
+  return all.filter((line) => isLineFromHere(line, reader) || isShared(line)).sort((a, b) => a.number - b.number)
 }
 
 /** A review with as much of it as the viewer may see. */

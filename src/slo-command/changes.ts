@@ -30,7 +30,7 @@ const RECEIPTS: Readonly<Record<string, Receipt>> = {
 }
 
 const receiptOf = (change: Change, turn: Turn): Reply | Promise<Reply> =>
-  (RECEIPTS[change.purpose ?? change.edits[0]?.kind ?? ''] as Receipt)(change, turn)
+  ((RECEIPTS[change.purpose ?? ''] ?? RECEIPTS[change.edits[0]?.kind ?? '']) as Receipt)(change, turn)
 
 const OPTIONS = { change: needed(words('change', 'the id of a change'), 'Which change') }
 

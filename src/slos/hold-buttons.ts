@@ -4,6 +4,7 @@ import type { Call } from '../core/call.ts'
 import { type Button, compact } from '../core/reply.ts'
 import { plumbingCall } from '../record/calls.ts'
 import type { Turn } from '../record/receipt.ts'
+import { isOfWatch } from '../record/unread-holds.ts'
 import type { Hold } from '../store/record.ts'
 
 const answerCall = ({ id }: Hold, failing: 'yes' | 'no'): Call => plumbingCall('answer-hold', { hold: id, failing })
@@ -11,6 +12,8 @@ const answerCall = ({ id }: Hold, failing: 'yes' | 'no'): Call => plumbingCall('
 /** Only its own channel can answer it. */
 export function holdButtons(hold: Hold, { context, viewer }: Turn): Button[] {
   if (hold.place !== viewer.place) return []
+  if (isOfWatch(hold))
+    return compact([context.button('Go ahead', plumbingCall('pass-unread', { until: `${hold.since}` }))])
   return compact([
     context.button("It's failing now", answerCall(hold, 'yes')),
     context.button('It was nothing', answerCall(hold, 'no')),

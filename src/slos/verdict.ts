@@ -114,14 +114,15 @@ export async function loadStandings(
   allowsOverrides: boolean,
 ): Promise<Standing[]> {
   const { queries, workspace, now, viewer } = reader
-  const [budgets, holds, overrides, policies] = await Promise.all([
+  const [budgets, stored, unread, overrides, policies] = await Promise.all([
     tryBudgets(reader, slos),
     queries.holds(workspace, now),
+    queries.unreadHolds(workspace, now),
     allowsOverrides ? queries.overrides(workspace, now) : [],
     queries.policies(workspace, [...new Set(slos.map(({ place }) => place))]),
   ])
   const holdsOn = ({ id, place }: SloRow): Hold[] =>
-    holds.filter(
+    [...stored, ...unread].filter(
       (hold) =>
         (hold.slo === null ? [place, viewer.place].includes(hold.place) : hold.slo === id) &&
         (hold.onlyIn === null ? hold.place === place || hold.place === viewer.place : hold.onlyIn === viewer.thread),

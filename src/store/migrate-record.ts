@@ -18,7 +18,7 @@ const TABLES: Readonly<Record<string, Columns>> = {
   },
   suggestions: { text: `id incident phases counts ${ORIGIN}`, ms: 'failed? toldAt expiresAt?' },
   lines: {
-    text: 'id review privateTo? sharedWith? kind text role? owner? due? ticket? author? link? reading? setBy remindedOf?',
+    text: 'id review privateTo? sharedWith? teams? kind text role? owner? due? ticket? author? link? reading? setBy remindedOf?',
     ms: 'happenedAt? addedAt expiresAt?',
     integer: 'number isDone isWorded isRemoved',
   },

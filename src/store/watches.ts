@@ -114,9 +114,9 @@ export function watchQueries(db: Db) {
     unread: ({ workspace, place }: InPlace): Promise<CursorRow[]> =>
       cursors.select({ workspace, place }).where('unreadSince', 'is not', null).orderBy('unreadSince').execute(),
     /** Call it before loading the cursors that a reading will fetch. */
-    beginFetch: ({ workspace, place }: InPlace): Promise<unknown> =>
+    beginFetch: ({ workspace, place }: InPlace, source?: string): Promise<unknown> =>
       cursors
-        .updating({ workspace, place })
+        .updating({ workspace, place, ...(source && { source }) })
         .where('unreadSince', 'is not', null)
         .set({ unfetchedSince: null })
         .execute(),

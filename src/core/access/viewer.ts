@@ -110,3 +110,10 @@ export const AMONG_MEMBERS = {
   hasOutsiders: async () => false,
   isRestricted: async () => false,
 } satisfies Partial<Standing>
+
+/** The asker for saving what a language model has read in others' messages, which doesn't depend on who has asked. */
+export const asWriter = <A extends Standing>(asker: A): A & { readonly isUnasked: true } => ({
+  ...asker,
+  readOnly: undefined,
+  isUnasked: true,
+})

@@ -82,6 +82,7 @@ export async function dispatch(
   const subcommand = findSubcommand(context.commands, call)
   if (!subcommand)
     throw new Refusal('unknown-command', "I don't have that command any more. Ask again in your own words.")
+  if (!subcommand.timeless) await context.talkReader?.readBefore(call, context)
   return subcommand.timeless || (subcommand.asksModel && context.model?.mayWrite)
     ? subcommand.call(call.raw, context)
     : runWithTimeout(subcommand, call, context, tell, patienceMs)

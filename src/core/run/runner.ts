@@ -32,7 +32,7 @@ import { createWorked } from './worked-examples.ts'
 
 export interface RunnerOptions
   extends Omit<Services, 'library'>,
-    Pick<Context, 'termCache' | 'readTyped' | 'allowsOverrides'>,
+    Pick<Context, 'termCache' | 'readTyped' | 'allowsOverrides' | 'talkReader'>,
     Pick<AnswerTurn, 'meantBy' | 'route' | 'complete' | 'remember'> {
   readonly commands: Commands
   /** Returns the current library, which may be reloaded while the bot runs. */
@@ -64,6 +64,7 @@ export function createRunner(options: RunnerOptions): Bot {
     complete,
     remember,
     prefix,
+    talkReader,
     withModel = WITHOUT_MODEL,
     onEvent = () => {},
   } = options
@@ -97,7 +98,8 @@ export function createRunner(options: RunnerOptions): Bot {
       allowsOverrides: options.allowsOverrides,
       channels: options.channels?.(asker.workspace),
       files: readableFiles(input),
-      overhears: false,
+      talkReader,
+      overhears: talkReader?.overhears ?? false,
       isCommand: 'command' in input,
       library: libraryFor(asker),
       zones: lookups.zones,
@@ -145,8 +147,8 @@ export function createRunner(options: RunnerOptions): Bot {
 
   return {
     commands,
-    readsThreads: false,
-    readsChannels: false,
+    readsThreads: talkReader?.readsThreads ?? false,
+    readsChannels: talkReader?.readsChannels ?? false,
     typed: (line) => typed(line),
     answer(input, asker) {
       const run = (): Promise<Outcome> => withModel(asker, (model) => answer(input, asker, model))

@@ -1,6 +1,6 @@
 // What a language model's reading or the small reader has found in people's words. save.ts decides what each becomes.
 
-import type { Figures, Incident, Line, Origin } from '../../store/record.ts'
+import type { Figures, Incident, Line, Origin, Review } from '../../store/record.ts'
 import type { Affected } from '../log/affected.ts'
 
 /** An outage that the record may not have yet. Whatever nobody has said is a range without a bound. */
@@ -11,6 +11,8 @@ export interface NewOutage {
   readonly details?: Partial<Pick<Incident, 'severity' | 'lead'>>
   /** A review's id, or any other key, which begins one review for all findings that have it. By default it's the thread's. */
   readonly review?: string | undefined
+  /** What a review that it begins has, if that isn't here. */
+  readonly begins?: Partial<Review> | undefined
   /** Where it was told, if that wasn't by the asker and here. */
   readonly origin?: Origin | undefined
 }
@@ -22,6 +24,9 @@ export interface OtherFigures {
   readonly figures: Figures
   /** A member's own message has these values. */
   readonly isBacked: boolean
+  /** Only an incident that a reading may change takes another SLO, and the details that it lacks. */
+  readonly on?: Affected
+  readonly details?: NewOutage['details']
   readonly origin?: Origin | undefined
 }
 

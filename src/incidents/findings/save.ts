@@ -2,13 +2,12 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { type Change, newId, saveChange } from '../../record/change.ts'
-import { isNoCheaper } from '../../record/permissions.ts'
-import { loadReview, type SeenReview, sloOf, suggestionsFor, threadReview } from '../../record/reader.ts'
-import type { Turn } from '../../record/receipt.ts'
+import { changedFields, isNoCheaper } from '../../record/permissions.ts'
+import { loadReview, type Reader, type SeenReview, sloOf, suggestionsFor, threadReview } from '../../record/reader.ts'
 import { added, changed, newIncident, originOf } from '../../record/rows.ts'
 import { isFailing } from '../../record/size.ts'
 import { sizedByPrometheus } from '../../slos/measured/size.ts'
-import type { Edit, Figures, RowKind } from '../../store/record.ts'
+import type { Edit, Figures, Origin, Review, RowKind } from '../../store/record.ts'
 import { HOUR_MS } from '../../values/time.ts'
 import { addedLine } from '../lines/save.ts'
 import { findSame } from '../log/known.ts'
@@ -16,17 +15,17 @@ import { type Destination, reviewFor } from '../log/review-for.ts'
 import type { Finding, FoundLine, NewOutage, OtherFigures, Trouble } from './finding.ts'
 
 interface Saving {
-  readonly turn: Turn
+  readonly turn: Reader
   /** A language model found them. */
   readonly isReading: boolean
   /** The review for each key that a finding has used. */
   readonly reviews: Map<string | undefined, Destination & Partial<Pick<SeenReview, 'review'>>>
 }
 
-async function destinationOf(key: string | undefined, { turn, reviews }: Saving) {
+async function destinationOf(key: string | undefined, { turn, reviews }: Saving, begins?: Partial<Review>) {
   if (!reviews.has(key)) {
     const own = key === undefined ? await threadReview(turn) : await loadReview(turn, key)
-    reviews.set(key, { ...(await reviewFor(own, turn)), ...(own && { review: own.review }) })
+    reviews.set(key, { ...(await reviewFor(own, turn, begins)), ...(own && { review: own.review }) })
   }
   return reviews.get(key) as NonNullable<ReturnType<Saving['reviews']['get']>>
 }
@@ -35,19 +34,45 @@ async function outageEdits(found: NewOutage, saving: Saving): Promise<Edit[]> {
   const { on, details } = found
   const { turn, isReading } = saving
   const figures = isReading ? await sizedByPrometheus(found.figures, sloOf(on, turn), turn) : found.figures
-  if (await findSame(figures, on, turn)) return []
+  const same = await findSame(figures, on, turn)
+  // Its lines then go to that review, and begin none of their own.
+  if (same && found.review !== undefined && !saving.reviews.has(found.review))
+    saving.reviews.set(found.review, await destinationOf(same.review, saving))
+  if (same) return []
   const told = found.origin ?? (await originOf(sloOf(on, turn), turn))
   const origin = isReading && told.toldBy === 'member' ? { ...told, toldBy: 'model' as const } : told
-  const { id: review } = await destinationOf(found.review, saving)
+  const { id: review } = await destinationOf(found.review, saving, found.begins)
   return [added('incident', newIncident({ ...figures, ...on, ...origin, ...details, review }, turn))]
 }
 
 const figuresOnly = ({ phases, failed, counts }: Figures): Figures => ({ phases, failed, counts })
 
+/** Talk that fewer people see, or a guest's, mustn't rewrite what a channel counts. */
+function reachesAll(told: Origin, incident: Origin): boolean {
+  if (told.toldBy === 'guest') return false
+  if (told.audience === 'public') return true
+  if (told.toldIn !== incident.toldIn) return false
+  return told.audience === 'place' || (incident.audience === 'thread' && told.thread === incident.thread)
+}
+
 /** A reading may correct what a reading wrote, but only a member's words make an ended outage cheaper. */
-function mayReplace({ incident, figures, isBacked }: OtherFigures, { turn, isReading }: Saving): boolean {
-  if (!isReading || incident.toldBy !== 'model' || incident.isLogged) return false
-  return isBacked || isFailing(incident, turn.now) || isNoCheaper(incident, figures, turn.now)
+function mayReplace({ incident, figures, isBacked, origin }: OtherFigures, { turn, isReading }: Saving): boolean {
+  if (!isReading || incident.toldBy !== 'model' || incident.isLogged || incident.counts === 'excluded') return false
+  if (origin && !reachesAll(origin, incident)) return false
+  const ended = incident.phases.filter((phase) => !isFailing({ phases: [phase] }, turn.now))
+  return isBacked || ended.length === 0 || isNoCheaper({ ...incident, phases: ended }, figures, turn.now)
+}
+
+function replacement({ incident, figures, on, details }: OtherFigures): Edit[] {
+  if (figures.counts === 'excluded') return [changed('incident', incident, { isRemoved: true })]
+  const { severity = null, lead = null } = details ?? {}
+  const values = {
+    ...figuresOnly(figures),
+    ...on,
+    severity: incident.severity ?? severity,
+    lead: incident.lead ?? lead,
+  }
+  return changedFields(incident, { ...incident, ...values }).length > 0 ? [changed('incident', incident, values)] : []
 }
 
 async function figuresEdits(found: OtherFigures, saving: Saving): Promise<Edit[]> {
@@ -57,9 +82,8 @@ async function figuresEdits(found: OtherFigures, saving: Saving): Promise<Edit[]
   const slo = isUntouched ? sloOf(incident, turn) : undefined
   const figures = figuresOnly(await sizedByPrometheus(found.figures, slo, turn, incident.id))
   const hasThem = (other: Figures): boolean => isDeepStrictEqual(figuresOnly(other), figures)
+  if (mayReplace({ ...found, figures }, saving)) return replacement({ ...found, figures })
   if (hasThem(incident)) return []
-  if (mayReplace({ ...found, figures }, saving))
-    return [changed('incident', incident, figures.counts === 'excluded' ? { isRemoved: true } : figures)]
   if ((await suggestionsFor(turn, [incident])).some(hasThem)) return []
   const origin = found.origin ?? (await originOf(sloOf(incident, turn), turn))
   const row = { workspace: turn.workspace, place: origin.toldIn, id: newId(), incident: incident.id }
@@ -109,15 +133,15 @@ const BY_WEIGHT: readonly RowKind[] = ['incident', 'suggestion', 'hold', 'line',
 /** Resolves to undefined if the record has all of them already. Throws a Refusal if the asker may not save them. */
 export async function saveFindings(
   findings: readonly Finding[],
-  turn: Turn,
+  turn: Reader,
   { isReading }: Pick<Saving, 'isReading'>,
 ): Promise<Change | undefined> {
   const saving: Saving = { turn, isReading, reviews: new Map() }
   const found: Edit[] = []
   for (const finding of findings) found.push(...(await editsFor(finding, saving)))
   if (found.length === 0) return undefined
-  const edits = [...found, ...[...saving.reviews.values()].flatMap((review) => review.edits)].sort(
+  const edits = [...found, ...[...new Set(saving.reviews.values())].flatMap((review) => review.edits)].sort(
     (a, b) => BY_WEIGHT.indexOf(a.kind) - BY_WEIGHT.indexOf(b.kind),
   )
-  return saveChange({ edits, summary: 'keep what that says of an outage' }, turn)
+  return saveChange({ edits, summary: 'keep what that says of an outage', purpose: isReading ? 'reading' : null }, turn)
 }

@@ -1,11 +1,10 @@
 // Decides which review a new outage goes to: the thread's, or a new one.
 
-import type { SeenReview } from '../../record/reader.ts'
-import type { Turn } from '../../record/receipt.ts'
+import type { Reader, SeenReview } from '../../record/reader.ts'
 import { added, newReview } from '../../record/rows.ts'
 import { mayOverlap, startOf } from '../../record/size.ts'
 import { ifAnswered } from '../../runtime/timeout.ts'
-import type { Edit, Figures } from '../../store/record.ts'
+import type { Edit, Figures, Review } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { DAY_MS } from '../../values/time.ts'
 
@@ -16,12 +15,16 @@ export interface Destination {
 }
 
 /** Without `own`, it's a new review. */
-export async function reviewFor(own: SeenReview | undefined, turn: Turn): Promise<Destination> {
+export async function reviewFor(
+  own: SeenReview | undefined,
+  turn: Reader,
+  begins: Partial<Review> = {},
+): Promise<Destination> {
   if (own) return { id: own.review.id, edits: [] }
   const { asker } = turn.context
   const isSeenByOthers = !asker.direct && !turn.viewer.isPrivate
   const link = isSeenByOthers ? await ifAnswered(asker.link?.()) : undefined
-  const review = newReview(turn, link || null)
+  const review = { ...newReview(turn, link || null), ...begins }
   return { id: review.id, edits: [added('review', review)] }
 }
 

@@ -8,6 +8,7 @@ import { openReader, type Reader, type SeenReview, withSharedReviews } from '../
 import type { Turn } from '../../record/receipt.ts'
 import { isRunning } from '../../record/size.ts'
 import type { LineKind } from '../../store/line-groups.ts'
+import { sourcesOf } from '../../store/line-sources.ts'
 import type { Incident, Line, Phase, Review } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { FIELDS } from '../../values/review/kinds.ts'
@@ -50,7 +51,9 @@ function titleLine({ lines }: SeenReview, { viewer }: Reader): Line | undefined 
 function isWrittenElsewhere({ review, lines }: SeenReview, { viewer }: Reader): boolean {
   if (review.isPrivate) return review.thread !== viewer.thread
   if (review.place === viewer.place) return viewer.isPrivate === true
-  return !lines.some(({ place }) => place === review.place)
+  return !lines.some(
+    (line) => line.place === review.place || sourcesOf(line).some(({ place }) => place === review.place),
+  )
 }
 
 export async function viewOf<R extends Reader>(seen: SeenReview, reader: R): Promise<View<R>> {

@@ -1,5 +1,6 @@
 // The bot's interface for adapters. `answer` takes what somebody typed, said or pressed, and returns a reply and where it goes.
 
+import { withChannelTalk } from '../../assistant/talk/channel-talk.ts'
 import { seesWorkspace } from '../../core/access/checks.ts'
 import { hasOtherCompany } from '../../core/access/viewer.ts'
 import type { TeamBudgets } from '../../core/bot.ts'
@@ -29,6 +30,7 @@ import type { Asker } from '../declarations/asker.ts'
 import { type Commands, findSubcommand } from '../declarations/command.ts'
 import type { Context } from '../declarations/context.ts'
 import type { Reply } from '../declarations/reply.ts'
+import { isReview } from '../declarations/thread.ts'
 import { answerInput } from './answer.ts'
 import { type CardDescription, createCards } from './deliver/cards.ts'
 import { restsOnOtherChannels } from './deliver/outsiders.ts'
@@ -37,7 +39,6 @@ import { bug } from './layout/refuse.ts'
 import type { BotOptions, Core } from './open/core.ts'
 import { loadTurn, renderCall, runUnasked, withHistoryCached } from './open/turns.ts'
 import { withAlertShortened } from './read/alerts.ts'
-import { withChannelTalk } from './read/channel-talk.ts'
 import { withFilesPasted } from './read/files.ts'
 import { readInput } from './read/input.ts'
 import { withMessageAbove } from './read/message-above.ts'
@@ -108,7 +109,7 @@ function createCore(options: BotOptions): Core {
 /** Lets the turn read around the message, as far as the operator allows: the channel's recent messages, and the one above. */
 async function withSurroundings(input: Input, asker: Asker, core: Core): Promise<Asker> {
   const ownThread = () => loadThread(createLookups(core.store, core.storeBreaker, asker), asker)
-  const widened = core.readsChannels ? await withChannelTalk(asker, ownThread) : asker
+  const widened = core.readsChannels ? await withChannelTalk(asker, async () => isReview(await ownThread())) : asker
   return withHistoryCached(await withMessageAbove(input, widened, core))
 }
 

@@ -10,6 +10,7 @@ import { migration } from './migration.ts'
 import type { SloPart } from './part.ts'
 import { questions } from './questions.ts'
 import { reports } from './reports.ts'
+import { talk } from './talk.ts'
 import { views } from './views.ts'
 
 export const PARTS: readonly SloPart[] = [
@@ -23,4 +24,5 @@ export const PARTS: readonly SloPart[] = [
   lines,
   forms,
   migration,
+  talk,
 ]

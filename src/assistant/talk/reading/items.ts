@@ -13,6 +13,8 @@ export interface Said extends Item {
   readonly ownWords?: string
   /** Its channel and thread, if the reading has several. */
   readonly room?: string
+  /** The channel and the thread in which a watch has found it. */
+  readonly in?: { readonly source: string; readonly thread: string }
   /** It's from a thread that has nothing new. */
   readonly isContext?: boolean
   /** The id of the outage whose card or question it stands below, and what Nines last asked there. */

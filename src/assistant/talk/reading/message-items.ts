@@ -2,9 +2,9 @@
 
 import type { ThreadMessage } from '../../../core/platform/history.ts'
 import { cut } from '../../../format/text.ts'
+import type { LineKind } from '../../../store/line-groups.ts'
 import type { Ms, ReviewLine } from '../../../store/schema.ts'
 import { shareOfAlert, stateOfAlert, titleOfAlert } from '../../../values/alert.ts'
-import type { LineKind } from '../../../values/review/kinds.ts'
 import { BULLET, linesToKeep } from '../../../values/review/labels.ts'
 import type { LineToKeep } from '../../../values/review/line-to-keep.ts'
 import { LOGGED } from '../../../values/timeline/find.ts'

@@ -96,3 +96,29 @@ export function mayTouch(one: DatedPhase, other: DatedPhase): boolean {
   if (!first || !second) return one.day === other.day
   return first[0] <= second[1] && second[0] <= first[1]
 }
+
+/** An incident counts as the same outage as others if they cover at least this share of its time. */
+export const SAME_OUTAGE = 0.8
+
+/** An unknown length, NaN, differs from none. */
+const differInLength = (one: number, other: number): boolean =>
+  Math.min(one, other) < SAME_OUTAGE * Math.max(one, other)
+
+/** The time in which trouble was seen. What begins after the last sign is another outage, even before the sign that it's over. */
+function seenTime({ from, to, lastSign }: DatedPhase): { startsAt: Ms; endsAt: Ms } | undefined {
+  if (from === undefined) return undefined
+  return { startsAt: from, endsAt: Math.min(to ?? Infinity, Math.max(lastSign ?? to ?? 0, from + WITHOUT_END_MS)) }
+}
+
+/** For what a reading keeps of a phase: both were seen at once. Without a time of day, that's the same day and much the same length. */
+export function isSamePhase(one: DatedPhase, other: DatedPhase): boolean {
+  const first = seenTime(one)
+  const second = seenTime(other)
+  if (first && second) return first.startsAt < second.endsAt && second.startsAt < first.endsAt
+  const isOutOfRange = (one.began ?? other.began) !== undefined && !mayTouch(one, other)
+  return one.day === other.day && !differInLength(lengthOf(one), lengthOf(other)) && !isOutOfRange
+}
+
+/** For a finding and an outage of the record: one phase in common makes them the same. */
+export const sharePhase = (ones: readonly DatedPhase[], others: readonly DatedPhase[]): boolean =>
+  ones.some((one) => others.some((other) => isSamePhase(one, other)))

@@ -2,11 +2,11 @@
 
 import type { Clock } from '../../../core/read/values.ts'
 import { unlessRefused } from '../../../core/refusal.ts'
+import { fractionOf } from '../../../math/fraction.ts'
 import { ratio, toNumber } from '../../../math/rational.ts'
 import { shareRatio } from '../../../record/size.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { MOST_PHASES } from '../../../values/outage/report.ts'
-import { fractionOf } from '../../../values/outage/share.ts'
 import { statedShares, withExactFractions } from '../../../values/scan/shares.ts'
 import { DAY_MS, dateOf } from '../../../values/time.ts'
 import { isShareStated, LONGEST_SCANNED, mayBeThatOld } from './backing.ts'

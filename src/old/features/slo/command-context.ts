@@ -23,17 +23,6 @@ export const loadChannelSlos = async ({ slos }: Store, asker: Asker): Promise<re
     .filter(({ place }) => place === placeOf(asker))
     .map((slo) => withDueTarget(slo, asker.now.epochMilliseconds))
 
-const MOST_NAME_CHARACTERS = 2000
-
-/** The SLOs whose names fit into a request to the model, the channel's own first. */
-export function slosForReading(all: readonly SloRow[], place: string): SloRow[] {
-  let room = MOST_NAME_CHARACTERS
-  return [...new Set([...usualSlos(all, place), ...all])].filter(({ name }) => {
-    room -= name.length + 2
-    return room >= 0
-  })
-}
-
 /** The SLO that is named, or all of them. Throws a Refusal if there's none. */
 export async function slosMeant(name: string | undefined, context: Context): Promise<readonly SloRow[]> {
   const slos = await loadSlos(context)

@@ -1,5 +1,6 @@
 // Says how two accounts of an outage relate, and has a named rule for each use that takes them for one.
 
+import { SAME_OUTAGE } from '../../../assistant/talk/reading/told-phase.ts'
 import type { Clock } from '../../../core/read/values.ts'
 import type { TimeSpan } from '../../../core/services/prometheus.ts'
 import {
@@ -171,9 +172,6 @@ export function haveSameClockTimes(a: Incident, b: Incident, { zone }: Clock): b
     [startsAt, endsAt ?? 0].map((at) => localOf(at, zone).toPlainTime().toString({ smallestUnit: 'minute' })).join()
   return Boolean(a.clocked && b.clocked && a.endsAt && b.endsAt) && times(a) === times(b)
 }
-
-/** An incident counts as the same outage as others if they cover at least this share of its time. */
-export const SAME_OUTAGE = 0.8
 
 /** In place of `SAME_OUTAGE`, if even one uncovered second has to count. */
 export const FULLY_COVERED = 1

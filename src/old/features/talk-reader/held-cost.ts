@@ -1,6 +1,7 @@
 // Keeps an outage's old cost in the worst case, if a reading lowers it without a member's word.
 
 import type { Figures, TalkOutage } from '../../../assistant/talk/reading/items.ts'
+import { areTypedByMembers, isNarrowedByMembers } from '../../../assistant/talk/reading/member-backing.ts'
 import { SETTLE_MINUTES } from '../../../assistant/talk/reading/phases.ts'
 import { lacksEnd } from '../../../assistant/talk/reading/told-phase.ts'
 import type { Clock } from '../../../core/read/values.ts'
@@ -14,7 +15,6 @@ import { needsRanges, sizeOutage, withSize } from '../slo/size.ts'
 import { figuresOfIncident, haveSameFigures, placeFigures } from './findings.ts'
 import { type Draft, markOf, type Plan } from './plan.ts'
 import type { RecordOutage } from './record.ts'
-import { areTypedByMembers, isNarrowedByMembers } from './thread-backing.ts'
 
 const mostMs = (incident: Incident, clock: Clock): Ms =>
   weightedMs(withSize(incident, clock.now.epochMilliseconds).size?.most ?? incident, clock)

@@ -2,12 +2,11 @@
 
 import { type Figures, lastSourceAt, type TalkOutage, type TalkPhase } from '../../../assistant/talk/reading/items.ts'
 import { hasTimes, mayBeAnother, mayShareSlo } from '../../../assistant/talk/reading/same-item.ts'
-import { lengthOf } from '../../../assistant/talk/reading/told-phase.ts'
+import { isSamePhase, lengthOf, sharePhase } from '../../../assistant/talk/reading/told-phase.ts'
 import { unlessRefused } from '../../../core/refusal.ts'
 import { compact } from '../../../core/reply.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { DAY_MS } from '../../../values/time.ts'
-import { isSamePhase, sharePhase } from '../slo/same-in-chat.ts'
 import { placeFigures } from './findings.ts'
 import type { RecordOutage, TalkRecord } from './record.ts'
 

@@ -1,16 +1,16 @@
 // People's figures stay as they are. If a reading finds others, this plans an offer to update them.
 
 import { lastSourceAt, type TalkOutage, type TalkPhase } from '../../../assistant/talk/reading/items.ts'
+import { areTypedByMembers } from '../../../assistant/talk/reading/member-backing.ts'
+import { isSamePhase, sharePhase } from '../../../assistant/talk/reading/told-phase.ts'
 import { unlessRefused } from '../../../core/refusal.ts'
 import { findName } from '../../../values/slo-names.ts'
 import { figuresKey } from '../slo/phases.ts'
-import { isSamePhase, sharePhase } from '../slo/same-in-chat.ts'
 import { hasRange } from '../slo/size.ts'
 import { placeFigures } from './findings.ts'
 import { isLower } from './held-cost.ts'
 import { markOf, type Plan, shortDigest } from './plan.ts'
 import type { RecordOutage } from './record.ts'
-import { areTypedByMembers } from './thread-backing.ts'
 
 /** Whoever logs an outage by hand may not have read its thread. If that has a larger share, the worst case counts it. */
 function holdLargerShare({ phases: told }: TalkOutage, known: RecordOutage, plan: Plan): void {

@@ -1,9 +1,9 @@
 // Reads talk for the old record, with the times of Prometheus' burns.
 
+import { burnTimesText } from '../../../assistant/talk/reading/burn-times.ts'
 import type { Said } from '../../../assistant/talk/reading/items.ts'
 import * as reading from '../../../assistant/talk/reading/read.ts'
 import type { Context } from '../../declarations/context.ts'
-import { burnTimesText } from './burn-times.ts'
 
 export interface Reader extends Pick<reading.Reader, 'model' | 'wanted' | 'clock'> {
   readonly context: Context

@@ -2,6 +2,7 @@
 
 import type { Figures } from '../../../assistant/talk/reading/items.ts'
 import { minuteText } from '../../../assistant/talk/reading/phases.ts'
+import { sharePhase } from '../../../assistant/talk/reading/told-phase.ts'
 import type { Clock } from '../../../core/read/values.ts'
 import type { Ms, ReviewLine, UnloggedRow } from '../../../store/schema.ts'
 import { dateOf } from '../../../values/time.ts'
@@ -16,7 +17,6 @@ import { affectedService, type Review } from '../review/record/review.ts'
 import { incidentsOfOutages } from '../slo/incident-time.ts'
 import { detectedAt } from '../slo/incidents/detection.ts'
 import type { UnloggedOutage } from '../slo/pending/impact.ts'
-import { sharePhase } from '../slo/same-in-chat.ts'
 import { figuresOfFacts, figuresOfIncident, withDays } from './findings.ts'
 import { type Entry, isAbout, type RecordOutage } from './record.ts'
 

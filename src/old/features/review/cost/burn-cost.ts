@@ -1,5 +1,6 @@
 // What a cost on a measured SLO rests on: the burn that its outage was matched with, or nothing.
 
+import { SAME_OUTAGE } from '../../../../assistant/talk/reading/told-phase.ts'
 import { compact } from '../../../../core/reply.ts'
 import { percentText } from '../../../../format/numbers.ts'
 import { meanShare } from '../../../../imports/flat-incident.ts'
@@ -21,7 +22,7 @@ import {
   partlyCovered,
 } from '../../slo/measured.ts'
 import { countedImpactText, coveredText, impactText, isUnscraped } from '../../slo/measured-text.ts'
-import { accountsForBurn, isDuring, SAME_OUTAGE } from '../../slo/same-outage.ts'
+import { accountsForBurn, isDuring } from '../../slo/same-outage.ts'
 import { affectedService, type Review } from '../record/review.ts'
 
 /** A measured balance only covers the time that has passed, but a cost is a share of a running period's whole budget. */

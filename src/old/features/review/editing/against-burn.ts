@@ -1,5 +1,6 @@
 // Asks before a member's figures replace those that Prometheus has measured, since the budget counts the latter either way.
 
+import { SAME_OUTAGE } from '../../../../assistant/talk/reading/told-phase.ts'
 import { type Call, withArguments } from '../../../../core/call.ts'
 import type { Clock } from '../../../../core/read/values.ts'
 import { confirmation } from '../../../../core/refusal.ts'
@@ -18,7 +19,6 @@ import { incidentText } from '../../slo/incident.ts'
 import { findRow } from '../../slo/pending/channel-list.ts'
 import { referenceTo } from '../../slo/pending/impact.ts'
 import { parseReviewListing } from '../../slo/pending/listing.ts'
-import { SAME_OUTAGE } from '../../slo/same-outage.ts'
 import { sharesDiffer } from '../cost/burn-cost.ts'
 import { rememberInListing } from '../outages/rows.ts'
 import { applyEdits, type Edit } from '../record/edits.ts'

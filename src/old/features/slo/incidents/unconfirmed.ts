@@ -1,5 +1,6 @@
 // Loads the unconfirmed outages for `listIncidents`, and counts them as a budget does, so that lists and budgets agree.
 
+import { SAME_OUTAGE } from '../../../../assistant/talk/reading/told-phase.ts'
 import { viewerOf } from '../../../../core/access/viewer.ts'
 import type { Clock } from '../../../../core/read/values.ts'
 import { compact } from '../../../../core/reply.ts'
@@ -23,7 +24,6 @@ import {
 } from '../pending/impact.ts'
 import { assessBudget } from '../pending/verdict.ts'
 import { figuresKey } from '../phases.ts'
-import { SAME_OUTAGE } from '../same-outage.ts'
 import { timeToDetect } from './detection.ts'
 import { type LoggedRecord, type TotalledRecord, type UnconfirmedRecord, unconfirmedRecord } from './record.ts'
 

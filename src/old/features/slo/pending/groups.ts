@@ -4,6 +4,7 @@
 // known outage doesn't.
 
 import { withoutGuesses } from '../../../../assistant/talk/reading/seen.ts'
+import { SAME_OUTAGE } from '../../../../assistant/talk/reading/told-phase.ts'
 import type { Clock } from '../../../../core/read/values.ts'
 import { shareAsRatio, splitIntoPhases } from '../../../../imports/flat-incident.ts'
 import { compare, type Ratio, sign } from '../../../../math/rational.ts'
@@ -23,7 +24,6 @@ import {
   isWorseThan,
   LEEWAY_MS,
   lastedUntil,
-  SAME_OUTAGE,
   sameness,
   sharesTimeWith,
   uncoveredPart,

@@ -6,12 +6,12 @@ import {
   type TalkLine,
   type TalkOutage,
 } from '../../../../assistant/talk/reading/items.ts'
+import { sharePhase } from '../../../../assistant/talk/reading/told-phase.ts'
 import { readingOf, sourcesOf } from '../../../../store/line-sources.ts'
 import type { Ms, OutageRow, ReviewLine } from '../../../../store/schema.ts'
 import type { PastStep } from '../../../store/past-readings.ts'
 import type { Writes } from '../../../store/reviews.ts'
 import { listingColumns, parseListing } from '../../slo/pending/listing.ts'
-import { sharePhase } from '../../slo/same-in-chat.ts'
 import { planLines } from '../../talk-reader/plan-lines.ts'
 import { planOutages } from '../../talk-reader/plan-outages.ts'
 import type { RecordOutage, TalkRecord } from '../../talk-reader/record.ts'

@@ -1,7 +1,5 @@
 // Tells a reading when the team's measured SLOs were failing, so that it doesn't keep a step as the fix while requests still failed.
 
-import type { Said } from '../../../assistant/talk/reading/items.ts'
-import { minuteText } from '../../../assistant/talk/reading/phases.ts'
 import { seesWorkspace } from '../../../core/access/checks.ts'
 import { unlessBug } from '../../../core/refusal.ts'
 import { compact } from '../../../core/reply.ts'
@@ -10,11 +8,13 @@ import { complement, toNumber } from '../../../math/rational.ts'
 import { type Burn, findBurns } from '../../../prometheus/burns.ts'
 import { type Indicator, parseIndicator } from '../../../prometheus/indicator.ts'
 import { prometheusOf } from '../../../prometheus/prometheus.ts'
+import type { ReadContext } from '../../../record/reader.ts'
 import { objectiveToMeasure } from '../../../slos/measured/series.ts'
 import { targetAsRatio } from '../../../slos/objective.ts'
 import type { SloRow } from '../../../store/schema.ts'
 import { DAY_MS, HOUR_MS } from '../../../values/time.ts'
-import type { Context } from '../../declarations/context.ts'
+import type { Said } from './items.ts'
+import { minuteText } from './phases.ts'
 
 const MOST = { slos: 4, burns: 3, waitMs: 4000 }
 /** Errors only show at the next scrape, so less calm than this after a burn is no recovery. */
@@ -31,7 +31,12 @@ function burnText(burn: Burn, steps: readonly Step[], zone: string): string {
   return hasRecovered ? `from ${from} until it recovered at ${to}` : `from ${from}, with no recovery seen by ${to}`
 }
 
-async function burnsLine(slo: SloRow, talk: TimeSpan, zone: string, context: Context): Promise<string | undefined> {
+async function burnsLine(
+  slo: SloRow,
+  talk: TimeSpan,
+  zone: string,
+  context: Pick<ReadContext, 'asker' | 'prometheus'>,
+): Promise<string | undefined> {
   const now = context.asker.now.epochMilliseconds
   const span = { from: talk.from - DAY_MS / 2, to: Math.min(now, talk.to + DAY_MS / 2) }
   const steps = await prometheusOf(context, slo.workspace).steps(
@@ -55,7 +60,7 @@ export async function burnTimesText(
   slos: readonly SloRow[],
   messages: readonly Said[],
   zone: string,
-  context: Context,
+  context: Pick<ReadContext, 'asker' | 'prometheus'>,
 ): Promise<string> {
   const times = messages.flatMap(({ at, isToNines }) => (isToNines ? [] : at))
   if (!context.prometheus || !seesWorkspace(context.asker) || times.length === 0) return ''

@@ -1,0 +1,140 @@
+// Converts between the phases that a language model reads and writes, and those of the record.
+
+import { isDeepStrictEqual } from 'node:util'
+import type { Clock } from '../../core/read/values.ts'
+import { compact } from '../../core/reply.ts'
+import { fractionOf } from '../../math/fraction.ts'
+import { toNumber } from '../../math/rational.ts'
+import { noonOf } from '../../record/phases.ts'
+import { EVERYTHING, isFailing, NOTHING, shareRatio } from '../../record/size.ts'
+import type { Figures, Fraction, Phase, Range, Share, TimedPhase, UntimedPhase } from '../../store/record.ts'
+import type { Ms } from '../../store/schema.ts'
+import { dateOf } from '../../values/time.ts'
+import type { Figures as TalkFigures, TalkPhase } from './reading/items.ts'
+import { isGuessed, isToldByLength } from './reading/seen.ts'
+import { MINUTE_MS } from './reading/told-phase.ts'
+
+/** A member's words count as stating a value, even if only the model can read them. */
+const isGiven = (phase: TalkPhase, value: 'from' | 'seconds' | 'percent'): boolean =>
+  !isGuessed(phase, value) || phase.said?.includes(value) === true
+
+function shareIn(phase: TalkPhase): Share {
+  const { percent, shares, isEstimate, said } = phase
+  if (percent === undefined && !shares) return { low: NOTHING, high: EVERYTHING, isStated: false }
+  const [low = 0, high = 100] = shares ?? [percent, percent]
+  const isStated = isGiven(phase, 'percent') && (!isEstimate || said?.includes('percent') === true)
+  return { low: fractionOf(low / 100), high: fractionOf(high / 100), isStated }
+}
+
+function untimedPhase(phase: TalkPhase, seconds: number, clock: Clock): UntimedPhase {
+  const isStated = isGiven(phase, 'seconds')
+  const least = phase.shortest ?? (isStated ? seconds : 0)
+  const length = { low: Math.round(1000 * least), high: Math.round(1000 * seconds), isStated }
+  return { kind: 'untimed', day: noonOf(Temporal.PlainDate.from(phase.day), clock), length, share: shareIn(phase) }
+}
+
+function timedPhase(phase: TalkPhase, now: Ms): TimedPhase {
+  const { earliest, from, to, settlesAt, reportedAt } = phase
+  const lastSign = phase.lastSign ?? to ?? from ?? now
+  const isStartGiven = from !== undefined && isGiven(phase, 'from')
+  // A guessed start is no sign of trouble, but its first report is.
+  const firstSign = isStartGiven ? from : Math.min(lastSign, reportedAt ?? from ?? lastSign)
+  const isEndGiven = !isGuessed(phase, isToldByLength(phase) ? 'seconds' : 'to')
+  return {
+    kind: 'timed',
+    start: { low: earliest ?? from ?? lastSign - MINUTE_MS, high: firstSign, isStated: isStartGiven },
+    end: { low: lastSign, high: to ? (settlesAt ?? to) : null, isStated: Boolean(to) && !settlesAt && isEndGiven },
+    isRunning: false,
+    share: shareIn(phase),
+  }
+}
+
+/** Somebody has said how long it was, and the model has only guessed when. */
+function statedSeconds(phase: TalkPhase): number | undefined {
+  const { from, to, earliest, lastSign } = phase
+  const hasGuessedTime = isGuessed(phase, 'from') || isGuessed(phase, 'to')
+  const isExact = (earliest ?? lastSign) === undefined
+  return from && to && hasGuessedTime && isExact && !isGuessed(phase, 'seconds') ? (to - from) / 1000 : undefined
+}
+
+/** @param staysRunning somebody has told Nines that it's still down, so it lasts until somebody ends it */
+export function toFigures({ phases, isPlanned, failed }: TalkFigures, clock: Clock, staysRunning = false): Figures {
+  function convert(phase: TalkPhase): Phase {
+    const seconds = phase.seconds ?? (phases.length === 1 ? statedSeconds(phase) : undefined)
+    if (seconds !== undefined) return untimedPhase(phase, seconds, clock)
+    return { ...timedPhase(phase, clock.now.epochMilliseconds), isRunning: staysRunning && phase.to === null }
+  }
+  return { phases: phases.map(convert), failed: failed ? Number(failed) : null, counts: isPlanned ? 'planned' : 'yes' }
+}
+
+const percentOf = (share: Fraction): number => Number((100 * toNumber(shareRatio(share))).toPrecision(12))
+
+function talkShare({ low, high, isStated }: Share): Partial<TalkPhase> {
+  if (low === NOTHING && high === EVERYTHING) return {}
+  const values = low === high ? { percent: percentOf(high) } : { shares: [percentOf(low), percentOf(high)] as const }
+  return isStated ? values : { ...values, isEstimate: true }
+}
+
+function talkPhase(phase: Phase, clock: Clock): TalkPhase {
+  const day = `${dateOf(phase.kind === 'timed' ? phase.start.high : phase.day, clock.zone)}`
+  const common = { day, ...talkShare(phase.share) }
+  const guessedShare = phase.share.isStated ? [] : (['percent'] as const)
+  if (phase.kind === 'untimed') {
+    const { low, high, isStated } = phase.length
+    if (high === null) return { ...common, guessed: guessedShare }
+    const guessed = isStated ? guessedShare : (['shortest', 'seconds', ...guessedShare] as const)
+    return { ...common, seconds: high / 1000, ...(low < high && { shortest: low / 1000 }), guessed }
+  }
+  const { start, end } = phase
+  const withoutEnd = isFailing({ phases: [phase] }, clock.now.epochMilliseconds) ? null : undefined
+  const guessedTimes = compact([!start.isStated && 'from', !end.isStated && end.high !== null && 'to'] as const)
+  return {
+    ...common,
+    from: start.high,
+    to: end.high ?? withoutEnd,
+    ...(start.low < start.high && { earliest: start.low }),
+    ...(end.low !== end.high && { lastSign: end.low }),
+    guessed: [...guessedTimes, ...(guessedTimes.length > 0 ? (['seconds'] as const) : []), ...guessedShare],
+  }
+}
+
+/** The model only knows of planned work, so an excluded incident looks like that. */
+export const toTalkFigures = ({ phases, failed, counts }: Figures, clock: Clock): TalkFigures => ({
+  phases: phases.map((phase) => talkPhase(phase, clock)),
+  isPlanned: counts !== 'yes',
+  failed: failed === null ? undefined : `${failed}`,
+})
+
+/** The model writes whole minutes. */
+const isSameValue = (one: unknown, other: unknown): boolean =>
+  typeof one === 'number' && typeof other === 'number' ? Math.abs(one - other) < MINUTE_MS : one === other
+
+function keptRange<R extends Range<unknown>>(range: R, known: R): R {
+  const isSame = isSameValue(range.low, known.low) && isSameValue(range.high, known.high)
+  return isSame ? { ...known, isStated: known.isStated || range.isStated } : range
+}
+
+function keptPhase(phase: Phase, known: Phase | undefined, { zone }: Clock): Phase {
+  if (!known) return phase
+  const share = keptRange(phase.share, known.share)
+  if (phase.kind === 'timed' && known.kind === 'timed') {
+    const isRunning = phase.isRunning || (known.isRunning && phase.end.high === null)
+    return {
+      ...phase,
+      start: keptRange(phase.start, known.start),
+      end: keptRange(phase.end, known.end),
+      isRunning,
+      share,
+    }
+  }
+  if (phase.kind === 'timed' || known.kind === 'timed') return { ...phase, share }
+  const day = dateOf(phase.day, zone).equals(dateOf(known.day, zone)) ? known.day : phase.day
+  const isSameLength = isDeepStrictEqual([phase.length.low, phase.length.high], [known.length.low, known.length.high])
+  return { ...phase, day, share, length: isSameLength ? keptRange(phase.length, known.length) : phase.length }
+}
+
+/** A model gives an outage whole, so the values that it only repeats stay exactly as they're stored. */
+export const withRepeatsKept = (figures: Figures, known: Figures, clock: Clock): Figures => ({
+  ...figures,
+  phases: figures.phases.map((phase, nth) => keptPhase(phase, known.phases[nth], clock)),
+})

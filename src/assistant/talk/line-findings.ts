@@ -1,0 +1,179 @@
+// Turns the lines of a reading into findings. What a person wrote, changed or dropped stays so. It's all pure.
+
+import { compact } from '../../core/reply.ts'
+import type { FoundLine } from '../../incidents/findings/finding.ts'
+import {
+  type LineReading,
+  type LineSource,
+  lineDigest,
+  readingOf,
+  sourcesOf,
+  wordKey,
+  wordsIn,
+} from '../../store/line-sources.ts'
+import type { Line } from '../../store/record.ts'
+import type { Findings, Said, TalkLine, TalkOutage } from './reading/items.ts'
+import type { Setting, Story } from './setting.ts'
+
+type Values = FoundLine['values']
+
+/** Leaves room for people's own lines, and keeps a postmortem readable. */
+const MOST_LINES = 200
+const MOST_SOURCES = 8
+
+const digestOf = (line: Values): string =>
+  lineDigest({ ...line, done: line.isDone ? 1 : 0, removed: line.isRemoved ? 1 : 0 })
+
+/** Whether a line is as a reading has left it. */
+export const isAsRead = (line: Line): boolean => readingOf(line).digest === digestOf(line)
+
+/** Which of a line's words a text has, so that an edit which takes one out can erase the line. */
+export function wordsFrom(text: string, line: Pick<Values, 'text'>): string[] {
+  const there = new Set(wordsIn(text))
+  return [...new Set(wordsIn(line.text))].filter((word) => there.has(word)).map(wordKey)
+}
+
+function sourceOf({ at, author, editedAt, text, body = text, in: where }: Said, line: Values): LineSource {
+  const source = { at, by: author, edited: editedAt }
+  return where ? { ...source, place: where.source, thread: where.thread, words: wordsFrom(body, line) } : source
+}
+
+function withReading(values: Values, sources: readonly Said[], old: LineReading = {}): Values {
+  const all = [...(old.from ?? []), ...sources.map((each) => sourceOf(each, values))]
+  const from = [...new Map(all.map((each) => [each.at, each])).values()].slice(-MOST_SOURCES)
+  return { ...values, reading: JSON.stringify({ ...old, digest: digestOf(values), from }) }
+}
+
+/** An owner gets a reminder. So if an action rests on an app's or a pasted message, most of its words have to be a member's own. */
+function isMembers({ sources, text }: TalkLine): boolean {
+  if (sources.every((each) => each.ownWords?.includes(each.text))) return true
+  const own = new Set(wordsIn(sources.map(({ ownWords }) => ownWords).join(' ')))
+  const words = wordsIn(text).filter(({ length }) => length > 3)
+  return words.filter((word) => own.has(word)).length > words.length / 2
+}
+
+function valuesOf(found: TalkLine): Values {
+  const { kind, text, happenedAt, author, link = null, isWorded = false, action } = found
+  const values = { kind, text, happenedAt, author: author || null, link, isWorded }
+  if (!action) return values
+  const { owner, due, ticket, done } = action
+  return {
+    ...values,
+    ticket: ticket ?? null,
+    isDone: done === 1,
+    ...(isMembers(found) && { owner: owner ?? null, due: due ?? null }),
+  }
+}
+
+/** A model may word a line anew each time, so it's also known by its messages. */
+function isKnown({ kind, text, sources }: TalkLine, lines: readonly Line[]): boolean {
+  const restsOn = (line: Line, { at, author, editedAt = 0 }: Said): boolean =>
+    line.kind === kind &&
+    sourcesOf(line).some(
+      ({ edited = 0, ...it }) => it.at === at && it.by === author && (line.isRemoved || edited >= editedAt),
+    )
+  const words = wordsIn(text).join(' ')
+  return (
+    lines.some((line) => line.isRemoved && sources.some((source) => restsOn(line, source))) ||
+    sources.every((source) => lines.some((line) => restsOn(line, source))) ||
+    lines.some((line) => line.kind === kind && wordsIn(line.text).join(' ') === words)
+  )
+}
+
+/** A member's word closes anybody's action, but only once. If it's open again, somebody has meant that. */
+function closing({ action, sources }: TalkLine, known: Line): FoundLine | undefined {
+  const old = readingOf(known)
+  if (!action?.done || known.isDone || old.hasClosed || !sources.some(({ ownWords }) => ownWords)) return undefined
+  const values = { kind: known.kind, text: known.text, isDone: true }
+  const digest = isAsRead(known) ? digestOf({ ...known, ...values }) : undefined
+  return { kind: 'line', known, values: { ...values, reading: JSON.stringify({ ...old, digest, hasClosed: true }) } }
+}
+
+/** Talk never postpones an action, since "this week" is often only a brush-off. */
+function revisedValues(found: TalkLine, known: Line): Values {
+  if (found.isDropped) return { ...known, isRemoved: true }
+  const { kind, author, link, happenedAt, due, ...values } = valuesOf(found)
+  const isLater = known.due !== null && (due ?? '') > known.due
+  return {
+    ...known,
+    ...values,
+    ...(values.text !== known.text && { author, link }),
+    happenedAt: found.isInferred ? known.happenedAt : (happenedAt ?? known.happenedAt),
+    due: isLater ? known.due : (due ?? known.due),
+  } as Values
+}
+
+function changedLine(found: TalkLine, known: Line, setting: Setting): FoundLine[] {
+  const { sources } = found
+  if (known.isRemoved || !sources.some(setting.isFresh)) return []
+  if (!setting.revisesLines || !isAsRead(known)) return compact([closing(found, known)])
+  const old = readingOf(known)
+  const revised = revisedValues(found, known)
+  if (found.kind !== known.kind && !found.isDropped) {
+    const added = addedLine(withReading(valuesOf(found), sources), sources, { review: known.review }, setting)
+    return [{ kind: 'line', known, values: { ...known, isRemoved: true } }, added]
+  }
+  if (digestOf(revised) === old.digest) return []
+  const values = withReading(revised, sources, {
+    ...old,
+    ...(revised.isDone !== known.isDone && { hasClosed: revised.isDone }),
+  })
+  const hasNewWords = values.text !== known.text || values.owner !== known.owner || values.ticket !== known.ticket
+  const { sharedWith = known.sharedWith } = hasNewWords ? setting.placeLine(values, sources, known.review) : {}
+  return [
+    { kind: 'line', known, values: { ...values, sharedWith: sharedWith === known.sharedWith ? sharedWith : null } },
+  ]
+}
+
+const addedLine = (values: Values, sources: readonly Said[], { review }: Story, setting: Setting): FoundLine => ({
+  kind: 'line',
+  review,
+  values: { ...values, ...setting.placeLine(values, sources, review) },
+})
+
+/** An outage's title and its time of detection, unless a person has set or dropped those. */
+function fieldsOf({ title, detected, sources, isForeign }: TalkOutage, story: Story, setting: Setting): FoundLine[] {
+  const fields = compact<Values>([
+    title && { kind: 'title', text: title, isWorded: true },
+    detected !== undefined && { kind: 'detected', text: '', happenedAt: detected },
+  ])
+  return fields.flatMap((field) => {
+    if (isForeign || !setting.keepsWords(field.text, sources)) return []
+    const values = withReading(field, sources)
+    const known = setting.record.lines.findLast(({ review, kind }) => review === story.review && kind === field.kind)
+    if (!known) return addedLine(values, sources, story, setting)
+    const isOpen = setting.revisesLines && isAsRead(known) && sources.some(setting.isFresh)
+    if (!isOpen || digestOf(field) === readingOf(known).digest) return []
+    return { kind: 'line', known, values: { ...values, ...setting.placeLine(values, sources, story.review) } }
+  })
+}
+
+/**
+ * @param stories the review of each outage
+ * @param own the review of a line that names no outage, if there's one for such lines
+ */
+export function lineFindings(
+  { outages, lines }: Findings,
+  stories: ReadonlyMap<string, Story>,
+  own: Story | undefined,
+  setting: Setting,
+): FoundLine[] {
+  const firstOfEach = Map.groupBy(
+    outages.filter(({ id, isWithdrawn }) => stories.has(id) && !isWithdrawn),
+    ({ id }) => stories.get(id)?.review,
+  )
+  const fields = [...firstOfEach.values()].flatMap(([first]) =>
+    first ? fieldsOf(first, stories.get(first.id) as Story, setting) : [],
+  )
+  const found = lines.flatMap((line) => {
+    if (line.sources.some(({ isForeign }) => isForeign)) return []
+    const known = setting.record.lines.find(({ id }) => id === line.id)
+    if (known) return changedLine(line, known, setting)
+    const story = line.outage ? stories.get(line.outage) : own
+    if (!story || line.isDropped || !setting.keepsWords(line.text, line.sources)) return []
+    const others = setting.record.lines.filter(({ review }) => review === story.review)
+    if (others.length >= MOST_LINES || isKnown(line, others)) return []
+    return addedLine(withReading(valuesOf(line), line.sources), line.sources, story, setting)
+  })
+  return [...fields, ...found]
+}

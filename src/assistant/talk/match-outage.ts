@@ -1,0 +1,66 @@
+// Finds the incident that an outage of a reading is about, and the part of that outage which people haven't removed.
+
+import type { Clock } from '../../core/read/values.ts'
+import { isNoCheaper } from '../../record/permissions.ts'
+import { exactly } from '../../record/phases.ts'
+import { startOf } from '../../record/size.ts'
+import type { Figures, Incident, Phase } from '../../store/record.ts'
+import type { Ms } from '../../store/schema.ts'
+import { changedAt, isReadings, outageOf, type TalkRecord } from './load-record.ts'
+import { lastSourceAt, type TalkOutage } from './reading/items.ts'
+import { hasTimes, mayBeAnother, mayShareSlo } from './reading/same-item.ts'
+import { CLOSE_ENOUGH_MS, sharePhase } from './reading/told-phase.ts'
+
+/** An outage whose start or SLO was lost would otherwise pass for any other of its day or its time. */
+export function areSameOutage(one: TalkOutage, other: TalkOutage): boolean {
+  if ((one.hasLostSlo || other.hasLostSlo) && one.slo !== other.slo) return false
+  if (one.service !== other.service && (one.slo || other.slo) && (one.service ?? other.service)) return false
+  return mayShareSlo(one, other) && hasTimes(one) === hasTimes(other) && sharePhase(one.phases, other.phases)
+}
+
+/** The one whose id the model gave, unless it may as well be another outage. The record may also have that one under another id. */
+export function matchOutage(
+  found: TalkOutage,
+  figures: Figures,
+  record: TalkRecord,
+  clock: Clock,
+): Incident | undefined {
+  const kept = record.incidents.filter(({ isRemoved }) => !isRemoved)
+  const named = kept.find(({ id }) => id === found.id)
+  if (named && !mayBeAnother(found, outageOf(named, record, clock))) return named
+  // A second account that only has a part of an outage mustn't replace the first.
+  const mayReplace = (incident: Incident): boolean =>
+    !isReadings(incident) ||
+    Math.abs(startOf(incident) - startOf(figures)) <= CLOSE_ENOUGH_MS ||
+    isNoCheaper(incident, figures, clock.now.epochMilliseconds)
+  return kept.findLast((each) => areSameOutage(outageOf(each, record, clock), found) && mayReplace(each))
+}
+
+/** What is left of a phase after a removed outage that ended then. Its times were wrong, so that only counts if it goes on for far longer. */
+function partAfter(phase: Phase, endedAt: Ms): Phase[] {
+  if (phase.kind === 'untimed' || phase.end.low - endedAt <= Math.max(0, endedAt - phase.start.high)) return []
+  return [phase.start.high < endedAt ? { ...phase, start: exactly(endedAt) } : phase]
+}
+
+/** Undefined if people have removed all of it. */
+export function withoutRemoved(
+  found: TalkOutage,
+  figures: Figures,
+  record: TalkRecord,
+  clock: Clock,
+): Figures | undefined {
+  // A reading that withdraws its own outage isn't a decision, so later talk may bring that back.
+  const wasWithdrawn = ({ id }: Incident): boolean =>
+    record.entries.some(({ incident, act, purpose }) => incident === id && act === 'remove' && purpose === 'reading')
+  const removed = record.incidents.filter(
+    (each) => each.isRemoved && !(wasWithdrawn(each) && lastSourceAt(found) > changedAt(each, record)),
+  )
+  const phases = figures.phases.flatMap((phase, nth) => {
+    const part = { ...found, phases: found.phases.slice(nth, nth + 1) }
+    const ends = removed
+      .filter((each) => areSameOutage(outageOf(each, record, clock), part))
+      .map((each) => Math.min(each.endsAt ?? Infinity, changedAt(each, record)))
+    return ends.length > 0 ? partAfter(phase, Math.max(...ends)) : phase
+  })
+  return phases.length > 0 ? { ...figures, phases } : undefined
+}

@@ -1,0 +1,176 @@
+// Turns the outages of a reading into findings: new ones, and other figures for known ones. It's all pure.
+
+import { isDeepStrictEqual } from 'node:util'
+import { unlessRefused } from '../../core/refusal.ts'
+import type { Finding, NewOutage, OtherFigures } from '../../incidents/findings/finding.ts'
+import type { Affected } from '../../incidents/log/affected.ts'
+import { isNoCheaper } from '../../record/permissions.ts'
+import { isExact, isRunning, liesWithin, widestOf } from '../../record/size.ts'
+import { readWindow } from '../../slos/definition.ts'
+import type { Figures, Incident, Phase, Range } from '../../store/record.ts'
+import type { SloRow } from '../../store/schema.ts'
+import { toFigures, withRepeatsKept } from './figures.ts'
+import { changedAt, isReadings, outageOf } from './load-record.ts'
+import { areSameOutage, matchOutage, withoutRemoved } from './match-outage.ts'
+import { lastSourceAt, type TalkOutage } from './reading/items.ts'
+import { areTypedByMembers, isNarrowedByMembers } from './reading/member-backing.ts'
+import type { Setting, Story } from './setting.ts'
+
+export interface OutageFindings {
+  readonly findings: readonly Finding[]
+  /** The review of each outage, by the id that the reading has for it. */
+  readonly stories: ReadonlyMap<string, Story>
+}
+
+const sloNamed = ({ slo: name, service }: TalkOutage, { record: { slos } }: Setting): SloRow | undefined =>
+  slos.length === 1 && !name && !service ? slos[0] : slos.find((slo) => slo.name === name)
+
+function affectedBy(found: TalkOutage, slo: SloRow | undefined): Affected {
+  if (slo) return { slo: slo.id, service: null, objective: null }
+  const window = unlessRefused(() => readWindow(found.window ?? '30d')) ?? '30d'
+  return {
+    slo: null,
+    service: found.service ?? null,
+    objective: found.target ? { target: `${found.target}`, window } : null,
+  }
+}
+
+function detailsOf({ severity, lead, sources }: TalkOutage, setting: Setting): NonNullable<NewOutage['details']> {
+  const isKept = (value: string | undefined): value is string =>
+    value !== undefined && setting.keepsWords(value, sources)
+  return { ...(isKept(severity) && { severity }), ...(isKept(lead) && { lead }) }
+}
+
+/** What only a guest or a forward backs counts as theirs. */
+const tellersOf = ({ sources, isForeign }: TalkOutage) =>
+  sources.filter((each) => !each.isToNines && Boolean(each.isForeign) === Boolean(isForeign))
+
+function newOutages(found: TalkOutage, figures: Figures, story: Story, setting: Setting): NewOutage[] {
+  const slo = sloNamed(found, setting)
+  const common = { on: affectedBy(found, slo), figures, details: detailsOf(found, setting), ...story }
+  return setting.originsOf(slo, tellersOf(found)).map((origin) => ({ kind: 'outage', ...common, origin }))
+}
+
+/** Whether a member's own words have the new values. Nothing backs that an outage was planned, or was none. */
+function isBacked(found: TalkOutage, incident: Incident, { record, clock }: Setting): boolean {
+  if (found.isWithdrawn || found.isPlanned || found.isForeign) return false
+  const known = outageOf(incident, record, clock)
+  if (areTypedByMembers(found, known, found.sources, clock)) return true
+  return !incident.phases.every(isExact) && isNarrowedByMembers(found, known, incident.toldAt, clock)
+}
+
+const takesIn = ({ low, high }: Range<number, number | null>, known: Range<number, number | null>): boolean =>
+  low <= known.low && (known.high ?? Infinity) <= (high ?? Infinity) && low !== high
+
+/** What people have set stays, wherever the talk is only vaguer. A share says nothing of a far longer outage. */
+function withPeoples(phase: Phase, known: Phase): Phase {
+  const lengthOf = (each: Phase): number => widestOf(each).to - widestOf(each).from
+  const isTimed = phase.kind === 'timed' && known.kind === 'timed'
+  const placed = isTimed
+    ? {
+        ...phase,
+        start: takesIn(phase.start, known.start) ? known.start : phase.start,
+        ...(takesIn(phase.end, known.end) && { end: known.end, isRunning: known.isRunning }),
+      }
+    : phase
+  const isAsLong = lengthOf(placed) <= 2 * lengthOf(known)
+  return !phase.share.isStated && known.share.isStated && isAsLong ? { ...placed, share: known.share } : placed
+}
+
+const figuresOnly = ({ phases, failed, counts }: Figures): Figures => ({ phases, failed, counts })
+
+/** Whether people could know of this talk when they set the figures, and it's nothing worse or what they've turned down. */
+function isOvertaken(found: TalkOutage, figures: Figures, incident: Incident, { record, clock }: Setting): boolean {
+  const toldAt = lastSourceAt(found)
+  const isTurnedDown = record.entries.some(
+    ({ incident: id, at, before }) =>
+      id === incident.id &&
+      at >= toldAt &&
+      before &&
+      'phases' in before &&
+      isDeepStrictEqual(figuresOnly(before), figures),
+  )
+  const isNoWorse = figures.counts !== 'yes' || isNoCheaper(figures, incident, clock.now.epochMilliseconds)
+  return isTurnedDown || (isNoWorse && toldAt <= changedAt(incident, record))
+}
+
+function otherFigures(found: TalkOutage, told: Figures, incident: Incident, setting: Setting): Figures | undefined {
+  const figures = found.isWithdrawn
+    ? { ...figuresOnly(incident), counts: 'excluded' as const }
+    : withRepeatsKept(told, incident, setting.clock)
+  if (isReadings(incident)) return figures
+  if (incident.counts !== 'yes') {
+    // The model sees an exclusion as planned work, so its word on that says nothing of more time.
+    const isInside = !isRunning(figures) && liesWithin(figures.phases.map(widestOf), incident.phases.map(widestOf))
+    return isInside || found.isWithdrawn ? undefined : { ...figures, counts: 'yes' }
+  }
+  const phases = figures.phases.map((phase, nth) => {
+    const known = incident.phases[nth]
+    return known ? withPeoples(phase, known) : phase
+  })
+  const merged = { ...figures, phases, failed: figures.failed ?? incident.failed }
+  return isOvertaken(found, merged, incident, setting) ? undefined : merged
+}
+
+/** Whether the outage goes to the SLO that the model now names: it had none, or a member has named that one. */
+function movesTo(slo: SloRow, { sources }: TalkOutage, incident: Incident, { record }: Setting): boolean {
+  const isNamed = sources.some(({ ownWords = '' }) => ownWords.toLowerCase().includes(slo.name.toLowerCase()))
+  const home = record.slos.find(({ id }) => id === incident.slo)?.place ?? incident.toldIn
+  return isReadings(incident) && (incident.slo === null || (isNamed && home === slo.place))
+}
+
+function knownOutage(found: TalkOutage, told: Figures, incident: Incident, setting: Setting): Finding[] {
+  if (!found.sources.some(setting.isFresh)) return []
+  const slo = sloNamed(found, setting)
+  const isElsewhere = slo !== undefined && slo.id !== incident.slo && !found.isWithdrawn
+  if (isElsewhere && (found.isForeign || !movesTo(slo, found, incident, setting)))
+    return newOutages(found, told, { review: incident.review }, setting)
+  const figures = otherFigures(found, told, incident, setting)
+  const own = isElsewhere ? slo : setting.record.slos.find(({ id }) => id === incident.slo)
+  const [origin] = setting.originsOf(own, tellersOf(found))
+  if (!figures || !origin) return []
+  const more: Partial<OtherFigures> = {
+    details: detailsOf(found, setting),
+    ...(isElsewhere && { on: affectedBy(found, slo) }),
+  }
+  return [{ kind: 'figures', incident, figures, isBacked: isBacked(found, incident, setting), origin, ...more }]
+}
+
+/** A model may give one outage twice. */
+const isTwin = (found: TalkOutage, other: TalkOutage): boolean =>
+  !found.isWithdrawn && found.slo === other.slo && isDeepStrictEqual(found.phases, other.phases)
+
+export function outageFindings(outages: readonly TalkOutage[], setting: Setting): OutageFindings {
+  const { record, clock } = setting
+  const stories = new Map<string, Story>(record.incidents.map(({ id, review }) => [id, { review }]))
+  const findings: Finding[] = []
+  const done: TalkOutage[] = []
+  const changed = new Set<Incident>()
+  function storyOf(found: TalkOutage, figures: Figures): Story {
+    const partner = stories.get(found.with ?? '') ?? stories.get(done.find((it) => areSameOutage(it, found))?.id ?? '')
+    return partner ?? setting.reviewOf(found, figures, affectedBy(found, sloNamed(found, setting)))
+  }
+  function place(found: TalkOutage): Story | undefined {
+    const told = toFigures(found, clock, found.sources.some(setting.isDirect))
+    const known = matchOutage(found, told, record, clock)
+    if (known && !changed.has(known)) {
+      changed.add(known)
+      findings.push(...knownOutage(found, told, known, setting))
+      return { review: known.review }
+    }
+    const figures = found.isWithdrawn ? undefined : withoutRemoved(found, told, record, clock)
+    if (!figures) return undefined
+    const story = storyOf(found, figures)
+    const added = newOutages(found, figures, story, setting)
+    findings.push(...added)
+    return added.length > 0 ? story : undefined
+  }
+  for (const found of outages.toSorted((a, b) => Number(a.with !== undefined) - Number(b.with !== undefined))) {
+    const twin = done.find((other) => isTwin(found, other))
+    const story = twin ? stories.get(twin.id) : place(found)
+    if (story) stories.set(found.id, story)
+    else stories.delete(found.id)
+    done.push(found)
+  }
+  return { findings, stories }
+}

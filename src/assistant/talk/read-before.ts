@@ -1,0 +1,74 @@
+// Reads the talk that a command's outcome depends on: what a watch hasn't read yet, and a thread's lines when its outage is logged.
+
+import { isMember } from '../../core/access/checks.ts'
+import { placeOf } from '../../core/asker.ts'
+import type { Call } from '../../core/call.ts'
+import type { Context } from '../../core/context.ts'
+import { isBlank } from '../../core/platform/history.ts'
+import { unlessRefused } from '../../core/refusal.ts'
+import { openReader, threadReview } from '../../record/reader.ts'
+import { slosMeant } from '../../slos/meant.ts'
+import type { SloRow } from '../../store/schema.ts'
+import { askModel, saveReading, toFindings } from './keep-reading.ts'
+import { isReadings, shownRecord } from './load-record.ts'
+import { toSaid } from './reading/read.ts'
+import { loadThreadSetting, openThreadReader, type Rules } from './thread-setting.ts'
+
+/** The subcommands of /slo that give a verdict, a budget or a list. */
+const DEPEND_ON_TALK = ['deploy', 'freeze', 'gate', 'show', 'incidents', 'list', 'similar', 'report', 'since-last']
+const LOGGING = ['confirm', 'send-form']
+const LONGEST_WAIT_SECONDS = 120
+
+/** Reads for the teams of these SLOs, and for those that watch the asker's channel. */
+export async function readWatched(
+  slos: readonly SloRow[],
+  waitMs: number,
+  { talkReader: talk, asker }: Context,
+): Promise<void> {
+  const here = { workspace: asker.workspace, place: placeOf(asker) }
+  const places = new Set([here, ...slos, ...(talk?.watcher.watchesOf(here) ?? [])].map(({ place }) => place))
+  const teams = [...places].map((place) => ({ ...here, place }))
+  await talk?.watcher.catchUp(teams, asker.now.epochMilliseconds, waitMs)
+}
+
+/** Logging changes no figure, so this takes only the words. */
+export const ALL_LINES: Rules = { isFresh: () => false, isDirect: () => false, keepsWords: () => true }
+
+/** Until somebody presses Log, an unwatched thread leaves only figures. If the model fails, the outage is logged without lines. */
+async function keepThreadLines(context: Context): Promise<void> {
+  const { asker, model, overhears } = context
+  if (!model || !overhears || !asker.recent || !(await isMember(asker))) return
+  const turn = await openThreadReader(context)
+  const own = await threadReview(turn)
+  if (!own?.incidents.some(isReadings) || context.talkReader?.watcher.watchesOf(turn.viewer)[0]) return
+  const { messages } = await asker.recent()
+  const fresh = await toSaid(
+    messages.filter((each) => !isBlank(each)),
+    context,
+  )
+  const since = fresh[0]?.at
+  if (since === undefined) return
+  const { record } = await loadThreadSetting(turn, since, ALL_LINES)
+  const review = own.review.id
+  const read = await askModel(
+    shownRecord(record, turn.clock, review),
+    { earlier: [], fresh },
+    { model, wantsLines: true },
+    turn,
+  )
+  if (!read) return
+  await saveReading(async () => {
+    const { findings } = toFindings(read, await loadThreadSetting(turn, since, ALL_LINES), { review })
+    return { findings: findings.filter((each) => each.kind === 'line' && each.review === review), reader: turn }
+  })
+}
+
+export async function readBefore({ command, form, raw }: Call, waitMs: number, context: Context): Promise<void> {
+  if (command !== 'slo') return
+  if (LOGGING.includes(form)) return keepThreadLines(context)
+  if (!DEPEND_ON_TALK.includes(form) || !context.talkReader?.watcher.isOn) return
+  const reader = await openReader(context)
+  const slos = unlessRefused(() => slosMeant(raw.name ?? raw.slo, reader)) ?? []
+  const seconds = Math.min(Number(raw.wait), LONGEST_WAIT_SECONDS)
+  await readWatched(slos, seconds > 0 ? 1000 * seconds : waitMs, context)
+}

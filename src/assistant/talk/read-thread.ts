@@ -1,0 +1,164 @@
+// Reads what is unread in the asker's thread, with their message if that may add to the record, and saves the findings.
+
+import type { Context } from '../../core/context.ts'
+import { caveat, withParts } from '../../core/parts.ts'
+import { isAtTopLevel, isBlank, type ThreadMessage } from '../../core/platform/history.ts'
+import type { Reply } from '../../core/reply.ts'
+import type { Model } from '../../core/services/model.ts'
+import type { Thread } from '../../core/thread.ts'
+import { mention } from '../../format/mentions.ts'
+import { findingsReceipt } from '../../incidents/findings/receipt.ts'
+import type { Change } from '../../record/change.ts'
+import { incidentName } from '../../record/describe.ts'
+import { openReader, threadReview } from '../../record/reader.ts'
+import { editsOf, type Turn } from '../../record/receipt.ts'
+import { ifAnswered } from '../../runtime/timeout.ts'
+import { usualSlos } from '../../slos/choose.ts'
+import type { Incident } from '../../store/record.ts'
+import type { Ms } from '../../store/schema.ts'
+import { isMembersOwn, loadKept } from '../thread/kept.ts'
+import { askModel, type Messages, saveReading, toFindings } from './keep-reading.ts'
+import { shownRecord } from './load-record.ts'
+import type { Findings, Said } from './reading/items.ts'
+import { toSaid } from './reading/read.ts'
+import { loadThreadSetting, openThreadReader, type Rules } from './thread-setting.ts'
+import { holdForUnread, liftUnread } from './unread-hold.ts'
+import { isWordedFrom } from './wording.ts'
+
+export interface ThreadReading {
+  /** Says what was saved, with the buttons that settle it. */
+  readonly receipt: Reply | undefined
+  /** What the thread has to remember. */
+  readonly thread: Thread
+  /** The model has read the message itself, and found an outage in it. */
+  readonly hasOutage: boolean
+}
+
+export interface Asked {
+  /** Undefined if it's an edit, which is never read again. */
+  readonly text: string | undefined
+  readonly model: Model
+  tellsOfTrouble(text: string): boolean
+}
+
+const NOTHING_READ: ThreadReading = { receipt: undefined, thread: {}, hasOutage: false }
+
+const changedAt = ({ at, editedAt = at }: ThreadMessage): Ms => editedAt
+
+/** One question without a figure has nothing to keep. */
+const isBareQuestion = (text: string): boolean => /^[^\d.!\n]*\?$/.test(text)
+
+async function ownMessage(text: string, { context, now }: Turn): Promise<Said[]> {
+  const { asker } = context
+  const { forwarded } = asker
+  const link = asker.direct ? undefined : await ifAnswered(asker.link?.())
+  const words = forwarded === undefined ? text : text.replace(forwarded, '').trim()
+  const message = { author: mention(asker.person), text: words, forwarded, at: now, link }
+  return toSaid([{ ...message, isOutsider: asker.isOutsider }], context)
+}
+
+/** Tells which messages a watch reads, if all the teams that may be meant here watch this channel. */
+function watchedTest(talk: readonly Said[], { context, slos, viewer }: Turn): (message: Said) => boolean {
+  const watches = context.talkReader?.watcher.watchesOf(viewer) ?? []
+  const teams = usualSlos(slos, viewer.place).map(({ place }) => watches.find((each) => each.place === place))
+  const since = Math.max(...teams.map((watch) => watch?.since ?? Infinity))
+  if (teams.length === 0 || viewer.isPrivate) return () => false
+  // A watch reads a thread from its start, once somebody writes there.
+  const isWhole = !isAtTopLevel(context.asker) && talk.some(({ at }) => at > since)
+  return ({ at, isForeign }) => !isForeign && (isWhole || at > since)
+}
+
+interface Heard extends Messages {
+  /** When the last message was written or edited. */
+  readonly until: Ms
+  readonly isWhole: boolean
+}
+
+async function loadHeard(turn: Turn, asked: Context): Promise<Heard> {
+  const { asker, overhears, thread } = asked
+  const { messages = [], missing } = (overhears && (await asker.recent?.())) || {}
+  const talk = await toSaid(
+    messages.filter((each) => !isBlank(each)),
+    asked,
+  )
+  const isWatched = watchedTest(talk, turn)
+  const { fresh = [], earlier = [] } = Object.groupBy(talk, (each) =>
+    changedAt(each) > (thread.readUntil ?? 0) && !isWatched(each) ? 'fresh' : 'earlier',
+  )
+  return { fresh, earlier, until: Math.max(0, ...talk.map(changedAt)), isWhole: missing === undefined }
+}
+
+const MOST_KEPT = 10
+
+/** Adds what members have said to Nines before, which a short answer may go on from. */
+async function withKept(earlier: readonly Said[], context: Context): Promise<Said[]> {
+  const kept = (await loadKept(context)).filter(({ isTrusted, text }) => isTrusted && text).slice(-MOST_KEPT)
+  const toNines = kept.map(({ person, text, at }) => ({ author: mention(person), text, at, isToNines: true }))
+  return [...earlier, ...toNines].sort((a, b) => a.at - b.at)
+}
+
+/** Only what a member says to Nines is kept as words. Beside anybody else's text, all of them have to be the member's own. */
+function rulesFor({ earlier, fresh }: Messages, direct: readonly Said[], isTyped: boolean): Rules {
+  const members = direct.filter(({ isForeign }) => !isForeign)
+  const isTrusted = [...earlier, ...fresh].every(({ isForeign, isApp }) => !isForeign && !isApp)
+  const isDirect = (message: Said): boolean =>
+    members.some(({ at, text }) => at === message.at && text === message.text)
+  return {
+    isFresh: (message) => fresh.some(({ at }) => at === message.at),
+    isDirect,
+    keepsWords: (words, sources) =>
+      isTyped && sources.some(isDirect) && ((isTrusted && sources.every(isDirect)) || isWordedFrom(words, members)),
+  }
+}
+
+/** The receipt names the review if that's new. Otherwise the model may take the thread for the retro of a known one. */
+async function conclude(change: Change | undefined, about: Incident | undefined, asked: Context) {
+  const turn = await openReader(asked)
+  const receipt = change && (await findingsReceipt(change, turn))
+  const isFree = asked.thread.review !== '' && !isAtTopLevel(asked.asker) && !asked.asker.direct
+  if (!about || !isFree || receipt?.thread?.review) return { receipt, review: receipt?.thread?.review }
+  const words = caveat(`I take this thread to be about ${incidentName(about, turn)}.`)
+  const empty: Reply = { blocks: [], answer: { type: 'review-lines', change: 'none', lines: [] } as Reply['answer'] }
+  return { receipt: withParts(receipt ?? empty, words), review: about.review }
+}
+
+async function keep(read: Findings, since: Ms, rules: Rules, turn: Turn, asked: Context) {
+  const { change, about } = await saveReading(async () => {
+    const setting = await loadThreadSetting(turn, since, rules)
+    const { own, record } = setting
+    const known = own ? undefined : record.incidents.find(({ id }) => id === read.about)
+    return { ...toFindings(read, setting, own && { review: own.review.id }), about: known, reader: turn }
+  })
+  const hasNewReview = change !== undefined && editsOf('review', change).length > 0
+  return conclude(change, hasNewReview ? undefined : about, asked)
+}
+
+export async function readThread({ text, model, tellsOfTrouble }: Asked, asked: Context): Promise<ThreadReading> {
+  const turn = await openThreadReader(asked)
+  const [heard, own] = await Promise.all([loadHeard(turn, asked), threadReview(turn)])
+  const mayAdd = text !== undefined && (tellsOfTrouble(text) || (Boolean(own?.incidents[0]) && !isBareQuestion(text)))
+  const isRead = mayAdd && !asked.asker.readOnly
+  const hold = (hasTrouble: boolean): Promise<void> => holdForUnread({ until: heard.until, hasTrouble }, turn)
+  if (!heard.isWhole) await hold(false)
+  if (heard.fresh.length === 0 && !isRead) return NOTHING_READ
+
+  const message = text === undefined ? [] : await ownMessage(text, { ...turn, context: asked })
+  const asFresh = isRead ? message : message.map((each) => ({ ...each, isToNines: true }))
+  const messages = { earlier: await withKept(heard.earlier, asked), fresh: [...heard.fresh, ...asFresh] }
+  const since = Math.min(...[...messages.earlier, ...messages.fresh].map(({ at }) => at))
+  const rules = rulesFor(messages, isRead ? message : [], await isMembersOwn(text ?? '', asked))
+  const { record } = await loadThreadSetting(turn, since, rules)
+  const shown = shownRecord(record, turn.clock, own?.review.id)
+  const read = await askModel(shown, messages, { model, wantsLines: isRead && rules.keepsWords('', message) }, turn)
+  if (!read) {
+    // The message itself goes on to the reader that needs no model.
+    const hasTrouble = heard.fresh.some((each) => !each.isForeign && (each.isApp || tellsOfTrouble(each.text)))
+    if (heard.fresh.length > 0)
+      await holdForUnread({ until: heard.until + 1, hasTrouble: hasTrouble || Boolean(own) }, turn)
+    return NOTHING_READ
+  }
+  const { receipt, review } = await keep(read, since, rules, turn, asked)
+  if (heard.isWhole && heard.fresh.length > 0) await liftUnread(turn)
+  const thread = { ...(review && { review }), ...(heard.isWhole && heard.until > 0 && { readUntil: heard.until }) }
+  return { receipt, thread, hasOutage: read.outages.some(({ sources }) => sources.some(({ at }) => at === turn.now)) }
+}

@@ -1,0 +1,36 @@
+// What differs between the places where talk is read: a thread that asks, a watched channel, or a transcript.
+
+import type { Clock } from '../../core/read/values.ts'
+import type { Affected } from '../../incidents/log/affected.ts'
+import type { Figures, Line, Origin, Review } from '../../store/record.ts'
+import type { SloRow } from '../../store/schema.ts'
+import type { TalkRecord } from './load-record.ts'
+import type { Said, TalkOutage } from './reading/items.ts'
+
+export interface Setting {
+  readonly record: TalkRecord
+  readonly clock: Clock
+  /** Whether no reading has had this message before. What only rests on others changes nothing that is stored. */
+  isFresh(message: Said): boolean
+  /** Whether it was said to Nines. */
+  isDirect(message: Said): boolean
+  /** Whether words that rest on these messages may be stored. */
+  keepsWords(words: string, sources: readonly Said[]): boolean
+  /** Whether talk may reword or drop a line that a reading wrote. */
+  readonly revisesLines: boolean
+  /** Where an outage was told. One whose SLO is unclear counts in each of these. */
+  originsOf(slo: SloRow | undefined, sources: readonly Said[]): readonly Origin[]
+  /** The review that a new outage joins, or else the key and the beginning of a new one. Undefined is the thread's. */
+  reviewOf(outage: TalkOutage, figures: Figures, on: Affected): Story
+  /** Where a line is kept, and who else may read it. */
+  placeLine(
+    line: Pick<Line, 'text'> & Partial<Line>,
+    sources: readonly Said[],
+    review: string | undefined,
+  ): Partial<Line>
+}
+
+export interface Story {
+  readonly review: string | undefined
+  readonly begins?: Partial<Review>
+}

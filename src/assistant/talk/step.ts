@@ -1,0 +1,40 @@
+// The router's step before the assistant: reads the talk that an answer may depend on, and puts the receipt under that answer.
+
+import type { Context } from '../../core/context.ts'
+import { type Answered, type AnswerTurn, answerError, answerReply, withReceipt } from '../../core/run/answer.ts'
+import { openReader } from '../../record/reader.ts'
+import { usualSlos } from '../../slos/choose.ts'
+import { mentionsIn } from '../../values/slo-names.ts'
+import { readWatched } from './read-before.ts'
+import { type Asked, readThread, type ThreadReading } from './read-thread.ts'
+import { TIMEOUT_MS } from './reading/request.ts'
+
+async function readWatchedFor(text: string, context: Context): Promise<void> {
+  if (!context.talkReader?.watcher.isOn) return
+  const { slos, viewer } = await openReader(context)
+  const named = slos.filter((slo) => mentionsIn(text, [slo]).length > 0)
+  await readWatched([...usualSlos(slos, viewer.place), ...named], TIMEOUT_MS, context)
+}
+
+/** Without a model it only calls `answer`. That gets the thread as the reading has left it. */
+export async function withTalkRead(
+  text: string,
+  turn: AnswerTurn,
+  tellsOfTrouble: Asked['tellsOfTrouble'],
+  answer: (turn: AnswerTurn, reading: ThreadReading | undefined) => Promise<Answered>,
+): Promise<Answered> {
+  const { context, input } = turn
+  const { model } = context
+  if (!model) return answer(turn, undefined)
+  await readWatchedFor(text, context)
+  const reading = await readThread({ text: 'edited' in input ? undefined : text, model, tellsOfTrouble }, context)
+  const { receipt, thread } = reading
+  const next = { ...turn, context: { ...context, thread: { ...context.thread, ...thread } } }
+  // What was saved has to be shown, whatever becomes of the message.
+  const done = await answer(next, reading).catch((error: unknown) => answerError(error, next))
+  const isOnlyReceipt = receipt !== undefined && done.event.code === 'not-understood'
+  const answered = await (isOnlyReceipt
+    ? answerReply(receipt, next, { writes: true })
+    : withReceipt(done, receipt, next))
+  return { ...answered, changes: { ...thread, ...answered.changes } }
+}

@@ -1,0 +1,79 @@
+// Deletes what a watch has found and nobody has logged or changed, with the words of its lines.
+
+import { type Call, sloCall, withArguments } from '../../core/call.ts'
+import { needed, optional } from '../../core/option.ts'
+import { confirmation } from '../../core/refusal.ts'
+import { type Reply, text } from '../../core/reply.ts'
+import { subcommand } from '../../core/subcommand.ts'
+import { plural } from '../../format/numbers.ts'
+import { saveChange } from '../../record/change.ts'
+import { findIncidents, findLines, openReader, type Reader } from '../../record/reader.ts'
+import { changed } from '../../record/rows.ts'
+import { checkDecider } from '../../slos/meant.ts'
+import { words } from '../../slos/options.ts'
+import type { Incident, Line } from '../../store/record.ts'
+import { isAsRead } from '../talk/line-findings.ts'
+import { isReadings } from '../talk/load-record.ts'
+import { erasing } from './erase.ts'
+
+export const ALL = 'all'
+
+export interface Untouched {
+  readonly incidents: readonly Incident[]
+  /** Those that no other incident needs. */
+  readonly lines: readonly Line[]
+}
+
+/** @param sources the watched channels, between spaces */
+export async function findUntouched(
+  sources: string,
+  reader: Reader,
+  isMeant: (incident: Incident) => boolean = () => true,
+): Promise<Untouched> {
+  const { queries, workspace, viewer } = reader
+  const isOfSource = ({ toldIn }: Incident): boolean => sources === ALL || sources.split(' ').includes(toldIn)
+  const own = await findIncidents(reader, { place: viewer.place, toldBy: 'model', isLogged: false })
+  const reports = await queries.find('entry', { workspace, incident: own.map(({ id }) => id), act: 'report' })
+  // A reading that somebody has asked for is logged under their name.
+  const isUnasked = ({ id }: Incident): boolean =>
+    !reports.some(({ incident, person }) => incident === id && person !== '')
+  const found = own.filter((each) => isReadings(each) && isOfSource(each) && isUnasked(each) && isMeant(each))
+  const review = found.map((each) => each.review)
+  const lines = await findLines(reader, { review })
+  const incidents = found.filter((each) => lines.every((line) => line.review !== each.review || isAsRead(line)))
+  const left = (await queries.find('incident', { workspace, review, isRemoved: false })).filter(
+    ({ id }) => !incidents.some((each) => each.id === id),
+  )
+  return { incidents, lines: lines.filter((line) => !left.some((each) => each.review === line.review)) }
+}
+
+/** There's no Undo, so it throws a Refusal that asks for a yes, unless the call has one for that many. */
+export async function deleteUntouched({ incidents, lines }: Untouched, call: Call, reader: Reader): Promise<Reply> {
+  const outages = plural(incidents.length, 'unconfirmed outage')
+  const stays = 'Whatever people have logged or changed stays.'
+  if (incidents.length > 0 && call.raw.count !== `${incidents.length}`) {
+    const question = `Should I delete ${outages}, and the lines that I found? That can't be undone. ${stays}`
+    throw confirmation(question, withArguments(call, { count: `${incidents.length}` }))
+  }
+  const edits = incidents.map((each) => changed('incident', each, { isRemoved: true }))
+  if (edits.length > 0) await saveChange({ edits, summary: `delete ${outages}` }, reader)
+  for (const line of lines) await reader.store.use(erasing).erase(line, reader.now)
+  const answer = { type: 'watch', watching: [] } as Reply['answer']
+  return { public: true, blocks: [text(`I've deleted ${outages}. ${stays}`)], answer }
+}
+
+export const AGREED = {
+  count: optional(words('count', 'a number'), 'How many outages the person has agreed to delete'),
+}
+
+export const watchDelete = subcommand({
+  about: 'Delete the unconfirmed outages that a watch has found',
+  hidden: 'plumbing',
+  changes: true,
+  options: { sources: needed(words('channels', 'the ids of channels'), 'Its channels'), ...AGREED },
+  async run({ sources }, context, raw): Promise<Reply> {
+    const reader = await openReader(context)
+    await checkDecider(reader)
+    return deleteUntouched(await findUntouched(sources, reader), sloCall('watch-delete', raw), reader)
+  },
+})

@@ -1,0 +1,150 @@
+// Reads all that is unread in a watched channel, a request at a time, and closes in on a message that the model keeps failing on.
+
+import { groupBySize } from '../../core/replies/plain-text.ts'
+import type { Model } from '../../core/services/model.ts'
+import type { CursorRow, Ms } from '../../store/schema.ts'
+import { DAY_MS } from '../../values/time.ts'
+import type { Said } from '../talk/reading/items.ts'
+import { roomForItems, sizeForModel } from '../talk/reading/request.ts'
+import { changedAt, type Fetched, fetchContext, fetchThread, inOrder, type Watchers } from './fetch.ts'
+import { giveUpOn } from './left-out.ts'
+import { askAbout, readPart } from './read-part.ts'
+import { watchWrites } from './watch-store.ts'
+
+/** Where the last reading of a channel failed. */
+export interface Setback {
+  readonly at: Ms
+  /** The last message of the request that failed. */
+  readonly until: Ms
+  /** How often that was a single message, while the model could read others. */
+  readonly strikes: number
+  /** As the model gives it. */
+  readonly reason: string
+}
+
+export interface ChannelReading {
+  readonly watchers: Watchers
+  readonly model: Model
+  /** Call it before each request. */
+  renewLease(): Promise<void>
+}
+
+/** The most threads that are fetched at once. */
+const MOST_THREADS = 30
+const MOST_STRIKES = 3
+/** The model never saw these requests. */
+const NOT_ASKED = ['limit', 'paused', 'busy', 'store']
+
+async function loadUnread(watchers: Watchers): Promise<CursorRow[][]> {
+  const all: CursorRow[] = []
+  for (const { team, watch } of watchers) {
+    await team.store.watches.beginFetch(team, watch.source)
+    all.push(...(await team.store.watches.unread(team)).filter(({ source }) => source === watch.source))
+  }
+  return [...Map.groupBy(all, ({ thread }) => thread).values()].slice(0, MOST_THREADS)
+}
+
+/** Moves a thread's cursors past what is read. It stays unread if any of its messages are left. */
+async function moveOn(fetched: Fetched, left: readonly Said[], until: Ms, [{ team }]: Watchers): Promise<void> {
+  const writes = (await team.context.store()).use(watchWrites)
+  const own = fetched.fresh.filter((each) => left.includes(each))
+  const isDone = own.length === 0
+  const later = own.map(({ at }) => at).filter((at) => at > until)
+  const rest = isDone ? fetched.cutAt : Math.min(until + 1, ...later)
+  const moved: CursorRow[] = []
+  for (const seen of fetched.cursors) {
+    const readUntil = Math.max(seen.readUntil, isDone ? (fetched.cutAt ?? fetched.lastAt) : until)
+    // Only threads that have told of something are searched for lost replies.
+    const about = seen.about ?? (fetched.thread && fetched.fresh.length > 1 ? '{}' : null)
+    if (await writes.moveCursor({ seen, readUntil, rest, keepsEdits: !isDone, about, at: team.now }))
+      moved.push({ ...seen, readUntil })
+  }
+  fetched.cursors = isDone ? [] : moved
+}
+
+/** A message's pieces stay together. Halving what failed last time closes in on the one that the model can't read. */
+function toParts(fresh: readonly Said[], last: Setback | undefined, model: Model): Said[][] {
+  const instants = [...Map.groupBy(fresh, changedAt)]
+  const failed = instants.filter(([at]) => at <= (last?.until ?? 0))
+  const half = Math.ceil(failed.length / 2)
+  return [failed.slice(0, half), failed.slice(half), instants.slice(failed.length)]
+    .filter(({ length }) => length > 0)
+    .flatMap((some) =>
+      groupBySize(
+        some.map(([, pieces]) => pieces),
+        roomForItems(model),
+        sizeForModel,
+      ),
+    )
+    .map((part) => part.flat())
+}
+
+const HARMLESS = 'Good morning.'
+
+/** A message is only to blame if the model reads another in its place. */
+async function worksWithout([message]: readonly Said[], { watchers, model }: ChannelReading): Promise<boolean> {
+  const fresh = [{ author: message?.author ?? '', at: message?.at ?? 0, text: HARMLESS }]
+  return (await askAbout({ earlier: [], fresh }, [], model, watchers)) !== undefined
+}
+
+async function setbackAt(
+  part: readonly Said[],
+  strikes: number,
+  { watchers, model }: ChannelReading,
+): Promise<Setback> {
+  const message = part.at(-1) as Said
+  const reason = model.failure() ?? 'unusable'
+  const setback = {
+    at: watchers[0].team.now,
+    until: changedAt(message),
+    reason,
+    strikes: NOT_ASKED.includes(reason) ? 0 : strikes,
+  }
+  if (setback.strikes < MOST_STRIKES) return setback
+  for (const { watch, team } of watchers) await giveUpOn(message, watch, team)
+  return { ...setback, strikes: 0 }
+}
+
+async function readParts(threads: readonly Fetched[], last: Setback | undefined, reading: ChannelReading) {
+  const { watchers, model } = reading
+  const fresh = inOrder(threads.flatMap((each) => each.fresh))
+  const parts = toParts(fresh, last, model)
+  const context = fresh[0] ? await fetchContext(threads, changedAt(fresh[0]) - DAY_MS, watchers) : []
+  for (const [nth, part] of parts.entries()) {
+    const isOfPart = (each: Said): boolean => part.some((it) => it.in?.thread === each.in?.thread)
+    const before = [...threads.flatMap(({ earlier }) => earlier), ...parts.slice(0, nth).flat()]
+    const others = [
+      ...context,
+      ...before.filter((each) => !isOfPart(each)).map((each) => ({ ...each, isContext: true })),
+    ]
+    const isRepeated = ({ at, author }: Said): boolean => part.some((it) => it.at === at && it.author === author)
+    // A request that lacks room drops its earlier messages from the start.
+    const earlier = [...inOrder(others), ...inOrder(before.filter(isOfPart))].filter((each) => !isRepeated(each))
+    const isSuspect = last !== undefined && nth === 0 && part.every((each) => changedAt(each) === last.until)
+    await reading.renewLease()
+    if (isSuspect && !(await worksWithout(part, reading))) return setbackAt(part, 0, reading)
+    const outcome = await readPart({ earlier, fresh: part }, model, watchers)
+    if (outcome === 'failed') return setbackAt(part, isSuspect ? last.strikes + 1 : 0, reading)
+    if (outcome === 'stopped') return undefined
+    const until = changedAt(part.at(-1) as Said)
+    for (const thread of threads) await moveOn(thread, parts.slice(nth + 1).flat(), until, watchers)
+  }
+  return undefined
+}
+
+/** Resolves to a setback if the model fails, and rejects if the platform does. Either way, what wasn't read stays unread. */
+export async function readChannel(reading: ChannelReading, last: Setback | undefined): Promise<Setback | undefined> {
+  const { watchers } = reading
+  const threads: Fetched[] = []
+  const errors: unknown[] = []
+  for (const [nth, cursors] of (await loadUnread(watchers)).entries())
+    await fetchThread(cursors, nth + 1, watchers).then(
+      (thread) => threads.push(thread),
+      (error: unknown) => errors.push(error),
+    )
+  // Such a thread may only have a guest's message.
+  for (const thread of threads) if (thread.fresh.length === 0) await moveOn(thread, [], 0, watchers)
+  const setback = await readParts(threads, last, reading)
+  if (!setback && errors.length > 0) throw errors[0]
+  return setback
+}

@@ -1,0 +1,103 @@
+// Has the model read one request's worth of a watched channel, saves the findings, and asks for their cards.
+
+import { code } from '../../core/reply.ts'
+import type { Model } from '../../core/services/model.ts'
+import type { Change } from '../../record/change.ts'
+import { recordQueries } from '../../record/queries.ts'
+import { editsOf } from '../../record/receipt.ts'
+import { cardQueue } from '../../store/card-queue.ts'
+import type { Incident } from '../../store/record.ts'
+import { askModel, type Messages, saveReading, toFindings } from '../talk/keep-reading.ts'
+import { shownRecord } from '../talk/load-record.ts'
+import type { Findings } from '../talk/reading/items.ts'
+import { audienceText } from './begin-watch.ts'
+import type { Watched, Watchers } from './fetch.ts'
+import { isReading, loadSharingRows, tell } from './team.ts'
+import { conversationIn, homeMessage, loadWatchSetting, type WatchSetting, withTeams } from './watch-setting.ts'
+
+const REMARK =
+  "Nobody has asked: you read all that is written in the team's channels. Other teams may write there too, so leave out the outages of services that have no SLO above. A message that reports trouble for a service's users is enough for an outage, even without an end or a share. Trouble with one machine or job is none, unless something shows that users felt it."
+
+/** A team may have begun to share its reviews since its notice. Until the channel knows of that, its lines stay with the team. */
+async function tellOfSharing({ team, watch: { workspace, place, source } }: Watched): Promise<void> {
+  const rows = source === place ? [] : await loadSharingRows(team)
+  if (rows.length === 0 || rows.some((row) => row.source === source && row.isTold)) return
+  const words = [await audienceText(source, team), code(team.context.typed('/slo watch off'))]
+  const sent = await tell(
+    team.watcher.poster,
+    { workspace, place: source },
+    `watch-shared-${place}-${team.now}`,
+    ...words,
+  )
+  await team.store.sharing.addSource({ workspace, place, source, isTold: sent.outcome === 'posted' ? 1 : 0 })
+}
+
+/** The reviews that began in the threads of these messages. */
+async function reviewsOf({ fresh }: Messages, watchers: Watchers): Promise<string[]> {
+  const [{ team, watch }] = watchers
+  const thread = [...new Set(fresh.flatMap((each) => conversationIn(each.in?.thread ?? '', watchers) ?? []))]
+  const queries = (await team.context.store()).use(recordQueries)
+  return (await queries.find('review', { workspace: team.workspace, place: watch.source, thread })).map(({ id }) => id)
+}
+
+/** A card goes into the thread that told of the outage, and to each team that it has hit. `/slo reminders off` stops a channel's. */
+async function wantCards(
+  change: Change,
+  read: Findings,
+  { reader, record }: WatchSetting,
+  watchers: Watchers,
+): Promise<void> {
+  const { workspace, store, queries, now } = reader
+  const { source } = watchers[0].watch
+  const suggested = editsOf('suggestion', change).flatMap(
+    ({ after }) => record.incidents.find(({ id }) => id === after?.incident) ?? [],
+  )
+  const incidents: Incident[] = [...editsOf('incident', change).flatMap(({ after }) => after ?? []), ...suggested]
+  const muted = await queries.find('muted', { workspace, place: [source, ...incidents.map(({ place }) => place)] })
+  const isMuted = (channel: string): boolean => muted.some(({ place }) => place === channel)
+  const rooms = read.outages.map(({ sources }) => homeMessage(sources)?.in?.thread ?? '')
+  for (const { review: id, place, toldIn, thread, isRemoved } of incidents) {
+    if (isRemoved || isMuted(place)) continue
+    const room = rooms.find((each) => toldIn === source && conversationIn(each, watchers) === thread)
+    const card = { workspace, id, privateTo: null }
+    if (room !== undefined && !isMuted(source))
+      await store.use(cardQueue).want({ ...card, place: source, room, thread }, now)
+    await store.use(cardQueue).want({ ...card, place, room: '', thread: null }, now)
+  }
+}
+
+/** A member may have stopped a watch while the model read. */
+async function areAllOn([{ team, watch }, ...others]: Watchers): Promise<boolean> {
+  const rows = (await team.store.watches.ofSource(team.workspace, watch.source)).filter(isReading)
+  return [watch, ...others.map((each) => each.watch)].every(({ place }) => rows.some((row) => row.place === place))
+}
+
+/** What the model has found, without the outages of services that no team has an SLO for. Undefined if it fails. */
+export async function askAbout(messages: Messages, reviews: readonly string[], model: Model, watchers: Watchers) {
+  const { record, reader } = await loadWatchSetting(watchers, messages, reviews)
+  const isOneThread = new Set(messages.fresh.map((each) => each.in?.thread)).size === 1
+  const shown = shownRecord(record, reader.clock, isOneThread ? reviews.at(-1) : undefined)
+  const outages = watchers.length > 1 ? shown.outages.map(({ severity, lead, ...figures }) => figures) : shown.outages
+  const read = await askModel({ ...shown, outages, remark: REMARK }, messages, { model, wantsLines: true }, reader)
+  return read && { ...read, outages: read.outages.filter(({ slo, service }) => slo || !service) }
+}
+
+export async function readPart(
+  messages: Messages,
+  model: Model,
+  watchers: Watchers,
+): Promise<'read' | 'failed' | 'stopped'> {
+  const reviews = await reviewsOf(messages, watchers)
+  const read = await askAbout(messages, reviews, model, watchers)
+  if (!read) return 'failed'
+  if (!(await areAllOn(watchers))) return 'stopped'
+  if (read.outages.length + read.lines.length === 0) return 'read'
+  for (const each of watchers) await tellOfSharing(each)
+  const { change, setting } = await saveReading(async () => {
+    const setting = await loadWatchSetting(watchers, messages, reviews)
+    const own = reviews.length === 1 ? { review: reviews[0] } : undefined
+    return { ...withTeams(toFindings(read, setting, own), setting, watchers), setting, reader: setting.reader }
+  })
+  if (change) await wantCards(change, read, setting, watchers)
+  return 'read'
+}

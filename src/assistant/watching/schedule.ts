@@ -1,0 +1,196 @@
+// Decides when a watched channel is read: some minutes after people have written there, and at once if an answer depends on it.
+
+import { setTimeout as pause } from 'node:timers/promises'
+import type { Event } from '../../core/platform/adapter.ts'
+import { within } from '../../runtime/timeout.ts'
+import type { InPlace, Ms, WatchRow } from '../../store/schema.ts'
+import type { OpenStore } from '../../store/store.ts'
+import { type UnreadChannel, watchQueries } from '../../store/watches.ts'
+import { clockOf } from '../../values/asker-zone.ts'
+import { DAY_MS } from '../../values/time.ts'
+import { timeText } from '../../values/time-text.ts'
+import { startCheck } from './check-watch.ts'
+import type { Watched } from './fetch.ts'
+import type { KnownWatches } from './known-watches.ts'
+import type { JobOutcome, RunLeased } from './leased.ts'
+import type { RecordTeam } from './open-team.ts'
+import { needsProbe, probeFound } from './patterns.ts'
+import { readChannel, type Setback } from './read-channel.ts'
+import { BECAUSE } from './reasons.ts'
+import { isReading, keyOf, tell } from './team.ts'
+import { keepUp, needsUpkeep } from './upkeep.ts'
+
+const READ_AFTER_MS = 15 * 60_000
+/** Incident tools archive a channel as soon as it's resolved, and the bot may lose its access then. */
+const READ_PATTERN_AFTER_MS = 2 * 60_000
+const RETRY_MS = 5 * 60_000
+const POLL_MS = 250
+/** Nobody waits for more fetches than this in a row. */
+const MOST_ROUNDS = 10
+
+/** Does work for these teams, with one model for all. Resolves to undefined if this process doesn't have their platform. */
+export type AsTeams = <T>(
+  teams: readonly InPlace[],
+  now: Ms,
+  work: (teams: readonly [RecordTeam, ...RecordTeam[]]) => Promise<T>,
+) => Promise<T | undefined>
+
+export interface ScheduleOptions {
+  readonly store: OpenStore
+  readonly known: KnownWatches
+  readonly asTeams: AsTeams
+  readonly leased: RunLeased
+  onEvent(event: Event): void
+}
+
+/** The console's clock may jump either way. */
+const isRecent = (failedAt: Ms | undefined, now: Ms): boolean => Math.abs(now - (failedAt ?? 0)) < RETRY_MS
+
+function causeOf(setback: Setback | undefined): string {
+  if (!setback) return BECAUSE.platform
+  return BECAUSE[(['limit', 'unusable'] as const).find((each) => each === setback.reason) ?? 'model']
+}
+
+export function createSchedule({ store, known, asTeams, leased, onEvent }: ScheduleOptions) {
+  /** Events from before this time may have been lost. */
+  let startedAt: Ms | undefined
+  const setbacks = new Map<string, Setback | undefined>()
+  /** When a tick's work for a team or a channel last failed. */
+  const failedAt = new Map<string, Ms>()
+  const watches = async () => (await store()).use(watchQueries)
+
+  async function readFor(
+    rows: readonly WatchRow[],
+    teams: readonly RecordTeam[],
+    renewLease: () => Promise<void>,
+  ): Promise<JobOutcome> {
+    const going: Watched[] = []
+    for (const [nth, team] of teams.entries()) {
+      const watch = rows[nth] as WatchRow
+      if (await startCheck(team).goesOn(watch)) going.push({ team, watch })
+    }
+    const [first, ...others] = going
+    if (!first) return 'done'
+    const { model } = first.team.context
+    if (!model?.mayWrite) return 'failed'
+    const key = keyOf({ ...first.watch, place: first.watch.source })
+    const setback = await readChannel({ watchers: [first, ...others], model, renewLease }, setbacks.get(key))
+    setbacks.set(key, setback)
+    return setback ? 'failed' : 'done'
+  }
+
+  function read(channel: InPlace, now: Ms): Promise<JobOutcome> {
+    return leased(channel.workspace, `watch/${channel.place}`, async (renewLease) => {
+      // A gate that is asked again and again would use up watching's share of the day's requests.
+      if (isRecent(setbacks.get(keyOf(channel))?.at, now)) return 'failed'
+      const all = await (await watches()).ofSource(channel.workspace, channel.place)
+      const rows = all.filter(isReading).sort((a, b) => a.since - b.since)
+      let outcome: JobOutcome = 'failed'
+      try {
+        outcome = (await asTeams(rows, now, (teams) => readFor(rows, teams, renewLease))) ?? 'failed'
+        return outcome
+      } finally {
+        onEvent({ outcome: 'reading', code: outcome === 'done' ? 'read' : 'failed' })
+      }
+    })
+  }
+
+  const hasUpkeep = (team: InPlace, now: Ms): boolean =>
+    known.ofTeam(team).some((watch) => needsUpkeep(watch, startedAt ?? now, now))
+
+  const forTeam = (
+    name: string,
+    team: InPlace,
+    now: Ms,
+    work: (team: RecordTeam) => Promise<void>,
+  ): Promise<JobOutcome> =>
+    leased(team.workspace, `${name}/${team.place}`, async () => {
+      await asTeams([team], now, ([own]) => work(own).finally(known.refresh))
+      return 'done'
+    })
+
+  const sweepIfDue = async (team: InPlace, now: Ms): Promise<JobOutcome> =>
+    hasUpkeep(team, now) ? forTeam('watch-sweep', team, now, (own) => keepUp(own, startedAt ?? now)) : 'done'
+
+  /** Repeats a step while another replica is at it, until a deadline by the monotonic clock. */
+  async function untilFree(deadline: number, step: () => Promise<JobOutcome>): Promise<JobOutcome> {
+    let outcome = await step()
+    while (outcome === 'busy' && performance.now() < deadline) {
+      await pause(POLL_MS)
+      await known.refresh()
+      outcome = await step()
+    }
+    return outcome
+  }
+
+  /** Reads until nothing is left that was noted by now. Later talk is read along with it, but nobody waits for that. */
+  async function readUpTo({ workspace, place, source }: Omit<UnreadChannel, 'since'>, now: Ms): Promise<JobOutcome> {
+    for (let round = 0; round < MOST_ROUNDS; round++) {
+      const unread = await (await watches()).unread({ workspace, place })
+      if (!unread.some((each) => each.source === source && (each.unreadSince ?? 0) <= now)) return 'done'
+      const outcome = await read({ workspace, place: source }, now)
+      if (outcome !== 'done') return outcome
+    }
+    return 'failed'
+  }
+
+  async function catchUp(team: InPlace, now: Ms, waitMs: number): Promise<void> {
+    const deadline = performance.now() + waitMs
+    const inTime = (step: () => Promise<JobOutcome>): Promise<JobOutcome> =>
+      within(Math.max(1, deadline - performance.now()), untilFree(deadline, step)).catch(() => 'failed')
+    const swept = await inTime(() => sweepIfDue(team, now))
+    const queries = await watches()
+    const sources = new Set((await queries.unread(team)).map(({ source }) => source))
+    await Promise.all([...sources].map((source) => inTime(() => readUpTo({ ...team, source }, now))))
+    // Talk whose events were lost counts as unread, which holds up deploys.
+    const unswept = swept === 'done' ? [] : known.ofTeam(team).filter((it) => needsUpkeep(it, startedAt ?? now, now))
+    for (const watch of unswept.filter(isReading)) await queries.mark({ ...watch, thread: '' }, now, true, now)
+  }
+
+  async function tellIfLate({ source, since }: UnreadChannel, team: RecordTeam): Promise<void> {
+    const { workspace, store, context, watcher, now } = team
+    const key = `watch-late/${team.place}/${since}`
+    // Dated ahead, so that the channel isn't told again each day.
+    if (!(await store.claims.claim(workspace, key, now + 30 * DAY_MS))) return
+    const why = context.model?.mayWrite
+      ? causeOf(setbacks.get(keyOf({ workspace, place: source })))
+      : BECAUSE['no-model']
+    const words = `I haven't been able to read what this team has written since ${timeText(since, await clockOf(context))}, so I may have missed an outage. That's because ${why}. Please tell whoever runs me.`
+    await tell(watcher.poster, team, `watch-late-${since}`, words)
+  }
+
+  /** Leaves work alone that has failed in the last minutes. */
+  async function unlessFailing(key: string, now: Ms, work: () => Promise<JobOutcome>): Promise<boolean> {
+    if (isRecent(failedAt.get(key), now)) return false
+    const hasFailed = (await work()) === 'failed'
+    if (hasFailed) failedAt.set(key, now)
+    else failedAt.delete(key)
+    return hasFailed
+  }
+
+  function isDue(channel: UnreadChannel, now: Ms): boolean {
+    const watch = known.ofTeam(channel).find(({ source }) => source === channel.source)
+    return now - channel.since >= (watch?.pattern ? READ_PATTERN_AFTER_MS : READ_AFTER_MS)
+  }
+
+  async function doDueWork(team: InPlace, unread: readonly UnreadChannel[], now: Ms): Promise<void> {
+    if (known.ofTeam(team).some((watch) => needsProbe(watch, now))) await forTeam('watch-probe', team, now, probeFound)
+    await unlessFailing(keyOf(team), now, () => sweepIfDue(team, now))
+    for (const channel of unread.filter((each) => keyOf(each) === keyOf(team) && isDue(each, now))) {
+      const hasFailed = await unlessFailing(`${keyOf(team)} ${channel.source}`, now, () => readUpTo(channel, now))
+      if (hasFailed && now - channel.since >= DAY_MS) await asTeams([team], now, ([own]) => tellIfLate(channel, own))
+    }
+  }
+
+  return {
+    catchUp,
+    doDueWork,
+    setClock(now: Ms): void {
+      startedAt ??= now
+    },
+    /** Has every watch searched for lost events again. */
+    noteLostEvent(now: Ms): void {
+      startedAt = now + 1
+    },
+  }
+}

@@ -1,0 +1,30 @@
+// Reading what people write to each other, as the runner and commands use it. src/assistant/ implements it.
+
+import type { InPlace, Ms } from '../../store/schema.ts'
+import type { Call } from '../call.ts'
+import type { Poster } from '../platform/adapter.ts'
+
+/** `C` is always `Context`, which has this and so can't be imported here. */
+export interface Talk<C> {
+  /** What NINES_READ_THREADS allows: catching up, reading a question's thread, and reading its channel. */
+  readonly readsThreads: boolean
+  readonly overhears: boolean
+  readonly readsChannels: boolean
+  readonly watcher: Watcher
+  /** Reads the talk that a call's outcome may depend on. What it can't read holds up deploys. */
+  readBefore(call: Call, context: C): Promise<void>
+}
+
+export interface Watcher {
+  readonly poster: Poster
+  /** Without it, this process reads nothing, but verdicts still wait for what another one has to read. */
+  readonly isOn: boolean
+  /** How many days back the operator lets a team have its channels read. */
+  readonly pastDays: number
+  /** Loads the watches again, after a change. */
+  refresh(): Promise<void>
+  /** The teams that watch a channel and since when, from memory. */
+  watchesOf(channel: InPlace): readonly { readonly place: string; readonly since: Ms }[]
+  /** Reads what these teams haven't read yet, and waits `waitMs` for that at most. Never rejects. */
+  catchUp(teams: readonly InPlace[], now: Ms, waitMs: number): Promise<void>
+}
