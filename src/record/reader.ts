@@ -148,7 +148,8 @@ export const teamsOf = ({ place, teams }: Pick<Line, 'place' | 'teams'>): string
 
 /** Whether the line was written where the viewer is, or shared with their channel. */
 export const isLineFromHere = (line: Line, { viewer }: Reader): boolean =>
-  mayRead({ ...viewer, sharing: undefined }, line) || (!viewer.isPrivate && teamsOf(line).includes(viewer.place))
+  mayRead({ ...viewer, sharing: undefined }, line) ||
+  (!viewer.isPrivate && line.privateTo === null && teamsOf(line).includes(viewer.place))
 
 /** @param incidents all of its review, since one on an SLO of the team that isn't shared keeps the lines at home */
 function isSharedBy(team: string, line: Line, incidents: readonly Incident[], reader: Reader): boolean {
