@@ -42,6 +42,9 @@ function detailsText(before: Incident, after: Incident, reader: Reader): string 
 function incidentText(entry: Entry, { before, after }: Edit<'incident'>, reader: Reader): string {
   const row = after ?? before
   const service = sloName(entry.slo, reader) || row?.service
+  // Up to 1.14, a whole import had one entry.
+  if (!row && entry.act === 'import') return `imported incidents${service ? ` on ${service}` : ''}`
+  if (!row && entry.act === 'unimport') return 'removed imported incidents'
   const name = `${entry.number ? `#${entry.number}` : 'an outage'}${service ? ` on ${service}` : ''}`
   const isEdit = entry.act === 'edit' && before && after
   const details = isEdit ? detailsText(before, after, reader) : row && figuresText(row, reader.clock)
@@ -74,8 +77,14 @@ function sloText(entry: Entry, { before, after }: Edit<'slo'>, reader: Reader): 
   return `changed ${after.name}${details && ` (${details})`}`
 }
 
+function watchText({ act, purpose }: Entry): string {
+  const channel = purpose === 'own-channel' ? 'this channel' : 'another channel'
+  return act === 'watch' ? `had me watch ${channel}` : `stopped the watch of ${channel}`
+}
+
 /** What an entry did, such as "excluded #3 on checkout (47 minutes, yesterday 14:02)". It has no note or line. */
 export function entryText(entry: Entry, reader: Reader): string {
+  if (entry.kind === 'watch') return watchText(entry)
   const edit = entry as Edit
   const slo = sloName(entry.slo, reader)
   switch (edit.kind) {

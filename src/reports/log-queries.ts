@@ -3,11 +3,11 @@
 import { sql } from 'kysely'
 import { matching } from '../record/queries.ts'
 import { decode, untyped } from '../record/tables.ts'
-import type { Entry, RowKind } from '../store/record.ts'
+import type { Entry } from '../store/record.ts'
 import type { Db, Ms } from '../store/schema.ts'
 
 /** A review's own lines stay out, since each has readers of its own. */
-const AUDITED: readonly RowKind[] = [
+const AUDITED: readonly Entry['kind'][] = [
   'incident',
   'suggestion',
   'hold',
@@ -16,6 +16,7 @@ const AUDITED: readonly RowKind[] = [
   'policy',
   'tracker',
   'sharing',
+  'watch',
 ]
 
 export interface AuditQuery {

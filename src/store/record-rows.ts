@@ -17,7 +17,7 @@ export interface RecordTables {
   readonly reviews: Encoded<Review>
   readonly reviewIncidents: Encoded<Incident>
   readonly suggestions: Encoded<Required<Suggestion>>
-  readonly lines: Encoded<Line>
+  readonly lines: Encoded<Required<Line>>
   readonly holds: Encoded<Hold>
   readonly overrides: Encoded<Override>
   readonly changes: Encoded<Entry>
@@ -41,6 +41,10 @@ export type Fields = Readonly<Record<string, unknown>>
 /** Unlike `like`, it has no wildcards and minds the case in both engines. */
 export const contains = (column: string, text: string): RawBuilder<boolean> =>
   sql`replace(${sql.ref(column)}, ${text}, '') <> ${sql.ref(column)}`
+
+/** The `teams` of a line. The spaces let a query find a whole id. */
+export const teamsColumn = (places: readonly string[]): string | null =>
+  places.length > 0 ? ` ${places.join(' ')} ` : null
 
 export const entryContains = (text: string): RawBuilder<boolean> =>
   sql`(${contains('before', text)} or ${contains('after', text)})`

@@ -239,7 +239,8 @@ export interface Entry extends InPlace {
   readonly slo: string | null
   readonly incident: string | null
   readonly number: number | null
-  readonly kind: RowKind
+  /** A watch is no row of the record, so its entry only has an act and a purpose. */
+  readonly kind: RowKind | 'watch'
   readonly before: Rows[RowKind] | null
   readonly after: Rows[RowKind] | null
 }

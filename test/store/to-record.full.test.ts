@@ -153,6 +153,38 @@ test('a reading with several phases whose figures were corrected goes by the cor
   expect(budgetOf(said(reply))?.worst).toBe(64.8 * 60 - 300 - 1200)
 })
 
+test('an action that two teams had from one message is one, and outlasts the first team', async () => {
+  const store = copyOf('releases/1.14.0.db')
+  const { parts } = await openBotOn(store)
+  const [{ workspace, place, teams } = {}] = await query(
+    store,
+    "select * from lines where kind = 'action' and teams is not null",
+  )
+  const actions = () =>
+    query(store, `select place, teams from lines where kind = 'action' and workspace = '${workspace}'`)
+  expect(await actions()).toEqual([{ place, teams }])
+  await (await parts.store()).places.remove(`${workspace}`, `${place}`)
+
+  expect(await actions()).toEqual([{ place: `${teams}`.trim(), teams: null }])
+})
+
+test('the audit log still tells of watches, a renaming and a policy', async () => {
+  const { bot } = await openBotOn(copyOf('releases/1.12.0.db'))
+  let log = ''
+  for (const { workspace, place } of await query(
+    copyOf('releases/1.12.0.db'),
+    'select distinct workspace, place from decisions',
+  ))
+    log += said(
+      (await bot.answer({ command: '/slo audit' }, memberIn(`${workspace}`, `${place}`, 'new', `${nowAfter(0)}`)))
+        .reply,
+    ).text
+
+  expect(log).toContain('had me watch this channel')
+  expect(log).toContain('renamed login to signin')
+  expect(log).not.toContain('removed the policy')
+})
+
 async function expectKept(before: StoreConfig, after: StoreConfig): Promise<void> {
   const rowsOf = (store: StoreConfig, columns: string, from: string) =>
     query(store, `select ${columns} from ${from} order by ${columns}`)
@@ -160,8 +192,14 @@ async function expectKept(before: StoreConfig, after: StoreConfig): Promise<void
   expect(await rowsOf(after, logged, 'review_incidents where is_logged = 1')).toEqual(
     await rowsOf(before, logged, 'incidents'),
   )
-  const lines = 'workspace, place, private_to, shared_with, kind, text, owner, due, link'
-  expect(await rowsOf(after, lines, 'lines')).toEqual(
+  // A line that several teams had now belongs to them all, and an action may have one of their wordings.
+  const ofTeams = 'select distinct workspace, place from slos union select workspace, place from lines'
+  const lines = `workspace, place, private_to, kind, owner, due, link,
+    case when kind = 'action' and reading is not null then '' else text || coalesce(shared_with, '') end`
+  const withTeams = `(select l.workspace, t.place, private_to, shared_with, kind, owner, due, link, text, reading
+    from lines l join (${ofTeams}) t
+    on t.workspace = l.workspace and (t.place = l.place or l.teams like '% ' || t.place || ' %'))`
+  expect(await rowsOf(after, lines, withTeams)).toEqual(
     await rowsOf(before, lines, "review_lines where kind not in ('zone', 'facts')"),
   )
   const log = 'workspace, place, at, act, person, reason'

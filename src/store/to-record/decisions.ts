@@ -1,7 +1,7 @@
 // Converts the audit log.
 
-import type { Entry, Figures, Incident, RowKind } from '../record.ts'
-import type { DecisionRow } from '../schema.ts'
+import type { Entry, Figures, Incident } from '../record.ts'
+import type { DecisionRow, PolicyRow, SloRow } from '../schema.ts'
 import { blankIncident, idFor, type LoggedFigures, loggedFigures, type Named } from './logged.ts'
 import { loggedName, type Old, type OldRange, type OldTold } from './old.ts'
 import { overrideOf } from './overrides.ts'
@@ -51,27 +51,45 @@ function incidentSides(row: DecisionRow, incident: Incident | undefined, zone: s
   }
 }
 
+/** What the log had of an SLO. Its selectors were only there as a hash. */
+type OldSlo = Partial<SloRow> & { readonly measuredBy?: string | null }
+
+function sloSides({ act, details, person, at }: DecisionRow, slo: SloRow | undefined): Sides {
+  if (!slo) return { kind: 'slo', before: null, after: null }
+  const { before, after, from, to } = JSON.parse(details)
+  const blank = { ...slo, history: '[]', setBy: person, since: at, schedule: null, removed: 0 } as const
+  const rowFor = ({ measuredBy, ...values }: OldSlo = {}): SloRow => ({
+    ...blank,
+    indicator: measuredBy ? JSON.stringify({ measuredBy }) : null,
+    ...values,
+  })
+  if (act === 'rename') return { kind: 'slo', before: rowFor({ name: from }), after: rowFor({ name: to }) }
+  if (act === 'forget') return { kind: 'slo', before: rowFor(before), after: rowFor({ ...before, removed: 1 }) }
+  return { kind: 'slo', before: before ? rowFor(before) : null, after: rowFor(after) }
+}
+
+interface OldPolicy {
+  readonly minimum?: number | null
+  readonly hasWords?: boolean
+}
+
+/** The log never had a policy's words. */
+function policySides({ workspace, place, person, details }: DecisionRow): Sides {
+  const rowFor = ({ minimum = null, hasWords }: OldPolicy = {}): PolicyRow | null =>
+    minimum === null && !hasWords ? null : { workspace, place, text: hasWords ? '' : null, minimum, setBy: person }
+  const parsed = JSON.parse(details)
+  return { kind: 'policy', before: rowFor(parsed.before), after: rowFor(parsed) }
+}
+
 function sidesOf(row: DecisionRow, incident: Incident | undefined, old: Old): Sides {
-  const { workspace, place, act } = row
-  const { before, after } = JSON.parse(row.details)
   const slo = old.slos.find(({ id }) => id === row.slo)
-  switch (act) {
+  switch (row.act) {
     case 'set':
     case 'rename':
-    case 'forget': {
-      const rowFor = (values: object | undefined, removed: 0 | 1) =>
-        slo ? { ...slo, history: '[]', setBy: row.person, since: row.at, ...values, removed } : null
-      return {
-        kind: 'slo',
-        before: before || act !== 'set' ? rowFor(before, 0) : null,
-        after: rowFor(after, act === 'forget' ? 1 : 0),
-      }
-    }
-    case 'policy': {
-      const rowFor = (values: { minimum?: number | null } | undefined) =>
-        values ? { workspace, place, text: null, minimum: values.minimum ?? null, setBy: row.person } : null
-      return { kind: 'policy', before: rowFor(before), after: rowFor(after) }
-    }
+    case 'forget':
+      return sloSides(row, slo)
+    case 'policy':
+      return policySides(row)
     case 'override':
       return { kind: 'override', before: null, after: overrideOf(row) }
     case 'end-override':
@@ -83,18 +101,18 @@ function sidesOf(row: DecisionRow, incident: Incident | undefined, old: Old): Si
       return { kind: 'suggestion', before: null, after: null }
     case 'watch':
     case 'unwatch':
-      // A watch isn't a row of the record yet, so its entry only says whether there was one afterwards.
-      return {
-        kind: 'watch' as RowKind,
-        before: act === 'unwatch' ? { workspace, place } : null,
-        after: act === 'watch' ? { workspace, place } : null,
-      }
+      return { kind: 'watch', before: null, after: null }
     case 'import':
     case 'unimport':
       return { kind: 'incident', before: null, after: null }
     default:
       return incidentSides(row, incident, slo?.zone ?? 'UTC')
   }
+}
+
+function purposeOf({ act, details }: DecisionRow): string | null {
+  if (act !== 'watch' && act !== 'unwatch') return null
+  return JSON.parse(details).isOwn ? 'own-channel' : 'other-channel'
 }
 
 export function convertLog(old: Old, named: Named): Entry[] {
@@ -112,7 +130,7 @@ export function convertLog(old: Old, named: Named): Entry[] {
         isWaiting: false,
         madeIn: place,
         undoes: null,
-        purpose: act === 'import' || act === 'unimport' ? act : null,
+        purpose: purposeOf(row),
       },
       incident: incident?.id ?? null,
       number: incident?.place === place ? incident.number : null,

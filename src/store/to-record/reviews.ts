@@ -2,7 +2,9 @@
 
 import { messagesOf } from '../line-sources.ts'
 import type { Incident, Line, Review } from '../record.ts'
-import type { ReviewLine } from '../schema.ts'
+import { teamsColumn } from '../record-rows.ts'
+import type { Ms, ReviewLine } from '../schema.ts'
+import { withCopies } from './line-copies.ts'
 import { CONVERTED, idFor } from './logged.ts'
 import { loggedName, type Old, reviewName } from './old.ts'
 import { expiryOf } from './unconfirmed.ts'
@@ -105,29 +107,45 @@ function withOwnNumbers(lines: readonly Line[]): Line[] {
   })
 }
 
+function convertLine(line: ReviewLine): Omit<Line, 'review' | 'addedAt' | 'expiresAt'> {
+  const { workspace, place, kind, number, text, role, setBy } = line
+  const { privateTo = null, sharedWith = null, owner = null, due = null, ticket = null } = line
+  const { author = null, link = null, reading = null, remindedOf = null } = line
+  return {
+    ...{ workspace, place, id: `${CONVERTED}${line.id}`, privateTo, sharedWith },
+    ...{ kind, number, text, role, owner, due, ticket, author, link, reading, setBy, remindedOf },
+    // A detection with a text stood for "nobody knows", and its time only found its incident.
+    happenedAt: kind === 'detected' && text !== '' ? null : line.happenedAt,
+    ...{ isDone: line.done === 1, isWorded: line.isWorded === 1, isRemoved: line.removed === 1 },
+  }
+}
+
 /** The zone is on the review now, and the facts are its incident's figures. */
 export function convertLines(old: Old, incidents: readonly Incident[], idOf: ReviewIds): Line[] {
   const lasting = old.outages.filter(({ isLasting, isCounted }) => isLasting === 1 && isCounted)
   const lastingNames = new Set(lasting.map(({ place, review }) => reviewName(place, review)))
   const byName = Map.groupBy(old.lines, nameOfLine)
   const toldAt = new Map(incidents.map((each) => [each.review, each.toldAt]))
+  function expiryOfLine(line: ReviewLine): Ms {
+    const name = nameOfLine(line)
+    if (line.at === null || (!line.privateTo && lastingNames.has(name))) return Infinity
+    return expiryOf(line.at, line.kind === 'unsorted' ? [] : (byName.get(name) ?? []))
+  }
+  function merged(line: ReviewLine, copies: readonly ReviewLine[], review: string): Line {
+    const all = [line, ...copies]
+    const expiresAt = Math.max(...all.map(expiryOfLine))
+    return {
+      ...convertLine(line),
+      review,
+      teams: teamsColumn(copies.map(({ place }) => place)),
+      remindedOf: all.find(({ remindedOf, due }) => remindedOf === due)?.remindedOf ?? null,
+      addedAt: line.at ?? toldAt.get(review) ?? 0,
+      expiresAt: expiresAt === Infinity ? null : expiresAt,
+    }
+  }
   const lines = old.lines.filter(({ kind }) => kind !== 'zone' && kind !== 'facts')
+  const byReview = [...Map.groupBy(lines, (line) => idOf(nameOfLine(line)))]
   return withOwnNumbers(
-    lines.map((line): Line => {
-      const { workspace, place, kind, number, text, role, setBy, at } = line
-      const { privateTo = null, sharedWith = null, owner = null, due = null, ticket = null } = line
-      const { author = null, link = null, reading = null, remindedOf = null } = line
-      const name = nameOfLine(line)
-      const isLasting = at === null || (privateTo === null && lastingNames.has(name))
-      return {
-        ...{ workspace, place, id: `${CONVERTED}${line.id}`, review: idOf(name), privateTo, sharedWith },
-        ...{ kind, number, text, role, owner, due, ticket, author, link, reading, setBy, remindedOf },
-        // A detection with a text stood for "nobody knows", and its time only found its incident.
-        happenedAt: kind === 'detected' && text !== '' ? null : line.happenedAt,
-        ...{ isDone: line.done === 1, isWorded: line.isWorded === 1, isRemoved: line.removed === 1 },
-        addedAt: at ?? toldAt.get(idOf(name)) ?? 0,
-        expiresAt: isLasting ? null : expiryOf(at, kind === 'unsorted' ? [] : (byName.get(name) ?? [])),
-      }
-    }),
+    byReview.flatMap(([review, all]) => [...withCopies(all)].map(([line, copies]) => merged(line, copies, review))),
   )
 }
