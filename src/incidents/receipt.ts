@@ -4,6 +4,7 @@ import { z } from 'zod'
 import type { Answer } from '../core/answer.ts'
 import { sloCall } from '../core/call.ts'
 import { quoted } from '../core/refusal.ts'
+import { MOST_BUTTONS } from '../core/replies/layout.ts'
 import { type Block, buttons, compact, type Reply, type Span, spans, text } from '../core/reply.ts'
 import { mention } from '../format/mentions.ts'
 import { plural } from '../format/numbers.ts'
@@ -258,9 +259,7 @@ export async function incidentReceipt(change: Change, given: Turn): Promise<Repl
     others ? [...blocks, text(others)] : blocks,
     await answerFor(change, first, turn),
     turn,
-    same,
-    ...settling,
-    working,
+    ...compact([same, ...settling, working]).slice(0, MOST_BUTTONS - 1),
   )
   const notices = (await Promise.all(parts.map((part) => noticeFor(part, change, turn)))).flat()
   return {

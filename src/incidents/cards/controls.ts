@@ -40,7 +40,7 @@ function usualControls(seen: SeenReview, reader: CardReader): Block[] {
       add,
       context.button('Timeline', sloCall('review', { ...which, part: 'timeline' })),
       ...dismissible.map((each) => dismissButton(each, context)),
-      publishButton(seen, context),
+      publishButton(seen, reader),
     ]),
   ]
 }

@@ -93,7 +93,7 @@ export async function postmortemReply(view: View<Turn>): Promise<Reply<z.infer<t
       ),
       ...(typeof graph === 'string' ? [] : [graph.picture]),
       { kind: 'file', name: `postmortem-${day}.md`, text: markdown },
-      ...buttons([publishButton(view, reader.context)]),
+      ...buttons([publishButton(view, reader)]),
     ],
     answer: {
       type: 'postmortem',

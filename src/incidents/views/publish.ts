@@ -58,7 +58,7 @@ async function findPublished({ review, incidents, reader: { context } }: View<Tu
 /** Asks first, and again if the review has changed since. */
 async function publishView(view: View<Turn>, confirmed: string | undefined, call: Call): Promise<Reply> {
   const { context } = view.reader
-  if (!isWhollyOwn(view))
+  if (!isWhollyOwn(view, view.reader))
     throw new Refusal('not-yours', 'Some of this review was written somewhere else, so publish it there.')
   const document = documentOf(view)
   const old = await findPublished(view)

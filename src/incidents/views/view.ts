@@ -4,7 +4,7 @@ import { type Call, sloCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import { type Button, compact } from '../../core/reply.ts'
 import { listText } from '../../format/text.ts'
-import { openReader, type Reader, type SeenReview, withSharedReviews } from '../../record/reader.ts'
+import { openReader, type ReadContext, type Reader, type SeenReview, withSharedReviews } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { isRunning } from '../../record/size.ts'
 import type { LineKind } from '../../store/line-groups.ts'
@@ -90,9 +90,13 @@ export const pointerTo = ({ incidents: [first] }: Pick<View, 'incidents'>): { in
   first ? { incident: refOf(first) } : {}
 
 /** Undefined in the terminal, which has no workspace to publish to. */
-export function publishButton(view: View, context: Pick<Context, 'asker' | 'button'>): Button | undefined {
-  if (context.asker.isAlone || view.incidents.length === 0 || !isWhollyOwn(view)) return undefined
-  return context.button('Publish', sloCall('publish', pointerTo(view)))
+export function publishButton(
+  seen: SeenReview,
+  reader: Reader<ReadContext & Pick<Context, 'button'>>,
+): Button | undefined {
+  const { context } = reader
+  if (context.asker.isAlone || seen.incidents.length === 0 || !isWhollyOwn(seen, reader)) return undefined
+  return context.button('Publish', sloCall('publish', pointerTo(seen)))
 }
 
 export interface Gap {
@@ -132,8 +136,9 @@ export function gapsText(view: View): string {
 }
 
 /** Whether all of the review is this channel's to publish. */
-export function isWhollyOwn({ lines, incidents, isHidden, reader }: View): boolean {
+export function isWhollyOwn(seen: SeenReview, reader: Reader): boolean {
+  const { lines, incidents } = seen
   const { place } = reader.viewer
   const isForeign = incidents.some((each) => !each.isLogged && each.toldIn !== place && each.place !== place)
-  return !isHidden && !isForeign && lines.every((line) => line.place === place)
+  return !isWrittenElsewhere(seen, reader) && !isForeign && lines.every((line) => line.place === place)
 }
