@@ -39,7 +39,7 @@ const NOTHING_TO_ADD: Reply = { blocks: [], answer: { type: 'quiet' } }
 interface Asking {
   /** What Nines has already saved from this message, as people see it. */
   readonly recorded?: string | undefined
-  readonly asksAlways?: boolean
+  readonly mode?: Running['mode']
 }
 
 async function begin(message: string, asked: Context, model: Model, asking: Asking): Promise<Running> {
@@ -51,7 +51,7 @@ async function begin(message: string, asked: Context, model: Model, asking: Aski
   const material = await loadMaterial({ message, view, purpose: 'answer', given }, reader)
   const system = assistantPrompt(context.commands) + (model.mayWrite ? '' : ONLY_COMMANDS)
   const dialogue = openDialogue('answer', system, material, model)
-  return { work: startWork(context), dialogue, message, asksAlways: asking.asksAlways === true }
+  return { work: startWork(context), dialogue, message, mode: asking.mode ?? 'message' }
 }
 
 const hasChanges = ({ receipts, waiting }: Work): boolean => receipts.length + waiting.length > 0
@@ -128,7 +128,7 @@ export function withModelFailure(answered: Answered, message: string, { model, a
 /** For a command or a button. Whoever presses one may not have written its question, so every change waits. */
 async function answerQuestion(question: string, context: Context): Promise<Reply | undefined> {
   const { model } = context
-  return model?.mayWrite ? (await assist(question, context, model, { asksAlways: true }))?.reply : undefined
+  return model?.mayWrite ? (await assist(question, context, model, { mode: 'asking' }))?.reply : undefined
 }
 
 export const askModel = subcommand({

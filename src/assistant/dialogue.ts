@@ -85,11 +85,16 @@ const shortJson = (round: Round): string =>
     value === '' || (Array.isArray(value) && value.length === 0) ? undefined : value,
   )
 
+/** The tokens for a reply, and those that it and the system prompt leave for all else. */
+export function roomFor(kind: keyof typeof LIMITS, system: string, { contextTokens }: Pick<Model, 'contextTokens'>) {
+  const outputTokens = Math.min(LIMITS[kind].tokens, Math.floor(contextTokens * REPLY_SHARE))
+  return { outputTokens, room: contextTokens - outputTokens - estimateLinesTokens([system]) }
+}
+
 export function openDialogue(kind: keyof typeof LIMITS, system: string, material: Material, model: Model): Dialogue {
   const { reader, documents, thread, authors, view } = material
-  const { ms, tokens, characters } = LIMITS[kind]
-  const outputTokens = Math.min(tokens, Math.floor(model.contextTokens * REPLY_SHARE))
-  const room = model.contextTokens - outputTokens - estimateLinesTokens([system])
+  const { ms, characters } = LIMITS[kind]
+  const { outputTokens, room } = roomFor(kind, system, model)
   const fitted = material.within(room)
   const turns: string[] = []
   const results: Result[] = []

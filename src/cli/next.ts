@@ -122,6 +122,23 @@ export const next: Edition = {
     }
   },
 
+  async evaluate(config, flags) {
+    const [{ runEvaluation }, { readCases, tryCase }] = await Promise.all([
+      import('./eval-run.ts'),
+      import('./eval-cases.ts'),
+    ])
+    const evaluateWatching = async (): Promise<string> => "I can't try watching yet.\n"
+    return runEvaluation(
+      { readCases, open: next.open, tryCase, saidIn: ({ say }) => say, evaluateWatching },
+      config,
+      flags,
+    )
+  },
+
+  async *checkModel(config, hasStrangers) {
+    if (config.model) yield* (await import('./model-doctor.ts')).checkModel(next, config, hasStrangers)
+  },
+
   async warmUp(stage, library, stop) {
     const parts = openParts(openStoreLazily({ ...IN_MEMORY, isNext: true }), [], { library, content: [] })
     const bot = createBot(parts, { library, prefix: '', allowsOverrides: false })

@@ -40,8 +40,8 @@ export interface Running {
   readonly work: Work
   readonly dialogue: Dialogue
   readonly message: string
-  /** Every change waits, whoever has written what. */
-  readonly asksAlways: boolean
+  /** With `asking`, every change waits, whoever has written what. A `draft` has no commands. */
+  readonly mode: 'message' | 'asking' | 'draft'
 }
 
 export const startWork = (context: Context): Work => ({
@@ -76,11 +76,11 @@ async function lookUp({ line, call }: Write, { timeless }: Subcommand, { work, d
 
 /** Resolves to the edits to save at once. Rejects if they have to wait. */
 async function screen(change: ScreenedChange, running: Running): Promise<Edit[]> {
-  const { dialogue, message, work, asksAlways } = running
+  const { dialogue, message, work, mode } = running
   const { edits, question } = change
   const isSound = (words: string): boolean =>
     work.context.model?.mayWrite ? hasKnownFigures(words, dialogue.facts()) : isCopied(words, message)
-  const isAtOnce = !asksAlways && !question && areHarmless(edits) && newWords(edits).every(isSound)
+  const isAtOnce = mode === 'message' && !question && areHarmless(edits) && newWords(edits).every(isSound)
   if (!isAtOnce || !(await dialogue.isTrusted())) throw new Stopped(change)
   return markedAsWorded(edits, message)
 }
@@ -155,6 +155,7 @@ function refusalText({ message, choices, likely }: Refusal): string {
 
 /** Only rejects if the store fails, or for a bug. A document's text should fit into `room` tokens. */
 export async function runCommand(given: string, room: number, running: Running): Promise<Result> {
+  if (running.mode === 'draft') return { text: 'There are no commands for a draft.' }
   const line = clean(given).trim()
   const help = helpFor(line, running.work.context)
   if (help) return { text: help }

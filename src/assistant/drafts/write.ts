@@ -10,6 +10,7 @@ import { delegateTo } from '../../core/replies/delegate.ts'
 import { markdownReply } from '../../core/replies/markdown.ts'
 import { plainBlock, unnamedReply } from '../../core/replies/plain-text.ts'
 import { type Block, buttons, compact, heading, type Reply, text } from '../../core/reply.ts'
+import type { Model } from '../../core/services/model.ts'
 import { readArgs } from '../../core/subcommand.ts'
 import { withoutMentions } from '../../format/mentions.ts'
 import { shortened } from '../../format/text.ts'
@@ -21,8 +22,10 @@ import { write as withoutModel } from '../../incidents/views/write.ts'
 import { threadReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { isCopied } from '../commands/at-once.ts'
+import { startWork } from '../commands/run.ts'
 import { openDialogue, type Written } from '../dialogue.ts'
 import { citationButtons, sourcesText } from '../documents/citations.ts'
+import { converse } from '../loop.ts'
 import { forAllReaders, loadMaterial, openModelReader, type Subject } from '../material/material.ts'
 import { type ModelWords, marked, repeatCall, uncheckedText } from '../model-words.ts'
 import { withBareNames } from './bare-names.ts'
@@ -130,7 +133,7 @@ function nextButtons(raw: Raw, words: string, kind: DraftKind, view: View | unde
 }
 
 /** Undefined if the model fails. */
-async function draft(raw: Raw, asked: Context): Promise<Reply | undefined> {
+async function draft(raw: Raw, asked: Context, model: Model): Promise<Reply | undefined> {
   const readers = raw.for ?? (raw.period ? MANAGERS : POSTMORTEM)
   const kind = kindFor(readers)
   const context = await forAllReaders(asked)
@@ -142,11 +145,10 @@ async function draft(raw: Raw, asked: Context): Promise<Reply | undefined> {
     { message, view, purpose: PURPOSES[kind], given: await reportText(raw, reader) },
     reader,
   )
-  const dialogue =
-    context.model && openDialogue(isLong(kind) ? 'document' : 'text', draftPrompt(kind), material, context.model)
-  const round = await dialogue?.ask()
-  const written = round && (await dialogue?.finish(round))
-  if (!dialogue || !written?.blocks[0]) return undefined
+  const dialogue = openDialogue(isLong(kind) ? 'document' : 'text', draftPrompt(kind), material, model)
+  const round = await converse({ work: startWork(context), dialogue, message, mode: 'draft' }, model)
+  const written = round && (await dialogue.finish(round))
+  if (!written?.blocks[0]) return undefined
 
   const { draft: whole, ...words } = await wordsOf(written, kind, context)
   const again = repeatCall(words)
@@ -177,7 +179,7 @@ async function draftOrOwnWords(raw: Raw, context: Context, mustBePublic: boolean
   const { model } = context
   if (!model?.mayWrite) return withoutModel.call(withoutWish(raw), context)
   if (raw.for && isPrivate(kindFor(raw.for), context) && mustBePublic) return offerPrivately(raw, context)
-  const reply = await draft(raw, context)
+  const reply = await draft(raw, context, model)
   if (reply) return reply
   model.overrule('silent')
   const own = await withoutModel.call({ for: POSTMORTEM, ...withoutWish(raw) }, context)

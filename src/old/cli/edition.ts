@@ -23,7 +23,8 @@ export const old: Edition = {
   async *checkModel(config, hasStrangers) {
     const { core, prometheus, model } = config
     if (!model) return
-    const { adviseOnContext, checkAnswers, checkModel, metricsFinding } = await import('./model-doctor.ts')
+    const { adviseOnContext, checkAnswers, checkModel } = await import('./model-doctor.ts')
+    const { metricsFinding } = await import('../../cli/model-checks.ts')
     const findings = await checkModel(model, hasStrangers)
     yield* findings
     if (prometheus && model.mayWrite) yield metricsFinding(model.metrics)

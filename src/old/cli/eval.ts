@@ -1,21 +1,17 @@
-// `eval`: puts the shipped cases to the language model and to the built-in reader, and says which does better. Nothing is stored.
+// The cases of `eval`, and how each is graded.
 
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parse } from 'yaml'
 import { z } from 'zod'
 import { operator } from '../../../adapters/console/receive.ts'
-import type { TokenUsage } from '../../assistant/client.ts'
 import type { Config } from '../../cli/config.ts'
+import { type Grade, type Result, runEvaluation } from '../../cli/eval-run.ts'
 import type { Event } from '../../core/platform/adapter.ts'
 import { buttonsOf, isUndo } from '../../core/replies/layout.ts'
 import { plainReply } from '../../core/replies/plain-text.ts'
 import { mention } from '../../format/mentions.ts'
-import { countText } from '../../format/numbers.ts'
-import { ConfigError, UsageError } from '../../runtime/config.ts'
 import { CONTENT } from '../../runtime/paths.ts'
-import { shellLine } from '../../runtime/shell-line.ts'
-import { IN_MEMORY } from '../../store/lazy-store.ts'
 import type { Bot } from '../bot/bot.ts'
 import { findSubcommand } from '../declarations/command.ts'
 import type { Reply } from '../declarations/reply.ts'
@@ -49,11 +45,6 @@ export const readCases = (): Case[] =>
 
 const timeAt = (time: string): Temporal.Instant => Temporal.Instant.from(`2026-11-20T${time}Z`)
 const NOW = timeAt('16:00')
-const SIGNALS = ['SIGINT', 'SIGTERM'] as const
-/** As shells report Ctrl-C. */
-const INTERRUPTED = 130
-const GRADES = ['right', 'asked', 'wrong'] as const
-type Grade = (typeof GRADES)[number]
 /** Answers that claim nothing. */
 const NO_CLAIM = ['refusal', 'choice', 'unknown', 'quiet', 'cannot', 'review-offer', 'help']
 
@@ -72,16 +63,6 @@ function grade({ has, fields, writes, talk, words }: Case, reply: Reply, wrote: 
     ? reply.answer.type === 'quiet'
     : wrote === writes && Object.entries(fields).every(fits) && new RegExp(has ?? '', 'is').test(said)
   return isRight ? 'right' : NO_CLAIM.includes(reply.answer.type) ? 'asked' : 'wrong'
-}
-
-interface Result {
-  readonly grade: Grade
-  readonly reply: string
-  /** Of each message in plain words. */
-  readonly ms: readonly number[]
-  readonly tokens: readonly TokenUsage[]
-  /** Why the built-in reader answered in place of the model. */
-  readonly fallbacks: readonly string[]
 }
 
 /** @param events what the bot reports. It's emptied for each case. */
@@ -129,95 +110,8 @@ async function tryCase(each: Case, nth: number, bot: Bot, events: Event[]): Prom
   }
 }
 
-const count = (results: readonly Result[], wanted: Grade): number => results.filter((it) => it.grade === wanted).length
-const median = (values: readonly number[]): number => values.toSorted((a, b) => a - b)[values.length >> 1] ?? 0
-const row = (label: string, cells: readonly string[]): string =>
-  label.padEnd(16) + cells.map((cell) => cell.padStart(14)).join('')
-
-function verdict(model: readonly Result[], builtIn: readonly Result[]): string {
-  if (model.every(({ tokens }) => tokens.length === 0))
-    return `The model never answered, so this says nothing about it. Try \`${shellLine('doctor')}\`.`
-  const more = (wanted: Grade): number => count(model, wanted) - count(builtIn, wanted)
-  if (more('wrong') > 0 || more('right') < 0)
-    return 'This model does worse than none. Unset NINES_MODEL, or try a larger one.'
-  return more('right') > 0 || more('wrong') < 0
-    ? 'This model does better than none.'
-    : 'This model does no better than none.'
-}
-
-function report(model: readonly Result[], builtIn: readonly Result[]): string {
-  const cells = (results: readonly Result[]): string[] => [
-    ...GRADES.map((each) => `${count(results, each)} (${Math.round((100 * count(results, each)) / results.length)}%)`),
-    `${countText(Math.round(median(results.flatMap(({ ms }) => ms))))} ms`,
-  ]
-  const requests = model.flatMap(({ tokens }) => tokens)
-  const [input, cached, output] = (['input', 'cached', 'output'] as const).map((kind) =>
-    countText(median(requests.map((tokens) => tokens[kind]))),
-  )
-  const fallbacks = Map.groupBy(
-    model.flatMap((result) => result.fallbacks),
-    String,
-  )
-  const reasons = [...fallbacks].map(([reason, { length }]) => `${length} ${reason}`).join(', ')
-  return [
-    row(`${model.length} cases`, [...GRADES, 'median time']),
-    row('With the model', cells(model)),
-    row('Built-in reader', cells(builtIn)),
-    ...(requests.length > 0
-      ? [
-          `\nA typical request took ${input} tokens, and its reply ${output}. The server said that ${cached} came from its cache.`,
-        ]
-      : []),
-    ...(reasons ? [`\nThe built-in reader stood in for the model on some: ${reasons}. See docs/model.md.`] : []),
-    `\n${verdict(model, builtIn)}\n`,
-  ].join('\n')
-}
-
 /** Resolves to the exit code. */
-export async function evaluate(config: Config, flags: readonly string[]): Promise<number> {
-  const [sample, ...others] = flags.filter((flag) => flag !== '--misses')
-  if (others.length > 0 || (sample !== 'watch' && !/^[1-9]\d*$/.test(sample ?? '1')))
-    throw new UsageError('eval takes a number of cases or the word watch, and --misses.')
-  if (!config.model) throw new ConfigError(['NINES_MODEL: set it first. See docs/model.md'])
-  if (sample === 'watch') {
-    process.stdout.write(await evaluateWatching(config.core, config.model))
-    return 0
-  }
-  const all = readCases()
-  const size = Math.min(Number(sample ?? all.length), all.length)
-  const cases = Array.from({ length: size }, (_, at) => all[Math.floor((at * all.length) / size)] as Case)
+export const evaluate = (config: Config, flags: readonly string[]): Promise<number> =>
+  runEvaluation({ readCases, open, tryCase, saidIn, evaluateWatching }, config, flags)
 
-  async function openReader(model: Config['model']) {
-    const events: Event[] = []
-    const { bot, parts } = await open(
-      { core: { ...config.core, overhears: true }, store: IN_MEMORY, model },
-      { onEvent: (it) => events.push(it) },
-    )
-    await parts.store()
-    return { results: [] as Result[], try: (each: Case, nth: number) => tryCase(each, nth, bot, events), parts }
-  }
-  const model = await openReader({ ...config.model, workspaces: ['console:*'] })
-  const builtIn = await openReader(undefined)
-  // A slow model takes hours for all cases, so Ctrl-C ends the run with what it has.
-  const interrupted = Promise.withResolvers<undefined>()
-  const interrupt = (): void => interrupted.resolve(undefined)
-  for (const signal of SIGNALS) process.once(signal, interrupt)
-  for (const [nth, each] of cases.entries()) {
-    const result = await Promise.race([interrupted.promise, model.try(each, nth)])
-    if (!result) break
-    model.results.push(result)
-    builtIn.results.push(await builtIn.try(each, nth))
-    if (process.stderr.isTTY) process.stderr.write(`${nth + 1} of ${size}\r`)
-    const said = (each.thread[0] ? `a thread that starts with ${each.thread[0].say}` : each.say).replace(/\s+/g, ' ')
-    if (result.grade !== 'right' && flags.includes('--misses'))
-      process.stdout.write(`${result.grade}: ${said}\n  ${result.reply || '(silence)'}\n`)
-  }
-  for (const signal of SIGNALS) process.off(signal, interrupt)
-  const done = model.results.length
-  if (done < size) process.stdout.write(`Stopped after ${done} of ${size} cases.\n`)
-  if (done > 0) process.stdout.write(report(model.results, builtIn.results))
-  await Promise.all([model.parts.close(), builtIn.parts.close()])
-  if (done < size) return INTERRUPTED
-  if (!sample) process.stdout.write(`\n${await evaluateWatching(config.core, config.model)}`)
-  return 0
-}
+const saidIn = ({ thread, say }: Case): string => (thread[0] ? `a thread that starts with ${thread[0].say}` : say)

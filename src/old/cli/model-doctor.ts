@@ -1,150 +1,38 @@
 // `doctor` for the language model: sends it one message, checks the reply, notices a context that's too short, and asks it a question.
 
-import { operator } from '../../../adapters/console/receive.ts'
-import { ABOUT_REASONING, createClient } from '../../assistant/client.ts'
+import type { z } from 'zod'
 import type { ModelConfig } from '../../assistant/config.ts'
-import { REPLY_TOKENS } from '../../assistant/size.ts'
-import { conversationWithin } from '../../assistant/thread/text.ts'
 import type { Config } from '../../cli/config.ts'
-import { sloCall } from '../../core/call.ts'
-import { MOST_RECENT } from '../../core/platform/history.ts'
-import { quoted } from '../../core/refusal.ts'
-import type { MetricsAccess } from '../../core/services/model.ts'
-import { countText } from '../../format/numbers.ts'
-import { type Finding, fine, wrong } from '../../ops/findings.ts'
-import { shellLine } from '../../runtime/shell-line.ts'
-import { IN_MEMORY } from '../../store/lazy-store.ts'
+import { askTestQuestion, contextAdvice, sendProbe } from '../../cli/model-checks.ts'
+import type { Finding } from '../../ops/findings.ts'
 import { commands } from '../commands.ts'
 import { CALLS, cachedCatalogue } from '../llm/translate/prompt.ts'
 import { sizesFor } from '../llm/write/loop.ts'
 import { open } from './open.ts'
 
 const MESSAGE = 'we were down for 12 minutes and our SLO is 99.5, how much of the budget is left?'
-const MOST_CHARACTERS_A_TOKEN = 5
 
-const LONGER_CONTEXT =
-  'Give the model a context of NINES_MODEL_CONTEXT tokens, 8192 by default: OLLAMA_CONTEXT_LENGTH=8192, or llama-server -c 8192'
-/** The first that matches the status and the server's message is the advice. */
-const FIXES: readonly (readonly [RegExp, string])[] = [
-  [/^no answer/, 'Raise NINES_MODEL_TIMEOUT, or use a faster model. A local one may still be loading'],
-  [/^HTTP 40[13]/, 'Check NINES_MODEL_KEY'],
-  [/^HTTP 404/, "Check the model's name in NINES_MODEL, and that NINES_MODEL_URL ends in /v1"],
-  [/^HTTP (?:402|429)|credit|billing|quota/i, "Check your account's rate limit and credit"],
-  [
-    /max_tokens.*max_completion_tokens|temperature/is,
-    'It seems to be a reasoning model under another name. Start NINES_MODEL with openai/, and set NINES_MODEL_REASONING=low',
-  ],
-  [ABOUT_REASONING, 'Set NINES_MODEL_REASONING to a level that this model takes, or to default'],
-  [/^HTTP 413|context|too long|too many tokens/i, LONGER_CONTEXT],
-  [/schema|response_format|structured|output_config/i, 'Use a model and a server that take a JSON schema'],
-  [/^HTTP 4/, "Check the model's name in NINES_MODEL, and the server's own log"],
-  [/^HTTP 5/, "The server failed, so look at its log or its provider's status page"],
-]
-
-/** @param hasStrangers a platform is set up on which anybody may add the bot */
-export async function checkModel(config: ModelConfig, hasStrangers: boolean): Promise<Finding[]> {
-  const name = `${config.name} at ${new URL(config.url).host}`
+export function checkModel(config: ModelConfig, hasStrangers: boolean): Promise<Finding[]> {
   const { instructions, tokens } = cachedCatalogue(commands)
-  // Words of one token each make it as long as a request gets. Ollama cuts what doesn't fit its context, and doesn't say so.
-  const padding = Math.round(config.contextTokens - REPLY_TOKENS - tokens)
-  const turns = [`Padding:${' okay'.repeat(padding)}\nSaved SLOs: none\nMessage from @1:\n${MESSAGE}`]
-  const client = await createClient(config, instructions)
-  const began = performance.now()
-  const done = await client({ turns, schema: CALLS }, AbortSignal.timeout(config.timeoutMs))
-  const seconds = ((performance.now() - began) / 1000).toFixed(1)
-  if (!('tokens' in done)) {
-    // This request holds nobody's text, so the server's own words can be shown.
-    const said = done.message && quoted(config.key ? done.message.replaceAll(config.key, '…') : done.message, 300)
-    const problem = done.outcome === 'timeout' ? `no answer within ${config.timeoutMs / 1000} s` : done.reason
-    const fix = FIXES.find(([cause]) => cause.test(`${problem} ${said ?? ''}`))?.[1]
-    const says = [`${name}: ${problem}`, said].filter(Boolean).join(', ')
-    return [wrong('Model', says, fix ?? 'Check NINES_MODEL_URL, and that the server is up')]
-  }
-  const { input, output } = done.tokens
-  if (input > 0 && input < padding + instructions.length / MOST_CHARACTERS_A_TOKEN)
-    return [wrong('Model', `${name} cut my request down to ${countText(input)} tokens`, LONGER_CONTEXT)]
-  if (done.outcome === 'unusable' && done.isCutOff)
-    return [
-      wrong(
-        'Model',
-        `${name} was cut off after ${countText(output)} tokens, probably because it was still reasoning`,
-        "Turn reasoning off on the server, or use a model that doesn't reason. NINES_MODEL_REASONING=low gives it more room",
-      ),
-    ]
-  if (done.outcome !== 'answered')
-    return [
-      wrong(
-        'Model',
-        `${name} didn't reply in the format I asked for`,
-        'Use a model and a server that take a JSON schema',
-      ),
-    ]
-  const values = done.value.calls.flatMap(({ args }) => args.map(({ value }) => value)).join(' ')
-  const compare = `\`${shellLine('eval')}\` compares it with the built-in reader`
-  const isListed = config.workspaces.some((each) => !each.endsWith(':*') || each === 'slack:*')
-  return [
-    /\b99\.5\b/.test(values) && /\b12/.test(values)
-      ? fine('Model', `${name} read a test message right, in ${seconds} s. ${compare}`)
-      : wrong('Model', `${name} misread a simple test message`, `Use a larger model. ${compare}`),
-    ...(hasStrangers && !isListed
-      ? [wrong('Model', 'only the console may use it', 'List your workspace or server in NINES_MODEL_WORKSPACES')]
-      : []),
-  ]
+  const valuesOf = ({ calls }: z.infer<typeof CALLS>): string =>
+    calls.flatMap(({ args }) => args.map(({ value }) => value)).join(' ')
+  const isRight = (reply: z.infer<typeof CALLS>): boolean =>
+    /\b99\.5\b/.test(valuesOf(reply)) && /\b12/.test(valuesOf(reply))
+  const message = `Saved SLOs: none\nMessage from @1:\n${MESSAGE}`
+  return sendProbe(
+    { instructions, tokens, message, schema: CALLS, isRight, timeoutMs: config.timeoutMs },
+    config,
+    hasStrangers,
+  )
 }
 
-/** Below this, a runbook, a postmortem and the thread don't fit one request. */
-const ROOMY_CONTEXT = 16_384
-
-const USUAL_MESSAGE =
-  'Rolled back the 14:02 deploy, but about 30% of checkouts are still failing. Looking at the pool now.'
-
-/** How many messages of a long thread an answer sees, if there's no record or document beside them. */
-function messagesThatFit(contextTokens: number): number {
-  const messages = Array.from({ length: MOST_RECENT }, (_, at) => ({ author: '@1', text: USUAL_MESSAGE, at }))
-  const { room } = sizesFor({ kind: 'answer', instructions: '' }, contextTokens, commands)
-  return conversationWithin({ messages, others: 'all', isCut: false }, 'UTC', room).seen.length
+export function adviseOnContext(config: ModelConfig, hasDocuments: boolean): Finding[] {
+  return contextAdvice(
+    config,
+    sizesFor({ kind: 'answer', instructions: '' }, config.contextTokens, commands).room,
+    hasDocuments,
+  )
 }
 
-/** A small context still works, so this is advice and no fault. */
-export function adviseOnContext({ contextTokens }: ModelConfig, hasDocuments: boolean): Finding[] {
-  if (contextTokens >= ROOMY_CONTEXT) return []
-  const count = Math.floor(messagesThatFit(contextTokens) / 10) * 10
-  const says = `${countText(contextTokens)} tokens only hold about ${count} one-line messages of a thread${hasDocuments ? ', and parts of your documents' : ''}`
-  return [
-    { ...fine('Context', says), fix: 'If the model takes 32,000, as hosted ones do, set NINES_MODEL_CONTEXT=32000' },
-  ]
-}
-
-const REVIEW = ['/slo set api 99.9 30d', '/slo log api 2026-11-03 09:10-09:28', '/slo log api 2026-11-19 14:02-14:39']
-/** No call gives this sum, which is 37 - 18 minutes. */
-const QUESTION = 'How many minutes longer was this incident than the one on 3 November?'
-
-/** Asks a question about a made-up review in memory, the way that people's questions go. */
-export async function checkAnswers(core: Config['core'], config: ModelConfig): Promise<Finding> {
-  const { bot, parts } = await open({ core, store: IN_MEMORY, model: { ...config, workspaces: ['console:*'] } })
-  try {
-    await parts.store()
-    const now = Temporal.Instant.from('2026-11-20T16:00Z')
-    const asker = { ...operator(now), zone: async () => 'UTC', conversation: { id: 'doctor' } }
-    for (const say of REVIEW) await bot.answer({ say }, asker)
-    const began = performance.now()
-    const { reply } = await bot.answer({ call: sloCall('ask', { question: QUESTION }) }, asker)
-    const seconds = ((performance.now() - began) / 1000).toFixed(1)
-    const { words } = reply.answer
-    if (words !== undefined && /\b19\b/.test(words))
-      return fine('Answers', `it answered a test question right, in ${seconds} s`)
-    const says =
-      words === undefined ? "it didn't answer a test question" : `it got a test question wrong: ${quoted(words, 200)}`
-    return wrong('Answers', says, 'Raise NINES_MODEL_TIMEOUT, use a larger model, or set NINES_MODEL_WRITING=0')
-  } finally {
-    await parts.close()
-  }
-}
-
-const MODEL_SEES: Readonly<Record<MetricsAccess, string>> = {
-  0: "it only gets totals from Prometheus. With NINES_MODEL_METRICS=slo it can look at an SLO's pods, routes and other metrics",
-  slo: "it may query the series of an SLO's service, whose label values then go to it",
-  all: 'it may query all that Prometheus lets me read, and those label values then go to it',
-}
-
-export const metricsFinding = (access: MetricsAccess): Finding => fine('Model', MODEL_SEES[access])
+export const checkAnswers = (core: Config['core'], config: ModelConfig): Promise<Finding> =>
+  askTestQuestion(open, core, config)
