@@ -39,6 +39,7 @@ export function readImport(text: string, { files }: Pick<Context, 'files'>): Can
   if (!text.includes('\n')) return isAsked && ONLY_ASKS.test(text) ? importOf(undefined, true) : undefined
   const paste = isAsked ? text.replace(/^.*?(?:\n|(?=```))/, '') : text
   const unfenced = paste.replace(/^```\w*\n/, '')
+  if (!hasQuestionMark(paste) && isLogFile(unfenced)) return importOf(paste, isAsked)
   const isBare = isSloFile(unfenced) || (!hasQuestionMark(paste) && findHeader(unfenced)?.line === 0)
   return (isAsked || isBare) && isImportable(unfenced) ? importOf(paste, isAsked) : undefined
 }

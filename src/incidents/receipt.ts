@@ -5,7 +5,7 @@ import type { Answer } from '../core/answer.ts'
 import { sloCall } from '../core/call.ts'
 import { quoted } from '../core/refusal.ts'
 import { MOST_BUTTONS } from '../core/replies/layout.ts'
-import { type Block, buttons, compact, type Reply, type Span, spans, text } from '../core/reply.ts'
+import { buttons, compact, type Reply, type Span, spans, text } from '../core/reply.ts'
 import { mention } from '../format/mentions.ts'
 import { plural } from '../format/numbers.ts'
 import { capitalized, listText } from '../format/text.ts'
@@ -241,8 +241,10 @@ export async function incidentReceipt(change: Change, given: Turn): Promise<Repl
   const parts = await Promise.all(
     byService.map(async (all) => ({ edits: all, budget: await loadBudgetOf((all[0] as IncidentEdit).after, turn) })),
   )
-  const blocks: Block[] = await Promise.all(parts.map(async (part) => text(...(await partSpans(part, change, turn)))))
   const others = othersText(change, turn)
+  // A conversation only shows a reply's first block, and all of a receipt has to be seen.
+  const paragraphs = await Promise.all(parts.map((part) => partSpans(part, change, turn)))
+  const words = text(...paragraphs.flatMap((each, at) => spans(at > 0 && '\n', ...each)), others && `\n${others}`)
 
   const first = parts[0] as Part
   const kept = edits.findLast(({ after }) => !after.isRemoved)?.after
@@ -256,7 +258,7 @@ export async function incidentReceipt(change: Change, given: Turn): Promise<Repl
     context.button('Show the working', sloCall('show', { name: first.budget.slo.name }))
   const reply = receipt(
     change,
-    others ? [...blocks, text(others)] : blocks,
+    [words],
     await answerFor(change, first, turn),
     turn,
     ...compact([same, ...settling, working]).slice(0, MOST_BUTTONS - 1),

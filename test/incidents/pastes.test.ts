@@ -142,3 +142,20 @@ test("another channel only finds a postmortem after a member's Yes to publishing
   await team.press(asked, 'Yes')
   expect(await search()).toContain('overnight')
 })
+
+test('the worst case covers trouble that a timeline has outside its outages', async () => {
+  const verdictAfter = async (text: string) => {
+    const team = await teamWithSlo()
+    await paste(team, text)
+    return (await team.gate()).verdict
+  }
+
+  expect(
+    await verdictAfter(
+      '10:00 checkout is down\n10:05 fully recovered\n11:00 the pool runs dry\n12:00 alerts fire for errors\n12:05 recovered',
+    ),
+  ).not.toBe('yes')
+  expect(await verdictAfter('10:00 checkout is down\n10:05 fully recovered\n11:00 checkout is down again')).not.toBe(
+    'yes',
+  )
+})

@@ -4,11 +4,19 @@ import type { Context } from '../../core/context.ts'
 import type { Candidate } from '../../core/typed/candidate.ts'
 import { clean, LONGEST_PASTE } from '../../format/text.ts'
 import { plumbingCall } from '../../record/calls.ts'
+import { stateOfAlert } from '../../values/alert.ts'
 import { findTimeline } from '../../values/timeline/find.ts'
+import { stampsIn } from '../../values/timeline/stamps.ts'
 
-/** One sentence with several times is a report, which isn't kept line by line. */
-const isTimeline = (text: string): boolean =>
-  text.length <= LONGEST_PASTE && text.includes('\n') && findTimeline(text)?.isProse === false
+function isTimeline(text: string): boolean {
+  const [first = '', second] = text.split('\n', 2)
+  if (second === undefined || text.length > LONGEST_PASTE) return false
+  // An alert's own times don't count as an outage, and catching up on a transcript is a request of its own.
+  const isAlert = stateOfAlert(first) !== undefined && stampsIn(first).length === 0
+  if (isAlert || first.toLowerCase().startsWith('catch up')) return false
+  // Sentences with several times are a report, which isn't kept line by line.
+  return findTimeline(text)?.isProse === false
+}
 
 export function readPastedTimeline(text: string, { files }: Pick<Context, 'files'>): Candidate | undefined {
   if (files.length > 1) return undefined
