@@ -3,6 +3,7 @@
 import { askAssistant, readStartOver, withModelFailure } from './assistant/assistant.ts'
 import type { ThreadReading } from './assistant/talk/read-thread.ts'
 import { withTalkRead } from './assistant/talk/step.ts'
+import { isWrite } from './core/command.ts'
 import type { Context } from './core/context.ts'
 import { layOut } from './core/replies/layout.ts'
 import { plainReply } from './core/replies/plain-text.ts'
@@ -23,7 +24,8 @@ import { type Candidate, orQuestionBack } from './core/typed/candidate.ts'
 import type { Finding } from './incidents/findings/finding.ts'
 import { keepFindings } from './incidents/findings/keep.ts'
 import { readLabelledLines } from './incidents/lines/labelled.ts'
-import { readStatements } from './sentences/reader/read.ts'
+import { withOnlyBudget } from './sentences/only-budget.ts'
+import { readStatements, readTrouble } from './sentences/reader/read.ts'
 import { tellsOfTrouble } from './sentences/reader/trouble.ts'
 import { readExact, readQuestion, readSum, readUnknown } from './sentences/steps.ts'
 import { readTypedLine } from './sentences/typed/line.ts'
@@ -50,17 +52,34 @@ async function readBy(steps: readonly Step[], text: string, context: Context): P
 const keep = async (findings: readonly Finding[], text: string, turn: AnswerTurn): Promise<Reply | undefined> =>
   findings.length > 0 ? writeFor(text, (context) => keepFindings(findings, context), turn) : undefined
 
+/** Trouble leaves a trace, whoever answers the message and whatever they overlook. */
+const holdFor = async (text: string, turn: AnswerTurn): Promise<Reply | undefined> =>
+  keep(await readTrouble(text, turn.context), text, turn)
+
+async function answerExact(read: Candidate, text: string, turn: AnswerTurn): Promise<Answered> {
+  const hold = isWrite(turn.context.commands, read.call) ? undefined : await holdFor(text, turn)
+  return withReceipt(await answerCall(read, turn), hold, turn)
+}
+
 async function withoutModel(text: string, turn: AnswerTurn): Promise<Answered> {
   const form = await readBy(PLAIN_FORMS, text, turn.context)
-  if (form) return answerCall(form, turn)
+  if (form) return answerCall(withOnlyBudget(form, text), turn)
   // What a message states is saved first, so that the answer to its question counts it.
-  const { findings, write, rest, note } = await readStatements(text, turn.context)
+  const { findings, write, rest, otherwise } = await readStatements(text, turn.context)
   const receipt = await keep(findings, text, turn)
   const after = afterReceipt(turn, receipt)
-  const read = write ?? (rest === '' ? undefined : await readBy(QUESTIONS, rest, after.context)) ?? note
-  if (read) return withReceipt(await answerCall(read, after), receipt, turn)
+  const read = write ?? (rest === '' ? undefined : await readBy(QUESTIONS, rest, after.context)) ?? otherwise
+  if (read) return withReceipt(await answerCall(withOnlyBudget(read, rest), after), receipt, turn)
   if (receipt) return answerReply(receipt, turn, { writes: true })
   return answerCall(await readUnknown(text, turn.context), turn)
+}
+
+async function withModel(text: string, turn: AnswerTurn, { receipt: read }: ThreadReading): Promise<Answered> {
+  const hold = read ? undefined : await holdFor(text, turn)
+  const answered =
+    (await askAssistant(text, turn, { recorded: read && plainReply(layOut(read)) })) ??
+    withModelFailure(await withoutModel(text, turn).catch((error) => answerError(error, turn)), text, turn.context)
+  return withReceipt(answered, hold, turn)
 }
 
 export async function route(typed: string, turn: AnswerTurn): Promise<Answered> {
@@ -69,14 +88,8 @@ export async function route(typed: string, turn: AnswerTurn): Promise<Answered> 
   // A sentence may follow /nines.
   const text = typed.replace(/^\/\S+\s+/, '')
   const exact = await readBy(EXACT, text, turn.context)
-  if (exact) return answerCall(exact, turn)
-  return withTalkRead(text, turn, tellsOfTrouble, (next, reading) => inWords(text, next, reading))
-}
-
-async function inWords(text: string, turn: AnswerTurn, reading: ThreadReading | undefined): Promise<Answered> {
-  const assisted = await askAssistant(text, turn, { recorded: reading?.receipt && plainReply(layOut(reading.receipt)) })
-  return (
-    assisted ??
-    withModelFailure(await withoutModel(text, turn).catch((error) => answerError(error, turn)), text, turn.context)
+  if (exact) return answerExact(exact, text, turn)
+  return withTalkRead(text, turn, tellsOfTrouble, (next, reading) =>
+    reading ? withModel(text, next, reading) : withoutModel(text, next),
   )
 }

@@ -5,7 +5,7 @@ import { unlessRefused } from '../../core/refusal.ts'
 import { correctedPhases, type NewValues } from '../../incidents/correct.ts'
 import { readInstant, utcText } from '../../incidents/instants.ts'
 import { checkTimes, endOf } from '../../record/phases.ts'
-import { EVERYTHING, isExact, isRunning, startOf } from '../../record/size.ts'
+import { EVERYTHING, isExact, isRunning, lengthOf, sizeOf, startOf } from '../../record/size.ts'
 import type { Figures, Phase } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { dateText } from '../../values/day.ts'
@@ -14,7 +14,7 @@ import { printImpact } from '../../values/outage/print.ts'
 import { hasOtherTopic } from '../../values/outage/vocabulary.ts'
 import { sloNamesIn } from '../../values/slo-names-in.ts'
 import { cuesOf, END } from '../../values/timeline/cues.ts'
-import { blankOut, isShare, valuesIn, withoutDenied } from '../../values/values.ts'
+import { blankOut, isShare, isTimed, valuesIn, withoutDenied } from '../../values/values.ts'
 import { CORRECTS, LONGER, WIDER } from './cues.ts'
 import { type Edge, edgesIn } from './edges.ts'
 import { phaseByEdges } from './first-report.ts'
@@ -52,11 +52,29 @@ function plainValues({ stated, turn }: Scene): ReturnType<typeof valuesIn> {
   return valuesIn(text).filter((value) => plain.some(({ from, to }) => from <= value.from && value.from < to))
 }
 
+/** In "10:00, not 10:05" and "36 minutes, not 34", the old value says which one is meant. */
+function replacedValue({ stated, turn }: Scene, known: Figures): NewValues {
+  const kept = withoutDenied(stated)
+  const [value, other] = valuesIn(kept).filter(isTimed)
+  const denied = valuesIn(stated).find(({ from, to }) => kept.slice(from, to).trim() === '')
+  if (!value || other || !denied) return {}
+  if (value.kind === 'length') {
+    const seconds = denied.kind === 'length' ? denied.value : 60 * denied.value
+    return 1000 * seconds === lengthOf(sizeOf(known, 'seen', turn.now)) ? { length: value.text } : {}
+  }
+  const old = statedEdges(known)
+  const at = unlessRefused(() => readInstant(denied.text, 'when', startOf(known), turn.clock))
+  if (at === undefined || value.kind !== 'time') return {}
+  return { start: at === old.start ? value.text : undefined, end: at === old.end ? value.text : undefined }
+}
+
 function timeValues(scene: Scene, known: Figures): NewValues {
   const { stated, report } = scene
   const { endBy, startBy } = report.change
   const old = statedEdges(known)
   if (startBy !== undefined && old.start !== undefined) return { start: utcText(old.start + startBy * 1000) }
+  const replaced = replacedValue(scene, known)
+  if (replaced.length ?? replaced.start ?? replaced.end) return replaced
   const edges = edgeValues(scene, known)
   if (edges.start ?? edges.end) return edges
   const plain = plainValues(scene)
@@ -79,7 +97,9 @@ function shareValue({ stated, report }: Scene): string | undefined {
   const { percent, of } = report.change
   const shares = valuesIn(withoutDenied(stated)).filter(isShare)
   const isClear =
-    percent !== undefined && shares.length <= 1 && (shares.length === 1 || tellsOfTrouble(stated) || stated.length < 40)
+    percent !== undefined &&
+    shares.length <= 1 &&
+    (shares.length === 1 || tellsOfTrouble(stated) || !hasOtherTopic(stated))
   return isClear ? printImpact({ percent, ...(of && { of }) }) : undefined
 }
 
@@ -100,10 +120,11 @@ function newValues(scene: Scene, known: Figures): NewValues {
 
 /** "It was longer than we thought" takes the bound off the end or the share. */
 function withoutBound(phases: readonly Phase[], stated: string): readonly Phase[] | undefined {
+  if (hasOtherTopic(stated.split(WIDER.test(stated) ? WIDER : LONGER)[0] ?? '')) return undefined
   if (WIDER.test(stated))
     return phases.map((phase) => ({ ...phase, share: { ...phase.share, high: EVERYTHING, isStated: false } }))
   const last = phases.at(-1)
-  if (!last || !LONGER.test(stated) || hasOtherTopic(stated.replace(/than .*/i, ''))) return undefined
+  if (!last || !LONGER.test(stated)) return undefined
   const open = { high: null, isStated: false }
   return phases.with(
     -1,

@@ -14,22 +14,31 @@ export const ASKS = opening(
   `(?:when|where|which(?: \\w+){0,2}) ${AUXILIARY}`,
   String.raw`${AUXILIARY} (?!down|back|up|out|over|about|only|actually|been|not|\d|an? (?:\w+ )?(?:outage|incident))\S+`,
 )
-/** A clause that tells Nines to do something. */
+const VERBS = [
+  'show|give|tell|list|write|draft|summari[sz]e|explain|define|find|search|look|pull|send|post|remind|export|generate|prepare|help',
+  'compare|calculate|check|make|create|add|put|set|save|log|record|remember|mark|close|assign|move|change|update|remove|delete|drop',
+  'forget|undo|page|open|quiz|teach|turn|keep|strike',
+].join('|')
+/** A clause that tells Nines to do something. In "search was down" and "page fired", the first word is no verb. */
 export const ORDERS = opening(
-  'show|give|tell|list|write|draft|summari[sz]e|explain|define|find|search|look|pull|send|post|remind|export|generate|prepare|help|quiz|teach',
-  'compare|calculate|check|make|create|add|put|set|save|log|record|remember|mark|close|assign|move|change|update|remove|delete|drop|forget',
-  "undo|page|open|(?:i|we) (?:need|want|would like) (?:an?|the|some|you)|let'?s|tl;?dr",
+  String.raw`(?:${VERBS})(?!'s| (?:is|was|were|has|had|went|came|got|keeps|\w+ed|down (?:for|from|since)|errors?)\b)`,
+  "(?:(?:i|we) )?(?:need|want|would like) (?:an?|the|some|you)|let'?s|tl;?dr|eli5",
 )
+/** "Log 20 minutes" reports an outage, although it's an order. */
+export const LOGS = opening('(?:log|record)(?! (?:it|this|that|the same))')
+/** A question that begins in the middle of a clause. */
+export const BEFORE_QUESTION =
+  / (?=(?:so|and|but) (?:what|how|can|are we|is that|did we) |how (?:much|many|long) |what'?s left)/i
 /** These begin a statement inside a question, as in "can we ship while the db is failing over?". */
 export const MEANWHILE = / (?=(?:while|even though|although|despite) )/i
 
 export const WHAT_IF = any(
   "if|suppos\\w+|assum\\w+|imagine|hypothetical\\w*|^say|let'?s say|would(?:'ve)?|^had it|in case",
 )
-/** It hasn't happened yet, or wasn't in production. */
-export const NOT_REAL = any(
-  'will|going to|plan(?:ning)? to|tomorrow|next week|staging|sandbox|drill|game ?day|test env\\w*',
-)
+export const FUTURE = any("will|\\p{L}+'ll|going to|plan(?:ning)? to|tomorrow|next week")
+export const NOT_PRODUCTION = any('staging|sandbox|drill|game ?day|test env\\w*')
+/** Somebody has a feeling about it, which is neither a report nor an all-clear. */
+export const UNSURE = any('maybe|might|perhaps|possibly')
 export const DEPLOYS = any('deploy\\w*|ship\\w*|releas\\w+|push\\w*|roll(?:ing)? ?out|green light|go ahead')
 
 /** The team's own service, without its name. */

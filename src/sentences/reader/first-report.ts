@@ -10,30 +10,34 @@ import type { Figures, Phase, Share, TimedPhase } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { dayOf, todayOf } from '../../values/day.ts'
 import { failingServiceIn } from '../../values/outage/failing-service.ts'
+import { isSaidToBeDown, isSaidToFail, neighboursOf } from '../../values/outage/name-place.ts'
 import { vagueShares } from '../../values/outage/report.ts'
 import { EVERYBODY } from '../../values/outage/share.ts'
 import { severityIn } from '../../values/severity.ts'
+import { sloNamesIn } from '../../values/slo-names-in.ts'
 import { localOf, readTimeOption } from '../../values/time.ts'
+import { stampsIn } from '../../values/timeline/stamps.ts'
 import { SYMPTOM } from '../../values/timeline/words.ts'
 import { hasTime, isShare, namesDay, valuesIn } from '../../values/values.ts'
-import { DOWN, GOES_ON, OUTAGE } from './cues.ts'
+import { DOWN, GOES_ON, OUTAGE, PAST, UNSURE } from './cues.ts'
 import { type Edge, edgesIn } from './edges.ts'
 import type { Scene } from './scene.ts'
 import { isAboutUs, isPresent, tellsOfTrouble } from './trouble.ts'
 
 /** "Down" means everybody, unless some share stands beside it. */
-function shareIn({ stated, report }: Scene): Share {
+function shareIn({ stated, report, asksToLog }: Scene): Share {
   const { percent, of } = report.change
   const shares = valuesIn(stated).filter((value) => isShare(value) && !report.aside.includes(value.text))
   if (shares.length > 1 || vagueShares(stated).length > 0) return UNKNOWN_SHARE
   if (percent !== undefined && percent > 0 && percent <= 100) return shareOf({ percent, ...(of && { of }) })
-  return shares.length === 0 && (DOWN.test(stated) || EVERYBODY.test(stated)) ? shareOf({}) : UNKNOWN_SHARE
+  return shares.length === 0 && (asksToLog || DOWN.test(stated) || EVERYBODY.test(stated)) ? shareOf({}) : UNKNOWN_SHARE
 }
 
 /** The outages whose times leave no doubt. One that has a share of its own keeps it. */
 function clearFigures(scene: Scene): Figures[] {
   const { report, turn, stated } = scene
-  const hasOpenTime = report.problem !== undefined || report.doubts.some(hasTime)
+  const hasOtherTimes = stampsIn(stated).length > 2 * report.outages.length
+  const hasOpenTime = hasOtherTimes || report.problem !== undefined || report.doubts.some(hasTime)
   const isGuessedRunning = report.outages.some(({ running }) => running) && !isPresent(stated)
   if (hasOpenTime || isGuessedRunning) return []
   const share = shareIn(scene)
@@ -78,14 +82,25 @@ export function phaseByEdges(
   return { kind: 'timed', start, end: exactly(to), isRunning: false, share }
 }
 
+/** Whether it says so in so many words, of the team or of an SLO by its name. */
+function isPlainOutage({ stated, turn }: Scene): boolean {
+  const aroundNames = sloNamesIn(stated, turn.slos).map((name) => neighboursOf(stated, name))
+  const isOfSlo = aroundNames.some(
+    (around) => (isSaidToBeDown(around) || isSaidToFail(around)) && !around.after.includes('into'),
+  )
+  return !UNSURE.test(stated) && (isOfSlo || DOWN.test(stated) || OUTAGE.test(stated))
+}
+
 /** Without a usable time, only plain words such as "was down" make it an outage. */
 function openPhase(scene: Scene): Phase | undefined {
   const { stated, turn } = scene
   const share = shareIn(scene)
   const byEdges = phaseByEdges(scene, share)
   if (byEdges && (isAboutUs(scene) || (byEdges.start.isStated && byEdges.end.isStated))) return byEdges
-  if (!DOWN.test(stated) && !OUTAGE.test(stated)) return undefined
-  if (isPresent(stated)) return { ...failingPhase(turn.now, turn.clock), share }
+  if (!isPlainOutage(scene)) return undefined
+  // "It just went down" has no end.
+  if (isPresent(stated) || (!PAST.test(stated) && valuesIn(stated).length === 0))
+    return { ...failingPhase(turn.now, turn.clock), share }
   const day = dayIn(stated, turn.clock) ?? (hasTime(stated) ? todayOf(turn.clock) : undefined)
   return (
     day && { kind: 'untimed', day: noonOf(day, turn.clock), length: { low: 0, high: null, isStated: false }, share }
@@ -114,7 +129,7 @@ const isDated = (stated: string): boolean =>
 
 export function findOutages(scene: Scene): NewOutage[] {
   const { stated, turn } = scene
-  const isFelt = DOWN.test(stated) || OUTAGE.test(stated) || SYMPTOM.test(stated)
+  const isFelt = scene.asksToLog || DOWN.test(stated) || OUTAGE.test(stated) || SYMPTOM.test(stated)
   if (!(isFelt || (scene.named.length > 0 && tellsOfTrouble(stated))) || (turn.slos.length === 0 && !isDated(stated)))
     return []
   const clear = clearFigures(scene)

@@ -1,29 +1,25 @@
 // The small reader: what a message states about an outage, without a language model. Words are kept at once, and figures ask.
 
-import { isDeepStrictEqual } from 'node:util'
-import { isGuest } from '../../core/access/viewer.ts'
 import { sloCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
-import { Refusal, unlessBug } from '../../core/refusal.ts'
+import { Refusal, unlessBug, unlessRefused } from '../../core/refusal.ts'
 import { type Candidate, questionCandidate } from '../../core/typed/candidate.ts'
 import { withoutMentions } from '../../format/mentions.ts'
 import { changeCall } from '../../incidents/buttons.ts'
-import type { Finding, NewOutage } from '../../incidents/findings/finding.ts'
-import { nearby } from '../../incidents/log/known.ts'
+import type { Finding } from '../../incidents/findings/finding.ts'
+import { affectedBy } from '../../incidents/log/affected.ts'
 import { incidentName } from '../../record/describe.ts'
-import { sloOf, suggestionsFor } from '../../record/reader.ts'
-import { isExact, isRunning, lengthOf, mayOverlap, sizeOf } from '../../record/size.ts'
-import type { Figures, Incident } from '../../store/record.ts'
 import { linesToKeep } from '../../values/review/labels.ts'
 import { isAbsolute } from '../../values/time.ts'
 import { hasTime, isShare, namesDay, targetsIn, typedTarget, valuesIn } from '../../values/values.ts'
 import { findCorrection } from './correction.ts'
-import { CORRECTS, NOT_REAL, WHAT_IF } from './cues.ts'
+import { CORRECTS } from './cues.ts'
+import { figuresIn } from './figures.ts'
 import { findOutages } from './first-report.ts'
-import { openScene, type Scene } from './scene.ts'
+import { objectiveIn, openScene, type Scene } from './scene.ts'
 import { splitMessage } from './split.ts'
 import { findTrouble, tellsOfTrouble } from './trouble.ts'
-import { keepCall, ledInLine } from './words.ts'
+import { keepCall } from './words.ts'
 
 export interface Statements {
   readonly findings: readonly Finding[]
@@ -31,52 +27,13 @@ export interface Statements {
   readonly write?: Candidate | undefined
   /** What is left to answer. It's the whole message if the reader has taken no value from it. */
   readonly rest: string
-  /** Keeps it as an unsorted note, if it turns out to ask nothing. */
-  readonly note?: Candidate | undefined
-}
-
-/** A report without times of day is most likely about an outage that its day already has. */
-async function isRetold({ on, figures }: NewOutage, { turn }: Scene): Promise<boolean> {
-  const slo = sloOf(on, turn)
-  const lengthIn = (each: Figures): number => lengthOf(sizeOf(each, 'seen', turn.now))
-  const isUntimed = figures.phases.every(({ kind }) => kind === 'untimed')
-  if (!slo || !(isUntimed || isRunning(figures))) return false
-  const others = (await nearby(slo, [figures], turn)).filter(
-    (each) => each.counts === 'yes' && mayOverlap(each, figures),
-  )
-  if (!isUntimed) return others.some(isRunning) && !figures.phases.some(isExact)
-  return others.some((each) => lengthIn(figures) === 0 || lengthIn(figures) === lengthIn(each))
-}
-
-async function newOutages(scene: Scene): Promise<Finding[]> {
-  const outages: Finding[] = []
-  for (const outage of findOutages(scene)) if (!(await isRetold(outage, scene))) outages.push(outage)
-  const values = outages.length > 0 && !(await isGuest(scene.turn.context.asker)) && ledInLine(scene.stated)
-  return values ? [...outages, { kind: 'line', values }] : outages
-}
-
-/** In a review, only times of its own that lie apart from the known ones make another outage. */
-function isAnotherOutage(scene: Scene): boolean {
-  const { incidents, stated } = scene
-  if (incidents.length === 0) return true
-  const told = CORRECTS.test(stated) ? [] : findOutages(scene).map(({ figures }) => figures)
-  const isDated = ({ phases }: Figures): boolean =>
-    phases.every((phase) => isExact({ ...phase, share: { ...phase.share, low: phase.share.high } })) &&
-    valuesIn(stated).some((value) => value.kind === 'range' || namesDay(value))
-  const isSameDay =
-    !valuesIn(stated).some(namesDay) && incidents.every(({ startsAt }) => scene.turn.now - startsAt > 12 * 3_600_000)
-  return !isSameDay && told.some((each) => isDated(each) && !incidents.some((known) => mayOverlap(known, each)))
-}
-
-/** While an incident has open values, each answer adds to the ones before it, so that one Yes takes them all. */
-async function knownFigures(incident: Incident, { turn }: Scene): Promise<Figures> {
-  if (incident.phases.every(isExact)) return incident
-  return (await suggestionsFor(turn, [incident])).findLast(({ thread }) => thread === turn.viewer.thread) ?? incident
+  /** What becomes of it if it turns out to ask nothing that Nines knows. */
+  readonly otherwise?: Candidate | undefined
 }
 
 const hasFigure = (stated: string): boolean => hasTime(stated) || valuesIn(stated).some(isShare)
 
-function askWhichValue(incidents: readonly Incident[], { turn }: Scene): Candidate {
+function askWhichValue({ incidents, turn }: Scene): Candidate {
   const choices = incidents
     .slice(-3)
     .map((each) => ({ label: `Change ${incidentName(each, turn)}`, call: changeCall(each) }))
@@ -84,94 +41,79 @@ function askWhichValue(incidents: readonly Incident[], { turn }: Scene): Candida
   return questionCandidate(new Refusal('guess', message).offering(choices))
 }
 
-async function corrections(scene: Scene): Promise<Finding[]> {
-  const { incidents } = scene
-  // Of several, the latest is meant while it lacks a value.
-  const incident =
-    incidents.length === 1 ? incidents[0] : incidents.findLast((each) => isRunning(each) || !each.phases.every(isExact))
-  const known = incident && (await knownFigures(incident, scene))
-  const figures = known && findCorrection(scene, known)
-  if (!incident || !figures || isDeepStrictEqual(figures.phases, known.phases)) return []
-  return [{ kind: 'figures', incident, figures, isBacked: true }]
+/** Whether it corrects something, or gives figures for one of several incidents. */
+function isUnclear(scene: Scene): boolean {
+  const { stated, incidents } = scene
+  return CORRECTS.test(stated) || (incidents.length > 1 && incidents.some((each) => findCorrection(scene, each)))
+}
+
+/** What becomes of a statement that gave no figures. Beside a question, its words aren't kept. */
+function wordsOf(scene: Scene, text: string): Pick<Statements, 'write' | 'otherwise'> {
+  const { review, asked, stated, incidents } = scene
+  const mayCorrect = incidents.length > 0 && hasFigure(stated)
+  if (asked !== '') return mayCorrect ? { otherwise: askWhichValue(scene) } : {}
+  if (mayCorrect && isUnclear(scene)) return { write: askWhichValue(scene) }
+  const call = review && keepCall(text)
+  if (!call) return {}
+  return call.raw.kind === 'unsorted' ? { otherwise: { call } } : { write: { call } }
 }
 
 /** Times of day can't be read until the asker's zone is known, and a call asks for that. */
-function zoneQuestion({ stated, report, named, turn }: Scene): Candidate | undefined {
-  if (!turn.clock.isAssumed || valuesIn(stated).every(isAbsolute) || !tellsOfTrouble(stated) || !report.when)
-    return undefined
+function zoneQuestion({ stated, report, named, turn, review }: Scene): Candidate | undefined {
+  const needsZone = turn.clock.isAssumed && !review && !valuesIn(stated).every(isAbsolute)
+  if (!needsZone || !tellsOfTrouble(stated) || !report.when) return undefined
   const { percent } = report.change
   const share = percent === undefined ? undefined : `${percent}%`
   return { call: sloCall('tell', { name: named[0]?.name, when: report.when, share }) }
 }
 
-async function figuresIn(scene: Scene): Promise<Finding[]> {
-  if (scene.turn.context.asker.forwarded !== undefined) return []
-  return isAnotherOutage(scene) ? newOutages(scene) : corrections(scene)
-}
-
-/** Whether it corrects something, or gives figures for one of several incidents. */
-function isUnclear(scene: Scene): boolean {
-  const { stated, incidents } = scene
-  if (incidents.length === 0 || !hasFigure(stated)) return false
-  return CORRECTS.test(stated) || (incidents.length > 1 && incidents.some((each) => findCorrection(scene, each)))
-}
-
-/** What becomes of a statement that gave no figures. Beside a question, its words aren't kept. */
-function wordsOf(scene: Scene, text: string): Pick<Statements, 'write' | 'note'> {
-  if (!scene.review || scene.asked !== '') return {}
-  if (isUnclear(scene)) return { write: askWhichValue(scene.incidents, scene) }
-  const call = keepCall(text)
-  if (!call) return {}
-  return call.raw.kind === 'unsorted' ? { note: { call } } : { write: { call } }
-}
-
-/** A review without a saved SLO takes its target from "our SLO is 99.9". Anywhere else, a target begins a sum. */
+/** Without a saved SLO, a review goes by the target that people name. Any other message with a target is a sum. */
 function withTarget(scene: Scene, text: string): Statements {
-  const targets = targetsIn(scene.stated)
-  const lacksTarget = scene.incidents.some(({ slo }) => slo === null) && targets.length === 1 && targets[0]
-  if (!lacksTarget) return { findings: [], rest: text }
-  const window = valuesIn(scene.stated).find(
-    ({ kind, value }) => kind === 'period' || (kind === 'length' && value >= 86_400),
-  )
-  return {
-    findings: [],
-    write: { call: sloCall('tell', { target: typedTarget(lacksTarget), window: window?.text }) },
-    rest: '',
-  }
+  const { stated, asked, incidents, turn } = scene
+  const asSum = { findings: [], rest: text }
+  const [target, other] = targetsIn(stated)
+  if (!target || other) return asSum
+  const values = valuesIn(stated)
+  const [, window] = objectiveIn(stated)
+  const naming = { target: typedTarget(target), window: window?.text }
+  if (incidents.some(({ slo }) => slo === null))
+    return { findings: [], write: { call: sloCall('tell', naming) }, rest: '' }
+  const isDated = values.some(namesDay) && values.some(({ kind }) => kind === 'range')
+  if (!isDated || asked !== '' || turn.slos.length > 0 || !turn.context.asker.conversation) return asSum
+  const findings = findOutages(scene).flatMap((outage) => {
+    const on = unlessRefused(() => affectedBy(naming, outage.on, turn))
+    return on ? { ...outage, on } : []
+  })
+  return findings.length > 0 ? { findings, rest: '' } : asSum
 }
 
-/** Undefined if the message states nothing that has happened. */
+/** Undefined if the message only asks, or can't be about an outage. */
 async function sceneOf(text: string, context: Context): Promise<Scene | undefined> {
   const split = splitMessage(withoutMentions(text))
-  const isWhatIf = WHAT_IF.test(split.stated) && split.asked !== ''
-  if (split.stated === '' || isWhatIf || context.asker.readOnly) return undefined
-  const isTrouble = tellsOfTrouble(split.stated) && targetsIn(text).length === 0
-  if (isTrouble) return openScene(split, context)
+  const { readOnly, conversation } = context.asker
+  if ((split.stated === '' && split.asked !== '') || readOnly) return undefined
+  const isTrouble = split.asksToLog || tellsOfTrouble(split.stated)
+  if (isTrouble && targetsIn(text).length === 0) return openScene(split, context)
   // Terms and sums have to work while the store is down.
-  return context.asker.conversation && !context.store.isEmpty?.()
-    ? openScene(split, context).catch(unlessBug)
-    : undefined
+  const mayHaveReview = conversation && (isTrouble || !context.store.isEmpty?.())
+  return mayHaveReview ? openScene(split, context).catch(unlessBug) : undefined
 }
-
-const isReal = ({ stated }: Scene): boolean => !WHAT_IF.test(stated) && !NOT_REAL.test(stated)
 
 export async function readStatements(text: string, context: Context): Promise<Statements> {
   const scene = await sceneOf(text, context)
   if (!scene) return { findings: [], rest: text }
-  if (scene.review && scene.asked === '' && linesToKeep(text).length > 0)
+  if (scene.review && !text.includes('?') && linesToKeep(text).length > 0)
     return { findings: [], write: { call: sloCall('note', { text }) }, rest: '' }
-  if (targetsIn(scene.stated).length > 0 || (!scene.review && targetsIn(text).length > 0))
-    return withTarget(scene, text)
+  if (targetsIn(scene.review ? scene.stated : text).length > 0) return withTarget(scene, text)
 
-  const asksZone = isReal(scene) && !scene.review ? zoneQuestion(scene) : undefined
-  const found = isReal(scene) && !asksZone ? await figuresIn(scene) : []
+  const write = zoneQuestion(scene)
+  const found = write ? [] : await figuresIn(scene)
   if (found.length > 0) return { findings: found, rest: scene.asked }
-  const trouble = isReal(scene) ? await findTrouble(scene) : []
-  return { findings: trouble, rest: text, ...(asksZone ? { write: asksZone } : wordsOf(scene, text)) }
+  return { findings: await findTrouble(scene), rest: text, ...(write ? { write } : wordsOf(scene, text)) }
 }
 
 /** Only the trouble that a message tells of, for when the assistant answers it and no reading has found anything. */
 export async function readTrouble(text: string, context: Context): Promise<Finding[]> {
   const scene = await sceneOf(text, context)
-  return scene && isReal(scene) && targetsIn(text).length === 0 ? findTrouble(scene) : []
+  return scene && tellsOfTrouble(scene.stated) && targetsIn(text).length === 0 ? findTrouble(scene) : []
 }

@@ -2,6 +2,7 @@
 
 import type { Context } from '../../core/context.ts'
 import type { OutageReport } from '../../core/read/message.ts'
+import type { ScannedValue } from '../../core/read/values.ts'
 import { openReader, type SeenReview, threadReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import type { Incident } from '../../store/record.ts'
@@ -9,6 +10,8 @@ import type { SloRow } from '../../store/schema.ts'
 import { readReport } from '../../values/outage/report.ts'
 import { findName } from '../../values/slo-names.ts'
 import { sloNamesIn } from '../../values/slo-names-in.ts'
+import { DAY_MS } from '../../values/time.ts'
+import { targetsIn, valuesIn } from '../../values/values.ts'
 import type { Split } from './split.ts'
 
 export interface Scene extends Split {
@@ -28,6 +31,15 @@ function slosIn(text: string, { slos }: Turn): SloRow[] {
   return [...new Set(found)]
 }
 
+/** Its targets, and then their window. They're no part of an outage. */
+export function objectiveIn(stated: string): readonly ScannedValue[] {
+  const targets = targetsIn(stated)
+  const window = valuesIn(stated).find(
+    ({ kind, value }) => kind === 'period' || (kind === 'length' && value >= DAY_MS / 1000),
+  )
+  return targets.length > 0 && window ? [...targets, window] : targets
+}
+
 export async function openScene(split: Split, context: Context): Promise<Scene> {
   const turn = await openReader(context)
   const seen = await threadReview(turn)
@@ -37,6 +49,9 @@ export async function openScene(split: Split, context: Context): Promise<Scene> 
   const incidents = (review?.incidents ?? []).filter(
     (each) => own.length === 0 || own.some(({ id }) => id === each.slo),
   )
-  const report = readReport(split.stated, turn.clock, sloNamesIn(split.stated, turn.slos))
+  const report = readReport(split.stated, turn.clock, [
+    ...sloNamesIn(split.stated, turn.slos),
+    ...objectiveIn(split.stated),
+  ])
   return { ...split, turn, review, named, incidents, report }
 }

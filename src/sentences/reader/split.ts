@@ -2,34 +2,55 @@
 
 import { clausesIn } from '../../values/outage/clauses.ts'
 import { sentencesOf } from '../../values/timeline/lines.ts'
-import { ASKS, MEANWHILE, ORDERS } from './cues.ts'
+import { hasTime } from '../../values/values.ts'
+import { ASKS, BEFORE_QUESTION, FUTURE, LOGS, MEANWHILE, NOT_PRODUCTION, ORDERS, WHAT_IF } from './cues.ts'
 
 export interface Split {
+  /** What it says has happened in production. */
   readonly stated: string
-  /** Its questions and requests. */
+  /** Its questions, requests and what-ifs. */
   readonly asked: string
+  /** It asks to log what it states. */
+  readonly asksToLog: boolean
 }
 
 /** Quotes and code are somebody else's words. */
 const QUOTED = /```[\s\S]*?```|^>.*$/gm
-const BEFORE_QUESTION = / (?=(?:so|and|but) (?:what|how|can|are we|is that|did we) )/i
 
-function splitSentence(sentence: string): Split {
+const logsOutage = (clause: string): boolean => LOGS.test(clause) && hasTime(clause)
+const asks = (clause: string): boolean =>
+  ASKS.test(clause) || WHAT_IF.test(clause) || (ORDERS.test(clause) && !logsOutage(clause))
+
+/** What follows a question belongs to it as far as its question mark. */
+function splitSentence(sentence: string): { stated: string[]; asked: string[] } {
   const clauses = clausesIn(sentence).flatMap(({ from, to }) => sentence.slice(from, to).trim().split(BEFORE_QUESTION))
   const isQuestion = /\?\W*$/.test(sentence)
-  const found = clauses.findIndex((clause) => ASKS.test(clause) || ORDERS.test(clause))
-  if (found < 0 && !isQuestion) return { stated: sentence, asked: '' }
+  const found = clauses.findIndex(asks)
+  if (found < 0 && !isQuestion) return { stated: clauses, asked: [] }
+  // In "we're down another hour, would we breach?", the first clause is imagined too.
+  if (WHAT_IF.test(sentence) && hasTime(sentence)) return { stated: [], asked: clauses }
   const first = found < 0 ? clauses.length - 1 : found
-  const [asked = '', ...meanwhile] = clauses.slice(first).join(' ').split(MEANWHILE)
-  return { stated: [...clauses.slice(0, first), ...meanwhile].join(' '), asked }
+  const isAsked = (clause: string, at: number): boolean => at === first || (at > first && (isQuestion || asks(clause)))
+  const [asked = '', ...meanwhile] = clauses.filter(isAsked).join(' ').split(MEANWHILE)
+  return { stated: [...clauses.filter((clause, at) => !isAsked(clause, at)), ...meanwhile], asked: [asked] }
 }
 
 export function splitMessage(text: string): Split {
-  const sentences = text.replace(QUOTED, '').replaceAll('’', "'").split('\n').flatMap(sentencesOf).map(splitSentence)
-  const joined = (part: keyof Split): string =>
-    sentences
-      .map((each) => each[part].trim())
-      .filter(Boolean)
+  const sentences = text.replace(QUOTED, '').replaceAll('’', "'").split('\n').flatMap(sentencesOf)
+  const imagined = sentences.findIndex((sentence) => WHAT_IF.test(sentence) && hasTime(sentence))
+  const parts = sentences.map((sentence, at) =>
+    imagined >= 0 && at >= imagined ? { stated: [], asked: [sentence] } : splitSentence(sentence),
+  )
+  const real = parts.map(({ stated }, at) =>
+    NOT_PRODUCTION.test(sentences[at] ?? '') ? [] : stated.filter((clause) => !FUTURE.test(clause)),
+  )
+  const lines = real.map((clauses) => clauses.join(' ').trim()).filter(Boolean)
+  return {
+    stated: lines.map((line, at) => (at < lines.length - 1 && !/[.!:,]$/.test(line) ? `${line}.` : line)).join(' '),
+    asked: parts
+      .flatMap(({ asked }) => asked)
       .join(' ')
-  return { stated: joined('stated'), asked: joined('asked') }
+      .trim(),
+    asksToLog: real.flat().some(logsOutage),
+  }
 }

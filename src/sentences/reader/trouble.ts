@@ -4,6 +4,7 @@ import type { Trouble } from '../../incidents/findings/finding.ts'
 import { incidentsOn } from '../../record/reader.ts'
 import { isFailing } from '../../record/size.ts'
 import { dayOf, todayOf } from '../../values/day.ts'
+import { sloNamesIn } from '../../values/slo-names-in.ts'
 import { cuesOf, END, START } from '../../values/timeline/cues.ts'
 import { valuesIn } from '../../values/values.ts'
 import { DEPLOYS, DOWN, OURS, OUTAGE, PAST, PRESENT } from './cues.ts'
@@ -34,9 +35,21 @@ async function isKnown({ stated, named, incidents, turn }: Scene): Promise<boole
   return failing.length > 0 && named.every(({ id }) => failing.some(({ slo }) => slo === id))
 }
 
+/** "Checkout is borked" says something of an SLO in words that no list has, so Nines asks. */
+function isUnknownState({ stated, asked, review, turn }: Scene): boolean {
+  if (asked !== '' || review || valuesIn(stated).length > 0 || !cuesOf(stated).isUnknown) return false
+  return sloNamesIn(stated, turn.slos).some(({ to }) => /^(?:'s| is) /i.test(stated.slice(to)))
+}
+
 export async function findTrouble(scene: Scene): Promise<Trouble[]> {
   const { stated, named, turn } = scene
-  if (turn.slos.length === 0 || !tellsOfTrouble(stated) || !isAboutUs(scene) || isOfAnotherDay(scene)) return []
+  if (
+    turn.slos.length === 0 ||
+    !(tellsOfTrouble(stated) || isUnknownState(scene)) ||
+    !isAboutUs(scene) ||
+    isOfAnotherDay(scene)
+  )
+    return []
   const isGoodNews = isPresent(stated) && cuesOf(stated).end >= END.works
   if (isGoodNews || (await isKnown(scene))) return []
   if (named.length > 0) return named.map(({ id }) => ({ kind: 'trouble', slo: id }))

@@ -5,7 +5,7 @@ import type { LineKind } from '../../store/line-groups.ts'
 import { keywords } from '../../values/keywords.ts'
 import { severityIn } from '../../values/severity.ts'
 import { valuesIn } from '../../values/values.ts'
-import { LEAD_INS } from './cues.ts'
+import { FUTURE, LEAD_INS } from './cues.ts'
 
 /** Such as the cause in "it was down because the pool ran dry". */
 export function ledInLine(stated: string): { readonly kind: LineKind; readonly text: string } | undefined {
@@ -31,6 +31,7 @@ export function keepCall(stated: string): Call | undefined {
   const line = ledInLine(stated)
   if (line) return sloCall('note', line)
   const times = valuesIn(stated).filter(({ kind }) => kind === 'time')
-  if (times.length === 1) return sloCall('note', { kind: 'timeline', text: stated, time: times[0]?.text })
+  if (times.length === 1 && !FUTURE.test(stated))
+    return sloCall('note', { kind: 'timeline', text: stated, time: times[0]?.text })
   return count >= FEWEST_KEYWORDS ? sloCall('note', { kind: 'unsorted', text: stated }) : undefined
 }

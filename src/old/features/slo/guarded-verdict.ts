@@ -1,6 +1,7 @@
 // Words a verdict for a message that may tell of trouble which nobody has understood. Such a message gets no plain yes.
 
 import { spans } from '../../../core/reply.ts'
+import { ONLY_BUDGET } from '../../../sentences/only-budget.ts'
 import type { Policy } from '../../../slos/policy-words.ts'
 import type { Context } from '../../declarations/context.ts'
 import type { BudgetStatus } from '../../declarations/domain/budget.ts'
@@ -9,7 +10,6 @@ import { withFigures } from './pending/text.ts'
 import { answerOf, type Verdict } from './pending/verdict.ts'
 import { leadingVerdict, runningBurnsText, type VerdictStyle, type WordedVerdict, wordVerdict } from './verdict-text.ts'
 
-const ONLY_BUDGET = 'I only checked the budget, so hold off if something is failing.'
 const ONLY_KNOWN = 'Hold off if something new is failing.'
 
 /** Whether one figure says it all, because no policy, unconfirmed outage or other service needs a word. */
