@@ -10,6 +10,7 @@ import type { Edit, Entry, Incident } from '../store/record.ts'
 import type { Ms, SloRow } from '../store/schema.ts'
 import { DAY_MS, localOf } from '../values/time.ts'
 import { plumbingCall } from './calls.ts'
+import { withCheckedSharing } from './passing-on.ts'
 import { changedFields, checkPlace, needsMember, type Surroundings } from './permissions.ts'
 import { findLines, hereOf, type Reader, seesOnlyFigures, withSharedReviews } from './reader.ts'
 import { extentOf } from './size.ts'
@@ -105,7 +106,7 @@ async function onStoredRows(edits: readonly Edit[], reader: Reader): Promise<rea
 
 /** Completes the edits, and drops those that change nothing. */
 async function tidied(given: readonly Edit[], reader: Reader): Promise<Edit[]> {
-  const edits = await onStoredRows(given, reader)
+  const edits = await withCheckedSharing(await onStoredRows(given, reader), reader)
   const slos = [...edits.flatMap((edit) => (edit.kind === 'slo' && edit.after ? edit.after : [])), ...reader.slos]
   return edits
     .filter(({ before, after }) =>

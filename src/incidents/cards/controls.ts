@@ -7,6 +7,7 @@ import { figuresText, incidentName } from '../../record/describe.ts'
 import { type ReadContext, type Reader, type SeenReview, suggestionsFor } from '../../record/reader.ts'
 import type { Incident } from '../../store/record.ts'
 import { awaitsLogging, changeCall, dismissButton, settlingButtons } from '../buttons.ts'
+import { shareChoice } from '../lines/share-lines.ts'
 import { suggestionButtons } from '../suggestions.ts'
 import { breakdownChoice } from '../views/measured.ts'
 import { pointerTo, publishButton } from '../views/view.ts'
@@ -30,6 +31,7 @@ function usualControls(seen: SeenReview, reader: CardReader): Block[] {
   if (incidents.length === 0) return buttons([add])
   const dismissible = incidents.length === 1 ? incidents.filter(awaitsLogging) : []
   const where = breakdownChoice(incidents, reader)
+  const share = shareChoice(seen, reader)
   return [
     ...buttons([
       ...changeButtons(incidents, reader),
@@ -40,6 +42,7 @@ function usualControls(seen: SeenReview, reader: CardReader): Block[] {
       add,
       context.button('Timeline', sloCall('review', { ...which, part: 'timeline' })),
       ...dismissible.map((each) => dismissButton(each, context)),
+      share && context.button(share.label, share.call),
       publishButton(seen, reader),
     ]),
   ]

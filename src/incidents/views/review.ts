@@ -14,6 +14,7 @@ import { CAUSES, LESSONS, lineTitle, REMEDIES, SUSPECTS } from '../../values/rev
 import { cardControls } from '../cards/controls.ts'
 import { findReview, WHICH } from '../find.ts'
 import { lineText } from '../lines/json.ts'
+import { shareChoice } from '../lines/share-lines.ts'
 import { oneOf } from '../options.ts'
 import { PARTS, type Part } from '../parts.ts'
 import { cardOf } from './card.ts'
@@ -81,13 +82,15 @@ const BLOCKS: Readonly<Record<TextPart, (view: View) => Block[]>> = {
   customers: (view) => [text(customerText(view) ?? NO_TIMES)],
 }
 
-function viewButtons(view: Pick<View, 'incidents'>, turn: Turn): Block[] {
+function viewButtons(view: Pick<View, 'incidents' | 'lines'>, turn: Turn): Block[] {
   if (view.incidents.length === 0) return []
   const { context } = turn
   const where = breakdownChoice(view.incidents, turn)
+  const share = shareChoice(view, turn)
   return buttons([
     context.button('Timeline', sloCall('review', { ...pointerTo(view), part: 'timeline' })),
     context.button('Postmortem', sloCall('postmortem', pointerTo(view))),
+    share && context.button(share.label, share.call),
     where && context.button(where.label, where.call),
   ])
 }

@@ -11,6 +11,7 @@ import { line } from '../../incidents/lines/line.ts'
 import { note } from '../../incidents/lines/note.ts'
 import { linesAnswer, linesReceipt } from '../../incidents/lines/receipt.ts'
 import { share, sharingAnswer, sharingReceipt } from '../../incidents/lines/share.ts'
+import { sharedLinesReceipt, shareLines } from '../../incidents/lines/share-lines.ts'
 import type { SloPart } from './part.ts'
 
 export const lines: SloPart = {
@@ -26,8 +27,15 @@ export const lines: SloPart = {
     tracker,
     reminders,
     share,
+    'share-lines': shareLines,
   },
   answers: [linesAnswer, actionsAnswer, trackerAnswer, remindersAnswer, sharingAnswer],
-  receipts: { line: linesReceipt, tracker: trackerReceipt, sharing: sharingReceipt, muted: mutedReceipt },
+  receipts: {
+    line: linesReceipt,
+    'share-lines': sharedLinesReceipt,
+    tracker: trackerReceipt,
+    sharing: sharingReceipt,
+    muted: mutedReceipt,
+  },
   jobs: [remindOwners],
 }

@@ -1,0 +1,45 @@
+// Checks both channels again whenever new words would reach the one that a review's lines are shared with.
+
+import { hasOtherCompany } from '../core/access/viewer.ts'
+import type { Edit } from '../store/record.ts'
+import type { Reader } from './reader.ts'
+
+/** An action's state and day are left out, so that both channels can go on tracking it. */
+const WORDS = ['text', 'ticket', 'owner', 'happenedAt'] as const
+
+type SharedEdit = Edit<'line'> & { readonly after: { readonly sharedWith: string } }
+
+function sharesNewWords(edit: Edit, { viewer }: Reader): edit is SharedEdit {
+  if (edit.kind !== 'line' || !edit.after?.sharedWith || edit.after.place !== viewer.place) return false
+  const { before, after } = edit
+  return !before || WORDS.some((field) => after[field] !== null && after[field] !== before[field])
+}
+
+async function isPublicNow({ context, viewer }: Reader): Promise<boolean> {
+  const facts = await context.asker.channelReader?.describe(viewer.place)
+  return facts?.isPrivate === false && !facts.isStale
+}
+
+/**
+ * A new line stays here, and a corrected one leaves the other channel, if that has another company or this one isn't public any more.
+ * Whoever pressed **Share lines** in a private place was told that corrections follow, so those do.
+ */
+export async function withCheckedSharing(edits: readonly Edit[], reader: Reader): Promise<readonly Edit[]> {
+  const shared = edits.filter((edit) => sharesNewWords(edit, reader))
+  if (shared.length === 0) return edits
+  const { context, queries, workspace } = reader
+  const reviews = await queries.find('review', { workspace, id: shared.map(({ after }) => after.review) })
+  const isPublic = await isPublicNow(reader)
+  const closed = new Set<string>()
+  for (const place of new Set(shared.map(({ after }) => after.sharedWith)))
+    if (await hasOtherCompany(context.asker, place)) closed.add(place)
+
+  function mayPassOn({ before, after }: SharedEdit): boolean {
+    if (closed.has(after.sharedWith)) return false
+    const wasSharedByHand = before !== null && reviews.find(({ id }) => id === after.review)?.sharedWith === null
+    return isPublic || wasSharedByHand
+  }
+  return edits.map((edit) =>
+    sharesNewWords(edit, reader) && !mayPassOn(edit) ? { ...edit, after: { ...edit.after, sharedWith: null } } : edit,
+  )
+}
