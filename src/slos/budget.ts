@@ -42,7 +42,7 @@ export interface Budget extends Basis, Ledger {
   readonly measured?: Measured | undefined
   /** The logged incidents that only the worst case has, because Prometheus doesn't show them. */
   readonly unseen: readonly Incident[]
-  /** Why a connected SLO has no figures, as a sentence. Anything may have been spent then. */
+  /** Why it has no figures, as a sentence. Anything may have been spent then. */
   readonly problem?: string | undefined
 }
 
@@ -175,6 +175,10 @@ export function computeBudget(given: Basis): Budget {
   const unconfirmed = incidents.filter(({ isLogged, counts }) => !isLogged && counts === 'yes')
   const allowed = budgetOf(targetAsRatio(target), whole)
   const budget = { ...basis, ...ledger, target, whole, allowed, unconfirmed, unseen: [] }
+  if (period.schedule && countedLength(period) === 0) {
+    const problem = `It has no budget ${period.text}, because its hours, maintenance and holidays leave no time that counts.`
+    return { ...budget, spent: UNKNOWN, problem }
+  }
   if (!slo.indicator) return { ...budget, spent: spentIn(basis, unconfirmed, ledger) }
   const { series = NOT_READ, withTimeToCome = false } = given
   return withMeasurement({ ...budget, series, withTimeToCome, spent: UNKNOWN }, series)

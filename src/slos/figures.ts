@@ -99,7 +99,7 @@ function paceText(budget: Budget): string {
 export function figureText(budget: Budget, figure: Figure): string {
   if (figure === 'target') return `The target is ${objectiveText(budget)}`
   if (!hasBegun(budget)) return "That period hasn't begun"
-  if (budget.problem) return 'I have no figures from Prometheus'
+  if (budget.problem) return budget.slo.indicator ? 'I have no figures from Prometheus' : 'It has no budget then'
   if (figure === 'uptime') return `${uptimeSentence(budget)} ${soFarText(budget.period, budget.now)}`
   if (sign(budget.allowed) === 0) return 'This SLO has no budget'
   if (figure === 'used') return `${capitalized(usedText(budget))} of the budget is used`

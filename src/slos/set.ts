@@ -8,7 +8,7 @@ import { quoted, Refusal } from '../core/refusal.ts'
 import { bold, compact, type Reply, text } from '../core/reply.ts'
 import { subcommand } from '../core/subcommand.ts'
 import { mention } from '../format/mentions.ts'
-import { plural } from '../format/numbers.ts'
+import { aboutText, plural } from '../format/numbers.ts'
 import { listText } from '../format/text.ts'
 import { askFirst, type Change, saveChange } from '../record/change.ts'
 import { findIncidents, findLines, openReader, type Reader } from '../record/reader.ts'
@@ -23,6 +23,7 @@ import { parseSchedule } from '../values/hours/schedule.ts'
 import { findName, formerKeysOf, isCalled, nameKey } from '../values/slo-names.ts'
 import { target } from '../values/target.ts'
 import { usualTraffic } from '../values/traffic.ts'
+import { computeBudget } from './budget.ts'
 import { changesAtOnce, changesMoreThanTarget, checkLeavesBudget, refuseLimits } from './checks.ts'
 import { requireChannelSlo, SET_EXAMPLE } from './choose.ts'
 import { reasonKind } from './decision.ts'
@@ -41,6 +42,7 @@ import { SCHEDULE_OPTIONS } from './hours/options.ts'
 import { scheduleText } from './hours/text.ts'
 import { firstDay, readFirstDay, scheduledText } from './later-target.ts'
 import { sloMeant, sloToDecideOn, storedSlo } from './meant.ts'
+import { periodAt } from './objective.ts'
 import { sharing, sloName, window } from './options.ts'
 
 /** The channel's own SLO of this name, even a forgotten one. */
@@ -65,10 +67,19 @@ function sharingText({ shared }: SloRow, before: SloRow | undefined): string {
   return before && before.shared > 0 ? " Other channels don't see it any more." : ''
 }
 
-function hoursText(slo: SloRow, before: SloRow | undefined, { now }: Reader): string {
+function hoursText(slo: SloRow, before: SloRow | undefined, { now, clock }: Reader): string {
   const schedule = parseSchedule(slo.schedule)
   if (!schedule) return before?.schedule ? ' All of its time counts again.' : ''
-  return ` It counts ${scheduleText(schedule, now, Infinity)}.`
+  const counts = ` It counts ${scheduleText(schedule, now, Infinity)}`
+  if (slo.indicator || slo.traffic) return `${counts}.`
+  const { allowed, period, problem } = computeBudget({
+    slo,
+    period: periodAt(slo, clock.now),
+    incidents: [],
+    suggestions: [],
+    now,
+  })
+  return `${counts}, so it has ${problem ? 'no budget' : `a budget of ${aboutText(allowed)}`} ${period.text}.`
 }
 
 function sourceText({ indicator }: SloRow, before: SloRow | undefined): string {
