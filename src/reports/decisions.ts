@@ -21,6 +21,8 @@ export interface Decisions {
   readonly lines: readonly string[]
   /** Whether the target would have been missed without them. */
   readonly effect: 'changed' | 'may-have-changed' | undefined
+  /** Those that the result may rest on, such as "@Mia's change to #3". */
+  readonly grounds: readonly string[]
 }
 
 /** A late change, with the incident as it was before. */
@@ -82,8 +84,10 @@ export function decisionsOn(budget: Budget, entries: readonly Entry[], reader: R
     const why = hasNames && entry.reason ? ` Reason: ${withStop(entry.reason)}` : ''
     return `${capitalized(dayText(entry.at, reader.clock))}: ${who} ${entryText(entry, reader)}.${why}`
   }
+  const exclusionOf = ({ id }: Incident): Entry | undefined =>
+    entries.findLast(({ incident, act }) => incident === id && act === 'exclude')
   function uncountedLine(incident: Incident): string {
-    const entry = entries.findLast((each) => each.incident === incident.id && each.act === 'exclude')
+    const entry = exclusionOf(incident)
     if (entry && incident.counts === 'excluded') return lineOf(entry)
     return `#${incident.number} on ${slo.name} isn't counted (${figuresText(incident, reader.clock)}).`
   }
@@ -100,5 +104,14 @@ export function decisionsOn(budget: Budget, entries: readonly Entry[], reader: R
     ...ofPeriod.filter((entry) => entry.act === 'override' || isOfObjective(entry)).map(lineOf),
     first !== target && `${slo.name} began the period with a target of ${first}%, and is judged by ${target}%.`,
   ])
-  return { lines, effect: effectOf(budget, late) }
+  function groundOf(what: string, entry: Entry | undefined): string {
+    return `${hasNames && entry?.person ? `${mention(entry.person)}'s` : 'the'} ${what}`
+  }
+  const excluded = incidents.filter(({ counts }) => counts === 'excluded')
+  const grounds = compact([
+    ...excluded.map((each) => groundOf(`exclusion of #${each.number}`, exclusionOf(each))),
+    ...late.map(({ entry, before }) => groundOf(`change to #${before.number}`, entry)),
+    first !== target && groundOf('change of its target', ofPeriod.findLast(isOfObjective)),
+  ])
+  return { lines, effect: effectOf(budget, late), grounds }
 }

@@ -114,7 +114,8 @@ function standingOf(budget: Budget, months: readonly Budget[], decisionsOf: (bud
   const [result = whole] = isMonthly ? badMonths.map(resultOf).sort((a, b) => rankOf(a) - rankOf(b)) : []
   const decisions = decisionsOf(budget)
   const ofMonth = isMonthly && badMonths.length === 0 ? months.map(decisionsOf).find((it) => it.effect) : undefined
-  return { budget, result, badMonths, decisions: { ...decisions, effect: decisions.effect ?? ofMonth?.effect } }
+  const { effect, grounds } = decisions.effect ? decisions : (ofMonth ?? decisions)
+  return { budget, result, badMonths, decisions: { ...decisions, effect, grounds } }
 }
 
 /** An override also bears on the period that it reaches into. */

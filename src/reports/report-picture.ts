@@ -166,7 +166,7 @@ export function weeklyPicture(
   week: Pick<Pictured, 'period' | 'incidents'>,
   reader: Reader,
 ): Block[] {
-  const decisions = { lines: [], effect: undefined }
+  const decisions = { lines: [], effect: undefined, grounds: [] }
   const pictured = {
     ...week,
     name: 'error-budgets',

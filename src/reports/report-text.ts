@@ -52,13 +52,11 @@ export const reportName = ({ figures: { period } }: Report, { now }: Reader): st
   `${period.name}${period.to > now ? ' so far' : ''}`
 
 function effectText({ standings }: Report): string {
-  const named = (effect: string): string =>
-    namesText(standings.flatMap(({ budget, decisions }) => (decisions.effect === effect ? budget.slo.name : [])))
-  const [changed, perhaps] = [named('changed'), named('may-have-changed')]
-  return compact([
-    changed && ` Without a decision or a late change, ${changed} would have missed.`,
-    perhaps && ` A decision or a late change may have changed the result of ${perhaps}.`,
-  ]).join('')
+  const sentences = standings.flatMap(({ budget, decisions: { effect, grounds } }) => {
+    if (!effect) return []
+    return ` Without ${namesText(grounds)}, ${budget.slo.name} ${effect === 'changed' ? 'would' : 'might'} have missed.`
+  })
+  return sentences.join('')
 }
 
 /** Such as "March 2027. Missed: checkout. Met: search and api." */

@@ -48,7 +48,8 @@ test("a report admits an exclusion, and only the SLO's channel learns why", asyn
   const team = await teamWith('/slo set checkout 99.9 30d shared', '/slo log 10:00-11:00', '/slo exclude 1 a drill')
   const [own, other] = [await team.say('/slo report'), await team.say('/slo report', LEADS)]
   expect(own.answer.markdown).toContain('a drill')
-  expect(other.text).toContain('checkout would have missed')
+  expect(own.text).toMatch(/^.*Without @?Mia's exclusion of #1, checkout would have missed/)
+  expect(other.text).toContain('Without the exclusion of #1, checkout would have missed')
   expect(other.answer.markdown).toContain('Somebody excluded')
   expect(other.answer.markdown).not.toContain('a drill')
   expect((await team.say('/slo audit')).text).toContain('a drill')

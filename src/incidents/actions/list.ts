@@ -1,5 +1,6 @@
 // /slo actions lists or exports a channel's actions, and /slo my-actions the asker's own.
 
+import { seesPublished } from '../../core/access/checks.ts'
 import { type Call, sloCall } from '../../core/call.ts'
 import { type Args, optional } from '../../core/option.ts'
 import { caveat, withParts } from '../../core/parts.ts'
@@ -139,7 +140,8 @@ export const listActions = subcommand({
         : { blocks: [text(noneText(asked, seen, unseen.length > 0))], answer: answerOf([]) }
     if (unseen.length === 0) return reply
     const why = `I can't show the actions of ${listText(unseen)} here, because those reviews aren't shared with you.`
-    return withParts({ ...reply, answer: { ...reply.answer, unseen } }, caveat(why))
+    const how = (await seesPublished(context.asker)) ? ' A team can share its own with /slo share reviews.' : ''
+    return withParts({ ...reply, answer: { ...reply.answer, unseen } }, caveat(`${why}${how}`))
   },
 })
 

@@ -77,7 +77,8 @@ export async function postmortemReply(view: View<Turn>): Promise<Reply<z.infer<t
   const balance = cost && costJson(cost)
   const page =
     cost && first.phases.every(isExact) ? firstPage(failingSpells(first, cost.budget), cost.budget) : undefined
-  const repeated = await findRepeated(view, { library: reader.context.library })
+  const isOfSameTeam = ({ place }: Incident): boolean => incidents.some((each) => each.place === place)
+  const repeated = await findRepeated(view, { library: reader.context.library, keeps: isOfSameTeam })
   const [named, earlier] = await withNames(view, repeated.slice(0, MOST_EARLIER))
   const outage = outageOf(view)
   const breakdown = await breakdownOf(outage, reader)
