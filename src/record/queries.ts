@@ -52,6 +52,13 @@ export function recordQueries(db: Db) {
       .where(isOn(workspace, place, ids))
       .where(sql<boolean>`is_removed = 0 and starts_at <= ${to} and (ends_at is null or ends_at >= ${from})`),
   )
+  const reviewIds = prepared(db, (workspace: string, place: string) =>
+    select('review', workspace)
+      .clearSelect()
+      .select('id')
+      .where('place', '=', place)
+      .where(sql<boolean>`is_private = 0`),
+  )
   const suggestions = prepared(db, (workspace: string) => select('suggestion', workspace))
   const holds = prepared(db, (workspace: string, now: Ms) => select('hold', workspace).where('until', '>', now))
   const unreadHolds = createUnreadHolds(db)
@@ -85,6 +92,9 @@ export function recordQueries(db: Db) {
         .orderBy('number', 'desc')
       return decode('incident', await latest.limit(limit).execute())
     },
+    /** The ids of the reviews that began in a channel, outside its private threads. */
+    reviewsOf: async (workspace: string, place: string): Promise<string[]> =>
+      (await reviewIds(workspace, place)).map(({ id }) => id as string),
     /** A workspace has few, since each waits for an answer. */
     suggestions: async (workspace: string): Promise<Suggestion[]> => decode('suggestion', await suggestions(workspace)),
     holds: async (workspace: string, now: Ms): Promise<Hold[]> => decode('hold', await holds(workspace, now)),

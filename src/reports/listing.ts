@@ -115,7 +115,7 @@ export function standoutOf(standout: Standout, { rows, all, measurements }: List
   const sizeOf = (row: Listed): number => (standout === 'worst' ? (shareOf(row) ?? 0) : lengthSeen(row, now))
   const ranked = counted
     .filter(({ incident }) => incident.phases.every(isExact))
-    .map((row) => ({ row, size: sizeOf(row) }))
-    .sort((a, b) => b.size - a.size || lengthSeen(b.row, now) - lengthSeen(a.row, now))
+    .map((row) => ({ row, size: sizeOf(row), length: lengthSeen(row, now) }))
+    .sort((a, b) => b.size - a.size || b.length - a.length)
   return ranked.at(standout === 'shortest' ? -1 : 0)?.row
 }

@@ -1,24 +1,19 @@
 // Loads the incidents of a list or a report, each with its SLO, its review's lines and its cost.
 
 import { budgetOf } from '../budgets/math/error-budget.ts'
-import { type Ratio, ZERO } from '../math/rational.ts'
+import { type Ratio, ratio, ZERO } from '../math/rational.ts'
 import { serviceOf } from '../record/describe.ts'
 import { findIncidents, findLines, hereOf, incidentsOn, inOrder, type Reader, sloOf } from '../record/reader.ts'
+import { cacheRecent } from '../runtime/recent.ts'
 import { incidentCosts, mayTouch } from '../slos/budget.ts'
 import { shareOfBudget } from '../slos/budget-json.ts'
 import type { Ledger } from '../slos/ledger.ts'
-import {
-  countedSeconds,
-  objectiveUntil,
-  periodAt,
-  periodTraffic,
-  targetAsRatio,
-  withSchedule,
-} from '../slos/objective.ts'
+import { objectiveUntil, periodAt, periodTraffic, targetAsRatio, withSchedule } from '../slos/objective.ts'
 import type { LineKind } from '../store/line-groups.ts'
 import type { Incident, Line, Review } from '../store/record.ts'
 import type { Ms, SloRow } from '../store/schema.ts'
 import type { Period } from '../values/budget-period.ts'
+import { countedLength } from '../values/hours/counted.ts'
 import type { Measurements } from './measured-rows.ts'
 
 export interface Listed {
@@ -35,11 +30,19 @@ export interface Listed {
 /** For more reviews than this, it's cheaper to read all lines than to name each review. */
 const MOST_NAMED_REVIEWS = 2000
 
-function isReadable(review: Review | undefined, { viewer }: Reader): boolean {
-  if (!review) return false
+function isReadable(review: Review, { viewer }: Reader): boolean {
   if (review.isPrivate) return review.thread === hereOf(viewer)
-  if (review.place === viewer.place || review.sharedWith === viewer.place) return true
+  if (!viewer.isPrivate && [review.place, review.sharedWith].includes(viewer.place)) return true
   return viewer.sharing?.get(review.place)?.withheld.length === 0
+}
+
+/** Those of these reviews whose lines can all be read here. Most are the channel's own, which needn't be loaded. */
+async function readableAmong(ids: readonly string[], reader: Reader): Promise<ReadonlySet<string>> {
+  const { workspace, viewer, queries } = reader
+  const readable = new Set(viewer.isPrivate ? [] : await queries.reviewsOf(workspace, viewer.place))
+  const others = await queries.find('review', { workspace, id: ids.filter((id) => !readable.has(id)) })
+  for (const review of others) if (isReadable(review, reader)) readable.add(review.id)
+  return readable
 }
 
 /** Those that may lie in a stretch of time, in order. With `withServices`, also this channel's outages of services without an SLO. */
@@ -49,7 +52,7 @@ export async function loadListed(
   { from, to }: Pick<Period, 'from' | 'to'>,
   { withServices = false } = {},
 ): Promise<Listed[]> {
-  const { workspace, viewer, queries } = reader
+  const { viewer } = reader
   const [onSlos, others] = await Promise.all([
     incidentsOn(reader, slos, from, to),
     withServices ? findIncidents(reader, { toldIn: viewer.place, slo: null }) : [],
@@ -57,18 +60,17 @@ export async function loadListed(
   const incidents = inOrder([...new Map([...onSlos, ...others].map((each) => [each.id, each])).values()])
   if (incidents.length === 0) return []
   const ids = [...new Set(incidents.map(({ review }) => review))]
-  const [reviews, lines] = await Promise.all([
-    queries.find('review', { workspace, id: ids }),
+  const [readable, lines] = await Promise.all([
+    readableAmong(ids, reader),
     findLines(reader, ids.length > MOST_NAMED_REVIEWS ? {} : { review: ids }),
   ])
-  const reviewOf = new Map(reviews.map((review) => [review.id, review]))
   const linesOf = Map.groupBy(lines, ({ review }) => review)
   return incidents.map((incident) => ({
     incident,
     slo: sloOf(incident, reader),
     name: serviceOf(incident, reader),
     lines: linesOf.get(incident.review) ?? [],
-    isHidden: !isReadable(reviewOf.get(incident.review), reader),
+    isHidden: !readable.has(incident.review),
   }))
 }
 
@@ -98,6 +100,19 @@ export function costsIn(rows: readonly Listed[], period: Period, now: Ms): (row:
   return ({ incident, slo }) => costs.get(slo?.id)?.(incident.id) ?? ZERO
 }
 
+/** Thousands of rows have only a few budgets between them, and exact arithmetic is slow. */
+const allowedFor = cacheRecent((key: string): Ratio => {
+  const [target = '', length] = key.split(' ')
+  return budgetOf(targetAsRatio(target), ratio(Number(length), 1000))
+})
+
+/** The budget of the window that ends at a time, or that holds it. */
+function allowedAt(slo: SloRow, end: Ms, now: Ms): Ratio {
+  const objective = objectiveUntil(slo, end, now)
+  const window = withSchedule(slo, periodAt(objective, Temporal.Instant.fromEpochMilliseconds(end)), now)
+  return allowedFor(`${objectiveUntil(slo, window.to, now).target} ${countedLength(window)}`)
+}
+
 /** What all of each row cost, as a share of the budget at its end. Undefined if there's no such budget. */
 export function budgetShares(
   rows: readonly Listed[],
@@ -109,10 +124,7 @@ export function budgetShares(
   return (row) => {
     const { slo, incident } = row
     if (!slo || slo.indicator) return measurements.costOf(incident)?.share
-    const end = Math.min(now, incident.endsAt ?? now)
-    const objective = objectiveUntil(slo, end, now)
-    const window = withSchedule(slo, periodAt(objective, Temporal.Instant.fromEpochMilliseconds(end)), now)
-    const allowed = budgetOf(targetAsRatio(objectiveUntil(slo, window.to, now).target), countedSeconds(window))
+    const allowed = allowedAt(slo, Math.min(now, incident.endsAt ?? now), now)
     return shareOfBudget({ allowed }, costOf(row)) ?? undefined
   }
 }

@@ -98,6 +98,9 @@ export const downtime = (spells: readonly Spell[], period: Period): Ms =>
 
 /** From the largest share down, each is charged for the time that no larger one covers. That takes one fraction for each share. */
 function spentByTime(unsorted: readonly Spell[], period: Period): Ratio {
+  const [only] = unsorted
+  // Lists cost thousands of outages one by one.
+  if (only && unsorted.length === 1) return mul(shareRatio(only.share), ratio(countedTime(only, period), 1000))
   const spells = byStart(unsorted)
   const shares = [...new Set(spells.map(({ share }) => share))].sort((a, b) => compare(shareRatio(b), shareRatio(a)))
   const rankOf = new Map(shares.map((share, rank) => [share, rank]))
