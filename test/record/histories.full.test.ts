@@ -5,7 +5,7 @@ import { expect, inject, test } from 'vitest'
 import { Refusal } from '../../src/core/refusal.ts'
 import { newId, saveChange, undoChange } from '../../src/record/change.ts'
 import { findIncidents, openReader, type Reader } from '../../src/record/reader.ts'
-import { added, changed, newIncident, newReview, originOf } from '../../src/record/rows.ts'
+import { added, changed, deleted, newIncident, newReview, originOf } from '../../src/record/rows.ts'
 import type { Edit, Figures, Incident, Phase, Share } from '../../src/store/record.ts'
 import type { SloRow } from '../../src/store/schema.ts'
 import { hasPostgres } from '../support/postgres.ts'
@@ -18,6 +18,7 @@ const NAMES = Object.keys(HOMES) as Name[]
 
 const KINDS = [
   ...['log', 'log', 'running', 'tell', 'vague', 'vague', 'vague', 'suggest', 'suggest', 'suggest', 'waive'],
+  ...['hold', 'lift', 'count'],
   ...['edit', 'share', 'planned', 'end', 'exclude', 'include', 'remove', 'confirm'],
   ...['override', 'override', 'target', 'policy', 'wait', 'press', 'press'],
 ] as const
@@ -36,8 +37,15 @@ const anyStep = fc.record({
 })
 type Step = typeof anyStep extends fc.Arbitrary<infer T> ? T : never
 
+/** How both SLOs count. With hours, all but 14:00 to 15:00 does. */
+const SHAPES = { time: '', hours: 'hours="daily 15:00-14:00"', events: 'traffic="864000 a day"' }
+type Shape = keyof typeof SHAPES
+const EVENTS_A_SECOND = 10
+const HOUR = 60 * MINUTE
+
 interface History {
   readonly team: Team
+  readonly shape: Shape
   readonly workspace: string
   /** The changes and the Yes buttons so far, each as a way to press it. */
   readonly presses: ((who: Who) => Promise<unknown>)[]
@@ -75,9 +83,15 @@ async function editsFor(step: Step, slo: SloRow, incident: Incident | undefined,
       added('review', review),
     ]
   }
+  const { workspace, now } = reader
+  if (step.kind === 'hold') {
+    const hold = { workspace, place: slo.place, id: newId(), reason: 'trouble', onlyIn: null, link: null } as const
+    return [added('hold', { ...hold, slo: step.pick % 2 ? slo.id : null, since: now, until: now + HOUR })]
+  }
+  if (step.kind === 'lift')
+    return (await reader.queries.holds(workspace, now)).slice(0, 1).map((each) => deleted('hold', each))
   if (!incident) return []
   if (step.kind === 'waive') return incident.isLogged ? [] : [changed('incident', incident, { isWaived: true })]
-  const { workspace } = reader
   return [added('suggestion', { ...told, workspace, place: told.toldIn, id: newId(), incident: incident.id })]
 }
 
@@ -91,6 +105,7 @@ function commandFor({ kind, name, ago, length, percent, pick }: Step, incident: 
     edit: `edit ${incident} length=${length}m`,
     share: `edit ${incident} share=${percent}%`,
     planned: `edit ${incident} planned=${pick % 2 ? 'yes' : 'no'}`,
+    count: `edit ${incident} failed=${length * percent * 6}`,
     end: `end ${name}`,
     override: `override ${name} ${pick % 4 ? '2h the fix' : 'off'}`,
     target: `set ${name} ${['99.8', '99.9', '99.95'][pick % 3]}`,
@@ -108,7 +123,7 @@ async function take(step: Step, who: Who, history: History): Promise<History['pr
   const slo = reader.slos.find(({ name }) => name === step.name) as SloRow
   const incidents = await findIncidents(reader, { slo: slo.id })
   const incident = incidents[step.pick % incidents.length]
-  if (step.kind === 'vague' || step.kind === 'suggest' || step.kind === 'waive') {
+  if (['vague', 'suggest', 'waive', 'hold', 'lift'].includes(step.kind)) {
     const edits = await editsFor(step, slo, incident, reader)
     const change = await saveChange({ edits, summary: 'do that' }, reader).catch(ifRefused)
     if (!change) return undefined
@@ -135,6 +150,7 @@ async function storedRows(history: History) {
     slos: sorted(await queries.find('slo', { workspace })),
     policies: sorted(await queries.find('policy', { workspace })),
     overrides: sorted(await queries.find('override', { workspace })),
+    holds: sorted(await queries.find('hold', { workspace })),
     suggestions: sorted(await queries.find('suggestion', { workspace })),
     incidents: sorted(await queries.find('incident', { workspace, isRemoved: false })),
   }
@@ -147,9 +163,16 @@ const fractionOf = (share: string): number =>
     .map(Number)
     .reduce((part, whole) => part / whole)
 
+function hoursBetween(from: number, to: number): number[] {
+  const first = Math.ceil(from / HOUR)
+  return Array.from({ length: Math.ceil(to / HOUR) - first }, (_, nth) => (first + nth) * HOUR)
+}
+
 /** The seconds that these outages may have cost, counted without the code under test. */
-function mostSpent(outages: readonly Figures[], now: number): number {
-  const phases = outages.flatMap((each) => (each.counts === 'yes' ? each.phases : []))
+function mostSpent(outages: readonly Figures[], now: number, shape: Shape): number {
+  const counted = outages.filter(({ counts }) => counts === 'yes')
+  const failed = counted.reduce((total, each) => total + (each.failed ?? 0), 0)
+  const phases = counted.flatMap((each) => (each.failed === null ? each.phases : []))
   const timed = phases
     .filter((phase) => phase.kind === 'timed')
     .map(({ start, end, isRunning, share }) => ({
@@ -157,14 +180,15 @@ function mostSpent(outages: readonly Figures[], now: number): number {
       to: isRunning ? now : Math.min(now, end.high ?? end.low + 1440 * MINUTE),
       share: fractionOf(share.high),
     }))
-  const edges = timed.flatMap(({ from, to }) => [from, to]).sort((a, b) => a - b)
+  const edges = timed.flatMap(({ from, to }) => [from, to, ...hoursBetween(from, to)]).sort((a, b) => a - b)
+  const counts = (at: number): boolean => shape !== 'hours' || new Date(at).getUTCHours() !== 14
   const shareAt = (at: number): number =>
     Math.max(0, ...timed.map(({ from, to, share }) => (from <= at && at < to ? share : 0)))
   const costs = [
-    ...edges.map((at, nth) => shareAt(at) * ((edges[nth + 1] ?? at) - at)),
+    ...edges.map((at, nth) => Number(counts(at)) * shareAt(at) * ((edges[nth + 1] ?? at) - at)),
     ...phases.map((phase) => (phase.kind === 'untimed' ? fractionOf(phase.share.high) * (phase.length.high ?? 0) : 0)),
   ]
-  return costs.reduce((total, cost) => total + cost, 0) / 1000
+  return costs.reduce((total, cost) => total + cost, 0) / 1000 + failed / EVENTS_A_SECOND
 }
 
 const isDownSince = ({ counts, phases }: Figures, since: number): boolean =>
@@ -187,22 +211,25 @@ async function checkGate(name: Name, history: History): Promise<boolean> {
   )
 
   const override = rows.overrides.find((each) => each.id === id && each.until > now)
+  const holds = rows.holds.filter(({ place, until }) => place === HOMES[name] && until > now)
+  if (gate.allowed) expect(holds.filter(({ since }) => since > (override?.since ?? 0))).toEqual([])
   const unwaived = incidents.filter((each) => !each.isWaived)
   for (const nth of [0, 1, 2]) {
     const version = (each: Incident): Figures => [each, ...suggestionsOn(each)][nth] ?? each
-    expect(worst).toBeLessThan(budgetSeconds - mostSpent(incidents.map(version), now) + 0.001)
+    expect(worst).toBeLessThan(budgetSeconds - mostSpent(incidents.map(version), now, history.shape) + 0.001)
     if (!gate.allowed) continue
     expect(incidents.map(version).filter((each) => isDownSince(each, override?.since ?? 0))).toEqual([])
-    const left = budgetSeconds - mostSpent(unwaived.map(version), now)
+    const left = budgetSeconds - mostSpent(unwaived.map(version), now, history.shape)
     if (!override) expect(left).toBeGreaterThan((minRatio ?? 0) * budgetSeconds - 0.001)
   }
   return gate.allowed
 }
 
-async function play(steps: readonly Step[], team: Team): Promise<void> {
+async function play(steps: readonly Step[], shape: Shape, team: Team): Promise<void> {
   const workspace = newId()
-  const history: History = { team, workspace, presses: [] }
-  for (const name of NAMES) await team.say(`/slo set ${name} 99.9 30d shared=open`, { workspace, place: HOMES[name] })
+  const history: History = { team, shape, workspace, presses: [] }
+  for (const name of NAMES)
+    await team.say(`/slo set ${name} 99.9 30d shared=open ${SHAPES[shape]}`, { workspace, place: HOMES[name] })
   let wereOpen = NAMES.map(() => true)
   for (const step of steps) {
     // An SLO that is set in another channel would be a second one.
@@ -222,13 +249,14 @@ async function play(steps: readonly Step[], team: Team): Promise<void> {
 }
 
 const histories = fc.array(anyStep, { minLength: 4, maxLength: 24, size: 'max' })
+const shapes = fc.constantFrom<Shape>('time', 'hours', 'events')
 
 test('the cases are in order, Undo restores, and only a member or the budget opens the gate', async () => {
   const team = await openTeam()
 
   await fc.assert(
-    fc.asyncProperty(histories, (steps) => play(steps, team)),
-    { numRuns: 60 },
+    fc.asyncProperty(histories, shapes, (steps, shape) => play(steps, shape, team)),
+    { numRuns: 90 },
   )
 })
 
@@ -236,7 +264,7 @@ test('the same holds in PostgreSQL', { skip: !hasPostgres }, async () => {
   const team = await openTeam({ DATABASE_URL: await (await fetch(inject('postgres'))).text() })
 
   await fc.assert(
-    fc.asyncProperty(histories, (steps) => play(steps, team)),
+    fc.asyncProperty(histories, shapes, (steps, shape) => play(steps, shape, team)),
     { numRuns: 5 },
   )
 })
