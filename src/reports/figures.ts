@@ -59,24 +59,29 @@ function timeToDetect(outage: Outage, others: readonly Outage[]): Ms | undefined
 }
 
 /** Separate incidents with the same times and note are one event, whose time goes into a mean once. */
-function spreadOf(outages: readonly Outage[], timeOf: (outage: Outage) => Ms | undefined): Spread | undefined {
+function asEvents(outages: readonly Outage[]): Outage[][] {
   const events = Map.groupBy(outages, ([{ incident }]) =>
     isTimed(incident) && incident.note ? `${incident.startsAt} ${incident.endsAt} ${incident.note}` : incident.id,
   )
-  return summarizeTimes([...events.values()].flatMap((same) => same.map(timeOf).find((it) => it !== undefined) ?? []))
+  return [...events.values()]
+}
+
+function spreadOf(events: readonly Outage[][], timeOf: (outage: Outage) => Ms | undefined): Spread | undefined {
+  return summarizeTimes(events.flatMap((same) => same.map(timeOf).find((it) => it !== undefined) ?? []))
 }
 
 export function figuresIn(rows: readonly Listed[], period: Period, now: Ms): PeriodFigures {
   const counted = inPeriod(rows.filter(isLogged).filter(isCounted), period, now)
   const outages = asOutages(counted.filter(({ incident }) => startOf(incident) >= period.from))
   const byReview = Map.groupBy(outages, ([{ incident }]) => incident.review)
+  const events = asEvents(outages)
   const spells = counted.flatMap(({ incident }) => sizeOf(incident, 'seen', now))
   return {
     period,
     outages,
     downtime: downtime(spells, period),
-    repair: spreadOf(outages, (outage) => timeToRepair(outage, now)),
-    detect: spreadOf(outages, (outage) => timeToDetect(outage, byReview.get(outage[0].incident.review) ?? [])),
+    repair: spreadOf(events, (outage) => timeToRepair(outage, now)),
+    detect: spreadOf(events, (outage) => timeToDetect(outage, byReview.get(outage[0].incident.review) ?? [])),
   }
 }
 

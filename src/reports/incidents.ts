@@ -21,7 +21,7 @@ import { isoText } from '../values/time-text.ts'
 import { isStandout } from './asked-figure.ts'
 import { figuresIn, figuresJson, trendJson } from './figures.ts'
 import { filterText } from './filter.ts'
-import { LIST_OPTIONS, type ListArgs, type Listing, loadListing } from './listing.ts'
+import { LIST_OPTIONS, type ListArgs, type Listing, loadListing, MOST_SHOWN } from './listing.ts'
 import { limitsText, summaryBlock } from './listing-text.ts'
 import { burnCountText, burnLines } from './measured-rows.ts'
 import { loadPostmortems, postmortemsReply, within, withPostmortems } from './postmortems.ts'
@@ -93,10 +93,11 @@ function listJson(listing: Listing, reader: Reader): ListJson {
   }
 }
 
-function rowOf(row: Listed, { only }: Listing, reader: Reader<Context>): Row {
+function rowOf(row: Listed, { only, headings }: Listing, reader: Reader<Context>): Row {
   const { incident } = row
   const which = { incident: refOf(incident) }
-  const [title] = textsOf(row, ['title', 'cause'])
+  const lines = headings.filter(({ review }) => review === incident.review)
+  const [title] = textsOf({ ...row, lines }, ['title', 'cause'])
   return {
     text: spans(incidentLine(incident, reader, { withService: only === undefined || row.slo !== only })),
     note: spans(title !== incident.note && title),
@@ -106,8 +107,6 @@ function rowOf(row: Listed, { only }: Listing, reader: Reader<Context>): Row {
     ],
   }
 }
-
-const MOST_SHOWN = 20
 
 function rowBlocks(listing: Listing, reader: Reader<Context>): Block[] {
   if (listing.rows.length === 0) return []

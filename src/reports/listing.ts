@@ -3,11 +3,12 @@
 import type { Context } from '../core/context.ts'
 import { type Args, optional } from '../core/option.ts'
 import { TEAMS } from '../incidents/options.ts'
-import type { Reader } from '../record/reader.ts'
+import { findLines, type Reader } from '../record/reader.ts'
 import { isExact } from '../record/size.ts'
 import { keepsZone } from '../slos/hours/change.ts'
 import { isCalendar, windowAsTyped } from '../slos/objective.ts'
 import { period as periodKind, sloName } from '../slos/options.ts'
+import type { Line } from '../store/record.ts'
 import type { Ms, SloRow } from '../store/schema.ts'
 import { readPeriod } from '../values/asked-period.ts'
 import { yesOrNo } from '../values/choice.ts'
@@ -17,7 +18,7 @@ import { figure, type Standout } from './asked-figure.ts'
 import { figuresIn, lengthSeen, type PeriodFigures } from './figures.ts'
 import { FILTERS, type Filter, passes } from './filter.ts'
 import { loadMeasurements, type Measurements } from './measured-rows.ts'
-import { budgetShares, inPeriod, isCounted, type Listed, loadListed } from './rows.ts'
+import { budgetShares, inPeriod, isCounted, type Listed, type LoadOptions, loadListed } from './rows.ts'
 import { type Scope, slosIn } from './scope.ts'
 
 export const LIST_OPTIONS = {
@@ -33,6 +34,8 @@ export const LIST_OPTIONS = {
 }
 export type ListArgs = Args<typeof LIST_OPTIONS>
 
+export const MOST_SHOWN = 20
+
 export interface Listing {
   readonly slos: readonly SloRow[]
   /** The SLO, if there's just one. */
@@ -43,6 +46,8 @@ export interface Listing {
   /** The period's incidents, and those of them that pass the filter. Both include unconfirmed and planned ones. */
   readonly all: readonly Listed[]
   readonly rows: readonly Listed[]
+  /** The titles and causes of the rows that are shown. */
+  readonly headings: readonly Line[]
   readonly figures: PeriodFigures
   readonly before: PeriodFigures | undefined
   readonly measurements: Measurements
@@ -59,11 +64,11 @@ export async function loadInScope(
   scope: Scope,
   span: { from: Ms; to: Ms },
   reader: Reader,
-  { mayBeEmpty = false } = {},
+  { mayBeEmpty = false, kinds }: Pick<LoadOptions, 'kinds'> & { readonly mayBeEmpty?: boolean } = {},
 ): Promise<Listed[]> {
   const { name } = scope
   const slos = slosOrNone(scope, reader)
-  const all = await loadListed(reader, slos, span, { withServices: name === undefined || slos.length === 0 })
+  const all = await loadListed(reader, slos, span, { kinds, withServices: name === undefined || slos.length === 0 })
   if (slos.length > 0) return all
   const named = all.filter((row) => name === undefined || nameKey(row.name) === nameKey(name))
   if (named.length === 0 && !mayBeEmpty) slosIn(scope, reader)
@@ -91,15 +96,21 @@ export async function loadListing(args: ListArgs, reader: Reader<Context>): Prom
   const zone = /day|night/i.test(periodName) ? clock.zone : zoneFor(slos, reader)
   const period = await readPeriod(periodName, context, zone)
   const earlier = args.compare === 'yes' ? periodBefore(period, zone) : undefined
-  const loaded = await loadInScope(args, { from: (earlier ?? period).from, to: period.to }, reader)
+  // The time to detect only needs these.
+  const kinds = args.about || args.missing ? undefined : (['detected', 'timeline'] as const)
+  const loaded = await loadInScope(args, { from: (earlier ?? period).from, to: period.to }, reader, { kinds })
   const passing = loaded.filter((row) => passes(row, args))
+  const all = inPeriod(loaded, period, now)
+  const rows = passing.length < loaded.length ? inPeriod(passing, period, now) : all
+  const review = rows.slice(-MOST_SHOWN).map(({ incident }) => incident.review)
   return {
     slos,
     only: slos.length === 1 ? slos[0] : undefined,
     periodName,
     filter: args,
-    all: inPeriod(loaded, period, now),
-    rows: inPeriod(passing, period, now),
+    all,
+    rows,
+    headings: await findLines(reader, { review, kind: ['title', 'cause'] }),
     figures: figuresIn(passing, period, now),
     before: earlier && figuresIn(passing, earlier, now),
     measurements: await loadMeasurements(slos, period, reader),

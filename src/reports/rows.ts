@@ -45,12 +45,19 @@ async function readableAmong(ids: readonly string[], reader: Reader): Promise<Re
   return readable
 }
 
-/** Those that may lie in a stretch of time, in order. With `withServices`, also this channel's outages of services without an SLO. */
+export interface LoadOptions {
+  /** Also this channel's outages of services without an SLO. */
+  readonly withServices?: boolean
+  /** Only lines of these kinds. Loading all of them takes as long as loading the incidents. */
+  readonly kinds?: readonly LineKind[] | undefined
+}
+
+/** Those that may lie in a stretch of time, in order. */
 export async function loadListed(
   reader: Reader,
   slos: readonly SloRow[],
   { from, to }: Pick<Period, 'from' | 'to'>,
-  { withServices = false } = {},
+  { withServices = false, kinds }: LoadOptions = {},
 ): Promise<Listed[]> {
   const { viewer } = reader
   const [onSlos, others] = await Promise.all([
@@ -62,7 +69,7 @@ export async function loadListed(
   const ids = [...new Set(incidents.map(({ review }) => review))]
   const [readable, lines] = await Promise.all([
     readableAmong(ids, reader),
-    findLines(reader, ids.length > MOST_NAMED_REVIEWS ? {} : { review: ids }),
+    findLines(reader, { ...(kinds && { kind: kinds }), ...(ids.length <= MOST_NAMED_REVIEWS && { review: ids }) }),
   ])
   const linesOf = Map.groupBy(lines, ({ review }) => review)
   return incidents.map((incident) => ({
