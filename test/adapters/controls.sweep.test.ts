@@ -95,7 +95,7 @@ async function logElsewhere({ say }: Office, spot: Spot): Promise<Shown[]> {
 /** These refusals are questions, if they come with buttons. */
 const QUESTIONS = ['confirm', 'which']
 /** With these, Nines says what it needs. */
-const NEEDS = ['missing', 'no-prometheus']
+const NEEDS = ['missing', 'unknown-zone', 'no-prometheus']
 /** Only buttons and forms lead to these, so the crawl has to. */
 const REACHED = ['undo', 'send-form', 'log-form', 'save-hours', 'answer-suggestion', 'change-action']
 
