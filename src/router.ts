@@ -1,6 +1,7 @@
 // The path of a message: each step may answer it, and the first that does wins.
 
 import { askAssistant, readStartOver, withModelFailure } from './assistant/assistant.ts'
+import { readCatchUp } from './assistant/talk/catch-up.ts'
 import type { ThreadReading } from './assistant/talk/read-thread.ts'
 import { withTalkRead } from './assistant/talk/step.ts'
 import { isWrite } from './core/command.ts'
@@ -34,7 +35,7 @@ import { readTypedLine } from './sentences/typed/line.ts'
 type Step = (text: string, context: Context) => Candidate | undefined | Promise<Candidate | undefined>
 
 /** What needs no understanding, and so never reaches a language model. */
-const EXACT: readonly Step[] = [readStartOver, readLabelledLines, readExact]
+const EXACT: readonly Step[] = [readStartOver, readCatchUp, readLabelledLines, readExact]
 /** Without a model: the wordings that are listed in the manual. */
 const PLAIN_FORMS: readonly Step[] = []
 /** Without a model: whatever only asks. */

@@ -27,6 +27,7 @@ import { isTemporary } from '../store/errors.ts'
 import { IN_MEMORY, openStoreLazily, STORE_TIMEOUT_MS } from '../store/lazy-store.ts'
 import { withTeamTerms } from '../terms/definitions.ts'
 import { storedTerms } from '../terms/queries.ts'
+import { readExport } from './chat-exports.ts'
 import { type Edition, openFiles } from './edition.ts'
 import { connectionLost, inOrder, type Job, jobFailed, NOWHERE, openParts, type Parts } from './parts.ts'
 
@@ -94,9 +95,18 @@ export const next: Edition = {
           ),
     )
     const typed = createNotation(commands, prefix)
-    const { talk, watcher } = openTalk(config.core, { ...options, ...base, store, poster, log, withModel, typed })
+    const { talk, watcher } = openTalk(config.core, {
+      ...options,
+      ...base,
+      store,
+      poster,
+      log,
+      withModel,
+      typed,
+      readExport,
+    })
     // What a reading finds gets its card in the same tick.
-    const jobs = [...base.jobs, watcher.tick, ...ofRecord]
+    const jobs = [...base.jobs, watcher.tick, watcher.tickPast, ...ofRecord]
     const parts = { ...base, jobs, tick: inOrder(jobs) }
     const bot = createBot(parts, {
       library,

@@ -8,6 +8,7 @@ interface Plumbing {
   approve: 'change'
   'answer-hold': 'hold' | 'failing' | 'name'
   'answer-suggestion': 'suggestion' | 'update'
+  'read-on': 'after' | 'upload' | 'pasted'
   'pass-unread': 'until'
   'log-form': string
   'send-form': string

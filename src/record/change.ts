@@ -214,10 +214,20 @@ async function commit(edits: readonly Edit[], terms: Terms, reader: Reader, ifCh
   }
 }
 
+function withThreadLines(draft: Draft, { context: { threadLines = [] } }: Reader): Draft {
+  const logged = draft.edits.flatMap(({ kind, before, after }) =>
+    kind === 'incident' && after?.isLogged && !before?.isLogged ? after.review : [],
+  )
+  return {
+    ...draft,
+    edits: [...draft.edits, ...threadLines.filter(({ after }) => logged.includes(after?.review ?? ''))],
+  }
+}
+
 /** Throws a Refusal if the asker may not make the change, or if somebody else has changed one of its rows since it was read. */
 export const saveChange = async (draft: Draft, reader: Reader): Promise<Change> =>
   commit(
-    await screened(draft, reader),
+    await screened(withThreadLines(draft, reader), reader),
     draft,
     reader,
     "Somebody has just changed that, so I haven't. Check it, and try again.",

@@ -18,7 +18,10 @@ import { isCalled, readableBy } from '../values/slo-names.ts'
 import { type Filter, type RecordQueries, recordQueries } from './queries.ts'
 import { startOf } from './size.ts'
 
-export type ReadContext = Pick<Context, 'asker' | 'store' | 'thread' | 'prometheus' | 'channels' | 'screen'> & {
+export type ReadContext = Pick<
+  Context,
+  'asker' | 'store' | 'thread' | 'prometheus' | 'channels' | 'screen' | 'threadLines'
+> & {
   readonly zones: Pick<Context['zones'], 'get'>
 }
 

@@ -6,6 +6,7 @@ import { next } from '../../src/cli/next.ts'
 import { type Asker, INSIDER } from '../../src/core/asker.ts'
 import type { Input } from '../../src/core/input.ts'
 import type { Poster } from '../../src/core/platform/adapter.ts'
+import type { ChannelSource } from '../../src/core/platform/watching.ts'
 import { plainBlock } from '../../src/core/replies/plain-text.ts'
 import { buttonsIn, type Reply } from '../../src/core/reply.ts'
 import { IN_MEMORY } from '../../src/store/lazy-store.ts'
@@ -28,7 +29,10 @@ const seen = (reply: Reply) => ({
 })
 
 /** It's 17:00 UTC on Thursday 6 May 2027, and each input takes a second. */
-export async function openTeam(env: NodeJS.ProcessEnv = {}, { expectsFaults = false } = {}) {
+export async function openTeam(
+  env: NodeJS.ProcessEnv = {},
+  { expectsFaults = false, channels = {} as Partial<ChannelSource> } = {},
+) {
   let now = Date.parse('2027-05-06T17:00Z')
   const posts: (ReturnType<typeof seen> & { place: string })[] = []
   const describe = async (_workspace: string, id: string) => ({ id, name: id, isPrivate: false })
@@ -38,7 +42,7 @@ export async function openTeam(env: NodeJS.ProcessEnv = {}, { expectsFaults = fa
       reference: `${posts.push({ place, ...seen(reply) })}`,
     }),
     edit: async () => ({ outcome: 'posted', reference: '' }),
-    channels: () => ({ describe }),
+    channels: () => ({ describe, ...channels }),
   } as unknown as Poster
   const config = readEnvironment({ NINES_NEXT: '1', ...env })
   const store = env.DATABASE_URL ? config.store : IN_MEMORY

@@ -10,7 +10,7 @@ import { EVERYTHING, isFailing, NOTHING, shareRatio } from '../../record/size.ts
 import type { Figures, Fraction, Phase, Range, Share, TimedPhase, UntimedPhase } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { dateOf } from '../../values/time.ts'
-import type { Figures as TalkFigures, TalkPhase } from './reading/items.ts'
+import type { Figures as TalkFigures, TalkOutage, TalkPhase } from './reading/items.ts'
 import { isGuessed, isToldByLength } from './reading/seen.ts'
 import { MINUTE_MS } from './reading/told-phase.ts'
 
@@ -33,7 +33,14 @@ function untimedPhase(phase: TalkPhase, seconds: number, clock: Clock): UntimedP
   return { kind: 'untimed', day: noonOf(Temporal.PlainDate.from(phase.day), clock), length, share: shareIn(phase) }
 }
 
-function timedPhase(phase: TalkPhase, now: Ms): TimedPhase {
+/** The model may only have guessed how long the trouble went on, and then the last message from that time stands in. */
+function lastSeen(phase: TalkPhase, lastSign: Ms, firstSign: Ms, signs: readonly Ms[]): Ms {
+  const isSeen = !isGuessed(phase, phase.lastSign === undefined ? 'to' : 'lastSign') || phase.said?.includes('to')
+  const minutes = signs.map((at) => at - (at % MINUTE_MS))
+  return isSeen ? lastSign : Math.max(firstSign, ...minutes.filter((at) => at <= lastSign))
+}
+
+function timedPhase(phase: TalkPhase, signs: readonly Ms[], now: Ms): TimedPhase {
   const { earliest, from, to, settlesAt, reportedAt } = phase
   const lastSign = phase.lastSign ?? to ?? from ?? now
   const isStartGiven = from !== undefined && isGiven(phase, 'from')
@@ -43,7 +50,11 @@ function timedPhase(phase: TalkPhase, now: Ms): TimedPhase {
   return {
     kind: 'timed',
     start: { low: earliest ?? from ?? lastSign - MINUTE_MS, high: firstSign, isStated: isStartGiven },
-    end: { low: lastSign, high: to ? (settlesAt ?? to) : null, isStated: Boolean(to) && !settlesAt && isEndGiven },
+    end: {
+      low: lastSeen(phase, lastSign, firstSign, signs),
+      high: to ? (settlesAt ?? to) : null,
+      isStated: Boolean(to) && !settlesAt && isEndGiven,
+    },
     isRunning: false,
     share: shareIn(phase),
   }
@@ -58,11 +69,16 @@ function statedSeconds(phase: TalkPhase): number | undefined {
 }
 
 /** @param staysRunning somebody has told Nines that it's still down, so it lasts until somebody ends it */
-export function toFigures({ phases, isPlanned, failed }: TalkFigures, clock: Clock, staysRunning = false): Figures {
+export function toFigures(
+  { phases, isPlanned, failed, sources }: TalkOutage,
+  clock: Clock,
+  staysRunning = false,
+): Figures {
+  const signs = sources.flatMap(({ at, isToNines }) => (isToNines ? [] : at))
   function convert(phase: TalkPhase): Phase {
     const seconds = phase.seconds ?? (phases.length === 1 ? statedSeconds(phase) : undefined)
     if (seconds !== undefined) return untimedPhase(phase, seconds, clock)
-    return { ...timedPhase(phase, clock.now.epochMilliseconds), isRunning: staysRunning && phase.to === null }
+    return { ...timedPhase(phase, signs, clock.now.epochMilliseconds), isRunning: staysRunning && phase.to === null }
   }
   return { phases: phases.map(convert), failed: failed ? Number(failed) : null, counts: isPlanned ? 'planned' : 'yes' }
 }

@@ -84,9 +84,14 @@ function isKnown({ kind, text, sources }: TalkLine, lines: readonly Line[]): boo
 function closing({ action, sources }: TalkLine, known: Line): FoundLine | undefined {
   const old = readingOf(known)
   if (!action?.done || known.isDone || old.hasClosed || !sources.some(({ ownWords }) => ownWords)) return undefined
+  return { kind: 'line', known, values: closedValues(known) }
+}
+
+/** An action that nobody has looked at stays the reading's. */
+export function closedValues(known: Line): Values {
   const values = { kind: known.kind, text: known.text, isDone: true }
   const digest = isAsRead(known) ? digestOf({ ...known, ...values }) : undefined
-  return { kind: 'line', known, values: { ...values, reading: JSON.stringify({ ...old, digest, hasClosed: true }) } }
+  return { ...values, reading: JSON.stringify({ ...readingOf(known), digest, hasClosed: true }) }
 }
 
 /** Talk never postpones an action, since "this week" is often only a brush-off. */

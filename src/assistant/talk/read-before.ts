@@ -6,10 +6,13 @@ import type { Call } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import { isBlank } from '../../core/platform/history.ts'
 import { unlessRefused } from '../../core/refusal.ts'
+import { findingEdits } from '../../incidents/findings/save.ts'
 import { openReader, threadReview } from '../../record/reader.ts'
+import { editsOf } from '../../record/receipt.ts'
 import { slosMeant } from '../../slos/meant.ts'
+import type { Edit } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
-import { askModel, saveReading, toFindings } from './keep-reading.ts'
+import { askModel, toFindings } from './keep-reading.ts'
 import { isReadings, shownRecord } from './load-record.ts'
 import { toSaid } from './reading/read.ts'
 import { loadThreadSetting, openThreadReader, type Rules } from './thread-setting.ts'
@@ -32,43 +35,35 @@ export async function readWatched(
 }
 
 /** Logging changes no figure, so this takes only the words. */
-export const ALL_LINES: Rules = { isFresh: () => false, isDirect: () => false, keepsWords: () => true }
+const ONLY_WORDS: Rules = { isFresh: () => false, isDirect: () => false, keepsWords: () => true }
 
 /** Until somebody presses Log, an unwatched thread leaves only figures. If the model fails, the outage is logged without lines. */
-async function keepThreadLines(context: Context): Promise<void> {
-  const { asker, model, overhears } = context
-  if (!model || !overhears || !asker.recent || !(await isMember(asker))) return
+async function readThreadLines(context: Context): Promise<Edit<'line'>[]> {
+  const { asker, model, overhears, talkReader } = context
+  if (!model || !overhears || !asker.recent || !(await isMember(asker))) return []
   const turn = await openThreadReader(context)
   const own = await threadReview(turn)
-  if (!own?.incidents.some(isReadings) || context.talkReader?.watcher.watchesOf(turn.viewer)[0]) return
-  const { messages } = await asker.recent()
-  const fresh = await toSaid(
-    messages.filter((each) => !isBlank(each)),
-    context,
-  )
+  if (!own?.incidents.some(isReadings) || talkReader?.watcher.watchesOf(turn.viewer)[0]) return []
+  const messages = (await asker.recent()).messages.filter((each) => !isBlank(each))
+  const fresh = await toSaid(messages, context)
   const since = fresh[0]?.at
-  if (since === undefined) return
-  const { record } = await loadThreadSetting(turn, since, ALL_LINES)
+  if (since === undefined) return []
   const review = own.review.id
-  const read = await askModel(
-    shownRecord(record, turn.clock, review),
-    { earlier: [], fresh },
-    { model, wantsLines: true },
-    turn,
-  )
-  if (!read) return
-  await saveReading(async () => {
-    const { findings } = toFindings(read, await loadThreadSetting(turn, since, ALL_LINES), { review })
-    return { findings: findings.filter((each) => each.kind === 'line' && each.review === review), reader: turn }
-  })
+  const shown = shownRecord((await loadThreadSetting(turn, since, ONLY_WORDS)).record, turn.clock, review)
+  const read = await askModel(shown, { earlier: [], fresh }, { model, wantsLines: true }, turn)
+  if (!read) return []
+  const { findings } = toFindings(read, await loadThreadSetting(turn, since, ONLY_WORDS), { review })
+  const lines = findings.filter((each) => each.kind === 'line' && each.review === review)
+  return editsOf('line', { edits: await findingEdits(lines, turn, { isReading: true }) })
 }
 
-export async function readBefore({ command, form, raw }: Call, waitMs: number, context: Context): Promise<void> {
-  if (command !== 'slo') return
-  if (LOGGING.includes(form)) return keepThreadLines(context)
-  if (!DEPEND_ON_TALK.includes(form) || !context.talkReader?.watcher.isOn) return
+export async function readBefore({ command, form, raw }: Call, waitMs: number, context: Context): Promise<Context> {
+  if (command !== 'slo') return context
+  if (LOGGING.includes(form)) return { ...context, threadLines: await readThreadLines(context) }
+  if (!DEPEND_ON_TALK.includes(form) || !context.talkReader?.watcher.isOn) return context
   const reader = await openReader(context)
   const slos = unlessRefused(() => slosMeant(raw.name ?? raw.slo, reader)) ?? []
   const seconds = Math.min(Number(raw.wait), LONGEST_WAIT_SECONDS)
   await readWatched(slos, seconds > 0 ? 1000 * seconds : waitMs, context)
+  return context
 }

@@ -16,6 +16,7 @@ import { ifAnswered } from '../../runtime/timeout.ts'
 import { usualSlos } from '../../slos/choose.ts'
 import type { Incident } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
+import { mentionsIn } from '../../values/slo-names.ts'
 import { isMembersOwn, loadKept } from '../thread/kept.ts'
 import { askModel, type Messages, saveReading, toFindings } from './keep-reading.ts'
 import { shownRecord } from './load-record.ts'
@@ -45,8 +46,11 @@ const NOTHING_READ: ThreadReading = { receipt: undefined, thread: {}, hasOutage:
 
 const changedAt = ({ at, editedAt = at }: ThreadMessage): Ms => editedAt
 
-/** One question without a figure has nothing to keep. */
-const isBareQuestion = (text: string): boolean => /^[^\d.!\n]*\?$/.test(text)
+/** One question without a figure has nothing to keep. A statement on an SLO may tell of trouble in any language. */
+function mayAdd(text: string, isAboutOutage: boolean, { slos }: Turn): boolean {
+  if (isAboutOutage) return !/^[^\d.!\n]*\?$/.test(text)
+  return !text.includes('?') && mentionsIn(text, slos).length > 0
+}
 
 async function ownMessage(text: string, { context, now }: Turn): Promise<Said[]> {
   const { asker } = context
@@ -136,8 +140,9 @@ async function keep(read: Findings, since: Ms, rules: Rules, turn: Turn, asked: 
 export async function readThread({ text, model, tellsOfTrouble }: Asked, asked: Context): Promise<ThreadReading> {
   const turn = await openThreadReader(asked)
   const [heard, own] = await Promise.all([loadHeard(turn, asked), threadReview(turn)])
-  const mayAdd = text !== undefined && (tellsOfTrouble(text) || (Boolean(own?.incidents[0]) && !isBareQuestion(text)))
-  const isRead = mayAdd && !asked.asker.readOnly
+  const isAboutOutage = Boolean(own?.incidents[0]) || heard.fresh.length > 0
+  const isRead =
+    text !== undefined && !asked.asker.readOnly && (tellsOfTrouble(text) || mayAdd(text, isAboutOutage, turn))
   const hold = (hasTrouble: boolean): Promise<void> => holdForUnread({ until: heard.until, hasTrouble }, turn)
   if (!heard.isWhole) await hold(false)
   if (heard.fresh.length === 0 && !isRead) return NOTHING_READ

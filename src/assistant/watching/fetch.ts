@@ -35,9 +35,11 @@ export interface Fetched {
 export const changedAt = ({ at, editedAt = at }: ThreadMessage): Ms => editedAt
 
 /** Sorts messages by their last change. A thread's first message stands at the top level too, and is only kept in the thread. */
-export function inOrder(all: readonly Said[]): Said[] {
+export function inOrder<S extends Said>(all: readonly S[]): S[] {
   const inThreadsLast = all.toSorted((a, b) => (a.in?.thread.length ?? 0) - (b.in?.thread.length ?? 0))
-  const kept = new Set(new Map(inThreadsLast.map((each) => [`${each.at} ${each.author} ${each.text}`, each])).values())
+  const kept = new Set(
+    new Map(inThreadsLast.map((each) => [`${each.in?.source} ${each.at} ${each.author} ${each.text}`, each])).values(),
+  )
   return all.filter((each) => kept.has(each)).sort((a, b) => changedAt(a) - changedAt(b))
 }
 

@@ -6,7 +6,7 @@ import type { OpenStore } from '../../store/store.ts'
 import { TIMEOUT_MS } from '../talk/reading/request.ts'
 
 /** It's renewed before each request to the model. */
-const LEASE_MS = 2 * TIMEOUT_MS + 60_000
+export const LEASE_MS = 2 * TIMEOUT_MS + 60_000
 
 /** `busy` if another replica is at it. */
 export type JobOutcome = 'done' | 'busy' | 'failed'

@@ -8,14 +8,17 @@ import type { InPlace, Ms } from '../../store/schema.ts'
 import type { Team } from './team.ts'
 import { openWatchStore } from './watch-store.ts'
 
-export type WatchContext = ReadContext & Pick<Context, 'typed' | 'model'>
+export type WatchContext = ReadContext & Pick<Context, 'typed' | 'model' | 'button'>
 
 export interface RecordTeam extends Team {
   readonly context: WatchContext
 }
 
 /** Undefined unless this process can read the workspace's channels. */
-export async function openTeam(context: WatchContext, watcher: Team['watcher']): Promise<RecordTeam | undefined> {
+export async function openTeam<C extends WatchContext>(
+  context: C,
+  watcher: Team['watcher'],
+): Promise<(Team & { readonly context: C }) | undefined> {
   const { asker } = context
   const { workspace } = asker
   const channels = watcher.poster.channels?.(workspace)

@@ -22,14 +22,16 @@ interface Allowed extends Pick<Talk<Context>, 'readsThreads' | 'overhears' | 're
 
 export function openTalk(
   { readsThreads, overhears, readsChannels, watches, pastDays }: Allowed,
-  options: Omit<WatcherOptions, 'isOn' | 'pastDays'> & { readonly verdictWaitsMs?: number | undefined },
+  options: Omit<WatcherOptions, 'isOn' | 'pastDays'> &
+    Pick<Talk<Context>, 'readExport'> & { readonly verdictWaitsMs?: number | undefined },
 ): { readonly talk: Talk<Context>; readonly watcher: RunningWatcher } {
-  const { verdictWaitsMs = VERDICT_WAITS_MS } = options
+  const { readExport, verdictWaitsMs = VERDICT_WAITS_MS } = options
   const watcher = createWatcher({ ...options, isOn: watches, pastDays })
   const talk: Talk<Context> = {
     readsThreads,
     overhears,
     readsChannels,
+    readExport,
     watcher,
     readBefore: (call, context) => readBefore(call, verdictWaitsMs, context),
   }

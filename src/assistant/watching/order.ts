@@ -4,7 +4,7 @@ import { seesChannel } from '../../core/access/checks.ts'
 import { OPEN } from '../../core/access/rules.ts'
 import { sloCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
-import { optional } from '../../core/option.ts'
+import { needed, optional } from '../../core/option.ts'
 import { Refusal } from '../../core/refusal.ts'
 import type { Reply } from '../../core/reply.ts'
 import { goAhead, subcommand } from '../../core/subcommand.ts'
@@ -18,7 +18,8 @@ import { words } from '../../slos/options.ts'
 import { set } from '../../slos/set.ts'
 import { isStoreDown } from '../../store/errors.ts'
 import type { SloRow } from '../../store/schema.ts'
-import { openTeam, type RecordTeam } from './open-team.ts'
+import { openTeam } from './open-team.ts'
+import { orderPast, readSince, withPastOffer } from './past/offer-past.ts'
 import {
   cannot,
   checkRoom,
@@ -30,7 +31,7 @@ import {
   watchesAlready,
 } from './start-watch.ts'
 import { statusReply } from './status.ts'
-import { ownSlos } from './team.ts'
+import { type OrderingTeam, ownSlos } from './team.ts'
 import { turnOff } from './turn-off.ts'
 
 interface Order {
@@ -74,28 +75,35 @@ async function openSlos(slos: readonly SloRow[], { channel, since, opens }: Orde
   return `${names} ${closed.length > 1 ? 'are' : 'is'} now open.`
 }
 
-async function watchSource(given: Order, team: RecordTeam, context: Context): Promise<Reply> {
-  const { workspace, place, channels } = team
+async function watchSource(given: Order, team: OrderingTeam): Promise<Reply> {
+  const { workspace, place, channels, context } = team
   const slos = await ownSlos(team)
   if (!context.model?.mayWrite)
     throw cannot('Watching needs a language model with NINES_MODEL_WRITING on, and I have none here.')
   if (slos.length === 0) return firstSloForm(given, context)
   const { source, name, isIn } = await findSource(given.channel, team)
-  if (await watchesAlready(source, team)) return statusReply('', team)
+  if (await watchesAlready(source, team))
+    return given.since ? orderPast(given.since, undefined, team) : statusReply('', team)
   await checkRoom(source, team)
   const opened = source === place ? '' : await openSlos(slos, given, context)
   if (!isIn) await channels.join?.(workspace, source)
   await startWatch(source, name, team)
   // This channel's own notice is public already.
-  return { ...(await statusReply(opened, team)), ...(source !== place && { public: true }) }
+  return {
+    ...(await withPastOffer(await statusReply(opened, team), given.since, team)),
+    ...(source !== place && { public: true }),
+  }
 }
 
-async function turnOn(given: Order, team: RecordTeam, context: Context): Promise<Reply> {
-  if (given.channel) return watchSource(given, team, context)
+async function turnOn(given: Order, team: OrderingTeam): Promise<Reply> {
+  const { context } = team
+  // A time that is refused mustn't leave a new watch behind.
+  if (given.since) await readSince(given.since, team)
+  if (given.channel) return watchSource(given, team)
   const wasBarred = await liftBar(team)
-  if ((await ownSlos(team)).length > 0) return watchSource(given, team, context)
+  if ((await ownSlos(team)).length > 0) return watchSource(given, team)
   if (wasBarred) return { ...(await statusReply('OK, teams may watch this channel again.', team)), public: true }
-  if (!context.talkReader?.watcher.watchesOf(team)[0]) return watchSource(given, team, context)
+  if (!context.talkReader?.watcher.watchesOf(team)[0]) return watchSource(given, team)
   const stop = context.answerButton('Stop watching', sloCall('watch', { turn: 'off' }))
   return statusReply("I watch this channel for another channel's team. Any member can stop that.", team, [stop])
 }
@@ -103,7 +111,7 @@ async function turnOn(given: Order, team: RecordTeam, context: Context): Promise
 /** A watch can be ended after its operator has turned watching off, or its unread talk would stay in every verdict. */
 export async function asOrder(
   context: Context,
-  work: (team: RecordTeam) => Promise<Reply>,
+  work: (team: OrderingTeam) => Promise<Reply>,
   { isEnding = false } = {},
 ): Promise<Reply> {
   const { asker, talkReader: talk, model } = context
@@ -135,8 +143,9 @@ export const watch = subcommand({
       ? { question: `Should I stop watching ${channel}?` }
       : goAhead(`That sends what people write in ${channel} to a language model, without anybody asking.`),
   run({ turn, channel, since }, context) {
-    if (turn !== 'off') return asOrder(context, (team) => turnOn({ channel, since }, team, context))
-    return asOrder(context, async (team) => turnOff(await findStopped(channel, team), team, context), {
+    if (since && !turn && !channel) return asOrder(context, (team) => orderPast(since, undefined, team))
+    if (turn !== 'off') return asOrder(context, (team) => turnOn({ channel, since }, team))
+    return asOrder(context, async (team) => turnOff(await findStopped(channel, team), team), {
       isEnding: true,
     })
   },
@@ -156,9 +165,20 @@ export const watchFirst = subcommand({
   run: ({ channel, since }, context, { name, target, window }) =>
     asOrder(context, async (team) => {
       const saved = await set.call(sloCall('set', { name, target, window }).raw, context)
-      const status = await turnOn({ channel, since }, team, context)
+      const status = await turnOn({ channel, since }, team)
       return { ...status, public: true, blocks: [...saved.blocks.slice(0, 1), ...status.blocks] }
     }),
+})
+
+export const pastRead = subcommand({
+  about: "Have a language model read the watched channels' past",
+  hidden: 'plumbing',
+  changes: true,
+  options: {
+    since: needed(words('text', 'a time such as 90d'), 'How far back'),
+    terms: needed(words('text', 'a digest'), 'A digest of what the offer named'),
+  },
+  run: ({ since, terms }, context) => asOrder(context, (team) => orderPast(since, terms, team)),
 })
 
 export const openAndWatch = subcommand({
@@ -166,6 +186,5 @@ export const openAndWatch = subcommand({
   hidden: 'plumbing',
   changes: true,
   options: { channel: CHANNEL, since: SINCE },
-  run: ({ channel, since }, context) =>
-    asOrder(context, (team) => turnOn({ channel, since, opens: true }, team, context)),
+  run: ({ channel, since }, context) => asOrder(context, (team) => turnOn({ channel, since, opens: true }, team)),
 })

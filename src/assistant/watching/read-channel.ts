@@ -6,6 +6,7 @@ import type { CursorRow, Ms } from '../../store/schema.ts'
 import { DAY_MS } from '../../values/time.ts'
 import type { Said } from '../talk/reading/items.ts'
 import { roomForItems, sizeForModel } from '../talk/reading/request.ts'
+import { asGreeting, MOST_STRIKES, NOT_ASKED } from './checked-model.ts'
 import { changedAt, type Fetched, fetchContext, fetchThread, inOrder, type Watchers } from './fetch.ts'
 import { giveUpOn } from './left-out.ts'
 import { askAbout, readPart } from './read-part.ts'
@@ -31,9 +32,6 @@ export interface ChannelReading {
 
 /** The most threads that are fetched at once. */
 const MOST_THREADS = 30
-const MOST_STRIKES = 3
-/** The model never saw these requests. */
-const NOT_ASKED = ['limit', 'paused', 'busy', 'store']
 
 async function loadUnread(watchers: Watchers): Promise<CursorRow[][]> {
   const all: CursorRow[] = []
@@ -79,12 +77,9 @@ function toParts(fresh: readonly Said[], last: Setback | undefined, model: Model
     .map((part) => part.flat())
 }
 
-const HARMLESS = 'Good morning.'
-
 /** A message is only to blame if the model reads another in its place. */
-async function worksWithout([message]: readonly Said[], { watchers, model }: ChannelReading): Promise<boolean> {
-  const fresh = [{ author: message?.author ?? '', at: message?.at ?? 0, text: HARMLESS }]
-  return (await askAbout({ earlier: [], fresh }, [], model, watchers)) !== undefined
+async function worksWithout(part: readonly Said[], { watchers, model }: ChannelReading): Promise<boolean> {
+  return (await askAbout({ earlier: [], fresh: asGreeting(part) }, { reviews: [] }, model, watchers)) !== undefined
 }
 
 async function setbackAt(

@@ -13,7 +13,14 @@ import type { Findings } from '../talk/reading/items.ts'
 import { audienceText } from './begin-watch.ts'
 import type { Watched, Watchers } from './fetch.ts'
 import { isReading, loadSharingRows, tell } from './team.ts'
-import { conversationIn, homeMessage, loadWatchSetting, type WatchSetting, withTeams } from './watch-setting.ts'
+import {
+  conversationOf,
+  homeMessage,
+  loadWatchSetting,
+  teamsIn,
+  type WatchSetting,
+  withTeams,
+} from './watch-setting.ts'
 
 const REMARK =
   "Nobody has asked: you read all that is written in the team's channels. Other teams may write there too, so leave out the outages of services that have no SLO above. A message that reports trouble for a service's users is enough for an outage, even without an end or a share. Trouble with one machine or job is none, unless something shows that users felt it."
@@ -35,7 +42,7 @@ async function tellOfSharing({ team, watch: { workspace, place, source } }: Watc
 /** The reviews that began in the threads of these messages. */
 async function reviewsOf({ fresh }: Messages, watchers: Watchers): Promise<string[]> {
   const [{ team, watch }] = watchers
-  const thread = [...new Set(fresh.flatMap((each) => conversationIn(each.in?.thread ?? '', watchers) ?? []))]
+  const thread = [...new Set(fresh.flatMap((each) => conversationOf(each, watchers) ?? []))]
   const queries = (await team.context.store()).use(recordQueries)
   return (await queries.find('review', { workspace: team.workspace, place: watch.source, thread })).map(({ id }) => id)
 }
@@ -55,10 +62,10 @@ async function wantCards(
   const incidents: Incident[] = [...editsOf('incident', change).flatMap(({ after }) => after ?? []), ...suggested]
   const muted = await queries.find('muted', { workspace, place: [source, ...incidents.map(({ place }) => place)] })
   const isMuted = (channel: string): boolean => muted.some(({ place }) => place === channel)
-  const rooms = read.outages.map(({ sources }) => homeMessage(sources)?.in?.thread ?? '')
+  const homes = read.outages.map(({ sources }) => homeMessage(sources))
   for (const { review: id, place, toldIn, thread, isRemoved } of incidents) {
     if (isRemoved || isMuted(place)) continue
-    const room = rooms.find((each) => toldIn === source && conversationIn(each, watchers) === thread)
+    const room = homes.find((each) => toldIn === source && conversationOf(each, watchers) === thread)?.in?.thread
     const card = { workspace, id, privateTo: null }
     if (room !== undefined && !isMuted(source))
       await store.use(cardQueue).want({ ...card, place: source, room, thread }, now)
@@ -72,12 +79,26 @@ async function areAllOn([{ team, watch }, ...others]: Watchers): Promise<boolean
   return [watch, ...others.map((each) => each.watch)].every(({ place }) => rows.some((row) => row.place === place))
 }
 
+interface About {
+  /** Those that began in the messages' threads. */
+  readonly reviews: readonly string[]
+  /** The model isn't shown outages that began later. */
+  readonly until?: number
+}
+
 /** What the model has found, without the outages of services that no team has an SLO for. Undefined if it fails. */
-export async function askAbout(messages: Messages, reviews: readonly string[], model: Model, watchers: Watchers) {
+export async function askAbout(
+  messages: Messages,
+  { reviews, until = Infinity }: About,
+  model: Model,
+  watchers: Watchers,
+) {
   const { record, reader } = await loadWatchSetting(watchers, messages, reviews)
   const isOneThread = new Set(messages.fresh.map((each) => each.in?.thread)).size === 1
-  const shown = shownRecord(record, reader.clock, isOneThread ? reviews.at(-1) : undefined)
-  const outages = watchers.length > 1 ? shown.outages.map(({ severity, lead, ...figures }) => figures) : shown.outages
+  const incidents = record.incidents.filter(({ startsAt }) => startsAt <= until)
+  const shown = shownRecord({ ...record, incidents }, reader.clock, isOneThread ? reviews.at(-1) : undefined)
+  const outages =
+    teamsIn(watchers).length > 1 ? shown.outages.map(({ severity, lead, ...figures }) => figures) : shown.outages
   const read = await askModel({ ...shown, outages, remark: REMARK }, messages, { model, wantsLines: true }, reader)
   return read && { ...read, outages: read.outages.filter(({ slo, service }) => slo || !service) }
 }
@@ -88,7 +109,7 @@ export async function readPart(
   watchers: Watchers,
 ): Promise<'read' | 'failed' | 'stopped'> {
   const reviews = await reviewsOf(messages, watchers)
-  const read = await askAbout(messages, reviews, model, watchers)
+  const read = await askAbout(messages, { reviews }, model, watchers)
   if (!read) return 'failed'
   if (!(await areAllOn(watchers))) return 'stopped'
   if (read.outages.length + read.lines.length === 0) return 'read'

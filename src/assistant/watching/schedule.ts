@@ -17,10 +17,9 @@ import type { RecordTeam } from './open-team.ts'
 import { needsProbe, probeFound } from './patterns.ts'
 import { readChannel, type Setback } from './read-channel.ts'
 import { BECAUSE } from './reasons.ts'
-import { isReading, keyOf, tell } from './team.ts'
+import { isReading, keyOf, READ_AFTER_MS, tell } from './team.ts'
 import { keepUp, needsUpkeep } from './upkeep.ts'
 
-const READ_AFTER_MS = 15 * 60_000
 /** Incident tools archive a channel as soon as it's resolved, and the bot may lose its access then. */
 const READ_PATTERN_AFTER_MS = 2 * 60_000
 const RETRY_MS = 5 * 60_000

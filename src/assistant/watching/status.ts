@@ -6,10 +6,10 @@ import { listText } from '../../format/text.ts'
 import type { Ms } from '../../store/schema.ts'
 import { clockOf } from '../../values/asker-zone.ts'
 import { DAY_MS } from '../../values/time.ts'
-import { isoText, timeText } from '../../values/time-text.ts'
+import { timeText } from '../../values/time-text.ts'
 import { BECAUSE } from './reasons.ts'
 import { QUIET_DAYS, type Team } from './team.ts'
-import { orderText, type watchAnswer } from './watch-answer.ts'
+import { loadWatchAnswer, orderText, type watchAnswer } from './watch-answer.ts'
 
 async function progressText(since: Ms | undefined, team: Team): Promise<string> {
   const { store, context, now } = team
@@ -34,10 +34,6 @@ export async function statusReply(
   const status = orders.length > 0 && `I watch ${listText(orders)}. ${await progressText(since, team)}`
   return {
     blocks: [text(compact([lead, status]).join(' ') || 'I watch nothing for this channel.'), ...buttons(row)],
-    answer: {
-      type: 'watch',
-      watching: watching.map(({ source }) => source),
-      ...(since && { unreadSince: isoText(since) }),
-    },
+    answer: await loadWatchAnswer(team),
   }
 }

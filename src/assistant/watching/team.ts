@@ -4,9 +4,12 @@ import type { Context } from '../../core/context.ts'
 import type { Poster } from '../../core/platform/adapter.ts'
 import type { ChannelSource } from '../../core/platform/watching.ts'
 import { type Span, text } from '../../core/reply.ts'
+import type { Model } from '../../core/services/model.ts'
+import type { storedPastReadings } from '../../store/past-readings.ts'
 import type { CursorRow, InPlace, Ms, SharingRow, SloRow, WatchRow } from '../../store/schema.ts'
 import type { Store } from '../../store/store.ts'
 import { ACTIVE_STATES, type gapQueries, type WatchGap, type watchQueries } from '../../store/watches.ts'
+import type { Said } from '../talk/reading/items.ts'
 
 /** The queries that watching needs. Whatever a gap has missed holds up the team's deploys for a day. */
 export interface WatchStore extends Pick<Store, 'leases' | 'claims'> {
@@ -20,6 +23,7 @@ export interface WatchStore extends Pick<Store, 'leases' | 'claims'> {
     ): Promise<CursorRow[] | undefined>
   }
   readonly watchGaps: ReturnType<typeof gapQueries> & { add(gap: WatchGap, watch: WatchRow): Promise<void> }
+  readonly pastReadings: ReturnType<typeof storedPastReadings>
   readonly sharing: {
     ofWorkspace(workspace: string): Promise<readonly SharingRow[]>
     addSource(row: SharingRow): Promise<unknown>
@@ -28,18 +32,19 @@ export interface WatchStore extends Pick<Store, 'leases' | 'claims'> {
 
 /** What watching works with in a team's channel. */
 export interface Team extends InPlace {
-  readonly context: Pick<Context, 'asker' | 'thread' | 'typed'> & {
+  readonly context: Pick<Context, 'asker' | 'thread' | 'typed' | 'button'> & {
     readonly zones: Pick<Context['zones'], 'get'>
-    readonly model?: { readonly name: string } | undefined
+    readonly model?: Pick<Model, 'name' | 'mayWrite' | 'contextTokens' | 'failure'> | undefined
   }
   readonly store: WatchStore
-  readonly watcher: { readonly poster: Poster; refresh(): Promise<void> }
+  readonly watcher: { readonly poster: Poster; readonly pastDays: number; refresh(): Promise<void> }
   readonly channels: ChannelSource
   readonly now: Ms
   /** The SLOs that the team's channel may see. */
   slos(): Promise<readonly SloRow[]>
 }
 
+export const READ_AFTER_MS = 15 * 60_000
 export const QUIET_DAYS = 14
 export const MOST_CHANNELS = 100
 
@@ -71,3 +76,9 @@ export function sourceText(row: WatchRow): string {
 
 export const tell = (poster: Poster, { workspace, place }: InPlace, key: string, ...words: (string | Span)[]) =>
   poster.post(workspace, place, { blocks: [text(...words)], answer: { type: 'watch-notice' } }, key)
+
+/** A watched message, with where it stands. */
+export type Heard = Said & Required<Pick<Said, 'in'>>
+
+/** The team of a member who gives an order in its channel. */
+export type OrderingTeam = Team & { readonly context: Context }

@@ -1,24 +1,27 @@
 // /slo watch off: ends a team's watches, and those of other teams on its channel. It's the only way to drop unread talk.
 
 import { sloCall } from '../../core/call.ts'
-import type { Context } from '../../core/context.ts'
 import { compact, type Reply } from '../../core/reply.ts'
 import { openReader } from '../../record/reader.ts'
 import type { CursorRow } from '../../store/schema.ts'
 import { ALL, findUntouched } from './delete-found.ts'
 import { stopWatch, tellSource } from './end-watch.ts'
 import { statusReply } from './status.ts'
-import { droppedText, stopOthers, stoppedText } from './stop-others.ts'
-import { isActive, isPattern, type Team } from './team.ts'
+import { droppedText, inUse, stopOthers, stoppedText } from './stop-others.ts'
+import { isPattern, type OrderingTeam } from './team.ts'
 
 /** @param source a channel or a pattern. Without one, it ends all. */
-export async function turnOff(source: string | undefined, team: Team, context: Context): Promise<Reply> {
-  const { workspace, place, store, watcher } = team
+export async function turnOff(source: string | undefined, team: OrderingTeam): Promise<Reply> {
+  const { workspace, place, store, watcher, context } = team
   const rows = (await store.watches.ofTeam(team)).filter(({ state }) => state !== 'offered' && state !== 'barred')
   const own = rows.filter((each) => !source || each.source === source || each.pattern === source)
   const ofThisChannel = !source || source === place ? await store.watches.ofSource(workspace, place) : []
-  const others = ofThisChannel.filter((each) => each.place !== place && isActive(each))
-  const stopped = own.filter(isActive)
+  const others = await inUse(
+    ofThisChannel.filter((each) => each.place !== place),
+    team,
+  )
+  const stopped = await inUse(own, team)
+  if (!source) await store.pastReadings.stop(team)
 
   const dropped: CursorRow[] = []
   for (const watch of own) {

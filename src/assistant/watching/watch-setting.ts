@@ -14,6 +14,7 @@ import type { Setting } from '../talk/setting.ts'
 import { isWordedFrom } from '../talk/wording.ts'
 import type { Watchers } from './fetch.ts'
 import { deletedKey, loadLeftOut } from './left-out.ts'
+import type { RecordTeam } from './open-team.ts'
 
 const ownSlos = ({ slos, viewer }: Reader): SloRow[] =>
   slosForReading(
@@ -44,11 +45,15 @@ function joined(records: readonly TalkRecord[], source: string): TalkRecord {
   }
 }
 
-/** The conversation that an asker in this thread has. */
-export function conversationIn(thread: string, [{ team, watch }]: Watchers): string | null {
+/** The conversation that an asker has where this message stands. */
+export function conversationOf(message: Said | undefined, watchers: Watchers): string | null {
+  const { team, watch } = watchers.find((each) => each.watch.source === message?.in?.source) ?? watchers[0]
   if (isIncidentChannel(watch.name)) return `channel/${watch.source}`
-  return thread ? team.channels.conversationOf(watch.source, thread) : null
+  return message?.in?.thread ? team.channels.conversationOf(watch.source, message.in.thread) : null
 }
+
+/** A reading of the past has one team with several channels. */
+export const teamsIn = (watchers: Watchers): RecordTeam[] => [...new Set(watchers.map(({ team }) => team))]
 
 /** The first of an outage's own messages that stands in a thread, or else the first. */
 export function homeMessage(sources: readonly Said[]): Said | undefined {
@@ -67,21 +72,26 @@ export async function loadWatchSetting(
   reviews: readonly string[],
 ): Promise<WatchSetting> {
   const [{ team, watch }] = watchers
-  const { source } = watch
+  const teams = teamsIn(watchers)
   const since = Math.min(...fresh.map(({ at }) => at))
-  const readers = await Promise.all(watchers.map((each) => openReader(each.team.context)))
+  const readers = await Promise.all(teams.map(({ context }) => openReader(context)))
   const records = await Promise.all(readers.map((each) => loadTalkRecord(each, { since, reviews }, ownSlos(each))))
-  const record = joined(records, source)
+  const record = joined(records, watch.source)
   const reader = { ...(readers[0] as Reader), slos: record.slos }
   const leftOut = await loadLeftOut(team)
-  const isPrivate = (await team.channels.describe(team.workspace, source))?.isPrivate !== false
+  // Only a team's own channel can be a private one.
+  const home = teams.length === 1 ? await team.channels.describe(team.workspace, team.place) : undefined
+  const isPrivate = (source: string): boolean =>
+    teams.length === 1 && source === team.place && home?.isPrivate !== false
+  const sourceOf = (message: Said | undefined): string => message?.in?.source ?? watch.source
 
   function originsOf(slo: SloRow | undefined, sources: readonly Said[]): Origin[] {
     const toldAt: Ms = Math.min(team.now, Math.max(since, ...sources.map(({ at }) => at)))
-    const thread = conversationIn(homeMessage(sources)?.in?.thread ?? '', watchers)
+    const source = sourceOf(homeMessage(sources))
+    const thread = conversationOf(homeMessage(sources), watchers)
     const told = { toldBy: 'member', author: '', toldAt } as const
-    if (slo) return [{ ...told, toldIn: source, thread, audience: isPrivate ? 'place' : 'public' }]
-    return watchers.map(({ watch: { place } }) => ({
+    if (slo) return [{ ...told, toldIn: source, thread, audience: isPrivate(source) ? 'place' : 'public' }]
+    return teams.map(({ place }) => ({
       ...told,
       toldIn: place,
       thread: place === source ? thread : null,
@@ -89,11 +99,15 @@ export async function loadWatchSetting(
     }))
   }
 
-  /** The watched channel sees a line if all of it comes from there. With one team, the model has seen more than that. */
-  function placeLine({ text, owner, ticket }: Pick<Line, 'text'> & Partial<Line>): Partial<Line> {
-    const isFromThere =
-      watchers.length > 1 || isWordedFrom(`${text} ${owner ?? ''} ${ticket ?? ''}`, [...earlier, ...fresh])
-    return { sharedWith: isFromThere ? source : null }
+  /** A watched channel sees a line if all of it comes from there. With one team, the model has seen more than that. */
+  function placeLine(
+    { text, owner, ticket }: Pick<Line, 'text'> & Partial<Line>,
+    sources: readonly Said[],
+  ): Partial<Line> {
+    const source = sourceOf(sources[0])
+    const there = [...earlier, ...fresh].filter((each) => sourceOf(each) === source)
+    const isWorded = teams.length > 1 || isWordedFrom(`${text} ${owner ?? ''} ${ticket ?? ''}`, there)
+    return { sharedWith: isWorded && sources.every((each) => sourceOf(each) === source) ? source : null }
   }
 
   return {
@@ -103,13 +117,15 @@ export async function loadWatchSetting(
     revisesLines: true,
     isFresh: (message) => fresh.some(({ at }) => at === message.at),
     isDirect: () => false,
-    keepsWords: (_, sources) => !sources.some(({ at }) => leftOut.has(deletedKey(source, at, team))),
+    keepsWords: (_, sources) => !sources.some((each) => leftOut.has(deletedKey(sourceOf(each), each.at, team))),
     originsOf,
     placeLine,
     reviewOf({ id, sources }) {
-      const home = homeMessage(sources)
-      const thread = conversationIn(home?.in?.thread ?? '', watchers)
-      return { review: id, begins: { place: source, thread, link: (!isPrivate && home?.link) || null } }
+      const first = homeMessage(sources)
+      return {
+        review: id,
+        begins: { place: sourceOf(first), thread: conversationOf(first, watchers), link: first?.link ?? null },
+      }
     },
   }
 }
@@ -133,7 +149,9 @@ const listed = (teams: readonly string[]): string | null => (teams.length > 0 ? 
 export function withTeams(found: Found, setting: Setting, watchers: Watchers): Found {
   const byReview = teamsByReview(found, setting)
   const hitBy = (review: string | undefined): string[] =>
-    watchers.map(({ watch }) => watch.place).filter((place) => byReview.get(review)?.includes(place))
+    teamsIn(watchers)
+      .map(({ place }) => place)
+      .filter((place) => byReview.get(review)?.includes(place))
   function placed(line: FoundLine): FoundLine[] {
     const [place, ...others] = hitBy(line.review)
     if (place === undefined) return []
@@ -149,7 +167,7 @@ export function withTeams(found: Found, setting: Setting, watchers: Watchers): F
   const isChanged = (line: Line): boolean => findings.some((each) => each.kind === 'line' && each.known === line)
   const widened = setting.record.lines.flatMap((known): FoundLine | [] => {
     const teams = [...new Set([...teamsOf(known), ...hitBy(known.review)])].slice(1)
-    const isNew = watchers.length > 1 && listed(teams) !== (known.teams ?? null) && !isChanged(known)
+    const isNew = teamsIn(watchers).length > 1 && listed(teams) !== (known.teams ?? null) && !isChanged(known)
     return isNew ? { kind: 'line', known, values: { ...known, teams: listed(teams) } } : []
   })
   return { ...found, findings: [...findings, ...widened] }

@@ -4,6 +4,7 @@ import { nobodyIn } from '../../core/asker.ts'
 import { newId, saveChange } from '../../record/change.ts'
 import { openReader } from '../../record/reader.ts'
 import { added } from '../../record/rows.ts'
+import { storedPastReadings } from '../../store/past-readings.ts'
 import type { Db, InPlace, Ms, SharingRow, WatchRow } from '../../store/schema.ts'
 import type { Store } from '../../store/store.ts'
 import { allOrNothing, table } from '../../store/table.ts'
@@ -50,6 +51,7 @@ export function openWatchStore(store: Store, now: Ms): WatchStore {
   return {
     leases: store.leases,
     claims: store.claims,
+    pastReadings: store.use(storedPastReadings),
     sharing: { ofWorkspace: writes.sharingOf, addSource: writes.addSource },
     watches: {
       ...watches,

@@ -1,10 +1,12 @@
 // Where watching meets the rest of the bot: it takes the platforms' events, the ticks, and the questions that depend on unread talk.
 
+import type { Asker } from '../../core/asker.ts'
 import type { Context } from '../../core/context.ts'
 import type { Event, LogProblem, Poster } from '../../core/platform/adapter.ts'
 import type { TalkEvent, Watching } from '../../core/platform/watching.ts'
 import { compact } from '../../core/reply.ts'
-import type { WithModel } from '../../core/services/model.ts'
+import { createButtonMaker } from '../../core/run/stored-calls.ts'
+import type { Model, WithModel } from '../../core/services/model.ts'
 import type { Watcher } from '../../core/services/talk.ts'
 import type { InPlace, Ms } from '../../store/schema.ts'
 import { watchQueries } from '../../store/watches.ts'
@@ -13,7 +15,10 @@ import { eraseDeleted, eraseEdited } from './erase.ts'
 import { createKnownWatches } from './known-watches.ts'
 import { createLeased } from './leased.ts'
 import { noteDeleted } from './left-out.ts'
-import { openTeam, type RecordTeam, watchAsker } from './open-team.ts'
+import { openTeam, type RecordTeam, type WatchContext, watchAsker } from './open-team.ts'
+import { type AsPastReader, createPastJob } from './past/job.ts'
+import { pastReader } from './past/reader.ts'
+import { pastSummary } from './past/summary.ts'
 import { adopt } from './patterns.ts'
 import { type AsTeams, createSchedule } from './schedule.ts'
 import { fitsPattern, isPattern } from './team.ts'
@@ -34,6 +39,8 @@ export interface WatcherOptions
 export interface RunningWatcher extends Watcher, Watching {
   /** Does the readings that are due. Never rejects. */
   tick(now: Temporal.Instant): Promise<void>
+  /** Takes each reading of the past a step further. It's a job of its own, so new talk never waits for it. */
+  tickPast(now: Temporal.Instant): Promise<void>
   /** When the oldest message that is still unread was noted, as of the last tick. */
   unreadSince(): Ms | undefined
 }
@@ -46,21 +53,34 @@ export function createWatcher(options: WatcherOptions): RunningWatcher {
   const known = createKnownWatches(watchStore, isOn)
   const failed = (what: string) => (error: unknown) => log('warn', `${what} failed, will retry`, error)
 
+  /** Its posts only have calls that fit into a button, so none has to be stored. */
+  function contextFor(asker: Asker, zone: string | undefined, model: Model | undefined): WatchContext {
+    const maker = createButtonMaker(async (_, query) => query(await store()), asker)
+    const button: Context['button'] = (label, call) => maker.button(label, { act: 'call', call })
+    return { asker, store, prometheus, typed, model, button, thread: {}, zones: { get: async () => zone } }
+  }
+
   /** Times are read in the zone of whoever has last ordered a watch. */
   const asTeams: AsTeams = async (places, now, work) => {
     const [first] = places
     if (!first) return undefined
-    const order = known
-      .ofTeam(first)
-      .toSorted((a, b) => b.since - a.since)
-      .find(({ pattern }) => !pattern)
+    const orders = known.ofTeam(first).filter(({ pattern }) => !pattern)
+    const zone = orders.toSorted((a, b) => a.since - b.since).at(-1)?.zone
     return withModel(watchAsker(first, poster, now), async (model) => {
-      const common = { store, prometheus, typed, model, thread: {}, zones: { get: async () => order?.zone } }
-      const opening = places.map((place) => openTeam({ ...common, asker: watchAsker(place, poster, now) }, watcher))
+      const opening = places.map((place) => openTeam(contextFor(watchAsker(place, poster, now), zone, model), watcher))
       const [team, ...others] = compact(await Promise.all(opening))
       return team && work([team, ...others])
     })
   }
+
+  const asPastReader: AsPastReader<RecordTeam> = (reading, now, work) => {
+    const asker: Asker = { ...watchAsker(reading, poster, now), canWait: true }
+    return withModel(asker, async (model) => {
+      const team = await openTeam(contextFor(asker, reading.zone, model), watcher)
+      if (team) await work(team)
+    })
+  }
+  const readPast = createPastJob(watchStore, asPastReader, { readerFor: pastReader, summary: pastSummary }, log)
   const asTeam = (
     team: InPlace,
     now: Ms,
@@ -68,7 +88,7 @@ export function createWatcher(options: WatcherOptions): RunningWatcher {
     what: string,
   ): Promise<unknown> => asTeams([team], now, ([own]) => work(own)).catch(failed(what))
   const schedule = createSchedule({ store, known, asTeams, leased: createLeased(store, log), onEvent })
-  let refreshedAt: Ms | undefined
+  let refreshedAt: Ms = 0
   let unreadSince: Ms | undefined
 
   async function markUnread({ thread, at, change, ...channel }: TalkEvent, now: Ms): Promise<void> {
@@ -96,8 +116,10 @@ export function createWatcher(options: WatcherOptions): RunningWatcher {
   }
 
   async function doDueWork(now: Ms): Promise<void> {
-    if (refreshedAt === undefined || Math.abs(now - refreshedAt) >= REFRESH_MS) await known.refresh()
-    refreshedAt = refreshedAt !== undefined && Math.abs(now - refreshedAt) < REFRESH_MS ? refreshedAt : now
+    if (Math.abs(now - refreshedAt) >= REFRESH_MS) {
+      await known.refresh()
+      refreshedAt = now
+    }
     const unread = known.isEmpty() ? [] : await (await store()).use(watchQueries).unreadChannels()
     unreadSince = unread.length > 0 ? Math.min(...unread.map(({ since }) => since)) : undefined
     const teams = known.teams()
@@ -147,6 +169,10 @@ export function createWatcher(options: WatcherOptions): RunningWatcher {
       await Promise.all(
         watching.map((team) => schedule.catchUp(team, now, waitMs).catch(failed('reading before an answer'))),
       )
+    },
+
+    async tickPast({ epochMilliseconds: now }) {
+      if (isOn) await readPast(now).catch(failed('reading past talk'))
     },
 
     async tick({ epochMilliseconds: now }) {

@@ -82,10 +82,11 @@ export async function dispatch(
   const subcommand = findSubcommand(context.commands, call)
   if (!subcommand)
     throw new Refusal('unknown-command', "I don't have that command any more. Ask again in your own words.")
-  if (!subcommand.timeless) await context.talkReader?.readBefore(call, context)
-  return subcommand.timeless || (subcommand.asksModel && context.model?.mayWrite)
-    ? subcommand.call(call.raw, context)
-    : runWithTimeout(subcommand, call, context, tell, patienceMs)
+  if (subcommand.timeless) return subcommand.call(call.raw, context)
+  const afterTalk = (await context.talkReader?.readBefore(call, context)) ?? context
+  return subcommand.asksModel && context.model?.mayWrite
+    ? subcommand.call(call.raw, afterTalk)
+    : runWithTimeout(subcommand, call, afterTalk, tell, patienceMs)
 }
 
 /**

@@ -3,6 +3,7 @@
 import type { InPlace, Ms } from '../../store/schema.ts'
 import type { Call } from '../call.ts'
 import type { Poster } from '../platform/adapter.ts'
+import type { ExportReader } from '../platform/transcript.ts'
 
 /** `C` is always `Context`, which has this and so can't be imported here. */
 export interface Talk<C> {
@@ -10,9 +11,11 @@ export interface Talk<C> {
   readonly readsThreads: boolean
   readonly overhears: boolean
   readonly readsChannels: boolean
+  /** Reads a file that a platform has exported, for catching up. */
+  readonly readExport: ExportReader
   readonly watcher: Watcher
-  /** Reads the talk that a call's outcome may depend on. What it can't read holds up deploys. */
-  readBefore(call: Call, context: C): Promise<void>
+  /** Reads the talk that a call's outcome may depend on. What it can't read holds up deploys. Resolves to the call's context. */
+  readBefore(call: Call, context: C): Promise<C>
 }
 
 export interface Watcher {

@@ -130,18 +130,30 @@ function editsFor(finding: Finding, saving: Saving): Promise<Edit[]> {
 /** The first edit picks the receipt of an Undo. */
 const BY_WEIGHT: readonly RowKind[] = ['incident', 'suggestion', 'hold', 'line', 'review']
 
+/** Empty if the record has all of them already. */
+export async function findingEdits(
+  findings: readonly Finding[],
+  turn: Reader,
+  { isReading }: Pick<Saving, 'isReading'>,
+): Promise<Edit[]> {
+  const saving: Saving = { turn, isReading, reviews: new Map() }
+  const found: Edit[] = []
+  for (const finding of findings) found.push(...(await editsFor(finding, saving)))
+  if (found.length === 0) return []
+  return [...found, ...[...new Set(saving.reviews.values())].flatMap((review) => review.edits)].sort(
+    (a, b) => BY_WEIGHT.indexOf(a.kind) - BY_WEIGHT.indexOf(b.kind),
+  )
+}
+
 /** Resolves to undefined if the record has all of them already. Throws a Refusal if the asker may not save them. */
 export async function saveFindings(
   findings: readonly Finding[],
   turn: Reader,
   { isReading }: Pick<Saving, 'isReading'>,
 ): Promise<Change | undefined> {
-  const saving: Saving = { turn, isReading, reviews: new Map() }
-  const found: Edit[] = []
-  for (const finding of findings) found.push(...(await editsFor(finding, saving)))
-  if (found.length === 0) return undefined
-  const edits = [...found, ...[...new Set(saving.reviews.values())].flatMap((review) => review.edits)].sort(
-    (a, b) => BY_WEIGHT.indexOf(a.kind) - BY_WEIGHT.indexOf(b.kind),
-  )
-  return saveChange({ edits, summary: 'keep what that says of an outage', purpose: isReading ? 'reading' : null }, turn)
+  const edits = await findingEdits(findings, turn, { isReading })
+  const purpose = isReading ? 'reading' : null
+  return edits.length > 0
+    ? saveChange({ edits, summary: 'keep what that says of an outage', purpose }, turn)
+    : undefined
 }

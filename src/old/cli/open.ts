@@ -1,6 +1,7 @@
 // Wires up the bot that keeps the record, with its store, model, watches and reminders.
 
 import { areReadable } from '../../assistant/documents/citations.ts'
+import { readExport } from '../../cli/chat-exports.ts'
 import { type OpenedBot, type OpenOptions, openFiles, type Settings } from '../../cli/edition.ts'
 import * as base from '../../cli/parts.ts'
 import { threadKey } from '../../core/run/thread.ts'
@@ -24,7 +25,6 @@ import {
 } from '../features/slo-command/posts.ts'
 import { openStoreLazily } from '../store/lazy-store.ts'
 import type { Store } from '../store/store.ts'
-import { readExport } from './chat-exports.ts'
 
 export interface PartsOptions extends base.PartsOptions {
   readonly store: StoreConfig

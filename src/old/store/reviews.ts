@@ -7,6 +7,7 @@ import { type Audience, readableIn } from '../../store/audience.ts'
 import type { IncidentKey } from '../../store/card-names.ts'
 import { LINE_GROUPS } from '../../store/line-groups.ts'
 import { isFromWatch } from '../../store/line-sources.ts'
+import { advancePast, type PastStep } from '../../store/past-readings.ts'
 import { prepared } from '../../store/prepared.ts'
 import type { Db, Engine, IncidentRow, InPlace, Ms, ReviewLine, UnloggedRow } from '../../store/schema.ts'
 import { allOrNothing, Conflict, table } from '../../store/table.ts'
@@ -26,7 +27,6 @@ import {
   putOutage,
   setCounted,
 } from './outage-writes.ts'
-import { advancePast, type PastStep } from './past-readings.ts'
 import { addIncident, changeIncident } from './slos.ts'
 
 /** A review in the channel that writes it. */

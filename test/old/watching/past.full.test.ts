@@ -1,8 +1,8 @@
 // What `/slo watch since=` reads, what it leaves alone, and what its summary offers.
 
 import { expect, test } from 'vitest'
+import { keepNewest, MOST_PAST_MESSAGES } from '../../../src/assistant/watching/past/survey.ts'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
-import { keepNewest, MOST_PAST_MESSAGES } from '../../../src/old/features/watching/past/survey.ts'
 import { finds } from '../support/readings.ts'
 import { APRIL, FEBRUARY, findsBoth, openNewTeam } from './past-team.ts'
 import { GUEST, labelsOf, textOf } from './team.ts'

@@ -38,15 +38,16 @@ const CHARACTERS_A_TOKEN = 2.6
 /** The shares of a request's room. The new messages get what the record and the earlier ones may not take. */
 const SHARE = { record: 0.3, earlier: 0.15 }
 
-export const replyTokens = ({ contextTokens }: ReadingModel): number =>
+export const replyTokens = ({ contextTokens }: Pick<ReadingModel, 'contextTokens'>): number =>
   Math.min(REPLY.tokens, Math.floor(contextTokens * REPLY.share))
 
 /** In characters. Some servers would cut a longer request in silence. */
-const roomOf = (model: ReadingModel): number =>
+const roomOf = (model: Pick<ReadingModel, 'contextTokens'>): number =>
   Math.min(FOR_MODEL.request, (model.contextTokens - replyTokens(model) - INSTRUCTION_TOKENS) * CHARACTERS_A_TOKEN)
 
 /** How many characters of new messages one request takes. */
-export const roomForItems = (model: ReadingModel): number => roomOf(model) * (1 - SHARE.record - SHARE.earlier)
+export const roomForItems = (model: Pick<ReadingModel, 'contextTokens'>): number =>
+  roomOf(model) * (1 - SHARE.record - SHARE.earlier)
 
 const bodyOf = ({ text, body = text }: Said): string => cut(body, FOR_MODEL.item)
 

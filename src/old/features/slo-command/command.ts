@@ -1,12 +1,10 @@
 // /slo with the subcommands and the plain words of incident reviews.
 
 import { z } from 'zod'
-
+import { catchUpAnswer } from '../../../assistant/talk/catch-up-answer.ts'
 import { watchAnswer } from '../../../assistant/watching/watch-answer.ts'
-
 import { graphAnswer } from '../../../burns/answers.ts'
 import { breakdownAnswer } from '../../../burns/breakdown-answer.ts'
-
 import type { Opening } from '../../../core/alias.ts'
 import { placeOf } from '../../../core/asker.ts'
 import type { Call } from '../../../core/call.ts'
@@ -66,7 +64,7 @@ import { logDocument } from '../review/imports/log-document.ts'
 import { timesSubcommand } from '../review/imports/pick-times.ts'
 import { pickedPaste } from '../review/imports/picked-paste.ts'
 import { postmortemFile } from '../review/imports/postmortem-file.ts'
-import { catchUpAnswer, chooseQuotes, keepQuotes } from '../review/imports/preview.ts'
+import { chooseQuotes, keepQuotes } from '../review/imports/preview.ts'
 import { pickedReading } from '../review/imports/readings.ts'
 import { addAnswer, addedMessage, addMessage } from '../review/notes/add-message.ts'
 import { keepUnsorted, noteSubcommand } from '../review/notes/note.ts'

@@ -1,11 +1,10 @@
 // Fetches a team's unread threads, and tells their new messages from the earlier ones.
 
-import type { Said } from '../../../assistant/talk/reading/items.ts'
 import { checkWatches, startCheck } from '../../../assistant/watching/check-watch.ts'
 import { endWatch } from '../../../assistant/watching/end-watch.ts'
 import { loadLeftOut, noteMissed } from '../../../assistant/watching/left-out.ts'
 import { fetchReadable, keepReadable } from '../../../assistant/watching/readable.ts'
-import { isReading, QUIET_DAYS } from '../../../assistant/watching/team.ts'
+import { type Heard, isReading, QUIET_DAYS } from '../../../assistant/watching/team.ts'
 import { mergeMessages, type ThreadMessage } from '../../../core/platform/history.ts'
 import type { ChannelHistory } from '../../../core/platform/watching.ts'
 import type { CursorRow, Ms, WatchRow } from '../../../store/schema.ts'
@@ -18,8 +17,6 @@ const MOST_THREADS = 30
 const MOST_FOR_CONTEXT = 6
 /** An archived channel that can't be fetched is given up once its talk is this old. Until then, it may be a passing failure. */
 const ARCHIVED_PATIENCE_MS = 60 * 60_000
-
-export type Heard = Said & { readonly in: Pick<CursorRow, 'source' | 'thread'> }
 
 /** A watched thread with its messages. */
 export interface Fetched {

@@ -1,11 +1,11 @@
 // Decides which of a reading's lines another watched channel may see: those whose words all come from there.
 
+import type { Heard } from '../../../assistant/watching/team.ts'
 import { readingOf } from '../../../store/line-sources.ts'
 import type { ReviewLine } from '../../../store/schema.ts'
 import { isStop } from '../../../values/scan/words.ts'
 import type { Plan } from '../talk-reader/plan.ts'
 import type { Team } from './channels.ts'
-import type { Heard } from './fetch-unread.ts'
 
 /** What follows an apostrophe is only grammar. */
 const tokensIn = (text: string): string[] => text.replace(/(?<=\p{L})['’]\p{L}+/gu, '').match(/\p{L}+|\d+/gu) ?? []

@@ -1,5 +1,6 @@
 // Finds the threads below Nines' card or question on an outage. A reply there is read at once, and as the answer.
 
+import type { Heard } from '../../../assistant/watching/team.ts'
 import type { CursorRow, Ms, ReviewCard } from '../../../store/schema.ts'
 import type { CursorKey } from '../../../store/watches.ts'
 import type { Store } from '../../store/store.ts'
@@ -8,7 +9,7 @@ import { hasReview, sizedIncident, type UnloggedOutage } from '../slo/pending/im
 import { rangesOf } from '../slo/size.ts'
 import type { RecordOutage, TalkRecord } from '../talk-reader/record.ts'
 import type { Team } from './channels.ts'
-import { type Fetched, type Heard, isIn } from './fetch-unread.ts'
+import { type Fetched, isIn } from './fetch-unread.ts'
 
 const MOST_CARDS = 50
 

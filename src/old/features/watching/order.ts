@@ -1,5 +1,6 @@
 // /slo watch: turns a team's watches on and off, and shows how far they've read.
 
+import { orderPast, readSince, withPastOffer } from '../../../assistant/watching/past/offer-past.ts'
 import {
   cannot,
   checkRoom,
@@ -33,7 +34,6 @@ import { subcommand } from '../../declarations/subcommand.ts'
 import { saveSlo } from '../slo/set.ts'
 import { set } from '../slo/set-command.ts'
 import { type Team, teamOf } from './channels.ts'
-import { orderPast, readSince, withPastOffer } from './past/offer-past.ts'
 import { statusReply } from './status.ts'
 import { turnOff } from './turn-off.ts'
 

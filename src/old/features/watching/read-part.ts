@@ -2,7 +2,9 @@
 
 import type { Findings, Said } from '../../../assistant/talk/reading/items.ts'
 import { checkWatches } from '../../../assistant/watching/check-watch.ts'
+import { asGreeting, Overtaken, withCheck } from '../../../assistant/watching/checked-model.ts'
 import { deletedKey, loadLeftOut } from '../../../assistant/watching/left-out.ts'
+import type { Heard } from '../../../assistant/watching/team.ts'
 import { compact } from '../../../core/reply.ts'
 import type { Ms } from '../../../store/schema.ts'
 import type { CursorMove } from '../../../store/watches.ts'
@@ -17,7 +19,7 @@ import type { TalkRecord } from '../talk-reader/record.ts'
 import { type Saved, saveFindings } from '../talk-reader/save-findings.ts'
 import { answerMember } from './answer-member.ts'
 import type { Team } from './channels.ts'
-import { changedAt, type Fetched, type Heard, isIn } from './fetch-unread.ts'
+import { changedAt, type Fetched, isIn } from './fetch-unread.ts'
 import { findAskedThreads, withAnswersMarked } from './open-questions.ts'
 import { actorsOf, collectReplies, type MemberReply, withRepliesApplied } from './replies.ts'
 import { aboutIn, asWatchedWrites, withCheckedOwner } from './watched-writes.ts'
@@ -47,9 +49,6 @@ export interface Reading {
   requests: number
 }
 
-/** The watch has ended, another replica has read these messages, or one has been deleted. */
-export class Overtaken extends Error {}
-
 /** Throws an Overtaken unless each of the part's threads still has its cursor where it was, and all its messages. */
 async function checkThreads({ threads, context }: Part, team: Team): Promise<void> {
   const stored = await team.store.watches.unread(team)
@@ -67,17 +66,6 @@ async function checkThreads({ threads, context }: Part, team: Team): Promise<voi
 async function checkAudiences({ threads, context }: Part, team: Team): Promise<void> {
   const watches = new Set([...threads, ...context].map(({ watch }) => watch))
   if ((await checkWatches(watches, team)).length < watches.size) throw new Overtaken()
-}
-
-/** A watch may end at any time, so each request and each retry looks first. */
-export function withCheck(model: Model, check: () => Promise<void>): Model {
-  return {
-    ...model,
-    async ask(request) {
-      await check()
-      return model.ask({ ...request, beforeRetry: check })
-    },
-  }
 }
 
 function checkedModel(part: Part, reading: Reading): Model {
@@ -179,9 +167,6 @@ export async function readPart(part: Part, reading: Reading): Promise<'read' | '
   for (const reply of replies) await answerMember(reply, saved, reading.team)
   return 'read'
 }
-
-export const asGreeting = (messages: readonly Heard[]): Heard[] =>
-  messages.slice(0, 1).map(({ at, author, in: where }) => ({ at, author, in: where, text: 'Hello' }))
 
 /** Whether the model takes the same request with a greeting in place of the part's messages. It saves nothing. */
 export async function worksWithout(part: Part, reading: Reading): Promise<boolean> {

@@ -2,19 +2,15 @@
 
 import { MOST_EARLIER } from '../../../assistant/talk/reading/read.ts'
 import { roomForItems, sizeForModel } from '../../../assistant/talk/reading/request.ts'
+import { delayOf, MOST_STRIKES, NOT_ASKED, Overtaken } from '../../../assistant/watching/checked-model.ts'
 import { giveUpOn } from '../../../assistant/watching/left-out.ts'
 import type { Delay } from '../../../assistant/watching/reasons.ts'
+import type { Heard } from '../../../assistant/watching/team.ts'
 import { groupBySize } from '../../../core/replies/plain-text.ts'
 import type { Ms } from '../../../store/schema.ts'
-import type { Model } from '../../declarations/model.ts'
 import type { Team } from './channels.ts'
-import { changedAt, type Fetched, fetchUnread, type Heard, inOrder, isIn } from './fetch-unread.ts'
-import { Overtaken, type Part, type Reading, readPart, worksWithout } from './read-part.ts'
-
-/** A message is given up once it has failed this often, each time right after the model has taken the same request without it. */
-export const MOST_STRIKES = 2
-/** With these, no request was sent. */
-export const NOT_ASKED = ['paused', 'busy', 'limit', 'store']
+import { changedAt, type Fetched, fetchUnread, inOrder, isIn } from './fetch-unread.ts'
+import { type Part, type Reading, readPart, worksWithout } from './read-part.ts'
 
 /** The last failure of the model. The next reading halves the part that failed, until only one message is left to blame. */
 export interface Setback {
@@ -23,13 +19,6 @@ export interface Setback {
   /** The part's last message. */
   readonly until: Ms
   readonly strikes: number
-}
-
-export function delayOf(model: Model): Delay {
-  const failure = model.failure()
-  if (failure === 'limit') return 'limit'
-  if (failure === 'store') return 'platform'
-  return failure === 'unusable' || failure === 'guards' ? 'unusable' : 'model'
 }
 
 const setbackAt = (part: Part, strikes: number, { team, model }: Reading): Setback => ({

@@ -2,6 +2,7 @@
 
 import type { Findings, ReadReply, Said, TalkOutage, TalkPhase } from '../../../assistant/talk/reading/items.ts'
 import { lengthOf } from '../../../assistant/talk/reading/told-phase.ts'
+import type { Heard } from '../../../assistant/watching/team.ts'
 import { compact } from '../../../core/reply.ts'
 import { personOf } from '../../../format/mentions.ts'
 import { outageNumberIn } from '../../../values/pointer.ts'
@@ -13,7 +14,7 @@ import { hasRange, rangesOf } from '../slo/size.ts'
 import type { Draft, Plan } from '../talk-reader/plan.ts'
 import type { RecordOutage } from '../talk-reader/record.ts'
 import type { Team } from './channels.ts'
-import { type Heard, isIn } from './fetch-unread.ts'
+import { isIn } from './fetch-unread.ts'
 import type { AskedThread } from './open-questions.ts'
 
 /** What a member has said in one such thread. */

@@ -1,30 +1,16 @@
 // /slo watch off: ends a team's watches, and those of other teams on its channel. It's the only way to drop unread talk.
 
 import { stopWatch, tellSource } from '../../../assistant/watching/end-watch.ts'
-import { droppedText, stopOthers, stoppedText } from '../../../assistant/watching/stop-others.ts'
-import { isActive, isPattern, isReading } from '../../../assistant/watching/team.ts'
+import { droppedText, inUse, stopOthers, stoppedText } from '../../../assistant/watching/stop-others.ts'
+import { isPattern, isReading } from '../../../assistant/watching/team.ts'
 import { sloCall } from '../../../core/call.ts'
 import { compact } from '../../../core/reply.ts'
-import type { CursorRow, WatchRow } from '../../../store/schema.ts'
+import type { CursorRow } from '../../../store/schema.ts'
 import type { Reply } from '../../declarations/reply.ts'
-import { channelsOf } from '../../store/past-readings.ts'
 import type { Team } from './channels.ts'
 import { ALL, findWatched } from './forget.ts'
 import { releaseVerdicts } from './hold.ts'
-import { watchFor } from './past/sources.ts'
 import { statusReply } from './status.ts'
-
-/** The watches that are active, and the quiet channels whose past a team has ordered and may still read. */
-async function inUse(watches: readonly WatchRow[], team: Team): Promise<WatchRow[]> {
-  async function isPastRead(watch: WatchRow): Promise<boolean> {
-    const reading = await team.store.pastReadings.find(watch)
-    const channel = reading && channelsOf(reading).find(({ source }) => source === watch.source)
-    return channel !== undefined && (await watchFor(channel, { ...team, place: watch.place })) !== undefined
-  }
-  const used: WatchRow[] = []
-  for (const watch of watches) if (isActive(watch) || (await isPastRead(watch))) used.push(watch)
-  return used
-}
 
 /** @param source a channel or a pattern. Without one, it ends all. */
 export async function turnOff(source: string | undefined, team: Team): Promise<Reply> {

@@ -1,13 +1,14 @@
 // What a watch adds to a reading's findings before they're saved: where each was talked about, when its card is due, and who may see it.
 
 import { type Findings, lastSourceAt, type TalkLine, type TalkOutage } from '../../../assistant/talk/reading/items.ts'
+import type { Heard } from '../../../assistant/watching/team.ts'
 import type { CursorRow, Ms, OutageRow } from '../../../store/schema.ts'
 import type { Writes } from '../../store/reviews.ts'
 import { listingColumns, parseListing } from '../slo/pending/listing.ts'
 import { homeOf, type Plan } from '../talk-reader/plan.ts'
 import { startsOf } from '../talk-reader/save-findings.ts'
 import type { Team } from './channels.ts'
-import { type Heard, isIn } from './fetch-unread.ts'
+import { isIn } from './fetch-unread.ts'
 import { unshared, withAudience } from './line-audience.ts'
 import { withSourceWords } from './line-words.ts'
 import { QUIET_MS } from './post-finding.ts'

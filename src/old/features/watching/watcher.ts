@@ -3,6 +3,7 @@
 import { TIMEOUT_MS } from '../../../assistant/talk/reading/request.ts'
 import { checkWatches } from '../../../assistant/watching/check-watch.ts'
 import { createKnownWatches } from '../../../assistant/watching/known-watches.ts'
+import { type AsPastReader, createPastJob } from '../../../assistant/watching/past/job.ts'
 import { adopt } from '../../../assistant/watching/patterns.ts'
 import { fitsPattern, isPattern } from '../../../assistant/watching/team.ts'
 import { nobodyIn, placeOf } from '../../../core/asker.ts'
@@ -24,7 +25,8 @@ import { type Team, teamOf } from './channels.ts'
 import { forgetDeleted, forgetEdited } from './forget.ts'
 import { holdVerdicts } from './hold.ts'
 import { findAskedOutage } from './open-questions.ts'
-import { type AsPastReader, createPastJob } from './past/job.ts'
+import { summaryReply } from './past/message.ts'
+import { pastReader } from './past/read-past.ts'
 import { createSchedule } from './schedule.ts'
 import type { AsTeam } from './team-jobs.ts'
 
@@ -88,9 +90,9 @@ export function createWatcher({
   }
   const askerFor = (channel: InPlace, now: Ms): Asker => teamAsker(channel, known.ofTeam(channel), poster, now)
   const asTeam: AsTeam = (channel, now, work) => runAs(askerFor(channel, now), work)
-  const asPastReader: AsPastReader = (reading, now, work) =>
+  const asPastReader: AsPastReader<Team> = (reading, now, work) =>
     runAs({ ...askerFor(reading, now), zone: async () => reading.zone, canWait: true }, work)
-  const readPast = createPastJob(store, asPastReader, log)
+  const readPast = createPastJob(store, asPastReader, { readerFor: pastReader, summary: summaryReply }, log)
   const hasFewReads = (workspace: string): boolean => poster.channels?.(workspace)?.hasFewReads?.(workspace) ?? false
   const schedule = createSchedule({ store, known, asTeam, log, hasFewReads, onEvent })
   const failed = (what: string) => (error: unknown) => log('warn', `${what} failed, will retry`, error)

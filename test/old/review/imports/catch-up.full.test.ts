@@ -1,11 +1,11 @@
 // Catching up on a transcript or a thread: what is proposed, by rules and by a model, and what is stored.
 
 import { afterAll, expect, test } from 'vitest'
+import { readExport } from '../../../../src/cli/chat-exports.ts'
 import type { Input } from '../../../../src/core/input.ts'
 import { MOST_MESSAGES, readPages } from '../../../../src/core/platform/history.ts'
-import { readExport } from '../../../../src/old/cli/chat-exports.ts'
 import type { Asker } from '../../../../src/old/declarations/asker.ts'
-import { readTranscript } from '../../../../src/old/values/transcript.ts'
+import { readTranscript } from '../../../../src/values/transcript.ts'
 import { FRIDAY, openChat } from '../../support/chat.ts'
 import { openModelBot, serveModel } from '../../support/model.ts'
 import { type FoundLine, type FoundOutage, finds } from '../../support/readings.ts'

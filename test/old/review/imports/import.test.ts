@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest'
 import { type Postmortem, readPostmortem } from '../../../../src/imports/documents/postmortem.ts'
-import { readTranscript } from '../../../../src/old/values/transcript.ts'
 import { readLayout } from '../../../../src/values/timeline/layout.ts'
+import { readTranscript } from '../../../../src/values/transcript.ts'
 import { effort } from '../../../support/effort.ts'
 import { FRIDAY, openChat } from '../../support/chat.ts'
 

@@ -2,8 +2,8 @@
 
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { readExport } from '../../../../src/old/cli/chat-exports.ts'
-import { readTranscript } from '../../../../src/old/values/transcript.ts'
+import { readExport } from '../../../../src/cli/chat-exports.ts'
+import { readTranscript } from '../../../../src/values/transcript.ts'
 import { openChat } from '../../support/chat.ts'
 
 const clock = { now: Temporal.Instant.from('2026-12-30T12:00Z'), zone: 'UTC' }

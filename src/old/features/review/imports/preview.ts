@@ -1,7 +1,8 @@
 // Shows what was read in a thread or a document as one list of edits, and saves those that people keep. The rest is forgotten.
 
 import { createHash } from 'node:crypto'
-import { z } from 'zod'
+import type { z } from 'zod'
+import type { catchUpAnswer } from '../../../../assistant/talk/catch-up-answer.ts'
 import type { SuggestedLine } from '../../../../assistant/talk/reading/message-items.ts'
 import { isGuest } from '../../../../core/access/viewer.ts'
 import { type Call, sloCall } from '../../../../core/call.ts'
@@ -39,30 +40,6 @@ import { threadAfter } from '../record/thread.ts'
 import { timesCall } from '../timeline/times.ts'
 import type { Scope } from './picked.ts'
 import { factsToSteps, type IncidentFact } from './stated-facts.ts'
-
-export const catchUpAnswer = z.strictObject({
-  type: z.literal('catch-up'),
-  read: z.number(),
-  by: z.enum(['model', 'rules']),
-  proposals: z.array(
-    z.strictObject({
-      kind: z.string(),
-      text: z.string(),
-      author: z.string(),
-      at: z.string(),
-      link: z.string().optional(),
-      ticked: z.boolean(),
-      owner: z.string().optional(),
-      due: z.string().optional(),
-    }),
-  ),
-  /** Descriptions of what the offer would change apart from adding lines. */
-  changes: z.array(z.string()),
-  /** The likeliest values of the outage, the best first. */
-  heard: z
-    .strictObject({ starts: z.array(z.string()), ends: z.array(z.string()), shares: z.array(z.number()) })
-    .optional(),
-})
 
 /** The facts and lines that people are asked to keep. The preview numbers the facts first, then the lines. */
 export interface ImportPreview {

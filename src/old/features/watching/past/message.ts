@@ -1,6 +1,7 @@
 // The one message of a reading of the past: its progress, and then its summary.
 
-import { BECAUSE } from '../../../../assistant/watching/reasons.ts'
+import { asMessage, gapsText, headline, OLD_DAYS } from '../../../../assistant/watching/past/progress.ts'
+import { obstaclesText } from '../../../../assistant/watching/past/sources.ts'
 import { ownSlos } from '../../../../assistant/watching/team.ts'
 import { type Call, sloCall } from '../../../../core/call.ts'
 import {
@@ -17,16 +18,15 @@ import {
   type Text,
   text,
 } from '../../../../core/reply.ts'
-import { countText, plural } from '../../../../format/numbers.ts'
+import { plural } from '../../../../format/numbers.ts'
 import { cut, listText } from '../../../../format/text.ts'
+import { channelsOf } from '../../../../store/past-readings.ts'
 import type { PastReadingRow } from '../../../../store/schema.ts'
 import { dateText } from '../../../../values/day.ts'
 import { dateOf } from '../../../../values/time.ts'
 import type { Reply } from '../../../declarations/reply.ts'
 import { namingOutage } from '../../../replies/outage-labels.ts'
-import { channelsOf, wholeFrom } from '../../../store/past-readings.ts'
 import { OF_PERIOD } from '../../reports/listing.ts'
-import { pastRecordText } from '../../reports/past-text.ts'
 import { recurringCauses } from '../../reports/recurring.ts'
 import { KEPT_MS, tokenFor } from '../../review/actions/post.ts'
 import { logFormCall, mayLogByForm } from '../../review/channel/log-form.ts'
@@ -39,32 +39,10 @@ import { type Assessed, decideVerdict, vagueOutages } from '../../slo/pending/ve
 import { loadAssessedStatus, overviewRow, worstFirst } from '../../slo/remaining.ts'
 import { outageName } from '../../slo/verdict-text.ts'
 import type { Team } from '../channels.ts'
-import { obstaclesText } from './sources.ts'
-import type { Wait } from './step.ts'
-import { MOST_PAST_MESSAGES } from './survey.ts'
-import { isOld, loadFoundActions, OLD_DAYS } from './tidy.ts'
+import { isOld, loadFoundActions } from './tidy.ts'
 
 /** It all has to fit into one message. */
 const MOST = { outages: 5, budgets: 5, causes: 3, actions: 3, questions: 3, characters: 100 }
-
-const asMessage = (blocks: readonly Block[]): Reply => ({ blocks, answer: { type: 'watch-notice' } })
-
-function waitText(wait: Wait): string {
-  if (wait === 'limit') return " I've used today's share of requests to the language model, and go on tomorrow."
-  return ` I'm waiting, because ${wait === 'new-talk' ? 'new talk comes first' : BECAUSE[wait]}.`
-}
-
-export function progressReply(reading: PastReadingRow, wait: Wait | undefined, { context }: Team): Reply {
-  const { startsAt, readUntil, messages, zone } = reading
-  const progress =
-    messages > 0
-      ? ` I've got to ${dateText(readUntil, zone)}, after ${plural(messages, 'message')}.`
-      : " I'm looking through the channels first."
-  return asMessage([
-    text(bold(`I'm reading what people wrote since ${dateText(startsAt, zone)}.`), progress, wait && waitText(wait)),
-    ...buttons([context.button('Stop', sloCall('past-stop'))]),
-  ])
-}
 
 function section(title: string, items: readonly Text[], most: number): Block[] {
   if (items.length === 0) return []
@@ -120,21 +98,6 @@ function outageLine(services: readonly UnloggedOutage[], zone: string): Text {
     `, ${names}`,
     title && `: ${cut(title, MOST.characters)}`,
   )
-}
-
-function headline(reading: PastReadingRow, outages: number): string {
-  const { state, messages, readUntil, zone } = reading
-  const found = `${outages > 0 ? plural(outages, 'outage') : 'no new outage'} in ${plural(messages, 'message')} since ${dateText(wholeFrom(reading), zone)}`
-  return state === 'done' ? `I found ${found}.` : `I stopped at ${dateText(readUntil, zone)}, with ${found}.`
-}
-
-function gapsText(reading: PastReadingRow, team: Team): string {
-  const isCut = reading.startsAt > reading.askedFrom
-  return compact([
-    isCut && `There were over ${countText(MOST_PAST_MESSAGES)} messages, so I only read the newest.`,
-    pastRecordText(reading, reading.zone),
-    obstaclesText(channelsOf(reading), team),
-  ]).join(' ')
 }
 
 async function findingsReply(reading: PastReadingRow, team: Team): Promise<Reply> {

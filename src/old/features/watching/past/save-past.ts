@@ -7,9 +7,10 @@ import {
   type TalkOutage,
 } from '../../../../assistant/talk/reading/items.ts'
 import { sharePhase } from '../../../../assistant/talk/reading/told-phase.ts'
+import type { Heard } from '../../../../assistant/watching/team.ts'
 import { readingOf, sourcesOf } from '../../../../store/line-sources.ts'
+import type { PastStep } from '../../../../store/past-readings.ts'
 import type { Ms, OutageRow, ReviewLine } from '../../../../store/schema.ts'
-import type { PastStep } from '../../../store/past-readings.ts'
 import type { Writes } from '../../../store/reviews.ts'
 import { listingColumns, parseListing } from '../../slo/pending/listing.ts'
 import { planLines } from '../../talk-reader/plan-lines.ts'
@@ -17,7 +18,6 @@ import { planOutages } from '../../talk-reader/plan-outages.ts'
 import type { RecordOutage, TalkRecord } from '../../talk-reader/record.ts'
 import { saveFindings } from '../../talk-reader/save-findings.ts'
 import type { Team } from '../channels.ts'
-import type { Heard } from '../fetch-unread.ts'
 import { asWatchedWrites } from '../watched-writes.ts'
 
 export const isPastLine = (line: ReviewLine | undefined): boolean =>

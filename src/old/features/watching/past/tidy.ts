@@ -1,5 +1,6 @@
 // The buttons of a reading's message: stop it, close the old actions that it has found, and remove what nobody has touched.
 
+import { OLD_DAYS } from '../../../../assistant/watching/past/progress.ts'
 import { sloCall } from '../../../../core/call.ts'
 import { Refusal } from '../../../../core/refusal.ts'
 import { text } from '../../../../core/reply.ts'
@@ -17,8 +18,6 @@ import { untilWritten } from '../../slo/history.ts'
 import { loadChannelList } from '../../slo/pending/channel-list.ts'
 import { AGREED, deleteUntouched } from '../forget.ts'
 import { isPastLine } from './save-past.ts'
-
-export const OLD_DAYS = 30
 
 const isUntouched = (line: ReviewLine): boolean => isPastLine(line) && isReadLine(line)
 

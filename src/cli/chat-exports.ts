@@ -1,8 +1,8 @@
 // Reads the exports of every platform, since a file from one may be sent on another.
 
-import { readDiscordExport } from '../../../adapters/discord/export.ts'
-import { readSlackExport } from '../../../adapters/slack/export.ts'
-import type { ExportReader } from '../../core/platform/transcript.ts'
+import { readDiscordExport } from '../../adapters/discord/export.ts'
+import { readSlackExport } from '../../adapters/slack/export.ts'
+import type { ExportReader } from '../core/platform/transcript.ts'
 import { objectsIn } from '../values/transcript.ts'
 
 export const readExport: ExportReader = (text) => {

@@ -1,15 +1,15 @@
 // Reads the transcript of a chat: who wrote what, and when.
 
-import type { History, ThreadMessage } from '../../core/platform/history.ts'
-import type { ExportReader, TranscriptMessage } from '../../core/platform/transcript.ts'
-import type { Clock } from '../../core/read/values.ts'
-import { clean } from '../../format/text.ts'
-import { AGO, isOnlyDay, isOnlyTime, tidyCopiedChat } from '../../values/copied-chat.ts'
-import { secondsOf } from '../../values/scan/lengths.ts'
-import { zoneFor } from '../../values/time-zones.ts'
-import { placeInTime } from '../../values/timeline/instants.ts'
-import { openQuestions } from '../../values/timeline/questions.ts'
-import { dayIn, type Stamp, stampsIn, zoneNamesIn } from '../../values/timeline/stamps.ts'
+import type { History, ThreadMessage } from '../core/platform/history.ts'
+import type { ExportReader, TranscriptMessage } from '../core/platform/transcript.ts'
+import type { Clock } from '../core/read/values.ts'
+import { clean } from '../format/text.ts'
+import { AGO, isOnlyDay, isOnlyTime, tidyCopiedChat } from './copied-chat.ts'
+import { secondsOf } from './scan/lengths.ts'
+import { zoneFor } from './time-zones.ts'
+import { placeInTime } from './timeline/instants.ts'
+import { openQuestions } from './timeline/questions.ts'
+import { dayIn, type Stamp, stampsIn, zoneNamesIn } from './timeline/stamps.ts'
 
 const BADGE = String.raw`(?<app> ?\[?(?:APP|BOT)\]?)?`
 const NAME = String.raw`(?<author>[\p{L}@][\p{L}\d._' ()-]{0,40}?)${BADGE}`

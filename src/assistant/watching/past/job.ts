@@ -1,16 +1,16 @@
 // The background job that reads teams' pasts, a step for each tick, and keeps each team's message up to date.
 
 import { randomUUID } from 'node:crypto'
-import { keyOf } from '../../../../assistant/watching/team.ts'
-import type { LogProblem } from '../../../../core/platform/adapter.ts'
-import { plainReply } from '../../../../core/replies/plain-text.ts'
-import type { Ms, PastReadingRow } from '../../../../store/schema.ts'
-import type { Reply } from '../../../declarations/reply.ts'
-import type { OpenStore, Store } from '../../../store/store.ts'
-import type { Team } from '../channels.ts'
-import { Overtaken } from '../read-part.ts'
-import { LEASE_MS } from '../team-jobs.ts'
-import { progressReply, summaryReply } from './message.ts'
+import type { LogProblem } from '../../../core/platform/adapter.ts'
+import { plainReply } from '../../../core/replies/plain-text.ts'
+import type { Reply } from '../../../core/reply.ts'
+import type { Ms, PastReadingRow } from '../../../store/schema.ts'
+import type { OpenStore } from '../../../store/store.ts'
+import { Overtaken } from '../checked-model.ts'
+import { LEASE_MS } from '../leased.ts'
+import { keyOf, type Team, type WatchStore } from '../team.ts'
+import { progressReply } from './progress.ts'
+import type { PastReader } from './read-part.ts'
 import type { Run } from './run.ts'
 import { takeStep, type Wait } from './step.ts'
 
@@ -43,27 +43,42 @@ async function showProgress(wait: Wait | undefined, run: Run, team: Team): Promi
   run.shown = { words, at: team.now }
 }
 
-async function work(run: Run, team: Team): Promise<void> {
+/** What differs with the record. */
+export interface PastWork<T extends Team> {
+  readerFor(team: T): PastReader
+  summary(reading: PastReadingRow, team: T): Promise<Reply>
+}
+
+async function work<T extends Team>(run: Run, team: T, { readerFor, summary }: PastWork<T>): Promise<void> {
   if (run.reading.state === 'running') {
     if (run.reading.ref === null) await showProgress(undefined, run, team)
-    const wait = await takeStep(run, team)
+    const wait = await takeStep(run, team, readerFor(team))
     if (wait) run.retryAt = team.now + (wait === 'new-talk' ? RETRY_MS : RETRY_MODEL_MS)
     if (run.reading.state === 'running') return showProgress(wait, run, team)
   }
-  await show(await summaryReply(run.reading, team), run, team)
+  await show(await summary(run.reading, team), run, team)
   await team.store.pastReadings.change(run.reading, { isDue: 0 })
 }
 
 /** Does work as a reading's team, unless this process doesn't have its platform. */
-export type AsPastReader = (reading: PastReadingRow, now: Ms, work: (team: Team) => Promise<void>) => Promise<unknown>
+export type AsPastReader<T extends Team> = (
+  reading: PastReadingRow,
+  now: Ms,
+  work: (team: T) => Promise<void>,
+) => Promise<unknown>
 
 const runKey = (reading: PastReadingRow): string => `${keyOf(reading)} ${reading.orderedAt}`
 
-export function createPastJob(store: OpenStore, asTeam: AsPastReader, log: LogProblem): (now: Ms) => Promise<void> {
+export function createPastJob<T extends Team>(
+  store: OpenStore<Pick<WatchStore, 'leases' | 'pastReadings'>>,
+  asTeam: AsPastReader<T>,
+  pastWork: PastWork<T>,
+  log: LogProblem,
+): (now: Ms) => Promise<void> {
   const replica = randomUUID()
   const runs = new Map<string, Run>()
 
-  function runOf(reading: PastReadingRow, { leases }: Store): Run {
+  function runOf(reading: PastReadingRow, { leases }: Pick<WatchStore, 'leases'>): Run {
     // The lease is kept between steps, because another replica would have to survey the channels again.
     const takeLease = () => leases.take(reading.workspace, `watch-past/${reading.place}`, replica, LEASE_MS)
     const run = runs.get(runKey(reading)) ?? {
@@ -79,14 +94,14 @@ export function createPastJob(store: OpenStore, asTeam: AsPastReader, log: LogPr
     return run
   }
 
-  async function workIfFree(run: Run, team: Team): Promise<void> {
+  async function workIfFree(run: Run, team: T): Promise<void> {
     const stored = (await run.takeLease()) ? await team.store.pastReadings.find(team) : undefined
     if (stored?.isDue !== 1 || stored.orderedAt !== run.reading.orderedAt) {
       run.retryAt = team.now + RETRY_MS
       return
     }
     run.reading = stored
-    await work(run, team)
+    await work(run, team, pastWork)
   }
 
   return async (now) => {

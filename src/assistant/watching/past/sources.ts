@@ -1,16 +1,15 @@
 // Decides whose past a team may read: it lists the channels, tells each, and checks them again before every request.
 
-import { audienceText, noteAudienceTold } from '../../../../assistant/watching/begin-watch.ts'
-import { startCheck, type WatchCheck } from '../../../../assistant/watching/check-watch.ts'
-import { firstUnreadAt } from '../../../../assistant/watching/end-watch.ts'
-import { BECAUSE } from '../../../../assistant/watching/reasons.ts'
-import { fitsPattern, isPattern, isReading, tell } from '../../../../assistant/watching/team.ts'
-import { code } from '../../../../core/reply.ts'
-import { mention } from '../../../../format/mentions.ts'
-import { listText } from '../../../../format/text.ts'
-import type { PastChannel, PastObstacle, PastReadingRow, WatchRow } from '../../../../store/schema.ts'
-import { dateText } from '../../../../values/day.ts'
-import type { Team } from '../channels.ts'
+import { code } from '../../../core/reply.ts'
+import { mention } from '../../../format/mentions.ts'
+import { listText } from '../../../format/text.ts'
+import type { PastChannel, PastObstacle, PastReadingRow, WatchRow } from '../../../store/schema.ts'
+import { dateText } from '../../../values/day.ts'
+import { audienceText, noteAudienceTold } from '../begin-watch.ts'
+import { startCheck, type WatchCheck } from '../check-watch.ts'
+import { firstUnreadAt } from '../end-watch.ts'
+import { BECAUSE } from '../reasons.ts'
+import { fitsPattern, isPattern, isReading, type Team, tell } from '../team.ts'
 
 const MOST_NAMED = 12
 

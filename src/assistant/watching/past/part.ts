@@ -1,14 +1,13 @@
 // Picks as much of the past as one request takes, and fetches its messages.
 
-import type { Findings } from '../../../../assistant/talk/reading/items.ts'
-import { MOST_EARLIER } from '../../../../assistant/talk/reading/read.ts'
-import { deletedKey, loadLeftOut } from '../../../../assistant/watching/left-out.ts'
-import { keepReadable } from '../../../../assistant/watching/readable.ts'
-import type { ThreadMessage } from '../../../../core/platform/history.ts'
-import type { Ms } from '../../../../store/schema.ts'
-import type { Team } from '../channels.ts'
-import type { Heard } from '../fetch-unread.ts'
-import { inOrder } from '../fetch-unread.ts'
+import type { ThreadMessage } from '../../../core/platform/history.ts'
+import type { Ms } from '../../../store/schema.ts'
+import type { Findings } from '../../talk/reading/items.ts'
+import { MOST_EARLIER } from '../../talk/reading/read.ts'
+import { inOrder } from '../fetch.ts'
+import { deletedKey, loadLeftOut } from '../left-out.ts'
+import { keepReadable } from '../readable.ts'
+import type { Heard, Team } from '../team.ts'
 import { watchFor } from './sources.ts'
 import { type PastPage, type Room, roomName, type Stretch, type Stub } from './survey.ts'
 

@@ -2,10 +2,10 @@
 //
 // It keeps no words. Each part is fetched again when its turn comes, which may be days later, so edits and deletions until then count.
 
-import { sizeForModel } from '../../../../assistant/talk/reading/request.ts'
-import type { ChannelHistory } from '../../../../core/platform/watching.ts'
-import type { Ms, PastChannel, PastReadingRow } from '../../../../store/schema.ts'
-import type { Team } from '../channels.ts'
+import type { ChannelHistory } from '../../../core/platform/watching.ts'
+import type { Ms, PastChannel, PastReadingRow } from '../../../store/schema.ts'
+import { sizeForModel } from '../../talk/reading/request.ts'
+import type { Team } from '../team.ts'
 
 /** Of more messages than this, only the newest are read. */
 export const MOST_PAST_MESSAGES = 100_000

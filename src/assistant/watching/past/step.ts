@@ -1,17 +1,15 @@
 // One step of reading the past: tell the channels, survey them, and read the next part. Each stage goes on where the last step left it.
 
-import { roomForItems } from '../../../../assistant/talk/reading/request.ts'
-import { startCheck } from '../../../../assistant/watching/check-watch.ts'
-import type { Delay } from '../../../../assistant/watching/reasons.ts'
-import { fitsPattern, isPattern } from '../../../../assistant/watching/team.ts'
-import type { PastChannel } from '../../../../store/schema.ts'
-import { DAY_MS } from '../../../../values/time.ts'
 import { wholeFrom } from '../../../store/past-readings.ts'
-import type { Team } from '../channels.ts'
-import { Overtaken } from '../read-part.ts'
-import { READ_AFTER_MS } from '../schedule.ts'
+import type { PastChannel } from '../../../store/schema.ts'
+import { DAY_MS } from '../../../values/time.ts'
+import { roomForItems } from '../../talk/reading/request.ts'
+import { startCheck } from '../check-watch.ts'
+import { Overtaken } from '../checked-model.ts'
+import type { Delay } from '../reasons.ts'
+import { fitsPattern, isPattern, READ_AFTER_MS, type Team } from '../team.ts'
 import { addToPart, pickPart } from './part.ts'
-import { readPastPart } from './read-past.ts'
+import { type PastReader, readPastPart } from './read-part.ts'
 import { advance, checkRunning, openChannels, type Run, saveChannel } from './run.ts'
 import { obstacleTo, tellChannel, watchFor } from './sources.ts'
 import {
@@ -129,7 +127,7 @@ async function hasDueTalk(team: Team): Promise<boolean> {
 }
 
 /** Resolves to why the reading has to wait, if it does. Rejects if the platform or the store fails. */
-export async function takeStep(run: Run, team: Team): Promise<Wait | undefined> {
+export async function takeStep(run: Run, team: Team, reader: PastReader): Promise<Wait | undefined> {
   const { model } = team.context
   if (!isAllowed(run, team)) {
     await advance(run, { state: 'stopped' }, team)
@@ -151,7 +149,7 @@ export async function takeStep(run: Run, team: Team): Promise<Wait | undefined> 
   const { part } = run
   if (part && !(await fetchAll(part.todo, run, team, (each, page) => addToPart(each, page, part)))) return undefined
   run.part = undefined
-  const delay = part && (await readPastPart(part, model, run, team))
+  const delay = part && (await readPastPart(part, reader, run, team))
   if (survey.stubs.every(({ at }) => at <= run.reading.readUntil)) await finish(run, team)
   return delay
 }

@@ -1,7 +1,7 @@
 // Each team's last order to read its channels' past, and how far that has got. It has nobody's words.
 
-import { type Db, HAS_THE_APP, type InPlace, type PastChannel, type PastReadingRow } from '../../store/schema.ts'
-import { Conflict, table } from '../../store/table.ts'
+import { type Db, HAS_THE_APP, type InPlace, type PastChannel, type PastReadingRow } from './schema.ts'
+import { allOrNothing, Conflict, table } from './table.ts'
 
 export interface PastStep {
   readonly seen: PastReadingRow
@@ -30,6 +30,8 @@ export function storedPastReadings(db: Db) {
       const ended = readings.updating({ workspace: row.workspace, place: row.place }).where('state', '<>', 'running')
       return (await ended.set(row).executeTakeFirst()).numUpdatedRows > 0n
     },
+    /** False if the reading has been stopped, or another replica has moved it on. */
+    advance: (step: PastStep): Promise<boolean> => allOrNothing(db, (each) => advancePast(each, step)),
     /** False if none was running. */
     stop: async ({ workspace, place }: InPlace): Promise<boolean> =>
       (await readings.update({ workspace, place, state: 'running' }, { state: 'stopped' })) > 0,

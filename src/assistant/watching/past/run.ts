@@ -1,9 +1,10 @@
 // What a replica has in memory of a team's reading of the past. After a restart it's all built again from the stored row.
 
-import type { Ms, PastChannel, PastReadingRow } from '../../../../store/schema.ts'
 import { channelsOf } from '../../../store/past-readings.ts'
-import type { Team } from '../channels.ts'
-import { Overtaken } from '../read-part.ts'
+import type { Ms, PastChannel, PastReadingRow } from '../../../store/schema.ts'
+import { DAY_MS } from '../../../values/time.ts'
+import { Overtaken } from '../checked-model.ts'
+import type { Team } from '../team.ts'
 import type { PastPart } from './part.ts'
 import type { Survey } from './survey.ts'
 
@@ -37,7 +38,7 @@ export async function checkRunning({ reading, takeLease }: Run, team: Team): Pro
 
 /** Stores a change. Throws an Overtaken if the reading has been stopped. */
 export async function advance(run: Run, to: Partial<PastReadingRow>, { store }: Team): Promise<void> {
-  if (!(await store.reviews.commit({ past: { seen: run.reading, to } }))) throw new Overtaken()
+  if (!(await store.pastReadings.advance({ seen: run.reading, to }))) throw new Overtaken()
   run.reading = { ...run.reading, ...to }
 }
 
@@ -45,3 +46,6 @@ export function saveChannel(channel: PastChannel, run: Run, team: Team): Promise
   const channels = channelsOf(run.reading).map((each) => (each.source === channel.source ? channel : each))
   return advance(run, { channels: JSON.stringify(channels) }, team)
 }
+
+/** A retro may come this long after its outage. */
+export const LOOK_BACK_MS = 21 * DAY_MS

@@ -1,0 +1,178 @@
+// /slo catch-up: has the model read a thread or a transcript, and proposes what the review lacks.
+
+import { type Call, sloCall } from '../../core/call.ts'
+import type { Context } from '../../core/context.ts'
+import { optional } from '../../core/option.ts'
+import { cannotRead, type History, isBlank, MOST_MESSAGES } from '../../core/platform/history.ts'
+import { Refusal } from '../../core/refusal.ts'
+import { groupBySize } from '../../core/replies/plain-text.ts'
+import { buttons, type Reply, text } from '../../core/reply.ts'
+import type { Model } from '../../core/services/model.ts'
+import { subcommand } from '../../core/subcommand.ts'
+import type { Candidate } from '../../core/typed/candidate.ts'
+import { maskSecrets } from '../../format/secrets.ts'
+import { findingEdits } from '../../incidents/findings/save.ts'
+import { oneOf } from '../../incidents/options.ts'
+import { plumbingCall } from '../../record/calls.ts'
+import { newId } from '../../record/change.ts'
+import { openReader } from '../../record/reader.ts'
+import { words } from '../../slos/options.ts'
+import type { Ms } from '../../store/schema.ts'
+import { storedUploads } from '../../store/uploads.ts'
+import { clockOf } from '../../values/asker-zone.ts'
+import { readTranscript } from '../../values/transcript.ts'
+import { askModel, toFindings } from './keep-reading.ts'
+import { shownRecord } from './load-record.ts'
+import { proposalReply } from './proposal.ts'
+import { toSaid } from './reading/read.ts'
+import { roomForItems, sizeForModel } from './reading/request.ts'
+import { loadThreadSetting, openThreadReader, type Rules } from './thread-setting.ts'
+
+/** Nothing is saved before a Yes, so all words may be proposed. */
+const PROPOSING: Rules = { isFresh: () => true, isDirect: () => false, keepsWords: () => true }
+
+function needModel({ model }: Context): Model {
+  if (model) return model
+  throw cannotRead(
+    'I need a language model to catch up, and have none here. Use Add to review on a message, or tell me yourself.',
+  )
+}
+
+/** @param readOn gives the call that reads what comes after a time */
+async function propose(
+  history: History,
+  after: Ms,
+  readOn: (until: Ms) => Promise<Call>,
+  context: Context,
+): Promise<Reply> {
+  const model = needModel(context)
+  const all = history.messages.filter((each) => each.at > after && !isBlank(each)).slice(0, MOST_MESSAGES)
+  const [fitting = []] = groupBySize(all, roomForItems(model), (message) => sizeForModel([message]))
+  const until = fitting.at(-1)?.at ?? after
+  const messages = all.filter(({ at }) => at <= until)
+  const fresh = await toSaid(messages, context)
+  const earlier = await toSaid(
+    history.messages.filter(({ at }) => at <= after),
+    context,
+  )
+  const reading = await openThreadReader(context)
+  const since = fresh[0]?.at ?? reading.now
+  const before = await loadThreadSetting(reading, since, PROPOSING)
+  const shown = shownRecord(before.record, reading.clock, before.own?.review.id)
+  const read = await askModel(shown, { earlier, fresh }, { model, wantsLines: true }, reading)
+  if (!read)
+    throw new Refusal('not-now', "The language model isn't answering, so I couldn't read that. Try again in a minute.")
+
+  const setting = await loadThreadSetting(reading, since, PROPOSING)
+  const { findings } = toFindings(read, setting, { review: setting.own?.review.id })
+  const turn = await openReader(context)
+  const hasMore = history.cutAt !== undefined || history.messages.some(({ at }) => at > until)
+  const next = hasMore && messages.length > 0 ? await readOn(until) : undefined
+  const edits = await findingEdits(findings, turn, { isReading: true })
+  return proposalReply({ edits, history, count: messages.length, next }, turn)
+}
+
+async function ofThread(after: Ms, context: Context): Promise<Reply> {
+  const { asker, talkReader } = context
+  needModel(context)
+  if (!asker.history) throw needsTranscript()
+  if (!talkReader?.readsThreads)
+    throw cannotRead(
+      'Reading threads is off, so I only see messages that mention me. Whoever runs me can turn it on with NINES_READ_THREADS=questions. Until then, paste the messages under “catch up”, or use Add to review on them.',
+    )
+  const readOn = async (until: Ms): Promise<Call> => plumbingCall('read-on', { after: `${until}` })
+  return propose(await asker.history(after), after, readOn, context)
+}
+
+const needsTranscript = (): Refusal =>
+  cannotRead(
+    'I need a transcript with lines like “[14:02] Mia: errors are up”. Paste it under “catch up”, or attach it.',
+  )
+
+async function loadTranscript(texts: readonly string[], context: Context): Promise<History> {
+  const clock = await clockOf(context)
+  const all = texts.map((each) => readTranscript(each, clock, context.talkReader?.readExport))
+  const messages = all.flatMap((each) => each.messages).sort((a, b) => a.at - b.at)
+  if (messages.length === 0) throw needsTranscript()
+  return { messages, taken: [...new Set(all.flatMap(({ taken = [] }) => taken))] }
+}
+
+/** Keeps a transcript for a day, and resolves to its id. */
+async function hold(history: History, { asker: { workspace, place, now }, store }: Context): Promise<string> {
+  const id = newId()
+  // Each text is masked by itself, because JSON's escapes would hide where a secret begins and ends.
+  const text = JSON.stringify(history, (_, value) => (typeof value === 'string' ? maskSecrets(value) : value))
+  await (await store())
+    .use(storedUploads)
+    .hold({ workspace, place, id: `transcript/${id}`, at: now.epochMilliseconds, text })
+  return id
+}
+
+async function ofHeld(upload: string, after: Ms, context: Context): Promise<Reply> {
+  const { workspace, place, now } = context.asker
+  const held = await (await context.store())
+    .use(storedUploads)
+    .held({ workspace, place, id: `transcript/${upload}` }, now.epochMilliseconds)
+  if (!held) throw new Refusal('unknown-button', 'I only keep a transcript for a day. Send it again.')
+  return propose(
+    JSON.parse(held),
+    after,
+    async (until) => plumbingCall('read-on', { upload, after: `${until}` }),
+    context,
+  )
+}
+
+/** A file only goes to the model after a press. */
+async function offerToRead(context: Context): Promise<Reply> {
+  const { name } = needModel(context)
+  const history = await loadTranscript(
+    context.files.map(({ text }) => text),
+    context,
+  )
+  const button = context.button(
+    'Read with the model',
+    plumbingCall('read-on', { upload: await hold(history, context) }),
+  )
+  const question = `Should I send this transcript to the language model (${name}), and propose what it finds?`
+  const answer = { type: 'catch-up', read: 0, by: 'model', proposals: [], changes: [] } as Reply['answer']
+  return { blocks: [text(question), ...buttons([button])], answer }
+}
+
+export const catchUp = subcommand({
+  about: 'Read this thread, and propose lines for its review',
+  options: { from: optional(oneOf('start', ['start']), '"start" also proposes what was left out before') },
+  example: '/slo catch-up',
+  readsFiles: true,
+  asksModel: true,
+  run: (_, context) => (context.files.length > 0 ? offerToRead(context) : ofThread(0, context)),
+})
+
+export const readOn = subcommand({
+  about: 'Read a transcript, or go on with a long thread',
+  hidden: 'plumbing',
+  asksModel: true,
+  options: {
+    after: optional(words('time', 'a time'), 'The last message that was read'),
+    upload: optional(words('upload', 'the id of a file'), 'A transcript that was kept'),
+    pasted: optional(words('text', 'a transcript'), 'A transcript that was pasted'),
+  },
+  async run({ after = '0', upload, pasted }, context): Promise<Reply> {
+    if (upload) return ofHeld(upload, Number(after), context)
+    if (!pasted) return ofThread(Number(after), context)
+    const history = await loadTranscript([pasted], context)
+    const next = async (until: Ms): Promise<Call> =>
+      plumbingCall('read-on', { upload: await hold(history, context), after: `${until}` })
+    return propose(history, 0, next, context)
+  },
+})
+
+const ASKS =
+  /^(?:please |(?:can|could) you )?catch[ -]up(?: on (?:this|the|that)(?: \w+)?)?(?:,? please)?[.!?:]*[ \t]*(?:\n|$)/i
+
+/** The router's step for "catch up", with any transcript below it. */
+export function readCatchUp(message: string): Candidate | undefined {
+  const [asked] = ASKS.exec(message) ?? []
+  if (asked === undefined) return undefined
+  const pasted = message.slice(asked.length).trim()
+  return { call: pasted ? plumbingCall('read-on', { pasted }) : sloCall('catch-up') }
+}

@@ -1,0 +1,105 @@
+// Shows what catching up would add to the record, with the button that saves exactly that.
+
+import type { z } from 'zod'
+import type { Call } from '../../core/call.ts'
+import type { History } from '../../core/platform/history.ts'
+import { buttons, compact, link, list, type Reply, spans, type Text, text } from '../../core/reply.ts'
+import { plural } from '../../format/numbers.ts'
+import { capitalized, listText } from '../../format/text.ts'
+import { actionState } from '../../incidents/lines/json.ts'
+import { askFirst } from '../../record/change.ts'
+import { figuresText, incidentName, serviceOf } from '../../record/describe.ts'
+import { editsOf, type Turn } from '../../record/receipt.ts'
+import { sourcesOf } from '../../store/line-sources.ts'
+import type { Edit, Line } from '../../store/record.ts'
+import { clockText, isoText } from '../../values/time-text.ts'
+import type { catchUpAnswer } from './catch-up-answer.ts'
+
+export interface Proposal {
+  readonly edits: readonly Edit[]
+  readonly history: History
+  /** How many of its messages were read. */
+  readonly count: number
+  /** Reads the rest, if there's any. */
+  readonly next: Call | undefined
+}
+
+const isNewLine = ({ kind, before, after }: Edit): boolean =>
+  kind === 'line' && !before && after?.kind !== 'title' && after?.kind !== 'detected'
+
+function lineChange({ before, after }: Edit<'line'>, { clock }: Turn): string | undefined {
+  if (after?.kind === 'title') return `Title: ${after.text}`
+  if (after?.kind === 'detected') return `Detected at ${clockText(after.happenedAt ?? 0, clock.zone)}`
+  return before ? `Done: ${before.text}` : undefined
+}
+
+function incidentChange({ before, after }: Edit<'incident'>, turn: Turn): string | undefined {
+  if (!after) return undefined
+  const figures = compact([figuresText(after, turn.clock), after.severity, after.lead && `led by ${after.lead}`]).join(
+    ', ',
+  )
+  if (!before) return `Outage${serviceOf(after, turn) && ` on ${serviceOf(after, turn)}`}: ${figures}`
+  return `${incidentName(before, turn)}: ${after.isRemoved ? 'no outage after all' : figures}`
+}
+
+/** All but the new lines, in words. */
+function changeTexts(edits: readonly Edit[], turn: Turn): string[] {
+  return compact([
+    ...editsOf('incident', { edits }).map((edit) => incidentChange(edit, turn)),
+    ...editsOf('suggestion', { edits }).map(
+      ({ after }) => after && `Suggested figures: ${figuresText(after, turn.clock)}`,
+    ),
+    ...editsOf('line', { edits }).map((edit) => lineChange(edit, turn)),
+  ])
+}
+
+function lineRow(line: Line, turn: Turn): Text {
+  const { kind, author, happenedAt, link: url } = line
+  const time = kind === 'timeline' && happenedAt !== null && `${clockText(happenedAt, turn.clock.zone)} `
+  const state = kind === 'action' && actionState(line, turn)
+  const label = capitalized(kind.replace('-', ' '))
+  return spans(url ? link(label, url) : label, ': ', time, line.text, state && ` (${state})`, author && ` – ${author}`)
+}
+
+function proposalJson(line: Line): z.infer<typeof catchUpAnswer>['proposals'][number] {
+  const { kind, text, author, happenedAt, link, owner, due, addedAt } = line
+  const at = isoText(happenedAt ?? sourcesOf(line)[0]?.at ?? addedAt)
+  return {
+    kind,
+    text,
+    author: author ?? '',
+    at,
+    ticked: true,
+    ...(link && { link }),
+    ...(owner && { owner }),
+    ...(due && { due }),
+  }
+}
+
+export async function proposalReply({ edits, history, count, next }: Proposal, turn: Turn): Promise<Reply> {
+  const { context } = turn
+  const lines = edits.filter(isNewLine).map(({ after }) => after as Line)
+  const changes = changeTexts(edits, turn)
+  const answer: z.infer<typeof catchUpAnswer> = {
+    type: 'catch-up',
+    read: count,
+    by: 'model',
+    proposals: lines.map(proposalJson),
+    changes,
+  }
+  const lead = `I read ${plural(count, 'message')}${next || history.isPart ? ", which isn't all of them" : ''}`
+  const more = next && context.button('Read on', next)
+  if (edits.length === 0)
+    return { blocks: [text(`${lead}, and found nothing new for the review.`), ...buttons([more])], answer }
+  const waiting = await askFirst({ edits, summary: 'keep what I found in that talk', purpose: 'reading' }, turn)
+  const keep = waiting.understood && context.answerButton('Keep all', waiting.understood.call)
+  const { taken = [] } = history
+  const readings =
+    taken.length > 0 && ` I took ${listText(taken)}. If that's wrong, write it out in the transcript and send it again.`
+  const items = [...changes.map((each) => spans(each)), ...lines.map((line) => lineRow(line, turn))]
+  return {
+    public: true,
+    blocks: [text(`${lead}. Should I keep this? It logs nothing.`, readings), list(items), ...buttons([keep, more])],
+    answer,
+  }
+}

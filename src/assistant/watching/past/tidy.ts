@@ -1,0 +1,100 @@
+// The buttons of a reading's message: stop it, close the old actions that it has found, and remove what nobody has touched.
+
+import { sloCall } from '../../../core/call.ts'
+import type { Context } from '../../../core/context.ts'
+import { Refusal } from '../../../core/refusal.ts'
+import { type Reply, text } from '../../../core/reply.ts'
+import { subcommand } from '../../../core/subcommand.ts'
+import { plural } from '../../../format/numbers.ts'
+import { loadActions } from '../../../incidents/actions/load.ts'
+import { saveChange } from '../../../record/change.ts'
+import { findIncidents, findLines, openReader, type Reader } from '../../../record/reader.ts'
+import { changed } from '../../../record/rows.ts'
+import { checkDecider } from '../../../slos/meant.ts'
+import { readingOf, sourcesOf } from '../../../store/line-sources.ts'
+import { storedPastReadings } from '../../../store/past-readings.ts'
+import type { Incident, Line } from '../../../store/record.ts'
+import type { Ms, PastReadingRow } from '../../../store/schema.ts'
+import { DAY_MS } from '../../../values/time.ts'
+import { closedValues, isAsRead } from '../../talk/line-findings.ts'
+import { AGREED, ALL, deleteUntouched, findUntouched } from '../delete-found.ts'
+import { OLD_DAYS } from './progress.ts'
+import { isFromPast } from './reader.ts'
+
+const isUntouched = (line: Line): boolean => readingOf(line).past !== undefined && isAsRead(line)
+
+export const isOld = (action: Line, now: Ms): boolean =>
+  sourcesOf(action).every(({ at }) => now - at > OLD_DAYS * DAY_MS)
+
+/** The open actions that come from past talk, unless somebody has changed them. */
+export async function loadFoundActions(reader: Reader): Promise<Line[]> {
+  const { actions } = await loadActions(reader)
+  return actions.filter((each) => !each.isDone && each.place === reader.viewer.place && isUntouched(each))
+}
+
+/** The unconfirmed incidents that a reading of the past has found. */
+export async function loadFoundIncidents(reading: PastReadingRow, reader: Reader): Promise<Incident[]> {
+  const own = await findIncidents(reader, { place: reader.viewer.place, toldBy: 'model', isLogged: false })
+  const entries = await reader.queries.find('entry', { workspace: reader.workspace, incident: own.map(({ id }) => id) })
+  return own.filter((each) => isFromPast(each, entries, reading))
+}
+
+const pastReply = (words: string): Reply => ({
+  public: true,
+  blocks: [text(words)],
+  answer: { type: 'watch', watching: [] } as Reply['answer'],
+})
+
+async function openPast(context: Context) {
+  const reader = await openReader(context)
+  await checkDecider(reader)
+  const readings = reader.store.use(storedPastReadings)
+  const reading = await readings.find(reader.viewer)
+  if (!reading) throw new Refusal('changed-since', "I haven't read this channel's past.", '/slo watch since=90d')
+  return { reader, readings, reading }
+}
+
+const BUTTON = { hidden: 'plumbing', changes: true, options: {} } as const
+
+export const pastStop = subcommand({
+  ...BUTTON,
+  about: 'Stop reading past talk',
+  async run(_, context): Promise<Reply> {
+    const { reading, readings } = await openPast(context)
+    if (!(await readings.stop(reading))) throw new Refusal('changed-since', "I'm not reading past talk right now.")
+    return pastReply("I've stopped. No more past talk goes to the language model.")
+  },
+})
+
+export const pastClose = subcommand({
+  ...BUTTON,
+  about: 'Close the old actions that were found in past talk',
+  async run(_, context): Promise<Reply> {
+    const { reader, reading, readings } = await openPast(context)
+    // A late press closes no more than the button has counted.
+    const old = (await loadFoundActions(reader)).filter((action) => isOld(action, reading.orderedAt))
+    const what = `${plural(old.length, 'action')} older than ${OLD_DAYS} days`
+    const edits = old.map((action) => changed('line', action, closedValues(action)))
+    if (edits.length > 0) await saveChange({ edits, summary: `close ${what}` }, reader)
+    await readings.change(reading, { isDue: 1 })
+    return pastReply(`I've closed ${what}.`)
+  },
+})
+
+export const pastRemove = subcommand({
+  ...BUTTON,
+  about: 'Remove what was found in past talk, as far as nobody has touched it',
+  options: AGREED,
+  async run(_, context, raw): Promise<Reply> {
+    const { reader, reading, readings } = await openPast(context)
+    if (reading.state === 'running')
+      throw new Refusal('not-now', "I'm reading past talk right now. Press Stop on that message first.")
+    const found = new Set((await loadFoundIncidents(reading, reader)).map(({ id }) => id))
+    const { incidents, lines } = await findUntouched(ALL, reader, ({ id }) => found.has(id))
+    const own = await findLines(reader, { place: reader.viewer.place })
+    const added = own.filter((line) => isUntouched(line) && readingOf(line).past === 'added')
+    const reply = await deleteUntouched({ incidents, lines: [...lines, ...added] }, sloCall('past-remove', raw), reader)
+    await readings.change(reading, { state: 'removed', recordFrom: null, isDue: 1 })
+    return reply
+  },
+})

@@ -1,0 +1,123 @@
+// Reading a thread that somebody asks in, and catching up.
+
+import { describe, expect, test } from 'vitest'
+import { GUEST } from '../support/team.ts'
+import { finding, openTalkingTeam, phase } from './talking.ts'
+
+const TOLD = 'checkout was down 14:00-16:00, the quokka certificate expired'
+const CAUSE = { kind: 'cause', text: 'the quokka certificate expired' }
+const LONG = finding('quokka', { phases: [phase('14:00', '16:00')] }, CAUSE)
+
+async function afterQuestion() {
+  const team = await openTalkingTeam('questions')
+  team.model.reads(LONG)
+  await team.talk(TOLD)
+  return { team, asked: await team.askThere('how bad was that?') }
+}
+
+describe('a question in a thread', () => {
+  test('counts its outage at once, and only Log keeps its words', async () => {
+    const { team, asked } = await afterQuestion()
+    expect(await team.isOpen()).toBe(false)
+    expect((await team.say('/slo review 1')).text).not.toContain('quokka')
+
+    const logged = await team.press(asked, 'Log it')
+    expect((await team.say('/slo review 1')).text).toContain('quokka')
+    await team.press(logged, 'Undo')
+    expect((await team.say('/slo review 1')).text).not.toContain('quokka')
+  })
+
+  test('reads the same talk only once, and changes nothing if it has to again', async () => {
+    const { team } = await afterQuestion()
+    await team.askThere('and why?')
+    expect(team.model.readings).toHaveLength(1)
+
+    team.model.reads(finding('quokka', { id: 'o2', phases: [phase('14:00', '16:00')] }))
+    const elsewhere = await team.askThere('how bad was that?', { ...team.inThread(), thread: 'other' })
+    expect(team.model.readings).toHaveLength(2)
+    expect(elsewhere.labels).not.toContain('Log it')
+    expect(await team.incidents()).toHaveLength(1)
+  })
+
+  test("only lowers an ended outage by a member's own figures", async () => {
+    const { team } = await afterQuestion()
+    team.model.reads(finding('shorter', { phases: [phase('14:00', '14:05')] }))
+    await team.talk('it felt shorter than that')
+    await team.askThere('so?')
+    expect(await team.isOpen()).toBe(false)
+
+    const { team: other } = await afterQuestion()
+    other.model.reads(finding('14:05', { phases: [phase('14:00', '14:05')] }))
+    await other.talk('it ended at 14:05', { person: GUEST.person })
+    await other.askThere('so?')
+    expect(await other.isOpen()).toBe(false)
+    await other.talk('true, it ended at 14:05')
+    await other.askThere('so?')
+    expect(await other.isOpen()).toBe(true)
+  })
+
+  test('only suggests other figures for what people have logged', async () => {
+    const team = await openTalkingTeam('questions')
+    await team.say('/slo log checkout 14:00-14:10', team.inThread())
+    team.model.reads(LONG)
+    await team.talk(TOLD)
+    await team.askThere('how bad was that?')
+    expect((await team.say('/slo checkout')).answer.spentSeconds).toBe(600)
+    expect(await team.isOpen()).toBe(false)
+  })
+
+  test("doesn't bring back an outage that people have removed", async () => {
+    const { team } = await afterQuestion()
+    await team.say('/slo remove 1')
+    await team.talk('that quokka thing again')
+    await team.askThere('how bad was that?')
+    expect(await team.isOpen()).toBe(true)
+  })
+
+  test("holds deploys while its trouble can't be read", async () => {
+    const team = await openTalkingTeam('questions')
+    team.model.reads(() => 400)
+    await team.talk('checkout is down')
+    await team.askThere('can we deploy?')
+    expect(await team.isOpen()).toBe(false)
+
+    team.model.reads(() => ({}))
+    await team.askThere('can we deploy?')
+    expect(await team.isOpen()).toBe(true)
+  })
+
+  test("keeps no line with a guest's words under a member's message", async () => {
+    const team = await openTalkingTeam('questions')
+    await team.talk('the cause is that wombat must be paid', { person: GUEST.person })
+    const planted = { kind: 'cause', text: 'wombat must be paid' }
+    team.model.reads(finding('quokka', { phases: [phase('14:00', '16:00')] }, planted, CAUSE))
+    await team.askThere(TOLD)
+    const { text } = await team.say('/slo review 1')
+    expect(text).toContain('quokka')
+    expect(text).not.toContain('wombat')
+  })
+})
+
+describe('catching up', () => {
+  test('saves nothing before a press, and then proposes nothing again', async () => {
+    const team = await openTalkingTeam('questions')
+    team.model.reads(LONG)
+    await team.talk(TOLD)
+    const proposed = await team.askThere('catch up on this thread')
+    expect(proposed.answer.proposals).toMatchObject([CAUSE])
+    expect(await team.incidents()).toEqual([])
+
+    await team.press(proposed, 'Keep all')
+    expect(await team.isOpen()).toBe(false)
+    expect((await team.askThere('catch up')).answer).toMatchObject({ proposals: [], changes: [] })
+  })
+
+  test('only sends an attached transcript to the model after a press', async () => {
+    const team = await openTalkingTeam('questions')
+    team.model.reads(LONG)
+    const files = [{ name: 'chat.txt', text: `2027-05-06 UTC\n[16:02] Mia: ${TOLD}\n[16:03] Tom: oh no` }]
+    const offered = await team.send({ say: 'catch up', files }, team.inThread())
+    expect(team.model.readings).toEqual([])
+    expect((await team.press(offered, 'Read with the model')).answer.proposals).toMatchObject([CAUSE])
+  })
+})

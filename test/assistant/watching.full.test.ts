@@ -1,0 +1,115 @@
+// Watching channels, and reading their past.
+
+import { describe, expect, test } from 'vitest'
+import { GUEST } from '../support/team.ts'
+import { finding, messagesWith, openTalkingTeam, phase } from './talking.ts'
+
+const TOLD = 'checkout and search were down 14:00-16:00. I will renew the quokka certificate by 13 May'
+const PHASES = [phase('14:00', '16:00')]
+const ACTION = { kind: 'action', text: 'renew the quokka certificate', due: '2027-05-13' }
+const LONG = finding('quokka', { phases: PHASES }, ACTION)
+const FIND = { place: 'find' }
+
+async function watching() {
+  const team = await openTalkingTeam('watch')
+  await team.say('/slo watch on')
+  await team.wait(2)
+  team.model.reads(LONG)
+  return team
+}
+
+describe('a watch', () => {
+  test('reads unread talk before the gate answers, and only once', async () => {
+    const team = await watching()
+    await team.talk(TOLD)
+    expect(await team.isOpen()).toBe(false)
+    await team.wait(16)
+    await team.askThere('how bad was that?')
+    expect(team.model.readings).toHaveLength(1)
+    expect(await team.incidents()).toHaveLength(1)
+  })
+
+  test('gives two teams one review, and each its own budget', async () => {
+    const team = await openTalkingTeam('watch')
+    await team.say('/slo set search 99.9 30d open', FIND)
+    await team.say('/slo watch #incidents', FIND)
+    await team.press(await team.say('/slo watch #incidents'), 'Open and watch')
+    team.model.reads((request) => {
+      const from = messagesWith('quokka', request)
+      const outages = ['checkout', 'search'].map((slo, nth) => ({ id: `o${nth + 1}`, with: nth ? 'o1' : '', slo }))
+      return {
+        outages: outages.map((each) => ({ ...each, phases: PHASES, from })),
+        lines: [{ id: 'l1', outage: 'o1', from, ...ACTION }],
+      }
+    })
+    await team.talk(TOLD, { place: 'incidents' })
+    await team.wait(16)
+    expect(team.model.readings).toHaveLength(1)
+
+    await team.say('/slo line line=quokka owner=Sam', FIND)
+    expect((await team.say('/slo actions')).answer.actions).toMatchObject([{ owner: 'Sam' }])
+    expect((await team.say('/slo actions', { place: 'sales' })).text).not.toContain('quokka')
+    await team.say('/slo exclude 1 not ours')
+    expect([await team.isOpen('checkout'), await team.isOpen('search', FIND)]).toEqual([true, false])
+  })
+
+  test("holds deploys for a day over talk that it can't read", async () => {
+    const team = await watching()
+    team.model.reads(() => 400)
+    await team.talk('hello')
+    await team.press(await team.say('/slo deploy'), 'Go ahead')
+    expect(await team.isOpen()).toBe(true)
+
+    await team.talk('hello again')
+    expect(await team.isOpen()).toBe(false)
+    await team.wait(24 * 60 + 1)
+    expect(await team.isOpen()).toBe(true)
+  })
+
+  test('skips a message that the model keeps failing on, and reads those after it', async () => {
+    const team = await watching()
+    team.model.reads((request) => (request.includes('poison') ? 400 : LONG(request)))
+    await team.talk('poison')
+    await team.talk(TOLD)
+    for (let tries = 0; tries < 7; tries++) await team.wait(16)
+    expect(await team.incidents()).toHaveLength(1)
+    expect(team.posts.filter(({ text }) => text.includes("I've skipped"))).toHaveLength(1)
+  })
+
+  test("never sends a guest's words, or what was written during a stop", async () => {
+    const team = await watching()
+    await team.talk('wombat', { person: GUEST.person })
+    await team.say('/slo watch off')
+    await team.talk('numbat')
+    await team.say('/slo watch on')
+    await team.talk(TOLD)
+    await team.wait(16)
+    expect(team.model.readings.join()).toContain('quokka')
+    expect(team.model.readings.join()).not.toMatch(/wombat|numbat/)
+  })
+
+  test("erases a deleted message's lines, and keeps its figures", async () => {
+    const team = await watching()
+    const message = await team.talk(TOLD)
+    await team.wait(16)
+    expect((await team.say('/slo actions')).text).toContain('quokka')
+    await team.remove(message)
+    expect((await team.say('/slo actions')).text).not.toContain('quokka')
+    expect(await team.isOpen()).toBe(false)
+  })
+})
+
+test('the past is only read after a press, and leaves logged figures alone', async () => {
+  const team = await openTalkingTeam('watch', { NINES_READ_PAST_DAYS: '90' })
+  await team.say('/slo log checkout 14:00-14:10')
+  await team.talk(TOLD)
+  team.model.reads(LONG)
+  const offer = await team.say('/slo watch on')
+  await team.wait(16)
+  expect(team.model.readings).toEqual([])
+
+  await team.press(offer, 'Read the last 90 days')
+  await team.wait(1)
+  expect((await team.say('/slo actions')).text).toContain('quokka')
+  expect(await team.isOpen()).toBe(true)
+})
