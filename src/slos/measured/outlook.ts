@@ -2,7 +2,7 @@
 
 import type { Clock } from '../../core/read/values.ts'
 import { compact } from '../../core/reply.ts'
-import type { Step } from '../../core/services/prometheus.ts'
+import type { Counts, Step } from '../../core/services/prometheus.ts'
 import { percentText } from '../../format/numbers.ts'
 import { sign, toNumber } from '../../math/rational.ts'
 import { errorRate } from '../../prometheus/burns.ts'
@@ -78,14 +78,15 @@ function runsOutAt({ rate }: RunningBurn, shown: Budget): Ms | undefined {
   return at < ahead.to ? at : undefined
 }
 
+const rateText = (counts: Counts): string => percentText(Math.min(1, Math.max(0, errorRate(counts))))
+
 /** Sets the rate now beside the burn's average, and says when the budget runs out. */
 function burnText(running: RunningBurn, budget: Budget, clock: Clock): string {
   const { burn, rate } = running
   const measured = budget.measured as Measured
-  const [latest, mean] = [rate, burn].map((counts) => percentText(Math.min(1, Math.max(0, errorRate(counts)))))
-  const average = burn.isInGap ? '' : `, against ${mean} on average since ${shortTimeText(burn.from, clock)}`
+  const average = burn.isInGap ? '' : `, against ${rateText(burn)} on average since ${shortTimeText(burn.from, clock)}`
   const failing = isBucket(measured.indicator.selector) ? 'too slow' : 'failing'
-  const rateNow = `${latest} ${countsRequests(measured) ? `of requests are ${failing}` : 'is down'} now${average}.`
+  const rateNow = `${rateText(rate)} ${countsRequests(measured) ? `of requests are ${failing}` : 'is down'} now${average}.`
   const at = sign(leftAfter(budget, budget.spent.seen)) > 0 ? runsOutAt(running, budget) : undefined
   if (at === undefined) return rateNow
   const which = budget.period.to > budget.now ? `the whole budget ${budget.period.text}` : 'the budget'
