@@ -185,6 +185,17 @@ test('the audit log still tells of watches, a renaming and a policy', async () =
   expect(log).not.toContain('removed the policy')
 })
 
+test("a model's finding without an SLO that had lapsed stays on the record, and holds no deploys", async () => {
+  const store = copyOf('every-kind.db')
+  await query(store, `update threads set at = ${nowAfter(2).epochMilliseconds}`)
+  const { bot } = await openBotOn(store)
+  const say = async (command: string) =>
+    said((await bot.answer({ command }, memberIn('W1', 'edge', 'new', `${nowAfter(2)}`))).reply)
+
+  expect(budgetOf(await say('/slo deploy dns'))?.verdict).toBe('yes')
+  expect((await say('/slo review incident=1')).text).toContain('Something failed')
+})
+
 async function expectKept(before: StoreConfig, after: StoreConfig): Promise<void> {
   const rowsOf = (store: StoreConfig, columns: string, from: string) =>
     query(store, `select ${columns} from ${from} order by ${columns}`)

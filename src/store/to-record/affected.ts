@@ -40,6 +40,11 @@ function fittingSlos(name: string | undefined, { target }: OldSubject, place: st
 
 const isReadableIn = (place: string, slo: SloRow): boolean => !slo.removed && (slo.place === place || slo.shared > 0)
 
+/** A model's finding without an SLO only counted for a day after its last sign. */
+function hasLapsed({ kind, listing: { seenAt, hasLostSlo } }: OldOutage, { lastUsedAt }: Old): boolean {
+  return kind === 'review' && seenAt !== undefined && !hasLostSlo && lastUsedAt - seenAt >= DAY_MS
+}
+
 /** A name that several teams have gets a row for each, since it held the deploys of all. */
 function affectedHere(row: OldOutage, subject: OldSubject, old: Old): Affected[] {
   const { target, window = '30d', sloId } = subject
@@ -51,7 +56,8 @@ function affectedHere(row: OldOutage, subject: OldSubject, old: Old): Affected[]
   if (fitting.length > 1) return fitting.map((slo) => ({ ...on(slo), isGuess: true }))
   if (fitting.length === 1 || stranger) return [on(fitting[0])]
   const objective = target === undefined ? null : { target: String(target), window, traffic: null }
-  const unsaved = { slo: undefined, service: name ?? (objective && ''), objective }
+  const isOnNone = objective !== null || hasLapsed(row, old)
+  const unsaved = { slo: undefined, service: name ?? (isOnNone ? '' : null), objective }
   // The channel that counted it took it for its only open SLO.
   const open = old.slos.filter((slo) => !slo.removed && slo.place === row.countsIn && slo.shared === OPEN)
   return unsaved.service === null && open.length === 1 ? [unsaved, { ...on(open[0]), isGuess: true }] : [unsaved]

@@ -97,8 +97,11 @@ export async function loadOld(db: Db, workspace: string) {
   const filter = { workspace }
   const outages = await table(db, 'outages').select(filter).orderBy('listedAt').orderBy('part', 'desc').execute()
   const decisions = await table(db, 'decisions').select(filter).orderBy('at').orderBy('id').execute()
+  const latest = table(db, 'threads').select(filter).clearSelect().select('at').orderBy('at', 'desc').limit(1)
   return {
     workspace,
+    /** It's no earlier than this now. The same store is converted alike on any day, since no clock is asked. */
+    lastUsedAt: Math.max((await latest.executeTakeFirst())?.at ?? 0, decisions.at(-1)?.at ?? 0),
     outages: outages.map(
       (row): OldOutage => ({ ...row, listing: { subject: {}, zone: 'UTC', ...JSON.parse(row.subject) } }),
     ),
