@@ -1,6 +1,7 @@
 // What an SLO promised at a time: its target, window, traffic and hours. A period that is over keeps those that it had.
 
 import { decimal, div, type Ratio, ratio } from '../math/rational.ts'
+import { cachePerObject } from '../runtime/recent.ts'
 import type { Ms, SloRow } from '../store/schema.ts'
 import type { Period } from '../values/budget-period.ts'
 import { readCalendar } from '../values/calendar.ts'
@@ -25,13 +26,13 @@ interface Objective {
 const SLIP_MS = 3_600_000
 
 /** Every version of the SLO's objective, the oldest first and today's last. */
-function objectiveHistory(slo: SloRow): readonly Objective[] {
+const objectiveHistory = cachePerObject((slo: SloRow): readonly Objective[] => {
   const all = [...(JSON.parse(slo.history) as Objective[]), slo]
   const isSlip = ({ window, since }: Objective, at: number): boolean =>
     window !== all[at - 1]?.window &&
     all.slice(at + 1).some((next) => next.window !== window && next.since - since < SLIP_MS)
   return all.filter((objective, at) => !isSlip(objective, at))
-}
+})
 
 /** The objective that applied at a time. A window that ended before a change keeps the old objective. */
 export function objectiveAt(slo: SloRow, at: Ms): Objective {
