@@ -15,6 +15,7 @@ import { EVERYTHING, isRunning, lengthOf, liesWithin, sizeOf, widestOf } from '.
 import { tooManyText } from '../slos/checks.ts'
 import type { Edit, Figures, Incident, Suggestion } from '../store/record.ts'
 import type { SloRow } from '../store/schema.ts'
+import { DAY_MS } from '../values/time.ts'
 import { TRAFFIC_EXAMPLE } from '../values/traffic.ts'
 
 /** Throws a Refusal if a count of failed events has no traffic to be measured against, or is more than all of it. */
@@ -125,11 +126,16 @@ export function revisionSummary(edits: readonly Edit[], reader: Reader): string 
   return parts.join(', and ') || 'change that review'
 }
 
-/** A longer outage may be no typo, so it's a suggestion while its question is open. Resolves to the edits that answer it. */
+/**
+ * A longer outage may be no typo, so it's a suggestion while its question is open. One that gains a whole day nearly always has a wrong
+ * date, and only asks. Resolves to the edits that answer it.
+ */
 async function suggestMeanwhile(drastic: readonly Edit[], { summary }: Draft, reader: Reader): Promise<Edit[]> {
   if (await isGuest(reader.context.asker)) return []
   const longer = editsOf('incident', { edits: drastic }).flatMap(({ before, after }) =>
-    before && after?.counts === 'yes' ? suggested(before, { ...after, slo: before.slo }, reader) : [],
+    before && after?.counts === 'yes' && lengthOf(sizeOf(after, 'seen', reader.now)) < DAY_MS
+      ? suggested(before, { ...after, slo: before.slo }, reader)
+      : [],
   )
   if (longer.length === 0) return []
   const change = await saveChange({ edits: await Promise.all(longer), summary }, reader)

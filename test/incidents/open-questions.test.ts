@@ -15,6 +15,25 @@ test('a much longer outage is in the worst case while its question is open', asy
   expect((await team.say('/slo checkout')).answer.unconfirmed).toBeUndefined()
 })
 
+test('a wrong date only asks', async () => {
+  const team = await openTeam()
+  await team.say('/slo set checkout 99.9 30d')
+  await team.say('/slo log checkout 14:00-14:05')
+
+  expect((await team.say('/slo edit 1 start="2027-05-05 14:00"')).text).toContain('ten times')
+  expect(await team.gate()).toMatchObject({ verdict: 'yes' })
+})
+
+test('a command is never taken for the value that was asked for', async () => {
+  const team = await openTeam()
+  await team.say('/slo set checkout 99.9 30d')
+  await team.send({ say: '/slo weekly now' }, { thread: 'T' })
+
+  const got = await team.send({ say: '/slo checkout period=2027-05' }, { thread: 'T' })
+
+  expect(got.text).toContain('allowed')
+})
+
 test("an override that reaches into a month is in that month's report", async () => {
   const team = await openTeam()
   await team.say('/slo set checkout 99.9 30d')

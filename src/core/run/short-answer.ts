@@ -110,7 +110,8 @@ const LATE_YES =
 export async function readShortAnswer(text: string, turn: Turn): Promise<Request | undefined> {
   const { input, context } = turn
   const { asker, thread } = context
-  if (text.length > LONGEST_ANSWER || 'edited' in input || asker.forwarded !== undefined) return undefined
+  const isCommand = text.startsWith('/')
+  if (isCommand || text.length > LONGEST_ANSWER || 'edited' in input || asker.forwarded !== undefined) return undefined
   const isOwn = thread.lastReply?.waitsFor === asker.person
   const shown = isOwn || !thread.lastReply?.isPrivate ? thread.lastReply : undefined
   const mayDecide = isOwn && asker.now.epochMilliseconds <= (shown?.waitsUntil ?? 0) && !hasQuestionMark(text)
