@@ -28,7 +28,7 @@ import { readLabelledLines } from './incidents/lines/labelled.ts'
 import { withOnlyBudget } from './sentences/only-budget.ts'
 import { readStatements, readTrouble } from './sentences/reader/read.ts'
 import { tellsOfTrouble } from './sentences/reader/trouble.ts'
-import { readExact, readQuestion, readSum, readUnknown } from './sentences/steps.ts'
+import { readExact, readOwnSum, readPlainForm, readQuestion, readSum, readUnknown } from './sentences/steps.ts'
 import { readTypedLine } from './sentences/typed/line.ts'
 
 /** Reads a message into a call. It may throw a Refusal, which is then the question back. */
@@ -36,8 +36,8 @@ type Step = (text: string, context: Context) => Candidate | undefined | Promise<
 
 /** What needs no understanding, and so never reaches a language model. */
 const EXACT: readonly Step[] = [readStartOver, readCatchUp, readLabelledLines, readExact]
-/** Without a model: the wordings that are listed in the manual. */
-const PLAIN_FORMS: readonly Step[] = []
+/** Without a model: the wordings that are listed in the manual, and sums that don't touch the record. */
+const PLAIN_FORMS: readonly Step[] = [readPlainForm, readOwnSum]
 /** Without a model: whatever only asks. */
 const QUESTIONS: readonly Step[] = [readSum, readQuestion]
 

@@ -310,7 +310,7 @@ function readEnd(words: string, incident: Incident, clock: Clock): Ms {
 }
 
 /** Nobody has said that it's over. */
-const hasNoEnd = ({ phases }: Incident): boolean =>
+export const hasNoEnd = ({ phases }: Incident): boolean =>
   phases.some((phase) => phase.kind === 'timed' && (endOf(phase) === Infinity || phase.end.high === null))
 
 /** The running incidents of one service: the thread's, or else the channel's. */

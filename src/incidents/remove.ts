@@ -203,6 +203,17 @@ export const startOver = subcommand({
   },
 })
 
+export const moveOn = subcommand({
+  about: 'Move on to another matter in this thread. Its review stays on the record',
+  hidden: 'plumbing',
+  options: {},
+  run: (): Reply => ({
+    blocks: [text("OK, I've moved on. Whatever you've told me stays on the record.")],
+    answer: Object.assign({ type: 'review-lines' as const }, { change: 'none', lines: [] }),
+    thread: FORGOTTEN,
+  }),
+})
+
 export const deleteReview = subcommand({
   about: "Delete this thread's review, with its outages and its lines",
   hidden: 'askable',

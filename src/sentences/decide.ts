@@ -4,6 +4,7 @@ import type { Message } from '../core/read/message.ts'
 import { type Candidate, orQuestionBack } from '../core/typed/candidate.ts'
 import { type Intent, type Rule, STAGES } from './intent.ts'
 import type { Scene } from './message.ts'
+import { ACTIONS } from './plain-forms/fixed-phrases.ts'
 import { isScheduleChange, quizRequests } from './quiz/requests.ts'
 import { OVERLAP } from './readers/ask-back.ts'
 import { GUESSES } from './readers/guesses.ts'
@@ -14,8 +15,10 @@ import { FIGURE } from './record/figure.ts'
 import { ACROSS, WHILE_AWAY } from './record/history.ts'
 import { INCIDENT_QUESTION } from './record/incident-question.ts'
 import { LEDGER_QUESTION } from './record/ledger-question.ts'
+import { CHANGE_MINIMUM, LATENCY_SLO, SAVE } from './record/save.ts'
 import { SAVED_SLO_RULES } from './record/saved-slo.ts'
 import { FREEZE } from './record/topic.ts'
+import { WEEKLY } from './record/weekly.ts'
 import { WHAT_IF } from './record/what-if.ts'
 import { CLUSTER } from './results/cluster.ts'
 import { CONVERT_RESULT } from './results/convert.ts'
@@ -42,7 +45,9 @@ const QUIZ = quizRequests(({ thread }) => {
 
 /** By stage, and then in this order. The last one takes any message. */
 const INTENTS: readonly Intent<Scene>[] = [
+  ACTIONS,
   FIGURE,
+  LATENCY_SLO,
   DOWNTIME_AHEAD,
   EDIT_SYSTEM,
   CONVERT_RESULT,
@@ -56,7 +61,10 @@ const INTENTS: readonly Intent<Scene>[] = [
   BURNS,
   WHAT_IF,
   INCIDENT_QUESTION,
+  CHANGE_MINIMUM,
   TEAM_TERMS,
+  WEEKLY,
+  SAVE,
   SYSTEM_QUESTION,
   TERM_QUESTION,
   LEDGER_QUESTION,

@@ -41,7 +41,7 @@ export function isForSmallReader(read: Candidate, message: Message, scene: Scene
   if (isSum && !review && (message.targets.length > 0 || hasOwnTarget(message, thread))) return false
   // The receipt of a report says what's left, and a what-if would lose the outage.
   if (call.raw.another && read.also?.call.form === 'tell') return true
-  if (isRequest(message)) return false
+  if (isRequest(message) || (read.ask?.code === 'confirm' && !tellsOfOutage(message))) return false
   if (review) return !isFragment(message) || call.command === 'concept'
   if (!tellsOfOutage(message)) return false
   const hasTimeOfDay = message.values.some(({ kind }) => kind === 'time' || kind === 'range')

@@ -1,18 +1,22 @@
 // The router's steps for plain words without a language model. All but the plain forms only read, or ask before they write.
 
 import { homeCall, isDeclined } from '../core/call.ts'
-import { isCalculation } from '../core/command.ts'
+import { findSubcommand, isCalculation } from '../core/command.ts'
 import type { Context } from '../core/context.ts'
 import type { Message } from '../core/read/message.ts'
 import { storeIsDown } from '../core/refusal.ts'
 import type { Candidate } from '../core/typed/candidate.ts'
 import { cachePerObject } from '../runtime/recent.ts'
+import { missingOf } from '../values/take-values.ts'
 import { valuesIn } from '../values/values.ts'
 import { readAlertQuestion } from './alerts/read.ts'
 import { answerFor } from './answer.ts'
 import { type OpenMessage, openMessage, type Scene } from './message.ts'
 import { withNotes } from './notes.ts'
+import { matchForms } from './plain-forms/form.ts'
+import { PLAIN_FORMS } from './plain-forms/table.ts'
 import { isForSmallReader } from './statement.ts'
+import { hasOwnTarget } from './thread.ts'
 import { refuseUnsaved } from './unsaved.ts'
 
 type Step = (text: string, context: Context) => Promise<Candidate | undefined>
@@ -35,6 +39,30 @@ export const readExact: Step = async (text, context) => {
   const opened = await openMessage(text, context)
   const read = opened.scene.review ? undefined : await readingOf(opened)
   return read?.call.command === 'concept' ? finished(read, opened.message, opened.scene) : undefined
+}
+
+/** A sentence of docs/reference/sentences.md, which is as exact as a command. */
+export const readPlainForm: Step = async (text, context) => {
+  const { message, withMentions, scene } = await openMessage(text, context)
+  const named = withMentions === message ? undefined : await matchForms(PLAIN_FORMS, withMentions, scene)
+  const read = named ?? (await matchForms(PLAIN_FORMS, message, scene))
+  return read && finished(read, message, scene)
+}
+
+/** A sum that has nothing to do with the record, although it tells of an outage: it has its own target, or there's no SLO to count on. */
+export const readOwnSum: Step = async (text, context) => {
+  const opened = await openMessage(text, context)
+  const { message, scene } = opened
+  const goesOn = hasOwnTarget(message, scene.thread) || (scene.slos.length === 0 && scene.thread.question !== undefined)
+  if (scene.review || !(goesOn || (scene.slos.length === 0 && message.asks))) return undefined
+  const read = await readingOf(opened)
+  const isWhole = !read.ask && missingValues(read, context).length === 0
+  return isSum(read, context) && (goesOn || isWhole) ? finished(read, message, scene) : undefined
+}
+
+const missingValues = ({ call }: Candidate, { commands }: Context): readonly string[] => {
+  const subcommand = findSubcommand(commands, call)
+  return subcommand ? missingOf(subcommand, call.raw) : []
 }
 
 const stepFor =

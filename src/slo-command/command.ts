@@ -11,7 +11,7 @@ import { figuresOf } from '../incidents/log/given.ts'
 import { log, logOnce } from '../incidents/log/log.ts'
 import { tell } from '../incidents/log/tell.ts'
 import { incidentAnswer, timelineAnswer } from '../incidents/receipt.ts'
-import { deleteReview, join, remove, startOver } from '../incidents/remove.ts'
+import { deleteReview, join, moveOn, remove, startOver } from '../incidents/remove.ts'
 import { figuresText } from '../record/describe.ts'
 import { recordQueries } from '../record/queries.ts'
 import { zoned } from '../slos/ask-zone.ts'
@@ -64,6 +64,7 @@ export const slo: Command = command({
     remove,
     tell,
     'start-over': startOver,
+    'move-on': moveOn,
     confirm,
     'delete-review': deleteReview,
     undo,

@@ -39,6 +39,13 @@ async function move(actions: readonly Line[], to: Which, call: Call, turn: Turn)
   return saveLines(edits, turn)
 }
 
+function changeText({ to, owner, ticket, incident }: Record<string, string | undefined>): string {
+  if (to) return { done: 'close', open: 'reopen' }[to] ?? to
+  if (incident) return 'move'
+  if (ticket) return 'change the ticket of'
+  return owner === undefined ? 'change the due day of' : 'change the owner of'
+}
+
 const newActionCall = (words: string): Call => sloCall('note', { text: `action: ${words}` })
 
 export const changeAction = subcommand({
@@ -71,7 +78,7 @@ export const changeAction = subcommand({
     if (unsure) {
       const others = asNew ? [{ label: 'Add it as an action', call: newActionCall(asNew) }] : []
       throw confirmation(
-        `Should I change the due day of ${quoted(action.text, 200)}?`,
+        `Should I ${changeText({ to, owner, ticket, incident })} ${quoted(action.text, 200)}?`,
         withArguments(call, { line: lineRef(action) }),
         others,
       )

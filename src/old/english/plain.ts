@@ -4,13 +4,13 @@ import type { Message } from '../../core/read/message.ts'
 import { orQuestionBack } from '../../core/typed/candidate.ts'
 import { readPostmortem } from '../../imports/documents/postmortem.ts'
 import { ownPractice } from '../../quiz/command-practice.ts'
+import { ACTIONS } from '../../sentences/plain-forms/fixed-phrases.ts'
+import { matchForms } from '../../sentences/plain-forms/form.ts'
+import { LEARNING_FORMS } from '../../sentences/plain-forms/learning.ts'
 import { type Candidate, findSubcommand } from '../declarations/command.ts'
 import type { ReaderContext } from '../declarations/context.ts'
 import { openQuestion } from '../declarations/question-back.ts'
 import { isReview } from '../declarations/thread.ts'
-import { ACTIONS } from './actions.ts'
-import { readPlainForm } from './plain-forms/form.ts'
-import { LEARNING_FORMS } from './plain-forms/learning.ts'
 import { LABELLED } from './review/keep.ts'
 import { IMPORT } from './slo/import.ts'
 import { ANSWER } from './thread/pending.ts'
@@ -31,7 +31,7 @@ const mayBeDiagnosis = (text: string, { thread, context: { overhears, asker } }:
 /** The model doesn't see a quiz question, and has no call to answer one. */
 async function isReplyToQuiz(message: Message, readerContext: ReaderContext): Promise<boolean> {
   const { context } = readerContext
-  const call = (await readPlainForm(LEARNING_FORMS, message, readerContext))?.call
+  const call = (await matchForms(LEARNING_FORMS, message, readerContext))?.call
   if (call?.command !== 'quiz') return false
   return ownPractice(context) !== undefined || findSubcommand(context.commands, call)?.hidden === 'plumbing'
 }

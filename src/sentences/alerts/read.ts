@@ -1,10 +1,11 @@
 // Turns a pasted alert, or a question under one, into a search. An alert is a stranger's text, so it never writes.
 
-import { type Call, homeCall, sloCall } from '../../core/call.ts'
+import { type Call, homeCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import type { Message } from '../../core/read/message.ts'
 import { Refusal } from '../../core/refusal.ts'
 import type { Candidate } from '../../core/typed/candidate.ts'
+import { plumbingCall } from '../../record/calls.ts'
 import { ifAnswered } from '../../runtime/timeout.ts'
 import { stateOfAlert } from '../../values/alert.ts'
 import { searchableText } from '../../values/alert-names.ts'
@@ -23,7 +24,7 @@ export function readAlertQuestion(text: string, context: Context): Candidate | u
   if (!mayBeOutage) return { call }
   const question = "I haven't counted it. Was it an outage?"
   return withNotes(
-    { call, also: { question, label: 'Log as incident', call: sloCall('log-form') } },
+    { call, also: { question, label: 'Log as incident', call: plumbingCall('log-form', {}) } },
     undefined,
     context,
   )

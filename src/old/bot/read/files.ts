@@ -10,7 +10,7 @@ import { isWebPage } from '../../../format/decode.ts'
 import { countText } from '../../../format/numbers.ts'
 import { LONGEST_PASTE } from '../../../format/text.ts'
 import { ASKS_TO_IMPORT } from '../../../imports/read/requests.ts'
-import { CATCH_UP } from '../../english/actions.ts'
+import { CATCH_UP } from '../../../sentences/plain-forms/fixed-phrases.ts'
 import { isForImport, isForSearch } from '../../english/slo/import.ts'
 
 /** Moves the text of files that no subcommand takes into the message, where it may be a timeline or a list of numbers. A pasted transcript becomes a file. */

@@ -1,49 +1,20 @@
-// The plain forms that list, search and read the team's documents.
+// How the half that keeps the record reads the plain forms that list, search and read the team's documents.
 
 import { homeCall, sloCall } from '../../../core/call.ts'
 import { hasSubject } from '../../../documents/query.ts'
 import { isReview } from '../../declarations/thread.ts'
 import { writerOf } from '../../replies/writer.ts'
-import { LOGGED, type PlainForm } from './form.ts'
+import type { Reads } from './form.ts'
 
-const DOCUMENTS = '(documents|docs|runbooks|postmortems)'
-
-export const DOCUMENT_FORMS: readonly PlainForm[] = [
-  {
-    does: 'Searches the documents',
-    templates: [
-      `what (do|does) (our|the) (${DOCUMENTS}|runbook) say (about|on) {term} [?]`,
-      `search [our|the] ${DOCUMENTS} for {term}`,
-      '(is there|do we have) a postmortem (about|on) {term} [?]',
-      '(are there|do we have) [any] (docs|documents) (about|on) {term} [?]',
-      '(show [me]|open|find) (our|the) {term} runbook',
-    ],
-    examples: ['what do our runbooks say about restoring a namespace?', 'show me the rollback runbook'],
-    read({ term = '' }, { text, names }, { context }) {
-      if (term === 'whole' || term === 'full') return undefined
-      // A service may have a name that the search skips, such as "search".
-      if (names[0] && !hasSubject(term)) return homeCall('documents')
-      const words = text.includes(`${term} runbook`) ? `${term} runbook` : term
-      // A model can search with better words, and answer from several documents.
-      return hasSubject(term) && !writerOf(context) ? homeCall('search', { words }) : undefined
-    },
+export const DOCUMENT_READS: Reads = {
+  'what do our runbooks say about restoring a namespace?'({ term = '' }, { text, names }, { context }) {
+    if (term === 'whole' || term === 'full') return undefined
+    // A service may have a name that the search skips, such as "search".
+    if (names[0] && !hasSubject(term)) return homeCall('documents')
+    const words = text.includes(`${term} runbook`) ? `${term} runbook` : term
+    // A model can search with better words, and answer from several documents.
+    return hasSubject(term) && !writerOf(context) ? homeCall('search', { words }) : undefined
   },
-  {
-    does: "Looks for the runbook that fits a review's cause",
-    templates: [
-      "[(is there|do we have|have we got) (a|any)|(where is|where's|what's|find|show [me]) the|any] (runbook|playbook|runbooks) (for|on) (this|that|it) [one|incident|outage] [?]",
-      "((is there|do we have) a|(where is|where's|show [me]) the) (runbook|playbook) [?]",
-      'which runbook (applies|should (we|I) (use|follow)) [here] [?]',
-    ],
-    examples: ['is there a runbook for this?'],
-    after: LOGGED,
-    read: (_, __, { thread, context }) =>
-      isReview(thread) && !thread.alert && !writerOf(context) ? sloCall('review-runbook') : undefined,
-  },
-  {
-    does: 'Lists the documents that can be searched here',
-    templates: [`<show> ${DOCUMENTS} [?]`, `(which|what|how many) ${DOCUMENTS} <exist> [?]`],
-    examples: ['which documents do you have?'],
-    read: () => homeCall('documents'),
-  },
-]
+  'is there a runbook for this?': (_, __, { thread, context }) =>
+    isReview(thread) && !thread.alert && !writerOf(context) ? sloCall('review-runbook') : undefined,
+}

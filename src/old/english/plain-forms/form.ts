@@ -1,43 +1,13 @@
-// A plain form: sentences that mean one thing only, and so may write without a press.
+// Gives the plain forms the readings that rest on this half's record.
 
-import type { Call } from '../../../core/call.ts'
-import type { Message } from '../../../core/read/message.ts'
-import { cachePerObject } from '../../../runtime/recent.ts'
-import { LONGEST_SENTENCE } from '../../../sentences/analyse.ts'
-import { matchWhole, type SlotValues } from '../../../sentences/templates/template.ts'
+import type * as shared from '../../../sentences/plain-forms/form.ts'
 import type { Candidate } from '../../declarations/command.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
 
-export interface PlainForm {
-  /** Such as "Logs an incident". The manual shows it in its table of changes. */
-  readonly does: string
-  /** In the notation of `template.ts`. */
-  readonly templates: readonly string[]
-  /** The manual shows them, and a test says each one after the messages in `after`, which stand apart by " || ". */
-  readonly examples: readonly string[]
-  readonly after?: string
-  /** Undefined if the sentence could mean something else in this thread. Then it's only proposed. */
-  read(filled: SlotValues, message: Message, readerContext: ReaderContext): PlainFormResult | Promise<PlainFormResult>
-}
+export type PlainForm = shared.PlainForm<ReaderContext, Candidate>
 
-type PlainFormResult = Candidate | Call | undefined
+/** By the first example of their forms. */
+export type Reads = Readonly<Record<string, PlainForm['read']>>
 
-export const SAVED = '/slo set checkout 99.9'
-export const LOGGED = `${SAVED} || /slo log checkout 14:02-14:49`
-
-const asOneTemplate = cachePerObject((templates: readonly string[]) => templates.join('|'))
-
-/** Of the forms that match the whole message, the first one that has a reading. */
-export async function readPlainForm(
-  forms: readonly PlainForm[],
-  message: Message,
-  readerContext: ReaderContext,
-): Promise<Candidate | undefined> {
-  if (message.text.length > LONGEST_SENTENCE) return undefined
-  for (const { templates, read } of forms) {
-    const filled = matchWhole(asOneTemplate(templates), message, readerContext)
-    const reading = filled && (await read(filled, message, readerContext))
-    if (reading) return 'call' in reading ? reading : { call: reading }
-  }
-  return undefined
-}
+export const withReads = (forms: readonly shared.PlainForm[], reads: Reads): readonly PlainForm[] =>
+  forms.map((form) => ({ ...form, read: reads[form.examples[0] ?? ''] ?? form.read }))

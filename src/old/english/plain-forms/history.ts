@@ -1,259 +1,30 @@
-// The plain forms for questions across incidents.
+// How the half that keeps the record reads the plain forms for questions across incidents.
 
-import { homeCall, sloCall, withArguments } from '../../../core/call.ts'
-import { quoted, unlessRefused } from '../../../core/refusal.ts'
-import { figureAsked, incidentsCall } from '../../../sentences/record/history.ts'
-import { readPeriod } from '../../../values/asked-period.ts'
-import type { Period } from '../../../values/budget-period.ts'
-import { todayOf } from '../../../values/day.ts'
+import { homeCall, sloCall } from '../../../core/call.ts'
+import { unlessRefused } from '../../../core/refusal.ts'
 import { isCommonWord } from '../../../values/outage/vocabulary.ts'
-import { periodIn } from '../../../values/period.ts'
-import { periodBefore } from '../../../values/period-before.ts'
 import { topic } from '../../../values/review/filters.ts'
-import { spanIn } from '../../../values/span-in-sentence.ts'
 import { listIncidents } from '../../features/slo/incidents/list.ts'
 import { REPORTED } from '../../features/slo/incidents/record.ts'
 import { loadPostmortems, mentions } from '../../features/slo-command/lookup.ts'
-import { LOGGED, type PlainForm } from './form.ts'
-import { PERIOD_FORMS } from './periods.ts'
+import type { Reads } from './form.ts'
+import { PERIOD_READS } from './periods.ts'
 
-const SCOPE = '[<on>] [[in|for|over] [the] {period}]'
-
-const askedOfRecord: PlainForm['read'] = (_, message, readerContext) =>
-  readerContext.slos.length > 0 ? incidentsCall(message, readerContext) : undefined
-
-export const HISTORY_FORMS: readonly PlainForm[] = [
-  {
-    does: 'Counts some of the incidents, or compares their times',
-    templates: [
-      `(how many|which) incidents ${SCOPE} (were caused by {term}|have no (cause|actions|lessons|review) [yet]) [?]`,
-      `how many (SEV0s|SEV1s|SEV2s|SEV3s) [did we have] ${SCOPE} [?]`,
-      `(what's|what is) our (MTTD|mean time to detect) ${SCOPE} [?]`,
-      `(how many|which) (incidents|outages|{severity} [incidents]) (did ({person}|I) lead|were led by {person}) ${SCOPE} [?]`,
-      `[(what's|what is|what was) (our|the)] (MTTR|MTTD) (for|of) {severity} [incidents] ${SCOPE} [?]`,
-      'is our (MTTR|MTTD) better than {period} [?]',
-    ],
-    examples: [
-      'how many incidents this month were caused by deploys?',
-      'which incidents have no cause yet?',
-      'how many SEV2s this quarter?',
-      "what's our mean time to detect this month?",
-      'how many SEV1s did Tom lead?',
-      'MTTR for SEV1 this year',
-      'is our MTTR better than last month?',
-    ],
-    after: LOGGED,
-    read: askedOfRecord,
+export const HISTORY_READS: Reads = {
+  'how much downtime this month?': ({ period }, _, { thread: { subject } }) =>
+    subject?.incidents[0] && !subject.told[0] ? sloCall('incidents', { name: subject.slo, period }) : undefined,
+  'find the incident called Kestrel rollout': ({ term = '' }) =>
+    term.split(' ').every(isCommonWord) ? undefined : homeCall('search', { words: term }),
+  async 'did we have any certificate incidents?'({ name = '' }, { names }, { slos, context }) {
+    const about = slos[0] && !names[0] ? unlessRefused(() => topic.read(name, context)) : undefined
+    if (!about) return undefined
+    const all = await listIncidents({ statuses: REPORTED, slos, withReviews: true }, context)
+    return all.some((each) => mentions(each, about)) ? sloCall('incidents', { about: name, period: 'all' }) : undefined
   },
-  {
-    does: 'Counts all incidents on record',
-    templates: [
-      'how many (incidents|outages) (have we had|has {service} had|have there been) [so far|in total|altogether|ever] [?]',
-      '[have we had|were there] any (incidents|outages) (lately|recently) [?]',
-    ],
-    examples: ['how many incidents has checkout had?'],
-    after: LOGGED,
-    read: askedOfRecord,
+  async 'what was our last outage?'(_, __, { context, slos }) {
+    if ((await loadPostmortems(context)).dated.length > 0) return sloCall('since-last')
+    // The list of logged incidents says more.
+    return slos.length > 0 ? sloCall('incidents', { period: 'all', figure: 'latest' }) : undefined
   },
-  {
-    does: 'Picks one from the last list',
-    templates: [
-      '(which [one|of (them|those|these)]|what) was [the] (worst|biggest|longest|shortest|latest|earliest) [one] [?]',
-    ],
-    examples: ['which was the worst?'],
-    after: `${LOGGED} || /slo incidents`,
-    read(_, { text }, { thread: { about, answered } }) {
-      const isListed = answered === 'incident-list' && about?.form === 'incidents'
-      return isListed ? withArguments(about, { figure: figureAsked(text) }) : undefined
-    },
-  },
-  {
-    does: "Lists a period's incidents",
-    templates: ['is (this|that) the (first|second|third|fourth) (time|outage|incident) {period} [?]'],
-    examples: ['is this the second time this month?'],
-    after: LOGGED,
-    read: ({ period }, _, { thread }) => sloCall('incidents', { name: thread.subject?.slo, period }),
-  },
-  {
-    does: 'Lists the incidents',
-    templates: ['(list incidents|<show> reviews|(which|what) reviews <exist>) [?]'],
-    examples: ['what reviews do we have?'],
-    after: LOGGED,
-    read: () => sloCall('incidents', { period: 'all' }),
-  },
-  {
-    does: "Adds up a period's downtime, in the review of a logged incident too",
-    templates: ['how much downtime [did we have|have we had] [in] {period} [?]'],
-    examples: ['how much downtime this month?'],
-    after: LOGGED,
-    read: ({ period }, _, { thread: { subject } }) =>
-      subject?.incidents[0] && !subject.told[0] ? sloCall('incidents', { name: subject.slo, period }) : undefined,
-  },
-  {
-    does: "Lists the channel's overdue actions",
-    templates: [
-      "(which|what|how many) (actions|action items) are [still] <late> [<on>] [?]|(what's|what is|[is] anything) overdue [?]",
-      '[show [me]|list|(are there|do we have) [any]|any] [the|our|all] <late> (actions|action items) [<on>] [?]',
-    ],
-    examples: ['which actions are overdue?'],
-    after: LOGGED,
-    read: ({ service }) => sloCall('actions', { name: service, overdue: 'yes' }),
-  },
-  {
-    does: 'Lists the open actions',
-    templates: [
-      '(which|what) [open] (actions|action items) do we [still] have [open] [?]',
-      "(what's|what is) [still] (open|outstanding|left to do) from (our|the) (postmortems|reviews|incidents) [?]",
-    ],
-    examples: ['what action items do we have?'],
-    after: LOGGED,
-    read: () => sloCall('actions'),
-  },
-  {
-    does: 'Writes the report',
-    templates: [
-      `<produce> [the|a|our] (reliability|SLO|monthly|quarterly) [reliability|SLO] report ${SCOPE} [<on>] [?]`,
-      '<produce> [the|a] report (for|on) ({period}|{span}) [?]',
-      `(which|what) causes (came|keep coming) back ${SCOPE} [?]`,
-    ],
-    examples: ['write the reliability report for last month'],
-    after: LOGGED,
-    read: ({ service, period }, { text }) =>
-      sloCall('report', {
-        name: service,
-        period: period ?? spanIn(text)?.period ?? (text.toLowerCase().includes('quarterly') ? 'quarter' : undefined),
-      }),
-  },
-  {
-    does: 'The same, as a file',
-    templates: [
-      '(export|download) [the|a|our] [{period}] [reliability|SLO] report [(for|of) {period}] [(as|to) [a|an] {name} [file]] [?]',
-    ],
-    examples: ['export the October report'],
-    after: LOGGED,
-    read: ({ period, name: format = 'markdown' }) => ({
-      call: sloCall('report', { period }),
-      readings: format.toLowerCase() === 'markdown' ? [] : [`I can only write it as Markdown, not ${quoted(format)}.`],
-    }),
-  },
-  {
-    does: 'Sums up a period',
-    templates: [
-      '(<produce> [a|an|the] (summary|overview|recap) (of|for)|summarize|summarise|sum up|write up) {period} [<on>|for [the|our] {term}] [?]',
-    ],
-    examples: ['give me a summary of October for the board'],
-    after: LOGGED,
-    read: ({ period }, { names }, { slos }) =>
-      slos.length > 0 ? sloCall('report', { name: names[0], period }) : undefined,
-  },
-  {
-    does: 'Writes the report of a year',
-    templates: [
-      `<produce> [the|a|our] (year in review|[reliability|SLO] (annual|yearly|year-end|end of year) [reliability|SLO] (report|review)) [(for|of) {period}] [<on>] [?]`,
-      '<produce> [the|our] {period} (in review|year in review|[reliability|SLO] report) [<on>] [?]',
-    ],
-    examples: ['give me our year in review', '2026 in review'],
-    after: LOGGED,
-    read({ service, period }, _, { clock }) {
-      // In January, people look back on the year that has just ended.
-      const year = todayOf(clock).month === 1 ? 'last year' : 'this year'
-      return sloCall('report', { name: service, period: period ?? year })
-    },
-  },
-  {
-    does: 'Shows an incident by its number',
-    templates: [
-      '(show [me]|open|<return>|what was|what happened in|tell me about) (incident|outage) [number|#] {number} [<on>] [?]',
-    ],
-    examples: ['show incident 1'],
-    after: LOGGED,
-    read: ({ number, service }) => sloCall('review', { incident: number, name: service }),
-  },
-  {
-    does: 'Finds an earlier incident, with its open actions',
-    templates: [
-      '(find|show [me]|look up|open) (the|an|our) (incident|outage|postmortem) (called|named|titled|about) {term} [?]',
-      'what did we (promise|agree|decide|commit) [to [do]|on] after the {term} (incident|outage) [?]',
-    ],
-    examples: ['find the incident called Kestrel rollout', 'what did we promise after the DNS outage?'],
-    after: LOGGED,
-    read: ({ term = '' }) => (term.split(' ').every(isCommonWord) ? undefined : homeCall('search', { words: term })),
-  },
-  {
-    does: 'Lists the incidents of all time that mention something',
-    templates: ['(which|what) (incidents|outages) (involved|involve|mentioned|mention) {term} [?]'],
-    examples: ['which incidents involved the mailer?'],
-    after: LOGGED,
-    read: askedOfRecord,
-  },
-  {
-    does: 'The same, for a word that is in a cause or a note',
-    templates: [
-      '(did we [ever] have|have we [ever] had|were there|have there been) any {name} (incidents|outages) [?]',
-    ],
-    examples: ['did we have any certificate incidents?'],
-    after: `${LOGGED} expired certificate`,
-    async read({ name = '' }, { names }, { slos, context }) {
-      const about = slos[0] && !names[0] ? unlessRefused(() => topic.read(name, context)) : undefined
-      if (!about) return undefined
-      const all = await listIncidents({ statuses: REPORTED, slos, withReviews: true }, context)
-      return all.some((each) => mentions(each, about))
-        ? sloCall('incidents', { about: name, period: 'all' })
-        : undefined
-    },
-  },
-  {
-    does: 'Compares a period with the one before it',
-    templates: ['(was|is) {period} (worse|better) than {term} [?]'],
-    examples: ['is this month worse than last month?'],
-    after: LOGGED,
-    async read({ period = '', term = '' }, _, { slos, context, clock: { zone } }) {
-      const other = periodIn(term)
-      if (!slos[0] || other?.from !== 0 || other.to !== term.length) return undefined
-      const [first, second] = await Promise.all([readPeriod(period, context, zone), readPeriod(term, context, zone)])
-      const follows = (later: Period, earlier: Period): boolean =>
-        later.from === earlier.to && periodBefore(later, zone).from === earlier.from
-      const later = follows(first, second) ? period : follows(second, first) && term
-      return later ? sloCall('incidents', { period: later, compare: 'yes' }) : undefined
-    },
-  },
-  {
-    does: 'Lists all logged incidents with their severities',
-    templates: ['<show> (incidents|outages|postmortems) (by|with [their]) (severity|severities) [?]'],
-    examples: ['list all incidents with their severities'],
-    after: LOGGED,
-    read: () => sloCall('incidents', { period: 'all' }),
-  },
-  {
-    does: 'Counts the days since the last incident',
-    templates: [
-      '(how long|[how many] days|time) [has it been|is it] since [the|our] last [{service}] (incident|outage) [<on>] [?]',
-      'how long ago was (the|our) last (incident|outage) [<on>] [?]',
-    ],
-    examples: ['how long since the last incident?'],
-    after: LOGGED,
-    read: ({ service }) => sloCall('since-last', { name: service }),
-  },
-  {
-    does: 'Names the last incident, also if it only has a postmortem',
-    templates: ['(what|when|which) was (the|our) (last|latest|most recent) (incident|outage|postmortem) [?]'],
-    examples: ['what was our last outage?'],
-    after: LOGGED,
-    async read(_, __, { context, slos }) {
-      if ((await loadPostmortems(context)).dated.length > 0) return sloCall('since-last')
-      // The list of logged incidents says more.
-      return slos.length > 0 ? sloCall('incidents', { period: 'all', figure: 'latest' }) : undefined
-    },
-  },
-  {
-    does: "Lists a period's incidents and postmortems",
-    templates: [
-      '<show> postmortems (in|of|from|for) [the] {period} [?]',
-      '(which|what|how many) postmortems [(do|did) we (have|write)] [in|of|from|for] [the] {period} [?]',
-    ],
-    examples: ['list the postmortems from last year'],
-    after: LOGGED,
-    read: ({ period }) => sloCall('incidents', { period }),
-  },
-  ...PERIOD_FORMS,
-]
+  ...PERIOD_READS,
+}

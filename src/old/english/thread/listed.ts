@@ -3,6 +3,8 @@
 import { sloCall, withArguments } from '../../../core/call.ts'
 import type { Message } from '../../../core/read/message.ts'
 import type { ListedItem } from '../../../core/thread.ts'
+import { matchForms } from '../../../sentences/plain-forms/form.ts'
+import { REVIEW_FORMS } from '../../../sentences/plain-forms/review.ts'
 import { pointedDocument } from '../../../sentences/pointed-document.ts'
 import { type Pointer, pointerIn } from '../../../values/pointer.ts'
 import { ORDINALS } from '../../../values/review/line-name.ts'
@@ -17,8 +19,8 @@ import { findIncidents } from '../../features/slo/incidents/find.ts'
 import { optionsToFind, REPORTED } from '../../features/slo/incidents/record.ts'
 import { analyse } from '../analyse.ts'
 import type { Intent } from '../intent.ts'
-import { readPlainForm } from '../plain-forms/form.ts'
-import { REVIEW_FORMS } from '../plain-forms/review.ts'
+import { withReads } from '../plain-forms/form.ts'
+import { REVIEW_READS } from '../plain-forms/review.ts'
 import { strangeIn } from '../review/asked.ts'
 import { requestCall } from '../review/requests.ts'
 import { tagMessage } from '../review/tag.ts'
@@ -123,7 +125,7 @@ export const LISTED_ACTION: Intent = {
     const subject = item.incident ? { incidents: [Number(item.incident)], told: [] } : readerContext.thread.subject
     const onItem = about(subject, readerContext)
     const named = analyse(rest.replace('the it', 'it').replace(/\bit\b/, item.line), onItem)
-    const { call } = (await readPlainForm(REVIEW_FORMS, named, onItem)) ?? {}
+    const { call } = (await matchForms(withReads(REVIEW_FORMS, REVIEW_READS), named, onItem)) ?? {}
     if (call?.form === 'line') return { call: withArguments(call, item) }
     const said = words(rest)
     const asksOfAction =

@@ -6,6 +6,7 @@ import { type Call, type Choice, homeCall, isSeveral, type Raw, withArguments } 
 import type { Message } from '../../../core/read/message.ts'
 import { Refusal } from '../../../core/refusal.ts'
 import { withoutGuess } from '../../../sentences/last-sum.ts'
+import { windowText } from '../../../sentences/record/save.ts'
 import { matchCall } from '../../../sentences/sums/match-call.ts'
 import { matchWhole } from '../../../sentences/templates/template.ts'
 import { words } from '../../../values/scan/words.ts'
@@ -16,7 +17,6 @@ import { isExpired, type OpenQuestion, openQuestion } from '../../declarations/q
 import type { Thread } from '../../declarations/thread.ts'
 import type { Intent } from '../intent.ts'
 import { agreesThatItFails } from '../plain-forms/failing-answer.ts'
-import { windowText } from '../slo/save.ts'
 
 /** A button's label, "the second one", or only words of one button: "no, a different one". */
 function findPickedChoice({ text, asks, agrees, values }: Message, choices: readonly Choice[]): Choice | undefined {

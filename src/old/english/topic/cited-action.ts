@@ -1,27 +1,14 @@
 // Finds the action that "that action" or "it" stands for.
 
-import { readActionName } from '../../../values/review/action-name.ts'
-import { words } from '../../../values/scan/words.ts'
+import { BARE } from '../../../sentences/plain-forms/action-changes.ts'
 import { findName } from '../../../values/slo-names.ts'
 import type { ReaderContext } from '../../declarations/context.ts'
 import { isReview } from '../../declarations/thread.ts'
 import { findActions } from '../../features/review/calls.ts'
 import { referredKey } from '../../features/review/reading.ts'
 
-const BARE = ['it', 'that', 'that one']
-const POINTING = ['that', 'this', 'its']
-const EARLIER = ['the old action', 'the earlier action']
 /** After one of these answers, the action that it cited is nearer than the review's own. */
 const CITING = ['actions', 'similar-incidents', 'documents']
-
-export function pointsAtAction(phrase: string): boolean {
-  const { isLabelled, keywords, numbers, incident, id, people } = readActionName(phrase)
-  const hasName = [...keywords, ...numbers, ...people].length > 0 || (incident ?? id) !== undefined
-  return (
-    [...BARE, ...EARLIER].includes(phrase.toLowerCase()) ||
-    (isLabelled && !hasName && POINTING.includes(words(phrase)[0] ?? ''))
-  )
-}
 
 /**
  * The action's name, as `findActions` takes it. A cited incident stands for all of its actions.

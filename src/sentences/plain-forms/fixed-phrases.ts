@@ -1,7 +1,7 @@
 // The few fixed words for a review's actions and for catching up. A language model knows the others.
 
 import { type Call, sloCall } from '../../core/call.ts'
-import type { Intent } from './intent.ts'
+import type { Intent } from '../intent.ts'
 
 const wholeMessagePattern = (words: string): RegExp =>
   new RegExp(String.raw`^(?:(?:please|can you|could you) )?(?:${words})(?:,? please)?\W*$`, 'i')

@@ -1,10 +1,10 @@
 // The plain forms for what a newcomer says first: asking for help, and starting a review.
 
-import { homeCall, sloCall } from '../../../core/call.ts'
-import { answerCall, passagesCall } from '../../../core/replies/calls.ts'
-import { findHelp, MATCH } from '../../../help/answers.ts'
-import { isStop, words } from '../../../values/scan/words.ts'
-import { isReview } from '../../declarations/thread.ts'
+import { homeCall, sloCall } from '../../core/call.ts'
+import { answerCall, passagesCall } from '../../core/replies/calls.ts'
+import { findHelp, MATCH } from '../../help/answers.ts'
+import { isStop, words } from '../../values/scan/words.ts'
+import { isReview } from '../thread.ts'
 import type { PlainForm } from './form.ts'
 
 export const FIRST_STEP_FORMS: readonly PlainForm[] = [

@@ -1,26 +1,26 @@
 // Reads an SLO from free words: "our SLO for checkout is 99.9", "raise checkout to 99.95".
 
-import { type Call, sloCall } from '../../../core/call.ts'
-import type { Message } from '../../../core/read/message.ts'
-import type { ScannedValue } from '../../../core/read/values.ts'
-import { Refusal } from '../../../core/refusal.ts'
-import { questionCandidate } from '../../../core/typed/candidate.ts'
-import { CORRECTS } from '../../../sentences/cues.ts'
-import { proposerOf } from '../../../sentences/intent.ts'
-import { chanceOf } from '../../../sentences/models/ledger.ts'
-import { matchWhole } from '../../../sentences/templates/template.ts'
-import { SET_EXAMPLE } from '../../../slos/choose.ts'
-import { latencyIn, latencyRefusal } from '../../../slos/definition.ts'
-import { firstDayIn } from '../../../slos/later-target.ts'
-import { businessHoursIn } from '../../../values/business-hours.ts'
-import { isCommonWord } from '../../../values/outage/vocabulary.ts'
-import { scan } from '../../../values/scan/scan.ts'
-import { words } from '../../../values/scan/words.ts'
-import { findName } from '../../../values/slo-names.ts'
-import { targetsIn, typedTarget, withoutDenied } from '../../../values/values.ts'
-import type { ReaderContext } from '../../declarations/context.ts'
-import { isReview } from '../../declarations/thread.ts'
-import type { Intent } from '../intent.ts'
+import { type Call, sloCall } from '../../core/call.ts'
+import type { ReaderContext } from '../../core/context.ts'
+import type { Message } from '../../core/read/message.ts'
+import type { ScannedValue } from '../../core/read/values.ts'
+import { Refusal } from '../../core/refusal.ts'
+import { questionCandidate } from '../../core/typed/candidate.ts'
+import { SET_EXAMPLE } from '../../slos/choose.ts'
+import { latencyIn, latencyRefusal } from '../../slos/definition.ts'
+import { firstDayIn } from '../../slos/later-target.ts'
+import { businessHoursIn } from '../../values/business-hours.ts'
+import { isCommonWord } from '../../values/outage/vocabulary.ts'
+import { scan } from '../../values/scan/scan.ts'
+import { words } from '../../values/scan/words.ts'
+import { findName } from '../../values/slo-names.ts'
+import { targetsIn, typedTarget, withoutDenied } from '../../values/values.ts'
+import { CORRECTS } from '../cues.ts'
+import { type Intent, proposerOf } from '../intent.ts'
+import { chanceOf } from '../models/ledger.ts'
+import { SAVED } from '../plain-forms/form.ts'
+import { matchWhole } from '../templates/template.ts'
+import { isReview } from '../thread.ts'
 
 const SAVES =
   /\b(?:rem[ea]m?ber|save|share|store|note|track|set|make|change|update|lower|raise|bump|tighten|relax|define|create|add)\b/i
@@ -203,5 +203,20 @@ export const LATENCY_SLO: Intent = {
     // The SLO of that name is about availability, and stays as it is.
     const name = names[0] ? `${names[0]} latency` : 'latency'
     return questionCandidate(latencyRefusal(name, { target: share.text, window: window?.text ?? '' }, latency))
+  },
+}
+
+const NEW_MINIMUM =
+  "(change|set|lower|raise|move) [the|our] (freeze|deploy|policy|policy's) (threshold|minimum) to {share} [left] [?]"
+
+/** It waits for a Yes, since a threshold may also be a share that's spent. */
+export const CHANGE_MINIMUM: Intent = {
+  name: "a change of the policy's minimum",
+  stage: 'label',
+  catches: `${SAVED} || set the freeze threshold to 10%`,
+  leaves: `${SAVED} || set the alert threshold to 10%`,
+  propose(message, readerContext) {
+    const min = matchWhole(NEW_MINIMUM, message, readerContext)?.share
+    return min ? { call: sloCall('policy', { min }) } : undefined
   },
 }

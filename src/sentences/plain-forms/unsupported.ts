@@ -1,8 +1,8 @@
 // The plain forms for what Nines can't do with an SLO. Without them, their numbers and their "down" would be read as an outage.
 
-import { type Call, homeCall } from '../../../core/call.ts'
-import { ASKS_WHEN, RECOVERS } from '../../../sentences/record/topic.ts'
-import { words } from '../../../values/scan/words.ts'
+import { type Call, homeCall } from '../../core/call.ts'
+import { words } from '../../values/scan/words.ts'
+import { ASKS_WHEN, RECOVERS } from '../record/topic.ts'
 import { type PlainForm, SAVED } from './form.ts'
 
 const helpOn = (ids: string): Call => homeCall('help-entry', { ids })

@@ -1,22 +1,23 @@
 // The plain forms for learning: opening a topic, asking for practice, and talking about a quiz question.
 
-import { type Call, conceptCall, homeCall, quizCall } from '../../../core/call.ts'
-import { showCall } from '../../../core/replies/calls.ts'
-import type { Level } from '../../../core/services/quiz.ts'
-import { UNSAID } from '../../../core/subcommand.ts'
-import type { Practice } from '../../../core/thread.ts'
-import { answerCall, nextCall, ownPractice } from '../../../quiz/command-practice.ts'
-import { whyCall } from '../../../quiz/command-why.ts'
-import { levelNamed } from '../../../quiz/levels.ts'
-import { recentPosts } from '../../../quiz/recent-posts.ts'
-import { subjectNamed } from '../../../quiz/topics.ts'
-import { ifAnswered } from '../../../runtime/timeout.ts'
-import { isElsewhere } from '../../../sentences/quiz/requests.ts'
-import { countIn } from '../../../sentences/templates/slots.ts'
-import type { SlotValues } from '../../../sentences/templates/template.ts'
-import type { Post } from '../../../store/schema.ts'
-import { words } from '../../../values/scan/words.ts'
-import type { ReaderContext } from '../../declarations/context.ts'
+import { type Call, conceptCall, homeCall, quizCall } from '../../core/call.ts'
+import type { ReaderContext } from '../../core/context.ts'
+import { showCall } from '../../core/replies/calls.ts'
+import type { Level } from '../../core/services/quiz.ts'
+import { UNSAID } from '../../core/subcommand.ts'
+import type { Practice } from '../../core/thread.ts'
+import { answerCall, nextCall, ownPractice } from '../../quiz/command-practice.ts'
+import { whyCall } from '../../quiz/command-why.ts'
+import { levelNamed } from '../../quiz/levels.ts'
+import { recentPosts } from '../../quiz/recent-posts.ts'
+import { withQuizQueries } from '../../quiz/store.ts'
+import { subjectNamed } from '../../quiz/topics.ts'
+import { ifAnswered } from '../../runtime/timeout.ts'
+import type { Post } from '../../store/schema.ts'
+import { words } from '../../values/scan/words.ts'
+import { isElsewhere } from '../quiz/requests.ts'
+import { countIn } from '../templates/slots.ts'
+import type { SlotValues } from '../templates/template.ts'
 import type { PlainForm } from './form.ts'
 
 const ASKED = '/quiz practice'
@@ -36,7 +37,7 @@ async function postInHand(
   // Where nothing is private, everybody has seen the practice question, and may mean that.
   if (context.store.isEmpty?.() || (thread.practice && context.asker.canWhisper === false)) return undefined
   const { latest, isInItsThread } =
-    (await ifAnswered(context.store().then((store) => recentPosts(store, context)))) ?? {}
+    (await ifAnswered(context.store().then((store) => recentPosts(withQuizQueries(store), context)))) ?? {}
   return isInItsThread || (latest?.state === 'posted' && mayBeOutside) ? latest : undefined
 }
 

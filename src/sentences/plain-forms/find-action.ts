@@ -1,0 +1,57 @@
+// Finds out whether a sentence's words name one of the channel's actions.
+
+import { hasWords } from '../../incidents/actions/find.ts'
+import { loadActions, ownedBy } from '../../incidents/actions/load.ts'
+import { lineRef } from '../../incidents/lines/names.ts'
+import { openReader, withSharedReviews } from '../../record/reader.ts'
+import { readActionName } from '../../values/review/action-name.ts'
+import { findName } from '../../values/slo-names.ts'
+import type { Scene } from '../message.ts'
+import { listPointerIn } from '../record/meant-incident.ts'
+import { hedges, namesOtherThing, pointsAtAction, type Strength } from './action-changes.ts'
+
+interface Named {
+  readonly line: string
+  /** The words may be about something else, so a change asks first. */
+  readonly unsure?: 'yes'
+}
+
+/** "The second one" or "it" after a list of actions, or "that action" in a review that has just one. */
+function pointedAction(task: string, { thread, review }: Scene): Named | undefined {
+  const listed = thread.answered === 'actions' ? (thread.listed ?? []).flatMap(({ line }) => line ?? []) : []
+  const { ordinal, incident, rest } = listPointerIn(task)
+  const place = incident === 'last' ? -1 : ordinal
+  const picked = place !== undefined && rest === 'it' && listed.at(place)
+  if (picked) return { line: picked }
+  if (!pointsAtAction(task)) return undefined
+  const own = readActionName(task).isLabelled ? review?.lines.filter(({ kind }) => kind === 'action') : undefined
+  const all = listed.length > 0 ? listed : (own ?? []).map(lineRef)
+  return all.length === 1 ? { line: all.join() } : undefined
+}
+
+/** Undefined if the words are about something else. */
+export async function actionNamed(task: string, strength: Strength, scene: Scene): Promise<Named | undefined> {
+  const { context, slos, review } = scene
+  const pointed = pointedAction(task, scene)
+  if (pointed || pointsAtAction(task) || context.store.isEmpty?.()) return pointed
+  const { keywords, isLabelled, isByPlace, numbers } = readActionName(task)
+  if (isByPlace || hedges(task)) return undefined
+  if (numbers.length > 0 || keywords.length === 0)
+    return isLabelled && numbers.length === 1 ? { line: task } : undefined
+
+  const { actions } = await loadActions(await withSharedReviews(await openReader(context)))
+  const isKnown = actions.some(({ text, owner, ticket }) =>
+    hasWords(`${text} ${owner ?? ''} ${ticket ?? ''}`, keywords),
+  )
+  if (isLabelled) return isKnown || strength === 'order' ? { line: task } : undefined
+  if (!isKnown || findName(task, slos) || namesOtherThing(task)) return undefined
+  if (strength === 'order' || keywords.length > 1) return { line: task }
+  // In a review, "the rollback is done" is more likely an event.
+  return review ? undefined : { line: task, unsure: 'yes' }
+}
+
+export async function hasActions(owner: string, { context }: Scene): Promise<boolean> {
+  if (context.store.isEmpty?.()) return false
+  const reader = await withSharedReviews(await openReader(context))
+  return (await ownedBy(owner, (await loadActions(reader)).actions, reader)).length > 0
+}
