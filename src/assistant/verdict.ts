@@ -54,5 +54,8 @@ export async function verdictFor(
   const { verdict: answer } = reply instanceof Refusal ? {} : (reply.answer as { verdict?: string })
   const row = ranked('usual', ...(reply instanceof Refusal ? [] : buttonsOf(reply)))
   if (answer !== 'yes' && advice !== 'hold') return { lead: [text(...line)], parts: [row], answer }
-  return { lead: [], parts: [{ role: 'note', blocks: [text(`By the budget: ${plainText(line)}`)] }, row], answer }
+  // The answer may hold a deploy for another reason, and a "yes" under it would seem to overrule that.
+  const isOnlyBudget = answer === 'yes' && advice === 'hold'
+  const words = isOnlyBudget ? 'The budget alone would allow a deploy.' : `By the budget: ${plainText(line)}`
+  return { lead: [], parts: [{ role: 'note', blocks: [text(words)] }, row], answer }
 }

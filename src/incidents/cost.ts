@@ -91,7 +91,11 @@ function addedIn(taken: 'least' | 'most', own: readonly Incident[], others: read
   const accounts = own.map((each) => accountOf(each, taken, budget.now))
   if (!accounts.every((each) => each !== undefined)) return undefined
   const exact = others.filter(hasExactFigures).map((each) => accountOf(each, 'seen', budget.now))
-  return sub(spentBy([...exact, ...accounts], budget), spentBy(exact, budget))
+  // A rolling window ends where people saw the outage end, and its most may lie beyond that.
+  const { period } = budget
+  const ends = period.kind === 'rolling' ? accounts.flatMap(({ spells }) => spells.map(({ to }) => to)) : []
+  const ledger = { ...budget, period: { ...period, to: Math.max(period.to, ...ends) } }
+  return sub(spentBy([...exact, ...accounts], ledger), spentBy(exact, ledger))
 }
 
 function costIn(budget: Budget, incidents: readonly Incident[]): Cost {

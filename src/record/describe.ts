@@ -92,10 +92,10 @@ export function incidentJson(incident: Incident, name: string, now: Ms): Inciden
 export const lengthText = (length: Ms): string => aboutText(ratio(Math.round(length), 1000))
 
 /** Such as "30% of users", "20% to 40%" or "an unknown share". */
-export function phaseShareText({ low, high, of }: Share): string {
+export function phaseShareText({ low, high, of, isStated }: Share): string {
   if (low === NOTHING && high === EVERYTHING) return 'an unknown share'
   const ends = [...new Set([low, high])].map((share) => shareText(shareRatio(share)))
-  return `${ends.join(' to ')}${of ? ` of ${of}` : ''}`
+  return `${isStated || low === high ? '' : 'an estimated '}${ends.join(' to ')}${of ? ` of ${of}` : ''}`
 }
 
 const MOST_SHARES = 4
@@ -125,7 +125,9 @@ function durationText(figures: Figures, now: Ms): string {
 /** Such as "47 minutes, yesterday 14:02, 30% of users". */
 export function figuresText(figures: Figures, clock: Clock): string {
   const { phases, failed, counts } = figures
-  const start = (phases[0]?.kind === 'timed' ? timeText : dayText)(startOf(figures), clock)
+  const [first] = phases
+  const time = (first?.kind === 'timed' ? timeText : dayText)(startOf(figures), clock)
+  const start = first?.kind === 'timed' && first.start.low < first.start.high ? `${time} or earlier` : time
   const inPhases = phases.length > 1 ? ` in ${phases.length} phases` : ''
   const times = isRunning(figures)
     ? [`down since ${start}${inPhases}`]

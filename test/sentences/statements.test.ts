@@ -134,3 +134,11 @@ describe('a sign of trouble', () => {
     expect(await team.verdict()).toBe('yes')
   })
 })
+
+test("an outage's most includes the day after its last sign, as the budget's worst case does", async () => {
+  const team = await open()
+  await team.tell('checkout was down yesterday, it started at 09:00')
+  await team.wait(1440)
+
+  expect((await team.say('/slo review summary', T)).text).toContain('at most 3,333% of the budget')
+})

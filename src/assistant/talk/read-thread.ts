@@ -118,7 +118,7 @@ function rulesFor({ earlier, fresh }: Messages, direct: readonly Said[], isTyped
 /** The receipt names the review if that's new. Otherwise the model may take the thread for the retro of a known one. */
 async function conclude(change: Change | undefined, about: Incident | undefined, asked: Context) {
   const turn = await openReader(asked)
-  const receipt = change && (await findingsReceipt(change, turn))
+  const receipt = change && (await findingsReceipt(change, turn, { isBrief: asked.model?.mayWrite === true }))
   const isFree = asked.thread.review !== '' && !isAtTopLevel(asked.asker) && !asked.asker.direct
   if (!about || !isFree || receipt?.thread?.review) return { receipt, review: receipt?.thread?.review }
   const words = caveat(`I take this thread to be about ${incidentName(about, turn)}.`)

@@ -2,8 +2,10 @@
 
 import { question, ranked, withParts } from '../../core/parts.ts'
 import { partsOfReply, withoutButtons } from '../../core/replies/layout.ts'
-import { type Button, compact, type Maybe, type Reply } from '../../core/reply.ts'
+import { type Button, compact, type Maybe, type Reply, text } from '../../core/reply.ts'
+import { capitalized } from '../../format/text.ts'
 import { type Change, undoCall } from '../../record/change.ts'
+import { figuresText, incidentName } from '../../record/describe.ts'
 import { findIncidents, sloOf } from '../../record/reader.ts'
 import { editsOf, type Turn } from '../../record/receipt.ts'
 import { isRunning } from '../../record/size.ts'
@@ -31,18 +33,18 @@ function missingText({ phases }: Incident): Maybe<string> {
   return phases.some(({ share }) => !share.isStated) && 'What share of requests failed?'
 }
 
-async function outageReply(change: Change, turn: Turn): Promise<Reply | undefined> {
+async function outageReply(change: Change, turn: Turn, isBrief: boolean): Promise<Reply | undefined> {
   const kept = editsOf('incident', change).flatMap(({ after }) => after ?? [])
   if (kept.length === 0) return undefined
   const reply = await incidentReceipt(change, turn)
   const [only] = kept
   if (!only || kept.length > 1 || only.isRemoved) return reply
   const row = ranked('first', ...outageButtons(only, turn))
-  return withParts(
-    withoutButtons(reply, ({ label }) => !label.startsWith('Same as')),
-    question(missingText(only)),
-    row,
-  )
+  const bare = withoutButtons(reply, ({ label }) => !label.startsWith('Same as'))
+  const hasMore = change.edits.some(({ kind }) => kind !== 'incident' && kind !== 'review')
+  if (!isBrief || hasMore || only.isLogged) return withParts(bare, question(missingText(only)), row)
+  const line = text(`${capitalized(incidentName(only, turn))} is unconfirmed: ${figuresText(only, turn.clock)}.`)
+  return withParts({ ...bare, blocks: [line, ...bare.blocks.filter(({ kind }) => kind === 'buttons')] }, row)
 }
 
 async function suggestionReply(change: Change, turn: Turn): Promise<Reply | undefined> {
@@ -67,12 +69,13 @@ function holdReply(change: Change, turn: Turn): Reply | undefined {
   )
 }
 
-export async function findingsReceipt(change: Change, turn: Turn): Promise<Reply> {
+/** With `isBrief`, an outage takes one line, since it stands under an answer that has its cost. */
+export async function findingsReceipt(change: Change, turn: Turn, { isBrief = false } = {}): Promise<Reply> {
   const hasOutage = editsOf('incident', change).length > 0
   const hasLines = editsOf('line', change).length > 0
   // An outage's receipt counts the lines that came with it.
   const [first = { blocks: [], answer: NO_LINES }, ...others] = compact<Reply>([
-    await outageReply(change, turn),
+    await outageReply(change, turn, isBrief),
     !hasOutage && hasLines && (await linesReceipt(change, turn)),
     await suggestionReply(change, turn),
     holdReply(change, turn),
