@@ -58,6 +58,14 @@ test('a deleted channel has no row in any table', async () => {
   expect(await columnsWith(config, (value) => /heron|plover/.test(value))).toEqual([])
 })
 
+test("deleting a watched channel doesn't give a team its budget back", async () => {
+  const { config, store } = await openConverted()
+  await query(config, "update review_incidents set told_in = 'incidents', audience = 'public' where place = 'login'")
+  await store.places.remove('W1', 'incidents')
+
+  expect(await query(config, "select number from review_incidents where place = 'login'")).toHaveLength(1)
+})
+
 test('a moved channel is named nowhere by its old id', async () => {
   const { config, store } = await openConverted()
   await store.places.move('W1', 'support', 'moved')
