@@ -48,7 +48,8 @@ function withoutPerson(row: Fields, person: string): Fields {
 
 /** Erases their unsorted notes, and the unlogged lines whose words a reading has only from them. */
 async function eraseOwnLines(db: Db, workspace: string, person: string): Promise<void> {
-  const [record, them] = [recordOf(db), mention(person)]
+  const record = recordOf(db)
+  const them = mention(person)
   const lines = record.selectFrom('lines').selectAll().where('workspace', '=', workspace)
   const notes = await lines.where((eb) => eb.and({ kind: 'unsorted', setBy: person })).execute()
   const read = await lines

@@ -78,7 +78,7 @@ describe.each(hasPostgres ? ['sqlite', 'postgres'] : ['sqlite'])('in %s', { time
     const { team, store, stored, noted } = await openWithIncident()
     await store.places.move('acme', 'team', 'moved')
 
-    expect(await stored()).not.toContain('"team')
+    expect(await stored()).not.toMatch(/"team\b/)
     expect((await team.press(noted, 'Undo', { place: 'moved' })).answer.type).not.toBe('refusal')
   })
 

@@ -1,7 +1,7 @@
 // Tells the buttons and forms of earlier releases whose calls no longer exist.
 
 import { type CallPress, expiredButton } from '../buttons.ts'
-import { partsOf, withoutWording } from '../call.ts'
+import { callsIn, withoutWording } from '../call.ts'
 import { type Commands, findSubcommand } from '../command.ts'
 import { shownOptions } from './numbers-form.ts'
 
@@ -9,7 +9,9 @@ import { shownOptions } from './numbers-form.ts'
 export function checkNotExpired({ act, call, digest }: CallPress, commands: Commands): void {
   if (!findSubcommand(commands, call)) throw expiredButton()
   if (act === 'edit' && shownOptions(call, commands).length === 0) throw expiredButton()
-  const subcommands = partsOf(call).map((part) => {
+  // One button may make several calls, or undo several.
+  const parts = call.raw.calls === undefined ? [call] : callsIn(call.raw.calls)
+  const subcommands = parts.map((part) => {
     const subcommand = findSubcommand(commands, part)
     if (!subcommand || Object.keys(withoutWording(part.raw)).some((name) => !Object.hasOwn(subcommand.options, name)))
       throw expiredButton()

@@ -27,7 +27,8 @@ export function matchCopies(actions: readonly ReviewLine[]): (action: ReviewLine
   const told = actions.flatMap((action) =>
     messagesOf(action).map((message) => ({ action, message, key: `${message} ${action.owner?.toLowerCase() ?? ''}` })),
   )
-  const [byKey, byAction] = [Map.groupBy(told, ({ key }) => key), Map.groupBy(told, ({ action }) => action)]
+  const byKey = Map.groupBy(told, ({ key }) => key)
+  const byAction = Map.groupBy(told, ({ action }) => action)
   function bestMatches(action: ReviewLine): ReviewLine[] {
     const scored = (byAction.get(action) ?? [])
       .flatMap(({ key }) => byKey.get(key) ?? [])

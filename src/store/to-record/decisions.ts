@@ -38,7 +38,8 @@ function incidentSides(row: DecisionRow, incident: Incident | undefined, zone: s
   const unknown: Figures = { phases: [unboundedPhase({ at: row.at, zone })], failed: null, counts: 'yes' }
   const blank = { ...blankIncident(row, unknown, row.at), slo: row.slo }
   const base = { ...(incident ?? blank), note: '', severity: null, lead: null, isRemoved: false, isWaived: false }
-  const [before, after] = [figuresIn(row, 'before', zone), figuresIn(row, 'after', zone)]
+  const before = figuresIn(row, 'before', zone)
+  const after = figuresIn(row, 'after', zone)
   const rowFor = (side: Side, figures: Figures): Incident => ({
     ...{ ...base, ...figures, ...extentOf(figures.phases), isLogged: row.incident !== null },
     ...CHANGED[row.act]?.[side],

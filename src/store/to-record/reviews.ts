@@ -71,7 +71,9 @@ export function convertReviews(old: Old, incidents: readonly Incident[], idOf: R
     ({ place, number }) => idOf(loggedName(place, number)),
   )
   return [...new Set([...ofReview.keys(), ...lines.keys()])].map((id) => {
-    const [row, line, incident] = [rows.get(id)?.[0], lines.get(id)?.[0], ofReview.get(id)?.[0]]
+    const row = rows.get(id)?.[0]
+    const line = lines.get(id)?.[0]
+    const incident = ofReview.get(id)?.[0]
     const place = row?.place ?? line?.place ?? incident?.toldIn ?? ''
     const own = lines.get(id)?.filter((each) => each.place === place && !each.removed) ?? []
     const privateOf = (): string | null => (line?.kind === 'unsorted' ? null : (line?.privateTo ?? null))
