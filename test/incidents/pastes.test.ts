@@ -159,3 +159,16 @@ test('the worst case covers trouble that a timeline has outside its outages', as
     'yes',
   )
 })
+
+test('a pasted postmortem keeps its title and its cause', async () => {
+  const team = await teamWithSlo()
+
+  await paste(team, postmortem(CLEAR).text)
+
+  const { answer, text } = await team.say('/slo review', THREAD)
+  expect(answer).toMatchObject({
+    title: 'checkout failed',
+    incidents: [{ from: '2027-05-03T14:05:00Z', seconds: 2160 }],
+  })
+  expect(text).toContain('The disk filled up')
+})

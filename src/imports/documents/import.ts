@@ -11,10 +11,10 @@ import { changeReply, type DocumentChange, mayBeLogged, versionsOf } from '../..
 import { keepUploads } from '../../documents/upload.ts'
 import { cut } from '../../format/text.ts'
 import type { ListedDocument } from '../../store/document-rows.ts'
+import { isPostmortem } from '../../values/postmortem/postmortem.ts'
 import { isShare, valuesIn } from '../../values/values.ts'
 import { isDocumentFile } from './document-file.ts'
 import { logFound, openTurn, readStored } from './log.ts'
-import { isPostmortem } from './postmortem.ts'
 
 /** Undefined if its times, its SLO or its share would be a guess. */
 async function logIfStated(row: ListedDocument, context: Context): Promise<Reply | undefined> {

@@ -26,11 +26,11 @@ import { usualSlos, writableSlo } from '../../slos/choose.ts'
 import { sloMeant } from '../../slos/meant.ts'
 import type { Edit } from '../../store/record.ts'
 import { printImpact } from '../../values/outage/print.ts'
+import { LONGEST_POSTMORTEM, type Postmortem, readPostmortem } from '../../values/postmortem/postmortem.ts'
+import { statedShare } from '../../values/postmortem/stated-share.ts'
 import { findName } from '../../values/slo-names.ts'
 import { sloNamesIn } from '../../values/slo-names-in.ts'
 import { namesDay, valuesIn } from '../../values/values.ts'
-import { LONGEST_POSTMORTEM, type Postmortem, readPostmortem } from './postmortem.ts'
-import { statedShare } from './stated-share.ts'
 import { type FoundTimes, findTimes } from './times.ts'
 
 /** A stored document, and what it says of its outage. */

@@ -4,12 +4,12 @@ import type { Clock } from '../../core/read/values.ts'
 import { phasesOf } from '../../incidents/paste/phases.ts'
 import { UNKNOWN_SHARE } from '../../incidents/paste/read.ts'
 import type { TimedPhase } from '../../store/record.ts'
+import type { Postmortem } from '../../values/postmortem/postmortem.ts'
 import { DAY_MS, dateTimeText } from '../../values/time.ts'
 import { cuesOf, END, START } from '../../values/timeline/cues.ts'
 import { type Layout, readLayout } from '../../values/timeline/layout.ts'
 import { openQuestions } from '../../values/timeline/questions.ts'
 import { readTimeline, type Timeline, zoneNameOf } from '../../values/timeline/timeline.ts'
-import type { Postmortem } from './postmortem.ts'
 
 export interface FoundTimes {
   readonly when: string

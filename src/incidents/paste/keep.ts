@@ -94,7 +94,7 @@ async function findHome(paste: Paste, figures: Figures, thread: SeenReview | und
 async function pasteReceipt(change: Change, { known }: Home, turn: Turn): Promise<Reply> {
   if (!known) return withNextQuestion(await incidentReceipt(change, turn), turn)
   const reply = await linesReceipt(change, turn)
-  const bound = { ...reply, thread: { ...reply.thread, review: known.review } }
+  const bound = { ...reply, thread: { ...reply.thread, review: known.review, hasUnsavedReport: true as const } }
   const suggestion = editsOf('suggestion', change)[0]?.after
   if (!suggestion) return bound
   const words = `The timeline says ${figuresText(suggestion, turn.clock)}, but ${incidentName(known, turn)} has ${figuresText(known, turn.clock)}. Should I update it?`

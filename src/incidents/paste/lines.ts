@@ -25,5 +25,8 @@ export const eventsOf = ({ lines, zone }: Timeline): LineDraft[] =>
 export const newLines = (drafts: readonly LineDraft[], seen: SeenReview, turn: Turn): Edit[] =>
   drafts
     .map((draft) => ({ ...draft, text: cut(draft.text, LONGEST_LINE) }))
-    .filter((draft) => !seen.lines.some((line) => isSameLine(line, draft)))
+    .filter(
+      (draft) =>
+        !seen.lines.some((line) => isSameLine(line, draft) || (line.kind === 'title' && draft.kind === 'title')),
+    )
     .map((draft) => addedLine(draft, seen, turn))

@@ -7,6 +7,7 @@ import { EVERYTHING, NOTHING } from '../../record/size.ts'
 import type { Share } from '../../store/record.ts'
 import { shareOfAlert } from '../../values/alert.ts'
 import { readImpact } from '../../values/outage/options.ts'
+import { readPostmortem } from '../../values/postmortem/postmortem.ts'
 import { type LineToKeep, linesToKeep } from '../../values/review/labels.ts'
 import { words } from '../../values/scan/words.ts'
 import { type Layout, readLayout } from '../../values/timeline/layout.ts'
@@ -29,7 +30,14 @@ function labelledIn(row: string): readonly LineToKeep[] {
   return linesToKeep(row).filter(({ kind }) => kind !== 'timeline' && kind !== 'title')
 }
 
+/** A postmortem's headings label its lines. */
 export function readPaste(text: string): Paste {
+  const postmortem = readPostmortem(text)
+  if (postmortem?.timeline) {
+    const summary = postmortem.passages.flatMap((each) => (each.isSummary ? each.text : [])).join('\n')
+    const labelled = postmortem.lines.filter(({ kind }) => kind !== 'timeline')
+    return { text, layout: readLayout(postmortem.timeline), labelled, summary }
+  }
   const rows = text.split('\n')
   const labelled = rows.flatMap(labelledIn)
   const layout = readLayout(rows.filter((row) => labelledIn(row).length === 0).join('\n'))

@@ -5,6 +5,7 @@ import type { Candidate } from '../../core/typed/candidate.ts'
 import { clean, LONGEST_PASTE } from '../../format/text.ts'
 import { plumbingCall } from '../../record/calls.ts'
 import { stateOfAlert } from '../../values/alert.ts'
+import { readPostmortem } from '../../values/postmortem/postmortem.ts'
 import { findTimeline } from '../../values/timeline/find.ts'
 import { stampsIn } from '../../values/timeline/stamps.ts'
 
@@ -15,7 +16,7 @@ function isTimeline(text: string): boolean {
   const isAlert = stateOfAlert(first) !== undefined && stampsIn(first).length === 0
   if (isAlert || first.toLowerCase().startsWith('catch up')) return false
   // Sentences with several times are a report, which isn't kept line by line.
-  return findTimeline(text)?.isProse === false
+  return findTimeline(readPostmortem(text)?.timeline || text)?.isProse === false
 }
 
 export function readPastedTimeline(text: string, { files }: Pick<Context, 'files'>): Candidate | undefined {

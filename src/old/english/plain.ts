@@ -2,11 +2,11 @@
 
 import type { Message } from '../../core/read/message.ts'
 import { orQuestionBack } from '../../core/typed/candidate.ts'
-import { readPostmortem } from '../../imports/documents/postmortem.ts'
 import { ownPractice } from '../../quiz/command-practice.ts'
 import { ACTIONS } from '../../sentences/plain-forms/fixed-phrases.ts'
 import { matchForms } from '../../sentences/plain-forms/form.ts'
 import { LEARNING_FORMS } from '../../sentences/plain-forms/learning.ts'
+import { readPostmortem } from '../../values/postmortem/postmortem.ts'
 import { type Candidate, findSubcommand } from '../declarations/command.ts'
 import type { ReaderContext } from '../declarations/context.ts'
 import { openQuestion } from '../declarations/question-back.ts'

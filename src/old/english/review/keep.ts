@@ -2,9 +2,9 @@
 
 import { sloCall } from '../../../core/call.ts'
 import type { Message } from '../../../core/read/message.ts'
-import { readPostmortem } from '../../../imports/documents/postmortem.ts'
 import { keywords } from '../../../values/keywords.ts'
 import { foreignWords } from '../../../values/outage/vocabulary.ts'
+import { readPostmortem } from '../../../values/postmortem/postmortem.ts'
 import { linesToKeep } from '../../../values/review/labels.ts'
 import { words } from '../../../values/scan/words.ts'
 import { findTimeline } from '../../../values/timeline/find.ts'

@@ -1,7 +1,6 @@
 // Checks the outages that were read from a timeline against all that came with it, and lists what could still change them.
 
 import type { Clock } from '../../../core/read/values.ts'
-import { type Passage, type Share, shareIn } from '../../../imports/documents/stated-share.ts'
 import { dayOf } from '../../../values/day.ts'
 import {
   findMentions,
@@ -11,6 +10,7 @@ import {
   type Mention,
   percentHit,
 } from '../../../values/mentions.ts'
+import { type Passage, type Share, shareIn } from '../../../values/postmortem/stated-share.ts'
 import type { SloName } from '../../../values/slo-names.ts'
 import { localOf } from '../../../values/time.ts'
 import { cuesOf, START } from '../../../values/timeline/cues.ts'

@@ -1,7 +1,7 @@
 // An old postmortem becomes a review.
 
 import { expect, test } from 'vitest'
-import { type Postmortem, readPostmortem } from '../../../../src/imports/documents/postmortem.ts'
+import { type Postmortem, readPostmortem } from '../../../../src/values/postmortem/postmortem.ts'
 import { readLayout } from '../../../../src/values/timeline/layout.ts'
 import { readTranscript } from '../../../../src/values/transcript.ts'
 import { effort } from '../../../support/effort.ts'

@@ -14,16 +14,16 @@ import { keepUploads } from '../../../../documents/upload.ts'
 import { maskSecrets } from '../../../../format/secrets.ts'
 import { clean, cut } from '../../../../format/text.ts'
 import { isDocumentFile } from '../../../../imports/documents/document-file.ts'
+import { freeText } from '../../../../incidents/options.ts'
+import type { ListedDocument } from '../../../../store/document-rows.ts'
+import type { DocumentRow } from '../../../../store/schema.ts'
+import { clockOf } from '../../../../values/asker-zone.ts'
 import {
   isPostmortem,
   LONGEST_POSTMORTEM,
   type Postmortem,
   readPostmortem,
-} from '../../../../imports/documents/postmortem.ts'
-import { freeText } from '../../../../incidents/options.ts'
-import type { ListedDocument } from '../../../../store/document-rows.ts'
-import type { DocumentRow } from '../../../../store/schema.ts'
-import { clockOf } from '../../../../values/asker-zone.ts'
+} from '../../../../values/postmortem/postmortem.ts'
 import { cuesOf, END, START } from '../../../../values/timeline/cues.ts'
 import { type Layout, readLayout } from '../../../../values/timeline/layout.ts'
 import { readTimeline } from '../../../../values/timeline/timeline.ts'

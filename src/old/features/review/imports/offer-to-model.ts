@@ -5,7 +5,7 @@ import { sloCall } from '../../../../core/call.ts'
 import { type Block, buttons } from '../../../../core/reply.ts'
 import { withStore } from '../../../../core/with-store.ts'
 import { maskSecrets } from '../../../../format/secrets.ts'
-import type { Postmortem } from '../../../../imports/documents/postmortem.ts'
+import type { Postmortem } from '../../../../values/postmortem/postmortem.ts'
 import type { Context } from '../../../declarations/context.ts'
 import { READ_WITH_MODEL } from '../../../replies/file-offer.ts'
 

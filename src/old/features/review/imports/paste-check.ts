@@ -3,10 +3,10 @@
 
 import type { Clock } from '../../../../core/read/values.ts'
 import { groupBySize } from '../../../../core/replies/plain-text.ts'
-import type { Postmortem } from '../../../../imports/documents/postmortem.ts'
-import { type Passage, type Share, statedShare } from '../../../../imports/documents/stated-share.ts'
 import { actionsIn } from '../../../../values/actions.ts'
 import { findMentions, isStatedShare } from '../../../../values/mentions.ts'
+import type { Postmortem } from '../../../../values/postmortem/postmortem.ts'
+import { type Passage, type Share, statedShare } from '../../../../values/postmortem/stated-share.ts'
 import type { Layout } from '../../../../values/timeline/layout.ts'
 import { stampsIn } from '../../../../values/timeline/stamps.ts'
 import type { Timeline } from '../../../../values/timeline/timeline.ts'

@@ -1,8 +1,8 @@
 // Turns a timeline's stretches of downtime into incidents of a review.
 
-import type { Share } from '../../../../imports/documents/stated-share.ts'
 import type { Details } from '../../../../store/schema.ts'
 import { withDuration } from '../../../../values/outage/change.ts'
+import type { Share } from '../../../../values/postmortem/stated-share.ts'
 import { localOf } from '../../../../values/time.ts'
 import type { Stretch } from '../../../../values/timeline/roles.ts'
 import type { Outage } from '../../../declarations/outage.ts'

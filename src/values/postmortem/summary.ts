@@ -1,8 +1,8 @@
 // Reads what a postmortem says of its outage besides its timeline: its summary, its lead, and the day that each heading gives its lines.
 
-import { daysMeant } from '../../values/day.ts'
-import { kindOfLabel, type LineKind } from '../../values/review/kinds.ts'
-import { dayIn, stampsIn } from '../../values/timeline/stamps.ts'
+import { daysMeant } from '../day.ts'
+import { kindOfLabel, type LineKind } from '../review/kinds.ts'
+import { dayIn, stampsIn } from '../timeline/stamps.ts'
 import { type Section, type SectionPart, splitLabel, splitParts, unescapeMarkdown } from './sections.ts'
 import type { Passage } from './stated-share.ts'
 

@@ -3,11 +3,11 @@
 import type { TextFile } from '../../core/context.ts'
 import { unlessRefused } from '../../core/refusal.ts'
 import { clean, LONGEST_TEXT, matchesInAnyScript } from '../../format/text.ts'
-import { CAUSES, kindOfLabel, LABEL, LESSONS, LINE_KINDS, type LineKind, SUGGESTS } from '../../values/review/kinds.ts'
-import { type LineToKeep, saysNothing } from '../../values/review/labels.ts'
-import { readSeverity } from '../../values/severity.ts'
-import { readLayout } from '../../values/timeline/layout.ts'
-import { dayIn, stampsIn, zoneIn, zoneNamesIn } from '../../values/timeline/stamps.ts'
+import { CAUSES, kindOfLabel, LABEL, LESSONS, LINE_KINDS, type LineKind, SUGGESTS } from '../review/kinds.ts'
+import { type LineToKeep, saysNothing } from '../review/labels.ts'
+import { readSeverity } from '../severity.ts'
+import { readLayout } from '../timeline/layout.ts'
+import { dayIn, stampsIn, zoneIn, zoneNamesIn } from '../timeline/stamps.ts'
 import { listedActions, saysDone, tabledActions } from './actions.ts'
 import {
   BOLD,

@@ -1,7 +1,7 @@
 // Reads the actions of a postmortem from its lists and tables, with their owners and whether they're done.
 
 import { matchesInAnyScript } from '../../format/text.ts'
-import type { LineToKeep } from '../../values/review/labels.ts'
+import type { LineToKeep } from '../review/labels.ts'
 import { type Item, splitLabel, unescapeMarkdown } from './sections.ts'
 
 const COLUMNS = {
