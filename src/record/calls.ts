@@ -9,6 +9,8 @@ interface Plumbing {
   'answer-hold': 'hold' | 'failing' | 'name'
   'answer-suggestion': 'suggestion' | 'update'
   'read-on': 'after' | 'upload' | 'pasted'
+  'is-back': 'incident' | 'until'
+  'go-ahead': 'incident' | 'until'
   'pass-unread': 'until'
   'log-form': string
   'send-form': string

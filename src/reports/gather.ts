@@ -1,6 +1,9 @@
 // Gathers all that a report on a month, a quarter or a year has, in a fixed number of queries.
 
 import type { Context } from '../core/context.ts'
+import { loadHolds } from '../slos/unread-note.ts'
+import { storedPastReadings } from '../store/past-readings.ts'
+import type { PastReadingRow } from '../store/schema.ts'
 import { type Reader, suggestionsFor } from '../record/reader.ts'
 import { type Budget, computeBudget, mayBeOn } from '../slos/budget.ts'
 import { shareOfBudget } from '../slos/budget-json.ts'
@@ -63,6 +66,8 @@ export interface Report {
   readonly unreviewed: readonly Listed[]
   /** Something in the period may tell of an outage, and wasn't read. */
   readonly hasHold: boolean
+  /** The channel's reading of past talk, if that may have covered some of the period. */
+  readonly past: PastReadingRow | undefined
 }
 
 export const periodId = (unit: string, { from }: Period, zone: string): string =>
@@ -132,12 +137,13 @@ export async function gatherReport(request: ReportRequest, reader: Reader): Prom
   const period = periodAround(request.at, unit, zone)
   const earlier = periodBefore(period, zone)
   const places = [...new Set(slos.map(({ place }) => place))]
-  const [loaded, entries, actions, holds, measurements] = await Promise.all([
+  const [loaded, entries, actions, holds, measurements, past] = await Promise.all([
     loadListed(reader, slos, { from: earlier.from, to: period.to + ZONES_APART }),
     reader.store.use(logQueries).revisions(workspace, places, period.from - ZONES_APART - LONGEST_OVERRIDE_MS),
     loadOpenActions(reader, slos, { withOwn: !request.isNamed }),
-    queries.holds(workspace, now),
+    loadHolds(reader),
     loadMeasurements(slos, period, reader),
+    reader.store.use(storedPastReadings).find(reader.viewer),
   ])
   const incidents = loaded.map(({ incident }) => incident)
   const suggestions = await suggestionsFor(reader, incidents)
@@ -160,6 +166,7 @@ export async function gatherReport(request: ReportRequest, reader: Reader): Prom
     actions,
     measurements,
     unreviewed: figures.outages.flatMap(([row]) => (lacks(row, 'review') ? row : [])),
+    past: past && past.orderedAt >= period.from && places.includes(past.place) ? past : undefined,
     hasHold: holds.some(
       (hold) =>
         hold.since < period.to &&

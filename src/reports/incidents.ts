@@ -1,5 +1,7 @@
 // /slo incidents and /slo list: how many incidents a period had, how long they took to detect and repair, and which was the worst.
 
+import { usualSlos } from '../slos/choose.ts'
+import { withUnreadNote } from '../slos/unread-note.ts'
 import { z } from 'zod'
 import { isForModel } from '../core/access/viewer.ts'
 import { type Raw, sloCall } from '../core/call.ts'
@@ -153,9 +155,10 @@ export const incidents = subcommand({
   example: '/slo incidents this month',
   async run(args, context, raw): Promise<Reply> {
     const reader = await withSharedReviews(await openReader(context))
+    const noted = (reply: Reply): Promise<Reply> => withUnreadNote(reply, usualSlos(reader.slos, reader.viewer.place), reader)
     // A document only reaches a model through the archive.
     if (!isOnlyByPeriod(args) || isForModel(context.asker))
-      return listReply(await loadListing(args, reader), args, raw, reader)
+      return noted(listReply(await loadListing(args, reader), args, raw, reader))
     const hasRecord =
       reader.slos.length > 0 || (await findIncidents(reader, { toldIn: reader.viewer.place })).length > 0
     const ofDocuments = hasRecord ? undefined : await postmortemsReply(args.period ?? 'all', context)
@@ -168,7 +171,7 @@ export const incidents = subcommand({
       when: period.text,
       hasLogged: listing.rows.length > 0,
     }
-    return withPostmortems(listReply(listing, args, raw, reader), beside, context)
+    return withPostmortems(await noted(listReply(listing, args, raw, reader)), beside, context)
   },
 })
 

@@ -1,5 +1,6 @@
 // Words a report's results and its summary, for the chat and for its file.
 
+import { pastRecordText } from '../record/past-text.ts'
 import { quoted } from '../core/refusal.ts'
 import { compact } from '../core/reply.ts'
 import { aboutShare, countText, plural } from '../format/numbers.ts'
@@ -106,13 +107,14 @@ function measuredText(budget: Budget, { clock }: Reader): string {
 
 /** What the report can't know of. */
 export function limitsText(
-  { request: { slos }, standings, measurements, hasHold, figures: { period } }: Report,
+  { request: { slos }, standings, measurements, hasHold, past, figures: { period } }: Report,
   reader: Reader,
 ): string {
   const young = slos.filter((slo) => !slo.indicator && savedAt(slo) >= period.from + DAY_MS && savedAt(slo) < period.to)
   return compact([
     hasHold && "There may be an outage that I don't know of. /slo deploy says why.",
-    young.length > 0 &&
+    past && pastRecordText(past, reader.clock.zone),
+    young.length > 0 && (past?.recordFrom ?? Infinity) > period.from &&
       `The record of ${namesText(young.map(({ name }) => name))} began during this period, so earlier outages may be missing.`,
     ...standings.map(({ budget }) => measuredText(budget, reader)),
     burnCountText(measurements),

@@ -27,9 +27,10 @@ import { shareBeside } from '../format/numbers.ts'
 import { div, ratio, sign } from '../math/rational.ts'
 import { openReader, type Reader } from '../record/reader.ts'
 import type { Turn } from '../record/receipt.ts'
-import { isRunning } from '../record/size.ts'
+import { isExact, isRunning } from '../record/size.ts'
 import { isStoreDown } from '../store/errors.ts'
-import type { Hold } from '../store/record.ts'
+import { backButton, goAheadButton } from './vague-buttons.ts'
+import type { Hold, Incident } from '../store/record.ts'
 import { count } from '../values/literals.ts'
 import { shortTimeText } from '../values/time-text.ts'
 import { type Budget, leftAfter, withData } from './budget.ts'
@@ -133,14 +134,18 @@ function unseenText(verdicts: readonly Verdict[], { viewer }: Reader): string {
   return verdicts.some(isPartial) ? "I can't see from here whether the team's channel has unconfirmed outages." : ''
 }
 
+const isOpenlyVague = ({ isWaived, phases }: Incident): boolean => !isWaived && !phases.every(isExact)
+
 /** Lead to where a "that depends" can be settled. */
 function settleButtons({ ground, budget }: Verdict, turn: Turn): Maybe<Button>[] {
   if (ground.kind === 'held') return holdButtons(ground.hold, turn)
-  const id = budget.suggestions.at(-1)?.incident ?? (budget.unconfirmed.at(-1) ?? budget.unseen.at(-1))?.id
+  if (ground.kind === 'failing') return compact([backButton(ground.incident, turn)])
+  const id = budget.suggestions.at(-1)?.incident ?? (budget.unconfirmed.findLast(isOpenlyVague) ?? budget.unconfirmed.at(-1) ?? budget.unseen.at(-1))?.id
   const open = ground.kind === 'unsure' ? budget.incidents.find((each) => each.id === id) : undefined
-  return open
-    ? [turn.context.button(`Show #${open.number}`, sloCall('review', { part: 'card', incident: `id:${open.id}` }))]
-    : []
+  if (!open) return []
+  const show = turn.context.button(`Show #${open.number}`, sloCall('review', { part: 'card', incident: `id:${open.id}` }))
+  const isSuggested = budget.suggestions.length > 0
+  return [show, !isSuggested && (backButton(open, turn) ?? goAheadButton(open, turn))]
 }
 
 /** An outage that somebody has just told may be missing. */

@@ -29,6 +29,7 @@ import {
   uptimeSentence,
   youngRecordText,
 } from './figures.ts'
+import { withUnreadNote } from './unread-note.ts'
 import { asMeasured } from './ledger.ts'
 import { sloMeant, slosMeant } from './meant.ts'
 import { rightNowText } from './measured/outlook.ts'
@@ -170,6 +171,7 @@ export const show = subcommand({
     // The overview also has the SLOs that other channels share.
     const slos = name === undefined && turn.slos.length > 0 ? turn.slos : slosMeant(name, turn)
     const all = await loadShown(slos, asked, turn)
-    return name === undefined ? overviewReply(all, asked, turn) : oneReply(all[0] as Shown, name, asked, turn)
+    const reply = name === undefined ? overviewReply(all, asked, turn) : oneReply(all[0] as Shown, name, asked, turn)
+    return withUnreadNote(reply, slos, turn)
   },
 })

@@ -10,6 +10,7 @@ import { type Budget, isOnAnySlo, leftAfter, tryBudgets } from './budget.ts'
 import { asMeasured } from './ledger.ts'
 import { runningBurnOf, type Trouble, troubleOf } from './measured/trouble.ts'
 import { hasNewTrouble } from './override-cover.ts'
+import { loadHolds } from './unread-note.ts'
 import type { Policy } from './policy-words.ts'
 
 /** All that a verdict depends on. */
@@ -114,15 +115,14 @@ export async function loadStandings(
   allowsOverrides: boolean,
 ): Promise<Standing[]> {
   const { queries, workspace, now, viewer } = reader
-  const [budgets, stored, unread, overrides, policies] = await Promise.all([
+  const [budgets, holds, overrides, policies] = await Promise.all([
     tryBudgets(reader, slos),
-    queries.holds(workspace, now),
-    queries.unreadHolds(workspace, now),
+    loadHolds(reader),
     allowsOverrides ? queries.overrides(workspace, now) : [],
     queries.policies(workspace, [...new Set(slos.map(({ place }) => place))]),
   ])
   const holdsOn = ({ id, place }: SloRow): Hold[] =>
-    [...stored, ...unread].filter(
+    holds.filter(
       (hold) =>
         (hold.slo === null ? [place, viewer.place].includes(hold.place) : hold.slo === id) &&
         (hold.onlyIn === null ? hold.place === place || hold.place === viewer.place : hold.onlyIn === viewer.thread),

@@ -145,6 +145,7 @@ export async function readThread({ text, model, tellsOfTrouble }: Asked, asked: 
     text !== undefined && !asked.asker.readOnly && (tellsOfTrouble(text) || mayAdd(text, isAboutOutage, turn))
   const hold = (hasTrouble: boolean): Promise<void> => holdForUnread({ until: heard.until, hasTrouble }, turn)
   if (!heard.isWhole) await hold(false)
+  else if (heard.fresh.length === 0 && heard.until > 0) await liftUnread(turn)
   if (heard.fresh.length === 0 && !isRead) return NOTHING_READ
 
   const message = text === undefined ? [] : await ownMessage(text, { ...turn, context: asked })

@@ -2,25 +2,16 @@
 
 import { code } from '../../core/reply.ts'
 import type { Model } from '../../core/services/model.ts'
-import type { Change } from '../../record/change.ts'
 import { recordQueries } from '../../record/queries.ts'
-import { editsOf } from '../../record/receipt.ts'
-import { cardQueue } from '../../store/card-queue.ts'
-import type { Incident } from '../../store/record.ts'
 import { askModel, type Messages, saveReading, toFindings } from '../talk/keep-reading.ts'
 import { shownRecord } from '../talk/load-record.ts'
-import type { Findings } from '../talk/reading/items.ts'
 import { audienceText } from './begin-watch.ts'
 import type { Watched, Watchers } from './fetch.ts'
+import { wantCards } from './cards.ts'
+import { askAboutPostponed } from './postponed.ts'
+import { watchWrites } from './watch-store.ts'
 import { isReading, loadSharingRows, tell } from './team.ts'
-import {
-  conversationOf,
-  homeMessage,
-  loadWatchSetting,
-  teamsIn,
-  type WatchSetting,
-  withTeams,
-} from './watch-setting.ts'
+import { conversationOf, loadWatchSetting, teamsIn, withTeams } from './watch-setting.ts'
 
 const REMARK =
   "Nobody has asked: you read all that is written in the team's channels. Other teams may write there too, so leave out the outages of services that have no SLO above. A message that reports trouble for a service's users is enough for an outage, even without an end or a share. Trouble with one machine or job is none, unless something shows that users felt it."
@@ -39,38 +30,18 @@ async function tellOfSharing({ team, watch: { workspace, place, source } }: Watc
   await team.store.sharing.addSource({ workspace, place, source, isTold: sent.outcome === 'posted' ? 1 : 0 })
 }
 
-/** The reviews that began in the threads of these messages. */
+/** The reviews that began in the threads of these messages, or whose cards those stand below. */
 async function reviewsOf({ fresh }: Messages, watchers: Watchers): Promise<string[]> {
   const [{ team, watch }] = watchers
+  const here = { workspace: team.workspace, place: watch.source }
   const thread = [...new Set(fresh.flatMap((each) => conversationOf(each, watchers) ?? []))]
-  const queries = (await team.context.store()).use(recordQueries)
-  return (await queries.find('review', { workspace: team.workspace, place: watch.source, thread })).map(({ id }) => id)
-}
-
-/** A card goes into the thread that told of the outage, and to each team that it has hit. `/slo reminders off` stops a channel's. */
-async function wantCards(
-  change: Change,
-  read: Findings,
-  { reader, record }: WatchSetting,
-  watchers: Watchers,
-): Promise<void> {
-  const { workspace, store, queries, now } = reader
-  const { source } = watchers[0].watch
-  const suggested = editsOf('suggestion', change).flatMap(
-    ({ after }) => record.incidents.find(({ id }) => id === after?.incident) ?? [],
-  )
-  const incidents: Incident[] = [...editsOf('incident', change).flatMap(({ after }) => after ?? []), ...suggested]
-  const muted = await queries.find('muted', { workspace, place: [source, ...incidents.map(({ place }) => place)] })
-  const isMuted = (channel: string): boolean => muted.some(({ place }) => place === channel)
-  const homes = read.outages.map(({ sources }) => homeMessage(sources))
-  for (const { review: id, place, toldIn, thread, isRemoved } of incidents) {
-    if (isRemoved || isMuted(place)) continue
-    const room = homes.find((each) => toldIn === source && conversationOf(each, watchers) === thread)?.in?.thread
-    const card = { workspace, id, privateTo: null }
-    if (room !== undefined && !isMuted(source))
-      await store.use(cardQueue).want({ ...card, place: source, room, thread }, now)
-    await store.use(cardQueue).want({ ...card, place, room: '', thread: null }, now)
-  }
+  const store = await team.context.store()
+  const [begun, cards] = await Promise.all([
+    store.use(recordQueries).find('review', { ...here, thread }),
+    store.use(watchWrites).cardsAtTopLevel(here),
+  ])
+  const isAbove = (ref: string): boolean => fresh.some((each) => each.in?.thread === team.channels.threadBelow?.(ref))
+  return [...new Set([...begun, ...cards.filter(({ ref }) => ref && isAbove(ref))].map(({ id }) => id))]
 }
 
 /** A member may have stopped a watch while the model read. */
@@ -120,5 +91,6 @@ export async function readPart(
     return { ...withTeams(toFindings(read, setting, own), setting, watchers), setting, reader: setting.reader }
   })
   if (change) await wantCards(change, read, setting, watchers)
+  await askAboutPostponed(read, setting, watchers)
   return 'read'
 }

@@ -5,7 +5,7 @@ import { newId, saveChange } from '../../record/change.ts'
 import { openReader } from '../../record/reader.ts'
 import { added } from '../../record/rows.ts'
 import { storedPastReadings } from '../../store/past-readings.ts'
-import type { Db, InPlace, Ms, SharingRow, WatchRow } from '../../store/schema.ts'
+import type { Db, InPlace, Ms, ReviewCard, SharingRow, WatchRow } from '../../store/schema.ts'
 import type { Store } from '../../store/store.ts'
 import { allOrNothing, table } from '../../store/table.ts'
 import {
@@ -33,6 +33,8 @@ export function watchWrites(db: Db) {
     addGap: (gap: WatchGap): Promise<void> => addWatchGap(db, gap),
     /** False if another replica has read the thread meanwhile, or its watch has ended. */
     moveCursor: (move: CursorMove): Promise<boolean> => allOrNothing(db, (step) => moveCursor(step, move)),
+    cardsAtTopLevel: ({ workspace, place }: InPlace): Promise<ReviewCard[]> =>
+      table(db, 'reviewCards').select({ workspace, place, room: '' }).execute(),
     sharingOf: (workspace: string): Promise<SharingRow[]> => sharing.select({ workspace }).execute(),
     addSource: (row: SharingRow): Promise<unknown> => sharing.put(row),
   }

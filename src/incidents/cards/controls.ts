@@ -2,7 +2,8 @@
 
 import { sloCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
-import { type Block, type Button, buttons, type Maybe, menu, text } from '../../core/reply.ts'
+import { type Block, type Button, buttons, type Maybe, menu, text , link, smallText } from '../../core/reply.ts'
+import { backButton } from '../../slos/vague-buttons.ts'
 import { figuresText, incidentName } from '../../record/describe.ts'
 import { type ReadContext, type Reader, type SeenReview, suggestionsFor } from '../../record/reader.ts'
 import type { Incident } from '../../store/record.ts'
@@ -32,9 +33,13 @@ function usualControls(seen: SeenReview, reader: CardReader): Block[] {
   const dismissible = incidents.length === 1 ? incidents.filter(awaitsLogging) : []
   const where = breakdownChoice(incidents, reader)
   const share = shareChoice(seen, reader)
+  const { place, link: url } = seen.review
+  const isFoundElsewhere = place !== reader.viewer.place && incidents.some(({ toldBy }) => toldBy === 'model')
   return [
+    ...(isFoundElsewhere && url ? smallText(link('Where people told of it', url)) : []),
     ...buttons([
       ...changeButtons(incidents, reader),
+      ...dismissible.map((each) => backButton(each, reader)),
       context.button('Postmortem', sloCall('postmortem', which)),
       where && context.button(where.label, where.call),
     ]),

@@ -71,8 +71,9 @@ function failedText(incident: Incident): string {
 /** Such as "checkout was failing for 47 minutes on 9 February 2027 from 14:02 to 14:49 UTC (30% of users)." */
 export function outageText(incident: Incident, view: View): string {
   const { clock, now } = view.reader
-  const { phases, failed, counts, isLogged } = incident
+  const { phases, failed, counts, isLogged, severity } = incident
   const details = compact([
+    severity,
     !isFull(incident) && `it hit ${sharesText(incident)}`,
     phases.length > 1 && plural(phases.length, 'phase'),
     failed !== null && plural(failed, 'failed event'),

@@ -6,6 +6,7 @@ import { watchDelete } from '../../assistant/watching/delete-found.ts'
 import { openAndWatch, pastRead, watch, watchFirst } from '../../assistant/watching/order.ts'
 import { passUnread } from '../../assistant/watching/pass-unread.ts'
 import { pastClose, pastRemove, pastStop } from '../../assistant/watching/past/tidy.ts'
+import { goAhead, isBack } from '../../assistant/watching/settle.ts'
 import { watchAnswer } from '../../assistant/watching/watch-answer.ts'
 import type { SloPart } from './part.ts'
 
@@ -16,6 +17,8 @@ export const talk: SloPart = {
     'open-and-watch': openAndWatch,
     'watch-delete': watchDelete,
     'pass-unread': passUnread,
+    'is-back': isBack,
+    'go-ahead': goAhead,
     'past-read': pastRead,
     'past-stop': pastStop,
     'past-close': pastClose,

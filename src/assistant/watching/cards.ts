@@ -1,0 +1,52 @@
+// Asks for the cards of what a watch has found: one in the thread that told of it, and one for each team that it has hit.
+
+import { nobodyIn } from '../../core/asker.ts'
+import { saveThread } from '../../core/run/thread.ts'
+import type { Change } from '../../record/change.ts'
+import type { Reader } from '../../record/reader.ts'
+import { editsOf } from '../../record/receipt.ts'
+import { cardQueue } from '../../store/card-queue.ts'
+import type { Incident } from '../../store/record.ts'
+import type { Findings } from '../talk/reading/items.ts'
+import type { Watchers } from './fetch.ts'
+import { conversationOf, homeMessage, type WatchSetting } from './watch-setting.ts'
+
+interface Spot {
+  readonly place: string
+  /** The platform's thread. Empty for the top level. */
+  readonly room: string
+  readonly conversation: string | null
+}
+
+/** A card at the top level gets a conversation of its own, so that whatever is said below it is about its review. */
+async function wantCard(review: string, { place, room, conversation }: Spot, reader: Reader): Promise<void> {
+  const { workspace, store, clock, now } = reader
+  const thread = conversation ?? `card/${review}`
+  if (conversation === null) {
+    const below = { ...nobodyIn({ workspace, place }, clock.now), conversation: { id: thread } }
+    await saveThread(store, below, {}, { review })
+  }
+  await store.use(cardQueue).want({ workspace, place, id: review, room, thread, privateTo: null }, now)
+}
+
+function changedIncidents(change: Change, { record }: WatchSetting): Incident[] {
+  const suggested = editsOf('suggestion', change).map(({ after }) => after?.incident)
+  const edited = editsOf('incident', change).flatMap(({ after }) => after ?? [])
+  return [...edited, ...record.incidents.filter(({ id }) => suggested.includes(id))].filter((each) => !each.isRemoved)
+}
+
+/** `/slo reminders off` stops a channel's cards. */
+export async function wantCards(change: Change, read: Findings, setting: WatchSetting, watchers: Watchers): Promise<void> {
+  const { reader } = setting
+  const { source } = watchers[0].watch
+  const incidents = changedIncidents(change, setting)
+  const places = [source, ...incidents.map(({ place }) => place)]
+  const muted = (await reader.queries.find('muted', { workspace: reader.workspace, place: places })).map(({ place }) => place)
+  const homes = read.outages.map(({ sources }) => homeMessage(sources))
+  for (const { review, place, toldIn, thread } of incidents.filter((each) => !muted.includes(each.place))) {
+    const room = homes.find((each) => toldIn === source && conversationOf(each, watchers) === thread)?.in?.thread
+    if (room !== undefined && !muted.includes(source))
+      await wantCard(review, { place: source, room, conversation: thread }, reader)
+    await wantCard(review, { place, room: '', conversation: null }, reader)
+  }
+}
