@@ -75,8 +75,12 @@ async function withoutModel(text: string, turn: AnswerTurn): Promise<Answered> {
   return answerCall(await readUnknown(text, turn.context), turn)
 }
 
-async function withModel(text: string, turn: AnswerTurn, { receipt: read }: ThreadReading): Promise<Answered> {
-  const hold = read ? undefined : await holdFor(text, turn)
+async function withModel(
+  text: string,
+  turn: AnswerTurn,
+  { receipt: read, hasOutage }: ThreadReading,
+): Promise<Answered> {
+  const hold = hasOutage ? undefined : await holdFor(text, turn)
   const answered =
     (await askAssistant(text, turn, { recorded: read && plainReply(layOut(read)) })) ??
     withModelFailure(await withoutModel(text, turn).catch((error) => answerError(error, turn)), text, turn.context)

@@ -21,6 +21,7 @@ import type { Ms, SloRow } from '../store/schema.ts'
 import type { Period } from '../values/budget-period.ts'
 import { DAY_MS } from '../values/time.ts'
 import { isoText } from '../values/time-text.ts'
+import { noShareText, seenCostOf } from './seen-cost.ts'
 import { objectiveOf } from './unsaved.ts'
 
 /** What one review's incidents on one SLO cost in one window. Every amount is in seconds. */
@@ -299,6 +300,12 @@ function sizeText(cost: Cost): string {
   const { budget, incidents, least, most } = cost
   const counted = incidents.filter(isCounted)
   if (counted.length === 0) return `It's ${incidents[0]?.counts}, so it costs no budget.`
+  const seen = counted.every(hasExactFigures) ? undefined : seenCostOf(cost)
+  if (seen?.kind === 'no-share') return noShareText(seen.seconds, cost)
+  if (seen) {
+    const part = `${seen.isPartial ? 'at least ' : ''}${partText(budget, seen.spent)}`
+    return `It took ${part}${seen.isIfAllFailed ? ', if everything failed' : ''}.`
+  }
   if (!most || !equal(least, most)) return rangeText(cost)
   const part = `${isEstimated(cost) ? 'an estimated ' : ''}${partText(budget, most)}`
   if (counted.some(isRunning)) return `So far it has taken ${part}${balanceText(cost)}.`

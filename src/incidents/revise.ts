@@ -5,13 +5,13 @@ import { isGuest } from '../core/access/viewer.ts'
 import { Refusal } from '../core/refusal.ts'
 import { countText } from '../format/numbers.ts'
 import { askFirst, type Change, type Draft, newId, saveChange } from '../record/change.ts'
-import { figuresText, incidentName } from '../record/describe.ts'
+import { figuresText, incidentName, lengthText } from '../record/describe.ts'
 import { isNoCheaper } from '../record/permissions.ts'
 import { checkTimes } from '../record/phases.ts'
 import { type Reader, sloOf, suggestionsFor } from '../record/reader.ts'
 import { editsOf } from '../record/receipt.ts'
 import { added, changed, deleted, originOf } from '../record/rows.ts'
-import { EVERYTHING, isRunning, lengthOf, liesWithin, sizeOf, widestOf } from '../record/size.ts'
+import { EVERYTHING, isExact, isRunning, lengthOf, liesWithin, sizeOf, widestOf } from '../record/size.ts'
 import { tooManyText } from '../slos/checks.ts'
 import type { Edit, Figures, Incident, Suggestion } from '../store/record.ts'
 import type { SloRow } from '../store/schema.ts'
@@ -111,6 +111,13 @@ function isDrastic({ kind, before, after }: Edit, now: number): boolean {
   return lengthOf(sizeOf(after, 'seen', now)) >= DRASTIC * old
 }
 
+/** How long people saw trouble in a reading's vague outage, if this edit makes it shorter than that. */
+function undercutLength({ kind, before, after }: Edit, now: number): number | undefined {
+  if (kind !== 'incident' || before?.toldBy !== 'model' || before.phases.every(isExact) || !after) return undefined
+  const least = lengthOf(sizeOf(before, 'least', now))
+  return lengthOf(sizeOf(after, 'seen', now)) < least ? least : undefined
+}
+
 /** Says what a revision would do, for the question before it. */
 export function revisionSummary(edits: readonly Edit[], reader: Reader): string {
   const parts = edits.flatMap(({ kind, before, after }) => {
@@ -146,6 +153,13 @@ async function suggestMeanwhile(drastic: readonly Edit[], { summary }: Draft, re
 export async function saveRevision(edits: readonly Edit[], reader: Reader): Promise<Change> {
   const draft: Draft = { edits, summary: revisionSummary(edits, reader) }
   const drastic = edits.filter((edit) => isDrastic(edit, reader.now))
+  const shown = edits.map((edit) => undercutLength(edit, reader.now)).find(Boolean)
+  if (shown)
+    throw await askFirst(
+      draft,
+      reader,
+      `People's messages show trouble for ${lengthText(shown)}. Should I ${draft.summary}?`,
+    )
   if (drastic.length === 0) return saveChange(draft, reader)
   const answering = await suggestMeanwhile(drastic, draft, reader)
   const meanwhile = answering.length > 0 ? ' Until somebody answers, the worst case counts that.' : ''

@@ -10,6 +10,7 @@ import type { Edit, Entry, Incident } from '../store/record.ts'
 import type { Ms, SloRow } from '../store/schema.ts'
 import { DAY_MS, localOf } from '../values/time.ts'
 import { plumbingCall } from './calls.ts'
+import { namesakeEdits } from './namesake.ts'
 import { withCheckedSharing } from './passing-on.ts'
 import { changedFields, checkPlace, needsMember, type Surroundings } from './permissions.ts'
 import { findLines, hereOf, type Reader, seesOnlyFigures, withSharedReviews } from './reader.ts'
@@ -205,6 +206,9 @@ async function commit(edits: readonly Edit[], terms: Terms, reader: Reader, ifCh
   const heading = headingOf(terms, false, reader)
   const saved = await reader.store.use(recordWrites).write(heading, edits, terms.approves !== undefined)
   if (!saved) throw new Refusal('changed-since', ifChanged)
+  const elsewhere = await namesakeEdits(saved, reader)
+  const unsigned = { ...headingOf({ summary: '', purpose: 'reading' }, false, reader), person: '' }
+  if (elsewhere.length > 0) await reader.store.use(recordWrites).write(unsigned, elsewhere)
   return {
     id: heading.change,
     edits: saved,

@@ -10,6 +10,7 @@ import type { Ms } from '../store/schema.ts'
 import { dayText, localOf } from '../values/time.ts'
 import { clockText, isoText, timeText } from '../values/time-text.ts'
 import { type Reader, sloOf } from './reader.ts'
+import { mayBeEarlier, seenLength } from './seen.ts'
 import { EVERYTHING, isRunning, lengthOf, NOTHING, type Spell, shareRatio, sizeOf, startOf } from './size.ts'
 
 export const incidentFields = z.strictObject({
@@ -95,7 +96,7 @@ export const lengthText = (length: Ms): string => aboutText(ratio(Math.round(len
 export function phaseShareText({ low, high, of, isStated }: Share): string {
   if (low === NOTHING && high === EVERYTHING) return 'an unknown share'
   const ends = [...new Set([low, high])].map((share) => shareText(shareRatio(share)))
-  return `${isStated || low === high ? '' : 'an estimated '}${ends.join(' to ')}${of ? ` of ${of}` : ''}`
+  return `${isStated || low === EVERYTHING ? '' : 'an estimated '}${ends.join(' to ')}${of ? ` of ${of}` : ''}`
 }
 
 const MOST_SHARES = 4
@@ -113,6 +114,8 @@ function durationText(figures: Figures, now: Ms): string {
   const { phases } = figures
   const seen = lengthText(lengthOf(sizeOf(figures, 'seen', now)))
   if (phases.every(hasExactLength)) return seen
+  const told = seenLength(figures, now)
+  if (told) return told.isPartial || mayBeEarlier(figures) ? `at least ${seen}` : seen
   const [least, most] = [lengthOf(sizeOf(figures, 'least', now)), sizeOf(figures, 'most', now)]
   const areStated = phases.every((it) =>
     it.kind === 'timed' ? it.start.isStated && it.end.isStated : it.length.isStated,

@@ -31,9 +31,9 @@ export const EVERYTHING: Fraction = '1/1'
 /** An outage whose end nobody has seen counts as running for this long after its last sign of trouble. */
 const QUIET_MS = 2 * HOUR_MS
 /** An all-clear this soon after the last sign of trouble is as good as a stated end. */
-const PROMPT_MS = 10 * 60_000
+export const PROMPT_MS = 10 * 60_000
 /** A later all-clear doesn't tell when it ended. */
-const LATE_MS = HOUR_MS
+export const LATE_MS = HOUR_MS
 
 export const shareRatio = cacheRecent((share: Fraction): Ratio => {
   const [part = '1', whole = '1'] = share.split('/')

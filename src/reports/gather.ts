@@ -1,9 +1,6 @@
 // Gathers all that a report on a month, a quarter or a year has, in a fixed number of queries.
 
 import type { Context } from '../core/context.ts'
-import { loadHolds } from '../slos/unread-note.ts'
-import { storedPastReadings } from '../store/past-readings.ts'
-import type { PastReadingRow } from '../store/schema.ts'
 import { type Reader, suggestionsFor } from '../record/reader.ts'
 import { type Budget, computeBudget, mayBeOn } from '../slos/budget.ts'
 import { shareOfBudget } from '../slos/budget-json.ts'
@@ -11,8 +8,10 @@ import { keepsZone } from '../slos/hours/change.ts'
 import { loadSeries } from '../slos/measured/series.ts'
 import { windowDays } from '../slos/objective.ts'
 import { LONGEST_OVERRIDE_MS } from '../slos/override.ts'
+import { loadHolds } from '../slos/unread-note.ts'
+import { storedPastReadings } from '../store/past-readings.ts'
 import type { Edit, Entry, Suggestion } from '../store/record.ts'
-import type { Ms, SloRow } from '../store/schema.ts'
+import type { Ms, PastReadingRow, SloRow } from '../store/schema.ts'
 import type { Period } from '../values/budget-period.ts'
 import { calendarName } from '../values/calendar-names.ts'
 import { calendarAround } from '../values/calendar-unit.ts'
@@ -133,7 +132,7 @@ const usedShare = ({ budget }: Standing): number => shareOfBudget(budget, budget
 
 export async function gatherReport(request: ReportRequest, reader: Reader): Promise<Report> {
   const { slos, unit, zone } = request
-  const { now, workspace, viewer, queries } = reader
+  const { now, workspace, viewer } = reader
   const period = periodAround(request.at, unit, zone)
   const earlier = periodBefore(period, zone)
   const places = [...new Set(slos.map(({ place }) => place))]

@@ -1,7 +1,5 @@
 // /slo incidents and /slo list: how many incidents a period had, how long they took to detect and repair, and which was the worst.
 
-import { usualSlos } from '../slos/choose.ts'
-import { withUnreadNote } from '../slos/unread-note.ts'
 import { z } from 'zod'
 import { isForModel } from '../core/access/viewer.ts'
 import { type Raw, sloCall } from '../core/call.ts'
@@ -17,8 +15,10 @@ import { toNumber } from '../math/rational.ts'
 import { incidentJson, incidentLine } from '../record/describe.ts'
 import { findIncidents, openReader, type Reader, withSharedReviews } from '../record/reader.ts'
 import { leavesAt, listedFields, MOST_LISTED } from '../slos/budget-json.ts'
+import { usualSlos } from '../slos/choose.ts'
 import { periodAt } from '../slos/objective.ts'
 import { show } from '../slos/show.ts'
+import { withUnreadNote } from '../slos/unread-note.ts'
 import { isoText } from '../values/time-text.ts'
 import { isStandout } from './asked-figure.ts'
 import { figuresIn, figuresJson, trendJson } from './figures.ts'
@@ -155,7 +155,8 @@ export const incidents = subcommand({
   example: '/slo incidents this month',
   async run(args, context, raw): Promise<Reply> {
     const reader = await withSharedReviews(await openReader(context))
-    const noted = (reply: Reply): Promise<Reply> => withUnreadNote(reply, usualSlos(reader.slos, reader.viewer.place), reader)
+    const noted = (reply: Reply): Promise<Reply> =>
+      withUnreadNote(reply, usualSlos(reader.slos, reader.viewer.place), reader)
     // A document only reaches a model through the archive.
     if (!isOnlyByPeriod(args) || isForModel(context.asker))
       return noted(listReply(await loadListing(args, reader), args, raw, reader))

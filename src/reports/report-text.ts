@@ -1,12 +1,12 @@
 // Words a report's results and its summary, for the chat and for its file.
 
-import { pastRecordText } from '../record/past-text.ts'
 import { quoted } from '../core/refusal.ts'
 import { compact } from '../core/reply.ts'
 import { aboutShare, countText, plural } from '../format/numbers.ts'
 import { capitalized, listText, uncapitalized } from '../format/text.ts'
 import { div, type Ratio, sign } from '../math/rational.ts'
 import { lengthText } from '../record/describe.ts'
+import { pastRecordText } from '../record/past-text.ts'
 import type { Reader } from '../record/reader.ts'
 import type { Budget } from '../slos/budget.ts'
 import { amountText, isSettled } from '../slos/budget-text.ts'
@@ -114,7 +114,8 @@ export function limitsText(
   return compact([
     hasHold && "There may be an outage that I don't know of. /slo deploy says why.",
     past && pastRecordText(past, reader.clock.zone),
-    young.length > 0 && (past?.recordFrom ?? Infinity) > period.from &&
+    young.length > 0 &&
+      (past?.recordFrom ?? Infinity) > period.from &&
       `The record of ${namesText(young.map(({ name }) => name))} began during this period, so earlier outages may be missing.`,
     ...standings.map(({ budget }) => measuredText(budget, reader)),
     burnCountText(measurements),

@@ -29,7 +29,6 @@ import { openReader, type Reader } from '../record/reader.ts'
 import type { Turn } from '../record/receipt.ts'
 import { isExact, isRunning } from '../record/size.ts'
 import { isStoreDown } from '../store/errors.ts'
-import { backButton, goAheadButton } from './vague-buttons.ts'
 import type { Hold, Incident } from '../store/record.ts'
 import { count } from '../values/literals.ts'
 import { shortTimeText } from '../values/time-text.ts'
@@ -44,6 +43,7 @@ import { troubleOf } from './measured/trouble.ts'
 import { sloName } from './options.ts'
 import { hasNewTrouble } from './override-cover.ts'
 import { EXAMPLE_POLICY, ownText } from './policy-words.ts'
+import { backButton, goAheadButton } from './vague-buttons.ts'
 import { decide, leavesEnough, loadStandings, type Standing, type Verdict } from './verdict.ts'
 
 const EXAMPLE = '/slo deploy'
@@ -136,14 +136,27 @@ function unseenText(verdicts: readonly Verdict[], { viewer }: Reader): string {
 
 const isOpenlyVague = ({ isWaived, phases }: Incident): boolean => !isWaived && !phases.every(isExact)
 
+/** A No may only rest on one report, such as a drill's. */
+function dismissButtons({ unconfirmed, slo }: Budget, { context, viewer }: Turn): Button[] {
+  const [only] = unconfirmed
+  if (!only || unconfirmed.length > 1 || slo.place !== viewer.place) return []
+  return compact([context.button(`Don't count #${only.number}`, sloCall('exclude', { incident: `id:${only.id}` }))])
+}
+
 /** Lead to where a "that depends" can be settled. */
 function settleButtons({ ground, budget }: Verdict, turn: Turn): Maybe<Button>[] {
   if (ground.kind === 'held') return holdButtons(ground.hold, turn)
   if (ground.kind === 'failing') return compact([backButton(ground.incident, turn)])
-  const id = budget.suggestions.at(-1)?.incident ?? (budget.unconfirmed.findLast(isOpenlyVague) ?? budget.unconfirmed.at(-1) ?? budget.unseen.at(-1))?.id
+  if (ground.kind === 'spent') return dismissButtons(budget, turn)
+  const id =
+    budget.suggestions.at(-1)?.incident ??
+    (budget.unconfirmed.findLast(isOpenlyVague) ?? budget.unconfirmed.at(-1) ?? budget.unseen.at(-1))?.id
   const open = ground.kind === 'unsure' ? budget.incidents.find((each) => each.id === id) : undefined
   if (!open) return []
-  const show = turn.context.button(`Show #${open.number}`, sloCall('review', { part: 'card', incident: `id:${open.id}` }))
+  const show = turn.context.button(
+    `Show #${open.number}`,
+    sloCall('review', { part: 'card', incident: `id:${open.id}` }),
+  )
   const isSuggested = budget.suggestions.length > 0
   return [show, !isSuggested && (backButton(open, turn) ?? goAheadButton(open, turn))]
 }

@@ -29,7 +29,6 @@ import {
   uptimeSentence,
   youngRecordText,
 } from './figures.ts'
-import { withUnreadNote } from './unread-note.ts'
 import { asMeasured } from './ledger.ts'
 import { sloMeant, slosMeant } from './meant.ts'
 import { rightNowText } from './measured/outlook.ts'
@@ -38,6 +37,7 @@ import { measuredDetails } from './measured/working.ts'
 import { period as periodKind, sloName, words } from './options.ts'
 import { outlookText } from './outlook.ts'
 import { comparedPeriods, periodFor } from './periods.ts'
+import { withUnreadNote } from './unread-note.ts'
 import { withoutReply } from './without.ts'
 
 const MOST_SHOWN = 5

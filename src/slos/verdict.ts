@@ -10,8 +10,8 @@ import { type Budget, isOnAnySlo, leftAfter, tryBudgets } from './budget.ts'
 import { asMeasured } from './ledger.ts'
 import { runningBurnOf, type Trouble, troubleOf } from './measured/trouble.ts'
 import { hasNewTrouble } from './override-cover.ts'
-import { loadHolds } from './unread-note.ts'
 import type { Policy } from './policy-words.ts'
+import { loadHolds } from './unread-note.ts'
 
 /** All that a verdict depends on. */
 export interface Standing {

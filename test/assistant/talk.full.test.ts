@@ -121,3 +121,16 @@ describe('catching up', () => {
     expect((await team.press(offered, 'Read with the model')).answer.proposals).toMatchObject([CAUSE])
   })
 })
+
+test("an outage in a channel that is named after a private SLO holds its deploys, and doesn't give it away", async () => {
+  const team = await openTalkingTeam('questions')
+  const there = team.inThread('T', 'inc-checkout')
+  team.model.reads(LONG)
+  await team.talk(TOLD, { place: 'inc-checkout' })
+  const asked = await team.askThere('how bad was that?', there)
+  expect(`${asked.text} ${asked.sent}`).not.toContain('99.9')
+  expect(await team.isOpen()).toBe(false)
+
+  await team.say('/slo remove', there)
+  expect(await team.isOpen()).toBe(true)
+})

@@ -76,6 +76,33 @@ describe('a watch', () => {
     expect(team.posts.filter(({ text }) => text.includes("I've skipped"))).toHaveLength(1)
   })
 
+  test('holds deploys without an all-clear, and then for its size, until a member settles each', async () => {
+    const team = await watching()
+    team.model.reads(finding('quokka', { phases: [{ start: '2027-05-06', end: '?', share: '?' }] }))
+    await team.talk('the quokka has broken checkout')
+    await team.press(await team.say('/slo deploy'), "It's back")
+    expect(await team.isOpen()).toBe(false)
+    await team.press(await team.say('/slo deploy'), 'Go ahead')
+    expect(await team.isOpen()).toBe(true)
+  })
+
+  test('only postpones an action after a Yes', async () => {
+    const team = await watching()
+    await team.talk(TOLD)
+    await team.wait(16)
+    team.model.reads((request) => ({
+      lines: [{ ...ACTION, id: 'l1', outage: 'o1', due: '2027-05-28', from: messagesWith('later', request) }],
+    }))
+    await team.talk('yeah, later')
+    await team.wait(16)
+    expect((await team.say('/slo actions')).answer.actions).toMatchObject([{ due: '2027-05-13' }])
+    await team.press(
+      team.posts.findLast(({ text }) => text.includes('Should I move')) ?? { buttons: [], text: '' },
+      'Yes',
+    )
+    expect((await team.say('/slo actions')).answer.actions).toMatchObject([{ due: '2027-05-28' }])
+  })
+
   test("never sends a guest's words, or what was written during a stop", async () => {
     const team = await watching()
     await team.talk('wombat', { person: GUEST.person })

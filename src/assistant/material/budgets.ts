@@ -6,6 +6,7 @@ import { achievedText, percentText } from '../../format/numbers.ts'
 import { listText } from '../../format/text.ts'
 import { mul, ratio, sign } from '../../math/rational.ts'
 import type { Reader } from '../../record/reader.ts'
+import { lacksShare } from '../../record/seen.ts'
 import { type Budget, uptimeOf } from '../../slos/budget.ts'
 import { balanceSpans, isSettled, objectiveText, pendingText } from '../../slos/budget-text.ts'
 import { troubleText } from '../../slos/measured/text.ts'
@@ -14,10 +15,14 @@ import { savedAt, targetAsRatio } from '../../slos/objective.ts'
 import { outlookText } from '../../slos/outlook.ts'
 import { decide, loadStandings, type Verdict } from '../../slos/verdict.ts'
 import type { SloRow } from '../../store/schema.ts'
-import { amountOf, dayStamp, lacksShare, leftOf, partOf, stamp } from './outage.ts'
+import { amountOf, dayStamp, leftOf, partOf, stamp } from './outage.ts'
 
 function rangeText(budget: Budget): string {
-  const { least, most } = budget.spent
+  const { certain, seen, most } = budget.spent
+  const hasShares = budget.unconfirmed.every(({ phases }) =>
+    phases.every(({ share }) => share.isStated && share.low === share.high),
+  )
+  const least = hasShares && !budget.measured ? seen : certain
   const open = `that turns on ${pendingText(budget)}`
   if (budget.unconfirmed.some(lacksShare) && sign(least) === 0) return `What's left is unknown: ${open}.`
   const worst = most && !budget.unconfirmed.some(lacksShare) && ` At worst it's ${leftOf(budget, most)}.`

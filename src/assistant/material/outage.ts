@@ -3,10 +3,20 @@
 import { compact } from '../../core/reply.ts'
 import { aboutShare, countText, plural } from '../../format/numbers.ts'
 import { type Cost, costText, partText } from '../../incidents/cost.ts'
+import { seenCostOf } from '../../incidents/seen-cost.ts'
 import { abs, ceil, div, equal, mul, type Ratio, ratio, sign, toFixed } from '../../math/rational.ts'
 import { phaseShareText } from '../../record/describe.ts'
 import type { Reader } from '../../record/reader.ts'
-import { EVERYTHING, lengthOf, NOTHING, shareRatio, sizeOf } from '../../record/size.ts'
+import { isShareUnknown, lacksShare, mayBeEarlier, seenLength } from '../../record/seen.ts'
+import {
+  EVERYTHING,
+  isExact as isExactPhase,
+  LATE_MS,
+  lengthOf,
+  PROMPT_MS,
+  shareRatio,
+  sizeOf,
+} from '../../record/size.ts'
 import { type Budget, leftAfter } from '../../slos/budget.ts'
 import type { Figures, Incident, Phase, Share, TimedPhase, UntimedPhase } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
@@ -46,21 +56,20 @@ export function leftOf(budget: Budget, spent: Ratio, isLeast = false): string {
   return `${isLeast ? 'at most ' : ''}${partOf(budget, left)} left`
 }
 
-const isUnknown = ({ low, high }: Share): boolean => low === NOTHING && high === EVERYTHING
-export const lacksShare = ({ phases, failed }: Figures): boolean =>
-  failed === null && phases.some(({ share }) => isUnknown(share))
-
 function startText({ start }: TimedPhase, zone: string): string {
   if (!start.isStated) return `first reported ${stamp(start.high, zone)}, and nobody knows when it began,`
   if (start.low === start.high) return `from ${stamp(start.high, zone)}`
-  return `beginning between ${stamp(start.low, zone)} and ${stamp(start.high, zone, start.low)},`
+  const doubt = start.high - start.low > PROMPT_MS ? ', though it may have begun earlier,' : ''
+  return `from ${stamp(start.high, zone)}${doubt}`
 }
 
 function endText({ start, end, isRunning }: TimedPhase, zone: string): string {
   const time = (at: Ms): string => stamp(at, zone, start.high)
   if (isRunning) return "and it's still failing"
   if (!end.isStated || end.high === null) return `last seen failing ${time(end.low)}, with no all-clear since`
-  return end.low === end.high ? `to ${time(end.high)}` : `ending between ${time(end.low)} and ${time(end.high)}`
+  return end.high - end.low <= LATE_MS
+    ? `to ${time(end.high)}`
+    : `ending between ${time(end.low)} and ${time(end.high)}`
 }
 
 function untimedText({ day, length: { low, high, isStated } }: UntimedPhase, zone: string): string {
@@ -77,10 +86,11 @@ function hasLength(phase: Phase): boolean {
 /** Such as "47 minutes × 30% = 14.1 minutes". */
 function sizeText(phase: Phase, hasSum: boolean, now: Ms): string {
   const { share } = phase
-  const isKnown = hasLength(phase)
-  const length = lengthOf(sizeOf({ phases: [phase] }, isKnown ? 'seen' : 'least', now))
+  const seen = seenLength({ phases: [phase] }, now)
+  const isKnown = hasLength(phase) || (seen?.isPartial === false && !mayBeEarlier({ phases: [phase] }))
+  const length = lengthOf(sizeOf({ phases: [phase] }, isKnown || seen ? 'seen' : 'least', now))
   const soFar = phase.kind === 'timed' && phase.isRunning ? ' so far' : ''
-  if (isUnknown(share)) return isKnown ? `it lasted ${lengthText(length)}${soFar}` : 'its length is unknown'
+  if (isShareUnknown(share)) return isKnown ? `it lasted ${lengthText(length)}${soFar}` : 'its length is unknown'
   if (!isKnown && length === 0) return 'its length is unknown'
   const least = isKnown ? '' : 'at least '
   if (!hasSum || share.low !== share.high || share.low === EVERYTHING) return `${least}${lengthText(length)}${soFar}`
@@ -89,7 +99,7 @@ function sizeText(phase: Phase, hasSum: boolean, now: Ms): string {
 }
 
 function shareText(share: Share): string {
-  if (isUnknown(share)) return 'nobody has said what share failed'
+  if (isShareUnknown(share)) return 'nobody has said what share failed'
   return `${phaseShareText(share)} failing${share.isStated ? '' : " (nobody has stated that figure, so it's a guess)"}`
 }
 
@@ -106,6 +116,10 @@ export function phaseLines({ phases, failed }: Figures, { clock: { zone }, now }
 function ledgerCostText(cost: Cost): string {
   const { budget, least, most, isBalanceExact, spentAtEnd } = cost
   const of = `${budget.slo.name}'s ${budget.target}% ${budget.period.text}, which allows ${amountOf(budget, budget.allowed)}`
+  const isVague = cost.incidents.some(({ phases }) => !phases.every(isExactPhase))
+  const seen = isVague ? seenCostOf(cost) : undefined
+  if (seen?.kind === 'priced')
+    return `it cost ${seen.isPartial || cost.incidents.some(mayBeEarlier) ? 'at least ' : ''}${partOf(budget, seen.spent)} of ${of}`
   if (most && equal(least, most))
     return `it cost ${partOf(budget, most)} of ${of}${isBalanceExact ? `. After it: ${leftOf(budget, spentAtEnd)}` : ''}`
   const ends = compact([
@@ -125,7 +139,7 @@ export function costLines(incident: Incident, costs: readonly Cost[], { isBrief 
       const together = incidents.length > 1 ? `together with this review's earlier ones, ` : ''
       if (budget.slo.indicator) return together + costText(cost)
       const isExact = most !== undefined && equal(least, most)
-      if (!isExact && incidents.some(lacksShare)) return `${together}its cost is unknown`
+      if (incidents.some(lacksShare)) return `${together}its cost is unknown`
       return together + (isBrief && isExact ? `it cost ${partOf(budget, most)}` : ledgerCostText(cost))
     })
 }

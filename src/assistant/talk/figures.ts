@@ -12,7 +12,7 @@ import type { Ms } from '../../store/schema.ts'
 import { dateOf } from '../../values/time.ts'
 import type { Figures as TalkFigures, TalkOutage, TalkPhase } from './reading/items.ts'
 import { isGuessed, isToldByLength } from './reading/seen.ts'
-import { MINUTE_MS } from './reading/told-phase.ts'
+import { MINUTE_MS, WIDE_END_MS } from './reading/told-phase.ts'
 
 /** A member's words count as stating a value, even if only the model can read them. */
 const isGiven = (phase: TalkPhase, value: 'from' | 'seconds' | 'percent'): boolean =>
@@ -40,21 +40,24 @@ function lastSeen(phase: TalkPhase, lastSign: Ms, firstSign: Ms, signs: readonly
   return isSeen ? lastSign : Math.max(firstSign, ...minutes.filter((at) => at <= lastSign))
 }
 
+/** A guessed end is no all-clear, but a message that soon looks back on the outage is. */
+function overOf(phase: TalkPhase): Pick<TimedPhase['end'], 'high' | 'isStated'> {
+  const { to, settlesAt, overBy } = phase
+  if (!to) return { high: null, isStated: false }
+  if (overBy !== undefined && overBy - to <= WIDE_END_MS) return { high: overBy, isStated: true }
+  return { high: settlesAt ?? to, isStated: !settlesAt && !isGuessed(phase, isToldByLength(phase) ? 'seconds' : 'to') }
+}
+
 function timedPhase(phase: TalkPhase, signs: readonly Ms[], now: Ms): TimedPhase {
-  const { earliest, from, to, settlesAt, reportedAt } = phase
+  const { earliest, from, to, reportedAt } = phase
   const lastSign = phase.lastSign ?? to ?? from ?? now
   const isStartGiven = from !== undefined && isGiven(phase, 'from')
   // A guessed start is no sign of trouble, but its first report is.
   const firstSign = isStartGiven ? from : Math.min(lastSign, reportedAt ?? from ?? lastSign)
-  const isEndGiven = !isGuessed(phase, isToldByLength(phase) ? 'seconds' : 'to')
   return {
     kind: 'timed',
     start: { low: earliest ?? from ?? lastSign - MINUTE_MS, high: firstSign, isStated: isStartGiven },
-    end: {
-      low: lastSeen(phase, lastSign, firstSign, signs),
-      high: to ? (settlesAt ?? to) : null,
-      isStated: Boolean(to) && !settlesAt && isEndGiven,
-    },
+    end: { low: lastSeen(phase, lastSign, firstSign, signs), ...overOf(phase) },
     isRunning: false,
     share: shareIn(phase),
   }

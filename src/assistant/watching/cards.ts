@@ -36,12 +36,19 @@ function changedIncidents(change: Change, { record }: WatchSetting): Incident[] 
 }
 
 /** `/slo reminders off` stops a channel's cards. */
-export async function wantCards(change: Change, read: Findings, setting: WatchSetting, watchers: Watchers): Promise<void> {
+export async function wantCards(
+  change: Change,
+  read: Findings,
+  setting: WatchSetting,
+  watchers: Watchers,
+): Promise<void> {
   const { reader } = setting
   const { source } = watchers[0].watch
   const incidents = changedIncidents(change, setting)
   const places = [source, ...incidents.map(({ place }) => place)]
-  const muted = (await reader.queries.find('muted', { workspace: reader.workspace, place: places })).map(({ place }) => place)
+  const muted = (await reader.queries.find('muted', { workspace: reader.workspace, place: places })).map(
+    ({ place }) => place,
+  )
   const homes = read.outages.map(({ sources }) => homeMessage(sources))
   for (const { review, place, toldIn, thread } of incidents.filter((each) => !muted.includes(each.place))) {
     const room = homes.find((each) => toldIn === source && conversationOf(each, watchers) === thread)?.in?.thread

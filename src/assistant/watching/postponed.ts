@@ -1,6 +1,7 @@
 // Asks before talk moves an action to a later day, since "this week" is often only a brush-off.
 
 import { nobodyIn } from '../../core/asker.ts'
+import { quoted } from '../../core/refusal.ts'
 import { buttons, type Reply, text } from '../../core/reply.ts'
 import { createButtonMaker } from '../../core/run/stored-calls.ts'
 import { actionCall } from '../../incidents/lines/names.ts'
@@ -9,7 +10,6 @@ import { dateText } from '../../values/day.ts'
 import type { Findings } from '../talk/reading/items.ts'
 import type { Watchers } from './fetch.ts'
 import { conversationOf, type WatchSetting } from './watch-setting.ts'
-import { quoted } from '../../core/refusal.ts'
 
 const dayText = (day: string): string => dateText(Date.parse(day), 'UTC')
 

@@ -6,12 +6,12 @@ import { recordQueries } from '../../record/queries.ts'
 import { askModel, type Messages, saveReading, toFindings } from '../talk/keep-reading.ts'
 import { shownRecord } from '../talk/load-record.ts'
 import { audienceText } from './begin-watch.ts'
-import type { Watched, Watchers } from './fetch.ts'
 import { wantCards } from './cards.ts'
+import type { Watched, Watchers } from './fetch.ts'
 import { askAboutPostponed } from './postponed.ts'
-import { watchWrites } from './watch-store.ts'
 import { isReading, loadSharingRows, tell } from './team.ts'
 import { conversationOf, loadWatchSetting, teamsIn, withTeams } from './watch-setting.ts'
+import { watchWrites } from './watch-store.ts'
 
 const REMARK =
   "Nobody has asked: you read all that is written in the team's channels. Other teams may write there too, so leave out the outages of services that have no SLO above. A message that reports trouble for a service's users is enough for an outage, even without an end or a share. Trouble with one machine or job is none, unless something shows that users felt it."

@@ -20,7 +20,8 @@ const OPTIONS = {
   until: needed(words('time', 'a time'), 'The last sign of trouble that the button knew of'),
 }
 
-const changedSince = (): Refusal => new Refusal('changed-since', 'That outage has changed since. Ask again.', '/slo deploy')
+const changedSince = (): Refusal =>
+  new Refusal('changed-since', 'That outage has changed since. Ask again.', '/slo deploy')
 
 async function load(id: string, until: string, context: Context) {
   const turn = await openReader(context)
@@ -54,7 +55,10 @@ export const goAhead = subcommand({
   async run({ incident: id, until }, context): Promise<Reply> {
     const { turn, incident } = await load(id, until, context)
     const name = incidentName(incident, turn)
-    const draft = { edits: [changed('incident', incident, { isWaived: true })], summary: `go ahead in spite of ${name}` }
+    const draft = {
+      edits: [changed('incident', incident, { isWaived: true })],
+      summary: `go ahead in spite of ${name}`,
+    }
     const said = `Deploys now go by what's certain of ${name}, though it may have cost more. New figures for it end that.`
     const answer = { type: 'watch', watching: [] } as Reply['answer']
     return receipt(await saveChange(draft, turn), [text(said)], answer, turn)

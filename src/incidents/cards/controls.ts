@@ -2,10 +2,10 @@
 
 import { sloCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
-import { type Block, type Button, buttons, type Maybe, menu, text , link, smallText } from '../../core/reply.ts'
-import { backButton } from '../../slos/vague-buttons.ts'
+import { type Block, type Button, buttons, link, type Maybe, menu, smallText, text } from '../../core/reply.ts'
 import { figuresText, incidentName } from '../../record/describe.ts'
 import { type ReadContext, type Reader, type SeenReview, suggestionsFor } from '../../record/reader.ts'
+import { backButton } from '../../slos/vague-buttons.ts'
 import type { Incident } from '../../store/record.ts'
 import { awaitsLogging, changeCall, dismissButton, settlingButtons } from '../buttons.ts'
 import { shareChoice } from '../lines/share-lines.ts'

@@ -24,13 +24,13 @@ const outageButtons = (incident: Incident, { context }: Turn): Maybe<Button>[] =
 ]
 
 /** The first value that nobody has given. */
-function missingText({ phases }: Incident): Maybe<string> {
+function missingText({ phases, failed }: Incident): Maybe<string> {
   const [first] = phases
   const last = phases.at(-1)
   if (first?.kind === 'untimed') return first.length.high === null && 'From when to when was it?'
   if (!first?.start.isStated) return 'When did it start?'
   if (last?.kind === 'timed' && !isRunning({ phases }) && !last.end.isStated) return 'When was it over?'
-  return phases.some(({ share }) => !share.isStated) && 'What share of requests failed?'
+  return failed === null && phases.some(({ share }) => !share.isStated) && 'What share of requests failed?'
 }
 
 async function outageReply(change: Change, turn: Turn, isBrief: boolean): Promise<Reply | undefined> {

@@ -20,6 +20,7 @@ import {
   costSentences,
   detectionText,
   durationText,
+  earlierText,
   labelledText,
   sharesText,
   titleOf,
@@ -49,7 +50,7 @@ function incidentText(incident: Incident, { reader }: View): string {
     lead && `led by ${lead}`,
   ])
   const size = compact([`at ${sharesText(incident)}`, failed !== null && plural(failed, 'failed event')])
-  return `${facts.join(' · ')}\n${capitalized(whenText(incident, reader.clock.zone))}, ${size.join(', ')}.`
+  return `${facts.join(' · ')}\n${capitalized(whenText(incident, reader.clock.zone))}, ${size.join(', ')}.${earlierText(incident)}`
 }
 
 function actionBlocks(view: View): Block[] {

@@ -6,8 +6,9 @@ import { capitalized, listText, oneLine, shortened, withStop } from '../../forma
 import { zoneLabel } from '../../format/zone.ts'
 import { ratio } from '../../math/rational.ts'
 import { phaseShareText, serviceOf } from '../../record/describe.ts'
+import { mayBeEarlier, seenEnd, seenLength } from '../../record/seen.ts'
 import { EVERYTHING, isRunning, lengthOf, sizeOf, startOf } from '../../record/size.ts'
-import type { Incident, Line, Phase } from '../../store/record.ts'
+import type { Incident, Line, Phase, TimedPhase } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { CAUSES, lineTitle } from '../../values/review/kinds.ts'
 import { HOUR_MS, localOf } from '../../values/time.ts'
@@ -33,6 +34,8 @@ export function durationText(incident: Incident, now: Ms): string {
   const least = lengthOf(sizeOf(incident, isRunning(incident) ? 'seen' : 'least', now))
   const atLeast = least > 0 ? `at least ${minutesText(least)}` : 'an unknown time'
   if (isRunning(incident)) return `${hasExactStart(incident.phases[0]) ? minutesText(least) : atLeast} so far`
+  const seen = seenLength(incident, now)
+  if (seen) return `${seen.isPartial ? 'at least ' : ''}${minutesText(seen.length)}`
   const most = sizeOf(incident, 'most', now)
   if (most && lengthOf(most) === least) return minutesText(least)
   const isStated = (phase: Phase): boolean =>
@@ -41,16 +44,30 @@ export function durationText(incident: Incident, now: Ms): string {
   return `${least > 0 ? `${minutesText(least)} to` : 'at most'} ${minutesText(lengthOf(most))}`
 }
 
-/** Such as "on 9 February 2027 from 14:02 to 14:49 UTC". It only has the times that are known exactly. */
+/** Such as "on 9 February 2027 from 14:02 to 14:49 UTC". It only has the times that people saw. */
 export function whenText(incident: Incident, zone: string): string {
   const [start, first, last] = [startOf(incident), incident.phases[0], incident.phases.at(-1)]
   const day = fullDateText(start, zone)
   const from = hasExactStart(first) && clockText(start, zone)
   if (isRunning(incident)) return from ? `since ${from} ${zoneLabel(zone)} on ${day}` : `since ${day} or earlier`
-  const to = last?.kind === 'timed' && hasExactEnd(last) && timeBeside(last.end.low, start, zone)
-  const times = compact([from && `from ${from}`, to && `${from ? 'to' : 'until'} ${to}`])
-  return compact([`on ${day}`, ...times, times.length > 0 && zoneLabel(zone)]).join(' ')
+  const times = first?.kind === 'timed' && last?.kind === 'timed' ? seenTimes(first, last, zone) : ''
+  return times ? `on ${day}${times} ${zoneLabel(zone)}` : `on ${day}`
 }
+
+/** Without a stated time, it has when somebody told of trouble, and when it was over at the latest. */
+function seenTimes({ start }: TimedPhase, last: TimedPhase, zone: string): string {
+  const time = (at: Ms): string => timeBeside(at, start.high, zone)
+  const { low: lastSign, high: over, isStated } = last.end
+  const end = seenEnd(last)
+  if (start.isStated && end !== undefined) return ` from ${time(start.high)} to ${time(end)}`
+  if (start.isStated)
+    return ` from ${time(start.high)}${lastSign > start.high ? ` until at least ${time(lastSign)}` : ''}`
+  if (end !== undefined && end === lastSign) return ` until ${time(end)}`
+  const isReported = start.low < start.high
+  return `${isReported ? `, reported at ${time(start.high)}` : ''}${isStated && over !== null ? `, over by ${time(over)}` : ''}`
+}
+
+export const earlierText = (incident: Incident): string => (mayBeEarlier(incident) ? ' It may have begun earlier.' : '')
 
 const isFull = ({ phases }: Incident): boolean => phases.every(({ share }) => share.low === EVERYTHING)
 
@@ -81,7 +98,7 @@ export function outageText(incident: Incident, view: View): string {
     !isLogged && 'unconfirmed',
   ])
   const times = `for ${durationText(incident, now)}, ${whenText(incident, clock.zone)}`
-  return `${nameOf(incident, view)} ${failedText(incident)} ${times}${details.length > 0 ? ` (${details.join('; ')})` : ''}.`
+  return `${nameOf(incident, view)} ${failedText(incident)} ${times}${details.length > 0 ? ` (${details.join('; ')})` : ''}.${earlierText(incident)}`
 }
 
 export function titleOf(view: View): string {
