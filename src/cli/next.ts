@@ -14,6 +14,7 @@ import { createTermCache } from '../core/services/term-cache.ts'
 import { commands } from '../features.ts'
 import { weeklyReports } from '../help/report.ts'
 import { withCardUpdates } from '../incidents/cards/update.ts'
+import { findIncidents, findLines, openReader } from '../record/reader.ts'
 import { route } from '../router.ts'
 import { within } from '../runtime/timeout.ts'
 import { remember } from '../sentences/remember.ts'
@@ -29,6 +30,7 @@ import { withTeamTerms } from '../terms/definitions.ts'
 import { storedTerms } from '../terms/queries.ts'
 import { readExport } from './chat-exports.ts'
 import { type Edition, openFiles } from './edition.ts'
+import type { WatchingBot } from './eval-watch.ts'
 import { connectionLost, inOrder, type Job, jobFailed, NOWHERE, openParts, type Parts } from './parts.ts'
 
 function createBot(
@@ -66,6 +68,16 @@ function createBot(
     return runner.answer(input, runner.readsChannels ? await readingChannel(asker, store) : asker)
   }
   return { ...runner, read, answer, forgetMessages: forgetMessagesIn(store), ...homePage(store, read) }
+}
+
+async function openWatching(...given: Parameters<Edition['open']>): Promise<WatchingBot> {
+  const { bot, parts } = await next.open(...given)
+  async function loadFound(asker: Asker): ReturnType<WatchingBot['loadFound']> {
+    const reader = await openReader({ asker, store: parts.store, thread: {}, zones: { get: async () => 'UTC' } })
+    const found = await findIncidents(reader, { isLogged: false })
+    return { outages: found.length, lines: await findLines(reader, { review: found.map(({ review }) => review) }) }
+  }
+  return { bot, parts, tick: parts.tick, loadFound }
 }
 
 export const next: Edition = {
@@ -133,11 +145,12 @@ export const next: Edition = {
   },
 
   async evaluate(config, flags) {
-    const [{ runEvaluation }, { readCases, tryCase }] = await Promise.all([
+    const [{ runEvaluation }, { readCases, tryCase }, watching] = await Promise.all([
       import('./eval-run.ts'),
       import('./eval-cases.ts'),
+      import('./eval-watch.ts'),
     ])
-    const evaluateWatching = async (): Promise<string> => "I can't try watching yet.\n"
+    const evaluateWatching = watching.evaluateWatching.bind(undefined, openWatching)
     return runEvaluation(
       { readCases, open: next.open, tryCase, saidIn: ({ say }) => say, evaluateWatching },
       config,

@@ -41,7 +41,8 @@ function followingEdit(incident: Incident, copy: Incident, isDismissed: boolean)
   if (copy.toldBy !== 'model' || copy.isLogged || copy.counts !== 'yes' || isDismissed) return []
   const { phases, failed, startsAt, endsAt } = incident
   // Its own channel may log it on an SLO that the team doesn't count.
-  const isRemoved = incident.isRemoved || incident.counts !== 'yes' || (incident.place === copy.place && incident.slo === copy.slo)
+  const isRemoved =
+    incident.isRemoved || incident.counts !== 'yes' || (incident.place === copy.place && incident.slo === copy.slo)
   const after = { ...copy, phases, failed, startsAt, endsAt, isRemoved, isWaived: false }
   return JSON.stringify(after) === JSON.stringify(copy) ? [] : [{ kind: 'incident', before: copy, after }]
 }

@@ -27,11 +27,12 @@ import { shareBeside } from '../format/numbers.ts'
 import { div, ratio, sign } from '../math/rational.ts'
 import { openReader, type Reader } from '../record/reader.ts'
 import type { Turn } from '../record/receipt.ts'
-import { isExact, isRunning } from '../record/size.ts'
+import { lacksShare, mayBeEarlier, seenLength } from '../record/seen.ts'
+import { isExact, isRunning, startOf } from '../record/size.ts'
 import { isStoreDown } from '../store/errors.ts'
 import type { Hold, Incident } from '../store/record.ts'
 import { count } from '../values/literals.ts'
-import { shortTimeText } from '../values/time-text.ts'
+import { clockText, shortTimeText } from '../values/time-text.ts'
 import { type Budget, leftAfter, withData } from './budget.ts'
 import { balanceFields, balanceJson, budgetJson, budgetRowJson, shareOfBudget } from './budget-json.ts'
 import { balanceSpans, goesByShare, isSettled, pendingText } from './budget-text.ts'
@@ -62,6 +63,15 @@ function minimumText(budget: Budget, minimum: number): string {
   return `${needs}, and you have ${shareBeside(div(left, budget.allowed), ratio(minimum, 100))}.`
 }
 
+/** Empty unless what people saw of the one open outage fits, and it may have begun earlier. */
+function earlierStartText(budget: Budget, minimum: number | null, { clock, now }: Reader): string {
+  const [only] = budget.unconfirmed
+  if (!only || budget.unconfirmed.length > 1 || budget.suggestions.length > 0 || budget.measured) return ''
+  const isSeenWhole = seenLength(only, now)?.isPartial === false && !lacksShare(only)
+  if (!isSeenWhole || !mayBeEarlier(only) || !leavesEnough(budget, budget.spent.seen, minimum)) return ''
+  return ` What people saw fits the budget, but it may have begun before ${clockText(startOf(only), clock.zone)}.`
+}
+
 /** Why the verdict is what it is, as a sentence. Empty if the balance says it all. */
 function groundText({ ground, budget, policy }: Verdict, reader: Reader): string {
   const { name } = budget.slo
@@ -79,7 +89,7 @@ function groundText({ ground, budget, policy }: Verdict, reader: Reader): string
     case 'held':
       return `${name} may have an outage that I don't know of, because ${HOLD_TEXTS[ground.hold.reason]}.`
     case 'unsure':
-      return `It turns on ${pendingText(budget)}.`
+      return `It turns on ${pendingText(budget)}.${earlierStartText(budget, policy.minimum, reader)}`
     case 'override': {
       const { person, reason, until } = ground.override
       const isNamed = maySeeNames(budget.slo, reader.context.asker) && person !== ''

@@ -128,7 +128,7 @@ test("an outage in a channel that is named after a private SLO holds its deploys
   team.model.reads(LONG)
   await team.talk(TOLD, { place: 'inc-checkout' })
   const asked = await team.askThere('how bad was that?', there)
-  expect(`${asked.text} ${asked.sent}`).not.toContain('99.9')
+  expect(asked.text).toContain('I have no target for it')
   expect(await team.isOpen()).toBe(false)
 
   await team.say('/slo remove', there)

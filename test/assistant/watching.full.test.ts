@@ -113,6 +113,7 @@ describe('a watch', () => {
     await team.wait(16)
     expect(team.model.readings.join()).toContain('quokka')
     expect(team.model.readings.join()).not.toMatch(/wombat|numbat/)
+    expect((await team.say('/slo audit')).text).toContain('stopped the watch')
   })
 
   test("erases a deleted message's lines, and keeps its figures", async () => {

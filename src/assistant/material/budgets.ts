@@ -25,7 +25,9 @@ function rangeText(budget: Budget): string {
   const least = hasShares && !budget.measured ? seen : certain
   const open = `that turns on ${pendingText(budget)}`
   if (budget.unconfirmed.some(lacksShare) && sign(least) === 0) return `What's left is unknown: ${open}.`
-  const worst = most && !budget.unconfirmed.some(lacksShare) && ` At worst it's ${leftOf(budget, most)}.`
+  // The far ends of a reading's ranges are only its guesses.
+  const isGuessed = budget.unconfirmed.some((each) => lacksShare(each) || each.toldBy === 'model')
+  const worst = most && !isGuessed && ` At worst it's ${leftOf(budget, most)}.`
   return `At least ${amountOf(budget, least)} spent, so ${leftOf(budget, least, true)}: ${open}.${worst || ''}`
 }
 

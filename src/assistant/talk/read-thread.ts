@@ -1,5 +1,6 @@
 // Reads what is unread in the asker's thread, with their message if that may add to the record, and saves the findings.
 
+import { seesWorkspace } from '../../core/access/checks.ts'
 import type { Context } from '../../core/context.ts'
 import { caveat, withParts } from '../../core/parts.ts'
 import { isAtTopLevel, isBlank, type ThreadMessage } from '../../core/platform/history.ts'
@@ -58,7 +59,7 @@ async function ownMessage(text: string, { context, now }: Turn): Promise<Said[]>
   const link = asker.direct ? undefined : await ifAnswered(asker.link?.())
   const words = forwarded === undefined ? text : text.replace(forwarded, '').trim()
   const message = { author: mention(asker.person), text: words, forwarded, at: now, link }
-  return toSaid([{ ...message, isOutsider: asker.isOutsider }], context)
+  return toSaid([{ ...message, isOutsider: !seesWorkspace(asker) }], context)
 }
 
 /** Tells which messages a watch reads, if all the teams that may be meant here watch this channel. */

@@ -24,7 +24,7 @@ export async function openTeam<C extends WatchContext>(
   const channels = watcher.poster.channels?.(workspace)
   if (!channels) return undefined
   const now = asker.now.epochMilliseconds
-  const store = openWatchStore(await context.store(), now)
+  const store = openWatchStore(await context.store(), now, { person: asker.person, place: placeOf(asker) })
   const slos = async () => (await openReader(context)).slos
   return { workspace, place: placeOf(asker), context, watcher, channels, store, now, slos }
 }

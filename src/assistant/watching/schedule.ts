@@ -9,6 +9,7 @@ import { type UnreadChannel, watchQueries } from '../../store/watches.ts'
 import { clockOf } from '../../values/asker-zone.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { timeText } from '../../values/time-text.ts'
+import type { CardReplies } from './card-replies.ts'
 import { startCheck } from './check-watch.ts'
 import type { Watched } from './fetch.ts'
 import type { KnownWatches } from './known-watches.ts'
@@ -39,6 +40,7 @@ export interface ScheduleOptions {
   readonly known: KnownWatches
   readonly asTeams: AsTeams
   readonly leased: RunLeased
+  readonly replies: CardReplies
   onEvent(event: Event): void
 }
 
@@ -50,7 +52,7 @@ function causeOf(setback: Setback | undefined): string {
   return BECAUSE[(['limit', 'unusable'] as const).find((each) => each === setback.reason) ?? 'model']
 }
 
-export function createSchedule({ store, known, asTeams, leased, onEvent }: ScheduleOptions) {
+export function createSchedule({ store, known, asTeams, leased, replies, onEvent }: ScheduleOptions) {
   /** Events from before this time may have been lost. */
   let startedAt: Ms | undefined
   const setbacks = new Map<string, Setback | undefined>()
@@ -82,6 +84,7 @@ export function createSchedule({ store, known, asTeams, leased, onEvent }: Sched
     return leased(channel.workspace, `watch/${channel.place}`, async (renewLease) => {
       // A gate that is asked again and again would use up watching's share of the day's requests.
       if (isRecent(setbacks.get(keyOf(channel))?.at, now)) return 'failed'
+      replies.noteReading(channel)
       const all = await (await watches()).ofSource(channel.workspace, channel.place)
       const rows = all.filter(isReading).sort((a, b) => a.since - b.since)
       let outcome: JobOutcome = 'failed'
@@ -168,6 +171,7 @@ export function createSchedule({ store, known, asTeams, leased, onEvent }: Sched
   }
 
   function isDue(channel: UnreadChannel, now: Ms): boolean {
+    if (replies.isDue({ workspace: channel.workspace, place: channel.source }, now)) return true
     const watch = known.ofTeam(channel).find(({ source }) => source === channel.source)
     return now - channel.since >= (watch?.pattern ? READ_PATTERN_AFTER_MS : READ_AFTER_MS)
   }

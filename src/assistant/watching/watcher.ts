@@ -10,6 +10,7 @@ import type { Model, WithModel } from '../../core/services/model.ts'
 import type { Watcher } from '../../core/services/talk.ts'
 import type { InPlace, Ms } from '../../store/schema.ts'
 import { watchQueries } from '../../store/watches.ts'
+import { createCardReplies } from './card-replies.ts'
 import { checkWatches } from './check-watch.ts'
 import { eraseDeleted, eraseEdited } from './erase.ts'
 import { createKnownWatches } from './known-watches.ts'
@@ -87,7 +88,8 @@ export function createWatcher(options: WatcherOptions): RunningWatcher {
     work: (team: RecordTeam) => Promise<unknown>,
     what: string,
   ): Promise<unknown> => asTeams([team], now, ([own]) => work(own)).catch(failed(what))
-  const schedule = createSchedule({ store, known, asTeams, leased: createLeased(store, log), onEvent })
+  const replies = createCardReplies(store, poster)
+  const schedule = createSchedule({ store, known, asTeams, leased: createLeased(store, log), replies, onEvent })
   let refreshedAt: Ms = 0
   let unreadSince: Ms | undefined
 
@@ -96,6 +98,7 @@ export function createWatcher(options: WatcherOptions): RunningWatcher {
       const watches = (await store()).use(watchQueries)
       for (const watch of known.ofSource(channel))
         await watches.mark({ ...watch, thread }, at, change === 'edited', now)
+      await replies.noteTalk(channel, thread, now)
     } catch (error) {
       schedule.noteLostEvent(now)
       failed('noting a message')(error)

@@ -84,7 +84,7 @@ export async function dispatch(
     throw new Refusal('unknown-command', "I don't have that command any more. Ask again in your own words.")
   if (subcommand.timeless) return subcommand.call(call.raw, context)
   const afterTalk = (await context.talkReader?.readBefore(call, context)) ?? context
-  return subcommand.asksModel && context.model?.mayWrite
+  return subcommand.asksModel && context.model
     ? subcommand.call(call.raw, afterTalk)
     : runWithTimeout(subcommand, call, afterTalk, tell, patienceMs)
 }

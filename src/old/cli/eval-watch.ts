@@ -1,162 +1,21 @@
-// `eval watch`: plays made-up teams' chat to a watching bot, and compares its record with what happened. Nothing is stored.
+// Opens the old bot for `eval watch`.
 
-import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
-import { parse } from 'yaml'
-import { z } from 'zod'
-import { operator } from '../../../adapters/console/receive.ts'
-import { createOutbox } from '../../../adapters/console/send.ts'
-import type { ModelConfig } from '../../assistant/config.ts'
-import type { Config } from '../../cli/config.ts'
-import type { Event } from '../../core/platform/adapter.ts'
-import { mention } from '../../format/mentions.ts'
-import { countText, plural } from '../../format/numbers.ts'
-import { CONTENT } from '../../runtime/paths.ts'
-import { shellLine } from '../../runtime/shell-line.ts'
-import { IN_MEMORY } from '../../store/lazy-store.ts'
-import type { Asker } from '../declarations/asker.ts'
+import { evaluateWatching as evaluate, type WatchingBot } from '../../cli/eval-watch.ts'
 import { loadListed } from '../features/review/reading.ts'
 import { listIncidents } from '../features/slo/incidents/list.ts'
 import { onePerReview } from '../features/slo/incidents/record.ts'
-import { unconfirmedAnswer } from '../features/slo/pending/text.ts'
 import { open } from './open.ts'
 
-const patterns = z.array(z.string().transform((each) => new RegExp(each, 'i')))
-const time = z.string().transform((each) => Date.parse(`2026-11-${each.replace(' ', 'T')}Z`))
-/** The file's own comment explains it. */
-const team = z.strictObject({
-  slo: z.string(),
-  truth: z.strictObject({
-    minutes: z.number(),
-    isVague: z.boolean().optional(),
-    outages: z.number(),
-    causes: patterns,
-    open: patterns,
-    finished: patterns,
-  }),
-  messages: z.array(z.tuple([time, z.string(), z.string(), z.string()])),
-})
-type Team = z.infer<typeof team>
-const budget = z.object({ budgetSeconds: z.number(), unconfirmed: unconfirmedAnswer })
-
-const BEGIN = time.parse('01 09:00')
-/** A watch reads this long after the first unread message. */
-const READ_AFTER_MS = 15 * 60_000
-const instant = (ms: number) => Temporal.Instant.fromEpochMilliseconds(ms)
-
-/** Resolves to the record after the team's last message. */
-async function play({ slo, messages }: Team, core: Config['core'], model: ModelConfig, events: Event[]) {
-  const { poster, overheard } = createOutbox()
-  const { bot, parts, watcher } = await open(
-    { core: { ...core, overhears: true, readsChannels: true, watches: true }, store: IN_MEMORY, model },
-    { poster, onEvent: (it) => events.push(it) },
-  )
-  const askerAt = (at: number, place = 'team'): Asker => ({
-    ...operator(instant(at)),
-    place,
-    direct: false,
-    zone: async () => 'UTC',
-  })
-  try {
-    await parts.store()
-    for (const say of [`/slo set ${slo} 99.9 30d open`, '/slo watch on', '/slo watch #incidents'])
-      await bot.answer({ say }, askerAt(BEGIN))
-    let dueAt: number | undefined
-    for (const [nth, [at, where, by, text]] of messages.entries()) {
-      const [place = '', thread = ''] = where.split('/')
-      const asker = { ...askerAt(at, place), ...(thread && { thread }) }
-      overheard.add(asker, { at, author: mention(by), text })
-      await watcher.noteTalk({ workspace: asker.workspace, place, thread, at, change: 'new' }, asker.now)
-      dueAt ??= at + READ_AFTER_MS
-      if ((messages[nth + 1]?.[0] ?? Infinity) <= dueAt) continue
-      await watcher.tick(instant(dueAt))
-      dueAt = undefined
-    }
-    const asker = askerAt((messages.at(-1)?.[0] ?? BEGIN) + READ_AFTER_MS)
-    const { unconfirmed, budgetSeconds } = budget.parse((await bot.answer({ say: `/slo ${slo}` }, asker)).reply.answer)
-    const spent = (left: number | null = budgetSeconds): number => (budgetSeconds - (left ?? -Infinity)) / 60
-    const minutes = {
-      least: spent(unconfirmed?.bestRemainingSeconds),
-      likely: spent(unconfirmed?.remainingSeconds),
-      most: spent(unconfirmed?.worstRemainingSeconds),
-    }
-    return await bot.runUnasked(asker, async (context) => {
+async function openWatching(...given: Parameters<typeof open>): Promise<WatchingBot> {
+  const { bot, parts, watcher } = await open(...given)
+  const loadFound: WatchingBot['loadFound'] = (asker) =>
+    bot.runUnasked(asker, async (context) => {
       const outages = await listIncidents({ statuses: ['unconfirmed'] }, context)
       const reviews = await Promise.all(onePerReview(outages).map(({ origin }) => loadListed(origin, context)))
-      return { minutes, outages: outages.length, lines: reviews.flatMap(({ lines }) => lines) }
+      const lines = reviews.flatMap((review) => review.lines).map((line) => ({ ...line, isDone: Boolean(line.done) }))
+      return { outages: outages.length, lines }
     })
-  } finally {
-    await parts.close()
-  }
+  return { bot, parts, tick: watcher.tick, loadFound }
 }
 
-/** Each check has its label, its cell in the table, and whether the record is right. */
-function compare({ truth }: Team, { minutes, outages, lines }: Awaited<ReturnType<typeof play>>) {
-  function found(label: string, wanted: readonly RegExp[], kind: string, isDone = false) {
-    const among = lines.filter((each) => each.kind === kind && Boolean(each.done) === isDone)
-    const { length } = wanted.filter((pattern) => among.some(({ text }) => pattern.test(text)))
-    // A cause may take two lines, but an extra open action is work that nobody has to do.
-    const extra = wanted === truth.open ? among.length - length : 0
-    return [
-      label,
-      `${length} of ${wanted.length}${extra > 0 ? `, ${extra} extra` : ''}`,
-      length === wanted.length && extra <= 0,
-    ] as const
-  }
-  const { least, likely, most } = minutes
-  const isInRange = least - 1 <= truth.minutes && truth.minutes <= most + 1
-  const range = Number.isFinite(most) ? `${Math.round(least)} to ${Math.round(most)}` : `${Math.round(least)} or more`
-  return [
-    truth.isVague
-      ? (['Minutes spent', `${range} of ${truth.minutes}`, isInRange] as const)
-      : ([
-          'Minutes spent',
-          `${Math.round(likely)} of ${truth.minutes}`,
-          Math.abs(likely - truth.minutes) <= 1,
-        ] as const),
-    ['Outages', `${outages} of ${truth.outages}`, outages === truth.outages],
-    found('Causes', truth.causes, 'cause'),
-    found('Open actions', truth.open, 'action'),
-    found('Finished actions', truth.finished, 'action', true),
-  ] as const
-}
-
-const row = (label: string, cells: readonly string[]): string =>
-  label.padEnd(16) + cells.map((cell) => cell.padStart(26)).join('')
-
-/** Resolves to the text to print. */
-export async function evaluateWatching(core: Config['core'], model: ModelConfig): Promise<string> {
-  if (!model.mayWrite) return "This model can't watch, because NINES_MODEL_WRITING doesn't let it write.\n"
-  const teams = z.array(team).parse(parse(readFileSync(join(CONTENT, 'eval-watch.yaml'), 'utf8')))
-  const events: Event[] = []
-  const columns: ReturnType<typeof compare>[] = []
-  for (const [nth, each] of teams.entries()) {
-    if (process.stderr.isTTY) process.stderr.write(`Team ${nth + 1} of ${teams.length}\r`)
-    columns.push(compare(each, await play(each, core, { ...model, workspaces: ['console:*'] }, events)))
-  }
-  const requests = events.filter(({ outcome }) => outcome === 'model')
-  if (!requests.some(({ tokens }) => tokens))
-    return `The model never answered, so I can't say whether it's fit to watch. Try \`${shellLine('doctor')}\`.\n`
-  const [input, output] = (['input', 'output'] as const).map((kind) =>
-    countText(requests.reduce((sum, { tokens }) => sum + (tokens?.[kind] ?? 0), 0)),
-  )
-  const failed = events.filter(({ outcome, code }) => outcome === 'reading' && code === 'failed').length
-  const checks = columns.flat()
-  const wrong = checks.filter(([, , isRight]) => !isRight).length
-  return [
-    row(
-      'Watching',
-      teams.map(({ slo }) => `${slo} team`),
-    ),
-    ...[...Map.groupBy(checks, ([label]) => label)].map(([label, cells]) =>
-      row(
-        label,
-        cells.map(([, cell, isRight]) => (isRight ? cell : `wrong: ${cell}`)),
-      ),
-    ),
-    `\nThat took ${plural(requests.length, 'request')} with ${input} tokens, and ${output} for the replies.${failed ? ` ${plural(failed, 'reading')} failed.` : ''}`,
-    wrong
-      ? `\nThis model isn't fit to watch, because it got ${wrong} of ${checks.length} checks wrong. Leave watching off, or try a larger model.\n`
-      : '\nThis model is fit to watch.\n',
-  ].join('\n')
-}
+export const evaluateWatching = evaluate.bind(undefined, openWatching)

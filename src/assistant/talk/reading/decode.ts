@@ -27,7 +27,8 @@ import { readOutage } from './usable-outage.ts'
 function copiedPart(text: string, part: string, kind: string): string {
   const range = findExactly(part, text)
   if (!range) return text
-  const [exact, clauses] = [text.slice(range.from, range.to), clausesAt(text, range)]
+  const exact = text.slice(range.from, range.to)
+  const clauses = clausesAt(text, range)
   return mayMislead(exact, clauses, kind) ? clauses : exact
 }
 

@@ -81,7 +81,8 @@ const asOneItem = (message: ThreadMessage, lines: readonly string[]): Item => ({
 /** Where a log begins and ends among a message's lines. A timeline may quote a line of one, so most of them have to look like it. */
 function findLog(lines: readonly string[], mostLines: number): readonly [number, number] | undefined {
   const isLogged = (line: string): boolean => LOGGED.test(line)
-  const [first, last] = [lines.findIndex(isLogged), lines.findLastIndex(isLogged)]
+  const first = lines.findIndex(isLogged)
+  const last = lines.findLastIndex(isLogged)
   const isEntry = (line: string): boolean => startsWithTime(line) || BULLET.test(line)
   if (lines.length > mostLines)
     return [isEntry(lines[0] ?? '') || first === 0 ? 0 : 1, last < lines.length - 4 ? lines.length : last + 1]
