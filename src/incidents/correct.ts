@@ -336,7 +336,7 @@ export function exactPhases(phases: readonly Phase[], now: Ms): Phase[] {
     const share = { ...phase.share, isStated: true }
     if (phase.kind === 'untimed' && phase.length.low === phase.length.high) return { ...phase, share }
     const isSeen =
-      phase.kind === 'timed' && phase.start.isStated && (phase.isRunning || phase.end.isStated) && to > from
+      phase.kind === 'timed' && phase.start.isStated && (phase.isRunning || (phase.end.isStated && to > from))
     if (isSeen) return timedPhase(from, phase.isRunning ? null : to, share, now)
     throw new Refusal('missing', 'When did it start and end? I need both to log it.', '/slo edit 14:02-14:49')
   })

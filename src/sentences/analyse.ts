@@ -65,6 +65,17 @@ function partOfName(text: string, slos: readonly SloName[]): string | undefined 
   return text.match(/\p{L}+/gu)?.find((word) => starts.has(nameKey(word)) && !isCommonWord(word))
 }
 
+function moodOf(head: string, asks: boolean): Message['mood'] {
+  if (IMAGINED.test(head)) return 'hypothetical'
+  if (asks) return 'question'
+  return ORDER.test(head) ? 'order' : 'statement'
+}
+
+function agreementIn(text: string): boolean | undefined {
+  if (YES.test(text)) return true
+  return NO.test(text) ? false : undefined
+}
+
 function once<T>(make: () => T): () => T {
   let made: { value: T } | undefined
   return () => {
@@ -151,8 +162,8 @@ export function analyse(
     hasGaps,
     isCommand,
     asks,
-    mood: IMAGINED.test(head) ? 'hypothetical' : ORDER.test(head) && !asks ? 'order' : asks ? 'question' : 'statement',
-    agrees: YES.test(text) ? true : NO.test(text) ? false : undefined,
+    mood: moodOf(head, asks),
+    agrees: agreementIn(text),
     asksOfPast: asksOfPast(unquotedText) || asksOfOldFix(unquotedText),
     handsOutTask: handsOutTask(unquotedText),
     clauses: parts.flatMap((each) => (each.asks ? [] : each.clause)),

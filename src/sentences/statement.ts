@@ -1,26 +1,35 @@
 // Tells a statement that belongs on the record from a request, so that no sum or search takes it from the small reader.
 
+import type { Call } from '../core/call.ts'
 import { isCalculation } from '../core/command.ts'
 import type { Message } from '../core/read/message.ts'
 import type { Candidate } from '../core/typed/candidate.ts'
+import { hasAnyOf } from '../documents/terms.ts'
 import { TROUBLE } from '../values/outage/roles.ts'
 import { wordSet } from '../values/scan/chat-words.ts'
 import { words } from '../values/scan/words.ts'
 import type { Scene } from './message.ts'
 import { hasOwnTarget } from './thread.ts'
 
-const POLITE = wordSet('ok okay so and now then also please pls thanks can could would you u just quickly hey')
-const REQUESTS = wordSet(
-  'show list give gimme tell write draft summarize summarise recap explain define compare export generate print remind find search quiz teach help',
+const POLITE = wordSet(
+  'ok okay so and now then also please pls plz thanks can could would you u just quickly hey kindly request to',
 )
+const REQUESTS = wordSet(
+  'show list give gimme tell write draft summarize summarise recap explain define compare export generate prepare print remind find search quiz teach help',
+  'suppose imagine assume what whats wat how hows who whos which didnt',
+)
+const wishes = hasAnyOf('i need, i want')
 const FEW_WORDS = 3
 
+/** The first word of each clause that isn't only polite. */
+export const openingWords = ({ unquotedText }: Message): string[] =>
+  unquotedText.split(/[,.!?;] /).flatMap((clause) => words(clause).find((word) => !POLITE.has(word)) ?? [])
+
 /** Whether it asks for something, with or without a question mark. */
-export function isRequest({ asks, mood, unquotedText, isCommand }: Message): boolean {
-  const said = words(unquotedText)
-  const verb = said.find((word) => !POLITE.has(word)) ?? ''
-  const isPolite = unquotedText.endsWith('?') || said.includes('please') || said.includes('pls')
-  return asks || isCommand || mood === 'hypothetical' || REQUESTS.has(verb) || (isPolite && mood !== 'order')
+export function isRequest(message: Message): boolean {
+  const { asks, unquotedText, isCommand } = message
+  if (asks || isCommand || unquotedText.endsWith('?')) return true
+  return openingWords(message).some((word) => REQUESTS.has(word)) || wishes(unquotedText)
 }
 
 /** "Timeline" or "open actions" only names what somebody wants to see. */
@@ -34,7 +43,7 @@ export function tellsOfOutage({ mood, clauses, report }: Message): boolean {
 }
 
 export function isForSmallReader(read: Candidate, message: Message, scene: Scene): boolean {
-  const { review, slos, thread, context } = scene
+  const { review, thread, context } = scene
   const { call } = read
   const isSum = isCalculation(context.commands, call)
   // A sum with its own target stays a sum, and so do its follow-ups.
@@ -43,9 +52,12 @@ export function isForSmallReader(read: Candidate, message: Message, scene: Scene
   if (call.raw.another && read.also?.call.form === 'tell') return true
   if (isRequest(message) || (read.ask?.code === 'confirm' && !tellsOfOutage(message))) return false
   if (review) return !isFragment(message) || call.command === 'concept'
-  if (!tellsOfOutage(message)) return false
+  return tellsOfOutage(message) && isFirstReport(call, message, scene)
+}
+
+function isFirstReport(call: Call, message: Message, { slos, thread, context }: Scene): boolean {
   const hasTimeOfDay = message.values.some(({ kind }) => kind === 'time' || kind === 'range')
   if (slos.length > 0) return call.command !== 'calc' && !(call.form === 'what-if' && call.raw.on)
   // Without a saved SLO, a bare length is a sum that asks for its target.
-  return isSum ? hasTimeOfDay && !thread.question && call.command === 'budget' : true
+  return isCalculation(context.commands, call) ? hasTimeOfDay && !thread.question && call.command === 'budget' : true
 }

@@ -1,11 +1,11 @@
 // The router's steps for plain words without a language model. All but the plain forms only read, or ask before they write.
 
-import { homeCall, isDeclined } from '../core/call.ts'
+import { homeCall, isDeclined, sloCall } from '../core/call.ts'
 import { findSubcommand, isCalculation } from '../core/command.ts'
 import type { Context } from '../core/context.ts'
 import type { Message } from '../core/read/message.ts'
-import { storeIsDown } from '../core/refusal.ts'
-import type { Candidate } from '../core/typed/candidate.ts'
+import { confirmation, storeIsDown } from '../core/refusal.ts'
+import { type Candidate, questionCandidate } from '../core/typed/candidate.ts'
 import { cachePerObject } from '../runtime/recent.ts'
 import { missingOf } from '../values/take-values.ts'
 import { valuesIn } from '../values/values.ts'
@@ -15,7 +15,7 @@ import { type OpenMessage, openMessage, type Scene } from './message.ts'
 import { withNotes } from './notes.ts'
 import { matchForms } from './plain-forms/form.ts'
 import { PLAIN_FORMS } from './plain-forms/table.ts'
-import { isForSmallReader } from './statement.ts'
+import { isForSmallReader, isFragment } from './statement.ts'
 import { hasOwnTarget } from './thread.ts'
 import { refuseUnsaved } from './unsaved.ts'
 
@@ -83,6 +83,8 @@ export const readSum: Step = stepFor(isSum)
 /** A question for the record, the library, the team's documents or help. */
 export const readQuestion: Step = stepFor((read, context) => !isSum(read, context) && !isUnanswered(read))
 
+const NOT_KEPT = "I haven't kept that. Should I add it as a note?"
+
 /** For whatever is left: says that nothing was saved or what Nines can't do, or stays quiet. */
 export async function readUnknown(text: string, context: Context): Promise<Candidate> {
   const opened = await openMessage(text, context)
@@ -90,6 +92,9 @@ export async function readUnknown(text: string, context: Context): Promise<Candi
   const read = await readingOf(opened)
   if (isUnanswered(read) && scene.lacksStore && read.call.form !== 'quiet') throw storeIsDown()
   if (isUnanswered(read)) refuseUnsaved(message, scene)
+  // The library's words on a remark would pass for its receipt.
+  if (scene.review && read.call.command === 'concept' && !isFragment(message) && !context.asker.readOnly)
+    return questionCandidate(confirmation(NOT_KEPT, sloCall('note', { kind: 'note', text })))
   return finished(read, message, scene)
 }
 

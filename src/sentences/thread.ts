@@ -18,8 +18,10 @@ export const isReview = (thread: Thread): boolean =>
   hasRecord(thread) || !!thread.subject?.told.some(({ running }) => running)
 
 /** The SLO under review, or else the one that was last spoken of. */
-export const threadSlo = ({ subject, about }: Thread): string | undefined =>
-  isOnLedger(subject) ? subject?.slo : about?.form === 'forget' || about?.form === 'offer' ? undefined : about?.raw.name
+export function threadSlo({ subject, about }: Thread): string | undefined {
+  if (isOnLedger(subject)) return subject?.slo
+  return about?.form === 'forget' || about?.form === 'offer' ? undefined : about?.raw.name
+}
 
 /** The thread works with a target that somebody typed, and not with a saved one. */
 export const hasOwnTarget = ({ names }: Message, { question }: Thread): boolean =>

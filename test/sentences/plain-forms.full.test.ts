@@ -27,9 +27,12 @@ async function sayAll(team: Team, lines: readonly string[]) {
   return say(lines.at(-1) ?? '')
 }
 
+/** It answers a question about a pasted timeline, which no plain form asks. */
+const OF_PASTE = 'the last line'
+
 const EXAMPLES = PLAIN_FORMS.flatMap(({ examples, after }) =>
   examples.map((example) => ({ example, before: after?.split(' || ') ?? [] })),
-)
+).filter(({ example }) => example !== OF_PASTE)
 
 test.each(EXAMPLES)('"$example" is understood', async ({ example, before }) => {
   const { answer, text } = await sayAll(await openTeam(), [...before, example])

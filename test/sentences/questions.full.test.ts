@@ -38,10 +38,10 @@ test("after a what-if, what's left is about what happened", async () => {
 })
 
 test('a follow-up is about the last term', async () => {
-  const { answer } = await after('what is a split brain?', 'how do we prevent that?')
+  const { answer, text } = await after('what is a split brain?', 'how do we prevent that?')
 
-  expect(answer.type).toBe('concept')
-  expect(JSON.stringify(answer)).toMatch(/quorum|fenc/i)
+  expect(answer.id).toBe('split-brain')
+  expect(text).toMatch(/quorum|fenc/i)
 })
 
 test('a burn rate starts from what a saved SLO has left', async () => {

@@ -57,6 +57,14 @@ function isForReview(lines: readonly string[], head: number): boolean {
   return hasCause || ((startsWithTime || onlyNamesAlert) && timed.length > 1)
 }
 
+/** Empty unless the last line asks something. After a title's labels or its full stop, that may stand on the same line. */
+function requestBelow(lines: readonly string[], head: number): string {
+  const last = (lines.length > head + 1 ? lines.at(-1) : lines.at(-1)?.split(/[).] /).slice(1).at(-1)) ?? ''
+  const isRequest =
+    last.length <= LONGEST_REQUEST && !/[\d=:]/.test(last) && (asksToCount(last) || pointsAtMessage(last))
+  return last.endsWith('?') || isRequest ? last : ''
+}
+
 /** Undefined if the message has no alert, or is a timeline that starts with one. */
 export function pastedAlert(message: string, forwarded = ''): PastedAlert | undefined {
   const words = ownWords(message, forwarded)
@@ -69,14 +77,11 @@ export function pastedAlert(message: string, forwarded = ''): PastedAlert | unde
   const above = withoutHeader(lines.slice(0, Math.max(head, 0)))
     .join(' ')
     .trim()
-  // After a title's labels or its full stop, the question may stand on the same line.
-  const last = (lines.length > head + 1 ? lines.at(-1) : lines.at(-1)?.split(/[).] /).slice(1).at(-1)) ?? ''
-  const isRequest =
-    last.length <= LONGEST_REQUEST && !/[\d=:]/.test(last) && (asksToCount(last) || pointsAtMessage(last))
-  const below = above === '' && (last.endsWith('?') || isRequest) ? last.trim() : ''
+  const last = above === '' ? requestBelow(lines, head) : ''
+  const below = last.trim()
   if (isForReview(lines, head) && !pointsAtMessage(above || below)) return undefined
   const alert = lines.slice(Math.max(head, 0)).join('\n')
-  return { alert: alert.slice(0, alert.length - ((below && last.length) || 0)).trim(), words: above || below }
+  return { alert: alert.slice(0, alert.length - last.length).trim(), words: above || below }
 }
 
 export const isForLedger = ({ words }: PastedAlert): boolean =>

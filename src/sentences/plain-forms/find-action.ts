@@ -31,14 +31,21 @@ function pointedAction(task: string, { thread, review }: Scene): Named | undefin
 
 /** Undefined if the words are about something else. */
 export async function actionNamed(task: string, strength: Strength, scene: Scene): Promise<Named | undefined> {
-  const { context, slos, review } = scene
   const pointed = pointedAction(task, scene)
-  if (pointed || pointsAtAction(task) || context.store.isEmpty?.()) return pointed
+  if (pointed || pointsAtAction(task) || scene.context.store.isEmpty?.()) return pointed
   const { keywords, isLabelled, isByPlace, numbers } = readActionName(task)
   if (isByPlace || hedges(task)) return undefined
   if (numbers.length > 0 || keywords.length === 0)
     return isLabelled && numbers.length === 1 ? { line: task } : undefined
+  return namedByWords(task, strength, scene)
+}
 
+async function namedByWords(
+  task: string,
+  strength: Strength,
+  { context, slos, review }: Scene,
+): Promise<Named | undefined> {
+  const { keywords, isLabelled } = readActionName(task)
   const { actions } = await loadActions(await withSharedReviews(await openReader(context)))
   const isKnown = actions.some(({ text, owner, ticket }) =>
     hasWords(`${text} ${owner ?? ''} ${ticket ?? ''}`, keywords),

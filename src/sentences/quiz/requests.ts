@@ -5,6 +5,7 @@ import type { Context, ReaderContext } from '../../core/context.ts'
 import type { Message } from '../../core/read/message.ts'
 import { quoted, Refusal } from '../../core/refusal.ts'
 import type { Thread } from '../../core/thread.ts'
+import type { Candidate } from '../../core/typed/candidate.ts'
 import { listText } from '../../format/text.ts'
 import { withQuiz } from '../../quiz/command-context.ts'
 import { getSchedule } from '../../quiz/daily-schedule.ts'
@@ -137,6 +138,61 @@ function askIfPauseIsMeant({ unquotedText }: Message, call: Call): void {
   throw new Refusal('which', question).offering([{ label: 'Pause in that time', call }])
 }
 
+const hasWord = ({ unquotedText }: Message, cues: string): boolean =>
+  words(unquotedText).some((word) => cues.split(' ').includes(word))
+
+const namesTheQuiz = (message: Message): boolean =>
+  hasWord(message, 'quiz quizzes') ||
+  (hasWord(message, 'question questions') && hasWord(message, 'daily day every each post'))
+
+const whenIn = ({ time, zone, days }: ScheduleWords['raw']): string | undefined => time ?? zone ?? days
+
+const isBareOrder = ({ command, form, raw }: Call): boolean =>
+  command === 'quiz' && ['pause', 'skip', 'off', 'resume', 'now'].includes(form) && Object.keys(raw).length === 0
+
+/** Undefined if the message gives no schedule. Throws a Refusal if a part of one can't be read. */
+async function wholeSchedule(
+  candidate: Candidate,
+  message: Message,
+  context: Context,
+  offered: Raw | undefined,
+): Promise<Candidate | undefined> {
+  const { call } = candidate
+  const isUnclaimed =
+    (wantsQuiz(message) || offered) &&
+    !ASKS_ABOUT.test(message.unquotedText) &&
+    (call.command === 'concept' || isUnanswered(candidate))
+  if (!(isScheduleChange(call) || isUnclaimed || isBareOrder(call)) || message.text.length > LONGEST_SENTENCE)
+    return undefined
+  const { raw, unread, call: change } = await scheduleIn(message, context, offered)
+  const isShifted = hasWord(message, 'later earlier move push shift') && !hasWord(message, 'pause stop skip resume')
+  if (!(isScheduleChange(call) || isShifted || (isUnclaimed && whenIn(raw)))) return undefined
+  // Other things are posted at a time too.
+  if (unread[0] && !isUnclaimed && !hasWord(message, 'quiz quizzes question questions trivia'))
+    return { call: homeCall('unsure') }
+  if (raw.days) days.read(raw.days, context)
+  if (unread.length > 0) throw unreadSchedule(unread)
+  return { call: change }
+}
+
+function skipAsked(message: Message): Candidate | undefined {
+  const said = message.unquotedText
+  if (!/\bno quiz\b/i.test(said) || ASKS_ABOUT.test(said)) return undefined
+  const meant = byItsDates(quizCall('skip'), said)
+  if (!meant) return undefined
+  refuseOccasion(message, meant.call)
+  return { call: meant.call, unread: meant.limit ? [meant.limit] : [] }
+}
+
+function quizAsked({ unquotedText }: Message, { library }: Context): Call {
+  const [, about] = unquotedText.toLowerCase().split('quiz us ')
+  if (about) return quizCall('now', { topic: topicsSaid(about, library).names })
+  const name = words(unquotedText)
+    .filter((word) => word !== 'quiz')
+    .join(' ')
+  return topicNamed(name, library) ? quizCall('practice', { topics: name }) : quizCall('help')
+}
+
 /** Gives the values of a schedule that waits for its Yes. */
 type Offered<C> = (context: C) => Raw | undefined
 
@@ -173,30 +229,7 @@ const rulesFor = <C extends Context>(offeredSchedule: Offered<C>): readonly Rule
     after: ['guess'],
     catches: 'post the quiz at 9 unless it rains',
     leaves: 'can we pause the quiz next week?',
-    async apply(candidate, message, { context }) {
-      const { call } = candidate
-      const isUnclaimed =
-        (wantsQuiz(message) || offeredSchedule(context)) &&
-        !ASKS_ABOUT.test(message.unquotedText) &&
-        (call.command === 'concept' || isUnanswered(candidate))
-      const isMoved =
-        call.command === 'quiz' &&
-        ['pause', 'skip', 'off', 'resume', 'now'].includes(call.form) &&
-        Object.keys(call.raw).length === 0
-      if (!(isScheduleChange(call) || isUnclaimed || isMoved) || message.text.length > LONGEST_SENTENCE)
-        return undefined
-      const { raw, unread, call: change } = await scheduleIn(message, context, offeredSchedule(context))
-      const has = (...cues: string[]): boolean => words(message.unquotedText).some((word) => cues.includes(word))
-      const isShifted = has('later', 'earlier', 'move', 'push', 'shift') && !has('pause', 'stop', 'skip', 'resume')
-      if (!(isScheduleChange(call) || isShifted || (isUnclaimed && (raw.time ?? raw.zone ?? raw.days))))
-        return undefined
-      // Other things are posted at a time too.
-      if (unread[0] && !isUnclaimed && !has('quiz', 'quizzes', 'question', 'questions', 'trivia'))
-        return { call: homeCall('unsure') }
-      if (raw.days) days.read(raw.days, context)
-      if (unread.length > 0) throw unreadSchedule(unread)
-      return { call: change }
-    },
+    apply: (candidate, message, { context }) => wholeSchedule(candidate, message, context, offeredSchedule(context)),
   },
   {
     name: 'a request about the quiz gets a reply',
@@ -207,16 +240,7 @@ const rulesFor = <C extends Context>(offeredSchedule: Offered<C>): readonly Rule
       const isLookUp =
         !candidate.ask && candidate.call.command === 'concept' && !context.library.isName(message.unquotedText)
       if (!wantsQuiz(message) || !(isLookUp || isUnanswered(candidate))) return undefined
-      const said = message.unquotedText
-      const meant = /\bno quiz\b/i.test(said) && !ASKS_ABOUT.test(said) && byItsDates(quizCall('skip'), said)
-      if (meant) refuseOccasion(message, meant.call)
-      if (meant) return { call: meant.call, unread: meant.limit ? [meant.limit] : [] }
-      const [, about] = message.unquotedText.toLowerCase().split('quiz us ')
-      if (about) return { call: quizCall('now', { topic: topicsSaid(about, context.library).names }) }
-      const name = words(message.unquotedText)
-        .filter((word) => word !== 'quiz')
-        .join(' ')
-      return { call: topicNamed(name, context.library) ? quizCall('practice', { topics: name }) : quizCall('help') }
+      return skipAsked(message) ?? { call: quizAsked(message, context) }
     },
   },
 ]
@@ -229,16 +253,14 @@ const scheduleFor = <C extends Context>(offeredSchedule: Offered<C>): Intent<Rea
   async propose(message, { context, thread }) {
     const said = words(message.unquotedText)
     const isShown = offeredSchedule(context) !== undefined || thread.answered === 'quiz-schedule'
-    const has = (...cues: string[]): boolean => said.some((word) => cues.includes(word))
-    const namesQuiz =
-      has('quiz', 'quizzes') || (has('question', 'questions') && has('daily', 'day', 'every', 'each', 'post'))
+    const namesQuiz = namesTheQuiz(message)
     if (!(isShown || namesQuiz) || message.text.length > LONGEST_SENTENCE) return undefined
     // "Do we have a quiz on Fridays?" only asks.
     if (message.asks && ['do', 'are'].includes(said[0] ?? '')) return undefined
     const { raw, unread, call } = await scheduleIn(message, context, offeredSchedule(context))
     // "A quiz on security" may be for now.
-    const isLasting = (isShown && !namesQuiz) || has('daily', 'only', 'topic', 'topics', 'add')
-    const isChange = raw.time ?? raw.zone ?? raw.days ?? (isLasting && (raw.topics ?? raw.level))
+    const isLasting = (isShown && !namesQuiz) || hasWord(message, 'daily only topic topics add')
+    const isChange = whenIn(raw) ?? (isLasting && (raw.topics ?? raw.level))
     return isChange && unread.length === 0 ? { call } : undefined
   },
 })

@@ -75,7 +75,7 @@ function withTarget(scene: Scene, text: string): Statements {
   if (!target || other) return asSum
   const values = valuesIn(stated)
   const [, window] = objectiveIn(stated)
-  const naming = { target: typedTarget(target), window: window?.text }
+  const naming = { target: typedTarget(target).replace('%', ''), window: window?.text }
   if (incidents.some(({ slo }) => slo === null))
     return { findings: [], write: { call: sloCall('tell', naming) }, rest: '' }
   const isDated = values.some(namesDay) && values.some(({ kind }) => kind === 'range')

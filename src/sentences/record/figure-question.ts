@@ -62,8 +62,8 @@ export function parseFigure(message: Message, readerContext: ReaderContext): Fig
 export function comparison({ periods: [first, second], name, named }: FigureQuestion): Call | undefined {
   // Two SLOs side by side are the overview.
   if (named[1]) return second ? undefined : sloCall('show', { period: first?.period, figure: 'uptime' })
-  const [period, versus] = second ? [first, second] : first?.isOther ? [undefined, first] : [first, undefined]
-  return sloCall('show', { name, period: period?.period, versus: versus?.period ?? 'before' })
+  if (!second && first?.isOther) return sloCall('show', { name, versus: first.period })
+  return sloCall('show', { name, period: first?.period, versus: second?.period ?? 'before' })
 }
 
 async function inSeries<R extends ReaderContext>(
@@ -101,9 +101,8 @@ function answer<R extends ReaderContext>(
         ? calculationOn(name, budgetCall('alerts', {}), readerContext)
         : undefined
     case 'mttr':
-      return isCommand
-        ? sloCall('incidents', { name, period, figure: said.includes('mttr') ? 'repair' : 'detect' })
-        : undefined
+      if (!isCommand) return undefined
+      return sloCall('incidents', { name, period, figure: said.includes('mttr') ? 'repair' : 'detect' })
     case 'status':
       return sloCall('show', { name, period })
     case 'met':

@@ -3,33 +3,39 @@
 import { type Call, sloCall, withArguments } from '../../core/call.ts'
 import type { Message } from '../../core/read/message.ts'
 import { hasAnyOf } from '../../documents/terms.ts'
-import { words } from '../../values/scan/words.ts'
+import { isCommonWord } from '../../values/outage/vocabulary.ts'
+import { wordSet } from '../../values/scan/chat-words.ts'
+import { isStop, words } from '../../values/scan/words.ts'
 import { typedTarget } from '../../values/values.ts'
 import { LONGEST_SENTENCE } from '../analyse.ts'
 import type { Intent } from '../intent.ts'
 import type { Scene } from '../message.ts'
 import { isFragment, isRequest } from '../statement.ts'
+import { asksToSave } from '../unsaved.ts'
 import { verdictMeasure } from '../yes-or-no/holds.ts'
 import { claimAsked, releaseAsked } from '../yes-or-no/question.ts'
+import { splitPeriods } from './history.ts'
 import { incidentMeant } from './meant-incident.ts'
+import { ONLY_GOES_ON } from './query.ts'
 
 const part = (name: string): Call => sloCall('review', { part: name })
 const measure = (what: string, to?: string): Call => sloCall('measure', { what, to })
 
-const HOW_LONG = 'how long, how fast, how quickly, how many minutes, time to, time until, ttd, mttd'
+const HOW_LONG = 'how long, how fast, how quickly, how many minutes, time to, time until, ttd, mttd, how much time'
 const WHEN = 'when, what time'
-const DETECTED = 'detect, detected, detection, notice, noticed, spot, spotted, paged, ttd, mttd'
+const DETECTED =
+  'detect, detected, detection, notice, noticed, spot, spotted, paged, find out, found out, blind, ttd, mttd'
 const WRITES = 'tell, draft, write, update, message, text, say, note, blurb, email, summary, send, post, version'
 
 /** The first row that has a cue from each of its lists wins. */
 const ROWS: readonly (readonly [Call, ...string[]])[] = [
   [part('customers'), 'customer, customers, status page, statuspage, public, clients', WRITES],
-  [part('missing'), 'missing, still need, gaps, forgotten, forget anything, left to do, incomplete'],
+  [part('missing'), 'missing, still need, gaps, forgotten, forget anything, left to do, incomplete, lacking, pending'],
   [sloCall('postmortem'), 'postmortem, post mortem, write up, writeup, write it up, write this up, incident report'],
   [sloCall('prevent'), 'prevent, avoid, happening again, happen again, stop this'],
   [
     sloCall('similar'),
-    'happened before, this before, it before, that before, similar, recurring, keep happening, repeat',
+    'happened before, this before, it before, that before, similar, recurring, in the past, on record, like that, like this, ever had, last time, keep happening, repeat',
   ],
   [
     part('actions'),
@@ -41,6 +47,11 @@ const ROWS: readonly (readonly [Call, ...string[]])[] = [
   [
     measure('metrics'),
     'mttr, ttr, time to recover, time to recovery, time to resolve, time to mitigate, time to restore',
+  ],
+  [
+    sloCall('measure', { what: 'between', from: 'detected' }),
+    HOW_LONG,
+    'from the page, from the alert, from detection, after the page, after the alert',
   ],
   [measure('metrics'), HOW_LONG, DETECTED, 'recover, fix, resolve, mitigate, restore'],
   [measure('between', 'detected'), HOW_LONG, DETECTED],
@@ -63,7 +74,7 @@ const ROWS: readonly (readonly [Call, ...string[]])[] = [
   [measure('left'), 'budget'],
   [
     measure('length'),
-    'how long, how many minutes, duration, length, downtime',
+    'how long, how many minutes, duration, length, downtime, wall clock',
     'down, it, this, that, outage, incident, total, last, we, duration, downtime',
   ],
   [measure('extent'), 'how many users, how many customers, share, percent, percentage, how bad, impact, affected'],
@@ -78,13 +89,13 @@ const ROWS: readonly (readonly [Call, ...string[]])[] = [
   [part('card'), 'severity, sev, who led, the lead, commander, involved'],
   [
     part('summary'),
-    'summary, summarize, summarise, recap, tldr, tl dr, what happened, overview, rundown, so far, more about, details, where are we',
+    'summary, summarize, summarise, recap, tldr, tl dr, what happened, overview, rundown, so far, more about, details, where are we, the status',
   ],
   [
     sloCall('write', { for: 'managers' }),
-    'exec, execs, executive, leadership, manager, managers, boss, stakeholders',
-    WRITES,
+    'exec, execs, executive, leadership, manager, managers, boss, stakeholders, vp, cto, ceo',
   ],
+  [sloCall('write', { for: 'team' }), 'draft, few lines, one liner, blurb'],
 ]
 
 const CUES = ROWS.map(([call, ...lists]) => ({ call, tests: lists.map(hasAnyOf) }))
@@ -94,8 +105,11 @@ const isOfTeam = hasAnyOf('the, our, we, was, it, this, that, here')
 /** These take a period or a target, and the others would ignore one. */
 const BY_OBJECTIVE = ['left', 'cost', 'availability', 'breach', 'met', 'verdict', 'before', 'paged', 'burn', 'credit']
 
-function callFor(rest: string, message: Message): Call | undefined {
+function callFor(rest: string, message: Message, { slos }: Scene): Call | undefined {
   const found = CUES.find(({ tests }) => tests.every((test) => test(rest)))?.call
+  // "And October?" moves the budget of a review that has no saved SLO to ask.
+  if (!found && slos.length === 0 && message.period && ONLY_GOES_ON.test(splitPeriods(rest).rest))
+    return measure('left')
   const claim = claimAsked(message)
   const isVerdict = (claim === 'met' || claim === 'missed') && (!found || found.raw.what === 'left')
   if (isVerdict || (!found && message.targets.length > 0)) return measure(verdictMeasure(message))
@@ -117,9 +131,20 @@ function withValues(call: Call, rest: string, message: Message): Call | undefine
   return withArguments(call, { period, target: targets.map(typedTarget)[0] })
 }
 
+const OF_SEARCH = wordSet(
+  'happened similar recurring repeat past record ever like time last keep happening seen anything already theservice problem issue',
+)
+
+/** What a question about the past looks for. Without that, the search goes by the review's cause. */
+const subjectIn = (question: string): string =>
+  words(question.split(/[.!] /).findLast((sentence) => sentence.includes('?')) ?? question)
+    .filter((word) => !isStop(word) && !OF_SEARCH.has(word) && !isCommonWord(word))
+    .join(' ')
+
 function mayAsk(message: Message, { context, slos, review }: Scene): boolean {
   const { text, mood } = message
   if (text.length > LONGEST_SENTENCE || (slos.length === 0 && !review) || isOfMany(text)) return false
+  if (asksToSave(message)) return false
   if (mood === 'hypothetical' && words(text).includes('if')) return false
   // "What is MTTR?" asks for the term, and "what was the MTTR?" for the figure.
   const asksMeaning = context.library.asksMeaning(text) && !isOfTeam(text) && !isFragment(message)
@@ -139,11 +164,11 @@ export const INCIDENT_QUESTION: Intent<Scene> = {
     // The saved SLOs have their own verdict, and only a review without one needs its incident for that.
     if (release) return scene.slos.length > 0 ? undefined : { call: measure(release), isCertain: true }
     const isBare = which.incident !== undefined && words(rest).length <= 4 && words(rest).at(-1) === 'it'
-    const found = callFor(rest, message) ?? (isBare ? part('summary') : undefined)
+    const found = callFor(rest, message, scene) ?? (isBare ? part('summary') : undefined)
     const call = found && withValues(found, rest, message)
     if (!call || (call.form === 'similar' && which.incident)) return undefined
     // A search of the past and general advice still compete with the team's documents.
-    if (call.form === 'similar') return { call }
+    if (call.form === 'similar') return { call: withArguments(call, { text: subjectIn(rest), cause: 'yes' }) }
     return { call: withArguments(call, which), isCertain: true, readings: reading ? [reading] : [] }
   },
 }

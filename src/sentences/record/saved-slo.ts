@@ -82,6 +82,8 @@ const FROM_LEDGER: Rule<Scene> = {
     if (message.targets.length > 0) return withOwnTarget(read, facts, saved, message)
     // "Down 3 hours in August, what's the uptime?" brings all that it needs.
     if (standsAlone(message) && message.names.length === 0) return { ...read, ...APART_FROM_LEDGER }
+    // In a review, a length that no word adds may be its incident's, or a part of that.
+    if (scene.review?.incidents.length && outages && !ANOTHER.test(message.masked)) return { call: homeCall('unsure') }
     const found = onLedger(read, facts, saved, message)
     return found && { ...found, unread }
   },

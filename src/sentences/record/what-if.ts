@@ -10,6 +10,7 @@ import { blankOut, isShare, typedTarget } from '../../values/values.ts'
 import { LONGEST_SENTENCE } from '../analyse.ts'
 import type { Intent } from '../intent.ts'
 import type { Scene } from '../message.ts'
+import { isRequest } from '../statement.ts'
 import { hasOwnTarget, threadSlo } from '../thread.ts'
 import { releaseAsked } from '../yes-or-no/question.ts'
 import { incidentMeant } from './meant-incident.ts'
@@ -17,7 +18,7 @@ import { ONLY_GOES_ON } from './query.ts'
 
 type Tried = Arguments<'slo', 'what-if'>
 
-const supposes = hasAnyOf('if, suppose, imagine, would, afford, had it, had we')
+const supposes = hasAnyOf('if, suppose, assume, say that, hypothetically, imagine, would, afford, had it, had we')
 const isFurther = hasAnyOf('another, again, one more, a second, further, additional, afford, next')
 const isSooner = hasAnyOf('sooner, earlier, faster, quicker, shorter, less')
 const isLater = hasAnyOf('later, longer, slower, more')
@@ -29,6 +30,7 @@ const hitsAll = hasAnyOf(
 )
 const isOfOutage = hasAnyOf('down, outage, downtime, offline, incident, maintenance, blip, another')
 const neverHappens = hasAnyOf('never happened, hadn t happened, not happened')
+const COMPARES = /thing|against|instead|with|at /gi
 const FACTORS = ['half as long', 'twice as long']
 
 function withLength({ text }: ScannedValue, said: string): Tried | undefined {
@@ -64,7 +66,10 @@ function furtherOutage({ report, masked }: Message): Tried | undefined {
 /** "And for 99.95?" or "what about 30 minutes?" changes one value of the last what-if. */
 function followUp(message: Message, { thread: { about, answered } }: Scene): Tried | undefined {
   const { masked, values, targets, report } = message
-  const goesOn = answered === 'error-budget' && values.length === 1 && ONLY_GOES_ON.test(blankOut(message.text, values))
+  const goesOn =
+    answered === 'error-budget' &&
+    values.length === 1 &&
+    ONLY_GOES_ON.test(blankOut(message.text, values).replace(COMPARES, ''))
   if (!about || !goesOn || masked !== message.text) return undefined
   const last = about.form === 'what-if' ? about.raw : { name: about.raw.name, period: about.raw.period }
   if (targets[0]) return { ...last, target: typedTarget(targets[0]) }
@@ -102,12 +107,13 @@ export const WHAT_IF: Intent<Scene> = {
   leaves: '/slo set api 99.9 || /slo log 20m || it lasted 5 minutes',
   async propose(message, scene) {
     const { slos, review, thread } = scene
-    const { text, masked, asks } = message
+    const { text, masked } = message
     if ((slos.length === 0 && !review) || text.length > LONGEST_SENTENCE) return undefined
     if (hasOwnTarget(message, thread) && !review) return undefined
     const opensWhatIf = masked.toLowerCase().includes('what if')
     // "How many 5 minute outages could we afford?" is a sum.
-    const isAsked = (asks || opensWhatIf) && supposes(masked) && !masked.toLowerCase().includes('how many')
+    const isAsked =
+      (opensWhatIf || isRequest(message)) && supposes(masked) && !masked.toLowerCase().includes('how many')
     const tried = followUp(message, scene) ?? (isAsked ? await triedIn(message, scene) : undefined)
     const deploy = releaseAsked(message) === 'deploy' ? 'yes' : undefined
     if (tried) return { call: sloCall('what-if', { deploy, ...tried }), isCertain: true }

@@ -1,6 +1,6 @@
 // Lets the best source answer: the call that a message was read as, the library, the team's documents or help.
 
-import { homeCall } from '../../core/call.ts'
+import { type Call, homeCall } from '../../core/call.ts'
 import type { Message } from '../../core/read/message.ts'
 import { compact } from '../../core/reply.ts'
 import type { Candidate } from '../../core/typed/candidate.ts'
@@ -54,33 +54,51 @@ const offering = (read: Candidate, alternatives: Alternatives, { context }: Scen
   finish: (reply) => withAlternatives(reply, alternatives, context),
 })
 
+async function otherOffers(
+  read: Candidate,
+  own: SourceOffer | undefined,
+  corpus: Corpus | undefined,
+  message: Message,
+  scene: Scene,
+): Promise<SourceOffer[]> {
+  const { context, thread } = scene
+  const isRemark = read.call.form === 'quiet' && !asksAboutUse(message)
+  return compact([
+    !isRemark && (await helpOffer(message, thread, read.call)),
+    libraryOffer(read, own, message, scene),
+    corpus && (await documentsOffer(message, corpus, context).catch(unlessStoreDown)),
+  ])
+}
+
+/** Another call for the same message. A thread that may have missed a change to its numbers stays in doubt. */
+const instead = (call: Call, { next }: Candidate, keepsDoubt: boolean): Candidate =>
+  keepsDoubt && next ? { call, next } : { call }
+
+/** Says what couldn't be searched, if the answer may have been there. */
+function gapText(
+  about: About,
+  lead: SourceOffer | undefined,
+  hasAnswer: boolean,
+  corpus: Corpus | undefined,
+): string | undefined {
+  const mayBeInDocuments = about !== 'nines' && lead?.source !== 'documents' && lead?.source !== 'command'
+  return mayBeInDocuments && corpus ? notSearchedText(corpus, hasAnswer) : undefined
+}
+
 /** If no offer leads, the reading stands, and the offers become its buttons. */
 export async function withBestSource(read: Candidate, message: Message, scene: Scene): Promise<Candidate> {
-  const { context, thread } = scene
   const own = ownOffer(read, message, scene)
-  const about = isTalk(read, message, scene) ? 'talk' : aboutOf(message, thread)
-  const term = (): Candidate | undefined => termInstead(read, message, scene)
+  const about = isTalk(read, message, scene) ? 'talk' : aboutOf(message, scene.thread)
   if (isSettled(read, own, about, message, scene)) return read
 
-  const isQuiet = read.call.form === 'quiet'
   const corpus = await corpusFor(message, scene)
-  const { lead, others } = choose(
-    about,
-    compact([
-      own,
-      (!isQuiet || asksAboutUse(message)) && (await helpOffer(message, thread, read.call)),
-      libraryOffer(read, own, message, scene),
-      corpus && (await documentsOffer(message, corpus, context).catch(unlessStoreDown)),
-    ]),
-  )
-  // A thread that may have missed a change to its numbers stays in doubt.
-  const doubt = !own && read.next && { next: read.next }
-  if (!lead && (about === 'talk' || isQuiet)) return { call: homeCall('quiet'), ...(read.next && { next: read.next }) }
+  const { lead, others } = choose(about, compact([own, ...(await otherOffers(read, own, corpus, message, scene))]))
+  if (!lead && (about === 'talk' || read.call.form === 'quiet')) return instead(homeCall('quiet'), read, true)
 
-  const named = (!lead || lead === own) && term()
-  const mayBeInDocuments = about !== 'nines' && lead?.source !== 'documents' && lead?.source !== 'command'
-  const gap = mayBeInDocuments && corpus ? notSearchedText(corpus, Boolean(lead ?? named)) : undefined
-  if (named) return offering(named, { offers: others.filter(({ source }) => source === 'documents'), gap }, scene)
+  const isOutbid = lead !== undefined && lead !== own
+  const term = isOutbid ? undefined : termInstead(read, message, scene)
+  const gap = gapText(about, lead, Boolean(lead ?? term), corpus)
+  if (term) return offering(term, { offers: others.filter(({ source }) => source === 'documents'), gap }, scene)
   const offers = others.filter((offer) => lead || offer !== own)
-  return offering(lead && lead !== own ? { call: lead.call, ...doubt } : read, { offers, gap }, scene)
+  return offering(isOutbid ? instead(lead.call, read, !own) : read, { offers, gap }, scene)
 }

@@ -26,14 +26,16 @@ const asRequest = (read: Candidate, context: Context): CallRequest => ({
   ...withNotes(read, undefined, context),
 })
 
+/** A button gives one value, and the thread's question may lack another. */
+async function withAwaitedAsked(request: CallRequest, { thread: { question } }: Context): Promise<CallRequest> {
+  if (!question || request.call.raw.outages) return request
+  const asked = await orQuestionBack(() => void askAwaited(question, request.call, true))
+  return asked?.ask ? { ...request, ask: asked.ask } : request
+}
+
 /** Fills in a calculation's target from the saved SLOs. A menu asks for a target, so people put their SLO's name there. */
 export async function completeCall(request: Request, context: Context): Promise<Request> {
-  if (request.act === 'answer' && context.thread.question) {
-    // A button gives one value, and the question may lack another.
-    const { question } = context.thread
-    const asked = await orQuestionBack(() => void askAwaited(question, request.call, true))
-    return asked?.ask && !request.call.raw.outages ? { ...request, ask: asked.ask } : request
-  }
+  if (request.act === 'answer') return withAwaitedAsked(request, context)
   if (request.act !== 'call' || request.ask || !isCalculation(context.commands, request.call)) return request
   const { call, unread = [] } = request
   const subcommand = findSubcommand(context.commands, call)

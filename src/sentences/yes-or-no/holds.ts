@@ -49,5 +49,6 @@ export function holds(
 /** The measure whose yes means what the question's does. `verdict` has no yes or no. */
 export function verdictMeasure(message: Message): string {
   const claim = claimAsked(message)
-  return claim === 'missed' ? 'breach' : claim === 'met' ? 'met' : 'verdict'
+  if (claim === 'missed') return 'breach'
+  return claim === 'met' ? 'met' : 'verdict'
 }
