@@ -3,6 +3,7 @@
 import { clean } from '../../format/text.ts'
 import { TimeoutError } from '../../runtime/timeout.ts'
 import { isStoreDown, lastingProblem } from '../../store/errors.ts'
+import { hasOtherCompany } from '../access/viewer.ts'
 import { type Call, homeCall } from '../call.ts'
 import { findSubcommand, isCalculation } from '../command.ts'
 import type { Context } from '../context.ts'
@@ -13,7 +14,7 @@ import { withParts } from '../parts.ts'
 import { isDirectMessage, nameOf, namesOf } from '../people.ts'
 import type { Event } from '../platform/adapter.ts'
 import { Refusal, storeIsDown } from '../refusal.ts'
-import { layOut, partsOfReply } from '../replies/layout.ts'
+import { layOut, partsOfReply, withoutButtons } from '../replies/layout.ts'
 import type { Reply } from '../reply.ts'
 import type { Shown, Thread } from '../thread.ts'
 import { type Candidate, ignoredCaveat } from '../typed/candidate.ts'
@@ -123,6 +124,9 @@ async function finishReply(
   if (review && (outcome.writes || isCard))
     await wantCard(review, context, { isAgain: isCard }).catch(turn.onStoreProblem)
   const event = { ...callLogFields(context.commands, request.call), outcome: reply.answer.type }
+  const isPrivateSum = outcome.to === 'asker' && isCalculation(context.commands, request.call)
+  // A follow-up would repeat its figures to everybody.
+  if (isPrivateSum && (await hasOtherCompany(context.asker))) return { outcome, event }
   return {
     outcome,
     event,
@@ -224,9 +228,12 @@ async function address(whole: Reply, request: CallRequest, writes: boolean, turn
   const reply = lacksPrivateReplies && !writes ? aloud(fitted, call, buttons.button) : fitted
   const named = act === 'share' ? { ...asker, name: await nameOf(asker) } : asker
   const outcome = deliver(input, act, call, reply, named, buttons.button)
+  // A sum's buttons hold its figures without saying whose they are, so what they lead to could be shared.
+  if (calculates && (await isKeptFromPlace(reply, call, context)))
+    return toMember({ ...outcome, reply: withoutButtons(outcome.reply) }, input)
   if (outcome.to === 'asker') return outcome
 
-  if (await isKeptFromPlace(reply, call, context)) return toMember(outcome, input)
+  if (!calculates && (await isKeptFromPlace(reply, call, context))) return toMember(outcome, input)
   if (!writes) return outcome
   // A chat doesn't show who pressed a button or sent a form.
   const isSigned = ('press' in input || 'fill' in input) && !(await isDirectMessage(asker))

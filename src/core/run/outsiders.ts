@@ -34,11 +34,13 @@ const hasTeamTerm = (texts: readonly string[], { library }: Context): boolean =>
 /** Whether a reply uses something that its command has stored, such as an SLO, and that another company's people can't ask for here. */
 async function usesHidden(reply: Reply, texts: readonly string[], call: Call, context: Context): Promise<boolean> {
   const command = context.commands.find(({ name }) => name === call.command)
-  const all = (await command?.names?.(context)) ?? []
+  // A sum stores nothing, but may take its figures from what another command has stored.
+  const keeper = command?.calculates ? context.commands.find(({ names }) => names) : command
+  const all = (await keeper?.names?.(context)) ?? []
   if (all.length === 0) return false
-  const open = (await command?.names?.({ ...context, asker: { ...context.asker, isOutsider: true } })) ?? []
+  const open = (await keeper?.names?.({ ...context, asker: { ...context.asker, isOutsider: true } })) ?? []
   // In a channel that has none of its own, even an answer without a name is about the others.
-  if (open.length === 0) return true
+  if (open.length === 0 && keeper === command) return true
   const hidden = new Set(all.filter((name) => !open.includes(name)).map((name) => name.toLowerCase()))
   if (hidden.size === 0) return false
   // The longest comes first, so that the channel's own "api-gateway" isn't taken for another's "api".
@@ -51,6 +53,9 @@ async function usesHidden(reply: Reply, texts: readonly string[], call: Call, co
 /** Whether a reply may only go to its asker. If the store can't say what it uses, it may use anything. */
 export async function isKeptFromPlace(reply: Reply, call: Call | undefined, context: Context): Promise<boolean> {
   const texts = textsIn([reply.blocks, reply.parts, reply.answer, call?.raw])
+  const isSum = context.commands.some(({ name, calculates }) => calculates && name === call?.command)
+  // Sums have to work without the store, so they only ask it where that matters.
+  if (isSum && !(await hasOtherCompany(context.asker))) return false
   const isFromOutside =
     hasTeamTerm(texts, context) ||
     (call !== undefined && (await usesHidden(reply, texts, call, context).catch(() => true)))
