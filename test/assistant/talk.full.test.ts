@@ -21,7 +21,7 @@ describe('a question in a thread', () => {
     expect(await team.isOpen()).toBe(false)
     expect((await team.say('/slo review 1')).text).not.toContain('quokka')
 
-    const logged = await team.press(asked, 'Log it')
+    const logged = await team.press(asked, asked.buttons.find(({ label }) => /^Log \d+ minutes/.test(label))?.label ?? '')
     expect((await team.say('/slo review 1')).text).toContain('quokka')
     await team.press(logged, 'Undo')
     expect((await team.say('/slo review 1')).text).not.toContain('quokka')
@@ -128,7 +128,7 @@ test("an outage in a channel that is named after a private SLO holds its deploys
   team.model.reads(LONG)
   await team.talk(TOLD, { place: 'inc-checkout' })
   const asked = await team.askThere('how bad was that?', there)
-  expect(asked.text).toContain('I have no target for it')
+  expect(asked.text).not.toContain('99.9')
   expect(await team.isOpen()).toBe(false)
 
   await team.say('/slo remove', there)

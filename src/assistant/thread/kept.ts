@@ -1,5 +1,6 @@
 // Keeps the messages to Nines with their public replies, so that the language model understands a later "why?". docs/privacy.md has the rules.
 
+import { randomUUID } from 'node:crypto'
 import { isMember } from '../../core/access/checks.ts'
 import type { Asker } from '../../core/asker.ts'
 import type { Bot } from '../../core/bot.ts'
@@ -57,7 +58,7 @@ function wordsOf({ outcome, event, remembered }: Answered, { commands }: Context
 /** Stores an input's message and its reply. Resolves to what the thread has to remember for that. */
 export async function keepExchange(answered: Answered, { input, context }: AnswerTurn): Promise<Answered['changes']> {
   const { asker, model } = context
-  const { workspace, place: room, messageId: id, person, conversation } = asker
+  const { workspace, place: room, messageId: id = randomUUID(), person, conversation } = asker
   const key = keyOf(context)
   if (!key || model?.isAskerGone()) return undefined
   const store = await context.store()
@@ -68,7 +69,7 @@ export async function keepExchange(answered: Answered, { input, context }: Answe
   const text = 'say' in input ? cut(maskSecrets(clean(input.say)).trim(), LONGEST_PASTE) : ''
   // Otherwise "delete my data" would be the first thing that is stored again.
   const isPersonal = outcome.reply.private && !NOT_PERSONAL.has(outcome.reply.answer.type) && !('edited' in input)
-  if (!id || isPersonal || !(text || answered.remembered)) return changes
+  if (isPersonal || !(text || answered.remembered)) return changes
 
   const reply = cut(maskSecrets(wordsOf(answered, context)), LONGEST_PASTE)
   const words = { text, reply, isTrusted: (await isMembersOwn(text, context)) ? 1 : 0 } as const

@@ -47,7 +47,10 @@ function labelsMeant(key: string): string[] {
 /** "More: Quorum" may also be typed as "more". A label that two buttons share is left out, since it could mean either. */
 function tokensByLabel(row: readonly Button[]): Record<string, string> {
   const named = row.flatMap(({ label, token }) =>
-    [label, label.split(/[:,] /)[0] ?? label].map((each) => ({ key: labelKey(each), token })),
+    [label, label.split(/[:,] /)[0] ?? label, label.replace(/^Log \d.*/, 'Log it')].map((each) => ({
+      key: labelKey(each),
+      token,
+    })),
   )
   const byKey = Map.groupBy(named, ({ key }) => key)
   const clear = named.filter(({ key, token }) => byKey.get(key)?.every((each) => each.token === token))

@@ -1,9 +1,9 @@
 // Words what findings have become, with the buttons that settle each: a new outage, a suggestion, a Hold and lines.
 
-import { question, ranked, withParts } from '../../core/parts.ts'
+import { note, question, ranked, withParts } from '../../core/parts.ts'
 import { partsOfReply, withoutButtons } from '../../core/replies/layout.ts'
-import { type Button, compact, type Maybe, type Reply, text } from '../../core/reply.ts'
-import { capitalized } from '../../format/text.ts'
+import { type Button, compact, type Maybe, type Reply } from '../../core/reply.ts'
+import { cut } from '../../format/text.ts'
 import { type Change, undoCall } from '../../record/change.ts'
 import { figuresText, incidentName } from '../../record/describe.ts'
 import { findIncidents, sloOf } from '../../record/reader.ts'
@@ -17,6 +17,8 @@ import { incidentReceipt } from '../receipt.ts'
 import { suggestionQuestion } from '../suggestions.ts'
 
 const NO_LINES = { type: 'review-lines', change: 'none', lines: [] } as const
+
+const LONGEST_LABEL = 75
 
 const outageButtons = (incident: Incident, { context }: Turn): Maybe<Button>[] => [
   ...settlingButtons(incident, context),
@@ -43,8 +45,16 @@ async function outageReply(change: Change, turn: Turn, isBrief: boolean): Promis
   const bare = withoutButtons(reply, ({ label }) => !label.startsWith('Same as'))
   const hasMore = change.edits.some(({ kind }) => kind !== 'incident' && kind !== 'review')
   if (!isBrief || hasMore || only.isLogged) return withParts(bare, question(missingText(only)), row)
-  const line = text(`${capitalized(incidentName(only, turn))} is unconfirmed: ${figuresText(only, turn.clock)}.`)
-  return withParts({ ...bare, blocks: [line, ...bare.blocks.filter(({ kind }) => kind === 'buttons')] }, row)
+  const isNew = editsOf('incident', change).some(({ before }) => !before)
+  const noted = isNew && note(`I've noted this outage as ${incidentName(only, turn)}, unconfirmed.`)
+  // Nothing else in the reply says what Log would log.
+  const figures = cut(`Log ${figuresText(only, turn.clock)}`, LONGEST_LABEL)
+  const labelled = row.buttons.map((button) => (button.label === 'Log it' ? { ...button, label: figures } : button))
+  return withParts(
+    { ...bare, blocks: bare.blocks.filter(({ kind }) => kind === 'buttons') },
+    noted,
+    ranked('first', ...labelled),
+  )
 }
 
 async function suggestionReply(change: Change, turn: Turn): Promise<Reply | undefined> {
@@ -69,7 +79,7 @@ function holdReply(change: Change, turn: Turn): Reply | undefined {
   )
 }
 
-/** With `isBrief`, an outage takes one line, since it stands under an answer that has its cost. */
+/** With `isBrief`, an outage only gets its buttons, since it stands under an answer and its card has the figures. */
 export async function findingsReceipt(change: Change, turn: Turn, { isBrief = false } = {}): Promise<Reply> {
   const hasOutage = editsOf('incident', change).length > 0
   const hasLines = editsOf('line', change).length > 0
