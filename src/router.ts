@@ -22,9 +22,11 @@ import {
 } from './core/run/answer.ts'
 import { readShortAnswer } from './core/run/short-answer.ts'
 import { type Candidate, orQuestionBack } from './core/typed/candidate.ts'
+import { readImport } from './imports/recognise.ts'
 import type { Finding } from './incidents/findings/finding.ts'
 import { keepFindings } from './incidents/findings/keep.ts'
 import { readLabelledLines } from './incidents/lines/labelled.ts'
+import { readPastedTimeline } from './incidents/paste/recognise.ts'
 import { withOnlyBudget } from './sentences/only-budget.ts'
 import { readStatements, readTrouble } from './sentences/reader/read.ts'
 import { tellsOfTrouble } from './sentences/reader/trouble.ts'
@@ -35,7 +37,14 @@ import { readTypedLine } from './sentences/typed/line.ts'
 type Step = (text: string, context: Context) => Candidate | undefined | Promise<Candidate | undefined>
 
 /** What needs no understanding, and so never reaches a language model. */
-const EXACT: readonly Step[] = [readStartOver, readCatchUp, readLabelledLines, readExact]
+const EXACT: readonly Step[] = [
+  readStartOver,
+  readCatchUp,
+  readImport,
+  readPastedTimeline,
+  readLabelledLines,
+  readExact,
+]
 /** Without a model: the wordings that are listed in the manual, and sums that don't touch the record. */
 const PLAIN_FORMS: readonly Step[] = [readPlainForm, readOwnSum]
 /** Without a model: whatever only asks. */

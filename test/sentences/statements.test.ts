@@ -142,3 +142,24 @@ test("an outage's most includes the day after its last sign, as the budget's wor
 
   expect((await team.say('/slo review summary', T)).text).toContain('at most 3,333% of the budget')
 })
+
+test('a report inside a known incident never lets its correction shorten that', async () => {
+  const team = await open()
+  await team.say('/slo log checkout 14:00-15:00')
+  await team.tell('I saw checkout fail for everybody from 14:10 to 14:20')
+
+  await team.say('/slo edit length=15m', T)
+
+  expect(await team.verdict()).toBe('no')
+})
+
+test('a pasted timeline keeps its lines', async () => {
+  const team = await open()
+
+  await team.tell(
+    '14:02 checkout goes down for everybody\n14:10 on-call is paged\n14:30 rollback starts\n14:49 fully recovered',
+  )
+
+  expect(times(await team.review())).toEqual(['14:02-14:49'])
+  expect((await team.say('/slo review timeline', T)).text).toContain('rollback starts')
+})

@@ -161,7 +161,8 @@ export const afterReceipt = (turn: AnswerTurn, receipt: Reply | undefined): Answ
 
 /** Adds a receipt for what was saved before a message was answered. The answer keeps its own Undo, if it has one. */
 export async function withReceipt(answered: Answered, receipt: Reply | undefined, turn: AnswerTurn): Promise<Answered> {
-  if (!receipt || receipt.answer.type === 'refusal') return answered
+  if (!receipt || receipt.answer.type === 'refusal')
+    return { ...answered, changes: { ...receipt?.thread, ...answered.changes } }
   const saved = await answerReply(receipt, turn, { writes: true })
   const { outcome, changes } = answered
   if (outcome.reply.answer.type === 'quiet' && outcome.reply.blocks.length === 0) return saved

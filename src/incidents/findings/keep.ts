@@ -2,7 +2,8 @@
 
 import type { Context } from '../../core/context.ts'
 import { type Reply, text } from '../../core/reply.ts'
-import { openReader } from '../../record/reader.ts'
+import { openReader, threadReview } from '../../record/reader.ts'
+import { findSame, knownReply } from '../log/known.ts'
 import type { Finding } from './finding.ts'
 import { findingsReceipt } from './receipt.ts'
 import { saveFindings } from './save.ts'
@@ -13,6 +14,9 @@ export async function keepFindings(findings: readonly Finding[], context: Contex
   const turn = await openReader(context)
   const change = await saveFindings(findings, turn, { isReading: false })
   if (change) return findingsReceipt(change, turn)
+  const outage = findings.find((finding) => finding.kind === 'outage')
+  const same = outage && (await findSame(outage.figures, outage.on, turn))
+  if (same) return knownReply(same, await threadReview(turn), turn)
   return {
     blocks: [text(KNOWN)],
     answer: { type: 'refusal', code: 'known', message: KNOWN, example: '/slo incidents' },
