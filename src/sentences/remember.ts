@@ -81,5 +81,8 @@ export function remember(read: Candidate, { answer, thread }: Reply, context: Co
   if (answered === 'refusal') return { answered }
   // The record has taken over, so an earlier sum mustn't answer for it.
   if (thread?.review !== undefined) return { answered, ...NO_SUM, about: undefined }
-  return OF_LEDGER.includes(call.form) ? { answered, ...NO_SUM, about: call } : { answered }
+  if (!OF_LEDGER.includes(call.form)) return { answered }
+  // A thread keeps nobody's words or name.
+  const hasWords = call.raw.about ?? call.raw.step ?? call.raw.lead
+  return { answered, ...NO_SUM, about: hasWords ? undefined : call }
 }

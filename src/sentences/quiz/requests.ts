@@ -145,6 +145,10 @@ const namesTheQuiz = (message: Message): boolean =>
   hasWord(message, 'quiz quizzes') ||
   (hasWord(message, 'question questions') && hasWord(message, 'daily day every each post'))
 
+/** "Do we have a quiz on Fridays?" changes nothing. */
+const onlyAsks = ({ asks, unquotedText }: Message): boolean =>
+  asks && ['do', 'are'].includes(words(unquotedText)[0] ?? '')
+
 const whenIn = ({ time, zone, days }: ScheduleWords['raw']): string | undefined => time ?? zone ?? days
 
 const isBareOrder = ({ command, form, raw }: Call): boolean =>
@@ -251,12 +255,10 @@ const scheduleFor = <C extends Context>(offeredSchedule: Offered<C>): Intent<Rea
   catches: 'post the quiz every day at 9 || actually make it 10',
   leaves: 'down 9 minutes, slo 99.9 || actually make it 10',
   async propose(message, { context, thread }) {
-    const said = words(message.unquotedText)
     const isShown = offeredSchedule(context) !== undefined || thread.answered === 'quiz-schedule'
     const namesQuiz = namesTheQuiz(message)
     if (!(isShown || namesQuiz) || message.text.length > LONGEST_SENTENCE) return undefined
-    // "Do we have a quiz on Fridays?" only asks.
-    if (message.asks && ['do', 'are'].includes(said[0] ?? '')) return undefined
+    if (onlyAsks(message)) return undefined
     const { raw, unread, call } = await scheduleIn(message, context, offeredSchedule(context))
     // "A quiz on security" may be for now.
     const isLasting = (isShown && !namesQuiz) || hasWord(message, 'daily only topic topics add')

@@ -28,7 +28,7 @@ import { citedAction } from '../topic/cited-action.ts'
 import type { Reads } from './form.ts'
 
 /** What a sentence calls an action, or undefined if it's about something else. */
-export async function actionNamed(task: string, strength: Strength, readerContext: ReaderContext, isDone = false) {
+async function actionNamed(task: string, strength: Strength, readerContext: ReaderContext, isDone = false) {
   const { thread, context, slos } = readerContext
   if (pointsAtAction(task)) return citedAction(task, false, readerContext)
   const name = readActionName(task)
