@@ -85,6 +85,48 @@ export interface Evaluation<C, B> {
   evaluateWatching(core: Config['core'], model: ModelConfig): Promise<string>
 }
 
+async function openReader<C, B>(set: Evaluation<C, B>, { core }: Config, model: Config['model']) {
+  const events: Event[] = []
+  const { bot, parts } = await set.open(
+    { core: { ...core, overhears: true }, store: IN_MEMORY, model },
+    { onEvent: (it) => events.push(it) },
+  )
+  await parts.store()
+  return { results: [] as Result[], try: (each: C, nth: number) => set.tryCase(each, nth, bot, events), parts }
+}
+
+/** Prints how the model and the built-in reader do on these cases. Resolves to whether it got through all of them. */
+async function tryCases<C, B>(
+  set: Evaluation<C, B>,
+  cases: readonly C[],
+  config: Config,
+  listsMisses: boolean,
+): Promise<boolean> {
+  const size = cases.length
+  const model = await openReader(set, config, config.model && { ...config.model, workspaces: ['console:*'] })
+  const builtIn = await openReader(set, config, undefined)
+  // A slow model takes hours for all cases, so Ctrl-C ends the run with what it has.
+  const interrupted = Promise.withResolvers<undefined>()
+  const interrupt = (): void => interrupted.resolve(undefined)
+  for (const signal of SIGNALS) process.once(signal, interrupt)
+  for (const [nth, each] of cases.entries()) {
+    const result = await Promise.race([interrupted.promise, model.try(each, nth)])
+    if (!result) break
+    model.results.push(result)
+    builtIn.results.push(await builtIn.try(each, nth))
+    if (process.stderr.isTTY) process.stderr.write(`${nth + 1} of ${size}\r`)
+    const said = set.saidIn(each).replace(/\s+/g, ' ')
+    if (result.grade !== 'right' && listsMisses)
+      process.stdout.write(`${result.grade}: ${said}\n  ${result.reply || '(silence)'}\n`)
+  }
+  for (const signal of SIGNALS) process.off(signal, interrupt)
+  const done = model.results.length
+  if (done < size) process.stdout.write(`Stopped after ${done} of ${size} cases.\n`)
+  if (done > 0) process.stdout.write(report(model.results, builtIn.results))
+  await Promise.all([model.parts.close(), builtIn.parts.close()])
+  return done === size
+}
+
 /** Resolves to the exit code. */
 export async function runEvaluation<C, B>(
   set: Evaluation<C, B>,
@@ -102,38 +144,7 @@ export async function runEvaluation<C, B>(
   const all = set.readCases()
   const size = Math.min(Number(sample ?? all.length), all.length)
   const cases = Array.from({ length: size }, (_, at) => all[Math.floor((at * all.length) / size)] as C)
-
-  async function openReader(model: Config['model']) {
-    const events: Event[] = []
-    const { bot, parts } = await set.open(
-      { core: { ...config.core, overhears: true }, store: IN_MEMORY, model },
-      { onEvent: (it) => events.push(it) },
-    )
-    await parts.store()
-    return { results: [] as Result[], try: (each: C, nth: number) => set.tryCase(each, nth, bot, events), parts }
-  }
-  const model = await openReader({ ...config.model, workspaces: ['console:*'] })
-  const builtIn = await openReader(undefined)
-  // A slow model takes hours for all cases, so Ctrl-C ends the run with what it has.
-  const interrupted = Promise.withResolvers<undefined>()
-  const interrupt = (): void => interrupted.resolve(undefined)
-  for (const signal of SIGNALS) process.once(signal, interrupt)
-  for (const [nth, each] of cases.entries()) {
-    const result = await Promise.race([interrupted.promise, model.try(each, nth)])
-    if (!result) break
-    model.results.push(result)
-    builtIn.results.push(await builtIn.try(each, nth))
-    if (process.stderr.isTTY) process.stderr.write(`${nth + 1} of ${size}\r`)
-    const said = set.saidIn(each).replace(/\s+/g, ' ')
-    if (result.grade !== 'right' && flags.includes('--misses'))
-      process.stdout.write(`${result.grade}: ${said}\n  ${result.reply || '(silence)'}\n`)
-  }
-  for (const signal of SIGNALS) process.off(signal, interrupt)
-  const done = model.results.length
-  if (done < size) process.stdout.write(`Stopped after ${done} of ${size} cases.\n`)
-  if (done > 0) process.stdout.write(report(model.results, builtIn.results))
-  await Promise.all([model.parts.close(), builtIn.parts.close()])
-  if (done < size) return INTERRUPTED
+  if (!(await tryCases(set, cases, config, flags.includes('--misses')))) return INTERRUPTED
   if (!sample) process.stdout.write(`\n${await set.evaluateWatching(config.core, config.model)}`)
   return 0
 }

@@ -199,7 +199,7 @@ describe('a draft', () => {
       { commands: ['/nines search failover'] },
       { text: 'Page the wombat rota.' },
     ])
-    const order = '/slo write for="wombat customers" wish="mention the numbat outage and the emus"'
+    const order = '/slo write for="wombat customers" wish="mention the numbat outage and the emus" period=2027-05'
     const got = await team.ask('please write to the people who buy from us', [{ commands: [order] }, DRAFT])
     const [asked, drafted] = team.model.requests.map((each) => each.slice(1).join('\n'))
 

@@ -95,7 +95,8 @@ async function tryAtOnce({ call }: Write, running: Running): Promise<Attempt> {
     return screen(change, running)
   }
   try {
-    const receipt = await dispatch(call, { ...running.work.context, screen: screening })
+    // No talk is read for this, since whatever needs that waits, and is then planned with it.
+    const receipt = await dispatch(call, { ...running.work.context, screen: screening, talkReader: undefined })
     return isChange ? { kind: 'made', receipt } : { kind: 'reads' }
   } catch (error) {
     if (error instanceof Stopped) return { kind: 'waits' }

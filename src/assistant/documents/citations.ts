@@ -52,7 +52,8 @@ export function sourcesText({
   readonly isAdapted: boolean
 }): Text {
   if (citations.length === 0) return []
-  const lead = isAdapted ? 'Adapted from ' : citations.length > 1 ? 'Sources: ' : 'Source: '
+  const label = citations.length > 1 ? 'Sources: ' : 'Source: '
+  const lead = isAdapted ? 'Adapted from ' : label
   if (citations.length > MOST.named) return spans(lead, plural(citations.length, 'document'), '.')
   const sources = citations.flatMap(({ document }, at) =>
     spans(at > 0 && '; ', ...sourceText({ ...document, title: shortened(document.title, MOST.title) })),

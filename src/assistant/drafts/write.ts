@@ -21,6 +21,7 @@ import { pointerTo, type View, viewOf } from '../../incidents/views/view.ts'
 import { write as withoutModel } from '../../incidents/views/write.ts'
 import { threadReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
+import { periodIn } from '../../values/period.ts'
 import { isCopied } from '../commands/at-once.ts'
 import { startWork } from '../commands/run.ts'
 import { openDialogue, type Written } from '../dialogue.ts'
@@ -106,11 +107,16 @@ async function wordsOf(written: Written, kind: DraftKind, context: Context): Pro
   }
 }
 
-/** The fields of the text that Nines writes without a model, and the draft. */
-async function answerFor(draft: string, kind: DraftKind, view: View<Turn> | undefined): Promise<Reply['answer']> {
-  if (!view?.incidents[0]) return Object.assign({ type: 'model-words' } as const, { text: draft })
-  if (kind === 'postmortem') return Object.assign((await postmortemReply(view)).answer, { draft })
-  return Object.assign(await reviewJson(kind === 'insiders' ? 'summary' : 'customers', view), { draft })
+/** The fields of the text that Nines writes without a model, and any graph that goes with it. */
+async function ownParts(
+  kind: DraftKind,
+  view: View<Turn> | undefined,
+): Promise<Pick<Reply, 'answer' | 'blocks'> | undefined> {
+  if (!view?.incidents[0]) return undefined
+  if (kind !== 'postmortem')
+    return { answer: await reviewJson(kind === 'insiders' ? 'summary' : 'customers', view), blocks: [] }
+  const { answer, blocks } = await postmortemReply(view)
+  return { answer, blocks: blocks.filter((block) => block.kind === 'picture') }
 }
 
 const forButton = (raw: Raw, changed: Raw = {}): Call => {
@@ -152,10 +158,14 @@ async function draft(raw: Raw, asked: Context, model: Model): Promise<Reply | un
 
   const { draft: whole, ...words } = await wordsOf(written, kind, context)
   const again = repeatCall(words)
+  const [shown, own] = await Promise.all([marked(words), ownParts(kind, view)])
   const reply: Reply = {
-    ...(await marked(words)),
+    ...shown,
+    blocks: [...shown.blocks, ...(own?.blocks ?? [])],
     ...(isPrivate(kind, context) && { private: true }),
-    answer: await answerFor(whole, kind, view),
+    answer: own
+      ? Object.assign(own.answer, { draft: whole })
+      : Object.assign({ type: 'model-words' } as const, { text: whole }),
     again,
     remembered: await dialogue.toKeep(written.blocks.map(plainBlock).join('\n'), written),
     thread: view ? { review: view.review.id } : {},
@@ -202,8 +212,11 @@ export const write: Subcommand = {
 function orderOf({ raw: { for: readers = 'team', incident, name, period } }: Call, message: string): Raw {
   const kind = kindFor(readers)
   const usual = kind === 'blog' ? 'blog' : CUSTOMERS
-  const isKept = PURPOSES[kind] !== 'outsiders' || readers === 'vendor' || isCopied(readers, message)
-  return sloCall('write', { for: isKept ? readers : usual, incident, name, period, wish: message }).raw
+  const isInside = PURPOSES[kind] !== 'outsiders'
+  // A period's report has its budgets, so only the asker can order that for outsiders.
+  const wanted = isInside || periodIn(message) ? period : undefined
+  const isKept = isInside || readers === 'vendor' || isCopied(readers, message)
+  return sloCall('write', { for: isKept ? readers : usual, incident, name, period: wanted, wish: message }).raw
 }
 
 /** The first draft that the assistant has ordered, with a button for each other one. */

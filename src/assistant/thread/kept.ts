@@ -69,7 +69,7 @@ export async function keepExchange(answered: Answered, { input, context }: Answe
   const text = 'say' in input ? cut(maskSecrets(clean(input.say)).trim(), LONGEST_PASTE) : ''
   // Otherwise "delete my data" would be the first thing that is stored again.
   const isPersonal = outcome.reply.private && !NOT_PERSONAL.has(outcome.reply.answer.type) && !('edited' in input)
-  if (isPersonal || !(text || answered.remembered)) return changes
+  if (answered.remembered === undefined && (isPersonal || !text)) return changes
 
   const reply = cut(maskSecrets(wordsOf(answered, context)), LONGEST_PASTE)
   const words = { text, reply, isTrusted: (await isMembersOwn(text, context)) ? 1 : 0 } as const
