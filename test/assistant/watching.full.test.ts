@@ -86,6 +86,21 @@ describe('a watch', () => {
     expect(await team.isOpen()).toBe(true)
   })
 
+  test("counts trouble that goes on after Don't count it", async () => {
+    const team = await watching()
+    const since = (end: string) => ({ phases: [{ start: '2027-05-06 16:50', end, share: '100%' }] })
+    team.model.reads(finding('quokka', since('running')))
+    await team.talk('the quokka has had checkout down since 16:50')
+    await team.wait(16)
+    await team.say('/slo exclude 1 a drill')
+    expect(await team.isOpen()).toBe(true)
+
+    await team.wait(120)
+    team.model.reads(finding('quokka', since('2027-05-06 19:00')))
+    await team.talk('that quokka was real, and lasted until 19:00')
+    expect(await team.isOpen()).toBe(false)
+  })
+
   test('only postpones an action after a Yes', async () => {
     const team = await watching()
     await team.talk(TOLD)

@@ -5,7 +5,7 @@ import { unlessRefused } from '../../core/refusal.ts'
 import type { Finding, NewOutage, OtherFigures } from '../../incidents/findings/finding.ts'
 import type { Affected } from '../../incidents/log/affected.ts'
 import { isNoCheaper } from '../../record/permissions.ts'
-import { isExact, isRunning, liesWithin, widestOf } from '../../record/size.ts'
+import { isExact, liesWithin, type Spell, widestOf } from '../../record/size.ts'
 import { readWindow } from '../../slos/definition.ts'
 import type { Figures, Incident, Phase, Range } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
@@ -94,6 +94,19 @@ function isOvertaken(found: TalkOutage, figures: Figures, incident: Incident, { 
   return isTurnedDown || (isNoWorse && toldAt <= changedAt(incident, record))
 }
 
+/** A decision on an outage without an end only covers the trouble that people had seen by then. */
+function isInside(figures: Figures, decided: Incident, { record }: Setting): boolean {
+  const until = (phase: Phase, otherwise: number): Spell => {
+    const spell = widestOf(phase)
+    return Number.isFinite(spell.to) ? spell : { ...spell, to: otherwise }
+  }
+  const told = figures.phases.map((phase) => until(phase, phase.kind === 'timed' ? phase.end.low : Infinity))
+  const covered = decided.phases.map((phase) =>
+    until(phase, phase.kind === 'timed' ? changedAt(decided, record) : Infinity),
+  )
+  return liesWithin(told, covered)
+}
+
 function otherFigures(found: TalkOutage, told: Figures, incident: Incident, setting: Setting): Figures | undefined {
   const figures = found.isWithdrawn
     ? { ...figuresOnly(incident), counts: 'excluded' as const }
@@ -101,8 +114,7 @@ function otherFigures(found: TalkOutage, told: Figures, incident: Incident, sett
   if (isReadings(incident)) return figures
   if (incident.counts !== 'yes') {
     // The model sees an exclusion as planned work, so its word on that says nothing of more time.
-    const isInside = !isRunning(figures) && liesWithin(figures.phases.map(widestOf), incident.phases.map(widestOf))
-    return isInside || found.isWithdrawn ? undefined : { ...figures, counts: 'yes' }
+    return isInside(figures, incident, setting) || found.isWithdrawn ? undefined : { ...figures, counts: 'yes' }
   }
   const phases = figures.phases.map((phase, nth) => {
     const known = incident.phases[nth]

@@ -57,13 +57,13 @@ async function readThreadLines(context: Context): Promise<Edit<'line'>[]> {
   return editsOf('line', { edits: await findingEdits(lines, turn, { isReading: true }) })
 }
 
-export async function readBefore({ command, form, raw }: Call, waitMs: number, context: Context): Promise<Context> {
+export async function readBefore({ command, form, raw }: Call, context: Context): Promise<Context> {
   if (command !== 'slo') return context
   if (LOGGING.includes(form)) return { ...context, threadLines: await readThreadLines(context) }
   if (!DEPEND_ON_TALK.includes(form) || !context.talkReader?.watcher.isOn) return context
   const reader = await openReader(context)
   const slos = unlessRefused(() => slosMeant(raw.name ?? raw.slo, reader)) ?? []
   const seconds = Math.min(Number(raw.wait), LONGEST_WAIT_SECONDS)
-  await readWatched(slos, seconds > 0 ? 1000 * seconds : waitMs, context)
+  await readWatched(slos, seconds > 0 ? 1000 * seconds : context.talkReader.verdictWaitsMs, context)
   return context
 }

@@ -138,34 +138,55 @@ async function keep(read: Findings, since: Ms, rules: Rules, turn: Turn, asked: 
   return conclude(change, hasNewReview ? undefined : about, asked)
 }
 
-export async function readThread({ text, model, tellsOfTrouble }: Asked, asked: Context): Promise<ThreadReading> {
-  const turn = await openThreadReader(asked)
-  const [heard, own] = await Promise.all([loadHeard(turn, asked), threadReview(turn)])
-  const isAboutOutage = Boolean(own?.incidents[0]) || heard.fresh.length > 0
-  const isRead =
-    text !== undefined && !asked.asker.readOnly && (tellsOfTrouble(text) || mayAdd(text, isAboutOutage, turn))
-  const hold = (hasTrouble: boolean): Promise<void> => holdForUnread({ until: heard.until, hasTrouble }, turn)
-  if (!heard.isWhole) await hold(false)
-  else if (heard.fresh.length === 0 && heard.until > 0) await liftUnread(turn)
-  if (heard.fresh.length === 0 && !isRead) return NOTHING_READ
+/** Holds a thread that could only be read in part, and lifts that hold once nothing is left. */
+async function checkWhole({ isWhole, fresh, until }: Heard, turn: Turn): Promise<void> {
+  if (!isWhole) return holdForUnread({ until, hasTrouble: false }, turn)
+  if (fresh.length === 0 && until > 0) await liftUnread(turn)
+}
 
-  const message = text === undefined ? [] : await ownMessage(text, { ...turn, context: asked })
-  const asFresh = isRead ? message : message.map((each) => ({ ...each, isToNines: true }))
-  const messages = { earlier: await withKept(heard.earlier, asked), fresh: [...heard.fresh, ...asFresh] }
+/** The asker's own message needs no Hold, since it goes on to the reader that needs no model. */
+async function holdAfterFailure({ fresh, until }: Heard, hasReview: boolean, { tellsOfTrouble }: Asked, turn: Turn) {
+  const hasTrouble = hasReview || fresh.some((each) => !each.isForeign && (each.isApp || tellsOfTrouble(each.text)))
+  // A thread that was also cut short has had a Hold for that same message, which only holds there.
+  if (fresh.length > 0) await holdForUnread({ until: until + 1, hasTrouble }, turn)
+}
+
+/** @param isRead the asker's message may add to the record. Otherwise the model only gets it as the question. */
+async function loadMessages(heard: Heard, text: string | undefined, isRead: boolean, turn: Turn) {
+  const { context } = turn
+  const message = text === undefined ? [] : await ownMessage(text, turn)
+  const own = isRead ? message : message.map((each) => ({ ...each, isToNines: true }))
+  const messages = { earlier: await withKept(heard.earlier, context), fresh: [...heard.fresh, ...own] }
+  const rules = rulesFor(messages, isRead ? message : [], await isMembersOwn(text ?? '', context))
   const since = Math.min(...[...messages.earlier, ...messages.fresh].map(({ at }) => at))
-  const rules = rulesFor(messages, isRead ? message : [], await isMembersOwn(text ?? '', asked))
+  return { messages, rules, since, wantsLines: rules.keepsWords('', message) }
+}
+
+function readsMessage({ text, tellsOfTrouble }: Asked, isAboutOutage: boolean, turn: Turn): boolean {
+  if (text === undefined || turn.context.asker.readOnly) return false
+  return tellsOfTrouble(text) || mayAdd(text, isAboutOutage, turn)
+}
+
+export async function readThread(question: Asked, asked: Context): Promise<ThreadReading> {
+  const turn = await openThreadReader(asked)
+  const asAsked = { ...turn, context: asked }
+  const [heard, own] = await Promise.all([loadHeard(turn, asked), threadReview(turn)])
+  const hasNews = heard.fresh.length > 0
+  const isRead = readsMessage(question, hasNews || Boolean(own?.incidents[0]), asAsked)
+  await checkWhole(heard, turn)
+  if (!hasNews && !isRead) return NOTHING_READ
+
+  const { messages, rules, since, wantsLines } = await loadMessages(heard, question.text, isRead, asAsked)
   const { record } = await loadThreadSetting(turn, since, rules)
   const shown = shownRecord(record, turn.clock, own?.review.id)
-  const read = await askModel(shown, messages, { model, wantsLines: isRead && rules.keepsWords('', message) }, turn)
+  const read = await askModel(shown, messages, { model: question.model, wantsLines }, turn)
   if (!read) {
-    // The message itself goes on to the reader that needs no model.
-    const hasTrouble = heard.fresh.some((each) => !each.isForeign && (each.isApp || tellsOfTrouble(each.text)))
-    if (heard.fresh.length > 0)
-      await holdForUnread({ until: heard.until + 1, hasTrouble: hasTrouble || Boolean(own) }, turn)
+    await holdAfterFailure(heard, own !== undefined, question, turn)
     return NOTHING_READ
   }
   const { receipt, review } = await keep(read, since, rules, turn, asked)
-  if (heard.isWhole && heard.fresh.length > 0) await liftUnread(turn)
-  const thread = { ...(review && { review }), ...(heard.isWhole && heard.until > 0 && { readUntil: heard.until }) }
+  const isAllRead = heard.isWhole && hasNews
+  if (isAllRead) await liftUnread(turn)
+  const thread = { ...(review && { review }), ...(isAllRead && { readUntil: heard.until }) }
   return { receipt, thread, hasOutage: read.outages.some(({ sources }) => sources.some(({ at }) => at === turn.now)) }
 }

@@ -5,6 +5,7 @@ import { type Answered, type AnswerTurn, answerError, answerReply, withReceipt }
 import { openReader } from '../../record/reader.ts'
 import { usualSlos } from '../../slos/choose.ts'
 import { mentionsIn } from '../../values/slo-names.ts'
+import { speaksOfDeploying } from '../verdict.ts'
 import { readWatched } from './read-before.ts'
 import { type Asked, readThread, type ThreadReading } from './read-thread.ts'
 import { TIMEOUT_MS } from './reading/request.ts'
@@ -13,7 +14,8 @@ async function readWatchedFor(text: string, context: Context): Promise<void> {
   if (!context.talkReader?.watcher.isOn) return
   const { slos, viewer } = await openReader(context)
   const named = slos.filter((slo) => mentionsIn(text, [slo]).length > 0)
-  await readWatched([...usualSlos(slos, viewer.place), ...named], TIMEOUT_MS, context)
+  const waitMs = speaksOfDeploying(text) ? context.talkReader.verdictWaitsMs : TIMEOUT_MS
+  await readWatched([...usualSlos(slos, viewer.place), ...named], waitMs, context)
 }
 
 /** Without a model it only calls `answer`. That gets the thread as the reading has left it. */

@@ -12,7 +12,6 @@ import { withChannelTalk } from '../talk/channel-talk.ts'
 import { readBefore } from '../talk/read-before.ts'
 import { createWatcher, type RunningWatcher, type WatcherOptions } from './watcher.ts'
 
-/** How long a verdict, a typed command or a button waits for a reading. */
 const VERDICT_WAITS_MS = 20_000
 
 interface Allowed extends Pick<Talk<Context>, 'readsThreads' | 'overhears' | 'readsChannels'> {
@@ -33,7 +32,8 @@ export function openTalk(
     readsChannels,
     readExport,
     watcher,
-    readBefore: (call, context) => readBefore(call, verdictWaitsMs, context),
+    verdictWaitsMs,
+    readBefore,
   }
   return { talk, watcher }
 }

@@ -3,12 +3,28 @@
 import { sloCall } from '../../core/call.ts'
 import { compact, type Reply } from '../../core/reply.ts'
 import { openReader } from '../../record/reader.ts'
-import type { CursorRow } from '../../store/schema.ts'
+import type { CursorRow, WatchRow } from '../../store/schema.ts'
 import { ALL, findUntouched } from './delete-found.ts'
 import { stopWatch, tellSource } from './end-watch.ts'
 import { statusReply } from './status.ts'
 import { droppedText, inUse, stopOthers, stoppedText } from './stop-others.ts'
 import { isPattern, type OrderingTeam } from './team.ts'
+
+/** Resolves to the threads that were unread. */
+async function stopOwn(
+  own: readonly WatchRow[],
+  source: string | undefined,
+  hasPattern: boolean,
+  team: OrderingTeam,
+): Promise<CursorRow[]> {
+  const dropped: CursorRow[] = []
+  for (const watch of own) {
+    // A pattern mustn't find the channel again.
+    const next = watch.source === source && hasPattern ? 'off' : 'idle'
+    if (watch.state !== next) dropped.push(...(await stopWatch(watch, next, team)))
+  }
+  return dropped
+}
 
 /** @param source a channel or a pattern. Without one, it ends all. */
 export async function turnOff(source: string | undefined, team: OrderingTeam): Promise<Reply> {
@@ -23,12 +39,7 @@ export async function turnOff(source: string | undefined, team: OrderingTeam): P
   const stopped = await inUse(own, team)
   if (!source) await store.pastReadings.stop(team)
 
-  const dropped: CursorRow[] = []
-  for (const watch of own) {
-    // A pattern mustn't find the channel again.
-    const next = watch.source === source && rows.some(isPattern) ? 'off' : 'idle'
-    if (watch.state !== next) dropped.push(...(await stopWatch(watch, next, team)))
-  }
+  const dropped = await stopOwn(own, source, rows.some(isPattern), team)
   if (others.length > 0) dropped.push(...(await stopOthers(others, team)))
   await watcher.refresh()
   for (const watch of own) await tellSource(watch, team)

@@ -14,6 +14,8 @@ export interface Talk<C> {
   /** Reads a file that a platform has exported, for catching up. */
   readonly readExport: ExportReader
   readonly watcher: Watcher
+  /** How long a verdict, a typed command or a button waits for a watch's reading. */
+  readonly verdictWaitsMs: number
   /** Reads the talk that a call's outcome may depend on. What it can't read holds up deploys. Resolves to the call's context. */
   readBefore(call: Call, context: C): Promise<C>
 }

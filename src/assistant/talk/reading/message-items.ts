@@ -145,11 +145,12 @@ export function itemToProposal({ label: _, isLog, body, ...item }: Item, kind: L
   // A time in the future, as in "Next update at 15:00", isn't the line's time. The line then gets the time when it was written.
   const isPast = named !== undefined && named.at <= item.at + 60_000
   const text = (isPast && leads && withoutStamp(item.text, stamp)) || item.text
+  const at = isPast ? named.at : saidAt(item)
   return {
     ...item,
     kind,
     text: text.length > LONGEST_QUOTE ? `${cut(text, LONGEST_QUOTE)}…` : text,
-    happenedAt: isTimeline ? (isPast ? named.at : saidAt(item)) : null,
+    happenedAt: isTimeline ? at : null,
     isTicked: !item.isOutsider,
   }
 }
