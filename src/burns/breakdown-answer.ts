@@ -8,6 +8,7 @@ import { quoted, Refusal } from '../core/refusal.ts'
 import { type Block, buttons, menu } from '../core/reply.ts'
 import type { Counts, LabelCounts, SloBreakdown } from '../core/services/prometheus.ts'
 import { listText } from '../format/text.ts'
+import { SERIES_MARK } from '../prometheus/series.ts'
 import { isoText } from '../values/time-text.ts'
 
 const events = { badEvents: z.number(), totalEvents: z.number() }
@@ -59,7 +60,7 @@ export function findLabel(given: string, { labels }: SloBreakdown): LabelCounts 
   const found = labels.find(({ label }) => [wanted, wanted.replace(/s$/, '')].includes(label.toLowerCase()))
   if (found) return found
   const names = labels.map(({ label }) => label)
-  const known = names[0] ? `They have ${listText(names)}.` : 'They have none.'
+  const known = names[0] ? `Going ${SERIES_MARK}, they have ${listText(names)}.` : 'They have none.'
   const likely = labels.filter(tellsApart).map(({ label }) => label)
   throw new Refusal(
     'no-label',

@@ -22,7 +22,9 @@ function measuredSince(slo: SloRow): { selectors: string[]; since: Ms }[] {
     indicator: null,
     ...state,
   }))
-  const firstOfEach = [...earlier, slo].filter(
+  // Disconnecting or forgetting it has freed its series.
+  const unbroken = earlier.slice(earlier.findLastIndex(({ indicator, removed }) => !indicator || removed) + 1)
+  const firstOfEach = [...unbroken, slo].filter(
     (state, nth, all) => all.findIndex(({ indicator }) => indicator === state.indicator) === nth,
   )
   return firstOfEach.flatMap((state) =>

@@ -18,6 +18,7 @@ import { helpFor, readLine } from './read.ts'
 import { plan, Stopped, type Waiting, type Write } from './waiting.ts'
 
 const SHOWN = "Nines shows people this reply below your text. You don't get it."
+const NO_LABELS = "Not run. There's no such label, and you don't get their names. Leave the label out."
 const WAITS =
   "Not done yet. Nines asks people for a Yes below your text, so don't ask for it, and don't say that it's done."
 
@@ -170,7 +171,9 @@ export async function runCommand(given: string, room: number, running: Running):
     return await runCall({ line, call: await readLine(line, running.work.context) }, running)
   } catch (error) {
     if (!(error instanceof Refusal)) throw error
-    return { text: refusalText(error), isFromOutside: error.choices.length > 0 }
+    const hasLabels = hasSeries(error.message)
+    if (hasLabels && !running.dialogue.material.metrics) return { text: NO_LABELS }
+    return { text: refusalText(error), isFromOutside: hasLabels || error.choices.length > 0 }
   }
 }
 
