@@ -7,11 +7,21 @@ import type { OpenedBot } from '../../src/cli/edition.ts'
 
 interface PortOptions extends Partial<Pick<AccessOptions, 'platforms' | 'now'>> {
   readonly owner: { readonly workspace: string; readonly place: string; readonly person: string }
+  readonly hasPrometheus?: boolean
 }
 
 export async function openPort({ bot, parts }: Pick<OpenedBot, 'bot' | 'parts'>, options: PortOptions) {
-  const { owner, platforms = {}, now = () => Temporal.Now.instant() } = options
-  const api = createApi({ bot, store: parts.store, platforms, host: '127.0.0.1', port: 0, now, log: () => {} })
+  const { owner, platforms = {}, hasPrometheus = false, now = () => Temporal.Now.instant() } = options
+  const api = createApi({
+    bot,
+    store: parts.store,
+    platforms,
+    hasPrometheus,
+    host: '127.0.0.1',
+    port: 0,
+    now,
+    log: () => {},
+  })
   await api.start()
   onTestFinished(() => api.stop())
   const { workspace, place, person } = owner
