@@ -32,6 +32,9 @@ interface BudgetLine {
 }
 
 export function budgetLine({ name, from, span, zone, unit, full, steps, course }: BudgetLine): Block {
+  const withTime = (time: Ms): string => `${dateText(time, zone)} ${clockText(time, zone)}`
+  // Dates alone would repeat.
+  const axisText = (time: Ms): string => (span <= 2 * DAY_MS ? withTime(time) : dateText(time, zone))
   const points = Array.from({ length: POINTS }, (_, index) => {
     const at = index / (POINTS - 1)
     const time = from + span * at
@@ -40,7 +43,7 @@ export function budgetLine({ name, from, span, zone, unit, full, steps, course }
       (step) => step.label !== '' && Math.max(1, Math.ceil(step.at * (POINTS - 1))) === index,
     )
     const before = steps.findLast((step) => step.at < (stepsHere[0]?.at ?? 0))?.value ?? full
-    const date = `${dateText(time, zone)}${span < POINTS * DAY_MS ? ` ${clockText(time, zone)}` : ''}`
+    const date = span < POINTS * DAY_MS ? withTime(time) : dateText(time, zone)
     return {
       value: roundMinutes(value),
       label: stepsHere.length > 1 ? `${date} −${roundMinutes(before - value)}` : (stepsHere[0]?.label ?? date),
@@ -53,7 +56,7 @@ export function budgetLine({ name, from, span, zone, unit, full, steps, course }
     unit,
     labels: points.map(({ label }) => label),
     series: [{ name: 'budget left', values: points.map(({ value }) => value) }],
-    stepped: { axis: [0, 0.5, 1].map((at) => dateText(from + span * at, zone)), start: full, steps },
+    stepped: { axis: [0, 0.5, 1].map((at) => axisText(from + span * at)), start: full, steps },
     alt: `The budget${ofSlo} went from ${course}.`,
   })
 }
