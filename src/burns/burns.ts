@@ -83,7 +83,8 @@ function basisText({ window, burns }: Burns, { clock, now }: Turn): string {
   const isEarlier = window.period.to < now
   if (burns.length === 0 || !(isEarlier || coveredText(window))) return ''
   const which = isEarlier ? `budget up to ${dateText(window.period.to - 1, clock.zone)}` : 'current budget'
-  return `Shares are of ${window.slo.name}'s ${which}${coveredText(window)}.`
+  const ahead = window.period.to > now ? ' and the rest of its period' : ''
+  return `Shares are of ${window.slo.name}'s ${which}${coveredText(window)}${ahead}.`
 }
 
 function troubleSentence({ during }: Burns, { clock }: Turn): string {

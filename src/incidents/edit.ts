@@ -28,6 +28,8 @@ import { isFailing, startOf } from '../record/size.ts'
 import { clockForTimes } from '../slos/ask-zone.ts'
 import { requireChannelSlo } from '../slos/choose.ts'
 import { sloMeant, slosMeant } from '../slos/meant.ts'
+import { hasExactTimes } from '../slos/measured/match.ts'
+import { phasesAsMeasured } from '../slos/measured/size.ts'
 import { note, sloName, when } from '../slos/options.ts'
 import type { Edit, Incident, Line, TimedPhase } from '../store/record.ts'
 import type { Ms } from '../store/schema.ts'
@@ -150,7 +152,10 @@ async function incidentValues(args: EditArgs, incident: Incident, call: Call, tu
   const planned = saysPlanned(args, turn.clock)
   const mayLieAhead = planned ?? incident.counts === 'planned'
   const values = mayLieAhead ? args : keepingEnd(incident.phases, args, turn.clock)
-  const phases = correctedPhases(incident.phases, values, call, turn.clock)
+  // With its times left open, the burn's share would stand in for the corrected one.
+  const isOnlyShare = args.share !== undefined && timesIn(args) === '' && args.end === undefined
+  const shown = isOnlyShare ? await phasesAsMeasured(incident, turn) : incident.phases
+  const phases = correctedPhases(hasExactTimes({ phases: shown }) ? shown : incident.phases, values, call, turn.clock)
   return {
     ...(phases !== incident.phases && { phases: incident.isLogged ? exactPhases(phases, turn.now) : phases }),
     ...(planned && { counts: 'planned' }),

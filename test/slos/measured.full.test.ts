@@ -186,6 +186,50 @@ describe.skipIf(!hasPrometheus)('with a real Prometheus', () => {
     expect((await team.say('/slo confirm 1')).answer).toMatchObject({ seconds: 25 * 60, share: 0.2 })
   })
 
+  test('a short burn is not taken for an outage that people say lasted hours', async () => {
+    const team = await connected('burnt')
+    await team.say('/slo tell name=checkout when="5h today" share=100%')
+
+    expect((await team.say('/slo confirm 1')).answer).toMatchObject({ seconds: 5 * 3600, share: 1 })
+    expect(await team.gate()).toMatchObject({ verdict: 'depends' })
+  })
+
+  test("excluding a blip doesn't take a long burn of its day out", async () => {
+    const team = await connected('full')
+    await team.say('/slo tell name=checkout when="5m today"')
+    await team.say('/slo exclude 1 only a blip')
+
+    expect(await team.gate()).toMatchObject({ verdict: 'no' })
+  })
+
+  test("a corrected share stands beside the burn's", async () => {
+    const team = await connected('burnt')
+    await team.say('/slo tell name=checkout when="30m today"')
+    await team.say('/slo edit 1 share=50%')
+
+    expect((await team.say('/slo review 1')).text).toMatch(/09:00 to 09:30 UTC, at 50%.*6,000 of 30,000/s)
+  })
+
+  test.each([
+    [['/slo log checkout since 09:00 planned=yes'], 'no'],
+    [['/slo log checkout since 09:00', '/slo exclude 1 a drill'], 'no'],
+    [['/slo log checkout since 16:00 planned=yes'], 'yes'],
+  ])('what nobody has ended hides no later burn, apart from four hours of work (%s)', async (lines, verdict) => {
+    const team = await connected('twice')
+    for (const line of lines) await team.say(line)
+    await team.wait(30)
+    expect(await team.gate()).toMatchObject({ verdict })
+    await team.wait(70)
+
+    expect(await team.gate()).toMatchObject({ verdict })
+  })
+
+  test("in a running month, a burn's share says that it's of the whole month", async () => {
+    const { text } = await (await connected('burnt', '99 calendar month')).say('/slo burns')
+
+    expect(text).toMatch(/1.4% of the budget.*budget for the 4 days with data and the rest of its period/s)
+  })
+
   test("a report of trouble that Prometheus doesn't show is a doubt", async () => {
     const team = await connected('calm')
     await team.say('/slo tell name=checkout when="since 16:45"')

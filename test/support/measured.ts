@@ -17,6 +17,10 @@ const JOBS = {
   low: [['16:00', '19:00', 3]],
   later: [['17:20', '19:00', 7.8]],
   ending: [['16:40', '17:05', 20]],
+  twice: [
+    ['09:00', '09:10', 20],
+    ['17:20', '18:10', 100],
+  ],
   vanishes: [['08:20', '09:06']],
   silent: [['16:30', '19:00']],
 } as const satisfies Record<string, readonly (readonly [from: string, to: string, percent?: number])[]>

@@ -4,6 +4,7 @@
 
 import type { Step, TimeSpan } from '../../core/services/prometheus.ts'
 import { type Burn, isFastBurn } from '../../prometheus/burns.ts'
+import { addUp } from '../../prometheus/counts.ts'
 import { findDataGaps } from '../../prometheus/gaps.ts'
 import { STEP_MS } from '../../prometheus/indicator.ts'
 import { overlapOf, sumOf } from '../../prometheus/steps.ts'
@@ -65,6 +66,18 @@ export const burnFits = (burn: Burn, { start, sure }: Told): boolean =>
   burn.from >= start.from - UNNOTICED_MS &&
   burn.from <= start.to + LAG_MS &&
   (!sure || timeBetween(burn, sure) <= LAG_MS)
+
+/** People's lengths are rough, but a burn that is this many times as long is another outage. */
+const MOST_TIMES_LONGER = 10
+
+/** Without a time of day, only its length ties an outage to a burn. */
+function fitsLength({ from, to }: Burn, phases: readonly Phase[]): boolean {
+  const lengths = phases.flatMap((phase) => (phase.kind === 'untimed' ? phase.length : []))
+  if (lengths.length === 0) return true
+  const least = addUp(lengths.map(({ low }) => low))
+  const most = addUp(lengths.map(({ high }) => high ?? Infinity))
+  return 2 * (to - from) >= least && to - from <= MOST_TIMES_LONGER * most
+}
 
 /** Whether the service may have been dead after a burn: it had no data, or no requests right away. */
 function isSilentAfter(burn: Burn, { until }: Told, { steps, span }: Evidence): boolean {
@@ -161,7 +174,7 @@ export function matchPhases(
   evidence: Evidence,
 ): Phase[] | undefined {
   const told = toldOf(phases)
-  const fitting = evidence.burns.filter((burn) => !burn.isInGap && burnFits(burn, told))
+  const fitting = evidence.burns.filter((burn) => !burn.isInGap && burnFits(burn, told) && fitsLength(burn, phases))
   const [burn] = fitting
   if (!burn) {
     const [phase] = phases

@@ -4,11 +4,11 @@
 
 import type { Counts, Indicator, Step, TimeSpan } from '../../core/services/prometheus.ts'
 import { add, complement, div, mul, ONE, type Ratio, ratio, toNumber } from '../../math/rational.ts'
-import { type Burn, errorRate, findBurns } from '../../prometheus/burns.ts'
-import { addUp, inCountedTime, touches } from '../../prometheus/counts.ts'
+import { type Burn, findBurns } from '../../prometheus/burns.ts'
+import { addUp, inCountedTime } from '../../prometheus/counts.ts'
 import { blindSpans, countedSpan } from '../../prometheus/gaps.ts'
 import { overlapOf, sumOf } from '../../prometheus/steps.ts'
-import { shareRatio, sizeOf } from '../../record/size.ts'
+import { sizeOf } from '../../record/size.ts'
 import type { Incident } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import type { Period } from '../../values/budget-period.ts'
@@ -17,6 +17,7 @@ import { type Counters, spentInGaps } from '../ledger.ts'
 import { countedSeconds, targetAsRatio } from '../objective.ts'
 import { matchAll } from './match.ts'
 import type { Problem, Series } from './series.ts'
+import { withoutWork, workIn } from './work.ts'
 
 /** `bad` and `total` add up the counted steps. They're requests, or seconds for a gauge. */
 export interface Measured extends Omit<Series, 'matched'>, Counters, Counts {
@@ -50,26 +51,6 @@ export const countsRequests = ({ indicator }: { readonly indicator: Indicator })
   indicator.total !== undefined
 
 export const passedSpan = ({ from, to }: TimeSpan, now: Ms): TimeSpan => ({ from, to: Math.min(to, now) })
-
-/** The work's share is only a rough mean, so it takes this much more to be an outage. */
-const WORK_LEEWAY = 0.5
-
-/** The steps without logged planned work and exclusions. */
-export function withoutWork(steps: readonly Step[], incidents: readonly Incident[], now: Ms): readonly Step[] {
-  const excused = incidents
-    .filter(({ isLogged, counts }) => isLogged && counts !== 'yes')
-    .flatMap((each) =>
-      sizeOf(each, 'seen', now)
-        .filter(({ isTimed }) => isTimed)
-        .map((spell) => ({
-          ...spell,
-          // An exclusion is about the very errors that were measured.
-          rate: each.counts === 'excluded' ? Infinity : toNumber(shareRatio(spell.share)) + WORK_LEEWAY,
-        })),
-    )
-  if (excused.length === 0) return steps
-  return steps.filter((step) => !excused.some((work) => touches(step, work) && errorRate(step) <= work.rate))
-}
 
 function nothingCountedText(steps: readonly Step[], counted: readonly Step[], { name, period }: Measuring): string {
   if (steps.length === 0) return `Prometheus shows no data for ${name} ${period.text}.`
@@ -108,12 +89,12 @@ export function measure(series: Series, of: Measuring): Measured | Problem {
   const passedMs = countedLength({ ...period, ...passed })
   if (passedMs <= 0) return { problem: `No time has counted yet ${period.text}, so there's nothing to measure.` }
   const steps = series.steps.filter((step) => overlapOf(step, passed) > 0)
-  const counted = withoutWork(inCountedTime(steps, period), incidents, now)
+  const allowedRate = toNumber(complement(targetAsRatio(of.target)))
+  const counted = withoutWork(inCountedTime(steps, period), workIn(incidents, { steps, allowedRate }, now))
   const sums = sumOf(counted)
   const total = Math.round(sums.total)
   if (total === 0) return { problem: nothingCountedText(steps, counted, of) }
 
-  const allowedRate = toNumber(complement(targetAsRatio(of.target)))
   const burns = findBurns(counted, allowedRate)
   const coveredMs = addUp(
     steps.map(({ from, to }) => countedBetween(Math.max(from, passed.from), Math.min(to, passed.to), period.schedule)),

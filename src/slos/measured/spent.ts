@@ -13,7 +13,8 @@ import type { Ms } from '../../store/schema.ts'
 import type { Period } from '../../values/budget-period.ts'
 import { asMeasured, partsIn, type Spent, spentBy, spentInGaps } from '../ledger.ts'
 import { burnFits, hasExactTimes, LAG_MS, toldOf } from './match.ts'
-import { type Measured, withoutWork } from './measure.ts'
+import type { Measured } from './measure.ts'
+import { withoutWork, workIn } from './work.ts'
 
 /** What the cases are worked out from. */
 export interface Spending {
@@ -92,10 +93,8 @@ function disputedErrors({ measured, period, incidents, suggestions, now }: Spend
     (each) => isCounted(each) || !suggestions.some(({ incident }) => incident === each.id),
   )
   if (undisputed.length === incidents.length) return 0
-  return Math.max(
-    0,
-    Math.round(sumOf(withoutWork(inCountedTime(measured.steps, period), undisputed, now)).bad) - measured.bad,
-  )
+  const counted = withoutWork(inCountedTime(measured.steps, period), workIn(undisputed, measured, now))
+  return Math.max(0, Math.round(sumOf(counted).bad) - measured.bad)
 }
 
 /** The logged incidents that may have cost more than Prometheus shows. */

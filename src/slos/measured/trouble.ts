@@ -11,7 +11,8 @@ import type { Ms } from '../../store/schema.ts'
 import { maintenanceIn } from '../../values/hours/counted.ts'
 import { DAY_MS } from '../../values/time.ts'
 import type { Budget } from '../budget.ts'
-import { countsRequests, type Measured, withoutWork } from './measure.ts'
+import { countsRequests, type Measured } from './measure.ts'
+import { withoutWork, workIn } from './work.ts'
 
 export type Trouble =
   /** At a rate of 6 or more. */
@@ -28,7 +29,7 @@ function troubleAt(at: Ms, measured: Measured, { period, incidents, now }: Budge
   const before = steps.slice(0, steps.findLastIndex(({ total }) => total > 0) + 1)
   if (sumOf(latest).total === 0 && before.every(({ total }, nth) => total > 0 || nth === 0))
     return { kind: 'silent', lacks: 'requests', since: before.at(-1)?.to ?? at }
-  const counted = withoutWork(latest, incidents, now)
+  const counted = withoutWork(latest, workIn(incidents, measured, now))
   // The last steps are still half healthy while a burn is young.
   const recent = compact([sumOf(counted), counted.at(-1)?.rateNow])
   return recent.some((counts) => holdsDeploys(counts, measured.allowedRate)) ? { kind: 'burning' } : undefined
