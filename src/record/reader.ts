@@ -98,12 +98,14 @@ export function seesOnlyFigures(incident: Incident, reader: Reader): boolean {
   return !(slo?.place === incident.toldIn && maySee(viewer, { slo }) === 'review')
 }
 
+const figuresOnly = (incident: Incident): Incident => ({ ...incident, note: '', lead: null, severity: null })
+
 /** Those that the viewer may see, as far as they may, in order. */
 export const asSeen = (incidents: readonly Incident[], reader: Reader): Incident[] =>
   inOrder(
     incidents
       .filter((each) => seesIncident(each, reader))
-      .map((each) => (seesOnlyFigures(each, reader) ? { ...each, note: '', lead: null, severity: null } : each)),
+      .map((each) => (seesOnlyFigures(each, reader) ? figuresOnly(each) : each)),
   )
 
 export const seesSuggestion = (suggestion: Suggestion, incident: Incident, reader: Reader): boolean =>
@@ -126,12 +128,30 @@ export async function findIncidents(
 export const isNamedFor = ({ toldIn, service }: Incident, slo: SloRow): boolean =>
   service === null || (toldIn === slo.place && isCalled(slo, service))
 
-/** The incidents that may lie on these SLOs between two times, in order. */
-export async function incidentsOn(reader: Reader, slos: readonly SloRow[], from: Ms, to: Ms): Promise<Incident[]> {
+async function findOn(reader: Reader, slos: readonly SloRow[], from: Ms, to: Ms): Promise<Incident[]> {
   const ids = slos.map(({ id }) => id)
   const all = await reader.queries.incidentsOn(reader.viewer, ids, from, to)
-  const isOnOne = (each: Incident): boolean => each.slo !== null || slos.some((slo) => isNamedFor(each, slo))
-  return asSeen(all.filter(isOnOne), reader)
+  return all.filter((each) => each.slo !== null || slos.some((slo) => isNamedFor(each, slo)))
+}
+
+/** The incidents that may lie on these SLOs between two times, in order. */
+export const incidentsOn = async (reader: Reader, slos: readonly SloRow[], from: Ms, to: Ms): Promise<Incident[]> =>
+  asSeen(await findOn(reader, slos, from, to), reader)
+
+/** Like `incidentsOn`, with the figures of what another team's public channel has without an SLO, since that may be on its open ones. */
+export async function incidentsToCount(reader: Reader, slos: readonly SloRow[], from: Ms, to: Ms): Promise<Incident[]> {
+  const { context, viewer, workspace } = reader
+  const all = await findOn(reader, slos, from, to)
+  const mayCount = (each: Incident): boolean =>
+    each.slo === null &&
+    each.service === null &&
+    each.audience === 'place' &&
+    each.toldIn !== viewer.place &&
+    slos.some((slo) => slo.place === each.toldIn && seesTold({ ...each, audience: 'public' }, slo, viewer))
+  const ofTeams = all.filter(mayCount)
+  const facts = await describeChannels(context.channels, workspace, [...new Set(ofTeams.map(({ toldIn }) => toldIn))])
+  const known = ofTeams.filter(({ toldIn }) => facts.get(toldIn)?.isPrivate === false).map(figuresOnly)
+  return known.length > 0 ? inOrder([...asSeen(all, reader), ...known]) : asSeen(all, reader)
 }
 
 /** The suggestions for these incidents, the latest last. */

@@ -88,6 +88,12 @@ export function pendingText({ unconfirmed, suggestions, incidents, unseen }: Bud
   )
 }
 
+/** Mentions the findings that no longer count. Empty if there are none. */
+function lapsedText({ lapsed }: Budget): string {
+  const numbers = lapsed.flatMap(({ counts, number }) => (counts === 'yes' ? number : []))
+  return numbers.length > 0 ? `That leaves out ${numbersText(numbers, 'outage')}, which nobody has put on an SLO.` : ''
+}
+
 /** Whether all cases are the same, so that one figure says it all. */
 export const isSettled = ({ spent: { least, most } }: Budget): boolean => most !== undefined && equal(least, most)
 
@@ -117,9 +123,10 @@ function estimateText(budget: Budget, { bad, secondsEach, imagined }: Measured):
 export function balanceSpans(budget: Budget): readonly Span[] {
   if (budget.problem) return spans(bold("I can't tell what's left"), `. ${budget.problem}`)
   const source = budget.measured && ` ${sourceText(budget.measured)}${estimateText(budget, budget.measured)}`
+  const lapsed = lapsedText(budget)
   if (!isSettled(budget)) {
     const [headline, rest] = rangeText(budget)
-    return spans(bold(headline), ` (${objectiveText(budget)})${rest}`, source)
+    return spans(bold(headline), ` (${objectiveText(budget)})${rest}`, source, lapsed && ` ${lapsed}`)
   }
   const { least: spent } = budget.spent
   const pending =
@@ -128,5 +135,6 @@ export function balanceSpans(budget: Budget): readonly Span[] {
     bold(leftText(budget, spent)),
     `: ${spentText(budget, spent)} (${objectiveText(budget)}).`,
     source ?? pending,
+    lapsed && ` ${lapsed}`,
   )
 }

@@ -3,12 +3,22 @@
 import { budgetOf } from '../budgets/math/error-budget.ts'
 import { div, most, ONE, type Ratio, ratio, sub, sum, ZERO } from '../math/rational.ts'
 import { NoData } from '../prometheus/client.ts'
-import { incidentsOn, isNamedFor, type Reader, suggestionsFor } from '../record/reader.ts'
-import { type Case, isExact, isFailing, mayOverlap, type Sized, sizeOf, widestOf } from '../record/size.ts'
+import { incidentsToCount, isNamedFor, type Reader, suggestionsFor } from '../record/reader.ts'
+import {
+  type Case,
+  extentOf,
+  isExact,
+  isFailing,
+  isRunning,
+  mayOverlap,
+  type Sized,
+  sizeOf,
+  widestOf,
+} from '../record/size.ts'
 import type { Figures, Incident, Suggestion } from '../store/record.ts'
 import type { Ms, SloRow } from '../store/schema.ts'
 import type { Period } from '../values/budget-period.ts'
-import { countedBetween, countedLength } from '../values/hours/counted.ts'
+import { countedBetween, countedLength, isInMaintenance } from '../values/hours/counted.ts'
 import { DAY_MS } from '../values/time.ts'
 import { type Account, asMeasured, costsOf, type Ledger, type Spent, spentBy, touches } from './ledger.ts'
 import { type Measured, measure } from './measured/measure.ts'
@@ -39,6 +49,8 @@ export interface Budget extends Basis, Ledger {
   readonly spent: Spent
   /** The counted incidents that aren't logged. */
   readonly unconfirmed: readonly Incident[]
+  /** A model's older findings without an SLO, which are only mentioned. */
+  readonly lapsed: readonly Incident[]
   readonly measured?: Measured | undefined
   /** The logged incidents that only the worst case has, because Prometheus doesn't show them. */
   readonly unseen: readonly Incident[]
@@ -55,6 +67,19 @@ export function accountOf(outage: Figures & Sized, taken: Case, now: Ms): Accoun
 
 /** Nobody has said what it was on. */
 export const isOnAnySlo = ({ slo, service }: Incident): boolean => slo === null && service === null
+
+/** A model's finding that nobody has put on an SLO only counts for a day. */
+const hasLapsed = (incident: Incident, now: Ms): boolean =>
+  isOnAnySlo(incident) &&
+  incident.toldBy === 'model' &&
+  !isRunning(incident) &&
+  now - Math.max(incident.toldAt, ...sizeOf(incident, 'least', now).map(({ to }) => to)) > DAY_MS
+
+/** Whether an outage began in the maintenance window that is still going on. */
+export function staysInMaintenance(outage: Figures, { schedule }: Period, now: Ms): boolean {
+  const hasStatedStart = outage.phases.every((phase) => phase.kind === 'timed' && phase.start.isStated)
+  return Boolean(schedule && hasStatedStart && isInMaintenance({ from: extentOf(outage).startsAt, to: now, schedule }))
+}
 
 const isUntimed = ({ phases }: Figures): boolean => phases.some(({ kind }) => kind === 'untimed')
 
@@ -106,7 +131,7 @@ function spentIn({ incidents, suggestions, now, slo }: Basis, unconfirmed: reado
   const versionsOf = (each: Incident): (Account | undefined)[] =>
     [each, ...(byIncident.get(each.id) ?? [])]
       .filter(({ counts }) => counts === 'yes')
-      .map((version) => accountOf(version, 'most', now))
+      .map((version) => accountOf(version, staysInMaintenance(version, ledger.period, now) ? 'seen' : 'most', now))
   const waivedOf = (each: Incident): (Account | undefined)[] =>
     each.isWaived && each.counts === 'yes' && !byIncident.has(each.id)
       ? [accountOf(each, 'certain', now)]
@@ -161,7 +186,10 @@ export function computeBudget(given: Basis): Budget {
   const period = withSchedule(slo, given.period, now)
   const ledger = { period, traffic: periodTraffic(slo, period, now) }
   const suggested = new Set(given.suggestions.flatMap((each) => (mayTouch(each, period, now) ? each.incident : [])))
-  const incidents = given.incidents.filter((each) => suggested.has(each.id) || mayTouch(each, period, now))
+  const touching = given.incidents.filter((each) => suggested.has(each.id) || mayTouch(each, period, now))
+  const { incidents = [], lapsed = [] } = Object.groupBy(touching, (each) =>
+    slo.id !== '' && !suggested.has(each.id) && hasLapsed(each, now) ? 'lapsed' : 'incidents',
+  )
   const ids = new Set(given.suggestions.length > 0 ? incidents.map(({ id }) => id) : [])
   const basis = {
     slo,
@@ -174,7 +202,7 @@ export function computeBudget(given: Basis): Budget {
   const whole = ratio(Math.max(1, countedLength(period)), 1000)
   const unconfirmed = incidents.filter(({ isLogged, counts }) => !isLogged && counts === 'yes')
   const allowed = budgetOf(targetAsRatio(target), whole)
-  const budget = { ...basis, ...ledger, target, whole, allowed, unconfirmed, unseen: [] }
+  const budget = { ...basis, ...ledger, target, whole, allowed, unconfirmed, lapsed, unseen: [] }
   if (period.schedule && countedLength(period) === 0) {
     const problem = `It has no budget ${period.text}, because its hours, maintenance and holidays leave no time that counts.`
     return { ...budget, spent: UNKNOWN, problem }
@@ -198,6 +226,10 @@ export function withData(budget: Budget): Budget {
 export const mayBeOn = (incident: Incident, slo: SloRow): boolean =>
   incident.slo === null ? isNamedFor(incident, slo) : incident.slo === slo.id
 
+/** What another team has without an SLO isn't on this one. */
+const isToldNear = (incident: Incident, slo: SloRow, { viewer }: Reader): boolean =>
+  !isOnAnySlo(incident) || [slo.place, viewer.place].includes(incident.toldIn)
+
 type PeriodOf = (slo: SloRow) => Period
 
 /**
@@ -216,12 +248,12 @@ export async function tryBudgets(
   const [from, to] = [Math.min(...periods.map((it) => it.from)), Math.max(...periods.map((it) => it.to))]
   // An incident from just before a period may reach into it, by a suggestion or for want of an all-clear.
   const [all, series] = await Promise.all([
-    incidentsOn(reader, slos, from - DAY_MS, to),
+    incidentsToCount(reader, slos, from - DAY_MS, to),
     Promise.all(slos.map((slo, at) => loadSeries(slo, periods[at] as Period, reader, waitMs))),
   ])
   const suggestions = await suggestionsFor(reader, all)
   return slos.map((slo, at) => {
-    const incidents = all.filter((each) => mayBeOn(each, slo))
+    const incidents = all.filter((each) => mayBeOn(each, slo) && isToldNear(each, slo, reader))
     return computeBudget({
       slo,
       period: periods[at] as Period,

@@ -25,7 +25,7 @@ import { subcommand } from '../core/subcommand.ts'
 import { mention } from '../format/mentions.ts'
 import { shareBeside } from '../format/numbers.ts'
 import { div, ratio, sign } from '../math/rational.ts'
-import { openReader, type Reader } from '../record/reader.ts'
+import { openReader, type Reader, seesIncident } from '../record/reader.ts'
 import type { Turn } from '../record/receipt.ts'
 import { lacksShare, mayBeEarlier, seenLength } from '../record/seen.ts'
 import { isExact, isRunning, startOf } from '../record/size.ts'
@@ -162,7 +162,7 @@ function settleButtons({ ground, budget }: Verdict, turn: Turn): Maybe<Button>[]
     budget.suggestions.at(-1)?.incident ??
     (budget.unconfirmed.findLast(isOpenlyVague) ?? budget.unconfirmed.at(-1) ?? budget.unseen.at(-1))?.id
   const open = ground.kind === 'unsure' ? budget.incidents.find((each) => each.id === id) : undefined
-  if (!open) return []
+  if (!open || !seesIncident(open, turn)) return []
   const show = turn.context.button(
     `Show #${open.number}`,
     sloCall('review', { part: 'card', incident: `id:${open.id}` }),

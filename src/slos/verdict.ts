@@ -5,8 +5,7 @@ import type { Reader } from '../record/reader.ts'
 import { isFailing } from '../record/size.ts'
 import type { Hold, Incident, Override } from '../store/record.ts'
 import type { SloRow } from '../store/schema.ts'
-import { isInMaintenance } from '../values/hours/counted.ts'
-import { type Budget, isOnAnySlo, leftAfter, tryBudgets } from './budget.ts'
+import { type Budget, isOnAnySlo, leftAfter, staysInMaintenance, tryBudgets } from './budget.ts'
 import { asMeasured } from './ledger.ts'
 import { runningBurnOf, type Trouble, troubleOf } from './measured/trouble.ts'
 import { hasNewTrouble } from './override-cover.ts'
@@ -67,10 +66,8 @@ export function leavesEnough(budget: Budget, spent: Ratio | undefined, minimum: 
 /** An outage holds deploys outside the service hours too, but not while it has stayed in one maintenance window. */
 function isFailingNow(incident: Incident, budget: Budget): boolean {
   const { now } = budget
-  const { schedule } = budget.period
   if (incident.counts !== 'yes' || !isFailing(asMeasured(incident, budget), now)) return false
-  const hasStatedStart = incident.phases.every((phase) => phase.kind === 'timed' && phase.start.isStated)
-  return !(schedule && hasStatedStart && isInMaintenance({ from: incident.startsAt, to: now, schedule }))
+  return !staysInMaintenance(incident, budget.period, now)
 }
 
 /** People may say that it's still down while Prometheus shows healthy requests. Unless they've logged that, it's only a doubt. */

@@ -33,11 +33,16 @@ export const finding =
 
 type Posted = ThreadMessage & { readonly place: string; readonly thread: string }
 
-export async function openTalkingTeam(setting: 'questions' | 'watch', env: NodeJS.ProcessEnv = {}) {
+export async function openTalkingTeam(
+  setting: 'questions' | 'watch',
+  env: NodeJS.ProcessEnv = {},
+  { isPrivate = false } = {},
+) {
   let messages: Posted[] = []
   const inRoom = (place: string, thread: string): Posted[] =>
     messages.filter((each) => each.place === place && each.thread === thread)
   const channels: Partial<ChannelSource> = {
+    describe: async (_, id) => ({ id, name: id, isPrivate }),
     lookUp: async (_, given) => ({ place: given.slice(1), name: given.slice(1), isIn: true }),
     read: async (_, place, thread, from) => ({ messages: inRoom(place, thread).filter(({ at }) => at >= from) }),
     activity: async (_, place) =>
