@@ -98,11 +98,11 @@ describe.skipIf(!hasPrometheus)('label values', () => {
     expect(await teams.breakdown('green', 'mail')).toContain(OWN)
   })
 
-  test("don't come to a channel that connects again what it had given up", async () => {
+  test.each(['disconnect', 'forget'])("don't go back to a channel that connects again after /slo %s", async (verb) => {
     const teams = await openTeams()
-    await teams.say('red', '/slo disconnect shop')
+    await teams.say('red', `/slo ${verb} shop`)
     await teams.connect('green', 'mine', SHOP)
-    await teams.say('red', `/slo connect name=shop ${SHOP}`)
+    await teams.connect('red', 'shop', SHOP)
 
     expect(await teams.breakdown('green', 'mine')).toContain(SECRET)
   })
