@@ -7,15 +7,15 @@ import { z } from 'zod'
 import { operator } from '../../adapters/console/receive.ts'
 import { createOutbox } from '../../adapters/console/send.ts'
 import type { ModelConfig } from '../assistant/config.ts'
-import type { Config } from './config.ts'
+import type { Asker } from '../core/asker.ts'
+import type { Bot } from '../core/bot.ts'
 import type { Event } from '../core/platform/adapter.ts'
 import { mention } from '../format/mentions.ts'
 import { countText, plural } from '../format/numbers.ts'
 import { CONTENT } from '../runtime/paths.ts'
 import { shellLine } from '../runtime/shell-line.ts'
 import { IN_MEMORY } from '../store/lazy-store.ts'
-import type { Asker } from '../core/asker.ts'
-import type { Bot } from '../core/bot.ts'
+import type { Config } from './config.ts'
 import type { OpenOptions } from './edition.ts'
 
 const patterns = z.array(z.string().transform((each) => new RegExp(each, 'i')))
@@ -61,7 +61,13 @@ const READ_AFTER_MS = 15 * 60_000
 const instant = (ms: number) => Temporal.Instant.fromEpochMilliseconds(ms)
 
 /** Resolves to the record after the team's last message. */
-async function play({ slo, messages }: Team, core: Config['core'], model: ModelConfig, events: Event[], open: OpenWatching) {
+async function play(
+  { slo, messages }: Team,
+  core: Config['core'],
+  model: ModelConfig,
+  events: Event[],
+  open: OpenWatching,
+) {
   const { poster, overheard } = createOutbox()
   const { bot, parts, tick, loadFound } = await open(
     { core: { ...core, overhears: true, readsChannels: true, watches: true }, store: IN_MEMORY, model },

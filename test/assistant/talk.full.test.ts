@@ -21,10 +21,7 @@ describe('a question in a thread', () => {
     expect(await team.isOpen()).toBe(false)
     expect((await team.say('/slo review 1')).text).not.toContain('quokka')
 
-    const logged = await team.press(
-      asked,
-      asked.buttons.find(({ label }) => /^Log \d/.test(label))?.label ?? '',
-    )
+    const logged = await team.press(asked, asked.buttons.find(({ label }) => /^Log \d/.test(label))?.label ?? '')
     expect((await team.say('/slo review 1')).text).toContain('quokka')
     await team.press(logged, 'Undo')
     expect((await team.say('/slo review 1')).text).not.toContain('quokka')

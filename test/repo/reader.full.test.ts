@@ -11,6 +11,9 @@ import { describe, expect, test } from 'vitest'
 /** The characters of English patterns in the whole source. Names, comments, options' labels and plain forms' templates cost nothing. */
 const WHOLE_SOURCE = 145_621
 
+/** The small reader's cue words. They replace the old half's reader of reviews, so they're counted apart while both exist. */
+const SMALL_READER = 0
+
 /** The characters of English patterns in each feature. They parse the values of options and the formats of files. */
 const FEATURES = {
   'budgets/availability': 3407,
@@ -110,13 +113,17 @@ test('the English patterns of the whole source stay under their cap', () => {
   // The shapes of secrets read no sentence, and nor do the patterns that find an SLO's field in stored JSON.
   const notEnglish = ['/secrets.ts', '/store/slo-names.ts', '/store/migrate-slo-ids.ts']
   const files = globSync(join(import.meta.dirname, '../../{src,adapters}/**/*.ts')).filter(
-    (file) => !notEnglish.some((each) => file.endsWith(each)),
+    (file) => !notEnglish.some((each) => file.endsWith(each)) && !file.includes('/sentences/reader/'),
   )
   const hasTemplates = (file: string): boolean => /(?:english|sentences).(?:plain-forms|templates)/.test(file)
   const total = files.reduce((sum, file) => sum + englishIn([readFileSync(file, 'utf8')], !hasTemplates(file)), 0)
 
   expect(files).not.toEqual([])
   expect(total).toBeLessThanOrEqual(WHOLE_SOURCE)
+})
+
+test("the small reader's cue words stay few", () => {
+  expect(englishIn(sourcesIn('sentences/reader'))).toBeLessThanOrEqual(SMALL_READER)
 })
 
 test('the tagger is learned, and has no English patterns', () => {

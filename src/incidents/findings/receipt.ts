@@ -1,7 +1,7 @@
 // Words what findings have become, with the buttons that settle each: a new outage, a suggestion, a Hold and lines.
 
 import { note, question, ranked, withParts } from '../../core/parts.ts'
-import { partsOfReply, withoutButtons } from '../../core/replies/layout.ts'
+import { buttonsOf, partsOfReply, withoutButtons } from '../../core/replies/layout.ts'
 import { type Button, compact, type Maybe, type Reply } from '../../core/reply.ts'
 import { cut } from '../../format/text.ts'
 import { type Change, undoCall } from '../../record/change.ts'
@@ -51,9 +51,9 @@ async function outageReply(change: Change, turn: Turn, isBrief: boolean): Promis
   const figures = cut(`Log ${figuresText(only, turn.clock)}`, LONGEST_LABEL)
   const labelled = row.buttons.map((button) => (button.label === 'Log it' ? { ...button, label: figures } : button))
   return withParts(
-    { ...bare, blocks: bare.blocks.filter(({ kind }) => kind === 'buttons') },
+    { ...bare, blocks: [] },
     noted,
-    ranked('first', ...labelled),
+    ranked('first', ...buttonsOf(bare), ...labelled),
   )
 }
 

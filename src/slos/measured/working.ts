@@ -42,7 +42,8 @@ function workingOf(budget: Budget, measured: Measured): Block[] {
     ],
     sources: ['workbook-slo'],
   })
-  return blocks.toSpliced(1, 0, { kind: 'code', text: queriesOf(measured.indicator).join('\n') })
+  const queries: Block = { kind: 'code', text: queriesOf(measured.indicator).join('\n') }
+  return [...blocks.slice(0, 1), queries, ...blocks.slice(1)]
 }
 
 /** An incident whose cost is a range may lie in the gap, and would then be logged twice. */
