@@ -198,6 +198,8 @@ export interface Reply<A extends Answer = Answer> {
 
   /** The fields of the thread that change with this reply. */
   readonly thread?: ThreadChanges
+  /** The value that it asks for, if people may type that. */
+  readonly asksFor?: { readonly call: Call; readonly option: string }
   /** What the channels that own the changed incidents are told, if they're others. They never hold a line of a review. */
   readonly notices?: readonly { readonly place: string; readonly blocks: readonly Block[] }[]
 

@@ -131,6 +131,7 @@ async function finishReply(
     outcome,
     event,
     remembered: reply.remembered,
+    awaits: reply.asksFor,
     changes: { ...MOVED_ON, ...request.next, ...forFollowUps(request, reply, outcome, turn), ...reply.thread },
   }
 }
@@ -230,7 +231,7 @@ async function address(whole: Reply, request: CallRequest, writes: boolean, turn
   const named = act === 'share' ? { ...asker, name: await nameOf(asker) } : asker
   const outcome = deliver(input, act, call, reply, named, buttons.button)
   // A sum's buttons hold its figures without saying whose they are, so what they lead to could be shared.
-  if (calculates && (await isKeptFromPlace(reply, call, context)))
+  if (calculates && (await isKeptFromPlace(reply, call, context, request.usedSlo)))
     return toMember({ ...outcome, reply: withoutButtons(outcome.reply) }, input)
   if (outcome.to === 'asker') return outcome
 
@@ -257,10 +258,14 @@ async function refuse(error: unknown, request: CallRequest | undefined, turn: An
   const refused = { call, usage: request?.usage, isInChat, isAnswer: request?.act === 'answer' }
   const bare = await refusalOutcome(refusal, refused, turn)
   const outcome = { ...bare, reply: request?.finish?.(bare.reply) ?? bare.reply }
-  const isKept = outcome.to === 'place' && (await isKeptFromPlace(outcome.reply, call, turn.context))
+  const isKept = outcome.to === 'place' && (await isKeptFromPlace(outcome.reply, call, turn.context, request?.usedSlo))
+  const event = { ...callLogFields(turn.context.commands, call), outcome: 'refusal', code: refusal.code }
+  // Its buttons and a typed answer would finish the sum for everybody.
+  if (isKept && call && isCalculation(turn.context.commands, call))
+    return { outcome: toMember({ ...outcome, reply: withoutButtons(outcome.reply) }, turn.input), event }
   return {
     outcome: isKept ? toMember(outcome, turn.input) : outcome,
-    event: { ...callLogFields(turn.context.commands, call), outcome: 'refusal', code: refusal.code },
+    event,
     changes: {
       ...MOVED_ON,
       ...request?.next,

@@ -51,8 +51,13 @@ async function usesHidden(reply: Reply, texts: readonly string[], call: Call, co
 }
 
 /** Whether a reply may only go to its asker. If the store can't say what it uses, it may use anything. */
-export async function isKeptFromPlace(reply: Reply, call: Call | undefined, context: Context): Promise<boolean> {
-  const texts = textsIn([reply.blocks, reply.parts, reply.answer, call?.raw])
+export async function isKeptFromPlace(
+  reply: Reply,
+  call: Call | undefined,
+  context: Context,
+  usedSlo?: string,
+): Promise<boolean> {
+  const texts = textsIn([reply.blocks, reply.parts, reply.answer, call?.raw, usedSlo])
   const isSum = context.commands.some(({ name, calculates }) => calculates && name === call?.command)
   // Sums have to work without the store, so they only ask it where that matters.
   if (isSum && !(await hasOtherCompany(context.asker))) return false

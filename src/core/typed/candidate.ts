@@ -21,6 +21,8 @@ export interface Candidate {
   readonly claims?: readonly ClaimedFigure[]
   /** What the thread remembers of it, such as the sum that a follow-up may change. */
   readonly next?: ThreadChanges
+  /** The name of the saved SLO that a sum takes figures from. Its reply may not say so. */
+  readonly usedSlo?: string
   /** What the answer takes from earlier messages, in words. */
   readonly carried?: readonly string[]
   /** Sentences that say what an unsure message was taken for. */

@@ -12,7 +12,7 @@ import type { Period } from '../../values/budget-period.ts'
 import { countedLength } from '../../values/hours/counted.ts'
 import { HOUR_MS } from '../../values/time.ts'
 
-export type Filled = Pick<Candidate, 'call' | 'readings'>
+export type Filled = Pick<Candidate, 'call' | 'readings' | 'usedSlo'>
 
 export const countedHours = (period: Period): string => `${Number((countedLength(period) / HOUR_MS).toFixed(4))}h`
 

@@ -103,16 +103,19 @@ async function withFailures(call: Call, slo: SloRow, asked: string | undefined, 
   return { call: withArguments(call, values), readings: [text, 'It only counts the logged incidents.'] }
 }
 
+async function fill(call: Call, slo: SloRow, context: Context, period: string | undefined): Promise<Filled> {
+  if (call.form === 'sla-credit') return withAvailability(call, slo, period, context)
+  if (call.form === 'repair') return withFailures(call, slo, period, context)
+  const raw = { window: windowAsTyped(slo), ...(call.form !== 'rate' && { target: slo.target }), ...call.raw }
+  return withHours(await withBalance({ ...call, raw }, slo, context), slo, context)
+}
+
 /**
  * Completes a calculation from an SLO's record. The call's own values always win.
  * @param period what the question is about, if the call has no option for that
  */
 export async function withRecord(call: Call, slo: SloRow, context: Context, period?: string): Promise<Filled> {
-  if (!canUseRecord(call)) return { call }
-  if (call.form === 'sla-credit') return withAvailability(call, slo, period, context)
-  if (call.form === 'repair') return withFailures(call, slo, period, context)
-  const raw = { window: windowAsTyped(slo), ...(call.form !== 'rate' && { target: slo.target }), ...call.raw }
-  return withHours(await withBalance({ ...call, raw }, slo, context), slo, context)
+  return canUseRecord(call) ? { ...(await fill(call, slo, context, period)), usedSlo: slo.name } : { call }
 }
 
 /** The same for the SLO that is named, or else the channel's only one. With several, it asks which. */

@@ -44,7 +44,8 @@ export async function completeCall(request: Request, context: Context): Promise<
   const scene = await loadScene('', context)
   const slo = findName(name ?? '', scene.slos)
   if (name && !slo) return request
-  if (slo && !canUseRecord(call)) return { ...request, call: withArguments(call, { target: slo.target }) }
+  if (slo && !canUseRecord(call))
+    return { ...request, call: withArguments(call, { target: slo.target }), usedSlo: slo.name }
   const filled = await onSavedSlo(slo ? withArguments(call, { target: '' }) : call, slo, scene)
   return filled ? asRequest({ ...filled, unread }, context) : request
 }

@@ -80,7 +80,7 @@ async function withOneName({ command, rest }: CommandLine, scene: Scene): Promis
   const line = replaceRange(rest, mention, `target=${target}`)
   const typed = command.name === 'calc' ? undefined : await parse(isBurn ? line.replace('rate', 'burn') : line)
   if (typed && !typed.ask && typed.call.raw.target === target)
-    return (await onSavedSlo(withArguments(typed.call, { target: '' }), slo, scene)) ?? typed
+    return (await onSavedSlo(withArguments(typed.call, { target: '' }), slo, scene)) ?? { ...typed, usedSlo: slo.name }
   const bare = await parse(others)
   const takesNoTarget = bare && !bare.ask && ['rate', 'sla-credit'].includes(bare.call.form)
   return takesNoTarget ? onSavedSlo(bare.call, slo, scene) : undefined
