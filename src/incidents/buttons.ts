@@ -3,10 +3,13 @@
 import { type Call, sloCall } from '../core/call.ts'
 import type { Context } from '../core/context.ts'
 import type { Button } from '../core/reply.ts'
+import { shortened } from '../format/text.ts'
 import { plumbingCall } from '../record/calls.ts'
+import type { Turn } from '../record/receipt.ts'
 import { isExact, mayOverlap } from '../record/size.ts'
 import type { Incident } from '../store/record.ts'
 import { refOf } from './find.ts'
+import { sharingFor } from './log/sharing.ts'
 
 type Maker = Pick<Context, 'button'>
 
@@ -30,6 +33,17 @@ export function settlingButtons(incident: Incident, maker: Maker): (Button | und
   const change = maker.button('Change', changeCall(incident))
   if (!awaitsLogging(incident)) return [change]
   return incident.phases.every(isExact) ? [logButton(incident, maker), change] : [logButton(incident, maker)]
+}
+
+const LONGEST_CHANNEL = 40
+
+/** The same for a reply, whose **Log it** shares the review's lines with the SLO's channel if it may. */
+export async function sharingButtons(incident: Incident, turn: Turn): Promise<(Button | undefined)[]> {
+  const usual = settlingButtons(incident, turn.context)
+  const sharing = awaitsLogging(incident) && incident.phases.every(isExact) && (await sharingFor(incident, turn))
+  if (!sharing) return usual
+  const label = `Log it and share with ${shortened(sharing.name, LONGEST_CHANNEL)}`
+  return [turn.context.button(label, plumbingCall('log-and-share', { incident: refOf(incident) })), ...usual.slice(1)]
 }
 
 /** Whether a known incident counts wherever a report does, so that nothing is lost if the report is taken for it. */

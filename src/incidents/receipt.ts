@@ -5,7 +5,7 @@ import type { Answer } from '../core/answer.ts'
 import { sloCall } from '../core/call.ts'
 import { quoted } from '../core/refusal.ts'
 import { MOST_BUTTONS } from '../core/replies/layout.ts'
-import { buttons, compact, type Reply, type Span, spans, text } from '../core/reply.ts'
+import { type Button, buttons, compact, type Maybe, type Reply, type Span, spans, text } from '../core/reply.ts'
 import { mention } from '../format/mentions.ts'
 import { plural } from '../format/numbers.ts'
 import { capitalized, listText } from '../format/text.ts'
@@ -24,9 +24,10 @@ import { EXAMPLE_POLICY, ownText } from '../slos/policy-words.ts'
 import { leavesEnough } from '../slos/verdict.ts'
 import type { Edit, Figures, Incident } from '../store/record.ts'
 import { nameAtHome } from '../values/slo-names.ts'
-import { sameButton, settlingButtons } from './buttons.ts'
+import { sameButton, sharingButtons } from './buttons.ts'
 import { costText, loadCosts } from './cost.ts'
 import { hasSameFigures } from './log/known.ts'
+import { rivalButtons, WHICH_RIVAL } from './rivals.ts'
 import { loadBudgetOf } from './unsaved.ts'
 
 export const incidentAnswer = incidentFields.extend({
@@ -232,6 +233,24 @@ function othersText(change: Change, reader: Reader): string {
   ]).join(' ')
 }
 
+async function usualButtons(
+  parts: readonly Part[],
+  kept: Incident | undefined,
+  change: Change,
+  turn: Turn,
+): Promise<Maybe<Button>[]> {
+  const { context } = turn
+  const budget = parts[0]?.budget
+  const isNew = editsOf('incident', change).some(({ before, after }) => !before && after === kept)
+  return [
+    kept && isNew && sameButton(kept, budget?.incidents ?? [], context),
+    ...(kept && !change.isUndo ? await sharingButtons(kept, turn) : []),
+    parts.length === 1 &&
+      !!budget?.slo.id &&
+      context.button('Show the working', sloCall('show', { name: budget.slo.name })),
+  ]
+}
+
 export async function incidentReceipt(change: Change, given: Turn): Promise<Reply> {
   const turn = editsOf('slo', change).length > 0 ? await openReader(given.context) : given
   const edits = (editsOf('incident', change) as IncidentEdit[]).filter(
@@ -242,27 +261,22 @@ export async function incidentReceipt(change: Change, given: Turn): Promise<Repl
     byService.map(async (all) => ({ edits: all, budget: await loadBudgetOf((all[0] as IncidentEdit).after, turn) })),
   )
   const others = othersText(change, turn)
+  const rivals = await rivalButtons(
+    edits.flatMap(({ before, after }) => (before ? [] : after)),
+    turn,
+  )
   // A conversation only shows a reply's first block, and all of a receipt has to be seen.
   const paragraphs = await Promise.all(parts.map((part) => partSpans(part, change, turn)))
-  const words = text(...paragraphs.flatMap((each, at) => spans(at > 0 && '\n', ...each)), others && `\n${others}`)
-
-  const first = parts[0] as Part
-  const kept = edits.findLast(({ after }) => !after.isRemoved)?.after
-  const { context } = turn
-  const isNew = edits.some(({ before, after }) => !before && after === kept)
-  const same = kept && isNew && sameButton(kept, first.budget?.incidents ?? [], context)
-  const settling = kept && !change.isUndo ? settlingButtons(kept, context) : []
-  const working =
-    parts.length === 1 &&
-    first.budget?.slo.id &&
-    context.button('Show the working', sloCall('show', { name: first.budget.slo.name }))
-  const reply = receipt(
-    change,
-    [words],
-    await answerFor(change, first, turn),
-    turn,
-    ...compact([same, ...settling, working]).slice(0, MOST_BUTTONS - 1),
+  const words = text(
+    ...paragraphs.flatMap((each, at) => spans(at > 0 && '\n', ...each)),
+    others && `\n${others}`,
+    rivals.length > 0 && `\n${WHICH_RIVAL}`,
   )
+
+  const kept = edits.findLast(({ after }) => !after.isRemoved)?.after
+  const row = rivals.length > 0 ? rivals : compact(await usualButtons(parts, kept, change, turn))
+  const answer = await answerFor(change, parts[0] as Part, turn)
+  const reply = receipt(change, [words], answer, turn, ...row.slice(0, MOST_BUTTONS - 1))
   const notices = (await Promise.all(parts.map((part) => noticeFor(part, change, turn)))).flat()
   return {
     ...reply,

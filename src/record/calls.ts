@@ -16,6 +16,8 @@ interface Plumbing {
   'send-form': string
   timeline: 'text' | 'later' | 'hold'
   pick: string
+  'pick-rival': 'incident'
+  'log-and-share': 'incident'
   same: 'incident' | 'as'
   'end-form': 'incident'
   'import-preview': 'text'

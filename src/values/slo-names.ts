@@ -61,6 +61,18 @@ export function mentionsIn(text: string, slos: readonly SloName[]): readonly { f
 export const rivalsFor = (name: string | null | undefined, slos: readonly SloRow[]): readonly SloRow[] =>
   name && !findName(name, slos) ? slos.filter(({ plainKey }) => plainKey === nameKey(name)) : []
 
+/** The SLO that a name means, or else all that it may mean. */
+export function slosCalled(name: string, slos: readonly SloRow[]): readonly SloRow[] {
+  const found = findName(name, slos)
+  return found ? [found] : rivalsFor(name, slos)
+}
+
+/** Their names here, and those that several of them have at home. */
+export const withPlainNames = (slos: readonly SloRow[]): SloName[] => [
+  ...slos,
+  ...slos.flatMap(({ plainKey: key }) => (key ? { key, name: key } : [])),
+]
+
 /** Another company's user in a shared channel reads only that channel's own. */
 export const readableBy = (asker: Asker, rows: readonly SloRow[]): readonly SloRow[] =>
   readable(rows, placeOf(asker))

@@ -61,3 +61,29 @@ test('a review that passes on its later lines stops once either channel has othe
   expect(await atHome(team)).toContain('plover')
   expect(await atHome(team)).not.toMatch(/toucan|puffin/)
 })
+
+const LOG_AND_SHARE = 'Log it and share with #team'
+
+async function withReport(who: Who = SUPPORT) {
+  const team = await openTeam()
+  await team.say('/slo set checkout 99.9 30d open')
+  const report = await team.send({ say: 'checkout was down today 10:00-10:10' }, who)
+  await team.say('/slo note cause: the heron pool', who)
+  return { team, report }
+}
+
+test('Log it and share shows the lines so far, and later ones', async () => {
+  const { team, report } = await withReport()
+  await team.press(report, LOG_AND_SHARE)
+  await team.say('/slo note fix: a larger quokka', SUPPORT)
+  expect(await atHome(team)).toMatch(/heron.*quokka/s)
+})
+
+test('it only logs if another company has joined since, and is never offered to a guest', async () => {
+  const { team, report } = await withReport()
+  expect((await team.press(report, LOG_AND_SHARE, WITH_STRANGERS)).text).toMatch(/^Logged.*they stay here/s)
+  expect(await atHome(team)).not.toContain('heron')
+
+  const { report: ofGuest } = await withReport({ ...SUPPORT, ...GUEST })
+  expect(ofGuest.buttons.map(({ label }) => label)).not.toContain(LOG_AND_SHARE)
+})

@@ -11,7 +11,7 @@ import { editsOf, type Turn } from '../../record/receipt.ts'
 import { isRunning } from '../../record/size.ts'
 import { holdButtons } from '../../slos/hold-buttons.ts'
 import type { Incident } from '../../store/record.ts'
-import { dismissButton, settlingButtons } from '../buttons.ts'
+import { dismissButton, sharingButtons } from '../buttons.ts'
 import { linesReceipt } from '../lines/receipt.ts'
 import { incidentReceipt } from '../receipt.ts'
 import { suggestionQuestion } from '../suggestions.ts'
@@ -20,9 +20,9 @@ const NO_LINES = { type: 'review-lines', change: 'none', lines: [] } as const
 
 const LONGEST_LABEL = 75
 
-const outageButtons = (incident: Incident, { context }: Turn): Maybe<Button>[] => [
-  ...settlingButtons(incident, context),
-  incident.counts === 'yes' && dismissButton(incident, context),
+const outageButtons = async (incident: Incident, turn: Turn): Promise<Maybe<Button>[]> => [
+  ...(await sharingButtons(incident, turn)),
+  incident.counts === 'yes' && dismissButton(incident, turn.context),
 ]
 
 /** The first value that nobody has given. */
@@ -41,7 +41,7 @@ async function outageReply(change: Change, turn: Turn, isBrief: boolean): Promis
   const reply = await incidentReceipt(change, turn)
   const [only] = kept
   if (!only || kept.length > 1 || only.isRemoved) return reply
-  const row = ranked('first', ...outageButtons(only, turn))
+  const row = ranked('first', ...(await outageButtons(only, turn)))
   const bare = withoutButtons(reply, ({ label }) => !label.startsWith('Same as'))
   const hasMore = change.edits.some(({ kind }) => kind !== 'incident' && kind !== 'review')
   if (!isBrief || hasMore || only.isLogged) return withParts(bare, question(missingText(only)), row)

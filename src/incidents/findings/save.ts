@@ -10,6 +10,7 @@ import { sizedByPrometheus } from '../../slos/measured/size.ts'
 import type { Edit, Figures, Origin, Review, RowKind } from '../../store/record.ts'
 import { HOUR_MS } from '../../values/time.ts'
 import { addedLine } from '../lines/save.ts'
+import { onRivals } from '../log/affected.ts'
 import { findSame } from '../log/known.ts'
 import { type Destination, reviewFor } from '../log/review-for.ts'
 import type { Finding, FoundLine, NewOutage, OtherFigures, Trouble } from './finding.ts'
@@ -33,6 +34,12 @@ async function destinationOf(key: string | undefined, { turn, reviews }: Saving,
 async function outageEdits(found: NewOutage, saving: Saving): Promise<Edit[]> {
   const { on, details } = found
   const { turn, isReading } = saving
+  const rivals = onRivals(on.service, turn)
+  if (rivals.length > 0)
+    return editsForAll(
+      rivals.map((each) => ({ ...found, on: each })),
+      saving,
+    )
   const figures = isReading ? await sizedByPrometheus(found.figures, sloOf(on, turn), turn) : found.figures
   const same = await findSame(figures, on, turn)
   // Its lines then go to that review, and begin none of their own.
@@ -129,6 +136,13 @@ function editsFor(finding: Finding, saving: Saving): Promise<Edit[]> {
   }
 }
 
+/** One by one, since the first finding of a review begins it. */
+async function editsForAll(findings: readonly Finding[], saving: Saving): Promise<Edit[]> {
+  const edits: Edit[] = []
+  for (const finding of findings) edits.push(...(await editsFor(finding, saving)))
+  return edits
+}
+
 /** The first edit picks the receipt of an Undo. */
 const BY_WEIGHT: readonly RowKind[] = ['incident', 'suggestion', 'hold', 'line', 'review']
 
@@ -139,8 +153,7 @@ export async function findingEdits(
   { isReading }: Pick<Saving, 'isReading'>,
 ): Promise<Edit[]> {
   const saving: Saving = { turn, isReading, reviews: new Map() }
-  const found: Edit[] = []
-  for (const finding of findings) found.push(...(await editsFor(finding, saving)))
+  const found = await editsForAll(findings, saving)
   if (found.length === 0) return []
   return [...found, ...[...new Set(saving.reviews.values())].flatMap((review) => review.edits)].sort(
     (a, b) => BY_WEIGHT.indexOf(a.kind) - BY_WEIGHT.indexOf(b.kind),

@@ -6,7 +6,7 @@ import { readWindow } from '../../slos/definition.ts'
 import { sloMeant } from '../../slos/meant.ts'
 import type { Incident, Objective } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
-import { findName, nameKey } from '../../values/slo-names.ts'
+import { findName, nameKey, rivalsFor } from '../../values/slo-names.ts'
 
 export type Affected = Pick<Incident, 'slo' | 'service' | 'objective'>
 
@@ -36,6 +36,10 @@ export function affectedBy(naming: Naming, known: Affected | undefined, reader: 
   const service = (naming.service ?? known?.service) || null
   return { slo: null, service, objective: objectiveOf(naming, known?.objective) }
 }
+
+/** Empty unless several channels share an SLO of that name. A report then counts on each, until somebody says which it was. */
+export const onRivals = (name: string | null | undefined, { slos }: Reader): Affected[] =>
+  rivalsFor(name, slos).map(onSlo)
 
 /** What a report is on if it names nothing: the thread's only service, or else the channel's only SLO. */
 export function usualAffected(naming: Naming, own: SeenReview | undefined, reader: Reader): Affected | undefined {

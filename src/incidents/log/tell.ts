@@ -15,7 +15,7 @@ import type { Incident } from '../../store/record.ts'
 import { fieldOptions, INCIDENT_FIELDS, REVIEW_FIELDS } from '../fields.ts'
 import { incidentReceipt } from '../receipt.ts'
 import { checkFailed } from '../revise.ts'
-import { affectedBy, usualAffected } from './affected.ts'
+import { affectedBy, onRivals, usualAffected } from './affected.ts'
 import { detailsOf, LOG_OPTIONS, readFigures } from './given.ts'
 import { findSame, knownReply } from './known.ts'
 import { reviewFor, takesTold } from './review-for.ts'
@@ -36,19 +36,20 @@ async function tellOutages(args: TellArgs, raw: Raw, turn: Turn): Promise<Reply>
   const thread = await threadReview(turn)
   const all = await readFigures(args, sloCall('tell', raw), turn)
   const own = thread && all.some((figures) => takesTold(thread, figures)) ? thread : undefined
-  const affected = affectedBy(args, usualAffected(args, own, turn), turn)
-  const slo = sloOf(affected, turn)
-  checkFailed(all[0]?.failed, slo)
-  const same = await Promise.all(all.map((figures) => findSame(figures, affected, turn)))
-  const fresh = all.filter((_, at) => !same[at])
+  const rivals = onRivals(args.name ?? args.service, turn)
+  const affected = rivals.length > 0 ? rivals : [affectedBy(args, usualAffected(args, own, turn), turn)]
+  for (const on of affected) checkFailed(all[0]?.failed, sloOf(on, turn))
+  const told = affected.flatMap((on) => all.map((figures) => ({ ...figures, ...on })))
+  const same = await Promise.all(told.map((each) => findSame(each, each, turn)))
+  const fresh = told.filter((_, at) => !same[at])
   if (fresh.length === 0) return knownReply(same[0] as Incident, own, turn)
 
   const review = await reviewFor(own, turn)
-  const values = { ...affected, ...(await originOf(slo, turn)), ...detailsOf(args), review: review.id }
-  const edits = [
-    ...fresh.map((figures) => added('incident', newIncident({ ...figures, ...values }, turn))),
-    ...review.edits,
-  ]
+  const values = { ...detailsOf(args), review: review.id }
+  const incidents = await Promise.all(
+    fresh.map(async (each) => newIncident({ ...each, ...(await originOf(sloOf(each, turn), turn)), ...values }, turn)),
+  )
+  const edits = [...incidents.map((each) => added('incident', each)), ...review.edits]
   const summary = `add this outage: ${fresh.map((each) => figuresText(each, turn.clock)).join('; ')}`
   return incidentReceipt(await saveChange({ edits, summary }, turn), turn)
 }

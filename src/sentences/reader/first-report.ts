@@ -14,6 +14,7 @@ import { isSaidToBeDown, isSaidToFail, neighboursOf } from '../../values/outage/
 import { vagueShares } from '../../values/outage/report.ts'
 import { EVERYBODY } from '../../values/outage/share.ts'
 import { severityIn } from '../../values/severity.ts'
+import { withPlainNames } from '../../values/slo-names.ts'
 import { sloNamesIn } from '../../values/slo-names-in.ts'
 import { localOf, readTimeOption } from '../../values/time.ts'
 import { stampsIn } from '../../values/timeline/stamps.ts'
@@ -84,7 +85,7 @@ export function phaseByEdges(
 
 /** Whether it says so in so many words, of the team or of an SLO by its name. */
 function isPlainOutage({ stated, turn }: Scene): boolean {
-  const aroundNames = sloNamesIn(stated, turn.slos).map((name) => neighboursOf(stated, name))
+  const aroundNames = sloNamesIn(stated, withPlainNames(turn.slos)).map((name) => neighboursOf(stated, name))
   const isOfSlo = aroundNames.some(
     (around) => (isSaidToBeDown(around) || isSaidToFail(around)) && !around.after.includes('into'),
   )

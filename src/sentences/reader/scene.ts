@@ -8,7 +8,7 @@ import type { Turn } from '../../record/receipt.ts'
 import type { Incident } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { readReport } from '../../values/outage/report.ts'
-import { findName } from '../../values/slo-names.ts'
+import { slosCalled, withPlainNames } from '../../values/slo-names.ts'
 import { sloNamesIn } from '../../values/slo-names-in.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { targetsIn, valuesIn } from '../../values/values.ts'
@@ -27,7 +27,7 @@ export interface Scene extends Split {
 }
 
 function slosIn(text: string, { slos }: Turn): SloRow[] {
-  const found = sloNamesIn(text, slos).flatMap(({ from, to }) => findName(text.slice(from, to), slos) ?? [])
+  const found = sloNamesIn(text, withPlainNames(slos)).flatMap(({ from, to }) => slosCalled(text.slice(from, to), slos))
   return [...new Set(found)]
 }
 
@@ -50,7 +50,7 @@ export async function openScene(split: Split, context: Context): Promise<Scene> 
     (each) => own.length === 0 || own.some(({ id }) => id === each.slo),
   )
   const report = readReport(split.stated, turn.clock, [
-    ...sloNamesIn(split.stated, turn.slos),
+    ...sloNamesIn(split.stated, withPlainNames(turn.slos)),
     ...objectiveIn(split.stated),
   ])
   return { ...split, turn, review, named, incidents, report }

@@ -7,6 +7,8 @@ import { logMessage } from '../../incidents/forms/from-message.ts'
 import { formAnswer, logForm, startReview } from '../../incidents/forms/open.ts'
 import { sendForm } from '../../incidents/forms/send.ts'
 import { answerHold, holdReceipt } from '../../incidents/holds.ts'
+import { logAndShare } from '../../incidents/log/log-and-share.ts'
+import { pickRival } from '../../incidents/pick-rival.ts'
 import { sameAs, sameReceipt } from '../../incidents/same.ts'
 import { answerSuggestion } from '../../incidents/suggestions.ts'
 import { hours, saveHours } from '../../slos/hours/form.ts'
@@ -21,6 +23,8 @@ export const forms: SloPart = {
     draft: logMessage,
     'end-form': endForm,
     same: sameAs,
+    'pick-rival': pickRival,
+    'log-and-share': logAndShare,
     'send-form': sendForm,
     'answer-suggestion': answerSuggestion,
     'answer-hold': answerHold,

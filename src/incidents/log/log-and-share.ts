@@ -1,0 +1,53 @@
+// **Log it and share with #orders**: logs an outage, and shows its review's lines to the SLO's channel, later ones too.
+
+import { needed } from '../../core/option.ts'
+import { note, withParts } from '../../core/parts.ts'
+import type { Reply } from '../../core/reply.ts'
+import { subcommand } from '../../core/subcommand.ts'
+import { saveChange } from '../../record/change.ts'
+import { incidentName } from '../../record/describe.ts'
+import { loadReview, openReader } from '../../record/reader.ts'
+import type { Turn } from '../../record/receipt.ts'
+import { changed } from '../../record/rows.ts'
+import { incidentNumber } from '../../slos/options.ts'
+import type { Edit, Incident, Line } from '../../store/record.ts'
+import { incidentsNamed } from '../find.ts'
+import { incidentReceipt } from '../receipt.ts'
+import { loggingDraft } from './confirm.ts'
+import { alreadyKnown } from './known.ts'
+import { sharingFor } from './sharing.ts'
+
+const NOT_SHARED = "I couldn't share the review's lines, so they stay here."
+
+/** Empty if the review began elsewhere, or is shared with a channel already. */
+async function sharingEdits({ review: id }: Incident, sharedWith: string, turn: Turn): Promise<Edit[]> {
+  const { place } = turn.viewer
+  const seen = await loadReview(turn, id)
+  if (seen?.review.place !== place || seen.review.isPrivate || (seen.review.sharedWith ?? sharedWith) !== sharedWith)
+    return []
+  const isShareable = (line: Line): boolean =>
+    line.place === place && line.privateTo === null && line.sharedWith === null
+  return [
+    changed('review', seen.review, { sharedWith }),
+    ...seen.lines.filter(isShareable).map((line) => changed('line', line, { sharedWith })),
+  ]
+}
+
+export const logAndShare = subcommand({
+  about: "Log an outage, and share its review's lines with the channel of its SLO",
+  hidden: 'plumbing',
+  changes: true,
+  options: { incident: needed(incidentNumber, 'The unconfirmed incident') },
+  async run(args, context): Promise<Reply> {
+    const turn = await openReader(context)
+    const [incident] = (await incidentsNamed(args.incident, undefined, turn)) as [Incident]
+    if (incident.isLogged) throw alreadyKnown(`${incidentName(incident, turn)} is logged already.`)
+    const draft = await loggingDraft([incident], {}, turn)
+    // Either channel may have changed since the button was made.
+    const sharing = await sharingFor(incident, turn)
+    const shared = sharing ? await sharingEdits(incident, sharing.place, turn) : []
+    const reply = await incidentReceipt(await saveChange({ ...draft, edits: [...draft.edits, ...shared] }, turn), turn)
+    const done = shared.length > 0 && `Everybody in ${sharing?.name} can now read this review's lines, later ones too.`
+    return withParts(reply, note(done || NOT_SHARED))
+  },
+})
