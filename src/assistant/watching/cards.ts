@@ -5,8 +5,10 @@ import { saveThread } from '../../core/run/thread.ts'
 import type { Change } from '../../record/change.ts'
 import type { Reader } from '../../record/reader.ts'
 import { editsOf } from '../../record/receipt.ts'
+import { periodAt, withSchedule } from '../../slos/objective.ts'
 import { cardQueue } from '../../store/card-queue.ts'
 import type { Incident } from '../../store/record.ts'
+import { isInMaintenance } from '../../values/hours/counted.ts'
 import type { Findings } from '../talk/reading/items.ts'
 import type { Watchers } from './fetch.ts'
 import { conversationOf, homeMessage, type WatchSetting } from './watch-setting.ts'
@@ -29,6 +31,13 @@ async function wantCard(review: string, { place, room, conversation }: Spot, rea
   await store.use(cardQueue).want({ workspace, place, id: review, room, thread, privateTo: null }, now)
 }
 
+/** It's over, and lay in one maintenance window. */
+function wasMaintenance({ slo: id, startsAt: from, endsAt: to }: Incident, { record, reader }: WatchSetting): boolean {
+  const slo = record.slos.find((each) => each.id === id)
+  const schedule = slo && withSchedule(slo, periodAt(slo, reader.clock.now), reader.now).schedule
+  return schedule !== undefined && to !== null && isInMaintenance({ from, to, schedule })
+}
+
 function changedIncidents(change: Change, { record }: WatchSetting): Incident[] {
   const suggested = editsOf('suggestion', change).map(({ after }) => after?.incident)
   const edited = editsOf('incident', change).flatMap(({ after }) => after ?? [])
@@ -44,7 +53,7 @@ export async function wantCards(
 ): Promise<void> {
   const { reader } = setting
   const { source } = watchers[0].watch
-  const incidents = changedIncidents(change, setting)
+  const incidents = changedIncidents(change, setting).filter((each) => !wasMaintenance(each, setting))
   const places = [source, ...incidents.map(({ place }) => place)]
   const muted = (await reader.queries.find('muted', { workspace: reader.workspace, place: places })).map(
     ({ place }) => place,
