@@ -125,6 +125,7 @@ async function sloFile(slos: readonly SloRow[], csv: Csv | undefined): Promise<E
 export const exportFiles = subcommand({
   about: 'SLOs as OpenSLO, incidents as CSV, or alert rules for Prometheus',
   assistant: { kind: 'show' },
+  takesLong: true,
   options: OPTIONS,
   example: '/slo export csv',
   async run(args, context, raw): Promise<ExportReply> {

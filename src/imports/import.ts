@@ -24,6 +24,7 @@ import { planSlos } from './plan-slos.ts'
 import { firstFew, SHOWN } from './read/first-few.ts'
 import { askForColumns, fileText, refuseOtherFormats } from './read/sent-file.ts'
 import { isSloFile } from './read/slo-files.ts'
+import { meanings } from './read/state-question.ts'
 import { type ImportReply, importReceipt, knownText } from './receipts.ts'
 
 /** A file's times don't go by the zone of the thread that it was sent in. */
@@ -63,7 +64,7 @@ async function readFile(file: string, answers: Answers, turn: Turn): Promise<Pla
 }
 
 async function ask(
-  { about, message, choices }: ImportQuestion,
+  { about, message, choices, unanswered }: ImportQuestion,
   file: string,
   answers: Answers,
   turn: Turn,
@@ -74,6 +75,7 @@ async function ask(
     private: true,
     blocks: [text(message), ...buttonsOrMenu(row, 'Pick one', SHOWN)],
     answer: { ...NOTHING, asks: [about] },
+    ...(unanswered !== undefined && { asksFor: { call: callWith({ [about]: unanswered }), option: about } }),
   }
 }
 
@@ -160,6 +162,7 @@ export const importing = subcommand({
     ok: optional(note, 'Whether the preview was confirmed'),
     updates: optional(note, 'Whether logged incidents may be changed'),
     ...ANSWERS,
+    states: optional(meanings, 'Which states mean down'),
   },
   async overwrites({ file: id = '', ok }, context): Promise<Overwrite | undefined> {
     if (!ok) return undefined

@@ -100,6 +100,7 @@ function emptyText({ slos, viewer }: Reader): string {
 export const audit = subcommand({
   about: 'Who changed what, and why',
   assistant: { kind: 'show' },
+  takesLong: true,
   hidden: 'askable',
   options: {
     name: optional(sloName, 'Which SLO'),

@@ -151,6 +151,7 @@ function isOnlyByPeriod({ period: _, teams: __, figure, ...filters }: ListArgs):
 export const incidents = subcommand({
   about: 'How many incidents, the times to detect and repair, and the worst',
   assistant: { kind: 'read', usage: '[period=] [about=] [teams=all]' },
+  takesLong: true,
   options: LIST_OPTIONS,
   example: '/slo incidents this month',
   async run(args, context, raw): Promise<Reply> {

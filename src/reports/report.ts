@@ -160,6 +160,7 @@ async function requestFor(scope: Scope, given: string, reader: Reader<Context>):
 export const report = subcommand({
   about: 'A month, a quarter or a year on one page: budgets, incidents, times, causes and overdue actions',
   assistant: { kind: 'read', usage: 'PERIOD' },
+  takesLong: true,
   options: {
     name: optional(sloName, 'Which SLO. All by default'),
     period: optional(

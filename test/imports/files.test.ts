@@ -110,3 +110,14 @@ test('an old Import button asks before it replaces a newer target', async () => 
 
   expect((await press(preview, 'Import')).text).toContain('Should I still import the file?')
 })
+
+test('the states that mean down can be typed', async () => {
+  const { upload, send, press, csv } = await openImports()
+  const who = { thread: 'import' }
+  const states = ['OK', 'CRIT', 'OK', 'WARN', 'OK', 'ODD', 'OK']
+  const rows = states.map((state, nth) => `checkout,2027-05-04 10:0${nth},${state}`)
+  expect((await upload(['service,time,state', ...rows].join('\n'), who)).answer.asks).toEqual(['states'])
+
+  await press(await send({ say: 'CRIT and WARN' }, who), 'Import')
+  expect((await csv()).match(/,60,/g)).toHaveLength(2)
+})

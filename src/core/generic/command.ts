@@ -44,6 +44,8 @@ export interface Subcommand<C, O extends Options<C> = Options<C>> {
   readonly regardless?: true
   /** The reply depends on neither the time nor the store, so it needs no time limit. */
   readonly timeless?: true
+  /** It may read a long record, so it gets as much time as a write. */
+  readonly takesLong?: true
   /**
    * What a write would do, and the question before it's made. Changes nothing, and may throw the Refusal that the call would. Without
    * it, the question lists the call's values.

@@ -89,6 +89,8 @@ export interface ValueKind<C, T> {
   pin?(text: string, context: C): string | Promise<string>
   /** The value, if a message answers a question back for it. `before` is what the option held. */
   answer?(message: Message, before: string, readerContext: ReaderContext<C>): string | undefined
+  /** The value, if a short message completes what the option held. */
+  complete?(text: string, before: string): string | undefined
   /** What to ask if it's missing, in place of its option's question. */
   readonly question?: string
   /** Texts that are offered where the value is missing, the likeliest first. */

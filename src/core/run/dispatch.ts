@@ -15,7 +15,7 @@ import { runTrackedWrite } from './writes.ts'
 /** Platforms hang up after three seconds. A call times out before that, so that there's still time to say so. */
 const PATIENCE_MS = 2500
 
-/** A call that writes or asks Prometheus is acknowledged first and answered later. `atOnce` keeps these from crowding out the other calls. */
+/** A call that writes, asks Prometheus or reads a long record is acknowledged first and answered later. `atOnce` keeps these from crowding out the other calls. */
 export const SLOW = { moreMs: 27_000, atOnce: 100 }
 let slowCalls = 0
 
@@ -27,12 +27,15 @@ export function stopWaitingForWrites(): void {
   for (const reject of waitingWrites) reject(new TimeoutError('the process is stopping'))
 }
 
+const tooManyWaiting = (what: string): Refusal =>
+  new Refusal('no-data', `Too many questions are waiting for ${what}. Ask again in a minute.`, '/slo')
+
 /** Posts in the asker's channel without waiting for the post to go out. */
 type Post = (reply: Reply) => void
 
 /** Runs a call within its time limit. A call that is writing or waiting for Prometheus gets more time. */
 export function runWithTimeout(
-  subcommand: Pick<Subcommand, 'call' | 'changes'>,
+  subcommand: Pick<Subcommand, 'call' | 'changes' | 'takesLong'>,
   call: Call,
   context: Context,
   tell: Post,
@@ -53,9 +56,8 @@ export function runWithTimeout(
     } catch (error) {
       // A change may still go through, so its asker has to hear how it ends.
       const isWriting = attempt.isChange || attempt.commits > 0
-      if (!(error instanceof TimeoutError) || !(usesPrometheus || isWriting)) throw error
-      if (slowCalls >= SLOW.atOnce && !isWriting)
-        throw new Refusal('no-data', 'Too many questions are waiting for Prometheus. Ask again in a minute.', '/slo')
+      if (!(error instanceof TimeoutError) || !(usesPrometheus || isWriting || subcommand.takesLong)) throw error
+      if (slowCalls >= SLOW.atOnce && !isWriting) throw tooManyWaiting(usesPrometheus ? 'Prometheus' : 'my database')
       const stopped = Promise.withResolvers<never>()
       if (isWriting) waitingWrites.add(stopped.reject)
       slowCalls++

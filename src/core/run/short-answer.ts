@@ -95,7 +95,9 @@ function withAwaitedValue(
   context: Context,
 ): Request | undefined {
   const kind = findSubcommand(context.commands, call)?.options[option]?.kind
-  const value = bareValue(text)
+  const before = call.raw[option]
+  const value = before === undefined ? bareValue(text) : kind?.complete?.(text, before)
+  if (value === undefined) return undefined
   // Some kinds take any word, and "thanks" is no answer.
   const mayBeValue = kind?.answer !== undefined || valuesIn(value).length > 0
   if (!mayBeValue || unlessRefused(() => kind?.read(value, context)) === undefined) return undefined

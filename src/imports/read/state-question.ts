@@ -91,20 +91,23 @@ function valuesNamed(text: string, asked: readonly string[]): readonly string[] 
   return named.length > 0 ? named : undefined
 }
 
+function withTyped(text: string, before: string, agrees = false): string | undefined {
+  const asked = [...new URLSearchParams(before)].flatMap(([value, meaning]) => (meaning ? [] : value))
+  if (asked.length === 0) return undefined
+  const named = valuesNamed(text, asked)
+  if (named) return withOnlyDown(before, asked, named)
+  const said = wordsOf(text)
+    .filter((word) => !FILLER.includes(word))
+    .join(' ')
+  if (said === 'all' || said === 'both') return withMeaning(before, asked, 'down')
+  if (said === 'none' || said === 'neither') return withMeaning(before, asked, 'up')
+  if (asked.length > 1) return undefined
+  if (said === "wasn't" || said === 'no') return withMeaning(before, asked, 'up')
+  return agrees || wordsOf(text).join(' ') === 'it was down' ? withMeaning(before, asked, 'down') : undefined
+}
+
 export const meanings: ValueKind<string> = {
   ...note,
-  answer({ text, asks, agrees }, before) {
-    const asked = [...new URLSearchParams(before)].flatMap(([value, meaning]) => (meaning ? [] : value))
-    if (asks || asked.length === 0) return undefined
-    const named = valuesNamed(text, asked)
-    if (named) return withOnlyDown(before, asked, named)
-    const said = wordsOf(text)
-      .filter((word) => !FILLER.includes(word))
-      .join(' ')
-    if (said === 'all' || said === 'both') return withMeaning(before, asked, 'down')
-    if (said === 'none' || said === 'neither') return withMeaning(before, asked, 'up')
-    if (asked.length > 1) return undefined
-    if (said === "wasn't" || said === 'no') return withMeaning(before, asked, 'up')
-    return agrees || wordsOf(text).join(' ') === 'it was down' ? withMeaning(before, asked, 'down') : undefined
-  },
+  answer: ({ text, asks, agrees }, before) => (asks ? undefined : withTyped(text, before, agrees)),
+  complete: (text, before) => withTyped(text, before, text.toLowerCase() === 'yes'),
 }

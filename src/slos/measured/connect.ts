@@ -22,9 +22,9 @@ import type { SloRow } from '../../store/schema.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { tryBudget } from '../budget.ts'
 import { balanceSpans } from '../budget-text.ts'
-import { correctedNameText, requireChannelSlo } from '../choose.ts'
+import { chooseSlo, correctedNameText, requireChannelSlo } from '../choose.ts'
 import { buildSloAnswer, promiseText, readName, readWindow } from '../definition.ts'
-import { sloMeant } from '../meant.ts'
+import { sloMeant, slosMeant } from '../meant.ts'
 import { windowDays } from '../objective.ts'
 import { sloName } from '../options.ts'
 import { outlookText } from '../outlook.ts'
@@ -141,7 +141,11 @@ export const disconnect = subcommand({
   example: '/slo disconnect checkout',
   async run({ name }, context): Promise<Reply> {
     const turn = await openReader(context)
-    const slo = requireChannelSlo(sloMeant(name, turn), context.asker)
+    const meant = slosMeant(name, turn)
+    const connected = meant.filter(({ indicator }) => indicator)
+    if (meant.length > 1 && connected.length === 0)
+      throw new Refusal('not-connected', 'No SLO here is connected, so they already go by logged incidents.', '/slo')
+    const slo = requireChannelSlo(chooseSlo(undefined, connected.length > 0 ? connected : meant), context.asker)
     if (!slo.indicator)
       throw new Refusal('not-connected', `${slo.name} isn't connected, so it already goes by logged incidents.`, '/slo')
     const edits = [sloEdit(slo.name, { indicator: null }, turn)]
