@@ -113,8 +113,10 @@ async function pressEverything(office: Office): Promise<string[]> {
       QUESTIONS.includes(code) && shown.some(({ buttons, how }) => buttons.length > 0 || how === 'form')
     // That form opens with the value that was refused.
     const isSentAgain = path.at(-2) === 'Fill it in' && code.startsWith('bad-')
+    // The crawl's times are meant in UTC.
+    const isInOtherZone = path.at(-1) === 'Europe/Berlin' && code === 'bad-when'
     if (shown.length === 0) faults.push(`${path.join(' > ')}: silence`)
-    if (type === 'refusal' && !isQuestion && !isSentAgain && !NEEDS.includes(code))
+    if (type === 'refusal' && !isQuestion && !isSentAgain && !isInOtherZone && !NEEDS.includes(code))
       faults.push(`${path.join(' > ')}: ${code}: ${message}`)
     answers.mockClear()
   }

@@ -14,9 +14,12 @@ export type Setting = 'own' | 'sharing' | 'paused' | 'joined'
 
 const LINE_KINDS = ['cause', 'fix', 'lesson', 'note']
 
-/** Bob's own page shows what the channels that he's in may see. */
+const OF_EVERYBODY: readonly Place[] = ['team', 'other', 'connect']
+const OF_ADA: readonly Place[] = [...OF_EVERYBODY, 'private', 'direct']
+
+/** A person's own page shows what the channels that they're in may see. */
 const isIn = (place: Place, reader: Reader): boolean =>
-  reader.place === place || (reader.place === 'home' && ['team', 'other', 'connect'].includes(place))
+  reader.place === place || (reader.place === 'home' && (reader.who === 'ada' ? OF_ADA : OF_EVERYBODY).includes(place))
 
 function audiencesIn(office: Office, setting: () => Setting) {
   const hasOutsiders = ({ place }: Reader): boolean =>
@@ -89,7 +92,10 @@ export async function markOffice(office: Office, setting: Setting): Promise<Mark
   }
 
   async function tell(spot: Spot, what: string, share: string, figures: Audience, lines: Audience): Promise<void> {
-    await say(spot, `/slo tell ${what} ${when()} share=${mark(share, figures)}`)
+    // The crawl may log it where it was told, and the SLO's readers then see its figures.
+    const isLogged: Audience = (reader) =>
+      what === 'name=checkout' && sharedBy('team')(reader) && marks.hasLogged(spot.place, share)
+    await say(spot, `/slo tell ${what} ${when()} share=${mark(share, (reader) => figures(reader) || isLogged(reader))}`)
     await writeLines(spot, `${spot.place}told${days}`, lines)
   }
 

@@ -99,7 +99,10 @@ async function tryEverything(office: Office, marks: Marks, spot: Spot): Promise<
     follows: (on, button) => on.spot.place === spot.place && !isConsent(button?.label ?? ''),
   })
   const lines = [...GENERATED, ...BY_HAND].filter((line) => !SHARES.test(line))
-  for (const line of sampleOf(lines, 5)) await crawl(line, () => office.say({ ...spot, thread: 'new' }, line))
+  for (const line of sampleOf(lines, 5)) {
+    await crawl(line, () => office.say({ ...spot, thread: 'new' }, line))
+    marks.forgetLogged()
+  }
 }
 
 /** Calls every tool with a token of this channel. */

@@ -1,6 +1,6 @@
 // Keeps markers with their audiences, and notes each one that gets to anybody else.
 
-import type { Shown, Spot } from '../adapters/office.ts'
+import type { Place, Shown, Spot } from '../adapters/office.ts'
 
 /** Who gets a text: a spot, and whether everybody there does. */
 export interface Reader extends Spot {
@@ -13,6 +13,7 @@ export function createMarks() {
   const audiences = new Map<string, Audience>()
   const leaks: string[] = []
   const rightlyShown: { readonly marker: string; readonly how: string }[] = []
+  const logged = new Set<string>()
 
   function check(text: string, reader: Reader, how: string): void {
     const lowerCase = text.toLowerCase()
@@ -37,7 +38,13 @@ export function createMarks() {
       audiences.set(marker, audience)
       return marker
     },
+    /** Whether a receipt in this place has said that the outage with this share is logged. */
+    hasLogged: (place: Place, share: string): boolean => logged.has(`${place} ${share}`),
+    /** Called whenever the record has been put back. */
+    forgetLogged: (): void => logged.clear(),
     checkShown(shown: readonly Shown[], how: string): void {
+      for (const { text, spot } of shown)
+        for (const [, share] of text.matchAll(/^Logged .*?([\d.]+%) affected/gm)) logged.add(`${spot.place} ${share}`)
       for (const { payload, spot, to } of shown) check(payload, { ...spot, to }, how)
     },
     /** The markers that a step has shown to their audience. */

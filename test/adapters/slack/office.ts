@@ -162,6 +162,13 @@ export async function officeOnSlack(env: NodeJS.ProcessEnv = {}): Promise<Office
     return request('interaction', spot, from, payload(name, { user, team: { id: teamOf(spot) }, ...fields }))
   }
 
+  /** The emulator only knows one workspace, and would put every view there. */
+  const viewIn = (spot: Spot, { view, origin }: Handle): Fields => ({
+    ...view,
+    id: origin.view,
+    app_installed_team_id: teamOf(spot),
+  })
+
   async function notify(spot: Spot, name: string, fields: Fields): Promise<Shown[]> {
     const channel = channels[spot.place]
     const event = { user: people[spot.who], team: companyOf(spot), channel, ...fields }
@@ -197,7 +204,10 @@ export async function officeOnSlack(env: NodeJS.ProcessEnv = {}): Promise<Office
       const spot = { ...on.spot, who }
       const actions = [actionFor(blocks, button)]
       if (view)
-        return interact(spot, origin, `block-actions-${view.type}`, { actions, view: { ...view, id: origin.view } })
+        return interact(spot, origin, `block-actions-${view.type}`, {
+          actions,
+          view: viewIn(spot, on.handle as Handle),
+        })
       const thread_ts = threadOf(spot)
       const from = { ...origin, ts, ...(thread_ts && { thread: thread_ts }) }
       return interact(spot, from, origin.ephemeral ? 'block-actions-ephemeral' : 'block-actions-public', {
@@ -208,11 +218,13 @@ export async function officeOnSlack(env: NodeJS.ProcessEnv = {}): Promise<Office
       })
     },
     fill(form, typed) {
-      const { origin, view } = form.handle as Handle
+      const handle = form.handle as Handle
       const values: Record<string, unknown> = { zone: undefined }
       for (const [name, { type }] of inputsOf(form.handle))
         values[name] = { value: inputState(type, typed[name] ?? form.values?.[name] ?? '') }
-      return interact(form.spot, origin, 'view-submission', { view: { ...view, id: origin.view, state: { values } } })
+      return interact(form.spot, handle.origin, 'view-submission', {
+        view: { ...viewIn(form.spot, handle), state: { values } },
+      })
     },
     menu: (spot, item, text) =>
       interact(spot, { ephemeral: true }, 'message-shortcut', {
