@@ -242,10 +242,15 @@ async function address(whole: Reply, request: CallRequest, writes: boolean, turn
   return { ...outcome, writes, isUndo: call.form.startsWith('undo'), ...(isSigned && { by: await nameOf(asker) }) }
 }
 
+/** A failure of the store is reported, and becomes a Refusal. Any other error stays as it is. */
+function unlessStoreIsDown(error: unknown, turn: AnswerTurn): unknown {
+  if (!(isStoreDown(error) || error instanceof TimeoutError)) return error
+  turn.onStoreProblem(error as Error)
+  return storeIsDown(lastingProblem(error))
+}
+
 async function refuse(error: unknown, request: CallRequest | undefined, turn: AnswerTurn): Promise<Answered> {
-  const isDown = isStoreDown(error) || error instanceof TimeoutError
-  if (isDown) turn.onStoreProblem(error as Error)
-  const refusal = isDown ? storeIsDown(lastingProblem(error)) : error
+  const refusal = unlessStoreIsDown(error, turn)
   // A line that wasn't understood has this call in place of its own.
   const read = request?.call.form === 'unsure' ? undefined : request?.call
   if (!(refusal instanceof Refusal)) {

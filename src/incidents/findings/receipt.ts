@@ -50,11 +50,7 @@ async function outageReply(change: Change, turn: Turn, isBrief: boolean): Promis
   // Nothing else in the reply says what Log would log.
   const figures = cut(`Log ${figuresText(only, turn.clock)}`, LONGEST_LABEL)
   const labelled = row.buttons.map((button) => (button.label === 'Log it' ? { ...button, label: figures } : button))
-  return withParts(
-    { ...bare, blocks: [] },
-    noted,
-    ranked('first', ...buttonsOf(bare), ...labelled),
-  )
+  return withParts({ ...bare, blocks: [] }, noted, ranked('first', ...buttonsOf(bare), ...labelled))
 }
 
 async function suggestionReply(change: Change, turn: Turn): Promise<Reply | undefined> {
