@@ -12,7 +12,7 @@ import { describe, expect, test } from 'vitest'
 const WHOLE_SOURCE = 145_621
 
 /** The small reader's cue words. They replace the old half's reader of reviews, so they're counted apart while both exist. */
-const SMALL_READER = 0
+const SMALL_READER = 3433
 
 /** The characters of English patterns in each feature. They parse the values of options and the formats of files. */
 const FEATURES = {

@@ -163,3 +163,47 @@ test('a pasted timeline keeps its lines', async () => {
   expect(times(await team.review())).toEqual(['14:02-14:49'])
   expect((await team.say('/slo review timeline', T)).text).toContain('rollback starts')
 })
+
+test.each([
+  ['Engineering says it began at 8:20 and was sorted by 10:20', '08:20-10:20'],
+  ['no, it was tuesday 22:15 to 22:45', '22:15-22:45'],
+])('"%s" begins a review, although it names no trouble', async (said, seen) => {
+  const team = await open()
+
+  await team.tell(said)
+
+  expect(times(await team.review())).toEqual([seen])
+})
+
+test('a time after "till" is never the start', async () => {
+  const team = await open()
+
+  const got = await team.tell(
+    "Sunday's sev1: a disk filled at 03:12, checkout was dead till 04:20. I woke up at 03:30.",
+  )
+
+  expect(got.text).toContain('When did it start?')
+  expect(got.text).not.toContain('down since')
+})
+
+test.each([
+  'actualy 12 min',
+  'no wait 14:22',
+  "errors didn't really stop until 14:58",
+  'it is 1500 failed requests, not 1200',
+])('"%s" asks, and is no note', async (said) => {
+  const team = await open(LOGGED)
+
+  const got = await team.tell(said)
+
+  expect(got.text).toContain('?')
+  expect((await team.review()).lines).toEqual([])
+})
+
+test('a promise is an action with its owner', async () => {
+  const team = await open(LOGGED)
+
+  await team.tell('Marco will add a lock timeout to migrations')
+
+  expect((await team.review()).lines).toMatchObject([{ kind: 'action', owner: 'Marco' }])
+})

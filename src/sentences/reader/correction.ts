@@ -11,10 +11,11 @@ import type { Ms } from '../../store/schema.ts'
 import { dateText } from '../../values/day.ts'
 import { phrasesIn } from '../../values/outage/clauses.ts'
 import { printImpact } from '../../values/outage/print.ts'
-import { hasOtherTopic } from '../../values/outage/vocabulary.ts'
+import { hasOtherTopic, withoutValues } from '../../values/outage/vocabulary.ts'
+import { words } from '../../values/scan/words.ts'
 import { sloNamesIn } from '../../values/slo-names-in.ts'
 import { cuesOf, END } from '../../values/timeline/cues.ts'
-import { blankOut, isShare, isTimed, valuesIn, withoutDenied } from '../../values/values.ts'
+import { blankOut, isShare, isTimed, namesDay, valuesIn, withoutDenied } from '../../values/values.ts'
 import { CORRECTS, LONGER, WIDER } from './cues.ts'
 import { type Edge, edgesIn } from './edges.ts'
 import { phaseByEdges } from './first-report.ts'
@@ -48,7 +49,9 @@ function edgeValues({ stated, turn }: Scene, known: Figures): NewValues {
 function plainValues({ stated, turn }: Scene): ReturnType<typeof valuesIn> {
   const text = withoutDenied(stated)
   const unnamed = blankOut(text, sloNamesIn(text, turn.slos))
-  const plain = phrasesIn(text).filter(({ from, to }) => !hasOtherTopic(unnamed.slice(from, to)))
+  // One word beside a value is mostly a slip for "actually" or the like.
+  const isTerse = words(withoutValues(text)).length <= 1
+  const plain = phrasesIn(text).filter(({ from, to }) => isTerse || !hasOtherTopic(unnamed.slice(from, to)))
   return valuesIn(text).filter((value) => plain.some(({ from, to }) => from <= value.from && value.from < to))
 }
 
@@ -66,6 +69,22 @@ function replacedValue({ stated, turn }: Scene, known: Figures): NewValues {
   const at = unlessRefused(() => readInstant(denied.text, 'when', startOf(known), turn.clock))
   if (at === undefined || value.kind !== 'time') return {}
   return { start: at === old.start ? value.text : undefined, end: at === old.end ? value.text : undefined }
+}
+
+/** A corrected time is mostly this near to the old one. */
+const NEAR_MS = 15 * 60_000
+
+/** A bare time answers the question for the edge that's missing, or else corrects the only one that's near. */
+function edgeFor(time: string, { stated, turn }: Scene, known: Figures): NewValues {
+  const old = statedEdges(known)
+  if (old.start === undefined) return { start: time }
+  if (old.end === undefined) return { end: time }
+  const at = unlessRefused(() => readInstant(time, 'when', old.start, turn.clock))
+  if (at === undefined || !CORRECTS.test(stated)) return {}
+  const isStart = Math.abs(at - old.start) <= NEAR_MS
+  const isEnd = Math.abs(at - old.end) <= NEAR_MS
+  if (isStart === isEnd) return {}
+  return isStart ? { start: time } : { end: time }
 }
 
 function timeValues(scene: Scene, known: Figures): NewValues {
@@ -87,10 +106,8 @@ function timeValues(scene: Scene, known: Figures): NewValues {
   const [value] = timed
   if (!value || timed.length > 1) return {}
   if (value.kind === 'length') return { length: value.text }
-  if (value.kind === 'range') return { when: value.text }
-  // A bare time answers the question for the edge that's missing.
-  if (old.start === undefined) return { start: value.text }
-  return old.end === undefined ? { end: value.text } : {}
+  if (value.kind === 'range') return { when: valuesIn(stated).some(namesDay) ? report.when : value.text }
+  return edgeFor(value.text, scene, known)
 }
 
 function shareValue({ stated, report }: Scene): string | undefined {
@@ -121,7 +138,8 @@ function newValues(scene: Scene, known: Figures): NewValues {
 /** "It was longer than we thought" takes the bound off the end or the share. */
 function withoutBound(phases: readonly Phase[], stated: string): readonly Phase[] | undefined {
   if (hasOtherTopic(stated.split(WIDER.test(stated) ? WIDER : LONGER)[0] ?? '')) return undefined
-  if (WIDER.test(stated))
+  const isWhole = phases.every(({ share }) => share.low === EVERYTHING)
+  if (WIDER.test(stated) && !isWhole)
     return phases.map((phase) => ({ ...phase, share: { ...phase.share, high: EVERYTHING, isStated: false } }))
   const last = phases.at(-1)
   if (!last || !LONGER.test(stated)) return undefined

@@ -21,7 +21,7 @@ const VERBS = [
 ].join('|')
 /** A clause that tells Nines to do something. In "search was down" and "page fired", the first word is no verb. */
 export const ORDERS = opening(
-  String.raw`(?:${VERBS})(?!'s| (?:is|was|were|has|had|went|came|got|keeps|\w+ed|down (?:for|from|since)|errors?)\b)`,
+  String.raw`(?:${VERBS})(?!'s| (?:it|that) (?:an? |\d)| (?:is|was|were|has|had|went|came|got|keeps|\w+ed|down (?:for|from|since)|errors?)\b)`,
   "(?:(?:i|we) )?(?:need|want|would like) (?:an?|the|some|you)|let'?s|tl;?dr|eli5",
 )
 /** "Log 20 minutes" reports an outage, although it's an order. */
@@ -54,7 +54,7 @@ export const OUTAGE = any(
   "(?:is|are|was|were|been|\\p{L}+'(?:s|re)) (?:\\w+ )?(?:failing|erroring|timing out)|(?:\\p{L}+n't|not) (?:responding|working|loading)",
 )
 export const PRESENT = any(
-  "is|are|isn't|aren't|\\p{L}+'(?:s|re)|(?:has|have|\\p{L}+'ve) been|keeps?|still|again|now|ongoing|counting|can'?t|won'?t|have an?",
+  "is|are|isn't|aren't|(?!\\p{L}*day)\\p{L}+'(?:s|re)|(?:has|have|\\p{L}+'ve) been|keeps?|still|again|now|ongoing|counting|can'?t|won'?t|have an?",
 )
 export const GOES_ON = any("(?:has|have|\\p{L}+'(?:s|ve)) been|and counting|so far|still")
 export const PAST = any('was|were|had|yesterday|earlier|last (?:night|week|month|\\p{L}+day)')
@@ -64,12 +64,14 @@ export const STARTED = any(
   `${IT} (?:\\w+ ){0,2}(?:start(?:ed)?|beg[aiu]n)|^\\W*(?:actually )?(?:start(?:ed)?|began)(?= (?:at|around|about|was|time|\\d))`,
   'the (?:start|begin(?:ning)?)(?! of)|went down|(?:down|failing|broken) (?:since|from)',
 )
+/** In "nobody noticed until 9:35", that time ends no outage. */
+export const NOT_UNTIL = /(?:n't|not|no\w*)\b(?!.*\b(?:stop|end|recover|back|clear)).* (?:until|till?) /i
 export const ENDED = any(
   `${IT} (?:\\w+ ){0,2}(?:end(?:ed)?|stopped(?! \\w+ing)|over)|^\\W*(?:actually )?end(?:ed)?|the end(?! of)`,
-  '(?:ran|lasted|went on|down|failing|broken) (?:on )?(?:until|till?)|recover(?:ed|y)|(?:was|were|came) back|back (?:up|online|to normal)|resolved',
+  '(?:until|till?) (?:about |around )?\\d\\S*|(?:sorted|fixed|over) (?:by|at)|recover(?:ed|y)|(?:was|were|came) back|back (?:up|online|to normal)|resolved',
 )
 export const CORRECTS = any(
-  'actually|correct(?:ion|ed)?|really|in fact|not \\d\\S*|rather than|instead of|my bad|wrong|^no|should (?:be|say)|more like',
+  'actually|correct(?:ion|ed)?|really|in fact|not \\d\\S*|rather than|instead of|my bad|wrong|typo|make (?:it|that)|^no|should (?:be|say)|more like',
 )
 /** The outage was larger, and nobody says by how much. */
 export const LONGER = any('(?:longer|earlier|later) than')
@@ -77,6 +79,12 @@ export const WIDER = any('(?:worse|bigger|wider|more (?:people|users|customers|r
 
 /** The words after these are a line of that kind. */
 export const LEAD_INS = [
-  ['cause', any('caused by|(?:was|happened|down|failed|\\d\\w*,?) (?:because(?: of)?|due to)')],
+  ['cause', any('caused by|(?:was|happened|down|failed|\\d\\w*,?) (?:because(?: of)?|due to)|the reason (?:was|is)')],
   ['fix', any('(?:fixed|mitigated|resolved)(?: it)? by|the fix (?:was|is)')],
 ] as const
+
+/** A sentence that says what somebody will do, or what the team should, is an action as a whole. */
+export const PROMISES = opening(
+  "(?!(?:it|that|this|there) )\\S+ (?:will|is going to|is gonna)|(?:i|we)'ll",
+  '(?:we )?(?:also )?(?:should|must|need to|have to)(?! have| be| say)',
+)

@@ -3,7 +3,7 @@
 import type { ScannedValue } from '../../core/read/values.ts'
 import { cuesOf, END, START } from '../../values/timeline/cues.ts'
 import { valuesIn, withoutDenied } from '../../values/values.ts'
-import { ENDED, STARTED } from './cues.ts'
+import { ENDED, NOT_UNTIL, STARTED } from './cues.ts'
 
 export interface Edge {
   readonly time: ScannedValue
@@ -19,6 +19,7 @@ export interface Edges {
 type Role = { readonly edge: keyof Edges; readonly isNamed: boolean }
 
 function roleOf(clause: string): Role | undefined {
+  if (NOT_UNTIL.test(clause)) return undefined
   const starts = STARTED.test(clause)
   const ends = ENDED.test(clause)
   if (starts && ends) return undefined
@@ -28,17 +29,17 @@ function roleOf(clause: string): Role | undefined {
   return start >= START.symptom && !noticed ? { edge: 'start', isNamed: false } : undefined
 }
 
+/** Each clause has to be scanned alone, since the scanner joins "restarted at 9:30, and back at 9:41" into a range. */
+export const clausesOf = (stated: string): string[] => stated.split(/[,;.!] | (?:and|but|then) /)
+
 /** An edge is left out if two times have the same claim to it. */
 export function edgesIn(stated: string): Edges {
-  // Each clause is scanned alone, since the scanner joins "restarted at 9:30, and back at 9:41" into a range.
-  const found = withoutDenied(stated)
-    .split(/[,;.!] | (?:and|but|then) /)
-    .flatMap((clause) => {
-      const times = valuesIn(clause).filter(({ kind }) => kind === 'time' || kind === 'range')
-      const [time] = times
-      const role = times.length === 1 && time?.kind === 'time' ? roleOf(clause.trim()) : undefined
-      return role && time ? { ...role, time } : []
-    })
+  const found = clausesOf(withoutDenied(stated)).flatMap((clause) => {
+    const times = valuesIn(clause).filter(({ kind }) => kind === 'time' || kind === 'range')
+    const [time] = times
+    const role = times.length === 1 && time?.kind === 'time' ? roleOf(clause.trim()) : undefined
+    return role && time ? { ...role, time } : []
+  })
   const only = (edge: keyof Edges): Edge | undefined => {
     const all = found.filter((each) => each.edge === edge)
     const best = all.some(({ isNamed }) => isNamed) ? all.filter(({ isNamed }) => isNamed) : all

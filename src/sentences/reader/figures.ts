@@ -2,16 +2,22 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { isGuest } from '../../core/access/viewer.ts'
-import type { Finding, NewOutage } from '../../incidents/findings/finding.ts'
+import { unlessRefused } from '../../core/refusal.ts'
+import { compact } from '../../core/reply.ts'
+import type { Finding, FoundLine, NewOutage } from '../../incidents/findings/finding.ts'
+import { readInstant } from '../../incidents/instants.ts'
 import { nearby } from '../../incidents/log/known.ts'
 import { sloOf, suggestionsFor } from '../../record/reader.ts'
-import { isExact, isRunning, lengthOf, mayOverlap, sizeOf } from '../../record/size.ts'
+import { isExact, isRunning, lengthOf, mayOverlap, sizeOf, startOf } from '../../record/size.ts'
 import type { Figures, Incident } from '../../store/record.ts'
+import type { Ms } from '../../store/schema.ts'
 import { pointerIn } from '../../values/pointer.ts'
 import { HOUR_MS } from '../../values/time.ts'
-import { namesDay, valuesIn } from '../../values/values.ts'
+import { cuesOf } from '../../values/timeline/cues.ts'
+import { hasTime, namesDay, valuesIn } from '../../values/values.ts'
 import { findCorrection } from './correction.ts'
 import { CORRECTS } from './cues.ts'
+import { clausesOf } from './edges.ts'
 import { findOutages } from './first-report.ts'
 import type { Scene } from './scene.ts'
 import { ledInLine } from './words.ts'
@@ -29,11 +35,21 @@ async function isRetold({ on, figures }: NewOutage, { turn }: Scene): Promise<bo
   return others.some((each) => lengthIn(figures) === 0 || lengthIn(figures) === lengthIn(each))
 }
 
+/** Such as "paged at 18:12" in a first report. */
+function detectionIn({ stated, turn }: Scene, near: Ms): FoundLine['values'] | undefined {
+  const text = clausesOf(stated).find((clause) => cuesOf(clause).noticed && hasTime(clause))
+  const [time, other] = valuesIn(text ?? '')
+  const happenedAt = time && !other && unlessRefused(() => readInstant(time.text, 'time', near, turn.clock))
+  return text && happenedAt ? { kind: 'timeline', text, happenedAt, role: 'detected' } : undefined
+}
+
 async function newOutages(scene: Scene): Promise<Finding[]> {
   const outages: Finding[] = []
   for (const outage of findOutages(scene)) if (!(await isRetold(outage, scene))) outages.push(outage)
-  const values = outages.length > 0 && !(await isGuest(scene.turn.context.asker)) && ledInLine(scene.stated)
-  return values ? [...outages, { kind: 'line', values }] : outages
+  const [first] = outages
+  if (first?.kind !== 'outage' || (await isGuest(scene.turn.context.asker))) return outages
+  const lines = compact([ledInLine(scene.stated), detectionIn(scene, startOf(first.figures))])
+  return [...outages, ...lines.map((values): Finding => ({ kind: 'line', values }))]
 }
 
 /** In a later review, a time without a day is on its outage's day, and not today. */

@@ -13,6 +13,7 @@ import { failingServiceIn } from '../../values/outage/failing-service.ts'
 import { isSaidToBeDown, isSaidToFail, neighboursOf } from '../../values/outage/name-place.ts'
 import { vagueShares } from '../../values/outage/report.ts'
 import { EVERYBODY } from '../../values/outage/share.ts'
+import { hasOtherTopic } from '../../values/outage/vocabulary.ts'
 import { severityIn } from '../../values/severity.ts'
 import { withPlainNames } from '../../values/slo-names.ts'
 import { sloNamesIn } from '../../values/slo-names-in.ts'
@@ -98,7 +99,8 @@ function openPhase(scene: Scene): Phase | undefined {
   const share = shareIn(scene)
   const byEdges = phaseByEdges(scene, share)
   if (byEdges && (isAboutUs(scene) || (byEdges.start.isStated && byEdges.end.isStated))) return byEdges
-  if (!isPlainOutage(scene)) return undefined
+  const isFeltOnDay = isAboutUs(scene) && !isPresent(stated) && dayIn(stated, turn.clock) && SYMPTOM.test(stated)
+  if (!isPlainOutage(scene) && !isFeltOnDay) return undefined
   // "It just went down" has no end.
   if (isPresent(stated) || (!PAST.test(stated) && valuesIn(stated).length === 0))
     return { ...failingPhase(turn.now, turn.clock), share }
@@ -128,11 +130,25 @@ const isDated = (stated: string): boolean =>
   isPresent(stated) ||
   valuesIn(stated).some((value) => namesDay(value) || value.kind === 'range' || value.kind === 'time')
 
+/** "It began at 8:20 and was over by 10:20" and "it was Tuesday 22:15-22:45" name no trouble, but can't be about anything else. */
+function hasOnlyOutageTimes({ stated, turn }: Scene): boolean {
+  if (turn.slos.length === 0 || turn.context.thread.question) return false
+  const { start, end } = edgesIn(stated)
+  const values = valuesIn(stated)
+  const isDatedRange = values.some(namesDay) && values.some(({ kind }) => kind === 'range')
+  return (start?.isNamed === true && end?.isNamed === true) || (isDatedRange && !hasOtherTopic(stated))
+}
+
+function mayBeReport(scene: Scene): boolean {
+  const { stated, named, asksToLog, turn } = scene
+  if (turn.slos.length === 0 && !isDated(stated)) return false
+  if (asksToLog || [DOWN, OUTAGE, SYMPTOM].some((cue) => cue.test(stated))) return true
+  return (named.length > 0 && tellsOfTrouble(stated)) || hasOnlyOutageTimes(scene)
+}
+
 export function findOutages(scene: Scene): NewOutage[] {
   const { stated, turn } = scene
-  const isFelt = scene.asksToLog || DOWN.test(stated) || OUTAGE.test(stated) || SYMPTOM.test(stated)
-  if (!(isFelt || (scene.named.length > 0 && tellsOfTrouble(stated))) || (turn.slos.length === 0 && !isDated(stated)))
-    return []
+  if (!mayBeReport(scene)) return []
   const clear = clearFigures(scene)
   const open = clear.length === 0 ? openPhase(scene) : undefined
   const all: Figures[] = open ? [{ phases: [open], failed: null, counts: 'yes' }] : clear

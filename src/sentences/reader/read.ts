@@ -10,8 +10,8 @@ import type { Finding } from '../../incidents/findings/finding.ts'
 import { affectedBy } from '../../incidents/log/affected.ts'
 import { incidentName } from '../../record/describe.ts'
 import { linesToKeep } from '../../values/review/labels.ts'
-import { isAbsolute } from '../../values/time.ts'
-import { hasTime, isShare, namesDay, targetsIn, typedTarget, valuesIn } from '../../values/values.ts'
+import { DAY_MS, isAbsolute } from '../../values/time.ts'
+import { isShare, isTimed, namesDay, targetsIn, typedTarget, valuesIn } from '../../values/values.ts'
 import { findCorrection } from './correction.ts'
 import { CORRECTS } from './cues.ts'
 import { figuresIn } from './figures.ts'
@@ -31,7 +31,14 @@ export interface Statements {
   readonly otherwise?: Candidate | undefined
 }
 
-const hasFigure = (stated: string): boolean => hasTime(stated) || valuesIn(stated).some(isShare)
+/** Whether it has a value that an outage may have. A length of days is mostly a setting's. */
+const hasFigure = (stated: string): boolean =>
+  valuesIn(stated).some(
+    (value) =>
+      isShare(value) ||
+      (isTimed(value) && !(value.kind === 'length' && value.value >= DAY_MS / 1000)) ||
+      (value.kind === 'number' && CORRECTS.test(stated) && tellsOfTrouble(stated)),
+  )
 
 function askWhichValue({ incidents, turn }: Scene): Candidate {
   const choices = incidents

@@ -5,7 +5,7 @@ import type { LineKind } from '../../store/line-groups.ts'
 import { keywords } from '../../values/keywords.ts'
 import { severityIn } from '../../values/severity.ts'
 import { valuesIn } from '../../values/values.ts'
-import { FUTURE, LEAD_INS } from './cues.ts'
+import { FUTURE, LEAD_INS, PROMISES } from './cues.ts'
 
 /** Such as the cause in "it was down because the pool ran dry". */
 export function ledInLine(stated: string): { readonly kind: LineKind; readonly text: string } | undefined {
@@ -30,6 +30,7 @@ export function keepCall(stated: string): Call | undefined {
   if (severity && count <= FEWEST_KEYWORDS) return sloCall('edit', { severity })
   const line = ledInLine(stated)
   if (line) return sloCall('note', line)
+  if (PROMISES.test(stated) && count >= FEWEST_KEYWORDS) return sloCall('note', { text: `action: ${stated}` })
   const times = valuesIn(stated).filter(({ kind }) => kind === 'time')
   if (times.length === 1 && !FUTURE.test(stated))
     return sloCall('note', { kind: 'timeline', text: stated, time: times[0]?.text })
