@@ -73,9 +73,13 @@ async function answerExact(read: Candidate, text: string, turn: AnswerTurn): Pro
 
 async function withoutModel(text: string, turn: AnswerTurn): Promise<Answered> {
   const form = await readBy(PLAIN_FORMS, text, turn.context)
-  if (form) return answerCall(withOnlyBudget(form, text), turn)
+  const byForm = form && (await answerCall(withOnlyBudget(form, text), turn))
+  // Nobody may answer "Which SLO?", so a report is kept without one.
+  const lacksSlo = form?.call.form === 'tell' && byForm?.event.code === 'which-slo'
+  if (byForm && !lacksSlo) return byForm
   // What a message states is saved first, so that the answer to its question counts it.
   const { findings, write, rest, otherwise } = await readStatements(text, turn.context)
+  if (byForm && findings.length === 0) return byForm
   const receipt = await keep(findings, text, turn)
   const after = afterReceipt(turn, receipt)
   const read = write ?? (rest === '' ? undefined : await readBy(QUESTIONS, rest, after.context)) ?? otherwise

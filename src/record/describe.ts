@@ -10,8 +10,8 @@ import type { Ms } from '../store/schema.ts'
 import { dayText, localOf } from '../values/time.ts'
 import { clockText, isoText, timeText } from '../values/time-text.ts'
 import { type Reader, sloOf } from './reader.ts'
-import { mayBeEarlier, seenLength } from './seen.ts'
-import { EVERYTHING, isRunning, lengthOf, NOTHING, type Spell, shareRatio, sizeOf, startOf } from './size.ts'
+import { isShareUnknown, mayBeEarlier, seenLength } from './seen.ts'
+import { EVERYTHING, isRunning, lengthOf, type Spell, shareRatio, sizeOf, startOf } from './size.ts'
 
 export const incidentFields = z.strictObject({
   id: z.number(),
@@ -93,10 +93,11 @@ export function incidentJson(incident: Incident, name: string, now: Ms): Inciden
 export const lengthText = (length: Ms): string => aboutText(ratio(Math.round(length), 1000))
 
 /** Such as "30% of users", "20% to 40%" or "an unknown share". */
-export function phaseShareText({ low, high, of, isStated }: Share): string {
-  if (low === NOTHING && high === EVERYTHING) return 'an unknown share'
-  const ends = [...new Set([low, high])].map((share) => shareText(shareRatio(share)))
-  return `${isStated || low === EVERYTHING ? '' : 'an estimated '}${ends.join(' to ')}${of ? ` of ${of}` : ''}`
+export function phaseShareText(share: Share): string {
+  if (isShareUnknown(share)) return 'an unknown share'
+  const { low, high, of } = share
+  const ends = [...new Set([low, high])].map((end) => shareText(shareRatio(end)))
+  return `${ends.join(' to ')}${of ? ` of ${of}` : ''}`
 }
 
 const MOST_SHARES = 4

@@ -207,3 +207,21 @@ test('a promise is an action with its owner', async () => {
 
   expect((await team.review()).lines).toMatchObject([{ kind: 'action', owner: 'Marco' }])
 })
+
+test('a report that names none of several SLOs counts on each', async () => {
+  const team = await open()
+  await team.say('/slo set search 99.9 30d')
+
+  await team.tell('we were down for 2 hours on May 3')
+
+  expect((await team.gate('checkout')).verdict).toBe('depends')
+})
+
+test("a cause for another incident doesn't go to the latest one", async () => {
+  const team = await open()
+  await team.say(LOGGED)
+
+  await team.tell("root cause for monday's search incident: the analyzer config was missing")
+
+  expect((await team.say('/slo review summary incident=1')).answer.lines).toEqual([])
+})

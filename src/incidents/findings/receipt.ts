@@ -3,6 +3,8 @@
 import { note, question, ranked, withParts } from '../../core/parts.ts'
 import { buttonsOf, partsOfReply, withoutButtons } from '../../core/replies/layout.ts'
 import { type Button, compact, type Maybe, type Reply } from '../../core/reply.ts'
+import { plural } from '../../format/numbers.ts'
+import { FIELDS } from '../../values/review/kinds.ts'
 import { cut } from '../../format/text.ts'
 import { type Change, undoCall } from '../../record/change.ts'
 import { figuresText, incidentName } from '../../record/describe.ts'
@@ -43,14 +45,15 @@ async function outageReply(change: Change, turn: Turn, isBrief: boolean): Promis
   if (!only || kept.length > 1 || only.isRemoved) return reply
   const row = ranked('first', ...(await outageButtons(only, turn)))
   const bare = withoutButtons(reply, ({ label }) => !label.startsWith('Same as'))
-  const hasMore = change.edits.some(({ kind }) => kind !== 'incident' && kind !== 'review')
-  if (!isBrief || hasMore || only.isLogged) return withParts(bare, question(missingText(only)), row)
+  if (!isBrief || only.isLogged) return withParts(bare, question(missingText(only)), row)
   const isNew = editsOf('incident', change).some(({ before }) => !before)
   const noted = isNew && note(`I've noted this outage as ${incidentName(only, turn)}, unconfirmed.`)
+  const lines = editsOf('line', change).filter(({ after }) => after && !FIELDS.includes(after.kind))
+  const saved = lines.length > 0 && note(`I've kept ${plural(lines.length, 'line')} with it.`)
   // Nothing else in the reply says what Log would log.
   const figures = cut(`Log ${figuresText(only, turn.clock)}`, LONGEST_LABEL)
   const labelled = row.buttons.map((button) => (button.label === 'Log it' ? { ...button, label: figures } : button))
-  return withParts({ ...bare, blocks: [] }, noted, ranked('first', ...buttonsOf(bare), ...labelled))
+  return withParts({ ...bare, blocks: [] }, noted, saved, ranked('first', ...buttonsOf(bare), ...labelled))
 }
 
 async function suggestionReply(change: Change, turn: Turn): Promise<Reply | undefined> {
