@@ -134,3 +134,14 @@ test("an outage in a channel that is named after a private SLO holds its deploys
   await team.say('/slo remove', there)
   expect(await team.isOpen()).toBe(true)
 })
+
+test('the relapse of an excluded incident holds deploys', async () => {
+  const team = await openTalkingTeam('questions')
+  for (const line of ['/slo log checkout 14:00-16:00', '/slo exclude 1 the CDN']) await team.say(line, { thread: 'T' })
+  team.model.reads(finding('again', { phases: [phase('14:00', '16:00'), phase('16:30', '16:58..running')] }))
+
+  await team.talk('checkout is completely down again since 16:30')
+  await team.askThere('can we deploy?')
+
+  expect(await team.isOpen()).toBe(false)
+})

@@ -98,7 +98,8 @@ function isOvertaken(found: TalkOutage, figures: Figures, incident: Incident, { 
 function isInside(figures: Figures, decided: Incident, { record }: Setting): boolean {
   const until = (phase: Phase, otherwise: number): Spell => {
     const spell = widestOf(phase)
-    return Number.isFinite(spell.to) ? spell : { ...spell, to: otherwise }
+    // Without a length, a single sign of trouble would lie inside anything.
+    return Number.isFinite(spell.to) ? spell : { ...spell, to: Math.max(otherwise, spell.from + 1) }
   }
   const told = figures.phases.map((phase) => until(phase, phase.kind === 'timed' ? phase.end.low : Infinity))
   const covered = decided.phases.map((phase) =>
