@@ -120,9 +120,12 @@ async function tidied(given: readonly Edit[], reader: Reader): Promise<Edit[]> {
     )
 }
 
+/** Loads the rows that decide whether an edit may be made here: its review's incidents, a suggestion's incident, and other channels' lines. */
 async function loadSurroundings(edits: readonly Edit[], reader: Reader): Promise<Surroundings> {
   const { queries, workspace, viewer } = reader
-  const [reviews, suggested, foreignLines] = [new Set<string>(), new Set<string>(), new Set<string>()]
+  const reviews = new Set<string>()
+  const suggested = new Set<string>()
+  const foreignLines = new Set<string>()
   for (const { kind, before, after } of edits) {
     if (kind === 'suggestion') suggested.add((before ?? after)?.incident ?? '')
     if (kind === 'review' && before) reviews.add(before.id)

@@ -152,8 +152,7 @@ export const coreConfig = part(
       fallback: '1',
     },
     NINES_NEXT: {
-      about:
-        'With `1`, Nines starts as [the unfinished next version](architecture.md#two-halves), which reads no plain words and uses no Prometheus',
+      about: 'With `1`, Nines starts as [the unfinished next version](architecture.md#two-halves) of the bot',
       read: z.enum(['0', '1'], 'must be 0 or 1').default('0'),
       fallback: '0',
     },

@@ -127,12 +127,14 @@ const overall = (verdicts: readonly Verdict[]): Verdict['answer'] =>
 /** A policy's words stay in its channel. */
 function policyText(verdicts: readonly Verdict[], { viewer }: Reader): string {
   const own = verdicts.find(({ budget }) => budget.slo.place === viewer.place)
-  const isSpent = own && verdicts.some(({ ground }) => ground.kind === 'spent')
+  const isSpent = verdicts.some(({ ground }) => ground.kind === 'spent')
+  const needsExample = isSpent && own?.policy.minimum === null
+  const example = needsExample ? EXAMPLE_POLICY : undefined
   const hasOthersWords = verdicts.some(
     ({ ground, budget }) => ground.kind === 'words' && budget.slo.place !== viewer.place,
   )
   return compact([
-    own && (ownText(own.policy) ?? (isSpent && own.policy.minimum === null && EXAMPLE_POLICY)),
+    own && (ownText(own.policy) ?? example),
     hasOthersWords && "Its own channel has a policy that I can't apply, so ask there.",
   ]).join(' ')
 }

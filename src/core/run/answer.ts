@@ -217,15 +217,21 @@ async function confirmedCall(request: CallRequest, { context }: Turn): Promise<C
   return pinned
 }
 
-/** Shortens a reply, and decides where it goes. */
+/** Shortens a reply, and adds what its reading has to say. */
+function fitForRequest(whole: Reply, request: CallRequest, turn: AnswerTurn): Reply {
+  const { act, call, unread = [], isSentence = false, wantsWorking, finish } = request
+  const calculates = isCalculation(turn.context.commands, call)
+  const short = turn.isWhole || wantsWorking ? whole : fitReply(whole, { act, call, calculates, isSentence }, turn)
+  return withParts(finish?.(short) ?? short, ignoredCaveat(unread))
+}
+
+/** Decides where a reply goes. */
 async function address(whole: Reply, request: CallRequest, writes: boolean, turn: AnswerTurn): Promise<Outcome> {
-  const { act, call, unread = [], isSentence = false } = request
+  const { act, call } = request
   const { input, context, buttons } = turn
   const { asker, commands } = context
   const calculates = isCalculation(commands, call)
-  const short =
-    turn.isWhole || request.wantsWorking ? whole : fitReply(whole, { act, call, calculates, isSentence }, turn)
-  const fitted = withParts(request.finish?.(short) ?? short, ignoredCaveat(unread))
+  const fitted = fitForRequest(whole, request, turn)
   const lacksPrivateReplies = asker.canWhisper === false && !asker.direct
   const reply = lacksPrivateReplies && !writes ? aloud(fitted, call, buttons.button) : fitted
   const named = act === 'share' ? { ...asker, name: await nameOf(asker) } : asker

@@ -104,6 +104,19 @@ function withAwaitedValue(
   return { act: 'answer', call: { ...call, raw: { ...call.raw, [option]: value } } }
 }
 
+const mayBeAnswer = (text: string, { input, context }: Turn): boolean =>
+  !text.startsWith('/') &&
+  text.length <= LONGEST_ANSWER &&
+  !('edited' in input) &&
+  context.asker.forwarded === undefined
+
+/** The thread's last reply, if the asker has seen it. */
+const shownTo = ({ asker, thread: { lastReply } }: Context): Shown | undefined =>
+  lastReply?.isPrivate && lastReply.waitsFor !== asker.person ? undefined : lastReply
+
+const isWaitingFor = (shown: Shown | undefined, { asker }: Context): boolean =>
+  shown?.waitsFor === asker.person && asker.now.epochMilliseconds <= shown.waitsUntil
+
 const NOTHING_CHANGED = "OK, I've changed nothing."
 const LATE_YES =
   "I can't tell what that yes is for, so I've changed nothing. If it's for an earlier question, press its button."
@@ -113,13 +126,10 @@ const LATE_YES =
  * without a question mark of their own.
  */
 export async function readShortAnswer(text: string, turn: Turn): Promise<Request | undefined> {
-  const { input, context } = turn
-  const { asker, thread } = context
-  const isCommand = text.startsWith('/')
-  if (isCommand || text.length > LONGEST_ANSWER || 'edited' in input || asker.forwarded !== undefined) return undefined
-  const isOwn = thread.lastReply?.waitsFor === asker.person
-  const shown = isOwn || !thread.lastReply?.isPrivate ? thread.lastReply : undefined
-  const mayDecide = isOwn && asker.now.epochMilliseconds <= (shown?.waitsUntil ?? 0) && !hasQuestionMark(text)
+  const { context } = turn
+  if (!mayBeAnswer(text, turn)) return undefined
+  const shown = shownTo(context)
+  const mayDecide = isWaitingFor(shown, context) && !hasQuestionMark(text)
   const key = labelKey(text)
   const token = labelsMeant(key).flatMap((label) => shown?.tokens[label] ?? [])[0] ?? HELP_TOKENS[key]
   if (token !== undefined) {

@@ -23,7 +23,7 @@ function shareValue({ low, high, isStated, of }: Share): string {
   return printImpact(omitUndefined({ percent: toNumber(mul(shareRatio(high), ratio(100))), of })) ?? ''
 }
 
-/** Empty unless people have stated its times. */
+/** Empty unless people have stated its times, or its exact length. */
 function timeValue(phase: Phase, { zone, isAssumed }: Clock): string {
   if (phase.kind === 'untimed') {
     const { low, high } = phase.length
@@ -31,7 +31,8 @@ function timeValue(phase: Phase, { zone, isAssumed }: Clock): string {
     return low === high ? printChange({ day, seconds: low / 1000 }) : ''
   }
   const { start, end, isRunning } = phase
-  if (!start.isStated || !(isRunning || (end.isStated && end.high !== null && end.high > start.high))) return ''
+  const hasStatedEnd = end.isStated && end.high !== null && end.high > start.high
+  if (!start.isStated || !(isRunning || hasStatedEnd)) return ''
   const outage = { from: start.high, seconds: ((end.high ?? start.high) - start.high) / 1000 }
   return printPhase({ ...outage, ...(isRunning && { running: true }) }, zone, isAssumed ? ' UTC' : '')
 }

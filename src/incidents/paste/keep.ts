@@ -75,6 +75,7 @@ async function suggestionEdits(figures: Figures, known: Incident, turn: Turn): P
   return [added('suggestion', { ...ids, ...figures, phases, failed: known.failed, ...origin })]
 }
 
+/** The review that a paste's lines go to. Its outage becomes a suggestion if the record has it already, and else a new incident. */
 async function findHome(paste: Paste, figures: Figures, thread: SeenReview | undefined, turn: Turn): Promise<Home> {
   const own = thread && takesTold(thread, figures) ? thread : undefined
   const affected = affectedIn(paste, own, turn)

@@ -87,6 +87,19 @@ function edgeFor(time: string, { stated, turn }: Scene, known: Figures): NewValu
   return isStart ? { start: time } : { end: time }
 }
 
+/** Without a cue word, a statement needs to have just one range, length or time. */
+function onlyValue(scene: Scene, known: Figures): NewValues {
+  const { stated, report } = scene
+  const plain = plainValues(scene)
+  const candidates = tellsOfTrouble(stated) ? valuesIn(withoutDenied(stated)) : plain
+  const ranges = candidates.filter(({ kind }) => kind === 'range')
+  const [value, other] = ranges.length > 0 ? ranges : plain.filter(isTimed)
+  if (!value || other) return {}
+  if (value.kind === 'length') return { length: value.text }
+  if (value.kind === 'range') return { when: valuesIn(stated).some(namesDay) ? report.when : value.text }
+  return edgeFor(value.text, scene, known)
+}
+
 function timeValues(scene: Scene, known: Figures): NewValues {
   const { stated, report } = scene
   const { endBy, startBy } = report.change
@@ -96,18 +109,9 @@ function timeValues(scene: Scene, known: Figures): NewValues {
   if (replaced.length ?? replaced.start ?? replaced.end) return replaced
   const edges = edgeValues(scene, known)
   if (edges.start ?? edges.end) return edges
-  const plain = plainValues(scene)
-  const isAboutOutage = plain.length > 0 || CORRECTS.test(stated)
+  const isAboutOutage = plainValues(scene).length > 0 || CORRECTS.test(stated)
   if (endBy !== undefined && old.end !== undefined && isAboutOutage) return { end: utcText(old.end + endBy * 1000) }
-  const ranges = (tellsOfTrouble(stated) ? valuesIn(withoutDenied(stated)) : plain).filter(
-    ({ kind }) => kind === 'range',
-  )
-  const timed = ranges.length > 0 ? ranges : plain.filter(({ kind }) => kind === 'length' || kind === 'time')
-  const [value] = timed
-  if (!value || timed.length > 1) return {}
-  if (value.kind === 'length') return { length: value.text }
-  if (value.kind === 'range') return { when: valuesIn(stated).some(namesDay) ? report.when : value.text }
-  return edgeFor(value.text, scene, known)
+  return onlyValue(scene, known)
 }
 
 function shareValue({ stated, report }: Scene): string | undefined {

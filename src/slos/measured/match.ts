@@ -93,7 +93,9 @@ function isSilentAfter(burn: Burn, { until }: Told, { steps, span }: Evidence): 
 function isStillBurning(burn: Burn, { sure, hasAllClear }: Told, { steps, now }: Evidence): boolean {
   const latest = steps.at(-1)?.to ?? 0
   const hasRecovered = latest - Math.max(burn.to, sure?.to ?? 0) > STEP_MS
-  return now - burn.to < LAG_MS && (burn.to + UNSCRAPED_MS > latest || !(hasAllClear || hasRecovered))
+  if (now - burn.to >= LAG_MS) return false
+  const isCalmTooShort = latest - burn.to < UNSCRAPED_MS
+  return isCalmTooShort || !(hasAllClear || hasRecovered)
 }
 
 /** Whether an outage can have ended when the data came back: nothing burns then, and nobody saw trouble later. */

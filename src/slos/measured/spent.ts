@@ -113,6 +113,7 @@ function isUnseen(phase: Phase, spending: Spending): boolean {
   return phase.kind === 'untimed' && to > from
 }
 
+/** Each case is the errors that Prometheus counted, plus an estimate for the incidents that lie in its gaps. The worst adds what it doesn't show. */
 export function measuredSpent(spending: Spending): Spent {
   const { measured, period, suggestions, now } = spending
   const incidents = spending.incidents.map((each) => asMeasured(each, { measured }))

@@ -27,7 +27,9 @@ function troubleAt(at: Ms, measured: Measured, { period, incidents, now }: Budge
   const latest = steps.filter(({ to }) => to > at - STEP_MS)
   // A dead service gets no requests and so counts no errors, which would look healthy.
   const before = steps.slice(0, steps.findLastIndex(({ total }) => total > 0) + 1)
-  if (sumOf(latest).total === 0 && before.every(({ total }, nth) => total > 0 || nth === 0))
+  // The first step may be empty because the data begins in it.
+  const isNeverIdle = before.slice(1).every(({ total }) => total > 0)
+  if (sumOf(latest).total === 0 && isNeverIdle)
     return { kind: 'silent', lacks: 'requests', since: before.at(-1)?.to ?? at }
   const counted = withoutWork(latest, workIn(incidents, measured, now))
   // The last steps are still half healthy while a burn is young.
