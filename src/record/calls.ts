@@ -14,6 +14,8 @@ interface Plumbing {
   'pass-unread': 'until'
   'log-form': string
   'send-form': string
+  'lines-form': 'incident' | 'page'
+  'send-lines': 'incident' | 'shown'
   timeline: 'text' | 'later' | 'hold'
   pick: string
   'pick-rival': 'incident'

@@ -160,3 +160,22 @@ test('only a member of its channel answers a Hold, and an outage takes its place
   expect((await team.gate()).verdict).toBe('no')
   expect(shownIn(await call(team, 'log-form', { incident: '1' }))).toMatchObject({ when: '', share: '' })
 })
+
+test('Edit drops, rewords and sorts lines, and leaves alone what somebody else has changed meanwhile', async () => {
+  const team = await withCheckout()
+  await team.say('/slo log checkout 14:00-14:30')
+  for (const line of ['cause: dns', 'fix: a restart', 'lesson: test more', 'note: the disk was full'])
+    await team.say(`/slo note ${line}`)
+  const opened = await call(team, 'lines-form', { incident: '1' })
+  await team.say('/slo line line="cause 1" text="an expired record"')
+
+  await team.send(filled(opened, { b: 'a rollback', c: '', d: 'trigger: the disk was full' }))
+
+  const lines = await findLines(await readerOf(team), {})
+  expect(lines.map(({ kind, text }) => `${kind}: ${text}`).sort()).toEqual([
+    'cause: an expired record',
+    'fix: a rollback',
+    'trigger: the disk was full',
+  ])
+  expect((await team.send(filled(opened, { a: 'bgp' }))).text).toContain('Somebody has just changed')
+})

@@ -6,6 +6,7 @@ import { remindOwners } from '../../incidents/actions/remind.ts'
 import { mutedReceipt, reminders, remindersAnswer } from '../../incidents/actions/reminders.ts'
 import { actionsAnswer } from '../../incidents/actions/rows.ts'
 import { tracker, trackerAnswer, trackerReceipt } from '../../incidents/actions/tracker.ts'
+import { linesForm, sendLines } from '../../incidents/lines/form.ts'
 import { addForm, addSent } from '../../incidents/lines/from-message.ts'
 import { line } from '../../incidents/lines/line.ts'
 import { note } from '../../incidents/lines/note.ts'
@@ -20,6 +21,8 @@ export const lines: SloPart = {
     add: addForm,
     added: addSent,
     line,
+    'lines-form': linesForm,
+    'send-lines': sendLines,
     actions: listActions,
     'my-actions': myActions,
     'my-actions-page': myActionsPage,

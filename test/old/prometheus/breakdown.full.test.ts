@@ -123,7 +123,7 @@ describe.skipIf(!hasPrometheus)('with a real Prometheus', () => {
   })
 
   test.each([
-    ['/slo breakdown 1 by=colour', 'They have code, job, pod, region, route and version'],
+    ['/slo breakdown 1 by=colour', 'they have code, job, pod, region, route and version'],
     ['/slo breakdown 1 period=yesterday', 'not both'],
     ['/slo breakdown period=2026-06-01', 'no data for that time'],
     ['/slo breakdown period=90d', '31 days at most'],
