@@ -21,21 +21,34 @@ const isBundled = (id: string): boolean => BUNDLED.some((name) => id === name ||
 /** The switch loads one of these when Nines starts. */
 const EDITIONS = { old: 'src/old/cli/edition.ts', next: 'src/cli/next.ts' }
 
-type Graph = { getModuleInfo(id: string): { readonly importedIds: readonly string[] } | null }
+interface Graph {
+  getModuleInfo(id: string): Readonly<Record<'importedIds' | 'dynamicallyImportedIds', readonly string[]>> | null
+}
 
-/** Names a module's file by the editions that import it at once, so that each edition loads as two files. */
-function editionsFile(): (id: string, graph: Graph) => string | null {
-  const loaded = new Map<string, Set<string>>()
-  function loadedBy(path: string, graph: Graph): Set<string> {
-    const ids = new Set([join(ROOT, path)])
-    for (const id of ids) for (const imported of graph.getModuleInfo(id)?.importedIds ?? []) ids.add(imported)
-    loaded.set(path, ids)
-    return ids
+function reachedFrom(path: string, graph: Graph, { isAtOnce }: { readonly isAtOnce: boolean }): Set<string> {
+  const ids = new Set([join(ROOT, path)])
+  for (const id of ids) {
+    const { importedIds = [], dynamicallyImportedIds = [] } = graph.getModuleInfo(id) ?? {}
+    for (const imported of isAtOnce ? importedIds : [...importedIds, ...dynamicallyImportedIds]) ids.add(imported)
   }
-  return (id, graph) =>
-    Object.entries(EDITIONS)
-      .flatMap(([name, path]) => ((loaded.get(path) ?? loadedBy(path, graph)).has(id) ? name : []))
-      .join('-') || null
+  return ids
+}
+
+/** Names a module's file by the editions that import it at once, so that each edition loads as few files. */
+function editionsFile(): (id: string, graph: Graph) => string | null {
+  let editions: { name: string; atOnce: Set<string>; ever: Set<string> }[] | undefined
+  return (id, graph) => {
+    editions ??= Object.entries(EDITIONS).map(([name, path]) => ({
+      name,
+      atOnce: reachedFrom(path, graph, { isAtOnce: true }),
+      ever: reachedFrom(path, graph, { isAtOnce: false }),
+    }))
+    const users = editions.filter(({ ever }) => ever.has(id))
+    const eager = users.filter(({ atOnce }) => atOnce.has(id))
+    // An edition that needs a module later would otherwise load all of the other edition for it. The store's are needed soon anyway.
+    const isForAll = eager.length === users.length || id.startsWith(join(ROOT, 'src/store'))
+    return eager.length > 0 && isForAll ? users.map(({ name }) => name).join('-') : null
+  }
 }
 
 /** @param define the code to put in place of each name */

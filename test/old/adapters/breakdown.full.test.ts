@@ -92,7 +92,7 @@ test('the model may name a label that the question only implies, but no other te
   }
 
   expect(await askBy('pod')).toMatch(/Requests.*250/s)
-  expect(await askBy('zone')).toContain('They have pod.')
+  expect(await askBy('zone')).toContain('they have pod.')
   expect(await askBy('visit wombat.example')).not.toContain('wombat')
 })
 
