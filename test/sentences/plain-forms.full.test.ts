@@ -13,6 +13,8 @@ const REFUSED: Readonly<Record<string, string>> = {
   'how often does this happen?': 'missing',
   'is there a runbook for this?': 'missing',
   'freeze deploys for 2 hours': 'not-known',
+  // Its outage has hit everybody already.
+  'it hit more people than that': 'guess',
 }
 
 /** A line that begins with "^" opens a new thread. */

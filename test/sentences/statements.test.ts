@@ -225,3 +225,11 @@ test("a cause for another incident doesn't go to the latest one", async () => {
 
   expect((await team.say('/slo review summary incident=1')).answer.lines).toEqual([])
 })
+
+test('"it hit more people than that" takes the bound off a share', async () => {
+  const team = await open('/slo log checkout 14:00-15:00 10%')
+
+  await team.tell('it hit more people than that')
+
+  expect(await team.verdict()).toBe('depends')
+})

@@ -9,11 +9,12 @@ import { changeCall } from '../../incidents/buttons.ts'
 import type { Finding } from '../../incidents/findings/finding.ts'
 import { affectedBy } from '../../incidents/log/affected.ts'
 import { incidentName } from '../../record/describe.ts'
+import { hasOtherTopic } from '../../values/outage/vocabulary.ts'
 import { linesToKeep } from '../../values/review/labels.ts'
 import { DAY_MS, isAbsolute } from '../../values/time.ts'
 import { isShare, isTimed, namesDay, targetsIn, typedTarget, valuesIn } from '../../values/values.ts'
 import { findCorrection } from './correction.ts'
-import { CORRECTS } from './cues.ts'
+import { CORRECTS, WIDER } from './cues.ts'
 import { figuresIn } from './figures.ts'
 import { findOutages } from './first-report.ts'
 import { objectiveIn, openScene, type Scene } from './scene.ts'
@@ -59,7 +60,9 @@ function wordsOf(scene: Scene, text: string): Pick<Statements, 'write' | 'otherw
   const { review, asked, stated, incidents } = scene
   const mayCorrect = incidents.length > 0 && hasFigure(stated)
   if (asked !== '') return mayCorrect ? { otherwise: askWhichValue(scene) } : {}
-  if (mayCorrect && isUnclear(scene)) return { write: askWhichValue(scene) }
+  // An outage that hit everybody can't have been wider, so that means something else.
+  const isWider = incidents.length > 0 && WIDER.test(stated) && !hasOtherTopic(stated.split(WIDER)[0] ?? '')
+  if (isWider || (mayCorrect && isUnclear(scene))) return { write: askWhichValue(scene) }
   const call = review && keepCall(text)
   if (!call) return {}
   return call.raw.kind === 'unsorted' ? { otherwise: { call } } : { write: { call } }
