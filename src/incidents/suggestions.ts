@@ -69,7 +69,8 @@ function differenceText(suggestion: Suggestion, incident: Incident, { clock }: R
     isRunning ? 'running' : time(end),
     phaseShareText(share).replace('an unknown share', 'unknown'),
   ]
-  const [old, next] = [before, after].map(valuesOf) as [string[], string[]]
+  const old = valuesOf(before)
+  const next = valuesOf(after)
   const changes = ['start', 'end', 'share'].flatMap((name, at) =>
     old[at] === next[at] ? [] : `${name} ${old[at]} → ${next[at]}`,
   )

@@ -57,7 +57,8 @@ export const addUp = (all: readonly number[]): number => all.reduce((total, each
 
 /** The errors that a scrape interval has spread into the last minute of the step before a span. */
 function countsJustBefore(step: Step, next: Step | undefined, spans: readonly TimeSpan[]): Counts | [] {
-  const [last, first] = [step.minutes?.at(-1), next?.minutes?.[0]]
+  const last = step.minutes?.at(-1)
+  const first = next?.minutes?.[0]
   if (!last || !first || !spans.some((span) => overlapOf(first, span) > 0)) return []
   return errorRate(last) < SPREAD * errorRate(first) ? { bad: last.bad, total: 0 } : []
 }

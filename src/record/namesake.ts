@@ -26,8 +26,20 @@ function newCopy(incident: Incident, slo: SloRow, review: Pick<Review, 'zone' | 
   const id = copyId(incident.id)
   const copy: Incident = {
     ...incident,
-    ...{ id, review: id, place, number: 0, slo: slo.id, service: null, objective: null },
-    ...{ toldIn: place, thread: null, toldBy: 'model', author: '', severity: null, lead: null, note: '' },
+    id,
+    review: id,
+    place,
+    number: 0,
+    slo: slo.id,
+    service: null,
+    objective: null,
+    toldIn: place,
+    thread: null,
+    toldBy: 'model',
+    author: '',
+    severity: null,
+    lead: null,
+    note: '',
   }
   const story: Review = { workspace, place, id, thread: null, isPrivate: false, sharedWith: null, ...review }
   return [

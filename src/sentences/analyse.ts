@@ -123,7 +123,7 @@ export function analyse(
     }
   })
   const asks = parts.some((each) => each.asks)
-  // What stands in a name, or in the reason for an outage, is no target and no period.
+  // A value in a name, or in the reason for an outage, isn't a target or a period.
   const stated = once(() =>
     withoutDenied(
       blankOut(asks ? text : head, [

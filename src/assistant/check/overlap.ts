@@ -12,6 +12,7 @@ function realWords(text: string): string[] {
 
 /** The share of a text's real words that the other text has too, from 0 to 1. */
 export function overlap(text: string, other: string): number {
-  const [words, known] = [realWords(text), new Set(realWords(other))]
+  const words = realWords(text)
+  const known = new Set(realWords(other))
   return words.filter((word) => known.has(word)).length / Math.max(1, words.length)
 }

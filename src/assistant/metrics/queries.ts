@@ -71,7 +71,8 @@ function metricLines({ metrics }: Catalogue, room: number): string[] {
 }
 
 function timeText({ from, to, step }: QueryRange, zone: string): string {
-  const [start, end] = [from, to].map((at) => dateTimeText(at, zone).slice(0, 16))
+  const start = dateTimeText(from, zone).slice(0, 16)
+  const end = dateTimeText(to, zone).slice(0, 16)
   const when = from === to ? `At ${end}` : `From ${start} to ${end}`
   return `${when} ${zoneLabel(zone)}${from === to ? '' : `, every ${lengthText(step / 1000)}`}:`
 }

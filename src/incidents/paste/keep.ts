@@ -44,7 +44,8 @@ function affectedIn({ text, summary }: Paste, own: SeenReview | undefined, turn:
       sloNamesIn(words, turn.slos).flatMap(({ from, to }) => findName(words.slice(from, to), turn.slos)?.name ?? []),
     ),
   ]
-  const [inSummary, inText] = [summary, text].map(namesIn) as [string[], string[]]
+  const inSummary = namesIn(summary)
+  const inText = namesIn(text)
   const [known] = own?.incidents ?? []
   if (inSummary.length === 0 && known && own?.incidents.length === 1) return affectedBy({}, known, turn)
   const usual = NAMES_A_SERVICE.test(summary) ? [] : usualSlos(turn.slos, turn.viewer.place).map(({ name }) => name)

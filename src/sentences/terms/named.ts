@@ -27,7 +27,8 @@ const PARTICULAR = ['the', 'this', 'that', 'our', 'my']
 
 /** Whether the name is only the end of a longer one, as in "a Kinesis partition". */
 export function endsLongerName({ from, isEveryday }: NameInText, text: string, library: Library): boolean {
-  const [article = '', before = ''] = [words(text)[from - 2], words(text)[from - 1]]
+  const article = words(text)[from - 2] ?? ''
+  const before = words(text)[from - 1] ?? ''
   if (before === '' || isStop(before)) return false
   return (
     ARTICLES.includes(article) ||
