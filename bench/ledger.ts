@@ -1,7 +1,7 @@
 // How long answers take in a channel with 10,000 incidents: spread over a year, and all inside the window.
 
-import type { Bot } from '../src/old/bot/bot.ts'
-import { openParts } from '../src/old/cli/open.ts'
+import type { Bot } from '../src/core/bot.ts'
+import { openParts } from '../src/cli/open.ts'
 import { IN_MEMORY } from '../src/store/lazy-store.ts'
 import { asker, openBot, openLibrary } from './bot.ts'
 import { median, type Row, table } from './rows.ts'

@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { StatementSync } from 'node:sqlite'
 import { mock } from 'node:test'
 import { readEnvironment } from '../src/cli/config.ts'
-import { next } from '../src/cli/next.ts'
+import { open } from '../src/cli/open.ts'
 import type { Bot } from '../src/core/bot.ts'
 import { buttonsIn } from '../src/core/reply.ts'
 import { ROOT } from '../src/runtime/paths.ts'
@@ -43,8 +43,8 @@ function incidentRows(count: number): string[] {
 type Ask = (command: string) => Promise<void>
 
 async function openNext(): Promise<Pick<Bot, 'answer'>> {
-  const config = { ...readEnvironment({ NINES_NEXT: '1' }), store: IN_MEMORY }
-  return (await next.open(config, { onEvent: ({ error }) => error && console.error(error) })).bot
+  const config = { ...readEnvironment({}), store: IN_MEMORY }
+  return (await open(config, { onEvent: ({ error }) => error && console.error(error) })).bot
 }
 
 async function openEarlier(): Promise<Pick<Bot, 'answer'>> {

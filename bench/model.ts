@@ -1,8 +1,8 @@
 // What Nines adds to a language model's own time, and whether a slow model holds up commands. The model is a stub on loopback.
 
 import { setTimeout as pause } from 'node:timers/promises'
-import type { Bot } from '../src/old/bot/bot.ts'
-import { calls, openModelBot, serveModel, wrote } from '../test/old/support/model.ts'
+import type { Bot } from '../src/core/bot.ts'
+import { calls, openModelBot, serveModel, wrote } from '../test/support/model-server.ts'
 import { asker } from './bot.ts'
 import { median, type Row } from './rows.ts'
 

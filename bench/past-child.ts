@@ -10,8 +10,8 @@ import { limitHeapGrowth } from '../src/cli/serve.ts'
 import type { Poster } from '../src/core/platform/adapter.ts'
 import { createSharedClaims } from '../src/core/platform/deduplicate.ts'
 import { buttonsOf } from '../src/core/replies/layout.ts'
-import { demoConfig } from '../src/old/cli/demo-team.ts'
-import { open } from '../src/old/cli/open.ts'
+import { demoConfig } from '../src/cli/demo-team.ts'
+import { open } from '../src/cli/open.ts'
 
 const TICK_MS = 2000
 const LONGEST_MS = 86_400_000

@@ -1,6 +1,6 @@
 // How the report's time grows with the incidents of its quarter. Each has a severity, a share, a detection and a cause of its own.
 
-import { openParts } from '../src/old/cli/open.ts'
+import { openParts } from '../src/cli/open.ts'
 import { IN_MEMORY } from '../src/store/lazy-store.ts'
 import { unmarkedText } from '../src/terms/content/entry.ts'
 import { asker, openBot, openLibrary } from './bot.ts'

@@ -12,7 +12,7 @@ const root = process.argv[2] ?? ''
 const { asker, openBot, openLibrary }: typeof import('./bot.ts') = await import(join(root, 'bench/bot.ts'))
 // The checkout may be that of a release without src/old.
 const source = existsSync(join(root, 'src/old')) ? 'src/old' : 'src'
-const { openParts }: typeof import('../src/old/cli/open.ts') = await import(join(root, source, 'cli/open.ts'))
+const { openParts }: typeof import('../src/cli/open.ts') = await import(join(root, source, 'cli/open.ts'))
 
 /** They warm the process up too. */
 const EARLIER_REVIEWS = 8

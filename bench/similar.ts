@@ -1,7 +1,7 @@
 // How long "has this happened before?" takes in a channel with 10,000 incidents, each with a note, a cause and a timeline.
 
-import { openParts } from '../src/old/cli/open.ts'
-import type { Store } from '../src/old/store/store.ts'
+import { openParts } from '../src/cli/open.ts'
+import type { Store } from '../src/store/store.ts'
 import { IN_MEMORY } from '../src/store/lazy-store.ts'
 import { unmarkedText } from '../src/terms/content/entry.ts'
 import { asker, openBot, openLibrary } from './bot.ts'

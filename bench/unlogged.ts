@@ -1,6 +1,6 @@
 // How long a budget takes in a busy channel whose reviews aren't logged, beside one where they are. It may take twice as long.
 
-import { openParts } from '../src/old/cli/open.ts'
+import { openParts } from '../src/cli/open.ts'
 import { IN_MEMORY } from '../src/store/lazy-store.ts'
 import { asker, openBot, openLibrary } from './bot.ts'
 import { median, type Row } from './rows.ts'

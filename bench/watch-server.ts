@@ -8,7 +8,7 @@ import { StatementSync } from 'node:sqlite'
 import { createSlackAdapter } from '../adapters/slack/app.ts'
 import { readEnvironment } from '../src/cli/config.ts'
 import { createSharedClaims } from '../src/core/platform/deduplicate.ts'
-import { open } from '../src/old/cli/open.ts'
+import { open } from '../src/cli/open.ts'
 import { guarded } from './bot.ts'
 import { SECRET } from './signed.ts'
 

@@ -18,39 +18,6 @@ const WORKERS = [
 
 const isBundled = (id: string): boolean => BUNDLED.some((name) => id === name || id.startsWith(`${name}/`))
 
-/** The switch loads one of these when Nines starts. */
-const EDITIONS = { old: 'src/old/cli/edition.ts', next: 'src/cli/next.ts' }
-
-interface Graph {
-  getModuleInfo(id: string): Readonly<Record<'importedIds' | 'dynamicallyImportedIds', readonly string[]>> | null
-}
-
-function reachedFrom(path: string, graph: Graph, { isAtOnce }: { readonly isAtOnce: boolean }): Set<string> {
-  const ids = new Set([join(ROOT, path)])
-  for (const id of ids) {
-    const { importedIds = [], dynamicallyImportedIds = [] } = graph.getModuleInfo(id) ?? {}
-    for (const imported of isAtOnce ? importedIds : [...importedIds, ...dynamicallyImportedIds]) ids.add(imported)
-  }
-  return ids
-}
-
-/** Names a module's file by the editions that import it at once, so that each edition loads as few files. */
-function editionsFile(): (id: string, graph: Graph) => string | null {
-  let editions: { name: string; atOnce: Set<string>; ever: Set<string> }[] | undefined
-  return (id, graph) => {
-    editions ??= Object.entries(EDITIONS).map(([name, path]) => ({
-      name,
-      atOnce: reachedFrom(path, graph, { isAtOnce: true }),
-      ever: reachedFrom(path, graph, { isAtOnce: false }),
-    }))
-    const users = editions.filter(({ ever }) => ever.has(id))
-    const eager = users.filter(({ atOnce }) => atOnce.has(id))
-    // An edition that needs a module later would otherwise load all of the other edition for it. The store's are needed soon anyway.
-    const isForAll = eager.length === users.length || id.startsWith(join(ROOT, 'src/store'))
-    return eager.length > 0 && isForAll ? users.map(({ name }) => name).join('-') : null
-  }
-}
-
 /** @param define the code to put in place of each name */
 export async function bundle(entry: string, dir: string, define: Readonly<Record<string, string>> = {}): Promise<void> {
   const { build } = await import('rolldown')
@@ -68,12 +35,7 @@ export async function bundle(entry: string, dir: string, define: Readonly<Record
         entryFileNames: '[name].js',
         chunkFileNames: '[name]-[hash].js',
         comments: false,
-        codeSplitting: {
-          groups: [
-            { name: 'start', tags: ['$initial'], priority: 1 },
-            { name: editionsFile(), debugName: 'editions', includeDependenciesRecursively: false },
-          ],
-        },
+        codeSplitting: { groups: [{ name: 'start', tags: ['$initial'] }] },
       },
     })
   const notices = BUNDLED.flatMap((name) =>

@@ -5,9 +5,9 @@
 import '../src/runtime/temporal.ts'
 import { operator } from '../adapters/console/receive.ts'
 import { forChat } from '../src/core/platform/plan-delivery.ts'
-import { addDemoThread, demoConfig, MENTIONS, TALK } from '../src/old/cli/demo-team.ts'
-import { open } from '../src/old/cli/open.ts'
-import type { Reply } from '../src/old/declarations/reply.ts'
+import { addDemoThread, demoConfig, MENTIONS, TALK } from '../src/cli/demo-team.ts'
+import { open } from '../src/cli/open.ts'
+import type { Reply } from '../src/core/reply.ts'
 import { record, replay, serveModel } from './recorded-model.ts'
 import type { Said } from './thread-picture.ts'
 

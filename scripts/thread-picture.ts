@@ -2,7 +2,7 @@
 
 import { z } from 'zod'
 import { render } from '../adapters/slack/render.ts'
-import type { Reply } from '../src/old/declarations/reply.ts'
+import type { Reply } from '../src/core/reply.ts'
 
 const run = z.object({
   type: z.literal('text'),

@@ -29,9 +29,7 @@ export function readEnvironment(env = process.env): Config {
   const workspaces = ['console:*', ...(slack && slack.mode.kind !== 'oauth' ? ['slack:*'] : [])]
   const orOurs = <T extends { readonly workspaces: readonly string[] }>(part: T | undefined): T | undefined =>
     part?.workspaces.length === 0 ? { ...part, workspaces } : part
-  const { isNext, refusesExisting } = config.core
-  const store = isNext ? { ...config.store, isNext, refusesExisting } : config.store
-  return { ...config, store, prometheus: orOurs(prometheus), model: orOurs(model), documents: orOurs(documents) }
+  return { ...config, prometheus: orOurs(prometheus), model: orOurs(model), documents: orOurs(documents) }
 }
 
 /** A warning for each variable that looks like one of ours but isn't. */

@@ -9,16 +9,18 @@ import type { Bot } from '../core/bot.ts'
 import { createPoster, type Event, type Poster, PROMPT_THREAD, type Route } from '../core/platform/adapter.ts'
 import { plainReply } from '../core/replies/plain-text.ts'
 import type { Block } from '../core/reply.ts'
+import { createLookups } from '../core/run/lookups.ts'
+import { loadThread } from '../core/run/thread.ts'
 import type { Log } from '../ops/log.ts'
 import { ConfigError, secretsOf, UsageError } from '../runtime/config.ts'
 import { createTicker } from '../runtime/ticker.ts'
 import { ifAnswered } from '../runtime/timeout.ts'
 import { type StoreConfig, whenWritten } from '../store/config.ts'
-import { IN_MEMORY } from '../store/lazy-store.ts'
+import { createStoreBreaker, IN_MEMORY } from '../store/lazy-store.ts'
+import type { OpenStore } from '../store/store.ts'
 import { describeFaults } from '../terms/content/faults.ts'
 import type { Config } from './config.ts'
-import type { OpenedBot } from './edition.ts'
-import { loadEdition, notInNext } from './switch.ts'
+import { type OpenedBot, open } from './open.ts'
 
 /** Logs errors to stderr. The logger is loaded only if there is one. */
 function logErrors({ core }: Config): (event: Event) => void {
@@ -40,7 +42,6 @@ const INTERACTIVE = { lazyIndex: true, onProgress: (message: string) => process.
 
 export async function openAtTerminal(config: Config, more: { readonly poster?: Poster } = {}): Promise<OpenedBot> {
   const options = { ...INTERACTIVE, ...more, onEvent: logErrors(config) }
-  const { open } = await loadEdition(config.core)
   const opened = await open({ ...config, store: whenWritten(config.store) }, options)
   const { faults } = opened.library()
   // Somebody who has just written a term needs to know why it isn't there.
@@ -57,22 +58,22 @@ export async function answerLine(config: Config, question: Question): Promise<nu
 /** Explains the last message, after saying the others in the same thread. The store is in memory, so nothing is kept. */
 export async function explainLast(config: Config, messages: readonly string[]): Promise<number> {
   const steps: string[] = []
-  const options = { ...INTERACTIVE, onEvent: logErrors(config), onExplain: (step: string) => steps.push(step) }
-  const { open } = await loadEdition(config.core)
-  const { bot, parts, explain } = await open({ ...config, store: IN_MEMORY }, options)
-  if (!explain) throw notInNext('--explain')
+  const logError = logErrors(config)
+  function onEvent(event: Event): void {
+    logError(event)
+    if (event.command) steps.push(`call: ${[event.command, event.form].filter(Boolean).join(' ')} (${event.outcome})`)
+  }
+  const options = { ...INTERACTIVE, onEvent, onExplain: (step: string) => steps.push(step) }
+  const { bot, parts } = await open({ ...config, store: IN_MEMORY }, options)
   await parts.store()
   const asker = { ...operator(Temporal.Now.instant()), conversation: { id: 'explain' } }
   const last = messages.at(-1) ?? ''
   for (const say of messages.slice(0, -1)) await bot.answer({ say }, asker)
-  const explained = await explain(last, asker)
   steps.length = 0
   const { reply } = await bot.answer({ say: last }, asker)
-  const ofModel = steps.length > 0 ? [['Model (src/old/llm/translate/translate.ts)', ...steps].join('\n  ')] : []
-  const isOwn = steps.length === 0 || steps.at(-1)?.startsWith('built-in reader')
-  process.stdout.write(
-    `${[...ofModel, ...(isOwn ? [explained] : [])].join('\n')}\nReply\n${(plainReply(reply) || '(silence)').replace(/^/gm, '  ')}\n`,
-  )
+  const sections = { Steps: steps.join('\n'), Reply: plainReply(reply) || '(silence)' }
+  for (const [title, lines] of Object.entries(sections))
+    process.stdout.write(`${title}\n${lines.replace(/^/gm, '  ')}\n`)
   await parts.close()
   return 0
 }
@@ -98,12 +99,10 @@ export async function openConsole(config: Config, flags: readonly string[]): Pro
 
 async function runJsonLines(config: Config): Promise<number> {
   const outbox = createOutbox()
-  const { open } = await loadEdition(config.core)
   const { bot, parts } = await open(config, {
     // No platform limits how long an answer may take here.
     verdictWaitsMs: config.model?.isTimeoutFixed ? config.model.timeoutMs : undefined,
     poster: outbox.poster,
-    cards: { poster: outbox.poster, settleMs: 0 },
     onEvent: logErrors(config),
   })
   await answerJsonLines(bot, process.stdin, process.stdout, { outbox, tick: parts.tick })
@@ -127,21 +126,34 @@ interface Beginning {
   readonly greeting: readonly Block[]
 }
 
-async function greet({ bot, isResumed }: OpenedBot): Promise<Beginning> {
+/** Whether the prompt's thread has numbers or a review from an earlier run. */
+async function isResumed(store: OpenStore): Promise<boolean> {
+  if (store.isEmpty?.()) return false
+  const asker = { ...operator(Temporal.Now.instant()), conversation: { id: PROMPT_THREAD } }
+  const { question, review } = await loadThread(
+    createLookups(
+      store,
+      createStoreBreaker(store, () => {}),
+      asker,
+    ),
+    asker,
+  )
+  return question !== undefined || Boolean(review)
+}
+
+async function greet({ bot, parts }: OpenedBot): Promise<Beginning> {
   if (!process.stdin.isTTY) return { bot, greeting: [] }
-  const resumed = await ifAnswered(isResumed?.(operator(Temporal.Now.instant()), PROMPT_THREAD))
+  const resumed = await ifAnswered(isResumed(parts.store))
   return { bot, greeting: usualGreeting(bot, resumed) }
 }
 
 export async function openDemo(): Promise<number> {
-  // It reads no settings, so it has no switch either.
-  const demo = await (await loadEdition({ isNext: false })).loadDemo?.()
-  if (!demo) throw notInNext('demo')
+  const [{ demoConfig }, { beginDemo }] = await Promise.all([import('./demo-team.ts'), import('./demo.ts')])
   const begin = async ({ bot, parts }: OpenedBot): Promise<Beginning> => {
     await parts.store()
-    return demo.begin(bot, operator(Temporal.Now.instant()))
+    return beginDemo(bot, operator(Temporal.Now.instant()))
   }
-  await prompt(demo.config, { ticks: true, begin })
+  await prompt(demoConfig(), { ticks: true, begin })
   return 0
 }
 

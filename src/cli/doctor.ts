@@ -3,6 +3,7 @@
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import { isIPv6 } from 'node:net'
+import { commands } from '../features.ts'
 import { plural } from '../format/numbers.ts'
 import { type CheckResult, type Finding, fine, probe, wrong } from '../ops/findings.ts'
 import type { HttpOptions } from '../ops/http.ts'
@@ -19,7 +20,6 @@ import { type Config, misspeltVariables, readEnvironment } from './config.ts'
 import { libraryOf } from './content.ts'
 import { checkDocuments } from './documents-doctor.ts'
 import { checkPrometheus } from './prometheus-doctor.ts'
-import { loadEdition } from './switch.ts'
 
 /** Prints the findings as they come. Resolves to the exit code. */
 export async function doctor(): Promise<number> {
@@ -64,15 +64,14 @@ async function* check(): AsyncGenerator<Finding> {
   const hasStrangers = slack ? slack.mode.kind === 'oauth' : discord !== undefined
   if (prometheus) yield* await checkPrometheus(prometheus, hasStrangers)
   if (config.documents) yield* await checkDocuments(config.documents, hasStrangers)
-  const edition = await loadEdition(core)
-  yield* edition.checkModel?.(config, hasStrangers) ?? []
+  if (config.model) yield* (await import('./model-doctor.ts')).checkModel(config, hasStrangers)
   if (slack) {
     const { checkSlack } = await import('../../adapters/slack/doctor.ts')
     yield* await withClock('Slack', () => checkSlack(slack, () => countByKey(store), core.readsThreads, core.watches))
   }
   if (discord) {
     const { checkDiscord } = await import('../../adapters/discord/doctor.ts')
-    yield* await withClock('Discord', () => checkDiscord(discord, edition.commands, core.prefix, core.readsThreads))
+    yield* await withClock('Discord', () => checkDiscord(discord, commands, core.prefix, core.readsThreads))
   }
   yield* serviceFindings(config)
 }

@@ -1,15 +1,15 @@
 // Runs `eval`: puts cases to the language model and to the built-in reader, and says which does better. Nothing is stored.
 
 import type { TokenUsage } from '../assistant/client.ts'
-import type { ModelConfig } from '../assistant/config.ts'
 import type { Event } from '../core/platform/adapter.ts'
 import { countText } from '../format/numbers.ts'
 import { ConfigError, UsageError } from '../runtime/config.ts'
 import { shellLine } from '../runtime/shell-line.ts'
 import { IN_MEMORY } from '../store/lazy-store.ts'
 import type { Config } from './config.ts'
-import type { OpenOptions, Settings } from './edition.ts'
-import type { Parts } from './parts.ts'
+import { type Case, readCases, tryCase } from './eval-cases.ts'
+import { evaluateWatching } from './eval-watch.ts'
+import { open } from './open.ts'
 
 const SIGNALS = ['SIGINT', 'SIGTERM'] as const
 /** As shells report Ctrl-C. */
@@ -71,40 +71,21 @@ function report(model: readonly Result[], builtIn: readonly Result[]): string {
   ].join('\n')
 }
 
-/** A set of cases, and how to try them on a version of the bot. */
-export interface Evaluation<C, B> {
-  readCases(): C[]
-  open(
-    config: Settings,
-    options: OpenOptions,
-  ): Promise<{ readonly bot: B; readonly parts: Pick<Parts, 'store' | 'close'> }>
-  /** @param events what the bot reports. It has to empty them for each case. */
-  tryCase(each: C, nth: number, bot: B, events: Event[]): Promise<Result>
-  saidIn(each: C): string
-  /** Resolves to its report. */
-  evaluateWatching(core: Config['core'], model: ModelConfig): Promise<string>
-}
-
-async function openReader<C, B>(set: Evaluation<C, B>, { core }: Config, model: Config['model']) {
+async function openReader({ core }: Config, model: Config['model']) {
   const events: Event[] = []
-  const { bot, parts } = await set.open(
+  const { bot, parts } = await open(
     { core: { ...core, overhears: true }, store: IN_MEMORY, model },
     { onEvent: (it) => events.push(it) },
   )
   await parts.store()
-  return { results: [] as Result[], try: (each: C, nth: number) => set.tryCase(each, nth, bot, events), parts }
+  return { results: [] as Result[], try: (each: Case, nth: number) => tryCase(each, nth, bot, events), parts }
 }
 
 /** Prints how the model and the built-in reader do on these cases. Resolves to whether it got through all of them. */
-async function tryCases<C, B>(
-  set: Evaluation<C, B>,
-  cases: readonly C[],
-  config: Config,
-  listsMisses: boolean,
-): Promise<boolean> {
+async function tryCases(cases: readonly Case[], config: Config, listsMisses: boolean): Promise<boolean> {
   const size = cases.length
-  const model = await openReader(set, config, config.model && { ...config.model, workspaces: ['console:*'] })
-  const builtIn = await openReader(set, config, undefined)
+  const model = await openReader(config, config.model && { ...config.model, workspaces: ['console:*'] })
+  const builtIn = await openReader(config, undefined)
   // A slow model takes hours for all cases, so Ctrl-C ends the run with what it has.
   const interrupted = Promise.withResolvers<undefined>()
   const interrupt = (): void => interrupted.resolve(undefined)
@@ -115,7 +96,7 @@ async function tryCases<C, B>(
     model.results.push(result)
     builtIn.results.push(await builtIn.try(each, nth))
     if (process.stderr.isTTY) process.stderr.write(`${nth + 1} of ${size}\r`)
-    const said = set.saidIn(each).replace(/\s+/g, ' ')
+    const said = each.say.replace(/\s+/g, ' ')
     if (result.grade !== 'right' && listsMisses)
       process.stdout.write(`${result.grade}: ${said}\n  ${result.reply || '(silence)'}\n`)
   }
@@ -128,23 +109,19 @@ async function tryCases<C, B>(
 }
 
 /** Resolves to the exit code. */
-export async function runEvaluation<C, B>(
-  set: Evaluation<C, B>,
-  config: Config,
-  flags: readonly string[],
-): Promise<number> {
+export async function evaluate(config: Config, flags: readonly string[]): Promise<number> {
   const [sample, ...others] = flags.filter((flag) => flag !== '--misses')
   if (others.length > 0 || (sample !== 'watch' && !/^[1-9]\d*$/.test(sample ?? '1')))
     throw new UsageError('eval takes a number of cases or the word watch, and --misses.')
   if (!config.model) throw new ConfigError(['NINES_MODEL: set it first. See docs/model.md'])
   if (sample === 'watch') {
-    process.stdout.write(await set.evaluateWatching(config.core, config.model))
+    process.stdout.write(await evaluateWatching(config.core, config.model))
     return 0
   }
-  const all = set.readCases()
+  const all = readCases()
   const size = Math.min(Number(sample ?? all.length), all.length)
-  const cases = Array.from({ length: size }, (_, at) => all[Math.floor((at * all.length) / size)] as C)
-  if (!(await tryCases(set, cases, config, flags.includes('--misses')))) return INTERRUPTED
-  if (!sample) process.stdout.write(`\n${await set.evaluateWatching(config.core, config.model)}`)
+  const cases = Array.from({ length: size }, (_, at) => all[Math.floor((at * all.length) / size)] as Case)
+  if (!(await tryCases(cases, config, flags.includes('--misses')))) return INTERRUPTED
+  if (!sample) process.stdout.write(`\n${await evaluateWatching(config.core, config.model)}`)
   return 0
 }

@@ -8,15 +8,15 @@ import { operator } from '../../adapters/console/receive.ts'
 import { createOutbox } from '../../adapters/console/send.ts'
 import type { ModelConfig } from '../assistant/config.ts'
 import type { Asker } from '../core/asker.ts'
-import type { Bot } from '../core/bot.ts'
 import type { Event } from '../core/platform/adapter.ts'
 import { mention } from '../format/mentions.ts'
 import { countText, plural } from '../format/numbers.ts'
+import { findIncidents, findLines, openReader } from '../record/reader.ts'
 import { CONTENT } from '../runtime/paths.ts'
 import { shellLine } from '../runtime/shell-line.ts'
 import { IN_MEMORY } from '../store/lazy-store.ts'
 import type { Config } from './config.ts'
-import type { OpenOptions } from './edition.ts'
+import { open } from './open.ts'
 
 const patterns = z.array(z.string().transform((each) => new RegExp(each, 'i')))
 const time = z.string().transform((each) => Date.parse(`2026-11-${each.replace(' ', 'T')}Z`))
@@ -40,36 +40,15 @@ const budget = z.object({
   unconfirmed: z.object({ bestRemainingSeconds: left, remainingSeconds: left, worstRemainingSeconds: left }).optional(),
 })
 
-/** A bot that watches. */
-export interface WatchingBot {
-  readonly bot: Pick<Bot, 'answer' | 'watching'>
-  readonly parts: { store(): Promise<unknown>; close(): Promise<unknown> }
-  /** Does the readings that are due. */
-  tick(now: Temporal.Instant): Promise<void>
-  /** How many unconfirmed outages the asker's channel has, and their lines. */
-  loadFound(asker: Asker): Promise<{
-    readonly outages: number
-    readonly lines: readonly { readonly kind: string; readonly text: string; readonly isDone: boolean }[]
-  }>
-}
-
-type OpenWatching = (config: Pick<Config, 'core' | 'store' | 'model'>, options: OpenOptions) => Promise<WatchingBot>
-
 const BEGIN = time.parse('01 09:00')
 /** A watch reads this long after the first unread message. */
 const READ_AFTER_MS = 15 * 60_000
 const instant = (ms: number) => Temporal.Instant.fromEpochMilliseconds(ms)
 
 /** Resolves to the record after the team's last message. */
-async function play(
-  { slo, messages }: Team,
-  core: Config['core'],
-  model: ModelConfig,
-  events: Event[],
-  open: OpenWatching,
-) {
+async function play({ slo, messages }: Team, core: Config['core'], model: ModelConfig, events: Event[]) {
   const { poster, overheard } = createOutbox()
-  const { bot, parts, tick, loadFound } = await open(
+  const { bot, parts } = await open(
     { core: { ...core, overhears: true, readsChannels: true, watches: true }, store: IN_MEMORY, model },
     { poster, onEvent: (it) => events.push(it) },
   )
@@ -91,7 +70,7 @@ async function play(
       await bot.watching?.noteTalk({ workspace: asker.workspace, place, thread, at, change: 'new' }, asker.now)
       dueAt ??= at + READ_AFTER_MS
       if ((messages[nth + 1]?.[0] ?? Infinity) <= dueAt) continue
-      await tick(instant(dueAt))
+      await parts.tick(instant(dueAt))
       dueAt = undefined
     }
     const asker = askerAt((messages.at(-1)?.[0] ?? BEGIN) + READ_AFTER_MS)
@@ -102,7 +81,10 @@ async function play(
       likely: spent(unconfirmed?.remainingSeconds),
       most: spent(unconfirmed?.worstRemainingSeconds),
     }
-    return { minutes, ...(await loadFound(asker)) }
+    const reader = await openReader({ asker, store: parts.store, thread: {}, zones: { get: async () => 'UTC' } })
+    const found = await findIncidents(reader, { isLogged: false })
+    const lines = await findLines(reader, { review: found.map(({ review }) => review) })
+    return { minutes, outages: found.length, lines }
   } finally {
     await parts.close()
   }
@@ -143,14 +125,14 @@ const row = (label: string, cells: readonly string[]): string =>
   label.padEnd(16) + cells.map((cell) => cell.padStart(26)).join('')
 
 /** Resolves to the text to print. */
-export async function evaluateWatching(open: OpenWatching, core: Config['core'], model: ModelConfig): Promise<string> {
+export async function evaluateWatching(core: Config['core'], model: ModelConfig): Promise<string> {
   if (!model.mayWrite) return "This model can't watch, because NINES_MODEL_WRITING doesn't let it write.\n"
   const teams = z.array(team).parse(parse(readFileSync(join(CONTENT, 'eval-watch.yaml'), 'utf8')))
   const events: Event[] = []
   const columns: ReturnType<typeof compare>[] = []
   for (const [nth, each] of teams.entries()) {
     if (process.stderr.isTTY) process.stderr.write(`Team ${nth + 1} of ${teams.length}\r`)
-    columns.push(compare(each, await play(each, core, { ...model, workspaces: ['console:*'] }, events, open)))
+    columns.push(compare(each, await play(each, core, { ...model, workspaces: ['console:*'] }, events)))
   }
   const requests = events.filter(({ outcome }) => outcome === 'model')
   if (!requests.some(({ tokens }) => tokens))

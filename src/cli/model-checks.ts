@@ -15,7 +15,7 @@ import { type Finding, fine, wrong } from '../ops/findings.ts'
 import { shellLine } from '../runtime/shell-line.ts'
 import { IN_MEMORY } from '../store/lazy-store.ts'
 import type { Config } from './config.ts'
-import type { Edition } from './edition.ts'
+import { open } from './open.ts'
 
 const MOST_CHARACTERS_A_TOKEN = 5
 
@@ -129,12 +129,8 @@ const REVIEW = ['/slo set api 99.9 30d', '/slo log api 2026-11-03 09:10-09:28', 
 const QUESTION = 'How many minutes longer was this incident than the one on 3 November?'
 
 /** Asks a question about a made-up review in memory, the way that people's questions go. */
-export async function askTestQuestion(
-  openBot: Edition['open'],
-  core: Config['core'],
-  config: ModelConfig,
-): Promise<Finding> {
-  const { bot, parts } = await openBot({ core, store: IN_MEMORY, model: { ...config, workspaces: ['console:*'] } })
+export async function askTestQuestion(core: Config['core'], config: ModelConfig): Promise<Finding> {
+  const { bot, parts } = await open({ core, store: IN_MEMORY, model: { ...config, workspaces: ['console:*'] } })
   try {
     await parts.store()
     const now = Temporal.Instant.from('2026-11-20T16:00Z')

@@ -4,9 +4,9 @@ import { ANSWER_TIMEOUTS } from '../assistant/config.ts'
 import { roomFor } from '../assistant/dialogue.ts'
 import { assistantPrompt, ROUND, type Round } from '../assistant/prompt.ts'
 import { estimateLinesTokens } from '../assistant/size.ts'
+import { commands } from '../features.ts'
 import type { Finding } from '../ops/findings.ts'
 import type { Config } from './config.ts'
-import type { Edition } from './edition.ts'
 import { askTestQuestion, contextAdvice, metricsFinding, sendProbe } from './model-checks.ts'
 
 const MESSAGE = 'THE LAST MESSAGE, from @1\nplease save an SLO of 99.5% over 30 days for api'
@@ -14,11 +14,7 @@ const MESSAGE = 'THE LAST MESSAGE, from @1\nplease save an SLO of 99.5% over 30 
 const savesSlo = ({ commands }: Round): boolean =>
   commands.some((line) => line.startsWith('/slo set') && line.includes('99.5'))
 
-export async function* checkModel(
-  { commands, open }: Edition,
-  config: Config,
-  hasStrangers: boolean,
-): AsyncGenerator<Finding> {
+export async function* checkModel(config: Config, hasStrangers: boolean): AsyncGenerator<Finding> {
   const { core, prometheus, model } = config
   if (!model) return
   const instructions = assistantPrompt(commands)
@@ -35,6 +31,6 @@ export async function* checkModel(
   if (!model.mayWrite) return
   if (prometheus) yield metricsFinding(model.metrics)
   if (!findings[0]?.ok) return
-  yield await askTestQuestion(open, core, model)
+  yield await askTestQuestion(core, model)
   yield* contextAdvice(model, roomFor('answer', instructions, model).room, config.documents !== undefined)
 }

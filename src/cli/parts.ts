@@ -4,21 +4,23 @@ import { randomUUID } from 'node:crypto'
 import type { Documents, Services } from '../core/context.ts'
 import type { LogProblem, Poster } from '../core/platform/adapter.ts'
 import type { RunnerOptions } from '../core/run/runner.ts'
-import { type ScheduledPost, sendScheduledPosts } from '../core/schedule/send-posts.ts'
+import { sendScheduledPosts } from '../core/schedule/send-posts.ts'
 import type { Folder } from '../documents/folder.ts'
 import { createStoredIndexes } from '../documents/stored-indexes.ts'
+import { weeklyReports } from '../help/report.ts'
 import type { PrometheusConfig } from '../prometheus/config.ts'
 import { openPrometheus } from '../prometheus/prometheus.ts'
 import { openQuizLazily } from '../quiz/quiz.ts'
 import type { OpenQuiz } from '../quiz/store.ts'
-import type { LazyStore } from '../store/lazy-store.ts'
-import type { OpenStore, Store } from '../store/store.ts'
+import { PARTS } from '../slo-command/parts/all.ts'
+import type { StoreConfig } from '../store/config.ts'
+import { type LazyStore, openStoreLazily } from '../store/lazy-store.ts'
 import type { Library } from '../terms/library.ts'
 
 export type Job = (now: Temporal.Instant) => Promise<void>
 
-export interface Parts<S = Store> extends Pick<Services, 'prometheus'>, Pick<RunnerOptions, 'tell'> {
-  readonly store: OpenStore<S>
+export interface Parts extends Pick<Services, 'prometheus'>, Pick<RunnerOptions, 'tell'> {
+  readonly store: LazyStore
   readonly documents: Documents
   quiz(): Promise<OpenQuiz>
   /** Does all that is due: questions are posted and revealed, and what was kept long enough goes. */
@@ -50,6 +52,8 @@ export const NOWHERE: Poster = {
   edit: async () => ({ outcome: 'refused', reason: 'nothing can be posted here' }),
 }
 
+const POSTS = [weeklyReports, ...PARTS.flatMap(({ posts = [] }) => posts)]
+
 /** Looking for schedules that a wrong clock has moved reads all of them, so not every tick does it. */
 const REWIND_EVERY_MS = 10 * 60 * 1000
 
@@ -66,12 +70,9 @@ export const jobFailed =
     log?.('error', `${job} failed, will retry`, error)
 
 /** The store and the quiz are opened on first use, since a lookup needs neither. */
-export function openParts<S extends Store>(
-  store: LazyStore<S>,
-  posts: readonly ScheduledPost[],
-  given: PartsOptions,
-): Parts<S> {
+export function openParts(config: StoreConfig, given: PartsOptions): Parts {
   const { poster = NOWHERE, replica = 'only', log = () => {} } = given
+  const store = openStoreLazily(config, (error) => log('warn', 'a connection to the database broke', error))
   const quiz = openQuizLazily({ ...given, store, poster, replica, log })
   let rewoundAt = 0
   const connection = given.prometheus && openPrometheus(given.prometheus)
@@ -92,7 +93,7 @@ export function openParts<S extends Store>(
 
   async function tickPosts(now: Temporal.Instant): Promise<void> {
     const sending = { store: await store(), poster, log, prometheus, library: given.library }
-    await sendScheduledPosts(posts, sending, now).catch(jobFailed(log, 'sending scheduled posts'))
+    await sendScheduledPosts(POSTS, sending, now).catch(jobFailed(log, 'sending scheduled posts'))
   }
 
   const jobs = [tickQuiz, tickPosts]
@@ -115,8 +116,3 @@ export function openParts<S extends Store>(
     },
   }
 }
-
-export const connectionLost =
-  (log: LogProblem | undefined) =>
-  (error: Error): void =>
-    log?.('warn', 'a connection to the database broke', error)

@@ -7,6 +7,7 @@ import { type Adapter, createPoster, type Event } from '../core/platform/adapter
 import { createSharedClaims } from '../core/platform/deduplicate.ts'
 import { withRateLimits } from '../core/platform/rate-limits.ts'
 import { stopWaitingForWrites } from '../core/run/dispatch.ts'
+import { commands } from '../features.ts'
 import { createHttp, pages as makePages } from '../ops/http.ts'
 import { createLog } from '../ops/log.ts'
 import { createMetrics } from '../ops/metrics.ts'
@@ -16,8 +17,9 @@ import { createTicker } from '../runtime/ticker.ts'
 import { isTemporary } from '../store/errors.ts'
 import { describeFaults } from '../terms/content/faults.ts'
 import type { Config } from './config.ts'
+import { open } from './open.ts'
 import { createReload, healthChecks, shutDown, startAdapters } from './start-stop.ts'
-import { loadEdition } from './switch.ts'
+import { FIRST_MESSAGES, laterMessages, warmUp } from './warm-up.ts'
 
 /** Posts need no connection to come in by, so they wait no longer than this for one, in milliseconds. */
 const STARTING_MS = 10_000
@@ -41,7 +43,6 @@ export function limitHeapGrowth(): void {
 /** Runs the adapters that have credentials until a signal stops them. */
 export async function serve(config: Config): Promise<number> {
   const { core, slack, discord } = config
-  const { commands, open, warmUp } = await loadEdition(core)
 
   const { log, event, problem } = createLog(core.logLevel, { secrets: secretsOf(process.env) })
   const onError = problem.bind(undefined, 'error')
@@ -58,7 +59,7 @@ export async function serve(config: Config): Promise<number> {
     observed,
     commands.map(({ name }) => name),
     () => contentFaults,
-    (): number => Math.max(0, Date.now() - (unreadSince?.() ?? Infinity)),
+    (): number => Math.max(0, Date.now() - (unreadSince() ?? Infinity)),
   )
   const onEvent = (each: Event): void => {
     event(each)
@@ -67,7 +68,6 @@ export async function serve(config: Config): Promise<number> {
   const poster = metrics.counted(createPoster(adapters, problem))
   const { parts, bot, unreadSince, library, leftOut, reload } = await open(config, {
     poster,
-    cards: { poster, settleMs: 1000 },
     onEvent,
     giveUp: givingUp.signal,
     scansLater: true,
@@ -140,7 +140,7 @@ export async function serve(config: Config): Promise<number> {
   process.on('SIGHUP', onHangUp).on('SIGHUP', scanFolder)
   scanFolder()
   try {
-    await warmUp('first', library, stopping.signal)
+    await warmUp(FIRST_MESSAGES, library, stopping.signal)
     // Only now that the sources are loaded, because V8 rejects cached code that was compiled under other flags.
     limitHeapGrowth()
     await http?.start()
@@ -165,7 +165,7 @@ export async function serve(config: Config): Promise<number> {
         },
         'ready',
       )
-      warmUp('later', library, stopping.signal).catch((error) => onError('warming up failed', error))
+      warmUp(laterMessages(library()), library, stopping.signal).catch((error) => onError('warming up failed', error))
     }
     log.info({ signal: await Promise.race([stopped, begun.then(() => stopped)]) }, 'stopping')
   } finally {

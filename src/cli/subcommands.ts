@@ -8,7 +8,6 @@ import { StoreError } from '../store/errors.ts'
 import { openStoreLazily } from '../store/lazy-store.ts'
 import { createSpeller } from '../values/scan/words.ts'
 import { type Config, misspeltVariables, readEnvironment } from './config.ts'
-import { loadEdition, notInNext } from './switch.ts'
 
 interface SubcommandHelp {
   /** What is typed: the name, then what it takes. */
@@ -104,7 +103,7 @@ const subcommands: Readonly<Record<string, CliSubcommand>> = {
         )
       const { core } = read()
       const { prefix, readsThreads, watches } = core
-      const { commands } = await loadEdition(core)
+      const { commands } = await import('../features.ts')
       process.stdout.write(print(commands, prefix, url, many, readsThreads, watches))
       return 0
     },
@@ -118,7 +117,7 @@ const subcommands: Readonly<Record<string, CliSubcommand>> = {
       if (!discord)
         throw new ConfigError(['DISCORD_TOKEN and DISCORD_APPLICATION_ID: set both first. See docs/install.md'])
       const { installLink, uploadCommands } = await import('../../adapters/discord/manifest.ts')
-      const { commands } = await loadEdition(core)
+      const { commands } = await import('../features.ts')
       process.stdout.write(`${await uploadCommands(discord, commands, core.prefix)}\n`)
       process.stdout.write(`To add the bot to a server, open ${installLink(discord)}\n`)
       return 0
@@ -135,10 +134,7 @@ const subcommands: Readonly<Record<string, CliSubcommand>> = {
     about: 'test how well the language model reads and watches',
     failed: "I couldn't run the cases",
     async run(flags, read) {
-      const config = read()
-      const { evaluate } = await loadEdition(config.core)
-      if (!evaluate) throw notInNext('eval')
-      const code = await evaluate(config, flags)
+      const code = await (await import('./eval-run.ts')).evaluate(read(), flags)
       // After Ctrl-C, the request that was under way would keep the process alive.
       return code === 0 ? code : process.exit(code)
     },

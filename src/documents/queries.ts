@@ -11,13 +11,6 @@ import { allOrNothing, Conflict, table } from '../store/table.ts'
 /** The bytes include the replaced texts that wait for an Undo. */
 export const WORKSPACE_LIMITS = { documents: 2000, bytes: 20 * 1024 * 1024 }
 
-/** A review may be logged after its document was stored, and then its lines say as which incident. */
-const linkedIncidentColumn = <Column extends 'incidentPlace' | 'incident'>(column: Column) =>
-  sql<DocumentRow[Column]>`coalesce(${sql.ref(column)}, (
-    select ${sql.ref(`l.${column}`)} from review_lines l
-    where l.workspace = documents.workspace and l.place = documents.place and l.review = documents.review
-      and l.incident is not null limit 1))`.as(column)
-
 async function isOverLimits(db: Db, workspace: string): Promise<boolean> {
   const { rows } = await sql<typeof WORKSPACE_LIMITS>`
     select count(*) as documents, sum(octet_length(text) + coalesce(octet_length(replaced), 0)) as bytes
@@ -35,7 +28,7 @@ export function storedDocuments(db: Db, engine: Engine) {
       readable(audience)
         .clearSelect()
         .select(LISTED_COLUMNS)
-        .select([linkedIncidentColumn('incidentPlace'), linkedIncidentColumn('incident')])
+        .select(['incidentPlace', 'incident'])
         .orderBy('id')
         .execute(),
     /** The texts of those that may be read there. Each has its digest, because it may have changed since it was listed. */

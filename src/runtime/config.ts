@@ -151,16 +151,6 @@ export const coreConfig = part(
       read: z.enum(['0', '1'], 'must be 0 or 1').default('1'),
       fallback: '1',
     },
-    NINES_NEXT: {
-      about: 'With `1`, Nines starts as [the unfinished next version](architecture.md#two-halves) of the bot',
-      read: z.enum(['0', '1'], 'must be 0 or 1').default('0'),
-      fallback: '0',
-    },
-    NINES_NEXT_EXISTING: {
-      about: 'With `1`, the next version may open a database that exists already. Back it up first',
-      read: z.enum(['0', '1'], 'must be 0 or 1').default('0'),
-      fallback: '0',
-    },
     NINES_READ_PAST_DAYS: {
       about:
         'How many days back a team may have its watched channels [read](../watching.md#read-the-past), up to 180. People wrote that before any notice. It needs `NINES_READ_THREADS=watch`',
@@ -182,8 +172,6 @@ export const coreConfig = part(
     NINES_READ_THREADS,
     NINES_READ_PAST_DAYS,
     NINES_OVERRIDES,
-    NINES_NEXT,
-    NINES_NEXT_EXISTING,
   }) => ({
     port: PORT,
     host: HOST,
@@ -197,8 +185,6 @@ export const coreConfig = part(
     watches: NINES_READ_THREADS === 'watch',
     allowsOverrides: NINES_OVERRIDES === '1',
     pastDays: NINES_READ_PAST_DAYS,
-    isNext: NINES_NEXT === '1',
-    refusesExisting: NINES_NEXT === '1' && NINES_NEXT_EXISTING === '0',
   }),
 )
 

@@ -15,10 +15,6 @@ export type StoreConfig = (
 ) & {
   /** How long the data of a workspace is kept after it removes the app. */
   readonly keepRemovedDays?: number
-  /** A database that has a schema already isn't opened. */
-  readonly refusesExisting?: boolean
-  /** It gets the tables of the next version's record. */
-  readonly isNext?: boolean
 }
 
 export const KEEP_REMOVED_DAYS = 7

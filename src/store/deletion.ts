@@ -22,12 +22,11 @@ const WORKSPACE_TABLES = [
 /** How many posts are deleted in one transaction, with their answers, so that nobody else waits long. */
 const POSTS_AT_ONCE = 5
 
-export function storedDeletion(db: Db, engine: Engine, keepRemovedMs: Ms, isNext: boolean) {
+export function storedDeletion(db: Db, engine: Engine, keepRemovedMs: Ms) {
   /** Deletes everything of a workspace. If it is cut short, calling it again deletes the rest. */
   async function removeWorkspace(workspace: string): Promise<void> {
     for (const name of [...PLACE_TABLES, ...WORKSPACE_TABLES]) await table(db, name).remove({ workspace })
-    for (const name of isNext ? RECORD_TABLES : [])
-      await recordOf(db).deleteFrom(name).where('workspace', '=', workspace).execute()
+    for (const name of RECORD_TABLES) await recordOf(db).deleteFrom(name).where('workspace', '=', workspace).execute()
     for (;;) {
       const ids = (await table(db, 'posts').select({ workspace }).limit(POSTS_AT_ONCE).execute()).map(({ id }) => id)
       if (ids.length === 0) break
@@ -40,8 +39,7 @@ export function storedDeletion(db: Db, engine: Engine, keepRemovedMs: Ms, isNext
   return {
     removeWorkspace,
     /** The places where this person has stored something, and nobody else has. `current` counts too, unless somebody else has. */
-    placesOnlyOf: (workspace: string, person: string, current: string) =>
-      placesOnlyOf(db, workspace, person, current, isNext),
+    placesOnlyOf: (workspace: string, person: string, current: string) => placesOnlyOf(db, workspace, person, current),
     /** Deletes what is stored about a person, and what the places in `direct`, their direct messages, hold. */
     async removePerson(
       workspace: string,
@@ -49,9 +47,7 @@ export function storedDeletion(db: Db, engine: Engine, keepRemovedMs: Ms, isNext
       direct: readonly string[] = [],
       now: Ms = 0,
     ): Promise<Forgotten> {
-      const forgotten = await db
-        .transaction()
-        .execute((step) => forgetPerson(step, workspace, person, direct, now, isNext))
+      const forgotten = await db.transaction().execute((step) => forgetPerson(step, workspace, person, direct, now))
       await emptyLog(db, engine)
       return forgotten
     },

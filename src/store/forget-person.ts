@@ -66,15 +66,9 @@ const WITH_DETAILS = [
   ['threads', 'question'],
 ] as const
 
-export async function placesOnlyOf(
-  db: Db,
-  workspace: string,
-  person: string,
-  current: string,
-  isNext: boolean,
-): Promise<string[]> {
+export async function placesOnlyOf(db: Db, workspace: string, person: string, current: string): Promise<string[]> {
   const [personsPlaces, others] = [new Set([current]), new Set<string>()]
-  for (const [name, column, where = 'place'] of [...Object.entries(AUTHORS), ...(isNext ? RECORD_AUTHORS : [])]) {
+  for (const [name, column, where = 'place'] of [...Object.entries(AUTHORS), ...RECORD_AUTHORS]) {
     const { rows } = await sql<{ place: string; author: string }>`
       select distinct ${sql.ref(where)} as place, ${sql.ref(column)} as author from ${sql.table(name)} where workspace = ${workspace}`.execute(
       db,
@@ -91,7 +85,6 @@ export async function forgetPerson(
   person: string,
   direct: readonly string[],
   now: Ms,
-  isNext: boolean,
 ): Promise<Forgotten> {
   const forgotten = { slos: 0, incidents: 0, reviewLines: 0, documents: 0 }
   const kept = table(db, 'messages').select({ workspace, person }).where('text', '<>', '')
@@ -99,14 +92,11 @@ export async function forgetPerson(
   for (const place of direct) {
     const removed = {
       ...(await removeDirectMessages(db, workspace, place)),
-      ...(isNext && (await removeRecordOfDirectChat(db, workspace, place))),
+      ...(await removeRecordOfDirectChat(db, workspace, place)),
     }
     for (const name of ['slos', 'incidents', 'reviewLines', 'documents'] as const) forgotten[name] += removed[name]
   }
-  const owned = { workspace, owner: mention(person), done: 0, removed: 0 } as const
-  const actions = isNext
-    ? await removeFromRecord(db, workspace, person)
-    : (await table(db, 'reviewLines').select(owned).execute()).length
+  const actions = await removeFromRecord(db, workspace, person)
   await markCards(db, workspace, mention(person))
   await removeFromDocuments(db, workspace, person)
   await eraseUnsortedNotes(db, workspace, person)

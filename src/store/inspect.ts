@@ -5,7 +5,7 @@ import { dirname } from 'node:path'
 import { describeStore, type StoreConfig } from './config.ts'
 import { damageAdvice, messageOf } from './errors.ts'
 import { HALF_RESTORED } from './migrate.ts'
-import { stepsFor } from './migrations.ts'
+import { SCHEMA_VERSION } from './migrations.ts'
 
 type StoreCheck =
   | { readonly ok: true; readonly says: string }
@@ -16,27 +16,20 @@ const TABLE = 'nines_schema'
 /** Never throws, and makes neither a file nor a table. */
 export async function checkStore(config: StoreConfig): Promise<StoreCheck> {
   const place = describeStore(config)
-  const latest = stepsFor(config).length
   try {
     if (config.engine === 'sqlite') checkAccess(config.file)
     const rows = await rowsOf(config, TABLE, `select version from ${TABLE}`)
     if (!rows) return { ok: true, says: `${place} will be set up on the first start` }
     const version = Number(rows[0]?.version ?? 0)
-    if (version > 0 && config.refusesExisting)
+    if (version > SCHEMA_VERSION)
       return {
         ok: false,
-        says: `${place} exists already, and NINES_NEXT may change it for good`,
-        fix: 'Use a new database, or back this one up and set NINES_NEXT_EXISTING=1',
-      }
-    if (version > latest)
-      return {
-        ok: false,
-        says: `${place} was written by a newer Nines (schema ${version}, this program knows ${latest})`,
+        says: `${place} was written by a newer Nines (schema ${version}, this program knows ${SCHEMA_VERSION})`,
         fix: 'Start that version, or restore a backup from before it',
       }
     if (config.engine === 'postgres' && (await inPostgres(config.url, TABLE, await HALF_RESTORED.query()))?.length)
       return { ok: false, says: `${place} ${HALF_RESTORED.says}`, fix: HALF_RESTORED.fix }
-    const older = version < latest ? ` (the next start upgrades it to ${latest})` : ''
+    const older = version < SCHEMA_VERSION ? ` (the next start upgrades it to ${SCHEMA_VERSION})` : ''
     return { ok: true, says: `${place}, schema ${version}${older}` }
   } catch (error) {
     const fix =

@@ -1,4 +1,4 @@
-// The migration that makes the record's tables, and fills them. Only NINES_NEXT runs it, so it isn't released yet.
+// The migration that makes the record's tables, and fills them.
 
 import type { CreateTableBuilder } from 'kysely'
 import type { Db, Types } from './schema.ts'

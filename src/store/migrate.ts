@@ -10,12 +10,9 @@ import {
   sql,
 } from 'kysely'
 import { asUpkeep } from './attempt.ts'
-import type { StoreConfig } from './config.ts'
 import { StoreError } from './errors.ts'
-import { STEPS, stepsFor } from './migrations.ts'
+import { STEPS } from './migrations.ts'
 import { CLOCK, type Db, type Engine, type Tables, type Types } from './schema.ts'
-
-type Options = Pick<StoreConfig, 'isNext' | 'refusesExisting'>
 
 /** Any number that nobody else in the database locks. */
 const LOCK = 999_999_001
@@ -60,11 +57,10 @@ export const HALF_RESTORED = {
  * Brings the schema up to this program's version; does nothing where it is there already.
  * Throws a StoreError, with nothing changed, where a newer program has written it or it's half restored.
  */
-export const migrate = (db: Db, engine: Engine, place: string, options: Options = {}): Promise<void> =>
-  asUpkeep(() => runSteps(db, engine, place, options))
+export const migrate = (db: Db, engine: Engine, place: string, steps = STEPS): Promise<void> =>
+  asUpkeep(() => runSteps(db, engine, place, steps))
 
-async function runSteps(db: Db, engine: Engine, place: string, options: Options): Promise<void> {
-  const steps = stepsFor(options)
+async function runSteps(db: Db, engine: Engine, place: string, steps: typeof STEPS): Promise<void> {
   await db.transaction().execute(async (step) => {
     // SQLite's transactions hold the file from their beginning, so no other lock is needed there.
     if (engine === 'postgres') await sql`select pg_advisory_xact_lock(${LOCK})`.execute(step)
@@ -74,12 +70,6 @@ async function runSteps(db: Db, engine: Engine, place: string, options: Options)
       .addColumn('version', 'integer', (column) => column.notNull())
       .execute()
     const version = (await step.selectFrom('ninesSchema').select('version').executeTakeFirst())?.version ?? 0
-    if (version > 0 && options.refusesExisting) {
-      throw new StoreError(
-        `${place} exists already, and NINES_NEXT may change it for good. ` +
-          'Use a new database, or back this one up and set NINES_NEXT_EXISTING=1',
-      )
-    }
     if (version > steps.length) {
       throw new StoreError(
         `${place} was written by a newer Nines (its schema is version ${version}, this program knows ${steps.length}). ` +

@@ -1,7 +1,6 @@
 // The migrations, for both engines. Never change a released step. Add a new one instead.
 
 import { type CreateTableBuilder, type RawBuilder, sql } from 'kysely'
-import type { StoreConfig } from './config.ts'
 import { oneRowForEachOutage } from './migrate-outages.ts'
 import { record } from './migrate-record.ts'
 import { sloIds } from './migrate-slo-ids.ts'
@@ -39,14 +38,11 @@ export const STEPS: readonly Step[] = [
   sharing,
   quizRevealTime,
   breakdowns,
+  record,
 ]
 
 /** The version of the schema that this program reads and writes. */
 export const SCHEMA_VERSION = STEPS.length
-
-/** The steps that a store runs. Those of the next version aren't released yet. */
-export const stepsFor = ({ isNext }: Pick<StoreConfig, 'isNext'>): readonly Step[] =>
-  isNext ? [...STEPS, record] : STEPS
 
 async function begin(db: Db, { ms, end }: Types): Promise<void> {
   const table = <T extends string>(name: T) =>

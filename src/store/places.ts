@@ -46,7 +46,7 @@ async function repoint(db: Db, workspace: string, place: string, to: string | nu
   await table(db, 'incidents').update({ workspace, linesFrom: place }, { linesFrom: to })
 }
 
-export function storedPlaces(db: Db, engine: Engine, isNext: boolean) {
+export function storedPlaces(db: Db, engine: Engine) {
   /**
    * The workspace that a channel of several workspaces is stored under: the one that has its SLOs or its schedule, or else the first
    * that asked. If earlier versions stored it under several, each of those keeps its own.
@@ -79,7 +79,7 @@ export function storedPlaces(db: Db, engine: Engine, isNext: boolean) {
       await repoint(db, workspace, place, null)
       // A thread that hasn't been checked may turn out to have been public.
       const isUnchecked = (await table(db, 'uncheckedThreads').find({ workspace, thread: place })) !== undefined
-      if (isNext) await db.transaction().execute((step) => removeRecordOf(step, workspace, place, isUnchecked))
+      await db.transaction().execute((step) => removeRecordOf(step, workspace, place, isUnchecked))
       if (!isUnchecked)
         for (const name of ['reviewLines', 'reviewCards'] as const)
           await table(db, name).remove({ workspace, privateTo: place })
@@ -104,7 +104,7 @@ export function storedPlaces(db: Db, engine: Engine, isNext: boolean) {
         for (const name of ['watches', 'watchCursors', 'watchStops', 'missedTalk'] as const)
           await table(step, name).update({ workspace, source: place }, { source: to })
         await repoint(step, workspace, place, to)
-        if (isNext) await moveRecord(step, workspace, place, to)
+        await moveRecord(step, workspace, place, to)
         await table(step, 'messages').update({ workspace, room: place }, { room: to })
         await table(step, 'cards').update({ workspace, kind: 'place', owner: place }, { owner: to })
       }),

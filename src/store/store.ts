@@ -49,12 +49,12 @@ export type Store = Readonly<Awaited<ReturnType<typeof openStore>>>
  * if a newer program has written it. `onConnectionLost` is called for each connection that broke.
  */
 export async function openStore(config: StoreConfig, onConnectionLost: (error: Error) => void = () => {}) {
-  const { engine, isNext = false } = config
+  const { engine } = config
   const dialect = await dialectOf(config, onConnectionLost)
   const db = kyselyOver(dialect)
   const place = describeStore(config)
   try {
-    if (!waitsForAChange(config)) await migrate(db, engine, place, config)
+    if (!waitsForAChange(config)) await migrate(db, engine, place)
   } catch (error) {
     await db.destroy()
     if (error instanceof StoreError) throw error
@@ -67,7 +67,7 @@ export async function openStore(config: StoreConfig, onConnectionLost: (error: E
   }
   const keepRemovedMs = (config.keepRemovedDays ?? KEEP_REMOVED_DAYS) * DAY_MS
   const deletion = withStoreErrors({
-    ...storedDeletion(db, engine, keepRemovedMs, isNext),
+    ...storedDeletion(db, engine, keepRemovedMs),
     deleteOldest: (name: ExpiringTable, before: Ms, limit: number) => deleteOldest(db, name, before, limit),
     eraseRemovedText: (before: Ms, limit: number) => eraseRemovedText(db, engine, before, limit),
     deleteCopies: () => deleteDocumentCopies(db),
@@ -78,10 +78,6 @@ export async function openStore(config: StoreConfig, onConnectionLost: (error: E
     expire: (now: Ms, limit: number) => expireRecord(db, now, limit),
     eraseWords: (before: Ms, limit: number) => eraseOldWords(db, engine, before, limit),
   })
-  const recordSteps: readonly ExpiryStep[] = [
-    [0, ofRecord.expire],
-    [REMOVED_TEXT_RETENTION_MS, ofRecord.eraseWords],
-  ]
   const oldest = (name: ExpiringTable) => (before: Ms, limit: number) => deletion.deleteOldest(name, before, limit)
   const expirySteps: readonly ExpiryStep[] = [
     [CALL_RETENTION_MS, oldest('calls')],
@@ -93,7 +89,8 @@ export async function openStore(config: StoreConfig, onConnectionLost: (error: E
     [keepRemovedMs, deletion.deleteRemovedBefore],
     [0, onceADay(deletion.deleteCopies)],
     [REMOVED_TEXT_RETENTION_MS, deletion.eraseReplaced],
-    ...(isNext ? recordSteps : []),
+    [0, ofRecord.expire],
+    [REMOVED_TEXT_RETENTION_MS, ofRecord.eraseWords],
     [REMOVED_TEXT_RETENTION_MS, deletion.eraseRemovedText],
   ]
   return {
@@ -104,12 +101,12 @@ export async function openStore(config: StoreConfig, onConnectionLost: (error: E
     calls: use(storedCalls),
     threads: use(storedThreads),
     people: use(storedPeople),
-    uncheckedThreads: withStoreErrors(storedUncheckedThreads(db, isNext)),
+    uncheckedThreads: use(storedUncheckedThreads),
     weeklyPosts: use(storedWeeklyPosts),
     tokens: use(storedTokens),
     installations: use(storedInstallations),
     leases: use(storedLeases),
-    places: withStoreErrors(storedPlaces(db, engine, isNext)),
+    places: use(storedPlaces),
     ...deletion,
     /** Deletes what has expired, a batch at a time. Call it often: it only looks every ten minutes. */
     deleteExpired: createExpiry(expirySteps),
@@ -141,7 +138,7 @@ async function dialectOf(config: StoreConfig, onConnectionLost: (error: Error) =
   if (!waitsForAChange(config)) return sqliteDialect(openSqlite(config.file))
   const openMigrated = async (file: string) => {
     const database = openSqlite(file)
-    await migrate(kyselyOver(sqliteDialect(database)), 'sqlite', file, { isNext: config.isNext === true })
+    await migrate(kyselyOver(sqliteDialect(database)), 'sqlite', file)
     return database
   }
   return sqliteDialect(await openMigrated(':memory:'), () => openMigrated(config.file))

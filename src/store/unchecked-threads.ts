@@ -4,14 +4,9 @@ import { recordOf } from './record-rows.ts'
 import { type Db, HAS_THE_APP, type InPlace, type Ms, type UncheckedThread } from './schema.ts'
 import { table } from './table.ts'
 
-async function openToChannel(
-  db: Db,
-  ofThread: InPlace & { readonly privateTo: string },
-  isNext: boolean,
-): Promise<void> {
+async function openToChannel(db: Db, ofThread: InPlace & { readonly privateTo: string }): Promise<void> {
   await table(db, 'reviewCards').update(ofThread, { privateTo: null })
   await table(db, 'reviewLines').updating(ofThread).set({ privateTo: null }).where('kind', '<>', 'unsorted').execute()
-  if (!isNext) return
   const { privateTo: thread, ...channel } = ofThread
   await recordOf(db)
     .updateTable('reviews')
@@ -24,14 +19,14 @@ async function openToChannel(
   await lines.set({ privateTo: null }).where('kind', '<>', 'unsorted').execute()
 }
 
-export function storedUncheckedThreads(db: Db, isNext: boolean) {
+export function storedUncheckedThreads(db: Db) {
   return {
     list: (): Promise<UncheckedThread[]> => db.selectFrom('uncheckedThreads').selectAll().where(HAS_THE_APP).execute(),
     /** Gives a public thread's lines back to its channel. The channel's cards are rendered again, since what they may show has changed. */
     settle: ({ workspace, place, thread }: UncheckedThread, isPrivate: boolean, now: Ms): Promise<void> =>
       db.transaction().execute(async (step) => {
         await table(step, 'uncheckedThreads').remove({ workspace, place, thread })
-        if (!isPrivate) await openToChannel(step, { workspace, place, privateTo: thread }, isNext)
+        if (!isPrivate) await openToChannel(step, { workspace, place, privateTo: thread })
         // A private thread has its own switch for reminders, which starts where the channel's was.
         else if (await table(step, 'muted').find({ workspace, place }))
           await table(step, 'muted').add({ workspace, place: thread })

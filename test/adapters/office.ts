@@ -1,7 +1,7 @@
 // A company with several channels and kinds of people on Slack or Discord, as a test uses it through the real SDK.
 
 import { onTestFinished, vi } from 'vitest'
-import type { OpenedBot } from '../../src/cli/edition.ts'
+import type { OpenedBot } from '../../src/cli/open.ts'
 import type { Adapter } from '../../src/core/platform/adapter.ts'
 import type { Seen, SeenButton } from './contract.ts'
 

@@ -3,7 +3,8 @@
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { readEnvironment } from '../../src/cli/config.ts'
 import { readCases } from '../../src/cli/eval-cases.ts'
-import { next } from '../../src/cli/next.ts'
+import { evaluate } from '../../src/cli/eval-run.ts'
+import { checkModel } from '../../src/cli/model-doctor.ts'
 import { type Said, serveModel } from '../support/scripted-model.ts'
 
 test.each([
@@ -13,8 +14,8 @@ test.each([
 ])('doctor tries a command and an answer', async (first, second, expected) => {
   const model = await serveModel()
   model.says(first, second)
-  const config = readEnvironment({ NINES_NEXT: '1', NINES_MODEL_CONTEXT: '32000', ...model.env })
-  const findings = await Array.fromAsync(next.checkModel?.(config, false) ?? [])
+  const config = readEnvironment({ NINES_MODEL_CONTEXT: '32000', ...model.env })
+  const findings = await Array.fromAsync(checkModel(config, false) ?? [])
 
   expect(findings.map(({ ok }) => ok)).toEqual(expected)
 })
@@ -41,7 +42,7 @@ test('eval counts the changes of a right model as right, and its empty words as 
   const write = vi.spyOn(process.stdout, 'write').mockReturnValue(true)
   onTestFinished(() => write.mockRestore())
   const cases = readCases()
-  await next.evaluate?.(readEnvironment({ NINES_NEXT: '1', ...model.env }), [`${cases.length}`, '--misses'])
+  await evaluate(readEnvironment({ ...model.env }), [`${cases.length}`, '--misses'])
   const printed = write.mock.calls.map(([text]) => text).join('')
 
   expect(cases.filter(({ say, afterwards }) => afterwards && printed.includes(say))).toEqual([])

@@ -5,8 +5,8 @@ import { type AddressInfo, createServer } from 'node:net'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { operator } from '../../adapters/console/receive.ts'
 import { readEnvironment } from '../../src/cli/config.ts'
-import type { OpenedBot, OpenOptions } from '../../src/cli/edition.ts'
-import { next } from '../../src/cli/next.ts'
+import type { OpenedBot, OpenOptions } from '../../src/cli/open.ts'
+import { open } from '../../src/cli/open.ts'
 import type { Event } from '../../src/core/platform/adapter.ts'
 import { IN_MEMORY } from '../../src/store/lazy-store.ts'
 import { chatOnSlack, type SlackChat } from '../adapters/slack/chat.ts'
@@ -25,7 +25,7 @@ async function withTeamTerm(): Promise<SlackChat> {
 
 /** The bot without a chat. */
 async function openAlone(options?: OpenOptions): Promise<OpenedBot> {
-  const opened = await next.open({ ...readEnvironment({}), store: IN_MEMORY }, options)
+  const opened = await open({ ...readEnvironment({}), store: IN_MEMORY }, options)
   onTestFinished(opened.parts.close)
   return opened
 }

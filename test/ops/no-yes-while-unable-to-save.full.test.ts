@@ -52,7 +52,6 @@ async function serve({ env }: Database) {
     method === 'conversations.members' ? { body: { ok: true, members: [people.ada] } } : answer(method, ...rest)
   const program = await startProgram({
     ...env,
-    NINES_NEXT: '1',
     SLACK_API_URL: slack.apiUrl,
     SLACK_BOT_TOKEN: BOT_TOKEN,
     SLACK_SIGNING_SECRET: SIGNING_SECRET,

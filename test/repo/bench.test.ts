@@ -7,7 +7,7 @@ import { byMinute, growthOf, MOST_GROWTH, type Sample, slopeOf } from '../../ben
 import { wrongWith } from '../../bench/soak-shown.ts'
 import { LIMITS, withRateLimits } from '../../src/core/platform/rate-limits.ts'
 import { errorReply } from '../../src/core/run/refusal-reply.ts'
-import { asker, openBot } from '../old/support/world.ts'
+import { asker, openBot } from '../support/world.ts'
 
 /** Six samples a minute, of which `at` tells the size of both. */
 const samples = (minutes: number, at: (minute: number) => number): Sample[] =>

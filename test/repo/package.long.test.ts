@@ -11,9 +11,9 @@ import { promisify } from 'node:util'
 import { Client } from '@modelcontextprotocol/client'
 import { StdioClientTransport } from '@modelcontextprotocol/client/stdio'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
-import { JOBS, SUGGESTIONS } from '../../src/old/cli/demo-team.ts'
+import { JOBS, SUGGESTIONS } from '../../src/cli/demo-team.ts'
 import { OLDEST_NODE, tooOld } from '../../src/runtime/node-version.ts'
-import { calls, serveModel, wrote } from '../old/support/model.ts'
+import { calls, serveModel, wrote } from '../support/model-server.ts'
 import { DEMO_ANSWERS, THREAD_ANSWERS } from '../support/demo.ts'
 
 const ROOT = join(import.meta.dirname, '../..')

@@ -9,7 +9,7 @@ import { allRows, copyOf, query, type Row } from '../support/stored.ts'
 
 async function openConverted(name = 'every-kind.db') {
   const config = copyOf(name)
-  const store = await openStore({ ...config, isNext: true })
+  const store = await openStore(config)
   onTestFinished(() => store.close())
   return { config, store }
 }

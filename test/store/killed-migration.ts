@@ -29,5 +29,5 @@ const db = new Kysely<Tables>({
     Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0)
   },
 })
-await migrate(db, config.engine, 'the store', { isNext: true })
+await migrate(db, config.engine, 'the store')
 await db.destroy()

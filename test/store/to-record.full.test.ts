@@ -1,8 +1,14 @@
 // The next version converts the stores of earlier releases whole. No worst case or verdict gets better, and no viewer sees more.
 
 import { globSync } from 'node:fs'
+import { Kysely } from 'kysely'
 import { afterAll, describe, expect, test } from 'vitest'
+import { ColumnNames } from '../../src/store/column-names.ts'
 import type { StoreConfig } from '../../src/store/config.ts'
+import { migrate } from '../../src/store/migrate.ts'
+import { STEPS } from '../../src/store/migrations.ts'
+import type { Db } from '../../src/store/schema.ts'
+import { openSqlite, sqliteDialect } from '../../src/store/sqlite.ts'
 import { askAgain, type Budget, budgetOf, type Door, nowAfter, type View } from '../support/every-kind.ts'
 import { hasPostgres, type PostgresServer, startPostgres } from '../support/postgres.ts'
 import {
@@ -217,8 +223,17 @@ async function expectKept(before: StoreConfig, after: StoreConfig): Promise<void
   expect(await rowsOf(after, log, 'changes')).toEqual(await rowsOf(before, log, 'decisions'))
 }
 
+/** A copy of a recorded store, at the last schema that has the old tables' rows. */
+async function beforeTheRecord(name: string) {
+  const config = copyOf(name) as StoreConfig & { file: string }
+  const db = new Kysely({ dialect: sqliteDialect(openSqlite(config.file)), plugins: [new ColumnNames()] })
+  await migrate(db as Db, 'sqlite', name, STEPS.slice(0, 29))
+  await db.destroy()
+  return config
+}
+
 test.each(globSync('**/*.db', { cwd: STORED }))('%s keeps its incidents, lines and audit log', async (name) => {
-  await expectKept(await migrated(copyOf(name), { isNext: false }), await migrated(copyOf(name)))
+  await expectKept(await beforeTheRecord(name), await migrated(copyOf(name)))
 })
 
 describe.runIf(hasPostgres)('on PostgreSQL', { timeout: 60_000 }, () => {

@@ -1,12 +1,12 @@
-// A chat with the runner's bot in it, as a test uses it on any platform.
+// A chat with the bot in it, as a test uses it on any platform.
 
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished } from 'vitest'
 import { readEnvironment } from '../../src/cli/config.ts'
-import type { OpenedBot } from '../../src/cli/edition.ts'
-import { next } from '../../src/cli/next.ts'
+import type { OpenedBot } from '../../src/cli/open.ts'
+import { open } from '../../src/cli/open.ts'
 import { type Adapter, createPoster } from '../../src/core/platform/adapter.ts'
 import { createClaims } from '../../src/core/platform/deduplicate.ts'
 import type { AdapterOptions } from '../../src/core/platform/respond.ts'
@@ -59,7 +59,7 @@ export function withRunbook(): NodeJS.ProcessEnv {
   return { NINES_DOCS_DIR: folder }
 }
 
-/** Opens the bot as NINES_NEXT does, by default on a store in memory, and runs it behind an adapter until the test ends. */
+/** Opens the bot as the service does, by default on a store in memory, and runs it behind an adapter until the test ends. */
 export async function startBot<A extends Adapter>(
   platform: string,
   env: NodeJS.ProcessEnv,
@@ -67,9 +67,9 @@ export async function startBot<A extends Adapter>(
 ): Promise<{ readonly adapter: A } & OpenedBot> {
   const adapters: Record<string, Adapter> = {}
   const { onEvent, log } = watchFaults()
-  const config = readEnvironment({ NINES_NEXT: '1', ...env })
+  const config = readEnvironment(env)
   const store = env.DATABASE_URL ? config.store : IN_MEMORY
-  const opened = await next.open({ ...config, store }, { poster: createPoster(adapters), onEvent, log })
+  const opened = await open({ ...config, store }, { poster: createPoster(adapters), onEvent, log })
   const adapter = createAdapter({ bot: opened.bot, store: opened.parts.store, claims: createClaims(), log })
   adapters[platform] = adapter
   onTestFinished(async () => {

@@ -3,7 +3,7 @@
 import { onTestFinished } from 'vitest'
 import type { AccessOptions } from '../../adapters/mcp/access.ts'
 import { createApi } from '../../adapters/mcp/http.ts'
-import type { OpenedBot } from '../../src/cli/edition.ts'
+import type { OpenedBot } from '../../src/cli/open.ts'
 
 interface PortOptions extends Partial<Pick<AccessOptions, 'platforms' | 'now'>> {
   readonly owner: { readonly workspace: string; readonly place: string; readonly person: string }

@@ -7,7 +7,7 @@ import { DatabaseSync } from 'node:sqlite'
 import pg from 'pg'
 import { onTestFinished } from 'vitest'
 import { readEnvironment } from '../../src/cli/config.ts'
-import { next } from '../../src/cli/next.ts'
+import { open } from '../../src/cli/open.ts'
 import { type Asker, INSIDER } from '../../src/core/asker.ts'
 import type { Poster } from '../../src/core/platform/adapter.ts'
 import { plainReply } from '../../src/core/replies/plain-text.ts'
@@ -79,9 +79,8 @@ export async function restoreDump(name: string, server: PostgresServer): Promise
   return config
 }
 
-/** Brings a store to the record's schema, or else to that of 1.14. */
-export async function migrated(config: StoreConfig, { isNext = true } = {}): Promise<StoreConfig> {
-  await (await openStore({ ...config, isNext })).close()
+export async function migrated(config: StoreConfig): Promise<StoreConfig> {
+  await (await openStore(config)).close()
   return config
 }
 
@@ -93,7 +92,7 @@ export const memberIn = (workspace: string, place: string, thread: string, now: 
   ...{ direct: false, manager: true, zone: async () => 'UTC', now: Temporal.Instant.from(now) },
 })
 
-/** The next version on a store. By default, all channels are public. */
+/** The bot on a store. By default, all channels are public. */
 export async function openBotOn(store: StoreConfig, { isPrivate = false } = {}) {
   const sent: { readonly ref: string | undefined; readonly text: string }[] = []
   function note(reply: Reply, ref?: string) {
@@ -106,8 +105,8 @@ export async function openBotOn(store: StoreConfig, { isPrivate = false } = {}) 
     edit: async (_workspace: string, ref: string, reply: Reply) => note(reply, ref),
     channels: () => ({ describe }),
   } as unknown as Poster
-  const config = readEnvironment({ NINES_NEXT: '1', NINES_NEXT_EXISTING: '1' })
-  const { bot, parts } = await next.open({ ...config, store }, { poster, ...watchFaults() })
+  const config = readEnvironment({})
+  const { bot, parts } = await open({ ...config, store }, { poster, ...watchFaults() })
   onTestFinished(() => parts.close())
   return { bot, parts, sent }
 }

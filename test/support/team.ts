@@ -1,8 +1,8 @@
-// Teams that use the next version of the bot, on a store in memory and with a clock that the test moves.
+// Teams that use the bot, on a store in memory and with a clock that the test moves.
 
 import { onTestFinished } from 'vitest'
 import { readEnvironment } from '../../src/cli/config.ts'
-import { next } from '../../src/cli/next.ts'
+import { open } from '../../src/cli/open.ts'
 import { type Asker, INSIDER } from '../../src/core/asker.ts'
 import type { Input } from '../../src/core/input.ts'
 import type { Poster } from '../../src/core/platform/adapter.ts'
@@ -44,9 +44,9 @@ export async function openTeam(
     edit: async () => ({ outcome: 'posted', reference: '' }),
     channels: () => ({ describe, ...channels }),
   } as unknown as Poster
-  const config = readEnvironment({ NINES_NEXT: '1', ...env })
+  const config = readEnvironment(env)
   const store = env.DATABASE_URL ? config.store : IN_MEMORY
-  const { bot, parts } = await next.open({ ...config, store }, { poster, ...(!expectsFaults && watchFaults()) })
+  const { bot, parts } = await open({ ...config, store }, { poster, ...(!expectsFaults && watchFaults()) })
   onTestFinished(() => parts.close())
 
   function askerOf({ thread, isGuest = false, ...who }: Who): Asker {

@@ -3,12 +3,12 @@
 import { onTestFinished, vi } from 'vitest'
 import type { ModelConfig } from '../../../src/assistant/config.ts'
 import { readEnvironment } from '../../../src/cli/config.ts'
-import { commands } from '../../../src/old/commands.ts'
+import { commands } from '../../../src/features.ts'
 import { openModel } from '../../../src/old/llm/model.ts'
 import type { Seen } from '../../adapters/contract.ts'
-import { type Script, serveModel } from '../support/model.ts'
+import { type Script, serveModel } from '../../support/model-server.ts'
 import { finds } from '../support/readings.ts'
-import { remembering } from '../support/world.ts'
+import { remembering } from '../../support/world.ts'
 import { type Channel, openWorkspace, type PLATFORMS } from './channels.ts'
 
 /** @param time such as "05-03 14:10", in UTC. That day is a Monday. */

@@ -5,7 +5,7 @@ import { createReadLimits } from '../../../adapters/slack/read-limit.ts'
 import { MOST_MESSAGES } from '../../../src/core/platform/history.ts'
 import type { ChannelSource } from '../../../src/core/platform/watching.ts'
 import { mention, mentionsIn } from '../../../src/format/mentions.ts'
-import type { Bot } from '../../../src/old/bot/bot.ts'
+import type { Bot } from '../../../src/core/bot.ts'
 import {
   BOT,
   CHANNEL,
@@ -18,9 +18,9 @@ import {
   THREADS,
   written,
 } from '../../adapters/discord/world.ts'
-import { ENGINES } from '../support/stores.ts'
+import { ENGINES } from '../../support/stores.ts'
 import { recordingWatching } from '../support/watching.ts'
-import { openBot, remembering } from '../support/world.ts'
+import { openBot, remembering } from '../../support/world.ts'
 import { type Channel, openWorkspace, PLATFORMS } from './channels.ts'
 import * as people from './discord/people.ts'
 import { after as deliver, makeProgram, running } from './discord/run-bot.ts'

@@ -3,12 +3,12 @@
 import { operator } from '../../../adapters/console/receive.ts'
 import { render } from '../../../adapters/console/render.ts'
 import type { Input } from '../../../src/core/input.ts'
-import { createBot } from '../../../src/old/bot/bot.ts'
-import { commands } from '../../../src/old/commands.ts'
+import { createBot } from '../../../src/core/bot.ts'
+import { commands } from '../../../src/features.ts'
 import { readLibrary } from '../../../src/terms/read-library.ts'
 import { adapterContract, type Driver, type Seen } from '../../adapters/contract.ts'
 import { CONTENT } from '../../support/library.ts'
-import { remembering } from '../support/world.ts'
+import { remembering } from '../../support/world.ts'
 
 const LOOK = { colour: false, width: 100 }
 

@@ -5,7 +5,7 @@ import { text } from 'node:stream/consumers'
 import { expect, test } from 'vitest'
 import { answerJsonLines } from '../../../adapters/console/json-lines.ts'
 import { createOutbox } from '../../../adapters/console/send.ts'
-import { openBot, remembering } from '../support/world.ts'
+import { openBot, remembering } from '../../support/world.ts'
 
 test('somebody is a guest from their line with the key until their next one without it', async () => {
   const [bot, outbox] = [await openBot(remembering()), createOutbox()]

@@ -5,9 +5,9 @@ import { afterAll, expect, test } from 'vitest'
 import { answerJsonLines } from '../../../adapters/console/json-lines.ts'
 import { createOutbox } from '../../../adapters/console/send.ts'
 import { text } from '../../../src/core/reply.ts'
-import type { Reply } from '../../../src/old/declarations/reply.ts'
-import { calls, openModelBot, serveModel, wrote } from '../support/model.ts'
-import { remembering } from '../support/world.ts'
+import type { Reply } from '../../../src/core/reply.ts'
+import { calls, openModelBot, serveModel, wrote } from '../../support/model-server.ts'
+import { remembering } from '../../support/world.ts'
 
 const model = await serveModel()
 afterAll(model.close)

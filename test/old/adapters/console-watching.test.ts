@@ -5,7 +5,7 @@ import { expect, test } from 'vitest'
 import { answerJsonLines } from '../../../adapters/console/json-lines.ts'
 import { createOutbox } from '../../../adapters/console/send.ts'
 import { recordingWatching } from '../support/watching.ts'
-import { openBot } from '../support/world.ts'
+import { openBot } from '../../support/world.ts'
 
 const at = (minute: number): number => Date.UTC(2026, 10, 20, 14, minute)
 const said = (minute: number, place: string, more: object = {}) => ({

@@ -6,8 +6,8 @@ import { afterAll, expect, test } from 'vitest'
 import { answerJsonLines } from '../../../adapters/console/json-lines.ts'
 import { createOutbox } from '../../../adapters/console/send.ts'
 import { buttonsOf } from '../../../src/core/replies/layout.ts'
-import { calls, openModelBot, serveModel, wrote } from '../support/model.ts'
-import { remembering } from '../support/world.ts'
+import { calls, openModelBot, serveModel, wrote } from '../../support/model-server.ts'
+import { remembering } from '../../support/world.ts'
 
 const model = await serveModel()
 afterAll(model.close)

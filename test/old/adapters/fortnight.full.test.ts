@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import type { Seen } from '../../adapters/contract.ts'
-import { calls, type Script, wrote } from '../support/model.ts'
+import { calls, type Script, wrote } from '../../support/model-server.ts'
 import { finds } from '../support/readings.ts'
 import { at, labelsOf, openTeam, picks, setClock, type Team, textOf } from './calendar.ts'
 import { type Channel, PLATFORMS } from './channels.ts'

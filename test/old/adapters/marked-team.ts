@@ -5,7 +5,7 @@
 
 import type { Seen } from '../../adapters/contract.ts'
 import type { Handle as SlackHandle } from '../../adapters/slack/seen.ts'
-import { calls, wrote } from '../support/model.ts'
+import { calls, wrote } from '../../support/model-server.ts'
 import { finds } from '../support/readings.ts'
 import type { Channel, PLATFORMS } from './channels.ts'
 import type { Handle as DiscordHandle } from './discord/driver.ts'

@@ -3,7 +3,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { createRandom, type Random } from '../../../src/math/random.ts'
-import { commands } from '../../../src/old/commands.ts'
+import { commands } from '../../../src/features.ts'
 import type { Seen } from '../../adapters/contract.ts'
 import { sampleOf } from '../../support/sweeps.ts'
 import { type Channel, PLATFORMS } from './channels.ts'

@@ -3,13 +3,13 @@
 import { afterAll, expect, test } from 'vitest'
 import type { ModelConfig } from '../../../src/assistant/config.ts'
 import { readEnvironment } from '../../../src/cli/config.ts'
-import { TALK } from '../../../src/old/cli/demo-team.ts'
-import { commands } from '../../../src/old/commands.ts'
+import { TALK } from '../../../src/cli/demo-team.ts'
+import { commands } from '../../../src/features.ts'
 import { openModel } from '../../../src/old/llm/model.ts'
 import type { Seen } from '../../adapters/contract.ts'
-import { calls, serveModel, wrote } from '../support/model.ts'
+import { calls, serveModel, wrote } from '../../support/model-server.ts'
 import { finds } from '../support/readings.ts'
-import { remembering } from '../support/world.ts'
+import { remembering } from '../../support/world.ts'
 import { PLATFORMS } from './team.ts'
 
 const model = await serveModel()

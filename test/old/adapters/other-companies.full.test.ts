@@ -3,12 +3,12 @@
 import { describe, expect, onTestFinished, test } from 'vitest'
 import type { ModelConfig } from '../../../src/assistant/config.ts'
 import { readEnvironment } from '../../../src/cli/config.ts'
-import { commands } from '../../../src/old/commands.ts'
+import { commands } from '../../../src/features.ts'
 import type { WithModel } from '../../../src/old/declarations/model.ts'
 import { openModel } from '../../../src/old/llm/model.ts'
 import type { Seen } from '../../adapters/contract.ts'
-import { calls, serveModel, wrote } from '../support/model.ts'
-import { remembering } from '../support/world.ts'
+import { calls, serveModel, wrote } from '../../support/model-server.ts'
+import { remembering } from '../../support/world.ts'
 import { openWorkspace, PLATFORMS } from './channels.ts'
 
 const NOW = Temporal.Now.zonedDateTimeISO('UTC')

@@ -1,7 +1,7 @@
 // Nines answers from what people wrote to each other in a thread of Slack or Discord, through the real SDKs.
 
 import { describe, expect, test } from 'vitest'
-import { TALK } from '../../../src/old/cli/demo-team.ts'
+import { TALK } from '../../../src/cli/demo-team.ts'
 import type { Seen } from '../../adapters/contract.ts'
 import { PLATFORMS, type Team } from './team.ts'
 

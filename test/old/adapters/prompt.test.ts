@@ -6,7 +6,7 @@ import { expect, test } from 'vitest'
 import { runPrompt, usualGreeting } from '../../../adapters/console/app.ts'
 import { createOutbox } from '../../../adapters/console/send.ts'
 import { TOLD_REVIEW } from '../support/told-review.ts'
-import { openBot } from '../support/world.ts'
+import { openBot } from '../../support/world.ts'
 
 const TIMELINE = ['2024-11-13, SLO 99.9 over 30 days, UTC', '14:02\tcheckout errors start', '14:49 recovered']
 

@@ -2,8 +2,8 @@
 
 import { describe, expect, test } from 'vitest'
 import { MOST_RECENT, type Recent } from '../../../src/core/platform/history.ts'
-import type { Bot } from '../../../src/old/bot/bot.ts'
-import type { Asker } from '../../../src/old/declarations/asker.ts'
+import type { Bot } from '../../../src/core/bot.ts'
+import type { Asker } from '../../../src/core/asker.ts'
 import type { Json } from '../../adapters/discord/check.ts'
 import {
   ADA,
@@ -17,7 +17,7 @@ import {
   written,
 } from '../../adapters/discord/world.ts'
 import { BOT, type Fields } from '../../adapters/slack/web-api.ts'
-import { openBot } from '../support/world.ts'
+import { openBot } from '../../support/world.ts'
 import * as people from './discord/people.ts'
 import { after, running } from './discord/run-bot.ts'
 import { mentioned, run } from './slack/run-bot.ts'

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { readCall, readTarget, readWhole } from '../../../adapters/discord/receive.ts'
 import { decode, decodeByAuthor, decodeMessage } from '../../../adapters/slack/markup.ts'
 import { mention, mentionText } from '../../../src/format/mentions.ts'
-import { commands } from '../../../src/old/commands.ts'
+import { commands } from '../../../src/features.ts'
 
 const rich = (...elements: (string | object)[]) => ({
   type: 'rich_text',

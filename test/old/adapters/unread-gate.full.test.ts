@@ -1,7 +1,7 @@
 // The deploy gate stays shut after a question below a reported outage, however little of the talk Bolt could read.
 
 import { describe, expect, test } from 'vitest'
-import { calls, wrote } from '../support/model.ts'
+import { calls, wrote } from '../../support/model-server.ts'
 import { finds } from '../support/readings.ts'
 import { at, labelsOf, openTeam, setClock, type Team, textOf } from './calendar.ts'
 import type { Channel } from './channels.ts'

@@ -3,12 +3,12 @@
 import { onTestFinished, vi } from 'vitest'
 import type { ModelConfig } from '../../../src/assistant/config.ts'
 import { readEnvironment } from '../../../src/cli/config.ts'
-import { commands } from '../../../src/old/commands.ts'
+import { commands } from '../../../src/features.ts'
 import { createWatcher, type RunningWatcher } from '../../../src/old/features/slo-command/posts.ts'
 import { openModel } from '../../../src/old/llm/model.ts'
 import type { Seen } from '../../adapters/contract.ts'
-import { serveModel } from '../support/model.ts'
-import { remembering } from '../support/world.ts'
+import { serveModel } from '../../support/model-server.ts'
+import { remembering } from '../../support/world.ts'
 import { openWorkspace, type PLATFORMS } from './channels.ts'
 
 export const textOf = (seen: readonly Seen[]): string => seen.map(({ text }) => text).join('\n')

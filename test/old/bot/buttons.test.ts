@@ -6,7 +6,7 @@ import { decodePress, encodePress, LONGEST_TOKEN } from '../../../src/core/butto
 import { asCall } from '../../../src/core/call.ts'
 import { Refusal } from '../../../src/core/refusal.ts'
 import { printableCharacter } from '../../support/seed.ts'
-import { asker, openBot } from '../support/world.ts'
+import { asker, openBot } from '../../support/world.ts'
 
 const word = fc.stringMatching(/^[a-z][a-z0-9-]{0,8}$/)
 const value = fc.string({ minLength: 1, maxLength: 30, unit: printableCharacter })

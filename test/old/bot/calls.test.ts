@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest'
 import { readJsonLine } from '../../../adapters/console/receive.ts'
-import { commands } from '../../../src/old/commands.ts'
-import { FRIDAY, openChat } from '../support/chat.ts'
+import { commands } from '../../../src/features.ts'
+import { FRIDAY, openChat } from '../../support/channel.ts'
 
 function call(name: string, args: Record<string, string>, chat = openChat()) {
   const line = readJsonLine(JSON.stringify({ call: name, args }), FRIDAY.now, commands)

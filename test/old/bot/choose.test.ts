@@ -7,7 +7,7 @@ import { SearchIndex } from '../../../src/runtime/search-index.ts'
 import { choose } from '../../../src/sentences/sources/choose.ts'
 import type { SourceOffer } from '../../../src/sentences/sources/offer.ts'
 import { openArchive } from '../documents/archive.ts'
-import { openChat } from '../support/chat.ts'
+import { openChat } from '../../support/channel.ts'
 
 const offersOf = (list: string) =>
   list.split(', ').map((each) => {

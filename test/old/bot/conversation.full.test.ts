@@ -1,9 +1,9 @@
 // A thread remembers what it is about: the next message changes that, and nobody else knows of it.
 
 import { describe, expect, test } from 'vitest'
-import type { Asker } from '../../../src/old/declarations/asker.ts'
-import { openStore } from '../../../src/old/store/store.ts'
-import { asker, openBot } from '../support/world.ts'
+import type { Asker } from '../../../src/core/asker.ts'
+import { openStore } from '../../../src/store/store.ts'
+import { asker, openBot } from '../../support/world.ts'
 
 const bot = await openBot()
 let threads = 0

@@ -5,9 +5,9 @@ import { LIMITS as DISCORD } from '../../../adapters/discord/limits.ts'
 import { commandList } from '../../../adapters/discord/manifest.ts'
 import { LIMITS as SLACK } from '../../../adapters/slack/limits.ts'
 import { manifest } from '../../../adapters/slack/manifest.ts'
-import { commands } from '../../../src/old/commands.ts'
-import { type Command, command, findSubcommand } from '../../../src/old/declarations/command.ts'
-import { asker, openBot } from '../support/world.ts'
+import { commands } from '../../../src/features.ts'
+import { type Command, command, findSubcommand } from '../../../src/core/command.ts'
+import { asker, openBot } from '../../support/world.ts'
 
 const [first] = commands
 const broken =

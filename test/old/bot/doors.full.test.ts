@@ -5,9 +5,9 @@ import { decodePress, encodePress } from '../../../src/core/buttons.ts'
 import { asCall, type Call } from '../../../src/core/call.ts'
 import type { Input } from '../../../src/core/input.ts'
 import type { Event } from '../../../src/core/platform/adapter.ts'
-import { shownSubcommands } from '../../../src/old/declarations/command.ts'
+import { shownSubcommands } from '../../../src/core/command.ts'
 import { expectFaults } from '../../support/faults.ts'
-import { asker, openBot, remembering, withWorking } from '../support/world.ts'
+import { asker, openBot, remembering, withWorking } from '../../support/world.ts'
 
 const show = (raw: Call['raw']): Call => ({ command: 'concept', form: 'show', raw })
 

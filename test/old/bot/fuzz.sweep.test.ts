@@ -16,14 +16,14 @@ import { asCall, type Call } from '../../../src/core/call.ts'
 import type { Input } from '../../../src/core/input.ts'
 import { buttonsIn } from '../../../src/core/reply.ts'
 import { LONGEST_TEXT } from '../../../src/format/text.ts'
-import type { Bot } from '../../../src/old/bot/bot.ts'
-import { commands } from '../../../src/old/commands.ts'
-import type { Reply } from '../../../src/old/declarations/reply.ts'
+import type { Bot } from '../../../src/core/bot.ts'
+import { commands } from '../../../src/features.ts'
+import type { Reply } from '../../../src/core/reply.ts'
 import { effort } from '../../support/effort.ts'
 import { library } from '../../support/library.ts'
 import { anyCharacter } from '../../support/seed.ts'
 import { THOROUGH } from '../../support/sweeps.ts'
-import { asker, openBot } from '../support/world.ts'
+import { asker, openBot } from '../../support/world.ts'
 
 const RUNS = Number(process.env.FUZZ_RUNS ?? (THOROUGH ? 20_000 : 120))
 const IS_DEEP = RUNS > 5000

@@ -2,8 +2,8 @@
 
 import { describe, expect, test } from 'vitest'
 import { sloCall } from '../../../src/core/call.ts'
-import type { Asker } from '../../../src/old/declarations/asker.ts'
-import { openChat } from '../support/chat.ts'
+import type { Asker } from '../../../src/core/asker.ts'
+import { openChat } from '../../support/channel.ts'
 
 const SENDERS: Record<string, (said: string) => Partial<Asker>> = {
   'a guest': () => ({ person: 'U2', isRestricted: async () => true }),

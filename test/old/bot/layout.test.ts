@@ -12,9 +12,9 @@ import { buttonsOf, layOut, layOutInReview } from '../../../src/core/replies/lay
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
 import { type Block, buttons, link, list, text } from '../../../src/core/reply.ts'
 import { brief, withoutWorking } from '../../../src/core/run/brief.ts'
-import type { Reply } from '../../../src/old/declarations/reply.ts'
-import { openChat } from '../support/chat.ts'
-import { calls, openModelBot, serveModel, wrote } from '../support/model.ts'
+import type { Reply } from '../../../src/core/reply.ts'
+import { openChat } from '../../support/channel.ts'
+import { calls, openModelBot, serveModel, wrote } from '../../support/model-server.ts'
 
 const button = (label: string) => ({ label, token: `1:${label}` })
 const WORKING: Block = { kind: 'formula', text: 'working' }

@@ -1,7 +1,7 @@
 // Where the bot is taken out, what was set there ends: a channel loses its schedule, a workspace all that is kept of it.
 
 import { afterEach, describe, expect, test } from 'vitest'
-import { openStore, type Store } from '../../../src/old/store/store.ts'
+import { openStore, type Store } from '../../../src/store/store.ts'
 import { IN_MEMORY } from '../../../src/store/lazy-store.ts'
 import { CHANNEL, GUILD, guild } from '../../adapters/discord/world.ts'
 import { payload } from '../../adapters/slack/payloads.ts'

@@ -5,7 +5,7 @@ import { longMessages, SHAPES } from '../../../bench/long-messages.ts'
 import type { Input } from '../../../src/core/input.ts'
 import { LONGEST_PASTE, LONGEST_TEXT } from '../../../src/format/text.ts'
 import { effort, IS_TIMED } from '../../support/effort.ts'
-import { asker, openBot } from '../support/world.ts'
+import { asker, openBot } from '../../support/world.ts'
 
 const bot = await openBot()
 /** About 250 ms. */

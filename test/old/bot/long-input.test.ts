@@ -1,7 +1,7 @@
 // No message is answered from its first part alone.
 
 import { expect, test } from 'vitest'
-import { asker, openBot } from '../support/world.ts'
+import { asker, openBot } from '../../support/world.ts'
 
 const bot = await openBot()
 const samples = `${'120 '.repeat(1000)}${'900 '.repeat(100)}`

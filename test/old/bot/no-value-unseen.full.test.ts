@@ -1,7 +1,7 @@
 // No value is dropped or added unseen. If no word gives it its role, Nines asks or refuses.
 
 import { describe, expect, test } from 'vitest'
-import { openChat, played } from '../support/chat.ts'
+import { openChat, played } from '../../support/channel.ts'
 
 const say = (messages: string) => openChat().say(messages)
 

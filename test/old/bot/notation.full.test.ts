@@ -3,8 +3,8 @@
 import { describe, expect, test } from 'vitest'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
 import { createNotation } from '../../../src/core/run/notation.ts'
-import { commands } from '../../../src/old/commands.ts'
-import { asker, openBot } from '../support/world.ts'
+import { commands } from '../../../src/features.ts'
+import { asker, openBot } from '../../support/world.ts'
 
 const typed = createNotation(commands, '')
 const examples = commands.flatMap(({ examples: lines, subcommands }) => [

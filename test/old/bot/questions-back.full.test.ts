@@ -2,9 +2,9 @@
 
 import { afterAll, describe, expect, test } from 'vitest'
 import { allOf, sloCall } from '../../../src/core/call.ts'
-import { FRIDAY, openChat } from '../support/chat.ts'
-import { calls, openModelBot, serveModel } from '../support/model.ts'
-import { remembering } from '../support/world.ts'
+import { FRIDAY, openChat } from '../../support/channel.ts'
+import { calls, openModelBot, serveModel } from '../../support/model-server.ts'
+import { remembering } from '../../support/world.ts'
 
 const model = await serveModel()
 const parts = remembering()

@@ -7,8 +7,8 @@ import { asCall, type Call, type Raw } from '../../../src/core/call.ts'
 import type { Input } from '../../../src/core/input.ts'
 import type { Outcome } from '../../../src/core/outcome.ts'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
-import type { Reply } from '../../../src/old/declarations/reply.ts'
-import { asker, openBot } from '../support/world.ts'
+import type { Reply } from '../../../src/core/reply.ts'
+import { asker, openBot } from '../../support/world.ts'
 
 const faults: string[] = []
 const bot = await openBot({ onEvent: ({ outcome, error }) => outcome === 'bug' && faults.push(error?.stack ?? 'bug') })

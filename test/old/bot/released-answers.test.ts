@@ -1,7 +1,7 @@
 // Fields of `answer` that scripts already read. They must not follow changes of wording or menus.
 
 import { expect, test } from 'vitest'
-import { asker, openBot } from '../support/world.ts'
+import { asker, openBot } from '../../support/world.ts'
 
 const bot = await openBot()
 const answerTo = async (say: string) => (await bot.answer({ say }, asker())).reply.answer

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { allOf, type Call, sloCall } from '../../../src/core/call.ts'
-import { openChat } from '../support/chat.ts'
+import { openChat } from '../../support/channel.ts'
 
 const tell = sloCall('tell', { when: '14:02-14:49' })
 const log = (when?: string): Call => sloCall('log', { when })

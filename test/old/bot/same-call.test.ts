@@ -1,8 +1,8 @@
 // A call's reply has nothing of the thread or the workspace where the same call was made before.
 
 import { expect, test } from 'vitest'
-import { openChat } from '../support/chat.ts'
-import { openBot } from '../support/world.ts'
+import { openChat } from '../../support/channel.ts'
+import { openBot } from '../../support/world.ts'
 
 const OUTAGE = 'checkout was down 14:00-14:30 today, all users'
 const TWO_PARTS = 'the cause was the zebra pool. how does a circuit breaker work?'

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { subjectWrite } from '../../../src/old/bot/thread/conversation.ts'
-import { asker } from '../support/world.ts'
+import { asker } from '../../support/world.ts'
 
 const subject = { review: 'one', slo: 'checkout', incidents: [], told: [] }
 const write = (changes: object, row?: string) =>

@@ -2,9 +2,9 @@
 
 import { describe, expect, test } from 'vitest'
 import { homeCall } from '../../../src/core/call.ts'
-import { openStore } from '../../../src/old/store/store.ts'
-import { FRIDAY, openChat } from '../support/chat.ts'
-import { asker, openBot } from '../support/world.ts'
+import { openStore } from '../../../src/store/store.ts'
+import { FRIDAY, openChat } from '../../support/channel.ts'
+import { asker, openBot } from '../../support/world.ts'
 
 const BOB = { person: 'U-bob' }
 const LOGGED = '/slo set api 99.9 || /slo log api 20m'

@@ -3,9 +3,9 @@
 import { describe, expect, test } from 'vitest'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
 import { readLine } from '../../../src/core/typed/command-line.ts'
-import { commands } from '../../../src/old/commands.ts'
-import type { Reply } from '../../../src/old/declarations/reply.ts'
-import { asker, openBot } from '../support/world.ts'
+import { commands } from '../../../src/features.ts'
+import type { Reply } from '../../../src/core/reply.ts'
+import { asker, openBot } from '../../support/world.ts'
 
 const bot = await openBot()
 const typed = async (command: string): Promise<Reply> => (await bot.answer({ command }, asker())).reply

@@ -1,7 +1,7 @@
 // A change uses every date, time and option word of its message, or asks.
 
 import { describe, expect, test } from 'vitest'
-import { openChat, played } from '../support/chat.ts'
+import { openChat, played } from '../../support/channel.ts'
 import { reviewsWithModel } from '../support/model-review.ts'
 
 const SAVED = '/slo set api 99.9 30d'

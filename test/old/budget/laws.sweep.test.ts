@@ -5,9 +5,9 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
 import type { Block, Text } from '../../../src/core/reply.ts'
-import type { Reply } from '../../../src/old/declarations/reply.ts'
+import type { Reply } from '../../../src/core/reply.ts'
 import { runsOf, THOROUGH } from '../../support/sweeps.ts'
-import { asker, openBot, withWorking } from '../support/world.ts'
+import { asker, openBot, withWorking } from '../../support/world.ts'
 
 const bot = await openBot()
 const RUNS = { numRuns: THOROUGH ? 1000 : 20 }

@@ -5,8 +5,8 @@ import { describe, expect, test } from 'vitest'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
 import { aboutBalance, aboutShare, achievedText, availabilityText, limitText } from '../../../src/format/numbers.ts'
 import { decimal, ratio } from '../../../src/math/rational.ts'
-import type { Reply } from '../../../src/old/declarations/reply.ts'
-import { asker, openBot, remembering, withWorking } from '../support/world.ts'
+import type { Reply } from '../../../src/core/reply.ts'
+import { asker, openBot, remembering, withWorking } from '../../support/world.ts'
 
 const parts = remembering()
 // Opened ahead, so that no answer runs into the time limit for lookups.

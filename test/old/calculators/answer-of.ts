@@ -1,8 +1,8 @@
 // Runs a calculator on named values, without a bot around it.
 
 import type { Calculator } from '../../../src/budgets/calculators/calculator.ts'
-import type { Context } from '../../../src/old/declarations/context.ts'
-import type { Reply } from '../../../src/old/declarations/reply.ts'
+import type { Context } from '../../../src/core/context.ts'
+import type { Reply } from '../../../src/core/reply.ts'
 
 const context = {
   asker: { now: Temporal.Instant.from('2026-11-22T09:00:00Z') },

@@ -4,9 +4,9 @@ import { describe, expect, test } from 'vitest'
 import { calc } from '../../../src/budgets/calculators/command.ts'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
 import type { BlockOf } from '../../../src/core/reply.ts'
-import type { Reply } from '../../../src/old/declarations/reply.ts'
+import type { Reply } from '../../../src/core/reply.ts'
 import { withinEffort } from '../../support/effort.ts'
-import { asker, openBot, withWorking } from '../support/world.ts'
+import { asker, openBot, withWorking } from '../../support/world.ts'
 
 const NAMES = [
   'durability',

@@ -16,10 +16,10 @@ import { slaCredit } from '../../../src/budgets/calculators/sla-credit.ts'
 import { transfer } from '../../../src/budgets/calculators/transfer.ts'
 import { usl } from '../../../src/budgets/calculators/universal-scalability.ts'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
-import type { Bot } from '../../../src/old/bot/bot.ts'
-import type { Reply } from '../../../src/old/declarations/reply.ts'
+import type { Bot } from '../../../src/core/bot.ts'
+import type { Reply } from '../../../src/core/reply.ts'
 import { withinEffort } from '../../support/effort.ts'
-import { asker, openBot } from '../support/world.ts'
+import { asker, openBot } from '../../support/world.ts'
 
 interface Case {
   readonly calculator: Calculator

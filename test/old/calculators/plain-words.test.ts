@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
-import { asker, openBot } from '../support/world.ts'
+import { asker, openBot } from '../../support/world.ts'
 
 const bot = await openBot()
 const reply = async (say: string) => (await bot.answer({ say }, asker())).reply

@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest'
 import { calc } from '../../../src/budgets/calculators/command.ts'
-import type { Subcommand } from '../../../src/old/declarations/command.ts'
-import type { Context } from '../../../src/old/declarations/context.ts'
+import type { Subcommand } from '../../../src/core/command.ts'
+import type { Context } from '../../../src/core/context.ts'
 import { checkUnplacedValues } from '../../../src/sentences/readers/unplaced.ts'
 import { takeSpots } from '../../../src/values/take-values.ts'
 

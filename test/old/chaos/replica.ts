@@ -3,7 +3,7 @@
 import { flushCompileCache } from 'node:module'
 import { type Adapter, createPoster, type Poster } from '../../../src/core/platform/adapter.ts'
 import type { Scheduler } from '../../../src/core/services/quiz.ts'
-import { openStore, type Store } from '../../../src/old/store/store.ts'
+import { openStore, type Store } from '../../../src/store/store.ts'
 import { createScheduler } from '../../../src/quiz/scheduler.ts'
 import type { StoreConfig } from '../../../src/store/config.ts'
 import { bankOf } from '../../quiz/small.ts'

@@ -3,11 +3,11 @@
 
 import { nextOccurrence } from '../../../src/core/schedule/recurrence.ts'
 import { createRandom, type Random } from '../../../src/math/random.ts'
-import { openStore, type Store } from '../../../src/old/store/store.ts'
+import { openStore, type Store } from '../../../src/store/store.ts'
 import type { StoreConfig } from '../../../src/store/config.ts'
 import type { Post } from '../../../src/store/schema.ts'
 import { FAULTS, type Fault, isUnclear, type Platforms } from '../../chaos/platform.ts'
-import { schedule } from '../support/stores.ts'
+import { schedule } from '../../support/stores.ts'
 import { type Child, raise } from './children.ts'
 import type { Platform, SelfKill } from './replica.ts'
 

@@ -3,8 +3,8 @@
 import { afterAll, expect, test } from 'vitest'
 import { operator } from '../../../adapters/console/receive.ts'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
-import { addDemoTeam, demoConfig, STORY } from '../../../src/old/cli/demo-team.ts'
-import { open } from '../../../src/old/cli/open.ts'
+import { addDemoTeam, demoConfig, STORY } from '../../../src/cli/demo-team.ts'
+import { open } from '../../../src/cli/open.ts'
 
 const { bot, parts } = await open(demoConfig(), {})
 await parts.store()

@@ -9,9 +9,9 @@ import { operator } from '../../../adapters/console/receive.ts'
 import { sloCall } from '../../../src/core/call.ts'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
 import { formOf } from '../../../src/core/reply.ts'
-import { beginDemo } from '../../../src/old/cli/demo.ts'
-import { demoConfig, JOBS, nextSteps, STORY, SUGGESTIONS } from '../../../src/old/cli/demo-team.ts'
-import { open } from '../../../src/old/cli/open.ts'
+import { beginDemo } from '../../../src/cli/demo.ts'
+import { demoConfig, JOBS, nextSteps, STORY, SUGGESTIONS } from '../../../src/cli/demo-team.ts'
+import { open } from '../../../src/cli/open.ts'
 import { DEMO_ANSWERS, THREAD_ANSWERS } from '../../support/demo.ts'
 
 const THREAD_SUGGESTIONS = Object.values(JOBS).flat()

@@ -10,8 +10,8 @@ import { passageKey, passagesOf } from '../../../src/terms/passages.ts'
 import { parseQuestion } from '../../../src/terms/question.ts'
 import { passageByKey } from '../../../src/terms/shortlist.ts'
 import { library } from '../../support/library.ts'
-import { openChat } from '../support/chat.ts'
-import { asker, openBot } from '../support/world.ts'
+import { openChat } from '../../support/channel.ts'
+import { asker, openBot } from '../../support/world.ts'
 
 const ours = await openBot()
 let threads = 0

@@ -6,10 +6,10 @@ import { render as renderDiscord } from '../../../adapters/discord/render.ts'
 import { LIMITS as SLACK } from '../../../adapters/slack/limits.ts'
 import { render as renderSlack } from '../../../adapters/slack/render.ts'
 import { buttonsOf } from '../../../src/core/replies/layout.ts'
-import type { Reply } from '../../../src/old/declarations/reply.ts'
+import type { Reply } from '../../../src/core/reply.ts'
 import { library } from '../../support/library.ts'
-import { openChat } from '../support/chat.ts'
-import { asker, openBot } from '../support/world.ts'
+import { openChat } from '../../support/channel.ts'
+import { asker, openBot } from '../../support/world.ts'
 
 const bot = await openBot()
 const LISTS = ['topics', 'topic', 'topic-entries']

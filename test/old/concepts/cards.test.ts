@@ -5,7 +5,7 @@ import { render as renderDiscord } from '../../../adapters/discord/render.ts'
 import { render as renderSlack } from '../../../adapters/slack/render.ts'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
 import { library } from '../../support/library.ts'
-import { asker, openBot } from '../support/world.ts'
+import { asker, openBot } from '../../support/world.ts'
 
 const bot = await openBot()
 const NAMED_LIKE_TOPICS = ['cap', 'pacelc', 'reliability', 'nfrs']

@@ -14,7 +14,7 @@ import { makeSnapshot } from '../../../src/terms/library.ts'
 import { tokens } from '../../../src/values/scan/words.ts'
 import { effort } from '../../support/effort.ts'
 import { CONTENT, library } from '../../support/library.ts'
-import { asker, openBot } from '../support/world.ts'
+import { asker, openBot } from '../../support/world.ts'
 
 const first = (text: string): string[] => ids(library.look(text)).first
 

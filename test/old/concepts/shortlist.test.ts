@@ -5,7 +5,7 @@ import { passagesCall } from '../../../src/core/replies/calls.ts'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
 import { shortlist } from '../../../src/terms/shortlist.ts'
 import { library } from '../../support/library.ts'
-import { asker, openBot } from '../support/world.ts'
+import { asker, openBot } from '../../support/world.ts'
 
 const bot = await openBot()
 const show = async (keys: readonly string[]) => (await bot.answer({ call: passagesCall(keys) }, asker())).reply

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
 import { shortlist } from '../../../src/terms/shortlist.ts'
 import { library } from '../../support/library.ts'
-import { asker, openBot } from '../support/world.ts'
+import { asker, openBot } from '../../support/world.ts'
 
 const bot = await openBot()
 let threads = 0

@@ -2,9 +2,9 @@
 
 import { beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { formOf } from '../../../src/core/reply.ts'
-import type { Asker } from '../../../src/old/declarations/asker.ts'
+import type { Asker } from '../../../src/core/asker.ts'
 import { labelsOf, openQuizWorld, type QuizWorld } from '../quiz/world.ts'
-import { asker, openBot } from '../support/world.ts'
+import { asker, openBot } from '../../support/world.ts'
 
 const FOO = 'FOO means our order service'
 const BOB = { person: 'U2', name: 'Bob' }

@@ -10,7 +10,7 @@ import { ContentError, describeFault } from '../../../src/terms/content/faults.t
 import { type ContentFile, readContentFiles } from '../../../src/terms/content/files.ts'
 import { loadContent } from '../../../src/terms/content/load.ts'
 import { CONTENT, library } from '../../support/library.ts'
-import { asker, openBot } from '../support/world.ts'
+import { asker, openBot } from '../../support/world.ts'
 
 const FILES = readContentFiles([CONTENT])
 const { elsewhere } = loadContent(FILES.filter(({ folder }) => folder.endsWith('elsewhere')))

@@ -8,7 +8,7 @@ import { loadContent } from '../../../src/terms/content/load.ts'
 import { makeSnapshot } from '../../../src/terms/library.ts'
 import { passagesOf } from '../../../src/terms/passages.ts'
 import { library } from '../../support/library.ts'
-import { asker, openBot } from '../support/world.ts'
+import { asker, openBot } from '../../support/world.ts'
 
 const fenced = (drawing: string, sentence = 'A calls **B**.'): string => `\`\`\`\n${drawing}\n\`\`\`\n\n${sentence}`
 const ENTRY = '---\ntitle: Cart\n---\n\n## Definition\n\nA basket.\n\n## Figure\n\n'

@@ -7,7 +7,7 @@ import { loadQuestions } from '../../../src/quiz/load-questions.ts'
 import { readContentFiles } from '../../../src/terms/content/files.ts'
 import { loadContent } from '../../../src/terms/content/load.ts'
 import { CONTENT, library } from '../../support/library.ts'
-import { asker, openBot, remembering } from '../support/world.ts'
+import { asker, openBot, remembering } from '../../support/world.ts'
 
 const parts = remembering()
 const bot = await openBot(parts)

@@ -3,8 +3,8 @@
 import { afterAll, expect, test } from 'vitest'
 import { homeCall, sloCall } from '../../../src/core/call.ts'
 import { readAlert } from '../../../src/values/alert-names.ts'
-import { openChat } from '../support/chat.ts'
-import { calls, openModelBot, serveModel, wrote } from '../support/model.ts'
+import { openChat } from '../../support/channel.ts'
+import { calls, openModelBot, serveModel, wrote } from '../../support/model-server.ts'
 import { openArchive, RUNBOOKS } from './archive.ts'
 
 const model = await serveModel()

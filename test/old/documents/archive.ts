@@ -6,8 +6,8 @@ import { dirname, join } from 'node:path'
 import { onTestFinished } from 'vitest'
 import type { FolderConfig } from '../../../src/core/services/documents.ts'
 import { openFolder } from '../../../src/documents/folder.ts'
-import { openChat } from '../support/chat.ts'
-import { openBot, remembering } from '../support/world.ts'
+import { openChat } from '../../support/channel.ts'
+import { openBot, remembering } from '../../support/world.ts'
 
 export const RESTORE =
   'velero restore create --from-backup <backup_name> \\\n  --include-namespaces "a_b*" && dig @1.1.1.1 `hostname`'

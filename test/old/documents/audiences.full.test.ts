@@ -4,13 +4,13 @@
 import fc from 'fast-check'
 import { afterAll, expect, test } from 'vitest'
 import { buttonsOf } from '../../../src/core/replies/layout.ts'
-import { calls, openModelBot, serveModel, wrote } from '../support/model.ts'
+import { calls, openModelBot, serveModel, wrote } from '../../support/model-server.ts'
 import '../../support/seed.ts'
 import { INSIDER } from '../../../src/core/asker.ts'
 import type { Input } from '../../../src/core/input.ts'
-import type { Asker } from '../../../src/old/declarations/asker.ts'
-import type { Reply } from '../../../src/old/declarations/reply.ts'
-import { asker, openBot } from '../support/world.ts'
+import type { Asker } from '../../../src/core/asker.ts'
+import type { Reply } from '../../../src/core/reply.ts'
+import { asker, openBot } from '../../support/world.ts'
 import { openArchive } from './archive.ts'
 
 const model = await serveModel()

@@ -6,8 +6,8 @@ import { describe, expect, test, vi } from 'vitest'
 import { checkDocuments } from '../../../src/cli/documents-doctor.ts'
 import { openFolder } from '../../../src/documents/folder.ts'
 import { parseDocument } from '../../../src/documents/parse.ts'
-import { openChat } from '../support/chat.ts'
-import { openBot, remembering } from '../support/world.ts'
+import { openChat } from '../../support/channel.ts'
+import { openBot, remembering } from '../../support/world.ts'
 import { FILES, folderWith, openArchive, readToken, writeFiles } from './archive.ts'
 
 const sample = (name: string) => readFileSync(join(import.meta.dirname, '../../documents', name))

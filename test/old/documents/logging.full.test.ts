@@ -1,7 +1,7 @@
 // An import never spends a budget on a guess.
 
 import { expect, test } from 'vitest'
-import { openChat } from '../support/chat.ts'
+import { openChat } from '../../support/channel.ts'
 
 const postmortem = (day: string, top = '', title = 'Uploads fail'): string =>
   `# ${title}\n\n${top}\n\n## Timeline (UTC)\n\n- ${day} 08:00 site down\n- 08:40 recovered\n\n## Root cause\n\n${title} on a full disk.`

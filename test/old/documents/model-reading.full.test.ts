@@ -3,9 +3,9 @@
 import { afterAll, describe, expect, test } from 'vitest'
 import type { FolderConfig } from '../../../src/core/services/documents.ts'
 import { mention } from '../../../src/format/mentions.ts'
-import type { Asker } from '../../../src/old/declarations/asker.ts'
-import { openChat } from '../support/chat.ts'
-import { calls, openModelBot, serveModel, wrote } from '../support/model.ts'
+import type { Asker } from '../../../src/core/asker.ts'
+import { openChat } from '../../support/channel.ts'
+import { calls, openModelBot, serveModel, wrote } from '../../support/model-server.ts'
 import { FILES, openArchive, pathsIn } from './archive.ts'
 
 const model = await serveModel()

@@ -3,8 +3,8 @@
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
-import { openChat } from '../support/chat.ts'
-import { calls, openModelBot, serveModel, wrote } from '../support/model.ts'
+import { openChat } from '../../support/channel.ts'
+import { calls, openModelBot, serveModel, wrote } from '../../support/model-server.ts'
 import { FILES, openArchive, pathsIn, RESTORE } from './archive.ts'
 
 const model = await serveModel()

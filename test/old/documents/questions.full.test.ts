@@ -1,7 +1,7 @@
 // Questions and pasted errors that the team's documents answer, without a language model.
 
 import { describe, expect, test } from 'vitest'
-import { openChat } from '../support/chat.ts'
+import { openChat } from '../../support/channel.ts'
 import { FILES, openArchive, pathsIn } from './archive.ts'
 
 const CHECKOUT = 'postmortems/2025-03-12-checkout.md'

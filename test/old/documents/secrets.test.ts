@@ -6,9 +6,9 @@ import { afterAll, expect, test } from 'vitest'
 import { checkDocuments } from '../../../src/cli/documents-doctor.ts'
 import { MASK, maskSecrets } from '../../../src/format/secrets.ts'
 import { effort } from '../../support/effort.ts'
-import { openChat } from '../support/chat.ts'
-import { calls, openModelBot, serveModel, wrote } from '../support/model.ts'
-import { documentRow } from '../support/stores.ts'
+import { openChat } from '../../support/channel.ts'
+import { calls, openModelBot, serveModel, wrote } from '../../support/model-server.ts'
+import { documentRow } from '../../support/stores.ts'
 import { openArchive, readToken } from './archive.ts'
 
 const model = await serveModel()

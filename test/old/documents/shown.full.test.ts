@@ -10,7 +10,7 @@ import { outlineOf } from '../../../src/documents/outline.ts'
 import { parseDocument } from '../../../src/documents/parse.ts'
 import { excerptBlocks } from '../../../src/documents/quote.ts'
 import { retirementOf } from '../../../src/documents/retired.ts'
-import { documentRow } from '../support/stores.ts'
+import { documentRow } from '../../support/stores.ts'
 import { FILES, openArchive, pathsIn } from './archive.ts'
 
 const filler = (sentences: number) =>

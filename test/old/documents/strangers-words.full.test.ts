@@ -1,8 +1,8 @@
 // What is forwarded, or pasted from an alert, changes nothing without a Yes, whatever it looks like and whoever reads it.
 
 import { afterAll, describe, expect, test } from 'vitest'
-import { openChat } from '../support/chat.ts'
-import { calls, openModelBot, serveModel, wrote } from '../support/model.ts'
+import { openChat } from '../../support/channel.ts'
+import { calls, openModelBot, serveModel, wrote } from '../../support/model-server.ts'
 import { openArchive, RUNBOOKS } from './archive.ts'
 
 const model = await serveModel()

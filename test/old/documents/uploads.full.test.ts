@@ -3,10 +3,10 @@
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { WORKSPACE_LIMITS } from '../../../src/documents/queries.ts'
 import { mention } from '../../../src/format/mentions.ts'
-import type { Asker } from '../../../src/old/declarations/asker.ts'
-import { FRIDAY, openChat } from '../support/chat.ts'
-import { DAY_MS, direct, documentRow, ENGINES, rowsIn } from '../support/stores.ts'
-import { openBot, remembering } from '../support/world.ts'
+import type { Asker } from '../../../src/core/asker.ts'
+import { FRIDAY, openChat } from '../../support/channel.ts'
+import { DAY_MS, direct, documentRow, ENGINES, rowsIn } from '../../support/stores.ts'
+import { openBot, remembering } from '../../support/world.ts'
 
 const runbook = (word: string, name = 'restore.md') => ({
   name,

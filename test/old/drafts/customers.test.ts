@@ -1,7 +1,7 @@
 // A text for customers only calls a service unavailable if all of it was.
 
 import { afterAll, expect, test } from 'vitest'
-import { wrote } from '../support/model.ts'
+import { wrote } from '../../support/model-server.ts'
 import { serveDrafts } from './drafting.ts'
 
 const { model, openReview } = await serveDrafts()

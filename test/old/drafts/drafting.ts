@@ -1,9 +1,9 @@
 // A review to draft from and ask about, in a channel whose language model says what a test tells it to.
 
 import { mention } from '../../../src/format/mentions.ts'
-import type { Asker } from '../../../src/old/declarations/asker.ts'
-import { openChat } from '../support/chat.ts'
-import { openModelBot, serveModel } from '../support/model.ts'
+import type { Asker } from '../../../src/core/asker.ts'
+import { openChat } from '../../support/channel.ts'
+import { openModelBot, serveModel } from '../../support/model-server.ts'
 
 const NAMES = new Map([
   ['U1', 'Ada'],

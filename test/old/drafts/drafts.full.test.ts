@@ -3,9 +3,9 @@
 import { afterAll, describe, expect, test, vi } from 'vitest'
 import { sloCall } from '../../../src/core/call.ts'
 import { mention } from '../../../src/format/mentions.ts'
-import { openChat } from '../support/chat.ts'
-import { calls, openModelBot, wrote } from '../support/model.ts'
-import { remembering } from '../support/world.ts'
+import { openChat } from '../../support/channel.ts'
+import { calls, openModelBot, wrote } from '../../support/model-server.ts'
+import { remembering } from '../../support/world.ts'
 import { serveDrafts } from './drafting.ts'
 
 const { model, openReview } = await serveDrafts()

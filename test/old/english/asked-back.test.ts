@@ -1,7 +1,7 @@
 // What the bot does with a question that it isn't sure of, or that lacks a value.
 
 import { expect, test } from 'vitest'
-import { asker, openBot } from '../support/world.ts'
+import { asker, openBot } from '../../support/world.ts'
 
 const bot = await openBot()
 const say = async (text: string) => (await bot.answer({ say: text }, asker())).reply

@@ -1,7 +1,7 @@
 // Everyday sentences that the weights are nearly undecided on. Rules settle them, so that retraining doesn't change their answers.
 
 import { expect, test } from 'vitest'
-import { played } from '../support/chat.ts'
+import { played } from '../../support/channel.ts'
 
 const SAVED = '/slo set api 99.9'
 const DOWN = 'we were down 20 minutes, slo 99.9 over 30 days'

@@ -1,7 +1,7 @@
 // Words that change a request about a saved SLO are used, or the reply says that they can't be.
 
 import { describe, expect, test } from 'vitest'
-import { played } from '../support/chat.ts'
+import { played } from '../../support/channel.ts'
 
 const RECORD = '/slo set api 99.9 30d || /slo log api 2026-11-18 14:00-14:20 || ^/slo log api 2026-11-18 14:25-14:40'
 const ask = (message: string) => played(`${RECORD} || ^${message}`)

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { openChat } from '../support/chat.ts'
+import { openChat } from '../../support/channel.ts'
 
 let opening = ''
 const dialogues = readFileSync(join(import.meta.dirname, 'documented.txt'), 'utf8')

@@ -1,7 +1,7 @@
 // An everyday sum assumes no redundancy, uses the period that was said, and answers a yes-or-no question with yes or no.
 
 import { describe, expect, test } from 'vitest'
-import { openChat, played } from '../support/chat.ts'
+import { openChat, played } from '../../support/channel.ts'
 
 const HOUR = 3600
 const replyTo = async (...steps: Parameters<typeof played>) => (await played(...steps)).reply

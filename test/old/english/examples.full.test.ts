@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { INTENTS, RULES } from '../../../src/old/english/intents.ts'
 import { placeValues } from '../../../src/values/outage/place.ts'
 import { ROLE_RULES } from '../../../src/values/outage/roles.ts'
-import { openChat } from '../support/chat.ts'
+import { openChat } from '../../support/channel.ts'
 
 async function decided(messages: string) {
   const isDirect = messages.startsWith('@')

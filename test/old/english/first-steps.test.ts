@@ -2,8 +2,8 @@
 
 import { describe, expect, test } from 'vitest'
 import { lineTitle } from '../../../src/values/review/kinds.ts'
-import { FRIDAY, openChat } from '../support/chat.ts'
-import { calls, openModelBot, serveModel } from '../support/model.ts'
+import { FRIDAY, openChat } from '../../support/channel.ts'
+import { calls, openModelBot, serveModel } from '../../support/model-server.ts'
 
 const DIRECT = { direct: true, isAlone: true }
 

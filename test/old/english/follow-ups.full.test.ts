@@ -1,7 +1,7 @@
 // A follow-up is about what was last shown, and an offer stays with its review.
 
 import { expect, test } from 'vitest'
-import { played } from '../support/chat.ts'
+import { played } from '../../support/channel.ts'
 
 const SAVED = '/slo set api 99.9'
 const HISTORY = [

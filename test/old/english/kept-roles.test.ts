@@ -1,7 +1,7 @@
 // A follow-up never uses an earlier value in a role that its words contradict.
 
 import { expect, test } from 'vitest'
-import { openChat, played } from '../support/chat.ts'
+import { openChat, played } from '../../support/channel.ts'
 
 const textOf = async (...steps: Parameters<typeof played>) => (await played(...steps)).reply.text
 

@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Input } from '../../../src/core/input.ts'
 import type { Outcome } from '../../../src/core/outcome.ts'
-import { asker, openBot } from '../support/world.ts'
+import { asker, openBot } from '../../support/world.ts'
 
 const bot = await openBot()
 const FRIDAY = Temporal.Instant.from('2026-11-20T16:00:00Z')

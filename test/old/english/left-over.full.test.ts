@@ -2,9 +2,9 @@
 
 import fc from 'fast-check'
 import { afterAll, describe, expect, test } from 'vitest'
-import type { Bot } from '../../../src/old/bot/bot.ts'
-import { openChat } from '../support/chat.ts'
-import { calls, openModelBot, serveModel } from '../support/model.ts'
+import type { Bot } from '../../../src/core/bot.ts'
+import { openChat } from '../../support/channel.ts'
+import { calls, openModelBot, serveModel } from '../../support/model-server.ts'
 
 /** On 20 November 2026, with 15 and 20 minutes in the last 30 days. */
 async function ledger(bot?: Bot) {

@@ -5,7 +5,7 @@ import { taught } from '../../../scripts/learning/examples.ts'
 import { readLabelled } from '../../../scripts/learning/labelled.ts'
 import { MAY_MATTER, mayMatter } from '../../../src/sentences/sums/left-out.ts'
 import { LabelledMessage } from '../../../src/sentences/sums/parts.ts'
-import { openChat } from '../support/chat.ts'
+import { openChat } from '../../support/channel.ts'
 
 const say = (text: string) => openChat().say(text)
 const near = (value: number) => expect.closeTo(value, 7)

@@ -2,10 +2,10 @@
 
 import { expect, test } from 'vitest'
 import { asCall } from '../../../src/core/call.ts'
-import { commands } from '../../../src/old/commands.ts'
-import type { Context } from '../../../src/old/declarations/context.ts'
+import { commands } from '../../../src/features.ts'
+import type { Context } from '../../../src/core/context.ts'
 import { withoutText } from '../../../src/sentences/readers/recalculate.ts'
-import { asker, openBot } from '../support/world.ts'
+import { asker, openBot } from '../../support/world.ts'
 
 const bot = await openBot()
 const now = Temporal.Instant.from('2026-11-20T16:00:00Z')

@@ -1,7 +1,7 @@
 // A holiday isn't the nearest such weekday, a bare hour isn't minutes, and a zone isn't dropped.
 
 import { expect, test } from 'vitest'
-import { openChat } from '../support/chat.ts'
+import { openChat } from '../../support/channel.ts'
 
 const SAVED = '/slo set checkout 99.9 || '
 const TOLD = `${SAVED}checkout was down yesterday 14:00 to 14:30 || `

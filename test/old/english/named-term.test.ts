@@ -1,7 +1,7 @@
 // A message that names one term and asks about it gets the passage that answers, or the definition. The team's own state stays unknown.
 
 import { describe, expect, test } from 'vitest'
-import { played } from '../support/chat.ts'
+import { played } from '../../support/channel.ts'
 
 const replyTo = async (messages: string) => (await played(messages)).reply
 

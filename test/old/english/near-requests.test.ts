@@ -1,7 +1,7 @@
 // A request that no command quite fits gets the nearest thing on its own subject.
 
 import { expect, test } from 'vitest'
-import { played } from '../support/chat.ts'
+import { played } from '../../support/channel.ts'
 
 const quizReply = async (said: string) => (await played(`/quiz daily 09:00 UTC || ^${said}`)).reply
 

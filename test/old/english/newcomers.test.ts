@@ -1,7 +1,7 @@
 // What newcomers ask about their SLOs, incidents and documents leads to the call that answers it.
 
 import { expect, test } from 'vitest'
-import { played } from '../support/chat.ts'
+import { played } from '../../support/channel.ts'
 
 const TEAM =
   '/slo set api 99.9 || /slo set web 99 || /slo log web 2026-10-03 10:00-10:20 expired certificate || ^/slo log api 14:00-14:30 disk full'

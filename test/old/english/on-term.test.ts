@@ -1,7 +1,7 @@
 // A conversation on a term has no sum to go on with, so only a message that wants a figure goes to a calculator.
 
 import { expect, test } from 'vitest'
-import { played } from '../support/chat.ts'
+import { played } from '../../support/channel.ts'
 
 const replyTo = async (messages: string) => (await played(messages)).reply
 

@@ -1,7 +1,7 @@
 // A length that isn't an outage's gets a question or a refusal, and never a budget.
 
 import { expect, test } from 'vitest'
-import { openChat } from '../support/chat.ts'
+import { openChat } from '../../support/channel.ts'
 
 const SAVED = '/slo set api 99.9 || ^'
 

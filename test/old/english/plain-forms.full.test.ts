@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { PLAIN_FORMS } from '../../../src/old/english/plain-forms/table.ts'
-import { openChat } from '../support/chat.ts'
+import { openChat } from '../../support/channel.ts'
 
 const examples = PLAIN_FORMS.flatMap(({ examples, after }) => examples.map((example) => ({ example, after })))
 

@@ -3,8 +3,8 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { FRIDAY, openChat } from '../support/chat.ts'
-import { openBot, remembering } from '../support/world.ts'
+import { FRIDAY, openChat } from '../../support/channel.ts'
+import { openBot, remembering } from '../../support/world.ts'
 
 const rows = readFileSync(join(import.meta.dirname, '../../stored/threads-5.jsonl'), 'utf8')
   .trim()

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { openChat, played } from '../support/chat.ts'
+import { openChat, played } from '../../support/channel.ts'
 import '../../support/seed.ts'
 
 const SYSTEM = 'lb 99.99, api 99.95 and db 99.9 in series, what do we get?'

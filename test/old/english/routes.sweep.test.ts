@@ -8,7 +8,7 @@ import { readChange, readOutages } from '../../../src/values/outage/options.ts'
 import { printChange, printOutages } from '../../../src/values/outage/print.ts'
 import { dateTimeText } from '../../../src/values/time.ts'
 import { runsOf } from '../../support/sweeps.ts'
-import { FRIDAY, openChat } from '../support/chat.ts'
+import { FRIDAY, openChat } from '../../support/channel.ts'
 
 const casesOf = (name: string) =>
   readFileSync(join(import.meta.dirname, name), 'utf8')

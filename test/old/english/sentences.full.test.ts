@@ -6,8 +6,8 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
 import { readLine } from '../../../src/core/typed/command-line.ts'
-import { commands } from '../../../src/old/commands.ts'
-import { asker, commandOf, openBot } from '../support/world.ts'
+import { commands } from '../../../src/features.ts'
+import { asker, commandOf, openBot } from '../../support/world.ts'
 
 type Json = string | number | boolean | null | readonly Json[] | { readonly [name: string]: Json }
 

@@ -1,7 +1,7 @@
 // A sum in plain words is right, or it's a question with the right reading a press away.
 
 import { describe, expect, test } from 'vitest'
-import { played } from '../support/chat.ts'
+import { played } from '../../support/channel.ts'
 
 const DAY = 86_400
 

@@ -1,7 +1,7 @@
 // What a question leaves open in words is asked for, so that no answer goes out without it.
 
 import { describe, expect, test } from 'vitest'
-import { asker, openBot } from '../support/world.ts'
+import { asker, openBot } from '../../support/world.ts'
 
 const bot = await openBot()
 const answerTo = async (say: string) => (await bot.answer({ say }, asker())).reply.answer

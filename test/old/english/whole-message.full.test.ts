@@ -1,7 +1,7 @@
 // A reply covers every SLO, incident and figure that a message names, and only a report leaves an outage behind.
 
 import { describe, expect, test } from 'vitest'
-import { played } from '../support/chat.ts'
+import { played } from '../../support/channel.ts'
 
 const SLOS = '/slo set checkout 99.9 30d || /slo set search 99.9 30d || /slo set pay-eu-2 99.95 30d'
 const withSlos = (messages: string) => played(`${SLOS} || ^${messages}`)

@@ -1,7 +1,7 @@
 // A whole question stands by itself, no earlier outage is dropped in silence, and what was just shown can be referred to.
 
 import { describe, expect, test } from 'vitest'
-import { openChat, played } from '../support/chat.ts'
+import { openChat, played } from '../../support/channel.ts'
 
 const DOWN = 'we were down 30 minutes, slo is 99.9 over 30 days'
 

@@ -1,7 +1,7 @@
 // A write is never a guess: who may confirm one, what is asked first, and the form that always works.
 
 import { describe, expect, test } from 'vitest'
-import { FRIDAY, openChat } from '../support/chat.ts'
+import { FRIDAY, openChat } from '../../support/channel.ts'
 
 const SET = '/slo set checkout 99.9 30d'
 const later = (minutes: number) => ({ now: FRIDAY.now.add({ minutes }) })

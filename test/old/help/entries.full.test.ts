@@ -8,9 +8,9 @@ import { overflowSubcommands } from '../../../src/core/command.ts'
 import { readExample } from '../../../src/core/typed/command-line.ts'
 import { findHelp } from '../../../src/help/answers.ts'
 import { ENTRIES, type HelpEntry } from '../../../src/help/entries.ts'
-import { commands } from '../../../src/old/commands.ts'
-import { shownSubcommands } from '../../../src/old/declarations/command.ts'
-import { FRIDAY, openChat } from '../support/chat.ts'
+import { commands } from '../../../src/features.ts'
+import { shownSubcommands } from '../../../src/core/command.ts'
+import { FRIDAY, openChat } from '../../support/channel.ts'
 
 const codeIn = ({ answer }: HelpEntry): string[] => answer.split('`').filter((_, at) => at % 2 === 1)
 const isSetting = (code: string): boolean => /^[A-Z_]+$/.test(code)

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { typedNames } from '../../../src/core/typed/subcommand-names.ts'
 import { sloWithReviews } from '../../../src/old/features/slo-command/command.ts'
-import { played } from '../support/chat.ts'
+import { played } from '../../support/channel.ts'
 
 test('each typed subcommand has one job', async () => {
   const { jobs = [], usual } = sloWithReviews

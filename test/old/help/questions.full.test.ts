@@ -4,8 +4,8 @@ import { afterAll, describe, expect, test } from 'vitest'
 import { homeCall } from '../../../src/core/call.ts'
 import { findHelp, MATCH } from '../../../src/help/answers.ts'
 import { library } from '../../support/library.ts'
-import { openChat } from '../support/chat.ts'
-import { calls, openModelBot, serveModel } from '../support/model.ts'
+import { openChat } from '../../support/channel.ts'
+import { calls, openModelBot, serveModel } from '../../support/model-server.ts'
 
 const SAVED = '/slo set checkout 99.9'
 const LOGGED = `${SAVED} || /slo log checkout 20m`

@@ -6,11 +6,11 @@ import { textWithin } from '../../../src/assistant/thread/text.ts'
 import { unnamedReply } from '../../../src/core/replies/plain-text.ts'
 import { type Block, person } from '../../../src/core/reply.ts'
 import { mention } from '../../../src/format/mentions.ts'
-import type { Asker } from '../../../src/old/declarations/asker.ts'
+import type { Asker } from '../../../src/core/asker.ts'
 import { serveDrafts } from '../drafts/drafting.ts'
-import { FRIDAY, openChat } from '../support/chat.ts'
-import { calls, openModelBot, wrote } from '../support/model.ts'
-import { asker, remembering } from '../support/world.ts'
+import { FRIDAY, openChat } from '../../support/channel.ts'
+import { calls, openModelBot, wrote } from '../../support/model-server.ts'
+import { asker, remembering } from '../../support/world.ts'
 
 const { model, openReview } = await serveDrafts()
 afterAll(model.close)

@@ -3,8 +3,8 @@
 import { afterAll, describe, expect, test } from 'vitest'
 import { sloCall } from '../../../src/core/call.ts'
 import { serveDrafts } from '../drafts/drafting.ts'
-import { openChat } from '../support/chat.ts'
-import { calls, openModelBot, wrote } from '../support/model.ts'
+import { openChat } from '../../support/channel.ts'
+import { calls, openModelBot, wrote } from '../../support/model-server.ts'
 
 const { model, openReview } = await serveDrafts()
 const { bot } = await openModelBot(model.env)

@@ -5,11 +5,11 @@ import { estimateLinesTokens } from '../../../src/assistant/size.ts'
 import type { Recent, ThreadMessage } from '../../../src/core/platform/history.ts'
 import { MOST_RECENT } from '../../../src/core/platform/history.ts'
 import { mention } from '../../../src/format/mentions.ts'
-import type { Asker } from '../../../src/old/declarations/asker.ts'
+import type { Asker } from '../../../src/core/asker.ts'
 import { serveDrafts } from '../drafts/drafting.ts'
-import { FRIDAY, openChat } from '../support/chat.ts'
-import { calls, openModelBot, wrote } from '../support/model.ts'
-import { remembering } from '../support/world.ts'
+import { FRIDAY, openChat } from '../../support/channel.ts'
+import { calls, openModelBot, wrote } from '../../support/model-server.ts'
+import { remembering } from '../../support/world.ts'
 
 const { model, openReview } = await serveDrafts()
 afterAll(model.close)

@@ -9,7 +9,7 @@ import { wordsToKeep } from '../../../src/assistant/model-words.ts'
 import { markdownReply } from '../../../src/core/replies/markdown.ts'
 import { mention } from '../../../src/format/mentions.ts'
 import { serveDrafts } from '../drafts/drafting.ts'
-import { calls, openModelBot, wrote } from '../support/model.ts'
+import { calls, openModelBot, wrote } from '../../support/model-server.ts'
 import { BERLIN, checked } from './checked.ts'
 
 describe('a sum', () => {

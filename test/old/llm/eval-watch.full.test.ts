@@ -3,7 +3,7 @@
 import { afterAll, expect, onTestFinished, test, vi } from 'vitest'
 import { readEnvironment } from '../../../src/cli/config.ts'
 import { evaluate } from '../../../src/old/cli/eval.ts'
-import { serveModel } from '../support/model.ts'
+import { serveModel } from '../../support/model-server.ts'
 import { type Found, finds } from '../support/readings.ts'
 
 const model = await serveModel()

@@ -5,7 +5,7 @@ import type { ModelConfig } from '../../../src/assistant/config.ts'
 import { readEnvironment } from '../../../src/cli/config.ts'
 import { evaluate, readCases } from '../../../src/old/cli/eval.ts'
 import { checkAnswers, checkModel } from '../../../src/old/cli/model-doctor.ts'
-import { calls, serveModel, wrote } from '../support/model.ts'
+import { calls, serveModel, wrote } from '../../support/model-server.ts'
 import { finds } from '../support/readings.ts'
 
 const model = await serveModel()

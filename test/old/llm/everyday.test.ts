@@ -6,8 +6,8 @@ import { isForCustomers } from '../../../src/assistant/drafts/readers.ts'
 import { readEnvironment } from '../../../src/cli/config.ts'
 import { adviseOnContext } from '../../../src/old/cli/model-doctor.ts'
 import { fieldsText } from '../../../src/old/llm/write/results.ts'
-import { openChat } from '../support/chat.ts'
-import { calls, openModelBot, type Script, serveModel, wrote } from '../support/model.ts'
+import { openChat } from '../../support/channel.ts'
+import { calls, openModelBot, type Script, serveModel, wrote } from '../../support/model-server.ts'
 
 const model = await serveModel()
 const { bot } = await openModelBot({ ...model.env, NINES_MODEL_CONTEXT: '32000' })

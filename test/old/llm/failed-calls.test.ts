@@ -1,8 +1,8 @@
 // A question gets an answer, even if the translator's calls are no good.
 
 import { afterAll, expect, test } from 'vitest'
-import { openChat } from '../support/chat.ts'
-import { calls, openModelBot, serveModel, wrote } from '../support/model.ts'
+import { openChat } from '../../support/channel.ts'
+import { calls, openModelBot, serveModel, wrote } from '../../support/model-server.ts'
 
 const model = await serveModel()
 afterAll(model.close)

@@ -4,10 +4,10 @@ import { afterAll, describe, expect, test } from 'vitest'
 import { type ModelConfig, readingTimeMs } from '../../../src/assistant/config.ts'
 import { readEnvironment } from '../../../src/cli/config.ts'
 import { heldMessageKey } from '../../../src/old/declarations/failed-message.ts'
-import { FRIDAY, openChat } from '../support/chat.ts'
-import { calls, openModelBot, serveModel } from '../support/model.ts'
+import { FRIDAY, openChat } from '../../support/channel.ts'
+import { calls, openModelBot, serveModel } from '../../support/model-server.ts'
 import { TOLD_REVIEW } from '../support/told-review.ts'
-import { remembering } from '../support/world.ts'
+import { remembering } from '../../support/world.ts'
 import { RECAP } from './recap.ts'
 
 const model = await serveModel()

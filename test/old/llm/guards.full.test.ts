@@ -3,12 +3,12 @@
 import fc from 'fast-check'
 import { afterAll, describe, expect, test } from 'vitest'
 import { mention } from '../../../src/format/mentions.ts'
-import { commands } from '../../../src/old/commands.ts'
+import { commands } from '../../../src/features.ts'
 import { EXAMPLES, HINTS, RULES } from '../../../src/old/llm/translate/instructions.ts'
 import { cachedCatalogue } from '../../../src/old/llm/translate/prompt.ts'
-import { openChat } from '../support/chat.ts'
-import { calls, openModelBot, type Script, serveModel, tooLongToRead, wrote } from '../support/model.ts'
-import { remembering } from '../support/world.ts'
+import { openChat } from '../../support/channel.ts'
+import { calls, openModelBot, type Script, serveModel, tooLongToRead, wrote } from '../../support/model-server.ts'
+import { remembering } from '../../support/world.ts'
 
 const model = await serveModel()
 const parts = remembering()

@@ -3,7 +3,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { runsOf } from '../../support/sweeps.ts'
-import { calls } from '../support/model.ts'
+import { calls } from '../../support/model-server.ts'
 import { reviewsWithModel } from '../support/model-review.ts'
 
 const { model, openReview } = await reviewsWithModel()

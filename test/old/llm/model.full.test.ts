@@ -7,13 +7,13 @@ import type { ModelConfig } from '../../../src/assistant/config.ts'
 import { readEnvironment } from '../../../src/cli/config.ts'
 import { sloCall } from '../../../src/core/call.ts'
 import { withRateLimits } from '../../../src/core/platform/rate-limits.ts'
-import { commands } from '../../../src/old/commands.ts'
+import { commands } from '../../../src/features.ts'
 import { openModel } from '../../../src/old/llm/model.ts'
 import { cachedCatalogue } from '../../../src/old/llm/translate/prompt.ts'
 import { createMetrics } from '../../../src/ops/metrics.ts'
-import { FRIDAY, openChat } from '../support/chat.ts'
-import { calls, openModelBot, serveModel, tooLongToRead } from '../support/model.ts'
-import { asker, remembering } from '../support/world.ts'
+import { FRIDAY, openChat } from '../../support/channel.ts'
+import { calls, openModelBot, serveModel, tooLongToRead } from '../../support/model-server.ts'
+import { asker, remembering } from '../../support/world.ts'
 
 const model = await serveModel()
 const { bot } = await openModelBot(model.env)

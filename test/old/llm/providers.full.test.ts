@@ -2,8 +2,8 @@
 
 import nock from 'nock'
 import { afterAll, afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { openChat } from '../support/chat.ts'
-import { calls, openModelBot } from '../support/model.ts'
+import { openChat } from '../../support/channel.ts'
+import { calls, openModelBot } from '../../support/model-server.ts'
 
 // Test files share a process, and while nock is active it intercepts the sockets of the others too.
 if (!nock.isActive()) nock.activate()

@@ -1,6 +1,6 @@
 // A recap with 20 timeline lines and 8 actions, and the calls that a thorough model makes of it.
 
-import { calls } from '../support/model.ts'
+import { calls } from '../../support/model-server.ts'
 
 const PARTS = 'cache queue proxy broker index replica gateway scheduler worker'.split(' ')
 const STEPS = [

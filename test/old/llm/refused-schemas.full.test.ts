@@ -5,8 +5,8 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { json } from 'node:stream/consumers'
 import { describe, expect, onTestFinished, test } from 'vitest'
-import { openChat } from '../support/chat.ts'
-import { calls, openModelBot } from '../support/model.ts'
+import { openChat } from '../../support/channel.ts'
+import { calls, openModelBot } from '../../support/model-server.ts'
 
 const REPLY = calls('budget left target=99.5 outages=12m')
 const NO_FORMAT = { message: 'output_config.format: Extra inputs are not permitted' }

@@ -1,7 +1,7 @@
 // The model fills a review's slots piece by piece, and gets the same receipts as the built-in reader.
 
 import { describe, expect, test } from 'vitest'
-import { calls, wrote } from '../support/model.ts'
+import { calls, wrote } from '../../support/model-server.ts'
 import { reviewsWithModel } from '../support/model-review.ts'
 
 const { model, openReview } = await reviewsWithModel()

@@ -2,8 +2,8 @@
 
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, onTestFinished, test } from 'vitest'
-import { openChat } from '../support/chat.ts'
-import { openModelBot, serveModel } from '../support/model.ts'
+import { openChat } from '../../support/channel.ts'
+import { openModelBot, serveModel } from '../../support/model-server.ts'
 import { RECAP } from './recap.ts'
 
 test('a recap arrives whole after a 529, at 50 tokens a second', { timeout: 120_000 }, async () => {

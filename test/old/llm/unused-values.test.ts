@@ -1,9 +1,9 @@
 // A model's calculation gives no verdict beside an unused value that could change it.
 
 import { afterAll, expect, test } from 'vitest'
-import { openChat } from '../support/chat.ts'
-import { calls, openModelBot, serveModel } from '../support/model.ts'
-import { remembering } from '../support/world.ts'
+import { openChat } from '../../support/channel.ts'
+import { calls, openModelBot, serveModel } from '../../support/model-server.ts'
+import { remembering } from '../../support/world.ts'
 
 const model = await serveModel()
 const { bot } = await openModelBot({ ...model.env, NINES_MODEL_WRITING: '0' }, {}, remembering())

@@ -1,7 +1,7 @@
 // The first words of a budget's answer are true of the question, whichever call the model picks.
 
 import { expect, test } from 'vitest'
-import { openChat } from '../support/chat.ts'
+import { openChat } from '../../support/channel.ts'
 import { reviewsWithModel } from '../support/model-review.ts'
 
 const { openReview } = await reviewsWithModel()

@@ -1,8 +1,8 @@
 // The model words a review's lines: what is checked, what is shown and marked, and what stays as people typed it.
 
 import { describe, expect, test } from 'vitest'
-import { openChat } from '../support/chat.ts'
-import { calls, openModelBot } from '../support/model.ts'
+import { openChat } from '../../support/channel.ts'
+import { calls, openModelBot } from '../../support/model-server.ts'
 import { reviewsWithModel } from '../support/model-review.ts'
 
 const { model, bot } = await reviewsWithModel()

@@ -5,7 +5,7 @@ import { CHANNEL, GUILD } from '../../adapters/discord/world.ts'
 import * as people from '../adapters/discord/people.ts'
 import { after, running } from '../adapters/discord/run-bot.ts'
 import { mentioned, run } from '../adapters/slack/run-bot.ts'
-import { calls, openModelBot, serveModel } from '../support/model.ts'
+import { calls, openModelBot, serveModel } from '../../support/model-server.ts'
 
 const model = await serveModel()
 afterAll(model.close)

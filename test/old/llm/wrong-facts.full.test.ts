@@ -1,8 +1,8 @@
 // A model's sums and passing words put nothing wrong into the record, and nothing that was spent drops out in silence.
 
 import { describe, expect, test } from 'vitest'
-import { FRIDAY } from '../support/chat.ts'
-import { calls, wrote } from '../support/model.ts'
+import { FRIDAY } from '../../support/channel.ts'
+import { calls, wrote } from '../../support/model-server.ts'
 import { reviewsWithModel } from '../support/model-review.ts'
 
 const { model, openReview } = await reviewsWithModel()

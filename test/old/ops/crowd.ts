@@ -4,7 +4,7 @@ import '../../../src/runtime/temporal.ts'
 import { readEnvironment } from '../../../src/cli/config.ts'
 import { INSIDER } from '../../../src/core/asker.ts'
 import { withRateLimits } from '../../../src/core/platform/rate-limits.ts'
-import { open } from '../../../src/old/cli/open.ts'
+import { open } from '../../../src/cli/open.ts'
 
 const { bot, parts } = await open(readEnvironment())
 const guarded = withRateLimits(bot, { onEvent: () => {} })

@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs'
 import { DatabaseSync } from 'node:sqlite'
 import { text } from 'node:stream/consumers'
 import { expect, test } from 'vitest'
-import { openStore } from '../../../src/old/store/store.ts'
+import { openStore } from '../../../src/store/store.ts'
 import { createLog } from '../../../src/ops/log.ts'
 import { coreConfig, readConfig, secretsOf } from '../../../src/runtime/config.ts'
 import { ROOT } from '../../../src/runtime/paths.ts'
@@ -21,7 +21,7 @@ import { tied } from '../../support/children.ts'
 import { between } from '../../support/database-proxy.ts'
 import { hasPostgres } from '../../support/postgres.ts'
 import { at, openQuizWorld } from '../quiz/world.ts'
-import { freshPostgres } from '../support/stores.ts'
+import { freshPostgres } from '../../support/stores.ts'
 
 test.runIf(hasPostgres)(
   'without its database the bot starts, answers lookups, logs once, and is ready when the database is back',

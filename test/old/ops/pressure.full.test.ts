@@ -5,10 +5,10 @@ import { describe, expect, test } from 'vitest'
 import type { Input } from '../../../src/core/input.ts'
 import type { Event } from '../../../src/core/platform/adapter.ts'
 import { createQueue, LIMITS, type Limits, withRateLimits } from '../../../src/core/platform/rate-limits.ts'
-import type { Bot } from '../../../src/old/bot/bot.ts'
+import type { Bot } from '../../../src/core/bot.ts'
 import { createBuckets } from '../../../src/runtime/token-buckets.ts'
 import { onSlack } from '../adapters/slack/run-bot.ts'
-import { asker, openBot } from '../support/world.ts'
+import { asker, openBot } from '../../support/world.ts'
 
 const CAP: Input = { command: '/concept cap' }
 const ENDLESS = { burst: 1e9, perMinute: 1e9 }

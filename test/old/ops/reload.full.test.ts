@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { createReload } from '../../../src/cli/start-stop.ts'
-import { open } from '../../../src/old/cli/open.ts'
+import { open } from '../../../src/cli/open.ts'
 import { coreConfig, readConfig } from '../../../src/runtime/config.ts'
 import { IN_MEMORY } from '../../../src/store/lazy-store.ts'
 

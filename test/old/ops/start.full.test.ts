@@ -14,7 +14,7 @@ import { startProgram } from '../../ops/child.ts'
 import * as people from '../adapters/discord/people.ts'
 import { makeProgram } from '../adapters/discord/run-bot.ts'
 import { type Mode, makeAdapter } from '../adapters/slack/run-bot.ts'
-import { openBot } from '../support/world.ts'
+import { openBot } from '../../support/world.ts'
 
 const PAGE = `<!doctype html>\n<h1>Bad gateway</h1><p>${'your token is secret '.repeat(100)}</p>`
 const HTML = { 'content-type': 'text/html' }

@@ -8,7 +8,7 @@ import { startSlack } from '../../adapters/slack/server.ts'
 import { APP_TOKEN, BOT_TOKEN } from '../../adapters/slack/web-api.ts'
 import { startProgram } from '../../ops/child.ts'
 import { makeAdapter } from '../adapters/slack/run-bot.ts'
-import { openBot } from '../support/world.ts'
+import { openBot } from '../../support/world.ts'
 
 const onDiscord = (url: string) => ({
   DISCORD_API_URL: url,

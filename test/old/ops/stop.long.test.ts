@@ -14,7 +14,7 @@ import { APP_TOKEN, BOT_TOKEN } from '../../adapters/slack/web-api.ts'
 import { startProgram } from '../../ops/child.ts'
 import * as people from '../adapters/discord/people.ts'
 import { mentioned } from '../adapters/slack/run-bot.ts'
-import { serveModel } from '../support/model.ts'
+import { serveModel } from '../../support/model-server.ts'
 
 const home = (): string => mkdtempSync(join(tmpdir(), 'nines-stop-'))
 const overHttp = ({ apiUrl }: Slack, DATA_DIR = home()) => ({

@@ -5,7 +5,7 @@ import { plainReply } from '../../../src/core/replies/plain-text.ts'
 import { reportText } from '../../../src/help/report.ts'
 import { hasPostgres } from '../../support/postgres.ts'
 import { at, openQuizWorld, type QuizWorld } from '../quiz/world.ts'
-import { freshPostgres, freshSqlite } from '../support/stores.ts'
+import { freshPostgres, freshSqlite } from '../../support/stores.ts'
 
 let world: QuizWorld
 const ADMIN = { manager: true, place: 'C-docs' }

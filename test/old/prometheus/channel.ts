@@ -3,9 +3,9 @@
 import type { Input } from '../../../src/core/input.ts'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
 import type { Button } from '../../../src/core/reply.ts'
-import type { Bot } from '../../../src/old/bot/bot.ts'
-import type { Asker } from '../../../src/old/declarations/asker.ts'
-import { asker } from '../support/world.ts'
+import type { Bot } from '../../../src/core/bot.ts'
+import type { Asker } from '../../../src/core/asker.ts'
+import { asker } from '../../support/world.ts'
 
 let channels = 0
 

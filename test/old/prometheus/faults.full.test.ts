@@ -7,7 +7,7 @@ import { createClient, LIMITS, type Limits } from '../../../src/prometheus/clien
 import type { PrometheusConfig } from '../../../src/prometheus/config.ts'
 import { openPrometheus } from '../../../src/prometheus/prometheus.ts'
 import { isListed } from '../../../src/runtime/config.ts'
-import { openBot, remembering } from '../support/world.ts'
+import { openBot, remembering } from '../../support/world.ts'
 import { openChannel } from './channel.ts'
 
 const URL = 'http://prometheus.test/prom'

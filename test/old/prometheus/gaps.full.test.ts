@@ -3,7 +3,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { sloCall } from '../../../src/core/call.ts'
 import { hasPrometheus, type PrometheusServer, startPrometheus } from '../../support/prometheus.ts'
-import { calls, wrote } from '../support/model.ts'
+import { calls, wrote } from '../../support/model-server.ts'
 import { textOf } from '../watching/team.ts'
 import { HOME, openMeasuredTeam, samples } from './team.ts'
 

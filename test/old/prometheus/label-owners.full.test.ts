@@ -4,7 +4,7 @@ import { beforeAll, describe, expect, test } from 'vitest'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
 import { hasPrometheus, type PrometheusServer, startPrometheus } from '../../support/prometheus.ts'
 import { openCompany } from '../review/teams/company.ts'
-import { calls, wrote } from '../support/model.ts'
+import { calls, wrote } from '../../support/model-server.ts'
 import { at, GUEST } from '../watching/team.ts'
 
 const [SECRET, OWN] = ['zebracorn', 'wombat']

@@ -2,8 +2,8 @@
 
 import { afterAll, expect, test } from 'vitest'
 import type { Prometheus } from '../../../src/core/services/prometheus.ts'
-import { calls, openModelBot, serveModel, wrote } from '../support/model.ts'
-import { remembering } from '../support/world.ts'
+import { calls, openModelBot, serveModel, wrote } from '../../support/model-server.ts'
+import { remembering } from '../../support/world.ts'
 import { OUTAGE, openThread } from '../thread-answers/thread.ts'
 
 const model = await serveModel()

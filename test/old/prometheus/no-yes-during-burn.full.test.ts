@@ -3,7 +3,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { hasPrometheus, type PrometheusServer, startPrometheus } from '../../support/prometheus.ts'
 import { callTool, openApi } from '../adapters/mcp/run-api.ts'
-import { FRIDAY } from '../support/chat.ts'
+import { FRIDAY } from '../../support/channel.ts'
 
 /** How many of each minute's requests fail, from and until how many minutes ago. The quiet job has 9 a minute, and the others 1,000. */
 const JOBS: Record<string, readonly [failed: number, from: number, until: number]> = {

@@ -8,7 +8,7 @@ import { expect, test } from 'vitest'
 import { parse } from 'yaml'
 import { countersIn } from '../../../src/prometheus/discover.ts'
 import { hasPrometheus } from '../../support/prometheus.ts'
-import { openBot } from '../support/world.ts'
+import { openBot } from '../../support/world.ts'
 import { openChannel } from './channel.ts'
 
 const { say, press } = openChannel(await openBot())

@@ -6,7 +6,7 @@ import type { AddressInfo } from 'node:net'
 import { text } from 'node:stream/consumers'
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { hasPrometheus, type PrometheusServer, startPrometheus } from '../../support/prometheus.ts'
-import { calls, wrote } from '../support/model.ts'
+import { calls, wrote } from '../../support/model-server.ts'
 import { at, openTeam } from '../watching/team.ts'
 
 const NOW = at('05-06 17:00:37')

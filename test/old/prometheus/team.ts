@@ -7,8 +7,8 @@ import { onTestFinished } from 'vitest'
 import type { Call } from '../../../src/core/call.ts'
 import type { PrometheusServer } from '../../support/prometheus.ts'
 import { finds } from '../support/readings.ts'
-import { direct } from '../support/stores.ts'
-import { openBot, remembering } from '../support/world.ts'
+import { direct } from '../../support/stores.ts'
+import { openBot, remembering } from '../../support/world.ts'
 import { at, openTeam } from '../watching/team.ts'
 
 /** Each job's troubles on 3 May, with the percentage that fails. Without one, it's dead. Its data begins on 30 April. */

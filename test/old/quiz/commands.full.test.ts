@@ -1,8 +1,8 @@
 // Questions as people meet them: posted, answered once, explained to the one who pressed; boards, streaks, practice, privacy.
 
 import { describe, expect, test } from 'vitest'
-import type { Asker } from '../../../src/old/declarations/asker.ts'
-import type { Reply } from '../../../src/old/declarations/reply.ts'
+import type { Asker } from '../../../src/core/asker.ts'
+import type { Reply } from '../../../src/core/reply.ts'
 import { letteredOptions, shuffleOptions } from '../../../src/quiz/questions.ts'
 import { at, buttonsOf, labelsOf, openQuizWorld, type QuizWorld } from './world.ts'
 
@@ -105,7 +105,7 @@ describe('a press', () => {
     const { bot } = await openQuizWorld()
 
     expect(
-      (await bot.answer({ press, on: 'public' }, { ...(await import('../support/world.ts')).asker() })).reply,
+      (await bot.answer({ press, on: 'public' }, { ...(await import('../../support/world.ts')).asker() })).reply,
     ).toMatchObject({
       private: true,
       answer: { type: 'refusal' },

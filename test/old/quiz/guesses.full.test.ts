@@ -1,7 +1,7 @@
 // A change of the daily question is public and can be undone, and short words are about the question that is open.
 
 import { describe, expect, test } from 'vitest'
-import { ENGINES } from '../support/stores.ts'
+import { ENGINES } from '../../support/stores.ts'
 import { at, labelsOf, openQuizWorld } from './world.ts'
 
 const DAILY = '/quiz daily 09:00 Europe/Berlin weekdays'

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
-import type { Asker } from '../../../src/old/declarations/asker.ts'
+import type { Asker } from '../../../src/core/asker.ts'
 import type { QuizQuestion } from '../../../src/quiz/questions.ts'
 import { at, labelsOf, openQuizWorld } from './world.ts'
 

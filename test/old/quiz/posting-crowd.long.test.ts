@@ -2,11 +2,11 @@
 
 import { expect, test } from 'vitest'
 import type { BlockOf } from '../../../src/core/reply.ts'
-import { createBot } from '../../../src/old/bot/bot.ts'
-import { commands } from '../../../src/old/commands.ts'
+import { createBot } from '../../../src/core/bot.ts'
+import { commands } from '../../../src/features.ts'
 import { createTicker } from '../../../src/runtime/ticker.ts'
 import { library } from '../../support/library.ts'
-import { asker, remembering } from '../support/world.ts'
+import { asker, remembering } from '../../support/world.ts'
 import { NINE, openPlatform, PLACE, plus, SECOND, WORKSPACE } from './fake-platform.ts'
 
 const PEOPLE = 10_000

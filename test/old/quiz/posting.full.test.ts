@@ -3,10 +3,10 @@
 import { beforeEach, describe, expect, test } from 'vitest'
 import type { BlockOf } from '../../../src/core/reply.ts'
 import type { Scheduler } from '../../../src/core/services/quiz.ts'
-import { openStore, type Store } from '../../../src/old/store/store.ts'
+import { openStore, type Store } from '../../../src/store/store.ts'
 import { shuffleOptions } from '../../../src/quiz/questions.ts'
 import type { Post } from '../../../src/store/schema.ts'
-import { ENGINES } from '../support/stores.ts'
+import { ENGINES } from '../../support/stores.ts'
 import {
   BANK,
   DAY,

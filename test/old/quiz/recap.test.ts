@@ -6,7 +6,7 @@ import { render as renderSlack } from '../../../adapters/slack/render.ts'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
 import { questionMessage } from '../../../src/quiz/messages.ts'
 import type { QuizQuestion } from '../../../src/quiz/questions.ts'
-import { remembering } from '../support/world.ts'
+import { remembering } from '../../support/world.ts'
 
 const parts = remembering()
 const { bank } = await parts.quiz()

@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
-import { openStore } from '../../../src/old/store/store.ts'
-import { emptyStore } from '../support/world.ts'
+import { openStore } from '../../../src/store/store.ts'
+import { emptyStore } from '../../support/world.ts'
 import {
   DAY,
   daily,

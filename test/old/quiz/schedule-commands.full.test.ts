@@ -1,7 +1,7 @@
 // The daily question of a place, by what people type: set, said back, paused, skipped, changed by those who may, and posted on time.
 
 import { describe, expect, test } from 'vitest'
-import { asker } from '../support/world.ts'
+import { asker } from '../../support/world.ts'
 import { labelsOf, openQuizWorld, type QuizWorld, tokenOf } from './world.ts'
 
 // A Sunday evening.

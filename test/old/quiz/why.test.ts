@@ -1,7 +1,7 @@
 // "Why not B?" and "what was yesterday's answer?" explain a closed question, and never give an open one away.
 
 import { expect, test } from 'vitest'
-import type { Asker } from '../../../src/old/declarations/asker.ts'
+import type { Asker } from '../../../src/core/asker.ts'
 import { getPersonalResults } from '../../../src/quiz/scores.ts'
 import { at, openQuizWorld } from './world.ts'
 

@@ -1,7 +1,7 @@
 // The quiz and the asker's time zone in plain words: nothing that is named gets lost, and nothing else changes.
 
 import { expect, test } from 'vitest'
-import { asker } from '../support/world.ts'
+import { asker } from '../../support/world.ts'
 import { at, labelsOf, openQuizWorld } from './world.ts'
 
 const world = await openQuizWorld()

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { openChat } from '../support/chat.ts'
+import { openChat } from '../../support/channel.ts'
 import '../../support/seed.ts'
 
 const MINUTE = 60_000

@@ -1,6 +1,6 @@
 // A channel with five incidents, of which only the last two are in their SLO's window.
 
-import { openChat } from '../support/chat.ts'
+import { openChat } from '../../support/channel.ts'
 
 const RECORD = [
   '/slo set shop 99.9 30d',

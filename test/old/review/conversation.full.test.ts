@@ -1,7 +1,7 @@
 // A review in ordinary words: where it begins and ends, what's written at once, and what stays a doubt.
 
 import { describe, expect, test } from 'vitest'
-import { FRIDAY, openChat, played } from '../support/chat.ts'
+import { FRIDAY, openChat, played } from '../../support/channel.ts'
 
 const SAVED = '/slo set checkout 99.9 30d'
 const OPENED = `${SAVED} || ok starting the review for yesterday's checkout incident`

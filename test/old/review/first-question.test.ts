@@ -1,7 +1,7 @@
 // In a channel, Nines' first question back says that its answer needs a mention.
 
 import { expect, test } from 'vitest'
-import { openChat } from '../support/chat.ts'
+import { openChat } from '../../support/channel.ts'
 
 const REPORT = "ok starting the review for yesterday's checkout incident"
 const TIMES = 'errors started 14:05, recovered by 14:41'

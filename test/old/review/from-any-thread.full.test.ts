@@ -1,7 +1,7 @@
 // A cause, a correction or an action reaches the outage that it names from any thread, and no other.
 
 import { describe, expect, test } from 'vitest'
-import { played } from '../support/chat.ts'
+import { played } from '../../support/channel.ts'
 
 const SLOS = '/slo set checkout 99.9 || /slo set search 99 || /slo set mail 99'
 const TOLD = 'checkout was down for 18 minutes yesterday because of an expired cert'

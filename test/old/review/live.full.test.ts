@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { mention } from '../../../src/format/mentions.ts'
-import { openChat, played } from '../support/chat.ts'
+import { openChat, played } from '../../support/channel.ts'
 
 const SET = '/slo set api 99.9 30d'
 const PASTE = '14:02 errors start\n14:10 paged\n14:49 recovered'

@@ -1,7 +1,7 @@
 // Outages, timelines, tables, reports and the quiz around New Year.
 
 import { expect, test } from 'vitest'
-import { openChat } from '../support/chat.ts'
+import { openChat } from '../../support/channel.ts'
 
 const on = (day: string) => ({ now: Temporal.Instant.from(`${day}T12:00Z`), zone: async () => 'UTC' })
 const DECEMBER = on('2026-12-30')

@@ -1,7 +1,7 @@
 // What a review mustn't take in silence: a relapse, another service's window, a rewording, an instruction, an answer.
 
 import { describe, expect, test } from 'vitest'
-import { openChat, played } from '../support/chat.ts'
+import { openChat, played } from '../../support/channel.ts'
 
 describe('a second timeline', () => {
   const FIRST = '14:02 errors start\n14:10 on-call paged\n14:30 recovered'

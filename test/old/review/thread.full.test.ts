@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { openChat } from '../support/chat.ts'
+import { openChat } from '../../support/channel.ts'
 
 const CHANNEL =
   '/slo set checkout 99.9 30d || /slo log checkout 2026-08-20 10:00-10:18 split brain after a failover || ^thanks'

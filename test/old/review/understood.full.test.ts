@@ -1,7 +1,7 @@
 // A scored set of sentences that no page documents. The tagger reads them, so a few may miss. Never train on them.
 
 import { expect, test } from 'vitest'
-import { played } from '../support/chat.ts'
+import { played } from '../../support/channel.ts'
 
 const REVIEW =
   '/slo set checkout 99.9 30d || 14:02 site down\n14:10 on-call paged\n14:30 rollback started\n14:49 recovered'

@@ -2,10 +2,10 @@
 
 import { expect, test } from 'vitest'
 import { sloCall } from '../../../src/core/call.ts'
-import { commands } from '../../../src/old/commands.ts'
+import { commands } from '../../../src/features.ts'
 import { COMMAND_WORDS } from '../../../src/slo-command/typed-values.ts'
 import { sampleOf } from '../../support/sweeps.ts'
-import { openChat } from '../support/chat.ts'
+import { openChat } from '../../support/channel.ts'
 
 const declaredWords = commands.flatMap(({ name, subcommands, groups = {}, aliases = [] }) => [
   name,

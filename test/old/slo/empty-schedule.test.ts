@@ -1,7 +1,7 @@
 // Whoever schedules a post on SLOs learns at once if it would have nothing to say.
 
 import { expect, test } from 'vitest'
-import { openChat } from '../support/chat.ts'
+import { openChat } from '../../support/channel.ts'
 
 test.each(['/slo weekly mon 09:00', '/slo monthly on'])('%s warns until the channel has an SLO', async (command) => {
   const chat = openChat()

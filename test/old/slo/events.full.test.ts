@@ -2,8 +2,8 @@
 
 import { describe, expect, test } from 'vitest'
 import { fieldsText } from '../../../src/old/llm/write/results.ts'
-import { openChat, played } from '../support/chat.ts'
-import { calls, openModelBot, serveModel } from '../support/model.ts'
+import { openChat, played } from '../../support/channel.ts'
+import { calls, openModelBot, serveModel } from '../../support/model-server.ts'
 
 const SET = '/slo set name=hooks target=99.9 window=30d traffic="2M a day"'
 const LOGGED = `${SET} || /slo log when=10:07-12:19 failed=171400`

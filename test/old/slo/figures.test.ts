@@ -1,7 +1,7 @@
 // Commands whose figures or words once left something out.
 
 import { expect, test } from 'vitest'
-import { openChat, played } from '../support/chat.ts'
+import { openChat, played } from '../../support/channel.ts'
 
 const SET = '/slo set api 99.9 30d'
 const inZone = (zone: string) => ({ zone: async () => zone })

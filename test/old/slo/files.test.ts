@@ -8,10 +8,10 @@ import { describe, expect, test } from 'vitest'
 import { parse, parseAllDocuments } from 'yaml'
 import type { PostOutcome } from '../../../src/core/platform/adapter.ts'
 import { stripFormulaGuard, writeCsv } from '../../../src/imports/csv.ts'
-import type { Asker } from '../../../src/old/declarations/asker.ts'
-import type { Reply } from '../../../src/old/declarations/reply.ts'
+import type { Asker } from '../../../src/core/asker.ts'
+import type { Reply } from '../../../src/core/reply.ts'
 import { readTable } from '../../../src/values/table/table.ts'
-import { asker, openBot, remembering } from '../support/world.ts'
+import { asker, openBot, remembering } from '../../support/world.ts'
 
 const bot = await openBot()
 let places = 0

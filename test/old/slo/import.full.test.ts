@@ -6,11 +6,11 @@ import { decodeFile } from '../../../src/core/platform/download.ts'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
 import type { Button } from '../../../src/core/reply.ts'
 import { writeCsv } from '../../../src/imports/csv.ts'
-import type { Bot } from '../../../src/old/bot/bot.ts'
-import type { Asker } from '../../../src/old/declarations/asker.ts'
+import type { Bot } from '../../../src/core/bot.ts'
+import type { Asker } from '../../../src/core/asker.ts'
 import { runProcess } from '../ops/command-line.ts'
-import { ENGINES } from '../support/stores.ts'
-import { asker, openBot, remembering } from '../support/world.ts'
+import { ENGINES } from '../../support/stores.ts'
+import { asker, openBot, remembering } from '../../support/world.ts'
 
 const shared = await openBot()
 let places = 0

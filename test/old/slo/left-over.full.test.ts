@@ -2,10 +2,10 @@
 
 import fc from 'fast-check'
 import { afterAll, describe, expect, test } from 'vitest'
-import type { Bot } from '../../../src/old/bot/bot.ts'
+import type { Bot } from '../../../src/core/bot.ts'
 import { effort } from '../../support/effort.ts'
-import { openChat } from '../support/chat.ts'
-import { openModelBot, serveModel } from '../support/model.ts'
+import { openChat } from '../../support/channel.ts'
+import { openModelBot, serveModel } from '../../support/model-server.ts'
 
 async function upload(text: string, bot?: Bot) {
   const chat = openChat({ zone: async () => 'UTC' }, bot)

@@ -2,10 +2,10 @@
 
 import { expect, onTestFinished, test } from 'vitest'
 import type { Poster, PostOutcome } from '../../../src/core/platform/adapter.ts'
-import type { Bot } from '../../../src/old/bot/bot.ts'
-import type { Reply } from '../../../src/old/declarations/reply.ts'
+import type { Bot } from '../../../src/core/bot.ts'
+import type { Reply } from '../../../src/core/reply.ts'
 import { expectFaults } from '../../support/faults.ts'
-import { asker, openBot, remembering } from '../support/world.ts'
+import { asker, openBot, remembering } from '../../support/world.ts'
 
 const at = (time: string): Temporal.Instant => Temporal.Instant.from(`${time}Z`)
 

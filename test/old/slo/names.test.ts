@@ -1,7 +1,7 @@
 // Nines never guesses which service is meant, whatever the services are called.
 
 import { describe, expect, test } from 'vitest'
-import { played } from '../support/chat.ts'
+import { played } from '../../support/channel.ts'
 
 const replyTo = async (messages: string) => (await played(`/slo set checkout 99.5 30d || ^${messages}`)).reply
 

@@ -1,7 +1,7 @@
 // A correction of a logged incident, or downtime that's still ahead, never becomes an outage of its own.
 
 import { expect, test } from 'vitest'
-import { played } from '../support/chat.ts'
+import { played } from '../../support/channel.ts'
 
 const LOGGED =
   '/slo set checkout 99.9 || /slo set search 99.5 || /slo log checkout 2026-11-17 09:00-09:12 cache stampede'

@@ -2,8 +2,8 @@
 
 import fc from 'fast-check'
 import { beforeAll, expect, test } from 'vitest'
-import { commands } from '../../../src/old/commands.ts'
-import { openChat } from '../support/chat.ts'
+import { commands } from '../../../src/features.ts'
+import { openChat } from '../../support/channel.ts'
 
 /** For each call that only reads an SLO's record, questions that lead to it. */
 const QUESTIONS = {

@@ -1,7 +1,7 @@
 // A question about a saved SLO gets the figure that it asks for, from that SLO's record.
 
 import { beforeAll, expect, test } from 'vitest'
-import { openChat } from '../support/chat.ts'
+import { openChat } from '../../support/channel.ts'
 
 // Today is 20 November. In 30 days checkout has spent 30 of 43.2 minutes, and in November search has spent 57 of 216.
 const RECORD = [

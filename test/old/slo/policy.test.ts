@@ -1,7 +1,7 @@
 // A policy's minimum decides a deploy. Words alone may stop releases while there's still budget, so no verdict says yes beside them.
 
 import { expect, test } from 'vitest'
-import { openChat } from '../support/chat.ts'
+import { openChat } from '../../support/channel.ts'
 
 const POLICY = '/slo policy Only fixes ship below 25% left.'
 const SPENT = '/slo set api 99.9 30d || /slo log api yesterday 38m'

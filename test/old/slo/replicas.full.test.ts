@@ -4,10 +4,10 @@ import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import type { Input } from '../../../src/core/input.ts'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
 import { formOf } from '../../../src/core/reply.ts'
-import type { Bot } from '../../../src/old/bot/bot.ts'
-import type { Reply } from '../../../src/old/declarations/reply.ts'
-import { ENGINES } from '../support/stores.ts'
-import { asker, openBot, remembering } from '../support/world.ts'
+import type { Bot } from '../../../src/core/bot.ts'
+import type { Reply } from '../../../src/core/reply.ts'
+import { ENGINES } from '../../support/stores.ts'
+import { asker, openBot, remembering } from '../../support/world.ts'
 
 const pressesOf = ({ blocks }: Reply, label?: string): Input[] =>
   blocks

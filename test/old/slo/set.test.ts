@@ -1,7 +1,7 @@
 // /slo set only needs a target for an SLO that isn't saved yet.
 
 import { expect, test } from 'vitest'
-import { openChat } from '../support/chat.ts'
+import { openChat } from '../../support/channel.ts'
 
 test.each([
   ['traffic="2M a day"', { eventsPerDay: 2_000_000, windowSeconds: 28 * 86_400 }],

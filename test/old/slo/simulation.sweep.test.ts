@@ -3,7 +3,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { THOROUGH } from '../../support/sweeps.ts'
-import { openChat } from '../support/chat.ts'
+import { openChat } from '../../support/channel.ts'
 import {
   allowed,
   costs,

@@ -2,9 +2,9 @@
 
 import { beforeAll, describe, expect, test } from 'vitest'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
-import type { Bot } from '../../../src/old/bot/bot.ts'
-import type { Asker } from '../../../src/old/declarations/asker.ts'
-import { asker, openBot, withWorking } from '../support/world.ts'
+import type { Bot } from '../../../src/core/bot.ts'
+import type { Asker } from '../../../src/core/asker.ts'
+import { asker, openBot, withWorking } from '../../support/world.ts'
 
 let bot: Bot
 beforeAll(async () => {

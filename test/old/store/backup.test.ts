@@ -6,10 +6,10 @@ import { join } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
 import { setTimeout as wait } from 'node:timers/promises'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { openStore, type Store } from '../../../src/old/store/store.ts'
+import { openStore, type Store } from '../../../src/store/store.ts'
 import { backupStore } from '../../../src/store/backup.ts'
 import { StoreError } from '../../../src/store/errors.ts'
-import { direct, newPost, schedule } from '../support/stores.ts'
+import { direct, newPost, schedule } from '../../support/stores.ts'
 
 let folder: string
 let file: string

@@ -1,10 +1,10 @@
 // Calls that do not fit a button go ninety days after they were last of use, on either engine.
 
 import { beforeEach, describe, expect, test } from 'vitest'
-import { openStore, type Store } from '../../../src/old/store/store.ts'
+import { openStore, type Store } from '../../../src/store/store.ts'
 import type { StoreConfig } from '../../../src/store/config.ts'
 import { CALL_RETENTION_MS } from '../../../src/store/expiring.ts'
-import { DAY_MS, direct, ENGINES, SINCE_THREADS } from '../support/stores.ts'
+import { DAY_MS, direct, ENGINES, SINCE_THREADS } from '../../support/stores.ts'
 
 const START = Date.UTC(2026, 10, 22)
 const day = (count: number): number => START + count * DAY_MS

@@ -1,8 +1,8 @@
 // A replica that tests may kill: takes the schedules that are due, again and again, and says so on each turn.
 
-import { openStore } from '../../../src/old/store/store.ts'
+import { openStore } from '../../../src/store/store.ts'
 import type { StoreConfig } from '../../../src/store/config.ts'
-import { DAY_MS, dayPlan } from '../support/stores.ts'
+import { DAY_MS, dayPlan } from '../../support/stores.ts'
 
 const [config = '', name = ''] = process.argv.slice(2)
 const store = await openStore(JSON.parse(config) as StoreConfig)

@@ -2,13 +2,13 @@
 
 import { afterAll, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { mention } from '../../../src/format/mentions.ts'
-import type { Asker } from '../../../src/old/declarations/asker.ts'
+import type { Asker } from '../../../src/core/asker.ts'
 import { expectFaults } from '../../support/faults.ts'
-import { FRIDAY, openChat } from '../support/chat.ts'
-import { calls, openModelBot, serveModel, wrote } from '../support/model.ts'
+import { FRIDAY, openChat } from '../../support/channel.ts'
+import { calls, openModelBot, serveModel, wrote } from '../../support/model-server.ts'
 import { finds } from '../support/readings.ts'
-import { direct, ENGINES, rowsIn } from '../support/stores.ts'
-import { remembering } from '../support/world.ts'
+import { direct, ENGINES, rowsIn } from '../../support/stores.ts'
+import { remembering } from '../../support/world.ts'
 
 const model = await serveModel()
 afterAll(model.close)

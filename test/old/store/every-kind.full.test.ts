@@ -10,8 +10,8 @@ import { plainReply } from '../../../src/core/replies/plain-text.ts'
 import type { Reply } from '../../../src/core/reply.ts'
 import { createWatcher } from '../../../src/old/features/slo-command/posts.ts'
 import { askAgain, type Door, nowAfter, SHARED_CHANNEL, type View } from '../../support/every-kind.ts'
-import { direct } from '../support/stores.ts'
-import { openBot, remembering } from '../support/world.ts'
+import { direct } from '../../support/stores.ts'
+import { openBot, remembering } from '../../support/world.ts'
 
 const STORED = join(import.meta.dirname, '../../stored/every-kind')
 const VIEWS: View[] = readFileSync(`${STORED}.jsonl`, 'utf8')

@@ -2,10 +2,10 @@
 
 import { setTimeout as pause } from 'node:timers/promises'
 import { beforeEach, describe, expect, test } from 'vitest'
-import { openStore, type Store } from '../../../src/old/store/store.ts'
+import { openStore, type Store } from '../../../src/store/store.ts'
 import type { StoreConfig } from '../../../src/store/config.ts'
 import { SCHEMA_VERSION } from '../../../src/store/migrations.ts'
-import { direct, ENGINES, furnishIn, rowsIn, SINCE_THREADS } from '../support/stores.ts'
+import { direct, ENGINES, furnishIn, rowsIn, SINCE_THREADS } from '../../support/stores.ts'
 
 const LONG = 60_000
 

@@ -2,12 +2,12 @@
 
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest'
 import { mention } from '../../../src/format/mentions.ts'
-import type { Asker } from '../../../src/old/declarations/asker.ts'
+import type { Asker } from '../../../src/core/asker.ts'
 import type { StoreConfig } from '../../../src/store/config.ts'
-import { FRIDAY, openChat } from '../support/chat.ts'
-import { calls, openModelBot, serveModel, wrote } from '../support/model.ts'
-import { DAY_MS, direct, ENGINES } from '../support/stores.ts'
-import { openBot, remembering } from '../support/world.ts'
+import { FRIDAY, openChat } from '../../support/channel.ts'
+import { calls, openModelBot, serveModel, wrote } from '../../support/model-server.ts'
+import { DAY_MS, direct, ENGINES } from '../../support/stores.ts'
+import { openBot, remembering } from '../../support/world.ts'
 
 const model = await serveModel()
 afterAll(model.close)

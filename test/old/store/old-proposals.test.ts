@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { type CallPress, encodeStored } from '../../../src/core/buttons.ts'
 import { allOf, homeCall, sloCall } from '../../../src/core/call.ts'
 import { openArchive } from '../documents/archive.ts'
-import { FRIDAY } from '../support/chat.ts'
+import { FRIDAY } from '../../support/channel.ts'
 
 const text = 'The gateway ran out of connections, because its pool was sized for half of the traffic that it got'
 const note = sloCall('note', { text, kind: 'cause' })

@@ -5,11 +5,11 @@ import { once } from 'node:events'
 import { join } from 'node:path'
 import pLimit from 'p-limit'
 import { beforeEach, describe, expect, test } from 'vitest'
-import { openStore, type Store } from '../../../src/old/store/store.ts'
+import { openStore, type Store } from '../../../src/store/store.ts'
 import type { StoreConfig } from '../../../src/store/config.ts'
 import { tied } from '../../support/children.ts'
 import { direct } from '../../support/direct.ts'
-import { DAY_MS, dayPlan, ENGINES, newPost, schedule } from '../support/stores.ts'
+import { DAY_MS, dayPlan, ENGINES, newPost, schedule } from '../../support/stores.ts'
 
 const CHILD = join(import.meta.dirname, 'child.ts')
 /** As many at once as two pools have connections. More would only queue, and time out on a slow machine. */

@@ -2,13 +2,13 @@
 
 import { execFileSync } from 'node:child_process'
 import { describe, expect, test } from 'vitest'
-import { openStore } from '../../../src/old/store/store.ts'
+import { openStore } from '../../../src/store/store.ts'
 import { backupStore } from '../../../src/store/backup.ts'
 import { describeStore, type StoreConfig } from '../../../src/store/config.ts'
 import { StoreError } from '../../../src/store/errors.ts'
 import { between } from '../../support/database-proxy.ts'
 import { hasPostgres } from '../../support/postgres.ts'
-import { direct, freshPostgres, schedule } from '../support/stores.ts'
+import { direct, freshPostgres, schedule } from '../../support/stores.ts'
 
 type OnPostgres = Extract<StoreConfig, { engine: 'postgres' }>
 const secret = ({ url }: OnPostgres): string => new URL(url).password

@@ -8,12 +8,12 @@ import { MESSAGE_MENU } from '../../../src/core/platform/message-menu.ts'
 import { notice } from '../../../src/core/platform/respond.ts'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
 import { mention } from '../../../src/format/mentions.ts'
-import type { Bot } from '../../../src/old/bot/bot.ts'
-import type { Reply } from '../../../src/old/declarations/reply.ts'
-import type { Store } from '../../../src/old/store/store.ts'
+import type { Bot } from '../../../src/core/bot.ts'
+import type { Reply } from '../../../src/core/reply.ts'
+import type { Store } from '../../../src/store/store.ts'
 import type { StoreConfig } from '../../../src/store/config.ts'
-import { direct, ENGINES, furnishIn, rowsIn } from '../support/stores.ts'
-import { asker, openBot, remembering } from '../support/world.ts'
+import { direct, ENGINES, furnishIn, rowsIn } from '../../support/stores.ts'
+import { asker, openBot, remembering } from '../../support/world.ts'
 
 const WHO = asker({
   person: 'U0GRACE',

@@ -7,10 +7,10 @@ import { describe, expect, onTestFinished, test } from 'vitest'
 import { createPoster } from '../../../src/core/platform/adapter.ts'
 import type { ChannelSource } from '../../../src/core/platform/watching.ts'
 import type { BlockOf } from '../../../src/core/reply.ts'
-import type { Asker } from '../../../src/old/declarations/asker.ts'
-import { openChat } from '../support/chat.ts'
+import type { Asker } from '../../../src/core/asker.ts'
+import { openChat } from '../../support/channel.ts'
 import { recordingWatching } from '../support/watching.ts'
-import { openBot, remembering } from '../support/world.ts'
+import { openBot, remembering } from '../../support/world.ts'
 
 type Answer = { type: string; code?: string; doubts?: object[] }
 type Where = { workspace?: string; place?: string; placeName?: string; thread?: string }

@@ -2,9 +2,9 @@
 
 import { beforeEach, describe, expect, test } from 'vitest'
 import { mention } from '../../../src/format/mentions.ts'
-import { openStore, type Store } from '../../../src/old/store/store.ts'
+import { openStore, type Store } from '../../../src/store/store.ts'
 import type { StoreConfig } from '../../../src/store/config.ts'
-import { answerTo, direct, ENGINES, furnishIn, postTo, rowsIn } from '../support/stores.ts'
+import { answerTo, direct, ENGINES, furnishIn, postTo, rowsIn } from '../../support/stores.ts'
 
 describe.each(ENGINES)('a store on $name', ({ fresh }) => {
   let config: StoreConfig

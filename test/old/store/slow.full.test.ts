@@ -4,8 +4,8 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { beforeEach, expect, test } from 'vitest'
 import { StoreError } from '../../../src/store/errors.ts'
 import { expectFaults } from '../../support/faults.ts'
-import { openChat } from '../support/chat.ts'
-import { openBot, remembering } from '../support/world.ts'
+import { openChat } from '../../support/channel.ts'
+import { openBot, remembering } from '../../support/world.ts'
 
 beforeEach(expectFaults)
 

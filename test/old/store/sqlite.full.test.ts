@@ -10,7 +10,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { Kysely, sql } from 'kysely'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { storedReviewCards } from '../../../src/old/store/review-cards.ts'
-import { openStore, type Store } from '../../../src/old/store/store.ts'
+import { openStore, type Store } from '../../../src/store/store.ts'
 import { backupStore } from '../../../src/store/backup.ts'
 import { ColumnNames } from '../../../src/store/column-names.ts'
 import { StoreError } from '../../../src/store/errors.ts'
@@ -21,7 +21,7 @@ import { openSqlite, sqliteDialect } from '../../../src/store/sqlite.ts'
 import { storedThreads } from '../../../src/store/threads.ts'
 import { tied } from '../../support/children.ts'
 import { effort } from '../../support/effort.ts'
-import { direct, newPost } from '../support/stores.ts'
+import { direct, newPost } from '../../support/stores.ts'
 
 let folder: string
 let file: string

@@ -1,11 +1,11 @@
 // What the store keeps, the same on both engines.
 
 import { beforeEach, describe, expect, test } from 'vitest'
-import { openStore, type Store } from '../../../src/old/store/store.ts'
+import { openStore, type Store } from '../../../src/store/store.ts'
 import type { StoreConfig } from '../../../src/store/config.ts'
 import { StoreError } from '../../../src/store/errors.ts'
 import { SCHEMA_VERSION } from '../../../src/store/migrations.ts'
-import { answerTo, direct, ENGINES, furnishIn, postTo, rowsIn, schedule } from '../support/stores.ts'
+import { answerTo, direct, ENGINES, furnishIn, postTo, rowsIn, schedule } from '../../support/stores.ts'
 
 const FOREVER = Number.MAX_SAFE_INTEGER
 /** Two of each, so that nothing can be right by having but one. */

@@ -4,8 +4,8 @@ import { copyFileSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, onTestFinished, test } from 'vitest'
-import { openChat } from '../support/chat.ts'
-import { openBot, remembering } from '../support/world.ts'
+import { openChat } from '../../support/channel.ts'
+import { openBot, remembering } from '../../support/world.ts'
 
 const STORED = join(import.meta.dirname, '../../stored/questions-11')
 const asked: { workspace: string; buttons: Record<string, string> }[] = readFileSync(`${STORED}.jsonl`, 'utf8')

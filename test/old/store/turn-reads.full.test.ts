@@ -1,10 +1,10 @@
 // A turn reads each row once, and still sees its own writes and loses nobody else's.
 
 import { describe, expect, test } from 'vitest'
-import { openStore } from '../../../src/old/store/store.ts'
+import { openStore } from '../../../src/store/store.ts'
 import { Attempt } from '../../../src/store/attempt.ts'
 import { readingRowsOnce } from '../../../src/store/turn-reads.ts'
-import { direct, ENGINES } from '../support/stores.ts'
+import { direct, ENGINES } from '../../support/stores.ts'
 
 const KEY = { workspace: 'W1', place: 'C1', thread: 'T' }
 

@@ -2,11 +2,11 @@
 
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest'
 import { sloCall } from '../../../src/core/call.ts'
-import type { Bot } from '../../../src/old/bot/bot.ts'
-import { FRIDAY, openChat } from '../support/chat.ts'
-import { openModelBot, serveModel, wrote } from '../support/model.ts'
-import { direct, ENGINES, rowsIn } from '../support/stores.ts'
-import { asker, openBot, remembering } from '../support/world.ts'
+import type { Bot } from '../../../src/core/bot.ts'
+import { FRIDAY, openChat } from '../../support/channel.ts'
+import { openModelBot, serveModel, wrote } from '../../support/model-server.ts'
+import { direct, ENGINES, rowsIn } from '../../support/stores.ts'
+import { asker, openBot, remembering } from '../../support/world.ts'
 
 /** Too long for a button. */
 const NOTE =

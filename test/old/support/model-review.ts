@@ -1,8 +1,8 @@
 // Threads in which a mock model turns each message into the calls that a test gives.
 
 import { afterAll } from 'vitest'
-import { openChat } from './chat.ts'
-import { calls, openModelBot, serveModel } from './model.ts'
+import { openChat } from '../../support/channel.ts'
+import { calls, openModelBot, serveModel } from '../../support/model-server.ts'
 
 /** Starts the model and its bot for one test file. `openReview` opens a new thread, and types the given lines into it. */
 export async function reviewsWithModel() {

@@ -2,7 +2,7 @@
 
 import { createPoster } from '../../../src/core/platform/adapter.ts'
 import type { FoundChannel, TalkEvent } from '../../../src/core/platform/watching.ts'
-import type { Context } from '../../../src/old/declarations/context.ts'
+import type { Context } from '../../../src/core/context.ts'
 import type { Watcher } from '../../../src/old/declarations/watcher.ts'
 
 export interface RecordingWatching extends Watcher<Context> {

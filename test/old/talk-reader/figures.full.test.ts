@@ -2,9 +2,9 @@
 
 import { describe, expect, test } from 'vitest'
 import { firstLine, HOUR, ITS_LINES, ITS_PHASES, model, openTeam } from '../review/unconfirmed/team.ts'
-import { calls, type Script, wrote } from '../support/model.ts'
+import { calls, type Script, wrote } from '../../support/model-server.ts'
 import { finds } from '../support/readings.ts'
-import { direct } from '../support/stores.ts'
+import { direct } from '../../support/stores.ts'
 import { actions, ask, minutes, openRead } from './talk.ts'
 
 describe('a retro', () => {

@@ -2,11 +2,11 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { calls, type Script, wrote } from '../support/model.ts'
+import { calls, type Script, wrote } from '../../support/model-server.ts'
 import { type FoundLine, finds } from '../support/readings.ts'
 import '../../support/seed.ts'
 import { ITS_LINES, ITS_PHASES, model } from '../review/unconfirmed/team.ts'
-import { direct } from '../support/stores.ts'
+import { direct } from '../../support/stores.ts'
 import { ADD_LINES, actions, minutes, openRead } from './talk.ts'
 
 describe('an action', () => {

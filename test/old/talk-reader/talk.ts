@@ -3,7 +3,7 @@
 import { encodePress } from '../../../src/core/buttons.ts'
 import { sloCall } from '../../../src/core/call.ts'
 import { HOUR, model, openTeam, type Team, type Thread } from '../review/unconfirmed/team.ts'
-import { calls, wrote } from '../support/model.ts'
+import { calls, wrote } from '../../support/model-server.ts'
 import { type Found, type FoundOutage, finds } from '../support/readings.ts'
 
 /** Asks for the cost, and the model finds this. */

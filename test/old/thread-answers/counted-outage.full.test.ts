@@ -2,9 +2,9 @@
 
 import { afterAll, describe, expect, test } from 'vitest'
 import { sloCall } from '../../../src/core/call.ts'
-import { calls, openModelBot, type Script, serveModel, wrote } from '../support/model.ts'
+import { calls, openModelBot, type Script, serveModel, wrote } from '../../support/model-server.ts'
 import { type FoundOutage, finds } from '../support/readings.ts'
-import { remembering } from '../support/world.ts'
+import { remembering } from '../../support/world.ts'
 import { ELSEWHERE, OUTAGE, openThread, said, when } from './thread.ts'
 
 const model = await serveModel()

@@ -1,10 +1,10 @@
 // With a language model too, a retro continues its review, and an incident's channel counts in that of its SLO.
 
 import { afterAll, expect, test } from 'vitest'
-import type { Asker } from '../../../src/old/declarations/asker.ts'
-import { calls, openModelBot, serveModel, wrote } from '../support/model.ts'
+import type { Asker } from '../../../src/core/asker.ts'
+import { calls, openModelBot, serveModel, wrote } from '../../support/model-server.ts'
 import { finds } from '../support/readings.ts'
-import { remembering } from '../support/world.ts'
+import { remembering } from '../../support/world.ts'
 import { ELSEWHERE, OUTAGE, openThread, said } from './thread.ts'
 
 const model = await serveModel()

@@ -2,9 +2,9 @@
 
 import { describe, expect, test } from 'vitest'
 import { parseCorrections } from '../../../src/old/features/thread-answers/keep.ts'
-import { FRIDAY } from '../support/chat.ts'
-import { direct, ENGINES, freshSqlite } from '../support/stores.ts'
-import { openBot, remembering } from '../support/world.ts'
+import { FRIDAY } from '../../support/channel.ts'
+import { direct, ENGINES, freshSqlite } from '../../support/stores.ts'
+import { openBot, remembering } from '../../support/world.ts'
 import { ELSEWHERE, OUTAGE, openThread, when } from './thread.ts'
 
 describe('keeping it', () => {

@@ -1,10 +1,10 @@
 // In a team's thread a language model words the whole answer. Nines has it read the outage first, counts that, and adds the button that keeps it.
 
 import { afterAll, describe, expect, test } from 'vitest'
-import { calls, openModelBot, type Script, serveModel, wrote } from '../support/model.ts'
+import { calls, openModelBot, type Script, serveModel, wrote } from '../../support/model-server.ts'
 import { type FoundOutage, finds } from '../support/readings.ts'
-import { direct, freshSqlite } from '../support/stores.ts'
-import { remembering } from '../support/world.ts'
+import { direct, freshSqlite } from '../../support/stores.ts'
+import { remembering } from '../../support/world.ts'
 import { ELSEWHERE, OUTAGE, openThread, PLANNING, said, when } from './thread.ts'
 
 const model = await serveModel()

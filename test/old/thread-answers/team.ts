@@ -4,9 +4,9 @@ import { createOverheard } from '../../../adapters/console/history.ts'
 import { sloCall } from '../../../src/core/call.ts'
 import type { Input } from '../../../src/core/input.ts'
 import { mention } from '../../../src/format/mentions.ts'
-import type { Asker } from '../../../src/old/declarations/asker.ts'
-import { openChat } from '../support/chat.ts'
-import { asker, openBot, remembering } from '../support/world.ts'
+import type { Asker } from '../../../src/core/asker.ts'
+import { openChat } from '../../support/channel.ts'
+import { asker, openBot, remembering } from '../../support/world.ts'
 
 export const parts = remembering()
 export const bots = {

@@ -2,9 +2,9 @@
 
 import type { Recent, ThreadMessage } from '../../../src/core/platform/history.ts'
 import { mention } from '../../../src/format/mentions.ts'
-import type { Asker } from '../../../src/old/declarations/asker.ts'
-import { FRIDAY, openChat } from '../support/chat.ts'
-import { openBot } from '../support/world.ts'
+import type { Asker } from '../../../src/core/asker.ts'
+import { FRIDAY, openChat } from '../../support/channel.ts'
+import { openBot } from '../../support/world.ts'
 
 export const at = (time: string) => Date.parse(`2026-11-20T${time}:00+01:00`)
 export const when = (time: string) => ({ now: Temporal.Instant.fromEpochMilliseconds(at(time)) })

@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
-import type { Reply } from '../../../src/old/declarations/reply.ts'
-import { asker, openBot } from '../support/world.ts'
+import type { Reply } from '../../../src/core/reply.ts'
+import { asker, openBot } from '../../support/world.ts'
 
 const bot = await openBot()
 const typed = async (command: string): Promise<Reply> => (await bot.answer({ command }, asker())).reply

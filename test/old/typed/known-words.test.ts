@@ -1,7 +1,7 @@
 // A severity, a verb or a period on a typed /slo line does what it says, and isn't taken for a note or an SLO's name.
 
 import { expect, test } from 'vitest'
-import { openChat, played } from '../support/chat.ts'
+import { openChat, played } from '../../support/channel.ts'
 
 const LOGGED = '/slo set api 99.9 || /slo log api 14:00-14:30 note=disk full'
 const ACTIONS = '/slo note add an alert owner=Mia || /slo note rotate logs owner=Tom'

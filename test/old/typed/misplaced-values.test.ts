@@ -1,7 +1,7 @@
 // A value that merely fits an option must not end up in it.
 
 import { expect, test } from 'vitest'
-import { asker, commandOf, openBot } from '../support/world.ts'
+import { asker, commandOf, openBot } from '../../support/world.ts'
 
 const bot = await openBot()
 const replyTo = async (say: string) => (await bot.answer({ say }, asker())).reply

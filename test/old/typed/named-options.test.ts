@@ -3,9 +3,9 @@
 import { describe, expect, test } from 'vitest'
 import type { Raw } from '../../../src/core/call.ts'
 import { Refusal } from '../../../src/core/refusal.ts'
-import { commands } from '../../../src/old/commands.ts'
-import { findCommand } from '../../../src/old/declarations/command.ts'
-import { FRIDAY, openChat, played } from '../support/chat.ts'
+import { commands } from '../../../src/features.ts'
+import { findCommand } from '../../../src/core/command.ts'
+import { FRIDAY, openChat, played } from '../../support/channel.ts'
 
 const read = (line: string) => findCommand(commands, 'slo')?.reads?.(line, ['api', 'order service'], FRIDAY)
 

@@ -1,7 +1,7 @@
 // A number on a typed line that may be a value or a part of the note is asked about, and a bare severity is the severity.
 
 import { expect, test } from 'vitest'
-import { played } from '../support/chat.ts'
+import { played } from '../../support/channel.ts'
 
 const LOG = '/slo set api 99.9 30d || /slo log api'
 

@@ -7,10 +7,10 @@ import { describe, expect, test } from 'vitest'
 import { manifest } from '../../../adapters/slack/manifest.ts'
 import { isAskable } from '../../../src/core/command.ts'
 import { typedNames } from '../../../src/core/typed/subcommand-names.ts'
-import { commands } from '../../../src/old/commands.ts'
-import { openChat } from '../support/chat.ts'
-import { freshSqlite } from '../support/stores.ts'
-import { openBot, remembering } from '../support/world.ts'
+import { commands } from '../../../src/features.ts'
+import { openChat } from '../../support/channel.ts'
+import { freshSqlite } from '../../support/stores.ts'
+import { openBot, remembering } from '../../support/world.ts'
 
 const SCENE = [
   '/slo set checkout 99.9 30d',

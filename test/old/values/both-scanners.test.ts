@@ -6,7 +6,7 @@ import { toNumber } from '../../../src/math/rational.ts'
 import { minutesOf } from '../../../src/values/clock-time.ts'
 import { chatValuesIn } from '../../../src/values/scan/chat.ts'
 import { isShare, valuesIn } from '../../../src/values/values.ts'
-import { played } from '../support/chat.ts'
+import { played } from '../../support/channel.ts'
 import '../../support/seed.ts'
 
 type Reading = readonly [kind: string, value: number]

@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest'
 import { readLine } from '../../../src/core/typed/command-line.ts'
-import { commands } from '../../../src/old/commands.ts'
-import type { Context } from '../../../src/old/declarations/context.ts'
+import { commands } from '../../../src/features.ts'
+import type { Context } from '../../../src/core/context.ts'
 import { readOutages } from '../../../src/values/outage/options.ts'
 import { outages } from '../../../src/values/outages.ts'
 

@@ -1,7 +1,7 @@
 // Of an outage that was partly planned, only the rest counts.
 
 import { expect, test } from 'vitest'
-import { played } from '../support/chat.ts'
+import { played } from '../../support/channel.ts'
 
 const SAVED = '/slo set api 99.9'
 

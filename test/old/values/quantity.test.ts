@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { quantitiesIn } from '../../../src/values/quantity.ts'
-import { asker, openBot } from '../support/world.ts'
+import { asker, openBot } from '../../support/world.ts'
 
 const bot = await openBot()
 const who = asker({ now: Temporal.Instant.from('2026-11-20T22:00:00Z') })

@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import { sloCall } from '../../../src/core/call.ts'
 import { decodeFile } from '../../../src/core/platform/download.ts'
-import { openChat } from '../support/chat.ts'
+import { openChat } from '../../support/channel.ts'
 
 /** An outage of 30 minutes, in the words that are tried. */
 interface Told {

@@ -3,7 +3,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { budgetCall } from '../../../src/core/call.ts'
-import { openChat, played } from '../support/chat.ts'
+import { openChat, played } from '../../support/channel.ts'
 import '../../support/seed.ts'
 
 const SET = '/slo set api 99.9 30d'

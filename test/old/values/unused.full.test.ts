@@ -1,7 +1,7 @@
 // A day, a time or planned work that would go unused gets a question, and nothing is logged until it's answered.
 
 import { expect, test } from 'vitest'
-import { played } from '../support/chat.ts'
+import { played } from '../../support/channel.ts'
 
 const LOG = '/slo set api 99.9 || /slo log api'
 

@@ -5,11 +5,11 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { Refusal } from '../../../src/core/refusal.ts'
 import { readLine } from '../../../src/core/typed/command-line.ts'
-import { commands } from '../../../src/old/commands.ts'
-import type { Context } from '../../../src/old/declarations/context.ts'
+import { commands } from '../../../src/features.ts'
+import type { Context } from '../../../src/core/context.ts'
 import type { ValueKind } from '../../../src/old/declarations/option.ts'
 import { library } from '../../support/library.ts'
-import { asker, remembering } from '../support/world.ts'
+import { asker, remembering } from '../../support/world.ts'
 
 const who = asker({ now: Temporal.Instant.from('2026-11-20T16:00Z') })
 const context = {

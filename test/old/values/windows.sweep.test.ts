@@ -10,10 +10,10 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
 import type { Button } from '../../../src/core/reply.ts'
-import type { Asker } from '../../../src/old/declarations/asker.ts'
-import type { Reply } from '../../../src/old/declarations/reply.ts'
+import type { Asker } from '../../../src/core/asker.ts'
+import type { Reply } from '../../../src/core/reply.ts'
 import { runsOf, sampleOf } from '../../support/sweeps.ts'
-import { asker, openBot, withWorking } from '../support/world.ts'
+import { asker, openBot, withWorking } from '../../support/world.ts'
 
 interface Line {
   readonly zone: string

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { valuesIn } from '../../../src/values/values.ts'
-import { openChat, played } from '../support/chat.ts'
+import { openChat, played } from '../../support/channel.ts'
 
 const SET = '/slo set api 99.9 30d'
 const LOGGED = `${SET} || /slo log api 14:00-14:30 db failover`

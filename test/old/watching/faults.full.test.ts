@@ -3,9 +3,9 @@
 import { describe, expect, test } from 'vitest'
 import { FOR_MODEL } from '../../../src/assistant/talk/reading/request.ts'
 import { expectFaults } from '../../support/faults.ts'
-import { calls } from '../support/model.ts'
+import { calls } from '../../support/model-server.ts'
 import { finds } from '../support/readings.ts'
-import { direct, ENGINES } from '../support/stores.ts'
+import { direct, ENGINES } from '../../support/stores.ts'
 import { openTeam, textOf } from './team.ts'
 
 const DOWN = 'checkout was down 14:00-14:30'

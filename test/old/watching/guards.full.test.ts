@@ -2,7 +2,7 @@
 
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { finds } from '../support/readings.ts'
-import { direct } from '../support/stores.ts'
+import { direct } from '../../support/stores.ts'
 import { openTeam } from './team.ts'
 
 const MARKER = 'zebrafish'

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
-import { calls, wrote } from '../support/model.ts'
+import { calls, wrote } from '../../support/model-server.ts'
 import { finds } from '../support/readings.ts'
 import { GUEST, openTeam } from './team.ts'
 

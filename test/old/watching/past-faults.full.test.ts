@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
-import { direct, ENGINES } from '../support/stores.ts'
+import { direct, ENGINES } from '../../support/stores.ts'
 import { APRIL, expectBothOnce, findsBoth, type NewTeam, openNewTeam } from './past-team.ts'
 import { textOf } from './team.ts'
 

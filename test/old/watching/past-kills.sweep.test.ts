@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { expectFaults } from '../../support/faults.ts'
 import { sampleOf } from '../../support/sweeps.ts'
-import { direct } from '../support/stores.ts'
+import { direct } from '../../support/stores.ts'
 import { expectBothOnce, openNewTeam } from './past-team.ts'
 import { textOf } from './team.ts'
 

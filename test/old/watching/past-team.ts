@@ -2,7 +2,7 @@
 
 import { expect } from 'vitest'
 import { type Found, finds } from '../support/readings.ts'
-import { direct } from '../support/stores.ts'
+import { direct } from '../../support/stores.ts'
 import { openTeam } from './team.ts'
 
 export const FEBRUARY = 'checkout was down 14:00-14:30, the certificate expired, I will automate the renewal'

@@ -1,9 +1,9 @@
 // Which channels are watched, who is told, and that nothing else reaches the model, the store or the log.
 
 import { describe, expect, test } from 'vitest'
-import { calls, wrote } from '../support/model.ts'
+import { calls, wrote } from '../../support/model-server.ts'
 import { finds } from '../support/readings.ts'
-import { direct } from '../support/stores.ts'
+import { direct } from '../../support/stores.ts'
 import { at, GUEST, labelsOf, openTeam, textOf } from './team.ts'
 
 const MARKER = 'zebrafish'

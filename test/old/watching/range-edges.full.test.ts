@@ -4,9 +4,9 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
 import { formOf } from '../../../src/core/reply.ts'
 import { hasPrometheus, type PrometheusServer, startPrometheus } from '../../support/prometheus.ts'
-import { calls, wrote } from '../support/model.ts'
+import { calls, wrote } from '../../support/model-server.ts'
 import { type FoundOutage, finds } from '../support/readings.ts'
-import { direct } from '../support/stores.ts'
+import { direct } from '../../support/stores.ts'
 import { at, GUEST, labelsOf, openTeam, textOf } from './team.ts'
 
 type Team = Awaited<ReturnType<typeof openTeam>>

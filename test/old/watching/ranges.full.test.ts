@@ -6,7 +6,7 @@ import { buttonsOf } from '../../../src/core/replies/layout.ts'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
 import { formOf } from '../../../src/core/reply.ts'
 import { printResult } from '../../../src/old/llm/write/results.ts'
-import { calls, wrote } from '../support/model.ts'
+import { calls, wrote } from '../../support/model-server.ts'
 import { type FoundOutage, finds } from '../support/readings.ts'
 import { GUEST, labelsOf, openTeam, textOf } from './team.ts'
 

@@ -1,7 +1,7 @@
 // Budgets, lists, reports and a model's answers read unread talk first, in any channel, or say that they couldn't.
 
 import { describe, expect, test } from 'vitest'
-import { calls, wrote } from '../support/model.ts'
+import { calls, wrote } from '../../support/model-server.ts'
 import { finds } from '../support/readings.ts'
 import { openTeam } from './team.ts'
 

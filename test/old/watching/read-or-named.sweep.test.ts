@@ -3,7 +3,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import '../../support/seed.ts'
-import { openStore } from '../../../src/old/store/store.ts'
+import { openStore } from '../../../src/store/store.ts'
 import { DAY_MS } from '../../../src/values/time.ts'
 import { runsOf } from '../../support/sweeps.ts'
 import { openTeam, textOf } from './team.ts'

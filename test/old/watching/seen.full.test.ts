@@ -3,9 +3,9 @@
 import { describe, expect, test } from 'vitest'
 import { sloCall } from '../../../src/core/call.ts'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
-import { calls, wrote } from '../support/model.ts'
+import { calls, wrote } from '../../support/model-server.ts'
 import { finds } from '../support/readings.ts'
-import { direct } from '../support/stores.ts'
+import { direct } from '../../support/stores.ts'
 import { openTeam, textOf } from './team.ts'
 
 const HOME = { thread: 't1' }

@@ -4,7 +4,7 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { sloCall } from '../../../src/core/call.ts'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
-import { calls, wrote } from '../support/model.ts'
+import { calls, wrote } from '../../support/model-server.ts'
 import { GUEST, labelsOf, openTeam, textOf } from './team.ts'
 
 type Team = Awaited<ReturnType<typeof openTeam>>

@@ -3,8 +3,8 @@
 import { describe, expect, test } from 'vitest'
 import { type Raw, sloCall } from '../../../src/core/call.ts'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
-import type { Reply } from '../../../src/old/declarations/reply.ts'
-import { calls } from '../support/model.ts'
+import type { Reply } from '../../../src/core/reply.ts'
+import { calls } from '../../support/model-server.ts'
 import { finds } from '../support/readings.ts'
 import { at, openTeam, textOf } from './team.ts'
 

@@ -1,7 +1,7 @@
 // An outage counts at once, whatever else the message that tells it asks for.
 
 import { describe, expect, test } from 'vitest'
-import { calls, wrote } from '../support/model.ts'
+import { calls, wrote } from '../../support/model-server.ts'
 import { GUEST, openTeam } from './team.ts'
 
 describe.each(['team', 'incidents'])('an outage that is told along with the question, in #%s', (place) => {

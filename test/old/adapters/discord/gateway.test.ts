@@ -5,7 +5,7 @@ import { createClaims } from '../../../../src/core/platform/deduplicate.ts'
 import type { Effect } from '../../../adapters/discord/messages.ts'
 import { type Discord, startDiscord } from '../../../adapters/discord/server.ts'
 import { CHANNEL } from '../../../adapters/discord/world.ts'
-import { openBot } from '../../support/world.ts'
+import { openBot } from '../../../support/world.ts'
 import * as people from './people.ts'
 import { makeProgram, running } from './run-bot.ts'
 

@@ -1,10 +1,10 @@
 // In which channels somebody may write, which decides whose SLOs they can open.
 
 import { expect, test } from 'vitest'
-import type { Asker } from '../../../../src/old/declarations/asker.ts'
+import type { Asker } from '../../../../src/core/asker.ts'
 import type { Json } from '../../../adapters/discord/check.ts'
 import { ADA, GUILD, guild, member, user } from '../../../adapters/discord/world.ts'
-import { openBot } from '../../support/world.ts'
+import { openBot } from '../../../support/world.ts'
 import * as people from './people.ts'
 import { after, running } from './run-bot.ts'
 

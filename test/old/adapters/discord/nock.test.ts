@@ -4,7 +4,7 @@ import nock from 'nock'
 import { afterAll, afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { commandList, uploadCommands } from '../../../../adapters/discord/manifest.ts'
 import { Unreachable } from '../../../../src/core/platform/adapter.ts'
-import { commands } from '../../../../src/old/commands.ts'
+import { commands } from '../../../../src/features.ts'
 import { ConfigError } from '../../../../src/runtime/config.ts'
 
 const API = 'https://discord.example'

@@ -5,10 +5,10 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { Input } from '../../../../src/core/input.ts'
 import { mention } from '../../../../src/format/mentions.ts'
-import type { Asker } from '../../../../src/old/declarations/asker.ts'
+import type { Asker } from '../../../../src/core/asker.ts'
 import { payload } from '../../../adapters/discord/payloads.ts'
 import { ADA, CHANNEL, directId, EVE, GUILD, THREAD } from '../../../adapters/discord/world.ts'
-import { openBot } from '../../support/world.ts'
+import { openBot } from '../../../support/world.ts'
 import { type Running, running } from './run-bot.ts'
 
 type Expected = readonly [name: string, input: Input, asker: Partial<Asker>]

@@ -1,8 +1,8 @@
 // What people do in Discord, as the gateway events that it causes.
 
 import { commandList } from '../../../../adapters/discord/manifest.ts'
-import { commands } from '../../../../src/old/commands.ts'
-import type { Commands } from '../../../../src/old/declarations/command.ts'
+import { commands } from '../../../../src/features.ts'
+import type { Commands } from '../../../../src/core/command.ts'
 import type { Json } from '../../../adapters/discord/check.ts'
 import type { Held } from '../../../adapters/discord/messages.ts'
 import {

@@ -3,7 +3,7 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import type { Adapter, PostOutcome } from '../../../../src/core/platform/adapter.ts'
 import { bold, text } from '../../../../src/core/reply.ts'
-import type { Reply } from '../../../../src/old/declarations/reply.ts'
+import type { Reply } from '../../../../src/core/reply.ts'
 import type { Json } from '../../../adapters/discord/check.ts'
 import type { Answer } from '../../../adapters/discord/http.ts'
 import { textOf } from '../../../adapters/discord/seen.ts'

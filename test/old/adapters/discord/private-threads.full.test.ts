@@ -8,7 +8,7 @@ import { lookOf } from '../../../../adapters/discord/render.ts'
 import type { ModelConfig } from '../../../../src/assistant/config.ts'
 import { readEnvironment } from '../../../../src/cli/config.ts'
 import { createPoster, type Route } from '../../../../src/core/platform/adapter.ts'
-import { commands } from '../../../../src/old/commands.ts'
+import { commands } from '../../../../src/features.ts'
 import type { WithModel } from '../../../../src/old/declarations/model.ts'
 import { openModel } from '../../../../src/old/llm/model.ts'
 import type { StoreConfig } from '../../../../src/store/config.ts'
@@ -27,9 +27,9 @@ import {
   THREAD,
   written,
 } from '../../../adapters/discord/world.ts'
-import { calls, serveModel } from '../../support/model.ts'
-import { freshSqlite } from '../../support/stores.ts'
-import { openBot, remembering } from '../../support/world.ts'
+import { calls, serveModel } from '../../../support/model-server.ts'
+import { freshSqlite } from '../../../support/stores.ts'
+import { openBot, remembering } from '../../../support/world.ts'
 import * as people from './people.ts'
 import { after, makeProgram, unfailing } from './run-bot.ts'
 

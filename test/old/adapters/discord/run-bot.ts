@@ -2,13 +2,13 @@
 
 import { createDiscordAdapter, type DiscordAdapter } from '../../../../adapters/discord/app.ts'
 import { type Claims, createClaims } from '../../../../src/core/platform/deduplicate.ts'
-import type { Bot } from '../../../../src/old/bot/bot.ts'
-import type { Store } from '../../../../src/old/store/store.ts'
+import type { Bot } from '../../../../src/core/bot.ts'
+import type { Store } from '../../../../src/store/store.ts'
 import type { Json } from '../../../adapters/discord/check.ts'
 import type { Held } from '../../../adapters/discord/messages.ts'
 import { type Discord, startDiscord } from '../../../adapters/discord/server.ts'
 import { APPLICATION, TOKEN } from '../../../adapters/discord/world.ts'
-import { openBot } from '../../support/world.ts'
+import { openBot } from '../../../support/world.ts'
 
 interface Problem {
   readonly level: 'warn' | 'error'

@@ -3,8 +3,8 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { readEnvironment } from '../../../../src/cli/config.ts'
-import { FRIDAY } from '../../support/chat.ts'
-import { freshSqlite } from '../../support/stores.ts'
+import { FRIDAY } from '../../../support/channel.ts'
+import { freshSqlite } from '../../../support/stores.ts'
 import { openApi } from './run-api.ts'
 
 /** Its budget is 100 minutes and 48 seconds. */

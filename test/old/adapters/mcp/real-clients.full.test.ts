@@ -2,8 +2,8 @@
 
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { FRIDAY } from '../../support/chat.ts'
-import { freshSqlite, rowsIn } from '../../support/stores.ts'
+import { FRIDAY } from '../../../support/channel.ts'
+import { freshSqlite, rowsIn } from '../../../support/stores.ts'
 import { callTool, openApi } from './run-api.ts'
 
 const VALUES = { rate: '250 rps', time: '40ms' }

@@ -5,10 +5,10 @@ import { onTestFinished } from 'vitest'
 import type { AccessOptions } from '../../../../adapters/mcp/access.ts'
 import { createApi } from '../../../../adapters/mcp/http.ts'
 import type { BotOptions } from '../../../../src/old/bot/open/core.ts'
-import type { PartsOptions } from '../../../../src/old/cli/open.ts'
-import type { Asker } from '../../../../src/old/declarations/asker.ts'
-import { FRIDAY, openChat } from '../../support/chat.ts'
-import { openBot, remembering } from '../../support/world.ts'
+import type { PartsOptions } from '../../../../src/cli/open.ts'
+import type { Asker } from '../../../../src/core/asker.ts'
+import { FRIDAY, openChat } from '../../../support/channel.ts'
+import { openBot, remembering } from '../../../support/world.ts'
 
 export const REVISIONS = ['2025-11-25', '2026-07-28'] as const
 

@@ -8,8 +8,8 @@ import { describe, expect, onTestFinished, test } from 'vitest'
 import { sloCall } from '../../../../src/core/call.ts'
 import { FILES, folderWith, openArchive } from '../../documents/archive.ts'
 import { runProcess } from '../../ops/command-line.ts'
-import { direct, freshSqlite, rowsIn } from '../../support/stores.ts'
-import { asker } from '../../support/world.ts'
+import { direct, freshSqlite, rowsIn } from '../../../support/stores.ts'
+import { asker } from '../../../support/world.ts'
 import { callTool, clientOf, openApi, REVISIONS } from './run-api.ts'
 
 /** Each tool's arguments, and what its result has. */

@@ -3,7 +3,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { payload } from '../../../adapters/slack/payloads.ts'
 import type { Fields } from '../../../adapters/slack/web-api.ts'
-import { openBot, remembering } from '../../support/world.ts'
+import { openBot, remembering } from '../../../support/world.ts'
 import { mentioned, type Running, run } from './run-bot.ts'
 
 let slack: Running

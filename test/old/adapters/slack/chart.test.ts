@@ -3,13 +3,13 @@
 import { expect, test } from 'vitest'
 import { z } from 'zod'
 import { type Block, heading, text } from '../../../../src/core/reply.ts'
-import { createBot } from '../../../../src/old/bot/bot.ts'
-import { commands } from '../../../../src/old/commands.ts'
-import { command } from '../../../../src/old/declarations/command.ts'
+import { createBot } from '../../../../src/core/bot.ts'
+import { commands } from '../../../../src/features.ts'
+import { command } from '../../../../src/core/command.ts'
 import { subcommand } from '../../../../src/old/declarations/subcommand.ts'
 import type { Seen } from '../../../adapters/contract.ts'
 import { library } from '../../../support/library.ts'
-import { remembering } from '../../support/world.ts'
+import { remembering } from '../../../support/world.ts'
 import { mentioned, onSlack } from './run-bot.ts'
 
 const CHART: Block = {

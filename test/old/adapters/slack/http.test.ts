@@ -2,7 +2,7 @@
 
 import { createHmac } from 'node:crypto'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
-import type { Store } from '../../../../src/old/store/store.ts'
+import type { Store } from '../../../../src/store/store.ts'
 import {
   FORM_TYPE,
   JSON_TYPE,

@@ -3,7 +3,7 @@
 import { expect, onTestFinished, test } from 'vitest'
 import { createPoster } from '../../../../src/core/platform/adapter.ts'
 import { startSlack } from '../../../adapters/slack/server.ts'
-import { asker, openBot, remembering } from '../../support/world.ts'
+import { asker, openBot, remembering } from '../../../support/world.ts'
 import { makeAdapter } from './run-bot.ts'
 
 const at = (time: string) => Temporal.Instant.from(`2027-05-${time}Z`)

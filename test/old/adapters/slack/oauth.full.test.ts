@@ -7,7 +7,7 @@ import { ConfigError } from '../../../../src/runtime/config.ts'
 import type { StoreConfig } from '../../../../src/store/config.ts'
 import { post } from '../../../adapters/slack/deliver.ts'
 import { payload } from '../../../adapters/slack/payloads.ts'
-import { direct, ENGINES, schedule } from '../../support/stores.ts'
+import { direct, ENGINES, schedule } from '../../../support/stores.ts'
 import { KEY, type ManySlack, makeReplica, type Replica, startManySlack } from './oauth.ts'
 import { mentioned } from './run-bot.ts'
 

@@ -6,12 +6,12 @@ import type { AddressInfo } from 'node:net'
 import { setTimeout as pause } from 'node:timers/promises'
 import { createSlackAdapter, type SlackAdapter } from '../../../../adapters/slack/app.ts'
 import { createSharedClaims } from '../../../../src/core/platform/deduplicate.ts'
-import { openStore, type Store } from '../../../../src/old/store/store.ts'
+import { openStore, type Store } from '../../../../src/store/store.ts'
 import type { StoreConfig } from '../../../../src/store/config.ts'
 import { JSON_TYPE, post, SIGNING_SECRET } from '../../../adapters/slack/deliver.ts'
 import { payload, stamp } from '../../../adapters/slack/payloads.ts'
 import { BOT, type Fields } from '../../../adapters/slack/web-api.ts'
-import { openBot } from '../../support/world.ts'
+import { openBot } from '../../../support/world.ts'
 
 interface Call {
   readonly method: string

@@ -5,7 +5,7 @@ import { afterAll, afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { createSlackAdapter } from '../../../../adapters/slack/app.ts'
 import { createClaims } from '../../../../src/core/platform/deduplicate.ts'
 import { text } from '../../../../src/core/reply.ts'
-import { openBot } from '../../support/world.ts'
+import { openBot } from '../../../support/world.ts'
 
 const reply = { blocks: [text('Question of the day')], answer: { type: 'help' as const } }
 const adapter = createSlackAdapter({

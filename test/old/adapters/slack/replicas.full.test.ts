@@ -1,10 +1,10 @@
 // Slack counts reads for the app and the workspace, so replicas count theirs together.
 
 import { expect, onTestFinished, test } from 'vitest'
-import type { Store } from '../../../../src/old/store/store.ts'
+import type { Store } from '../../../../src/store/store.ts'
 import { HOUR_MS } from '../../../../src/values/time.ts'
 import { startSlack } from '../../../adapters/slack/server.ts'
-import { openBot, remembering } from '../../support/world.ts'
+import { openBot, remembering } from '../../../support/world.ts'
 import { openWorkspace } from '../channels.ts'
 import { makeAdapter } from './run-bot.ts'
 

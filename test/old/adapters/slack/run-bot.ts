@@ -3,15 +3,15 @@
 import { createSlackAdapter, type SlackAdapter } from '../../../../adapters/slack/app.ts'
 import type { Page } from '../../../../src/core/platform/adapter.ts'
 import { createClaims } from '../../../../src/core/platform/deduplicate.ts'
-import type { Bot } from '../../../../src/old/bot/bot.ts'
-import type { Store } from '../../../../src/old/store/store.ts'
+import type { Bot } from '../../../../src/core/bot.ts'
+import type { Store } from '../../../../src/store/store.ts'
 import type { Seen } from '../../../adapters/contract.ts'
 import { byHttp, bySocket, type Delivery, SIGNING_SECRET } from '../../../adapters/slack/deliver.ts'
 import { escaped, inputState, payload, stamp } from '../../../adapters/slack/payloads.ts'
 import { type Handle, see } from '../../../adapters/slack/seen.ts'
 import { type Origin, type Slack, startSlack } from '../../../adapters/slack/server.ts'
 import { APP_TOKEN, BOT, BOT_TOKEN, type Fields } from '../../../adapters/slack/web-api.ts'
-import { openBot } from '../../support/world.ts'
+import { openBot } from '../../../support/world.ts'
 
 export type Mode = 'http' | 'socket'
 

@@ -6,7 +6,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { Unreachable } from '../../../../src/core/platform/adapter.ts'
 import { ConfigError } from '../../../../src/runtime/config.ts'
 import { type Slack, startSlack } from '../../../adapters/slack/server.ts'
-import { openBot } from '../../support/world.ts'
+import { openBot } from '../../../support/world.ts'
 import { type Mode, makeAdapter } from './run-bot.ts'
 
 let slack: Slack

@@ -3,7 +3,7 @@
 import { connect } from 'node:net'
 import { describe, expect, test } from 'vitest'
 import { payload } from '../../../adapters/slack/payloads.ts'
-import { openBot } from '../../support/world.ts'
+import { openBot } from '../../../support/world.ts'
 import { type Mode, makeAdapter, mentioned, onSlack, type Running } from './run-bot.ts'
 
 const MODES: readonly Mode[] = ['http', 'socket']

@@ -1,7 +1,7 @@
 // If Slack refuses the status line, whoever waits for the model gets a note where they can see it.
 
 import { expect, onTestFinished, test } from 'vitest'
-import { calls, openModelBot, serveModel } from '../../support/model.ts'
+import { calls, openModelBot, serveModel } from '../../../support/model-server.ts'
 import { mentioned, run } from './run-bot.ts'
 
 // Slack doesn't show an ephemeral message in a thread that has no replies yet.

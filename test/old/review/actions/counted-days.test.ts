@@ -1,7 +1,7 @@
 // A due day is read whole or asked about, and never taken from its last words alone.
 
 import { describe, expect, test } from 'vitest'
-import { played } from '../../support/chat.ts'
+import { played } from '../../../support/channel.ts'
 
 const told = async (said: string): Promise<string> =>
   (await played(`/slo set api 99.9 || /slo log api 14:00-14:20 || ${said}`)).reply.text

@@ -5,12 +5,12 @@ import { render as renderDiscord } from '../../../../adapters/discord/render.ts'
 import { render as renderSlack } from '../../../../adapters/slack/render.ts'
 import { sloCall } from '../../../../src/core/call.ts'
 import { mention } from '../../../../src/format/mentions.ts'
-import type { Asker } from '../../../../src/old/declarations/asker.ts'
+import type { Asker } from '../../../../src/core/asker.ts'
 import { checkMessage } from '../../../adapters/discord/check.ts'
 import { overLimits } from '../../../adapters/slack/check.ts'
 import type { Sent } from '../../../adapters/slack/server.ts'
-import { FRIDAY, openChat } from '../../support/chat.ts'
-import { asker, openBot } from '../../support/world.ts'
+import { FRIDAY, openChat } from '../../../support/channel.ts'
+import { asker, openBot } from '../../../support/world.ts'
 
 const RECORD = [
   '/slo set checkout 99.9',

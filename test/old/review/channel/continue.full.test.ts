@@ -4,9 +4,9 @@ import fc from 'fast-check'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { sloCall } from '../../../../src/core/call.ts'
 import type { StoreConfig } from '../../../../src/store/config.ts'
-import { openChat } from '../../support/chat.ts'
-import { ENGINES } from '../../support/stores.ts'
-import { openBot, remembering } from '../../support/world.ts'
+import { openChat } from '../../../support/channel.ts'
+import { ENGINES } from '../../../support/stores.ts'
+import { openBot, remembering } from '../../../support/world.ts'
 
 const at = (time: string) => Temporal.Instant.from(`2026-12-${time}:00Z`)
 const [LIVE, NEXT_DAY] = ['10T16:00', '11T16:00']

@@ -1,7 +1,7 @@
 // Only its thread leads to a review that isn't logged, so the thread never leaves it without a way back.
 
 import { describe, expect, test } from 'vitest'
-import { played } from '../../support/chat.ts'
+import { played } from '../../../support/channel.ts'
 
 const EARLIER = '/slo set api 99.9 || /slo log api 2026-11-02 10:00-10:20 || cause: a bad deploy'
 const ONLY_LINES = `${EARLIER} || ^cause: a full disk`

@@ -3,9 +3,9 @@
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { sloCall } from '../../../../src/core/call.ts'
 import type { StoreConfig } from '../../../../src/store/config.ts'
-import { FRIDAY, openChat } from '../../support/chat.ts'
-import { DAY_MS, direct, ENGINES } from '../../support/stores.ts'
-import { openBot, remembering } from '../../support/world.ts'
+import { FRIDAY, openChat } from '../../../support/channel.ts'
+import { DAY_MS, direct, ENGINES } from '../../../support/stores.ts'
+import { openBot, remembering } from '../../../support/world.ts'
 
 const NOW = FRIDAY.now.epochMilliseconds
 const FROM = Date.parse('2026-11-20T13:02:00Z')

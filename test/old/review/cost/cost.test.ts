@@ -1,7 +1,7 @@
 // What an incident cost is the same in every view, and is of the window and the terms that held then.
 
 import { describe, expect, test } from 'vitest'
-import { openChat } from '../../support/chat.ts'
+import { openChat } from '../../../support/channel.ts'
 
 const UTC = { zone: async () => 'UTC' }
 const slo = (form: string, raw: Record<string, string>) => ({ call: { command: 'slo', form, raw } })

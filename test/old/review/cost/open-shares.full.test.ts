@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { leavesShareOpen, saysAllFailed } from '../../../../src/values/outage/extent.ts'
-import { played } from '../../support/chat.ts'
+import { played } from '../../../support/channel.ts'
 
 const SAVED = '/slo set shop 99.9 30d'
 const timeline = (start: string, end = '14:00'): string => `${SAVED} || 13:00 ${start}\n13:10 paged\n${end} recovered`

@@ -1,7 +1,7 @@
 // An outage that was told with a past period, and no day, counts in that period when the review goes on.
 
 import { expect, test } from 'vitest'
-import { openChat } from '../../support/chat.ts'
+import { openChat } from '../../../support/channel.ts'
 
 test.each([
   ['down 25 minutes last month, slo 99.9', /19\.6 minutes/],

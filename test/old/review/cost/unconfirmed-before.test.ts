@@ -1,7 +1,7 @@
 // The balance after an incident counts the unconfirmed outages before it, and none that came later.
 
 import { expect, test } from 'vitest'
-import { openChat } from '../../support/chat.ts'
+import { openChat } from '../../../support/channel.ts'
 
 test.each(['calendar month', '30d'])('in a window of %s', async (window) => {
   const chat = openChat()

@@ -1,7 +1,7 @@
 // A channel without an SLO can log its first incident.
 
 import { describe, expect, test } from 'vitest'
-import { played } from '../../support/chat.ts'
+import { played } from '../../../support/channel.ts'
 
 const TIMELINE = '14:02 site down\n14:10 paged\n14:30 rollback started\n14:49 recovered'
 

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { sloCall } from '../../../../src/core/call.ts'
-import { FRIDAY, openChat } from '../../support/chat.ts'
+import { FRIDAY, openChat } from '../../../support/channel.ts'
 
 const LATER = { now: FRIDAY.now.add({ hours: 72 }) }
 const SOON = { now: FRIDAY.now.add({ hours: 23 }) }

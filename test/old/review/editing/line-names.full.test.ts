@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { LINE_KINDS, lineTitle } from '../../../../src/values/review/kinds.ts'
-import { played } from '../../support/chat.ts'
+import { played } from '../../../support/channel.ts'
 
 const REVIEW = [
   '/slo tell when="yesterday 14:00-15:00" target=99.9',

@@ -6,11 +6,11 @@ import type { Input } from '../../../../src/core/input.ts'
 import type { Outcome } from '../../../../src/core/outcome.ts'
 import type { Poster } from '../../../../src/core/platform/adapter.ts'
 import { buttonsIn } from '../../../../src/core/reply.ts'
-import type { Asker } from '../../../../src/old/declarations/asker.ts'
-import type { Reply } from '../../../../src/old/declarations/reply.ts'
-import { FRIDAY, openChat } from '../../support/chat.ts'
-import { ENGINES } from '../../support/stores.ts'
-import { openBot, remembering } from '../../support/world.ts'
+import type { Asker } from '../../../../src/core/asker.ts'
+import type { Reply } from '../../../../src/core/reply.ts'
+import { FRIDAY, openChat } from '../../../support/channel.ts'
+import { ENGINES } from '../../../support/stores.ts'
+import { openBot, remembering } from '../../../support/world.ts'
 
 type Chat = ReturnType<typeof openChat>
 const daysLater = (days: number) => ({ person: 'U2', now: FRIDAY.now.add({ hours: 24 * days }) })

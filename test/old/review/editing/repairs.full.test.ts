@@ -1,7 +1,7 @@
 // What people add to a review later changes all that it should, and nothing is left out of a figure in silence.
 
 import { expect, test } from 'vitest'
-import { played } from '../../support/chat.ts'
+import { played } from '../../../support/channel.ts'
 
 const SAVED = '/slo set shop 99.9 30d'
 const TOLD = `${SAVED} || we had an outage yesterday || errors started 14:00, recovered by 14:30 || about half of requests were failing`

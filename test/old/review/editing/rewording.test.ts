@@ -1,7 +1,7 @@
 // A line is only replaced if the words ask for that, and new words for a line that doesn't exist aren't lost.
 
 import { expect, test } from 'vitest'
-import { played } from '../../support/chat.ts'
+import { played } from '../../../support/channel.ts'
 
 const REVIEW = '/slo tell when="yesterday 14:00-15:00" target=99.9 || cause: dns'
 

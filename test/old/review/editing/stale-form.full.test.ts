@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import type { Raw } from '../../../../src/core/call.ts'
-import { openChat } from '../../support/chat.ts'
+import { openChat } from '../../../support/channel.ts'
 
 const TIMELINE = '2026-11-19\n14:02 checkout starts returning errors\n14:49 checkout recovered'
 

@@ -1,7 +1,7 @@
 // A correction in a message to Nines changes what it means, and nothing else.
 
 import { expect, test } from 'vitest'
-import { openChat } from '../../support/chat.ts'
+import { openChat } from '../../../support/channel.ts'
 
 const SLO = '/slo set api 99.9 30d'
 

@@ -1,7 +1,7 @@
 // What a review can't place stays as a doubt, and what only looks like a fact doesn't become one.
 
 import { expect, test } from 'vitest'
-import { played } from '../../support/chat.ts'
+import { played } from '../../../support/channel.ts'
 
 const SLO = '/slo set checkout 99.9 30d'
 const TIMES = `${SLO} || let's review yesterday's checkout incident || errors started 14:05, recovered by 14:41`

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { openChat, played } from '../../support/chat.ts'
+import { openChat, played } from '../../../support/channel.ts'
 
 function openReview() {
   const chat = openChat()

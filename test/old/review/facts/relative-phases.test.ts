@@ -1,7 +1,7 @@
 // A relapse or a change of the share, told relative to the outage: "for ten more minutes", "after 20 minutes", "the next day".
 
 import { expect, test } from 'vitest'
-import { played } from '../../support/chat.ts'
+import { played } from '../../../support/channel.ts'
 
 const TOLD = 'api threw 500s for about a third of requests on tuesday 16:10-16:55'
 const receiptFor = async (said: string) => (await played(`${TOLD} || ${said}`)).reply.text

@@ -1,7 +1,7 @@
 // A time, a length or a zone that is told in a review ends up where it was meant, or Nines asks.
 
 import { describe, expect, test } from 'vitest'
-import { agreed, played } from '../../support/chat.ts'
+import { agreed, played } from '../../../support/channel.ts'
 
 const SLO = '/slo set checkout 99.9 30d'
 const REVIEW = `${SLO} || 14:02 errors start\n14:10 on-call paged\n14:30 rollback started\n14:49 recovered`

@@ -4,10 +4,10 @@ import { describe, expect, test } from 'vitest'
 import type { Poster } from '../../../../src/core/platform/adapter.ts'
 import { logAsIncident } from '../../../../src/core/platform/message-menu.ts'
 import { plainReply } from '../../../../src/core/replies/plain-text.ts'
-import type { Asker } from '../../../../src/old/declarations/asker.ts'
-import { FRIDAY, openChat } from '../../support/chat.ts'
-import { ENGINES } from '../../support/stores.ts'
-import { openBot, remembering } from '../../support/world.ts'
+import type { Asker } from '../../../../src/core/asker.ts'
+import { FRIDAY, openChat } from '../../../support/channel.ts'
+import { ENGINES } from '../../../support/stores.ts'
+import { openBot, remembering } from '../../../support/world.ts'
 
 /** A channel with the SLO checkout. */
 async function channel() {

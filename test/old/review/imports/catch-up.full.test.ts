@@ -4,13 +4,13 @@ import { afterAll, expect, test } from 'vitest'
 import { readExport } from '../../../../src/cli/chat-exports.ts'
 import type { Input } from '../../../../src/core/input.ts'
 import { MOST_MESSAGES, readPages } from '../../../../src/core/platform/history.ts'
-import type { Asker } from '../../../../src/old/declarations/asker.ts'
+import type { Asker } from '../../../../src/core/asker.ts'
 import { readTranscript } from '../../../../src/values/transcript.ts'
-import { FRIDAY, openChat } from '../../support/chat.ts'
-import { openModelBot, serveModel } from '../../support/model.ts'
+import { FRIDAY, openChat } from '../../../support/channel.ts'
+import { openModelBot, serveModel } from '../../../support/model-server.ts'
 import { type FoundLine, type FoundOutage, finds } from '../../support/readings.ts'
-import { direct, freshSqlite } from '../../support/stores.ts'
-import { openBot, remembering } from '../../support/world.ts'
+import { direct, freshSqlite } from '../../../support/stores.ts'
+import { openBot, remembering } from '../../../support/world.ts'
 
 const model = await serveModel()
 afterAll(model.close)

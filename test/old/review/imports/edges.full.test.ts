@@ -1,7 +1,7 @@
 // The start, the detection and the end of a timeline are right, asked about, or one pick away.
 
 import { describe, expect, test } from 'vitest'
-import { played } from '../../support/chat.ts'
+import { played } from '../../../support/channel.ts'
 
 const TIMELINE = '14:02 errors start\n14:10 paged\n14:30 rollback started\n14:49 recovered'
 

@@ -5,7 +5,7 @@ import { type Postmortem, readPostmortem } from '../../../../src/values/postmort
 import { readLayout } from '../../../../src/values/timeline/layout.ts'
 import { readTranscript } from '../../../../src/values/transcript.ts'
 import { effort } from '../../../support/effort.ts'
-import { FRIDAY, openChat } from '../../support/chat.ts'
+import { FRIDAY, openChat } from '../../../support/channel.ts'
 
 const POSTMORTEM = `# Postmortem: Logins failed
 

@@ -4,8 +4,8 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { leftOverIn } from '../../../../src/old/values/timeline/left-over.ts'
 import { effort } from '../../../support/effort.ts'
-import { FRIDAY, openChat } from '../../support/chat.ts'
-import { openModelBot, serveModel } from '../../support/model.ts'
+import { FRIDAY, openChat } from '../../../support/channel.ts'
+import { openModelBot, serveModel } from '../../../support/model-server.ts'
 
 async function imported(text: string, name = 'postmortem.md', slos = ['api'], say = 'import this') {
   const chat = openChat({ zone: async () => 'UTC' })

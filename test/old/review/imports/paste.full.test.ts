@@ -1,7 +1,7 @@
 // What people do with a pasted timeline: ask about it, correct its times, settle a doubt and log it.
 
 import { expect, test } from 'vitest'
-import { openChat } from '../../support/chat.ts'
+import { openChat } from '../../../support/channel.ts'
 
 const CLEAR = '14:02 site down\n14:05 carts time out\n14:10 paged\n14:49 recovered\n15:10 incident closed'
 const NO_START = '08:10 release 44 goes out\n11:45 a customer tells us exports are empty\n12:30 exports work again'

@@ -1,7 +1,7 @@
 // A timeline whose outage comes back, or begins as planned work, has that reading as its first button.
 
 import { expect, test } from 'vitest'
-import { played } from '../../support/chat.ts'
+import { played } from '../../../support/channel.ts'
 
 const FIRST = '09:00 api down\n09:10 back up'
 

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { findTimeline, readTimeline } from '../../../../src/values/timeline/timeline.ts'
-import { asker, openBot } from '../../support/world.ts'
+import { asker, openBot } from '../../../support/world.ts'
 
 const SETTING = { now: Temporal.Instant.from('2026-11-20T16:00:00Z'), zone: 'Europe/Berlin' }
 const CASES = readFileSync(join(import.meta.dirname, 'timelines.txt'), 'utf8')

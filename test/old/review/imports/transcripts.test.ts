@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { readExport } from '../../../../src/cli/chat-exports.ts'
 import { readTranscript } from '../../../../src/values/transcript.ts'
-import { openChat } from '../../support/chat.ts'
+import { openChat } from '../../../support/channel.ts'
 
 const clock = { now: Temporal.Instant.from('2026-12-30T12:00Z'), zone: 'UTC' }
 const sample = (name: string): string => readFileSync(new URL(`transcripts/${name}`, import.meta.url), 'utf8')

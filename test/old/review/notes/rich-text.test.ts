@@ -1,7 +1,7 @@
 // Links, emoji and code in what people tell a review.
 
 import { expect, test } from 'vitest'
-import { openChat } from '../../support/chat.ts'
+import { openChat } from '../../../support/channel.ts'
 
 const OUTAGE = 'api was down yesterday from 09:12 to 09:50'
 

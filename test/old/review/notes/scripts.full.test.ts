@@ -1,7 +1,7 @@
 // Text in any script is text, wherever Nines drops what has no words.
 
 import { describe, expect, test } from 'vitest'
-import { openChat } from '../../support/chat.ts'
+import { openChat } from '../../../support/channel.ts'
 
 describe.each([
   ['Иван', 'кончилось место'],

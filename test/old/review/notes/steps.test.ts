@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import { assignOwnersAndDueDates } from '../../../../src/old/english/review/actions.ts'
 import type { MessagePart } from '../../../../src/old/english/tagger/parts.ts'
-import { openChat } from '../../support/chat.ts'
+import { openChat } from '../../../support/channel.ts'
 
 const TOLD = '/slo set checkout 99.9 30d || checkout was down today from 10:00 to 10:40'
 

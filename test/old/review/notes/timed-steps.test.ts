@@ -1,7 +1,7 @@
 // A fix or an attempt that names its time is a step of the timeline.
 
 import { expect, test } from 'vitest'
-import { played } from '../../support/chat.ts'
+import { played } from '../../../support/channel.ts'
 
 const OUTAGE = "/slo set checkout 99.9 30d || let's review checkout, it was down from 10:05 to 10:45 yesterday"
 const TIMELINE = 'show the timeline'

@@ -4,7 +4,7 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { type Piece, wholeLines } from '../../../../src/old/english/review/whole-lines.ts'
 import { words } from '../../../../src/values/scan/words.ts'
-import { openChat } from '../../support/chat.ts'
+import { openChat } from '../../../support/channel.ts'
 
 const TOLD = '/slo set checkout 99.9 30d || checkout was down today from 10:00 to 10:40'
 const SEED = { seed: Number(process.env.SEED ?? 1) }

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { mention } from '../../../../src/format/mentions.ts'
-import { played } from '../../support/chat.ts'
+import { played } from '../../../support/channel.ts'
 
 const SLO = '/slo set checkout 99.9 30d'
 const REVIEW = `${SLO} || 14:02 errors start\n14:10 on-call paged\n14:30 rollback started\n14:49 recovered`

@@ -1,8 +1,8 @@
 // A sentence in a thread without a review doesn't change an old incident unless it names it.
 
 import { expect, onTestFinished, test } from 'vitest'
-import { FRIDAY, openChat } from '../../support/chat.ts'
-import { calls, openModelBot, serveModel } from '../../support/model.ts'
+import { FRIDAY, openChat } from '../../../support/channel.ts'
+import { calls, openModelBot, serveModel } from '../../../support/model-server.ts'
 
 const LATER = { now: FRIDAY.now.add({ hours: 3 }) }
 

@@ -2,11 +2,11 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { FRIDAY, openChat, played } from '../../support/chat.ts'
+import { FRIDAY, openChat, played } from '../../../support/channel.ts'
 import '../../../support/seed.ts'
 import { runsOf } from '../../../support/sweeps.ts'
-import { direct, freshSqlite } from '../../support/stores.ts'
-import { openBot, remembering } from '../../support/world.ts'
+import { direct, freshSqlite } from '../../../support/stores.ts'
+import { openBot, remembering } from '../../../support/world.ts'
 
 const SAVED = '/slo set shop 99.9 30d'
 const DOWN = 'shop is down right now, started 16:42'

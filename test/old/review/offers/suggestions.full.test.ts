@@ -6,7 +6,7 @@ import { readMarked } from '../../../../scripts/learning/parts.ts'
 import { textsIn } from '../../../../scripts/learning/reviews.ts'
 import { mention } from '../../../../src/format/mentions.ts'
 import { BY_TAGGER } from '../../../../src/old/english/read.ts'
-import { agreed, openChat, played } from '../../support/chat.ts'
+import { agreed, openChat, played } from '../../../support/channel.ts'
 
 const TIMELINE = '14:02 site down\n14:10 paged\n14:30 rollback started\n14:49 recovered'
 const REVIEW = `/slo set checkout 99.9 30d || ${TIMELINE}`

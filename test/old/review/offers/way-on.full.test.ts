@@ -4,8 +4,8 @@ import { PassThrough, Readable } from 'node:stream'
 import { describe, expect, test } from 'vitest'
 import { answerJsonLines } from '../../../../adapters/console/json-lines.ts'
 import { createOutbox } from '../../../../adapters/console/send.ts'
-import { openChat } from '../../support/chat.ts'
-import { openBot } from '../../support/world.ts'
+import { openChat } from '../../../support/channel.ts'
+import { openBot } from '../../../support/world.ts'
 
 const SET = '/slo set checkout 99.9 30d'
 const REVIEW = `${SET} || log yesterday 14:02-14:49 || todo: add fencing`

@@ -3,10 +3,10 @@
 import { expect, onTestFinished, test } from 'vitest'
 import { operator } from '../../../../adapters/console/receive.ts'
 import { plainReply } from '../../../../src/core/replies/plain-text.ts'
-import { beginDemo } from '../../../../src/old/cli/demo.ts'
-import { demoConfig } from '../../../../src/old/cli/demo-team.ts'
-import { open } from '../../../../src/old/cli/open.ts'
-import { openChat } from '../../support/chat.ts'
+import { beginDemo } from '../../../../src/cli/demo.ts'
+import { demoConfig } from '../../../../src/cli/demo-team.ts'
+import { open } from '../../../../src/cli/open.ts'
+import { openChat } from '../../../support/channel.ts'
 
 const REVIEW = 'incident review: api was down today 08:10 to 08:50 || cause: the push set a timeout to 300ms'
 

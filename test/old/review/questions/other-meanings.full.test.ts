@@ -1,7 +1,7 @@
 // Words that only resemble a question or a fact of a review never get its figure, or change its record.
 
 import { expect, test } from 'vitest'
-import { played } from '../../support/chat.ts'
+import { played } from '../../../support/channel.ts'
 
 const SAVED = '/slo set shop 99.9 30d'
 const TOLD = `${SAVED} || shop was down yesterday from 14:00 to 14:30, 40% of requests failed`

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { openArchive } from '../../documents/archive.ts'
-import { openChat, played } from '../../support/chat.ts'
+import { openChat, played } from '../../../support/channel.ts'
 
 const SAVED = '/slo set payments 99.95 30d'
 const pasted = (...steps: string[]): string =>

@@ -1,7 +1,7 @@
 // An answer says what the record lacks. It never claims that nobody has told it, since it may stand in a line of another kind.
 
 import { expect, test } from 'vitest'
-import { openChat } from '../../support/chat.ts'
+import { openChat } from '../../../support/channel.ts'
 
 const REVIEW = 'incident review: api was down today 08:10 to 08:50'
 

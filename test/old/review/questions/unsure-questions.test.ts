@@ -2,7 +2,7 @@
 
 import { expect, onTestFinished, test } from 'vitest'
 import { partsOf } from '../../../../src/old/english/tagger/parts.ts'
-import { played } from '../../support/chat.ts'
+import { played } from '../../../support/channel.ts'
 
 /** Replaces the tagger's cached parts of the question, and asks it in a review. */
 async function askedAs(text: string, first: string, second: string) {

@@ -1,7 +1,7 @@
 // What is only calculated in a review's thread doesn't become a part of its record.
 
 import { describe, expect, test } from 'vitest'
-import { openChat } from '../../support/chat.ts'
+import { openChat } from '../../../support/channel.ts'
 
 const WITHOUT_OUTAGE = '/slo review card || cause: a bad deploy'
 const ON_SAVED_SLO = '/slo set api 99.9 || /slo tell when="yesterday 14:00-15:00" name=api'

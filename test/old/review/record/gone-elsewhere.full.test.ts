@@ -1,7 +1,7 @@
 // A thread whose logged incident is removed, or joined to another and split again, somewhere else.
 
 import { describe, expect, test } from 'vitest'
-import { FRIDAY, openChat } from '../../support/chat.ts'
+import { FRIDAY, openChat } from '../../../support/channel.ts'
 
 /** #1 has a thread and a cause. Each message comes a second after the last. */
 async function withIncident(first = '/slo log api 09:05-09:10') {

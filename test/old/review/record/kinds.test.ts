@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { KINDS, LINE_KINDS, lineTitle } from '../../../../src/values/review/kinds.ts'
-import { played } from '../../support/chat.ts'
+import { played } from '../../../support/channel.ts'
 
 const WORDS = 'the purple queue'
 

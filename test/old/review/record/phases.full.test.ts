@@ -3,8 +3,8 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { mention } from '../../../../src/format/mentions.ts'
-import type { Asker } from '../../../../src/old/declarations/asker.ts'
-import { openChat } from '../../support/chat.ts'
+import type { Asker } from '../../../../src/core/asker.ts'
+import { openChat } from '../../../support/channel.ts'
 
 type Chat = ReturnType<typeof openChat>
 type Raw = Record<string, string>

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { openChat } from '../../support/chat.ts'
+import { openChat } from '../../../support/channel.ts'
 
 type Chat = ReturnType<typeof openChat>
 type Line = { kind: string; text: string; at?: string; owner?: string; due?: string; done?: boolean }

@@ -2,10 +2,10 @@
 
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { sloCall } from '../../../../src/core/call.ts'
-import type { Bot } from '../../../../src/old/bot/bot.ts'
-import { openChat } from '../../support/chat.ts'
-import { ENGINES } from '../../support/stores.ts'
-import { openBot, remembering } from '../../support/world.ts'
+import type { Bot } from '../../../../src/core/bot.ts'
+import { openChat } from '../../../support/channel.ts'
+import { ENGINES } from '../../../support/stores.ts'
+import { openBot, remembering } from '../../../support/world.ts'
 
 const ASIDE = { conversation: { id: 'aside' } }
 

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { zoneLabel } from '../../../../src/format/zone.ts'
 import { readOffset, zoneNamed } from '../../../../src/values/time-zones.ts'
-import { FRIDAY } from '../../support/chat.ts'
+import { FRIDAY } from '../../../support/channel.ts'
 
 const offsetOf = (zone = '') => FRIDAY.now.toZonedDateTimeISO(zone).offset
 

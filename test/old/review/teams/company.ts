@@ -3,7 +3,7 @@
 import { buttonsOf } from '../../../../src/core/replies/layout.ts'
 import { plainReply } from '../../../../src/core/replies/plain-text.ts'
 import type { Prometheus } from '../../../../src/core/services/prometheus.ts'
-import type { Reply } from '../../../../src/old/declarations/reply.ts'
+import type { Reply } from '../../../../src/core/reply.ts'
 import type { PrometheusConfig } from '../../../../src/prometheus/config.ts'
 import type { StoreConfig } from '../../../../src/store/config.ts'
 import { openTeam } from '../../watching/team.ts'

@@ -3,9 +3,9 @@
 import { describe, expect, test } from 'vitest'
 import { buttonsOf } from '../../../../src/core/replies/layout.ts'
 import { plainReply } from '../../../../src/core/replies/plain-text.ts'
-import { calls, wrote } from '../../support/model.ts'
+import { calls, wrote } from '../../../support/model-server.ts'
 import { finds } from '../../support/readings.ts'
-import { ENGINES } from '../../support/stores.ts'
+import { ENGINES } from '../../../support/stores.ts'
 import { textOf } from '../../watching/team.ts'
 import { type Company, HOMES, openCompany } from './company.ts'
 

@@ -3,7 +3,7 @@
 import { StatementSync } from 'node:sqlite'
 import { describe, expect, test, vi } from 'vitest'
 import { plainReply } from '../../../../src/core/replies/plain-text.ts'
-import { ENGINES } from '../../support/stores.ts'
+import { ENGINES } from '../../../support/stores.ts'
 import { GUEST, textOf } from '../../watching/team.ts'
 import { type Company, openCompany } from './company.ts'
 

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { buttonsOf } from '../../../../src/core/replies/layout.ts'
 import { plainReply } from '../../../../src/core/replies/plain-text.ts'
 import { formOf } from '../../../../src/core/reply.ts'
-import type { Reply } from '../../../../src/old/declarations/reply.ts'
+import type { Reply } from '../../../../src/core/reply.ts'
 import { type Company, openCompany } from './company.ts'
 
 const REFUSED = "That's in another team's review, so I've changed nothing. Tell me in #green."

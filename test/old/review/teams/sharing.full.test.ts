@@ -4,7 +4,7 @@ import { StatementSync } from 'node:sqlite'
 import { describe, expect, test, vi } from 'vitest'
 import { buttonsOf } from '../../../../src/core/replies/layout.ts'
 import { plainReply } from '../../../../src/core/replies/plain-text.ts'
-import { ENGINES } from '../../support/stores.ts'
+import { ENGINES } from '../../../support/stores.ts'
 import { GUEST, textOf } from '../../watching/team.ts'
 import { type Company, HOMES, openCompany } from './company.ts'
 

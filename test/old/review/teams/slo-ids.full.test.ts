@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { plainReply } from '../../../../src/core/replies/plain-text.ts'
-import { direct, ENGINES } from '../../support/stores.ts'
+import { direct, ENGINES } from '../../../support/stores.ts'
 import { type Company, openCompany } from './company.ts'
 
 const HOUR = 'was down today 14:00-15:00'

@@ -4,7 +4,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Call } from '../../../../src/core/call.ts'
 import { planText } from '../../../../src/core/replies/values-text.ts'
-import { commands } from '../../../../src/old/commands.ts'
+import { commands } from '../../../../src/features.ts'
 import { runsOf } from '../../../support/sweeps.ts'
 import {
   actsOf,

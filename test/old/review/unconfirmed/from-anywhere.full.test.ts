@@ -1,8 +1,8 @@
 // Other threads and channels can work on an unconfirmed outage, and nothing private gets out that way.
 
 import { describe, expect, test } from 'vitest'
-import type { Asker } from '../../../../src/old/declarations/asker.ts'
-import { calls, wrote } from '../../support/model.ts'
+import type { Asker } from '../../../../src/core/asker.ts'
+import { calls, wrote } from '../../../support/model-server.ts'
 import { finds } from '../../support/readings.ts'
 import { HOUR, ITS_PHASES, model, openTeam, type Team, TO_MONDAY_AT_NINE } from './team.ts'
 

@@ -1,7 +1,7 @@
 // A report keeps its doubts however late it's asked for, until somebody settles them.
 
 import { describe, expect, test } from 'vitest'
-import { direct } from '../../support/stores.ts'
+import { direct } from '../../../support/stores.ts'
 import { firstLine, HOUR, openTeam, type Team } from './team.ts'
 
 const REPORT = '/slo report period=2026-11'

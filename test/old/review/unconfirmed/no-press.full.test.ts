@@ -1,9 +1,9 @@
 // An outage that nobody logs is remembered, asked about once, and passed over by no verdict.
 
 import { describe, expect, test } from 'vitest'
-import { calls, wrote } from '../../support/model.ts'
+import { calls, wrote } from '../../../support/model-server.ts'
 import { finds } from '../../support/readings.ts'
-import { direct } from '../../support/stores.ts'
+import { direct } from '../../../support/stores.ts'
 import { when } from '../../thread-answers/thread.ts'
 import { firstLine, HOUR, ITS_PHASES, model, openTeam, type Team, TO_MONDAY_AT_NINE } from './team.ts'
 

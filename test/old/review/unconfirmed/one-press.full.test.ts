@@ -2,9 +2,9 @@
 
 import { describe, expect, test } from 'vitest'
 import { expectFaults } from '../../../support/faults.ts'
-import { calls, wrote } from '../../support/model.ts'
+import { calls, wrote } from '../../../support/model-server.ts'
 import { type FoundOutage, finds } from '../../support/readings.ts'
-import { direct } from '../../support/stores.ts'
+import { direct } from '../../../support/stores.ts'
 import { HOUR, ITS_LINES, ITS_PHASES, openTeam } from './team.ts'
 
 async function open(hasModel = true, talk = HOUR, ...counts: (FoundOutage | string)[]) {

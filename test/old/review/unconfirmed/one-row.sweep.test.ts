@@ -4,8 +4,8 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { expectFaults } from '../../../support/faults.ts'
 import { runsOf } from '../../../support/sweeps.ts'
-import { calls } from '../../support/model.ts'
-import { direct } from '../../support/stores.ts'
+import { calls } from '../../../support/model-server.ts'
+import { direct } from '../../../support/stores.ts'
 import { openTeam, type Team, type Thread } from './team.ts'
 
 /** A message, and the calls that a model makes of it. */

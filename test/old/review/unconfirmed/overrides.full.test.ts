@@ -2,10 +2,10 @@
 
 import { describe, expect, test } from 'vitest'
 import { sloCall } from '../../../../src/core/call.ts'
-import { FRIDAY } from '../../support/chat.ts'
-import { calls } from '../../support/model.ts'
+import { FRIDAY } from '../../../support/channel.ts'
+import { calls } from '../../../support/model-server.ts'
 import { finds } from '../../support/readings.ts'
-import { asker } from '../../support/world.ts'
+import { asker } from '../../../support/world.ts'
 import { openTeam as openWatchedTeam } from '../../watching/team.ts'
 import { actsOf, HOLDS, LATER_FIGURES, LOGGED, OVERRIDE, TOLD, teamAfter, WITHOUT_SIZE } from './decisions.ts'
 import { firstLine, GUEST, openTeam } from './team.ts'

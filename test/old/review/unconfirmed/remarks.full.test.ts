@@ -1,7 +1,7 @@
 // Without a model, a short remark beside an outage never leads to a wrong figure or a wrong yes.
 
 import { describe, expect, test } from 'vitest'
-import { openChat } from '../../support/chat.ts'
+import { openChat } from '../../../support/channel.ts'
 
 const SAVED = '/slo set checkout 99.9'
 const ENDED = `${SAVED} || checkout was down today 16:20 to 16:50`

@@ -7,12 +7,12 @@ import type { Poster, PostOutcome } from '../../../../src/core/platform/adapter.
 import type { Recent, ThreadMessage } from '../../../../src/core/platform/history.ts'
 import { buttonsOf } from '../../../../src/core/replies/layout.ts'
 import { plainReply } from '../../../../src/core/replies/plain-text.ts'
-import type { Asker } from '../../../../src/old/declarations/asker.ts'
-import { FRIDAY, openChat } from '../../support/chat.ts'
-import { calls, openModelBot, type Script, serveModel, wrote } from '../../support/model.ts'
+import type { Asker } from '../../../../src/core/asker.ts'
+import { FRIDAY, openChat } from '../../../support/channel.ts'
+import { calls, openModelBot, type Script, serveModel, wrote } from '../../../support/model-server.ts'
 import { type FoundOutage, finds } from '../../support/readings.ts'
-import { direct, freshSqlite, rowsIn } from '../../support/stores.ts'
-import { asker, emptyStore, openBot, remembering } from '../../support/world.ts'
+import { direct, freshSqlite, rowsIn } from '../../../support/stores.ts'
+import { asker, emptyStore, openBot, remembering } from '../../../support/world.ts'
 import { said } from '../../thread-answers/thread.ts'
 
 /** Test files share this module, so none of them may close it. */

@@ -1,7 +1,7 @@
 // A team that never presses Log still gets the likely figures first, and a history with its outages and their causes.
 
 import { describe, expect, test } from 'vitest'
-import { direct } from '../../support/stores.ts'
+import { direct } from '../../../support/stores.ts'
 import { firstLine, HOUR, openTeam, type Team } from './team.ts'
 
 const open = (options = {}) => openTeam({ hasModel: false, ...options })

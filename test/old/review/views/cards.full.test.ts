@@ -9,13 +9,13 @@ import type { Poster, PostOutcome } from '../../../../src/core/platform/adapter.
 import { plainReply } from '../../../../src/core/replies/plain-text.ts'
 import { buttonsIn, formOf } from '../../../../src/core/reply.ts'
 import { mention } from '../../../../src/format/mentions.ts'
-import type { Asker } from '../../../../src/old/declarations/asker.ts'
-import type { Reply } from '../../../../src/old/declarations/reply.ts'
+import type { Asker } from '../../../../src/core/asker.ts'
+import type { Reply } from '../../../../src/core/reply.ts'
 import { TimeoutError } from '../../../../src/runtime/timeout.ts'
 import type { StoreConfig } from '../../../../src/store/config.ts'
 import { expectFaults } from '../../../support/faults.ts'
-import { AS_OF_1_8, direct, ENGINES, freshSqlite } from '../../support/stores.ts'
-import { asker, openBot, remembering } from '../../support/world.ts'
+import { AS_OF_1_8, direct, ENGINES, freshSqlite } from '../../../support/stores.ts'
+import { asker, openBot, remembering } from '../../../support/world.ts'
 
 /** A Monday. */
 const NOW = Temporal.Instant.from('2026-11-23T10:00Z')

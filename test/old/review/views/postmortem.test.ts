@@ -1,7 +1,7 @@
 // The postmortem in the team's own words.
 
 import { expect, test } from 'vitest'
-import { openChat } from '../../support/chat.ts'
+import { openChat } from '../../../support/channel.ts'
 
 async function postmortemAfter(...commands: readonly string[]): Promise<string> {
   const chat = openChat()

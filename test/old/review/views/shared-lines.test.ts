@@ -1,7 +1,7 @@
 // What other channels get to read. Shared lines go one way and one step, and a note is offered with the name of its readers.
 
 import { describe, expect, test } from 'vitest'
-import { openChat } from '../../support/chat.ts'
+import { openChat } from '../../../support/channel.ts'
 
 /** Three channels of one workspace, each with one thread. */
 function openChannels() {

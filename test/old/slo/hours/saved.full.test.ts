@@ -2,9 +2,9 @@
 
 import { describe, expect, test } from 'vitest'
 import { plainReply } from '../../../../src/core/replies/plain-text.ts'
-import type { Reply } from '../../../../src/old/declarations/reply.ts'
-import { openChat } from '../../support/chat.ts'
-import { calls } from '../../support/model.ts'
+import type { Reply } from '../../../../src/core/reply.ts'
+import { openChat } from '../../../support/channel.ts'
+import { calls } from '../../../support/model-server.ts'
 import { finds } from '../../support/readings.ts'
 import { GUEST, labelsOf, openTeam, textOf } from '../../watching/team.ts'
 

@@ -1,0 +1,58 @@
+// Puts the features on the core's runner, which makes the bot that adapters get.
+
+import { forgetMessagesIn, keepExchange } from '../assistant/thread/kept.ts'
+import { readingChannel } from '../assistant/watching/open.ts'
+import type { Asker } from '../core/asker.ts'
+import type { Bot } from '../core/bot.ts'
+import type { Input } from '../core/input.ts'
+import type { Outcome } from '../core/outcome.ts'
+import { createRunner, type RunnerOptions } from '../core/run/runner.ts'
+import { createTermCache } from '../core/services/term-cache.ts'
+import { commands } from '../features.ts'
+import { route } from '../router.ts'
+import { within } from '../runtime/timeout.ts'
+import { remember } from '../sentences/remember.ts'
+import { completeCall } from '../sentences/typed/line.ts'
+import { readTyped } from '../sentences/typed-line.ts'
+import { homePage } from '../slo-command/home.ts'
+import { createOpening } from '../slo-command/parts/migration.ts'
+import { createLostMessages } from '../slos/lost-messages.ts'
+import { STORE_TIMEOUT_MS } from '../store/lazy-store.ts'
+import { withTeamTerms } from '../terms/definitions.ts'
+import { storedTerms } from '../terms/queries.ts'
+
+export type BotOptions = Omit<
+  RunnerOptions,
+  'commands' | 'route' | 'complete' | 'remember' | 'meantBy' | 'termCache' | 'readTyped'
+> &
+  Partial<Pick<RunnerOptions, 'commands'>>
+
+export function createBot(options: BotOptions): Bot {
+  const { store } = options
+  const lost = createLostMessages(store)
+  const runner = createRunner({
+    commands,
+    ...options,
+    route,
+    keep: keepExchange,
+    complete: completeCall,
+    remember,
+    termCache: createTermCache(async (workspace) =>
+      store.isEmpty?.() ? [] : (await store()).use(storedTerms).ofWorkspace(workspace),
+    ),
+    readTyped: (line, clock, prefix) => readTyped(line, clock, { commands, prefix }),
+    onUnsaved: (asker, command = 'slo') => command === 'slo' && lost.note(asker),
+    meantBy: (call, { library }) => withTeamTerms(call, library),
+  })
+  /** If this fails, so does the check of the database that comes before each verdict. */
+  const saveHolds = ({ workspace, now }: Asker): Promise<void> =>
+    within(STORE_TIMEOUT_MS, lost.saveHolds(workspace, now)).catch(() => {})
+  const finishUpgrade = createOpening(store, options.channels)
+  const catchUp = (asker: Asker): Promise<unknown> => Promise.all([saveHolds(asker), finishUpgrade(asker.workspace)])
+  const read: Bot['read'] = (call, asker) => catchUp(asker).then(() => runner.read(call, asker))
+  async function answer(input: Input, asker: Asker): Promise<Outcome> {
+    await catchUp(asker)
+    return runner.answer(input, runner.readsChannels ? await readingChannel(asker, store) : asker)
+  }
+  return { ...runner, read, answer, forgetMessages: forgetMessagesIn(store), ...homePage(store, read) }
+}

@@ -1,0 +1,125 @@
+// Opens the bot with all that it works with: the store, the content, the model, watches and the jobs that run by the clock.
+
+import { randomUUID } from 'node:crypto'
+import { openTalk } from '../assistant/watching/open.ts'
+import type { Bot } from '../core/bot.ts'
+import type { Event } from '../core/platform/adapter.ts'
+import { createNotation } from '../core/run/notation.ts'
+import { WITHOUT_MODEL } from '../core/services/model.ts'
+import { commands } from '../features.ts'
+import { withCardUpdates } from '../incidents/cards/update.ts'
+import { PARTS } from '../slo-command/parts/all.ts'
+import { isTemporary } from '../store/errors.ts'
+import type { Fault } from '../terms/content/faults.ts'
+import type { Library } from '../terms/library.ts'
+import type { ReadOptions } from '../terms/read-library.ts'
+import { createBot } from './bot.ts'
+import { readExport } from './chat-exports.ts'
+import type { Config } from './config.ts'
+import { type OpenContent, openContent } from './content.ts'
+import { inOrder, type Job, jobFailed, NOWHERE, openParts, type Parts, type PartsOptions } from './parts.ts'
+
+export type Settings = Pick<Config, 'core' | 'store'> & Partial<Config>
+
+export interface OpenOptions extends ReadOptions, Pick<PartsOptions, 'poster' | 'log'> {
+  readonly onEvent?: ((event: Event) => void) | undefined
+  /** How long a verdict waits for a watch's reading. */
+  readonly verdictWaitsMs?: number | undefined
+  /** Gets each step of the language model's reading. */
+  readonly onExplain?: (line: string) => void
+  /** Ends the requests to the language model. */
+  readonly giveUp?: AbortSignal
+  /** The caller starts the first scan of the folder of documents. By default the bot only opens after that scan. */
+  readonly scansLater?: boolean
+}
+
+export interface OpenedBot {
+  readonly bot: Bot
+  readonly parts: Parts
+  readonly library: () => Library
+  /** What is left out of a team's folders now. */
+  leftOut(): Promise<readonly Fault[]>
+  /** Reads the content again. Throws a ContentError with what is newly wrong, and then all stays as it was. */
+  reload(): Promise<Library>
+  /** Since when watched talk has been waiting to be read, in epoch milliseconds. */
+  unreadSince(): number | undefined
+}
+
+/** Opens the library and the folder of documents, and gives the options for the other parts. */
+async function openFiles(
+  { core, prometheus, documents }: Settings,
+  options: OpenOptions,
+): Promise<{ readonly content: OpenContent; readonly partsOptions: PartsOptions }> {
+  const content = await openContent(core, options)
+  const warn = options.log ? options.log.bind(undefined, 'warn') : options.onProgress
+  const folder = documents && (await import('../documents/folder.ts')).openFolder(documents, warn)
+  if (!options.scansLater) await folder?.scan()
+  const { library, folders } = content
+  const replica = randomUUID().slice(0, 8)
+  return {
+    content,
+    partsOptions: { ...options, library, content: folders, caches: core.caches, prometheus, folder, replica },
+  }
+}
+
+export async function open(config: Settings, options: OpenOptions = {}): Promise<OpenedBot> {
+  const { prefix, allowsOverrides } = config.core
+  const { content, partsOptions } = await openFiles(config, options)
+  const base = openParts(config.store, partsOptions)
+  const { store } = base
+  // A database that mustn't be used stops the start. One that is only away doesn't, and is checked when it's back.
+  if (!store.isEmpty?.())
+    await store().catch((error: unknown) => {
+      if (!isTemporary(error)) throw error
+    })
+  const { library, leftOut } = content
+  const { poster = NOWHERE, log = () => {} } = options
+  // The SDK takes a while to load, so only a bot with a model does that.
+  const withModel = config.model
+    ? await (await import('../assistant/model.ts')).openModel({ ...options, config: config.model, store })
+    : WITHOUT_MODEL
+  const ofRecord = PARTS.flatMap(({ jobs = [] }) => jobs).map(
+    (job): Job =>
+      async (now) =>
+        job({ store: await store(), poster, log, prometheus: base.prometheus, withModel }, now).catch(
+          jobFailed(log, job.name),
+        ),
+  )
+  const typed = createNotation(commands, prefix)
+  const { talk, watcher } = openTalk(config.core, {
+    ...options,
+    ...base,
+    store,
+    poster,
+    log,
+    withModel,
+    typed,
+    readExport,
+  })
+  // What a reading finds gets its card in the same tick.
+  const jobs = [...base.jobs, watcher.tick, watcher.tickPast, ...ofRecord]
+  const parts = { ...base, jobs, tick: inOrder(jobs) }
+  const bot = createBot({
+    ...parts,
+    library,
+    prefix,
+    allowsOverrides,
+    withModel,
+    talkReader: talk,
+    channels: options.poster?.channels,
+    onEvent: options.onEvent,
+  })
+  const openSender = async () => ({ store: await store(), poster, log, prometheus: base.prometheus })
+  const answer: Bot['answer'] = async (input, asker) =>
+    withCardUpdates(await bot.answer(input, asker), asker, openSender)
+  await watcher.refresh().catch(jobFailed(log, 'loading the watches'))
+  const watching = watcher.isOn ? watcher : undefined
+  return {
+    bot: { ...bot, answer, watching },
+    parts,
+    library,
+    leftOut,
+    unreadSince: watcher.unreadSince,
+    reload: () => content.reload(parts.reloadQuestions),
+  }
+}
