@@ -3,11 +3,10 @@
 import { z } from 'zod'
 import { documentsField } from '../src/documents/document.ts'
 import { costFields } from '../src/incidents/cost.ts'
-import { lineFields } from '../src/old/features/review/record/json.ts'
-import { eventsAnswer } from '../src/old/features/slo/amounts.ts'
-import { incidentFields } from '../src/old/features/slo/incident.ts'
-import { secondsAnswer } from '../src/old/features/slo/status.ts'
+import { lineFields } from '../src/incidents/lines/json.ts'
+import { incidentFields } from '../src/record/describe.ts'
 import { figuresAnswer } from '../src/reports/spread.ts'
+import { balanceFields } from '../src/slos/budget-json.ts'
 
 interface Schema {
   readonly anyOf?: readonly Schema[]
@@ -28,8 +27,7 @@ const NAMED = Object.entries({
   Cost: costFields,
   Figures: figuresAnswer,
   Document: documentsField.element,
-  Budget: secondsAnswer,
-  Events: eventsAnswer,
+  Budget: balanceFields,
 }).map(([name, type]) => ({ name, fields: fieldsOf(z.toJSONSchema(type) as Schema, []) }))
 
 type Named = readonly { readonly name: string; readonly fields: readonly string[] }[]

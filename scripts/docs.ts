@@ -1,4 +1,4 @@
-// `npm run docs`: generates the reference pages and the manual's pictures.
+// `npm run docs`: generates the reference pages, the names that the compiler checks, and the manual's pictures.
 
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -11,6 +11,7 @@ import { commands } from '../src/features.ts'
 import { prometheusConfig } from '../src/prometheus/config.ts'
 import { coreConfig } from '../src/runtime/config.ts'
 import { storeConfig } from '../src/store/config.ts'
+import { knownNames } from './known-names.ts'
 import {
   answersPage,
   calculatorsPage,
@@ -40,6 +41,7 @@ const VARIABLES = [
 /** The text of every generated file, by its path. */
 export async function derivedPages(): Promise<ReadonlyMap<string, string>> {
   return new Map([
+    ['src/core/known-names.ts', knownNames(commands)],
     ['docs/thread.svg', threadPicture(await playThread())],
     ['docs/summary.svg', threadPicture(await playSummary(), 'Channel')],
     ['docs/reference/commands.md', commandsPage(commands)],

@@ -1,38 +1,18 @@
-// `npm run learn` retrains the weights that are stale, from the lines in `training`. `npm run learn -- slos said` retrains those that
+// `npm run learn` retrains the weights that are stale, from the lines in `training`. `npm run learn -- slos causes` retrains those that
 // it names, and `npm run learn -- library` brings all that depends on the library up to date.
 // `npm run learn -- measure` writes nothing, and says how well each voice is read by weights that never saw it.
 
 import { readFileSync, writeFileSync } from 'node:fs'
 import { CAUSE_WEIGHTS } from '../src/incidents/views/failures.ts'
-import { CHAT_WEIGHTS } from '../src/old/english/overheard/pick.ts'
-import { ATTEMPT_WEIGHTS } from '../src/old/english/tagger/attempts.ts'
-import { DENIAL_WEIGHTS } from '../src/old/english/tagger/denials.ts'
-import { GIST_WEIGHTS } from '../src/old/english/tagger/gist.ts'
-import { KIND_WEIGHTS, PART_WEIGHTS } from '../src/old/english/tagger/parts.ts'
-import { ROLE_WEIGHTS } from '../src/old/english/tagger/roles.ts'
-import { SIDE_WEIGHTS } from '../src/old/english/tagger/sides.ts'
-import { EDGE_WEIGHTS } from '../src/old/features/review/timeline/edge-lines.ts'
 import { SLO_WEIGHTS } from '../src/sentences/models/ledger.ts'
 import { weightsFile } from '../src/sentences/models/weights.ts'
 import { COMMAND_WEIGHTS } from '../src/sentences/readers/route.ts'
 import { buildWeights, isStale, type TrainingData } from './learning/build.ts'
-import { chatData } from './learning/chat.ts'
+import { causeData, labelledFailures } from './learning/causes.ts'
 import { commandData } from './learning/commands.ts'
 import { refreshLibrarySample } from './learning/library-sample.ts'
 import { learnPassages } from './learning/passages.ts'
 import { measure, questionData } from './learning/questions.ts'
-import {
-  attemptData,
-  causeData,
-  denialData,
-  gistData,
-  kindData,
-  labelledFailures,
-  partData,
-  roleData,
-  sideData,
-  timelineData,
-} from './learning/reviews.ts'
 import { sloData } from './learning/slos.ts'
 
 interface WeightsFile {
@@ -45,17 +25,7 @@ export const WEIGHTS_FILES: readonly WeightsFile[] = [
   { name: 'questions', path: weightsFile, readData: questionData },
   { name: 'commands', path: COMMAND_WEIGHTS, readData: commandData },
   { name: 'slos', path: SLO_WEIGHTS, readData: sloData },
-  { name: 'said', path: PART_WEIGHTS, readData: partData },
-  { name: 'kinds', path: KIND_WEIGHTS, readData: kindData },
-  { name: 'roles', path: ROLE_WEIGHTS, readData: roleData },
-  { name: 'sides', path: SIDE_WEIGHTS, readData: sideData },
-  { name: 'gist', path: GIST_WEIGHTS, readData: gistData },
-  { name: 'attempts', path: ATTEMPT_WEIGHTS, readData: attemptData },
-  { name: 'denials', path: DENIAL_WEIGHTS, readData: denialData },
   { name: 'causes', path: CAUSE_WEIGHTS, readData: causeData },
-  { name: 'timelines', path: EDGE_WEIGHTS, readData: timelineData },
-  // It learns from what the tagger says, so it comes after that.
-  { name: 'chat', path: CHAT_WEIGHTS, readData: chatData },
 ]
 const NAMES = [...WEIGHTS_FILES.map(({ name }) => name), 'passages', 'library', 'measure']
 

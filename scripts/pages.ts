@@ -2,12 +2,10 @@
 
 import { z } from 'zod'
 import type { LineKey } from '../adapters/console/receive.ts'
-import { isAskable, overflowSubcommands } from '../src/core/command.ts'
+import { type Command, type Commands, isAskable, overflowSubcommands, shownSubcommands } from '../src/core/command.ts'
 import type { Option } from '../src/core/option.ts'
 import { createNotation } from '../src/core/run/notation.ts'
 import { readLine } from '../src/core/typed/command-line.ts'
-import { type Command, type Commands, shownSubcommands } from '../src/core/command.ts'
-import { unconfirmedAnswer } from '../src/old/features/slo/pending/text.ts'
 import type { Variables } from '../src/runtime/config.ts'
 import { namedShapes, variants } from './answer-shapes.ts'
 import { cell } from './markdown.ts'
@@ -215,16 +213,6 @@ const SHARED: z.ZodType[] = [
     message: z.string(),
     example: z.string(),
     asks: z.array(z.string()).optional(),
-    budget: z
-      .strictObject({
-        budgetSeconds: z.number().nullable(),
-        spentSeconds: z.number().nullable(),
-        remainingSeconds: z.number().nullable(),
-        upperBound: z.literal(true).optional(),
-        unconfirmed: unconfirmedAnswer,
-      })
-      .optional(),
-    without: z.strictObject({ spentSeconds: z.number(), remainingSeconds: z.number() }).optional(),
   }),
   z.strictObject({ type: z.literal('numbers-form') }),
   z.strictObject({ type: z.literal('bug'), reference: z.string() }),
@@ -259,19 +247,6 @@ const LINE_KEYS: Readonly<Record<LineKey, string>> = {
     "`true` for a guest of the workspace, who isn't a manager by default. They stay one until their next line without it, or until the console ends.",
 }
 
-const REVIEW_FIELDS = [
-  '## In a review',
-  '',
-  'An answer in a review can have these fields too.',
-  '',
-  '| Field | Value |',
-  '|---|---|',
-  "| `facts` | What's known while it makes no incident yet: `{ day?, part?, from?, to?, share?, detected?, missing }`. `part` is the part of the day, times are ISO instants, and `share` is from 0 to 1. `missing` lists what a figure still needs, such as `start`, `end` or `share`. |",
-  '| `doubts` | [What may still change its figures](reviews.md#doubts), as `{ slot, text, seconds? }[]`. `seconds` is what the outage would count if the doubt is right, weighted by its share. The field is left out if there are none. The slot is `thread` if the figure [rests on what people said to each other](reviews.md#answers-from-the-thread), or leaves that out. |',
-  "| `unconfirmed` | In any budget that [something unconfirmed](counting.md#a-verdict) affects: how many such things, and [what's left with them](counting.md#an-outages-size). The worst case is null if it has no bound. A typed command's other fields, and a list's, are the logged ones. A sentence has those in `without`. |",
-  "| `heard` | Only in `catch-up`: the outage's likeliest `starts`, `ends` and `shares`, up to five of each and the best first. Times are ISO instants, and shares are from 0 to 1. It's left out if Nines found no outage, or only read a part of the thread. |",
-]
-
 /** `docs/reference/answers.md`: the machine-readable half of every reply. */
 export function answersPage(commands: Commands): string {
   const section = (title: string, types: readonly z.ZodType[]): string =>
@@ -296,8 +271,6 @@ export function answersPage(commands: Commands): string {
     '',
     ...commands.flatMap((command: Command) => [section(`/${command.name}`, [command.answer]), '']),
     section('Any command', SHARED),
-    '',
-    ...REVIEW_FIELDS,
     '',
   ].join('\n')
 }

@@ -5,11 +5,11 @@
 import '../src/runtime/temporal.ts'
 import { createOverheard } from '../adapters/console/history.ts'
 import { operator } from '../adapters/console/receive.ts'
-import { buttonsOf } from '../src/core/replies/layout.ts'
-import { mention } from '../src/format/mentions.ts'
 import { demoConfig } from '../src/cli/demo-team.ts'
 import { open } from '../src/cli/open.ts'
+import { buttonsOf } from '../src/core/replies/layout.ts'
 import type { Reply } from '../src/core/reply.ts'
+import { mention } from '../src/format/mentions.ts'
 import { record, replay, serveModel } from './recorded-model.ts'
 import type { Said } from './thread-picture.ts'
 
@@ -43,7 +43,7 @@ export async function playSummary(complete = replay(RECORDING)): Promise<(Said |
     return post()
   }
   const { core, store } = demoConfig()
-  const { bot, parts, watcher } = await open(
+  const { bot, parts } = await open(
     { core: { ...core, watches: true, pastDays: 90 }, store, model },
     { poster: { post, edit, channels: () => overheard.channels } },
   )
@@ -56,7 +56,7 @@ export async function playSummary(complete = replay(RECORDING)): Promise<(Said |
     await bot.answer({ say }, asker)
   const [offer] = buttonsOf((await bot.answer({ say: ORDER.text }, asker)).reply)
   await bot.answer({ press: offer?.token ?? '', on: 'private' }, asker)
-  await watcher.tickPast(now)
+  await parts.tick(now)
   await parts.close()
   close()
   if (edits.flatMap(buttonsOf).length < 2) throw new Error("The README's summary has lost its findings")

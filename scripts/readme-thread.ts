@@ -4,9 +4,9 @@
 
 import '../src/runtime/temporal.ts'
 import { operator } from '../adapters/console/receive.ts'
-import { forChat } from '../src/core/platform/plan-delivery.ts'
 import { addDemoThread, demoConfig, MENTIONS, TALK } from '../src/cli/demo-team.ts'
 import { open } from '../src/cli/open.ts'
+import { forChat } from '../src/core/platform/plan-delivery.ts'
 import type { Reply } from '../src/core/reply.ts'
 import { record, replay, serveModel } from './recorded-model.ts'
 import type { Said } from './thread-picture.ts'

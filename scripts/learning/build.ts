@@ -5,10 +5,8 @@
 import { createHash, type Hash } from 'node:crypto'
 import { type LinearModel, weigh } from '../../src/math/regression.ts'
 import { unpackModels } from '../../src/runtime/weights.ts'
-import { type ChainDataset, trainChain } from './chain.ts'
 import { packWeights } from './pack.ts'
-import { type RankerDataset, trainRanker } from './ranker.ts'
-import { type Dataset, type Judged, learnJudge, type Trained, train } from './train.ts'
+import { type Dataset, type Judged, learnJudge, train } from './train.ts'
 
 /** A judge must learn from lines that its models haven't seen, so each of this many folds is held out once. */
 export const FOLDS = 4
@@ -23,19 +21,12 @@ interface JudgeData {
   examples(models: readonly LinearModel[]): Judged[]
 }
 
-type AnyDataset = Dataset | ChainDataset | RankerDataset
-
 export interface TrainingData {
   /** One for each model in the file. */
-  readonly datasets: readonly AnyDataset[]
+  readonly datasets: readonly Dataset[]
   /** Of the classes, if the code has no list of them. */
   readonly names?: readonly string[]
   readonly judge?: JudgeData
-}
-
-function trainModel(dataset: AnyDataset): Trained {
-  if ('ranks' in dataset) return trainRanker(dataset)
-  return 'always' in dataset ? trainChain(dataset) : train(dataset)
 }
 
 /** Leaves out the names of fields, so that they can be renamed. */
@@ -53,7 +44,7 @@ function hashValues(hash: Hash, value: unknown): void {
 /** How many examples and features a trial run has. That's few enough features to need pruning. */
 const TRIAL_SIZE = 200
 
-const shrink = <Data extends AnyDataset>(dataset: Data): Data => ({
+const shrink = (dataset: Dataset): Dataset => ({
   ...dataset,
   examples: dataset.examples.slice(0, TRIAL_SIZE),
   training: { ...dataset.training, most: TRIAL_SIZE },
@@ -63,7 +54,7 @@ const shrink = <Data extends AnyDataset>(dataset: Data): Data => ({
 function digestOf({ datasets, names, judge }: TrainingData, models: readonly LinearModel[]): string {
   const hash = createHash('sha256')
   hashValues(hash, [datasets, names])
-  hash.update(packWeights(datasets.map(shrink).map(trainModel), { digest: '', judge: [] }))
+  hash.update(packWeights(datasets.map(shrink).map(train), { digest: '', judge: [] }))
   if (judge) {
     const examples = judge.examples(models)
     hashValues(hash, [examples, judge.folds, learnJudge(examples.slice(0, TRIAL_SIZE), judge.rounds)])
@@ -87,7 +78,7 @@ function trainJudge({ heldOut, rounds }: JudgeData): number[] {
 
 /** The same data always gives the same bytes. */
 export function buildWeights(data: TrainingData): Uint8Array {
-  const models = data.datasets.map(trainModel)
+  const models = data.datasets.map(train)
   const head = { digest: '', judge: data.judge ? trainJudge(data.judge) : [], ...(data.names && { names: data.names }) }
   // Packing rounds the weights, and `isStale` only has the rounded ones.
   const rounded = unpackModels(packWeights(models, head)).models

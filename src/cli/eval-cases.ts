@@ -5,13 +5,26 @@ import { join } from 'node:path'
 import { parse } from 'yaml'
 import { z } from 'zod'
 import { operator } from '../../adapters/console/receive.ts'
+import type { TokenUsage } from '../assistant/client.ts'
 import type { Bot } from '../core/bot.ts'
 import type { Outcome } from '../core/outcome.ts'
 import type { Event } from '../core/platform/adapter.ts'
 import { buttonsOf } from '../core/replies/layout.ts'
 import { plainReply } from '../core/replies/plain-text.ts'
 import { CONTENT } from '../runtime/paths.ts'
-import type { Grade, Result } from './eval-run.ts'
+
+export const GRADES = ['right', 'asked', 'wrong'] as const
+export type Grade = (typeof GRADES)[number]
+
+export interface Result {
+  readonly grade: Grade
+  readonly reply: string
+  /** Of each message in plain words. */
+  readonly ms: readonly number[]
+  readonly tokens: readonly TokenUsage[]
+  /** Why the built-in reader answered in place of the model. */
+  readonly fallbacks: readonly string[]
+}
 
 /** The file's own comment explains them. */
 const expected = z.strictObject({ say: z.string(), has: z.string(), afterwards: z.string().optional() })

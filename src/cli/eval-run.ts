@@ -1,31 +1,18 @@
 // Runs `eval`: puts cases to the language model and to the built-in reader, and says which does better. Nothing is stored.
 
-import type { TokenUsage } from '../assistant/client.ts'
 import type { Event } from '../core/platform/adapter.ts'
 import { countText } from '../format/numbers.ts'
 import { ConfigError, UsageError } from '../runtime/config.ts'
 import { shellLine } from '../runtime/shell-line.ts'
 import { IN_MEMORY } from '../store/lazy-store.ts'
 import type { Config } from './config.ts'
-import { type Case, readCases, tryCase } from './eval-cases.ts'
+import { type Case, GRADES, type Grade, type Result, readCases, tryCase } from './eval-cases.ts'
 import { evaluateWatching } from './eval-watch.ts'
 import { open } from './open.ts'
 
 const SIGNALS = ['SIGINT', 'SIGTERM'] as const
 /** As shells report Ctrl-C. */
 const INTERRUPTED = 130
-const GRADES = ['right', 'asked', 'wrong'] as const
-export type Grade = (typeof GRADES)[number]
-
-export interface Result {
-  readonly grade: Grade
-  readonly reply: string
-  /** Of each message in plain words. */
-  readonly ms: readonly number[]
-  readonly tokens: readonly TokenUsage[]
-  /** Why the built-in reader answered in place of the model. */
-  readonly fallbacks: readonly string[]
-}
 
 const count = (results: readonly Result[], wanted: Grade): number => results.filter((it) => it.grade === wanted).length
 const median = (values: readonly number[]): number => values.toSorted((a, b) => a - b)[values.length >> 1] ?? 0

@@ -3,7 +3,7 @@
 // `sloCall` and its siblings only take the subcommands and options in known-names.ts.
 
 import { z } from 'zod'
-import type { AnySubcommandName, KnownCalls } from './known-names.ts'
+import type { KnownCalls } from './known-names.ts'
 
 /** A call's arguments by option name, as unparsed text. Several values of one option are separated by ";". */
 export type Raw = Readonly<Record<string, string>>
@@ -36,6 +36,7 @@ export const defined = (raw: Readonly<Record<string, string | undefined>>): Raw 
   Object.fromEntries(Object.entries(raw).filter((entry): entry is [string, string] => !!entry[1]))
 
 export type CommandName = keyof KnownCalls
+type AnySubcommandName = { [C in CommandName]: keyof KnownCalls[C] }[CommandName]
 export type SubcommandName<C extends CommandName> = keyof KnownCalls[C] & AnySubcommandName
 type OptionName<C extends CommandName, F extends SubcommandName<C>> = KnownCalls[C][F] & string
 
@@ -128,4 +129,4 @@ export const isDeclined = ({ command, form }: Call): boolean =>
 /** Whether a call's reply is a figure, and not a list, a record or a file. */
 export const givesFigure = ({ command, form }: Call): boolean =>
   ['budget', 'availability'].includes(command) ||
-  (command === 'slo' && ['measure', 'what-if', 'would', 'show', 'deploy', 'freeze'].includes(form))
+  (command === 'slo' && ['measure', 'what-if', 'show', 'deploy', 'freeze'].includes(form))

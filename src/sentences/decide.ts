@@ -1,6 +1,5 @@
 // Guesses the call for free words: the intents are heard in order, and the rules check the one that won.
 
-import { availabilityCall, sloCall } from '../core/call.ts'
 import type { Message } from '../core/read/message.ts'
 import { type Candidate, orQuestionBack } from '../core/typed/candidate.ts'
 import { type Intent, type Rule, STAGES } from './intent.ts'
@@ -44,23 +43,6 @@ const QUIZ = quizRequests(({ thread }) => {
   return call && isScheduleChange(call) ? call.raw : undefined
 })
 
-/** An SLO that is only stated gets its budget, with the offer to save it. */
-const SAVE_OR_OFFER: Intent<Scene> = {
-  ...SAVE,
-  async propose(message, scene) {
-    const read = await SAVE.propose(message, scene)
-    if (read?.call.form !== 'offer') return read
-    const { name, target, window } = read.call.raw
-    if (!name || !target) return undefined
-    const also = {
-      question: `Should I save that as the SLO of ${name}?`,
-      label: 'Yes',
-      call: sloCall('set', read.call.raw),
-    }
-    return { call: availabilityCall('table', { target, window }), also, isCertain: true }
-  },
-}
-
 /** By stage, and then in this order. The last one takes any message. */
 const INTENTS: readonly Intent<Scene>[] = [
   ACTIONS,
@@ -82,7 +64,7 @@ const INTENTS: readonly Intent<Scene>[] = [
   CHANGE_MINIMUM,
   TEAM_TERMS,
   WEEKLY,
-  SAVE_OR_OFFER,
+  SAVE,
   SYSTEM_QUESTION,
   TERM_QUESTION,
   LEDGER_QUESTION,

@@ -20,7 +20,7 @@ export const isReview = (thread: Thread): boolean =>
 /** The SLO under review, or else the one that was last spoken of. */
 export function threadSlo({ subject, about }: Thread): string | undefined {
   if (isOnLedger(subject)) return subject?.slo
-  return about?.form === 'forget' || about?.form === 'offer' ? undefined : about?.raw.name
+  return about?.form === 'forget' ? undefined : about?.raw.name
 }
 
 /** The thread works with a target that somebody typed, and not with a saved one. */

@@ -13,8 +13,8 @@ import { StdioClientTransport } from '@modelcontextprotocol/client/stdio'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { JOBS, SUGGESTIONS } from '../../src/cli/demo-team.ts'
 import { OLDEST_NODE, tooOld } from '../../src/runtime/node-version.ts'
-import { calls, serveModel, wrote } from '../support/model-server.ts'
 import { DEMO_ANSWERS, THREAD_ANSWERS } from '../support/demo.ts'
+import { calls, serveModel, wrote } from '../support/model-server.ts'
 
 const ROOT = join(import.meta.dirname, '../..')
 const ground = mkdtempSync(join(tmpdir(), 'nines-package-'))

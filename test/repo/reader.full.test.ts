@@ -9,10 +9,7 @@ import { parseAst } from 'rolldown/parseAst'
 import { describe, expect, test } from 'vitest'
 
 /** The characters of English patterns in the whole source. Names, comments, options' labels and plain forms' templates cost nothing. */
-const WHOLE_SOURCE = 145_621
-
-/** The small reader's cue words. They replace the old half's reader of reviews, so they're counted apart while both exist. */
-const SMALL_READER = 3433
+const WHOLE_SOURCE = 143_528
 
 /** The characters of English patterns in each feature. They parse the values of options and the formats of files. */
 const FEATURES = {
@@ -23,15 +20,12 @@ const FEATURES = {
   help: 0,
   prometheus: 761,
   quiz: 761,
-  'old/features/review': 230,
-  // These check a model's prose and tell who it's for.
-  'old/features/drafts': 34,
-  'old/features/reports': 9,
-  'old/features/slo-command': 170,
-  'old/features/talk-reader': 97,
-  'old/features/thread-answers': 0,
-  'old/features/watching': 0,
-  'old/features/slo': 2754,
+  slos: 314,
+  incidents: 273,
+  reports: 33,
+  imports: 1731,
+  burns: 110,
+  record: 0,
 }
 
 /** The parts of a syntax tree that can hold a pattern. */
@@ -113,22 +107,13 @@ test('the English patterns of the whole source stay under their cap', () => {
   // The shapes of secrets read no sentence, and nor do the patterns that find an SLO's field in stored JSON.
   const notEnglish = ['/secrets.ts', '/store/slo-names.ts', '/store/migrate-slo-ids.ts']
   const files = globSync(join(import.meta.dirname, '../../{src,adapters}/**/*.ts')).filter(
-    (file) => !notEnglish.some((each) => file.endsWith(each)) && !file.includes('/sentences/reader/'),
+    (file) => !notEnglish.some((each) => file.endsWith(each)),
   )
-  const hasTemplates = (file: string): boolean => /(?:english|sentences).(?:plain-forms|templates)/.test(file)
+  const hasTemplates = (file: string): boolean => /sentences.(?:plain-forms|templates)/.test(file)
   const total = files.reduce((sum, file) => sum + englishIn([readFileSync(file, 'utf8')], !hasTemplates(file)), 0)
 
   expect(files).not.toEqual([])
   expect(total).toBeLessThanOrEqual(WHOLE_SOURCE)
-})
-
-test("the small reader's cue words stay few", () => {
-  expect(englishIn(sourcesIn('sentences/reader'))).toBeLessThanOrEqual(SMALL_READER)
-})
-
-test('the tagger is learned, and has no English patterns', () => {
-  expect(sourcesIn('old/english/tagger')).not.toEqual([])
-  expect(englishIn(sourcesIn('old/english/tagger'))).toBe(0)
 })
 
 describe.each(Object.entries(FEATURES))('src/%s', (folder, most) => {

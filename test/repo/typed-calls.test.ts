@@ -15,8 +15,8 @@ import {
   sloCall,
   withArguments,
 } from '../../src/core/call.ts'
-import { commands } from '../../src/features.ts'
 import { findSubcommand } from '../../src/core/command.ts'
+import { commands } from '../../src/features.ts'
 
 test("a subcommand that isn't declared doesn't compile", () => {
   const calls = [

@@ -7,7 +7,7 @@ import { buildWeights, isStale } from '../../scripts/learning/build.ts'
 import { countRight, passageQuestions, passageWeights } from '../../scripts/learning/passages.ts'
 import { WEIGHTS } from '../../src/terms/ranking/weights.ts'
 
-const SMALL = WEIGHTS_FILES.filter(({ name }) => ['slos', 'timelines'].includes(name))
+const SMALL = WEIGHTS_FILES.filter(({ name }) => name === 'slos')
 
 test.each(WEIGHTS_FILES)('the weights of $name are up to date', async ({ name, path, readData }) => {
   expect(isStale(readFileSync(path), await readData()), `run "npm run learn -- ${name}"`).toBe(false)

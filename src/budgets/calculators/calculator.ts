@@ -1,10 +1,13 @@
 // Declares a calculator: its subcommand of /calc, the concept it belongs to, and the sentences that ask for it.
 
 import { z } from 'zod'
-import type { CalculatorName } from '../../core/known-names.ts'
+import type { SubcommandName } from '../../core/call.ts'
 import type { Options } from '../../core/option.ts'
 import { showCall } from '../../core/replies/calls.ts'
 import { type CalculationSpec, type CalculationSubcommand, calculation } from '../replies/calculation.ts'
+
+/** Each is a subcommand of /calc, and the type of its answer. */
+type CalculatorName = Exclude<SubcommandName<'calc'>, 'list'>
 
 export interface Calculator<N extends CalculatorName = CalculatorName, O extends Options = Options> {
   /** Typed after /calc, and the `type` of its answer. */

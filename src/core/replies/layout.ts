@@ -39,7 +39,7 @@ const isSmall = (block: Block): block is BlockOf<'text'> => block.kind === 'text
 const isText = (part: Part): part is TextPart => 'role' in part
 const isButtons = (part: Part): part is ButtonPart => 'rank' in part
 
-const asksBack = ({ answer }: Draft): boolean => answer?.type === 'refusal' || answer?.type === 'review-offer'
+const asksBack = ({ answer }: Draft): boolean => answer?.type === 'refusal'
 
 /** A card has several sections, and its small print stays under the one that it's about. */
 const isCard = ({ answer }: Draft): boolean => answer !== undefined && 'part' in answer && answer.part === 'card'

@@ -48,7 +48,6 @@ const WHOLE: ReadonlySet<AnswerType> = new Set([
   'review',
   'actions',
   'catch-up',
-  'review-offer',
   'timeline',
   'documents',
   'similar-incidents',

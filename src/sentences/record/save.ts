@@ -1,10 +1,11 @@
 // Reads an SLO from free words: "our SLO for checkout is 99.9", "raise checkout to 99.95".
 
-import { type Call, sloCall } from '../../core/call.ts'
+import { type Arguments, availabilityCall, sloCall } from '../../core/call.ts'
 import type { ReaderContext } from '../../core/context.ts'
 import type { Message } from '../../core/read/message.ts'
 import type { ScannedValue } from '../../core/read/values.ts'
 import { Refusal } from '../../core/refusal.ts'
+import type { Candidate } from '../../core/typed/candidate.ts'
 import { questionCandidate } from '../../core/typed/candidate.ts'
 import { SET_EXAMPLE } from '../../slos/choose.ts'
 import { latencyIn, latencyRefusal } from '../../slos/definition.ts'
@@ -16,7 +17,7 @@ import { words } from '../../values/scan/words.ts'
 import { findName } from '../../values/slo-names.ts'
 import { targetsIn, typedTarget, withoutDenied } from '../../values/values.ts'
 import { CORRECTS } from '../cues.ts'
-import { type Intent, proposerOf } from '../intent.ts'
+import type { Intent } from '../intent.ts'
 import { chanceOf } from '../models/ledger.ts'
 import { SAVED } from '../plain-forms/form.ts'
 import { matchWhole } from '../templates/template.ts'
@@ -57,7 +58,7 @@ export const SAVE: Intent = {
   stage: 'write',
   catches: 'our SLO for api is 99.9 over 30 days',
   leaves: 'should we set api to 99.95?',
-  propose: proposerOf(readSlo),
+  propose: readSlo,
 }
 
 /** What the words of a message ask for. */
@@ -86,7 +87,7 @@ interface MentionedObjective {
   readonly isOnlyName: boolean
 }
 
-function readSlo(message: Message, readerContext: ReaderContext): Call | undefined {
+function readSlo(message: Message, readerContext: ReaderContext): Candidate | undefined {
   const request = parseRequest(message, readerContext)
   const { text, saves, remembers, corrects } = request
   if ((message.asks && !remembers) || message.mood === 'hypothetical') return undefined
@@ -100,7 +101,7 @@ function readSlo(message: Message, readerContext: ReaderContext): Call | undefin
   if (!objective || !(target || takesEarlierTarget(request, objective))) return undefined
   return isGuess && meansSomethingElse(request, objective, readerContext)
     ? undefined
-    : saveCall(request, objective, readerContext)
+    : proposeSaving(request, objective, readerContext)
 }
 
 function parseRequest(message: Message, { thread: { about } }: ReaderContext): Request {
@@ -115,7 +116,7 @@ function parseRequest(message: Message, { thread: { about } }: ReaderContext): R
     firstDay,
     saves,
     remembers: saves && /\b(?:rem[ea]m?ber|save)\b/i.test(text),
-    corrects: (about?.form === 'set' || about?.form === 'offer') && CORRECTS.test(text),
+    corrects: about?.form === 'set' && CORRECTS.test(text),
     shares: /\bshared?\b/i.test(text),
   }
 }
@@ -166,11 +167,11 @@ function meansSomethingElse(
 }
 
 /** What the message leaves out comes from the last calculation, the saved SLO or the last answer. */
-function saveCall(
+function proposeSaving(
   { text, hours, firstDay, saves, corrects, shares }: Request,
   objective: MentionedObjective,
   { thread, slos }: ReaderContext,
-): Call {
+): Candidate | undefined {
   const { about, question } = thread
   const name = objective.savedName ?? objective.names[0] ?? about?.raw.name ?? (slos[1] ? undefined : slos[0]?.name)
   const saved = name === undefined ? undefined : findName(name, slos)
@@ -185,9 +186,20 @@ function saveCall(
     window: [window, hours].filter(Boolean).join(' '),
   }
   // If nothing is saved yet and nobody asks for it, the thread only calculates with this SLO.
-  if (!slos[0] && !saves) return sloCall('offer', raw)
+  if (!slos[0] && !saves) return offerToSave(raw)
   const shared = /\bnot shared/i.test(text) ? 'no' : 'yes'
-  return sloCall('set', { ...raw, from: firstDay, shared: shares ? shared : undefined })
+  return { call: sloCall('set', { ...raw, from: firstDay, shared: shares ? shared : undefined }) }
+}
+
+/** An SLO that is only stated gets its budget, with the offer to save it. */
+function offerToSave({ name, target, window }: Arguments<'slo', 'set'>): Candidate | undefined {
+  if (!name || !target) return undefined
+  const also = {
+    question: `Should I save that as the SLO of ${name}?`,
+    label: 'Yes',
+    call: sloCall('set', { name, target, window }),
+  }
+  return { call: availabilityCall('table', { target, window }), also, isCertain: true }
 }
 
 export const LATENCY_SLO: Intent = {

@@ -183,8 +183,7 @@ const FREEZES_OR_SHIPS =
 export function turnedForFreeze(call: Call, text: string): Call | undefined {
   if (!FREEZES_OR_SHIPS.exec(text)?.[1] || /\b(?:lift|end|un)\w* ?(?:the )?fr[eo]/i.test(text)) return undefined
   if (call.form === 'deploy') return sloCall('freeze', call.raw)
-  if (call.raw.what === 'deploy') return withArguments(call, { what: 'freeze' })
-  return call.raw.deploy ? withArguments(call, { freeze: 'yes' }) : undefined
+  return call.raw.what === 'deploy' ? withArguments(call, { what: 'freeze' }) : undefined
 }
 
 export const FREEZE: Rule = {

@@ -30,7 +30,7 @@ export const OTHER_OBJECTIVE: Rule = {
     const [objective, form] = OBJECTIVES.find(([name]) => said.includes(name)) ?? []
     if (!objective || !form || !values[0] || targets[0] || OF_BUDGET.some((word) => said.includes(word)))
       return undefined
-    const isOfLedger = read.command === 'slo' && asks && (ask || read.form === 'would')
+    const isOfLedger = read.command === 'slo' && asks && ask
     if (!isOfLedger && !isOurs(read) && ask?.code !== 'not-understood') return undefined
     const [best] = routesIn(unquotedText, readerContext)
     if (best?.call.form === form && best.probability >= CERTAIN && !best.over[0]) return { call: best.call }

@@ -11,8 +11,8 @@ export function withAlternatives<R extends Reply>(reply: R, { offers, gap }: Alt
   const { type } = reply.answer
   const rows = offers.map((offer) => ({ offer, row: compact(offer.buttons(context)) })).filter(({ row }) => row[0])
   const isUnknown = isDontKnow(reply.answer)
-  const asksBack = !isUnknown && (type === 'refusal' || type === 'review-offer' || type === 'cannot')
-  const hasRoom = type === 'review-offer' || buttonsOf(reply).length < MOST_BUTTONS
+  const asksBack = !isUnknown && (type === 'refusal' || type === 'cannot')
+  const hasRoom = buttonsOf(reply).length < MOST_BUTTONS
   // Beside a question's answers, a guess without a word on it would pass for one of them.
   const fitsQuestion = ({ hint, fit, source }: SourceOffer): boolean =>
     (hasRoom || source === 'documents') && (hint !== undefined || fit === 'exact' || fit === 'good')

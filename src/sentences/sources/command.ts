@@ -19,10 +19,8 @@ import type { SourceOffer } from './offer.ts'
 const FEW_WORDS = 4
 const LIKELY = 0.5
 const OTHER_POSTS = ['summary', 'report', 'digest']
-/** These only ask what to do with a message. */
-export const ASKING: readonly Call['form'][] = ['remark', 'suggestion', 'offer']
 /** A pasted error has times and numbers too, and may be taken for one of these. */
-const OF_OUTAGE: readonly Call['form'][] = ['log', 'once', 'tell', 'would']
+const OF_OUTAGE: readonly Call['form'][] = ['log', 'once', 'tell']
 
 /** Whether the message is, word for word, one of the sentences that the call's subcommand was written for. */
 function isWrittenFor({ command, form }: Call, { unquotedText }: Message, readerContext: ReaderContext): boolean {
@@ -59,7 +57,7 @@ function fitOf(read: Candidate, message: Message, readerContext: ReaderContext):
   const { context, slos, thread } = readerContext
   const { unquotedText, speech, text } = message
   if (isVagueQuiz(call, message, readerContext)) return call.form === 'show' ? 'fair' : 'weak'
-  if (ask || ASKING.includes(call.form)) return fitOfQuestionBack(read, message, readerContext)
+  if (ask) return fitOfQuestionBack(read, message, readerContext)
   if (isBareStatus(call) && (text.includes('"') || (speech.numbers < LIKELY && !message.asks))) return 'good'
   // Doing a thing is better than saying how, unless that's the question.
   if (/\d/.test(unquotedText)) return asksHow(message) ? 'good' : 'exact'

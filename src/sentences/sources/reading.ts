@@ -12,7 +12,7 @@ import { isTalkAmongPeople } from './about.ts'
 
 /** Whether the reading only says that Nines doesn't know or can't, or says nothing. */
 export const hasNoAnswer = ({ call, ask }: Candidate): boolean =>
-  !ask && (isDeclined(call) || call.form === 'cannot' || call.form.startsWith('no-'))
+  !ask && (isDeclined(call) || call.form.startsWith('no-'))
 
 export function unlessStoreDown(error: unknown): undefined {
   if (!isStoreDown(error) && !(error instanceof TimeoutError)) throw error
