@@ -8,7 +8,7 @@ import type { Input } from '../core/input.ts'
 import type { Outcome } from '../core/outcome.ts'
 import { createRunner, type RunnerOptions } from '../core/run/runner.ts'
 import { createTermCache } from '../core/services/term-cache.ts'
-import { commands } from '../features.ts'
+import { commands as ALL_COMMANDS } from '../features.ts'
 import { route } from '../router.ts'
 import { within } from '../runtime/timeout.ts'
 import { remember } from '../sentences/remember.ts'
@@ -20,6 +20,7 @@ import { createLostMessages } from '../slos/lost-messages.ts'
 import { STORE_TIMEOUT_MS } from '../store/lazy-store.ts'
 import { withTeamTerms } from '../terms/definitions.ts'
 import { storedTerms } from '../terms/queries.ts'
+import { isFromMemory } from './from-memory.ts'
 
 export type BotOptions = Omit<
   RunnerOptions,
@@ -28,11 +29,11 @@ export type BotOptions = Omit<
   Partial<Pick<RunnerOptions, 'commands'>>
 
 export function createBot(options: BotOptions): Bot {
-  const { store } = options
+  const { store, prefix, library, commands = ALL_COMMANDS } = options
   const lost = createLostMessages(store)
   const runner = createRunner({
-    commands,
     ...options,
+    commands,
     route,
     keep: keepExchange,
     complete: completeCall,
@@ -54,5 +55,6 @@ export function createBot(options: BotOptions): Bot {
     await catchUp(asker)
     return runner.answer(input, runner.readsChannels ? await readingChannel(asker, store) : asker)
   }
-  return { ...runner, read, answer, forgetMessages: forgetMessagesIn(store), ...homePage(store, read) }
+  const fromMemory = (input: Input): boolean => isFromMemory(input, { commands, prefix }, library())
+  return { ...runner, read, answer, fromMemory, forgetMessages: forgetMessagesIn(store), ...homePage(store, read) }
 }

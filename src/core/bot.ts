@@ -25,7 +25,7 @@ export interface Bot extends Autocomplete {
    */
   read(call: ForeignCall, asker: Asker): Promise<Reply>
   /** Whether an input only needs the library and arithmetic, so that it can be answered however slow the store is. */
-  fromMemory?(input: Input): boolean
+  fromMemory(input: Input): boolean
   /** Removes the kept copies of messages that were deleted, or, without `deletedAt`, that no longer mention the bot. */
   forgetMessages?(
     where: Pick<Asker, 'workspace' | 'place'>,

@@ -164,7 +164,7 @@ export function withRateLimits<B extends Bot>(
       const outcome = await gate
         .run(
           () => bot.answer(input, asker),
-          () => bot.fromMemory?.(input) ?? false,
+          () => bot.fromMemory(input),
         )
         .finally(() => {
           uploaded -= size

@@ -50,7 +50,7 @@ export interface RunnerOptions
   readonly onEvent?: ((event: Event) => void) | undefined
 }
 
-export function createRunner(options: RunnerOptions): Bot {
+export function createRunner(options: RunnerOptions): Omit<Bot, 'fromMemory'> {
   const {
     commands,
     store,

@@ -1,0 +1,37 @@
+// Tells which inputs only need the library and arithmetic. Those skip the queue that forms while the database is slow.
+
+import type { ForeignCall } from '../core/call.ts'
+import { type Commands, findSubcommand, isCalculation } from '../core/command.ts'
+import { checkLength, type Input, parsePress } from '../core/input.ts'
+import { resolveAlias, splitCommand } from '../core/typed/aliases.ts'
+import type { Grammar } from '../core/typed/line-head.ts'
+import { clean } from '../format/text.ts'
+import { readTyped } from '../sentences/typed-line.ts'
+import type { Library } from '../terms/library.ts'
+import { ANY_TIME } from '../values/time.ts'
+import { targetsIn } from '../values/values.ts'
+
+/** A calculation is answered even if what it looks up, such as a time zone, is unavailable. */
+const isLightCall = (commands: Commands, call: ForeignCall): boolean =>
+  findSubcommand(commands, call)?.timeless === true || isCalculation(commands, call)
+
+function isLightText(text: string, grammar: Grammar, library: Library): boolean {
+  const line = splitCommand(text, grammar.commands, grammar.prefix)
+  if (line && resolveAlias(line, { names: [] })) return false
+  const typed = readTyped(clean(text), ANY_TIME, grammar)
+  // Reading a sentence costs as much as answering it, so this only looks for a term or a target.
+  return typed ? isLightCall(grammar.commands, typed.call) : library.isName(text) || targetsIn(text).length > 0
+}
+
+export function isFromMemory(input: Input, grammar: Grammar, library: Library): boolean {
+  try {
+    checkLength(input)
+    if ('say' in input) return isLightText(input.say, grammar, library)
+    if ('command' in input) return isLightText(input.command, grammar, library)
+    const press = parsePress(input)
+    return press.act === 'call' && isLightCall(grammar.commands, press.call)
+  } catch {
+    // Input that can't be read is refused, and a refusal doesn't need the store.
+    return true
+  }
+}
