@@ -7,7 +7,7 @@ import type { Event } from '../core/platform/adapter.ts'
 import { createNotation } from '../core/run/notation.ts'
 import { WITHOUT_MODEL } from '../core/services/model.ts'
 import { commands } from '../features.ts'
-import { withCardUpdates } from '../incidents/cards/update.ts'
+import { wakeThread, withCardUpdates } from '../incidents/cards/update.ts'
 import { PARTS } from '../slo-command/parts/all.ts'
 import { isTemporary } from '../store/errors.ts'
 import type { Fault } from '../terms/content/faults.ts'
@@ -115,7 +115,7 @@ export async function open(config: Settings, options: OpenOptions = {}): Promise
   await watcher.refresh().catch(jobFailed(log, 'loading the watches'))
   const watching = watcher.isOn ? watcher : undefined
   return {
-    bot: { ...bot, answer, watching },
+    bot: { ...bot, answer, watching, wakeThread: wakeThread(openSender) },
     parts,
     library,
     leftOut,

@@ -2,8 +2,10 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { isGuest } from '../core/access/viewer.ts'
+import type { Choice } from '../core/call.ts'
 import { Refusal } from '../core/refusal.ts'
 import { countText } from '../format/numbers.ts'
+import { plumbingCall } from '../record/calls.ts'
 import { askFirst, type Change, type Draft, newId, saveChange } from '../record/change.ts'
 import { figuresText, incidentName, lengthText } from '../record/describe.ts'
 import { isNoCheaper } from '../record/permissions.ts'
@@ -149,6 +151,13 @@ async function suggestMeanwhile(drastic: readonly Edit[], { summary }: Draft, re
   return editsOf('suggestion', change).flatMap(({ after }) => (after ? deleted('suggestion', after) : []))
 }
 
+/** Without it, a "no" would leave the suggestion in the worst case. */
+function keepChoice(answering: readonly Edit[]): Choice[] {
+  const [only, other] = editsOf('suggestion', { edits: answering })
+  if (!only?.before || other) return []
+  return [{ label: 'Keep it', call: plumbingCall('answer-suggestion', { suggestion: only.before.id, update: 'no' }) }]
+}
+
 /** Saves a revision. Throws a Refusal that asks first if it makes an incident ten times as long. */
 export async function saveRevision(edits: readonly Edit[], reader: Reader): Promise<Change> {
   const draft: Draft = { edits, summary: revisionSummary(edits, reader) }
@@ -164,5 +173,6 @@ export async function saveRevision(edits: readonly Edit[], reader: Reader): Prom
   const answering = await suggestMeanwhile(drastic, draft, reader)
   const meanwhile = answering.length > 0 ? ' Until somebody answers, the worst case counts that.' : ''
   const question = `That's over ten times as long.${meanwhile} Should I ${draft.summary}?`
-  throw await askFirst({ ...draft, edits: [...edits, ...answering] }, reader, question)
+  const asking = await askFirst({ ...draft, edits: [...edits, ...answering] }, reader, question)
+  throw asking.offering([...asking.choices, ...keepChoice(answering)], asking.understood)
 }

@@ -32,6 +32,13 @@ export function cardQueue(db: Db) {
         .where(sql<boolean>`coalesce(private_to, '') = ${privateTo ?? ''}`)
         .execute()
     },
+    /** Makes a thread's cards due whose last edit was refused. */
+    async wake(thread: Pick<ReviewCard, 'workspace' | 'place' | 'room'>, now: Ms): Promise<void> {
+      await cards
+        .updating({ ...thread, shown: '' })
+        .set({ dueAt: now, revision: sql`revision + 1` })
+        .execute()
+    },
     /** The id of the review whose card a thread stands under. Such a thread has the card's id, or in the console its reference. */
     async reviewAbove(workspace: string, place: string, room: string): Promise<string | undefined> {
       const isAbove = sql<boolean>`room = '' and (ref = ${room} or ref like ${`%/${room}`})`

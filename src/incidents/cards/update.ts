@@ -3,6 +3,7 @@
 import { hash } from 'node:crypto'
 import { viewerOf } from '../../core/access/viewer.ts'
 import type { Asker } from '../../core/asker.ts'
+import type { Bot } from '../../core/bot.ts'
 import type { Outcome } from '../../core/outcome.ts'
 import type { LogProblem, Poster, PostOutcome } from '../../core/platform/adapter.ts'
 import { plainReply } from '../../core/replies/plain-text.ts'
@@ -72,6 +73,16 @@ export async function updateCards(sender: Sender, instant: Temporal.Instant): Pr
   for (const key of due) await updateCard(key, sender, instant)
   if (due.length > 0) await queue.removeUnchangedSince(instant.epochMilliseconds - RETENTION_MS)
 }
+
+/** A thread that was archived is open again, so its cards get the edits that it has refused. */
+export const wakeThread =
+  (openSender: () => Promise<Sender>): NonNullable<Bot['wakeThread']> =>
+  async ({ workspace, place }, room, now) => {
+    const sender = await openSender()
+    const queue = sender.store.use(cardQueue)
+    await queue.wake({ workspace, place, room }, now.epochMilliseconds)
+    for (const key of await queue.dueIn(workspace, now.epochMilliseconds, AT_ONCE)) await updateCard(key, sender, now)
+  }
 
 /** Has the adapter bring the cards up to date as soon as a reply is sent. Whatever that leaves waits for the next tick. */
 export function withCardUpdates(outcome: Outcome, asker: Asker, openSender: () => Promise<Sender>): Outcome {
