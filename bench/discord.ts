@@ -2,7 +2,7 @@
 // replies with a word, and one that replies with the very card, as a constant, which any app that shows it has to send.
 
 import { ADA, interaction } from '../test/adapters/discord/world.ts'
-import { typed } from '../test/old/adapters/discord/people.ts'
+import { typed } from '../test/adapters/discord/people.ts'
 import { startChild } from './child.ts'
 import { type Loopback, openLoopback } from './discord-loopback.ts'
 import type { Row } from './rows.ts'

@@ -10,7 +10,7 @@ import { ADA, GUILD, THREAD } from '../../adapters/discord/world.ts'
 import type { Handle } from '../../adapters/slack/seen.ts'
 import { calls, serveModel, wrote } from '../../support/model-server.ts'
 import { remembering } from '../../support/world.ts'
-import * as people from './discord/people.ts'
+import * as people from '../../adapters/discord/people.ts'
 import { onDiscord, onSlack, PLATFORMS, type Team } from './team.ts'
 
 const model = await serveModel()

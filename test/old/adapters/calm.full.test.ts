@@ -7,9 +7,9 @@ import type { Held } from '../../adapters/discord/messages.ts'
 import { ADA, CHANNEL, EVE, type Person, THREAD, THREADS } from '../../adapters/discord/world.ts'
 import { payload } from '../../adapters/slack/payloads.ts'
 import type { Handle as SlackHandle } from '../../adapters/slack/seen.ts'
-import type { Handle } from './discord/driver.ts'
-import * as people from './discord/people.ts'
-import { mentioned } from './slack/run-bot.ts'
+import type { Handle } from '../../adapters/discord/driver.ts'
+import * as people from '../../adapters/discord/people.ts'
+import { mentioned } from '../../adapters/slack/run-bot.ts'
 import { onDiscord, onSlack, PLATFORMS, type Team } from './team.ts'
 
 const TODAY = Temporal.Now.plainDateISO('UTC')

@@ -5,9 +5,9 @@ import { describe, expect, test } from 'vitest'
 import type { Seen } from '../../adapters/contract.ts'
 import { startDiscord } from '../../adapters/discord/server.ts'
 import { ADA, CHANNEL, GUILD } from '../../adapters/discord/world.ts'
-import type { Handle } from './discord/driver.ts'
-import * as people from './discord/people.ts'
-import { makeProgram } from './discord/run-bot.ts'
+import type { Handle } from '../../adapters/discord/driver.ts'
+import * as people from '../../adapters/discord/people.ts'
+import { makeProgram } from '../../adapters/discord/run-bot.ts'
 import { onDiscord, PLATFORMS, type Team } from './team.ts'
 
 const TODAY = Temporal.Now.plainDateISO('UTC')

@@ -22,10 +22,10 @@ import { ENGINES } from '../../support/stores.ts'
 import { recordingWatching } from '../support/watching.ts'
 import { openBot, remembering } from '../../support/world.ts'
 import { type Channel, openWorkspace, PLATFORMS } from './channels.ts'
-import * as people from './discord/people.ts'
-import { after as deliver, makeProgram, running } from './discord/run-bot.ts'
-import { makeReplica, startManySlack } from './slack/oauth.ts'
-import { onSlack } from './slack/run-bot.ts'
+import * as people from '../../adapters/discord/people.ts'
+import { after as deliver, makeProgram, running } from '../../adapters/discord/run-bot.ts'
+import { makeReplica, startManySlack } from '../../adapters/slack/oauth.ts'
+import { onSlack } from '../../adapters/slack/run-bot.ts'
 
 const HOUR = 3_600_000
 const textsOf = ({ messages }: Awaited<ReturnType<ChannelSource['read']>>): string[] => messages.map(({ text }) => text)

@@ -7,9 +7,9 @@ import type { Held } from '../../adapters/discord/messages.ts'
 import { buttonsOf, textOf } from '../../adapters/discord/seen.ts'
 import { ADA, CHANNEL, EVE, THREAD } from '../../adapters/discord/world.ts'
 import { stamp } from '../../adapters/slack/payloads.ts'
-import * as people from './discord/people.ts'
-import { after, running } from './discord/run-bot.ts'
-import { mentioned, run } from './slack/run-bot.ts'
+import * as people from '../../adapters/discord/people.ts'
+import { after, running } from '../../adapters/discord/run-bot.ts'
+import { mentioned, run } from '../../adapters/slack/run-bot.ts'
 
 /** Each action resolves to the text that it brings, or '' if the bot stays quiet. */
 interface Chat extends AsyncDisposable {

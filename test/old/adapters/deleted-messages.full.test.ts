@@ -9,9 +9,9 @@ import { ADA, CHANNEL, GUILD, THREAD } from '../../adapters/discord/world.ts'
 import { calls, serveModel, wrote } from '../../support/model-server.ts'
 import { direct, freshSqlite, rowsIn } from '../../support/stores.ts'
 import { openBot, remembering } from '../../support/world.ts'
-import * as people from './discord/people.ts'
-import { after, running } from './discord/run-bot.ts'
-import { mentioned, type Running, run } from './slack/run-bot.ts'
+import * as people from '../../adapters/discord/people.ts'
+import { after, running } from '../../adapters/discord/run-bot.ts'
+import { mentioned, type Running, run } from '../../adapters/slack/run-bot.ts'
 import { openWatchedTeam } from './watched-team.ts'
 
 type Bot = Awaited<ReturnType<typeof openBot>>

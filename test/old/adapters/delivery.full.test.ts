@@ -13,9 +13,9 @@ import { buttonsOf, textOf } from '../../adapters/discord/seen.ts'
 import { ADA, CHANNEL, GUILD, THREAD } from '../../adapters/discord/world.ts'
 import { BOT_TOKEN } from '../../adapters/slack/web-api.ts'
 import { openBot } from '../../support/world.ts'
-import * as people from './discord/people.ts'
-import { after as deliver, running } from './discord/run-bot.ts'
-import { mentioned, onSlack, type Running } from './slack/run-bot.ts'
+import * as people from '../../adapters/discord/people.ts'
+import { after as deliver, running } from '../../adapters/discord/run-bot.ts'
+import { mentioned, onSlack, type Running } from '../../adapters/slack/run-bot.ts'
 
 const CSV = 'slo,note\ncafé,<!here>'
 const FILE: Block = { kind: 'file', name: 'incidents.csv', text: CSV }

@@ -8,7 +8,7 @@ import type { Handle as SlackHandle } from '../../adapters/slack/seen.ts'
 import { calls, wrote } from '../../support/model-server.ts'
 import { finds } from '../support/readings.ts'
 import type { Channel, PLATFORMS } from './channels.ts'
-import type { Handle as DiscordHandle } from './discord/driver.ts'
+import type { Handle as DiscordHandle } from '../../adapters/discord/driver.ts'
 import { openWatchedTeam } from './watched-team.ts'
 
 export type State = 'public' | 'private' | 'shared' | 'invited' | 'unknown'

@@ -16,9 +16,9 @@ import { see } from '../../adapters/slack/seen.ts'
 import { BOT_TOKEN } from '../../adapters/slack/web-api.ts'
 import { calls, serveModel } from '../../support/model-server.ts'
 import { openBot, remembering } from '../../support/world.ts'
-import * as people from './discord/people.ts'
-import { after, running } from './discord/run-bot.ts'
-import { mentioned, run } from './slack/run-bot.ts'
+import * as people from '../../adapters/discord/people.ts'
+import { after, running } from '../../adapters/discord/run-bot.ts'
+import { mentioned, run } from '../../adapters/slack/run-bot.ts'
 
 export const PLATFORMS = ['Slack', 'Discord'] as const
 export type Where = 'public' | 'private' | 'direct' | 'thread'

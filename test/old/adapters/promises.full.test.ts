@@ -11,8 +11,8 @@ import { findSubcommand } from '../../../src/core/command.ts'
 import type { Seen } from '../../adapters/contract.ts'
 import { ADA, EVE, PRIVATE_THREAD } from '../../adapters/discord/world.ts'
 import { openBot } from '../../support/world.ts'
-import * as people from './discord/people.ts'
-import { run } from './slack/run-bot.ts'
+import * as people from '../../adapters/discord/people.ts'
+import { run } from '../../adapters/slack/run-bot.ts'
 import { onDiscord, onSlack, type Team } from './team.ts'
 
 const TODAY = Temporal.Now.plainDateISO('UTC')

@@ -6,8 +6,8 @@ import type { Json } from '../../adapters/discord/check.ts'
 import type { Held } from '../../adapters/discord/messages.ts'
 import { ADA, EVE } from '../../adapters/discord/world.ts'
 import type { Handle } from '../../adapters/slack/seen.ts'
-import type { Handle as DiscordHandle } from './discord/driver.ts'
-import * as people from './discord/people.ts'
+import type { Handle as DiscordHandle } from '../../adapters/discord/driver.ts'
+import * as people from '../../adapters/discord/people.ts'
 import { onDiscord, onSlack, type Team } from './team.ts'
 
 interface QuizTeam extends Team {

@@ -18,9 +18,9 @@ import {
 } from '../../adapters/discord/world.ts'
 import { BOT, type Fields } from '../../adapters/slack/web-api.ts'
 import { openBot } from '../../support/world.ts'
-import * as people from './discord/people.ts'
-import { after, running } from './discord/run-bot.ts'
-import { mentioned, run } from './slack/run-bot.ts'
+import * as people from '../../adapters/discord/people.ts'
+import { after, running } from '../../adapters/discord/run-bot.ts'
+import { mentioned, run } from '../../adapters/slack/run-bot.ts'
 
 /** A bot that remembers who asked. */
 async function watchedBot(): Promise<{ bot: Bot; last(): Asker }> {

@@ -4,9 +4,9 @@ import { describe, expect, test } from 'vitest'
 import type { Seen } from '../../adapters/contract.ts'
 import { ADA, CHANNEL, EVE, PRIVATE_THREAD } from '../../adapters/discord/world.ts'
 import type { Handle as SlackHandle } from '../../adapters/slack/seen.ts'
-import type { Handle as DiscordHandle } from './discord/driver.ts'
-import * as people from './discord/people.ts'
-import { mentioned } from './slack/run-bot.ts'
+import type { Handle as DiscordHandle } from '../../adapters/discord/driver.ts'
+import * as people from '../../adapters/discord/people.ts'
+import { mentioned } from '../../adapters/slack/run-bot.ts'
 import { onDiscord, onSlack, type Team } from './team.ts'
 
 const TODAY = Temporal.Now.plainDateISO('UTC')

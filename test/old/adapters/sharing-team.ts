@@ -9,8 +9,8 @@ import { BOT_TOKEN } from '../../adapters/slack/web-api.ts'
 import { calls, wrote } from '../../support/model-server.ts'
 import { finds } from '../support/readings.ts'
 import type { Channel, PLATFORMS } from './channels.ts'
-import { callTool, clientOf, REVISIONS } from './mcp/run-api.ts'
-import { mentioned } from './slack/run-bot.ts'
+import { callTool, clientOf, REVISIONS } from '../../adapters/mcp/run-api.ts'
+import { mentioned } from '../../adapters/slack/run-bot.ts'
 import { openWatchedTeam } from './watched-team.ts'
 
 /** A logged review's cause, action and timeline. */

@@ -15,10 +15,10 @@ import { overLimits } from '../../adapters/slack/check.ts'
 import { type Handle, see } from '../../adapters/slack/seen.ts'
 import { BOT_TOKEN, type Fields } from '../../adapters/slack/web-api.ts'
 import { openBot, remembering } from '../../support/world.ts'
-import { type Handle as DiscordHandle, seen } from './discord/driver.ts'
-import * as people from './discord/people.ts'
-import { running } from './discord/run-bot.ts'
-import { mentioned, type Running, run } from './slack/run-bot.ts'
+import { type Handle as DiscordHandle, seen } from '../../adapters/discord/driver.ts'
+import * as people from '../../adapters/discord/people.ts'
+import { running } from '../../adapters/discord/run-bot.ts'
+import { mentioned, type Running, run } from '../../adapters/slack/run-bot.ts'
 
 interface Written {
   /** In epoch milliseconds. Now by default. */

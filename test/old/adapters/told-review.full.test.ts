@@ -4,8 +4,8 @@ import { expect, test } from 'vitest'
 import type { Seen } from '../../adapters/contract.ts'
 import type { Held } from '../../adapters/discord/messages.ts'
 import { TOLD_REVIEW } from '../support/told-review.ts'
-import type { Handle } from './discord/driver.ts'
-import * as people from './discord/people.ts'
+import type { Handle } from '../../adapters/discord/driver.ts'
+import * as people from '../../adapters/discord/people.ts'
 import { onDiscord, PLATFORMS, type Team } from './team.ts'
 
 const labelsOf = (seen: Seen): string[] => seen.buttons.map(({ label }) => label)

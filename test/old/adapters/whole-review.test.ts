@@ -8,9 +8,9 @@ import { ADA, THREAD } from '../../adapters/discord/world.ts'
 import { escaped } from '../../adapters/slack/payloads.ts'
 import type { Handle } from '../../adapters/slack/seen.ts'
 import { BOT_TOKEN, type Fields } from '../../adapters/slack/web-api.ts'
-import * as people from './discord/people.ts'
-import { after, running } from './discord/run-bot.ts'
-import { mentioned, run } from './slack/run-bot.ts'
+import * as people from '../../adapters/discord/people.ts'
+import { after, running } from '../../adapters/discord/run-bot.ts'
+import { mentioned, run } from '../../adapters/slack/run-bot.ts'
 
 /** A thread. Each action resolves to what everybody there sees of it. */
 interface Thread extends AsyncDisposable {

@@ -11,8 +11,8 @@ import type { Json } from '../../adapters/discord/check.ts'
 import { ADA, CHANNEL, EVE, GUILD, OTHER_BOT, THREAD, written } from '../../adapters/discord/world.ts'
 import { serveModel } from '../../support/model-server.ts'
 import { remembering } from '../../support/world.ts'
-import * as people from './discord/people.ts'
-import { mentioned } from './slack/run-bot.ts'
+import * as people from '../../adapters/discord/people.ts'
+import { mentioned } from '../../adapters/slack/run-bot.ts'
 import { onDiscord, onSlack, type Team } from './team.ts'
 
 const model = await serveModel()

@@ -30,8 +30,8 @@ import {
 import { calls, serveModel } from '../../../support/model-server.ts'
 import { freshSqlite } from '../../../support/stores.ts'
 import { openBot, remembering } from '../../../support/world.ts'
-import * as people from './people.ts'
-import { after, makeProgram, unfailing } from './run-bot.ts'
+import * as people from '../../../adapters/discord/people.ts'
+import { after, makeProgram, unfailing } from '../../../adapters/discord/run-bot.ts'
 
 const TODAY = Temporal.Now.plainDateISO('UTC')
 const [YESTERDAY, DUE] = [TODAY.subtract({ days: 1 }), TODAY.add({ days: 3 })]

@@ -11,7 +11,7 @@ import { openArchive } from '../../documents/archive.ts'
 import { FRIDAY, openChat } from '../../../support/channel.ts'
 import { calls, openModelBot, serveModel } from '../../../support/model-server.ts'
 import { direct, ENGINES, rowsIn } from '../../../support/stores.ts'
-import { callTool, openApi } from './run-api.ts'
+import { callTool, openApi } from '../../../adapters/mcp/run-api.ts'
 
 const INSIDE: Member = { hasOutsiders: async () => false }
 const ON_SLACK = { workspace: 'slack:T1', isIn: async () => true }

@@ -10,7 +10,7 @@ import { FILES, folderWith, openArchive } from '../../documents/archive.ts'
 import { runProcess } from '../../ops/command-line.ts'
 import { direct, freshSqlite, rowsIn } from '../../../support/stores.ts'
 import { asker } from '../../../support/world.ts'
-import { callTool, clientOf, openApi, REVISIONS } from './run-api.ts'
+import { callTool, clientOf, openApi, REVISIONS } from '../../../adapters/mcp/run-api.ts'
 
 /** Each tool's arguments, and what its result has. */
 const ANYWHERE = {

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import type { Fields } from '../../../adapters/slack/web-api.ts'
 import { textOf } from '../watched-team.ts'
-import { mentioned } from './run-bot.ts'
+import { mentioned } from '../../../adapters/slack/run-bot.ts'
 import { openSlackTeam, RATE_LIMITED, type SlackTeam } from './watching-team.ts'
 
 const PROFILES: Record<string, Fields> = {

@@ -6,7 +6,7 @@ import { HOUR_MS } from '../../../../src/values/time.ts'
 import { startSlack } from '../../../adapters/slack/server.ts'
 import { openBot, remembering } from '../../../support/world.ts'
 import { openWorkspace } from '../channels.ts'
-import { makeAdapter } from './run-bot.ts'
+import { makeAdapter } from '../../../adapters/slack/run-bot.ts'
 
 async function openSlack() {
   const slack = await startSlack()

@@ -3,7 +3,7 @@
 import type { Answer } from '../../../adapters/slack/web-api.ts'
 import { finds } from '../../support/readings.ts'
 import { openWatchedTeam } from '../watched-team.ts'
-import type { Running } from './run-bot.ts'
+import type { Running } from '../../../adapters/slack/run-bot.ts'
 
 export const RATE_LIMITED: Answer = {
   status: 429,
