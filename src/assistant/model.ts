@@ -9,7 +9,6 @@ import { isListed } from '../runtime/config.ts'
 import { within } from '../runtime/timeout.ts'
 import { STORE_TIMEOUT_MS } from '../store/lazy-store.ts'
 import type { Store } from '../store/store.ts'
-import { forgetReads } from '../store/turn-reads.ts'
 import { type Completion, createClient } from './client.ts'
 import { ANSWER_TIMEOUTS, type ModelConfig } from './config.ts'
 import { createDailyLimit } from './daily-limit.ts'
@@ -126,8 +125,6 @@ export async function openModel(options: ModelOptions): Promise<WithModel> {
       const turns = request.turns.map((turn) => people.hide(maskSecrets(turn)))
       await deletions.add([...people.ids, ...(request.authors ?? [])])
       const done = await send({ ...request, turns }, deadlineFor(request), breakerOf(asker))
-      // The model may have taken minutes, in which the thread and the record went on.
-      forgetReads()
       await deletions.check()
       if (done.outcome === 'answered') return people.restore(done.value)
       fallback = done.outcome

@@ -6,10 +6,10 @@ import { cut } from '../format/text.ts'
 import { figuresText, incidentLine } from '../record/describe.ts'
 import { findIncidents, type Reader } from '../record/reader.ts'
 import type { Incident } from '../store/record.ts'
-import type { IncidentRow, SloRow } from '../store/schema.ts'
+import type { SloRow } from '../store/schema.ts'
 import { type Answers, ImportQuestion } from '../values/table/problems.ts'
 import { figuresOfRow, flatten } from './convert.ts'
-import type { FlatIncident } from './flat-incident.ts'
+import type { FlatIncident, LoggedRow } from './flat-incident.ts'
 import type { ParsedIncidentTable } from './read/incidents.ts'
 import type { NewIncident } from './read/join.ts'
 import { type Comparison, compareWithLog } from './read/known.ts'
@@ -35,20 +35,10 @@ async function earlierVersions({ queries, workspace, viewer }: Reader): Promise<
   return new Map([...byId].map(([id, earlier]) => [id, earlier.map((each) => ({ phases: null, ...flatten(each) }))]))
 }
 
-function loggedRow(incident: Incident, earlier: readonly FlatIncident[]): IncidentRow {
-  const { workspace, place, author, toldAt } = incident
-  const history = JSON.stringify(earlier)
-  return {
-    ...flatten(incident),
-    workspace,
-    place,
-    history,
-    revision: 1,
-    removed: 0,
-    loggedBy: author,
-    changedAt: toldAt,
-  }
-}
+const loggedRow = (incident: Incident, earlier: readonly FlatIncident[]): LoggedRow => ({
+  ...flatten(incident),
+  earlier,
+})
 
 /** @param more how many further rows resemble a logged incident */
 function askIfSame(

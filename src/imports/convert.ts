@@ -3,7 +3,8 @@
 import { exactly, timedPhase } from '../record/phases.ts'
 import { EVERYTHING, startOf } from '../record/size.ts'
 import type { Figures, Incident, Phase } from '../store/record.ts'
-import type { Phase as FlatPhase, Ms } from '../store/schema.ts'
+import type { Ms } from '../store/schema.ts'
+import type { Phase as FlatPhase } from './flat-incident.ts'
 import { type FlatIncident, withPhases } from './flat-incident.ts'
 
 const PLANNED = { yes: 0, planned: 1, excluded: 2 } as const

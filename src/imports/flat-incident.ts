@@ -4,17 +4,44 @@ import { isDeepStrictEqual } from 'node:util'
 import type { Outage } from '../core/read/outage.ts'
 import type { Clock } from '../core/read/values.ts'
 import { compare, mul, type Ratio, ratio, sum } from '../math/rational.ts'
-import type { Detail, IncidentRow, Ms, Phase } from '../store/schema.ts'
+import type { Details, Flag, Ms } from '../store/schema.ts'
 import { todayOf } from '../values/day.ts'
 import { badWhen, MOST_PHASES } from '../values/outage/report.ts'
 import { fractionOf } from '../values/outage/share.ts'
 import { exact } from '../values/scan/numbers.ts'
 import { localOf } from '../values/time.ts'
 
-export type FlatIncident = Pick<
-  IncidentRow,
-  'number' | 'slo' | 'outage' | 'phases' | 'planned' | 'note' | keyof Phase | Detail
->
+/** A stretch of an incident with one share. */
+export interface Phase {
+  readonly startsAt: Ms
+  /** Null while it is running. */
+  readonly endsAt: Ms | null
+  /** 0 if only its day and length are known: then `startsAt` is any time of that day, and it overlaps nothing. */
+  readonly clocked: Flag
+  /** The part of users or requests that it hit, such as '3/10'. */
+  readonly share: string
+  /** What the share was said to be of; empty if nobody said. */
+  readonly shareOf?: '' | 'requests' | 'users' | undefined
+}
+
+/** If it has several phases, it has their first start, last end and worst share. */
+export interface FlatIncident extends Phase, Details {
+  readonly number: number
+  /** The id of its SLO. */
+  readonly slo: string
+  /** Only if there are several. */
+  readonly phases?: readonly Phase[] | null | undefined
+  /** The same for all incidents of one outage that hit several services. */
+  readonly outage?: string | null | undefined
+  /** 1 for planned work, and 2 if it's excluded for another reason. Neither spends anything. */
+  readonly planned: Flag | 2
+  readonly note: string
+}
+
+/** A logged incident, with what it was before each change. */
+export interface LoggedRow extends FlatIncident {
+  readonly earlier: readonly FlatIncident[]
+}
 
 /** The share as a ratio. For an incident with several phases, it's that of the worst one. */
 export function shareAsRatio({ share }: Pick<Phase, 'share'>): Ratio {
@@ -99,7 +126,7 @@ export function meanShare(incident: FlatIncident, now: Ms): Ratio {
   return sum(incident.phases.map((phase) => mul(shareAsRatio(phase), ratio(timeToRecover(phase, now), length))))
 }
 
-export type IncidentTime = Pick<IncidentRow, 'startsAt' | 'endsAt' | 'clocked'>
+export type IncidentTime = Pick<Phase, 'startsAt' | 'endsAt' | 'clocked'>
 
 export function outageToPhase({ seconds, percent = 100, of, from, day, running }: Outage, clock: Clock): Phase {
   const length = Math.round(seconds * 1000)

@@ -1,25 +1,15 @@
 // A Kysely driver around that of an engine, which lets the running attempt decide about each commit that changes something.
-// It also tells the running turn which tables to read again.
 
 import type { CompiledQuery, DatabaseConnection, Driver, QueryResult, TransactionSettings } from 'kysely'
 import { currentAttempt } from './attempt.ts'
-import { forgetReads } from './turn-reads.ts'
 
 const WRITE = /^\s*(?:insert|update|delete)\b/i
-
-/** The table that an insert, an update or a delete writes to. */
-function tableOf(sql: string): string {
-  const [verb, second = '', third = ''] = sql.trimStart().replaceAll('\n', ' ').split(' ', 3)
-  return (verb === 'update' ? second : third).replaceAll('"', '')
-}
 
 class AttemptConnection implements DatabaseConnection {
   readonly inner: DatabaseConnection
   readonly #driver: Driver
   #isInTransaction = false
   #hasChanges = false
-  /** The tables that the transaction has written to. */
-  #written: string[] = []
 
   constructor(inner: DatabaseConnection, driver: Driver) {
     this.inner = inner
@@ -28,13 +18,12 @@ class AttemptConnection implements DatabaseConnection {
 
   async executeQuery<R>(query: CompiledQuery): Promise<QueryResult<R>> {
     if (!WRITE.test(query.sql)) return this.inner.executeQuery(query)
-    const table = tableOf(query.sql)
-    if (this.#isInTransaction) return this.#write(query, table)
-    if (!currentAttempt()) return this.inner.executeQuery<R>(query).finally(() => forgetReads([table]))
+    if (this.#isInTransaction) return this.#write(query)
+    if (!currentAttempt()) return this.inner.executeQuery(query)
     // By itself, a statement that waits for a lock would be stored whenever it gets that.
     await this.begin({})
     try {
-      const result = await this.#write<R>(query, table)
+      const result = await this.#write<R>(query)
       await this.commit()
       return result
     } catch (error) {
@@ -51,25 +40,20 @@ class AttemptConnection implements DatabaseConnection {
     await this.#driver.beginTransaction(this.inner, settings)
     this.#isInTransaction = true
     this.#hasChanges = false
-    this.#written = []
   }
 
   commit(): Promise<void> {
     this.#isInTransaction = false
     const send = (): Promise<void> => this.#driver.commitTransaction(this.inner)
-    const sent = (this.#hasChanges && currentAttempt()?.commit(send)) || send()
-    return sent.finally(() => forgetReads(this.#written))
+    return (this.#hasChanges && currentAttempt()?.commit(send)) || send()
   }
 
   rollback(): Promise<void> {
     this.#isInTransaction = false
-    // Somebody else was probably faster, so whatever the turn has read may be out of date.
-    forgetReads()
     return this.#driver.rollbackTransaction(this.inner)
   }
 
-  async #write<R>(query: CompiledQuery, table: string): Promise<QueryResult<R>> {
-    this.#written.push(table)
+  async #write<R>(query: CompiledQuery): Promise<QueryResult<R>> {
     const result = await this.inner.executeQuery<R>(query)
     this.#hasChanges ||= result.rows.length > 0 || Boolean(result.numAffectedRows)
     return result

@@ -2,7 +2,7 @@
 //
 // A call holds what somebody typed, so it is deleted once nobody has used it for a while.
 
-import { type RawBuilder, sql } from 'kysely'
+import { sql } from 'kysely'
 import { prepared } from './prepared.ts'
 import type { Db, Ms } from './schema.ts'
 import { table } from './table.ts'
@@ -72,33 +72,18 @@ const KEYS = {
   claims: ['key'],
   threads: ['place', 'thread'],
   messages: ['room', 'id'],
-  unloggedIncidents: ['place', 'review', 'number'],
-  reviewLines: ['id'],
   reviewCards: ['place', 'id'],
   uploads: ['place', 'id'],
   tokens: ['hash'],
 }
 export type ExpiringTable = keyof typeof KEYS
 
-/** Whether a row of this table belongs to an unconfirmed outage that doesn't expire. An excluded one keeps its figures, but not its lines. */
-export function isLasting(name: string): RawBuilder<boolean> {
-  const row = sql.raw(name)
-  const counts = sql.raw(name === 'review_lines' ? 'and c.is_counted = 1' : '')
-  return sql`exists (select 1 from outages c where c.workspace = ${row}.workspace and c.place = ${row}.place
-    and c.review = ${row}.review and c.is_lasting = 1 ${counts} and ${row}.removed = 0)`
-}
-
-const UNLESS_LASTING: Partial<Record<ExpiringTable, RawBuilder<unknown>>> = {
-  unloggedIncidents: sql`and not ${isLasting('unlogged_incidents')}`,
-  reviewLines: sql`and (private_to is not null or not ${isLasting('review_lines')})`,
-}
-
 /** Deletes up to `limit` rows from before `before`, in all workspaces, so that nobody waits long. Resolves to how many it deleted. */
 export async function deleteOldest(db: Db, name: ExpiringTable, before: Ms, limit: number): Promise<number> {
   const columns = sql.join(['workspace', ...KEYS[name]].map((column) => sql.ref(column)))
   const { numAffectedRows = 0n } = await sql`
     delete from ${sql.table(name)} where (${columns}) in (
-      select ${columns} from ${sql.table(name)} where at < ${before} ${UNLESS_LASTING[name] ?? sql``} order by at limit ${limit}
+      select ${columns} from ${sql.table(name)} where at < ${before} order by at limit ${limit}
     )`.execute(db)
   return Number(numAffectedRows)
 }

@@ -303,7 +303,7 @@ async function migrateChannel(db: Db, here: InPlace): Promise<void> {
   }
   const insert = (name: 'outages' | 'decisions', row: Json) =>
     db
-      .insertInto(name)
+      .insertInto(name as never)
       .values({ ...here, ...row } as never)
       .execute()
   const outages = [...channel.rows.values()].filter(({ kind }) => kind !== 'go-ahead' && kind !== 'dismissal')

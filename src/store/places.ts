@@ -23,13 +23,7 @@ export const PLACE_TABLES = [
   'messages',
   'reports',
   'slos',
-  'incidents',
   'breakdowns',
-  'unloggedIncidents',
-  'reviewLines',
-  'outages',
-  'outageNumbers',
-  'decisions',
   'reviewCards',
   'uncheckedThreads',
   'muted',
@@ -37,14 +31,6 @@ export const PLACE_TABLES = [
   'documents',
   'homes',
 ] as const
-
-/** Updates the rows of other channels that count in this one, or get their lines from it. */
-async function repoint(db: Db, workspace: string, place: string, to: string | null): Promise<void> {
-  await table(db, 'outages').update({ workspace, countsIn: place }, { countsIn: to })
-  await table(db, 'outages').update({ workspace, numberedIn: place }, { numberedIn: to })
-  await table(db, 'outageNumbers').update({ workspace, incidentPlace: place }, { incidentPlace: to })
-  await table(db, 'incidents').update({ workspace, linesFrom: place }, { linesFrom: to })
-}
 
 export function storedPlaces(db: Db, engine: Engine) {
   /**
@@ -68,21 +54,16 @@ export function storedPlaces(db: Db, engine: Engine) {
     /** Deletes everything of a channel or a private thread, but for the lines that it shared and the documents that it published. */
     async remove(workspace: string, place: string): Promise<void> {
       for (const name of [...PLACE_TABLES, 'posts'] as const)
-        if (name !== 'reviewLines' && name !== 'documents') await table(db, name).remove({ workspace, place })
+        if (name !== 'documents') await table(db, name).remove({ workspace, place })
       await table(db, 'documents').remove({ workspace, place, isPublished: 0 })
       await table(db, 'documents').remove({ workspace, privateTo: place, isPublished: 0 })
-      await table(db, 'reviewLines').remove({ workspace, place, sharedWith: null })
-      await table(db, 'reviewLines').remove({ workspace, incidentPlace: place })
       await table(db, 'messages').remove({ workspace, room: place })
       // Another team's watch of it stays until the next tick, which ends it and names any unread talk.
       await table(db, 'watches').update({ workspace, source: place }, { name: '', sweptAt: 0 })
-      await repoint(db, workspace, place, null)
       // A thread that hasn't been checked may turn out to have been public.
       const isUnchecked = (await table(db, 'uncheckedThreads').find({ workspace, thread: place })) !== undefined
       await db.transaction().execute((step) => removeRecordOf(step, workspace, place, isUnchecked))
-      if (!isUnchecked)
-        for (const name of ['reviewLines', 'reviewCards'] as const)
-          await table(db, name).remove({ workspace, privateTo: place })
+      if (!isUnchecked) await table(db, 'reviewCards').remove({ workspace, privateTo: place })
       await table(db, 'cards').remove({ workspace, kind: 'place', owner: place })
       await deleteDocumentCopies(db, workspace)
       await emptyLog(db, engine)
@@ -98,12 +79,9 @@ export function storedPlaces(db: Db, engine: Engine) {
         await table(step, 'homes').remove({ workspace, place: to })
         for (const name of [...PLACE_TABLES, 'posts', 'answers'] as const)
           await table(step, name).update({ workspace, place }, { place: to })
-        for (const name of ['reviewLines', 'documents'] as const)
-          await table(step, name).update({ workspace, incidentPlace: place }, { incidentPlace: to })
-        await table(step, 'reviewLines').update({ workspace, sharedWith: place }, { sharedWith: to })
+        await table(step, 'documents').update({ workspace, incidentPlace: place }, { incidentPlace: to })
         for (const name of ['watches', 'watchCursors', 'watchStops', 'missedTalk'] as const)
           await table(step, name).update({ workspace, source: place }, { source: to })
-        await repoint(step, workspace, place, to)
         await moveRecord(step, workspace, place, to)
         await table(step, 'messages').update({ workspace, room: place }, { room: to })
         await table(step, 'cards').update({ workspace, kind: 'place', owner: place }, { owner: to })

@@ -24,28 +24,6 @@ export function nextRevisionColumns<T extends RevisedRow>(
   }
 }
 
-/** Whether a row is as this revision left it, also if later changes were undone. */
-export function isAsLeftBy({ history, removed, revision: current }: RevisedRow, revision: number): boolean {
-  const last = (JSON.parse(history) as { until?: number }[]).at(-1)
-  return current === revision || (last ? last.until === revision : revision === 1 && !removed)
-}
-
-/** Notes in a removed incident's last revision which other one has its time now. Undo drops the note with that revision. */
-export function withJoinedTo<T extends Pick<RevisedRow, 'history'>>(row: T, number: number): T {
-  const states = JSON.parse(row.history) as object[]
-  return { ...row, history: JSON.stringify(states.with(-1, { ...states.at(-1), joinedTo: number })) }
-}
-
-export const joinedTo = ({ history, removed }: RevisedRow): number | undefined =>
-  removed ? (JSON.parse(history) as { joinedTo?: number }[]).at(-1)?.joinedTo : undefined
-
-/** A row as it was before its last change; removed if it didn't exist then. */
-export function earlier<T extends RevisedRow>(row: T): T {
-  const states = JSON.parse(row.history) as (Partial<T> & { until?: number; joinedTo?: number })[]
-  const { until: _, joinedTo: __, ...state } = states.pop() ?? { removed: 1 }
-  return { ...row, ...state, history: JSON.stringify(states), revision: row.revision + 1 }
-}
-
 /** The columns of an SLO that Undo brings back. */
 export const SLO_COLUMNS = [
   'name',

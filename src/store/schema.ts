@@ -2,13 +2,12 @@
 // are 1 and 0. Every row belongs to a workspace, which comes first in its primary key.
 
 import { type CreateTableBuilder, type Kysely, type RawBuilder, sql } from 'kysely'
-import type { LineKind } from './line-groups.ts'
 
 export type Engine = 'sqlite' | 'postgres'
 
 /** Milliseconds since the epoch. */
 export type Ms = number
-type Flag = 0 | 1
+export type Flag = 0 | 1
 
 interface InWorkspace {
   readonly workspace: string
@@ -50,8 +49,8 @@ interface CallRow extends InWorkspace {
 interface ThreadRow extends InPlace {
   readonly thread: string
   /**
-   * JSON of the whole `Thread` of declarations/thread.ts, despite the column's name. Besides numbers, names and people's ids, it can hold
-   * people's words: calls that wait for an answer, the values in buttons, the wishes for a draft and the names in an alert.
+   * JSON of the whole `Thread` of core/thread.ts, despite the column's name. Besides numbers, names and people's ids, it can hold
+   * people's words: calls that wait for an answer, the values in buttons and the names in an alert.
    */
   readonly question: string
   readonly at: Ms
@@ -200,240 +199,10 @@ export interface SloRow extends InPlace, RevisedRow {
   readonly since: Ms
 }
 
-/** A stretch of an incident with one share. */
-export interface Phase {
-  readonly startsAt: Ms
-  /** Null while it is running. */
-  readonly endsAt: Ms | null
-  /** 0 if only its day and length are known: then `startsAt` is any time of that day, and it overlaps nothing. */
-  readonly clocked: Flag
-  /** The part of users or requests that it hit, such as '3/10'. */
-  readonly share: string
-  /** What the share was said to be of; empty if nobody said. */
-  readonly shareOf?: '' | 'requests' | 'users' | undefined
-}
-
 /** What a team says about an incident. Each is a text column of its own, and is declared in `src/incidents/fields.ts`. */
 export const DETAILS = ['severity', 'lead', 'failed'] as const
 export type Detail = (typeof DETAILS)[number]
 export type Details = { readonly [Name in Detail]?: string | null | undefined }
-
-/** Those that it has. */
-export const detailsOf = (incident: Details): { [Name in Detail]?: string } =>
-  Object.fromEntries(DETAILS.flatMap((name) => (incident[name] ? [[name, incident[name]]] : [])))
-
-/** An incident that spent some of an SLO's budget. If it has several phases, it has their first start, last end and worst share. */
-export interface IncidentRow extends InPlace, RevisedRow, Phase, Details {
-  /** The channel whose lines on it are shared with the SLO's channel as they're written. */
-  readonly linesFrom?: string | null | undefined
-  /** Its number in the lists of the channel. */
-  readonly number: number
-  /** The id of its SLO. */
-  readonly slo: string
-  /** Only if there are several. */
-  readonly phases?: readonly Phase[] | null | undefined
-  /** The same for all incidents of one outage that hit several services: the key of the review that logged them. */
-  readonly outage?: string | null | undefined
-  /** When its channel was asked whether it's still running. */
-  readonly askedAt?: Ms | null | undefined
-  /** 1 for planned work, and 2 if it's excluded for another reason. Neither spends anything. */
-  readonly planned: Flag | 2
-  readonly note: string
-  readonly loggedBy: string
-  readonly changedAt: Ms
-}
-
-/** The same as its table holds it, with the phases as JSON. */
-export type StoredIncident = Omit<IncidentRow, 'phases'> & { readonly phases?: string | null | undefined }
-
-/** An incident that only its review knows. Logging moves it to `incidents`, so no list, export or budget has to leave it out. */
-export interface UnloggedRow extends InPlace, RevisedRow {
-  readonly review: string
-  /** -1, -2 and so on, in the order in which the review was told of them. */
-  readonly number: number
-  /** What it hit and, if that has no saved SLO, its target in percent. Null while the review has only one service. */
-  readonly service: string | null
-  readonly target: string | null
-  /** The id of that service's SLO. `slo-ids.ts` sets it. */
-  readonly sloId?: string | null | undefined
-  /** JSON of its phases as they were told, since its day or its zone may still be unknown. */
-  readonly outages: string
-  /** When its review was last added to. */
-  readonly at: Ms
-  /** Null for a row from before 1.10. */
-  readonly changedAt?: Ms | null | undefined
-}
-
-/**
- * These are outages, and get a number:
- * - `review`: a review has its figures and lines. A `sum` only has a length, and is hidden unless it was reported or has a line.
- * - `report`: somebody has told of it, and Nines has asked back.
- * - `guess`: the built-in reader has found it in a thread.
- * - `counted`: time that an excluded outage has gained since.
- *
- * These amend an outage, and the worst case covers both versions:
- * - `correction`: a change that waits for a yes.
- * - `doubt`: a review's unresolved questions.
- * - `talk`: later messages that put it in doubt, such as a relapse.
- * - `update`: a language model's other figures for an outage that people have set. The likely figure counts them.
- * - `held-cost`: what it cost before it was lowered by values that no member has typed.
- * - `larger-share`: a share in the talk that whoever logged it may have missed.
- *
- * `unread` is whatever may be in talk that couldn't be read.
- */
-export type OutageKind =
-  | 'review'
-  | 'sum'
-  | 'report'
-  | 'guess'
-  | 'counted'
-  | 'correction'
-  | 'doubt'
-  | 'talk'
-  | 'update'
-  | 'held-cost'
-  | 'larger-share'
-  | 'unread'
-
-/** The `countsIn` of a row that is on the SLOs of several channels, or may be on any of them. */
-export const SEVERAL = '*'
-
-/** An unconfirmed outage, or an amendment to an outage, as its writer gives it. The outages of one review share these values. */
-export interface OutageRow extends InPlace {
-  /** The row's key, which buttons hold. For a `review` or a `sum`, it's the key of that review. */
-  readonly review: string
-  readonly kind: OutageKind
-  /** The key of the review that it amends or belongs to. */
-  readonly ofReview?: string | null | undefined
-  /** Who may see it, and whose verdicts count it. */
-  readonly audience: 'channel' | 'direct' | 'thread'
-  /** Another channel that counts it too, because the SLO is there. With `SEVERAL`, each SLO that it names counts it. */
-  readonly countsIn?: string | null | undefined
-  /** 1 if it never expires. It's null for a row from before 1.9, which keeps the date that people were given. */
-  readonly isLasting: Flag | null
-  /** When to ask its thread about it. It's 0 once that's done, and null if there's nothing to ask yet. */
-  readonly remindAt?: Ms | null | undefined
-  /** The conversation that last worked on it. */
-  readonly thread: string
-  /** JSON of a `Listing`: its service, zone and day, and its figures unless a review has those. */
-  readonly subject: string
-  /** Who gave its figures. Only those of full members count in full. It's unknown for a calculation's. */
-  readonly toldBy: 'members' | 'guests' | 'both' | 'unknown' | 'overheard'
-  /** 0 if it's excluded. The outages of a review may differ in this. */
-  readonly isCounted: Flag
-  readonly listedAt: Ms
-  readonly changedAt: Ms
-}
-
-/** The same with the columns that only `outage-writes.ts` sets. */
-export interface StoredOutage extends OutageRow {
-  /** The number of its review's row in `unloggedIncidents`, which has its figures with their history. 0 if it never had one. */
-  readonly part: number
-  readonly state: 'open' | 'logged' | 'dropped'
-  /** The 3 of "U3", and the channel that has given it out. */
-  readonly number: number | null
-  readonly numberedIn: string | null
-  /** Another key that buttons of an earlier release have for it. */
-  readonly alias: string | null
-}
-
-/** A number that a channel has given out. It outlasts its outage's row, so it's never used again. */
-export interface OutageNumberRow extends InPlace {
-  readonly number: number
-  /** What it was logged as. */
-  readonly incidentPlace: string | null
-  readonly incident: number | null
-}
-
-/** What somebody did to an outage, an SLO, a policy or a watch. Its place is the channel that owns the budget. */
-export interface DecisionRow extends InPlace {
-  /** Counts the channel's decisions. */
-  readonly id: number
-  readonly at: Ms
-  /** Empty if it's from before 1.12, or that person has had their data deleted. */
-  readonly person: string
-  readonly act: Act
-  /** The id of its SLO, the number of its unconfirmed outage, and that of its logged incident. */
-  readonly slo: string | null
-  readonly outage: number | null
-  readonly incident: number | null
-  readonly reason: string
-  /** JSON of figures, such as those before and after. It has none of anybody's words. */
-  readonly details: string
-  /** What it's in force for, which is unique in its channel. Null once it has ended, or if it's only a change. */
-  readonly governs: string | null
-}
-
-/** `settle` ends an amendment, and `go-ahead` keeps an unknown size or unread talk from holding deploys. */
-export type Act =
-  | 'report'
-  | 'log'
-  | 'edit'
-  | 'remove'
-  | 'restore'
-  | 'exclude'
-  | 'include'
-  | 'settle'
-  | 'import'
-  | 'unimport'
-  | 'go-ahead'
-  | 'hold'
-  | 'override'
-  | 'end-override'
-  | 'set'
-  | 'rename'
-  | 'forget'
-  | 'policy'
-  | 'watch'
-  | 'unwatch'
-  | 'share'
-  | 'unshare'
-
-/** One line of an incident review. */
-export interface ReviewLine extends InWorkspace, RevisedRow {
-  readonly id: number
-  /** The channel that wrote it. */
-  readonly place: string
-  /** The private thread that wrote it, which is the only place that may read it. */
-  readonly privateTo?: string | null | undefined
-  /** The channel of its SLO, once somebody has chosen to show it there too. */
-  readonly sharedWith?: string | null | undefined
-  /** Holds a thread's lines together until their incident is logged. */
-  readonly review: string
-  readonly incidentPlace: string | null
-  readonly incident: number | null
-  readonly kind: LineKind
-  /** Counts the review's lines of this kind. It stays the same if others are dropped. */
-  readonly number: number
-  readonly text: string
-  /** A timeline's line has a time, the zone it was written in, and maybe a role. Another has a time if it was told during the incident. */
-  readonly happenedAt: Ms | null
-  readonly zone: string | null
-  readonly role: 'start' | 'detected' | 'responded' | 'cause' | 'end' | null
-  readonly done: Flag
-  /** Of an action: a mention, or a name as it was typed. */
-  readonly owner?: string | null | undefined
-  /** Of an action: its day, 'YYYY-MM-DD'. */
-  readonly due?: string | null | undefined
-  /** Of an action: the key or the address of its ticket. */
-  readonly ticket?: string | null | undefined
-  /** The due day that its owner was last reminded of. */
-  readonly remindedOf?: string | null | undefined
-  /** Since when it has kept its unlogged review from expiring. */
-  readonly keptSince?: Ms | null | undefined
-  /** Of a line that was taken from a message: a mention of who wrote that, or their name, and its address. */
-  readonly author?: string | null | undefined
-  readonly link?: string | null | undefined
-  /** A language model chose its words. */
-  readonly isWorded?: 1 | null | undefined
-  /** JSON of what a language model's reading has done to it, and by which messages. */
-  readonly reading?: string | null | undefined
-  readonly setBy: string
-  /** When its review was last added to. Null once it has an incident, because then it doesn't expire. */
-  readonly at: Ms | null
-  /** When it loses its earlier versions, and its text if it's dropped. */
-  readonly tidyAt?: Ms | null | undefined
-}
 
 /** The message that shows a review in a channel. */
 export interface ReviewCard extends InPlace {
@@ -732,12 +501,6 @@ export interface Tables {
   readonly cards: CardRow
   readonly reports: ReportRow
   readonly slos: SloRow
-  readonly incidents: StoredIncident
-  readonly unloggedIncidents: UnloggedRow
-  readonly reviewLines: ReviewLine
-  readonly outages: StoredOutage
-  readonly outageNumbers: OutageNumberRow
-  readonly decisions: DecisionRow
   readonly reviewCards: ReviewCard
   readonly uncheckedThreads: UncheckedThread
   /** The channels and private threads that have turned off the reminders of their actions. */

@@ -32,7 +32,7 @@ const MAX_STATEMENTS = 200
 const QUERIES_PER_TURN = 32
 const QUERY = /^select\b/i
 /**
- * What nearly every message writes: its claim, its thread, the state of a card and a new retention time. Those survive a crash of the
+ * What nearly every message writes: its claim, its thread and the state of a card. Those survive a crash of the
  * process without waiting for the disk, and the next other write takes them along. So a slow disk doesn't hold up every answer.
  */
 const UNFLUSHED = [
@@ -40,7 +40,6 @@ const UNFLUSHED = [
   'update "review_cards"',
   'insert into watch_cursors',
   'delete from "review_cards"',
-  ...['review_lines', 'unlogged_incidents'].map((name) => `update "${name}" set "at" = ? where`),
 ]
 
 const SQLITE_BUSY = 5

@@ -30,7 +30,7 @@ import { migrate } from './migrate.ts'
 import { storedPeople, storedZones } from './people.ts'
 import { storedPlaces } from './places.ts'
 import { eraseOldWords, expireRecord } from './record-expiry.ts'
-import { eraseRemovedText, eraseReplacedDocuments, REMOVED_TEXT_RETENTION_MS } from './removed-text.ts'
+import { eraseReplacedDocuments, REMOVED_TEXT_RETENTION_MS } from './removed-text.ts'
 import type { Db, Engine, Ms, Tables } from './schema.ts'
 import { storedThreads, THREAD_RETENTION_MS } from './threads.ts'
 import { storedTokens, TOKEN_LIFETIME_MS } from './tokens.ts'
@@ -69,7 +69,6 @@ export async function openStore(config: StoreConfig, onConnectionLost: (error: E
   const deletion = withStoreErrors({
     ...storedDeletion(db, engine, keepRemovedMs),
     deleteOldest: (name: ExpiringTable, before: Ms, limit: number) => deleteOldest(db, name, before, limit),
-    eraseRemovedText: (before: Ms, limit: number) => eraseRemovedText(db, engine, before, limit),
     deleteCopies: () => deleteDocumentCopies(db),
     eraseReplaced: (before: Ms) => eraseReplacedDocuments(db, before),
   })
@@ -91,7 +90,6 @@ export async function openStore(config: StoreConfig, onConnectionLost: (error: E
     [REMOVED_TEXT_RETENTION_MS, deletion.eraseReplaced],
     [0, ofRecord.expire],
     [REMOVED_TEXT_RETENTION_MS, ofRecord.eraseWords],
-    [REMOVED_TEXT_RETENTION_MS, deletion.eraseRemovedText],
   ]
   return {
     /** A feature's own queries, on this database. Their failures become those of the store. */
@@ -110,7 +108,6 @@ export async function openStore(config: StoreConfig, onConnectionLost: (error: E
     ...deletion,
     /** Deletes what has expired, a batch at a time. Call it often: it only looks every ten minutes. */
     deleteExpired: createExpiry(expirySteps),
-    expirySteps,
     checkWrites,
     /** Whether the database can save something within `deadlineMs`. Never throws. */
     async ready(deadlineMs = 1000): Promise<Ready> {

@@ -2,7 +2,7 @@
 
 import type { Kysely, RawBuilder, SelectQueryBuilder, UpdateQueryBuilder, UpdateResult } from 'kysely'
 import { expressionBuilder, sql } from 'kysely'
-import type { Db, InPlace, Tables } from './schema.ts'
+import type { Db, Tables } from './schema.ts'
 
 type TableName = Exclude<keyof Tables, 'ninesSchema'>
 
@@ -63,22 +63,6 @@ export function table<T extends TableName>(typed: Db, name: T, ...rest: readonly
         (await update({ ...keyValues, workspace: row.workspace, revision: row.revision - 1 } as never, changed)) > 0
       )
     },
-  }
-}
-
-/** Inserts a row under the next free number of its channel, and resolves to that. */
-export async function addNumbered<T extends 'outageNumbers' | 'decisions', Column extends keyof Tables[T] & string>(
-  db: Db,
-  name: T,
-  column: Column,
-  row: Omit<Tables[T], Column> & InPlace,
-): Promise<number> {
-  const last = sql<{ last: number | null }>`select max(${sql.ref(column)}) as last from ${sql.table(name)}
-    where workspace = ${row.workspace} and place = ${row.place}`
-  // Somebody else may take the number between the two statements.
-  for (;;) {
-    const next = ((await last.execute(db)).rows[0]?.last ?? 0) + 1
-    if (await table(db, name).add({ ...row, [column]: next } as never)) return next
   }
 }
 

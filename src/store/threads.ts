@@ -4,7 +4,6 @@ import { type RawBuilder, sql } from 'kysely'
 import { prepared } from './prepared.ts'
 import type { Db, InPlace, Ms } from './schema.ts'
 import { table } from './table.ts'
-import { readOnce } from './turn-reads.ts'
 
 /** Thirty days after the last message that changed it. */
 export const THREAD_RETENTION_MS = 30 * 86_400_000
@@ -38,7 +37,7 @@ export function storedThreads(db: Db) {
     )
   const replace = putIf((before) => sql`threads.question = ${before}`)
   const begin = putIf((oldest) => sql`threads.at < ${oldest}`)
-  const byKey = readOnce(db, ['threads'], (workspace: string, place: string, thread: string) =>
+  const byKey = prepared(db, (workspace: string, place: string, thread: string) =>
     threads.select({ workspace, place, thread }),
   )
   return {

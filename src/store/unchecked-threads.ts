@@ -6,7 +6,6 @@ import { table } from './table.ts'
 
 async function openToChannel(db: Db, ofThread: InPlace & { readonly privateTo: string }): Promise<void> {
   await table(db, 'reviewCards').update(ofThread, { privateTo: null })
-  await table(db, 'reviewLines').updating(ofThread).set({ privateTo: null }).where('kind', '<>', 'unsorted').execute()
   const { privateTo: thread, ...channel } = ofThread
   await recordOf(db)
     .updateTable('reviews')

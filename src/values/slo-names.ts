@@ -89,15 +89,13 @@ export const nameKey = cacheRecent((name) =>
   name.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase().replace(/\s+/g, ' ').trim(),
 )
 
-/** Copying its values would count as using its channel. See `noteUseOf`. */
-const numbered = (slo: SloRow, number: number): SloRow =>
-  Object.defineProperties({} as SloRow, {
-    ...Object.getOwnPropertyDescriptors(slo),
-    key: { value: `${slo.key}/${number}`, enumerable: true },
-    name: { value: `${slo.name}/${number}`, enumerable: true },
-    formerKeys: { value: null, enumerable: true },
-    plainKey: { value: slo.key, enumerable: true },
-  })
+const numbered = (slo: SloRow, number: number): SloRow => ({
+  ...slo,
+  key: `${slo.key}/${number}`,
+  name: `${slo.name}/${number}`,
+  formerKeys: null,
+  plainKey: slo.key,
+})
 
 /**
  * A channel's own SLOs, and those that others share. Each name means one SLO. The channel's own keeps its name, and others with that

@@ -27,10 +27,10 @@ describe.each(hasPostgres ? ['sqlite', 'postgres'] : ['sqlite'])('in %s', { time
     return restoreDump('schema-29.sql', server)
   }
 
-  test('it loses nothing, even once the old rows are deleted', async () => {
+  test('it loses nothing, even once the old tables are dropped', async () => {
     const store = await restore()
     const before = await allRows(store)
-    for (const words of ['insert into "lines"', 'delete from "decisions"', 'insert into "nines_schema"']) {
+    for (const words of ['insert into "lines"', 'drop table "decisions"', 'insert into "nines_schema"']) {
       await killAfter(words, store)
       expect(await allRows(store), words).toEqual(before)
     }

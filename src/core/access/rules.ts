@@ -5,7 +5,7 @@
 
 import { type Audience, readsAllOf } from '../../store/audience.ts'
 import { sourcesOf } from '../../store/line-sources.ts'
-import type { DocumentRow, ReviewLine, SloRow } from '../../store/schema.ts'
+import type { DocumentRow, SloRow } from '../../store/schema.ts'
 import type { Viewer } from './viewer.ts'
 
 /** `figures` are times, shares and budgets. `review` adds people's words, and who did what. */
@@ -16,8 +16,17 @@ export const OPEN = 2
 
 type Slo = Pick<SloRow, 'place' | 'shared'>
 /** A card and a document have the same readers as a line, but they're never shared with a review. */
-type Line = Pick<ReviewLine, 'place' | 'privateTo' | 'sharedWith'> &
-  Partial<Pick<ReviewLine, 'kind' | 'incidentPlace' | 'incident' | 'reading'>> & { readonly review?: string | null }
+interface Line {
+  readonly place: string
+  readonly privateTo?: string | null | undefined
+  readonly sharedWith?: string | null | undefined
+  readonly kind?: string
+  readonly review?: string | null
+  /** Its logged incident, by the channel of that one's SLO and its number there. */
+  readonly incidentPlace?: string | null
+  readonly incident?: number | null
+  readonly reading?: string | null | undefined
+}
 
 /** An unconfirmed outage that its whole channel may see. */
 interface Outage {
@@ -55,7 +64,6 @@ function isSharedLine({ sharing }: Audience, line: Line): boolean {
   return isOnOwnSlo && !sourcesOf(line).some(({ place = '' }) => shared.withheld.includes(place))
 }
 
-/** `readableIn` of store/audience.ts is the same in SQL. */
 export function mayRead(audience: Audience, line: Line): boolean {
   const { place, thread, isPrivate } = audience
   if (isSharedLine(audience, line)) return true

@@ -4,20 +4,21 @@
 
 import { unlessRefused } from '../../core/refusal.ts'
 import { compare } from '../../math/rational.ts'
-import type { IncidentRow, Ms, Phase } from '../../store/schema.ts'
+import type { Ms } from '../../store/schema.ts'
 import { localOf } from '../../values/time.ts'
+import type { LoggedRow, Phase } from '../flat-incident.ts'
 import { haveSamePhases, phasesBetween, shareAsRatio, splitIntoPhases, withPhases } from '../flat-incident.ts'
 import { idInNote } from './ids.ts'
 import type { NewIncident } from './join.ts'
 
 export interface Match {
   readonly row: NewIncident
-  readonly logged: IncidentRow
+  readonly logged: LoggedRow
 }
 
 export interface Update {
-  readonly logged: IncidentRow
-  readonly updated: IncidentRow
+  readonly logged: LoggedRow
+  readonly updated: LoggedRow
 }
 
 export interface Comparison {
@@ -45,13 +46,12 @@ const noteOf = ({ note }: NewIncident): string => note.toLowerCase()
 const worse = (a: Phase, b: Phase): Phase => (compare(shareAsRatio(b), shareAsRatio(a)) > 0 ? b : a)
 
 /** An incident as it was before each of its changes. */
-const earlierVersions = (logged: IncidentRow): NewIncident[] =>
-  (JSON.parse(logged.history) as Partial<IncidentRow>[]).map((before) => ({ ...logged, ...before }))
+const earlierVersions = (logged: LoggedRow): NewIncident[] => logged.earlier.map((before) => ({ ...logged, ...before }))
 
 /** Sorts the file's incidents by what the log already has of them. `added` keeps their order. */
 export function compareWithLog(
   rows: readonly NewIncident[],
-  log: readonly IncidentRow[],
+  log: readonly LoggedRow[],
   options: CompareOptions,
 ): Comparison {
   const unmatchedRows = new Set(rows)
@@ -61,7 +61,7 @@ export function compareWithLog(
   function matchBy(
     keyOf: (incident: NewIncident) => string,
     fits: (match: Match) => boolean = () => true,
-    versions: (logged: IncidentRow) => NewIncident[] = (logged) => [logged],
+    versions: (logged: LoggedRow) => NewIncident[] = (logged) => [logged],
   ): Match[] {
     if (unmatchedRows.size === 0 || unmatchedLog.size === 0) return []
     const candidates = Map.groupBy(
@@ -129,7 +129,7 @@ function mayBeSame({ row, logged }: Match, { hasPlanned }: CompareOptions): bool
 }
 
 /** The logged incident with all that the row adds to it. Can throw a Refusal. */
-function merge({ row, logged }: Match, { hasShares }: CompareOptions): IncidentRow {
+function merge({ row, logged }: Match, { hasShares }: CompareOptions): LoggedRow {
   const known = splitIntoPhases(logged)
   const last = known.at(-1) ?? logged
   const isOlder = row.endsAt === null ? logged.endsAt !== null : row.clocked === 1 && row.endsAt <= last.startsAt

@@ -3,7 +3,7 @@
 
 import type { Clock } from '../../core/read/values.ts'
 import { quoted } from '../../core/refusal.ts'
-import type { IncidentRow, SloRow } from '../../store/schema.ts'
+import type { SloRow } from '../../store/schema.ts'
 import { findMentions, isOfTrouble, isStatedShare, type Mention, percentHit } from '../../values/mentions.ts'
 import { fractionOf } from '../../values/outage/share.ts'
 import { nameKey } from '../../values/slo-names.ts'
@@ -12,6 +12,7 @@ import { ImportQuestion } from '../../values/table/problems.ts'
 import type { Row } from '../../values/table/table.ts'
 import { placeInTime } from '../../values/timeline/instants.ts'
 import { stampsIn } from '../../values/timeline/stamps.ts'
+import type { Phase } from '../flat-incident.ts'
 import { cellText, type Sheet } from './sheet.ts'
 import { filledCells, OVER, UP } from './states.ts'
 
@@ -79,7 +80,7 @@ export function createRunningCheck(sheet: Sheet): (row: Row) => boolean {
   }
 }
 
-type Figures = Pick<IncidentRow, 'startsAt' | 'endsAt' | 'clocked' | 'share' | 'shareOf'>
+type Figures = Pick<Phase, 'startsAt' | 'endsAt' | 'clocked' | 'share' | 'shareOf'>
 
 /** The preview shows only this many remarks on notes, which is enough to make somebody check the file. */
 const MOST_REMARKS = 3

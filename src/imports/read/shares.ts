@@ -1,12 +1,12 @@
 // Finds the column that says what share of users an incident hit. "Impact" may also hold a severity, and "Users affected" a count.
 
 import { quoted } from '../../core/refusal.ts'
-import type { IncidentRow } from '../../store/schema.ts'
 import { fractionOf } from '../../values/outage/share.ts'
 import { parseNumber, readShare } from '../../values/table/cells.ts'
 import { type Column, withRole } from '../../values/table/columns.ts'
 import { badFile, ImportQuestion } from '../../values/table/problems.ts'
 import type { Row } from '../../values/table/table.ts'
+import type { Phase } from '../flat-incident.ts'
 import { cellText, type Sheet } from './sheet.ts'
 import { BY_CELLS } from './unnamed.ts'
 
@@ -58,7 +58,7 @@ function countsAll(row: Row, { name, index }: Column, { answers, assumptions }: 
  * Makes a reader that gives a row's share, or the reason why the row is left out. This function and the reader can both
  * throw a Doubt, and the reader can also throw a Refusal.
  */
-export function createShareReader(sheet: Sheet): (row: Row) => Pick<IncidentRow, 'share' | 'shareOf'> | string {
+export function createShareReader(sheet: Sheet): (row: Row) => Pick<Phase, 'share' | 'shareOf'> | string {
   for (const column of withRole(sheet.columns, 'share')) {
     const shareCell = (row: Row) => cellText(row, column) || undefined
     const scale = findScale(

@@ -3,7 +3,7 @@
 import type { Clock } from '../../core/read/values.ts'
 import { quoted, unlessRefused } from '../../core/refusal.ts'
 import { lengthText } from '../../record/describe.ts'
-import type { IncidentRow, Ms } from '../../store/schema.ts'
+import type { Ms } from '../../store/schema.ts'
 import { dayOf, readDay, todayOf, withYearNear } from '../../values/day.ts'
 import { findZoneName, isDayFirst, readLengths, readTimestamp, type Timestamp } from '../../values/table/cells.ts'
 import { type ColumnRole, withRole } from '../../values/table/columns.ts'
@@ -12,11 +12,12 @@ import type { Row } from '../../values/table/table.ts'
 import { DAY_MS, rangeBetween, readRange, readTime } from '../../values/time.ts'
 import { zoneFor, zonesMeant } from '../../values/time-zones.ts'
 import { dayIn } from '../../values/timeline/stamps.ts'
+import type { Phase } from '../flat-incident.ts'
 import { onDay } from '../flat-incident.ts'
 import type { Findings } from './details.ts'
 import { cellText, type Sheet } from './sheet.ts'
 
-export type Times = Pick<IncidentRow, 'startsAt' | 'endsAt' | 'clocked'> & Pick<Findings, 'detectedAt'>
+export type Times = Pick<Phase, 'startsAt' | 'endsAt' | 'clocked'> & Pick<Findings, 'detectedAt'>
 
 const DETECTED = /detect|alerted|paged/i
 

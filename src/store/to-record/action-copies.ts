@@ -1,7 +1,8 @@
 // Tells which actions are the same: the watches of several teams have each read them from one message.
 
-import { messageKey, messagesOf, sourcesOf, wordKey, wordsIn } from '../line-sources.ts'
-import type { ReviewLine } from '../schema.ts'
+import { sourcesOf, wordKey, wordsIn } from '../line-sources.ts'
+import { messageKey, messagesOf } from './old-sources.ts'
+import type { ReviewLine } from './old-tables.ts'
 
 /** One word in common, such as "alert", says too little. */
 const FEWEST_WORDS = 2

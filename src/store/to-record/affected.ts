@@ -2,9 +2,10 @@
 
 import type { Hold, Incident, Origin } from '../record.ts'
 import { windowMs } from '../record-expiry.ts'
-import { type Ms, SEVERAL, type SloRow } from '../schema.ts'
+import type { Ms, SloRow } from '../schema.ts'
 import { idFor } from './logged.ts'
 import { DAY_MS, KEPT_MS, type Old, type OldOutage, type OldSubject, OPEN } from './old.ts'
+import { SEVERAL } from './old-tables.ts'
 
 export interface Affected extends Pick<Incident, 'service' | 'objective'> {
   readonly slo: SloRow | undefined

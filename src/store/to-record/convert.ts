@@ -1,4 +1,4 @@
-// Fills the record's tables from those of schema 29, one workspace at a time, and empties those.
+// Fills the record's tables from those of schema 29, one workspace at a time, and drops those.
 
 import { sql } from 'kysely'
 import { type RecordTables, recordOf } from '../record-rows.ts'
@@ -70,5 +70,5 @@ export async function convertRecord(db: Db): Promise<void> {
     union select workspace from threads union select workspace from review_cards`.execute(db)
   for (const { workspace } of rows) await convertWorkspace(db, workspace)
   // A second copy of people's words would outlive whatever they delete or correct from now on.
-  for (const name of OLD_TABLES) await db.deleteFrom(name).execute()
+  for (const name of OLD_TABLES) await db.schema.dropTable(name).execute()
 }

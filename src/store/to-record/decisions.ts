@@ -1,9 +1,10 @@
 // Converts the audit log.
 
 import type { Entry, Figures, Incident } from '../record.ts'
-import type { DecisionRow, PolicyRow, SloRow } from '../schema.ts'
+import type { PolicyRow, SloRow } from '../schema.ts'
 import { blankIncident, idFor, type LoggedFigures, loggedFigures, type Named } from './logged.ts'
 import { loggedName, type Old, type OldRange, type OldTold } from './old.ts'
+import type { DecisionRow } from './old-tables.ts'
 import { overrideOf } from './overrides.ts'
 import { extentOf, rangedPhase, unboundedPhase } from './phases.ts'
 import { toldOutages } from './told.ts'

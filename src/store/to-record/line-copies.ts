@@ -1,8 +1,9 @@
 // Finds the lines that several teams' watches have each taken from one message. One of them stays, and belongs to all those teams.
 
-import { isReadLine, messagesOf, wordsIn } from '../line-sources.ts'
-import type { ReviewLine } from '../schema.ts'
+import { wordsIn } from '../line-sources.ts'
 import { matchCopies } from './action-copies.ts'
+import { isReadLine, messagesOf } from './old-sources.ts'
+import type { ReviewLine } from './old-tables.ts'
 
 /** Two lines can only become one if they agree in all of this, so that no team loses a change. */
 function stateOf(line: ReviewLine): string {

@@ -1,8 +1,9 @@
 // Converts the logged incidents, which keep their numbers.
 
 import type { Figures, Incident } from '../record.ts'
-import type { IncidentRow, InPlace, Ms, Phase as OldPhase } from '../schema.ts'
+import type { InPlace, Ms } from '../schema.ts'
 import { loggedName, type Old } from './old.ts'
+import type { IncidentRow, OldPhase } from './old-tables.ts'
 import { exactPhase, extentOf } from './phases.ts'
 import { type Account, figuresKey, keyFor } from './told.ts'
 
@@ -34,7 +35,8 @@ export const blankIncident = ({ workspace, place }: InPlace, figures: Figures, a
   ...{ expiresAt: null, remindAt: null },
 })
 
-export type LoggedFigures = OldPhase & Pick<IncidentRow, 'phases' | 'planned' | 'failed'>
+export type LoggedFigures = OldPhase &
+  Pick<IncidentRow, 'planned' | 'failed'> & { readonly phases?: readonly OldPhase[] | null | undefined }
 
 export const loggedFigures = (row: LoggedFigures, lastSign: Ms): Figures => ({
   phases: (row.phases ?? [row]).map((phase) => exactPhase(phase, lastSign)),

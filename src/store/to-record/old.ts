@@ -1,7 +1,9 @@
 // A workspace's record as schema 29 has it, with as much of its JSON as the migration reads.
 
-import type { Db, Details, Ms, StoredOutage } from '../schema.ts'
+import { sql } from 'kysely'
+import type { Db, Ms } from '../schema.ts'
 import { table } from '../table.ts'
+import type { Details, OldTables, StoredOutage } from './old-tables.ts'
 
 /** A phase as a reading left it. */
 export interface OldRange {
@@ -95,8 +97,16 @@ export const KEPT_MS = 30 * DAY_MS
 
 export async function loadOld(db: Db, workspace: string) {
   const filter = { workspace }
-  const outages = await table(db, 'outages').select(filter).orderBy('listedAt').orderBy('part', 'desc').execute()
-  const decisions = await table(db, 'decisions').select(filter).orderBy('at').orderBy('id').execute()
+  const old = db.withTables<OldTables>()
+  const isHere = sql<boolean>`workspace = ${workspace}`
+  const outages = await old
+    .selectFrom('outages')
+    .selectAll()
+    .where(isHere)
+    .orderBy('listedAt')
+    .orderBy('part', 'desc')
+    .execute()
+  const decisions = await old.selectFrom('decisions').selectAll().where(isHere).orderBy('at').orderBy('id').execute()
   const latest = table(db, 'threads').select(filter).clearSelect().select('at').orderBy('at', 'desc').limit(1)
   return {
     workspace,
@@ -106,10 +116,10 @@ export async function loadOld(db: Db, workspace: string) {
       (row): OldOutage => ({ ...row, listing: { subject: {}, zone: 'UTC', ...JSON.parse(row.subject) } }),
     ),
     slos: await table(db, 'slos').select(filter).execute(),
-    incidents: await table(db, 'incidents').select(filter).orderBy('number').execute(),
-    unlogged: await table(db, 'unloggedIncidents').select({ workspace, removed: 0 }).execute(),
-    numbers: await table(db, 'outageNumbers').select(filter).execute(),
-    lines: await table(db, 'reviewLines').select(filter).orderBy('id').execute(),
+    incidents: await old.selectFrom('incidents').selectAll().where(isHere).orderBy('number').execute(),
+    unlogged: await old.selectFrom('unloggedIncidents').selectAll().where(isHere).where('removed', '=', 0).execute(),
+    numbers: await old.selectFrom('outageNumbers').selectAll().where(isHere).execute(),
+    lines: await old.selectFrom('reviewLines').selectAll().where(isHere).orderBy('id').execute(),
     decisions,
     inForce: decisions.filter(({ governs }) => governs !== null),
   }

@@ -2,9 +2,10 @@
 
 import { fractionOf } from '../../math/fraction.ts'
 import type { Known, Override } from '../record.ts'
-import type { DecisionRow, Ms } from '../schema.ts'
+import type { Ms } from '../schema.ts'
 import type { Named } from './logged.ts'
 import type { Old } from './old.ts'
+import type { DecisionRow } from './old-tables.ts'
 
 interface OldKnown {
   /** Such as "#3", "U2", "U2 again", or a row's key. */

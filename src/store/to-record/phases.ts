@@ -2,8 +2,9 @@
 
 import { fractionOf } from '../../math/fraction.ts'
 import type { Fraction, Phase, Range, Share } from '../record.ts'
-import type { Ms, Phase as OldPhase } from '../schema.ts'
+import type { Ms } from '../schema.ts'
 import { DAY_MS, type OldRange } from './old.ts'
+import type { OldPhase } from './old-tables.ts'
 
 /** When something was told, and in which zone. */
 export interface Then {

@@ -1,12 +1,13 @@
 // Gathers the incidents and lines of one outage into a review. Schema 29 tied them together by keys, numbers and messages.
 
-import { messagesOf } from '../line-sources.ts'
 import type { Incident, Line, Review } from '../record.ts'
 import { teamsColumn } from '../record-rows.ts'
-import type { Ms, ReviewLine } from '../schema.ts'
+import type { Ms } from '../schema.ts'
 import { withCopies } from './line-copies.ts'
 import { CONVERTED, idFor } from './logged.ts'
 import { loggedName, type Old, reviewName } from './old.ts'
+import { messagesOf } from './old-sources.ts'
+import type { ReviewLine } from './old-tables.ts'
 import { expiryOf } from './unconfirmed.ts'
 
 /** The id of the review that has a name of old.ts. */

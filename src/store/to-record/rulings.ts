@@ -1,9 +1,10 @@
 // Finds what members have decided on an unconfirmed outage: a go-ahead, or an exclusion by the team whose SLO it's on.
 
 import type { Figures } from '../record.ts'
-import type { Phase as OldPhase, SloRow } from '../schema.ts'
+import type { SloRow } from '../schema.ts'
 import { type Affected, originOf } from './affected.ts'
 import type { Old, OldOutage } from './old.ts'
+import type { OldPhase } from './old-tables.ts'
 import { mostMsOf, shareAsNumber } from './phases.ts'
 import { type Account, keyFor } from './told.ts'
 

@@ -1,8 +1,9 @@
 // Tells which rows no longer counted, because a known incident had answered them. Schema 29 worked that out for each verdict.
 
-import type { Ms, Phase as OldPhase } from '../schema.ts'
+import type { Ms } from '../schema.ts'
 import type { Converted } from './logged.ts'
 import { DAY_MS, type OldOutage, type OldSpan } from './old.ts'
+import type { OldPhase } from './old-tables.ts'
 import type { Account } from './told.ts'
 
 /** An incident with times or a length. */

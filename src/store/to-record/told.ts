@@ -3,8 +3,9 @@
 import { hash } from 'node:crypto'
 import { fractionOf } from '../../math/fraction.ts'
 import type { Figures, Phase } from '../record.ts'
-import type { Ms, Phase as OldPhase } from '../schema.ts'
+import type { Ms } from '../schema.ts'
 import type { OldTold } from './old.ts'
+import type { OldPhase } from './old-tables.ts'
 import { ANY_SHARE, exactPhase, noonOf, rangedPhase, type Then } from './phases.ts'
 
 /** An outage's figures without their ranges, which is how schema 29 compared two. */

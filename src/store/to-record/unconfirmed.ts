@@ -1,10 +1,11 @@
 // Converts a channel's list: outages become incidents, amendments suggestions, and unread talk Holds.
 
 import type { Figures, Hold, Incident, Origin, Suggestion } from '../record.ts'
-import type { Ms, ReviewLine, UnloggedRow } from '../schema.ts'
+import type { Ms } from '../schema.ts'
 import { type Affected, affectedBy, holdFor, holdsForOthers, originOf } from './affected.ts'
 import { blankIncident, type Converted, idFor } from './logged.ts'
 import { DAY_MS, KEPT_MS, type Old, type OldListing, type OldOutage, type OldTold, OPEN, reviewName } from './old.ts'
+import type { ReviewLine, UnloggedRow } from './old-tables.ts'
 import { mostMsOf, rangedPhase, unboundedPhase } from './phases.ts'
 import { isExcludedByTeam, isWaived } from './rulings.ts'
 import { hasLostOutage, isAccountedFor, isRepeat, type Known, knownOn } from './settled.ts'

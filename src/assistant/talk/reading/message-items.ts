@@ -3,7 +3,8 @@
 import type { ThreadMessage } from '../../../core/platform/history.ts'
 import { cut } from '../../../format/text.ts'
 import type { LineKind } from '../../../store/line-groups.ts'
-import type { Ms, ReviewLine } from '../../../store/schema.ts'
+import type { Line } from '../../../store/record.ts'
+import type { Flag, Ms } from '../../../store/schema.ts'
 import { shareOfAlert, stateOfAlert, titleOfAlert } from '../../../values/alert.ts'
 import { BULLET, linesToKeep } from '../../../values/review/labels.ts'
 import type { LineToKeep } from '../../../values/review/line-to-keep.ts'
@@ -27,11 +28,11 @@ export interface SuggestedLine extends ThreadMessage {
   readonly happenedAt: Ms | null
   /** True if the text doesn't name `happenedAt`, so the model worked it out. */
   readonly isInferred?: boolean | undefined
-  readonly role?: ReviewLine['role']
+  readonly role?: Line['role']
   /** The picker has taken it for a cause or a fix. */
   readonly isGuess?: true
   /** An action's owner, day, ticket and state, if they were read already. Without this, they're read from the text. */
-  readonly action?: Pick<ReviewLine, 'owner' | 'due' | 'ticket' | 'done'>
+  readonly action?: Partial<Pick<Line, 'owner' | 'due' | 'ticket'>> & { readonly done: Flag }
   readonly isTicked: boolean
   /** A language model has worded it, so it's no quote of its author. */
   readonly isWorded?: boolean
