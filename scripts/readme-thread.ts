@@ -4,7 +4,7 @@
 
 import '../src/runtime/temporal.ts'
 import { operator } from '../adapters/console/receive.ts'
-import { addDemoThread, demoConfig, MENTIONS, TALK } from '../src/cli/demo-team.ts'
+import { addDemoThread, demoConfig, TALK } from '../src/cli/demo-team.ts'
 import { open } from '../src/cli/open.ts'
 import { forChat } from '../src/core/platform/plan-delivery.ts'
 import type { Reply } from '../src/core/reply.ts'
@@ -12,7 +12,7 @@ import { record, replay, serveModel } from './recorded-model.ts'
 import type { Said } from './thread-picture.ts'
 
 const RECORDING = new URL('readme-replies.json', import.meta.url)
-const ASKED = { ...MENTIONS[0], text: 'can we still ship wallets tonight? and have we had this before?' }
+const ASKED = { time: '14:50', name: 'Mia', text: 'can we still ship wallets tonight? and have we had this before?' }
 
 /** What people wrote to each other, the question and its answer. */
 export async function playThread(complete = replay(RECORDING)): Promise<(Said | Reply)[]> {

@@ -19,11 +19,13 @@ export const TALK = [
   { time: '14:41', name: 'Raj', text: 'charges are going through again' },
 ] as const
 
-/** What Mia then asks Nines. The last leaves a question open, so the visitor's first "yes" logs the outage. */
+/** What Mia tells Nines the next day, since it only reads people's talk with a language model. The last leaves a question open. */
 export const MENTIONS = [
-  { time: '14:50', name: 'Mia', text: 'have we had this before?' },
-  { time: '14:51', name: 'Mia', text: 'log it' },
-] as const
+  'about a third of charges failed yesterday from 14:05 to 14:41',
+  'the cause was a config push that set the bank timeout to 300ms',
+  'have we had this before?',
+  'log it',
+]
 
 /** What to try in that thread, for each of Nines' jobs. */
 export const JOBS = {
@@ -79,7 +81,7 @@ const HISTORY = [
     ],
   },
   {
-    daysAgo: 1,
+    daysAgo: 3,
     lines: [
       '/slo log checkout 14:02-14:24 payments fail',
       'timeline: 14:08 on-call paged',

@@ -27,19 +27,18 @@ const IN_DIRECT_CHAT = [
 /** Fills an empty bot. Resolves to the greeting, and to a bot that answers in the thread until somebody moves on. */
 export async function beginDemo(bot: Bot, asker: Asker): Promise<{ bot: Bot; greeting: readonly Block[] }> {
   await addDemoTeam(bot, asker)
-  // The direct chat has an outage of its own yesterday.
-  const day = asker.now.toZonedDateTimeISO((await asker.zone?.()) ?? 'UTC').subtract({ days: 2 })
+  const day = asker.now.toZonedDateTimeISO((await asker.zone?.()) ?? 'UTC').subtract({ days: 1 })
   let thread: Partial<Asker> | undefined = await addDemoThread(bot, asker, day)
   const greeting: Block[] = [
     text("This is a made-up shop's thread. Nothing is stored, and no language model is used."),
     text(...TALK.flatMap((each, at) => [at > 0 && '\n', `${each.time} `, bold(each.name), `  ${each.text}`])),
+    text('The next morning:'),
   ]
-  for (const each of MENTIONS) {
-    // It's asked now, because the answer's buttons only last a day.
-    const { reply } = await bot.answer({ say: each.text }, { ...asker, ...thread })
+  for (const say of MENTIONS) {
+    const { reply } = await bot.answer({ say }, { ...asker, ...thread })
     // As at the prompt, only the latest answer's buttons have numbers.
-    const { blocks } = each === MENTIONS.at(-1) ? reply : withoutButtons(reply)
-    greeting.push(text(`${each.time} `, bold(each.name), `  @nines ${each.text}`), ...blocks)
+    const { blocks } = say === MENTIONS.at(-1) ? reply : withoutButtons(reply)
+    greeting.push(text(bold('Mia'), `  @nines ${say}`), ...blocks)
   }
   greeting.push(...inThread(day))
 

@@ -56,6 +56,8 @@ export interface Subject {
   readonly zone?: string | undefined
   /** The outages that its sums are about. */
   readonly told: readonly Outage[]
+  /** The last sum was a what-if, with these outages in their place. */
+  readonly whatIf?: readonly Outage[] | undefined
   /** Their target in percent and their window, if no SLO is saved. */
   readonly target?: number | undefined
   readonly window?: string | undefined
@@ -95,8 +97,6 @@ export interface Thread {
   readonly readUntil?: number | undefined
   /** The last call of a calculator, so that a follow-up can change one value. */
   readonly calculation?: Calculation | undefined
-  /** The last sum was a what-if, with these outages in place of the subject's. */
-  readonly scenario?: { readonly outages?: readonly Outage[] | undefined } | undefined
   /** The `type` of the last answer, which says what "that" is. */
   readonly answered?: string | undefined
   /** The last question about a saved SLO, for "and last month?". */
@@ -134,4 +134,4 @@ export interface Calculation {
 }
 
 /** The fields that a reply replaces. */
-export type ThreadChanges = Omit<Thread, 'subject' | 'scenario'>
+export type ThreadChanges = Omit<Thread, 'subject'>

@@ -27,7 +27,7 @@ const withPromptsFenced = (text: string): string =>
 async function readPage(format: Format, source: string | Uint8Array): Promise<string> {
   if (format === 'pdf' || format === 'docx') return convert({ format, source })
   const text = typeof source === 'string' ? source : decodeText(source)
-  if (text === undefined) throw new UnreadableDocument("it isn't text")
+  if (text === undefined) throw new UnreadableDocument("it isn't text in UTF-8")
   return format === 'html' || format === 'asciidoc' ? convert({ format, source: text }) : text
 }
 

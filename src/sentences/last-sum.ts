@@ -62,7 +62,7 @@ const endsDetour = ({ text, values, period }: Message, { wanted, aside }: Questi
 
 /** The question that a message may change. */
 export function questionBefore(message: Message, { thread, slos }: ReaderContext): Question | undefined {
-  const { question, scenario, subject } = thread
+  const { question, subject } = thread
   if (!question) return undefined
   // What the thread remembers of a saved SLO is only a part of what was spent.
   if (question.isSaved && (slos.length === 0 || message.text.length > LONGEST_SENTENCE || standsAlone(message)))
@@ -72,7 +72,7 @@ export function questionBefore(message: Message, { thread, slos }: ReaderContext
       wanted: 'budget',
       facts: omitUndefined({ ...question.aside, target: subject.target, window: subject.window }),
     }
-  if (scenario && subject?.told[0] && !question.isSaved && question.facts.outages && leavesScenario(message))
+  if (subject?.whatIf && subject.told[0] && !question.isSaved && question.facts.outages && leavesScenario(message))
     return {
       ...question,
       facts: {

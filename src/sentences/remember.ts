@@ -18,13 +18,13 @@ import { knownIn } from './sums/thread.ts'
 
 /** "And last month?" asks one of these again. */
 const OF_LEDGER: readonly Call['form'][] = ['show', 'deploy', 'freeze', 'incidents', 'burns', 'what-if']
-const NO_SUM: Thread = { question: undefined, calculation: undefined, subject: undefined, scenario: undefined }
+const NO_SUM: Thread = { question: undefined, calculation: undefined, subject: undefined }
 
 /** Whether a sum only tries other outages, so that "what's left?" goes back to the ones that happened. */
-function isWhatIf({ mood, asks, report }: Message, { facts }: Question, { subject, scenario }: Thread): boolean {
+function isWhatIf({ mood, asks, report }: Message, { facts }: Question, { subject }: Thread): boolean {
   if (mood === 'hypothetical') return (subject?.told.length ?? 0) > 0
-  const goesOn = report.outages.length === 0 && isDeepStrictEqual(facts.outages, scenario?.outages)
-  return scenario !== undefined && (asks || goesOn)
+  const goesOn = report.outages.length === 0 && isDeepStrictEqual(facts.outages, subject?.whatIf)
+  return subject?.whatIf !== undefined && (asks || goesOn)
 }
 
 function subjectAfter(question: Question, message: Message | undefined, thread: Thread): Thread {
@@ -34,8 +34,9 @@ function subjectAfter(question: Question, message: Message | undefined, thread: 
   const isDetour = question.wanted === 'allowed' && question.aside?.outages && message && triesTarget(message)
   if (question.isSaved || question.unsure || leavesOutagesAside || isDetour) return {}
   const isChanged = !isDeepStrictEqual(outages, subject?.told ?? []) || message?.mood === 'hypothetical'
-  if (message && isChanged && isWhatIf(message, question, thread)) return { scenario: { outages } }
-  return { subject: { told: outages, target, window }, scenario: undefined }
+  if (message && isChanged && isWhatIf(message, question, thread))
+    return { subject: { told: [], ...subject, whatIf: outages } }
+  return { subject: { told: outages, target, window } }
 }
 
 /** A typed line or a button is read back into its question. Only the call has the names of a system's parts. */

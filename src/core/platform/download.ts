@@ -12,7 +12,7 @@ export type SentFile = TextFile | UnreadFile
 
 const MOST_BYTES = 5 * 1024 * 1024
 const TOO_LARGE = "it's over 5 MB"
-const NOT_TEXT = 'I can only read text files'
+const NOT_TEXT = 'I can only read text files. If it is one, save it as UTF-8'
 const ELSEWHERE = "it's stored somewhere else. Upload the file itself"
 export const WEB_PAGE = "it's a web page or a canvas. Paste its text"
 /** Pictures and documents have these problems. Such files often come with a question that doesn't need them. */

@@ -5,6 +5,7 @@
 
 import { type Dirent, existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs'
 import { basename, join, relative, sep } from 'node:path'
+import { decodeText } from '../../format/decode.ts'
 import { CONTENT } from '../../runtime/paths.ts'
 
 /** The folders with a Markdown file for each entry. What people say of an entry may stand in `asked/<folder>/<id>.txt`. */
@@ -135,9 +136,6 @@ const skippedFile = (folder: string, path: string, problem: string): ContentFile
   problem,
 })
 
-/** Signs of another encoding than UTF-8, of a byte order mark, of Windows' line ends and of a terminal's colours. */
-const NOT_PLAIN = ['\ufffd', '\0', '\ufeff', '\r', '\x1b']
-
 function readFile(path: string, { ending, means }: FileType, isTeams: boolean): Omit<ContentFile, 'folder'> {
   const name = basename(path)
   const bare = name.replace(ending, '')
@@ -148,15 +146,14 @@ function readFile(path: string, { ending, means }: FileType, isTeams: boolean): 
   if (bare === name) return cannot(`isn't ${means}`)
   if (id === '') return cannot('has no letter or digit in its name')
   try {
-    // Every start reads our own 1,400 files, so only an unusual one of those gets the slower checks below.
-    const own = isTeams ? '' : readFileSync(path, 'utf8')
-    if (own.trim() !== '' && !NOT_PLAIN.some((sign) => own.includes(sign))) return { ...file, source: own }
+    // Every start reads our own 1,400 files, and those need no checks.
+    if (!isTeams) return { ...file, source: readFileSync(path, 'utf8').replaceAll('\r\n', '\n') }
     const stats = statSync(path)
     // Reading a pipe would never end.
     if (!stats.isFile()) return cannot("isn't a regular file")
-    if (isTeams && stats.size > FILE_MB * MB) return cannot(`is larger than ${FILE_MB} MB`)
-    const source = decode(readFileSync(path))
-    if (source === undefined) return cannot("is in an encoding I can't read. Save it as UTF-8")
+    if (stats.size > FILE_MB * MB) return cannot(`is larger than ${FILE_MB} MB`)
+    const source = decodeText(readFileSync(path))?.replaceAll('\r\n', '\n')
+    if (source === undefined) return cannot("isn't text that I can read. Save it as UTF-8")
     return source.trim() === '' ? cannot('is empty') : { ...file, source }
   } catch (error) {
     return cannot(`can't be read (${(error as NodeJS.ErrnoException).code ?? 'unknown'})`)
@@ -184,33 +181,4 @@ function strayFiles(directory: string): ContentFile[] {
     .filter((path) => filesIn(path).take(MOST_FILES).some(isContent))
     .sort()
     .map((path) => skippedFile('', path, 'belongs in concepts/, topics/, comparisons/ or quiz/'))
-}
-
-/** Windows-1252 from 0x80 to 0x9F; five places mean nothing. Some releases of Node 24 decode these as control characters. */
-const WINDOWS = '€\0‚ƒ„…†‡ˆ‰Š‹Œ\0Ž\0\0‘’“”•–—˜™š›œ\0žŸ'
-
-/** Bytes that Western text doesn't have: UTF-8 mixed into it, or a whole word of another alphabet. */
-const NOT_WINDOWS = /[\xC2\xC3][\x80-\xBF]|\xE2\x80[\x80-\xBF]|[\x80-\xFF]{6}|[\xC0-\xFF]{4}/
-
-/**
- * Decodes UTF-8, UTF-16 with a byte order mark (Notepad's "Unicode"), or Windows-1252. Undefined if it isn't text in any of them.
- * Lines end in \n, and characters that control a terminal are gone.
- */
-function decode(bytes: Uint8Array): string | undefined {
-  const text = decodeBytes(bytes)
-  if (text === undefined || text.includes('\0')) return undefined
-  return text.replace(/\r\n?/g, '\n').replace(/\x1B\[[\d;]*m|[\x01-\x08\x0B\x0C\x0E-\x1F\x7F-\x9F]/g, '')
-}
-
-function decodeBytes(bytes: Uint8Array): string | undefined {
-  const [first, second] = bytes
-  if (first === 0xff && second === 0xfe) return new TextDecoder('utf-16le').decode(bytes)
-  if (first === 0xfe && second === 0xff) return new TextDecoder('utf-16be').decode(bytes)
-  try {
-    return new TextDecoder('utf-8', { fatal: true }).decode(bytes)
-  } catch {
-    const latin = Buffer.from(bytes).toString('latin1')
-    if (NOT_WINDOWS.test(latin)) return undefined
-    return latin.replace(/[\x80-\x9F]/g, (character) => WINDOWS[character.charCodeAt(0) - 0x80] ?? '\0')
-  }
 }
