@@ -10,7 +10,7 @@ import type { Ms } from '../store/schema.ts'
 import { dayText, localOf } from '../values/time.ts'
 import { clockText, isoText, timeText } from '../values/time-text.ts'
 import { type Reader, sloOf } from './reader.ts'
-import { isShareUnknown, mayBeEarlier, seenLength } from './seen.ts'
+import { hasExactLength, isShareUnknown, mayBeEarlier, seenLength } from './seen.ts'
 import { EVERYTHING, isRunning, lengthOf, type Spell, shareRatio, sizeOf, startOf } from './size.ts'
 
 export const incidentFields = z.strictObject({
@@ -50,11 +50,6 @@ function meanShare(spells: readonly Spell[]): number {
   if (spells.length === 1 || length === 0) return toNumber(shareRatio(spells[0]?.share ?? EVERYTHING))
   return toNumber(sum(spells.map(({ from, to, share }) => mul(shareRatio(share), ratio(to - from, length)))))
 }
-
-const hasExactLength = (phase: Phase): boolean =>
-  phase.kind === 'untimed'
-    ? phase.length.low === phase.length.high
-    : phase.start.low === phase.start.high && (phase.isRunning || phase.end.low === phase.end.high)
 
 export function incidentJson(incident: Incident, name: string, now: Ms): IncidentJson {
   const { number, counts, note, severity, lead, failed, isLogged } = incident

@@ -13,6 +13,11 @@ export const isShareUnknown = ({ low, high, isStated }: Share): boolean =>
 export const lacksShare = ({ phases, failed }: Pick<Figures, 'phases' | 'failed'>): boolean =>
   failed === null && phases.some(({ share }) => isShareUnknown(share))
 
+export const hasExactLength = (phase: Phase): boolean =>
+  phase.kind === 'untimed'
+    ? phase.length.low === phase.length.high
+    : phase.start.low === phase.start.high && (phase.isRunning || phase.end.low === phase.end.high)
+
 /** When people said that it was over, unless that came too long after the last sign of trouble to tell. */
 export function seenEnd(phase: Phase | undefined): Ms | undefined {
   if (phase?.kind !== 'timed' || phase.isRunning) return undefined

@@ -5,12 +5,30 @@ import { lengthText } from '../record/describe.ts'
 import type { PeriodFigures } from './figures.ts'
 import { compareSpreads, type ResponseMetric, type Spread, TRENDS } from './spread.ts'
 
-export const incidentsText = (count: number): string => (count === 0 ? 'No incidents' : plural(count, 'incident'))
+const incidentsText = (count: number): string => (count === 0 ? 'No incidents' : plural(count, 'incident'))
+
+/** Such as "3 incidents logged" or "3 incidents (1 unconfirmed)". */
+export function outagesText({ outages, logged }: PeriodFigures): string {
+  const unconfirmed = outages.length - logged.outages.length
+  if (unconfirmed <= 0) return `${incidentsText(outages.length)} logged`
+  if (logged.outages.length === 0) return plural(outages.length, 'unconfirmed incident')
+  return `${incidentsText(outages.length)} (${countText(unconfirmed)} unconfirmed)`
+}
+
+/** Such as "47 minutes" or "at least 47 minutes". Empty if nothing was down. */
+export function downtimeText({ downtime, mayBeLonger }: PeriodFigures): string {
+  if (downtime === 0) return mayBeLonger ? 'an unknown time' : ''
+  return `${mayBeLonger ? 'at least ' : ''}${lengthText(downtime)}`
+}
+
+/** Such as " (47 minutes down)". */
+export const downText = (figures: PeriodFigures): string => downtimeText(figures) && ` (${downtimeText(figures)} down)`
 
 /** Such as "Time to repair: mean 30 minutes, median 20 minutes, longest 1 hour (3 incidents)." */
 export function spreadText(time: ResponseMetric, figures: PeriodFigures): string {
   const spread = figures[time]
-  if (!spread && time === 'repair') return "I can't tell the time to repair, because no logged incident has ended."
+  if (!spread && time === 'repair')
+    return "I can't tell the time to repair, because no incident has a known start and end."
   if (!spread) return "I can't tell the time to detect, because no review has a detection after its start."
   const { count, mean, median, longest } = spread
   const all = figures.outages.length
@@ -33,7 +51,8 @@ export function comparedText(time: ResponseMetric, figures: PeriodFigures, befor
 }
 
 /** Such as "4 (2 hours down) in October 2026". */
-export function countAndDowntimeText({ outages, downtime, period }: PeriodFigures): string {
+export function countAndDowntimeText(figures: PeriodFigures): string {
+  const { outages, period } = figures
   const count = outages.length > 0 ? countText(outages.length) : 'none'
-  return `${count}${downtime > 0 ? ` (${lengthText(downtime)} down)` : ''} ${period.text}`
+  return `${count}${downText(figures)} ${period.text}`
 }

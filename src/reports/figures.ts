@@ -1,12 +1,13 @@
-// Counts a period's logged incidents, their downtime, and their times to detect and repair. It's all pure.
+// Counts a period's incidents, their downtime, and their times to detect and repair. It's all pure.
 //
 // "Across incidents" in docs/reference/counting.md has the rules.
 
 import type { z } from 'zod'
 import { detectionOf } from '../incidents/detection.ts'
-import { isRunning, lengthOf, sizeOf, startOf } from '../record/size.ts'
+import { hasExactLength, mayBeEarlier, seenLength } from '../record/seen.ts'
+import { isRunning, lengthOf, mayOverlap, PROMPT_MS, type Spell, sizeOf, startOf } from '../record/size.ts'
 import { downtime } from '../slos/ledger.ts'
-import type { Incident } from '../store/record.ts'
+import type { Incident, Phase, Range } from '../store/record.ts'
 import type { Ms } from '../store/schema.ts'
 import type { Period } from '../values/budget-period.ts'
 import { inPeriod, isCounted, isLogged, type Listed } from './rows.ts'
@@ -15,14 +16,22 @@ import { compareSpreads, type figuresAnswer, type Spread, summarizeTimes, type t
 /** One incident, or those of a review that hit several services. The earliest comes first. */
 export type Outage = readonly [Listed, ...Listed[]]
 
-export interface PeriodFigures {
-  readonly period: Period
-  /** The logged and counted ones that began in the period. */
+interface Totals {
+  /** The counted ones that began in the period. */
   readonly outages: readonly Outage[]
   /** How long anything was down in it, also because of an incident that began before. */
   readonly downtime: Ms
+  /** Nobody saw all of some outage, so the downtime may be longer. */
+  readonly mayBeLonger: boolean
   readonly repair: Spread | undefined
   readonly detect: Spread | undefined
+}
+
+/** They count unconfirmed outages too. */
+export interface PeriodFigures extends Totals {
+  readonly period: Period
+  /** Only what's logged, for the JSON. */
+  readonly logged: Totals
 }
 
 export const lengthSeen = ({ incident }: Listed, now: Ms): Ms => lengthOf(sizeOf(incident, 'seen', now))
@@ -40,8 +49,19 @@ export function asOutages(rows: readonly Listed[]): Outage[] {
   )
 }
 
+/** A mean only takes times that are known to ten minutes. */
+const isKnown = ({ low, high, isStated }: Range<Ms, Ms | null>): boolean =>
+  low === high || (isStated && high !== null && high - low <= PROMPT_MS)
+
+const hasKnownStart = (phase: Phase): boolean => phase.kind === 'timed' && phase.start.isStated && isKnown(phase.start)
+
+const hasKnownLength = (phase: Phase): boolean =>
+  phase.kind === 'untimed' ? isKnown(phase.length) : hasKnownStart(phase) && phase.end.isStated && isKnown(phase.end)
+
 function timeToRepair(outage: Outage, now: Ms): Ms | undefined {
-  if (outage.some(({ incident }) => isRunning(incident))) return undefined
+  const isOpen = ({ incident }: Listed): boolean =>
+    isRunning(incident) || !(incident.isLogged || incident.phases.every(hasKnownLength))
+  if (outage.some(isOpen)) return undefined
   // Without a time of day, its start only stands for the day.
   if (!outage.every(({ incident }) => isTimed(incident))) return Math.max(...outage.map((row) => lengthSeen(row, now)))
   return Math.max(...outage.map(({ incident }) => endSeen(incident, now))) - startOf(outage[0].incident)
@@ -51,6 +71,7 @@ function timeToRepair(outage: Outage, now: Ms): Ms | undefined {
 function timeToDetect(outage: Outage, others: readonly Outage[]): Ms | undefined {
   const [{ incident, lines }] = outage
   if (!isTimed(incident) || lines.length === 0) return undefined
+  if (!incident.isLogged && !incident.phases.slice(0, 1).every(hasKnownStart)) return undefined
   const start = startOf(incident)
   const incidentsOf = (rows: readonly Listed[]): Incident[] => rows.map((row) => row.incident)
   const at = detectionOf({ incidents: incidentsOf(outage), all: incidentsOf(others.flat()), lines })?.happenedAt
@@ -70,24 +91,61 @@ function spreadOf(events: readonly Outage[][], timeOf: (outage: Outage) => Ms | 
   return summarizeTimes(events.flatMap((same) => same.map(timeOf).find((it) => it !== undefined) ?? []))
 }
 
-export function figuresIn(rows: readonly Listed[], period: Period, now: Ms): PeriodFigures {
-  const counted = inPeriod(rows.filter(isLogged).filter(isCounted), period, now)
+interface Down {
+  readonly spells: readonly Spell[]
+  readonly mayBeLonger: boolean
+}
+
+/** What people saw of an outage. A guessed time never becomes a length. */
+function downOf(incident: Incident, now: Ms): Down {
+  const { phases } = incident
+  const spells = sizeOf(incident, 'seen', now)
+  if (phases.every(hasExactLength)) return { spells, mayBeLonger: false }
+  const seen = seenLength(incident, now)
+  if (seen) return { spells, mayBeLonger: seen.isPartial || mayBeEarlier(incident) }
+  const stated = phases.filter((phase) => (phase.kind === 'timed' ? phase.start : phase.length).isStated)
+  return { spells: sizeOf({ phases: stated }, 'least', now), mayBeLonger: true }
+}
+
+/** Only times of day show an overlap. Without them, an unconfirmed outage may be a second account of another. */
+function downIn(counted: readonly Listed[], now: Ms): Down[] {
+  const incidents = counted.map(({ incident }) => incident)
+  const mayRepeat = (incident: Incident, at: number): boolean =>
+    incidents.some(
+      (other, nth) =>
+        (other.isLogged || nth < at) && !(isTimed(incident) && isTimed(other)) && mayOverlap(incident, other),
+    )
+  return incidents.map((each, at) =>
+    !each.isLogged && mayRepeat(each, at) ? { spells: [], mayBeLonger: true } : downOf(each, now),
+  )
+}
+
+function totalsOf(counted: readonly Listed[], period: Period, now: Ms): Totals {
   const outages = asOutages(counted.filter(({ incident }) => startOf(incident) >= period.from))
   const byReview = Map.groupBy(outages, ([{ incident }]) => incident.review)
   const events = asEvents(outages)
-  const spells = counted.flatMap(({ incident }) => sizeOf(incident, 'seen', now))
+  const down = downIn(counted, now)
+  const spells = down.flatMap((each) => each.spells)
   return {
-    period,
     outages,
     downtime: downtime(spells, period),
+    mayBeLonger: down.some((each) => each.mayBeLonger),
     repair: spreadOf(events, (outage) => timeToRepair(outage, now)),
     detect: spreadOf(events, (outage) => timeToDetect(outage, byReview.get(outage[0].incident.review) ?? [])),
   }
 }
 
+export function figuresIn(rows: readonly Listed[], period: Period, now: Ms): PeriodFigures {
+  const counted = inPeriod(rows.filter(isCounted), period, now)
+  const all = totalsOf(counted, period, now)
+  return { ...all, period, logged: counted.every(isLogged) ? all : totalsOf(counted.filter(isLogged), period, now) }
+}
+
 const inSeconds = (length: Ms | undefined): number | null => (length === undefined ? null : length / 1000)
 
-export const figuresJson = ({ outages, downtime, repair, detect }: PeriodFigures): z.infer<typeof figuresAnswer> => ({
+export const figuresJson = ({
+  logged: { outages, downtime, repair, detect },
+}: PeriodFigures): z.infer<typeof figuresAnswer> => ({
   count: outages.length,
   totalSeconds: downtime / 1000,
   meanSeconds: inSeconds(repair?.mean),
@@ -100,8 +158,8 @@ export const figuresJson = ({ outages, downtime, repair, detect }: PeriodFigures
 })
 
 export const trendJson = (
-  figures: PeriodFigures,
-  before: PeriodFigures,
+  { logged: figures }: PeriodFigures,
+  { logged: before }: PeriodFigures,
 ): Record<'repair' | 'detect', z.infer<typeof trendAnswer>> => ({
   repair: compareSpreads(figures.repair, before.repair),
   detect: compareSpreads(figures.detect, before.detect),

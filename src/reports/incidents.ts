@@ -60,7 +60,7 @@ function filterJson({ filter, all, figures }: Listing, { now }: Reader): NonNull
     ...(lead && { lead }),
     ...(running && { running: running === 'yes' }),
     ...(length && { length: length.text }),
-    among: figuresIn(all, figures.period, now).outages.length,
+    among: figuresIn(all, figures.period, now).logged.outages.length,
   }
 }
 
@@ -99,10 +99,12 @@ function rowOf(row: Listed, { only, headings }: Listing, reader: Reader<Context>
   const { incident } = row
   const which = { incident: refOf(incident) }
   const lines = headings.filter(({ review }) => review === incident.review)
-  const [title] = textsOf({ ...row, lines }, ['title', 'cause'])
+  const [title] = textsOf({ ...row, lines }, ['title'])
+  const [cause] = textsOf({ ...row, lines }, ['cause'])
+  const words = new Set(compact([title, cause]).filter((each) => each !== incident.note))
   return {
     text: spans(incidentLine(incident, reader, { withService: only === undefined || row.slo !== only })),
-    note: spans(title !== incident.note && title),
+    note: spans([...words].join(' · ')),
     buttons: [
       reader.context.button('Open', sloCall('review', { part: 'summary', ...which })),
       awaitsLogging(incident) ? logButton(incident, reader.context) : undefined,

@@ -3,15 +3,15 @@
 import { type Block, bold, compact, text } from '../core/reply.ts'
 import { countText, plural } from '../format/numbers.ts'
 import { listText, withStop } from '../format/text.ts'
-import { incidentLine, lengthText } from '../record/describe.ts'
+import { incidentLine } from '../record/describe.ts'
 import type { Reader } from '../record/reader.ts'
 import { isExact } from '../record/size.ts'
 import { correctedNameText } from '../slos/choose.ts'
 import type { Ms } from '../store/schema.ts'
 import { soFarText } from '../values/period-before.ts'
 import { isStandout } from './asked-figure.ts'
-import { asOutages, figuresIn } from './figures.ts'
-import { comparedText, countAndDowntimeText, incidentsText, spreadText } from './figures-text.ts'
+import { figuresIn } from './figures.ts'
+import { comparedText, countAndDowntimeText, downText, downtimeText, outagesText, spreadText } from './figures-text.ts'
 import { filterText, unjudgedTexts } from './filter.ts'
 import { type ListArgs, type Listing, standoutOf } from './listing.ts'
 import { isCounted, isLogged, type Listed } from './rows.ts'
@@ -21,11 +21,9 @@ import { type ResponseMetric, TIMES } from './spread.ts'
 const unconfirmedIn = (rows: readonly Listed[]): Listed[] => rows.filter((row) => !isLogged(row) && isCounted(row))
 
 /** Such as "3 incidents logged for api in November 2026". An unconfirmed outage is in it, so that it never reads as an all-clear. */
-function headline({ figures, before, filter, only, rows }: Listing, now: Ms): string {
-  const unconfirmed = asOutages(unconfirmedIn(rows)).length
+function headline({ figures, before, filter, only }: Listing, now: Ms): string {
   return compact([
-    `${incidentsText(figures.outages.length)} logged`,
-    unconfirmed > 0 && `and ${countText(unconfirmed)} unconfirmed`,
+    outagesText(figures),
     filterText(filter),
     only && `for ${only.name}`,
     before ? soFarText(figures.period, now) : figures.period.text,
@@ -39,10 +37,10 @@ function totalsText({ figures, before, filter, rows, all }: Listing, now: Ms): s
     ({ incident }) => incident.counts,
   )
   const kinds = [...leftOut].map(([counts, own]) => `${countText(own.length)} ${counts}`)
-  const whose = unconfirmedIn(rows).length > 0 ? 'in the logged ones' : 'in total'
+  const down = downtimeText(figures)
   const clauses = compact([
-    filterText(filter) && `of ${countText(figuresIn(all, figures.period, now).outages.length)} logged`,
-    figures.downtime > 0 && `${lengthText(figures.downtime)} down ${whose}`,
+    filterText(filter) && `of ${countText(figuresIn(all, figures.period, now).outages.length)}`,
+    down && `${down} down in total`,
     kinds.length > 0 && `not counting ${listText(kinds)}`,
     before && `against ${countAndDowntimeText(before)}`,
   ])
@@ -51,10 +49,10 @@ function totalsText({ figures, before, filter, rows, all }: Listing, now: Ms): s
 
 /** Such as "checkout had 3 (66 minutes down) and search had 2 (40 minutes down)." */
 function servicesText({ rows, figures: { period } }: Listing, now: Ms): string {
-  const counts = [...Map.groupBy(rows.filter(isLogged).filter(isCounted), ({ name }) => name)]
+  const counts = [...Map.groupBy(rows.filter(isCounted), ({ name }) => name || 'an unnamed service')]
     .map(([name, own]) => ({ name, ...figuresIn(own, period, now) }))
     .sort((a, b) => b.outages.length - a.outages.length)
-    .map(({ name, outages, downtime }) => `${name} had ${countText(outages.length)} (${lengthText(downtime)} down)`)
+    .map((each) => `${each.name} had ${countText(each.outages.length)}${downText(each)}`)
   return counts.length > 0 ? `${namesText(counts)}.` : ''
 }
 
@@ -94,7 +92,7 @@ export function limitsText({ slos, filter, all, rows, figures, measurements }: L
   const needsReviews = Boolean(filter.about ?? filter.missing) && hidden.length > 0
   return compact([
     slos.some(({ indicator }) => indicator) &&
-      'These totals are of logged outages. The budget counts all that Prometheus measured.',
+      'These totals are of the outages on record. The budget counts all that Prometheus measured.',
     measurements.limits,
     figures.outages.some((outage) => outage.length > 1) && 'An incident that hit several services counts once.',
     vague.length > 0 &&

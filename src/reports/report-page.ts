@@ -10,10 +10,10 @@ import { isExact } from '../record/size.ts'
 import type { Budget } from '../slos/budget.ts'
 import { MOST_LISTED } from '../slos/budget-json.ts'
 import { amountText, goesByShare } from '../slos/budget-text.ts'
-import { rangeText, uptimeText } from '../slos/figures.ts'
+import { estimateOf, rangeText, uptimeText } from '../slos/figures.ts'
 import { limitText } from '../slos/hours/text.ts'
 import type { Outage } from './figures.ts'
-import { comparedText } from './figures-text.ts'
+import { comparedText, downtimeText } from './figures-text.ts'
 import type { Report } from './gather.ts'
 import { burnLines } from './measured-rows.ts'
 import { headline, incidentsSummary, limitsText, recurringText, reportName, resultText } from './report-text.ts'
@@ -49,12 +49,18 @@ const cellText = (budget: Budget, amount: Ratio): string =>
     ? amountText(budget, amount)
     : `${(toNumber(amount) / 60).toLocaleString('en-US', { maximumFractionDigits: 2 })} min`
 
+function usedCell(budget: Budget): string {
+  const range = rangeText(budget, 'up', (spent) => cellText(budget, spent))
+  const estimate = estimateOf(budget)
+  return estimate ? `an estimated ${cellText(budget, estimate)} (${range})` : range
+}
+
 function budgetTable({ standings }: Report): Block[] {
   const rows = standings.map((standing) => {
     const { budget } = standing
     const hasFigures = standing.result !== 'unmeasured' && standing.result !== 'untracked'
     const uptime = hasFigures ? uptimeText(budget) : 'unknown'
-    const used = hasFigures ? rangeText(budget, 'up', (spent) => cellText(budget, spent)) : 'unknown'
+    const used = hasFigures ? usedCell(budget) : 'unknown'
     const allowed = standing.result === 'unmeasured' ? 'unknown' : cellText(budget, budget.allowed)
     const target = `${budget.target}%${limitText(budget.period)}`
     return [budget.slo.name, resultText(standing), uptime, target, used, allowed]
@@ -97,13 +103,13 @@ function incidentTable({ rows, standings, measurements }: Report, reader: Reader
 }
 
 function monthTable({ months }: Report): Block[] {
-  const rows = months.map(({ period, outages, downtime, repair }) => [
-    period.name ?? '',
-    countText(outages.length),
-    downtime > 0 ? lengthText(downtime) : 'none',
-    repair ? lengthText(repair.mean) : '',
+  const rows = months.map((month) => [
+    month.period.name ?? '',
+    countText(month.outages.length),
+    downtimeText(month) || 'none',
+    month.repair ? lengthText(month.repair.mean) : '',
   ])
-  return table('By month', ['Month', 'Logged incidents', 'Downtime', 'Mean time to repair'], rows)
+  return table('By month', ['Month', 'Incidents', 'Downtime', 'Mean time to repair'], rows)
 }
 
 /** People are still mentions in it. */

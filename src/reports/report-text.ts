@@ -5,7 +5,6 @@ import { compact } from '../core/reply.ts'
 import { aboutShare, countText, plural } from '../format/numbers.ts'
 import { capitalized, listText, uncapitalized } from '../format/text.ts'
 import { div, type Ratio, sign } from '../math/rational.ts'
-import { lengthText } from '../record/describe.ts'
 import { pastRecordText } from '../record/past-text.ts'
 import type { Reader } from '../record/reader.ts'
 import type { Budget } from '../slos/budget.ts'
@@ -13,12 +12,11 @@ import { amountText, isSettled } from '../slos/budget-text.ts'
 import { caveatsText, coverageText } from '../slos/measured/text.ts'
 import { savedAt } from '../slos/objective.ts'
 import { DAY_MS } from '../values/time.ts'
-import { countAndDowntimeText, incidentsText } from './figures-text.ts'
+import { countAndDowntimeText, downText, outagesText } from './figures-text.ts'
 import type { Report, Standing } from './gather.ts'
 import { burnCountText } from './measured-rows.ts'
 import type { Recurring } from './recurring.ts'
 import { LABELS, resultOf } from './result.ts'
-import { isCounted, isLogged } from './rows.ts'
 import { namesText, unseenText } from './scope.ts'
 
 const monthsText = (months: readonly Budget[]): string =>
@@ -68,14 +66,11 @@ export function headline(report: Report, reader: Reader): string {
   return `${reportName(report, reader)}. ${groups.join(' ')}${effectText(report)}`
 }
 
-export function incidentsSummary({ figures, before, rows, request }: Report): string {
-  const unconfirmed = rows.filter((row) => isCounted(row) && !isLogged(row)).length
-  const down = figures.downtime > 0 ? ` (${lengthText(figures.downtime)} down)` : ''
+export function incidentsSummary({ figures, before, request }: Report): string {
   // Having no record of a period doesn't mean that it had no incident.
   const hasBefore = before.outages.length > 0 || request.slos.some((slo) => savedAt(slo) < before.period.to)
   const against = hasBefore ? `, against ${countAndDowntimeText(before)}` : ''
-  const logged = `${incidentsText(figures.outages.length)} logged${down}${against}.`
-  return unconfirmed > 0 ? `${logged} The budgets also count ${plural(unconfirmed, 'unconfirmed outage')}.` : logged
+  return `${outagesText(figures)}${downText(figures)}${against}.`
 }
 
 const MOST_QUOTED = 3

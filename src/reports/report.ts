@@ -26,6 +26,7 @@ import { reportPage, severityCounts } from './report-page.ts'
 import { reportPicture } from './report-picture.ts'
 import { followUpText, headline, incidentsSummary, limitsText, recurringText } from './report-text.ts'
 import { resultOf } from './result.ts'
+import { isLogged } from './rows.ts'
 import { type Scope, slosIn } from './scope.ts'
 import { figuresAnswer, trendAnswer } from './spread.ts'
 import { settleBlocks } from './to-settle.ts'
@@ -95,13 +96,13 @@ function reportJson(report: Report, markdown: string): ReportJson {
     to: isoText(figures.period.to),
     slos: report.standings.map((each) => standingJson(each, report)),
     ...figuresJson(figures),
-    severities: severityCounts(figures.outages),
+    severities: severityCounts(figures.logged.outages),
     before: figuresJson(before),
     months: months.map((month) => ({ period: periodId('month', month.period, request.zone), ...figuresJson(month) })),
     trend: trendJson(figures, before),
     recurring: recurring.slice(0, MOST_RECURRING).map(({ wordings: _, ...counts }) => counts),
     overdue: report.actions.overdue.length,
-    unreviewed: report.unreviewed.length,
+    unreviewed: report.unreviewed.filter(isLogged).length,
     markdown,
   }
 }

@@ -10,6 +10,7 @@ import { figuresText } from '../record/describe.ts'
 import { incidentsOn, type Reader } from '../record/reader.ts'
 import { type Budget, mayBeOn, mayTouch, tryBudgets } from '../slos/budget.ts'
 import { balanceSpans } from '../slos/budget-text.ts'
+import { estimateText } from '../slos/figures.ts'
 import { caveatsText } from '../slos/measured/text.ts'
 import { periodAt } from '../slos/objective.ts'
 import { outlookText } from '../slos/outlook.ts'
@@ -35,6 +36,7 @@ function weekText(incidents: readonly Incident[], { clock }: Reader): string {
 function budgetLine(budget: Budget, ofWeek: readonly Incident[], reader: Reader): Text {
   const own = ofWeek.filter((each) => mayBeOn(each, budget.slo))
   const sentences = compact([
+    estimateText(budget),
     weekText(own, reader),
     outlookText(budget, reader.clock).trim(),
     caveatsText(budget, reader.clock),

@@ -11,7 +11,7 @@ import { countedBetween } from '../values/hours/counted.ts'
 import { soFarText } from '../values/period-before.ts'
 import { DAY_MS } from '../values/time.ts'
 import { type Budget, isUntracked, leftAfter, uptimeOf } from './budget.ts'
-import { isSettled, leftText, objectiveText } from './budget-text.ts'
+import { goesByShare, isSettled, leftText, objectiveText, spentText } from './budget-text.ts'
 import { savedAt, targetAsRatio } from './objective.ts'
 import { isCurrent } from './outlook.ts'
 
@@ -107,12 +107,15 @@ export function figureText(budget: Budget, figure: Figure): string {
   return figure === 'burn' ? burnText(budget) : paceText(budget)
 }
 
-/** Empty if the figures are exact, or too little is known. */
+/** What was spent. Undefined if the figures are exact, or too little is known. */
+export const estimateOf = (budget: Budget): Ratio | undefined =>
+  isSettled(budget) || budget.unseen.length > 0 ? undefined : budget.spent.estimate
+
 export function estimateText(budget: Budget): string {
-  const { estimate } = budget.spent
-  return estimate && !isSettled(budget) && budget.unseen.length === 0
-    ? `By my estimate, it's ${uncapitalized(leftText(budget, estimate))}.`
-    : ''
+  const estimate = estimateOf(budget)
+  if (!estimate) return ''
+  const parts = goesByShare(budget) ? '' : ` (${spentText(budget, estimate)})`
+  return `By my estimate, it's ${uncapitalized(leftText(budget, estimate))}${parts}.`
 }
 
 export const untrackedText = ({ period, slo }: Budget, clock: Clock): string =>

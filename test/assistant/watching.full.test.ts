@@ -142,6 +142,20 @@ describe('a watch', () => {
   })
 })
 
+test('totals only have what people saw of a vague outage, and an estimate is called one', async () => {
+  const team = await openTalkingTeam('watch')
+  for (const line of ['/slo set checkout 99 30d', '/slo watch on', '/slo weekly fri 09:00']) await team.say(line)
+  team.model.reads(finding('saw', { phases: [phase('13:00..2027-05-06 14:00', '14:40', '50%')] }))
+  await team.talk('we saw 50% of checkout fail at 14:00, and it was over at 14:40')
+  await team.wait(20)
+  const { text } = await team.say('/slo incidents')
+  expect(text).toContain('at least 40 minutes down')
+  expect((await team.say('/slo incidents figure=repair')).text).toContain("can't tell the time to repair")
+  expect((await team.say('/slo report')).answer.markdown).toContain('an estimated 20 min')
+  await team.wait(16 * 60)
+  expect(team.posts.map((post) => post.text).join()).toMatch(/By my estimate.*20 spent/)
+})
+
 test('the past is only read after a press, and leaves logged figures alone', async () => {
   const team = await openTalkingTeam('watch', { NINES_READ_PAST_DAYS: '90' })
   await team.say('/slo log checkout 14:00-14:10')

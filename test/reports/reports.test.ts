@@ -26,8 +26,24 @@ test('an unconfirmed outage is listed and marked, and a report counts it', async
   const team = await teamWith('/slo set checkout 99.9 30d', '/slo tell name=checkout when=10:00-11:00')
   const listed = await team.say('/slo incidents')
   expect(listed.answer.count).toBe(0)
-  expect(listed.text).toMatch(/and 1 unconfirmed[\s\S]*#1: .*unconfirmed/)
+  expect(listed.text).toMatch(/1 unconfirmed incident .*1 hour down[\s\S]*#1: .*unconfirmed/)
   expect((await team.say('/slo report')).text).toContain('Missed: checkout')
+})
+
+test("a list's text and a report count unconfirmed outages in their totals, and their JSON doesn't", async () => {
+  const team = await teamWith('/slo set checkout 99.9 30d', '/slo log 10:00-10:30')
+  await team.say('/slo tell name=checkout when=12:00-12:10', { thread: 'other' })
+  for (const ask of ['/slo incidents', '/slo report']) {
+    const { text, answer } = await team.say(ask)
+    expect(text, ask).toMatch(/2 incidents \(1 unconfirmed\).*40 minutes down[\s\S]*ime to repair.* 20 minutes/)
+    expect(answer, ask).toMatchObject({ count: 1, totalSeconds: 1800, meanSeconds: 1800 })
+  }
+})
+
+test("a length without a time of day isn't added to an outage that it may repeat", async () => {
+  const team = await teamWith('/slo set checkout 99.9 30d', '/slo log 10:00-10:30')
+  await team.say('/slo tell name=checkout when=35m', { thread: 'other' })
+  expect((await team.say('/slo incidents')).text).toContain('at least 30 minutes down')
 })
 
 test("a quarter with a missed month isn't met, and one before the SLO has no result", async () => {

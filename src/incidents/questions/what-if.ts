@@ -21,7 +21,7 @@ import { type Budget, isUntracked } from '../../slos/budget.ts'
 import { balanceJson } from '../../slos/budget-json.ts'
 import { amountText, balanceSpans, isSettled } from '../../slos/budget-text.ts'
 import { targetToPercent } from '../../slos/definition.ts'
-import { untrackedText, youngRecordText } from '../../slos/figures.ts'
+import { estimateText, untrackedText, youngRecordText } from '../../slos/figures.ts'
 import { sloMeant } from '../../slos/meant.ts'
 import { computeWhatIf } from '../../slos/measured/what-if.ts'
 import { periodAt } from '../../slos/objective.ts'
@@ -189,6 +189,7 @@ export const whatIf = subcommand({
     const budget = imaginedBudget(base, scenario, subject, spending.hasPeriod)
     const { clock } = subject.turn
     const notes = compact([
+      estimateText(budget),
       differenceText(base, budget, scenario),
       deploy === 'yes' && (await deployText(budget, subject)),
       youngRecordText({ ...base, period: budget.period }, clock),
