@@ -1,7 +1,7 @@
 // The path of a command, a button or a form: read it, check it, run its call, and decide who sees the reply.
 
 import { clean } from '../../format/text.ts'
-import { TimeoutError } from '../../runtime/timeout.ts'
+import { ifAnswered, TimeoutError } from '../../runtime/timeout.ts'
 import { isStoreDown, lastingProblem } from '../../store/errors.ts'
 import { hasOtherCompany } from '../access/viewer.ts'
 import { type Call, homeCall } from '../call.ts'
@@ -248,15 +248,25 @@ async function address(whole: Reply, request: CallRequest, writes: boolean, turn
   return { ...outcome, writes, isUndo: call.form.startsWith('undo'), ...(isSigned && { by: await nameOf(asker) }) }
 }
 
-/** A failure of the store is reported, and becomes a Refusal. Any other error stays as it is. */
-function unlessStoreIsDown(error: unknown, turn: AnswerTurn): unknown {
+/** What's left of a platform's three seconds after a call has timed out. */
+const STORE_CHECK_MS = 200
+
+async function isStoreWell({ store }: Context): Promise<boolean> {
+  const checked = store().then((opened) => opened.ready(STORE_CHECK_MS))
+  return (await ifAnswered(checked, STORE_CHECK_MS))?.ready === true
+}
+
+/** A failure of the store is reported, and becomes a Refusal, as does a call that took too long. Any other error stays as it is. */
+async function unlessStoreIsDown(error: unknown, turn: AnswerTurn): Promise<unknown> {
   if (!(isStoreDown(error) || error instanceof TimeoutError)) return error
+  if (error instanceof TimeoutError && (await isStoreWell(turn.context)))
+    return new Refusal('not-now', "That took me too long, so I haven't done it. Try again in a minute.")
   turn.onStoreProblem(error as Error)
   return storeIsDown(lastingProblem(error))
 }
 
 async function refuse(error: unknown, request: CallRequest | undefined, turn: AnswerTurn): Promise<Answered> {
-  const refusal = unlessStoreIsDown(error, turn)
+  const refusal = await unlessStoreIsDown(error, turn)
   // A line that wasn't understood has this call in place of its own.
   const read = request?.call.form === 'unsure' ? undefined : request?.call
   if (!(refusal instanceof Refusal)) {
