@@ -95,7 +95,8 @@ export const LEDGER_READERS: Readers = {
   policy({ text }) {
     // As the policy's words, "min 25" would wipe out both them and the minimum.
     const [label = '', min, more] = text.toLowerCase().split(' ')
-    return sloCall('policy', ['min', 'minimum'].includes(label) && min && !more ? { min } : { text })
+    if (['min', 'minimum'].includes(label) && min && !more) return sloCall('policy', { min })
+    return sloCall('policy', { text: text.replace(/^"([^"]+)"$/, '$1') })
   },
   tracker: ({ text }) => sloCall('tracker', { address: text }),
   import: ({ text }) => sloCall('import', { text }),

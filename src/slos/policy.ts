@@ -53,7 +53,7 @@ function summaryOf({ text: words, minimum }: Policy, before: Policy): string {
 
 export const policy = subcommand({
   about: 'What your team does when a budget runs low, and how much a deploy needs',
-  assistant: { kind: 'edit', usage: '[TEXT] [min=]' },
+  assistant: { kind: 'edit', usage: '[text="…"] [min=]' },
   changes: true,
   options: {
     text: optional(note, 'Your policy; "default" brings back the example'),
