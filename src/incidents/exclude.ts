@@ -36,7 +36,7 @@ const named = (incidents: readonly Incident[], turn: Turn): string =>
 
 export const exclude = subcommand({
   about: 'Stop counting an outage',
-  assistant: { kind: 'edit', usage: 'N reason=' },
+  assistant: { kind: 'edit', usage: "N reason= (it happened, but shouldn't count)" },
   hidden: 'askable',
   changes: true,
   options: { incident: INCIDENT, reason: optional(reasonKind, 'Why'), name: NAME },

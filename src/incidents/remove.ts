@@ -37,7 +37,7 @@ const droppedLines = ({ lines }: SeenReview, reader: Reader): Edit[] =>
 
 export const remove = subcommand({
   about: 'Remove an incident, logged or not',
-  assistant: { kind: 'edit', usage: 'N' },
+  assistant: { kind: 'edit', usage: 'N (it was no outage)' },
   changes: true,
   options: {
     ...WHICH,

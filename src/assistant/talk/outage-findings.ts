@@ -134,6 +134,8 @@ function movesTo(slo: SloRow, { sources }: TalkOutage, incident: Incident, { rec
 
 function knownOutage(found: TalkOutage, told: Figures, incident: Incident, setting: Setting): Finding[] {
   if (!found.sources.some(setting.isFresh)) return []
+  // The assistant offers to remove it, where a suggestion could only exclude it.
+  if (found.isWithdrawn && !isReadings(incident) && found.sources.every(setting.isDirect)) return []
   const slo = sloNamed(found, setting)
   const isElsewhere = slo !== undefined && slo.id !== incident.slo && !found.isWithdrawn
   if (isElsewhere && (found.isForeign || !movesTo(slo, found, incident, setting)))

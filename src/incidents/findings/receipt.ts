@@ -47,7 +47,9 @@ async function outageReply(change: Change, turn: Turn, isBrief: boolean): Promis
   const bare = withoutButtons(reply, ({ label }) => !label.startsWith('Same as'))
   if (!isBrief || only.isLogged) return withParts(bare, question(missingText(only)), row)
   const isNew = editsOf('incident', change).some(({ before }) => !before)
-  const noted = isNew && note(`I've noted this outage as ${incidentName(only, turn)}, unconfirmed.`)
+  // One that people only told each other isn't what the asker wants to know.
+  const noted =
+    isNew && only.toldAt === turn.now && note(`I've noted this outage as ${incidentName(only, turn)}, unconfirmed.`)
   const lines = editsOf('line', change).filter(({ after }) => after && !FIELDS.includes(after.kind))
   const saved = lines.length > 0 && note(`I've kept ${plural(lines.length, 'line')} with it.`)
   // Nothing else in the reply says what Log would log.

@@ -74,7 +74,7 @@ export async function loggingDraft(incidents: readonly Incident[], args: LogArgs
 
 export const confirm = subcommand({
   about: 'Log or confirm an outage',
-  assistant: { kind: 'edit', usage: 'N' },
+  assistant: { kind: 'edit', usage: 'N (logs it, if the asker declares an incident or wants it logged)' },
   hidden: 'askable',
   changes: true,
   options: { incident: optional(incidentNumber, '"last", its number or its day'), share: LOG_OPTIONS.share },
