@@ -15,7 +15,10 @@ import type { Dialogue, Result } from '../dialogue.ts'
 import { documentCall } from '../documents/lookups.ts'
 import { areHarmless, hasKnownFigures, hasKnownLinks, isCopied, markedAsWorded, newWords } from './at-once.ts'
 import { helpFor, readLine } from './read.ts'
-import { plan, Stopped, type Waiting, type Write } from './waiting.ts'
+import { mayFollow, planAfter, Stopped, type Waiting, type Write } from './waiting.ts'
+
+/** No platform is waiting for these, since a model's answer comes later anyway. */
+const PATIENCE_MS = 20_000
 
 const SHOWN = "Nines shows people this reply below your text. You don't get it."
 const NO_LABELS = "Not run. There's no such label, and you don't get their names. Leave the label out."
@@ -56,13 +59,13 @@ export const startWork = (context: Context): Work => ({
 })
 
 async function show(call: Call, work: Work): Promise<Result> {
-  work.shown.push(await dispatch(call, work.context))
+  work.shown.push(await dispatch(call, work.context, undefined, PATIENCE_MS))
   return { text: SHOWN }
 }
 
 async function lookUp({ line, call }: Write, { timeless }: Subcommand, { work, dialogue }: Running): Promise<Result> {
   const asker = { ...asModel(work.context.asker), readOnly: 'This only looks something up.' }
-  const reply = await dispatch(call, { ...work.context, asker })
+  const reply = await dispatch(call, { ...work.context, asker }, undefined, PATIENCE_MS)
   const text = unnamedReply(reply)
   const hasLabels = hasSeries(text)
   // A document only reaches the model through the archive, which knows what an answer rests on.
@@ -100,14 +103,14 @@ async function tryAtOnce({ call }: Write, running: Running): Promise<Attempt> {
     const receipt = await dispatch(call, { ...running.work.context, screen: screening, talkReader: undefined })
     return isChange ? { kind: 'made', receipt } : { kind: 'reads' }
   } catch (error) {
-    if (error instanceof Stopped) return { kind: 'waits' }
+    if (error instanceof Stopped || mayFollow(error, running.work.waiting)) return { kind: 'waits' }
     throw error
   }
 }
 
 async function keepForLater(write: Write, work: Work): Promise<Result> {
   if (work.waiting.some(({ line }) => line === write.line)) return { text: WAITS }
-  const planned = await plan(write, work.waiting, work.context)
+  const planned = await planAfter(write, work.waiting, work.context)
   if (!planned) return { text: "That changes nothing without values. The record has how it's set." }
   work.waiting = [...work.waiting, planned]
   return { text: WAITS }

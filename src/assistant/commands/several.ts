@@ -7,7 +7,7 @@ import { findSubcommand } from '../../core/command.ts'
 import type { Context } from '../../core/context.ts'
 import { needed, type ValueKind } from '../../core/option.ts'
 import { caveat, ranked, withParts } from '../../core/parts.ts'
-import { Refusal } from '../../core/refusal.ts'
+import { Refusal, unlessBug } from '../../core/refusal.ts'
 import { partsOfReply, withoutButtons } from '../../core/replies/layout.ts'
 import { compact, type Reply } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
@@ -45,18 +45,41 @@ const callList: ValueKind<readonly Call[]> = {
   },
 }
 
-/** Stops at the first that is refused, since the later ones may rest on it. */
-async function makeAll(calls: readonly Call[], context: Context): Promise<Reply> {
+interface Made {
+  readonly receipts: readonly Reply[]
+  readonly refusal?: Refusal
+}
+
+/** Stops at the first that is refused, since the later ones may rest on it. Throws that Refusal if nothing was made. */
+async function makeInOrder(calls: readonly Call[], context: Context): Promise<Made> {
   const receipts: Reply[] = []
   for (const call of calls) {
+    const thread = Object.assign({}, context.thread, ...receipts.map((each) => each.thread))
     try {
-      receipts.push((await findSubcommand(context.commands, call)?.call(call.raw, context)) as Reply)
+      receipts.push((await findSubcommand(context.commands, call)?.call(call.raw, { ...context, thread })) as Reply)
     } catch (error) {
       if (!(error instanceof Refusal) || receipts.length === 0) throw error
-      return withParts(joinReceipts(receipts, context), caveat(`I stopped there. ${error.message}`))
+      return { receipts, refusal: error }
     }
   }
-  return joinReceipts(receipts, context)
+  return { receipts }
+}
+
+const replyFor = ({ receipts, refusal }: Made, context: Context): Reply =>
+  withParts(joinReceipts(receipts, context), refusal && caveat(`I stopped there. ${refusal.message}`))
+
+/** Takes back what was made before a refusal. Only what can't be taken back stays, and gets its receipt. */
+async function makeAllOrNone(calls: readonly Call[], context: Context): Promise<Reply> {
+  const made = await makeInOrder(calls, context)
+  const { refusal } = made
+  if (!refusal) return replyFor(made, context)
+  const receipts = [...made.receipts]
+  for (let undo = receipts.at(-1)?.thread?.undo; undo; undo = receipts.at(-1)?.thread?.undo) {
+    if (!(await makeInOrder([undo], context).catch(unlessBug))) break
+    receipts.pop()
+  }
+  if (receipts.length > 0) return replyFor({ receipts, refusal }, context)
+  throw new Refusal(refusal.code, `One of those changes failed, so none of them stands. ${refusal.message}`)
 }
 
 const OPTIONS = { calls: needed(callList, 'The calls, in order') }
@@ -69,7 +92,7 @@ export const several = subcommand({
   async run({ calls }, context): Promise<Reply> {
     if (!(await isMember(context.asker)))
       throw new Refusal('not-yours', 'Only a member of this workspace can agree to that.')
-    return { public: true, ...(await makeAll(calls, context)) }
+    return { public: true, ...(await makeAllOrNone(calls, context)) }
   },
 })
 
@@ -78,5 +101,5 @@ export const undoAll = subcommand({
   hidden: 'plumbing',
   changes: true,
   options: OPTIONS,
-  run: ({ calls }, context): Promise<Reply> => makeAll(calls, context),
+  run: async ({ calls }, context): Promise<Reply> => replyFor(await makeInOrder(calls, context), context),
 })

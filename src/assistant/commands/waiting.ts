@@ -82,7 +82,7 @@ function changeText({ edits, summary }: ScreenedChange, reader: Reader): string 
 }
 
 /** What a write would do after the earlier ones. It changes nothing, and throws the Refusal that the write would. Undefined if it would do nothing. */
-export async function plan(write: Write, earlier: readonly Planned[], context: Context): Promise<Planned | undefined> {
+async function plan(write: Write, earlier: readonly Planned[], context: Context): Promise<Planned | undefined> {
   const { call } = write
   const subcommand = findSubcommand(context.commands, call) as Subcommand
   if (subcommand.assistant?.kind !== 'edit') {
@@ -99,6 +99,30 @@ export async function plan(write: Write, earlier: readonly Planned[], context: C
   const change = { ...stopped.change, edits: stopped.change.edits.map((edit) => following(edit, before)) }
   return { ...write, change, words: changeText(stopped.change, await openReader(context)) }
 }
+
+const addsSlo = ({ change }: Planned): boolean =>
+  change?.edits.some(({ kind, before }) => kind === 'slo' && !before) ?? false
+
+/** For each refusal that says something is missing, the writes that would add it. */
+const CURES: Readonly<Record<string, (write: Planned) => boolean>> = {
+  'no-schedule': ({ call }) => call.command === 'quiz',
+  'no-slo': addsSlo,
+  'which-slo': addsSlo,
+  'no-incident': ({ call }) => call.form === 'log',
+}
+
+/** Like `plan`, but a write that needs an earlier one is listed as its command, and only checked after the Yes. */
+export async function planAfter(write: Write, earlier: Waiting, context: Context): Promise<Planned | undefined> {
+  try {
+    return await plan(write, earlier, context)
+  } catch (error) {
+    if (!mayFollow(error, earlier)) throw error
+    return { ...write, words: planText(write.call, findSubcommand(context.commands, write.call) as Subcommand) }
+  }
+}
+
+export const mayFollow = (error: unknown, earlier: Waiting): boolean =>
+  error instanceof Refusal && earlier.some((write) => CURES[error.code]?.(write))
 
 export type Waiting = readonly Planned[]
 
