@@ -18,6 +18,7 @@ import { ROUND, type Round } from './prompt.ts'
 import { estimateLinesTokens } from './size.ts'
 import type { Conversation } from './thread/conversation.ts'
 import { AFTER_OUTSIDE_TEXT, tiedToSharing, tiedToTalk } from './thread/ties.ts'
+import { markUnbacked } from './thread/unbacked.ts'
 
 /**
  * `ms` covers all requests, and ends long before the platforms stop taking a reply. An answer has the operator's time. `characters` keeps
@@ -76,7 +77,7 @@ export interface Dialogue {
   /** Whether the model has seen nothing but what members have typed. */
   isTrusted(): Promise<boolean>
   /** The model's words as their thread keeps them. */
-  toKeep(words: string, written: Pick<Written, 'unbacked' | 'hasSeries' | 'versions'>): Promise<string>
+  toKeep(words: string, written: Pick<Written, 'unchecked' | 'unbacked' | 'hasSeries' | 'versions'>): Promise<string>
 }
 
 /** A reply without its empty fields, which would only take room. */
@@ -194,7 +195,9 @@ export function openDialogue(kind: keyof typeof LIMITS, system: string, material
     finish,
     isTrusted,
     async toKeep(words, written) {
-      const marked = `${(await isTrusted()) ? '' : AFTER_OUTSIDE_TEXT}${wordsToKeep(words, written)}`
+      const { unchecked, unbacked, hasSeries } = written
+      const kept = markUnbacked(wordsToKeep(words, { unbacked: unchecked, hasSeries }), unbacked)
+      const marked = `${(await isTrusted()) ? '' : AFTER_OUTSIDE_TEXT}${kept}`
       return tiedToTalk(tiedToSharing(withVersions(marked, written.versions), reader), thread.talk)
     },
   }

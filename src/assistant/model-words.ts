@@ -51,7 +51,7 @@ export const uncheckedText = ({ unchecked }: Pick<CheckedText, 'unchecked'>): st
   unchecked.length > 0 ? `I couldn't check ${listText(unchecked.map((figure) => quoted(figure)))}.` : ''
 
 /** Matches it except as a part of a longer number or of a time. */
-function wholeFigure(figure: string): RegExp {
+export function wholeFigure(figure: string): RegExp {
   const before = /^\d/.test(figure) ? '(?<!\\d[.,:]?)' : ''
   const after = /\d$/.test(figure) ? '(?!\\d)' : ''
   return new RegExp(`${before}${RegExp.escape(figure)}${after}`, 'g')

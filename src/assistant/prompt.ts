@@ -15,7 +15,7 @@ ${ON_FACTS}
 - For a postmortem, or a text that goes to somebody else, give /slo write and no text.
 
 Reply with JSON only: {"commands":[],"queries":[],"text":"Markdown","advice":"","sources":[]}
-"advice" is "ship" or "hold" if you answer about deploying. "sources" names the entries and documents that you used.
+"advice" says whether a deploy may go out now, "ship" or "hold", if the last message mentions any deploy or release, even a past one. "sources" names the entries and documents that you used.
 Most answers only need a text. To look something up or to make a change that the last message asks for, give all the commands at once and no text, and you'll get their replies. Nines shows people each change itself, so don't repeat it. Name values as in /slo edit 3 end=14:55 note="disk full". "help" after a command gives its options.`
 
 /** A command's line in the list. Its subcommands without any listed values share one entry. */

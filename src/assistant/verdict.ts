@@ -2,11 +2,10 @@
 
 import { sloCall } from '../core/call.ts'
 import type { Context } from '../core/context.ts'
-import { type Part, ranked } from '../core/parts.ts'
+import { note, type Part, ranked } from '../core/parts.ts'
 import { Refusal } from '../core/refusal.ts'
 import { buttonsOf } from '../core/replies/layout.ts'
-import { plainText } from '../core/replies/plain-text.ts'
-import { type Block, type Reply, spans, type Text, text } from '../core/reply.ts'
+import { type Block, bold, compact, type Reply, spans, type Text, text } from '../core/reply.ts'
 import { dispatch } from '../core/run/dispatch.ts'
 import type { Reader } from '../record/reader.ts'
 import { words } from '../values/scan/words.ts'
@@ -35,6 +34,12 @@ function oneLine({ blocks: [first, second], answer }: Reply): Text {
   return spans(...lead, ...held.flatMap((item) => [' ', ...item]))
 }
 
+/** The answer has the reasons. It may hold a deploy for one of its own, which an open gate mustn't seem to overrule. */
+function smallPrint(isOpen: boolean, advice: string): string {
+  if (!isOpen) return "The budget's deploy gate is closed."
+  return advice === 'hold' ? 'The deploy gate only checks the budget, so it stays open.' : 'The deploy gate is open.'
+}
+
 /** It's for the one SLO that the message names, or else for all of the channel's. The model has no say in that. */
 export async function verdictFor(
   message: string,
@@ -53,9 +58,11 @@ export async function verdictFor(
   const line = reply instanceof Refusal ? spans(`I can't clear a deploy. ${reply.message}`) : oneLine(reply)
   const { verdict: answer } = reply instanceof Refusal ? {} : (reply.answer as { verdict?: string })
   const row = ranked('usual', ...(reply instanceof Refusal ? [] : buttonsOf(reply)))
-  if (answer !== 'yes' && advice !== 'hold') return { lead: [text(...line)], parts: [row], answer }
-  // The answer may hold a deploy for another reason, and a "yes" under it would seem to overrule that.
-  const isOnlyBudget = answer === 'yes' && advice === 'hold'
-  const words = isOnlyBudget ? 'The budget alone would allow a deploy.' : `By the budget: ${plainText(line)}`
-  return { lead: [], parts: [{ role: 'note', blocks: [text(words)] }, row], answer }
+  if (answer !== 'yes' && advice !== 'hold') {
+    // Without any advice, the question may be another one, which a "No" would seem to answer.
+    const lead = answer === 'no' && advice === '' ? [bold('Hold other releases.'), ...line.slice(1)] : line
+    return { lead: [text(...lead)], parts: [row], answer }
+  }
+  const why = ranked('usual', context.button('Show the budget', call))
+  return { lead: [], parts: compact([note(smallPrint(answer === 'yes', advice)), row, why]), answer }
 }

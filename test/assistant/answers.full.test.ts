@@ -77,10 +77,19 @@ test('an invented figure gets one more try, is then named, and backs nothing lat
   expect((await team.ask('really?', [{ text: 'Yes.' }])).sent).toContain('Nines: It took (unchecked).')
 })
 
+test('a figure that the model knew by itself stays in the thread, but backs nothing', async () => {
+  const team = await openTeamWithModel()
+  await team.ask('why would more capacity not have helped?', [{ text: 'One takes 1,700 writes at most.' }])
+  const got = await team.ask('so what?', [{ text: 'That makes {= 1,700 * 3 as minutes}.' }])
+
+  expect(got.sent).toContain('Nines: One takes 1,700 writes at most.')
+  expect(got.text).toContain("I couldn't check")
+})
+
 test.each([
   ['ship', /^No, hold releases\./],
-  ['', /^No, hold releases\./],
-  ['hold', /^Mind the budget\.\n.*No, hold releases\./],
+  ['', /^Hold other releases\./],
+  ['hold', /^Mind the budget\.\n.*gate is closed\./],
 ])('with a closed gate and the advice "%s", the verdict is there', async (advice, expected) => {
   const team = await openTeamWithModel()
   await team.say('/slo log checkout 14:00-16:00')

@@ -108,6 +108,8 @@ export function weighedTargets(text: string, marked: readonly string[]): string[
 }
 
 const SUPPOSING = wordSet('if assuming suppose supposing')
+/** As in "each 10% that failed". */
+const EACH = wordSet('each every')
 /** What may stand between such a word and its share, as in "if it was only 10%". */
 const FILLING = wordSet('it that was were is had been hit only just about around roughly even')
 
@@ -115,7 +117,7 @@ const FILLING = wordSet('it that was were is had been hit only just about around
 export function supposedShares(text: string): string[] {
   const isSupposed = ({ from, to }: ScannedValue): boolean => {
     const lead = wordsIn(text.slice(Math.max(0, from - 60), from)).findLast((word) => !FILLING.has(word))
-    return SUPPOSING.has(lead ?? '') && !speaksOfBudget(text.slice(to, to + 22))
+    return (SUPPOSING.has(lead ?? '') || EACH.has(lead ?? '')) && !speaksOfBudget(text.slice(to, to + 22))
   }
   const shares = scan(text).filter(({ kind, value }) => kind === 'percent' && value < 0.99)
   return [...Map.groupBy(shares, (share) => share.text)].flatMap(([share, all]) => (all.every(isSupposed) ? share : []))

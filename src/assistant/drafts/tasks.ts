@@ -13,9 +13,9 @@ const TASKS = {
 }
 export type DraftKind = keyof typeof TASKS
 
-export const draftPrompt = (kind: DraftKind): string =>
-  `You are Nines, a senior SRE in a software team's chat. Write the draft that was asked for, in the asker's language unless they want another.
+export const draftPrompt = (kind: DraftKind, { mayQuery }: { readonly mayQuery: boolean }): string =>
+  `You are Nines, a senior SRE in a software team's chat. Write the draft that was asked for, in the asker's language unless they want another. It's the team's own text, so it never mentions Nines, the record or what isn't recorded.
 ${ON_FACTS}
 ${TASKS[kind]}
 
-Reply with JSON only: {"text":"Markdown"}`
+Reply with JSON only: {"text":"Markdown"}${mayQuery ? ', or {"queries":[]} to look something up first' : ''}`

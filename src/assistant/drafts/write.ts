@@ -30,6 +30,7 @@ import { converse } from '../loop.ts'
 import { forAllReaders, loadMaterial, openModelReader, type Subject } from '../material/material.ts'
 import { type ModelWords, marked, repeatCall, uncheckedText } from '../model-words.ts'
 import { withBareNames } from './bare-names.ts'
+import { publishDraftButton } from './publish.ts'
 import { CUSTOMERS, isForCustomers, MANAGERS, POSTMORTEM, wantsStory } from './readers.ts'
 import { type DraftKind, draftPrompt } from './tasks.ts'
 
@@ -151,14 +152,19 @@ async function draft(raw: Raw, asked: Context, model: Model): Promise<Reply | un
     { message, view, purpose: PURPOSES[kind], given: await reportText(raw, reader) },
     reader,
   )
-  const dialogue = openDialogue(isLong(kind) ? 'document' : 'text', draftPrompt(kind), material, model)
+  const system = draftPrompt(kind, { mayQuery: material.metrics !== undefined })
+  const dialogue = openDialogue(isLong(kind) ? 'document' : 'text', system, material, model)
   const round = await converse({ work: startWork(context), dialogue, message, mode: 'draft' }, model)
   const written = round && (await dialogue.finish(round))
   if (!written?.blocks[0]) return undefined
 
   const { draft: whole, ...words } = await wordsOf(written, kind, context)
   const again = repeatCall(words)
-  const [shown, own] = await Promise.all([marked(words), ownParts(kind, view)])
+  const [shown, own, publish] = await Promise.all([
+    marked(words),
+    ownParts(kind, view),
+    kind === 'postmortem' && publishDraftButton(fileText(written.blocks, written), written, dialogue),
+  ])
   const reply: Reply = {
     ...shown,
     blocks: [...shown.blocks, ...(own?.blocks ?? [])],
@@ -174,7 +180,12 @@ async function draft(raw: Raw, asked: Context, model: Model): Promise<Reply | un
     reply,
     note(...sourcesText(written)),
     ranked('first', isPrivate(kind, context) && context.shareButton(again)),
-    ranked('usual', ...nextButtons(raw, whole, kind, view, context), ...citationButtons(written.citations, context)),
+    ranked(
+      'usual',
+      publish,
+      ...nextButtons(raw, whole, kind, view, context),
+      ...citationButtons(written.citations, context),
+    ),
   )
 }
 
@@ -214,7 +225,7 @@ function orderOf({ raw: { for: readers = 'team', incident, name, period } }: Cal
   const usual = kind === 'blog' ? 'blog' : CUSTOMERS
   const isInside = PURPOSES[kind] !== 'outsiders'
   // A period's report has its budgets, so only the asker can order that for outsiders.
-  const wanted = isInside || periodIn(message) ? period : undefined
+  const wanted = isInside ? period : period && periodIn(message)?.period
   const isKept = isInside || readers === 'vendor' || isCopied(readers, message)
   return sloCall('write', { for: isKept ? readers : usual, incident, name, period: wanted, wish: message }).raw
 }

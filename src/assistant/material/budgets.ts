@@ -1,12 +1,13 @@
 // Words each SLO's budget and its verdict on a deploy for the language model.
 
+import type { Context } from '../../core/context.ts'
 import { plainText } from '../../core/replies/plain-text.ts'
 import { compact } from '../../core/reply.ts'
 import { achievedText, percentText } from '../../format/numbers.ts'
 import { listText } from '../../format/text.ts'
 import { mul, ratio, sign } from '../../math/rational.ts'
 import type { Reader } from '../../record/reader.ts'
-import { lacksShare } from '../../record/seen.ts'
+import { lacksShare, mayBeEarlier, seenLength } from '../../record/seen.ts'
 import { type Budget, uptimeOf } from '../../slos/budget.ts'
 import { balanceSpans, isSettled, objectiveText, pendingText } from '../../slos/budget-text.ts'
 import { troubleText } from '../../slos/measured/text.ts'
@@ -14,8 +15,16 @@ import { notableBurns } from '../../slos/measured/trouble.ts'
 import { savedAt, targetAsRatio } from '../../slos/objective.ts'
 import { outlookText } from '../../slos/outlook.ts'
 import { decide, loadStandings, type Verdict } from '../../slos/verdict.ts'
+import type { Incident } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { amountOf, dayStamp, leftOf, partOf, stamp } from './outage.ts'
+
+/** Only the ends are open, and by minutes. What people saw is then no lower bound. */
+function isSeenWhole({ unconfirmed, suggestions, now }: Budget): boolean {
+  const hasEnds = (incident: Incident): boolean =>
+    incident.toldBy === 'model' && seenLength(incident, now)?.isPartial === false && !mayBeEarlier(incident)
+  return suggestions.length === 0 && unconfirmed.length > 0 && unconfirmed.every(hasEnds)
+}
 
 function rangeText(budget: Budget): string {
   const { certain, seen, most } = budget.spent
@@ -23,6 +32,8 @@ function rangeText(budget: Budget): string {
     phases.every(({ share }) => share.isStated && share.low === share.high),
   )
   const least = hasShares && !budget.measured ? seen : certain
+  if (hasShares && !budget.measured && isSeenWhole(budget))
+    return `By the times that people gave, ${partOf(budget, seen)} spent, ${leftOf(budget, seen)}.`
   const open = `that turns on ${pendingText(budget)}`
   if (budget.unconfirmed.some(lacksShare) && sign(least) === 0) return `What's left is unknown: ${open}.`
   // The far ends of a reading's ranges are only its guesses.
@@ -35,7 +46,7 @@ function balanceText(budget: Budget, { clock }: Reader): string {
   const { slo, period, spent } = budget
   const isYoung = savedAt(slo) > period.from
   const begins =
-    isYoung && `It was only saved on ${dayStamp(savedAt(slo), clock.zone)}, so earlier outages may be missing.`
+    isYoung && `That assumes no outage before ${dayStamp(savedAt(slo), clock.zone)}, when its record begins.`
   if (!isSettled(budget)) return compact([rangeText(budget), begins]).join(' ')
   if (sign(spent.least) === 0) return compact(['Nothing is spent.', begins]).join(' ')
   const uptime = achievedText(uptimeOf(budget, spent.least), targetAsRatio(budget.target))
@@ -87,12 +98,10 @@ function burnLines(budget: Budget, { clock: { zone } }: Reader): string[] {
     })
 }
 
-function budgetRow(verdict: Verdict, reader: Reader): string {
-  const { budget } = verdict
-  if (budget.slo.indicator)
-    return [measuredText(budget, reader), ...burnLines(budget, reader), deployLine(verdict, reader)].join('\n  ')
+function budgetRow({ budget }: Verdict, reader: Reader): string {
+  if (budget.slo.indicator) return measuredText(budget, reader)
   const allows = `${budget.slo.name}: ${objectiveText(budget)} allows ${amountOf(budget, budget.allowed)}.`
-  return `${allows} ${balanceText(budget, reader)}\n  ${deployLine(verdict, reader)}`
+  return `${allows} ${balanceText(budget, reader)}`
 }
 
 function policyLine(verdicts: readonly Verdict[], { viewer }: Reader): string {
@@ -103,17 +112,25 @@ function policyLine(verdicts: readonly Verdict[], { viewer }: Reader): string {
     text && JSON.stringify(text),
     minimum !== null && `a deploy needs ${minimum}% of the budget left`,
   ])
-  return parts.length > 0 ? `The team's policy: ${parts.join(', and ')}` : 'The team has saved no policy.'
+  return parts.length > 0 ? `The team's policy: ${parts.join(', and ')}` : ''
 }
 
 const WORST_FIRST: readonly Verdict['answer'][] = ['no', 'depends', 'yes']
 
 /** The policy, a row for each of these SLOs, and the names of any others. */
-export async function budgetRows(slos: readonly SloRow[], reader: Reader, allowsOverrides: boolean): Promise<string[]> {
+export async function budgetRows(
+  slos: readonly SloRow[],
+  reader: Reader<Context>,
+  { isDraft }: { readonly isDraft: boolean },
+): Promise<string[]> {
+  const { allowsOverrides } = reader.context
   if (reader.slos.length === 0) return ['No SLO is saved here.']
   const others = reader.slos.filter((slo) => !slos.includes(slo)).map(({ name }) => name)
   const more = others.length > 0 && `Other SLOs that you can look up: ${listText(others.slice(0, 40))}.`
   const verdicts = (slos.length > 0 ? await loadStandings(reader, slos, allowsOverrides) : []).map(decide)
   verdicts.sort((a, b) => WORST_FIRST.indexOf(a.answer) - WORST_FIRST.indexOf(b.answer))
-  return compact([policyLine(verdicts, reader), ...verdicts.map((each) => budgetRow(each, reader)), more])
+  const details = (each: Verdict): string[] =>
+    isDraft ? [] : [...burnLines(each.budget, reader), deployLine(each, reader)]
+  const rows = verdicts.map((each) => [budgetRow(each, reader), ...details(each)].join('\n  '))
+  return compact([policyLine(verdicts, reader), ...rows, !isDraft && more])
 }

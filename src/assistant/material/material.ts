@@ -7,6 +7,7 @@ import { type Corpus, loadCorpus } from '../../documents/readable.ts'
 import { mention } from '../../format/mentions.ts'
 import { maskSecrets } from '../../format/secrets.ts'
 import { zoneLabel } from '../../format/zone.ts'
+import { cardHead } from '../../incidents/views/card.ts'
 import { linesOf, type View } from '../../incidents/views/view.ts'
 import { openReader, withSharedReviews } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
@@ -60,6 +61,7 @@ export interface Material {
   readonly documents: Documents | undefined
   readonly metrics: Metrics | undefined
   readonly authors: readonly string[]
+  readonly otherWords: RecordRows['otherWords']
   within(room: number): Fitted
   /** Whether members have typed all of it, so that nobody else can have planted an instruction there. */
   isFromMembers(): Promise<boolean>
@@ -170,14 +172,15 @@ export async function loadMaterial(subject: Subject, reader: Turn): Promise<Mate
   const isInside = purpose !== 'outsiders'
   const view = purpose === 'answer' ? subject.view : subject.view && { ...subject.view, unsorted: [] }
   const [record, corpus] = await Promise.all([
-    isInside ? loadRecord(view, message, reader) : recordForOutsiders(view, reader),
+    isInside ? loadRecord(view, message, reader, { isDraft: purpose !== 'answer' }) : recordForOutsiders(view, reader),
     isInside ? loadCorpus(context) : { indexes: [] },
   ])
   const measured = await slosWithSeries(record.slos, reader)
   // A draft mustn't take its own published postmortem for an earlier incident's.
   const documents = openDocuments(corpus, ({ review }) => purpose === 'answer' || !view || review !== view.review.id)
+  const cardHeads = view?.incidents.map((each) => cardHead(each, reader)) ?? []
   const [whole, metrics, printDocuments] = await Promise.all([
-    loadThread(reader, { corpus, withSeries: measured.length > 0, withReplies: isInside }),
+    loadThread(reader, { corpus, withSeries: measured.length > 0, withReplies: isInside, cardHeads }),
     openMetrics(measured, view, reader),
     documentPrinter(subject, documents),
   ])
@@ -210,6 +213,7 @@ export async function loadMaterial(subject: Subject, reader: Turn): Promise<Mate
     documents,
     metrics,
     authors,
+    otherWords: record.otherWords,
     within: (room) => fitted(parts, room),
     isFromMembers,
   }

@@ -11,16 +11,18 @@ import { isShareUnknown, lacksShare, mayBeEarlier, seenLength } from '../../reco
 import {
   EVERYTHING,
   isExact as isExactPhase,
+  isFailing,
   LATE_MS,
   lengthOf,
   PROMPT_MS,
   shareRatio,
   sizeOf,
+  startOf,
 } from '../../record/size.ts'
 import { type Budget, leftAfter } from '../../slos/budget.ts'
 import type { Figures, Incident, Phase, Share, TimedPhase, UntimedPhase } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
-import { dateTimeText, localOf } from '../../values/time.ts'
+import { DAY_MS, dateTimeText, localOf } from '../../values/time.ts'
 
 const weekdayOf = (at: Ms, zone: string): string =>
   localOf(at, zone).toPlainDate().toLocaleString('en', { weekday: 'short' })
@@ -35,7 +37,11 @@ export function stamp(at: Ms, zone: string, after?: Ms): string {
   return after !== undefined && dayStamp(after, zone) === dayStamp(at, zone) ? time : `${dayStamp(at, zone)} ${time}`
 }
 
-const minutesText = (seconds: Ratio): string => `${toFixed(div(abs(seconds), ratio(60)), 1)} minutes`
+function minutesText(seconds: Ratio): string {
+  const minutes = toFixed(div(abs(seconds), ratio(60)), 1)
+  return `${minutes} ${minutes === '1' ? 'minute' : 'minutes'}`
+}
+
 const lengthText = (length: Ms): string => minutesText(ratio(Math.round(length), 1000))
 
 /** Seconds of budget in the SLO's own unit, without a sign. */
@@ -66,10 +72,10 @@ function startText({ start }: TimedPhase, zone: string): string {
 function endText({ start, end, isRunning }: TimedPhase, zone: string): string {
   const time = (at: Ms): string => stamp(at, zone, start.high)
   if (isRunning) return "and it's still failing"
-  if (!end.isStated || end.high === null) return `last seen failing ${time(end.low)}, with no all-clear since`
-  return end.high - end.low <= LATE_MS
-    ? `to ${time(end.high)}`
-    : `ending between ${time(end.low)} and ${time(end.high)}`
+  if (!end.isStated || end.high === null) return `with no all-clear so far (last seen failing ${time(end.low)})`
+  const doubt = end.high - end.low
+  if (doubt > LATE_MS) return `ending between ${time(end.low)} and ${time(end.high)}`
+  return `to ${time(end.high)}${doubt > PROMPT_MS ? ' or somewhat earlier' : ''}`
 }
 
 function untimedText({ day, length: { low, high, isStated } }: UntimedPhase, zone: string): string {
@@ -90,7 +96,7 @@ function sizeText(phase: Phase, hasSum: boolean, now: Ms): string {
   const isKnown = hasLength(phase) || (seen?.isPartial === false && !mayBeEarlier({ phases: [phase] }))
   const length = lengthOf(sizeOf({ phases: [phase] }, isKnown || seen ? 'seen' : 'least', now))
   const soFar = phase.kind === 'timed' && phase.isRunning ? ' so far' : ''
-  if (isShareUnknown(share)) return isKnown ? `it lasted ${lengthText(length)}${soFar}` : 'its length is unknown'
+  if (isShareUnknown(share)) return isKnown ? `${lengthText(length)}${soFar}` : 'its length is unknown'
   if (!isKnown && length === 0) return 'its length is unknown'
   const least = isKnown ? '' : 'at least '
   if (!hasSum || share.low !== share.high || share.low === EVERYTHING) return `${least}${lengthText(length)}${soFar}`
@@ -115,18 +121,20 @@ export function phaseLines({ phases, failed }: Figures, { clock: { zone }, now }
 
 function ledgerCostText(cost: Cost): string {
   const { budget, least, most, isBalanceExact, spentAtEnd } = cost
-  const of = `${budget.slo.name}'s ${budget.target}% ${budget.period.text}, which allows ${amountOf(budget, budget.allowed)}`
+  const of = `the ${budget.target}% ${budget.period.text} of ${budget.slo.name}, which allows ${amountOf(budget, budget.allowed)}`
+  const isOn = cost.incidents.some((each) => isFailing(each, budget.now))
+  const itCost = isOn ? 'so far it has cost' : 'it cost'
   const isVague = cost.incidents.some(({ phases }) => !phases.every(isExactPhase))
   const seen = isVague ? seenCostOf(cost) : undefined
   if (seen?.kind === 'priced')
-    return `it cost ${seen.isPartial || cost.incidents.some(mayBeEarlier) ? 'at least ' : ''}${partOf(budget, seen.spent)} of ${of}`
+    return `${itCost} ${seen.isPartial || cost.incidents.some(mayBeEarlier) ? 'at least ' : ''}${partOf(budget, seen.spent)} of ${of}`
   if (most && equal(least, most))
-    return `it cost ${partOf(budget, most)} of ${of}${isBalanceExact ? `. After it: ${leftOf(budget, spentAtEnd)}` : ''}`
+    return `${itCost} ${partOf(budget, most)} of ${of}${isBalanceExact && !isOn ? `. After it: ${leftOf(budget, spentAtEnd)}` : ''}`
   const ends = compact([
     sign(least) > 0 && `at least ${partOf(budget, least)}`,
     most && `at most ${partOf(budget, most)}`,
   ])
-  return ends.length > 0 ? `it cost ${ends.join(' and ')} of ${of}` : 'its cost is unknown'
+  return ends.length > 0 ? `${itCost} ${ends.join(' and ')} of ${of}` : 'its cost is unknown'
 }
 
 /** @param costs of any incidents. One that covers several of a review is given with the last of them. */
@@ -137,7 +145,9 @@ export function costLines(incident: Incident, costs: readonly Cost[], { isBrief 
     .map((cost) => {
       const { incidents, budget, least, most } = cost
       const together = incidents.length > 1 ? `together with this review's earlier ones, ` : ''
-      if (budget.slo.indicator) return together + costText(cost)
+      // Its SLO's row has what's left now, and a second balance that's nearly the same would look like a mistake.
+      const isRecent = budget.now - startOf(incident) < DAY_MS
+      if (budget.slo.indicator) return together + costText(isRecent ? { ...cost, isBalanceExact: false } : cost)
       const isExact = most !== undefined && equal(least, most)
       if (incidents.some(lacksShare)) return `${together}its cost is unknown`
       return together + (isBrief && isExact ? `it cost ${partOf(budget, most)}` : ledgerCostText(cost))

@@ -34,6 +34,8 @@ export interface RecordRows {
   /** The latest first. */
   readonly others: readonly string[]
   readonly otherCount: number
+  /** The notes and lines of the other reviews. */
+  readonly otherWords: readonly string[]
   readonly channel: readonly string[]
   /** The ids of those whose words the rows have. */
   readonly authors: readonly string[]
@@ -119,7 +121,8 @@ async function channelRows({ store, workspace, context }: Reader<Context>): Prom
   const [posts, quiz] = await Promise.all([queries.posts(key), queries.quiz(key)])
   const times = posts.map(({ kind, day, time, zone }) => `${kind} ${day} ${time} ${zone}`)
   const scheduled = compact([...times, quiz && `the quiz ${quiz.time} ${quiz.zone}`]).join(', ') || 'nothing'
-  return [`Scheduled here: ${scheduled}. ${context.prometheus ? "There's a" : "There's no"} Prometheus.`]
+  const prometheus = context.prometheus ? "There's a Prometheus." : "There's no Prometheus."
+  return [`Only if you're asked: any saved policy is above. Scheduled here: ${scheduled}. ${prometheus}`]
 }
 
 /** The review's SLOs, those that a message names, and then the channel's usual ones. */
@@ -132,37 +135,41 @@ function slosFor(view: View | undefined, message: string, reader: Reader): SloRo
 function originsOf(
   incidents: readonly Incident[],
   lines: readonly Line[],
+  editors: readonly string[] = [],
 ): Pick<RecordRows, 'authors' | 'hasOutsideText'> {
   const authors = lines.flatMap(({ setBy, author }) => [setBy, personOf(author ?? '')])
   return {
-    authors: [...new Set(compact([...authors, ...incidents.map(({ author }) => author)]))],
+    authors: [...new Set(compact([...authors, ...editors, ...incidents.map(({ author }) => author)]))],
     hasOutsideText:
       incidents.some(({ toldBy }) => toldBy === 'guest') ||
       lines.some(({ author }) => author && personOf(author) === undefined),
   }
 }
 
+/** A draft gets nothing on Nines' own state, such as its gate or its schedules, since it would repeat that. */
 export async function loadRecord(
   view: View | undefined,
   message: string,
   reader: Reader<Context>,
+  { isDraft }: { readonly isDraft: boolean },
 ): Promise<RecordRows> {
-  const { now, store, workspace, viewer, context } = reader
+  const { now, store, workspace, viewer } = reader
   const slos = slosFor(view, message, reader)
   const span = { from: now - LOOKS_BACK_MS, to: now + LOOKS_AHEAD_MS }
   const [budgets, listed, channel, firstDue] = await Promise.all([
-    budgetRows(slos, reader, context.allowsOverrides),
+    budgetRows(slos, reader, { isDraft }),
     loadListed(reader, slos, span, { withServices: true }),
-    channelRows(reader),
+    isDraft ? [] : channelRows(reader),
     store.use(materialQueries).firstDueDays({ workspace, place: viewer.place }),
   ])
   const all = listed.filter(({ incident }) => incident.review !== view?.review.id).toReversed()
   const others = all.slice(0, MOST.incidents)
   const incidents = [...(view?.incidents ?? []), ...others.map(({ incident }) => incident)]
-  const [costs, suggestions] = await Promise.all([
+  const [costs, suggestions, editors] = await Promise.all([
     // A measured SLO's row has its burns, and each cost would be another look at Prometheus.
     loadCosts(others.flatMap(({ incident, slo }) => (slo?.indicator ? [] : incident)).toReversed(), reader),
     suggestionsFor(reader, incidents),
+    store.use(materialQueries).editors(workspace, incidents),
   ])
   const setting = { reader, costs: [...(view?.costs ?? []), ...costs], suggestions, firstDue }
   // A review's lines are only given once, however many incidents it has.
@@ -176,8 +183,9 @@ export async function loadRecord(
     review: view ? reviewRows(view, setting) : [],
     others: once.map((row, at) => otherRow(row, at < MOST.withLines, setting)),
     otherCount: all.length,
+    otherWords: others.flatMap((row) => [row.incident.note, ...row.lines.map(({ text }) => text)]),
     channel,
-    ...originsOf(incidents, lines),
+    ...originsOf(incidents, lines, editors),
   }
 }
 
@@ -196,6 +204,7 @@ export function recordForOutsiders(view: View | undefined, reader: Reader): Reco
     review,
     others: [],
     otherCount: 0,
+    otherWords: [],
     channel: [],
     ...originsOf(view?.incidents ?? [], lines),
   }

@@ -46,7 +46,7 @@ export const isMembersOwn = async (text: string, { asker, files }: Context): Pro
 
 /** A reply on the record isn't kept, since it may name who made a decision, and the model gets the record as it is by then. */
 function wordsOf({ outcome, event, remembered }: Answered, { commands }: Context): string {
-  if (outcome.to !== 'place') return ''
+  if (outcome.to !== 'place') return remembered === undefined ? '' : "(A private reply, which isn't kept.)"
   if (remembered !== undefined) return remembered
   const { command = '', form = '' } = event
   const isLookup = command !== 'slo' && findSubcommand(commands, { command, form })?.assistant?.kind === 'read'

@@ -31,6 +31,8 @@ export interface ThreadOptions {
   readonly withSeries: boolean
   /** Without them, it gets nothing that Nines has said. */
   readonly withReplies: boolean
+  /** What tells the card of the review that the model gets anyway. The card may be stale, and rounds in its own way. */
+  readonly cardHeads: readonly string[]
 }
 
 function isFromOutside({ author, text, forwarded, isApp, isOutsider, post, hasSeries }: ConversationMessage): boolean {
@@ -65,7 +67,8 @@ export async function loadThread(reader: Reader<Context>, options: ThreadOptions
     return { ...message, reply: words, hasSeries: hasSeries(reply) }
   }
 
-  const own = compact([...(inThread?.own ?? []), asker.repliedToOwn]).filter(({ text }) => isAllowed(text))
+  const posts = (inThread?.own ?? []).filter(({ text }) => !options.cardHeads.some((head) => text.includes(head)))
+  const own = compact([...posts, asker.repliedToOwn]).filter(({ text }) => isAllowed(text))
   // A replied-to message may come blank, and outside a thread nothing else has its text.
   const parent = asker.repliedTo ?? (overhears && !recent ? await asker.parent?.().catch(() => undefined) : undefined)
   const messages: ConversationMessage[] = [

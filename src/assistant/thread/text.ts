@@ -4,6 +4,7 @@ import { cut } from '../../format/text.ts'
 import { dateTimeText, localOf } from '../../values/time.ts'
 import { estimateLinesTokens, withTitle } from '../size.ts'
 import type { Conversation, ConversationMessage } from './conversation.ts'
+import { withoutMarks, withoutUnbacked } from './unbacked.ts'
 
 /**
  * Nines' older replies are mostly receipts and get cut, but the last ones stay whole
@@ -108,7 +109,13 @@ export function conversationWithin({ messages, others, isCut }: Conversation, zo
   const checked = seen.filter(({ post }) => post !== 'draft')
   const facts = checked.flatMap((each) => (each.hasSeries ? print({ ...each, reply: '' }) : (texts.get(each) ?? [])))
   const measured = checked.flatMap((each) => (each.hasSeries && texts.get(each)) || [])
-  return { lines: withTitle(CONVERSATION, lines), facts, measured, seen, isThreadCut }
+  return {
+    lines: withTitle(CONVERSATION, lines.map(withoutMarks)),
+    facts: facts.map(withoutUnbacked),
+    measured: measured.map(withoutUnbacked),
+    seen,
+    isThreadCut,
+  }
 }
 const CONVERSATION = '\nTHE THREAD SO FAR. Later messages correct earlier ones, and earlier replies may be out of date.'
 const LEFT_OUT = '(Older messages are left out here.)'

@@ -37,10 +37,15 @@ function stateOf(incident: Incident): string {
   return last?.kind === 'timed' && !hasExactEnd(last) && !last.end.isStated ? 'end unknown' : 'ended'
 }
 
+const BETWEEN = ' · '
+
+/** How an incident's row on a card begins. */
+export const cardHead = (incident: Incident, reader: Reader): string =>
+  `${capitalized(incidentName(incident, reader))}${BETWEEN}`
+
 function incidentText(incident: Incident, { reader }: View): string {
   const { severity, lead, isLogged, counts, failed } = incident
   const facts = compact([
-    capitalized(incidentName(incident, reader)),
     severity,
     !isLogged && 'unconfirmed',
     counts !== 'yes' && counts,
@@ -50,7 +55,7 @@ function incidentText(incident: Incident, { reader }: View): string {
     lead && `led by ${lead}`,
   ])
   const size = compact([`at ${sharesText(incident)}`, failed !== null && plural(failed, 'failed event')])
-  return `${facts.join(' · ')}\n${capitalized(whenText(incident, reader.clock.zone))}, ${size.join(', ')}.${earlierText(incident)}`
+  return `${cardHead(incident, reader)}${facts.join(BETWEEN)}\n${capitalized(whenText(incident, reader.clock.zone))}, ${size.join(', ')}.${earlierText(incident)}`
 }
 
 function actionBlocks(view: View): Block[] {
@@ -73,6 +78,13 @@ function countsText(view: View): string {
   const [events, lessons] = [linesOf(view, 'timeline').length, linesOf(view, ...LESSONS).length]
   return compact([events > 0 && plural(events, 'timeline line'), lessons > 0 && plural(lessons, 'lesson')]).join(' · ')
 }
+
+/** People may have said all that seems to be missing, since their words are only stored when it's logged. */
+const isOnlyRead = ({ incidents, lines, isHidden }: View): boolean =>
+  !isHidden &&
+  lines.length === 0 &&
+  incidents.length > 0 &&
+  incidents.every(({ isLogged, toldBy }) => !isLogged && toldBy === 'model')
 
 interface Card {
   readonly reply: Reply<ReviewJson>
@@ -103,7 +115,7 @@ export async function cardOf(seen: SeenReview, reader: Reader): Promise<Card> {
       ...(await sliceLine(view)),
       ...actionBlocks(view),
       ...smallText(countsText(view)),
-      ...smallText(gapsText(view)),
+      ...smallText(!isOnlyRead(view) && gapsText(view)),
     ],
     answer: await reviewJson('card', view),
     look: 'card',

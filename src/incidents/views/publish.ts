@@ -22,8 +22,16 @@ import { postmortemText } from './document.ts'
 import { titleOf } from './story.ts'
 import { isWhollyOwn, pointerTo, type View, viewOf } from './view.ts'
 
+/** A language model's text, which is published in place of the team's own. */
+export interface Drafted {
+  readonly title: string
+  readonly text: string
+  /** What to know before a Yes. */
+  readonly remark?: string | undefined
+}
+
 /** Mentions stay as they are and links to messages go, so that deleting a person's data reaches the document too. */
-function documentOf(view: View<Turn>): DocumentRow {
+function documentOf(view: View<Turn>, draft: Drafted | undefined): DocumentRow {
   const { review, incidents, reader } = view
   const [first] = incidents
   if (!first)
@@ -31,10 +39,11 @@ function documentOf(view: View<Turn>): DocumentRow {
   const lines = view.lines.map((line) => ({ ...line, link: null }))
   const date = localOf(startOf(first), reader.clock.zone).toPlainDate().toString()
   // The earlier incidents would quote reviews that nobody has published.
-  const text = postmortemText({ ...view, review: { ...review, link: null }, lines }, { paging: '', earlier: [] })
+  const text =
+    draft?.text ?? postmortemText({ ...view, review: { ...review, link: null }, lines }, { paging: '', earlier: [] })
   const content = {
     path: `${REVIEWS_FOLDER}postmortem-${date}.md`,
-    title: maskSecrets(withoutMentions(titleOf(view))),
+    title: maskSecrets(withoutMentions(draft?.title || titleOf(view))),
     date,
     text: maskSecrets(text),
   }
@@ -56,18 +65,20 @@ async function findPublished({ review, incidents, reader: { context } }: View<Tu
 }
 
 /** Asks first, and again if the review has changed since. */
-async function publishView(view: View<Turn>, confirmed: string | undefined, call: Call): Promise<Reply> {
+export async function publishView(view: View<Turn>, call: Call, draft?: Drafted): Promise<Reply> {
+  const { confirmed } = call.raw
   const { context } = view.reader
   if (!isWhollyOwn(view, view.reader))
     throw new Refusal('not-yours', 'Some of this review was written somewhere else, so publish it there.')
-  const document = documentOf(view)
+  const document = documentOf(view, draft)
   const old = await findPublished(view)
-  const what = `the postmortem ${quoted(document.title)}`
+  const what = `${draft ? "the language model's draft" : 'the postmortem'} ${quoted(document.title)}`
   // The document's own digest changes by the minute while an incident runs.
-  const digest = digestOf([view.title, view.incidents, view.lines, old?.digest])
+  const digest = digestOf([...(draft ? [draft.text] : [view.title, view.incidents, view.lines]), old?.digest])
   if (confirmed !== digest) {
     const remarks = compact([
       confirmed && 'That has changed since I last asked.',
+      draft?.remark,
       old && 'It replaces the published one.',
     ])
     throw askToPublish(what, withArguments(call, { ...pointerTo(view), confirmed: digest }), remarks.join(' '))
@@ -88,6 +99,6 @@ export const publish = subcommand({
     await refuseGuest(context)
     const turn = await openReader(context)
     const call = sloCall('publish', which)
-    return publishView(await viewOf(await findReview(which, call, turn), turn), confirmed, call)
+    return publishView(await viewOf(await findReview(which, call, turn), turn), withArguments(call, { confirmed }))
   },
 })

@@ -107,7 +107,11 @@ export function titleOf(view: View): string {
   const [first] = incidents
   if (!first) return 'Incident review'
   const names = [...new Set(incidents.map((each) => nameOf(each, view)))]
-  return incidents.length > 1 ? `Outage of ${listText(names)}` : `${nameOf(first, view)} ${failedText(first)}`
+  // Without an all-clear, it may be going on.
+  const isOpen = !isRunning(first) && first.phases.some((phase) => phase.kind === 'timed' && !phase.end.isStated)
+  return incidents.length > 1 || (isOpen && serviceOf(first, view.reader))
+    ? `Outage of ${listText(names)}`
+    : `${nameOf(first, view)} ${failedText(first)}`
 }
 
 /** Empty if the start or the detection isn't known. An alert exactly at the start only dates the start. */
