@@ -34,12 +34,6 @@ function oneLine({ blocks: [first, second], answer }: Reply): Text {
   return spans(...lead, ...held.flatMap((item) => [' ', ...item]))
 }
 
-/** The answer has the reasons. It may hold a deploy for one of its own, which an open gate mustn't seem to overrule. */
-function smallPrint(isOpen: boolean, advice: string): string {
-  if (!isOpen) return "The budget's deploy gate is closed."
-  return advice === 'hold' ? 'The deploy gate only checks the budget, so it stays open.' : 'The deploy gate is open.'
-}
-
 /** It's for the one SLO that the message names, or else for all of the channel's. The model has no say in that. */
 export async function verdictFor(
   message: string,
@@ -63,6 +57,8 @@ export async function verdictFor(
     const lead = answer === 'no' && advice === '' ? [bold('Hold other releases.'), ...line.slice(1)] : line
     return { lead: [text(...lead)], parts: [row], answer }
   }
-  const why = ranked('usual', context.button('Show the budget', call))
-  return { lead: [], parts: compact([note(smallPrint(answer === 'yes', advice)), row, why]), answer }
+  // The answer may hold a deploy for a reason of its own, and a "yes" as its last words would seem to overrule that.
+  const isOpen = answer === 'yes'
+  const why = ranked('usual', context.button(isOpen ? 'Deploy gate: open' : 'Show the budget', call))
+  return { lead: [], parts: compact([note(!isOpen && "The budget's deploy gate is closed."), why, row]), answer }
 }

@@ -4,6 +4,7 @@ import { expect, test } from 'vitest'
 import { estimateLinesTokens } from '../../src/assistant/size.ts'
 import { commands } from '../../src/features.ts'
 import { openTeamWithModel, running } from '../support/scripted-model.ts'
+import { finding, openTalkingTeam, phase } from './talking.ts'
 
 const T = { thread: 'T' }
 const MARK = 'A language model wrote this answer.'
@@ -95,6 +96,26 @@ test.each([
   await team.say('/slo log checkout 14:00-16:00')
 
   expect((await team.ask('ok to ship?', [{ text: 'Mind the budget.', advice }])).text).toMatch(expected)
+})
+
+test('an open gate adds no word to an answer that holds a deploy', async () => {
+  const team = await openTeamWithModel()
+  const got = await team.ask('ok to ship from main?', [{ text: 'Not before the revert.', advice: 'hold' }])
+
+  expect(got.text).toMatch(/^Not before the revert\.\s+A language model wrote this answer\.\s*(\[.*\])?$/)
+  expect((await team.press(got, 'Deploy gate: open')).text).toContain('Yes, you can deploy')
+})
+
+test("an outage from people's talk adds only buttons to an answer, and gets a ceiling if it can't break the budget", async () => {
+  const team = await openTalkingTeam('questions')
+  team.model.reads(finding('flaky', { phases: [phase('14:00', '14:30', '?')] }))
+  await team.talk('checkout was flaky from 14:00 to 14:30')
+  await team.wait(1)
+  const got = await team.askThere('why would that be?')
+
+  expect(got.text).not.toContain('#1')
+  expect(got.labels).toContain("Don't count it")
+  expect(got.sent).toContain('its cost is unknown, but it fits the budget even if everything failed')
 })
 
 test("the model never learns who made a decision or why, nor another channel's review", async () => {

@@ -3,7 +3,7 @@
 import type { Context } from '../../core/context.ts'
 import { plainText } from '../../core/replies/plain-text.ts'
 import { compact } from '../../core/reply.ts'
-import { achievedText, percentText } from '../../format/numbers.ts'
+import { achievedText, percentText, plural } from '../../format/numbers.ts'
 import { listText } from '../../format/text.ts'
 import { mul, ratio, sign } from '../../math/rational.ts'
 import type { Reader } from '../../record/reader.ts'
@@ -90,12 +90,13 @@ const MOST_BURNS = 6
 function burnLines(budget: Budget, { clock: { zone } }: Reader): string[] {
   const { measured } = budget
   if (!measured) return []
-  return notableBurns(budget)
-    .slice(-MOST_BURNS)
-    .map(({ from, to, bad, total }) => {
-      const cost = partOf(budget, mul(ratio(Math.round(bad)), measured.secondsEach))
-      return `- a burn from ${stamp(from, zone)} to ${stamp(to, zone, from)}, ${percentText(bad / total)} failing: ${cost}`
-    })
+  const burns = notableBurns(budget)
+  const lines = burns.slice(-MOST_BURNS).map(({ from, to, bad, total }) => {
+    const cost = partOf(budget, mul(ratio(Math.round(bad)), measured.secondsEach))
+    return `- a burn from ${stamp(from, zone)} to ${stamp(to, zone, from)}, ${percentText(bad / total)} failing: ${cost}`
+  })
+  const older = burns.length - lines.length
+  return compact([older > 0 && `- ${plural(older, 'earlier burn')}, not listed here`, ...lines])
 }
 
 function budgetRow({ budget }: Verdict, reader: Reader): string {

@@ -4,7 +4,7 @@ import { compact } from '../../core/reply.ts'
 import { aboutShare, countText, plural } from '../../format/numbers.ts'
 import { type Cost, costText, partText } from '../../incidents/cost.ts'
 import { seenCostOf } from '../../incidents/seen-cost.ts'
-import { abs, ceil, div, equal, mul, type Ratio, ratio, sign, toFixed } from '../../math/rational.ts'
+import { abs, add, ceil, div, equal, mul, type Ratio, ratio, sign, toFixed } from '../../math/rational.ts'
 import { phaseShareText } from '../../record/describe.ts'
 import type { Reader } from '../../record/reader.ts'
 import { isShareUnknown, lacksShare, mayBeEarlier, seenLength } from '../../record/seen.ts'
@@ -137,6 +137,16 @@ function ledgerCostText(cost: Cost): string {
   return ends.length > 0 ? `${itCost} ${ends.join(' and ')} of ${of}` : 'its cost is unknown'
 }
 
+/** Whether an outage without a share, whose times people saw, is the only doubt and can't have used up what was left. */
+function fitsAnyway({ incidents, budget }: Cost): boolean {
+  const [only] = incidents
+  if (!only || incidents.length > 1 || budget.traffic || budget.suggestions.length > 0) return false
+  if (budget.unconfirmed.some(({ id }) => id !== only.id)) return false
+  const longest = seenLength(only, budget.now)?.isPartial === false && sizeOf(only, 'most', budget.now)
+  if (!longest || mayBeEarlier(only)) return false
+  return sign(leftAfter(budget, add(budget.spent.certain, ratio(Math.round(lengthOf(longest)), 1000)))) > 0
+}
+
 /** @param costs of any incidents. One that covers several of a review is given with the last of them. */
 export function costLines(incident: Incident, costs: readonly Cost[], { isBrief = false } = {}): string[] {
   if (incident.counts !== 'yes') return [`it's ${incident.counts}, so it costs no budget`]
@@ -149,7 +159,8 @@ export function costLines(incident: Incident, costs: readonly Cost[], { isBrief 
       const isRecent = budget.now - startOf(incident) < DAY_MS
       if (budget.slo.indicator) return together + costText(isRecent ? { ...cost, isBalanceExact: false } : cost)
       const isExact = most !== undefined && equal(least, most)
-      if (incidents.some(lacksShare)) return `${together}its cost is unknown`
+      if (incidents.some(lacksShare))
+        return `${together}its cost is unknown${fitsAnyway(cost) ? ', but it fits the budget even if everything failed' : ''}`
       return together + (isBrief && isExact ? `it cost ${partOf(budget, most)}` : ledgerCostText(cost))
     })
 }
