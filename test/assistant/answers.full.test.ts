@@ -4,6 +4,7 @@ import { expect, test } from 'vitest'
 import { estimateLinesTokens } from '../../src/assistant/size.ts'
 import { commands } from '../../src/features.ts'
 import { openTeamWithModel, running } from '../support/scripted-model.ts'
+import { finding, openTalkingTeam, phase } from './talking.ts'
 
 const T = { thread: 'T' }
 const MARK = 'A language model wrote this answer.'
@@ -77,15 +78,44 @@ test('an invented figure gets one more try, is then named, and backs nothing lat
   expect((await team.ask('really?', [{ text: 'Yes.' }])).sent).toContain('Nines: It took (unchecked).')
 })
 
+test('a figure that the model knew by itself stays in the thread, but backs nothing', async () => {
+  const team = await openTeamWithModel()
+  await team.ask('why would more capacity not have helped?', [{ text: 'One takes 1,700 writes at most.' }])
+  const got = await team.ask('so what?', [{ text: 'That makes {= 1,700 * 3 as minutes}.' }])
+
+  expect(got.sent).toContain('Nines: One takes 1,700 writes at most.')
+  expect(got.text).toContain("I couldn't check")
+})
+
 test.each([
   ['ship', /^No, hold releases\./],
-  ['', /^No, hold releases\./],
-  ['hold', /^Mind the budget\.\n.*No, hold releases\./],
+  ['', /^Hold other releases\./],
+  ['hold', /^Mind the budget\.\n.*gate is closed\./],
 ])('with a closed gate and the advice "%s", the verdict is there', async (advice, expected) => {
   const team = await openTeamWithModel()
   await team.say('/slo log checkout 14:00-16:00')
 
   expect((await team.ask('ok to ship?', [{ text: 'Mind the budget.', advice }])).text).toMatch(expected)
+})
+
+test('an open gate adds no word to an answer that holds a deploy', async () => {
+  const team = await openTeamWithModel()
+  const got = await team.ask('ok to ship from main?', [{ text: 'Not before the revert.', advice: 'hold' }])
+
+  expect(got.text).toMatch(/^Not before the revert\.\s+A language model wrote this answer\.\s*(\[.*\])?$/)
+  expect((await team.press(got, 'Deploy gate: open')).text).toContain('Yes, you can deploy')
+})
+
+test("an outage from people's talk adds only buttons to an answer, and gets a ceiling if it can't break the budget", async () => {
+  const team = await openTalkingTeam('questions')
+  team.model.reads(finding('flaky', { phases: [phase('14:00', '14:30', '?')] }))
+  await team.talk('checkout was flaky from 14:00 to 14:30')
+  await team.wait(1)
+  const got = await team.askThere('why would that be?')
+
+  expect(got.text).not.toContain('#1')
+  expect(got.labels).toContain("Don't count it")
+  expect(got.sent).toContain('its cost is unknown, but it fits the budget even if everything failed')
 })
 
 test("the model never learns who made a decision or why, nor another channel's review", async () => {
