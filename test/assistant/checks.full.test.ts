@@ -5,7 +5,7 @@ import { readEnvironment } from '../../src/cli/config.ts'
 import { readCases } from '../../src/cli/eval-cases.ts'
 import { evaluate } from '../../src/cli/eval-run.ts'
 import { checkModel } from '../../src/cli/model-doctor.ts'
-import { type Said, serveModel } from '../support/scripted-model.ts'
+import { type Said, serveModel } from '../support/model-server.ts'
 
 test.each([
   [{ commands: ['/slo set api 99.5 30d'] }, { text: '{= 37 - 18 as minutes} longer.' }, [true, true]],
@@ -13,6 +13,7 @@ test.each([
   [{ text: 'Saved.' }, {}, [false]],
 ])('doctor tries a command and an answer', async (first, second, expected) => {
   const model = await serveModel()
+  onTestFinished(model.close)
   model.says(first, second)
   const config = readEnvironment({ NINES_MODEL_CONTEXT: '32000', ...model.env })
   const findings = await Array.fromAsync(checkModel(config, false) ?? [])
@@ -34,6 +35,7 @@ const CHANGES: Readonly<Record<string, string>> = {
 
 test('eval counts the changes of a right model as right, and its empty words as wrong', async () => {
   const model = await serveModel()
+  onTestFinished(model.close)
   model.says((messages): Said => {
     const said = messages[1]?.split('THE LAST MESSAGE')[1] ?? ''
     const commands = Object.entries(CHANGES).flatMap(([word, command]) => (said.includes(word) ? command : []))

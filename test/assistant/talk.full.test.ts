@@ -34,7 +34,7 @@ describe('a question in a thread', () => {
 
     team.model.reads(finding('quokka', { id: 'o2', phases: [phase('14:00', '16:00')] }))
     const elsewhere = await team.askThere('how bad was that?', { ...team.inThread(), thread: 'other' })
-    expect(team.model.readings).toHaveLength(2)
+    expect(team.model.readings).toHaveLength(1)
     expect(elsewhere.labels).not.toContain('Log it')
     expect(await team.incidents()).toHaveLength(1)
   })

@@ -41,7 +41,7 @@ function phasesOf(written: string, usualDay: string) {
 /** A reading that finds these outages and lines. It's about the first outage, on the first SLO, and the lines are of that one. */
 export const finds =
   ({ about, outages = [], lines = [], day }: Found) =>
-  ([, request = '']: readonly string[]): string => {
+  (request: string): string => {
     const messages = request
       .split(/\n(?! {4})/)
       .filter((line) => /^\[\d+\]/.test(line) && !/\((to Nines|the question)/.test(line))
