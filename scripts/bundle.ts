@@ -18,6 +18,9 @@ const WORKERS = [
 
 const isBundled = (id: string): boolean => BUNDLED.some((name) => id === name || id.startsWith(`${name}/`))
 
+/** Nearly every subcommand loads these, with all that they import. */
+const USUAL = ['src/cli/open.ts', 'src/store/store.ts'].map((path) => join(ROOT, path))
+
 /** @param define the code to put in place of each name */
 export async function bundle(entry: string, dir: string, define: Readonly<Record<string, string>> = {}): Promise<void> {
   const { build } = await import('rolldown')
@@ -35,7 +38,12 @@ export async function bundle(entry: string, dir: string, define: Readonly<Record
         entryFileNames: '[name].js',
         chunkFileNames: '[name]-[hash].js',
         comments: false,
-        codeSplitting: { groups: [{ name: 'start', tags: ['$initial'] }] },
+        codeSplitting: {
+          groups: [
+            { name: 'start', tags: ['$initial'], priority: 1 },
+            { name: 'bot', test: (id) => USUAL.includes(id) },
+          ],
+        },
       },
     })
   const notices = BUNDLED.flatMap((name) =>

@@ -22,7 +22,6 @@ import { LONGEST_QUESTION } from '../terms/ask-model.ts'
 import { plainText } from '../values/literals.ts'
 import { type Running, replan, startWork, type Work } from './commands/run.ts'
 import { askAbout } from './commands/waiting.ts'
-import { openDialogue } from './dialogue.ts'
 import { draftsFor } from './drafts/write.ts'
 import { converse } from './loop.ts'
 import { forAllReaders, loadMaterial, openModelReader } from './material/material.ts'
@@ -50,6 +49,8 @@ async function begin(message: string, asked: Context, model: Model, asking: Aski
   const given = asking.recorded && `Nines has just saved this from it, and shows that itself:\n${asking.recorded}`
   const material = await loadMaterial({ message, view, purpose: 'answer', given }, reader)
   const system = assistantPrompt(context.commands) + (model.mayWrite ? '' : ONLY_COMMANDS)
+  // It brings a Markdown parser, which a bot without a model needn't load.
+  const { openDialogue } = await import('./dialogue.ts')
   const dialogue = openDialogue('answer', system, material, model)
   return { work: startWork(context), dialogue, message, mode: asking.mode ?? 'message' }
 }

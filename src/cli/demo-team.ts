@@ -19,12 +19,11 @@ export const TALK = [
   { time: '14:41', name: 'Raj', text: 'charges are going through again' },
 ] as const
 
-/** What Mia tells Nines the next day, since it only reads people's talk with a language model. The last leaves a question open. */
+/** What Mia tells Nines the next day, since it only reads people's talk with a language model. */
 export const MENTIONS = [
   'about a third of charges failed yesterday from 14:05 to 14:41',
   'the cause was a config push that set the bank timeout to 300ms',
   'have we had this before?',
-  'log it',
 ]
 
 /** What to try in that thread, for each of Nines' jobs. */

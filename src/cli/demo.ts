@@ -7,7 +7,7 @@ import { type Block, bold, code, list, spans, text } from '../core/reply.ts'
 import { addDemoTeam, addDemoThread, JOBS, MENTIONS, nextSteps, STORY, SUGGESTIONS, TALK } from './demo-team.ts'
 
 const inThread = (day: Temporal.ZonedDateTime): Block[] => [
-  text('Your turn: type ', code('yes'), ' to log the outage. Then try:'),
+  text('Your turn: type ', code('log it'), ' to confirm the outage. Then try:'),
   list(
     Object.entries({ ...JOBS, 'Ship anyway, and report': nextSteps(day) }).map(([job, lines]) =>
       spans(bold(job), ': ', ...lines.flatMap((line, at) => [at > 0 && ' · ', code(line)])),

@@ -11,7 +11,7 @@ import { ROOT } from './paths.ts'
 export const BUNDLES = `${ROOT}/.bundle`
 
 /** The packages that every start loads. They go into a bundle too. */
-export const BUNDLED = ['csv-parse', 'kysely', 'lru-cache', 'minisearch', 'stemmer', 'ts-fsrs', 'zod']
+export const BUNDLED = ['csv-parse', 'kysely', 'lru-cache', 'minisearch', 'p-limit', 'stemmer', 'ts-fsrs', 'zod']
 
 const sourcesIn = (folder: string): string[] =>
   readdirSync(`${ROOT}/${folder}`, { withFileTypes: true }).flatMap((entry) => {

@@ -24,7 +24,7 @@ import type { Turn } from '../../record/receipt.ts'
 import { periodIn } from '../../values/period.ts'
 import { isCopied } from '../commands/at-once.ts'
 import { startWork } from '../commands/run.ts'
-import { openDialogue, type Written } from '../dialogue.ts'
+import type { Written } from '../dialogue.ts'
 import { citationButtons, sourcesText } from '../documents/citations.ts'
 import { converse } from '../loop.ts'
 import { forAllReaders, loadMaterial, openModelReader, type Subject } from '../material/material.ts'
@@ -153,6 +153,7 @@ async function draft(raw: Raw, asked: Context, model: Model): Promise<Reply | un
     reader,
   )
   const system = draftPrompt(kind, { mayQuery: material.metrics !== undefined })
+  const { openDialogue } = await import('../dialogue.ts')
   const dialogue = openDialogue(isLong(kind) ? 'document' : 'text', system, material, model)
   const round = await converse({ work: startWork(context), dialogue, message, mode: 'draft' }, model)
   const written = round && (await dialogue.finish(round))

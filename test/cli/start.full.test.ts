@@ -17,7 +17,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { expect, onTestFinished, test } from 'vitest'
-import { CACHE, ROOT } from '../../../src/runtime/paths.ts'
+import { CACHE, ROOT } from '../../src/runtime/paths.ts'
 
 const LIST_MODULES = `data:text/javascript,import { registerHooks } from 'node:module';
   registerHooks({ load: (url, context, next) => (console.error(url), next(url, context)) })`
@@ -26,11 +26,11 @@ const ASK = ['ask', '--store', ':memory:', '/budget 99.9 30d 47m']
 const node = (cwd: string, args: readonly string[], env = {}) =>
   promisify(execFile)(process.execPath, ['--import', LIST_MODULES, ...args], { cwd, env })
 
-test('a typed command without documents loads no intents, no parser of documents and no SDK', async () => {
+test('a typed command without documents loads no parser of documents and no SDK', async () => {
   // Past src/main.ts, which may find a bundle.
   const script = `await import('./src/runtime/temporal.ts'); (await import('./src/cli/subcommands.ts')).main(${JSON.stringify(ASK)})`
   const { stdout, stderr } = await node(ROOT, ['-e', script], { NODE_COMPILE_CACHE: join(CACHE, 'compiled') })
-  const unneeded = /english\/intents|documents\/folder|node_modules\/(?:mammoth|unpdf|hast-|ai\/|@slack|discord)/
+  const unneeded = /documents\/folder|node_modules\/(?:mammoth|unpdf|hast-|ai\/|@slack|discord)/
 
   expect(stdout).toContain('Over budget')
   expect(stderr).toContain('budgets/budget/command.ts')

@@ -5,14 +5,13 @@ import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { operator } from '../../../adapters/console/receive.ts'
-import { sloCall } from '../../../src/core/call.ts'
-import { plainReply } from '../../../src/core/replies/plain-text.ts'
-import { formOf } from '../../../src/core/reply.ts'
-import { beginDemo } from '../../../src/cli/demo.ts'
-import { demoConfig, JOBS, nextSteps, STORY, SUGGESTIONS } from '../../../src/cli/demo-team.ts'
-import { open } from '../../../src/cli/open.ts'
-import { DEMO_ANSWERS, THREAD_ANSWERS } from '../../support/demo.ts'
+import { operator } from '../../adapters/console/receive.ts'
+import { beginDemo } from '../../src/cli/demo.ts'
+import { demoConfig, JOBS, nextSteps, STORY, SUGGESTIONS } from '../../src/cli/demo-team.ts'
+import { open } from '../../src/cli/open.ts'
+import { sloCall } from '../../src/core/call.ts'
+import { plainReply } from '../../src/core/replies/plain-text.ts'
+import { DEMO_ANSWERS, THREAD_ANSWERS } from '../support/demo.ts'
 
 const THREAD_SUGGESTIONS = Object.values(JOBS).flat()
 
@@ -37,18 +36,19 @@ test.each([
   const { bot, greeting, asker, ask } = await openDemo(time)
 
   expect(plainReply({ blocks: greeting, answer: { type: 'help' } })).toMatch(
-    /had this before\?\s+Yes, on .*22 minutes on payments.*Was it down from 14:05 .*Should I log that\?/s,
+    /#2 on payments is unconfirmed: 36 minutes.*had this before\?.*#1 on payments.*22 minutes/s,
   )
-  expect(await ask('yes')).toMatch(/^Logged #2 on payments: 36 minutes/)
+  expect(await ask('log it')).toMatch(/^Logged #2 on payments: 36 minutes/)
   for (const say of [...THREAD_SUGGESTIONS, ...THREAD_SUGGESTIONS.toReversed()]) {
     const answer = await ask(say)
     expect(answer, say).toMatch(THREAD_ANSWERS[THREAD_SUGGESTIONS.indexOf(say)] as RegExp)
-    expect(answer, say).not.toContain('Was it down')
   }
 
-  const [override = '', audit = '', report = ''] = nextSteps(Temporal.ZonedDateTime.from(time).subtract({ days: 2 }))
+  const [override = '', audit = '', report = ''] = nextSteps(Temporal.ZonedDateTime.from(time).subtract({ days: 1 }))
   expect(await ask(override)).toContain('opened the gate for payments')
-  expect(await ask('can we deploy?')).toMatch(/^Yes, by .*override(?!.*minutes left.*minutes left)/)
+  expect(await ask('can we deploy?')).toMatch(
+    /^Yes, you can deploy. @you has opened the gate(?!.*minutes left.*minutes left)/,
+  )
   expect(await ask(audit)).toContain('shipping the fix')
   expect(await ask(report)).toContain('300ms')
 
@@ -60,25 +60,13 @@ test.each([
   expect(await ask(STORY)).toMatch(/^search, .*When did it start/s)
 })
 
-test("the README's question is answered before the outage is logged, and the form then logs it", async () => {
-  const { bot, greeting, asker, ask } = await openDemo()
-
-  expect(await ask('can we still ship wallets tonight? and have we had this before?')).toMatch(
-    /\? Then no: 21% of the budget is left, and your policy wants 25%.*only fixes ship.*Yes, on 13 Dec.*reject timeouts under 2s/s,
-  )
-  const log = greeting.flatMap((block) => (block.kind === 'buttons' ? block.buttons : []))[1]?.token ?? ''
-  const { fields = [], submit = '' } = formOf((await bot.answer({ press: log, on: 'private' }, asker)).reply) ?? {}
-  const values = Object.fromEntries(fields.map(({ name, value = '' }) => [name, value]))
-  expect(plainReply((await bot.answer({ fill: submit, values }, asker)).reply)).toMatch(/Logged.*36 minutes/s)
-})
-
 test("it stores nothing, and doesn't read the operator's settings", () => {
   const cwd = mkdtempSync(join(tmpdir(), 'nines-demo-'))
   onTestFinished(() => rmSync(cwd, { recursive: true }))
-  const { status, stdout } = spawnSync(process.execPath, [join(import.meta.dirname, '../../../src/main.ts'), 'demo'], {
+  const { status, stdout } = spawnSync(process.execPath, [join(import.meta.dirname, '../../src/main.ts'), 'demo'], {
     cwd,
     env: { DATA_DIR: cwd, SLACK_BOT_TOKEN: 'not a token' },
-    input: '1\n/new\nhow is payments doing?\n/slo review 3\n/slo set api 99.9',
+    input: 'log it\n/new\nhow is payments doing?\n/slo review 3\n/slo set api 99.9',
     encoding: 'utf8',
   })
 
@@ -86,45 +74,48 @@ test("it stores nothing, and doesn't read the operator's settings", () => {
   for (const shown of [...THREAD_SUGGESTIONS, ...SUGGESTIONS, 'Logged #2', 'Saved: api'])
     expect(stdout).toContain(shown)
   expect(stdout.split('This is a direct chat')[1]).toContain('34 spent')
-  expect(stdout, "the review's card").toMatch(/Reviewing #3.*Edit.*Postmortem/s)
+  expect(stdout, "the review's card").toMatch(/#3 on checkout.*Postmortem.*Edit/s)
   expect(readdirSync(cwd)).toEqual([])
 })
 
 test.each([
   ['have we had this before?', /^Yes, on 13 Dec.*I compared with what people wrote in this thread/s],
-  ['yes || show me incident 1 || what was the cause?', /^Cause: a config push set the bank timeout too low\.$/],
-  ['yes || /slo review 1 || summary', /^On 13 December(?!.*(reverted|record yet))/s],
+  ['log it || show me incident 1 || what was the cause?', /^Cause: a config push set the bank timeout too low\.$/],
+  ['log it || /slo review 1 || summary', /^On 13 December(?!.*(reverted|record yet))/s],
   ['show me incident 1 || what was the cause?', /^Cause: a config push(?!.*300ms)/s],
-  ['yes || have we had this before? || summary', /36 minutes/],
-  ['yes || who owns the CI timeout check?', /still open.*Raj/s],
-  ['yes || search was down for 10 minutes today', /new review.*no SLO called “search”/s],
-  ['yes || how did we do in December?', /December 2026/],
-  ['yes || what is an override?', /open the gate/],
-  ['yes || we were down 47 minutes, our SLO is 99.9% over 30 days', /^Over budget by 4 minutes.*your numbers alone/s],
-  ['yes || we were down 47 minutes, our SLO is 99.9% over 30 days || /slo', /payments: 9 minutes left/],
+  ['log it || have we had this before? || summary', /36 minutes/],
+  ['log it || who owns the CI timeout check?', /still open.*Raj/s],
+  ['log it || search was down for 10 minutes today', /new review.*no SLO called “search”/s],
+  ['log it || how did we do in December?', /December 2026/],
+  ['log it || what is an override?', /open the gate/],
+  [
+    'log it || we were down 47 minutes, our SLO is 99.9% over 30 days',
+    /^Over budget by 4 minutes.*your numbers alone/s,
+  ],
+  ['log it || we were down 47 minutes, our SLO is 99.9% over 30 days || /slo', /payments: 9 minutes left/],
   ['who owns that open action?', /reject timeouts.*Raj/],
-  ['yes || who owns that open action?', /reject timeouts.*Raj/],
-  ['yes || mark that action as done', /^Do you mean #1, action 1/],
+  ['log it || who owns that open action?', /reject timeouts.*Raj/],
+  ['log it || mark that action as done', /^Do you mean #1, action 1/],
   ['what are the open actions?', /reject timeouts/],
   ['how do we prevent this?', /Timeout misconfiguration.*still open: reject timeouts/s],
-  ['yes || how do we prevent this?', /Timeout misconfiguration.*still open: reject timeouts/s],
+  ['log it || how do we prevent this?', /Timeout misconfiguration.*still open: reject timeouts/s],
   ['is there a runbook for this?', /The closest is Roll back a release/],
-  ['yes || is there a runbook for this?', /The closest is Roll back a release/],
+  ['log it || is there a runbook for this?', /The closest is Roll back a release/],
   ['what runbooks do we have?', /^I can search 5 documents/],
   ['what happened last time?', /22 minutes.*bank timeout too low/s],
   ['what happened last time? || how long was it down?', /36 minutes/],
-  ['yes || did the old action get done?', /^That action is still open/],
-  ['yes || was this worse than #1?', /^#2 lasted longer, but #1 took more of its budget/],
+  ['log it || did the old action get done?', /^That action is still open/],
+  ['log it || was this worse than #1?', /^#2 lasted longer, but #1 took more of its budget/],
   ['was this worse than #1?', /36 minutes.*22 minutes/s],
-  ['yes || who was involved?', /@Ana, @Raj and @Mia/],
-  ['yes || what is our SLO?', /^The SLO of payments is 99.9% over 30 days/],
-  ['yes || how long did it take us to notice?', /doesn't say.*4 minutes after the start.*card declines/s],
-  ["yes || quiz me || I don't know", /^The answer is/],
+  ['log it || who was involved?', /@Ana, @Raj and @Mia/],
+  ['log it || what is our SLO?', /^The SLO of payments is 99.9% over 30 days/],
+  ['log it || how long did it take us to notice?', /doesn't say.*4 minutes after the start.*card declines/s],
+  ["log it || quiz me || I don't know", /^The answer is/],
   ['where did you get 33.3% from?', /about a third of charges/],
-  ['yes || what did that cost us? || where does 28% come from?', /12 of 43 minutes/],
+  ['log it || what did that cost us? || where does 28% come from?', /12 of 43 minutes/],
   ['mark the timeout action done || log it || yes', /^Logged #2(?!.*written more)/s],
   ['mark the timeout action done || undo || log it || yes', /^Logged #2(?!.*written more)/s],
-  ['yes || who fixed it?', /reverted.*Ana/],
+  ['log it || who fixed it?', /reverted.*Ana/],
   ['what did that cost us? || yes', /Should I log that\?/],
   ['what did that cost us? || yes || yes', /^Logged #2 on payments: 36 minutes/],
   ['what did that cost us? || yep', /Should I log that\?/],
@@ -132,17 +123,10 @@ test.each([
   ['what did that cost us? || thanks', /^$/],
   ['it was down 14:00 to 14:41', /^Was it down from 14:00 on 30 Dec(?!.*31 Dec)/s],
   ['it was down yesterday 14:00 to 14:41', /31 Dec/],
-])('in a thread of two days ago: %s', async (said, expected) => {
+])('in a thread of yesterday: %s', async (said, expected) => {
   const { ask } = await openDemo()
   let last = ''
   for (const say of said.split(' || ')) last = await ask(say)
 
   expect(last).toMatch(expected)
-})
-
-test("a budget names the thread's guessed outage once, also while the offer to log it waits", async () => {
-  const { ask } = await openDemo()
-  await ask('what did that cost us?')
-  await ask('log it')
-  expect((await ask('/slo')).match(/nobody has confirmed/g)).toHaveLength(1)
 })

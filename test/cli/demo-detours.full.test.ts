@@ -1,10 +1,10 @@
 // A newcomer who leaves the demo's script still gets what they asked for.
 
 import { afterAll, expect, test } from 'vitest'
-import { operator } from '../../../adapters/console/receive.ts'
-import { plainReply } from '../../../src/core/replies/plain-text.ts'
-import { addDemoTeam, demoConfig, STORY } from '../../../src/cli/demo-team.ts'
-import { open } from '../../../src/cli/open.ts'
+import { operator } from '../../adapters/console/receive.ts'
+import { addDemoTeam, demoConfig, STORY } from '../../src/cli/demo-team.ts'
+import { open } from '../../src/cli/open.ts'
+import { plainReply } from '../../src/core/replies/plain-text.ts'
 
 const { bot, parts } = await open(demoConfig(), {})
 await parts.store()
