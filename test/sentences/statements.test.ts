@@ -233,3 +233,13 @@ test('"it hit more people than that" takes the bound off a share', async () => {
 
   expect(await team.verdict()).toBe('depends')
 })
+
+test.each([
+  ['from 14:00 it was 50%', 'depends'],
+  ['about 30% between 14:00 and 15:30', 'depends'],
+  ['the disk was at 95% from 14:00', 'yes'],
+])('a share at a time of day holds deploys, unless it is of something else: %s', async (said, verdict) => {
+  const team = await open()
+  await team.tell(said)
+  expect(await team.verdict()).toBe(verdict)
+})

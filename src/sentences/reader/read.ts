@@ -19,7 +19,7 @@ import { figuresIn } from './figures.ts'
 import { findOutages } from './first-report.ts'
 import { objectiveIn, openScene, type Scene } from './scene.ts'
 import { splitMessage } from './split.ts'
-import { findTrouble, tellsOfTrouble } from './trouble.ts'
+import { findTrouble, isBareReport, tellsOfTrouble } from './trouble.ts'
 import { keepCall } from './words.ts'
 
 export interface Statements {
@@ -119,7 +119,9 @@ export async function readStatements(text: string, context: Context): Promise<St
   const write = zoneQuestion(scene)
   const found = write ? [] : await figuresIn(scene)
   if (found.length > 0) return { findings: found, rest: scene.asked }
-  return { findings: await findTrouble(scene), rest: text, ...(write ? { write } : wordsOf(scene, text)) }
+  const findings = await findTrouble(scene)
+  if (findings.length > 0 && isBareReport(scene)) return { findings, rest: '' }
+  return { findings, rest: text, ...(write ? { write } : wordsOf(scene, text)) }
 }
 
 /** Only the trouble that a message tells of, for when the assistant answers it and no reading has found anything. */

@@ -4,9 +4,10 @@ import type { Trouble } from '../../incidents/findings/finding.ts'
 import { incidentsOn } from '../../record/reader.ts'
 import { isFailing } from '../../record/size.ts'
 import { dayOf, todayOf } from '../../values/day.ts'
+import { keywords } from '../../values/keywords.ts'
 import { sloNamesIn } from '../../values/slo-names-in.ts'
 import { cuesOf, END, START } from '../../values/timeline/cues.ts'
-import { valuesIn } from '../../values/values.ts'
+import { blankOut, isShare, isTimed, valuesIn } from '../../values/values.ts'
 import { DEPLOYS, DOWN, OURS, OUTAGE, PAST, PRESENT } from './cues.ts'
 import type { Scene } from './scene.ts'
 
@@ -41,15 +42,18 @@ function isUnknownState({ stated, asked, review, turn }: Scene): boolean {
   return sloNamesIn(stated, turn.slos).some(({ to }) => /^(?:'s| is) /i.test(stated.slice(to)))
 }
 
+/** A share at a time of day, with no word for what it's of, is most likely an outage's. */
+export function isBareReport({ stated, asked, review, turn }: Scene): boolean {
+  const values = valuesIn(stated)
+  const hasTimeOfDay = values.some((value) => isTimed(value) && value.kind !== 'length')
+  if (asked !== '' || review || turn.context.thread.calculation || !hasTimeOfDay || !values.some(isShare)) return false
+  return keywords(blankOut(stated, [...values, ...sloNamesIn(stated, turn.slos)])).length === 0
+}
+
 export async function findTrouble(scene: Scene): Promise<Trouble[]> {
   const { stated, named, turn } = scene
-  if (
-    turn.slos.length === 0 ||
-    !(tellsOfTrouble(stated) || isUnknownState(scene)) ||
-    !isAboutUs(scene) ||
-    isOfAnotherDay(scene)
-  )
-    return []
+  const isTold = (tellsOfTrouble(stated) || isUnknownState(scene)) && isAboutUs(scene)
+  if (turn.slos.length === 0 || !(isTold || isBareReport(scene)) || isOfAnotherDay(scene)) return []
   const isGoodNews = isPresent(stated) && cuesOf(stated).end >= END.works
   if (isGoodNews || (await isKnown(scene))) return []
   if (named.length > 0) return named.map(({ id }) => ({ kind: 'trouble', slo: id }))
