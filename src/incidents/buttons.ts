@@ -6,6 +6,7 @@ import type { Button } from '../core/reply.ts'
 import { shortened } from '../format/text.ts'
 import { plumbingCall } from '../record/calls.ts'
 import type { Turn } from '../record/receipt.ts'
+import { hasExactLength } from '../record/seen.ts'
 import { isExact, mayOverlap } from '../record/size.ts'
 import type { Incident } from '../store/record.ts'
 import { refOf } from './find.ts'
@@ -19,9 +20,11 @@ export const changeCall = (incident: Incident): Call => plumbingCall('log-form',
 export const awaitsLogging = ({ isLogged, isRemoved, counts }: Incident): boolean =>
   !isLogged && !isRemoved && counts === 'yes'
 
+const hasAllValues = ({ phases, failed }: Incident): boolean => phases.every(failed === null ? isExact : hasExactLength)
+
 /** An outage that lacks a value can only be logged through the form. */
 export function logButton(incident: Incident, { button }: Maker): Button | undefined {
-  if (!incident.phases.every(isExact)) return button('Log…', changeCall(incident))
+  if (!hasAllValues(incident)) return button('Log…', changeCall(incident))
   return button('Log it', sloCall('confirm', { incident: refOf(incident) }))
 }
 
@@ -32,7 +35,7 @@ export const dismissButton = (incident: Incident, { button }: Maker): Button | u
 export function settlingButtons(incident: Incident, maker: Maker): (Button | undefined)[] {
   const change = maker.button('Change', changeCall(incident))
   if (!awaitsLogging(incident)) return [change]
-  return incident.phases.every(isExact) ? [logButton(incident, maker), change] : [logButton(incident, maker)]
+  return hasAllValues(incident) ? [logButton(incident, maker), change] : [logButton(incident, maker)]
 }
 
 const LONGEST_CHANNEL = 40
@@ -40,7 +43,7 @@ const LONGEST_CHANNEL = 40
 /** The same for a reply, whose **Log it** shares the review's lines with the SLO's channel if it may. */
 export async function sharingButtons(incident: Incident, turn: Turn): Promise<(Button | undefined)[]> {
   const usual = settlingButtons(incident, turn.context)
-  const sharing = awaitsLogging(incident) && incident.phases.every(isExact) && (await sharingFor(incident, turn))
+  const sharing = awaitsLogging(incident) && hasAllValues(incident) && (await sharingFor(incident, turn))
   if (!sharing) return usual
   const label = `Log it and share with ${shortened(sharing.name, LONGEST_CHANNEL)}`
   return [turn.context.button(label, plumbingCall('log-and-share', { incident: refOf(incident) })), ...usual.slice(1)]

@@ -81,7 +81,7 @@ function differenceText(suggestion: Suggestion, incident: Incident, { clock }: R
 export function suggestionQuestion(
   suggestion: Suggestion,
   incident: Incident,
-  turn: Turn,
+  turn: Reader<ReadContext & Pick<Context, 'button'>>,
 ): { words: string; buttons: Button[] } {
   const { context, now } = turn
   const name = incidentName(incident, turn)

@@ -2,9 +2,9 @@
 //
 // docs/reference/counting.md has the rules.
 
-import type { Figures, Phase, Share } from '../store/record.ts'
+import type { Figures, Incident, Phase, Share } from '../store/record.ts'
 import type { Ms } from '../store/schema.ts'
-import { EVERYTHING, LATE_MS, lengthOf, NOTHING, PROMPT_MS, sizeOf } from './size.ts'
+import { EVERYTHING, isRunning, LATE_MS, lengthOf, NOTHING, PROMPT_MS, sizeOf } from './size.ts'
 
 /** A guess that everything failed is still priced, with an "if". */
 export const isShareUnknown = ({ low, high, isStated }: Share): boolean =>
@@ -40,4 +40,13 @@ export function seenLength({ phases }: Pick<Figures, 'phases'>, now: Ms): SeenLe
   if (!phases.every((phase) => phase.kind === 'timed' && phase.start.isStated && !phase.isRunning)) return undefined
   const length = lengthOf(sizeOf({ phases }, 'seen', now))
   return length > 0 ? { length, isPartial: phases.some((phase) => seenEnd(phase) === undefined) } : undefined
+}
+
+/** Asks for what an unconfirmed incident lacks. Undefined if its figures are exact. */
+export function questionOn(incident: Incident): string | undefined {
+  if (incident.slo === null) return 'Which service was it?'
+  if (isRunning(incident)) return 'Is it over?'
+  const hasOpenShare = incident.phases.some(({ share }) => share.low !== share.high)
+  if (incident.phases.every(hasExactLength)) return hasOpenShare ? 'What share failed?' : undefined
+  return hasOpenShare ? 'How long did it last, and what share failed?' : 'How long did it last?'
 }

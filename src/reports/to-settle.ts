@@ -4,28 +4,14 @@ import { type Block, compact, list, spans, text } from '../core/reply.ts'
 import { capitalized } from '../format/text.ts'
 import { figuresText, incidentName } from '../record/describe.ts'
 import type { Reader } from '../record/reader.ts'
-import { isRunning } from '../record/size.ts'
+import { questionOn } from '../record/seen.ts'
 import type { Budget } from '../slos/budget.ts'
-import type { Incident, Phase } from '../store/record.ts'
+import type { Incident } from '../store/record.ts'
 import type { Report } from './gather.ts'
 import { type Result, resultOf } from './result.ts'
 
 const UNCERTAIN: readonly Result[] = ['probably-missed', 'close', 'open', 'probably-met']
 const MOST_QUESTIONS = 5
-
-const hasOpenLength = (phase: Phase): boolean =>
-  phase.kind === 'untimed'
-    ? phase.length.low !== phase.length.high
-    : phase.start.low !== phase.start.high || phase.end.low !== phase.end.high
-
-/** Undefined if its figures are exact. */
-function questionOn(incident: Incident): string | undefined {
-  if (incident.slo === null) return 'Which service was it?'
-  if (isRunning(incident)) return 'Is it over?'
-  const hasOpenShare = incident.phases.some(({ share }) => share.low !== share.high)
-  if (!incident.phases.some(hasOpenLength)) return hasOpenShare ? 'What share failed?' : undefined
-  return hasOpenShare ? 'How long did it last, and what share failed?' : 'How long did it last?'
-}
 
 function questionsOn({ incidents, unconfirmed, suggestions }: Budget, reader: Reader): string[] {
   const about = (incident: Incident, words: string | undefined): string | undefined =>

@@ -4,6 +4,7 @@ import { bold, compact, type Span, spans } from '../core/reply.ts'
 import { aboutBalance, aboutShare, aboutText, countText, plural } from '../format/numbers.ts'
 import { capitalized, listText, uncapitalized } from '../format/text.ts'
 import { abs, add, ceil, div, equal, floor, mul, type Ratio, ratio, sign, sub, ZERO } from '../math/rational.ts'
+import { EVERYTHING } from '../record/size.ts'
 import { type Budget, leftAfter } from './budget.ts'
 import { limitText } from './hours/text.ts'
 import { countsRequests, type Measured } from './measured/measure.ts'
@@ -129,8 +130,11 @@ export function balanceSpans(budget: Budget): readonly Span[] {
     return spans(bold(headline), ` (${objectiveText(budget)})${rest}`, source, lapsed && ` ${lapsed}`)
   }
   const { least: spent } = budget.spent
-  const pending =
-    budget.unconfirmed.length > 0 && ` That counts ${pendingText({ ...budget, suggestions: [], unseen: [] })}.`
+  const isGuessed = budget.unconfirmed.some(
+    ({ phases, failed }) => failed === null && phases.some(({ share }) => !share.isStated && share.low === EVERYTHING),
+  )
+  const counted = pendingText({ ...budget, suggestions: [], unseen: [] })
+  const pending = counted && ` That counts ${counted}${isGuessed ? ', if everything failed' : ''}.`
   return spans(
     bold(leftText(budget, spent)),
     `: ${spentText(budget, spent)} (${objectiveText(budget)}).`,

@@ -27,7 +27,7 @@ import { shareBeside } from '../format/numbers.ts'
 import { div, ratio, sign } from '../math/rational.ts'
 import { openReader, type Reader, seesIncident } from '../record/reader.ts'
 import type { Turn } from '../record/receipt.ts'
-import { lacksShare, mayBeEarlier, seenLength } from '../record/seen.ts'
+import { lacksShare, mayBeEarlier, questionOn, seenLength } from '../record/seen.ts'
 import { isExact, isRunning, startOf } from '../record/size.ts'
 import { isStoreDown } from '../store/errors.ts'
 import type { Hold, Incident } from '../store/record.ts'
@@ -44,7 +44,7 @@ import { troubleOf } from './measured/trouble.ts'
 import { sloName } from './options.ts'
 import { hasNewTrouble } from './override-cover.ts'
 import { EXAMPLE_POLICY, ownText } from './policy-words.ts'
-import { backButton, goAheadButton } from './vague-buttons.ts'
+import { agreeButtons, backButton, goAheadButton, suggestedText } from './vague-buttons.ts'
 import { decide, leavesEnough, loadStandings, type Standing, type Verdict } from './verdict.ts'
 
 const EXAMPLE = '/slo deploy'
@@ -72,6 +72,12 @@ function earlierStartText(budget: Budget, minimum: number | null, { clock, now }
   return ` What people saw fits the budget, but it may have begun before ${clockText(startOf(only), clock.zone)}.`
 }
 
+/** Asks for what the one open outage lacks, with a space before it. */
+function missingText({ unconfirmed, suggestions }: Budget): string {
+  const [question, ...others] = compact(unconfirmed.map(questionOn))
+  return question && others.length + suggestions.length === 0 ? ` ${question}` : ''
+}
+
 /** Why the verdict is what it is, as a sentence. Empty if the balance says it all. */
 function groundText({ ground, budget, policy }: Verdict, reader: Reader): string {
   const { name } = budget.slo
@@ -89,7 +95,7 @@ function groundText({ ground, budget, policy }: Verdict, reader: Reader): string
     case 'held':
       return `${name} may have an outage that I don't know of, because ${HOLD_TEXTS[ground.hold.reason]}.`
     case 'unsure':
-      return `It turns on ${pendingText(budget)}.${earlierStartText(budget, policy.minimum, reader)}`
+      return `It turns on ${pendingText(budget)}.${earlierStartText(budget, policy.minimum, reader) || missingText(budget)}`
     case 'override': {
       const { person, reason, until } = ground.override
       const isNamed = maySeeNames(budget.slo, reader.context.asker) && person !== ''
@@ -112,7 +118,8 @@ function verdictSpans(verdict: Verdict, reader: Reader): readonly Span[] {
     hasEnded && !budget.problem && "The override doesn't cover what has come up since.",
   ])
   const gaps = gapsText(budget, reader.clock)
-  return spans(why.length > 0 && `${why.join(' ')} `, ...balanceSpans(budget), gaps && ` ${gaps}`)
+  const suggested = (ground.kind === 'spent' || ground.kind === 'unsure') && suggestedText(budget, reader)
+  return spans(why.length > 0 && `${why.join(' ')} `, ...balanceSpans(budget), suggested, gaps && ` ${gaps}`)
 }
 
 const LEADS = {
@@ -159,11 +166,17 @@ function dismissButtons({ unconfirmed, slo }: Budget, { context, viewer }: Turn)
 function settleButtons({ ground, budget }: Verdict, turn: Turn): Maybe<Button>[] {
   if (ground.kind === 'held') return holdButtons(ground.hold, turn)
   if (ground.kind === 'failing') return compact([backButton(ground.incident, turn)])
+  const agreeing = ground.kind === 'spent' || ground.kind === 'unsure' ? agreeButtons(budget, turn) : []
+  if (agreeing.length > 0) return agreeing
   if (ground.kind === 'spent') return dismissButtons(budget, turn)
+  return ground.kind === 'unsure' ? unsureButtons(budget, turn) : []
+}
+
+function unsureButtons(budget: Budget, turn: Turn): Maybe<Button>[] {
   const id =
     budget.suggestions.at(-1)?.incident ??
     (budget.unconfirmed.findLast(isOpenlyVague) ?? budget.unconfirmed.at(-1) ?? budget.unseen.at(-1))?.id
-  const open = ground.kind === 'unsure' ? budget.incidents.find((each) => each.id === id) : undefined
+  const open = budget.incidents.find((each) => each.id === id)
   if (!open || !seesIncident(open, turn)) return []
   const show = turn.context.button(
     `Show #${open.number}`,

@@ -1,12 +1,14 @@
-// The buttons that settle a verdict which waits on an outage from chat: **It's back** and **Go ahead**.
+// The buttons that settle a verdict which waits on an outage from chat: **It's back**, **Go ahead**, and the **Yes** for other figures.
 
 import type { Context } from '../core/context.ts'
-import type { Button } from '../core/reply.ts'
+import { type Button, compact } from '../core/reply.ts'
 import { plumbingCall } from '../record/calls.ts'
+import { figuresText } from '../record/describe.ts'
 import type { ReadContext, Reader } from '../record/reader.ts'
 import { isExact, isFailing, isRunning } from '../record/size.ts'
 import type { Figures, Incident } from '../store/record.ts'
 import type { Ms } from '../store/schema.ts'
+import type { Budget } from './budget.ts'
 
 type Maker = Reader<ReadContext & Pick<Context, 'button'>>
 
@@ -30,4 +32,26 @@ export function goAheadButton(incident: Incident, { context, viewer, now }: Make
   const { phases, place, isWaived, isLogged } = incident
   const isOpen = !isWaived && !isLogged && !phases.every(isExact) && !isFailing(incident, now)
   return isOpen && place === viewer.place ? context.button('Go ahead', callFor('go-ahead', incident)) : undefined
+}
+
+/** Says what somebody has last suggested, with a space before it. Empty if nobody has. */
+export function suggestedText({ suggestions, incidents }: Budget, { clock }: Reader): string {
+  const latest = suggestions.at(-1)
+  const incident = incidents.find(({ id }) => id === latest?.incident)
+  if (!latest || !incident) return ''
+  if (latest.counts !== 'yes')
+    return ` Somebody has said that #${incident.number} was ${latest.counts === 'planned' ? 'planned' : 'no outage'}.`
+  return ` I have #${incident.number} as ${figuresText(incident, clock)}, and somebody says ${figuresText(latest, clock)}.`
+}
+
+/** If somebody has said that an outage shouldn't count, its own channel can agree right there. */
+export function agreeButtons({ suggestions, incidents }: Budget, { context, viewer }: Maker): Button[] {
+  const latest = suggestions.at(-1)
+  const incident = incidents.find(({ id }) => id === latest?.incident)
+  if (!latest || latest.counts === 'yes' || incident?.place !== viewer.place) return []
+  const answer = (update: 'yes' | 'no') => plumbingCall('answer-suggestion', { suggestion: latest.id, update })
+  return compact([
+    context.button(`Yes, don't count #${incident.number}`, answer('yes')),
+    context.button('Keep it', answer('no')),
+  ])
 }

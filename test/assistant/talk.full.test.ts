@@ -145,3 +145,53 @@ test('the relapse of an excluded incident holds deploys', async () => {
 
   expect(await team.isOpen()).toBe(false)
 })
+
+test('a verdict offers to agree if somebody has said that there was no outage', async () => {
+  const { team } = await afterQuestion()
+  team.model.reads(finding('false alarm', { state: 'withdrawn' }))
+  await team.talk('that was a false alarm')
+  await team.askThere('so?')
+  expect(await team.isOpen()).toBe(false)
+  await team.press(await team.say('/slo deploy'), "Yes, don't count #1")
+  expect(await team.isOpen()).toBe(true)
+})
+
+test.each([
+  { isPrivate: false, isHeld: true },
+  { isPrivate: true, isHeld: false },
+])("unread trouble holds another team's open SLO, unless its channel is private: %o", async ({ isPrivate, isHeld }) => {
+  const team = await openTalkingTeam('questions', {}, { isPrivate })
+  await team.say('/slo set checkout 99.9 30d open')
+  const there = team.inThread('T', 'incidents')
+  team.model.reads(() => 400)
+  await team.talk('checkout is down', { place: 'incidents' })
+  await team.askThere('what now?', there)
+  expect(await team.isOpen()).toBe(!isHeld)
+
+  team.model.reads(() => ({}))
+  await team.askThere('what now?', there)
+  expect(await team.isOpen()).toBe(true)
+})
+
+test('one press logs an outage whose failed events were counted', async () => {
+  const team = await openTalkingTeam('questions')
+  await team.say('/slo set checkout 99.9 30d traffic="2M a day"')
+  team.model.reads(finding('21000', { phases: [phase('14:00', '14:40', '?')], failed: '21000' }))
+  await team.talk('checkout had errors 14:00-14:40, and 21000 requests failed')
+  const asked = await team.askThere('how bad was that?')
+  await team.press(asked, asked.buttons[0]?.label ?? '')
+  expect((await team.say('/slo checkout')).answer.remainingEvents).toBe(39_000)
+})
+
+test.each([
+  { setting: 'channels', reader: 'postmortem', isRead: true },
+  { setting: 'channels', reader: 'customers', isRead: false },
+  { setting: 'questions', reader: 'postmortem', isRead: false },
+] as const)("a draft in another thread may read its outage's thread: %o", async ({ setting, reader, isRead }) => {
+  const team = await openTalkingTeam(setting)
+  await team.say('/slo log checkout 14:00-14:10', team.inThread())
+  await team.talk('it was the quokka certificate')
+  await team.ask(`/slo write for=${reader} incident=1`, [{ text: 'It failed.' }], team.inThread('retro'))
+  expect(team.model.requests).toHaveLength(1)
+  expect(JSON.stringify(team.model.requests).includes('quokka')).toBe(isRead)
+})

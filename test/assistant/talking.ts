@@ -34,7 +34,7 @@ export const finding =
 type Posted = ThreadMessage & { readonly place: string; readonly thread: string }
 
 export async function openTalkingTeam(
-  setting: 'questions' | 'watch',
+  setting: 'questions' | 'channels' | 'watch',
   env: NodeJS.ProcessEnv = {},
   { isPrivate = false } = {},
 ) {
@@ -49,6 +49,7 @@ export async function openTalkingTeam(
       messages.filter((each) => each.place === place).map(({ thread, at }) => ({ thread, lastAt: at })),
     isGuest: async (_, person) => person === GUEST.person,
     conversationOf: (_, thread) => thread,
+    threadBelow: (reference) => `below-${reference}`,
   }
   const team = await openTeamWithModel({ NINES_READ_THREADS: setting, ...env }, { channels })
 
@@ -61,7 +62,13 @@ export async function openTalkingTeam(
   /** Somebody in a thread that Nines may read. */
   function inThread(thread = 'T', place = 'team'): Who {
     const read = async () => ({ messages: inRoom(place, thread) })
-    return { place, thread, recent: read, history: read }
+    const channelReader = {
+      isTopLevel: false,
+      describe: async () => ({ name: place, isPrivate }),
+      readThread: async (id: string) => ({ messages: inRoom(place, id) }),
+      read: async () => ({ messages: [] }),
+    }
+    return { place, thread, recent: read, history: read, channelReader }
   }
 
   return {

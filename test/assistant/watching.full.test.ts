@@ -170,3 +170,50 @@ test('the past is only read after a press, and leaves logged figures alone', asy
   expect((await team.say('/slo actions')).text).toContain('quokka')
   expect(await team.isOpen()).toBe(true)
 })
+
+describe('a reply below a card', () => {
+  async function withCard() {
+    const team = await watching()
+    team.model.reads(finding('errors', { phases: [phase('13:00..2027-05-06 15:00', '16:00', '5%..50%')] }))
+    await team.talk('checkout had errors for some users, over at 16:00', { thread: '' })
+    for (const minutes of [16, 1]) await team.wait(minutes)
+    const thread = `below-${team.posts.findLastIndex(({ answer }) => answer.type === 'review') + 1}`
+    async function reply(words: string, reading: (request: string) => object, person = 'ben') {
+      const before = team.posts.length
+      team.model.reads(reading)
+      await team.talk(words, { thread, person })
+      await team.wait(1)
+      return team.posts.slice(before)
+    }
+    return { ...team, reply }
+  }
+  const from = (start: string) => finding(start, { phases: [phase(start, '16:00')] })
+
+  test("sets the figures, and another member's shorter ones don't open the gate", async () => {
+    const team = await withCard()
+    const [first] = await team.reply('from 14:50 to 16:00, 100% failed', from('14:50'))
+    expect(first?.text).toMatch(/updated #1 on checkout \(70 minutes/)
+    const [second] = await team.reply('from 15:20 to 16:00, 100% failed', from('15:20'), 'lea')
+    expect(second?.text).toContain('Should I change #1')
+    expect(await team.isOpen()).toBe(false)
+    expect((await team.say('/slo deploy')).text).toMatch(/70 minutes.*somebody says 40 minutes/)
+  })
+
+  test('only excludes the outage after a Yes', async () => {
+    const team = await withCard()
+    const [asked] = await team.reply('that was our CDN', (request) => ({
+      replies: [{ from: messagesWith('CDN', request), says: 'not-us' }],
+    }))
+    expect(await team.isOpen()).toBe(false)
+    await team.press(asked as NonNullable<typeof asked>, 'Yes')
+    expect(await team.isOpen()).toBe(true)
+  })
+
+  test('gets one answer if it changes nothing, and none if a guest wrote it', async () => {
+    const team = await withCard()
+    expect(await team.reply('no idea', () => ({}), GUEST.person)).toEqual([])
+    const [answer] = await team.reply('no idea', () => ({}))
+    expect(answer?.buttons.map(({ label }) => label)).toEqual(['Go ahead', "Don't count it"])
+    expect(await team.reply('really no idea', () => ({}))).toEqual([])
+  })
+})

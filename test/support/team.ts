@@ -41,7 +41,7 @@ export async function openTeam(
       outcome: 'posted',
       reference: `${posts.push({ place, ...seen(reply) })}`,
     }),
-    edit: async () => ({ outcome: 'posted', reference: '' }),
+    edit: async (_workspace: string, reference: string) => ({ outcome: 'posted', reference }),
     channels: () => ({ describe, ...channels }),
   } as unknown as Poster
   const config = readEnvironment({ NINES_NEXT: '1', ...env })

@@ -180,7 +180,13 @@ export async function loadMaterial(subject: Subject, reader: Turn): Promise<Mate
   const documents = openDocuments(corpus, ({ review }) => purpose === 'answer' || !view || review !== view.review.id)
   const cardHeads = view?.incidents.map((each) => cardHead(each, reader)) ?? []
   const [whole, metrics, printDocuments] = await Promise.all([
-    loadThread(reader, { corpus, withSeries: measured.length > 0, withReplies: isInside, cardHeads }),
+    loadThread(reader, {
+      corpus,
+      withSeries: measured.length > 0,
+      withReplies: isInside,
+      cardHeads,
+      review: isInside ? view?.review : undefined,
+    }),
     openMetrics(measured, view, reader),
     documentPrinter(subject, documents),
   ])

@@ -11,7 +11,7 @@ import { mention } from '../../format/mentions.ts'
 import { findingsReceipt } from '../../incidents/findings/receipt.ts'
 import type { Change } from '../../record/change.ts'
 import { incidentName } from '../../record/describe.ts'
-import { openReader, threadReview } from '../../record/reader.ts'
+import { openReader, type SeenReview, threadReview } from '../../record/reader.ts'
 import { editsOf, type Turn } from '../../record/receipt.ts'
 import { ifAnswered } from '../../runtime/timeout.ts'
 import { usualSlos } from '../../slos/choose.ts'
@@ -145,10 +145,21 @@ async function checkWhole({ isWhole, fresh, until }: Heard, turn: Turn): Promise
 }
 
 /** The asker's own message needs no Hold, since it goes on to the reader that needs no model. */
-async function holdAfterFailure({ fresh, until }: Heard, hasReview: boolean, { tellsOfTrouble }: Asked, turn: Turn) {
-  const hasTrouble = hasReview || fresh.some((each) => !each.isForeign && (each.isApp || tellsOfTrouble(each.text)))
+async function holdAfterFailure(
+  { fresh, until }: Heard,
+  own: SeenReview | undefined,
+  { tellsOfTrouble }: Asked,
+  turn: Turn,
+) {
+  const reports = fresh.filter((each) => !each.isForeign && (each.isApp || tellsOfTrouble(each.text)))
+  const hasTrouble = own !== undefined || reports.length > 0
+  const troubled = turn.slos.filter(
+    (slo) =>
+      own?.incidents.some((each) => each.slo === slo.id) ||
+      reports.some(({ text }) => mentionsIn(text, [slo]).length > 0),
+  )
   // A thread that was also cut short has had a Hold for that same message, which only holds there.
-  if (fresh.length > 0) await holdForUnread({ until: until + 1, hasTrouble }, turn)
+  if (fresh.length > 0) await holdForUnread({ until: until + 1, hasTrouble, troubled }, turn)
 }
 
 /** @param isRead the asker's message may add to the record. Otherwise the model only gets it as the question. */
@@ -181,7 +192,7 @@ export async function readThread(question: Asked, asked: Context): Promise<Threa
   const shown = shownRecord(record, turn.clock, own?.review.id)
   const read = await askModel(shown, messages, { model: question.model, wantsLines }, turn)
   if (!read) {
-    await holdAfterFailure(heard, own !== undefined, question, turn)
+    await holdAfterFailure(heard, own, question, turn)
     return NOTHING_READ
   }
   const { receipt, review } = await keep(read, since, rules, turn, asked)

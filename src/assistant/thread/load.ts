@@ -1,14 +1,16 @@
 // Loads a thread for the language model: the messages to Nines with their replies, its own posts, and what people said to each other.
 
 import type { Context } from '../../core/context.ts'
-import type { ThreadMessage } from '../../core/platform/history.ts'
+import { mergeMessages, type ThreadMessage } from '../../core/platform/history.ts'
 import { compact } from '../../core/reply.ts'
 import type { Corpus } from '../../documents/readable.ts'
 import { mention, personOf } from '../../format/mentions.ts'
 import { hasSeries, markedAsSeries } from '../../prometheus/series.ts'
 import type { Reader } from '../../record/reader.ts'
+import type { Review } from '../../store/record.ts'
 import type { KeptMessage } from '../../store/schema.ts'
 import { ifStillReadable } from '../documents/citations.ts'
+import { loadOutageThread } from '../talk/outage-thread.ts'
 import { asPost, type Conversation, type ConversationMessage, OF_SERIES, withoutSecrets } from './conversation.ts'
 import { loadKept, MOST_KEPT, mayBePasted } from './kept.ts'
 import { postsToShow } from './own-posts.ts'
@@ -33,6 +35,8 @@ export interface ThreadOptions {
   readonly withReplies: boolean
   /** What tells the card of the review that the model gets anyway. The card may be stale, and rounds in its own way. */
   readonly cardHeads: readonly string[]
+  /** The model also gets the thread in which this began. */
+  readonly review?: Review | undefined
 }
 
 function isFromOutside({ author, text, forwarded, isApp, isOutsider, post, hasSeries }: ConversationMessage): boolean {
@@ -49,12 +53,13 @@ function othersOf({ asker, overhears }: Context, missing: Conversation['others']
 export async function loadThread(reader: Reader<Context>, options: ThreadOptions): Promise<LoadedThread> {
   const { context } = reader
   const { asker, overhears } = context
-  const [kept, recent, inThread = recent] = await Promise.all([
+  const [kept, ofOutage, recent, inThread = recent] = await Promise.all([
     loadKept(context),
+    loadOutageThread(options.review, reader),
     overhears ? asker.recent?.() : undefined,
     overhears ? asker.recentInThread?.() : undefined,
   ])
-  const talk = recent?.messages ?? []
+  const talk = ofOutage.length > 0 ? mergeMessages(ofOutage, recent?.messages ?? []) : (recent?.messages ?? [])
   const isAllowed = (words: string): boolean => options.withReplies && (options.withSeries || !hasSeries(words))
   const versions: string[] = []
 

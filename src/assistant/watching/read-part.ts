@@ -2,9 +2,13 @@
 
 import { code } from '../../core/reply.ts'
 import type { Model } from '../../core/services/model.ts'
+import type { Finding } from '../../incidents/findings/finding.ts'
 import { recordQueries } from '../../record/queries.ts'
+import { isExact, isRunning } from '../../record/size.ts'
 import { askModel, type Messages, saveReading, toFindings } from '../talk/keep-reading.ts'
 import { shownRecord } from '../talk/load-record.ts'
+import type { Findings, Said } from '../talk/reading/items.ts'
+import { answerReplies, type CardReply } from './answer-replies.ts'
 import { audienceText } from './begin-watch.ts'
 import { wantCards } from './cards.ts'
 import type { Watched, Watchers } from './fetch.ts'
@@ -30,8 +34,7 @@ async function tellOfSharing({ team, watch: { workspace, place, source } }: Watc
   await team.store.sharing.addSource({ workspace, place, source, isTold: sent.outcome === 'posted' ? 1 : 0 })
 }
 
-/** The reviews that began in the threads of these messages, or whose cards those stand below. */
-async function reviewsOf({ fresh }: Messages, watchers: Watchers): Promise<string[]> {
+async function loadAbout({ fresh }: Messages, watchers: Watchers): Promise<Required<Omit<About, 'until'>>> {
   const [{ team, watch }] = watchers
   const here = { workspace: team.workspace, place: watch.source }
   const thread = [...new Set(fresh.flatMap((each) => conversationOf(each, watchers) ?? []))]
@@ -40,8 +43,20 @@ async function reviewsOf({ fresh }: Messages, watchers: Watchers): Promise<strin
     store.use(recordQueries).find('review', { ...here, thread }),
     store.use(watchWrites).cardsAtTopLevel(here),
   ])
-  const isAbove = (ref: string): boolean => fresh.some((each) => each.in?.thread === team.channels.threadBelow?.(ref))
-  return [...new Set([...begun, ...cards.filter(({ ref }) => ref && isAbove(ref))].map(({ id }) => id))]
+  const below = fresh.flatMap((message) => {
+    const card = cards.find(({ ref }) => ref && message.in?.thread === team.channels.threadBelow?.(ref))
+    return card ? { message, review: card.id } : []
+  })
+  const reviews = [...new Set([...begun.map(({ id }) => id), ...below.map(({ review }) => review)])]
+  return { reviews, replies: below.filter(({ message }) => message.ownWords?.trim()) }
+}
+
+/** A member who gives all figures below a card has set them, so other talk can only suggest different ones. */
+function withSettling(finding: Finding, replies: readonly CardReply[]): Finding {
+  if (finding.kind !== 'figures' || !finding.isBacked) return finding
+  const { incident, figures } = finding
+  const isAnswered = replies.some(({ review }) => review === incident.review)
+  return { ...finding, settles: isAnswered && figures.phases.every(isExact) && !isRunning(figures) }
 }
 
 /** A member may have stopped a watch while the model read. */
@@ -51,8 +66,9 @@ async function areAllOn([{ team, watch }, ...others]: Watchers): Promise<boolean
 }
 
 interface About {
-  /** Those that began in the messages' threads. */
+  /** Those that began in the messages' threads, or whose cards the messages stand below. */
   readonly reviews: readonly string[]
+  readonly replies?: readonly CardReply[]
   /** The model isn't shown outages that began later. */
   readonly until?: number
 }
@@ -60,7 +76,7 @@ interface About {
 /** What the model has found, without the outages of services that no team has an SLO for. Undefined if it fails. */
 export async function askAbout(
   messages: Messages,
-  { reviews, until = Infinity }: About,
+  { reviews, replies = [], until = Infinity }: About,
   model: Model,
   watchers: Watchers,
 ) {
@@ -70,8 +86,27 @@ export async function askAbout(
   const shown = shownRecord({ ...record, incidents }, reader.clock, isOneThread ? reviews.at(-1) : undefined)
   const outages =
     teamsIn(watchers).length > 1 ? shown.outages.map(({ severity, lead, ...figures }) => figures) : shown.outages
-  const read = await askModel({ ...shown, outages, remark: REMARK }, messages, { model, wantsLines: true }, reader)
+  function marked(message: Said): Said {
+    const review = replies.find((each) => each.message === message)?.review
+    const answers = incidents.findLast((each) => each.review === review && !each.isRemoved)?.id
+    return answers ? { ...message, question: 'card on', answers } : message
+  }
+  const talk = { ...messages, fresh: messages.fresh.map(marked) }
+  const read = await askModel({ ...shown, outages, remark: REMARK }, talk, { model, wantsLines: true }, reader)
   return read && { ...read, outages: read.outages.filter(({ slo, service }) => slo || !service) }
+}
+
+async function save(read: Findings, messages: Messages, { reviews, replies = [] }: About, watchers: Watchers) {
+  for (const each of watchers) await tellOfSharing(each)
+  const { change, setting } = await saveReading(async () => {
+    const setting = await loadWatchSetting(watchers, messages, reviews)
+    const own = reviews.length === 1 ? { review: reviews[0] } : undefined
+    const { findings } = withTeams(toFindings(read, setting, own), setting, watchers)
+    return { findings: findings.map((each) => withSettling(each, replies)), setting, reader: setting.reader }
+  })
+  if (change) await wantCards(change, read, setting, watchers)
+  await askAboutPostponed(read, setting, watchers)
+  return change
 }
 
 export async function readPart(
@@ -79,18 +114,12 @@ export async function readPart(
   model: Model,
   watchers: Watchers,
 ): Promise<'read' | 'failed' | 'stopped'> {
-  const reviews = await reviewsOf(messages, watchers)
-  const read = await askAbout(messages, { reviews }, model, watchers)
+  const about = await loadAbout(messages, watchers)
+  const read = await askAbout(messages, about, model, watchers)
   if (!read) return 'failed'
   if (!(await areAllOn(watchers))) return 'stopped'
-  if (read.outages.length + read.lines.length === 0) return 'read'
-  for (const each of watchers) await tellOfSharing(each)
-  const { change, setting } = await saveReading(async () => {
-    const setting = await loadWatchSetting(watchers, messages, reviews)
-    const own = reviews.length === 1 ? { review: reviews[0] } : undefined
-    return { ...withTeams(toFindings(read, setting, own), setting, watchers), setting, reader: setting.reader }
-  })
-  if (change) await wantCards(change, read, setting, watchers)
-  await askAboutPostponed(read, setting, watchers)
+  const hasFindings = read.outages.length + read.lines.length > 0
+  const change = hasFindings ? await save(read, messages, about, watchers) : undefined
+  await answerReplies(about.replies, read, change, watchers)
   return 'read'
 }

@@ -24,6 +24,8 @@ export interface OtherFigures {
   readonly figures: Figures
   /** A member's own message has these values. */
   readonly isBacked: boolean
+  /** A member has given them as an answer, so from then on a reading can only suggest others. */
+  readonly settles?: boolean
   /** Only an incident that a reading may change takes another SLO, and the details that it lacks. */
   readonly on?: Affected
   readonly details?: NewOutage['details']

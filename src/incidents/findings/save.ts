@@ -70,12 +70,13 @@ function mayReplace({ incident, figures, isBacked, origin }: OtherFigures, { tur
   return isBacked || ended.length === 0 || isNoCheaper({ ...incident, phases: ended }, figures, turn.now)
 }
 
-function replacement({ incident, figures, on, details, origin }: OtherFigures): Edit[] {
+function replacement({ incident, figures, on, details, origin, settles }: OtherFigures): Edit[] {
   if (figures.counts === 'excluded') return [changed('incident', incident, { isRemoved: true })]
   const { severity = null, lead = null } = details ?? {}
   const values = {
     ...figuresOnly(figures),
     ...on,
+    ...(settles && { toldBy: 'member' as const }),
     // Who counts it depends on its SLO.
     ...(on && origin?.toldIn === incident.toldIn && origin.audience === 'public' && { audience: origin.audience }),
     severity: incident.severity ?? severity,

@@ -12,6 +12,7 @@ import { inSequence, shareOf } from '../../record/phases.ts'
 import { openReader, sloOf } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { changed } from '../../record/rows.ts'
+import { isShareUnknown } from '../../record/seen.ts'
 import { writableSlo } from '../../slos/choose.ts'
 import { sloMeant } from '../../slos/meant.ts'
 import { phasesAsMeasured } from '../../slos/measured/size.ts'
@@ -47,8 +48,13 @@ function sloToLogOn(incident: Incident, name: string | undefined, newSlos: NewSl
 
 async function loggedFigures(incident: Incident, args: LogArgs, turn: Turn): Promise<Figures> {
   const known = await phasesAsMeasured(incident, turn)
-  const share = args.share === undefined ? undefined : shareOf(readImpact(args.share, turn.clock))
-  const phases = share ? known.map((phase) => ({ ...phase, share })) : known
+  const given = args.share === undefined ? undefined : shareOf(readImpact(args.share, turn.clock))
+  // A count of failed events is the cost, so it needs no share.
+  const hasCount = incident.failed !== null && Boolean(sloOf(incident, turn)?.traffic)
+  const phases = known.map((phase) => {
+    const share = given ?? (hasCount && isShareUnknown(phase.share) ? shareOf({}) : phase.share)
+    return { ...phase, share }
+  })
   const isPlanned = args.planned === undefined ? incident.counts === 'planned' : args.planned === 'yes'
   return {
     phases: inSequence(exactPhases(phases, turn.now)),

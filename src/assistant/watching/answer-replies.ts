@@ -1,0 +1,112 @@
+// Answers what members write below an outage's card: says what that has changed, or offers the decision that they've asked for.
+
+import { nobodyIn } from '../../core/asker.ts'
+import { sloCall } from '../../core/call.ts'
+import type { Context } from '../../core/context.ts'
+import { type Button, buttons, type Maybe, type Reply, text } from '../../core/reply.ts'
+import { createButtonMaker } from '../../core/run/stored-calls.ts'
+import { dismissButton } from '../../incidents/buttons.ts'
+import { refOf } from '../../incidents/find.ts'
+import { suggestionQuestion } from '../../incidents/suggestions.ts'
+import type { Change } from '../../record/change.ts'
+import { figuresText, incidentName } from '../../record/describe.ts'
+import { findIncidents, openReader, type ReadContext, type Reader, sloOf } from '../../record/reader.ts'
+import { editsOf } from '../../record/receipt.ts'
+import { backButton, goAheadButton } from '../../slos/vague-buttons.ts'
+import type { Incident } from '../../store/record.ts'
+import type { Findings, ReadReply, Said } from '../talk/reading/items.ts'
+import type { Watchers } from './fetch.ts'
+import { conversationOf } from './watch-setting.ts'
+
+/** A member's message below the card of that review. */
+export interface CardReply {
+  readonly message: Said
+  readonly review: string
+}
+
+type Poster = Reader<ReadContext & Pick<Context, 'button'>>
+
+interface Answer {
+  readonly words: string
+  readonly buttons: readonly Maybe<Button>[]
+}
+
+const DISMISSING: readonly ReadReply['says'][] = ['planned', 'nothing-failed', 'exclude', 'not-us']
+
+const described = (incident: Incident, reader: Reader): string =>
+  `${incidentName(incident, reader)} (${figuresText(incident, reader.clock)})`
+
+function changeAnswer(incident: Incident, change: Change, reader: Poster): Answer | undefined {
+  const suggestion = editsOf('suggestion', change).findLast(({ after }) => after?.incident === incident.id)?.after
+  if (suggestion) return suggestionQuestion(suggestion, incident, reader)
+  if (!editsOf('incident', change).some(({ after }) => after?.id === incident.id)) return undefined
+  return { words: `I've updated ${described(incident, reader)}.`, buttons: [] }
+}
+
+/** Talk decides nothing by itself, so each of these takes a press. */
+function decisionAnswer(incident: Incident, says: ReadReply['says'], reader: Poster): Answer | undefined {
+  const { button } = reader.context
+  const which = { incident: refOf(incident) }
+  const name = described(incident, reader)
+  if (says === 'include' && incident.counts !== 'yes')
+    return { words: `Should I count ${name} again?`, buttons: [button('Yes', sloCall('include', which))] }
+  if (DISMISSING.includes(says) && incident.counts === 'yes')
+    return { words: `Should I stop counting ${name}?`, buttons: [button('Yes', sloCall('exclude', which))] }
+  const slo = sloOf(incident, reader)
+  if (says !== 'override' || !slo) return undefined
+  const words = `To deploy ${slo.name} anyway, a member has to open its gate.`
+  return { words, buttons: [button('Override…', sloCall('override', { name: slo.name }))] }
+}
+
+function unchangedAnswer(incident: Incident, reader: Poster): Answer {
+  const mayDismiss = incident.counts === 'yes' && incident.place === reader.viewer.place
+  return {
+    words: `I've left ${described(incident, reader)} as it is.`,
+    buttons: [
+      backButton(incident, reader) ?? goAheadButton(incident, reader),
+      mayDismiss && dismissButton(incident, reader.context),
+    ],
+  }
+}
+
+async function answerTo(
+  { message, review }: CardReply,
+  { replies = [] }: Findings,
+  change: Change | undefined,
+  reader: Poster,
+): Promise<Answer | undefined> {
+  const { store, workspace, viewer, now } = reader
+  const incidents = await findIncidents(reader, { review })
+  const changed = change && incidents.map((each) => changeAnswer(each, change, reader)).findLast(Boolean)
+  if (changed) return changed
+  const own = incidents.findLast(({ place }) => place === viewer.place)
+  const says = replies.findLast((each) => each.message.in?.thread === message.in?.thread)?.says
+  const decision = own && says && decisionAnswer(own, says, reader)
+  if (decision) return decision
+  // A retro may go on below a card, so only the first reply that changes nothing gets an answer.
+  const incident = own ?? incidents.at(-1)
+  const isFirst = incident && !change && (await store.claims.claim(workspace, `reply/${viewer.place}/${review}`, now))
+  return isFirst ? unchangedAnswer(incident, reader) : undefined
+}
+
+/** Each card gets one answer, which only has what its own channel may see. */
+export async function answerReplies(
+  replies: readonly CardReply[],
+  read: Findings,
+  change: Change | undefined,
+  watchers: Watchers,
+): Promise<void> {
+  const [{ team, watch }] = watchers
+  const { workspace, source: place } = watch
+  const asker = nobodyIn({ workspace, place }, team.context.asker.now)
+  for (const reply of new Map(replies.map((each) => [each.review, each])).values()) {
+    const maker = createButtonMaker(async (_, query) => query(await team.context.store()), asker)
+    const button: Context['button'] = (label, call) => maker.button(label, { act: 'call', call })
+    const answer = await answerTo(reply, read, change, await openReader({ ...team.context, asker, button }))
+    if (!answer) continue
+    const { message, review } = reply
+    const post: Reply = { blocks: [text(answer.words), ...buttons(answer.buttons)], answer: { type: 'reminder' } }
+    const within = { thread: message.in?.thread ?? '', conversation: conversationOf(message, watchers) ?? '' }
+    await team.watcher.poster.post(workspace, place, await maker.keep(post), `reply-${review}-${message.at}`, within)
+  }
+}
