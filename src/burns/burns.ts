@@ -15,7 +15,7 @@ import { openReader } from '../record/reader.ts'
 import type { Turn } from '../record/receipt.ts'
 import { buttonsOrMenu, correctedNameText } from '../slos/choose.ts'
 import { slosMeant } from '../slos/meant.ts'
-import { hasExactTimes } from '../slos/measured/match.ts'
+import { burnOptions, hasExactTimes } from '../slos/measured/match.ts'
 import { isGauge } from '../slos/measured/series.ts'
 import { coverageText, coveredText, gapsText, troubleText } from '../slos/measured/text.ts'
 import { troubleOf } from '../slos/measured/trouble.ts'
@@ -23,7 +23,7 @@ import { logGapButton } from '../slos/measured/working.ts'
 import { period as periodKind, sloName } from '../slos/options.ts'
 import type { Period } from '../values/budget-period.ts'
 import { dateText } from '../values/day.ts'
-import { lengthText as exactLengthText, HOUR_MS } from '../values/time.ts'
+import { HOUR_MS } from '../values/time.ts'
 import { isoText, timeText } from '../values/time-text.ts'
 import type { burnsAnswer } from './answers.ts'
 import { countedText, failedText } from './counts-text.ts'
@@ -94,21 +94,12 @@ function troubleSentence({ during }: Burns, { clock }: Turn): string {
 
 /** It logs only once, however many people press it, and on whatever day. An unconfirmed outage is logged with its story. */
 function logButton(label: string, row: Row, { context, viewer }: Turn): Button | undefined {
-  const {
-    from,
-    to,
-    bad,
-    total,
-    incident,
-    window: { slo },
-  } = row
+  const { incident } = row
+  const { slo } = row.window
   if (slo.place !== viewer.place || incident?.isLogged) return undefined
   if (incident && hasExactTimes(incident))
     return context.button(`Log #${incident.number}`, sloCall('confirm', { incident: `id:${incident.id}` }))
-  const share = `${Number(((100 * bad) / total).toPrecision(2))}% of requests`
-  const start = `${isoText(from).slice(0, 19).replace('T', ' ').replace(/:00$/, '')} UTC`
-  const when = isBurning(row) ? `since ${start}` : `${start} for ${exactLengthText((to - from) / 1000)}`
-  return context.button(label, sloCall('once', { name: slo.name, when, share }))
+  return context.button(label, sloCall('once', { name: slo.name, ...burnOptions(row, { isRunning: isBurning(row) }) }))
 }
 
 function logButtons(shown: readonly Row[], all: readonly Burns[], turn: Turn): Block[] {

@@ -4,14 +4,15 @@ import { z } from 'zod'
 import { aboutPart, aboutShare, countText, plural } from '../format/numbers.ts'
 import { uncapitalized } from '../format/text.ts'
 import { ceil, div, equal, floor, most, mul, type Ratio, sign, sub, sum, toNumber, ZERO } from '../math/rational.ts'
+import type { Burn } from '../prometheus/burns.ts'
 import { incidentsOn, inOrder, type Reader, suggestionsFor } from '../record/reader.ts'
 import { isExact, isRunning, sizeOf, startOf } from '../record/size.ts'
 import { accountOf, type Budget, computeBudget, incidentCosts, leftAfter, mayBeOn } from '../slos/budget.ts'
 import { shareOfBudget } from '../slos/budget-json.ts'
 import { goesByShare, leftText } from '../slos/budget-text.ts'
 import { asMeasured, spentBy } from '../slos/ledger.ts'
-import { measuredUntil, scrapedBy, sightOf, sightText } from '../slos/measured/cost.ts'
-import { hasExactTimes } from '../slos/measured/match.ts'
+import { incidentOfBurn, measuredUntil, scrapedBy, sightOf, sightText } from '../slos/measured/cost.ts'
+import { fittingBurns, hasExactTimes, LAG_MS } from '../slos/measured/match.ts'
 import { BRIEF_WAIT_MS, loadSeries, type Problem, type Series } from '../slos/measured/series.ts'
 import { worstAdded } from '../slos/measured/spent.ts'
 import { coveredText } from '../slos/measured/text.ts'
@@ -39,6 +40,8 @@ export interface Cost {
   readonly spentAtEnd: Ratio
   /** No outage in those two is vague. */
   readonly isBalanceExact: boolean
+  /** The burns that its one vague outage may have been. */
+  readonly fitting?: readonly Burn[]
 }
 
 /** What costs are worked out from. */
@@ -154,6 +157,16 @@ function spanToRead(slo: SloRow, incidents: readonly Incident[], now: Ms): Perio
   return { from: (windows[0]?.from ?? now) - MARGIN_MS, to, kind: 'rolling', text: 'around that time' }
 }
 
+/** Without those that another outage has. */
+function burnsFor(incidents: readonly Incident[], around: Budget): Burn[] {
+  const [only] = incidents
+  if (!only || incidents.length > 1 || !around.measured) return []
+  if (only.isLogged || !isCounted(only) || hasExactTimes(only) || isRunning(only)) return []
+  return fittingBurns(only.phases, around.measured).filter(
+    (burn) => burn.to < around.now - LAG_MS && (incidentOfBurn(burn, around)?.id ?? only.id) === only.id,
+  )
+}
+
 /** A vague outage first gets the times of its burn, since its window ends with that. */
 function measuredCosts({ slo, incidents, suggestions, now, series }: CostBasis, all: readonly Incident[]): Cost[] {
   const around = computeBudget({
@@ -171,7 +184,7 @@ function measuredCosts({ slo, incidents, suggestions, now, series }: CostBasis, 
     const later = measured && window.kind === 'rolling' ? Math.min(now, scrapedBy(window.to, measured)) - window.to : 0
     const period = { ...window, from: window.from + later, to: window.to + later }
     const basis = { slo, period, incidents: all, suggestions, now, series: known, withTimeToCome: true }
-    return measuredCostIn(computeBudget(basis), own)
+    return { ...measuredCostIn(computeBudget(basis), own), fitting: burnsFor(own, around) }
   })
 }
 
@@ -315,12 +328,14 @@ function sizeText(cost: Cost): string {
 }
 
 /** Says whose figures a cost on a connected SLO has, with a space before it. */
-function sourceText({ budget: { measured, series, now }, incidents }: Cost): string {
+function sourceText({ budget: { measured, series, now }, incidents, fitting = [] }: Cost): string {
   const counted = incidents.filter(isCounted)
   if (!measured || counted.length === 0) return ''
+  if (fitting.length > 1) return ' It may be one of several burns in Prometheus.'
+  const hasCounts = counted.every((each) => hasExactTimes(each) || (each.isLogged && isRunning(each)))
   // Its window ends with it, and only the steps after that tell its last errors from everyday ones.
   const { steps } = series && 'steps' in series ? series : measured
-  return ` ${sightText(sightOf(counted, { ...measured, steps }, now), measured, { isExact: counted.every(hasExactTimes) })}`
+  return ` ${sightText(sightOf(counted, { ...measured, steps }, now), measured, { isExact: hasCounts })}`
 }
 
 /** Such as "It took 42% of the budget (18 of 43 minutes), with 25 minutes left after it." A range is worded as a range. */

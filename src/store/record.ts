@@ -35,6 +35,8 @@ export interface UntimedPhase {
   /** Stands for its day: noon, or the time of its report if that's earlier. */
   readonly day: Ms
   readonly length: Range<Ms, Ms | null>
+  /** The times between which it began, if people have hinted at those. They only help to find it in Prometheus. */
+  readonly began?: readonly [from: Ms, to: Ms]
   readonly share: Share
 }
 

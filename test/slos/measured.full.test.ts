@@ -1,6 +1,7 @@
 // Budgets and verdicts of an SLO that a real Prometheus measures. The target is 99%, so a percentage of errors is also its burn rate.
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { finding, openTalkingTeam, phase } from '../assistant/talking.ts'
 import { type Job, openMeasuredTeam, samples } from '../support/measured.ts'
 import { hasPrometheus, type PrometheusServer, startPrometheus } from '../support/prometheus.ts'
 import { GUEST } from '../support/team.ts'
@@ -23,6 +24,32 @@ describe.skipIf(!hasPrometheus)('with a real Prometheus', () => {
     expect(answer.spentRatio).toBeCloseTo(6000 / 43_200, 3)
     expect(text).toMatch(/^86% of the budget left: 6,000 of 4.32 million requests failed/)
     expect(await team.gate()).toMatchObject({ allowed: true })
+  })
+
+  async function toldBetween(from: string, to: string) {
+    const team = await openTalkingTeam('questions', { PROMETHEUS_URL: server.url, PROMETHEUS_WORKSPACES: 'acme' })
+    await team.say('/slo set checkout 99 3d')
+    await team.say('/slo connect name:checkout errors:errors_total{job="twice"} total:requests_total{job="twice"}')
+    await team.wait(110)
+    team.model.reads(finding('flaky', { phases: [{ ...phase(`${from}..2027-05-06 ${to}`, '', '?'), end: '10m..1h' }] }))
+    await team.talk('checkout was flaky for a while')
+    await team.askThere('how bad was that?')
+    return { team, card: await team.say('/slo review part=card incident=1') }
+  }
+
+  test('an outage with a length only takes a burn from the hours that people named', async () => {
+    expect((await toldBetween('08:00', '11:00')).card.text).toContain('from 09:00 to 09:10')
+    expect((await toldBetween('03:00', '06:00')).card.text).not.toMatch(/09:00|17:20/)
+  })
+
+  test('the card asks which burn it was if several fit', async () => {
+    const { team, card } = await toldBetween('08:00', '18:00')
+    expect((await team.press(card, 'today 09:00 UTC')).text).toContain('10 minutes, today 09:00 UTC, 20%')
+  })
+
+  test('a running incident has the count of its failed requests', async () => {
+    const team = await connected('high')
+    expect((await team.say('/slo log checkout since 16:40')).text).toMatch(/Prometheus \(1,[45]\d\d of [12]\d,\d+ requests/)
   })
 
   test('disconnecting goes back to logged incidents, and a guest can do neither', async () => {

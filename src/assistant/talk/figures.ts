@@ -30,7 +30,8 @@ function untimedPhase(phase: TalkPhase, seconds: number, clock: Clock): UntimedP
   const isStated = isGiven(phase, 'seconds')
   const least = phase.shortest ?? (isStated ? seconds : 0)
   const length = { low: Math.round(1000 * least), high: Math.round(1000 * seconds), isStated }
-  return { kind: 'untimed', day: noonOf(Temporal.PlainDate.from(phase.day), clock), length, share: shareIn(phase) }
+  const day = noonOf(Temporal.PlainDate.from(phase.day), clock)
+  return { kind: 'untimed', day, length, share: shareIn(phase), ...(phase.began && { began: phase.began }) }
 }
 
 /** The model may only have guessed how long the trouble went on, and then the last message from that time stands in. */
@@ -149,7 +150,15 @@ function keptPhase(phase: Phase, known: Phase | undefined, { zone }: Clock): Pha
   if (phase.kind === 'timed' || known.kind === 'timed') return { ...phase, share }
   const day = dateOf(phase.day, zone).equals(dateOf(known.day, zone)) ? known.day : phase.day
   const isSameLength = isDeepStrictEqual([phase.length.low, phase.length.high], [known.length.low, known.length.high])
-  return { ...phase, day, share, length: isSameLength ? keptRange(phase.length, known.length) : phase.length }
+  // The model is only shown its day.
+  const began = day === known.day ? (phase.began ?? known.began) : phase.began
+  return {
+    ...phase,
+    ...(began && { began }),
+    day,
+    share,
+    length: isSameLength ? keptRange(phase.length, known.length) : phase.length,
+  }
 }
 
 /** A model gives an outage whole, so the values that it only repeats stay exactly as they're stored. */

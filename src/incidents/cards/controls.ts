@@ -9,11 +9,13 @@ import { type ReadContext, type Reader, type SeenReview, suggestionsFor } from '
 import { backButton } from '../../slos/vague-buttons.ts'
 import type { Incident } from '../../store/record.ts'
 import { awaitsLogging, changeCall, dismissButton, settlingButtons } from '../buttons.ts'
+import type { Cost } from '../cost.ts'
 import { editableLines } from '../lines/form.ts'
 import { shareChoice } from '../lines/share-lines.ts'
 import { suggestionButtons } from '../suggestions.ts'
 import { breakdownChoice } from '../views/measured.ts'
 import { pointerTo, publishButton } from '../views/view.ts'
+import { burnChoice } from './burn-choice.ts'
 
 type CardReader = Reader<ReadContext & Pick<Context, 'button'>>
 
@@ -57,10 +59,10 @@ function usualControls(seen: SeenReview, reader: CardReader): Block[] {
 }
 
 /** While a suggestion waits, the card asks about the latest one instead. */
-export async function cardControls(seen: SeenReview, reader: CardReader): Promise<Block[]> {
+export async function cardControls(seen: SeenReview, costs: readonly Cost[], reader: CardReader): Promise<Block[]> {
   const latest = (await suggestionsFor(reader, seen.incidents)).at(-1)
   const incident = seen.incidents.find(({ id }) => id === latest?.incident)
-  if (!latest || !incident) return usualControls(seen, reader)
+  if (!latest || !incident) return [...burnChoice(costs, reader), ...usualControls(seen, reader)]
   const words = `Somebody suggests this for ${incidentName(incident, reader)}: ${figuresText(latest, reader.clock)}.`
   return [text(words), ...buttons(suggestionButtons(latest, incident, reader))]
 }

@@ -68,7 +68,9 @@ export async function drawCard(
 
   const { zone } = seen.review
   const inZone = { ...reader, clock: { now, zone } }
-  const { reply: drawn, earlier } = await cardOf(seen, inZone)
-  const reply = await maker.keep(layOut({ ...drawn, blocks: [...drawn.blocks, ...(await cardControls(seen, inZone))] }))
+  const { reply: drawn, earlier, costs } = await cardOf(seen, inZone)
+  const reply = await maker.keep(
+    layOut({ ...drawn, blocks: [...drawn.blocks, ...(await cardControls(seen, costs, inZone))] }),
+  )
   return { reply, isNotice: false, zone, earlier }
 }

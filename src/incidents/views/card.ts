@@ -90,6 +90,7 @@ interface Card {
   readonly reply: Reply<ReviewJson>
   /** The id of the earlier review that it tells of. */
   readonly earlier: string | undefined
+  readonly costs: View['costs']
 }
 
 /** The card without buttons. It never shows another team's lines, whichever reader has loaded the review. */
@@ -120,5 +121,5 @@ export async function cardOf(seen: SeenReview, reader: Reader): Promise<Card> {
     answer: await reviewJson('card', view),
     look: 'card',
   }
-  return { reply, earlier: earlier?.incident.review }
+  return { reply, earlier: earlier?.incident.review, costs: view.costs }
 }

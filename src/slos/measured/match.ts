@@ -12,7 +12,8 @@ import { exactly, phasesBetween, shareOf } from '../../record/phases.ts'
 import { widestOf } from '../../record/size.ts'
 import type { Incident, Phase, TimedPhase } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
-import { DAY_MS, HOUR_MS } from '../../values/time.ts'
+import { DAY_MS, HOUR_MS, lengthText } from '../../values/time.ts'
+import { isoText } from '../../values/time-text.ts'
 
 /** How far people's times may lag behind the counters, or run ahead of them. */
 export const LAG_MS = 10 * 60_000
@@ -55,7 +56,10 @@ export function toldOf(phases: readonly Phase[]): Told {
       hasAllClear: last.end.isStated && !last.isRunning,
     }
   // Its day stands at noon in its teller's zone, or earlier if it was told before then.
-  const start = { from: widestOf(first).from - DAY_MS / 2, to: widestOf(last).from + DAY_MS / 2 }
+  const day = { from: widestOf(first).from - DAY_MS / 2, to: widestOf(last).from + DAY_MS / 2 }
+  const [from, to] = (first.kind === 'untimed' && first.began) || [day.from, day.to]
+  // Somebody may have corrected its day since.
+  const start = overlapOf({ from, to }, day) > 0 ? { from, to } : day
   return { start, sure: undefined, until: widestOf(last).to + DAY_MS / 2, hasAllClear: true }
 }
 
@@ -77,6 +81,21 @@ function fitsLength({ from, to }: Burn, phases: readonly Phase[]): boolean {
   const least = addUp(lengths.map(({ low }) => low))
   const most = addUp(lengths.map(({ high }) => high ?? Infinity))
   return 2 * (to - from) >= least && to - from <= MOST_TIMES_LONGER * most
+}
+
+export const fittingBurns = (phases: readonly Phase[], { burns }: Pick<Evidence, 'burns'>): Burn[] =>
+  burns.filter((burn) => !burn.isInGap && burnFits(burn, toldOf(phases)) && fitsLength(burn, phases))
+
+/** The options that give an incident a burn's times and share. */
+export function burnOptions(
+  { from, to, bad, total }: Burn,
+  { isRunning = false } = {},
+): Record<'when' | 'share', string> {
+  const start = `${isoText(from).slice(0, 19).replace('T', ' ').replace(/:00$/, '')} UTC`
+  return {
+    when: isRunning ? `since ${start}` : `${start} for ${lengthText((to - from) / 1000)}`,
+    share: `${Number(((100 * bad) / total).toPrecision(2))}% of requests`,
+  }
 }
 
 /** Whether the service may have been dead after a burn: it had no data, or no requests right away. */
@@ -176,7 +195,7 @@ export function matchPhases(
   evidence: Evidence,
 ): Phase[] | undefined {
   const told = toldOf(phases)
-  const fitting = evidence.burns.filter((burn) => !burn.isInGap && burnFits(burn, told) && fitsLength(burn, phases))
+  const fitting = fittingBurns(phases, evidence)
   const [burn] = fitting
   if (!burn) {
     const [phase] = phases
