@@ -10,7 +10,7 @@ import type { Ms } from '../store/schema.ts'
 import { dayText, localOf } from '../values/time.ts'
 import { clockText, isoText, timeText } from '../values/time-text.ts'
 import { type Reader, sloOf } from './reader.ts'
-import { hasExactLength, isShareUnknown, mayBeEarlier, seenLength } from './seen.ts'
+import { hasExactLength, hasStatedLeast, isShareUnknown, mayBeEarlier, seenLength } from './seen.ts'
 import { EVERYTHING, isRunning, lengthOf, type Spell, shareRatio, sizeOf, startOf } from './size.ts'
 
 export const incidentFields = z.strictObject({
@@ -118,7 +118,7 @@ function durationText(figures: Figures, now: Ms): string {
   )
   if (areStated && most)
     return least > 0 ? `${lengthText(least)} to ${lengthText(lengthOf(most))}` : `at most ${lengthText(lengthOf(most))}`
-  return least > 0 ? `at least ${seen}` : 'an unknown length'
+  return least > 0 && phases.every(hasStatedLeast) ? `at least ${lengthText(least)}` : 'an unknown length'
 }
 
 /** Such as "47 minutes, yesterday 14:02, 30% of users". */

@@ -18,6 +18,9 @@ export const hasExactLength = (phase: Phase): boolean =>
     ? phase.length.low === phase.length.high
     : phase.start.low === phase.start.high && (phase.isRunning || phase.end.low === phase.end.high)
 
+/** Otherwise even its least length is only a guess. */
+export const hasStatedLeast = (phase: Phase): boolean => (phase.kind === 'timed' ? phase.start : phase.length).isStated
+
 /** When people said that it was over, unless that came too long after the last sign of trouble to tell. */
 export function seenEnd(phase: Phase | undefined): Ms | undefined {
   if (phase?.kind !== 'timed' || phase.isRunning) return undefined

@@ -4,7 +4,7 @@
 
 import type { z } from 'zod'
 import { detectionOf } from '../incidents/detection.ts'
-import { hasExactLength, mayBeEarlier, seenLength } from '../record/seen.ts'
+import { hasExactLength, hasStatedLeast, mayBeEarlier, seenLength } from '../record/seen.ts'
 import { isRunning, lengthOf, mayOverlap, PROMPT_MS, type Spell, sizeOf, startOf } from '../record/size.ts'
 import { downtime } from '../slos/ledger.ts'
 import type { Incident, Phase, Range } from '../store/record.ts'
@@ -103,8 +103,7 @@ function downOf(incident: Incident, now: Ms): Down {
   if (phases.every(hasExactLength)) return { spells, mayBeLonger: false }
   const seen = seenLength(incident, now)
   if (seen) return { spells, mayBeLonger: seen.isPartial || mayBeEarlier(incident) }
-  const stated = phases.filter((phase) => (phase.kind === 'timed' ? phase.start : phase.length).isStated)
-  return { spells: sizeOf({ phases: stated }, 'least', now), mayBeLonger: true }
+  return { spells: sizeOf({ phases: phases.filter(hasStatedLeast) }, 'least', now), mayBeLonger: true }
 }
 
 /** Only times of day show an overlap. Without them, an unconfirmed outage may be a second account of another. */

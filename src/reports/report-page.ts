@@ -6,12 +6,15 @@ import { countText, plural } from '../format/numbers.ts'
 import { type Ratio, sign, toNumber } from '../math/rational.ts'
 import { figuresText, incidentName, lengthText } from '../record/describe.ts'
 import type { Reader } from '../record/reader.ts'
+import { mayBeEarlier, seenLength } from '../record/seen.ts'
 import { isExact } from '../record/size.ts'
 import type { Budget } from '../slos/budget.ts'
 import { MOST_LISTED } from '../slos/budget-json.ts'
 import { amountText, goesByShare } from '../slos/budget-text.ts'
 import { estimateOf, rangeText, uptimeText } from '../slos/figures.ts'
 import { limitText } from '../slos/hours/text.ts'
+import type { Incident } from '../store/record.ts'
+import type { Ms } from '../store/schema.ts'
 import type { Outage } from './figures.ts'
 import { comparedText, downtimeText } from './figures-text.ts'
 import type { Report } from './gather.ts'
@@ -70,6 +73,14 @@ function budgetTable({ standings }: Report): Block[] {
   return [...table('Error budgets', ['Service', 'Result', 'Uptime', 'Target', 'Used', 'Allowed'], rows), ...star]
 }
 
+/** What stands before an incident's cost. Undefined unless people saw its length and stated its share. */
+function costBound(incident: Incident, now: Ms): string | undefined {
+  if (incident.phases.every(isExact)) return ''
+  const seen = seenLength(incident, now)
+  if (!seen || !incident.phases.every(({ share }) => share.isStated && share.low === share.high)) return undefined
+  return seen.isPartial || mayBeEarlier(incident) ? 'at least ' : ''
+}
+
 function incidentTable({ rows, standings, measurements }: Report, reader: Reader): Block[] {
   const bySlo = Map.groupBy(rows, ({ slo }) => slo?.id)
   const ledgers = new Map(
@@ -82,9 +93,10 @@ function incidentTable({ rows, standings, measurements }: Report, reader: Reader
     const ledger = ledgers.get(row.slo?.id ?? '')
     const measured = measurements.costOf(row.incident)
     if (measured) return measured.share === 0 ? 'nothing' : measured.text
-    if (!ledger || row.slo?.indicator || !row.incident.phases.every(isExact)) return 'unknown'
+    const bound = costBound(row.incident, reader.now)
+    if (!ledger || row.slo?.indicator || bound === undefined) return 'unknown'
     const cost = ledger.costOf(row)
-    return sign(cost) === 0 ? 'nothing' : amountText(ledger.budget, cost)
+    return sign(cost) === 0 && !bound ? 'nothing' : bound + amountText(ledger.budget, cost)
   }
   const cells = rows
     .slice(-MOST_LISTED)

@@ -98,14 +98,21 @@ function lapsedText({ lapsed }: Budget): string {
 /** Whether all cases are the same, so that one figure says it all. */
 export const isSettled = ({ spent: { least, most } }: Budget): boolean => most !== undefined && equal(least, most)
 
+/** Nothing has to add up beside the end of a range, so it needs no seconds. */
+function endText(budget: Budget, spent: Ratio): string {
+  const left = leftAfter(budget, spent)
+  if (budget.traffic || goesByShare(budget) || sign(left) === 0) return leftText(budget, spent)
+  return sign(left) > 0 ? `${capitalized(aboutText(left))} left` : `Over budget by ${aboutText(abs(left))}`
+}
+
 function rangeText(budget: Budget): readonly [headline: string, rest: string] {
   const { least, most } = budget.spent
   const isOver = sign(leftAfter(budget, least)) < 0
   const best = isOver
-    ? leftText(budget, least).replace(' by ', ' by at least ')
-    : `At most ${uncapitalized(leftText(budget, least))}`
+    ? endText(budget, least).replace(' by ', ' by at least ')
+    : `At most ${uncapitalized(endText(budget, least))}`
   const worst = most
-    ? `In the worst case, it's ${uncapitalized(leftText(budget, most))}`
+    ? `In the worst case, it's ${uncapitalized(endText(budget, most))}`
     : 'I have no bound for the worst case'
   return [best, `. ${worst}, because of ${pendingText(budget)}.`]
 }

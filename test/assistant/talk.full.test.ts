@@ -195,3 +195,20 @@ test.each([
   expect(team.model.requests).toHaveLength(1)
   expect(JSON.stringify(team.model.requests).includes('quokka')).toBe(isRead)
 })
+
+test('a length that the model has only guessed is in no list', async () => {
+  const team = await openTalkingTeam('questions')
+  team.model.reads(finding('flaky', { phases: [{ start: '2027-05-05', end: '20m..4h', share: '?' }] }))
+  await team.talk('checkout was flaky yesterday')
+  await team.askThere('how bad was that?')
+  const { text } = await team.say('/slo incidents')
+  expect(text).toContain('an unknown length')
+  expect(text).not.toMatch(/hours|minutes/)
+})
+
+test('a draft that is about no incident offers the recent ones', async () => {
+  const { team } = await afterQuestion()
+  const rounds = [{ commands: ['/slo write for=managers'] }, { text: 'The launch went well.' }]
+  const { labels } = await team.ask('write something on the launch for Gwen', rounds, team.inThread('other'))
+  expect(labels).toContain('About #1 on checkout')
+})

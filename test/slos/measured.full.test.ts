@@ -49,7 +49,9 @@ describe.skipIf(!hasPrometheus)('with a real Prometheus', () => {
 
   test('a running incident has the count of its failed requests', async () => {
     const team = await connected('high')
-    expect((await team.say('/slo log checkout since 16:40')).text).toMatch(/Prometheus \(1,[45]\d\d of [12]\d,\d+ requests/)
+    expect((await team.say('/slo log checkout since 16:40')).text).toMatch(
+      /Prometheus \(1,[45]\d\d of [12]\d,\d+ requests/,
+    )
   })
 
   test('disconnecting goes back to logged incidents, and a guest can do neither', async () => {

@@ -14,14 +14,17 @@ import type { Model } from '../../core/services/model.ts'
 import { readArgs } from '../../core/subcommand.ts'
 import { withoutMentions } from '../../format/mentions.ts'
 import { shortened } from '../../format/text.ts'
-import { findReview } from '../../incidents/find.ts'
+import { findReview, refOf } from '../../incidents/find.ts'
 import { reviewAnswer, reviewJson } from '../../incidents/views/json.ts'
 import { postmortemAnswer, postmortemReply } from '../../incidents/views/postmortem.ts'
 import { pointerTo, type View, viewOf } from '../../incidents/views/view.ts'
 import { write as withoutModel } from '../../incidents/views/write.ts'
-import { threadReview } from '../../record/reader.ts'
+import { incidentName } from '../../record/describe.ts'
+import { incidentsOn, threadReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
+import { usualSlos } from '../../slos/choose.ts'
 import { periodIn } from '../../values/period.ts'
+import { DAY_MS } from '../../values/time.ts'
 import { isCopied } from '../commands/at-once.ts'
 import { startWork } from '../commands/run.ts'
 import { openDialogue, type Written } from '../dialogue.ts'
@@ -139,6 +142,18 @@ function nextButtons(raw: Raw, words: string, kind: DraftKind, view: View | unde
   return [button('In our own words', sloCall('postmortem', which)), ...others]
 }
 
+const MOST_OFFERED = 3
+const RECENT_MS = 14 * DAY_MS
+
+/** A draft about no incident may have been meant for a recent one. */
+async function subjectButtons(raw: Raw, reader: Turn) {
+  const { slos, viewer, now, context } = reader
+  const recent = await incidentsOn(reader, usualSlos(slos, viewer.place), now - RECENT_MS, now)
+  return recent
+    .slice(-MOST_OFFERED)
+    .map((each) => context.button(`About ${incidentName(each, reader)}`, forButton(raw, { incident: refOf(each) })))
+}
+
 /** Undefined if the model fails. */
 async function draft(raw: Raw, asked: Context, model: Model): Promise<Reply | undefined> {
   const readers = raw.for ?? (raw.period ? MANAGERS : POSTMORTEM)
@@ -179,6 +194,7 @@ async function draft(raw: Raw, asked: Context, model: Model): Promise<Reply | un
   return withParts(
     reply,
     note(...sourcesText(written)),
+    ranked('first', ...(view || raw.period ? [] : await subjectButtons(raw, reader))),
     ranked('first', isPrivate(kind, context) && context.shareButton(again)),
     ranked(
       'usual',
