@@ -199,11 +199,23 @@ test('a command may need an earlier one that waits for the same Yes', async () =
   ]
   const got = await team.ask('please set us up', running(...commands))
   expect((await team.say('/slo incidents')).text).not.toContain('search')
+  await team.say('/slo log checkout 11:00-11:05')
   await team.press(got, 'Yes')
 
   expect((await team.say('/quiz')).answer.schedule.level).toBe('easier')
-  expect((await team.say('/slo review 2')).text).toMatch(/search.*a bad index/s)
+  expect((await team.say('/slo review 3')).text).toMatch(/search.*a bad index/s)
   expect((await team.say('/slo policy')).answer.text).toBe('Only fixes ship.')
+})
+
+test('a running outage that Nines is told of is named, and logged by the first button', async () => {
+  const team = await openTeamWithModel()
+  const phases = [phase('16:40', '17:00..running')]
+  team.model.reads(finding('down', { phases, severity: 'sev2', lead: '@1' }))
+  const got = await team.ask("checkout is down since 16:40, still going. sev2, i'm on point", running('/slo confirm 1'))
+
+  expect([got.labels[0], got.text]).toEqual(['Yes', expect.stringContaining("I've noted this outage as #1")])
+  await team.press(got, 'Yes')
+  expect((await team.say('/slo incidents')).answer.incidents).toMatchObject([{ running: true, severity: 'SEV2' }])
 })
 
 test('a false alarm that Nines is told of is removed, with one question', async () => {

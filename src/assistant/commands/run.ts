@@ -92,7 +92,7 @@ async function screen(change: ScreenedChange, running: Running): Promise<Edit[]>
 type Attempt = { readonly kind: 'made'; readonly receipt: Reply } | { readonly kind: 'waits' | 'reads' }
 
 /** Without its values, a command such as /slo policy only tells how things are. */
-async function tryAtOnce({ call }: Write, running: Running): Promise<Attempt> {
+async function tryAtOnce(write: Write, running: Running): Promise<Attempt> {
   let isChange = false
   const screening: Context['screen'] = (change) => {
     isChange = true
@@ -100,10 +100,10 @@ async function tryAtOnce({ call }: Write, running: Running): Promise<Attempt> {
   }
   try {
     // No talk is read for this, since whatever needs that waits, and is then planned with it.
-    const receipt = await dispatch(call, { ...running.work.context, screen: screening, talkReader: undefined })
+    const receipt = await dispatch(write.call, { ...running.work.context, screen: screening, talkReader: undefined })
     return isChange ? { kind: 'made', receipt } : { kind: 'reads' }
   } catch (error) {
-    if (error instanceof Stopped || mayFollow(error, running.work.waiting)) return { kind: 'waits' }
+    if (error instanceof Stopped || mayFollow(write, error, running.work.waiting)) return { kind: 'waits' }
     throw error
   }
 }

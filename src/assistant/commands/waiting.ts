@@ -1,6 +1,6 @@
 // Turns the assistant's writes that have to wait into one question, whose Yes makes exactly what it lists.
 
-import { type Call, homeCall, printJson } from '../../core/call.ts'
+import { type Call, homeCall, printJson, withArguments } from '../../core/call.ts'
 import { findSubcommand, type Subcommand } from '../../core/command.ts'
 import type { Context, ScreenedChange } from '../../core/context.ts'
 import { quoted, Refusal } from '../../core/refusal.ts'
@@ -104,11 +104,11 @@ const addsSlo = ({ change }: Planned): boolean =>
   change?.edits.some(({ kind, before }) => kind === 'slo' && !before) ?? false
 
 /** For each refusal that says something is missing, the writes that would add it. */
-const CURES: Readonly<Record<string, (write: Planned) => boolean>> = {
+const CURES: Readonly<Record<string, (write: Planned, refused: Call) => boolean>> = {
   'no-schedule': ({ call }) => call.command === 'quiz',
   'no-slo': addsSlo,
   'which-slo': addsSlo,
-  'no-incident': ({ call }) => call.form === 'log',
+  'no-incident': ({ call }, refused) => call.form === 'log' && refused.form === 'note',
 }
 
 /** Like `plan`, but a write that needs an earlier one is listed as its command, and only checked after the Yes. */
@@ -116,13 +116,15 @@ export async function planAfter(write: Write, earlier: Waiting, context: Context
   try {
     return await plan(write, earlier, context)
   } catch (error) {
-    if (!mayFollow(error, earlier)) throw error
-    return { ...write, words: planText(write.call, findSubcommand(context.commands, write.call) as Subcommand) }
+    if (!mayFollow(write, error, earlier)) throw error
+    // Somebody else's incident may have the guessed number by then. Without one, a line goes to the incident just logged.
+    const call = write.call.form === 'note' ? withArguments(write.call, { incident: undefined }) : write.call
+    return { ...write, call, words: planText(call, findSubcommand(context.commands, call) as Subcommand) }
   }
 }
 
-export const mayFollow = (error: unknown, earlier: Waiting): boolean =>
-  error instanceof Refusal && earlier.some((write) => CURES[error.code]?.(write))
+export const mayFollow = ({ call }: Write, error: unknown, earlier: Waiting): boolean =>
+  error instanceof Refusal && earlier.some((write) => CURES[error.code]?.(write, call))
 
 export type Waiting = readonly Planned[]
 
