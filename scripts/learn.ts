@@ -13,11 +13,13 @@ import { ROLE_WEIGHTS } from '../src/old/english/tagger/roles.ts'
 import { SIDE_WEIGHTS } from '../src/old/english/tagger/sides.ts'
 import { EDGE_WEIGHTS } from '../src/old/features/review/timeline/edge-lines.ts'
 import { SLO_WEIGHTS } from '../src/sentences/models/ledger.ts'
+import { REVIEW_WEIGHTS } from '../src/sentences/models/review.ts'
 import { weightsFile } from '../src/sentences/models/weights.ts'
 import { COMMAND_WEIGHTS } from '../src/sentences/readers/route.ts'
 import { buildWeights, isStale, type TrainingData } from './learning/build.ts'
 import { chatData } from './learning/chat.ts'
 import { commandData } from './learning/commands.ts'
+import { reviewData } from './learning/in-review.ts'
 import { refreshLibrarySample } from './learning/library-sample.ts'
 import { learnPassages } from './learning/passages.ts'
 import { measure, questionData } from './learning/questions.ts'
@@ -45,6 +47,7 @@ export const WEIGHTS_FILES: readonly WeightsFile[] = [
   { name: 'questions', path: weightsFile, readData: questionData },
   { name: 'commands', path: COMMAND_WEIGHTS, readData: commandData },
   { name: 'slos', path: SLO_WEIGHTS, readData: sloData },
+  { name: 'reviews', path: REVIEW_WEIGHTS, readData: reviewData },
   { name: 'said', path: PART_WEIGHTS, readData: partData },
   { name: 'kinds', path: KIND_WEIGHTS, readData: kindData },
   { name: 'roles', path: ROLE_WEIGHTS, readData: roleData },

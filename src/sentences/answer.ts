@@ -1,11 +1,9 @@
 // Finds the one call that answers free words: a guess, checked against what the library, the documents and help offer.
 
-import { isDeclined, sloCall } from '../core/call.ts'
 import type { Message } from '../core/read/message.ts'
 import { confirmation } from '../core/refusal.ts'
 import { confirmingWrite } from '../core/run/typed-command.ts'
 import { type Candidate, orQuestionBack } from '../core/typed/candidate.ts'
-import { hasAnyOf } from '../documents/terms.ts'
 import { callAboutMessageAbove } from './alerts/read.ts'
 import { guessCall } from './decide.ts'
 import { isWrite } from './is-write.ts'
@@ -13,21 +11,9 @@ import type { OpenMessage, Scene } from './message.ts'
 import { pointedDocument } from './pointed-document.ts'
 import { askAwaited } from './readers/ask-back.ts'
 import { withConditions } from './record/checks.ts'
+import { orFromReview } from './record/lost-question.ts'
 import { listPointerIn } from './record/meant-incident.ts'
 import { withBestSource } from './sources/best.ts'
-
-const isOfRelease = hasAnyOf('release, releases, deploy, deploys, ship')
-const isOfPast = hasAnyOf('was, were, did, been')
-const asksLeave = hasAnyOf('allowed, ok, okay, safe, clear, fine')
-
-/** A question that nothing else answers gets the review's lines that share its words. */
-function orFromReview(read: Candidate, { asks, text }: Message, { review, slos }: Scene): Candidate {
-  const { call, ask } = read
-  const isLost = ask ? ask.code === 'not-understood' : isDeclined(call) || call.form === 'no-cause'
-  if (!review || !asks || !isLost || (call.form === 'quiet' && !text.endsWith('?'))) return read
-  const asksDeploy = slos.length > 0 && isOfRelease(text) && asksLeave(text) && !isOfPast(text)
-  return { call: asksDeploy ? sloCall('deploy') : sloCall('ask', { question: text }) }
-}
 
 /** A guess never writes by itself. */
 async function onlyProposed(read: Candidate, { context }: Scene): Promise<Candidate> {

@@ -36,7 +36,8 @@ function linesNamed(names: string, { lines }: View): Line[] | undefined {
 }
 
 /** The lines with the most of the question's words. A line's kind counts as one of its words. */
-function bestLines(question: string, { lines }: View): Line[] {
+function bestLines(question: string, view: View): Line[] {
+  const lines = [...view.lines, ...view.unsorted]
   const asked = new Set(keywords(question))
   const counts = lines.map((line) => asked.intersection(new Set(keywords(`${lineTitle(line.kind)} ${line.text}`))).size)
   const most = Math.max(1, ...counts)

@@ -57,8 +57,9 @@ function timelineBlocks(view: View): Block[] {
 }
 
 function causeBlocks(view: View): Block[] {
-  const others = linesOf(view, ...SUSPECTS, ...REMEDIES)
   const causes = linesOf(view, ...CAUSES)
+  // A note that nobody has sorted may be the cause.
+  const others = [...linesOf(view, ...SUSPECTS, ...REMEDIES), ...(causes.length === 0 ? view.unsorted : [])]
   if (causes.length > 0) return listed([...causes, ...others], '', view)
   const none = view.isHidden ? HIDDEN_TEXT : "The cause isn't recorded yet."
   return [text(compact([none, causeText(view)]).join(' ')), ...(others.length > 0 ? listed(others, '', view) : [])]

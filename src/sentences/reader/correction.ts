@@ -16,6 +16,7 @@ import { words } from '../../values/scan/words.ts'
 import { sloNamesIn } from '../../values/slo-names-in.ts'
 import { cuesOf, END } from '../../values/timeline/cues.ts'
 import { blankOut, isShare, isTimed, namesDay, valuesIn, withoutDenied } from '../../values/values.ts'
+import { surelyMeans } from '../models/review.ts'
 import { CORRECTS, LONGER, WIDER } from './cues.ts'
 import { type Edge, edgesIn } from './edges.ts'
 import { phaseByEdges } from './first-report.ts'
@@ -51,7 +52,8 @@ function plainValues({ stated, turn }: Scene): ReturnType<typeof valuesIn> {
   const unnamed = blankOut(text, sloNamesIn(text, turn.slos))
   // One word beside a value is mostly a slip for "actually" or the like.
   const isTerse = words(withoutValues(text)).length <= 1
-  const plain = phrasesIn(text).filter(({ from, to }) => isTerse || !hasOtherTopic(unnamed.slice(from, to)))
+  const isOfOutage = isTerse || surelyMeans(text, 'outage', 'start', 'end')
+  const plain = phrasesIn(text).filter(({ from, to }) => isOfOutage || !hasOtherTopic(unnamed.slice(from, to)))
   return valuesIn(text).filter((value) => plain.some(({ from, to }) => from <= value.from && value.from < to))
 }
 
@@ -77,6 +79,7 @@ const NEAR_MS = 15 * 60_000
 /** A bare time answers the question for the edge that's missing, or else corrects the only one that's near. */
 function edgeFor(time: string, { stated, turn }: Scene, known: Figures): NewValues {
   const old = statedEdges(known)
+  if (surelyMeans(stated, 'detected', 'event', 'fix')) return {}
   if (old.start === undefined) return { start: time }
   if (old.end === undefined) return { end: time }
   const at = unlessRefused(() => readInstant(time, 'when', old.start, turn.clock))

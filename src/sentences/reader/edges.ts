@@ -3,6 +3,7 @@
 import type { ScannedValue } from '../../core/read/values.ts'
 import { cuesOf, END, START } from '../../values/timeline/cues.ts'
 import { valuesIn, withoutDenied } from '../../values/values.ts'
+import { surelyMeans } from '../models/review.ts'
 import { ENDED, NOT_UNTIL, STARTED } from './cues.ts'
 
 export interface Edge {
@@ -19,7 +20,7 @@ export interface Edges {
 type Role = { readonly edge: keyof Edges; readonly isNamed: boolean }
 
 function roleOf(clause: string): Role | undefined {
-  if (NOT_UNTIL.test(clause)) return undefined
+  if (NOT_UNTIL.test(clause)) return surelyMeans(clause, 'start') ? { edge: 'start', isNamed: true } : undefined
   const starts = STARTED.test(clause)
   const ends = ENDED.test(clause)
   if (starts && ends) return undefined

@@ -4,6 +4,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { isGuest } from '../../core/access/viewer.ts'
 import { unlessRefused } from '../../core/refusal.ts'
 import { compact } from '../../core/reply.ts'
+import { withoutMentions } from '../../format/mentions.ts'
 import type { Finding, FoundLine, NewOutage } from '../../incidents/findings/finding.ts'
 import { readInstant } from '../../incidents/instants.ts'
 import { nearby } from '../../incidents/log/known.ts'
@@ -20,6 +21,7 @@ import { CORRECTS } from './cues.ts'
 import { clausesOf } from './edges.ts'
 import { findOutages } from './first-report.ts'
 import type { Scene } from './scene.ts'
+import { splitMessage } from './split.ts'
 import { ledInLine } from './words.ts'
 
 /** A report without times of day is most likely about an outage that its day already has. */
@@ -48,7 +50,10 @@ async function newOutages(scene: Scene): Promise<Finding[]> {
   for (const outage of findOutages(scene)) if (!(await isRetold(outage, scene))) outages.push(outage)
   const [first] = outages
   if (first?.kind !== 'outage' || (await isGuest(scene.turn.context.asker))) return outages
-  const lines = compact([ledInLine(scene.stated), detectionIn(scene, startOf(first.figures))])
+  const lines = compact([
+    ledInLine(splitMessage(withoutMentions(scene.typed)).stated),
+    detectionIn(scene, startOf(first.figures)),
+  ])
   return [...outages, ...lines.map((values): Finding => ({ kind: 'line', values }))]
 }
 

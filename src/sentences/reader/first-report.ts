@@ -20,7 +20,8 @@ import { sloNamesIn } from '../../values/slo-names-in.ts'
 import { localOf, readTimeOption } from '../../values/time.ts'
 import { stampsIn } from '../../values/timeline/stamps.ts'
 import { SYMPTOM } from '../../values/timeline/words.ts'
-import { hasTime, isShare, namesDay, valuesIn } from '../../values/values.ts'
+import { blankOut, hasTime, isShare, namesDay, valuesIn } from '../../values/values.ts'
+import { surelyMeans } from '../models/review.ts'
 import { DOWN, GOES_ON, OUTAGE, PAST, UNSURE } from './cues.ts'
 import { type Edge, edgesIn } from './edges.ts'
 import type { Scene } from './scene.ts'
@@ -93,18 +94,30 @@ function isPlainOutage({ stated, turn }: Scene): boolean {
   return !UNSURE.test(stated) && (isOfSlo || DOWN.test(stated) || OUTAGE.test(stated))
 }
 
+/** "We had a thing on Tuesday night" has no word for trouble. It sounds like a report, and has no word for anything else. */
+function soundsLikeReport({ stated, asked, turn }: Scene): boolean {
+  if (turn.slos.length === 0 || turn.context.thread.question || asked !== '') return false
+  const isPlaced = valuesIn(stated).some(({ kind }) => kind === 'day' || kind === 'time' || kind === 'range')
+  const unnamed = blankOut(stated, sloNamesIn(stated, turn.slos))
+  if (!isPlaced || isPresent(stated) || !surelyMeans(stated, 'outage', 'start')) return false
+  return !hasOtherTopic(unnamed) || edgesIn(stated).start?.isNamed === true
+}
+
 /** Without a usable time, only plain words such as "was down" make it an outage. */
 function openPhase(scene: Scene): Phase | undefined {
   const { stated, turn } = scene
   const share = shareIn(scene)
   const byEdges = phaseByEdges(scene, share)
-  if (byEdges && (isAboutUs(scene) || (byEdges.start.isStated && byEdges.end.isStated))) return byEdges
+  const isReport = soundsLikeReport(scene)
+  if (byEdges && (isReport || isAboutUs(scene) || (byEdges.start.isStated && byEdges.end.isStated))) return byEdges
   const isFeltOnDay = isAboutUs(scene) && !isPresent(stated) && dayIn(stated, turn.clock) && SYMPTOM.test(stated)
-  if (!isPlainOutage(scene) && !isFeltOnDay) return undefined
+  if (!isPlainOutage(scene) && !isFeltOnDay && !isReport) return undefined
   // "It just went down" has no end.
   if (isPresent(stated) || (!PAST.test(stated) && valuesIn(stated).length === 0))
     return { ...failingPhase(turn.now, turn.clock), share }
-  const day = dayIn(stated, turn.clock) ?? (hasTime(stated) ? todayOf(turn.clock) : undefined)
+  // Whoever gives a share and no period is in the middle of telling of one outage.
+  const isRecent = hasTime(stated) || (share.isStated && valuesIn(stated).length > 0 && valuesIn(stated).every(isShare))
+  const day = dayIn(stated, turn.clock) ?? (isRecent ? todayOf(turn.clock) : undefined)
   return (
     day && { kind: 'untimed', day: noonOf(day, turn.clock), length: { low: 0, high: null, isStated: false }, share }
   )
@@ -120,7 +133,7 @@ function affectedIn(scene: Scene): Affected[] {
   if (service) return hasTime(stated) ? [{ ...UNNAMED, service }] : []
   const [known] = review?.incidents ?? []
   if (known) return [{ slo: known.slo, service: known.service, objective: known.objective }]
-  if (!isAboutUs(scene) && !hasTime(stated)) return []
+  if (!isAboutUs(scene) && !hasTime(stated) && !soundsLikeReport(scene)) return []
   const own = turn.slos.filter(({ place }) => place === turn.viewer.place)
   return [{ ...UNNAMED, slo: own.length === 1 ? (own[0]?.id ?? null) : null }]
 }
@@ -143,7 +156,7 @@ function mayBeReport(scene: Scene): boolean {
   const { stated, named, asksToLog, turn } = scene
   if (turn.slos.length === 0 && !isDated(stated)) return false
   if (asksToLog || [DOWN, OUTAGE, SYMPTOM].some((cue) => cue.test(stated))) return true
-  return (named.length > 0 && tellsOfTrouble(stated)) || hasOnlyOutageTimes(scene)
+  return (named.length > 0 && tellsOfTrouble(stated)) || hasOnlyOutageTimes(scene) || soundsLikeReport(scene)
 }
 
 export function findOutages(scene: Scene): NewOutage[] {

@@ -2,7 +2,7 @@
 
 import { sloCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
-import { Refusal, unlessBug, unlessRefused } from '../../core/refusal.ts'
+import { confirmation, Refusal, unlessBug, unlessRefused } from '../../core/refusal.ts'
 import { type Candidate, questionCandidate } from '../../core/typed/candidate.ts'
 import { withoutMentions } from '../../format/mentions.ts'
 import { changeCall } from '../../incidents/buttons.ts'
@@ -13,6 +13,8 @@ import { hasOtherTopic } from '../../values/outage/vocabulary.ts'
 import { linesToKeep } from '../../values/review/labels.ts'
 import { DAY_MS, isAbsolute } from '../../values/time.ts'
 import { isShare, isTimed, namesDay, targetsIn, typedTarget, valuesIn } from '../../values/values.ts'
+import { asksOfReview, surelyMeans } from '../models/review.ts'
+import { respelled } from '../respell.ts'
 import { findCorrection } from './correction.ts'
 import { CORRECTS, WIDER } from './cues.ts'
 import { figuresIn } from './figures.ts'
@@ -55,15 +57,25 @@ function isUnclear(scene: Scene): boolean {
   return CORRECTS.test(stated) || (incidents.length > 1 && incidents.some((each) => findCorrection(scene, each)))
 }
 
+/** "Let's add an alert" and "could somebody add one?" are worded like requests, but not to Nines. */
+function wordsOfRequest(text: string): Pick<Statements, 'write'> {
+  const call = keepCall(text)
+  if (!call || !text.includes('?')) return call ? { write: { call } } : {}
+  if (!surelyMeans(text, 'action')) return {}
+  const asAction = sloCall('note', { text: `action: ${text}` })
+  return { write: questionCandidate(confirmation('Should I add that as an action?', asAction)) }
+}
+
 /** What becomes of a statement that gave no figures. Beside a question, its words aren't kept. */
 function wordsOf(scene: Scene, text: string): Pick<Statements, 'write' | 'otherwise'> {
   const { review, asked, stated, incidents } = scene
   const mayCorrect = incidents.length > 0 && hasFigure(stated)
+  if (asked !== '' && review && surelyMeans(text, 'action', 'cause', 'fix')) return wordsOfRequest(text)
   if (asked !== '') return mayCorrect ? { otherwise: askWhichValue(scene) } : {}
   // An outage that hit everybody can't have been wider, so that means something else.
   const isWider = incidents.length > 0 && WIDER.test(stated) && !hasOtherTopic(stated.split(WIDER)[0] ?? '')
   if (isWider || (mayCorrect && isUnclear(scene))) return { write: askWhichValue(scene) }
-  const call = review && keepCall(text)
+  const call = review && !asksOfReview(text) && keepCall(text)
   if (!call) return {}
   return call.raw.kind === 'unsorted' ? { otherwise: { call } } : { write: { call } }
 }
@@ -97,16 +109,18 @@ function withTarget(scene: Scene, text: string): Statements {
   return findings.length > 0 ? { findings, rest: '' } : asSum
 }
 
-/** Undefined if the message only asks, or can't be about an outage. */
+/** Undefined if the message can't be about an outage. */
 async function sceneOf(text: string, context: Context): Promise<Scene | undefined> {
-  const split = splitMessage(withoutMentions(text))
+  const split = splitMessage(respelled(withoutMentions(text), context))
   const { readOnly, conversation } = context.asker
-  if ((split.stated === '' && split.asked !== '') || readOnly) return undefined
+  if (readOnly) return undefined
+  // A question about a term doesn't wait for the store.
+  if (split.stated === '' && !context.thread.review && context.library.asksMeaning(text)) return undefined
   const isTrouble = split.asksToLog || tellsOfTrouble(split.stated)
-  if (isTrouble && targetsIn(text).length === 0) return openScene(split, context)
+  if (isTrouble && targetsIn(text).length === 0) return openScene(text, split, context)
   // Terms and sums have to work while the store is down.
   const mayHaveReview = conversation && (isTrouble || !context.store.isEmpty?.())
-  return mayHaveReview ? openScene(split, context).catch(unlessBug) : undefined
+  return mayHaveReview ? openScene(text, split, context).catch(unlessBug) : undefined
 }
 
 export async function readStatements(text: string, context: Context): Promise<Statements> {
@@ -117,11 +131,12 @@ export async function readStatements(text: string, context: Context): Promise<St
   if (targetsIn(scene.review ? scene.stated : text).length > 0) return withTarget(scene, text)
 
   const write = zoneQuestion(scene)
-  const found = write ? [] : await figuresIn(scene)
+  const found = write || scene.stated === '' ? [] : await figuresIn(scene)
   if (found.length > 0) return { findings: found, rest: scene.asked }
   const findings = await findTrouble(scene)
   if (findings.length > 0 && isBareReport(scene)) return { findings, rest: '' }
-  return { findings, rest: text, ...(write ? { write } : wordsOf(scene, text)) }
+  const rest = scene.review ? respelled(text, context) : text
+  return { findings, rest, ...(write ? { write } : wordsOf(scene, text)) }
 }
 
 /** Only the trouble that a message tells of, for when the assistant answers it and no reading has found anything. */

@@ -15,6 +15,8 @@ import { targetsIn, valuesIn } from '../../values/values.ts'
 import type { Split } from './split.ts'
 
 export interface Scene extends Split {
+  /** The whole message with its typos, since lines are kept in its words. */
+  readonly typed: string
   readonly turn: Turn
   /** Undefined unless the thread has a review with something in it. */
   readonly review: SeenReview | undefined
@@ -40,7 +42,7 @@ export function objectiveIn(stated: string): readonly ScannedValue[] {
   return targets.length > 0 && window ? [...targets, window] : targets
 }
 
-export async function openScene(split: Split, context: Context): Promise<Scene> {
+export async function openScene(typed: string, split: Split, context: Context): Promise<Scene> {
   const turn = await openReader(context)
   const seen = await threadReview(turn)
   const review = seen && seen.incidents.length + seen.lines.length > 0 ? seen : undefined
@@ -53,5 +55,5 @@ export async function openScene(split: Split, context: Context): Promise<Scene> 
     ...sloNamesIn(split.stated, withPlainNames(turn.slos)),
     ...objectiveIn(split.stated),
   ])
-  return { ...split, turn, review, named, incidents, report }
+  return { ...split, typed, turn, review, named, incidents, report }
 }

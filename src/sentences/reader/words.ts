@@ -5,6 +5,7 @@ import type { LineKind } from '../../store/line-groups.ts'
 import { keywords } from '../../values/keywords.ts'
 import { severityIn } from '../../values/severity.ts'
 import { valuesIn } from '../../values/values.ts'
+import { surelyMeans } from '../models/review.ts'
 import { FUTURE, LEAD_INS, PROMISES } from './cues.ts'
 
 /** Such as the cause in "it was down because the pool ran dry". */
@@ -32,7 +33,7 @@ export function keepCall(stated: string): Call | undefined {
   if (line) return sloCall('note', line)
   if (PROMISES.test(stated) && count >= FEWEST_KEYWORDS) return sloCall('note', { text: `action: ${stated}` })
   const times = valuesIn(stated).filter(({ kind }) => kind === 'time')
-  if (times.length === 1 && !FUTURE.test(stated))
+  if (times.length === 1 && !FUTURE.test(stated) && !surelyMeans(stated, 'note', 'action'))
     return sloCall('note', { kind: 'timeline', text: stated, time: times[0]?.text })
   return count >= FEWEST_KEYWORDS ? sloCall('note', { kind: 'unsorted', text: stated }) : undefined
 }

@@ -27,7 +27,7 @@ function leftCall({ text, named, name, period: asked, followed }: Query): Call {
 }
 
 /** A verdict covers all SLOs unless just one is named, so that a yes for one service can't pass for a yes for all. */
-function deployCall({ message, named, followed }: Query): Call {
+export function deployCall({ message, named, followed }: Query): Call {
   if (message.names.length > 1) return sloCall('deploy')
   return sloCall('deploy', { name: (followed ? named : message.names[0]) ?? otherServiceAsked(message) })
 }

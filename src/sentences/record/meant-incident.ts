@@ -70,3 +70,9 @@ export async function incidentMeant({ masked, names }: Message, scene: Scene): P
   if (shown.length === 1 && thread.answered === 'incident-list') return { which: { incident: shown[0] }, rest }
   return review && { which: { name }, rest: masked }
 }
+
+/** In a review, "this month" loosely means the saved SLO's own window. The calendar month would leave out what that still counts. */
+export function windowAsked({ period, targets, text }: Message, { review, slos }: Scene): string | undefined {
+  const isLoose = text.toLowerCase().includes('this month') && targets.length === 0
+  return review && slos.length > 0 && isLoose ? undefined : period
+}

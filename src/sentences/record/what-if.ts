@@ -10,10 +10,11 @@ import { blankOut, isShare, typedTarget } from '../../values/values.ts'
 import { LONGEST_SENTENCE } from '../analyse.ts'
 import type { Intent } from '../intent.ts'
 import type { Scene } from '../message.ts'
+import { chanceOfMeaning, type Meaning, surelyMeans, WHAT_IFS } from '../models/review.ts'
 import { isRequest } from '../statement.ts'
 import { hasOwnTarget, threadSlo } from '../thread.ts'
 import { releaseAsked } from '../yes-or-no/question.ts'
-import { incidentMeant } from './meant-incident.ts'
+import { incidentMeant, windowAsked } from './meant-incident.ts'
 import { ONLY_GOES_ON } from './query.ts'
 
 type Tried = Arguments<'slo', 'what-if'>
@@ -22,9 +23,7 @@ const supposes = hasAnyOf('if, suppose, assume, say that, hypothetically, imagin
 const isFurther = hasAnyOf('another, again, one more, a second, further, additional, afford, next')
 const isSooner = hasAnyOf('sooner, earlier, faster, quicker, shorter, less')
 const isLater = hasAnyOf('later, longer, slower, more')
-const isOfDetection = hasAnyOf('detected, noticed, caught, spotted, paged, alerted, alert')
 const isOfEnd = hasAnyOf('ended, over, recovered, fixed, resolved, back up, until, restored')
-const isOfLength = hasAnyOf('lasted, been, was, taken, took, gone on, went on')
 const hitsAll = hasAnyOf(
   'everybody, everyone, all users, all customers, all requests, all traffic, full outage, total outage',
 )
@@ -33,17 +32,21 @@ const neverHappens = hasAnyOf('never happened, hadn t happened, not happened')
 const COMPARES = /thing|against|instead|with|at /gi
 const FACTORS = ['half as long', 'twice as long']
 
+const LIKELY = 0.5
+const means = (said: string, ...meanings: readonly Meaning[]): boolean => chanceOfMeaning(said, meanings) > LIKELY
+
 function withLength({ text }: ScannedValue, said: string): Tried | undefined {
   if (isSooner(said)) return { length: `${text} shorter` }
   if (isLater(said)) return { length: `${text} longer` }
-  return isOfLength(said) && !isOfDetection(said) ? { length: text } : undefined
+  if (means(said, 'if-detected')) return { detected: `${text} after the start` }
+  return means(said, 'if-lasted', 'if-ended') ? { length: text } : undefined
 }
 
 function withValue(value: ScannedValue, said: string): Tried | undefined {
   if (isShare(value)) return { share: value.text }
   if (value.kind === 'length') return withLength(value, said)
   if (value.kind !== 'time') return undefined
-  if (isOfDetection(said)) return { detected: value.text }
+  if (means(said, 'if-detected')) return { detected: value.text }
   return isOfEnd(said) ? { end: value.text } : { step: said, at: value.text }
 }
 
@@ -54,7 +57,8 @@ function changeIn(values: readonly ScannedValue[], said: string): Tried | undefi
   const [value] = values
   if (value) return values.length === 1 ? withValue(value, said) : undefined
   if (neverHappens(said)) return { times: '0' }
-  if (isFurther(said)) return { times: '2' }
+  if (means(said, 'if-repeated')) return { times: '2' }
+  if (means(said, 'if-detected') && !isSooner(said) && !isLater(said)) return { detected: 'start' }
   return hitsAll(said) ? { share: '100%' } : undefined
 }
 
@@ -78,25 +82,33 @@ function followUp(message: Message, { thread: { about, answered } }: Scene): Tri
 }
 
 async function triedIn(message: Message, scene: Scene): Promise<Tried | undefined> {
-  const { masked, names, targets, period, values } = message
+  const { masked, names, targets, values } = message
+  const period = windowAsked(message, scene)
   const meant = await incidentMeant(message, scene)
   const name = names[0] ?? threadSlo(scene.thread)
   const others = values.filter((value) => value.kind !== 'period' && !targets.some(({ from }) => from === value.from))
-  const own = others.filter(({ text }) => !meant || meant.rest.includes(text))
+  // The "one" of "one more time" is no value.
+  const isRepeat = meant && means(masked, 'if-repeated') && !others.some(({ kind }) => kind === 'length')
+  const own = others.filter((value) => (!meant || meant.rest.includes(value.text)) && (!isRepeat || isShare(value)))
+  const further = furtherOutage(message)
+  const target = targets.map(typedTarget)[0]
+  const another = further && { ...further, name, period, target }
   const isAboutMore = (isFurther(masked) && own.length > 0) || !meant
   // Without an incident, an outage with a target of its own is a sum.
-  if (isAboutMore) return targets.length > 0 && !meant ? undefined : withName(furtherOutage(message), name, message)
+  if (isAboutMore) return targets.length > 0 && !meant ? undefined : another
   const change = changeIn(own, meant.rest)
   const isOnlyTarget = own.length === 0 && targets.length > 0
-  if (change || isOnlyTarget) return { ...change, ...meant.which, target: targets.map(typedTarget)[0], period }
-  return withName(furtherOutage(message), name, message)
+  if (change || isOnlyTarget) return { ...change, ...meant.which, target, period }
+  return another
 }
 
-const withName = (
-  tried: Tried | undefined,
-  name: string | undefined,
-  { targets, period }: Message,
-): Tried | undefined => tried && { ...tried, name, period, target: targets.map(typedTarget)[0] }
+function asksToSuppose(message: Message, { review }: Scene): boolean {
+  const { masked, values } = message
+  // "How many 5 minute outages could we afford?" is a sum.
+  if (!isRequest(message) || !supposes(masked) || masked.toLowerCase().includes('how many')) return false
+  // "How much more can we afford?" imagines no outage.
+  return !(review && values.every(({ kind }) => kind === 'period') && surelyMeans(masked, 'again', 'left'))
+}
 
 const UNCLEAR = "I can't tell what to try, so I've changed nothing. Give me another length, share or target."
 
@@ -110,10 +122,8 @@ export const WHAT_IF: Intent<Scene> = {
     const { text, masked } = message
     if ((slos.length === 0 && !review) || text.length > LONGEST_SENTENCE) return undefined
     if (hasOwnTarget(message, thread) && !review) return undefined
-    const opensWhatIf = masked.toLowerCase().includes('what if')
-    // "How many 5 minute outages could we afford?" is a sum.
-    const isAsked =
-      (opensWhatIf || isRequest(message)) && supposes(masked) && !masked.toLowerCase().includes('how many')
+    const opensWhatIf = masked.toLowerCase().includes('what if') || (review && surelyMeans(masked, ...WHAT_IFS))
+    const isAsked = opensWhatIf || asksToSuppose(message, scene)
     const tried = followUp(message, scene) ?? (isAsked ? await triedIn(message, scene) : undefined)
     const deploy = releaseAsked(message) === 'deploy' ? 'yes' : undefined
     if (tried) return { call: sloCall('what-if', { deploy, ...tried }), isCertain: true }
