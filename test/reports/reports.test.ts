@@ -137,3 +137,9 @@ test('a list has the dated postmortems, with or without an SLO, and can log an u
   expect(listed.text).toContain('the queue stalled')
   expect((await team.press(listed, 'Log it')).answer).toMatchObject({ logged: 'new', seconds: 600 })
 })
+
+test('logging a part of an unconfirmed outage in another thread asks whether it is the same', async () => {
+  const team = await teamWith('/slo set checkout 99.9 30d', '/slo tell name=checkout when=10:40-11:30')
+  await team.press(await team.say('/slo log checkout 10:42-11:18', { thread: 'other' }), 'Yes')
+  expect((await team.say('/slo incidents')).text).toMatch(/^1 incident logged/)
+})

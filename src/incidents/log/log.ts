@@ -12,7 +12,7 @@ import { figuresText, incidentName } from '../../record/describe.ts'
 import { openReader, type Reader, type SeenReview, sloOf, threadReview } from '../../record/reader.ts'
 import { editsOf, type Turn } from '../../record/receipt.ts'
 import { added, changed, newIncident, originOf } from '../../record/rows.ts'
-import { isRunning, mayOverlap } from '../../record/size.ts'
+import { isRunning, liesWithin, mayOverlap, widestOf } from '../../record/size.ts'
 import { writableSlo } from '../../slos/choose.ts'
 import { sloMeant } from '../../slos/meant.ts'
 import { incidentNumber } from '../../slos/options.ts'
@@ -55,7 +55,10 @@ interface Match {
   readonly same: Incident | undefined
 }
 
-/** Finds the unconfirmed incident that each outage covers. A single outage also takes the thread's own that it only overlaps. */
+/**
+ * Finds the unconfirmed incident that each outage covers. A single outage also takes the thread's own that it only overlaps,
+ * or any that it lies in, since that one goes on counting while the question is open.
+ */
 function matchesOf(
   all: readonly Figures[],
   known: readonly Incident[],
@@ -65,8 +68,16 @@ function matchesOf(
   let open = known.filter((each) => !each.isLogged && (each.toldIn === viewer.place || each.place === viewer.place))
   return all.map((figures) => {
     const overlapping = open.filter((each) => each.counts === figures.counts && mayOverlap(each, figures))
-    const ofThread = all.length === 1 ? overlapping.find(({ review }) => review === own?.review.id) : undefined
-    const same = overlapping.find((each) => covers(figures, each, now)) ?? ofThread
+    const single = all.length === 1 ? overlapping : []
+    const ofThread = single.find(({ review }) => review === own?.review.id)
+    const around = single.find(
+      ({ phases, isWaived, audience }) =>
+        !isWaived &&
+        audience !== 'thread' &&
+        figures.failed === null &&
+        liesWithin(figures.phases.map(widestOf), phases.map(widestOf)),
+    )
+    const same = overlapping.find((each) => covers(figures, each, now)) ?? ofThread ?? around
     open = open.filter((each) => each !== same)
     return { figures, same }
   })
