@@ -5,11 +5,13 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { CAUSE_WEIGHTS } from '../src/incidents/views/failures.ts'
 import { SLO_WEIGHTS } from '../src/sentences/models/ledger.ts'
+import { REVIEW_WEIGHTS } from '../src/sentences/models/review.ts'
 import { weightsFile } from '../src/sentences/models/weights.ts'
 import { COMMAND_WEIGHTS } from '../src/sentences/readers/route.ts'
 import { buildWeights, isStale, type TrainingData } from './learning/build.ts'
 import { causeData, labelledFailures } from './learning/causes.ts'
 import { commandData } from './learning/commands.ts'
+import { reviewData } from './learning/in-review.ts'
 import { refreshLibrarySample } from './learning/library-sample.ts'
 import { learnPassages } from './learning/passages.ts'
 import { measure, questionData } from './learning/questions.ts'
@@ -25,6 +27,7 @@ export const WEIGHTS_FILES: readonly WeightsFile[] = [
   { name: 'questions', path: weightsFile, readData: questionData },
   { name: 'commands', path: COMMAND_WEIGHTS, readData: commandData },
   { name: 'slos', path: SLO_WEIGHTS, readData: sloData },
+  { name: 'reviews', path: REVIEW_WEIGHTS, readData: reviewData },
   { name: 'causes', path: CAUSE_WEIGHTS, readData: causeData },
 ]
 const NAMES = [...WEIGHTS_FILES.map(({ name }) => name), 'passages', 'library', 'measure']

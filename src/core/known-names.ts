@@ -103,7 +103,7 @@ export interface KnownCalls {
     'policy': 'text' | 'min'
     'postmortem': 'incident' | 'name'
     'prevent': 'text' | 'incident' | 'name'
-    'publish': 'incident' | 'name' | 'confirmed'
+    'publish': 'incident' | 'name' | 'confirmed' | 'draft' | 'restricted'
     'read-on': 'after' | 'upload' | 'pasted'
     'reminders': 'turn'
     'remove': 'incident' | 'name' | 'nth' | 'phase'

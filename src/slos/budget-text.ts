@@ -4,6 +4,7 @@ import { bold, compact, type Span, spans } from '../core/reply.ts'
 import { aboutBalance, aboutShare, aboutText, countText, plural } from '../format/numbers.ts'
 import { capitalized, listText, uncapitalized } from '../format/text.ts'
 import { abs, add, ceil, div, equal, floor, mul, type Ratio, ratio, sign, sub, ZERO } from '../math/rational.ts'
+import { EVERYTHING } from '../record/size.ts'
 import { type Budget, leftAfter } from './budget.ts'
 import { limitText } from './hours/text.ts'
 import { countsRequests, type Measured } from './measured/measure.ts'
@@ -97,14 +98,21 @@ function lapsedText({ lapsed }: Budget): string {
 /** Whether all cases are the same, so that one figure says it all. */
 export const isSettled = ({ spent: { least, most } }: Budget): boolean => most !== undefined && equal(least, most)
 
+/** Nothing has to add up beside the end of a range, so it needs no seconds. */
+function endText(budget: Budget, spent: Ratio): string {
+  const left = leftAfter(budget, spent)
+  if (budget.traffic || goesByShare(budget) || sign(left) === 0) return leftText(budget, spent)
+  return sign(left) > 0 ? `${capitalized(aboutText(left))} left` : `Over budget by ${aboutText(abs(left))}`
+}
+
 function rangeText(budget: Budget): readonly [headline: string, rest: string] {
   const { least, most } = budget.spent
   const isOver = sign(leftAfter(budget, least)) < 0
   const best = isOver
-    ? leftText(budget, least).replace(' by ', ' by at least ')
-    : `At most ${uncapitalized(leftText(budget, least))}`
+    ? endText(budget, least).replace(' by ', ' by at least ')
+    : `At most ${uncapitalized(endText(budget, least))}`
   const worst = most
-    ? `In the worst case, it's ${uncapitalized(leftText(budget, most))}`
+    ? `In the worst case, it's ${uncapitalized(endText(budget, most))}`
     : 'I have no bound for the worst case'
   return [best, `. ${worst}, because of ${pendingText(budget)}.`]
 }
@@ -129,8 +137,11 @@ export function balanceSpans(budget: Budget): readonly Span[] {
     return spans(bold(headline), ` (${objectiveText(budget)})${rest}`, source, lapsed && ` ${lapsed}`)
   }
   const { least: spent } = budget.spent
-  const pending =
-    budget.unconfirmed.length > 0 && ` That counts ${pendingText({ ...budget, suggestions: [], unseen: [] })}.`
+  const isGuessed = budget.unconfirmed.some(
+    ({ phases, failed }) => failed === null && phases.some(({ share }) => !share.isStated && share.low === EVERYTHING),
+  )
+  const counted = pendingText({ ...budget, suggestions: [], unseen: [] })
+  const pending = counted && ` That counts ${counted}${isGuessed ? ', if everything failed' : ''}.`
   return spans(
     bold(leftText(budget, spent)),
     `: ${spentText(budget, spent)} (${objectiveText(budget)}).`,
