@@ -263,6 +263,20 @@ describe('a draft', () => {
     expect(await team.press(got, 'Share')).toMatchObject({ to: 'place', text: expect.stringContaining(DRAFT.text) })
   })
 
+  test.each([
+    ['draft a note to our customers', false],
+    ['write me a status page update', false],
+    ['tell the CEO how customers were hit', true],
+  ])(
+    'for "%s" gets internals only if the asker named a reader inside, whoever the model names',
+    async (say, isInside) => {
+      const team = await openReview()
+      await team.ask(say, [{ commands: ['/slo write for=managers'] }, DRAFT])
+
+      expect(team.model.requests[1]?.join().includes('43.2')).toBe(isInside)
+    },
+  )
+
   test("of the postmortem is a file, and comes after its message's other commands", async () => {
     const team = await openReview()
     const commands = ['/slo write for=postmortem', '/slo line incident=1 line="action 1" owner=Sam']

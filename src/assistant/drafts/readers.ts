@@ -1,5 +1,7 @@
 // Tells whether the reader of a draft may be outside the company.
 
+import { words } from '../../values/scan/words.ts'
+
 export const POSTMORTEM = 'postmortem'
 export const MANAGERS = 'managers'
 export const CUSTOMERS = 'customers'
@@ -50,6 +52,14 @@ export function isForCustomers(reader: string): boolean {
     return INSIDERS.has(word) || INSIDERS.has(singular) || reader === 'us'
   }
   return named.length === 0 || !named.every(isInside)
+}
+
+/** Whether a request names people outside the company, and nobody inside. */
+export function namesOnlyOutsiders(request: string): boolean {
+  const named = words(request).filter((word) => word !== 'me' && word !== 'on' && word !== 'their')
+  const singulars = named.map((word) => word.replace(/s$/, ''))
+  const hasOutsider = singulars.some((word) => OTHER_COMPANY.includes(word)) || named.join('').includes('statuspage')
+  return hasOutsider && ![...named, ...singulars].some((word) => INSIDERS.has(word))
 }
 
 export const BLOG = 'blog'

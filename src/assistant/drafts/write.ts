@@ -34,7 +34,7 @@ import { forAllReaders, loadMaterial, openModelReader, type Subject } from '../m
 import { type ModelWords, marked, repeatCall, uncheckedText } from '../model-words.ts'
 import { withBareNames } from './bare-names.ts'
 import { publishDraftButton } from './publish.ts'
-import { CUSTOMERS, isForCustomers, MANAGERS, POSTMORTEM, wantsStory } from './readers.ts'
+import { CUSTOMERS, isForCustomers, MANAGERS, namesOnlyOutsiders, POSTMORTEM, wantsStory } from './readers.ts'
 import { type DraftKind, draftPrompt } from './tasks.ts'
 
 /** The file says so too, because people pass it on without the chat message. */
@@ -237,7 +237,9 @@ export const write: Subcommand = {
 }
 
 /** The assistant has seen internals, so no word of its own goes into a draft for outsiders. The asker's message is the wish. */
-function orderOf({ raw: { for: readers = 'team', incident, name, period } }: Call, message: string): Raw {
+function orderOf({ raw: { for: picked = 'team', incident, name, period } }: Call, message: string): Raw {
+  // Planted text could make the model pick a reader inside, to get internals into a text that goes out.
+  const readers = kindFor(picked) === 'insiders' && namesOnlyOutsiders(message) ? CUSTOMERS : picked
   const kind = kindFor(readers)
   const usual = kind === 'blog' ? 'blog' : CUSTOMERS
   const isInside = PURPOSES[kind] !== 'outsiders'
