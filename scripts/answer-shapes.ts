@@ -48,12 +48,12 @@ function objectShape(fields: readonly string[], named: Named): string {
 
 function shape(schema: Schema, named: Named): string {
   if (schema.const !== undefined) return JSON.stringify(schema.const)
-  if (schema.enum) return schema.enum.map((each) => JSON.stringify(each)).join(' or ')
+  if (schema.enum) return schema.enum.map((each) => JSON.stringify(each)).join('|')
   const either = schema.oneOf ?? schema.anyOf
-  if (either) return either.map((each) => shape(each, named)).join(' or ')
+  if (either) return either.map((each) => shape(each, named)).join('|')
   if (schema.prefixItems) return `[${schema.prefixItems.map((each) => shape(each, named)).join(', ')}]`
   if (schema.items) return schema.items.enum ? `(${shape(schema.items, named)})[]` : `${shape(schema.items, named)}[]`
-  if (!schema.properties) return [schema.type ?? 'anything'].flat().join(' or ')
+  if (!schema.properties) return [schema.type ?? 'anything'].flat().join('|')
   return objectShape(fieldsOf(schema, named), named)
 }
 

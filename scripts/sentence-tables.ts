@@ -29,7 +29,7 @@ const REQUESTS: Readonly<Record<string, readonly PlainForm[]>> = {
 }
 
 function exampleList(title: string, forms: readonly PlainForm[]): string[] {
-  return [`### ${title}`, '', ...forms.map(({ examples }) => `- ${examples.join(' · ')}`), '']
+  return [`## ${title}`, '', ...forms.map(({ examples }) => `- ${examples.join(' · ')}`), '']
 }
 
 const row = ({ does, examples }: PlainForm): string => `| ${does} | ${examples.map(cell).join('<br>')} |`
@@ -38,13 +38,11 @@ export function sentenceTables(): string[] {
   const listed = new Set([...CHANGES, ...Object.values(REQUESTS).flat()])
   const others = PLAIN_FORMS.filter((form) => !listed.has(form))
   return [
-    '## Plain forms',
-    '',
-    'A form has to match the whole message, though close wordings work too. If it could mean something else in your thread, Nines asks first. A short one such as "why?" refers to the last reply. If you ask to reset the leaderboard or set up several SLOs, Nines only explains what you can do.',
+    'A form has to match the whole message, though close wordings work too. A short one such as "why?" refers to the last reply.',
     '',
     ...Object.entries(REQUESTS).flatMap(([title, forms]) => exampleList(title, forms)),
     ...exampleList('Other requests', others),
-    '### Changes to reviews, SLOs and settings',
+    '## Changes to reviews, SLOs and settings',
     '',
     '| What it does | For example |',
     '|---|---|',

@@ -3,8 +3,8 @@
 start:
   title: Where to start
   answer: >-
-    Tell me about an incident in your own words, and I'll keep the review and write the postmortem.
-    Save your team's SLO with `/slo set checkout 99.9 30d`, and I'll track its error budget too.
+    Save your team's SLO with `/slo set checkout 99.9 30d`, and I'll track its error budget.
+    Then log an incident with `/slo log`, and I'll keep its review and write the postmortem.
   buttons: [Start a review, Try a budget, "What can I ask?"]
   keywords: [onboard, newbie]
   asked: [where should I start, I manage a team and want to get started, what do I do first, first steps, quick start guide,
@@ -90,7 +90,7 @@ private-replies:
 noise:
   title: What I post unasked
   answer: >-
-    I post a greeting, one question about an unconfirmed outage, a warning before a review expires, and what you've set up, such as the quiz, a watch's cards and reminders, which ping only an action's owner.
+    I post a greeting, a question about an unconfirmed or long outage, and what you've set up, such as the quiz, a watch's cards and reminders, which ping only an action's owner.
     Stop those with `/quiz off`, `/slo weekly off`, `/slo monthly off`, `/slo watch off` and `/slo reminders off`.
   keywords: [noisy, annoying]
   asked: [how do I mute you, will you spam the channel, you are too noisy, do you post on your own, how do I turn off notifications,
@@ -111,7 +111,7 @@ zone:
 undo:
   title: Undo a change
   answer: >-
-    Press **Undo** under the change or on the review's card, or say `undo that` right after it.
+    Press **Undo** under the change, or say `undo that` right after it.
     Saying `start over` drops a thread's numbers, and its review if the outage is unconfirmed, while `new conversation` keeps the review.
   keywords: [undo]
   asked: [how do I undo something, can I take that back, I made a mistake, is there an undo, how do I start over, what if you misread me,

@@ -64,7 +64,7 @@ chart:
 counting:
   title: How I count
   answer: >-
-    A budget is the part of the window that your target leaves over, and each logged incident spends its length times the share of users it hit.
+    A budget is the part of the window that your target leaves over, and each incident spends its length times the share of users it hit.
     Overlaps count once, and an SLO that's connected to Prometheus goes by your counters instead.
   buttons: [Try a budget]
   asked: [how do you calculate the error budget, where do your numbers come from, how do you count downtime,
@@ -74,7 +74,7 @@ counting:
 log:
   title: Log an incident
   answer: >-
-    Once you've saved an SLO, type `/slo log checkout yesterday 14:02-14:49 database failover`, and it counts against that budget.
+    Once you've saved an SLO, `/slo log` opens a form, or you can type `/slo log checkout yesterday 14:02-14:49 database failover`.
     In a review, just say "log it".
   buttons: [Start a review]
   asked: [how do I log an incident, how do I record an outage, can I add a past incident, can I backdate an outage from last week,
@@ -99,7 +99,7 @@ running:
 correct:
   title: Correct an incident
   answer: >-
-    Press **Edit** on its card, or type `/slo edit last 57m`.
+    Press **Change** on its card, or type `/slo edit last 57m`.
     You can name what changes, as in `/slo edit last end=14:55`, and give an incident's number in place of "last".
   asked: [how do I edit an incident, I logged the wrong time, how do I fix the duration, can I change the start time afterwards,
     how do I correct the end time, can I update an outage later, how do I rename an incident, I got the times of the incident wrong,

@@ -4,7 +4,7 @@ reading:
   title: Which messages I see
   answer: >-
     I only see messages that mention me, reply to me on Discord, or are sent to me directly or through their menu.
-    If whoever runs me allows it, I also read a thread when somebody there asks me something, and only add its words to a review after a press.
+    If whoever runs me allows it, a language model also reads a thread when somebody asks me there, and the channels that a team has me watch.
   keywords: [spy, listen]
   asked: [do you read all our messages, are you listening to everything in this channel, can you see private channels, can you read my dms,
     are you spying on us, do you only see messages that mention you, what can you see, are you recording this channel,
@@ -27,8 +27,8 @@ sending:
 storing:
   title: What I store, and how long
   answer: >-
-    I keep SLOs, logged incidents with their reviews, uploaded documents, your terms and quiz answers in your team's own database.
-    A channel's unconfirmed outages and their lines stay too, but a direct chat's go after 30 quiet days, unless an action is open.
+    I keep SLOs, incidents with their reviews, a log of changes, uploaded documents, your terms and quiz answers in your team's own database.
+    Unconfirmed outages stay too, but a guest's goes after 30 days.
   tells-of-model: true
   asked: [what data do you store, how long do you keep our data, what is your retention, where is the data stored, do you save our messages,
     do you keep chat logs, do reviews expire, do you store personal data, what do you collect about members,
@@ -58,7 +58,7 @@ direct-messages:
 rights:
   title: Who may change things
   answer: >-
-    Anybody in your workspace who may write in a channel can change its SLOs and incidents, and the channel sees each change.
+    Any member who may write in a channel can change its SLOs and incidents, and most changes by a guest wait for a member.
     I have no roles or sign-in of my own, but only its author or an admin can change a quiz or a term.
   keywords: [sso]
   asked: [who can change an slo, can anyone delete an incident, do you have roles or access control, can I restrict who uses you,

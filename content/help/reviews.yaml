@@ -3,7 +3,7 @@
 review:
   title: How a review works
   answer: >-
-    Tell me what happened in your own words or paste the timeline, in one thread for each incident.
+    Type `/slo log` for a form, tell me when it was down, or paste the timeline, in one thread for each incident.
     I keep its times, cause and actions on a card, which `/slo review` shows again.
   buttons: [Start a review]
   asked: [how does a review work, how do I run an incident review with you, can you help with a retro, review start, kick off a postmortem,
@@ -35,8 +35,8 @@ lines:
 edit-review:
   title: Edit a review
   answer: >-
-    Press **Edit** on the card to open the review as a form, where you can reword a line or empty it to drop it.
-    Several people can edit at once, and `/slo review` brings the card back.
+    Press **Edit** on the card to reword a line or empty it to drop it, and **Change** for the times and the share.
+    `/slo review` brings the card back.
   asked: [how do I edit the timeline, how do I delete a timeline entry, can I fix a typo in the review,
     can several people add to the same review, how do I change the cause, remove a line from the review,
     can I edit the postmortem afterwards, can I edit what you wrote, how do I fix a wrong time in the timeline]
@@ -44,7 +44,7 @@ edit-review:
 finish:
   title: Finish or reopen a review
   answer: >-
-    A review needs no closing, but its outage is unconfirmed until you say "log it" or type `/slo confirm U1`, and `/slo review missing` shows what it still lacks.
+    A review needs no closing, but its outage is unconfirmed until you say "log it" or type `/slo confirm 1`, and `/slo review missing` shows what it still lacks.
     To go back to an incident later, give its number, as in `/slo review 1`.
   asked: [how do I finish a review, how do I close the review, can I reopen an old review, can I continue the review tomorrow,
     how do I save the review, how do I end a review when we are done, can I come back to it later]
@@ -80,8 +80,8 @@ watch:
 catch-up:
   title: Catch up on a thread
   answer: >-
-    If whoever runs me has set `NINES_READ_THREADS` to "questions" or "channels", I answer from what you wrote to each other in a thread, and `/slo catch-up` proposes lines for its review.
-    Otherwise, paste the conversation under the words "catch up".
+    With a language model, and if whoever runs me has set `NINES_READ_THREADS`, `/slo catch-up` reads this thread and proposes its outage and lines.
+    You can also paste a conversation under the words "catch up", or without a model choose **Add to review** on each message.
   asked: [can you read this thread, can you build the timeline from the channel history, can you summarise the conversation above,
     can you see messages from before you joined, do you pick up the timeline automatically, can you use a call transcript,
     can you scroll back, do you create the timeline from slack messages automatically, can you summarise what happened in this channel]

@@ -75,7 +75,7 @@ export const modelConfig = part(
     },
     NINES_MODEL_TIMEOUT: {
       about:
-        'How many seconds the model has to read a message. By default 15, and [more for a long one](model-requests.md#size-and-time)',
+        'The model has [three times this many seconds](model-requests.md#size-and-time) for an answer. 15 by default',
       read: z.coerce.number(SECONDS).positive(SECONDS).max(3600, SECONDS).optional(),
     },
     NINES_MODEL_REASONING: {

@@ -122,7 +122,7 @@ function threadsFinding(
     : 'I only see messages that mention me'
   return {
     ...fine('Threads', `${reads}, so I can't answer "what did that cost us?" from what people wrote to each other`),
-    fix: 'To allow that, set NINES_READ_THREADS=watch, or NINES_READ_THREADS=channels without a language model. See "Let it read threads" in docs/install.md',
+    fix: 'To allow that, add a language model and set NINES_READ_THREADS=watch. See "Let it read threads" in docs/install.md',
   }
 }
 

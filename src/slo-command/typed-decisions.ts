@@ -1,4 +1,4 @@
-// Reads the unnamed values of the commands that decide something, such as "U3 our contract leaves out the CDN".
+// Reads the unnamed values of the commands that decide something, such as "3 our contract leaves out the CDN".
 
 import { SHOW } from '../core/alias.ts'
 import { type Call, sloCall } from '../core/call.ts'
@@ -63,7 +63,7 @@ export const DECISION_READERS: Readers = {
   },
   include(words) {
     const { rest, ...which } = readOutages(words)
-    if (rest !== '' && rest !== 'again') throw noPlaceFor(rest, '/slo include U3')
+    if (rest !== '' && rest !== 'again') throw noPlaceFor(rest, '/slo include 3')
     return sloCall('include', which)
   },
   override: readOverride,

@@ -154,7 +154,7 @@ export const RECORD_FORMS: readonly PlainForm[] = [
     templates: [
       "[<sorry>] {incident} (is still (down|failing|ongoing|happening|going [on])|(isn't|is not) over [yet])",
     ],
-    examples: ['U1 is still going'],
+    examples: ['#1 is still going'],
     after: `${SAVED} || checkout was down from 16:02 to 16:49`,
     read(_, { text }) {
       const { incident } = pointerIn(text)
