@@ -140,7 +140,7 @@ export const coreConfig = part(
     },
     NINES_READ_THREADS: {
       about:
-        'With `questions`, Nines [reads a thread](../install.md#let-it-read-threads) when somebody there asks about its incident, and a language model sees it too. With `channels`, it also reads the channel. With `watch`, a team can also have it read unasked, with `/slo watch`. With `1`, it only reads a thread when somebody asks it to catch up',
+        'What Nines [may read](../install.md#let-it-read-threads) besides messages to it: `1`, `questions`, `channels` or `watch`. A language model sees all of that',
       read: z
         .enum(['0', '1', 'questions', 'channels', 'watch'], 'must be 0, 1, questions, channels or watch')
         .default('0'),

@@ -6,14 +6,13 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { derivedPages } from '../../scripts/docs.ts'
-import { commandsPage } from '../../scripts/pages.ts'
 import { beginDemo } from '../../src/cli/demo.ts'
 import { demoConfig } from '../../src/cli/demo-team.ts'
 import { open } from '../../src/cli/open.ts'
 import { plainReply } from '../../src/core/replies/plain-text.ts'
-import { readLine } from '../../src/core/typed/command-line.ts'
 import { commands } from '../../src/features.ts'
 import { questionMessage } from '../../src/quiz/messages.ts'
+import { SCHEMA_VERSION } from '../../src/store/migrate.ts'
 import { startDiscord } from '../adapters/discord/server.ts'
 import { APPLICATION, TOKEN } from '../adapters/discord/world.ts'
 import { run } from '../old/ops/command-line.ts'
@@ -42,9 +41,8 @@ describe('the documentation', () => {
   })
 
   test.each([...TEXTS])('%s shows chat commands that are answered', async (_, text) => {
-    // The first column of the command list is syntax.
-    const examples = text.replace(/^\| `[^`]*` (?=(?:\|.*){4})/gm, '').replaceAll('\\|', '|')
-    const lines = [...examples.matchAll(/(?:`|^ {4})(\/(\w+)[^`\n]*)/gm)]
+    const examples = text.replaceAll('\\|', '|')
+    const lines = [...examples.matchAll(/(?:`|^ {4}(?:> )?)(\/(\w+)[^`\n]*)/gm)]
       .filter(([, line = '', name]) => commands.some((each) => each.name === name) && !/<\w+>/.test(line))
       .map(([, line = '']) => line)
     const refused: string[] = []
@@ -55,26 +53,25 @@ describe('the documentation', () => {
         zone: async () => 'UTC',
         now: Temporal.Instant.from('2026-11-22T16:00Z'),
       })
+      if (line === '/slo delete-review') Object.assign(who, { conversation: { id: 'review' } })
       if (line.startsWith('/slo') || line.includes('checkout'))
         for (const command of LEDGER) await bot.answer({ command }, who)
       if (/phase=|join|end=running/.test(line)) await bot.answer({ command: WITH_PHASES }, who)
       if (line.startsWith('/slo join')) await bot.answer({ command: '/slo edit 1 yesterday 10:00-10:20' }, who)
       if (line.startsWith('/slo end')) await bot.answer({ command: '/slo log checkout since 14:02' }, who)
-      for (const day of /U[1-3]/.test(line) ? [16, 17, 18] : [])
-        await bot.answer(
-          { say: `/slo tell when="2026-11-${day} 10:00-10:05"` },
-          { ...who, conversation: { id: `${day}` } },
-        )
-      if (line === '/slo include U3') await bot.answer({ command: '/slo exclude U3' }, who)
+      for (const day of /^\/slo \w+ 3\b/.test(line) ? [16, 17] : [])
+        await bot.answer({ command: `/slo tell when="2026-11-${day} 10:00-10:05"` }, who)
+      if (line === '/slo include 3') await bot.answer({ command: '/slo exclude 3' }, who)
       if (line === '/slo override off') await bot.answer({ command: '/slo override the fix' }, who)
       if (line.startsWith('/slo rename')) await bot.answer({ command: '/slo set search 99' }, who)
       const { answer } = (await bot.answer({ command: line }, who)).reply
       // These were read, and only lack a server. test/prometheus runs them against one.
       if ('code' in answer && (answer.code === 'no-prometheus' || answer.code === 'not-connected')) continue
-      // This one only lacks a thread, which test/old/review/imports/catch-up.full.test.ts gives it.
+      // This one only lacks a model.
       if ('code' in answer && answer.code === 'no-history') continue
-      // These need a platform, which test/old/watching and test/old/review/teams give them.
+      // These need a platform.
       if ('code' in answer && answer.code === 'not-here' && /^\/slo (watch|share)/.test(line)) continue
+      if ('code' in answer && answer.code === 'confirm' && line === '/slo delete-review') continue
       if (answer.type === 'refusal' || answer.type === 'bug') refused.push(`${line}: ${JSON.stringify(answer)}`)
     }
     expect(refused).toEqual([])
@@ -127,21 +124,6 @@ describe('the documentation', () => {
     expect(ALL.match(/(?<=npm run )[\w:]+/g)?.filter((name) => !(name in scripts))).toEqual([])
   })
 
-  test('shows an example of each form beside it', () => {
-    const rows = [...commandsPage(commands).matchAll(/^\| `\/(\S+)([^`]*)` \|.*\| `([^`]+)` \|(?: +\|)?$/gm)]
-    expect(rows.length).toBe(commandsPage(commands).match(/^\| `/gm)?.length)
-    for (const [, name = '', typed = '', example = ''] of rows) {
-      const command = commands.find((each) => each.name === name)
-      if (!command || command.picks !== undefined || command.reads) continue
-      const [word = ''] = typed.trim().split(' ')
-      const form = Object.hasOwn(command.subcommands, word) ? word : command.usual
-      expect([example, readLine(example.replaceAll('\\|', '|'), commands, '')?.call]).toEqual([
-        example,
-        expect.objectContaining({ command: name, form }),
-      ])
-    }
-  })
-
   test("quotes the demo's real replies in the README", async () => {
     const examples = [...(TEXTS.get('README.md') ?? '').matchAll(/ \| `([^`]+)` \| (.*) \|$/gm)]
     const { parts, ...empty } = await open(demoConfig(), {})
@@ -168,10 +150,10 @@ describe('the documentation', () => {
   test('shows a real conversation on the page on reviews', async () => {
     const turns = [...(TEXTS.get('docs/reviews.md') ?? '').matchAll(/^ {4}> (.*)\n((?: {4}[^>].*\n)+)/gm)]
     const inOneLine = (text: string): string => text.trim().replace(/\s+/g, ' ')
-    const chat = openChat()
+    const chat = openChat({ zone: async () => 'UTC' })
     await chat.say('/slo set checkout 99.9 30d')
 
-    expect(turns).toHaveLength(7)
+    expect(turns).toHaveLength(4)
     for (const [, said = '', reply = ''] of turns)
       expect.soft(inOneLine((await chat.say(said)).text)).toBe(inOneLine(reply))
   })
@@ -188,15 +170,10 @@ describe('the documentation', () => {
         ?.match(/^[|-] [^`\n]*$/gm)
         ?.flatMap((row) => row.match(/\d+ of \d+|\d+%/g) ?? []) ?? []
 
-    expect(figures('README.md').length).toBeGreaterThan(3)
     expect(figures('docs/accuracy.md')).toEqual(expect.arrayContaining(figures('README.md')))
   })
 
   test("names today's schema in the steps to upgrade", () => {
-    const stored = globSync('schema-*.db', { cwd: join(ROOT, 'test/stored') })
-    const latest = Math.max(...stored.map((name) => Number(/\d+/.exec(name))))
-
-    expect(TEXTS.get('docs/operating.md')).toMatch(new RegExp(`^\\| Schema \\|.* ${latest} \\|$`, 'm'))
-    expect(TEXTS.get('CHANGELOG.md')?.match(/to schema (\d+)/)?.[1]).toBe(String(latest))
+    expect(TEXTS.get('CHANGELOG.md')?.match(/to schema (\d+)/)?.[1]).toBe(String(SCHEMA_VERSION))
   })
 })

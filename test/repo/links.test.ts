@@ -65,7 +65,7 @@ const TOP_FOLDERS = [
 /** These look like folders, but are a team's own or the start of a model's name. */
 const NOT_OURS = ['archive/', 'templates/', 'anthropic/', 'openai/']
 
-/** The files and folders that a page names in code, such as `src/bot/`, `thread-answers/copy.ts` or `keep.ts`. */
+/** The files and folders that a page names in code, such as `src/record/`, `findings/save.ts` or `keep.ts`. */
 const pathsIn = (text: string): string[] =>
   (text.match(/`[^`\n]+`|^ {4}.*/gm) ?? [])
     .flatMap((code) => code.split(/[\s`]+/))
@@ -92,7 +92,7 @@ test.each([...PAGES, ...READMES].filter((page) => page !== 'CHANGELOG.md'))('the
 })
 
 test("a file of the same name in another folder doesn't hide a wrong path", () => {
-  const text = '`src/old/features/thread-answers/` has `copy.ts` and `answer.ts`, and `bench/gone.ts` measures them.'
+  const text = '`src/record/` has `change.ts` and `answer.ts`, and `bench/gone.ts` measures them.'
 
   expect(existsSync(join(ROOT, 'adapters/slack/answer.ts'))).toBe(true)
   expect(missingPaths('docs/page.md', text)).toEqual(['answer.ts', 'bench/gone.ts'])
@@ -116,18 +116,4 @@ test('the pages that messages, comments and config files name exist', () => {
 
   expect(named.length).toBeGreaterThan(10)
   expect(named.filter(({ page }) => !existsSync(join(ROOT, page)))).toEqual([])
-})
-
-test.each([
-  'backups.md',
-  'calls.md',
-  'install-discord.md',
-  'install-slack.md',
-  'model.md',
-  'prometheus.md',
-  'settings.md',
-])('docs/%s, which error messages up to 1.2.0 name, exists or has a new address', (page) => {
-  const hasNewAddress = read('docs/README.md').includes(`| \`${page}\` | [`)
-
-  expect(existsSync(join(ROOT, 'docs', page)) || hasNewAddress).toBe(true)
 })

@@ -29,7 +29,7 @@ export const write = subcommand({
   options: {
     for: optional(
       plainText('reader', 80, EXAMPLE),
-      '"postmortem", "blog" (for outsiders), "team", "managers", "customers" or a reader. Else the last one',
+      '"postmortem", "blog" (for outsiders), "team", "managers", "customers" or another reader',
     ),
     wish: optional(prose, 'How to write it or redo it, such as "shorter"'),
     ...WHICH,
