@@ -12,7 +12,7 @@ import { open } from '../../src/cli/open.ts'
 import { plainReply } from '../../src/core/replies/plain-text.ts'
 import { commands } from '../../src/features.ts'
 import { questionMessage } from '../../src/quiz/messages.ts'
-import { SCHEMA_VERSION } from '../../src/store/migrate.ts'
+import { SCHEMA_VERSION } from '../../src/store/migrations.ts'
 import { startDiscord } from '../adapters/discord/server.ts'
 import { APPLICATION, TOKEN } from '../adapters/discord/world.ts'
 import { run } from '../old/ops/command-line.ts'
@@ -53,7 +53,6 @@ describe('the documentation', () => {
         zone: async () => 'UTC',
         now: Temporal.Instant.from('2026-11-22T16:00Z'),
       })
-      if (line === '/slo delete-review') Object.assign(who, { conversation: { id: 'review' } })
       if (line.startsWith('/slo') || line.includes('checkout'))
         for (const command of LEDGER) await bot.answer({ command }, who)
       if (/phase=|join|end=running/.test(line)) await bot.answer({ command: WITH_PHASES }, who)
@@ -71,7 +70,7 @@ describe('the documentation', () => {
       if ('code' in answer && answer.code === 'no-history') continue
       // These need a platform.
       if ('code' in answer && answer.code === 'not-here' && /^\/slo (watch|share)/.test(line)) continue
-      if ('code' in answer && answer.code === 'confirm' && line === '/slo delete-review') continue
+      if ('code' in answer && answer.code === 'confirm' && line.startsWith('/slo forget')) continue
       if (answer.type === 'refusal' || answer.type === 'bug') refused.push(`${line}: ${JSON.stringify(answer)}`)
     }
     expect(refused).toEqual([])
