@@ -36,7 +36,7 @@ purpose:
 examples:
   title: Something to try
   answer: >-
-    Try `we had an outage yesterday`, `we were down 47 minutes, SLO 99.9` or `what is a split brain?`, none of which logs anything.
+    Try `we were down 47 minutes, SLO 99.9` or `what is a split brain?`, neither of which logs anything.
     In a terminal, `nines demo` lets you play with a made-up team's incidents.
   buttons: [Try a budget, Quiz me, "What can I ask?"]
   keywords: [fake, demo, sandbox]
