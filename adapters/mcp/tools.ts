@@ -133,7 +133,11 @@ export const toolsOf = (commands: Commands): Readonly<Record<string, Tool>> => (
   get_audit_log: tool({
     about: 'Who changed, excluded or overrode what, when and why. The latest entries come first.',
     needs: 'channel',
-    input: { slo, incident: optional('Only this incident, by its number'), before: optional('Only entries with a lower id') },
+    input: {
+      slo,
+      incident: optional('Only this incident, by its number'),
+      before: optional('Only entries with a lower id'),
+    },
     calls: ({ slo: name, incident, before }) => [sloCall('audit', { name, incident, before })],
   }),
   list_actions: tool({
