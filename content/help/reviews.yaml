@@ -44,7 +44,7 @@ edit-review:
 finish:
   title: Finish or reopen a review
   answer: >-
-    A review needs no closing, but its outage is unconfirmed until you say "log it" or type `/slo confirm 1`, and `/slo review missing` shows what it still lacks.
+    A review needs no closing, but its outage is unconfirmed until you say "log it" or type `/slo confirm last`, and `/slo review missing` shows what it still lacks.
     To go back to an incident later, give its number, as in `/slo review 1`.
   asked: [how do I finish a review, how do I close the review, can I reopen an old review, can I continue the review tomorrow,
     how do I save the review, how do I end a review when we are done, can I come back to it later]
