@@ -273,7 +273,7 @@ describe('a draft', () => {
       const team = await openReview()
       await team.ask(say, [{ commands: ['/slo write for=managers'] }, DRAFT])
 
-      expect(team.model.requests[1]?.join().includes('43.2')).toBe(isInside)
+      expect(team.model.requests[1]?.slice(1).join().includes('43.2')).toBe(isInside)
     },
   )
 
