@@ -217,3 +217,20 @@ describe('a reply below a card', () => {
     expect(await team.reply('really no idea', () => ({}))).toEqual([])
   })
 })
+
+test('an outage on no known SLO grows for each team that watches', async () => {
+  const team = await openTalkingTeam('watch')
+  await team.say('/slo set checkout 99.9 30d open')
+  await team.say('/slo set search 99.9 30d open', FIND)
+  for (const who of [{}, FIND]) await team.say('/slo watch #incidents', who)
+  const gates = async () => [await team.isOpen('checkout'), await team.isOpen('search', FIND)]
+  async function tell(end: string): Promise<void> {
+    team.model.reads(finding(end, { slo: '?', phases: [phase('14:00', end)] }))
+    await team.talk(`something was down 14:00-${end}`, { place: 'incidents' })
+    await team.wait(16)
+  }
+  await tell('14:10')
+  expect(await gates()).toEqual([true, true])
+  await tell('16:00')
+  expect(await gates()).toEqual([false, false])
+})
