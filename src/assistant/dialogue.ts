@@ -159,7 +159,7 @@ export function openDialogue(kind: keyof typeof LIMITS, system: string, material
       uncheckedText(checked),
       ...checked.warnings,
       GAPS[thread.others] || (fitted.isThreadCut && GAPS.part),
-      citations.length > 0 && notSearchedText(material.corpus, true),
+      (citations.length > 0 || documents?.isSearched()) && notSearchedText(material.corpus, citations.length > 0),
     ]
     const versions = [...new Set([...thread.versions, ...behind.map(versionOf)])]
     return {

@@ -84,6 +84,10 @@ function seesTold({ toldIn, thread, audience }: Origin, slo: SloRow | undefined,
   return audience === 'public' && slo !== undefined && (viewer.place === slo.place || slo.shared === OPEN)
 }
 
+/** A guest has told it, and it only counts in its own thread. */
+export const isGuests = ({ toldBy, audience, isLogged }: Incident): boolean =>
+  toldBy === 'guest' && audience === 'thread' && !isLogged
+
 export function seesIncident(incident: Incident, reader: Reader): boolean {
   const slo = sloOf(incident, reader)
   if (incident.slo !== null && !slo) return false

@@ -1,6 +1,10 @@
 // Reading a thread that somebody asks in, and catching up.
 
-import { describe, expect, test } from 'vitest'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { describe, expect, onTestFinished, test } from 'vitest'
+import { SOME_SKIPPED } from '../../src/documents/search-index.ts'
 import { GUEST } from '../support/team.ts'
 import { finding, openTalkingTeam, phase } from './talking.ts'
 
@@ -211,4 +215,25 @@ test('a draft that is about no incident offers the recent ones', async () => {
   const rounds = [{ commands: ['/slo write for=managers'] }, { text: 'The launch went well.' }]
   const { labels } = await team.ask('write something on the launch for Gwen', rounds, team.inThread('other'))
   expect(labels).toContain('About #1 on checkout')
+})
+
+test("an outage that a guest has told counts for the channel once a member's talk has it too", async () => {
+  const team = await openTalkingTeam('questions')
+  team.model.reads(LONG)
+  await team.talk(TOLD, { person: GUEST.person })
+  await team.askThere('how bad was that?')
+  expect(await team.isOpen()).toBe(true)
+  await team.talk(`True, ${TOLD}`)
+  await team.askThere('how bad was that?')
+  expect(await team.isOpen()).toBe(false)
+})
+
+test('an answer after a search says that some documents were skipped', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'nines-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  writeFileSync(join(folder, 'failover.md'), '# Failover\n\nPromote the replica.\n')
+  writeFileSync(join(folder, 'broken.docx'), 'Restart coredns gently.')
+  const team = await openTalkingTeam('questions', { NINES_DOCS_DIR: folder, NINES_DOCS_WORKSPACES: 'acme' })
+  const rounds = [{ commands: ['/nines search coredns'] }, { text: 'No runbook has that.' }]
+  expect((await team.ask('how do I restart coredns?', rounds)).text).toContain(SOME_SKIPPED)
 })

@@ -243,3 +243,14 @@ test.each([
   await team.tell(said)
   expect(await team.verdict()).toBe(verdict)
 })
+
+test.each(['checkout was down 14:00-16:00', 'checkout had an outage today'])(
+  'what a member repeats after a guest holds the whole channel: %s',
+  async (said) => {
+    const team = await open()
+    await team.tell(said, GUEST)
+    expect(await team.verdict()).toBe('yes')
+    await team.tell(said)
+    expect(await team.verdict()).not.toBe('yes')
+  },
+)

@@ -17,6 +17,8 @@ export interface Documents extends Archive {
   /** Tells the model what there is, and how to get it. */
   readonly offer: string
   search(words: string): Promise<Matches>
+  /** Whether the model has looked for anything in them. */
+  isSearched(): boolean
 }
 
 /** Undefined if there are none. */
@@ -29,7 +31,13 @@ export function openDocuments(corpus: Corpus, isWanted: (document: Document) => 
     return { query, corpus, documents: ofAlert || (await searchDocuments(corpus, query, isWanted)) }
   }
   const offer = `The team has ${plural(documentsIn(corpus).length, 'document')}, such as runbooks and postmortems. Search them before you say how this team does something, or what it has had before: /nines search WORDS · /nines grep WORD;WORD · /nines read D1 [PART] · /nines list [WORDS]. Give their commands as code, with their conditions and warnings. In the text, name a document by its title, and in "sources" by its key.`
-  return { ...openArchive(corpus, search, isWanted), offer, search }
+  const archive = openArchive(corpus, search, isWanted)
+  let isSearched = false
+  const lookUp: Archive['lookUp'] = (call, room) => {
+    isSearched = true
+    return archive.lookUp(call, room)
+  }
+  return { ...archive, lookUp, offer, search, isSearched: () => isSearched }
 }
 
 /** The call of a line such as "/nines read D1 3". Undefined for any other command. */

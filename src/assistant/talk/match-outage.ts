@@ -3,6 +3,7 @@
 import type { Clock } from '../../core/read/values.ts'
 import { isNoCheaper } from '../../record/permissions.ts'
 import { exactly } from '../../record/phases.ts'
+import { isGuests } from '../../record/reader.ts'
 import { startOf } from '../../record/size.ts'
 import type { Figures, Incident, Phase } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
@@ -25,7 +26,8 @@ export function matchOutage(
   record: TalkRecord,
   clock: Clock,
 ): Incident | undefined {
-  const kept = record.incidents.filter(({ isRemoved }) => !isRemoved)
+  // What members tell has to count for the whole channel.
+  const kept = record.incidents.filter((each) => !each.isRemoved && (found.isForeign || !isGuests(each)))
   const named = kept.find(({ id }) => id === found.id)
   if (named && !mayBeAnother(found, outageOf(named, record, clock))) return named
   // A second account that only has a part of an outage mustn't replace the first.

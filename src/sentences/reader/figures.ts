@@ -25,13 +25,13 @@ import { splitMessage } from './split.ts'
 import { ledInLine } from './words.ts'
 
 /** A report without times of day is most likely about an outage that its day already has. */
-async function isRetold({ on, figures }: NewOutage, { turn }: Scene): Promise<boolean> {
+async function isRetold({ on, figures }: NewOutage, { turn, mayStandFor }: Scene): Promise<boolean> {
   const slo = sloOf(on, turn)
   const lengthIn = (each: Figures): number => lengthOf(sizeOf(each, 'seen', turn.now))
   const isUntimed = figures.phases.every(({ kind }) => kind === 'untimed')
   if (!slo || !(isUntimed || isRunning(figures))) return false
   const others = (await nearby(slo, [figures], turn)).filter(
-    (each) => each.counts === 'yes' && mayOverlap(each, figures),
+    (each) => each.counts === 'yes' && mayOverlap(each, figures) && mayStandFor(each),
   )
   if (!isUntimed) return others.some(isRunning) && !figures.phases.some(isExact)
   return others.some((each) => lengthIn(figures) === 0 || lengthIn(figures) === lengthIn(each))
@@ -64,6 +64,7 @@ const LATER_MS = 12 * HOUR_MS
 function isAnotherOutage(scene: Scene): boolean {
   const { incidents, stated, turn, asksToLog } = scene
   if (incidents.length === 0 || asksToLog) return true
+  if (!incidents.some(scene.mayStandFor) && findOutages(scene).length > 0) return true
   const values = valuesIn(stated)
   const isPlaced =
     values.some(namesDay) ||

@@ -1,9 +1,10 @@
 // What a statement is read against: the thread's review, and the SLOs that it names.
 
+import { isGuest } from '../../core/access/viewer.ts'
 import type { Context } from '../../core/context.ts'
 import type { OutageReport } from '../../core/read/message.ts'
 import type { ScannedValue } from '../../core/read/values.ts'
-import { openReader, type SeenReview, threadReview } from '../../record/reader.ts'
+import { isGuests, openReader, type SeenReview, threadReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import type { Incident } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
@@ -26,6 +27,8 @@ export interface Scene extends Split {
   readonly incidents: readonly Incident[]
   /** Its times, lengths and shares. */
   readonly report: OutageReport
+  /** Whether an incident stands for what the asker tells of it. A guest's only counts in its thread, so it can't for a member. */
+  mayStandFor(known: Incident): boolean
 }
 
 function slosIn(text: string, { slos }: Turn): SloRow[] {
@@ -55,5 +58,7 @@ export async function openScene(typed: string, split: Split, context: Context): 
     ...sloNamesIn(split.stated, withPlainNames(turn.slos)),
     ...objectiveIn(split.stated),
   ])
-  return { ...split, typed, turn, review, named, incidents, report }
+  const isByGuest = review?.incidents.some(isGuests) === true && (await isGuest(context.asker))
+  const mayStandFor = (known: Incident): boolean => isByGuest || !isGuests(known)
+  return { ...split, typed, turn, review, named, incidents, report, mayStandFor }
 }

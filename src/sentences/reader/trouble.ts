@@ -29,10 +29,10 @@ function isOfAnotherDay({ stated, turn: { clock } }: Scene): boolean {
 }
 
 /** In a review, the past tense is about its outage. The present is too while that goes on. */
-async function isKnown({ stated, named, incidents, turn }: Scene): Promise<boolean> {
-  if (incidents.length > 0 && !(isPresent(stated) && cuesOf(stated).start >= START.symptom)) return true
+async function isKnown({ stated, named, incidents, turn, mayStandFor }: Scene): Promise<boolean> {
+  if (incidents.some(mayStandFor) && !(isPresent(stated) && cuesOf(stated).start >= START.symptom)) return true
   const current = await incidentsOn(turn, named.length > 0 ? named : turn.slos, turn.now, turn.now)
-  const failing = current.filter((each) => each.counts === 'yes' && isFailing(each, turn.now))
+  const failing = current.filter((each) => each.counts === 'yes' && isFailing(each, turn.now) && mayStandFor(each))
   return failing.length > 0 && named.every(({ id }) => failing.some(({ slo }) => slo === id))
 }
 
