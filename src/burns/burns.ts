@@ -78,10 +78,12 @@ function totalsText({ slo, measured }: MeasuredBudget): string {
   return `In all, ${countedText(slo, measured)}${bad > 0 ? rate : ''}.`
 }
 
-/** Says which budget the shares are of, unless that's simply today's. */
+/** Says which budget the shares are of, unless that's simply today's and nothing else has another. */
 function basisText({ window, burns }: Burns, { clock, now }: Turn): string {
   const isEarlier = window.period.to < now
-  if (burns.length === 0 || !(isEarlier || coveredText(window))) return ''
+  // An incident's own cost goes by the window that ended with it, so it may differ.
+  const hasIncident = burns.some(({ incident }) => incident)
+  if (burns.length === 0 || !(isEarlier || hasIncident || coveredText(window))) return ''
   const which = isEarlier ? `budget up to ${dateText(window.period.to - 1, clock.zone)}` : 'current budget'
   const ahead = window.period.to > now ? ' and the rest of its period' : ''
   return `Shares are of ${window.slo.name}'s ${which}${coveredText(window)}${ahead}.`
