@@ -9,11 +9,12 @@ import { budget } from './budgets/budget/command.ts'
 import { calc } from './budgets/calculators/command.ts'
 import { type Commands, command } from './core/command.ts'
 import { listAnswer } from './documents/list.ts'
-import { search, searchAnswer, searchResults } from './documents/search-command.ts'
+import { searchResults } from './documents/search-command.ts'
 import { storedAnswer } from './documents/stored.ts'
 import { documentSubcommands } from './documents/subcommands.ts'
 import { nines } from './help/command.ts'
 import { revokeToken, token, tokensAnswer } from './help/tokens.ts'
+import { searchAll, searchAllAnswer } from './incidents/views/search-all.ts'
 import { quiz } from './quiz/command.ts'
 import { privacy, privacyAnswer } from './quiz/command-privacy.ts'
 import { slo } from './slo-command/command.ts'
@@ -25,7 +26,7 @@ const home = command({
   ...nines,
   subcommands: {
     ...nines.subcommands,
-    search,
+    search: searchAll,
     'search-results': searchResults,
     ...documentSubcommands,
     several,
@@ -38,7 +39,7 @@ const home = command({
   answer: z.union([
     nines.answer,
     privacyAnswer,
-    searchAnswer,
+    searchAllAnswer,
     listAnswer,
     storedAnswer,
     tokensAnswer,

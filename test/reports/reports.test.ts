@@ -143,3 +143,12 @@ test('logging a part of an unconfirmed outage in another thread asks whether it 
   await team.press(await team.say('/slo log checkout 10:42-11:18', { thread: 'other' }), 'Yes')
   expect((await team.say('/slo incidents')).text).toMatch(/^1 incident logged/)
 })
+
+test('/nines search finds an incident by its cause, but only where that can be read', async () => {
+  const team = await teamWith('/slo set checkout 99.9 30d shared', '/slo log 10:00-10:20')
+  await team.say('/slo note cause: the quokka disk filled up')
+  const { text, answer } = await team.say('/nines search disk filled up')
+  expect(text).toContain('quokka')
+  expect(answer).toMatchObject({ type: 'documents', incidents: [{ id: 1 }] })
+  expect((await team.say('/nines search disk filled up', LEADS)).text).not.toContain('quokka')
+})

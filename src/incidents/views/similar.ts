@@ -35,7 +35,7 @@ export const similarAnswer = z.strictObject({
 })
 
 const EXAMPLE = '/slo similar split brain'
-const MOST_SHOWN = 3
+export const MOST_SHOWN = 3
 
 interface Scope {
   /** The thread's own, which isn't an earlier one. */
@@ -87,15 +87,24 @@ function unseenText({ slos, viewer }: Turn): string {
   return names && `I can't see the reviews of ${names} here, so I only searched their incidents' notes.`
 }
 
+export const similarRow = (similar: Similar, turn: Turn): Row => ({
+  text: spans(similarText(similar, turn)),
+  buttons: [turn.context.button('Summary', sloCall('review', { incident: refOf(similar.incident), part: 'summary' }))],
+})
+
+export const similarJson = ({ incident, text: matched, isClose, openActions }: Similar, turn: Turn) => ({
+  ...incidentJson(incident, serviceOf(incident, turn), turn.now),
+  matched,
+  close: isClose,
+  openActions: openActions.map((line) => line.text),
+})
+
 function foundReply(found: Found, scope: Scope, turn: Turn): Reply<z.infer<typeof similarAnswer>> {
-  const { context, now } = turn
+  const { context } = turn
   const { words, documents, notSearched } = found
   const incidents = found.incidents.slice(0, MOST_SHOWN)
   const listed: Row[] = [
-    ...incidents.map((each) => ({
-      text: spans(similarText(each, turn)),
-      buttons: [context.button('Summary', sloCall('review', { incident: refOf(each.incident), part: 'summary' }))],
-    })),
+    ...incidents.map((each) => similarRow(each, turn)),
     ...documents.map(({ item }) => ({ text: sourceText(item) })),
   ]
   return {
@@ -107,12 +116,7 @@ function foundReply(found: Found, scope: Scope, turn: Turn): Reply<z.infer<typeo
     ],
     answer: {
       type: 'similar-incidents',
-      incidents: incidents.map(({ incident, text: matched, isClose, openActions }) => ({
-        ...incidentJson(incident, serviceOf(incident, turn), now),
-        matched,
-        close: isClose,
-        openActions: openActions.map((line) => line.text),
-      })),
+      incidents: incidents.map((each) => similarJson(each, turn)),
       ...(documents.length > 0 && {
         documents: documents.map(({ item, passages }) => documentToJson(item, passages[0].text)),
       }),
