@@ -54,8 +54,9 @@ async function open(text: string, context: Context): Promise<OpenMessage> {
   const bare = withoutMentions(text).trim()
   const scene = await loadScene(bare, context)
   const isCommand = context.isCommand === true
-  const message = analyse(bare, scene, { isCommand, hasGaps: hasMention(text) })
-  return { message, withMentions: hasMention(text) ? analyse(text, scene, { isCommand }) : message, scene }
+  const origin = { isCommand, hasGaps: hasMention(text) }
+  const message = analyse(bare, scene, origin)
+  return { message, withMentions: origin.hasGaps ? analyse(text, scene, origin) : message, scene }
 }
 
 const openedIn = cachePerObject((_: Context) => new Map<string, Promise<OpenMessage>>())

@@ -12,7 +12,7 @@ const asTyped = (line: string): string =>
 
 /** @param files a pattern for files in `training/` */
 export const sentencesIn = (files: string): string[] =>
-  globSync(join(import.meta.dirname, '../../../training', files))
+  globSync(join(import.meta.dirname, '../../training', files))
     .sort()
     .flatMap((file) => readFileSync(file, 'utf8').split(/\r?\n/))
     .filter((line) => line !== '' && !/^[#/^]/.test(line))
