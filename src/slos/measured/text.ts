@@ -5,7 +5,6 @@ import { compact } from '../../core/reply.ts'
 import type { Counts, TimeSpan } from '../../core/services/prometheus.ts'
 import { aboutText, countText, percentText, plural } from '../../format/numbers.ts'
 import { div, ratio, sign, toNumber } from '../../math/rational.ts'
-import { errorRate } from '../../prometheus/burns.ts'
 import { findDataGaps, SCRAPE_MS } from '../../prometheus/gaps.ts'
 import { isBucket, STEP_MS } from '../../prometheus/indicator.ts'
 import { overlapOf, sumOf } from '../../prometheus/steps.ts'
@@ -17,7 +16,7 @@ import { timeText } from '../../values/time-text.ts'
 import type { Budget } from '../budget.ts'
 import { asMeasured } from '../ledger.ts'
 import { countsRequests, type Measured } from './measure.ts'
-import { runningBurnOf, type Trouble } from './trouble.ts'
+import { burnRateNow, type Trouble } from './trouble.ts'
 
 /** Such as "1,204 of 3.1 million requests failed" or "12 minutes of downtime". */
 export function countsText(measured: Pick<Measured, 'indicator'>, { bad, total }: Counts): string {
@@ -68,8 +67,7 @@ export const troubleText = (trouble: Trouble, clock: Clock): string =>
 
 /** Empty unless a burn still goes faster than the SLO allows. */
 export function stillBurningText(budget: Budget): string {
-  const running = runningBurnOf(budget)
-  const rate = running && budget.measured ? errorRate(running.rate) / budget.measured.allowedRate : 0
+  const rate = burnRateNow(budget)
   if (rate <= 1) return ''
   return `${budget.slo.name} is still burning its budget, at ${Number(rate.toFixed(1))} times the rate that its SLO allows.`
 }

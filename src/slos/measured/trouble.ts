@@ -3,7 +3,7 @@
 import { compact } from '../../core/reply.ts'
 import type { Counts } from '../../core/services/prometheus.ts'
 import { toNumber } from '../../math/rational.ts'
-import { type Burn, errorRate, findBurns, holdsDeploys, isFastBurn } from '../../prometheus/burns.ts'
+import { type Burn, errorRate, findBurns, HOLDING, holdsDeploys, isFastBurn } from '../../prometheus/burns.ts'
 import { findDataGaps } from '../../prometheus/gaps.ts'
 import { STEP_MS } from '../../prometheus/indicator.ts'
 import { sumOf } from '../../prometheus/steps.ts'
@@ -39,6 +39,11 @@ function troubleAt(at: Ms, measured: Measured, { period, incidents, now }: Budge
 
 /** Undefined unless the SLO is connected and its period is running. */
 export function troubleOf(budget: Budget): Trouble | undefined {
+  // With little traffic, only the whole burn has enough errors to be believed.
+  return latestTrouble(budget) ?? (burnRateNow(budget) >= HOLDING.rate ? { kind: 'burning' } : undefined)
+}
+
+function latestTrouble(budget: Budget): Trouble | undefined {
   const { measured, period, now } = budget
   const trouble = measured && period.to >= now ? troubleAt(now, measured, budget) : undefined
   if (!measured || !trouble) return undefined
@@ -71,6 +76,12 @@ export function runningBurnOf({ measured, period, now }: Budget): RunningBurn | 
   const rate = countsRequests(measured) ? last.rateNow : { bad: 60 * errorRate(last), total: 60 }
   const burn = measured.burns.at(-1)
   return rate && rate.total > 0 && burn && burn.to > now - STEP_MS ? { burn, rate } : undefined
+}
+
+/** 0 unless a burn is running. */
+export function burnRateNow(budget: Budget): number {
+  const running = runningBurnOf(budget)
+  return running && budget.measured ? errorRate(running.rate) / budget.measured.allowedRate : 0
 }
 
 /** Whether Prometheus has gone silent or begun to burn since a time. A burn that was going on is new once it turns into a fast one. */
