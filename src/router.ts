@@ -21,12 +21,15 @@ import {
   writeFor,
 } from './core/run/answer.ts'
 import { readShortAnswer } from './core/run/short-answer.ts'
+import { confirmingWrite } from './core/run/typed-command.ts'
 import { type Candidate, orQuestionBack } from './core/typed/candidate.ts'
 import { readImport } from './imports/recognise.ts'
 import type { Finding } from './incidents/findings/finding.ts'
 import { keepFindings } from './incidents/findings/keep.ts'
 import { readLabelledLines } from './incidents/lines/labelled.ts'
 import { readPastedTimeline } from './incidents/paste/recognise.ts'
+import { quotesStranger } from './sentences/alerts/pasted.ts'
+import { readAlertQuestion } from './sentences/alerts/read.ts'
 import { withOnlyBudget } from './sentences/only-budget.ts'
 import { readStatements, readTrouble } from './sentences/reader/read.ts'
 import { tellsOfTrouble } from './sentences/reader/trouble.ts'
@@ -41,6 +44,7 @@ const EXACT: readonly Step[] = [
   readStartOver,
   readCatchUp,
   readImport,
+  readAlertQuestion,
   readPastedTimeline,
   readLabelledLines,
   readExact,
@@ -66,8 +70,11 @@ const keep = async (findings: readonly Finding[], text: string, turn: AnswerTurn
 const holdFor = async (text: string, turn: AnswerTurn): Promise<Reply | undefined> =>
   keep(await readTrouble(text, turn.context), text, turn)
 
-async function answerExact(read: Candidate, text: string, turn: AnswerTurn): Promise<Answered> {
-  const hold = isWrite(turn.context.commands, read.call) ? undefined : await holdFor(text, turn)
+async function answerExact(exact: Candidate, text: string, turn: AnswerTurn): Promise<Answered> {
+  const { context } = turn
+  const isPasted = context.asker.forwarded === undefined && quotesStranger(text, context.asker)
+  const read = isPasted ? await confirmingWrite(exact, context) : exact
+  const hold = isWrite(context.commands, read.call) && read === exact ? undefined : await holdFor(text, turn)
   return withReceipt(await answerCall(read, turn), hold, turn)
 }
 

@@ -1,23 +1,17 @@
-// /nines search: finds the answer to some words, an error or an alert in the team's documents.
+// The documents' part of /nines search: finds the answer to some words or an error in them.
 
-import { z } from 'zod'
 import type { Context } from '../core/context.ts'
 import { needed } from '../core/option.ts'
 import { caveat, withParts } from '../core/parts.ts'
 import { type Reply, text } from '../core/reply.ts'
 import { subcommand } from '../core/subcommand.ts'
-import { readAlert } from '../values/alert-names.ts'
 import { passage } from '../values/literals.ts'
-import { isOnlyLink, runbookReply } from './alert-reply.ts'
-import { documentsField, documentToJson, SEARCH_EXAMPLE } from './document.ts'
+import { documentToJson, SEARCH_EXAMPLE } from './document.ts'
 import { limitText } from './nothing-found.ts'
 import { hasSubject, parseQuery, tellingLines } from './query.ts'
 import { type Corpus, documentIn, loadCorpus, notSearchedText } from './readable.ts'
-import { documentsOfAlert } from './runbooks.ts'
 import { searchDocuments, searchWithin } from './search.ts'
 import { allMatchesBlocks, documentReply, listReply } from './search-reply.ts'
-
-export const searchAnswer = z.strictObject({ type: z.literal('documents'), documents: documentsField })
 
 const options = {
   words: needed(
@@ -39,17 +33,12 @@ export async function findDocuments(words: string, corpus: Corpus, { thread }: C
   return { query, corpus, matches, answer: { type: 'documents', documents } as const }
 }
 
-/** Undefined if the words aren't an alert's. */
-async function replyToAlert(words: string, corpus: Corpus, context: Context): Promise<Reply | undefined> {
-  const alert = readAlert(words)
-  if (!alert) return undefined
-  const found = documentsOfAlert(alert, corpus)
-  if (isOnlyLink(alert, found)) return undefined
-  const limit = found.runbooks.length === 0 && (await limitText(corpus, context))
-  return withParts(await runbookReply(alert, found, corpus, context), caveat(limit))
-}
-
-async function replyToWords(words: string, shows: 'best' | 'all', corpus: Corpus, context: Context): Promise<Reply> {
+export async function replyToWords(
+  words: string,
+  shows: 'best' | 'all',
+  corpus: Corpus,
+  context: Context,
+): Promise<Reply> {
   const { answer, ...found } = await findDocuments(words, corpus, context)
   const [best] = found.matches
   if (!best) {
@@ -63,15 +52,6 @@ async function replyToWords(words: string, shows: 'best' | 'all', corpus: Corpus
   const thread = { document: isSure ? best.item.id : undefined }
   return withParts<Reply>({ ...shown, answer, thread }, caveat(notSearchedText(corpus, isSure)))
 }
-
-export const search = subcommand({
-  ...SEARCH,
-  regardless: true,
-  async run({ words }, context): Promise<Reply> {
-    const corpus = await loadCorpus(context)
-    return (await replyToAlert(words, corpus, context)) ?? replyToWords(words, 'best', corpus, context)
-  },
-})
 
 export const searchResults = subcommand({
   ...SEARCH_RESULTS,

@@ -9,7 +9,6 @@ import { type Candidate, questionCandidate } from '../core/typed/candidate.ts'
 import { cachePerObject } from '../runtime/recent.ts'
 import { missingOf } from '../values/take-values.ts'
 import { valuesIn } from '../values/values.ts'
-import { readAlertQuestion } from './alerts/read.ts'
 import { answerFor } from './answer.ts'
 import { type OpenMessage, openMessage, type Scene } from './message.ts'
 import { withNotes } from './notes.ts'
@@ -27,12 +26,10 @@ const readingOf = cachePerObject((opened: OpenMessage) => answerFor(opened))
 const finished = (read: Candidate, message: Message, scene: Scene): Candidate =>
   withNotes({ ...read, message }, message, scene.context)
 
-/** A term's exact name, or a pasted alert. */
+/** A term's exact name. */
 export const readExact: Step = async (text, context) => {
   const { library, thread } = context
   if (text === '') return { call: homeCall('greeting') }
-  const alert = readAlertQuestion(text, context)
-  if (alert) return alert
   // In a review or after a sum, a word such as "postmortem" or "uptime" asks for the thread's own.
   if (thread.review || thread.question || thread.about || !library.isName(text) || valuesIn(text).length > 0)
     return undefined

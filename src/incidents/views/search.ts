@@ -1,6 +1,7 @@
 // Finds the reviews whose notes and lines fit some words.
 
 import type { Context } from '../../core/context.ts'
+import { hasName } from '../../documents/runbooks.ts'
 import { plural } from '../../format/numbers.ts'
 import { oneLine, shortened, withStop } from '../../format/text.ts'
 import { incidentName } from '../../record/describe.ts'
@@ -76,6 +77,15 @@ export async function findSimilar({ words, isForCause, library, keeps }: Search,
     return { incident: ofReview[0] as Incident, text, isClose, sharedWords, openActions }
   })
   return found.reverse().sort((a, b) => Number(b.isClose) - Number(a.isClose) || b.sharedWords - a.sharedWords)
+}
+
+/** One incident of each review whose notes or lines have one of an alert's names, the latest first. */
+export async function findNaming(names: readonly string[], reader: Reader): Promise<Incident[]> {
+  const isNaming = (text: string): boolean => names.some((name) => hasName(text, name))
+  const [incidents, lines] = await Promise.all([loadSearched(reader), findLines(reader, { kind: [...SEARCHED] })])
+  const reviews = new Set(lines.filter(({ text }) => isNaming(text)).map(({ review }) => review))
+  const naming = incidents.filter(({ review, note }) => reviews.has(review) || isNaming(note))
+  return [...new Map(naming.map((each) => [each.review, each])).values()].reverse()
 }
 
 /** The outages that began before this one and had much the same cause. One with an open action comes first. */

@@ -2,6 +2,7 @@
 
 import { z } from 'zod'
 import { homeCall, sloCall } from '../../core/call.ts'
+import type { Context } from '../../core/context.ts'
 import { optional } from '../../core/option.ts'
 import { quoted, Refusal } from '../../core/refusal.ts'
 import { buttons, compact, type Reply, type Row, rows, smallText, spans, text } from '../../core/reply.ts'
@@ -12,7 +13,7 @@ import { loadCorpus, notSearchedText } from '../../documents/readable.ts'
 import { type DocumentHit, searchDocuments } from '../../documents/search.ts'
 import { listText } from '../../format/text.ts'
 import { incidentFields, incidentJson, serviceOf } from '../../record/describe.ts'
-import { openReader, type SeenReview, threadReview, withSharedReviews } from '../../record/reader.ts'
+import { openReader, type Reader, type SeenReview, threadReview, withSharedReviews } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { startOf } from '../../record/size.ts'
 import { exclusiveEnd } from '../../slos/objective.ts'
@@ -87,15 +88,24 @@ function unseenText({ slos, viewer }: Turn): string {
   return names && `I can't see the reviews of ${names} here, so I only searched their incidents' notes.`
 }
 
+export const similarRow = (similar: Similar, reader: Reader, { button }: Context): Row => ({
+  text: spans(similarText(similar, reader)),
+  buttons: [button('Summary', sloCall('review', { incident: refOf(similar.incident), part: 'summary' }))],
+})
+
+export const similarJson = ({ incident, text: matched, isClose, openActions }: Similar, reader: Reader) => ({
+  ...incidentJson(incident, serviceOf(incident, reader), reader.now),
+  matched,
+  close: isClose,
+  openActions: openActions.map((line) => line.text),
+})
+
 function foundReply(found: Found, scope: Scope, turn: Turn): Reply<z.infer<typeof similarAnswer>> {
-  const { context, now } = turn
+  const { context } = turn
   const { words, documents, notSearched } = found
   const incidents = found.incidents.slice(0, MOST_SHOWN)
   const listed: Row[] = [
-    ...incidents.map((each) => ({
-      text: spans(similarText(each, turn)),
-      buttons: [context.button('Summary', sloCall('review', { incident: refOf(each.incident), part: 'summary' }))],
-    })),
+    ...incidents.map((each) => similarRow(each, turn, context)),
     ...documents.map(({ item }) => ({ text: sourceText(item) })),
   ]
   return {
@@ -107,12 +117,7 @@ function foundReply(found: Found, scope: Scope, turn: Turn): Reply<z.infer<typeo
     ],
     answer: {
       type: 'similar-incidents',
-      incidents: incidents.map(({ incident, text: matched, isClose, openActions }) => ({
-        ...incidentJson(incident, serviceOf(incident, turn), now),
-        matched,
-        close: isClose,
-        openActions: openActions.map((line) => line.text),
-      })),
+      incidents: incidents.map((each) => similarJson(each, turn)),
       ...(documents.length > 0 && {
         documents: documents.map(({ item, passages }) => documentToJson(item, passages[0].text)),
       }),

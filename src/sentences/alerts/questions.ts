@@ -22,6 +22,7 @@ const FILLERS = termsOf(
 export const asksToCount = hasAnyOf(
   'log this, log it, log that, record this, record it, count this, count it, add this, add it, cost, costing, budget, downtime',
 )
+export const asksToLog = hasAnyOf('log this, log it, log that')
 const LONGEST_QUESTION = 120
 
 /** What people want to know of any alert. */

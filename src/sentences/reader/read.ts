@@ -13,6 +13,7 @@ import { hasOtherTopic } from '../../values/outage/vocabulary.ts'
 import { linesToKeep } from '../../values/review/labels.ts'
 import { DAY_MS, isAbsolute } from '../../values/time.ts'
 import { isShare, isTimed, namesDay, targetsIn, typedTarget, valuesIn } from '../../values/values.ts'
+import { asksAboutPaste } from '../alerts/pasted.ts'
 import { asksOfReview, surelyMeans } from '../models/review.ts'
 import { respelled } from '../respell.ts'
 import { findCorrection } from './correction.ts'
@@ -124,6 +125,8 @@ async function sceneOf(text: string, context: Context): Promise<Scene | undefine
 }
 
 export async function readStatements(text: string, context: Context): Promise<Statements> {
+  // Somebody else has written what's pasted above "what do I do?".
+  if (asksAboutPaste(text)) return { findings: await readTrouble(text, context), rest: text }
   const scene = await sceneOf(text, context)
   if (!scene) return { findings: [], rest: text }
   if (scene.review && !text.includes('?') && linesToKeep(text).length > 0)

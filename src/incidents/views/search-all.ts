@@ -1,0 +1,107 @@
+// /nines search: the team's documents and its incidents together. An alert gets its runbook, and what has had its name before.
+
+import { z } from 'zod'
+import { sloCall } from '../../core/call.ts'
+import type { Context } from '../../core/context.ts'
+import { caveat, ranked, withParts } from '../../core/parts.ts'
+import { quoted } from '../../core/refusal.ts'
+import { type Block, compact, type Reply, rows, spans, type Text, text } from '../../core/reply.ts'
+import { subcommand } from '../../core/subcommand.ts'
+import { isOnlyLink, LONGEST_NAME, MOST_NAMED, runbookReply } from '../../documents/alert-reply.ts'
+import { documentsField, sourceText } from '../../documents/document.ts'
+import { limitText } from '../../documents/nothing-found.ts'
+import { hasSubject, tellingLines } from '../../documents/query.ts'
+import { type Corpus, loadCorpus, STORE_IS_DOWN } from '../../documents/readable.ts'
+import { type AlertDocuments, documentsOfAlert } from '../../documents/runbooks.ts'
+import { replyToWords, SEARCH } from '../../documents/search-command.ts'
+import { answerButton } from '../../documents/show.ts'
+import { listText } from '../../format/text.ts'
+import { incidentName } from '../../record/describe.ts'
+import { openReader, type Reader, withSharedReviews } from '../../record/reader.ts'
+import { startOf } from '../../record/size.ts'
+import type { Incident } from '../../store/record.ts'
+import { type Alert, readAlert } from '../../values/alert-names.ts'
+import { onDayText } from '../../values/time-text.ts'
+import { refOf } from '../find.ts'
+import { findNaming, findSimilar } from './search.ts'
+import { similarAnswer, similarJson, similarRow } from './similar.ts'
+
+export const searchAnswer = z.strictObject({
+  type: z.literal('documents'),
+  documents: documentsField,
+  incidents: similarAnswer.shape.incidents.optional(),
+})
+
+/** Undefined while the database is away, since the folder can be searched without it. */
+async function openRecord({ gap }: Corpus, context: Context): Promise<Reader | undefined> {
+  if (gap === STORE_IS_DOWN || context.store.isEmpty?.()) return undefined
+  return withSharedReviews(await openReader(context))
+}
+
+function mentionOf(incident: Incident, reader: Reader): Text {
+  const name = `${incidentName(incident, reader)} ${onDayText(startOf(incident), reader.clock)}`
+  return spans(name, !incident.isLogged && ' (unconfirmed)')
+}
+
+function historyBlock(earlier: readonly Text[], names: readonly string[]): Block {
+  const quotes = names.map((name) => quoted(name, LONGEST_NAME))
+  if (earlier.length === 0) return text(`I found no earlier incident that names ${listText(quotes, 'or')}.`)
+  const named = earlier.slice(0, MOST_NAMED).flatMap((each, at) => spans(at > 0 && ', ', ...each))
+  return text('Seen before in ', ...named, earlier.length > MOST_NAMED ? ' and others.' : '.')
+}
+
+async function withHistory(reply: Reply, found: AlertDocuments, corpus: Corpus, context: Context): Promise<Reply> {
+  const names = found.knownAs.slice(0, MOST_NAMED)
+  if (names.length === 0) return reply
+  const reader = await openRecord(corpus, context)
+  const naming = reader ? await findNaming(names, reader) : []
+  const incidents = naming.filter(({ review }) => review !== context.thread.review)
+  // A published review is named once.
+  const postmortems = found.postmortems.filter(({ review }) => !naming.some((each) => each.review === review))
+  const earlier = [...(reader ? incidents.map((each) => mentionOf(each, reader)) : []), ...postmortems.map(sourceText)]
+  if (earlier.length === 0 && corpus.gap === STORE_IS_DOWN) return reply
+
+  const [last] = incidents
+  const [item] = postmortems
+  const lastTime = last && context.button('Last time', sloCall('review', { incident: refOf(last), part: 'summary' }))
+  return withParts(
+    { ...reply, blocks: [...reply.blocks, historyBlock(earlier, names)] },
+    ranked('first', lastTime ?? (item && answerButton({ item, at: 0 }, context))),
+  )
+}
+
+/** Undefined if it only has a link, which leads to no document. */
+async function replyToAlert(alert: Alert, corpus: Corpus, context: Context): Promise<Reply | undefined> {
+  const found = documentsOfAlert(alert, corpus)
+  if (isOnlyLink(alert, found)) return undefined
+  const limit = found.runbooks.length === 0 && (await limitText(corpus, context))
+  const reply = withParts(await runbookReply(alert, found, corpus, context), caveat(limit))
+  return withHistory(reply, found, corpus, context)
+}
+
+/** Incidents that only share a word would crowd the answer, so they're left to /slo similar. */
+async function withIncidents(reply: Reply, words: string, corpus: Corpus, context: Context): Promise<Reply> {
+  const reader = hasSubject(words) ? await openRecord(corpus, context) : undefined
+  if (!reader) return reply
+  const keeps = ({ review }: Incident): boolean => review !== context.thread.review
+  const all = await findSimilar({ words: tellingLines(words), library: context.library, keeps }, reader)
+  const close = all.filter(({ isClose }) => isClose).slice(0, MOST_NAMED)
+  if (close.length === 0) return reply
+  const listed = rows(close.map((each) => similarRow(each, reader, context)))
+  return {
+    ...reply,
+    blocks: compact([...reply.blocks, text('On your record:'), listed]),
+    answer: Object.assign(reply.answer, { incidents: close.map((each) => similarJson(each, reader)) }),
+  }
+}
+
+export const search = subcommand({
+  ...SEARCH,
+  regardless: true,
+  async run({ words }, context): Promise<Reply> {
+    const corpus = await loadCorpus(context)
+    const alert = readAlert(words)
+    const ofAlert = alert && (await replyToAlert(alert, corpus, context))
+    return ofAlert ?? withIncidents(await replyToWords(words, 'best', corpus, context), words, corpus, context)
+  },
+})
