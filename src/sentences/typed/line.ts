@@ -5,7 +5,7 @@ import { findSubcommand, isCalculation } from '../../core/command.ts'
 import type { Context } from '../../core/context.ts'
 import { type CallRequest, type Request, readCommand } from '../../core/run/request.ts'
 import type { Turn } from '../../core/run/turn.ts'
-import { type CommandLine, splitCommand, withOwningCommand } from '../../core/typed/aliases.ts'
+import { type CommandLine, helpCall, splitCommand, withOwningCommand } from '../../core/typed/aliases.ts'
 import { type Candidate, orQuestionBack } from '../../core/typed/candidate.ts'
 import { GuessedName, isWholeSentence } from '../../core/typed/subcommand-names.ts'
 import { canUseRecord } from '../../values/asked-figure.ts'
@@ -20,6 +20,7 @@ import { isAboutDays } from './about-days.ts'
 import { readAfterHome } from './after-home.ts'
 import { isSentence, mayNameSlo } from './incomplete.ts'
 import { onSavedSlo, readWithSavedSlo } from './saved-slo.ts'
+import { askIfWordsUnused } from './unused.ts'
 
 const asRequest = (read: Candidate, context: Context): CallRequest => ({
   act: 'call',
@@ -89,10 +90,11 @@ export async function readTypedLine(text: string, turn: Turn): Promise<Request |
   if (afterHome) return { act: 'call', ...afterHome }
   if (!typed || isAboutDays(line) || (!typed.ask && isSentence(line, typed, context.thread))) return undefined
 
-  const isIncomplete = split?.hasSlash && split.command.calculates && mayNameSlo(typed, context)
+  const isIncomplete = split?.hasSlash && split.command.calculates && !helpCall(split) && mayNameSlo(typed, context)
   const named = isIncomplete && (await readWithSavedSlo(split, await loadScene('', context)))
   if (named) return asRequest(named, context)
   const words = line.replace(`/${prefix}`, '').replace(/^\//, '')
   const guessed = typed.ask instanceof GuessedName && (await readGuess(words, split, context))
-  return guessed ? { act: 'call', ...guessed } : completeCall(typed, context)
+  if (guessed) return { act: 'call', ...guessed }
+  return completeCall(await askIfWordsUnused(typed, line, context), context)
 }

@@ -1,11 +1,13 @@
 // Completes a typed calculation that names a saved SLO in place of its numbers, or has no target at all.
 
 import { type Call, sloCall, withArguments } from '../../core/call.ts'
+import { unlessRefused } from '../../core/refusal.ts'
 import { parseLine } from '../../core/run/typed-command.ts'
 import type { CommandLine } from '../../core/typed/aliases.ts'
 import { type Candidate, orQuestionBack } from '../../core/typed/candidate.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { canUseRecord } from '../../values/asked-figure.ts'
+import { outagesOrFailed } from '../../values/downtime.ts'
 import { periodIn } from '../../values/period.ts'
 import { isStop, words } from '../../values/scan/words.ts'
 import { findName, mentionsIn } from '../../values/slo-names.ts'
@@ -30,6 +32,10 @@ function budgetOf(
   return { call: sloCall('what-if', { name, another: outages, period }), also }
 }
 
+/** The record has lengths, so failed requests such as "500 of 2M" can't be added to it. */
+const hasCounts = ({ raw: { outages = '' } }: Call, { context }: Scene): boolean =>
+  (unlessRefused(() => outagesOrFailed.read(outages, context))?.basis ?? 'time') !== 'time'
+
 /** Completes a calculation without a target. Undefined if the record has no part in it. */
 export async function onSavedSlo(typed: Call, slo: SloRow | undefined, scene: Scene): Promise<Candidate | undefined> {
   const call = withoutLowTarget(typed)
@@ -37,7 +43,7 @@ export async function onSavedSlo(typed: Call, slo: SloRow | undefined, scene: Sc
   // "/availability checkout this month" asks how it went, and not what its target allows.
   if (slo && call.form === 'table')
     return { call: sloCall('show', { name: slo.name, period: call.raw.window, figure: 'uptime' }) }
-  const budget = call.form === 'left' && budgetOf(slo?.name, call.raw)
+  const budget = call.form === 'left' && !hasCounts(call, scene) && budgetOf(slo?.name, call.raw)
   if (budget) return budget
   if (call.form === 'left' && !slo) return undefined
   const filled = await orQuestionBack(() => calculationOn(slo?.name, call, scene))

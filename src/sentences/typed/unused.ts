@@ -1,0 +1,50 @@
+// Makes a typed change ask first if it would be larger than its words say, because a limit or a repetition fits no option.
+
+import type { Call } from '../../core/call.ts'
+import type { Context } from '../../core/context.ts'
+import { Refusal } from '../../core/refusal.ts'
+import { confirmingWrite } from '../../core/run/typed-command.ts'
+import type { Candidate } from '../../core/typed/candidate.ts'
+import { doubtText } from '../../values/outage/report.ts'
+import { wordSet } from '../../values/scan/chat-words.ts'
+import { words } from '../../values/scan/words.ts'
+import { namesDay, valuesIn } from '../../values/values.ts'
+
+const LIMITS = wordSet('from until till starting after before')
+const EVERY = wordSet('every each')
+const RHYTHMS = wordSet('daily nightly weekly monthly')
+
+/** In "exclude 1 from 14:10 the CDN", the time has slipped into the reason, and all of the incident would be excluded. */
+function limitIn(reason: string): string | undefined {
+  const [first] = valuesIn(reason)
+  if (!first || !(['time', 'range', 'period'].includes(first.kind) || namesDay(first))) return undefined
+  const [cue = ''] = words(reason)
+  return LIMITS.has(cue) && words(reason.slice(0, first.from)).length <= 1 ? first.text : undefined
+}
+
+/** An incident happens once. A note may say anything, though, and so may an SLO's name. */
+function repetitionIn(line: string, { raw: { note = '', name = '' } }: Call): string | undefined {
+  const kept = ` ${words(`${name} ${note}`).join(' ')} `
+  const days = valuesIn(line).flatMap((value) => {
+    const cue = words(line.slice(0, value.from)).at(-1) ?? ''
+    return EVERY.has(cue) && namesDay(value) && words(name).at(-1) !== cue ? `${cue} ${value.text.split(' ')[0]}` : []
+  })
+  const rhythms = words(line).filter((word) => RHYTHMS.has(word))
+  return [...days, ...rhythms].find((said) => !kept.includes(` ${said.toLowerCase()} `))
+}
+
+function unusedIn(line: string, call: Call): string | undefined {
+  if (call.command !== 'slo') return undefined
+  if (call.raw.reason !== undefined) return limitIn(call.raw.reason)
+  return ['log', 'tell'].includes(call.form) && call.raw.window === undefined ? repetitionIn(line, call) : undefined
+}
+
+export async function askIfWordsUnused<C extends Candidate>(read: C, line: string, context: Context): Promise<C> {
+  const unused = read.ask ? undefined : unusedIn(line, read.call)
+  if (unused === undefined) return read
+  const asking = await confirmingWrite(read, context)
+  const { ask } = asking
+  if (!ask) return asking
+  const amended = new Refusal(ask.code, `${doubtText([unused])} ${ask.message}`, ask.example, ask.likely, ask.option)
+  return { ...asking, ask: amended.offering(ask.choices, ask.understood) }
+}
