@@ -3,6 +3,7 @@
 import { sloCall } from '../core/call.ts'
 import type { Context, TextFile } from '../core/context.ts'
 import type { Candidate } from '../core/typed/candidate.ts'
+import { isWebPage } from '../format/decode.ts'
 import { hasQuestionMark } from '../format/text.ts'
 import { plumbingCall } from '../record/calls.ts'
 import { isMostlyTimed, isPostmortem } from '../values/postmortem/postmortem.ts'
@@ -20,7 +21,8 @@ const importOf = (text: string | undefined, isAsked: boolean): Candidate => ({
 const isTable = ({ text }: TextFile): boolean =>
   isImportable(text) || isLogFile(text) || isCalendarFile(text) || unsupportedFormat(text) !== undefined
 
-const isTimeline = (file: TextFile): boolean => !isTable(file) && !isPostmortem(file) && isMostlyTimed(file.text)
+const isTimeline = (file: TextFile): boolean =>
+  !isTable(file) && !isWebPage(file.name) && !isPostmortem(file) && isMostlyTimed(file.text)
 
 function readFiles(text: string, files: readonly TextFile[]): Candidate | undefined {
   const isAsked = ASKS_TO_IMPORT.test(text)

@@ -23,12 +23,20 @@ const MOST_OUTAGES = 4
 /** A timeline this far from its document's date has a mistyped year. */
 const FURTHEST_MS = 60 * DAY_MS
 
+/** After a recovery, people who look into the outage name its symptoms again. */
+function looksBack(text: string): boolean {
+  const { responded, causeFound, comesBack } = cuesOf(text)
+  return (responded || causeFound) && !comesBack
+}
+
 /** An alert or a deploy only suggests a start, and a fix an end. */
 function isStatedBy({ lines }: Timeline, { start, end }: TimedPhase): boolean {
   const saysStart = lines.some(({ at, text }) => at === start.high && cuesOf(text).start >= START.symptom)
   const saysEnd = lines.some(
     ({ at, until, text }) => until === end.low || (at === end.low && cuesOf(text).end >= END.closed),
   )
+  const mayBeSequel = lines.some(({ at, role }) => role === 'end' && at < start.high)
+  if (mayBeSequel && lines.some(({ at, text }) => at === start.high && looksBack(text))) return false
   return start.isStated && end.isStated && saysStart && saysEnd
 }
 
