@@ -17,9 +17,6 @@ export type Call = { readonly command: CommandName; readonly form: AnySubcommand
  */
 export type Wording = 'quote' | 'model'
 
-/** As a note's `wording`, it says that somebody forwarded the text, so "I" isn't whoever presses Yes. */
-export const FORWARDED = 'forwarded'
-
 export const withoutWording = ({ wording: _, ...raw }: Raw): Raw => raw
 
 /** The most calls of one message or one button. */

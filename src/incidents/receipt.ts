@@ -56,7 +56,9 @@ function detailSentences({ before, after }: IncidentEdit): string[] {
   ] as const
   return details.flatMap(([field, label, shown]) => {
     const value = after[field]
-    if ((before?.[field] || null) === (value || null) || (field === 'note' && !before)) return []
+    if ((before?.[field] || null) === (value || null)) return []
+    // A mistyped value ends up in a typed line's note, so people have to see that.
+    if (field === 'note' && !before && !after.isLogged) return []
     return value ? `${label}: ${shown(value)}.` : `It has no ${field} now.`
   })
 }

@@ -40,6 +40,8 @@ export interface Subcommand<C, O extends Options<C> = Options<C>> {
   readonly asksModel?: true
   /** It reads the files that come with its call. Any other subcommand's reply says that they weren't read. */
   readonly readsFiles?: true
+  /** It asks for a Yes itself before it keeps a forward's words, and that Yes runs what it has worked out. */
+  readonly asksIfForwarded?: true
   /** Numbers in a sentence don't count against this subcommand, although it has no options for them. */
   readonly regardless?: true
   /** The reply depends on neither the time nor the store, so it needs no time limit. */

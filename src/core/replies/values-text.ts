@@ -54,12 +54,16 @@ export const orderText = (form: string, { about, changes }: Subcommand): string 
 export function planText({ form, raw }: Call, subcommand: Subcommand): string {
   if (form === 'reminders') return `turn ${raw.turn === 'off' ? 'off' : 'on'} the reminders of this channel's actions`
   if (form === 'confirm' && raw.incident) return `log ${raw.incident}${raw.share ? ` at ${raw.share}` : ''}`
-  const given = Object.entries(withoutWording(raw)).filter(([, value]) => value)
+  const bare = orderText(form, subcommand).replace(/[A-Z]/, (first) => first.toLowerCase())
+  const isNumbered = bare.endsWith('the incident') && raw.incident?.startsWith('#') === true
+  const order = isNumbered ? bare.replace('the incident', raw.incident ?? '') : bare
+  const given = Object.entries(withoutWording(raw)).filter(
+    ([option, value]) => value && !(isNumbered && option === 'incident'),
+  )
   const flags = compact(given.map(([option, value]) => flagText(form, option, value)))
   const values = given.flatMap(([option, value]) => {
     const noun = !flagText(form, option, value) && optionNoun(form, option, subcommand)
     return noun ? `the ${noun} ${quoted(value, value.length)}` : []
   })
-  const order = orderText(form, subcommand).replace(/[A-Z]/, (first) => first.toLowerCase())
   return [values[0] ? `${order} with ${listText(values)}` : order, ...flags].join(', ')
 }

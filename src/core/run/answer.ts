@@ -96,7 +96,9 @@ export async function answerRequest(read: Request, turn: AnswerTurn): Promise<An
 
 /** The same for a call that was read from plain words. Somebody else may have written a forward, so its write waits for a Yes. */
 export async function answerCall(read: Candidate, turn: AnswerTurn): Promise<Answered> {
-  const meant = turn.context.asker.forwarded === undefined ? read : await confirmingWrite(read, turn.context)
+  const { asker, commands } = turn.context
+  const mustAsk = asker.forwarded !== undefined && !findSubcommand(commands, read.call)?.asksIfForwarded
+  const meant = mustAsk ? await confirmingWrite(read, turn.context) : read
   return answerRequest({ ...meant, act: 'call', isSentence: true }, turn)
 }
 
@@ -221,7 +223,10 @@ async function confirmedCall(request: CallRequest, { context }: Turn): Promise<C
 function fitForRequest(whole: Reply, request: CallRequest, turn: AnswerTurn): Reply {
   const { act, call, unread = [], isSentence = false, wantsWorking, finish } = request
   const calculates = isCalculation(turn.context.commands, call)
-  const short = turn.isWhole || wantsWorking ? whole : fitReply(whole, { act, call, calculates, isSentence }, turn)
+  // A typed "show the working" asks for all that its button would show.
+  const isTypedLabel = request.isPress && act === 'call' && 'say' in turn.input
+  const short =
+    turn.isWhole || wantsWorking || isTypedLabel ? whole : fitReply(whole, { act, call, calculates, isSentence }, turn)
   return withParts(finish?.(short) ?? short, ignoredCaveat(unread))
 }
 

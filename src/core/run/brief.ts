@@ -42,6 +42,7 @@ const WHOLE: ReadonlySet<AnswerType> = new Set([
   'slo-discovered',
   'burns',
   'outage-breakdown',
+  'outage-graph',
   'postmortem',
   'quotes',
   'document-list',

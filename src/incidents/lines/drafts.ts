@@ -3,6 +3,7 @@
 import type { Clock } from '../../core/read/values.ts'
 import { amendingRefusal, Refusal } from '../../core/refusal.ts'
 import { compact } from '../../core/reply.ts'
+import { LEEWAY_MS } from '../../record/phases.ts'
 import type { Reader, SeenReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { isRunning, startOf } from '../../record/size.ts'
@@ -15,6 +16,7 @@ import { BULLET, type LineToKeep, linesToKeep } from '../../values/review/labels
 import { withoutStamp } from '../../values/timeline/lines.ts'
 import { roleOf } from '../../values/timeline/roles.ts'
 import { type Stamp, stampsIn } from '../../values/timeline/stamps.ts'
+import { namesDay, valuesIn } from '../../values/values.ts'
 import { readInstant } from '../instants.ts'
 import { NOTE_EXAMPLE } from '../options.ts'
 
@@ -39,7 +41,13 @@ export const clockIn = ({ review }: SeenReview, { clock }: Reader): Clock =>
 export function readLineTime(given: string, near: Ms | undefined, seen: SeenReview, reader: Reader): Ms {
   if (given.toLowerCase() === 'now') return reader.now
   const [first] = seen.incidents
-  const read = (): Ms => readInstant(given, 'time', near ?? (first && startOf(first)), clockIn(seen, reader))
+  function read(): Ms {
+    const at = readInstant(given, 'time', near ?? (first && startOf(first)), clockIn(seen, reader))
+    // A bare time of day may be a step that's planned for later today.
+    if (at > reader.now + LEEWAY_MS && valuesIn(given).some(namesDay))
+      throw new Refusal('bad-when', "That's in the future. When did it happen?")
+    return at
+  }
   return amendingRefusal(read, (refusal) => refusal.at('time', '/slo note 14:22 rollback started'))
 }
 

@@ -37,12 +37,13 @@ function incidentInLabel(lines: readonly LineToKeep[]): string | undefined {
   return named[0] && (pointerIn(named[0]).incident ?? named[0])
 }
 
-/** Undefined if the actions begin a review of the thread's own, because there's been no incident lately. */
-async function reviewForActions(call: Call, turn: Turn): Promise<SeenReview | undefined> {
+/** Undefined if the lines begin a review of the thread's own: there's no incident, or for actions there's been none lately. */
+async function latestReview(lines: readonly LineToKeep[], call: Call, turn: Turn): Promise<SeenReview | undefined> {
   const seen = await findReview({}, call, turn, { isChange: true }).catch((error: unknown) =>
     error instanceof Refusal && error.code === 'no-incident' ? undefined : Promise.reject(error),
   )
-  return seen?.incidents.some(({ toldAt }) => turn.now - toldAt < RECENT_MS) ? seen : undefined
+  const isRecent = seen?.incidents.some(({ toldAt }) => turn.now - toldAt < RECENT_MS)
+  return isRecent || lines.some(({ kind }) => kind !== 'action') ? seen : undefined
 }
 
 interface Destination {
@@ -61,9 +62,10 @@ async function findDestination(
   const own = await threadReview(turn)
   const hasThreadReview = own !== undefined && own.incidents.length + own.lines.length > 0
   const isUnnamed = which.incident === undefined && which.name === undefined
-  const mayBegin =
-    isUnnamed && !hasThreadReview && turn.viewer.thread !== undefined && lines.every(({ kind }) => kind === 'action')
-  const seen = mayBegin ? await reviewForActions(call, turn) : await findReview(which, call, turn, { isChange: true })
+  const mayBegin = isUnnamed && !hasThreadReview && turn.viewer.thread !== undefined
+  const seen = mayBegin
+    ? await latestReview(lines, call, turn)
+    : await findReview(which, call, turn, { isChange: true })
   if (seen) return { seen, edits: [], hasThreadReview }
   const review = newReview(turn, (await turn.context.asker.link?.()) ?? null)
   return { seen: { review, incidents: [], lines: [] }, edits: [added('review', review)], hasThreadReview }
@@ -146,6 +148,7 @@ export const note = subcommand({
     usage: 'incident=N kind=cause/fix/action/lesson/timeline text="…" [owner=] [due=] [ticket=]',
   },
   changes: true,
+  asksIfForwarded: true,
   options: NOTE_OPTIONS,
   example: NOTE_EXAMPLE,
   run: (args, context, raw) => keepNote(args, sloCall('note', raw), context),
