@@ -4,9 +4,9 @@ import { afterEach, describe, expect, test } from 'vitest'
 import { storedSchedules } from '../../src/quiz/queries/schedules.ts'
 import { IN_MEMORY } from '../../src/store/lazy-store.ts'
 import { openStore, type Store } from '../../src/store/store.ts'
+import { after, running } from '../adapters/discord/run-bot.ts'
 import { CHANNEL, GUILD, guild } from '../adapters/discord/world.ts'
 import { payload } from '../adapters/slack/payloads.ts'
-import { after, running } from '../adapters/discord/run-bot.ts'
 import { run } from '../adapters/slack/run-bot.ts'
 
 const AT = Temporal.Instant.from('2026-11-22T09:00:00Z').epochMilliseconds
