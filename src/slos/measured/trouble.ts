@@ -93,7 +93,8 @@ export function hasTroubleSince(budget: Budget, since: Ms): boolean {
   // A young burn may not fill a step yet, and outside service hours no step counts.
   if (trouble?.kind === 'burning') {
     const burn = findBurns(measured.steps, measured.allowedRate).at(-1)
-    if (!burn || burn.from > since || burn.to < since) return true
+    // The last scrape is always a little older than an override that has just been made.
+    if (!burn || burn.from > since || burn.to < Math.min(since, budget.now - STEP_MS)) return true
   }
   const steps = measured.counted.filter(({ to }) => to > since - STEP_MS)
   return [holdsDeploys, isFastBurn].some((reaches) => {
