@@ -9,6 +9,7 @@ import { pastRecordText } from '../record/past-text.ts'
 import type { Reader } from '../record/reader.ts'
 import type { Budget } from '../slos/budget.ts'
 import { amountText, isSettled } from '../slos/budget-text.ts'
+import { countedTimeText } from '../slos/hours/text.ts'
 import { caveatsText, coverageText } from '../slos/measured/text.ts'
 import { savedAt } from '../slos/objective.ts'
 import { DAY_MS } from '../values/time.ts'
@@ -112,6 +113,7 @@ export function limitsText(
     young.length > 0 &&
       (past?.recordFrom ?? Infinity) > period.from &&
       `The record of ${namesText(young.map(({ name }) => name))} began during this period, so earlier outages may be missing.`,
+    ...standings.map(({ budget }) => countedTimeText(budget.slo.name, budget.period)),
     ...standings.map(({ budget }) => measuredText(budget, reader)),
     burnCountText(measurements),
     unseenText(slos, reader),
