@@ -140,5 +140,7 @@ export async function readShortAnswer(text: string, turn: Turn): Promise<Request
   }
   if (!mayDecide) return undefined
   if (NO.has(key) && (shown?.tokens[YES_KEY] ?? shown?.awaits)) throw new Refusal('later', NOTHING_CHANGED)
+  // A sum's reader knows what else was said of it, such as "a second outage" or "four times".
+  if (context.thread.question?.open && shown?.awaits?.option === 'outages') return undefined
   return shown?.awaits && withAwaitedValue(text, shown.awaits, context)
 }

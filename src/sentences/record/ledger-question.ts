@@ -1,5 +1,7 @@
 // Answers a question about the saved SLOs as a whole: what's left, whether to deploy, which incidents there were.
 
+import { words } from '../../values/scan/words.ts'
+import { wordSet } from '../../values/scan/chat-words.ts'
 import { type Call, homeCall, sloCall } from '../../core/call.ts'
 import { hasAnyOf } from '../../documents/terms.ts'
 import { valuesIn } from '../../values/values.ts'
@@ -26,9 +28,12 @@ function leftCall({ text, named, name, period: asked, followed }: Query): Call {
   })
 }
 
+/** With one of these, the SLO that is named may be the very one that isn't meant. */
+const OF_OTHERS = wordSet('except besides apart other others everything')
+
 /** A verdict covers all SLOs unless just one is named, so that a yes for one service can't pass for a yes for all. */
 export function deployCall({ message, named, followed }: Query): Call {
-  if (message.names.length > 1) return sloCall('deploy')
+  if (message.names.length > 1 || words(message.masked).some((word) => OF_OTHERS.has(word))) return sloCall('deploy')
   return sloCall('deploy', { name: (followed ? named : message.names[0]) ?? otherServiceAsked(message) })
 }
 
