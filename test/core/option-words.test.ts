@@ -1,0 +1,55 @@
+// A question to people calls each value what they would, and never by its option's name.
+
+import { expect, test } from 'vitest'
+import { type Call, sloCall } from '../../src/core/call.ts'
+import { findSubcommand, type Subcommand } from '../../src/core/command.ts'
+import { planText, valuesText } from '../../src/core/replies/values-text.ts'
+import { commands } from '../../src/features.ts'
+
+const VALUE = 'zebra'
+
+const declared = commands.flatMap((command) =>
+  Object.entries<Subcommand>(command.subcommands).flatMap(([form, subcommand]) =>
+    Object.keys(subcommand.options).map((option) => {
+      const call = { command: command.name, form, raw: { [option]: VALUE } } as Call
+      return { option, call, subcommand, where: `${command.name} ${form} ${option}` }
+    }),
+  ),
+)
+
+/** The options' names that are also what a colleague would call the value. */
+const NOUNS =
+  `afr alphabet aspect availability address backlog bandwidth bill cap channel choice day days delay downtime end factor
+  failures figure format headroom holidays hours id incident kind lead length letter level lifetime line lines load maintenance month name
+  note owner page part period phase phases post query question reason request samples scaling service severity share size slice span
+  split start step system table target term terms text threshold ticket tiers time title topic topics traffic utilisation window words
+  alpha beta gamma answer seed path count need outages rate`.split(/\s+/)
+
+test("no question has an option's name in place of a noun", () => {
+  const showing = declared.filter(({ option, call, subcommand }) => {
+    const questions = [planText(call, subcommand), valuesText(call)]
+    const asName = new RegExp(`the ${option}(?: “| to “|\\?)|a new ${option}$`)
+    return (
+      subcommand.hidden !== 'plumbing' && !NOUNS.includes(option) && questions.some((question) => asName.test(question))
+    )
+  })
+
+  expect(showing.map(({ where }) => where)).toEqual([])
+})
+
+test('a question shows each value that a person or a model can give', () => {
+  const given = declared.filter(({ subcommand }) => subcommand.hidden !== 'plumbing' || subcommand.assistant)
+  // These have sentences of their own.
+  const planned = given.filter(({ call }) => !['reminders', 'confirm'].includes(call.form))
+  const hiding = planned.filter(({ call, subcommand }) => !planText(call, subcommand).includes(VALUE))
+
+  expect(hiding.map(({ where }) => where)).toEqual([])
+})
+
+test('a yes or a no reads as a phrase', () => {
+  const call = sloCall('log', { when: '47m', failed: '300', planned: 'no' })
+
+  expect(planText(call, findSubcommand(commands, call) as Subcommand)).toBe(
+    'log the incident with the time “47m” and the count of failures “300”, not as planned work',
+  )
+})
