@@ -14,7 +14,7 @@ import { storedAnswer } from './documents/stored.ts'
 import { documentSubcommands } from './documents/subcommands.ts'
 import { nines } from './help/command.ts'
 import { revokeToken, token, tokensAnswer } from './help/tokens.ts'
-import { searchAll, searchAllAnswer } from './incidents/views/search-all.ts'
+import { search, searchAnswer } from './incidents/views/search-all.ts'
 import { quiz } from './quiz/command.ts'
 import { privacy, privacyAnswer } from './quiz/command-privacy.ts'
 import { slo } from './slo-command/command.ts'
@@ -26,7 +26,7 @@ const home = command({
   ...nines,
   subcommands: {
     ...nines.subcommands,
-    search: searchAll,
+    search,
     'search-results': searchResults,
     ...documentSubcommands,
     several,
@@ -39,7 +39,7 @@ const home = command({
   answer: z.union([
     nines.answer,
     privacyAnswer,
-    searchAllAnswer,
+    searchAnswer,
     listAnswer,
     storedAnswer,
     tokensAnswer,

@@ -2,6 +2,7 @@
 
 import { z } from 'zod'
 import { homeCall, sloCall } from '../../core/call.ts'
+import type { Context } from '../../core/context.ts'
 import { optional } from '../../core/option.ts'
 import { quoted, Refusal } from '../../core/refusal.ts'
 import { buttons, compact, type Reply, type Row, rows, smallText, spans, text } from '../../core/reply.ts'
@@ -12,7 +13,7 @@ import { loadCorpus, notSearchedText } from '../../documents/readable.ts'
 import { type DocumentHit, searchDocuments } from '../../documents/search.ts'
 import { listText } from '../../format/text.ts'
 import { incidentFields, incidentJson, serviceOf } from '../../record/describe.ts'
-import { openReader, type SeenReview, threadReview, withSharedReviews } from '../../record/reader.ts'
+import { openReader, type Reader, type SeenReview, threadReview, withSharedReviews } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { startOf } from '../../record/size.ts'
 import { exclusiveEnd } from '../../slos/objective.ts'
@@ -35,7 +36,7 @@ export const similarAnswer = z.strictObject({
 })
 
 const EXAMPLE = '/slo similar split brain'
-export const MOST_SHOWN = 3
+const MOST_SHOWN = 3
 
 interface Scope {
   /** The thread's own, which isn't an earlier one. */
@@ -87,13 +88,13 @@ function unseenText({ slos, viewer }: Turn): string {
   return names && `I can't see the reviews of ${names} here, so I only searched their incidents' notes.`
 }
 
-export const similarRow = (similar: Similar, turn: Turn): Row => ({
-  text: spans(similarText(similar, turn)),
-  buttons: [turn.context.button('Summary', sloCall('review', { incident: refOf(similar.incident), part: 'summary' }))],
+export const similarRow = (similar: Similar, reader: Reader, { button }: Context): Row => ({
+  text: spans(similarText(similar, reader)),
+  buttons: [button('Summary', sloCall('review', { incident: refOf(similar.incident), part: 'summary' }))],
 })
 
-export const similarJson = ({ incident, text: matched, isClose, openActions }: Similar, turn: Turn) => ({
-  ...incidentJson(incident, serviceOf(incident, turn), turn.now),
+export const similarJson = ({ incident, text: matched, isClose, openActions }: Similar, reader: Reader) => ({
+  ...incidentJson(incident, serviceOf(incident, reader), reader.now),
   matched,
   close: isClose,
   openActions: openActions.map((line) => line.text),
@@ -104,7 +105,7 @@ function foundReply(found: Found, scope: Scope, turn: Turn): Reply<z.infer<typeo
   const { words, documents, notSearched } = found
   const incidents = found.incidents.slice(0, MOST_SHOWN)
   const listed: Row[] = [
-    ...incidents.map((each) => similarRow(each, turn)),
+    ...incidents.map((each) => similarRow(each, turn, context)),
     ...documents.map(({ item }) => ({ text: sourceText(item) })),
   ]
   return {
