@@ -4,14 +4,14 @@ import { z } from 'zod'
 import { sloCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import { caveat, ranked, withParts } from '../../core/parts.ts'
-import { quoted } from '../../core/refusal.ts'
-import { type Block, compact, type Reply, rows, spans, type Text, text } from '../../core/reply.ts'
+import { quoted, unlessBug } from '../../core/refusal.ts'
+import { type Block, bold, type Reply, rows, smallText, spans, type Text, text } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { isOnlyLink, LONGEST_NAME, MOST_NAMED, runbookReply } from '../../documents/alert-reply.ts'
 import { documentsField, sourceText } from '../../documents/document.ts'
 import { limitText } from '../../documents/nothing-found.ts'
 import { hasSubject, tellingLines } from '../../documents/query.ts'
-import { type Corpus, loadCorpus, STORE_IS_DOWN } from '../../documents/readable.ts'
+import { type Corpus, loadCorpus, notSearchedText, STORE_IS_DOWN } from '../../documents/readable.ts'
 import { type AlertDocuments, documentsOfAlert } from '../../documents/runbooks.ts'
 import { replyToWords, SEARCH } from '../../documents/search-command.ts'
 import { answerButton } from '../../documents/show.ts'
@@ -76,7 +76,7 @@ async function replyToAlert(alert: Alert, corpus: Corpus, context: Context): Pro
   if (isOnlyLink(alert, found)) return undefined
   const limit = found.runbooks.length === 0 && (await limitText(corpus, context))
   const reply = withParts(await runbookReply(alert, found, corpus, context), caveat(limit))
-  return withHistory(reply, found, corpus, context)
+  return (await withHistory(reply, found, corpus, context).catch(unlessBug)) ?? reply
 }
 
 /** Incidents that only share a word would crowd the answer, so they're left to /slo similar. */
@@ -87,12 +87,11 @@ async function withIncidents(reply: Reply, words: string, corpus: Corpus, contex
   const all = await findSimilar({ words: tellingLines(words), library: context.library, keeps }, reader)
   const close = all.filter(({ isClose }) => isClose).slice(0, MOST_NAMED)
   if (close.length === 0) return reply
-  const listed = rows(close.map((each) => similarRow(each, reader, context)))
-  return {
-    ...reply,
-    blocks: compact([...reply.blocks, text('On your record:'), listed]),
-    answer: Object.assign(reply.answer, { incidents: close.map((each) => similarJson(each, reader)) }),
-  }
+  const listed = [text(bold('From your incidents')), rows(close.map((each) => similarRow(each, reader, context)))]
+  const answer = Object.assign({ incidents: close.map((each) => similarJson(each, reader)) }, reply.answer)
+  const hasDocuments = (searchAnswer.safeParse(reply.answer).data?.documents.length ?? 0) > 0
+  if (hasDocuments) return { ...reply, blocks: [...reply.blocks, ...listed], answer }
+  return { blocks: [...listed, ...smallText(notSearchedText(corpus))], answer }
 }
 
 export const search = subcommand({
@@ -102,6 +101,9 @@ export const search = subcommand({
     const corpus = await loadCorpus(context)
     const alert = readAlert(words)
     const ofAlert = alert && (await replyToAlert(alert, corpus, context))
-    return ofAlert ?? withIncidents(await replyToWords(words, 'best', corpus, context), words, corpus, context)
+    if (ofAlert) return ofAlert
+    const reply = await replyToWords(words, 'best', corpus, context)
+    // Runbooks have to be found even if the store fails just now.
+    return (await withIncidents(reply, words, corpus, context).catch(unlessBug)) ?? reply
   },
 })
