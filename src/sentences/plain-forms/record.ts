@@ -156,8 +156,12 @@ export const RECORD_FORMS: readonly PlainForm[] = [
     ],
     examples: ['#1 is still going'],
     after: `${SAVED} || checkout was down from 16:02 to 16:49`,
-    read(_, { text }) {
+    read(_, { text }, { review, thread }) {
       const { incident } = pointerIn(text)
+      const known = review?.incidents.find(({ number }) => number === Number(incident))
+      // It can't run without a start, and a question for that would leave the gate open. So what goes on counts from now.
+      if (known?.phases.some(({ kind }) => kind === 'untimed') && thread.subject?.slo)
+        return sloCall('tell', { name: thread.subject.slo, when: 'since now' })
       return isOutageNumber(incident) ? sloCall('edit', { incident, end: 'running' }) : undefined
     },
   },

@@ -1,5 +1,6 @@
 // Says what a saved SLO's figure doesn't cover of its question, since the plain figure would pass for the answer.
 
+import { sloCall } from '../../core/call.ts'
 import type { Message } from '../../core/read/message.ts'
 import { quoted, Refusal } from '../../core/refusal.ts'
 import { type Candidate, questionCandidate } from '../../core/typed/candidate.ts'
@@ -22,9 +23,11 @@ function withOthersNamed(read: Candidate, { names }: Message, { slos }: Scene): 
 }
 
 export function withConditions(read: Candidate, message: Message, scene: Scene): Candidate {
-  const { call, ask } = read
-  if (ask || call.command !== 'slo') return read
-  const condition = conditionIn(message) ?? askedHours(message)
+  if (read.ask || read.call.command !== 'slo') return read
+  const hours = askedHours(message)
+  // The hours that a question is about would otherwise be tried as an outage.
+  const call = hours && read.call.form === 'what-if' ? sloCall('show', { name: read.call.raw.name }) : read.call
+  const condition = conditionIn(message) ?? hours
   // A verdict is what the gate goes by whatever the condition, so it's given at once.
   if (condition && ['deploy', 'freeze'].includes(call.form) && changesCount(condition))
     return withReading(read, `I haven't applied ${quoted(condition)}. The budget ${WHAT_COUNTS}`)
