@@ -17,6 +17,7 @@ const JOBS: Record<string, readonly (readonly [string, string, number?])[]> = {
     ['09:00', '09:05', 20],
     ['09:06', '09:55'],
   ],
+  vanishes: [['08:20', '09:06']],
   quieter: [['09:00', '09:30', 20]],
   lasting: [['09:40', '12:00', 20]],
 }
