@@ -23,7 +23,7 @@ import { callLogFields, cleanCall } from './calls.ts'
 import { aloud, deliver, takeBack } from './delivery.ts'
 import { dispatch, pinCall, runWithTimeout } from './dispatch.ts'
 import { numbersForm } from './numbers-form.ts'
-import { isKeptFromPlace, toMember } from './outsiders.ts'
+import { borrows, isKeptFromPlace, toMember } from './outsiders.ts'
 import { errorReference, errorReply, refusalOutcome } from './refusal-reply.ts'
 import { type CallRequest, type Request, readRequest } from './request.ts'
 import { awaited } from './short-answer.ts'
@@ -82,7 +82,10 @@ export async function answerRequest(read: Request, turn: AnswerTurn): Promise<An
   try {
     if (read.act === 'take-back')
       return { outcome: takeBack(read.person, context.asker), event: { outcome: 'retract' } }
-    request = { ...read, call: cleanCall(turn.meantBy(read.call, context)) }
+    const isBorrowed = read.isBorrowed || (await borrows(read.usedSlo, context))
+    // Another company may have joined by the time one of its buttons is pressed.
+    if (isBorrowed) turn.buttons.markBorrowed()
+    request = { ...read, isBorrowed, call: cleanCall(turn.meantBy(read.call, context)) }
     if (request.act === 'edit') return await openForm(request.call, turn)
 
     await checkAccess(request.call, turn)
@@ -241,8 +244,8 @@ async function address(whole: Reply, request: CallRequest, writes: boolean, turn
   const reply = lacksPrivateReplies && !writes ? aloud(fitted, call, buttons.button) : fitted
   const named = act === 'share' ? { ...asker, name: await nameOf(asker) } : asker
   const outcome = deliver(input, act, call, reply, named, buttons.button)
-  // A sum's buttons hold its figures without saying whose they are, so what they lead to could be shared.
-  if (calculates && (await isKeptFromPlace(reply, call, context, request.usedSlo)))
+  // A sum's buttons hold its figures, which mustn't be shared from there.
+  if (calculates && (await isKeptFromPlace(reply, call, context, request.isBorrowed)))
     return toMember({ ...outcome, reply: withoutButtons(outcome.reply) }, input)
   if (outcome.to === 'asker') return outcome
 
@@ -284,7 +287,8 @@ async function refuse(error: unknown, request: CallRequest | undefined, turn: An
   const refused = { call, usage: request?.usage, isInChat, isAnswer: request?.act === 'answer' }
   const bare = await refusalOutcome(refusal, refused, turn)
   const outcome = { ...bare, reply: request?.finish?.(bare.reply) ?? bare.reply }
-  const isKept = outcome.to === 'place' && (await isKeptFromPlace(outcome.reply, call, turn.context, request?.usedSlo))
+  const isKept =
+    outcome.to === 'place' && (await isKeptFromPlace(outcome.reply, call, turn.context, request?.isBorrowed))
   const event = { ...callLogFields(turn.context.commands, call), outcome: 'refusal', code: refusal.code }
   // Its buttons and a typed answer would finish the sum for everybody.
   if (isKept && call && isCalculation(turn.context.commands, call))

@@ -50,18 +50,28 @@ async function usesHidden(reply: Reply, texts: readonly string[], call: Call, co
   return (await command?.isAboutOutside?.(reply, call, context)) ?? false
 }
 
+/** Whether a sum has taken its figures from an SLO that another company's people can't ask for here. */
+export async function borrows(usedSlo: string | undefined, context: Context): Promise<boolean> {
+  if (usedSlo === undefined) return false
+  const asOutsider = { ...context, asker: { ...context.asker, isOutsider: true } }
+  const keeper = context.commands.find(({ names }) => names)
+  const open = await keeper?.names?.(asOutsider).catch((): string[] => [])
+  return !open?.includes(usedSlo)
+}
+
 /** Whether a reply may only go to its asker. If the store can't say what it uses, it may use anything. */
 export async function isKeptFromPlace(
   reply: Reply,
   call: Call | undefined,
   context: Context,
-  usedSlo?: string,
+  isBorrowed = false,
 ): Promise<boolean> {
-  const texts = textsIn([reply.blocks, reply.parts, reply.answer, call?.raw, usedSlo])
+  const texts = textsIn([reply.blocks, reply.parts, reply.answer, call?.raw])
   const isSum = context.commands.some(({ name, calculates }) => calculates && name === call?.command)
   // Sums have to work without the store, so they only ask it where that matters.
   if (isSum && !(await hasOtherCompany(context.asker))) return false
   const isFromOutside =
+    isBorrowed ||
     hasTeamTerm(texts, context) ||
     (call !== undefined && (await usesHidden(reply, texts, call, context).catch(() => true)))
   return isFromOutside && hasOtherCompany(context.asker)

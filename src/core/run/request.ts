@@ -2,7 +2,7 @@
 
 import { withoutMentions } from '../../format/mentions.ts'
 import { clean } from '../../format/text.ts'
-import type { CallPress, Press } from '../buttons.ts'
+import { type CallPress, isBorrowed, type Press } from '../buttons.ts'
 import { type Pressed, parsePress } from '../input.ts'
 import { Refusal } from '../refusal.ts'
 import { splitCommand } from '../typed/aliases.ts'
@@ -32,9 +32,13 @@ export async function readRequest(input: Pressed, { context, lookups }: Turn): P
       : found
   if ('press' in input || 'fill' in input) checkNotExpired(press, context.commands)
   if ('fill' in input)
-    return { ...press, call: { ...press.call, raw: await filledIn(press.call.raw, input.values, asker) } }
+    return {
+      ...press,
+      call: { ...press.call, raw: await filledIn(press.call.raw, input.values, asker) },
+      isBorrowed: isBorrowed(input.fill),
+    }
   if ('call' in input) return { ...press, ...(await readMenuAlias(press.call, context)) }
-  return { ...press, isPress: 'press' in input }
+  return { ...press, isPress: 'press' in input, isBorrowed: 'press' in input && isBorrowed(input.press) }
 }
 
 const tidy = (text: string): string => withoutMentions(clean(text)).trim()

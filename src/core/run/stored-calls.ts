@@ -27,25 +27,20 @@ const PATIENCE_MS = 500
 export interface ButtonMaker {
   button(label: string, press: Press): Button | undefined
   token(press: CallPress): string
+  /** From now on, its tokens say that their values may be another channel's figures. */
+  markBorrowed(): void
   /** The press behind a token that was made here. */
   pressOf(token: string): CallPress | undefined
   /** Stores the long calls of a reply's buttons. Returns the reply, without those buttons if the store fails. */
   keep(reply: Reply): Promise<Reply>
 }
 
-/**
- * @param pressed the token that the reply is to. Its call is stored already, and storing it again would always renew it.
- * @param prepare gives the press that a token stands for
- */
-export function createButtonMaker(
-  storeBreaker: StoreBreaker,
-  asker: Where,
-  pressed = '',
-  prepare = (press: CallPress): CallPress => press,
-): ButtonMaker {
+/** @param pressed the token that the reply is to. Its call is stored already, and storing it again would always renew it. */
+export function createButtonMaker(storeBreaker: StoreBreaker, asker: Where, pressed = ''): ButtonMaker {
   const long = new Map<string, { readonly hash: string; readonly text: string }>()
   const presses = new Map<string, CallPress>()
   const storedHashes = new Set<string>()
+  let isBorrowed = false
   function encode(press: CallPress): string {
     const short = encodePress(press)
     // A call with a mention is always stored, so that it can be deleted with that person's data. A token in a posted
@@ -56,12 +51,15 @@ export function createButtonMaker(
     return made
   }
   function token(press: CallPress): string {
-    const made = encode(prepare(press))
+    const made = encode({ ...press, isBorrowed })
     presses.set(made, press)
     return made
   }
   return {
     token,
+    markBorrowed() {
+      isBorrowed = true
+    },
     pressOf: (made) => presses.get(made),
     button(label, press) {
       if (press.act !== 'take-back') return { label, token: token(press) }
