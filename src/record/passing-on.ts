@@ -1,6 +1,7 @@
 // Checks both channels again whenever new words would reach the one that a review's lines are shared with.
 
 import { hasOtherCompany } from '../core/access/viewer.ts'
+import { isAsRead, sourcesOf } from '../store/line-sources.ts'
 import type { Edit } from '../store/record.ts'
 import type { Reader } from './reader.ts'
 
@@ -9,9 +10,14 @@ const WORDS = ['text', 'ticket', 'owner', 'happenedAt'] as const
 
 type SharedEdit = Edit<'line'> & { readonly after: { readonly sharedWith: string } }
 
+/** A watched channel sees the lines that came from there. */
+const isSharedWithSource = ({ before, after }: Edit<'line'>): boolean =>
+  after !== null && sourcesOf(before ?? after).some(({ place }) => place === after.sharedWith)
+
 function sharesNewWords(edit: Edit, { viewer }: Reader): edit is SharedEdit {
-  if (edit.kind !== 'line' || !edit.after?.sharedWith || edit.after.place !== viewer.place) return false
+  if (edit.kind !== 'line' || !edit.after?.sharedWith || edit.after.sharedWith === viewer.place) return false
   const { before, after } = edit
+  if (after.place !== viewer.place && !isSharedWithSource(edit)) return false
   return !before || WORDS.some((field) => after[field] !== null && after[field] !== before[field])
 }
 
@@ -34,7 +40,10 @@ export async function withCheckedSharing(edits: readonly Edit[], reader: Reader)
   for (const place of new Set(shared.map(({ after }) => after.sharedWith)))
     if (await hasOtherCompany(context.asker, place)) closed.add(place)
 
-  function mayPassOn({ before, after }: SharedEdit): boolean {
+  function mayPassOn(edit: SharedEdit): boolean {
+    const { before, after } = edit
+    // The watch has checked both channels. What a person makes of its words is the team's own.
+    if (isSharedWithSource(edit)) return isAsRead(after)
     if (closed.has(after.sharedWith)) return false
     const wasSharedByHand = before !== null && reviews.find(({ id }) => id === after.review)?.sharedWith === null
     return isPublic || wasSharedByHand

@@ -50,6 +50,14 @@ export function lineDigest({ text, happenedAt, done, owner, due, ticket, removed
   return hash('sha256', JSON.stringify(values), 'base64url').slice(0, 10)
 }
 
+type Worded = Omit<LineValues, 'done' | 'removed'> & { readonly isDone?: boolean; readonly isRemoved?: boolean }
+
+export const digestOf = (line: Worded): string =>
+  lineDigest({ ...line, done: line.isDone ? 1 : 0, removed: line.isRemoved ? 1 : 0 })
+
+/** Whether a line is as a reading has left it. */
+export const isAsRead = (line: Worded & WithReading): boolean => readingOf(line).digest === digestOf(line)
+
 export const sourcesOf = (line: WithReading): readonly LineSource[] => readingOf(line).from ?? []
 
 /** Whether these of a line's sources still have all its words. */

@@ -3,16 +3,17 @@
 import { compact } from '../../core/reply.ts'
 import type { FoundLine } from '../../incidents/findings/finding.ts'
 import {
+  digestOf,
+  isAsRead,
   type LineReading,
   type LineSource,
-  lineDigest,
   readingOf,
   sourcesOf,
-  wordKey,
   wordsIn,
 } from '../../store/line-sources.ts'
 import type { Line } from '../../store/record.ts'
 import type { Findings, Said, TalkLine, TalkOutage } from './reading/items.ts'
+import { wordsFrom } from './reading/source-words.ts'
 import type { Setting, Story } from './setting.ts'
 
 type Values = FoundLine['values']
@@ -20,18 +21,6 @@ type Values = FoundLine['values']
 /** Leaves room for people's own lines, and keeps a postmortem readable. */
 const MOST_LINES = 200
 const MOST_SOURCES = 8
-
-const digestOf = (line: Values): string =>
-  lineDigest({ ...line, done: line.isDone ? 1 : 0, removed: line.isRemoved ? 1 : 0 })
-
-/** Whether a line is as a reading has left it. */
-export const isAsRead = (line: Line): boolean => readingOf(line).digest === digestOf(line)
-
-/** Which of a line's words a text has, so that an edit which takes one out can erase the line. */
-export function wordsFrom(text: string, line: Pick<Values, 'text'>): string[] {
-  const there = new Set(wordsIn(text))
-  return [...new Set(wordsIn(line.text))].filter((word) => there.has(word)).map(wordKey)
-}
 
 function sourceOf({ at, author, editedAt, text, body = text, in: where }: Said, line: Values): LineSource {
   const source = { at, by: author, edited: editedAt }
@@ -137,12 +126,14 @@ const addedLine = (values: Values, sources: readonly Said[], { review }: Story, 
 })
 
 /** An outage's title and its time of detection, unless a person has set or dropped those. */
-function fieldsOf({ title, detected, sources, isForeign }: TalkOutage, story: Story, setting: Setting): FoundLine[] {
+function fieldsOf(outage: TalkOutage, story: Story, setting: Setting): FoundLine[] {
+  const { title, titleSources = [], detected, isForeign } = outage
   const fields = compact<Values>([
     title && { kind: 'title', text: title, isWorded: true },
     detected !== undefined && { kind: 'detected', text: '', happenedAt: detected },
   ])
   return fields.flatMap((field) => {
+    const sources = field.kind === 'title' ? [...outage.sources, ...titleSources] : outage.sources
     if (isForeign || !setting.keepsWords(field.text, sources)) return []
     const values = withReading(field, sources)
     const known = setting.record.lines.findLast(({ review, kind }) => review === story.review && kind === field.kind)

@@ -11,8 +11,8 @@ import { findIncidents, findLines, openReader, type Reader } from '../../record/
 import { changed } from '../../record/rows.ts'
 import { checkDecider } from '../../slos/meant.ts'
 import { words } from '../../slos/options.ts'
+import { isAsRead } from '../../store/line-sources.ts'
 import type { Incident, Line } from '../../store/record.ts'
-import { isAsRead } from '../talk/line-findings.ts'
 import { isReadings } from '../talk/load-record.ts'
 import { erasing } from './erase.ts'
 

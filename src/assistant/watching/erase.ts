@@ -8,10 +8,10 @@ import { maskSecrets } from '../../format/secrets.ts'
 import { markCards } from '../../record/cards.ts'
 import { changed } from '../../record/rows.ts'
 import { decode, untyped } from '../../record/tables.ts'
-import { type LineSource, readingOf, sourcesLeft, sourcesOf } from '../../store/line-sources.ts'
+import { isAsRead, type LineSource, readingOf, sourcesLeft, sourcesOf } from '../../store/line-sources.ts'
 import type { Line } from '../../store/record.ts'
 import type { Db, Ms } from '../../store/schema.ts'
-import { isAsRead, wordsFrom } from '../talk/line-findings.ts'
+import { wordsFrom } from '../talk/reading/source-words.ts'
 import type { RecordTeam } from './open-team.ts'
 
 type Message = Pick<TalkEvent, 'workspace' | 'place' | 'thread' | 'at' | 'isWholeThread'>

@@ -47,6 +47,8 @@ export interface TalkOutage extends Figures {
   readonly with?: string | undefined
   readonly isWithdrawn?: boolean | undefined
   readonly title?: string | undefined
+  /** The watched messages beside its own that the title has a word from. */
+  readonly titleSources?: readonly Said[] | undefined
   readonly detected?: Ms | undefined
   readonly severity?: string | undefined
   readonly lead?: string | undefined

@@ -14,6 +14,7 @@ import { acceptWording, hasWhole, isTimeTold, type Material, pastTime, readPerso
 import { isUntold, printPhase } from './phases.ts'
 import type { WrittenOutage } from './request.ts'
 import { withSaidMarked } from './said.ts'
+import { findTitleSources } from './source-words.ts'
 import { type Evidence, isStillToCome, readPhases, withExactShare } from './usable-phases.ts'
 
 /** The values that only a whole reading asks for. Each is dropped unless the messages have it. */
@@ -151,6 +152,7 @@ export function readOutage(written: WrittenOutage, material: Material): TalkOuta
     ...readFigures({ ...written, phases: written.phases.map((each) => withExactShare(each, evidence)) }, evidence),
     ...readService(written, evidence),
     ...readDetails(written, known, material),
+    titleSources: findTitleSources(written.title ?? '', sources, material.items),
     with: written.with ? material.idOf(written.with) : undefined,
   }
 }

@@ -1,0 +1,33 @@
+// Notes which message gave a line which of its words, so that the line can go when they do.
+
+import { distance } from '../../../format/distance.ts'
+import { wordKey, wordsIn } from '../../../store/line-sources.ts'
+import { isStop } from '../../../values/scan/words.ts'
+import type { Said } from './items.ts'
+
+const wordsOf = (text: string): string[] => [...new Set(wordsIn(text))].filter((word) => !isStop(word))
+
+/** A model may change a word's ending, and an edit may fix a typo. */
+function isSameWord(one: string, other: string): boolean {
+  if (Math.min(one.length, other.length) < 4 || /\d/.test(one)) return one === other
+  return one.startsWith(other) || other.startsWith(one) || distance(one, other, 1) <= 1
+}
+
+/** The keys of the line's words that a text has. */
+export function wordsFrom(text: string, line: { readonly text: string }): string[] {
+  const there = wordsOf(text)
+  return wordsOf(line.text)
+    .filter((word) => there.some((each) => isSameWord(word, each)))
+    .map(wordKey)
+}
+
+/** The model names no messages for a title. So it also rests on each watched one that is the first to have another of its words. */
+export function findTitleSources(title: string, named: readonly Said[], all: readonly Said[]): Said[] {
+  const keysOf = ({ text, body = text }: Said): string[] => wordsFrom(body, { text: title })
+  const known = new Set(named.flatMap(keysOf))
+  return all.filter((message) => {
+    const added = message.in ? keysOf(message).filter((key) => !known.has(key)) : []
+    for (const key of added) known.add(key)
+    return added.length > 0
+  })
+}
