@@ -19,6 +19,7 @@ import type { Incident } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { mentionsIn } from '../../values/slo-names.ts'
 import { isMembersOwn, loadKept } from '../thread/kept.ts'
+import { speaksOfDeploying } from '../verdict.ts'
 import { askModel, type Messages, saveReading, toFindings } from './keep-reading.ts'
 import { shownRecord } from './load-record.ts'
 import type { Findings, Said } from './reading/items.ts'
@@ -138,28 +139,30 @@ async function keep(read: Findings, since: Ms, rules: Rules, turn: Turn, asked: 
   return conclude(change, hasNewReview ? undefined : about, asked)
 }
 
-/** Holds a thread that could only be read in part, and lifts that hold once nothing is left. */
-async function checkWhole({ isWhole, fresh, until }: Heard, turn: Turn): Promise<void> {
-  if (!isWhole) return holdForUnread({ until, hasTrouble: false }, turn)
-  if (fresh.length === 0 && until > 0) await liftUnread(turn)
-}
-
-/** The asker's own message needs no Hold, since it goes on to the reader that needs no model. */
-async function holdAfterFailure(
-  { fresh, until }: Heard,
-  own: SeenReview | undefined,
-  { tellsOfTrouble }: Asked,
-  turn: Turn,
-) {
-  const reports = fresh.filter((each) => !each.isForeign && (each.isApp || tellsOfTrouble(each.text)))
-  const hasTrouble = own !== undefined || reports.length > 0
-  const troubled = turn.slos.filter(
+/** The trouble that some talk may be about. A review's thread is about its own outage. */
+function troubleIn(talk: readonly Said[], own: SeenReview | undefined, { tellsOfTrouble }: Asked, { slos }: Turn) {
+  const reports = talk.filter((each) => !each.isForeign && (each.isApp || tellsOfTrouble(each.text)))
+  const troubled = slos.filter(
     (slo) =>
       own?.incidents.some((each) => each.slo === slo.id) ||
       reports.some(({ text }) => mentionsIn(text, [slo]).length > 0),
   )
-  // A thread that was also cut short has had a Hold for that same message, which only holds there.
-  if (fresh.length > 0) await holdForUnread({ until: until + 1, hasTrouble, troubled }, turn)
+  return { hasTrouble: own !== undefined || reports.length > 0, troubled }
+}
+
+/** Holds a thread that could only be read in part, and lifts that hold once nothing is left. */
+async function checkWhole(heard: Heard, own: SeenReview | undefined, question: Asked, turn: Turn): Promise<void> {
+  const { isWhole, earlier, fresh, until } = heard
+  if (isWhole) return fresh.length === 0 && until > 0 ? liftUnread(turn) : undefined
+  const { hasTrouble, troubled } = troubleIn([...earlier, ...fresh], own, question, turn)
+  // The gate mustn't say yes to a pipeline after the chat has said that it depends.
+  await holdForUnread({ until, troubled, hasTrouble: hasTrouble || speaksOfDeploying(question.text ?? '') }, turn)
+}
+
+/** The asker's own message needs no Hold, since it goes on to the reader that needs no model. */
+async function holdAfterFailure({ fresh, until }: Heard, own: SeenReview | undefined, question: Asked, turn: Turn) {
+  // A thread that was also cut short has had a Hold for that same message, which may only hold there.
+  if (fresh.length > 0) await holdForUnread({ until: until + 1, ...troubleIn(fresh, own, question, turn) }, turn)
 }
 
 /** @param isRead the asker's message may add to the record. Otherwise the model only gets it as the question. */
@@ -184,7 +187,7 @@ export async function readThread(question: Asked, asked: Context): Promise<Threa
   const [heard, own] = await Promise.all([loadHeard(turn, asked), threadReview(turn)])
   const hasNews = heard.fresh.length > 0
   const isRead = readsMessage(question, hasNews || Boolean(own?.incidents[0]), asAsked)
-  await checkWhole(heard, turn)
+  await checkWhole(heard, own, question, turn)
   if (!hasNews && !isRead) return NOTHING_READ
 
   const { messages, rules, since, wantsLines } = await loadMessages(heard, question.text, isRead, asAsked)

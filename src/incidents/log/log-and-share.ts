@@ -33,6 +33,15 @@ async function sharingEdits({ review: id }: Incident, sharedWith: string, turn: 
   ]
 }
 
+/** Logging also stores the lines that the model has found in the thread. */
+function sharingThreadLines(turn: Turn, sharedWith: string): Turn {
+  const threadLines = turn.context.threadLines?.map((edit) => ({
+    ...edit,
+    after: edit.after && { ...edit.after, sharedWith },
+  }))
+  return threadLines ? { ...turn, context: { ...turn.context, threadLines } } : turn
+}
+
 export const logAndShare = subcommand({
   about: "Log an outage, and share its review's lines with the channel of its SLO",
   hidden: 'plumbing',
@@ -46,7 +55,11 @@ export const logAndShare = subcommand({
     // Either channel may have changed since the button was made.
     const sharing = await sharingFor(incident, turn)
     const shared = sharing ? await sharingEdits(incident, sharing.place, turn) : []
-    const reply = await incidentReceipt(await saveChange({ ...draft, edits: [...draft.edits, ...shared] }, turn), turn)
+    const saving = sharing && shared.length > 0 ? sharingThreadLines(turn, sharing.place) : turn
+    const reply = await incidentReceipt(
+      await saveChange({ ...draft, edits: [...draft.edits, ...shared] }, saving),
+      turn,
+    )
     const done = shared.length > 0 && `Everybody in ${sharing?.name} can now read this review's lines, later ones too.`
     return withParts(reply, note(done || NOT_SHARED))
   },
