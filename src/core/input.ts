@@ -8,19 +8,11 @@ import type { TextFile } from './context.ts'
 import type { SentFile } from './platform/download.ts'
 import { Refusal } from './refusal.ts'
 
-/** Hashes of a message's words, and of the calls that it made. */
-export interface Meaning {
-  readonly words: string
-  readonly calls: string
-}
-
 /** What reached the bot. `command` is a typed command, `say` a message addressed to it, `call` named options. */
 export type Input = (
   | {
       readonly say: string
       readonly edited?: true
-      /** What the message meant before its edit, if that's still known. */
-      readonly answeredAs?: Meaning | undefined
       readonly isPasted?: true
       /** These words came with a paste, which has just been answered. */
       readonly followsPaste?: true

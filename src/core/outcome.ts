@@ -1,4 +1,4 @@
-import type { Input, Meaning } from './input.ts'
+import type { Input } from './input.ts'
 import type { AnswerType } from './known-names.ts'
 import { type Reply, text } from './reply.ts'
 
@@ -21,8 +21,6 @@ export interface Outcome {
   readonly updateCards?: () => Promise<boolean>
   /** The reply is itself the review's card, so it's only sent if `updateCards` didn't send the card. */
   readonly isCard?: true
-  /** What the message meant, so that an edit that means the same isn't answered again. */
-  readonly meaning?: Meaning
   /** Whether the input has changed stored data. */
   readonly writes?: boolean
   /** Who changed something by a button or a form, which a chat doesn't show by itself. */
@@ -61,6 +59,3 @@ export function answeringEveryPress(outcome: Outcome, input: Input): Outcome {
   const said = text("I found nothing in that message to keep or answer, so I've changed nothing.")
   return { ...outcome, reply: { ...outcome.reply, blocks: [said] } }
 }
-
-/** The code of a refusal that no platform shows. */
-export const UNCHANGED = 'unchanged'

@@ -176,3 +176,5 @@ export function readCatchUp(message: string): Candidate | undefined {
   const pasted = message.slice(asked.length).trim()
   return { call: pasted ? plumbingCall('read-on', { pasted }) : sloCall('catch-up') }
 }
+
+export const asksToCatchUp = (message: string): boolean => ASKS.test(message) || /^\/\S+ catch-up\b/.test(message)

@@ -47,3 +47,10 @@ export function readingChannel(asker: Asker, store: OpenStore): Promise<Asker> {
   }
   return withChannelTalk(asker, () => within(STORE_TIMEOUT_MS, hasReview())).catch(() => asker)
 }
+
+/** The reading and the answer both need the thread, and Slack only gives some apps one request a minute. */
+export function readingOnce(asker: Asker): Asker {
+  const { recent } = asker
+  let read: ReturnType<NonNullable<Asker['recent']>> | undefined
+  return recent ? { ...asker, recent: () => (read ??= recent()) } : asker
+}

@@ -6,8 +6,8 @@ import type { Store } from '../../store/store.ts'
 import type { Asker } from '../asker.ts'
 import type { Bot } from '../bot.ts'
 import { homeCall } from '../call.ts'
-import type { Input, Meaning } from '../input.ts'
-import { type Outcome, UNCHANGED } from '../outcome.ts'
+import type { Input } from '../input.ts'
+import type { Outcome } from '../outcome.ts'
 import { withoutButtons } from '../replies/layout.ts'
 import { plainReply } from '../replies/plain-text.ts'
 import { type Reply, text } from '../reply.ts'
@@ -54,8 +54,8 @@ export type MessageHandler = (message: ChatMessage, actions: MessageActions) => 
 
 /** Answers each message once where it was asked, and again if an edit changes what it asks for. */
 export function createMessageHandler(claims: Claims): MessageHandler {
-  // This cache holds what the latest messages meant, and hashes of their answers.
-  const answers = new LRUCache<string, { readonly meaning: Meaning | undefined; readonly hash: string }>({ max: 500 })
+  // This cache holds hashes of the latest messages' words, and of their answers.
+  const answers = new LRUCache<string, { readonly words: string; readonly hash: string }>({ max: 500 })
   // For each question, a function that removes its buttons once it's answered in words. After a restart or on another replica the buttons
   // stay, and still work.
   const closers = new LRUCache<string, () => Promise<unknown>>({ max: 500 })
@@ -93,13 +93,21 @@ export function createMessageHandler(claims: Claims): MessageHandler {
     const { input, key } = message
     const isEdit = delivery === 'edit'
     const before = answers.get(key)
-    const outcome = await actions.answer(isEdit ? { ...input, edited: true, answeredAs: before?.meaning } : input)
-    const { updateCards, isCard, meaning = before?.meaning } = outcome
+    // A language model would word its answer anew, even if the edit only adds a question mark.
+    const words = hash(
+      'sha256',
+      input.say
+        .replace(/[?!.](?=\s|$)/g, '')
+        .trim()
+        .toLowerCase(),
+    )
+    if (isEdit && before?.words === words) return
+    const outcome = await actions.answer(isEdit ? { ...input, edited: true } : input)
+    const { updateCards, isCard } = outcome
     const reply = forChat(outcome)
     const replyHash = hash('sha256', plainReply(reply))
-    const isUnchanged = 'code' in reply.answer && reply.answer.code === UNCHANGED
-    if (isEdit && (isUnchanged || before?.hash === replyHash)) return
-    answers.set(key, { meaning, hash: replyHash })
+    answers.set(key, { words, hash: replyHash })
+    if (isEdit && before?.hash === replyHash) return
 
     if (isCard && (await updateCards?.())) return
     await send(reply, outcome, message, actions)

@@ -45,6 +45,8 @@ export interface RunnerOptions
   onUnsaved?(asker: Asker, command: string | undefined): void
   /** Keeps an input and its reply for a language model, and resolves to what the thread has to remember for that. */
   keep?(answered: Answered, turn: AnswerTurn): Promise<Answered['changes']>
+  /** Whether a message may wait minutes for the platform. It changes nothing, so its thread's next message needn't wait too. */
+  isLengthy?(text: string): boolean
   /** What the operator has put before each command's name. */
   readonly prefix: string
   readonly onEvent?: ((event: Event) => void) | undefined
@@ -153,7 +155,8 @@ export function createRunner(options: RunnerOptions): Omit<Bot, 'fromMemory'> {
     answer(input, asker) {
       const run = (): Promise<Outcome> => withModel(asker, (model) => answer(input, asker, model))
       const { conversation } = asker
-      return 'say' in input && conversation ? inOrder(JSON.stringify(threadKey(asker, conversation.id)), run) : run()
+      const isQueued = 'say' in input && conversation && !options.isLengthy?.(input.say)
+      return isQueued ? inOrder(JSON.stringify(threadKey(asker, conversation.id)), run) : run()
     },
     read: async (call, asker) => (await answer({ call }, { ...asker, readOnly: ONLY_READS }, undefined, true)).reply,
     ...createAutocomplete({ commands, store, termCache }, libraryFor, (error, call) =>
