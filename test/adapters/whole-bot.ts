@@ -1,9 +1,11 @@
 // The bot as the service opens it, on an empty store. A test adds its adapter to `routes`, and the bot then posts through that.
 
+import { sql } from 'kysely'
 import { onTestFinished } from 'vitest'
 import { readEnvironment } from '../../src/cli/config.ts'
 import { type OpenOptions, open } from '../../src/cli/open.ts'
 import { createPoster, type Route } from '../../src/core/platform/adapter.ts'
+import type { Store } from '../../src/store/store.ts'
 import { watchFaults } from '../support/faults.ts'
 import { serveModel } from '../support/model-server.ts'
 import { emptyStore } from '../support/world.ts'
@@ -12,11 +14,16 @@ import { GUILD } from './discord/world.ts'
 export async function openWholeBot(env: NodeJS.ProcessEnv = {}, options: OpenOptions = {}) {
   const routes: Record<string, Route> = {}
   const poster = createPoster(routes, options.log)
-  const config = { ...readEnvironment(env), store: emptyStore() }
-  const { bot, parts } = await open(config, { ...options, poster, ...watchFaults(options) })
-  onTestFinished(() => parts.close())
-  await parts.store()
-  return { routes, poster, bot, parts }
+  const given = readEnvironment(env)
+  const config = { ...given, store: env.DATABASE_URL ? given.store : emptyStore() }
+  /** Each call is a new process on the same store. */
+  async function start() {
+    const { bot, parts } = await open(config, { ...options, poster, ...watchFaults(options) })
+    onTestFinished(() => parts.close())
+    await parts.store()
+    return { bot, parts }
+  }
+  return { routes, poster, start, ...(await start()) }
 }
 
 /** A scripted model that every workspace may use. */
@@ -26,8 +33,15 @@ export async function startModel() {
   return { ...model, env: { ...model.env, NINES_MODEL_WORKSPACES: `T0001,${GUILD}` } }
 }
 
-/** The reply of a model that answers with these words, or writes them as a draft. */
-export const answering = (text: string): string => JSON.stringify({ text })
+export type Model = Awaited<ReturnType<typeof startModel>>
 
-/** The replies of a model that runs these commands, and then has nothing to add. */
-export const commanding = (...commands: string[]): string[] => [JSON.stringify({ commands }), '{}']
+/** Every row of every table, as JSON. */
+export async function allStored(store: Store): Promise<string> {
+  const { rows } = store.use((db) => ({
+    async rows() {
+      const tables = await db.introspection.getTables()
+      return Promise.all(tables.map(async ({ name }) => (await sql`select * from ${sql.table(name)}`.execute(db)).rows))
+    },
+  }))
+  return JSON.stringify(await rows())
+}

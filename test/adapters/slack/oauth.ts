@@ -5,6 +5,7 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { setTimeout as pause } from 'node:timers/promises'
 import { createSlackAdapter, type SlackAdapter } from '../../../adapters/slack/app.ts'
+import type { Bot } from '../../../src/core/bot.ts'
 import { createSharedClaims } from '../../../src/core/platform/deduplicate.ts'
 import type { StoreConfig } from '../../../src/store/config.ts'
 import { openStore, type Store } from '../../../src/store/store.ts'
@@ -128,13 +129,13 @@ export async function makeReplica(
   slack: ManySlack,
   config: StoreConfig,
   keys: readonly Buffer[] = [KEY],
-  more: Parameters<typeof openBot>[0] = {},
+  more: Partial<Bot> = {},
 ): Promise<Replica> {
   const store = await openStore(config)
   const problems: string[] = []
   const open = async (): Promise<Store> => store
   const adapter = createSlackAdapter({
-    bot: await openBot(more),
+    bot: { ...(await openBot()), ...more },
     config: {
       apiUrl: slack.apiUrl,
       mode: {

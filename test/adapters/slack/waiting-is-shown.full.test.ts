@@ -2,18 +2,17 @@
 
 import { expect, onTestFinished, test } from 'vitest'
 import { openModelBot, serveModel } from '../../support/model-server.ts'
-import { answering } from '../whole-bot.ts'
 import { mentioned, run } from './run-bot.ts'
 
 // Slack doesn't show an ephemeral message in a thread that has no replies yet.
 test('after a mention in the channel, the note stands in the channel', async () => {
   const model = await serveModel()
-  const written = Promise.withResolvers<string>()
+  const written = Promise.withResolvers<{ text: string }>()
   model.says(() => written.promise)
   const { bot } = await openModelBot({ ...model.env, SLACK_BOT_TOKEN: 'xoxb-1', SLACK_APP_TOKEN: 'xapp-1' })
   const { slack, event, stop } = await run('http', async () => bot)
   onTestFinished(async () => {
-    written.resolve(answering('That fits.'))
+    written.resolve({ text: 'That fits.' })
     await answered
     await stop()
     model.close()

@@ -7,7 +7,7 @@ import type { Json } from '../../adapters/discord/check.ts'
 import { ADA, CHANNEL, GUILD, OTHER_BOT, THREAD, written } from '../../adapters/discord/world.ts'
 import { openArchive, RUNBOOKS } from '../documents/archive.ts'
 import * as people from '../../adapters/discord/people.ts'
-import { onDiscord, onSlack } from './team.ts'
+import { onDiscord, onSlack } from '../../adapters/team.ts'
 
 const posted = (name: string) => JSON.parse(readFileSync(new URL(`alertmanager/${name}.json`, import.meta.url), 'utf8'))
 const folder = async () => (await openArchive(RUNBOOKS)).folder

@@ -9,7 +9,7 @@ import { openModel } from '../../../src/old/llm/model.ts'
 import { ALWAYS_FAILING } from '../../adapters/failing-service.ts'
 import { calls, serveModel, wrote } from '../../support/model-server.ts'
 import { remembering } from '../../support/world.ts'
-import { PLATFORMS, type Team } from './team.ts'
+import { PLATFORMS, type Team } from '../../adapters/team.ts'
 
 const model = await serveModel()
 afterAll(model.close)

@@ -12,7 +12,7 @@ import type { Seen } from '../../adapters/contract.ts'
 import { calls, serveModel, wrote } from '../../support/model-server.ts'
 import { finds } from '../support/readings.ts'
 import { remembering } from '../../support/world.ts'
-import { PLATFORMS, type Team } from './team.ts'
+import { PLATFORMS, type Team } from '../../adapters/team.ts'
 
 const model = await serveModel()
 afterAll(model.close)

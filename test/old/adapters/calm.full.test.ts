@@ -10,7 +10,7 @@ import type { Handle as SlackHandle } from '../../adapters/slack/seen.ts'
 import type { Handle } from '../../adapters/discord/driver.ts'
 import * as people from '../../adapters/discord/people.ts'
 import { mentioned } from '../../adapters/slack/run-bot.ts'
-import { onDiscord, onSlack, PLATFORMS, type Team } from './team.ts'
+import { onDiscord, onSlack, PLATFORMS, type Team } from '../../adapters/team.ts'
 
 const TODAY = Temporal.Now.plainDateISO('UTC')
 const [YESTERDAY, DUE] = [TODAY.subtract({ days: 1 }), TODAY.add({ days: 3 })]

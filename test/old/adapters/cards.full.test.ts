@@ -8,7 +8,7 @@ import { ADA, CHANNEL, GUILD } from '../../adapters/discord/world.ts'
 import type { Handle } from '../../adapters/discord/driver.ts'
 import * as people from '../../adapters/discord/people.ts'
 import { makeProgram } from '../../adapters/discord/run-bot.ts'
-import { onDiscord, PLATFORMS, type Team } from './team.ts'
+import { onDiscord, PLATFORMS, type Team } from '../../adapters/team.ts'
 
 const TODAY = Temporal.Now.plainDateISO('UTC')
 const [YESTERDAY, DUE] = [TODAY.subtract({ days: 1 }), TODAY.add({ days: 3 })]

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { mention } from '../../../src/format/mentions.ts'
 import { openArchive, RESTORE } from '../documents/archive.ts'
-import { onSlack, PLATFORMS } from './team.ts'
+import { onSlack, PLATFORMS } from '../../adapters/team.ts'
 
 const MARKUP = `<!channel> @everyone <@U1> <@&1> [bank](https://evil.example/) ${mention('U1')}`
 const FILES = {

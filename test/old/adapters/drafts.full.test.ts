@@ -10,7 +10,7 @@ import { openModel } from '../../../src/old/llm/model.ts'
 import type { Seen } from '../../adapters/contract.ts'
 import { calls, serveModel, wrote } from '../../support/model-server.ts'
 import { remembering } from '../../support/world.ts'
-import { onSlack, PLATFORMS, type Team } from './team.ts'
+import { onSlack, PLATFORMS, type Team } from '../../adapters/team.ts'
 
 const model = await serveModel()
 afterAll(model.close)

@@ -4,8 +4,8 @@ import { expect, test } from 'vitest'
 import type { Seen } from '../../adapters/contract.ts'
 import { APRIL, FEBRUARY, findsBoth } from '../watching/past-team.ts'
 import { at } from '../watching/team.ts'
-import { PLATFORMS } from './channels.ts'
-import { openWatchedTeam, postsOf, textOf } from './watched-team.ts'
+import { PLATFORMS } from '../../adapters/channels.ts'
+import { openWatchedTeam, postsOf, textOf } from '../../adapters/watched-team.ts'
 
 const withButton = (seen: readonly Seen[], label: string): Seen | undefined =>
   seen.findLast(({ buttons }) => buttons.some((each) => each.label === label))

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { ALWAYS_FAILING } from '../../adapters/failing-service.ts'
-import { PLATFORMS, type Team } from './team.ts'
+import { PLATFORMS, type Team } from '../../adapters/team.ts'
 
 const pictures = async (team: Team): Promise<Buffer[]> =>
   (await team.uploads()).filter((data) => data.toString('latin1', 1, 4) === 'PNG')

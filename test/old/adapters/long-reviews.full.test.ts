@@ -5,7 +5,7 @@ import { LIMITS } from '../../../adapters/slack/limits.ts'
 import { MOST_LINES } from '../../../src/old/features/review/record/edits.ts'
 import { MOST_PHASES } from '../../../src/values/outage/report.ts'
 import type { Seen } from '../../adapters/contract.ts'
-import { onSlack, PLATFORMS, type Team } from './team.ts'
+import { onSlack, PLATFORMS, type Team } from '../../adapters/team.ts'
 
 const YESTERDAY = Temporal.Now.plainDateISO('UTC').subtract({ days: 1 })
 const clock = (minute: number): string =>

@@ -10,7 +10,7 @@ import type { Seen } from '../../adapters/contract.ts'
 import { calls, serveModel, wrote } from '../../support/model-server.ts'
 import { finds } from '../support/readings.ts'
 import { remembering } from '../../support/world.ts'
-import { PLATFORMS } from './team.ts'
+import { PLATFORMS } from '../../adapters/team.ts'
 
 const model = await serveModel()
 afterAll(model.close)

@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest'
 import { finds } from '../support/readings.ts'
-import { PLATFORMS } from './channels.ts'
-import { openWatchedTeam, postsOf, textOf } from './watched-team.ts'
+import { PLATFORMS } from '../../adapters/channels.ts'
+import { openWatchedTeam, postsOf, textOf } from '../../adapters/watched-team.ts'
 
 const CAUSE = 'v412 dropped the db pool size'
 const ACTION = 'add an alert on db pool saturation'

@@ -6,7 +6,7 @@ import { sloCall } from '../../../../src/core/call.ts'
 import type { Seen } from '../../../adapters/contract.ts'
 import { calls } from '../../../support/model-server.ts'
 import { finds } from '../../support/readings.ts'
-import { textOf } from '../watched-team.ts'
+import { textOf } from '../../../adapters/watched-team.ts'
 import { type Door, openConsole } from './doors.ts'
 import { PROMISE, setUp, tellOtherOutages, VAGUE, watchFinds } from './scenes.ts'
 

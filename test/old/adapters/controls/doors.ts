@@ -12,8 +12,8 @@ import type { Reply } from '../../../../src/core/reply.ts'
 import type { Seen } from '../../../adapters/contract.ts'
 import { serveModel } from '../../../support/model-server.ts'
 import { emptyStore } from '../../../support/world.ts'
-import type { PLATFORMS, Workspace } from '../channels.ts'
-import { openWatchedTeam } from '../watched-team.ts'
+import type { PLATFORMS, Workspace } from '../../../adapters/channels.ts'
+import { openWatchedTeam } from '../../../adapters/watched-team.ts'
 
 export interface Door extends AsyncDisposable, Pick<Workspace, 'say' | 'ask' | 'command' | 'pick' | 'press' | 'fill'> {
   readonly model: Awaited<ReturnType<typeof serveModel>>

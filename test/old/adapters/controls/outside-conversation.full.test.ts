@@ -1,7 +1,7 @@
 // A card's button may be pressed outside its review's conversation, where no thread says what the review is about.
 
 import { expect, test } from 'vitest'
-import { textOf } from '../watched-team.ts'
+import { textOf } from '../../../adapters/watched-team.ts'
 import { openConsole } from './doors.ts'
 import { setUp } from './scenes.ts'
 

@@ -3,7 +3,7 @@
 import { MESSAGE_MENU, type MenuItem } from '../../../../src/core/platform/message-menu.ts'
 import type { Seen } from '../../../adapters/contract.ts'
 import { type FoundLine, finds } from '../../support/readings.ts'
-import type { Channel } from '../channels.ts'
+import type { Channel } from '../../../adapters/channels.ts'
 import type { Door } from './doors.ts'
 
 export interface Scene {
