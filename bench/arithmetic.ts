@@ -2,9 +2,9 @@
 
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import type { Bot } from '../src/core/bot.ts'
 import { chartPng } from '../src/core/pictures/chart-png.ts'
 import type { ChartData } from '../src/core/reply.ts'
-import type { Bot } from '../src/core/bot.ts'
 import { anew, asker, openBot } from './bot.ts'
 import { time } from './lookup.ts'
 import type { Row } from './rows.ts'
@@ -20,7 +20,7 @@ const CHARTED = '/budget 99.9 30d 47m'
 
 /** Sentences that people type, those with numbers. */
 const SENTENCES: readonly string[] = readFileSync(
-  join(import.meta.dirname, '../test/old/english/sentences.jsonl'),
+  join(import.meta.dirname, '../test/sentences/sentences.jsonl'),
   'utf8',
 )
   .split('\n')

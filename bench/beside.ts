@@ -1,4 +1,4 @@
-// An earlier commit to measure beside this checkout, as in `BENCH_BESIDE=v1.6.0 npm run bench`.
+// An earlier commit to measure beside this checkout, as in `BENCH_BESIDE=HEAD~10 npm run bench`.
 
 import { execFileSync } from 'node:child_process'
 import { mkdtempSync, rmSync, symlinkSync } from 'node:fs'

@@ -1,13 +1,14 @@
 // The bot that the benchmarks ask, whole and as it runs, and somebody who asks it.
 
 import { join } from 'node:path'
-import { INSIDER } from '../src/core/asker.ts'
+import { type BotOptions, createBot } from '../src/cli/bot.ts'
+import { readEnvironment } from '../src/cli/config.ts'
+import { type OpenedBot, type OpenOptions, open, type Settings } from '../src/cli/open.ts'
+import { openParts } from '../src/cli/parts.ts'
+import { type Asker, INSIDER } from '../src/core/asker.ts'
+import type { Bot } from '../src/core/bot.ts'
 import type { Event } from '../src/core/platform/adapter.ts'
 import { LIMITS, withRateLimits } from '../src/core/platform/rate-limits.ts'
-import { type Bot, createBot } from '../src/core/bot.ts'
-import { openParts } from '../src/cli/open.ts'
-import { commands } from '../src/features.ts'
-import type { Asker } from '../src/core/asker.ts'
 import { createMetrics } from '../src/ops/metrics.ts'
 import { IN_MEMORY } from '../src/store/lazy-store.ts'
 import type { Library } from '../src/terms/library.ts'
@@ -28,13 +29,21 @@ export const asker: Asker = {
   now: Temporal.Instant.from('2026-11-22T09:00:00Z'),
 }
 
-export async function openBot(more: Partial<Parameters<typeof createBot>[0]> = {}): Promise<Bot> {
+const printBugs = ({ outcome, error }: Event): unknown => outcome === 'bug' && console.error(error)
+
+/** The bot as the service opens it. By default its store is in memory. */
+export const openWhole = (settings: Partial<Settings> = {}, options: OpenOptions = {}): Promise<OpenedBot> =>
+  open({ ...readEnvironment({}), store: IN_MEMORY, ...settings }, { onEvent: printBugs, ...options })
+
+/** The bot without a model, cards or watches, for benchmarks that bring a part of their own. */
+export async function openBot(more: Partial<BotOptions> = {}): Promise<Bot> {
   const library = await openLibrary()
   return createBot({
-    commands,
     library: () => library,
-    onEvent: ({ outcome, error }) => outcome === 'bug' && console.error(error),
-    ...openParts({ library: () => library, content: CONTENT, store: IN_MEMORY }),
+    onEvent: printBugs,
+    prefix: '',
+    allowsOverrides: true,
+    ...openParts(IN_MEMORY, { library: () => library, content: CONTENT }),
     ...more,
   })
 }
@@ -42,7 +51,7 @@ export async function openBot(more: Partial<Parameters<typeof createBot>[0]> = {
 /** As it stands behind an adapter, counted and guarded, but for the limits of a person and a workspace: here one asks all. */
 export async function openGuarded(): Promise<Bot> {
   const { event: onEvent } = createMetrics({ connected: () => ({}), store: async () => ({ ready: true }) }, [])
-  return guarded(await openBot({ onEvent }), onEvent)
+  return guarded((await openWhole({}, { onEvent })).bot, onEvent)
 }
 
 export function guarded(bot: Bot, onEvent: (event: Event) => void = () => {}): Bot {

@@ -1,8 +1,8 @@
 // `/concept cap` as an interaction from Discord's gateway, against a bare discord.js client in the same run, in turns: one that
 // replies with a word, and one that replies with the very card, as a constant, which any app that shows it has to send.
 
-import { ADA, interaction } from '../test/adapters/discord/world.ts'
 import { typed } from '../test/adapters/discord/people.ts'
+import { ADA, interaction } from '../test/adapters/discord/world.ts'
 import { startChild } from './child.ts'
 import { type Loopback, openLoopback } from './discord-loopback.ts'
 import type { Row } from './rows.ts'

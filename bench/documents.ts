@@ -6,9 +6,9 @@ import { join } from 'node:path'
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
 import MiniSearch from 'minisearch'
+import { openParts } from '../src/cli/parts.ts'
 import { homeCall } from '../src/core/call.ts'
 import { type Folder, openFolder } from '../src/documents/folder.ts'
-import { openParts } from '../src/cli/open.ts'
 import { IN_MEMORY } from '../src/store/lazy-store.ts'
 import { writeArchive } from './archive.ts'
 import { asker, openBot, openLibrary } from './bot.ts'
@@ -48,7 +48,7 @@ function eightWords(text = ''): string {
 /** The median time of the whole answer, for a few words and for a paste. Each is taken from another document. */
 async function searchTimes(folder: Folder): Promise<{ short: number; paste: number }> {
   const library = await openLibrary()
-  const bot = await openBot(openParts({ library: () => library, content: [], store: IN_MEMORY, folder }))
+  const bot = await openBot(openParts(IN_MEMORY, { library: () => library, content: [], folder }))
   const texts = [...folder.index.items.values()].map(({ text }) => text)
   async function search(words = ''): Promise<void> {
     const { answer } = (await bot.answer({ call: homeCall('search', { words }) }, asker)).reply

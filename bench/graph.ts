@@ -2,9 +2,9 @@
 
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { chartPng } from '../src/core/pictures/chart-png.ts'
-import type { Bot } from '../src/core/bot.ts'
 import type { Asker } from '../src/core/asker.ts'
+import type { Bot } from '../src/core/bot.ts'
+import { chartPng } from '../src/core/pictures/chart-png.ts'
 import { openPrometheus } from '../src/prometheus/prometheus.ts'
 import { connectingTo, labelledSamples, ROLLOUT_REVIEW } from '../test/prometheus/labelled.ts'
 import { NOW } from '../test/prometheus/outages.ts'

@@ -36,13 +36,9 @@ const BENCHES: Readonly<Record<string, Bench>> = {
     const { benchDiscord } = await import('./discord.ts')
     return whole ? smaller(await benchDiscord(SHORT), LONG) : benchDiscord()
   },
-  ledger: async () => (await import('./ledger.ts')).benchLedger(),
+  record: async () => (await import('./record.ts')).benchRecord(),
   teams: async () => (await import('./teams.ts')).benchTeams(),
-  lists: async () => (await import('./lists.ts')).benchLists(),
-  similar: async () => (await import('./similar.ts')).benchSimilar(),
   documents: async () => (await import('./documents.ts')).benchDocuments(),
-  report: async () => (await import('./report.ts')).benchReport(),
-  threads: async () => (await import('./threads.ts')).benchThreads(),
   reviews: async () => (await import('./reviews.ts')).benchReviews(),
   async prometheus(whole) {
     const { benchPrometheus, SERIES } = await import('./prometheus.ts')

@@ -4,18 +4,14 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Input } from '../src/core/input.ts'
 import { LONGEST_PASTE, LONGEST_TEXT } from '../src/format/text.ts'
-import { openParts } from '../src/cli/open.ts'
-import { IN_MEMORY } from '../src/store/lazy-store.ts'
-import { asker, openBot, openLibrary } from './bot.ts'
+import { asker, openWhole } from './bot.ts'
 import { longMessages, SHAPES } from './long-messages.ts'
 import { type Row, table } from './rows.ts'
 
-const SENTENCES = join(import.meta.dirname, '../test/old/english/blind/questions.jsonl')
+const SENTENCES = join(import.meta.dirname, '../test/sentences/blind/questions.jsonl')
 
 export async function benchMessages(): Promise<readonly Row[]> {
-  const library = await openLibrary()
-  const parts = openParts({ library: () => library, content: [], store: IN_MEMORY })
-  const bot = await openBot({ store: parts.store })
+  const { bot, parts } = await openWhole()
   await parts.store()
   async function cpuMs(input: Input, workspace: string, id: string): Promise<number> {
     const began = process.threadCpuUsage()

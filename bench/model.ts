@@ -1,9 +1,10 @@
 // What Nines adds to a language model's own time, and whether a slow model holds up commands. The model is a stub on loopback.
 
 import { setTimeout as pause } from 'node:timers/promises'
+import { readEnvironment } from '../src/cli/config.ts'
 import type { Bot } from '../src/core/bot.ts'
-import { calls, openModelBot, serveModel, wrote } from '../test/support/model-server.ts'
-import { asker } from './bot.ts'
+import { type Said, serveModel } from '../test/support/model-server.ts'
+import { asker, openWhole } from './bot.ts'
 import { median, type Row } from './rows.ts'
 
 const RUNS = 100
@@ -15,9 +16,9 @@ const REVIEW = [
   'cause: the pool was full',
 ]
 
-/** A message takes two requests: one for its calls, and one for the words of its answer. */
-const replyTo = ([instructions = '']: readonly string[], made: string): string =>
-  instructions.startsWith('You are Nines') ? wrote('That depends on the load.') : made
+/** A message takes two requests: one for its command, and one for the words of its answer. */
+const replyTo = (turns: readonly string[], command: string): Said =>
+  turns.length > 2 ? { text: 'That depends on the load.' } : { commands: [command] }
 
 async function timed(work: (nth: number) => Promise<unknown>, between = 0): Promise<number> {
   const took: number[] = []
@@ -35,18 +36,28 @@ const commands = (bot: Bot): Promise<number> =>
 
 export async function benchModel(): Promise<readonly Row[]> {
   const model = await serveModel()
-  const { bot, fallbacks } = await openModelBot({ ...model.env, NINES_MODEL_DAILY_LIMIT: '100000' })
-  const inThread = (id: string) => ({ ...asker, conversation: { id } })
+  const env = { ...model.env, NINES_MODEL_WORKSPACES: 'acme', NINES_MODEL_DAILY_LIMIT: '100000' }
+  let fallbacks = 0
+  const { bot } = await openWhole(
+    { model: readEnvironment(env).model },
+    {
+      onEvent({ outcome }) {
+        if (outcome === 'fallback') fallbacks++
+      },
+    },
+  )
+  const inThread = (id: string) => ({ ...asker, workspace: 'acme', conversation: { id } })
   for (const say of REVIEW) await bot.answer({ say }, inThread('review'))
   const messages = [
-    ['a question in a review', 'where would we be at 99.95?', calls('slo what-if target=99.95')],
-    ['a question about a term', 'why wobble the waits?', calls('concept answer query="why add jitter"')],
+    ['a question in a review', 'where would we be at 99.95?', '/slo what-if target=99.95'],
+    ['a question about a term', 'why wobble the waits?', '/concept jitter'],
   ] as const
   const rows: Row[] = []
   for (const [what, say, reply] of messages) {
     model.says((turns) => replyTo(turns, reply))
     const ask = () => bot.answer({ say }, inThread('review'))
     await timed(ask)
+    if (model.requests.length !== 2 * RUNS) throw new Error(`${RUNS} questions took ${model.requests.length} requests`)
     rows.push({ what: `${what}, if the model takes no time`, ours: `${(await timed(ask)).toFixed(1)} ms` })
   }
 
@@ -71,7 +82,7 @@ export async function benchModel(): Promise<readonly Row[]> {
     ours: `${median(busy).toFixed(2)} ms`,
     peer: `${alone.toFixed(2)} ms with none waiting`,
     ratio: median(busy) / alone,
-    note: `heap after each round: ${heaps.join(', ')} MB; ${fallbacks().length} fallbacks`,
+    note: `heap after each round: ${heaps.join(', ')} MB; ${fallbacks} fallbacks`,
   })
   for (const { what, ours, peer, note } of rows)
     console.log([`${what}: ${ours}`, peer, note].filter(Boolean).join('; '))

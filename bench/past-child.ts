@@ -6,12 +6,13 @@ import { operator } from '../adapters/console/receive.ts'
 import { createChannelSource } from '../adapters/slack/channel-source.ts'
 import { createReadLimits } from '../adapters/slack/read-limit.ts'
 import { readEnvironment } from '../src/cli/config.ts'
+import { demoConfig } from '../src/cli/demo-team.ts'
+import { open } from '../src/cli/open.ts'
 import { limitHeapGrowth } from '../src/cli/serve.ts'
 import type { Poster } from '../src/core/platform/adapter.ts'
 import { createSharedClaims } from '../src/core/platform/deduplicate.ts'
 import { buttonsOf } from '../src/core/replies/layout.ts'
-import { demoConfig } from '../src/cli/demo-team.ts'
-import { open } from '../src/cli/open.ts'
+import { storedPastReadings } from '../src/store/past-readings.ts'
 
 const TICK_MS = 2000
 const LONGEST_MS = 86_400_000
@@ -31,12 +32,12 @@ const { core, model } = readEnvironment({
 })
 const send = async () => ({ outcome: 'posted', reference: 'C1/1' }) as const
 const poster: Poster = { post: send, edit: send, channels: () => source }
-const { bot, parts, watcher } = await open({ core, model, store: demoConfig().store }, { poster })
+const { bot, parts } = await open({ core, model, store: demoConfig().store }, { poster })
 const client = new webApi.WebClient('xoxb-bench', { slackApiUrl: `${url}/slack/` })
 const limits = createReadLimits(undefined, () => elapsed)
 const source = createChannelSource(async () => client, limits, createSharedClaims(parts.store, console.error))
 
-const { pastReadings } = await parts.store()
+const pastReadings = (await parts.store()).use(storedPastReadings)
 const asker = {
   ...operator(start),
   workspace: 'slack:T1',
@@ -52,7 +53,7 @@ await bot.answer({ press: offer?.token ?? '', on: 'private' }, asker)
 limitHeapGrowth()
 const idle = process.memoryUsage.rss()
 for (; elapsed < LONGEST_MS && (await pastReadings.due()).length > 0; elapsed += TICK_MS)
-  await watcher.tickPast(start.add({ milliseconds: elapsed }))
+  await parts.tick(start.add({ milliseconds: elapsed }))
 const megabytes = Math.round((process.resourceUsage().maxRSS * 1024 - idle) / 1e6)
 const read = (await pastReadings.find(asker))?.messages
 console.log(JSON.stringify({ read, megabytes, minutes: Math.round(elapsed / 60_000) }))

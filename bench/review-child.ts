@@ -1,18 +1,13 @@
-// One side of `reviews`: the bot of a checkout, which answers a message for each line of input and prints its CPU time.
+// One side of `reviews`: the bot of this checkout, which answers a message for each line of input and prints its CPU time.
 
-import { existsSync, mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import type { Poster } from '../src/core/platform/adapter.ts'
+import { asker, openWhole } from './bot.ts'
 import { median } from './rows.ts'
 import { reviewMessages } from './whole-review.ts'
-
-const root = process.argv[2] ?? ''
-const { asker, openBot, openLibrary }: typeof import('./bot.ts') = await import(join(root, 'bench/bot.ts'))
-// The checkout may be that of a release without src/old.
-const source = existsSync(join(root, 'src/old')) ? 'src/old' : 'src'
-const { openParts }: typeof import('../src/cli/open.ts') = await import(join(root, source, 'cli/open.ts'))
 
 /** They warm the process up too. */
 const EARLIER_REVIEWS = 8
@@ -20,9 +15,9 @@ const EARLIER_REVIEWS = 8
 const AROUND = 8
 
 const folder = mkdtempSync(join(tmpdir(), 'nines-reviews-'))
-const library = await openLibrary()
-const parts = openParts({ library: () => library, content: [], store: { engine: 'sqlite', file: join(folder, 'db') } })
-let [posts, drawn, now] = [0, '', asker.now]
+let posts = 0
+let drawn = ''
+let now = asker.now
 const poster: Poster = {
   async post(_workspace, _place, { blocks }) {
     drawn = JSON.stringify(blocks)
@@ -33,7 +28,7 @@ const poster: Poster = {
     return { outcome: 'posted', reference }
   },
 }
-const bot = await openBot({ store: parts.store, cards: { poster, settleMs: 0 } })
+const { bot, parts } = await openWhole({ store: { engine: 'sqlite', file: join(folder, 'db') } }, { poster })
 
 /** The CPU time of a message in milliseconds, with the cards that it changes and the tick after it. */
 async function cpuOf(say: string, place: string, id: string): Promise<number> {
@@ -41,7 +36,7 @@ async function cpuOf(say: string, place: string, id: string): Promise<number> {
   const there = { place, now, thread: id, conversation: { id }, zone: async () => 'UTC' }
   await (await bot.answer({ say }, { ...asker, ...there })).updateCards?.()
   now = now.add({ seconds: 20 })
-  await bot.tick(now)
+  await parts.tick(now)
   const { user, system } = process.threadCpuUsage(began)
   return (user + system) / 1000
 }

@@ -13,7 +13,7 @@ const ROUNDS = 11
 const MESSAGES = reviewMessages(Temporal.Now.instant(), '').length
 
 function startSide(root: string) {
-  const child = spawn(process.execPath, [join(import.meta.dirname, 'review-child.ts'), root], {
+  const child = spawn(process.execPath, [join(root, 'bench/review-child.ts'), root], {
     stdio: ['pipe', 'pipe', 'inherit'],
   })
   const closed = once(child, 'close')

@@ -94,7 +94,7 @@ export async function openAsks(documents: readonly string[], seed = 1): Promise<
   const typos = queries('typo', 'acronym')
   const stories = await answered(queries('symptom', 'postmortem', 'question'))
   const words = await answered(
-    readFileSync(join(import.meta.dirname, '../test/old/english/sentences.jsonl'), 'utf8')
+    readFileSync(join(import.meta.dirname, '../test/sentences/sentences.jsonl'), 'utf8')
       .split('\n')
       .filter(Boolean)
       .map((line) => (JSON.parse(line) as { say: string }).say),

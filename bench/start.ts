@@ -1,7 +1,7 @@
 // The CPU time and memory of a start: of `ask` until it exits, and of the service until it's ready. Each start is a process of its own.
 
 import { spawnSync } from 'node:child_process'
-import { existsSync, readdirSync, rmSync } from 'node:fs'
+import { readdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { CACHE, ROOT } from '../src/runtime/paths.ts'
 import { BESIDE, checkOut } from './beside.ts'
@@ -32,10 +32,9 @@ function run(args: readonly string[], shows = ''): Usage {
 
 const ask = (root: string): Usage => run([join(root, 'src/main.ts'), 'ask', '/concept cap'], 'CAP theorem')
 
-/** Does what `npm ci` does for a quick start. Version 1.6 had no bundle. */
+/** Does what `npm ci` does for a quick start. */
 function prepare(root: string): void {
-  const script = join(root, 'scripts/bundle.ts')
-  if (existsSync(script)) run([script])
+  run([join(root, 'scripts/bundle.ts')])
   ask(root)
 }
 

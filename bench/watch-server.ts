@@ -8,8 +8,8 @@ import { StatementSync } from 'node:sqlite'
 import { createSlackAdapter } from '../adapters/slack/app.ts'
 import { readEnvironment } from '../src/cli/config.ts'
 import { createSharedClaims } from '../src/core/platform/deduplicate.ts'
-import { open } from '../src/cli/open.ts'
-import { guarded } from './bot.ts'
+import { watchQueries } from '../src/store/watches.ts'
+import { guarded, openWhole } from './bot.ts'
 import { SECRET } from './signed.ts'
 
 const [watched = '0', file = ''] = process.argv.slice(2)
@@ -38,14 +38,17 @@ await once(api.listen(0, '127.0.0.1'), 'listening')
 const { port } = api.address() as AddressInfo
 
 const { core } = readEnvironment({ NINES_READ_THREADS: 'watch' })
-const { bot, parts, watcher } = await open({ core, store: { engine: 'sqlite', file } })
-const { watches } = await parts.store()
+const settings = { core, store: { engine: 'sqlite', file } } as const
+const { parts: first } = await openWhole(settings)
+const watches = (await first.store()).use(watchQueries)
 for (let nth = 0; nth < Number(watched); nth++) {
   const [place, now] = [`C${nth}`, Date.now()]
   const where = { workspace: 'slack:T1', place, source: place, name: `team-${nth}`, pattern: null }
-  await watches.put({ ...where, state: 'on', setBy: 'U1', zone: 'UTC', since: now, sweptAt: now })
+  await watches.add({ ...where, state: 'on', setBy: 'U1', zone: 'UTC', since: now, sweptAt: now })
 }
-await watcher?.refresh()
+await first.close()
+// A bot loads the watches when it opens.
+const { bot, parts } = await openWhole(settings)
 
 const adapter = createSlackAdapter({
   bot: guarded(bot),

@@ -2,7 +2,7 @@
 
 import { type ChildProcess, fork } from 'node:child_process'
 import { join } from 'node:path'
-import { tied } from '../../support/children.ts'
+import { tied } from '../support/children.ts'
 import type { Platform, Told } from './replica.ts'
 
 export interface Child {
@@ -22,7 +22,7 @@ export interface Children {
 
 const REPLICA = join(import.meta.dirname, 'replica.ts')
 /** The libraries take long to read; what the program itself keeps of them serves here too. */
-const COMPILED = join(import.meta.dirname, '../../../node_modules/.cache/nines/compiled')
+const COMPILED = join(import.meta.dirname, '../../node_modules/.cache/nines/compiled')
 
 /** Keeps so many in reserve. */
 export function raise(platform: Platform, reserve: number): Children {

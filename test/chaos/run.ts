@@ -1,14 +1,15 @@
 // Runs of chaos: a day on which a process is killed and answers go wrong, then a quiet day. What stands in the channels is compared
 // with what the store says of it.
 
-import { nextOccurrence } from '../../../src/core/schedule/recurrence.ts'
-import { createRandom, type Random } from '../../../src/math/random.ts'
-import { openStore, type Store } from '../../../src/store/store.ts'
-import type { StoreConfig } from '../../../src/store/config.ts'
-import type { Post } from '../../../src/store/schema.ts'
-import { FAULTS, type Fault, isUnclear, type Platforms } from '../../chaos/platform.ts'
-import { schedule } from '../../support/stores.ts'
+import { nextOccurrence } from '../../src/core/schedule/recurrence.ts'
+import { createRandom, type Random } from '../../src/math/random.ts'
+import { type QuizStore, withQuizQueries } from '../../src/quiz/store.ts'
+import type { StoreConfig } from '../../src/store/config.ts'
+import type { Post } from '../../src/store/schema.ts'
+import { openStore } from '../../src/store/store.ts'
+import { schedule } from '../support/stores.ts'
 import { type Child, raise } from './children.ts'
+import { FAULTS, type Fault, isUnclear, type Platforms } from './platform.ts'
 import type { Platform, SelfKill } from './replica.ts'
 
 export const KILLS = ['claimed', 'marked', 'sent', 'done', 'answered', 'recorded', 'random', 'closed'] as const
@@ -80,7 +81,7 @@ export async function openLane(given: {
   readonly platforms: Platforms
 }): Promise<Lane> {
   const { name, config, platform, replicas, platforms } = given
-  const store = await openStore(config)
+  const store = withQuizQueries(await openStore(config))
   const children = raise(platform, 1)
   let numbers = 0
   let alive: { readonly child: Child; readonly number: number }[] = []
@@ -221,7 +222,7 @@ export async function openLane(given: {
 /** One platform knows places by digits. */
 const numbersOf = (seed: string): string => seed.replace(/\D/g, '')
 
-async function postsOf(store: Store, workspace: string, places: readonly string[]): Promise<readonly Post[]> {
+async function postsOf(store: QuizStore, workspace: string, places: readonly string[]): Promise<readonly Post[]> {
   return (await Promise.all(places.map((place) => store.posts.ofPlace(workspace, place)))).flat()
 }
 

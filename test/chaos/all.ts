@@ -1,7 +1,7 @@
 // Every lane at once: both engines, both platforms.
 
-import { startPlatforms } from '../../chaos/platform.ts'
-import { freshPostgres, freshSqlite } from '../../support/stores.ts'
+import { freshPostgres, freshSqlite } from '../support/stores.ts'
+import { startPlatforms } from './platform.ts'
 import { broken, type Day, type Lane, openLane, type Trial } from './run.ts'
 
 export interface Tally {

@@ -1,12 +1,13 @@
 // A replica that dies on demand: the real posting over the real store and the real clients of the platforms. Its parent tells the time.
 
 import { flushCompileCache } from 'node:module'
-import { type Adapter, createPoster, type Poster } from '../../../src/core/platform/adapter.ts'
-import type { Scheduler } from '../../../src/core/services/quiz.ts'
-import { openStore, type Store } from '../../../src/store/store.ts'
-import { createScheduler } from '../../../src/quiz/scheduler.ts'
-import type { StoreConfig } from '../../../src/store/config.ts'
-import { bankOf } from '../../quiz/small.ts'
+import { type Adapter, createPoster, type Poster } from '../../src/core/platform/adapter.ts'
+import type { Scheduler } from '../../src/core/services/quiz.ts'
+import { createScheduler } from '../../src/quiz/scheduler.ts'
+import { type QuizStore, withQuizQueries } from '../../src/quiz/store.ts'
+import type { StoreConfig } from '../../src/store/config.ts'
+import { openStore, type Store } from '../../src/store/store.ts'
+import { bankOf } from '../quiz/small.ts'
 
 /**
  * claimed: the row is there. marked: the request is about to leave. answered: the platform has answered. recorded: the row says so.
@@ -31,10 +32,10 @@ const bank = bankOf({ quorums: 12, clocks: 12 })
 
 async function adapterOf(number: number, url: string): Promise<Pick<Adapter, 'post' | 'edit' | 'repeatableMs'>> {
   if (platform === 'discord') {
-    const { createPosts } = await import('../../../adapters/discord/send.ts')
+    const { createPosts } = await import('../../adapters/discord/send.ts')
     return createPosts({ token: `token-of-a-replica.${number}`, applicationId: '1', apiUrl: url })
   }
-  const { createSlackAdapter } = await import('../../../adapters/slack/app.ts')
+  const { createSlackAdapter } = await import('../../adapters/slack/app.ts')
   const config = {
     botToken: `xoxb-${number}`,
     apiUrl: url,
@@ -50,7 +51,7 @@ const dieAt = (point: SelfKill): void => {
 }
 
 /** The store, dying after the step that is asked for. */
-function mortal(store: Store): Store {
+function mortal(store: QuizStore): QuizStore {
   return {
     ...store,
     schedules: {
@@ -94,7 +95,7 @@ process.on('message', async (told: Told) => {
     open = await openStore(config)
     const adapter = await adapterOf(number, url)
     posting = createScheduler({
-      store: mortal(open),
+      store: mortal(withQuizQueries(open)),
       bank,
       poster: mortalPoster(createPoster({ [platform]: adapter })),
       replica,
