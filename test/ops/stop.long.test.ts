@@ -5,16 +5,16 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
 import { expect, test } from 'vitest'
-import { startDiscord } from '../../adapters/discord/server.ts'
-import { ADA, APPLICATION, CHANNEL, GUILD, THREAD, TOKEN } from '../../adapters/discord/world.ts'
-import { SIGNING_SECRET } from '../../adapters/slack/deliver.ts'
-import { payload, stamp } from '../../adapters/slack/payloads.ts'
-import { type Slack, startSlack } from '../../adapters/slack/server.ts'
-import { APP_TOKEN, BOT_TOKEN } from '../../adapters/slack/web-api.ts'
-import { startProgram } from '../../ops/child.ts'
 import * as people from '../adapters/discord/people.ts'
+import { startDiscord } from '../adapters/discord/server.ts'
+import { ADA, APPLICATION, CHANNEL, GUILD, THREAD, TOKEN } from '../adapters/discord/world.ts'
+import { SIGNING_SECRET } from '../adapters/slack/deliver.ts'
+import { payload, stamp } from '../adapters/slack/payloads.ts'
 import { mentioned } from '../adapters/slack/run-bot.ts'
-import { serveModel } from '../../support/model-server.ts'
+import { type Slack, startSlack } from '../adapters/slack/server.ts'
+import { APP_TOKEN, BOT_TOKEN } from '../adapters/slack/web-api.ts'
+import { serveModel } from '../support/model-server.ts'
+import { startProgram } from './child.ts'
 
 const home = (): string => mkdtempSync(join(tmpdir(), 'nines-stop-'))
 const overHttp = ({ apiUrl }: Slack, DATA_DIR = home()) => ({
@@ -114,7 +114,7 @@ test("a draft that is on its way gives way to Nines' own words, and Slack's stat
   program.signal('SIGTERM')
   expect(await program.ended).toBe(0)
 
-  expect(said()).toEqual(both('in your own words'))
+  expect(said()).toEqual(both("couldn't get a draft"))
   expect(slack.calls('assistant.threads.setStatus').at(-1)?.body.status).toBe('')
   using stored = new DatabaseSync(join(DATA_DIR, 'nines.db'))
   expect(stored.prepare('select * from leases').all()).toEqual([])

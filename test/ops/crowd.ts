@@ -1,10 +1,10 @@
 // A program that makes 5,000 calls at once, each from a workspace of its own. It prints the type or refusal code of each answer.
 
-import '../../../src/runtime/temporal.ts'
-import { readEnvironment } from '../../../src/cli/config.ts'
-import { INSIDER } from '../../../src/core/asker.ts'
-import { withRateLimits } from '../../../src/core/platform/rate-limits.ts'
-import { open } from '../../../src/cli/open.ts'
+import '../../src/runtime/temporal.ts'
+import { readEnvironment } from '../../src/cli/config.ts'
+import { open } from '../../src/cli/open.ts'
+import { INSIDER } from '../../src/core/asker.ts'
+import { withRateLimits } from '../../src/core/platform/rate-limits.ts'
 
 const { bot, parts } = await open(readEnvironment())
 const guarded = withRateLimits(bot, { onEvent: () => {} })

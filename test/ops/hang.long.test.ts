@@ -1,12 +1,12 @@
 // A platform that never answers does not keep the program: it ends all the same, and names what hung.
 
 import { expect, test } from 'vitest'
-import { JSON_TYPE, post, SIGNING_SECRET } from '../../adapters/slack/deliver.ts'
-import { payload } from '../../adapters/slack/payloads.ts'
-import { startSlack } from '../../adapters/slack/server.ts'
-import { BOT_TOKEN } from '../../adapters/slack/web-api.ts'
-import { startProgram } from '../../ops/child.ts'
+import { JSON_TYPE, post, SIGNING_SECRET } from '../adapters/slack/deliver.ts'
+import { payload } from '../adapters/slack/payloads.ts'
 import { mentioned } from '../adapters/slack/run-bot.ts'
+import { startSlack } from '../adapters/slack/server.ts'
+import { BOT_TOKEN } from '../adapters/slack/web-api.ts'
+import { startProgram } from './child.ts'
 
 test('a program whose platform hangs exits with 0 all the same', async () => {
   const slack = await startSlack()

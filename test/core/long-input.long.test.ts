@@ -1,11 +1,11 @@
 // No message may stall the bot for everybody, whichever option it reaches.
 
 import { expect, test } from 'vitest'
-import { longMessages, SHAPES } from '../../../bench/long-messages.ts'
-import type { Input } from '../../../src/core/input.ts'
-import { LONGEST_PASTE, LONGEST_TEXT } from '../../../src/format/text.ts'
-import { effort, IS_TIMED } from '../../support/effort.ts'
-import { asker, openBot } from '../../support/world.ts'
+import { longMessages, SHAPES } from '../../bench/long-messages.ts'
+import type { Input } from '../../src/core/input.ts'
+import { LONGEST_PASTE, LONGEST_TEXT } from '../../src/format/text.ts'
+import { effort, IS_TIMED } from '../support/effort.ts'
+import { asker, openBot } from '../support/world.ts'
 
 const bot = await openBot()
 /** About 250 ms. */

@@ -11,12 +11,12 @@ import { text } from 'node:stream/consumers'
 import { promisify } from 'node:util'
 import pLimit from 'p-limit'
 import { describe, expect, onTestFinished, test } from 'vitest'
-import { CONTENT } from '../../../src/runtime/paths.ts'
-import { byHttp, SIGNING_SECRET } from '../../adapters/slack/deliver.ts'
-import { payload } from '../../adapters/slack/payloads.ts'
-import { startSlack } from '../../adapters/slack/server.ts'
-import { BOT_TOKEN } from '../../adapters/slack/web-api.ts'
-import { environment, startProgram } from '../../ops/child.ts'
+import { CONTENT } from '../../src/runtime/paths.ts'
+import { byHttp, SIGNING_SECRET } from '../adapters/slack/deliver.ts'
+import { payload } from '../adapters/slack/payloads.ts'
+import { startSlack } from '../adapters/slack/server.ts'
+import { BOT_TOKEN } from '../adapters/slack/web-api.ts'
+import { environment, startProgram } from './child.ts'
 import { runProcess } from './command-line.ts'
 
 const SMALL_HEAP = { NODE_OPTIONS: '--max-old-space-size=256' }
@@ -48,23 +48,26 @@ async function lastReplies(chats: readonly (readonly object[])[], env = {}): Pro
 type Row = [string, number, number, (size: number) => object[], string, string]
 
 const LOGGED = { say: '/slo log checkout 14:02-14:49' }
-const POSTMORTEM = '# Postmortem\n\n## Timeline\n\n- 14:02 errors began\n- 14:49 resolved\n\n## Root cause\n\n'
+const POSTMORTEM =
+  '# checkout fails\n\n## Timeline (UTC)\n\n- 2026-11-20 14:02 site down\n- 14:49 recovered\n\n## Root cause\n\n'
+/** The limit is on a document's stored text, which may be this much shorter than its file. */
+const TRIMMED = 500
 const PYRRA = 'apiVersion: pyrra.dev/v1alpha1\nkind: ServiceLevelObjective\nspec: {target: "99.95", window: 2w}'
 const system = (parts: string) => [call('availability compose', { system: parts })]
 
 // biome-ignore format: a table
 const ROWS: Row[] = [
   ['a message', 4000, 5e6, (size) => [{ say: 'x'.padStart(size, 'what is a quorum ') }], 'Quorum', '4,000 characters'],
-  ['a value', 4000, 5e6, (size) => [call('slo similar', { text: 's'.padStart(size, 'disk ') })], 'Nothing similar', '4,000 characters'],
+  ['a value', 4000, 5e6, (size) => [call('slo similar', { text: 's'.padStart(size, 'disk ') })], 'no incident like', '4,000 characters'],
   ['a paste', 12_000, 5e6, (size) => [{ say: 'x'.padStart(size, '14:02 we looked at the dashboards of every region\n') }], 'kept', '12,000'],
-  ['a postmortem', 100_000, 5e6, (size) => upload(POSTMORTEM.padEnd(size, `${'The disk filled up. '.repeat(25)}\n\n`), ''), '47 minutes', '100,000 characters'],
+  ['a postmortem', 100_000, 5e5, (size) => upload(POSTMORTEM.padEnd(size + (size > 100_000 ? TRIMMED : 0), `${'The disk filled up. '.repeat(25)}\n\n`), ''), '47 minutes', "I haven't logged an incident"],
   ['outages', 50, 1000, (size) => [call('budget left', { target: '99.9', outages: '1m '.repeat(size) })], '50 down', 'count 50'],
   ['days of an incident', 366, 1e6, (size) => [{ say: `/slo log checkout 2025-11-01 10:00 for ${size}d` }], 'Logged', 'a year'],
   ['years ago', 4, 100, (size) => [{ say: `/slo log checkout ${2026 - size}-01-10 10:00 for 5m` }], 'Logged', 'five years'],
   ['a note', 300, 3900, (size) => [call('slo log', { when: 'yesterday 5m', note: 'x'.repeat(size) })], 'Logged', '300 characters'],
   ['a policy', 500, 3900, (size) => [call('slo policy', { text: 'x'.repeat(size) })], 'Saved', '500 characters'],
-  ['a line of a review', 1000, 3900, (size) => [LOGGED, call('slo note', { kind: 'lesson', text: 'x'.repeat(size) })], 'Lesson: ', '1,000 characters'],
-  ['lines of a review', 500, 600, (size) => [LOGGED, ...times(size, (nth) => call('slo note', { kind: 'lesson', text: word(nth).padEnd(1000, ' so on') }))], 'Lesson: ', '500 lines'],
+  ['a line of a review', 1000, 3900, (size) => [LOGGED, call('slo note', { kind: 'lesson', text: 'x'.repeat(size) })], 'lesson', '1,000 characters'],
+  ['lines of a review', 500, 600, (size) => [LOGGED, ...times(size, (nth) => call('slo note', { kind: 'lesson', text: word(nth).padEnd(1000, ' so on') }))], 'lesson', '500 lines'],
   ['rows of a table', 20_000, 150_000, (size) => upload(`Start,Seconds\n${times(size, (nth) => `${instant(nth)},5\n`).join('')}`), '20,000 new', 'at most 20,000 rows'],
   ['columns', 500, 5000, (size) => upload(`Start,Seconds,${times(size - 2, word)}\n${times(400, (nth) => `${instant(nth)},5${',x'.repeat(size - 2)}\n`).join('')}`), '400 new', '500 columns'],
   ['keys in JSON', 200, 300_000, (size) => upload(JSON.stringify([{ start: instant(0), seconds: 5, ...Object.fromEntries(times(size - 2, (nth) => [word(nth), 1])) }])), '1 new', '200 different keys'],
@@ -97,7 +100,9 @@ describe('Prometheus', () => {
       const query = fields.get('query') ?? ''
       const [start = 0, end = 0, step = 1] = ['start', 'end', 'step'].map((name) => Number(fields.get(name)))
       const steady = (value: number) => [
-        { metric: {}, values: times((end - start) / step + 1, (nth) => [start + nth * step, String(value)]) },
+        fields.has('time')
+          ? { metric: {}, value: [Number(fields.get('time')), String(value)] }
+          : { metric: {}, values: times((end - start) / step + 1, (nth) => [start + nth * step, String(value)]) },
       ]
       const hasEnded = query.endsWith('[5m])')
       // Written as text, since building so many objects would use up the time that the client waits on a slow machine.

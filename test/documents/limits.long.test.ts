@@ -4,10 +4,10 @@ import { execFile } from 'node:child_process'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { expect, test } from 'vitest'
-import { writeArchive } from '../../../bench/archive.ts'
+import { writeArchive } from '../../bench/archive.ts'
 import { folderWith, openArchive } from './archive.ts'
 
-const MAIN = join(import.meta.dirname, '../../../src/main.ts')
+const MAIN = join(import.meta.dirname, '../../src/main.ts')
 
 function ask(question: string, dir: string, heapMb: number) {
   const env = { NINES_DOCS_DIR: dir, DATA_DIR: folderWith({}) }
