@@ -46,6 +46,9 @@ describe('a watch', () => {
     await team.wait(16)
     expect(team.model.readings).toHaveLength(1)
 
+    const card = await team.say('/slo review part=card incident=1', FIND)
+    expect((await team.press(card, 'Log it')).text).toMatch(/^Logged #1 on search/)
+
     await team.say('/slo line line=quokka owner=Sam', FIND)
     expect((await team.say('/slo actions')).answer.actions).toMatchObject([{ owner: 'Sam' }])
     expect((await team.say('/slo actions', { place: 'sales' })).text).not.toContain('quokka')

@@ -254,3 +254,12 @@ test.each(['checkout was down 14:00-16:00', 'checkout had an outage today'])(
     expect(await team.verdict()).not.toBe('yes')
   },
 )
+
+test.each(['Tom thinks it lasted 2 hours', 'support says we were down for 2 hours'])(
+  'a length from hearsay counts in the worst case: %s',
+  async (said) => {
+    const team = await open(LOGGED)
+    await team.tell(said)
+    expect(await team.verdict()).toBe('depends')
+  },
+)

@@ -21,11 +21,14 @@ type CardReader = Reader<ReadContext & Pick<Context, 'button'>>
 
 const MOST_CHANGEABLE = 2
 
-function changeButtons(incidents: readonly Incident[], { context }: CardReader): Maybe<Button>[] {
+function changeButtons(incidents: readonly Incident[], reader: CardReader): Maybe<Button>[] {
+  const { context } = reader
+  const hasOnePlace = new Set(incidents.map(({ place }) => place)).size === 1
+  const nameOf = (each: Incident): string => (hasOnePlace ? `#${each.number}` : incidentName(each, reader))
   if (incidents.length === 1) return incidents.flatMap((only) => settlingButtons(only, context))
   return incidents
     .slice(-MOST_CHANGEABLE)
-    .map((each) => context.button(each.isLogged ? `Change #${each.number}` : `Log #${each.number}…`, changeCall(each)))
+    .map((each) => context.button(each.isLogged ? `Change ${nameOf(each)}` : `Log ${nameOf(each)}…`, changeCall(each)))
 }
 
 function usualControls(seen: SeenReview, reader: CardReader): Block[] {
@@ -34,7 +37,10 @@ function usualControls(seen: SeenReview, reader: CardReader): Block[] {
   const which = pointerTo(seen)
   const add = context.button('Add', sloCall('add', which))
   if (incidents.length === 0) return buttons([add])
-  const dismissible = incidents.length === 1 ? incidents.filter(awaitsLogging) : []
+  // An outage that hit several teams has an incident for each, and a team settles its own.
+  const own = incidents.filter(({ place }) => place === reader.viewer.place)
+  const settled = own.length > 0 ? own : incidents
+  const dismissible = settled.length === 1 ? settled.filter(awaitsLogging) : []
   const where = breakdownChoice(incidents, reader)
   const share = shareChoice(seen, reader)
   const { place, link: url } = seen.review
@@ -42,7 +48,7 @@ function usualControls(seen: SeenReview, reader: CardReader): Block[] {
   return [
     ...(isFoundElsewhere && url ? smallText(link('Where people told of it', url)) : []),
     ...buttons([
-      ...changeButtons(incidents, reader),
+      ...changeButtons(settled, reader),
       ...dismissible.map((each) => backButton(each, reader)),
       context.button('Postmortem', sloCall('postmortem', which)),
       where && context.button(where.label, where.call),

@@ -17,7 +17,7 @@ import { sloNamesIn } from '../../values/slo-names-in.ts'
 import { cuesOf, END } from '../../values/timeline/cues.ts'
 import { blankOut, isShare, isTimed, namesDay, valuesIn, withoutDenied } from '../../values/values.ts'
 import { surelyMeans } from '../models/review.ts'
-import { CORRECTS, LONGER, WIDER } from './cues.ts'
+import { CORRECTS, LASTED, LONGER, WIDER } from './cues.ts'
 import { type Edge, edgesIn } from './edges.ts'
 import { phaseByEdges } from './first-report.ts'
 import type { Scene } from './scene.ts'
@@ -52,7 +52,7 @@ function plainValues({ stated, turn }: Scene): ReturnType<typeof valuesIn> {
   const unnamed = blankOut(text, sloNamesIn(text, turn.slos))
   // One word beside a value is mostly a slip for "actually" or the like.
   const isTerse = words(withoutValues(text)).length <= 1
-  const isOfOutage = isTerse || surelyMeans(text, 'outage', 'start', 'end')
+  const isOfOutage = isTerse || LASTED.test(text) || surelyMeans(text, 'outage', 'start', 'end')
   const plain = phrasesIn(text).filter(({ from, to }) => isOfOutage || !hasOtherTopic(unnamed.slice(from, to)))
   return valuesIn(text).filter((value) => plain.some(({ from, to }) => from <= value.from && value.from < to))
 }
