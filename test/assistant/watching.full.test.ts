@@ -237,3 +237,11 @@ test('an outage on no known SLO grows for each team that watches', async () => {
   await tell('16:00')
   expect(await gates()).toEqual([false, false])
 })
+
+test('two channels that are read at once and tell of one outage add one incident', async () => {
+  const team = await watching()
+  await team.press(await team.say('/slo watch #incidents'), 'Open and watch')
+  team.model.reads(finding('quokka', { phases: [phase('13:30..2027-05-06 14:00', '16:00', '?')] }))
+  for (const place of ['team', 'incidents']) await team.talk('the quokka broke checkout until 16:00', { place })
+  expect(await team.incidents()).toHaveLength(1)
+})

@@ -6,6 +6,7 @@ import type { Finding } from '../../incidents/findings/finding.ts'
 import { saveFindings } from '../../incidents/findings/save.ts'
 import type { Change } from '../../record/change.ts'
 import type { Reader } from '../../record/reader.ts'
+import { forgetReads } from '../../store/turn-reads.ts'
 import { lineFindings } from './line-findings.ts'
 import { outageFindings } from './outage-findings.ts'
 import { burnTimesText } from './reading/burn-times.ts'
@@ -51,16 +52,33 @@ export function toFindings(read: Findings, setting: Setting, own?: Story): Found
 
 const MOST_TRIES = 3
 
+type Planned = Pick<Found, 'findings'> & { readonly reader: Reader }
+type Saved = { readonly change: Change | undefined }
+
 /** The model may take minutes, so `plan` has to load the record again. It does so once more if somebody changes that meanwhile. */
-export async function saveReading<F extends Pick<Found, 'findings'> & { readonly reader: Reader }>(
-  plan: () => Promise<F>,
-): Promise<F & { readonly change: Change | undefined }> {
+async function planAndSave<F extends Planned>(plan: () => Promise<F>): Promise<F & Saved> {
   for (let tries = 1; ; tries++) {
+    forgetReads()
     const found = await plan()
     try {
       return { ...found, change: await saveFindings(found.findings, found.reader, { isReading: true }) }
     } catch (error) {
       if (!(error instanceof Refusal) || error.code !== 'changed-since' || tries === MOST_TRIES) throw error
     }
+  }
+}
+
+/** The last save that each workspace has begun in this process. */
+const saving = new Map<string, Promise<unknown>>()
+
+/** A workspace's readings are saved in turn, or two channels that tell of one outage would each add it. */
+export async function saveReading<F extends Planned>(workspace: string, plan: () => Promise<F>): Promise<F & Saved> {
+  const save = (): Promise<F & Saved> => planAndSave(plan)
+  const own = (saving.get(workspace) ?? Promise.resolve()).then(save, save)
+  saving.set(workspace, own)
+  try {
+    return await own
+  } finally {
+    if (saving.get(workspace) === own) saving.delete(workspace)
   }
 }

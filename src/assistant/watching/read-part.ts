@@ -98,7 +98,7 @@ export async function askAbout(
 
 async function save(read: Findings, messages: Messages, { reviews, replies = [] }: About, watchers: Watchers) {
   for (const each of watchers) await tellOfSharing(each)
-  const { change, setting } = await saveReading(async () => {
+  const { change, setting } = await saveReading(watchers[0].team.workspace, async () => {
     const setting = await loadWatchSetting(watchers, messages, reviews)
     const own = reviews.length === 1 ? { review: reviews[0] } : undefined
     const { findings } = withTeams(toFindings(read, setting, own), setting, watchers)

@@ -17,7 +17,7 @@ import { sloNamesIn } from '../../values/slo-names-in.ts'
 import { cuesOf, END } from '../../values/timeline/cues.ts'
 import { blankOut, isShare, isTimed, namesDay, valuesIn, withoutDenied } from '../../values/values.ts'
 import { surelyMeans } from '../models/review.ts'
-import { CORRECTS, LASTED, LONGER, WIDER } from './cues.ts'
+import { CORRECTS, LONGER, OURS, WIDER } from './cues.ts'
 import { type Edge, edgesIn } from './edges.ts'
 import { phaseByEdges } from './first-report.ts'
 import type { Scene } from './scene.ts'
@@ -46,14 +46,20 @@ function edgeValues({ stated, turn }: Scene, known: Figures): NewValues {
   return { start: take(start, old.start, -1), end: take(end, old.end, 1) }
 }
 
+/** Hearsay names its source first, as in "Tom thinks it took 30 minutes". */
+function isPlain(clause: string): boolean {
+  const reported = clause.trim().split(' ').slice(2).join(' ')
+  return !hasOtherTopic(clause) || (OURS.exec(reported)?.index === 0 && !hasOtherTopic(reported))
+}
+
 /** The values in clauses that are about nothing else: "it took 30 minutes", but not "the rollback took 30 minutes". */
 function plainValues({ stated, turn }: Scene): ReturnType<typeof valuesIn> {
   const text = withoutDenied(stated)
   const unnamed = blankOut(text, sloNamesIn(text, turn.slos))
   // One word beside a value is mostly a slip for "actually" or the like.
   const isTerse = words(withoutValues(text)).length <= 1
-  const isOfOutage = isTerse || LASTED.test(text) || surelyMeans(text, 'outage', 'start', 'end')
-  const plain = phrasesIn(text).filter(({ from, to }) => isOfOutage || !hasOtherTopic(unnamed.slice(from, to)))
+  const isOfOutage = isTerse || surelyMeans(text, 'outage', 'start', 'end')
+  const plain = phrasesIn(text).filter(({ from, to }) => isOfOutage || isPlain(unnamed.slice(from, to)))
   return valuesIn(text).filter((value) => plain.some(({ from, to }) => from <= value.from && value.from < to))
 }
 

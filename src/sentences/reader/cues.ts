@@ -70,7 +70,6 @@ export const ENDED = any(
   `${IT} (?:\\w+ ){0,2}(?:end(?:ed)?|stopped(?! \\w+ing)|over)|^\\W*(?:actually )?end(?:ed)?|the end(?! of)`,
   '(?:until|till?) (?:about |around )?\\d\\S*|(?:sorted|fixed|over) (?:by|at)|recover(?:ed|y)|(?:was|were|came) back|back (?:up|online|to normal)|resolved',
 )
-export const LASTED = any(`(?:${IT}|we) (?:\\w+ ){0,2}(?:lasted|went on for|down for)`)
 export const CORRECTS = any(
   'actually|correct(?:ion|ed)?|really|in fact|not \\d\\S*|rather than|instead of|my bad|wrong|typo|make (?:it|that)|^no|should (?:be|say)|more like',
 )

@@ -47,7 +47,7 @@ async function save({ findings: read, said, step, check }: ReadPart, team: Recor
   const watchers = watchersOf(reading, team)
   const { earlier = [], fresh = [] } = Object.groupBy(said, ({ at }) => (at > reading.readUntil ? 'fresh' : 'earlier'))
   if (read.outages.length + read.lines.length > 0)
-    await saveReading(async () => {
+    await saveReading(team.workspace, async () => {
       await check()
       const setting = await loadWatchSetting(watchers, { earlier, fresh }, [])
       const { findings } = withTeams(toFindings(read, setting), setting, watchers)
