@@ -46,6 +46,9 @@ describe('a watch', () => {
     await team.wait(16)
     expect(team.model.readings).toHaveLength(1)
 
+    const card = await team.say('/slo review part=card incident=1', FIND)
+    expect((await team.press(card, 'Log it')).text).toMatch(/^Logged #1 on search/)
+
     await team.say('/slo line line=quokka owner=Sam', FIND)
     expect((await team.say('/slo actions')).answer.actions).toMatchObject([{ owner: 'Sam' }])
     expect((await team.say('/slo actions', { place: 'sales' })).text).not.toContain('quokka')
@@ -233,4 +236,12 @@ test('an outage on no known SLO grows for each team that watches', async () => {
   expect(await gates()).toEqual([true, true])
   await tell('16:00')
   expect(await gates()).toEqual([false, false])
+})
+
+test('two channels that are read at once and tell of one outage add one incident', async () => {
+  const team = await watching()
+  await team.press(await team.say('/slo watch #incidents'), 'Open and watch')
+  team.model.reads(finding('quokka', { phases: [phase('13:30..2027-05-06 14:00', '16:00', '?')] }))
+  for (const place of ['team', 'incidents']) await team.talk('the quokka broke checkout until 16:00', { place })
+  expect(await team.incidents()).toHaveLength(1)
 })
