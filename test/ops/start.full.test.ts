@@ -13,6 +13,7 @@ import { payload } from '../adapters/slack/payloads.ts'
 import { type Mode, makeAdapter } from '../adapters/slack/run-bot.ts'
 import { startSlack } from '../adapters/slack/server.ts'
 import { type Answer, APP_TOKEN, BOT_TOKEN } from '../adapters/slack/web-api.ts'
+import { CLOSED } from '../support/closed-port.ts'
 import { openBot } from '../support/world.ts'
 import { startProgram } from './child.ts'
 
@@ -31,7 +32,7 @@ const NONSENSE: readonly [string, Answer][] = [
 const ADDRESSES: readonly [string, Answer][] = [
   ['no address', { body: { ok: true } }],
   ['an address that is none', { body: { ok: true, url: 'nonsense' } }],
-  ['an address where nobody is', { body: { ok: true, url: 'ws://127.0.0.1:9/' } }],
+  ['an address where nobody is', { body: { ok: true, url: `ws://${CLOSED}/` } }],
 ]
 
 describe('Slack', () => {
@@ -87,9 +88,9 @@ describe('Discord', () => {
     ['nothing', { status: 200, body: '' }],
     ['null', { status: 200, body: 'null' }],
     ['an empty object', { status: 200, body: {} }],
-    ['no limits', { status: 200, body: { url: 'ws://127.0.0.1:9', shards: 1 } }],
+    ['no limits', { status: 200, body: { url: `ws://${CLOSED}`, shards: 1 } }],
     ['an address that is none', { status: 200, body: { url: 'nonsense', shards: 1, session_start_limit: limit } }],
-    ['where nobody is', { status: 200, body: { url: 'ws://127.0.0.1:9', shards: 1, session_start_limit: limit } }],
+    ['where nobody is', { status: 200, body: { url: `ws://${CLOSED}`, shards: 1, session_start_limit: limit } }],
   ])('that answers %s when asked for its gateway is named in a line', async (_, answer) => {
     const discord = await startDiscord()
     discord.fail({ method: 'GET', path: /^\/gateway\/bot$/, answer, times: 5 })

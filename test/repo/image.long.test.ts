@@ -100,7 +100,7 @@ test('what it runs starts, is found healthy by its own check, and ends well when
     PORT: `${port}`,
     SLACK_BOT_TOKEN: 'xoxb-0-image',
     SLACK_SIGNING_SECRET: 'a'.repeat(32),
-    SLACK_API_URL: 'http://127.0.0.1:1/api/',
+    SLACK_API_URL: `http://${CLOSED}/api/`,
   })
   const [file = '', ...args] = commandOf(of('CMD')[0])
   const [check = '', ...checked] = commandOf(of('HEALTHCHECK')[0])

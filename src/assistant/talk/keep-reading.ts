@@ -6,7 +6,6 @@ import type { Finding } from '../../incidents/findings/finding.ts'
 import { saveFindings } from '../../incidents/findings/save.ts'
 import type { Change } from '../../record/change.ts'
 import type { Reader } from '../../record/reader.ts'
-import { forgetReads } from '../../store/turn-reads.ts'
 import { lineFindings } from './line-findings.ts'
 import { outageFindings } from './outage-findings.ts'
 import { burnTimesText } from './reading/burn-times.ts'
@@ -58,7 +57,6 @@ type Saved = { readonly change: Change | undefined }
 /** The model may take minutes, so `plan` has to load the record again. It does so once more if somebody changes that meanwhile. */
 async function planAndSave<F extends Planned>(plan: () => Promise<F>): Promise<F & Saved> {
   for (let tries = 1; ; tries++) {
-    forgetReads()
     const found = await plan()
     try {
       return { ...found, change: await saveFindings(found.findings, found.reader, { isReading: true }) }
