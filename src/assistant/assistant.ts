@@ -18,6 +18,8 @@ import { maskSecrets } from '../format/secrets.ts'
 import { ask as quoteLines } from '../incidents/views/ask.ts'
 import { viewOf } from '../incidents/views/view.ts'
 import { threadReview } from '../record/reader.ts'
+import { usualSlos } from '../slos/choose.ts'
+import { withUnreadNote } from '../slos/unread-note.ts'
 import { LONGEST_QUESTION } from '../terms/ask-model.ts'
 import { plainText } from '../values/literals.ts'
 import { type Running, replan, startWork, type Work } from './commands/run.ts'
@@ -64,7 +66,9 @@ async function writtenReply(
   if (work.drafts.length > 0) return draftsFor(work.drafts, message, work.context, { mustBePublic: hasChanges(work) })
   if (!round?.text.trim() || !work.context.model?.mayWrite) return undefined
   const written = await dialogue.finish(round)
-  return written.blocks.length > 0 ? wordsReply(written, dialogue, work) : undefined
+  if (written.blocks.length === 0) return undefined
+  const { reader } = dialogue.material
+  return withUnreadNote(await wordsReply(written, dialogue, work), usualSlos(reader.slos, reader.viewer.place), reader)
 }
 
 async function showLookups(work: Work): Promise<void> {

@@ -10,9 +10,9 @@ export interface ModelConfig {
   /** The server's address up to /v1, without a slash at the end. */
   readonly url: string
   readonly key: string | undefined
-  /** The time limit for all requests that translate one message. An answer has `ANSWER_TIMEOUTS` times as long. */
+  /** An answer has `ANSWER_TIMEOUTS` times as long for all its requests. */
   readonly timeoutMs: number
-  /** The operator has set that limit, so a long message gets no more time. */
+  /** The operator has set that limit, so the console's verdicts wait as long for a reading. */
   readonly isTimeoutFixed: boolean
   /**
    * How much the model reasons. Undefined turns reasoning off if the server allows that, and `default` leaves the
@@ -41,15 +41,6 @@ const TOKENS = `must be a number of tokens, from ${CONTEXT.least} to ${CONTEXT.m
 
 export const ANSWER_TIMEOUTS = 3
 const DEFAULT_SECONDS = 15
-/** A terse recap takes about two tokens of calls for each character, and a slow provider writes 50 tokens a second. */
-const LONG_MESSAGE = { from: 100, msEach: 60, mostMs: 180_000 }
-
-/** The time limit for all requests that translate a message of this many characters. */
-export function readingTimeMs({ timeoutMs, isTimeoutFixed }: ModelConfig, characters: number): number {
-  if (isTimeoutFixed) return timeoutMs
-  const extra = Math.max(0, characters - LONG_MESSAGE.from) * LONG_MESSAGE.msEach
-  return Math.min(LONG_MESSAGE.mostMs, timeoutMs + extra)
-}
 
 export const modelConfig = part(
   {

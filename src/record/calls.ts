@@ -9,8 +9,8 @@ interface Plumbing {
   'answer-hold': 'hold' | 'failing' | 'name'
   'answer-suggestion': 'suggestion' | 'update'
   'read-on': 'after' | 'upload' | 'pasted'
-  'is-back': 'incident' | 'until'
-  'go-ahead': 'incident' | 'until'
+  'is-back': 'incident' | 'shown'
+  'go-ahead': 'incident' | 'shown'
   'pass-unread': 'until'
   'log-form': string
   'send-form': string

@@ -12,6 +12,7 @@ import { loadHolds } from '../slos/unread-note.ts'
 import { storedPastReadings } from '../store/past-readings.ts'
 import type { Edit, Entry, Suggestion } from '../store/record.ts'
 import type { Ms, PastReadingRow, SloRow } from '../store/schema.ts'
+import { gapQueries } from '../store/watches.ts'
 import type { Period } from '../values/budget-period.ts'
 import { calendarName } from '../values/calendar-names.ts'
 import { calendarAround } from '../values/calendar-unit.ts'
@@ -65,6 +66,8 @@ export interface Report {
   readonly unreviewed: readonly Listed[]
   /** Something in the period may tell of an outage, and wasn't read. */
   readonly hasHold: boolean
+  /** It stays true after the hold for that talk has lapsed. */
+  readonly hasUnreadTalk: boolean
   /** The channel's reading of past talk, if that may have covered some of the period. */
   readonly past: PastReadingRow | undefined
 }
@@ -136,13 +139,14 @@ export async function gatherReport(request: ReportRequest, reader: Reader): Prom
   const period = periodAround(request.at, unit, zone)
   const earlier = periodBefore(period, zone)
   const places = [...new Set(slos.map(({ place }) => place))]
-  const [loaded, entries, actions, holds, measurements, past] = await Promise.all([
+  const [loaded, entries, actions, holds, measurements, past, hasUnreadTalk] = await Promise.all([
     loadListed(reader, slos, { from: earlier.from, to: period.to + ZONES_APART }),
     reader.store.use(logQueries).revisions(workspace, places, period.from - ZONES_APART - LONGEST_OVERRIDE_MS),
     loadOpenActions(reader, slos, { withOwn: !request.isNamed }),
     loadHolds(reader),
     loadMeasurements(slos, period, reader),
     reader.store.use(storedPastReadings).find(reader.viewer),
+    reader.store.use(gapQueries).hasUnreadTalk(workspace, places, period.from, period.to),
   ])
   const incidents = loaded.map(({ incident }) => incident)
   const suggestions = await suggestionsFor(reader, incidents)
@@ -166,6 +170,7 @@ export async function gatherReport(request: ReportRequest, reader: Reader): Prom
     measurements,
     unreviewed: figures.outages.flatMap(([row]) => (lacks(row, 'review') ? row : [])),
     past: past && past.orderedAt >= period.from && places.includes(past.place) ? past : undefined,
+    hasUnreadTalk,
     hasHold: holds.some(
       (hold) =>
         hold.since < period.to &&

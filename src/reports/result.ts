@@ -1,6 +1,7 @@
 // Says whether an SLO met its target in a period. It's all pure, and no deploy's verdict goes by it.
 
 import { abs, compare, mul, type Ratio, ratio, sign } from '../math/rational.ts'
+import { LATE_MS } from '../record/size.ts'
 import { type Budget, computeBudget, isUntracked, leftAfter } from '../slos/budget.ts'
 import type { Incident } from '../store/record.ts'
 
@@ -30,6 +31,10 @@ const TOO_CLOSE = ratio(1, 4)
 const hasEnded = ({ phases }: Incident): boolean =>
   phases.every((phase) => phase.kind === 'untimed' || (phase.end.isStated && !phase.isRunning))
 
+/** A start that nobody saw, and that may be hours earlier, is too weak a ground for good news. */
+const hasBlindStart = ({ phases: [first] }: Incident): boolean =>
+  first?.kind === 'timed' && !first.start.isStated && first.start.high - first.start.low > LATE_MS
+
 /** Whether a running period is only overspent at the pace that Prometheus has measured so far. The rest of it may make up for that. */
 function isOffTrack(budget: Budget): boolean {
   if (!budget.measured || budget.period.to <= budget.now) return false
@@ -46,10 +51,12 @@ export function resultOf(budget: Budget): Result {
   if (isUntracked(budget)) return 'untracked'
   if (isOffTrack(budget)) return 'off-track'
   if (isOver(budget, spent.certain)) return 'missed'
+  // It no longer holds deploys, but it may have been this SLO's.
+  if (budget.lapsed.some(({ counts }) => counts === 'yes')) return 'open'
   if (spent.most && !isOver(budget, spent.most)) return 'met'
   // The estimate covers neither suggestions nor an outage that may be another SLO's.
   if (!spent.estimate || suggestions.length > 0 || unconfirmed.some((each) => each.slo === null)) return 'open'
   if (compare(abs(leftAfter(budget, spent.estimate)), mul(allowed, TOO_CLOSE)) <= 0) return 'close'
   if (isOver(budget, spent.estimate)) return 'probably-missed'
-  return unconfirmed.every(hasEnded) ? 'probably-met' : 'open'
+  return unconfirmed.every(hasEnded) && !unconfirmed.some(hasBlindStart) ? 'probably-met' : 'open'
 }

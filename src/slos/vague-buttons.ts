@@ -1,25 +1,22 @@
 // The buttons that settle a verdict which waits on an outage from chat: **It's back**, **Go ahead**, and the **Yes** for other figures.
 
 import type { Context } from '../core/context.ts'
+import { digestOf } from '../core/overwrite.ts'
 import { type Button, compact } from '../core/reply.ts'
 import { plumbingCall } from '../record/calls.ts'
 import { figuresText } from '../record/describe.ts'
 import type { ReadContext, Reader } from '../record/reader.ts'
 import { isExact, isFailing, isRunning } from '../record/size.ts'
 import type { Figures, Incident } from '../store/record.ts'
-import type { Ms } from '../store/schema.ts'
 import type { Budget } from './budget.ts'
 
 type Maker = Reader<ReadContext & Pick<Context, 'button'>>
 
-/** A button carries it, so that it settles no trouble which came later. */
-export function lastSignOf({ phases }: Pick<Figures, 'phases'>): Ms {
-  const last = phases.at(-1)
-  return last?.kind === 'timed' ? last.end.low : (last?.day ?? 0)
-}
+/** A button carries it, so that it settles no trouble which came later, and no outage that has grown. */
+export const figuresDigest = ({ phases }: Pick<Figures, 'phases'>): string => digestOf([phases])
 
 const callFor = (form: 'is-back' | 'go-ahead', incident: Incident) =>
-  plumbingCall(form, { incident: incident.id, until: `${lastSignOf(incident)}` })
+  plumbingCall(form, { incident: incident.id, shown: figuresDigest(incident) })
 
 /** For an outage that nobody has given an all-clear for. */
 export function backButton(incident: Incident, { context, now }: Maker): Button | undefined {

@@ -102,9 +102,10 @@ export function watchQueries(db: Db) {
           (workspace, place, source, thread, read_until, unread_since, noted_at, unfetched_since, unread_from, edited_from, last_at, revision)
         select workspace, place, source, ${thread}, 0, ${time(now)}, ${time(now)}, ${time(now)},
           ${time(isEdit ? null : at)}, ${time(isEdit ? at : null)}, ${time(at)}, 1
-          from watches where workspace = ${workspace} and place = ${place} and source = ${source} and state = 'on'
+          from watches where workspace = ${workspace} and place = ${place} and source = ${source} and state in ('on', 'new')
         on conflict (workspace, place, source, thread) do update set revision = watch_cursors.revision + 1,
-          noted_at = excluded.noted_at, unfetched_since = ${least('unfetched_since')},
+          noted_at = case when watch_cursors.noted_at > excluded.noted_at then watch_cursors.noted_at else excluded.noted_at end,
+          unfetched_since = ${least('unfetched_since')},
           unread_since = ${least('unread_since')}, unread_from = ${least('unread_from')}, edited_from = ${least('edited_from')},
           last_at = case when excluded.last_at > watch_cursors.last_at then excluded.last_at else watch_cursors.last_at end`.execute(
         db,
@@ -164,6 +165,15 @@ export function gapQueries(db: Db) {
         .select({ workspace })
         .where((eb) => eb('source', '=', source).or('source', 'like', '%*'))
         .execute(),
+    /** Whether any of these teams has watched talk of that time that was never read, or is still waiting. */
+    async hasUnreadTalk(workspace: string, places: readonly string[], from: Ms, to: Ms): Promise<boolean> {
+      if (places.length === 0) return false
+      const ofTeams = sql`workspace = ${workspace} and place in (${sql.join(places)})`
+      const { rows } = await sql`select 1 from missed_talk where ${ofTeams} and ends_at >= ${from} and starts_at < ${to}
+        union all select 1 from watch_cursors where ${ofTeams} and last_at >= ${from} and unread_since < ${to}
+        limit 1`.execute(db)
+      return rows.length > 0
+    },
     /** What a team has missed from one time until before another, the oldest first. */
     missed: ({ workspace, place }: InPlace, from: Ms, to: Ms): Promise<MissedTalkRow[]> =>
       table(db, 'missedTalk')

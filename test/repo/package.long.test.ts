@@ -14,7 +14,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import { JOBS, SUGGESTIONS } from '../../src/cli/demo-team.ts'
 import { OLDEST_NODE, tooOld } from '../../src/runtime/node-version.ts'
 import { DEMO_ANSWERS, THREAD_ANSWERS } from '../support/demo.ts'
-import { calls, serveModel, wrote } from '../support/model-server.ts'
+import { serveModel } from '../support/model-server.ts'
 
 const ROOT = join(import.meta.dirname, '../..')
 const ground = mkdtempSync(join(tmpdir(), 'nines-package-'))
@@ -149,14 +149,13 @@ describe.each([
       expect(postmortem).toContain(part)
   })
 
-  test('lets a language model translate, draft the postmortem and answer a question', async () => {
+  test('lets a language model run a command, draft the postmortem and answer a question', async () => {
     const model = await serveModel()
     onTestFinished(model.close)
     model.says(
-      calls('slo postmortem'),
-      wrote('The ledger was down for 47 minutes.'),
-      calls('slo ask'),
-      wrote('Probably not.'),
+      { commands: ['/slo write for=postmortem'] },
+      { text: 'The ledger was down for 47 minutes.' },
+      { text: 'Probably not.' },
     )
     const said = [
       '/concept cap',
@@ -175,7 +174,7 @@ describe.each([
     expect(card).toContain('CAP theorem')
     expect(postmortem).toMatch(/# Postmortem.*Drafted by a language model.*The ledger was down for 47 minutes/)
     expect(answer).toMatch(/Probably not.*A language model wrote this answer/)
-    expect(model.requests).toHaveLength(4)
+    expect(model.requests).toHaveLength(3)
   })
 
   test('knows the commit that it was made from', () => {

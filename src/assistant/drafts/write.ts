@@ -221,7 +221,11 @@ async function draftOrOwnWords(raw: Raw, context: Context, mustBePublic: boolean
   if (reply) return reply
   model.overrule('silent')
   const own = await withoutModel.call({ for: POSTMORTEM, ...withoutWish(raw) }, context)
-  return withParts(own, note(NO_DRAFT))
+  const isForAsker = raw.for !== undefined && isPrivate(kindFor(raw.for), context)
+  if (!isForAsker) return withParts(own, note(NO_DRAFT))
+  const standard = sloCall('review', { part: 'customers', incident: raw.incident, name: raw.name })
+  const again = raw.period ? sloCall('report', { period: raw.period, name: raw.name }) : standard
+  return withParts<Reply>({ ...own, private: true }, note(NO_DRAFT), ranked('first', context.shareButton(again)))
 }
 
 const withoutWish = ({ wish: _, ...raw }: Raw): Raw => raw

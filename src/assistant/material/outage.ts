@@ -121,7 +121,10 @@ export function phaseLines({ phases, failed }: Figures, { clock: { zone }, now }
 
 function ledgerCostText(cost: Cost): string {
   const { budget, least, most, isBalanceExact, spentAtEnd } = cost
-  const of = `the ${budget.target}% ${budget.period.text} of ${budget.slo.name}, which allows ${amountOf(budget, budget.allowed)}`
+  const whose = budget.slo.name && ` of ${budget.slo.name}`
+  const isSaved = cost.incidents.some(({ slo }) => slo !== null)
+  const caveat = isSaved ? '' : ". That SLO isn't saved, so it may have had other outages"
+  const of = `the ${budget.target}% ${budget.period.text}${whose}, which allows ${amountOf(budget, budget.allowed)}${caveat}`
   const isOn = cost.incidents.some((each) => isFailing(each, budget.now))
   const itCost = isOn ? 'so far it has cost' : 'it cost'
   const isVague = cost.incidents.some(({ phases }) => !phases.every(isExactPhase))

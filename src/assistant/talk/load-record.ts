@@ -61,7 +61,9 @@ export async function loadTalkRecord(
     queries.find('incident', { workspace, slo: slos.map(({ id }) => id), isRemoved: true }),
     findLines(reader, { kind: 'action', isDone: false }),
   ])
-  const others = asSeen([...withoutSlo, ...removed], reader).filter(({ endsAt }) => (endsAt ?? now) >= from)
+  const others = asSeen([...withoutSlo, ...removed], reader).filter(
+    ({ endsAt, expiresAt }) => (endsAt ?? now) >= from && (expiresAt ?? Infinity) > now,
+  )
   const all = inOrder(distinctRows([...onSlos, ...others]))
   const nearby = all.filter((each) => Math.abs(startOf(each) - since) <= NEAR_MS)
   const named = await findIncidents(reader, { review: [...reviews, ...actions.map(({ review }) => review)] })

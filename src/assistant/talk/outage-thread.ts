@@ -14,5 +14,7 @@ export async function loadOutageThread(
   // An incident's channel is read as a whole.
   if (!talkReader?.readsChannels || !seesChannel(asker) || asker.incidentChannel) return []
   if (!review?.thread || review.isPrivate || review.place !== viewer.place || review.thread === viewer.thread) return []
-  return (await asker.channelReader?.readThread?.(review.thread))?.messages ?? []
+  // The review itself still answers most questions.
+  const read = await asker.channelReader?.readThread?.(review.thread).catch(() => undefined)
+  return read?.messages ?? []
 }

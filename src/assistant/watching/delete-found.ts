@@ -55,7 +55,8 @@ export async function deleteUntouched({ incidents, lines }: Untouched, call: Cal
     const question = `Should I delete ${outages}, and the lines that I found? That can't be undone. ${stays}`
     throw confirmation(question, withArguments(call, { count: `${incidents.length}` }))
   }
-  const edits = incidents.map((each) => changed('incident', each, { isRemoved: true }))
+  // Nobody has said that these weren't outages, so they expire, and a later reading may find them again.
+  const edits = incidents.map((each) => changed('incident', each, { isRemoved: true, expiresAt: reader.now }))
   if (edits.length > 0) await saveChange({ edits, summary: `delete ${outages}` }, reader)
   for (const line of lines) await reader.store.use(erasing).erase(line, reader.now)
   const answer = { type: 'watch', watching: [] } as Reply['answer']

@@ -6,10 +6,10 @@ import type { CursorRow, Ms } from '../../store/schema.ts'
 import { DAY_MS } from '../../values/time.ts'
 import type { Said } from '../talk/reading/items.ts'
 import { roomForItems, sizeForModel } from '../talk/reading/request.ts'
-import { asGreeting, MOST_STRIKES, NOT_ASKED } from './checked-model.ts'
+import { asGreeting, MOST_STRIKES, NOT_ASKED, Overtaken, withCheck } from './checked-model.ts'
 import { changedAt, type Fetched, fetchContext, fetchThread, inOrder, type Watchers } from './fetch.ts'
 import { giveUpOn } from './left-out.ts'
-import { askAbout, readPart } from './read-part.ts'
+import { askAbout, checkAllOn, readPart } from './read-part.ts'
 import { watchWrites } from './watch-store.ts'
 
 /** Where the last reading of a channel failed. */
@@ -120,7 +120,6 @@ async function readParts(threads: readonly Fetched[], last: Setback | undefined,
     if (isSuspect && !(await worksWithout(part, reading))) return setbackAt(part, 0, reading)
     const outcome = await readPart({ earlier, fresh: part }, model, watchers)
     if (outcome === 'failed') return setbackAt(part, isSuspect ? last.strikes + 1 : 0, reading)
-    if (outcome === 'stopped') return undefined
     const until = changedAt(part.at(-1) as Said)
     for (const thread of threads) await moveOn(thread, parts.slice(nth + 1).flat(), until, watchers)
   }
@@ -139,7 +138,11 @@ export async function readChannel(reading: ChannelReading, last: Setback | undef
     )
   // Such a thread may only have a guest's message.
   for (const thread of threads) if (thread.fresh.length === 0) await moveOn(thread, [], 0, watchers)
-  const setback = await readParts(threads, last, reading)
+  const model = withCheck(reading.model, () => checkAllOn(watchers))
+  const setback = await readParts(threads, last, { ...reading, model }).catch((error: unknown) => {
+    if (error instanceof Overtaken) return undefined
+    throw error
+  })
   if (!setback && errors.length > 0) throw errors[0]
   return setback
 }

@@ -11,6 +11,8 @@ import type { Findings, Said } from '../talk/reading/items.ts'
 import { answerReplies, type CardReply } from './answer-replies.ts'
 import { audienceText } from './begin-watch.ts'
 import { wantCards } from './cards.ts'
+import { startCheck } from './check-watch.ts'
+import { Overtaken } from './checked-model.ts'
 import type { Watched, Watchers } from './fetch.ts'
 import { askAboutPostponed } from './postponed.ts'
 import { isReading, loadSharingRows, tell } from './team.ts'
@@ -59,10 +61,14 @@ function withSettling(finding: Finding, replies: readonly CardReply[]): Finding 
   return { ...finding, settles: isAnswered && figures.phases.every(isExact) && !isRunning(figures) }
 }
 
-/** A member may have stopped a watch while the model read. */
-async function areAllOn([{ team, watch }, ...others]: Watchers): Promise<boolean> {
-  const rows = (await team.store.watches.ofSource(team.workspace, watch.source)).filter(isReading)
-  return [watch, ...others.map((each) => each.watch)].every(({ place }) => rows.some((row) => row.place === place))
+/** Throws an Overtaken if a watch has been stopped or may not go on, which can happen at any time while the model reads. */
+export async function checkAllOn(watchers: Watchers): Promise<void> {
+  const [{ team: first, watch: own }] = watchers
+  const rows = (await first.store.watches.ofSource(first.workspace, own.source)).filter(isReading)
+  for (const { team, watch } of watchers) {
+    const isOn = rows.some(({ place }) => place === watch.place)
+    if (!isOn || !(await startCheck(team).goesOn(watch))) throw new Overtaken()
+  }
 }
 
 interface About {
@@ -109,15 +115,11 @@ async function save(read: Findings, messages: Messages, { reviews, replies = [] 
   return change
 }
 
-export async function readPart(
-  messages: Messages,
-  model: Model,
-  watchers: Watchers,
-): Promise<'read' | 'failed' | 'stopped'> {
+export async function readPart(messages: Messages, model: Model, watchers: Watchers): Promise<'read' | 'failed'> {
   const about = await loadAbout(messages, watchers)
   const read = await askAbout(messages, about, model, watchers)
   if (!read) return 'failed'
-  if (!(await areAllOn(watchers))) return 'stopped'
+  await checkAllOn(watchers)
   const hasFindings = read.outages.length + read.lines.length > 0
   const change = hasFindings ? await save(read, messages, about, watchers) : undefined
   await answerReplies(about.replies, read, change, watchers)

@@ -18,7 +18,7 @@ import type { RecordTeam } from './open-team.ts'
 import { needsProbe, probeFound } from './patterns.ts'
 import { readChannel, type Setback } from './read-channel.ts'
 import { BECAUSE } from './reasons.ts'
-import { isReading, keyOf, READ_AFTER_MS, tell } from './team.ts'
+import { isPattern, isReading, keyOf, READ_AFTER_MS, tell } from './team.ts'
 import { keepUp, needsUpkeep } from './upkeep.ts'
 
 /** Incident tools archive a channel as soon as it's resolved, and the bot may lose its access then. */
@@ -58,6 +58,8 @@ export function createSchedule({ store, known, asTeams, leased, replies, onEvent
   const setbacks = new Map<string, Setback | undefined>()
   /** When a tick's work for a team or a channel last failed. */
   const failedAt = new Map<string, Ms>()
+  /** Since when a team's search for lost events has kept failing. */
+  const unsweptSince = new Map<string, Ms>()
   const watches = async () => (await store()).use(watchQueries)
 
   async function readFor(
@@ -111,8 +113,23 @@ export function createSchedule({ store, known, asTeams, leased, replies, onEvent
       return 'done'
     })
 
-  const sweepIfDue = async (team: InPlace, now: Ms): Promise<JobOutcome> =>
-    hasUpkeep(team, now) ? forTeam('watch-sweep', team, now, (own) => keepUp(own, startedAt ?? now)) : 'done'
+  async function sweepIfDue(team: InPlace, now: Ms): Promise<JobOutcome> {
+    const sweep = (own: RecordTeam): Promise<void> => keepUp(own, startedAt ?? now)
+    const outcome = hasUpkeep(team, now) ? await forTeam('watch-sweep', team, now, sweep) : 'done'
+    if (outcome === 'done') unsweptSince.delete(keyOf(team))
+    else unsweptSince.set(keyOf(team), unsweptSince.get(keyOf(team)) ?? now)
+    return outcome
+  }
+
+  /** Talk whose events may have been lost counts as unread from the first failed search on, so its hold lapses like any other. */
+  async function markUnswept(team: InPlace, now: Ms): Promise<void> {
+    const since = Math.min(unsweptSince.get(keyOf(team)) ?? now, now)
+    if (now - since >= DAY_MS) return
+    const queries = await watches()
+    for (const watch of await queries.ofTeam(team))
+      if (needsUpkeep(watch, startedAt ?? now, now) && !isPattern(watch))
+        await queries.mark({ ...watch, thread: '' }, since, true, since)
+  }
 
   /** Repeats a step while another replica is at it, until a deadline by the monotonic clock. */
   async function untilFree(deadline: number, step: () => Promise<JobOutcome>): Promise<JobOutcome> {
@@ -144,12 +161,13 @@ export function createSchedule({ store, known, asTeams, leased, replies, onEvent
     const queries = await watches()
     const sources = new Set((await queries.unread(team)).map(({ source }) => source))
     await Promise.all([...sources].map((source) => inTime(() => readUpTo({ ...team, source }, now))))
-    // Talk whose events were lost counts as unread, which holds up deploys.
-    const unswept = swept === 'done' ? [] : known.ofTeam(team).filter((it) => needsUpkeep(it, startedAt ?? now, now))
-    for (const watch of unswept.filter(isReading)) await queries.mark({ ...watch, thread: '' }, now, true, now)
+    if (swept !== 'done') await markUnswept(team, now)
   }
 
-  async function tellIfLate({ source, since }: UnreadChannel, team: RecordTeam): Promise<void> {
+  async function tellIfLate(
+    { source, since }: Pick<UnreadChannel, 'source' | 'since'>,
+    team: RecordTeam,
+  ): Promise<void> {
     const { workspace, store, context, watcher, now } = team
     const key = `watch-late/${team.place}/${since}`
     // Dated ahead, so that the channel isn't told again each day.
@@ -178,10 +196,17 @@ export function createSchedule({ store, known, asTeams, leased, replies, onEvent
 
   async function doDueWork(team: InPlace, unread: readonly UnreadChannel[], now: Ms): Promise<void> {
     if (known.ofTeam(team).some((watch) => needsProbe(watch, now))) await forTeam('watch-probe', team, now, probeFound)
-    await unlessFailing(keyOf(team), now, () => sweepIfDue(team, now))
-    for (const channel of unread.filter((each) => keyOf(each) === keyOf(team) && isDue(each, now))) {
+    const isUnswept = await unlessFailing(keyOf(team), now, () => sweepIfDue(team, now))
+    const since = unsweptSince.get(keyOf(team)) ?? now
+    const own = unread.filter((each) => keyOf(each) === keyOf(team))
+    // The team is only told of what has waited longest.
+    const oldest = Math.min(since, ...own.map((each) => each.since))
+    if (isUnswept && now - since >= DAY_MS && since === oldest)
+      await asTeams([team], now, ([first]) => tellIfLate({ source: '', since }, first))
+    for (const channel of own.filter((each) => isDue(each, now))) {
       const hasFailed = await unlessFailing(`${keyOf(team)} ${channel.source}`, now, () => readUpTo(channel, now))
-      if (hasFailed && now - channel.since >= DAY_MS) await asTeams([team], now, ([own]) => tellIfLate(channel, own))
+      if (hasFailed && now - channel.since >= DAY_MS && channel.since === oldest)
+        await asTeams([team], now, ([first]) => tellIfLate(channel, first))
     }
   }
 

@@ -13,20 +13,20 @@ import { receipt } from '../../record/receipt.ts'
 import { changed } from '../../record/rows.ts'
 import { isFailing } from '../../record/size.ts'
 import { words } from '../../slos/options.ts'
-import { lastSignOf } from '../../slos/vague-buttons.ts'
+import { figuresDigest } from '../../slos/vague-buttons.ts'
 
 const OPTIONS = {
   incident: needed(words('incident', 'the id of an incident'), 'Which outage'),
-  until: needed(words('time', 'a time'), 'The last sign of trouble that the button knew of'),
+  shown: needed(words('digest', 'a digest'), 'Stands for the figures that the button knew of'),
 }
 
 const changedSince = (): Refusal =>
   new Refusal('changed-since', 'That outage has changed since. Ask again.', '/slo deploy')
 
-async function load(id: string, until: string, context: Context) {
+async function load(id: string, shown: string, context: Context) {
   const turn = await openReader(context)
   const [incident] = await findIncidents(turn, { id, isLogged: false })
-  if (!incident || lastSignOf(incident) !== Number(until)) throw changedSince()
+  if (!incident || figuresDigest(incident) !== shown) throw changedSince()
   return { turn, incident }
 }
 
@@ -35,8 +35,8 @@ export const isBack = subcommand({
   hidden: 'plumbing',
   changes: true,
   options: OPTIONS,
-  async run({ incident: id, until }, context): Promise<Reply> {
-    const { turn, incident } = await load(id, until, context)
+  async run({ incident: id, shown }, context): Promise<Reply> {
+    const { turn, incident } = await load(id, shown, context)
     const last = incident.phases.at(-1)
     if (last?.kind !== 'timed' || !isFailing(incident, turn.now)) throw changedSince()
     const end = { low: Math.min(last.end.low, turn.now), high: turn.now, isStated: true }
@@ -52,8 +52,8 @@ export const goAhead = subcommand({
   hidden: 'plumbing',
   changes: true,
   options: OPTIONS,
-  async run({ incident: id, until }, context): Promise<Reply> {
-    const { turn, incident } = await load(id, until, context)
+  async run({ incident: id, shown }, context): Promise<Reply> {
+    const { turn, incident } = await load(id, shown, context)
     const name = incidentName(incident, turn)
     const draft = {
       edits: [changed('incident', incident, { isWaived: true })],

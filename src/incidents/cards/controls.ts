@@ -10,6 +10,7 @@ import { backButton } from '../../slos/vague-buttons.ts'
 import type { Incident } from '../../store/record.ts'
 import { awaitsLogging, changeCall, dismissButton, settlingButtons } from '../buttons.ts'
 import type { Cost } from '../cost.ts'
+import { refOf } from '../find.ts'
 import { editableLines } from '../lines/form.ts'
 import { shareChoice } from '../lines/share-lines.ts'
 import { suggestionButtons } from '../suggestions.ts'
@@ -31,6 +32,12 @@ function changeButtons(incidents: readonly Incident[], reader: CardReader): Mayb
     .map((each) => context.button(each.isLogged ? `Change ${nameOf(each)}` : `Log ${nameOf(each)}…`, changeCall(each)))
 }
 
+/** Only a model has taken it for planned work, so people have to be able to object. */
+function objectionButton(incident: Incident, { context }: CardReader): Maybe<Button> {
+  const isGuess = incident.counts === 'planned' && incident.toldBy === 'model'
+  return isGuess && context.button("It wasn't planned", sloCall('include', { incident: refOf(incident) }))
+}
+
 function usualControls(seen: SeenReview, reader: CardReader): Block[] {
   const { context } = reader
   const { incidents } = seen
@@ -50,6 +57,7 @@ function usualControls(seen: SeenReview, reader: CardReader): Block[] {
     ...buttons([
       ...changeButtons(settled, reader),
       ...dismissible.map((each) => backButton(each, reader)),
+      ...(incidents.length === 1 ? incidents.map((only) => objectionButton(only, reader)) : []),
       context.button('Postmortem', sloCall('postmortem', which)),
       where && context.button(where.label, where.call),
     ]),

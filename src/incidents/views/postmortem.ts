@@ -2,6 +2,7 @@
 
 import { z } from 'zod'
 import { sloCall } from '../../core/call.ts'
+import { ranked, withParts } from '../../core/parts.ts'
 import { loadMentionReplacer } from '../../core/people.ts'
 import { Refusal } from '../../core/refusal.ts'
 import { bold, buttons, type Reply, text } from '../../core/reply.ts'
@@ -21,7 +22,7 @@ import { incidentsJson, reviewedFields } from './json.ts'
 import { breakdownOf, graphOf, outageOf, WAIT_MS } from './measured.ts'
 import { findRepeated, type Similar } from './search.ts'
 import { minutesText } from './story.ts'
-import { findView, gapsOf, gapsText, publishButton, type View } from './view.ts'
+import { findView, gapsOf, gapsText, pointerTo, publishButton, type View } from './view.ts'
 
 export const postmortemAnswer = z.strictObject({
   type: z.literal('postmortem'),
@@ -117,6 +118,10 @@ export const postmortem = subcommand({
   about: 'The postmortem: impact, cause, timeline, lessons, actions and a text for customers',
   options: WHICH,
   example: '/slo postmortem checkout',
-  run: async (which, context, raw): Promise<Reply> =>
-    postmortemReply(await findView(which, sloCall('postmortem', raw), context)),
+  async run(which, context, raw): Promise<Reply> {
+    const view = await findView(which, sloCall('postmortem', raw), context)
+    const draft = sloCall('write', { ...pointerTo(view), for: 'postmortem' })
+    const offer = context.model?.mayWrite && context.button('Draft it', draft)
+    return withParts(await postmortemReply(view), ranked('usual', offer))
+  },
 })

@@ -14,6 +14,7 @@ import type { SloRow } from '../../../store/schema.ts'
 import { peopleLines } from '../../people-lines.ts'
 import { type Decoded, decodeReply } from './decode.ts'
 import { type Findings, type Said, withFindings } from './items.ts'
+import { hasWhole } from './material.ts'
 import { toPieces } from './pieces.ts'
 import {
   fitRequest,
@@ -104,6 +105,17 @@ async function readPart(
   return second ? decode({ ...first, ...mergeReplies(first, second, problems, decode) }).findings : findings
 }
 
+/** An outage without an SLO only holds deploys for a day. So if the model's name for it was no use, its messages may tell. */
+function withNamedSlos(findings: Findings, slos: readonly string[]): Findings {
+  const outages = findings.outages.map((outage) => {
+    if (!outage.hasLostSlo) return outage
+    const words = outage.sources.map(({ text }) => text.toLowerCase()).join('\n')
+    const named = slos.filter((name) => hasWhole({ words }, name))
+    return named.length === 1 ? { ...outage, slo: named[0] as string, hasLostSlo: undefined } : outage
+  })
+  return { ...findings, outages }
+}
+
 /** A later part's outage mustn't replace another one that an earlier part has found under that id. */
 function keptApart(later: Findings, earlier: Findings): Findings {
   const outages = later.outages.map((outage) => {
@@ -132,7 +144,7 @@ export async function readTalk(
     const before = [...earlier, ...parts.slice(0, nth).flat().slice(-MOST_EARLIER)]
     const findings = await readPart(fitRequest(withFindings(record, changed), before, part, reader), reader)
     if (!findings) return undefined
-    changed = withFindings(changed, keptApart(findings, changed))
+    changed = withFindings(changed, keptApart(withNamedSlos(findings, record.slos), changed))
   }
   return changed
 }
