@@ -68,6 +68,8 @@ export interface Dialogue {
   readonly results: Result[]
   /** All that backs a figure or a link by now. */
   facts(): string
+  /** Of the documents that the model has seen. */
+  shownVersions(): string[]
   /** The tokens that further turns may take. */
   spare(): number
   /** Sends the next request, with our answer to the model's last reply. Undefined if the model fails, or nothing more fits. */
@@ -101,11 +103,11 @@ export function openDialogue(kind: keyof typeof LIMITS, system: string, material
   const results: Result[] = []
   const looked = (): string[] => compact(results.map((result) => result.facts))
   const facts = (): string => [fitted.facts, ...looked()].join('\n')
+  const shownVersions = (): string[] => [...thread.versions, ...(documents?.shown(facts()) ?? []).map(versionOf)]
 
   /** A request can take minutes, in which somebody may remove a document. */
   async function checkDocuments(): Promise<void> {
-    const shown = [...thread.versions, ...(documents?.shown(facts()) ?? []).map(versionOf)]
-    if (!(await areReadable(shown, reader.context)))
+    if (!(await areReadable(shownVersions(), reader.context)))
       throw new Refusal(
         'not-now',
         "A document was removed or changed while I was using it, so I've dropped that. Ask again.",
@@ -190,6 +192,7 @@ export function openDialogue(kind: keyof typeof LIMITS, system: string, material
     material,
     results,
     facts,
+    shownVersions,
     spare: () => room - estimateLinesTokens(turns) - LEAST_MATERIAL,
     ask,
     finish,

@@ -132,14 +132,14 @@ export const join = subcommand({
     checkJoinable(incidents, turn)
     const [kept, ...gone] = incidents as [Incident, ...Incident[]]
     const phases = merged(incidents.flatMap((each) => each.phases))
-    const first = <K extends 'severity' | 'lead' | 'note'>(field: K): Incident[K] =>
+    const first = <K extends 'severity' | 'lead'>(field: K): Incident[K] =>
       incidents.find((each) => each[field])?.[field] ?? kept[field]
     const values = {
       phases: kept.isLogged ? exactPhases(phases, turn.now) : phases,
       failed: kept.failed === null ? null : incidents.reduce((total, { failed }) => total + (failed ?? 0), 0),
       severity: first('severity'),
       lead: first('lead'),
-      note: first('note'),
+      note: [...new Set(incidents.flatMap(({ note }) => note || []))].join('; '),
     }
     const edits = [
       changed('incident', kept, values),

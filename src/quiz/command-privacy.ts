@@ -118,9 +118,7 @@ async function deleteData(context: Context): Promise<{ readonly said: string; re
     actions > 0 &&
       `${plural(actions, 'open action')} of yours now ${actions > 1 ? 'have' : 'has'} no owner, and won't get a reminder.`,
   ]
-  // In a chain of replies, this message gets a copy of the thread as it was loaded, with their wishes in it.
-  const copied = context.asker.conversation?.before ? ['drafted'] : []
-  const forgotten = direct.includes(place) ? Object.keys(context.thread) : copied
+  const forgotten = direct.includes(place) ? Object.keys(context.thread) : []
   return {
     said: [deletedLines, ...(isAlone ? [] : [teams])].map((line) => line.filter(Boolean).join(' ')).join('\n'),
     thread: Object.fromEntries(forgotten.map((part) => [part, undefined])),

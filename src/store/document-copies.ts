@@ -1,4 +1,4 @@
-// Deletes what rests on a stored document that has gone or changed: buttons, open questions, offers and a language model's answers.
+// Deletes what rests on a stored document that has gone or changed: buttons, changes that wait for a Yes, and a language model's answers.
 //
 // Such a row names the document in its text, after "kept", "cites" or the marker of a kept reply. That's also true of those of version 1.4.
 
@@ -18,6 +18,13 @@ const LIST = new RegExp(
 const STORED = /(?<![\w:.-])([\da-f]{12})(?!\w)(?:[:.]([\w-]+))?/g
 
 const COLUMNS = { calls: 'text', uploads: 'text', messages: 'reply', threads: 'question' } as const
+
+/** A Yes only has the ids of its changes, whose words wait in the record's log. */
+async function deleteCall(db: Db, key: Pick<Tables['calls'], 'workspace' | 'hash'>, text: string): Promise<void> {
+  await sql`delete from changes where workspace = ${key.workspace} and is_waiting = 1
+    and replace(${text}, change, '') <> ${text}`.execute(db)
+  await table(db, 'calls').remove(key)
+}
 
 /** @param workspace all of them by default */
 export async function deleteDocumentCopies(db: Db, workspace?: string): Promise<void> {
@@ -42,7 +49,7 @@ export async function deleteDocumentCopies(db: Db, workspace?: string): Promise<
   }
 
   for (const { text, at, ...key } of await naming('calls'))
-    if (await isOutdated(key, text)) await table(db, 'calls').remove(key)
+    if (await isOutdated(key, text)) await deleteCall(db, key, text)
   for (const { text, at, ...key } of await naming('uploads'))
     if (await isOutdated(key, text)) await table(db, 'uploads').remove(key)
   for (const { workspace, room, id, reply } of await naming('messages'))
@@ -50,11 +57,7 @@ export async function deleteDocumentCopies(db: Db, workspace?: string): Promise<
       await table(db, 'messages').update({ workspace, room, id }, { reply: '' })
   for (const { at, ...row } of await naming('threads')) {
     if (!(await isOutdated(row, row.question))) continue
-    const { waiting = [], buttons, privateButtons, ...rest } = JSON.parse(row.question)
-    const ifCurrent = async (part: unknown) => ((await isOutdated(row, JSON.stringify(part ?? ''))) ? undefined : part)
-    const left = (await Promise.all(waiting.map(ifCurrent))).filter(Boolean)
-    const parts = { buttons: await ifCurrent(buttons), privateButtons: await ifCurrent(privateButtons) }
-    const question = JSON.stringify({ ...rest, ...parts, waiting: left.length > 0 ? left : undefined })
+    const question = JSON.stringify({ ...JSON.parse(row.question), lastReply: undefined })
     // Somebody has changed the thread meanwhile.
     if (!(await table(db, 'threads').update(row, { question }))) return deleteDocumentCopies(db, workspace)
   }

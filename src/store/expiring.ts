@@ -55,12 +55,12 @@ export function storedCalls(db: Db) {
   }
   return {
     keep,
-    /** Undefined if there is none, or it has expired. Finding a call restarts its retention, unless `renews` says no. */
-    async find(workspace: string, hash: string, at: Ms, renews = (_text: string) => true): Promise<string | undefined> {
+    /** Undefined if there is none, or it has expired. Finding a call restarts its retention. */
+    async find(workspace: string, hash: string, at: Ms): Promise<string | undefined> {
       const row = await calls.find({ workspace, hash })
       if (row === undefined || row.at < at - CALL_RETENTION_MS) return undefined
       // The button works even if the time can't be updated.
-      if (row.at < at - TOUCH_EVERY_MS && renews(row.text)) await keep(workspace, hash, row.text, at).catch(() => {})
+      if (row.at < at - TOUCH_EVERY_MS) await keep(workspace, hash, row.text, at).catch(() => {})
       return row.text
     },
   }

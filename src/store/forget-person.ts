@@ -162,7 +162,21 @@ async function removeId(db: Db, workspace: string, person: string): Promise<void
     .set({ key: sql<string>`'now-' || id`, ref: sql<string>`replace(ref, key, id)` })
     .where('key', 'like', `now-%-${person}`)
     .execute()
-  await replace(db, workspace, ['threads', 'question'], `"waitsFor":${JSON.stringify(person)}`, '"waitsFor":""')
+  await removeFromThreads(db, workspace, person)
+}
+
+/** The reply that waits for their answer has values of their message. A practice question only loses their id. */
+async function removeFromThreads(db: Db, workspace: string, person: string): Promise<void> {
+  const field = `"waitsFor":${JSON.stringify(person)}`
+  const threads = table(db, 'threads')
+  const waiting = await threads.select({ workspace }).where(contains('question', field)).execute()
+  for (const { place, thread, question } of waiting) {
+    const without = JSON.parse(question, (name, part) =>
+      name === 'lastReply' && part.waitsFor === person ? undefined : part,
+    )
+    await threads.update({ workspace, place, thread }, { question: JSON.stringify(without) })
+  }
+  await replace(db, workspace, ['threads', 'question'], field, '"waitsFor":""')
 }
 
 async function removeMentions(db: Db, workspace: string, them: string): Promise<void> {

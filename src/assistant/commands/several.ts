@@ -5,12 +5,13 @@ import { badButton } from '../../core/buttons.ts'
 import { type Call, callsIn, homeCall, printJson } from '../../core/call.ts'
 import { findSubcommand } from '../../core/command.ts'
 import type { Context } from '../../core/context.ts'
-import { needed, type ValueKind } from '../../core/option.ts'
+import { needed, optional, type ValueKind } from '../../core/option.ts'
 import { caveat, ranked, withParts } from '../../core/parts.ts'
 import { Refusal, unlessBug } from '../../core/refusal.ts'
 import { partsOfReply, withoutButtons } from '../../core/replies/layout.ts'
 import { compact, type Reply } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
+import { plainText } from '../../values/literals.ts'
 
 /** One receipt for the replies of some changes, in the order in which they were made. There has to be one at least. */
 export function joinReceipts(receipts: readonly Reply[], context: Context): Reply {
@@ -88,7 +89,10 @@ export const several = subcommand({
   about: 'Make the changes that the assistant has listed',
   hidden: 'plumbing',
   changes: true,
-  options: OPTIONS,
+  options: {
+    ...OPTIONS,
+    cites: optional(plainText('list', Number.POSITIVE_INFINITY, ''), 'The documents that they rest on'),
+  },
   async run({ calls }, context): Promise<Reply> {
     if (!(await isMember(context.asker)))
       throw new Refusal('not-yours', 'Only a member of this workspace can agree to that.')

@@ -140,8 +140,15 @@ function itemOf({ line, call, words, change }: Planned): Text {
   return isWhole ? spans(words) : spans(words, ' (', code(line), ')')
 }
 
-/** Keeps the changes for a Yes. Undefined if there are none. */
-export async function askAbout(waiting: Waiting, context: Context): Promise<Question | undefined> {
+/**
+ * Keeps the changes for a Yes. Undefined if there are none.
+ * @param versions of the documents that they may quote. The store deletes the changes once one of those goes.
+ */
+export async function askAbout(
+  waiting: Waiting,
+  versions: readonly string[],
+  context: Context,
+): Promise<Question | undefined> {
   const [first] = waiting
   if (!first) return undefined
   const reader = await openReader(context)
@@ -154,5 +161,5 @@ export async function askAbout(waiting: Waiting, context: Context): Promise<Ques
           text('Should I make these changes?'),
           list(waiting.map((each) => itemOf({ ...each, words: capitalized(each.words) }))),
         ]
-  return { blocks, yes: homeCall('several', { calls: printJson(calls) }) }
+  return { blocks, yes: homeCall('several', { calls: printJson(calls), cites: versions.join(' ') }) }
 }

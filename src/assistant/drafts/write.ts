@@ -12,7 +12,7 @@ import { plainBlock, unnamedReply } from '../../core/replies/plain-text.ts'
 import { type Block, buttons, compact, heading, type Reply, text } from '../../core/reply.ts'
 import type { Model } from '../../core/services/model.ts'
 import { readArgs } from '../../core/subcommand.ts'
-import { withoutMentions } from '../../format/mentions.ts'
+import { MENTION, mention, mentionsIn, withoutMentions } from '../../format/mentions.ts'
 import { shortened } from '../../format/text.ts'
 import { findReview, refOf } from '../../incidents/find.ts'
 import { reviewAnswer, reviewJson } from '../../incidents/views/json.ts'
@@ -123,19 +123,23 @@ async function ownParts(
   return { answer, blocks: blocks.filter((block) => block.kind === 'picture') }
 }
 
-const forButton = (raw: Raw, changed: Raw = {}): Call => {
+/** A wish is followed by its authors' mentions, so that its button goes with their data. */
+function forButton(raw: Raw, { asker }: Context, changed: Raw = {}): Call {
   const { wish = '', ...rest } = { ...raw, ...changed }
-  return {
-    ...sloCall('write'),
-    raw: { ...rest, ...(wish && { wish: shortened(withoutMentions(wish), LONGEST_WISH) }) },
-  }
+  const words = shortened(withoutMentions(wish).trim(), LONGEST_WISH)
+  const authors = new Set([...mentionsIn(wish), asker.person])
+  const signed = raw.wish ? `${words}${[...authors].map(mention).join('')}` : words
+  return { ...sloCall('write'), raw: { ...rest, ...(wish && { wish: signed }) } }
 }
 
-function nextButtons(raw: Raw, words: string, kind: DraftKind, view: View | undefined, { button }: Context) {
+const SIGNATURE = new RegExp(`(?<=[^ ])(?:${MENTION.source})+$`)
+
+function nextButtons(raw: Raw, words: string, kind: DraftKind, view: View | undefined, context: Context) {
+  const { button } = context
   const which = view ? pointerTo(view) : {}
   if (kind !== 'postmortem') {
     const wish = `In at most ${Math.ceil(words.split(/\s+/).length * 0.6)} words. ${raw.wish?.replace(/^In at most \d+ words\. /, '') ?? ''}`
-    return [button('Shorter', forButton(raw, { ...which, wish }))]
+    return [button('Shorter', forButton(raw, context, { ...which, wish }))]
   }
   if (!view?.incidents[0]) return []
   const others = [MANAGERS, CUSTOMERS].map((each) => button(`For ${each}`, sloCall('write', { ...which, for: each })))
@@ -162,7 +166,10 @@ async function draft(raw: Raw, asked: Context, model: Model): Promise<Reply | un
   const first = await openModelReader(context)
   const view = await findSubject(raw, kind, first)
   const reader = view?.reader ?? first
-  const message = compact([kind === 'postmortem' ? 'The postmortem.' : `A text for ${readers}.`, raw.wish]).join(' ')
+  const message = compact([
+    kind === 'postmortem' ? 'The postmortem.' : `A text for ${readers}.`,
+    raw.wish?.replace(SIGNATURE, ''),
+  ]).join(' ')
   const material = await loadMaterial(
     { message, view, purpose: PURPOSES[kind], given: await reportText(raw, reader) },
     reader,
@@ -210,7 +217,7 @@ async function draft(raw: Raw, asked: Context, model: Model): Promise<Reply | un
 function offerPrivately(raw: Raw, context: Context): Reply {
   const offer = `Only you should see a draft for ${raw.for} until you share it.`
   const answer = Object.assign({ type: 'model-words' } as const, { text: '' })
-  return { blocks: [text(offer), ...buttons([context.button('Show me the draft', forButton(raw))])], answer }
+  return { blocks: [text(offer), ...buttons([context.button('Show me the draft', forButton(raw, context))])], answer }
 }
 
 async function draftOrOwnWords(raw: Raw, context: Context, mustBePublic: boolean): Promise<Reply> {
@@ -264,5 +271,8 @@ export async function draftsFor(
   const isAloud = mustBePublic || context.asker.canWhisper === false
   const reply = await draftOrOwnWords(first as Raw, { ...context, isInWords: true }, isAloud)
   const labelOf = (raw: Raw): string => (raw.for === POSTMORTEM ? 'The postmortem' : `For ${raw.for}`)
-  return withParts(reply, ranked('first', ...others.map((raw) => context.button(labelOf(raw), forButton(raw)))))
+  return withParts(
+    reply,
+    ranked('first', ...others.map((raw) => context.button(labelOf(raw), forButton(raw, context)))),
+  )
 }

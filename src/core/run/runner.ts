@@ -11,6 +11,7 @@ import type { Context, Services } from '../context.ts'
 import { type Input, readableFiles } from '../input.ts'
 import { withNames } from '../names.ts'
 import { type Outcome, privateOutcome } from '../outcome.ts'
+import { caveat, withParts } from '../parts.ts'
 import { namesOf } from '../people.ts'
 import type { Event, Poster } from '../platform/adapter.ts'
 import { layOut } from '../replies/layout.ts'
@@ -28,6 +29,9 @@ import { type ButtonMaker, createButtonMaker } from './stored-calls.ts'
 import { loadThread, saveThread, threadKey } from './thread.ts'
 import { controlsFor } from './turn.ts'
 import { namingUnread } from './unread-files.ts'
+
+const WITHOUT_THREAD = "I couldn't load all that I know of this thread, so I've only gone by your last message."
+
 import { createWorked } from './worked-examples.ts'
 
 export interface RunnerOptions
@@ -118,7 +122,11 @@ export function createRunner(options: RunnerOptions): Omit<Bot, 'fromMemory'> {
     const { context, buttons, lookups } = turn
     const { asker, thread } = context
     const after = { ...context, thread: { ...thread, ...changes } }
-    const reply = await addDigests(await buttons.keep(layOut(outcome.reply)), after, buttons)
+    // A follow-up may have been taken for a whole question.
+    const lacksThread =
+      asker.conversation && lookups.failure && 'say' in turn.input && outcome.reply.answer.type !== 'refusal'
+    const whole = lacksThread ? withParts(outcome.reply, caveat(WITHOUT_THREAD)) : outcome.reply
+    const reply = await addDigests(await buttons.keep(layOut(whole)), after, buttons)
     // A thread that couldn't be loaded mustn't be overwritten.
     if (asker.conversation && !lookups.failure) {
       const lastReply = shownAfter({ ...outcome, reply }, awaits, context)

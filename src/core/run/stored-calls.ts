@@ -102,9 +102,8 @@ export async function findStoredCall(
   lookups: Lookups,
   { workspace, now }: Where,
   { hash }: StoredPress,
-  renews?: (text: string) => boolean,
 ): Promise<Call> {
-  const text = await lookups.read(({ calls }) => calls.find(workspace, hash, now.epochMilliseconds, renews))
+  const text = await lookups.read(({ calls }) => calls.find(workspace, hash, now.epochMilliseconds))
   if (text === undefined && lookups.failure)
     throw new Refusal('not-now', "I can't look up this button right now. Press it again in a minute, or ask again.")
   const press = text === undefined ? undefined : decodePress(text)

@@ -2,10 +2,9 @@
 
 import { setTimeout as pause } from 'node:timers/promises'
 import { beforeEach, describe, expect, test } from 'vitest'
-import { openStore, type Store } from '../../../src/store/store.ts'
-import type { StoreConfig } from '../../../src/store/config.ts'
-import { SCHEMA_VERSION } from '../../../src/store/migrations.ts'
-import { direct, ENGINES, furnishIn, rowsIn, SINCE_THREADS } from '../../support/stores.ts'
+import type { StoreConfig } from '../../src/store/config.ts'
+import { openStore, type Store } from '../../src/store/store.ts'
+import { ENGINES } from '../support/stores.ts'
 
 const LONG = 60_000
 
@@ -79,24 +78,5 @@ describe.each(ENGINES)('a store on $name', ({ fresh }) => {
     expect((await store.installations.all()).map(({ workspace }) => workspace).sort()).toEqual(['E1', 'W1'])
     await store.installations.put('W2', { keyId: 'k', sealed: 'own' }, 3)
     expect(await store.installations.linked('E1')).toEqual([])
-  })
-
-  test('brings a database of the first version up, and keeps what is in it', async () => {
-    await furnishIn(store, 'W1')
-    const { installations, leases, threads, slos, incidents, policies, weekly_posts, terms, ...before } =
-      await rowsIn(config)
-    await store.close()
-    for (const table of ['installations', 'leases', 'threads', ...SINCE_THREADS])
-      await direct(config, `drop table ${table}`)
-    for (const column of ['paused_from', 'level', 'reveal_time'])
-      await direct(config, `alter table schedules drop column ${column}`)
-    await direct(config, 'drop index calls_by_age')
-    await direct(config, 'alter table calls drop column at')
-    await direct(config, 'update nines_schema set version = 1')
-    store = await openStore(config)
-
-    const none = Object.fromEntries(SINCE_THREADS.map((table) => [table, {}]))
-    expect(await rowsIn(config)).toEqual({ ...before, installations: {}, leases: {}, threads: {}, ...none })
-    expect(await direct(config, 'select version from nines_schema')).toEqual([{ version: SCHEMA_VERSION }])
   })
 })

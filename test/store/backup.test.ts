@@ -6,10 +6,12 @@ import { join } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
 import { setTimeout as wait } from 'node:timers/promises'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { openStore, type Store } from '../../../src/store/store.ts'
-import { backupStore } from '../../../src/store/backup.ts'
-import { StoreError } from '../../../src/store/errors.ts'
-import { direct, newPost, schedule } from '../../support/stores.ts'
+import { storedPosts } from '../../src/quiz/queries/posts.ts'
+import { storedSchedules } from '../../src/quiz/queries/schedules.ts'
+import { backupStore } from '../../src/store/backup.ts'
+import { StoreError } from '../../src/store/errors.ts'
+import { openStore, type Store } from '../../src/store/store.ts'
+import { direct, newPost, schedule } from '../support/stores.ts'
 
 let folder: string
 let file: string
@@ -34,8 +36,8 @@ describe('a copy', () => {
     const writer = async (): Promise<void> => {
       for (let round = 0; writing; round++) {
         const state = 'claimed' as const
-        await store.schedules.put(schedule({ nextAt: round }))
-        await store.schedules.takeDue(round, 5, () => ({
+        await store.use(storedSchedules).put(schedule({ nextAt: round }))
+        await store.use(storedSchedules).takeDue(round, 5, () => ({
           nextAt: round + 1,
           posts: Array.from({ length: 20 }, (_, n) => ({
             key: `${round}-${n}`,
@@ -70,7 +72,7 @@ describe('a copy', () => {
   })
 
   test('does not hold what was begun and not finished', async () => {
-    await store.posts.claim(newPost({ key: 'a' }))
+    await store.use(storedPosts).claim(newPost({ key: 'a' }))
     const other = new DatabaseSync(file)
     other.exec("begin immediate; insert into claims values ('W', 'unfinished', 1)")
     await backupStore({ engine: 'sqlite', file }, join(folder, 'copy.db'))

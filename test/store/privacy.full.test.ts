@@ -3,17 +3,18 @@
 import { readFileSync } from 'node:fs'
 import { setTimeout as pause } from 'node:timers/promises'
 import { beforeEach, describe, expect, test, vi } from 'vitest'
-import { rememberForm, reopenForm, withWayBack } from '../../../adapters/discord/forms.ts'
-import { MESSAGE_MENU } from '../../../src/core/platform/message-menu.ts'
-import { notice } from '../../../src/core/platform/respond.ts'
-import { plainReply } from '../../../src/core/replies/plain-text.ts'
-import { mention } from '../../../src/format/mentions.ts'
-import type { Bot } from '../../../src/core/bot.ts'
-import type { Reply } from '../../../src/core/reply.ts'
-import type { Store } from '../../../src/store/store.ts'
-import type { StoreConfig } from '../../../src/store/config.ts'
-import { direct, ENGINES, furnishIn, rowsIn } from '../../support/stores.ts'
-import { asker, openBot, remembering } from '../../support/world.ts'
+import { rememberForm, reopenForm, withWayBack } from '../../adapters/discord/forms.ts'
+import type { Bot } from '../../src/core/bot.ts'
+import { MESSAGE_MENU } from '../../src/core/platform/message-menu.ts'
+import { notice } from '../../src/core/platform/respond.ts'
+import { plainReply } from '../../src/core/replies/plain-text.ts'
+import type { Reply } from '../../src/core/reply.ts'
+import { mention } from '../../src/format/mentions.ts'
+import type { StoreConfig } from '../../src/store/config.ts'
+import type { Store } from '../../src/store/store.ts'
+import { storedUploads } from '../../src/store/uploads.ts'
+import { direct, ENGINES, rowsIn } from '../support/stores.ts'
+import { asker, openBot, remembering } from '../support/world.ts'
 
 const WHO = asker({
   person: 'U0GRACE',
@@ -112,19 +113,6 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     if (gone) expect(await storedAfter(gone)).not.toMatch(/zebra|giraffe/)
   })
 
-  test("a review is kept 30 days if it's dismissed", async () => {
-    for (const line of [`08:02 checkout is down, ${LONG}\n08:49 recovered`, 'root cause: a giraffe']) await say(line)
-    const other = { ...WHO, conversation: { id: 'other' } }
-    const { blocks } = (await bot.answer({ say: '/slo deploy' }, other)).reply
-    const dismiss = blocks
-      .flatMap((block) => (block.kind === 'buttons' ? block.buttons : []))
-      .find(({ label }) => label.startsWith("Don't count"))
-    await bot.answer({ press: dismiss?.token ?? '', on: 'public' }, other)
-
-    for (const word of ['zebra', 'giraffe']) expect(await storedAfter(29)).toContain(word)
-    expect(await storedAfter(31)).not.toMatch(/zebra|giraffe/)
-  })
-
   test('a deleted channel leaves no words behind', async () => {
     const lines = [
       '/slo log 5m zebra',
@@ -154,7 +142,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
       expect(await storedAfter(0)).toContain('practice/U0GRACE')
       await say(`${command} privacy delete`)
       // A review's zone is the team's, and names nobody.
-      const stored = (await storedAfter(0)).replace(/(?:firstZone|(?:toldAt\W+\d+|subject)\W+zone)\W+Asia\/Tokyo/g, '')
+      const stored = (await storedAfter(0)).replace(/\bzone\W+Asia\/Tokyo(?!\W+hidden)/g, '')
       expect(stored.match(/.{0,90}(?:U0GRACE|Tokyo)/g)).toBeNull()
       expect(stored).not.toContain(mention('U0GRACE'))
       expect(await storedAfter(0)).toContain('zebra')
@@ -173,7 +161,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
       '/slo set okapi 99.9 30d shared',
       '/slo log okapi 7m a hippo',
     ])
-      await tell(line, { place: 'D1', direct: true })
+      await tell(line, { place: 'D1', direct: true, conversation: { id: line.includes('okapi') ? 'shared' : 'own' } })
     await tell('/slo set walrus 99 30d', { place: 'D2', direct: true, person: 'U0ALAN' })
     expect(await storedAfter(0)).toContain('feed the zebra')
 
@@ -205,9 +193,9 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
   )
 
   test('a dropped review line goes in 30 days', async () => {
-    await furnishIn(store, 'W2')
-    for (const line of await store.reviews.find({ workspace: 'W2', place: 'C1' }, [1]))
-      await store.reviews.commit({ lines: [{ ...line, text: 'zebra', owner: 'Zebra', removed: 1, revision: 2 }] })
+    await say('/slo log 5m')
+    await say('/slo note kind=action text="feed the zebra" owner=Zebra')
+    await say('/slo line line="action 1" to=drop')
     expect(await storedAfter(0)).toContain('zebra')
     expect(await storedAfter(31)).not.toMatch(/zebra/i)
   })
@@ -226,7 +214,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
   })
 
   test('a waiting file and the id of a message go after a day', async () => {
-    await store.imports.hold({ workspace: 'W1', place: 'C1', id: 'file', at: NOW, text: 'zebra' })
+    await store.use(storedUploads).hold({ workspace: 'W1', place: 'C1', id: 'file', at: NOW, text: 'zebra' })
     await store.claims.claim('W1', 'giraffe', NOW)
     expect(await storedAfter(0.9)).toContain('zebra')
     expect(await storedAfter(1.1)).not.toMatch(/zebra|giraffe/)

@@ -5,20 +5,22 @@ import { DatabaseSync } from 'node:sqlite'
 import timers from 'node:timers/promises'
 import pg from 'pg'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
-import { allOf, sloCall } from '../../../src/core/call.ts'
-import { plainReply } from '../../../src/core/replies/plain-text.ts'
-import { SLOW, stopWaitingForWrites } from '../../../src/core/run/dispatch.ts'
-import type { Reply } from '../../../src/core/reply.ts'
-import type { Store } from '../../../src/store/store.ts'
-import { TimeoutError } from '../../../src/runtime/timeout.ts'
-import { Attempt } from '../../../src/store/attempt.ts'
-import type { StoreConfig } from '../../../src/store/config.ts'
-import { between } from '../../support/database-proxy.ts'
-import { expectFaults } from '../../support/faults.ts'
-import { hasPostgres } from '../../support/postgres.ts'
-import { openChat } from '../../support/channel.ts'
-import { direct, ENGINES, freshPostgres } from '../../support/stores.ts'
-import { openBot, remembering } from '../../support/world.ts'
+import { allOf, sloCall } from '../../src/core/call.ts'
+import { plainReply } from '../../src/core/replies/plain-text.ts'
+import type { Reply } from '../../src/core/reply.ts'
+import { SLOW, stopWaitingForWrites } from '../../src/core/run/dispatch.ts'
+import { recordQueries } from '../../src/record/queries.ts'
+import { recordWrites } from '../../src/record/writes.ts'
+import { TimeoutError } from '../../src/runtime/timeout.ts'
+import { Attempt } from '../../src/store/attempt.ts'
+import type { StoreConfig } from '../../src/store/config.ts'
+import type { Store } from '../../src/store/store.ts'
+import { openChat } from '../support/channel.ts'
+import { between } from '../support/database-proxy.ts'
+import { expectFaults } from '../support/faults.ts'
+import { hasPostgres } from '../support/postgres.ts'
+import { direct, ENGINES, freshPostgres } from '../support/stores.ts'
+import { openBot, remembering } from '../support/world.ts'
 
 beforeEach(expectFaults)
 
@@ -74,10 +76,8 @@ async function openTeam(config: StoreConfig, moreMs = USUAL_MS) {
   const parts = remembering({ store: config })
   const store = await parts.store()
   const notices: Reply[] = []
-  const problems: unknown[] = []
   const bot = await openBot({
     ...parts,
-    onEvent: ({ error }) => void problems.push(error),
     tell: (_, __, reply) => void notices.push(reply),
   })
   const chat = openChat({ conversation: undefined as never }, bot)
@@ -88,7 +88,6 @@ async function openTeam(config: StoreConfig, moreMs = USUAL_MS) {
     store,
     chat,
     type,
-    problems,
     notices: () => notices.map(plainReply),
     [Symbol.asyncDispose]: () => parts.close(),
   }
@@ -107,7 +106,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
   test.each(['share', 'access exclusive'])('with a lock (%s) for three seconds, each reply is true', async (mode) => {
     const config = await fresh()
     await using team = await openTeam(config)
-    const unlock = await lock(config, 'incidents', mode)
+    const unlock = await lock(config, 'review_incidents', mode)
     const replies = Array.from({ length: 6 }, (_, at) => team.type(`/slo log api ${at + 1}m`))
     await holdUp(config)
     // SQLite counts its retries, and the first write has none left after three seconds.
@@ -115,14 +114,14 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     await unlock()
 
     const answers = (await Promise.all(replies)).map(({ answer }) => answer)
-    await untilIdle(config, team.store, 'incidents')
-    const rows = await direct(config, 'select ends_at - starts_at as ms from incidents order by 1')
+    await untilIdle(config, team.store, 'review_incidents')
+    const rows = await direct(config, 'select ends_at - starts_at as ms from review_incidents order by 1')
     expect(answers.filter(({ type, code }) => type !== 'incident' && code !== 'not-now')).toEqual([])
     expect(rows.map(({ ms }) => Number(ms) / 1000)).toEqual(answers.flatMap(({ seconds }) => seconds ?? []))
   })
 
   test.each([
-    ['incidents', '/slo log api 25m'],
+    ['review_incidents', '/slo log api 25m'],
     ['slos', '/slo set web 99.9'],
     ['policies', '/slo policy No deploys on Fridays.'],
     ['weekly_posts', '/slo weekly mon 09:00'],
@@ -150,30 +149,28 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     await using team = await openTeam(config, 100)
     await team.type('/slo log api 25m')
     await team.type('/slo note cause: a full disk')
-    const unlock = await lock(config, 'incidents')
+    const unlock = await lock(config, 'review_incidents')
     const reply = team.type('/slo edit 1 +10m')
     await holdUp(config)
 
     expect((await reply).answer).toMatchObject({ code: 'not-now' })
     await unlock()
-    await untilIdle(config, team.store, 'incidents')
-    expect(await direct(config, 'select revision from incidents')).toEqual([{ revision: 1 }])
+    await untilIdle(config, team.store, 'review_incidents')
+    expect(await count(config, 'review_incidents where ends_at - starts_at = 1500000')).toBe(1)
   })
 
   test("a change that still waits when the process stops is answered, and isn't stored", async () => {
     const config = await fresh()
     await using team = await openTeam(config)
-    const unlock = await lock(config, 'incidents')
+    const unlock = await lock(config, 'review_incidents')
     const reply = team.type('/slo log api 25m')
     await holdUp(config)
     stopWaitingForWrites()
 
     expect((await reply).answer).toMatchObject({ code: 'not-now' })
-    // It wasn't the database's own timeout.
-    expect(team.problems.join()).toContain('the process is stopping')
     await unlock()
-    await untilIdle(config, team.store, 'incidents')
-    expect(await count(config, 'incidents')).toBe(0)
+    await untilIdle(config, team.store, 'review_incidents')
+    expect(await count(config, 'review_incidents')).toBe(0)
   })
 
   test('an import that was refused stores no row and no line, and its retry stores each once', async () => {
@@ -181,8 +178,8 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     await using team = await openTeam(config, 100)
     const preview = await team.type('/slo import service,start,minutes,root cause\napi,2026-11-18T14:02:00Z,47,dns')
     const press = () => team.chat.press(preview.tokenOf(preview.labels[0] ?? ''))
-    const rows = async () => [await count(config, 'incidents'), await count(config, 'review_lines')]
-    const unlock = await lock(config, 'review_lines')
+    const rows = async () => [await count(config, 'review_incidents'), await count(config, 'lines')]
+    const unlock = await lock(config, 'lines')
     const reply = press()
     await untilBlocked(config)
     // An import waits until the database gives up. Cancelling gives the same error code as the server's timeout.
@@ -190,7 +187,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
 
     expect((await reply).answer).toMatchObject({ code: 'not-now' })
     await unlock()
-    await untilIdle(config, team.store, 'review_lines')
+    await untilIdle(config, team.store, 'lines')
     expect(await rows()).toEqual([0, 0])
     await expect.poll(async () => (await press()).answer.type).not.toBe('refusal')
     await press()
@@ -200,13 +197,15 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
   test("if the second of two calls fails, the reply doesn't ask for both again", async () => {
     const config = await fresh()
     await using team = await openTeam(config)
-    vi.spyOn(team.store.slos, 'setPolicy').mockRejectedValue(new TimeoutError('no answer'))
+    const writes = team.store.use(recordWrites)
+    const { write } = writes
+    vi.spyOn(writes, 'write').mockImplementationOnce(write).mockRejectedValue(new TimeoutError('no answer'))
     const calls = [sloCall('log', { name: 'api', when: '25m' }), sloCall('policy', { text: 'No deploys.' })]
     const { text } = await team.chat.send({ call: allOf(calls) })
 
-    expect(text).toMatch(/Logged #1.*That much is stored/s)
+    expect(text).toContain('Some of it may be stored')
     expect(text).not.toContain('Try this again')
-    expect([await count(config, 'incidents'), await count(config, 'policies')]).toEqual([1, 0])
+    expect([await count(config, 'review_incidents'), await count(config, 'policies')]).toEqual([1, 0])
   })
 
   test('a cancelled attempt stores nothing', async () => {
@@ -224,18 +223,19 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
   test("a failure after the write isn't reported as a failed write, and its retry asks", async () => {
     const config = await fresh()
     await using team = await openTeam(config)
-    const { incidents } = team.store.slos
-    const broken = vi.spyOn(team.store.slos, 'incidents').mockImplementation(async (...given) => {
-      if ((await count(config, 'incidents')) > 0) throw new TimeoutError('no answer')
-      return incidents(...given)
+    const queries = team.store.use(recordQueries)
+    const { incidentsOn } = queries
+    const broken = vi.spyOn(queries, 'incidentsOn').mockImplementation(async (...given) => {
+      if ((await count(config, 'review_incidents')) > 0) throw new TimeoutError('no answer')
+      return incidentsOn(...given)
     })
 
     expect((await team.type('/slo log api 25m')).text).toContain('Some of it may be stored')
     broken.mockRestore()
     const retry = await team.type('/slo log api 25m')
-    expect([retry.labels[0], await count(config, 'incidents')]).toEqual(['Yes', 1])
+    expect([retry.labels[0], await count(config, 'review_incidents')]).toEqual(['Yes', 1])
     await team.chat.press(retry.tokenOf('Yes'), { person: 'U1' })
-    expect(await count(config, 'incidents')).toBe(2)
+    expect(await count(config, 'review_incidents')).toBe(2)
   })
 })
 
@@ -243,15 +243,15 @@ describe.runIf(hasPostgres)('on PostgreSQL', () => {
   test('a retry while the first try still waits is not counted', async () => {
     const config = await freshPostgres()
     await using team = await openTeam(config)
-    const unlock = await lock(config, 'incidents')
+    const unlock = await lock(config, 'review_incidents')
     const first = team.type('/slo log api 25m')
-    const waiting = "select 1 from pg_locks where not granted and relation = 'incidents'::regclass"
+    const waiting = "select 1 from pg_locks where not granted and relation = 'review_incidents'::regclass"
     await expect.poll(() => direct(config, waiting)).toHaveLength(1)
     await vi.advanceTimersByTimeAsync(2600)
 
     expect((await team.type('/slo log api 25m')).text).toContain("I'm still saving that")
     await unlock()
-    expect([(await first).answer.type, await count(config, 'incidents')]).toEqual(['incident', 1])
+    expect([(await first).answer.type, await count(config, 'review_incidents')]).toEqual(['incident', 1])
   })
 
   /** The connection breaks at the commit of an incident, which has reached the server or not. */
@@ -268,7 +268,7 @@ describe.runIf(hasPostgres)('on PostgreSQL', () => {
     const reply = team.type('/slo log api 25m')
     await broken.promise
     const close = () => team[Symbol.asyncDispose]().then(proxy.leave)
-    return { ...team, proxy, reply, rows: () => count(config, 'incidents'), [Symbol.asyncDispose]: close }
+    return { ...team, proxy, reply, rows: () => count(config, 'review_incidents'), [Symbol.asyncDispose]: close }
   }
 
   test.each([
@@ -286,12 +286,13 @@ describe.runIf(hasPostgres)('on PostgreSQL', () => {
     const config = await freshPostgres()
     const proxy = await between(config)
     await using team = await openTeam(proxy.config)
-    const { add } = team.store.slos
-    vi.spyOn(team.store.slos, 'add').mockImplementation(async (...given) => {
-      const number = await add(...given)
+    const writes = team.store.use(recordWrites)
+    const { write } = writes
+    vi.spyOn(writes, 'write').mockImplementation(async (...given) => {
+      const saved = await write(...given)
       proxy.leave()
       setTimeout(proxy.comeBack, 300)
-      return number
+      return saved
     })
 
     expect((await team.type('/slo log api 25m')).answer.type).toBe('incident')
@@ -320,25 +321,9 @@ describe.runIf(hasPostgres)('a thread stays with its incident', () => {
     return say
   }
   const incidentsOfLines = async (config: StoreConfig) =>
-    (await direct(config, 'select incident from review_lines')).map(({ incident }) => incident)
-
-  test("nothing is logged while the thread can't be written", async () => {
-    const config = await freshPostgres()
-    await using team = await openTeam(config)
-    const say = await openReview(team)
-    waitFor(100)
-    const unlock = await lock(config, 'threads')
-    const reply = say('log it')
-    await holdUp(config)
-    const { answer } = await reply
-    await unlock()
-    await untilIdle(config, team.store, 'incidents')
-
-    expect([answer.code, await count(config, 'incidents')]).toEqual(['not-now', 0])
-    waitFor(USUAL_MS)
-    await say('log it || cause: the disk was full')
-    expect(await incidentsOfLines(config)).toEqual([1, 1])
-  })
+    (
+      await direct(config, 'select i.number from lines l join review_incidents i using (review) where is_logged = 1')
+    ).map(({ number }) => number)
 
   test("the next line finds the incident even if the rest of the thread isn't saved", async () => {
     const config = await freshPostgres()

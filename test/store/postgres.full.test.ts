@@ -2,13 +2,15 @@
 
 import { execFileSync } from 'node:child_process'
 import { describe, expect, test } from 'vitest'
-import { openStore } from '../../../src/store/store.ts'
-import { backupStore } from '../../../src/store/backup.ts'
-import { describeStore, type StoreConfig } from '../../../src/store/config.ts'
-import { StoreError } from '../../../src/store/errors.ts'
-import { between } from '../../support/database-proxy.ts'
-import { hasPostgres } from '../../support/postgres.ts'
-import { direct, freshPostgres, schedule } from '../../support/stores.ts'
+import { storedPosts } from '../../src/quiz/queries/posts.ts'
+import { storedSchedules } from '../../src/quiz/queries/schedules.ts'
+import { backupStore } from '../../src/store/backup.ts'
+import { describeStore, type StoreConfig } from '../../src/store/config.ts'
+import { StoreError } from '../../src/store/errors.ts'
+import { openStore } from '../../src/store/store.ts'
+import { between } from '../support/database-proxy.ts'
+import { hasPostgres } from '../support/postgres.ts'
+import { direct, freshPostgres, schedule } from '../support/stores.ts'
 
 type OnPostgres = Extract<StoreConfig, { engine: 'postgres' }>
 const secret = ({ url }: OnPostgres): string => new URL(url).password
@@ -51,7 +53,7 @@ describe.runIf(hasPostgres)('with a server', () => {
     const store = await openStore(await freshPostgres())
     await store.calls.keep('W', 'h', 'x', 1)
     const at = Date.UTC(2035, 11, 31)
-    const post = await store.posts.claim({
+    const post = await store.use(storedPosts).claim({
       workspace: 'W',
       place: 'C',
       key: 'k',
@@ -77,12 +79,12 @@ describe.runIf(hasPostgres)('with a server', () => {
     await other.connect()
     await other.query('begin')
     await other.query('select 1 from schedules where next_at <= 5 for update')
-    const taken = await store.schedules.takeDue(100, 20, () => ({ nextAt: null, posts: [] }))
+    const taken = await store.use(storedSchedules).takeDue(100, 20, () => ({ nextAt: null, posts: [] }))
     await other.query('rollback')
     await other.end()
 
     expect(taken.map(({ schedule }) => schedule.place)).toEqual(['C6', 'C7', 'C8', 'C9', 'C10'])
-    expect(await store.schedules.takeDue(100, 20, () => ({ nextAt: null, posts: [] }))).toHaveLength(5)
+    expect(await store.use(storedSchedules).takeDue(100, 20, () => ({ nextAt: null, posts: [] }))).toHaveLength(5)
     await store.close()
   })
 
@@ -115,19 +117,19 @@ describe.runIf(hasPostgres)('with a server', () => {
     // By its name, since others use this server too.
     const config = { engine, url: `${url}&application_name=cut` }
     const store = await openStore(config, (error) => lost.push(error))
-    await store.schedules.put(schedule())
+    await store.use(storedSchedules).put(schedule())
     const cut = `import pg from 'pg'
     const client = new pg.Client({ connectionString: process.argv[1] })
     await client.connect()
     await client.query("select pg_terminate_backend(pid) from pg_stat_activity where application_name = 'cut' and state = 'idle in transaction'")
     await client.end()`
-    const taken = store.schedules.takeDue(2000, 5, () => {
+    const taken = store.use(storedSchedules).takeDue(2000, 5, () => {
       execFileSync(process.execPath, ['--input-type=module', '--eval', cut, url], { cwd: import.meta.dirname })
       return { nextAt: null, posts: [] }
     })
 
     await expect(taken).rejects.toThrow()
-    expect(await store.schedules.get('W1', 'C1')).toEqual(schedule())
+    expect(await store.use(storedSchedules).get('W1', 'C1')).toEqual(schedule())
     expect(lost.length).toBeGreaterThan(0)
     await store.close()
   })

@@ -1,13 +1,13 @@
 // The messages that are kept for a language model: only with one, and only until one of the things happens that remove them.
 
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest'
-import { mention } from '../../../src/format/mentions.ts'
-import type { Asker } from '../../../src/core/asker.ts'
-import type { StoreConfig } from '../../../src/store/config.ts'
-import { FRIDAY, openChat } from '../../support/channel.ts'
-import { calls, openModelBot, serveModel, wrote } from '../../support/model-server.ts'
-import { DAY_MS, direct, ENGINES } from '../../support/stores.ts'
-import { openBot, remembering } from '../../support/world.ts'
+import type { Asker } from '../../src/core/asker.ts'
+import { mention } from '../../src/format/mentions.ts'
+import type { StoreConfig } from '../../src/store/config.ts'
+import { FRIDAY, openChat } from '../support/channel.ts'
+import { openModelBot, serveModel } from '../support/model-server.ts'
+import { DAY_MS, direct, ENGINES } from '../support/stores.ts'
+import { openBot, remembering } from '../support/world.ts'
 
 const model = await serveModel()
 afterAll(model.close)
@@ -19,7 +19,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     onTestFinished(parts.close)
     const bot = env ? (await openModelBot({ ...model.env, ...env }, {}, parts)).bot : await openBot(parts)
     const chat = openChat({ workspace: 'W1', ...where }, bot)
-    model.says(([, request = '']) => (request.startsWith('TASK') ? wrote('Ask @2.') : calls('slo ask')))
+    model.says({ text: 'Ask @2.' })
     await chat.send({ say: `why Zanzibar, ${mention('U2')}?` }, { messageId: 'm1' })
     const rows = async () =>
       (await direct(config, 'select text, reply from messages order by nth')).map((row) => ({ ...row }))
@@ -49,7 +49,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     ['the channel of its thread', inThread, ({ store }) => store.places.remove('W1', 'C1')],
     ['its thread', inThread, ({ store }) => store.places.remove('W1', 'P1')],
     ['its workspace', {}, ({ store }) => store.removeWorkspace('W1')],
-    ['a deletion', {}, ({ bot }) => bot.forgetMessages({ workspace: 'W1', place: 'C1' }, ['m1'])],
+    ['a deletion', {}, ({ bot }) => bot.forgetMessages?.({ workspace: 'W1', place: 'C1' }, ['m1'])],
     ['an edit', {}, ({ chat }) => chat.send({ say: 'why Timbuktu?', edited: true }, { messageId: 'm1' })],
     ['30 days', {}, ({ store }) => store.deleteExpired(FRIDAY.now.epochMilliseconds + 30 * DAY_MS + 1)],
   ])('it goes with %s', async (_, where, remove) => {
@@ -57,7 +57,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     const { store, bot } = opened
     await store.removePerson('W1', 'U3')
     await store.places.remove('W2', 'C1')
-    await bot.forgetMessages({ workspace: 'W1', place: 'C2' }, ['m1'])
+    await bot.forgetMessages?.({ workspace: 'W1', place: 'C2' }, ['m1'])
     await store.deleteExpired(FRIDAY.now.epochMilliseconds + 29 * DAY_MS)
     expect(await opened.isKept()).toBe(true)
     await remove(opened)
@@ -75,9 +75,9 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
 
   test("one that is deleted while it's being answered stays deleted", async () => {
     const { bot, chat, rows } = await open({})
-    model.says(calls('slo ask'), async () => {
-      await bot.forgetMessages({ workspace: 'W1', place: 'C1' }, ['m2'])
-      return wrote('Yes.')
+    model.says(async () => {
+      await bot.forgetMessages?.({ workspace: 'W1', place: 'C1' }, ['m2'])
+      return { text: 'Yes.' }
     })
     await chat.send({ say: 'and my password?' }, { messageId: 'm2' })
 
@@ -91,35 +91,18 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     expect((await rows()).at(-1)).toEqual({ text: '/slo write postmortem', reply: '' })
   })
 
-  test("a wish for a draft goes with its author's data, also from a button, and the replies mention kept messages", async () => {
-    const { chat } = await open({})
-    const colleague = { person: 'U2' }
-    await chat.say('/slo tell when=14:02-14:49 || /slo write for=managers wish="be formal"', colleague)
-    const draft = await chat.say('/slo write wish="blame Timbuktu"')
-    const shorter = await chat.press(draft.tokenOf('Shorter'), colleague)
-    expect(model.requests.at(-1)?.join()).toContain('Wish: be formal\nWish: blame Timbuktu\nWish: shorter')
-
-    expect((await chat.say('/nines privacy')).text).toContain('keep your messages')
-    expect((await chat.say('/nines privacy delete')).text).toContain('2 messages of yours')
-    model.requests.length = 0
-    for (const each of [draft, shorter]) await chat.press(each.tokenOf('Shorter'), colleague)
-    await chat.say('/slo write wish=shorter', colleague)
-
-    expect(model.requests.join()).toContain('Wish: be formal')
-    expect(model.requests.join()).not.toContain('Timbuktu')
-  })
-
-  test("a wish stays deleted if its author's data goes while the draft is being written", async () => {
+  test("a wish for a draft goes with its author's data, and the replies mention kept messages", async () => {
     const { chat, store } = await open({})
     const colleague = { person: 'U2' }
-    await chat.say('/slo tell when=14:02-14:49 || /slo write for=managers wish="be formal"', colleague)
-    model.says(() => store.removePerson('W1', 'U1').then(() => wrote('It was down.')))
-    expect((await chat.say('/slo write wish="blame Timbuktu"')).labels).toEqual([])
+    await chat.say('/slo set checkout 99.9 || /slo log 14:02-14:49', colleague)
+    const draft = await chat.say('/slo write for=managers wish="blame Timbuktu"')
+    const shorter = await chat.press(draft.tokenOf('Shorter'), colleague)
+    expect(model.requests.at(-1)?.join()).toMatch(/blame Timbuktu$/m)
 
-    model.says(wrote('Down.'))
-    await chat.say('/slo write wish=shorter', colleague)
-    expect(model.requests.join()).toContain('Wish: be formal')
-    expect(model.requests.join().includes('Timbuktu')).toBe(false)
+    expect((await chat.say('/nines privacy')).text).toContain('keep your messages')
+    await store.removePerson('W1', 'U1')
+    for (const each of [draft, shorter])
+      expect((await chat.press(each.tokenOf('Shorter'), colleague)).text).toContain('expired')
   })
 
   test('a chain of replies is one conversation', async () => {

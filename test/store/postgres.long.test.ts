@@ -1,8 +1,8 @@
 // A PostgreSQL server that is killed and started again under an open store.
 
 import { expect, test } from 'vitest'
-import { openStore } from '../../../src/store/store.ts'
-import { startPostgres } from '../../support/postgres.ts'
+import { openStore } from '../../src/store/store.ts'
+import { startPostgres } from '../support/postgres.ts'
 
 test('a server that dies makes what is asked fail, and what is asked after it is back succeed', async () => {
   const server = await startPostgres()

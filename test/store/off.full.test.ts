@@ -3,19 +3,19 @@
 
 import { DatabaseSync } from 'node:sqlite'
 import { beforeAll, describe, expect, test } from 'vitest'
-import type { Input } from '../../../src/core/input.ts'
-import type { Event, Poster } from '../../../src/core/platform/adapter.ts'
-import { plainReply } from '../../../src/core/replies/plain-text.ts'
-import { buttonsIn } from '../../../src/core/reply.ts'
-import { createBot } from '../../../src/core/bot.ts'
-import { commands } from '../../../src/features.ts'
-import type { Reply } from '../../../src/core/reply.ts'
-import type { StoreConfig } from '../../../src/store/config.ts'
-import { between } from '../../support/database-proxy.ts'
-import { library } from '../../support/library.ts'
-import { hasPostgres } from '../../support/postgres.ts'
-import { direct, freshPostgres, freshSqlite } from '../../support/stores.ts'
-import { asker, remembering } from '../../support/world.ts'
+import { createBot } from '../../src/cli/bot.ts'
+import type { Input } from '../../src/core/input.ts'
+import type { Event, Poster } from '../../src/core/platform/adapter.ts'
+import { plainReply } from '../../src/core/replies/plain-text.ts'
+import type { Reply } from '../../src/core/reply.ts'
+import { buttonsIn } from '../../src/core/reply.ts'
+import { commands } from '../../src/features.ts'
+import type { StoreConfig } from '../../src/store/config.ts'
+import { between } from '../support/database-proxy.ts'
+import { library } from '../support/library.ts'
+import { hasPostgres } from '../support/postgres.ts'
+import { direct, freshPostgres, freshSqlite } from '../support/stores.ts'
+import { asker, remembering } from '../support/world.ts'
 
 interface Tried {
   readonly input: Input
@@ -35,7 +35,7 @@ const LINES = commands.flatMap(({ name, examples, subcommands }) => [
 const SAID = [
   'remember: gandalf means our login proxy',
   'remember: checkout is 99.9 over 30 days',
-  'our SLO for search is 99.5 a month',
+  '/slo set search 99.5 month',
   'checkout was down for 12 minutes, what is left?',
   '07:02 errors start\n07:10 paged\n07:49 recovered',
 ]
@@ -64,8 +64,6 @@ async function explore(): Promise<readonly Tried[]> {
     ...SAID.map((say) => ({ say })),
     { call: { command: 'slo', form: 'measure', raw: { what: 'length' } } },
     { call: { command: 'slo', form: 'cannot', raw: { what: 'know' } } },
-    { call: { command: 'slo', form: 'settle', raw: { correction: '0 55%', answer: 'yes' } } },
-    { call: { command: 'slo', form: 'remark', raw: { text: 'the disk filled up', kind: 'cause' } } },
     ...LINES.filter((line) => line !== '').map((command) => ({ command })),
     ...commands.flatMap(({ name, subcommands }) =>
       Object.keys(subcommands).map((form) => ({ call: { command: name, form, raw: {} } })),
@@ -83,7 +81,8 @@ async function explore(): Promise<readonly Tried[]> {
   }
   const parts = remembering({ store: config, poster })
   const bot = createBot({
-    commands,
+    prefix: '',
+    allowsOverrides: true,
     library: () => library,
     ...parts,
     onEvent: (event) => {
@@ -140,7 +139,13 @@ describe.runIf(hasPostgres)('a store that', () => {
     const way = await between(config)
     const parts = remembering({ store: way.config })
     const events: Event[] = []
-    const bot = createBot({ commands, library: () => library, ...parts, onEvent: (event) => events.push(event) })
+    const bot = createBot({
+      prefix: '',
+      allowsOverrides: true,
+      library: () => library,
+      ...parts,
+      onEvent: (event) => events.push(event),
+    })
     if (used) await parts.quiz()
     way[fault]()
 
@@ -173,7 +178,13 @@ test('a fault of ours in the store is still told as one, with its reference', as
   const config = await freshSqlite()
   const parts = remembering({ store: config })
   const events: Event[] = []
-  const bot = createBot({ commands, library: () => library, ...parts, onEvent: (event) => events.push(event) })
+  const bot = createBot({
+    prefix: '',
+    allowsOverrides: true,
+    library: () => library,
+    ...parts,
+    onEvent: (event) => events.push(event),
+  })
   await parts.store()
   await direct(config, 'drop table people')
 

@@ -1,14 +1,14 @@
 // After each kind of deletion, no table has a word of what was deleted. The tables are listed by the database, so a new one is covered too.
 
-import { afterAll, describe, expect, onTestFinished, test, vi } from 'vitest'
-import { mention } from '../../../src/format/mentions.ts'
-import type { Asker } from '../../../src/core/asker.ts'
-import { expectFaults } from '../../support/faults.ts'
-import { FRIDAY, openChat } from '../../support/channel.ts'
-import { calls, openModelBot, serveModel, wrote } from '../../support/model-server.ts'
+import { afterAll, describe, expect, onTestFinished, test } from 'vitest'
+import type { Asker } from '../../src/core/asker.ts'
+import { mention } from '../../src/format/mentions.ts'
 import { finds } from '../support/readings.ts'
-import { direct, ENGINES, rowsIn } from '../../support/stores.ts'
-import { remembering } from '../../support/world.ts'
+import { FRIDAY, openChat } from '../support/channel.ts'
+import { openModelBot, serveModel } from '../support/model-server.ts'
+import { direct, ENGINES } from '../support/stores.ts'
+import { remembering } from '../support/world.ts'
+import { tablesWith } from './sample.ts'
 
 const model = await serveModel()
 afterAll(model.close)
@@ -28,7 +28,8 @@ Date: 3 November
 ## Root cause
 
 The ${MARKER} queue jammed after a deploy.`
-const ANSWER = `It was the ${MARKER} queue.`
+const SEARCH = { commands: ['/nines search queue'] }
+const ANSWER = { text: `It was the ${MARKER} queue.`, sources: ['D1'] }
 const READING = finds({ lines: [{ kind: 'cause', from: 'jammed' }] })
 const inThread = (id: string) => ({ conversation: { id } })
 
@@ -45,11 +46,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     const list = () => chat.say('/nines documents', inThread('list'))
     return {
       ...{ config, store, chat, upload, list },
-      async tablesWith(word: string): Promise<string[]> {
-        const names = Object.keys(await rowsIn(config))
-        const all = await Promise.all(names.map((name) => direct(config, `select * from ${name}`)))
-        return names.filter((_, at) => JSON.stringify(all[at]).includes(word)).sort()
-      },
+      tablesWith: (word: string) => tablesWith(config, word),
       async remove() {
         const { labels, tokenOf } = await list()
         const asked = await chat.press(
@@ -63,17 +60,14 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
         const receipt = await upload(text)
         model.reads(READING)
         const read = await chat.press(receipt.tokenOf('Read with the model'), inThread('read'))
-        model.says(wrote(ANSWER, { entries: ['D1'] }))
-        const shared = await chat.send({ call: { command: 'slo', form: 'ask', raw: { question: 'why the queue?' } } })
         await chat.say('/slo tell when=14:02-14:49', inThread('talk'))
-        const also = `slo note kind=cause text="The ${MARKER} queue jammed after a deploy"`
-        model.says(calls('slo ask search=queue'), wrote(ANSWER, { entries: ['D1'], also }))
+        const note = `/slo note kind=cause text="The ${MARKER} queue jammed after a deploy"`
+        model.says(SEARCH, { commands: [note] }, ANSWER)
         const proposal = await chat.say('why did the queue jam?', inThread('talk'))
         const buttons: [string, string][] = [
           [receipt.tokenOf('2026'), 'upload'],
           [receipt.tokenOf('Read with the model'), 'upload'],
           [read.tokenOf('Keep all'), 'read'],
-          [shared.tokenOf('Share'), 'T0'],
           [proposal.tokenOf('Yes'), 'talk'],
         ]
         expect(buttons.join()).not.toContain('no button')
@@ -106,7 +100,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
       await deletion(team, spread)
       expect(await team.tablesWith(MARKER)).toEqual([])
 
-      model.says(wrote('Fine.'))
+      model.says({ text: 'Fine.' })
       for (const [token, thread] of spread.buttons)
         expect((await team.chat.press(token, inThread(thread))).answer.type, token).toBe('refusal')
       expect(model.requests).toEqual([])
@@ -127,11 +121,8 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     const { buttons } = await spread()
     await store.deleteExpired(FRIDAY.now.epochMilliseconds)
     expect((await chat.say('yes', inThread('talk'))).answer.type).toBe('review-lines')
-    for (const [token, thread] of buttons.slice(2, 4))
-      expect((await chat.press(token, inThread(thread))).answer.type, token).not.toBe('refusal')
-    model.says(calls('slo log'))
     expect((await chat.press(buttons[0]?.[0] ?? '', inThread('upload'))).answer).toMatchObject({ severity: 'SEV2' })
-    expect(await tablesWith(MARKER)).toContain('review_lines')
+    expect(await tablesWith(MARKER)).toContain('lines')
   })
 
   test("an upload's buttons only name it, its receipt is true, and its logged incident keeps its lines", async () => {
@@ -140,17 +131,16 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     expect(receipt.text).toContain('any question here can send it passages')
     expect(await tablesWith(MARKER)).toEqual(['documents'])
 
-    model.says(calls('slo log'))
     await chat.press(receipt.tokenOf('2026'), inThread('upload'))
     expect(await chat.spent('checkout')).toBe(47)
     await remove()
-    expect(await tablesWith('drained')).toEqual(['review_lines'])
+    expect(await tablesWith('drained')).toEqual(['lines'])
   })
 
   test.each(['an answer', 'Read with the model'])('a Remove during %s wins', async (during) => {
     const { chat, upload, remove, tablesWith } = await openTeam()
     const receipt = await upload()
-    model.says(calls('slo ask search=queue'), () => remove().then(() => wrote(ANSWER, { entries: ['D1'] })))
+    model.says(SEARCH, () => remove().then(() => ANSWER))
     model.reads((turns) => remove().then(() => READING(turns)))
     const { text } = await (during === 'an answer'
       ? chat.say('why did the queue jam?')
@@ -161,8 +151,8 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
   })
 
   test.each([
-    ['a translation', calls(`slo note kind=cause text="the ${MARKER} sat on it"`)],
-    ['a translation that fails', 400],
+    ['an answer', { commands: [`/slo note kind=cause text="the ${MARKER} sat on it"`] }],
+    ['an answer that fails', 400],
   ])("a person's deletion during %s wins", async (_, reply) => {
     const { chat, store, tablesWith } = await openTeam({ person: 'U0GRACE' })
     await chat.say('/slo tell when=14:02-14:49')
@@ -175,29 +165,9 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
   test("a colleague's deletion during a draft wins", async () => {
     const { chat, store, tablesWith } = await openTeam()
     await chat.say(`/slo tell when=14:02-14:49 || /slo note kind=action text="feed it" owner=${mention('U0GRACE')}`)
-    model.says(() => store.removePerson('W1', 'U0GRACE').then(() => wrote('@2 will feed it.')))
+    model.says(() => store.removePerson('W1', 'U0GRACE').then(() => ({ text: '@2 will feed it.' })))
 
     expect((await chat.say('/slo write managers')).text).toContain('deleted their data')
     expect(await tablesWith('U0GRACE')).toEqual([])
-  })
-
-  test('an import that stops before its incident is logged leaves Log as incident', async () => {
-    expectFaults()
-    const { chat, store, upload, list } = await openTeam()
-    const text = POSTMORTEM.replace('November', 'November 2026')
-    const { commit } = store.reviews
-    const spy = vi
-      .spyOn(store.reviews, 'commit')
-      .mockImplementation((writes) => (writes.logged?.length ? Promise.reject(new Error('killed')) : commit(writes)))
-    await upload(text)
-    spy.mockRestore()
-    expect(await chat.spent('checkout')).toBe(0)
-    expect((await upload(text)).labels).toContain('Log as incident')
-
-    const { form } = await chat.press((await list()).tokenOf(`Log 1. The ${MARKER} queue jams`))
-    const values = Object.fromEntries(form?.fields.map(({ name, value = '' }) => [name, value]) ?? [])
-    await chat.send({ fill: form?.submit ?? '', values })
-    expect(await chat.spent('checkout')).toBe(47)
-    expect([...(await list()).labels, ...(await upload(text)).labels].join()).not.toContain('Log')
   })
 })

@@ -1,28 +1,26 @@
-// An unsorted note stays in its thread and goes with its author's data. The row with a review's facts is never taken for a line.
+// An unsorted note stays in its thread and goes with its author's data.
 
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest'
-import { sloCall } from '../../../src/core/call.ts'
-import type { Bot } from '../../../src/core/bot.ts'
-import { FRIDAY, openChat } from '../../support/channel.ts'
-import { openModelBot, serveModel, wrote } from '../../support/model-server.ts'
-import { direct, ENGINES, rowsIn } from '../../support/stores.ts'
-import { asker, openBot, remembering } from '../../support/world.ts'
+import type { Bot } from '../../src/core/bot.ts'
+import { sloCall } from '../../src/core/call.ts'
+import { FRIDAY, openChat } from '../support/channel.ts'
+import { openModelBot, serveModel } from '../support/model-server.ts'
+import { direct, ENGINES, rowsIn } from '../support/stores.ts'
+import { asker, openBot, remembering } from '../support/world.ts'
 
 /** Too long for a button. */
 const NOTE =
   'the zebra walked all the way over to the other side of the building and chewed through the only cable there'
-/** A word of the note, or a key of the facts. */
-const HIDDEN = /chewed|toldAt/
+const HIDDEN = /chewed/
 const HERE = { workspace: 'W1', place: 'C1', person: 'U1', direct: false, conversation: { id: 'T0' } }
 const OTHER_THREAD = { conversation: { id: 'T9' } }
 
 async function openReview(bot: Bot, placeOfSlo = HERE.place) {
   const chat = openChat(HERE, bot)
   await chat.say('/slo set checkout 99.9 30d shared=open', { ...OTHER_THREAD, place: placeOfSlo })
-  const facts = { name: 'checkout', day: 'yesterday', start: '14:05', end: '14:41', share: '50%' }
-  await chat.send({ call: sloCall('facts', facts) })
+  await chat.say('/slo tell name=checkout when="yesterday 14:05-14:41" share=50%')
   await chat.say('cause: a retry loop')
-  const kept = await chat.send({ call: sloCall('keep-unsorted', { text: NOTE, kinds: 'cause note' }) })
+  const kept = await chat.say(NOTE)
   expect(kept.text).toContain('zebra')
   /** All of a reply, with its files and its JSON. */
   const whole = async (say: string, more = {}) =>
@@ -43,7 +41,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     return { ...(await openReview(await openBot(parts), placeOfSlo)), config, store, everyRow }
   }
 
-  test('another thread gets the review without them', async () => {
+  test('another thread gets the review without it', async () => {
     const { say, whole } = await open()
     await say('log it')
     await say('/slo review 1', OTHER_THREAD)
@@ -53,35 +51,29 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
       expect(reply, line).toContain('retry loop')
       expect(reply, line).not.toMatch(HIDDEN)
     }
-    expect(await whole('/slo review')).not.toContain('toldAt')
   })
 
-  test('no file has them and no search finds them, even in their own thread', async () => {
-    const { say, whole, store } = await open()
+  test('no file has it and no search finds it, even in its own thread', async () => {
+    const { say, whole } = await open()
     await say('log it')
-    const reader = { ...HERE, thread: 'T0', slos: await store.slos.list('W1', 'C1') }
-
-    expect(await store.reviews.containing(reader, ['%zebra%', '%Berlin%', '%retry%'], 9)).toMatchObject([
-      { kind: 'cause' },
-    ])
     expect((await say('/slo postmortem')).text).not.toMatch(HIDDEN)
     for (const line of ['/slo export', '/slo report this month', '/slo incidents', '/slo similar zebra Berlin'])
       expect(await whole(line), line).not.toMatch(HIDDEN)
   })
 
-  test("they aren't shared", async () => {
+  test("it isn't shared", async () => {
     const { say, send, press, config } = await open('C2')
     await say('log it')
     const asked = await send({ call: sloCall('share-lines') })
     await press(asked.tokenOf(asked.labels[0] ?? ''))
 
-    expect(await direct(config, 'select kind from review_lines where shared_with is not null')).toEqual([
+    expect(await direct(config, 'select kind from lines where shared_with is not null')).toEqual([
       { kind: 'cause' },
     ])
     expect((await say('/slo review')).labels).not.toContain('Share lines')
   })
 
-  test("they aren't published", async () => {
+  test("it isn't published", async () => {
     const { send, press, config } = await open()
     const asked = await send({ call: sloCall('publish') })
     await press(asked.tokenOf(asked.labels[0] ?? ''))
@@ -107,7 +99,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
 
   test('a note that gets a kind is a line like any other', async () => {
     const { say, press, kept, whole } = await open()
-    await press(kept.tokenOf("It's the cause"))
+    await press(kept.tokenOf("Cause"))
     await say('log it')
 
     expect(await whole('/slo postmortem 1', OTHER_THREAD)).toContain('chewed')
@@ -117,11 +109,11 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
 const model = await serveModel()
 afterAll(model.close)
 
-test.each(['customers', 'managers', 'postmortem'])('a model gets neither for a draft: %s', async (draft) => {
+test.each(['customers', 'managers', 'postmortem'])("a model doesn't get it for a draft: %s", async (draft) => {
   const parts = remembering()
   onTestFinished(parts.close)
   const { say } = await openReview((await openModelBot(model.env, {}, parts)).bot)
-  model.says(wrote('Checkout had errors.'))
+  model.says({ text: 'Checkout had errors.' })
   await say(`/slo write ${draft}`)
 
   expect(model.requests.join()).toContain('retry loop')

@@ -1,15 +1,17 @@
 // A slow or failed read never sends a write to the wrong incident or the wrong zone.
 
 import { setTimeout as sleep } from 'node:timers/promises'
-import { beforeEach, expect, test } from 'vitest'
-import { StoreError } from '../../../src/store/errors.ts'
-import { expectFaults } from '../../support/faults.ts'
-import { openChat } from '../../support/channel.ts'
-import { openBot, remembering } from '../../support/world.ts'
+import { beforeEach, expect, test, vi } from 'vitest'
+import { recordQueries } from '../../src/record/queries.ts'
+import { recordWrites } from '../../src/record/writes.ts'
+import { StoreError } from '../../src/store/errors.ts'
+import { openChat } from '../support/channel.ts'
+import { expectFaults } from '../support/faults.ts'
+import { openBot, remembering } from '../support/world.ts'
 
 beforeEach(expectFaults)
 
-const READS = { zones: 'get', threads: 'find', slos: 'list' } as const
+const READS = { zones: 'get', threads: 'find', slos: 'slos' } as const
 type Part = keyof typeof READS
 
 /** A channel with #1 and #2 in a thread each, whose profile says UTC and whose own setting says Tokyo. */
@@ -23,7 +25,10 @@ async function twoReviews() {
   await second('/slo log checkout 2026-11-19 10:00-10:30')
   /** The next read of that part does this first. */
   function disturb(part: Part, fault: () => Promise<unknown>) {
-    const methods = store[part] as unknown as Record<string, (...given: unknown[]) => Promise<unknown>>
+    const methods = (part === 'slos' ? store.use(recordQueries) : store[part]) as unknown as Record<
+      string,
+      (...given: unknown[]) => Promise<unknown>
+    >
     const read = methods[READS[part]]
     methods[READS[part]] = async (...given) => {
       if (read) methods[READS[part]] = read
@@ -39,7 +44,7 @@ const gone = () => Promise.reject(new StoreError('gone'))
 test.each(['zones', 'threads', 'slos'] as const)('writes wait for a slow read of %s', async (part) => {
   const { first, second, disturb } = await twoReviews()
   disturb(part, () => sleep(1100))
-  await first('it actually ended at 10:25 || lesson: test the failover')
+  await first('/slo edit end=10:25 || lesson: test the failover')
   const logged = await second('^/slo log checkout 2026-11-20 14:02-14:49')
 
   const { answer, text } = await first('/slo postmortem 1')
@@ -50,21 +55,18 @@ test.each(['zones', 'threads', 'slos'] as const)('writes wait for a slow read of
 
 test.each([
   ['threads', 'lesson: test the failover'],
-  ['threads', 'it actually ended at 10:25'],
-  ['slos', 'it actually ended at 10:25'],
+  ['threads', '/slo edit end=10:25'],
+  ['slos', '/slo edit end=10:25'],
   ['zones', '/slo log checkout 2026-11-20 14:02-14:49'],
   ['zones', '/slo weekly monday'],
 ] as const)('after a failed read of %s, "%s" is refused and changes nothing', async (part, said) => {
   const { first, disturb, parts } = await twoReviews()
-  const { reviews, slos } = await parts.store()
-  const writes: unknown[] = []
-  for (const methods of [reviews, slos] as unknown as Record<string, unknown>[])
-    for (const name of Object.keys(methods).filter((each) => /^(add|change|put|log)/.test(each)))
-      methods[name] = () => writes.push(name)
+  const store = await parts.store()
+  const writes = [vi.spyOn(store.use(recordWrites), 'write'), vi.spyOn(store.weeklyPosts, 'put')]
   disturb(part, gone)
 
   expect((await first(said)).answer).toMatchObject({ code: 'not-now' })
-  expect(writes).toEqual([])
+  for (const write of writes) expect(write).not.toHaveBeenCalled()
 })
 
 test('a calculation without its thread is answered, and says so', async () => {
@@ -73,5 +75,5 @@ test('a calculation without its thread is answered, and says so', async () => {
 
   const { answer, text } = await first('how much downtime does 99.9% allow over 30 days?')
   expect(answer.type).not.toBe('refusal')
-  expect(text).toContain("I couldn't load this thread")
+  expect(text).toContain("I've only gone by your last message")
 })

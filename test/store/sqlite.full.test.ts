@@ -9,19 +9,21 @@ import { DatabaseSync } from 'node:sqlite'
 import { setTimeout as wait } from 'node:timers/promises'
 import { Kysely, sql } from 'kysely'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { storedReviewCards } from '../../../src/old/store/review-cards.ts'
-import { openStore, type Store } from '../../../src/store/store.ts'
-import { backupStore } from '../../../src/store/backup.ts'
-import { ColumnNames } from '../../../src/store/column-names.ts'
-import { StoreError } from '../../../src/store/errors.ts'
-import { storedClaims } from '../../../src/store/expiring.ts'
-import { storedZones } from '../../../src/store/people.ts'
-import type { Tables } from '../../../src/store/schema.ts'
-import { openSqlite, sqliteDialect } from '../../../src/store/sqlite.ts'
-import { storedThreads } from '../../../src/store/threads.ts'
-import { tied } from '../../support/children.ts'
-import { effort } from '../../support/effort.ts'
-import { direct, newPost } from '../../support/stores.ts'
+import { storedAnswers } from '../../src/quiz/queries/answers.ts'
+import { storedPosts } from '../../src/quiz/queries/posts.ts'
+import { backupStore } from '../../src/store/backup.ts'
+import { cardQueue } from '../../src/store/card-queue.ts'
+import { ColumnNames } from '../../src/store/column-names.ts'
+import { StoreError } from '../../src/store/errors.ts'
+import { storedClaims } from '../../src/store/expiring.ts'
+import { storedZones } from '../../src/store/people.ts'
+import type { Tables } from '../../src/store/schema.ts'
+import { openSqlite, sqliteDialect } from '../../src/store/sqlite.ts'
+import { openStore, type Store } from '../../src/store/store.ts'
+import { storedThreads } from '../../src/store/threads.ts'
+import { tied } from '../support/children.ts'
+import { effort } from '../support/effort.ts'
+import { direct, newPost } from '../support/stores.ts'
 
 let folder: string
 let file: string
@@ -64,7 +66,7 @@ describe('the file', () => {
     await storedZones(db).set('W', 'U', 'UTC')
     await storedThreads(db).keep({ workspace: 'W', place: 'C', thread: '1' }, '{}', 1)
     await db.transaction().execute((inside) => storedClaims(inside).claim('W', 'second', 1))
-    await storedReviewCards(db).addNote('W', 'note', 1)
+    await cardQueue(db).want({ workspace: 'W', place: 'C', id: 'card', room: '', thread: null }, 1)
     await storedZones(db).set('W', 'V', 'UTC')
     await db.destroy()
 
@@ -120,7 +122,7 @@ describe('another process', () => {
   const program = (body: string): string[] => [
     '--input-type=module',
     '--eval',
-    `import { openStore } from ${JSON.stringify(join(import.meta.dirname, '../../../src/store/store.ts'))}
+    `import { openStore } from ${JSON.stringify(join(import.meta.dirname, '../../src/store/store.ts'))}
      const store = await openStore({ engine: 'sqlite', file: ${JSON.stringify(file)} })
      ${body}
      await store.close()`,
@@ -192,14 +194,14 @@ describe('another process', () => {
 
 describe('a press', () => {
   test('takes as much work among 200,000 answers as among few', { tags: 'timed' }, async () => {
-    const post = (await store.posts.claim(newPost({ workspace: 'W' })))?.id ?? ''
+    const post = (await store.use(storedPosts).claim(newPost({ workspace: 'W' })))?.id ?? ''
     let person = 0
     const presses = () =>
       effort(async () => {
         for (let n = 0; n < 100; n++) {
           const one = { person: `N${++person}`, option: 1, correct: true, at: n, editAt: n }
-          await store.posts.find('W', post)
-          await store.answers.add({ workspace: 'W', post, ...one })
+          await store.use(storedPosts).find('W', post)
+          await store.use(storedAnswers).add({ workspace: 'W', post, ...one })
         }
       })
     const few = await presses()

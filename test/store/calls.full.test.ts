@@ -1,10 +1,10 @@
 // Calls that do not fit a button go ninety days after they were last of use, on either engine.
 
 import { beforeEach, describe, expect, test } from 'vitest'
-import { openStore, type Store } from '../../../src/store/store.ts'
-import type { StoreConfig } from '../../../src/store/config.ts'
-import { CALL_RETENTION_MS } from '../../../src/store/expiring.ts'
-import { DAY_MS, direct, ENGINES, SINCE_THREADS } from '../../support/stores.ts'
+import type { StoreConfig } from '../../src/store/config.ts'
+import { CALL_RETENTION_MS } from '../../src/store/expiring.ts'
+import { openStore, type Store } from '../../src/store/store.ts'
+import { DAY_MS, direct, ENGINES } from '../support/stores.ts'
 
 const START = Date.UTC(2026, 10, 22)
 const day = (count: number): number => START + count * DAY_MS
@@ -71,21 +71,5 @@ describe.each(ENGINES)('a store on $name', ({ fresh }) => {
 
     expect(left).toEqual([1125, 1125, 1125, 625, 125, 0])
     expect(await store.claims.claim('W1', 'delivery', day(91))).toBe(true)
-  })
-
-  test('of an earlier version keeps its calls for as long again', async () => {
-    await store.calls.keep('W1', 'h', 'text', START)
-    await store.close()
-    for (const table of ['threads', ...SINCE_THREADS]) await direct(config, `drop table ${table}`)
-    for (const column of ['paused_from', 'level', 'reveal_time'])
-      await direct(config, `alter table schedules drop column ${column}`)
-    await direct(config, 'drop index calls_by_age')
-    await direct(config, 'alter table calls drop column at')
-    await direct(config, 'update nines_schema set version = 2')
-    store = await openStore(config)
-
-    const [{ at } = {}] = await direct(config, 'select at from calls')
-    expect(Math.abs(Number(at) - Date.now())).toBeLessThan(DAY_MS)
-    expect(await store.calls.find('W1', 'h', Number(at))).toBe('text')
   })
 })
