@@ -224,7 +224,7 @@ export interface KnownCalls {
     'revoke-token': 'id'
     'search': 'words'
     'search-results': 'words'
-    'several': 'calls cites'
+    'several': 'calls' | 'cites'
     'sources': 'cites'
     'terms': 'ids'
     'token': 'what' | 'id'

@@ -34,7 +34,7 @@ const timesOf = ({ phases }: Pick<Figures, 'phases'>) =>
   phases.map((phase) => ({ ...widestOf(phase), share: EVERYTHING }))
 
 /** A plan or an exclusion only covers the times that the incident had. If it gains any, or a phase, all of it counts again. */
-const countsAfter = (before: Incident, after: Pick<Figures, 'phases'>): Figures['counts'] =>
+export const countsAfter = (before: Incident, after: Pick<Figures, 'phases'>): Figures['counts'] =>
   after.phases.length <= before.phases.length && liesWithin(timesOf(after), timesOf(before)) ? before.counts : 'yes'
 
 /** Whether a running outage has got an end, and is otherwise as it was. */

@@ -13,6 +13,7 @@ import { maySeeNames } from '../slos/choose.ts'
 import { spentBy } from '../slos/ledger.ts'
 import { objectiveAt, targetAsRatio } from '../slos/objective.ts'
 import type { Edit, Entry, Incident } from '../store/record.ts'
+import type { SloRow } from '../store/schema.ts'
 import { dayText, HOUR_MS } from '../values/time.ts'
 import { entryText } from './audit-text.ts'
 import { isOver, resultOf } from './result.ts'
@@ -36,7 +37,7 @@ function costOf(incident: Incident | null | undefined, taken: 'least' | 'seen', 
   return spentBy([accountOf(incident, taken, budget.now)], { ...budget, measured: undefined })
 }
 
-/** The first late change of each incident that lowered its cost, if that's still lower. Exclusions are listed apart. */
+/** The first late change of each incident that lowered its cost, if that's still lower. Exclusions in force are listed apart. */
 function givenBack(entries: readonly Entry[], budget: Budget, reader: Reader): GivenBack[] {
   const current = new Map(budget.incidents.map((each) => [each.id, each]))
   const found = new Map<string, GivenBack>()
@@ -44,7 +45,8 @@ function givenBack(entries: readonly Entry[], budget: Budget, reader: Reader): G
     const { kind, before, after } = entry as Edit
     if (kind !== 'incident' || !before || found.has(before.id) || !seesIncident(before, reader)) continue
     const isEnding = isRunning(before) && after?.counts === 'yes' && !after.isRemoved
-    if (entry.at - before.toldAt <= HOUR_MS || isEnding || entry.act === 'exclude') continue
+    const isListedApart = entry.act === 'exclude' && current.get(before.id)?.counts === 'excluded'
+    if (entry.at - before.toldAt <= HOUR_MS || isEnding || isListedApart) continue
     // A running outage had only lasted until the change.
     const was = costOf(before, 'least', { ...budget, now: entry.at })
     const isLower = (version: Incident | null | undefined): boolean => compare(costOf(version, 'seen', budget), was) < 0
@@ -53,26 +55,45 @@ function givenBack(entries: readonly Entry[], budget: Budget, reader: Reader): G
   return [...found.values()]
 }
 
-function isOfObjective(entry: Entry): boolean {
+function hasChanged(entry: Entry, field: 'target' | 'traffic' | 'schedule'): boolean {
   const { kind, before, after } = entry as Edit
-  if (kind !== 'slo' || !before || !after) return false
-  return before.target !== after.target || (before.traffic ?? null) !== (after.traffic ?? null)
+  return kind === 'slo' && !!before && !!after && (before[field] ?? null) !== (after[field] ?? null)
 }
 
-function effectOf(budget: Budget, late: readonly GivenBack[]): Decisions['effect'] {
+const isOfTarget = (entry: Entry): boolean => hasChanged(entry, 'target')
+const isOfCounting = (entry: Entry): boolean => hasChanged(entry, 'traffic') || hasChanged(entry, 'schedule')
+
+/** The changes of hours or traffic that came over an hour after an outage was told, and so may have made it cheaper. */
+function lateRecounts(entries: readonly Entry[], { incidents }: Budget): Entry[] {
+  const firstToldAt = Math.min(...incidents.map(({ toldAt }) => toldAt))
+  return entries.filter((entry) => isOfCounting(entry) && entry.at - firstToldAt > HOUR_MS)
+}
+
+/** The SLO with the hours and the traffic that it had before such a change. */
+function countingBefore(entry: Entry, slo: SloRow): SloRow {
+  const { traffic = null, schedule = null } = (entry as Edit<'slo'>).before ?? slo
+  return { ...slo, traffic, schedule, history: '[]' }
+}
+
+/** @param earlier the incidents as they were before an exclusion or a late change */
+function effectOf(budget: Budget, earlier: readonly Incident[], recounts: readonly Entry[]): Decisions['effect'] {
   const result = resultOf(budget)
   if (result !== 'met' && result !== 'probably-met') return undefined
   const restored = new Map(budget.incidents.map((each) => [each.id, each]))
   for (const each of budget.incidents) if (each.counts === 'excluded') restored.set(each.id, { ...each, counts: 'yes' })
-  for (const { before } of late) if (!isRunning(before)) restored.set(before.id, before)
+  for (const before of earlier) if (!isRunning(before)) restored.set(before.id, before)
   const { target } = objectiveAt(budget.slo, budget.period.from)
   const hasNone =
-    late.length === 0 && target === budget.target && budget.incidents.every((it) => it.counts !== 'excluded')
-  if (hasNone) return undefined
-  const { spent } = computeBudget({ ...budget, incidents: inOrder([...restored.values()]) })
-  const without = { allowed: budgetOf(targetAsRatio(target), budget.whole) }
-  if (isOver(without, spent.certain)) return 'changed'
-  return !spent.most || isOver(without, spent.most) ? 'may-have-changed' : undefined
+    earlier.length === 0 && target === budget.target && budget.incidents.every((it) => it.counts !== 'excluded')
+  if (hasNone && recounts.length === 0) return undefined
+  const incidents = inOrder([...restored.values()])
+  const effects = [budget.slo, ...recounts.map((entry) => countingBefore(entry, budget.slo))].map((slo) => {
+    const { spent, whole } = computeBudget({ ...budget, slo, incidents })
+    const without = { allowed: budgetOf(targetAsRatio(target), whole) }
+    if (isOver(without, spent.certain)) return 'changed'
+    return !spent.most || isOver(without, spent.most) ? 'may-have-changed' : undefined
+  })
+  return effects.includes('changed') ? 'changed' : effects.find(Boolean)
 }
 
 /** @param entries of the SLO's channel, since the period began. Only that channel learns who decided, and why. */
@@ -97,11 +118,12 @@ export function decisionsOn(budget: Budget, entries: readonly Entry[], reader: R
     ({ id, counts }) => counts === 'excluded' || (counts !== 'yes' && !lateIds.has(id)),
   )
   const ofPeriod = entries.filter((entry) => entry.slo === slo.id && entry.at < period.to)
+  const recounts = lateRecounts(ofPeriod, budget)
   const first = objectiveAt(slo, period.from).target
   const lines = compact([
     ...uncounted.map(uncountedLine),
     ...late.map(({ entry }) => `${lineOf(entry)} That gave budget back.`),
-    ...ofPeriod.filter((entry) => entry.act === 'override' || isOfObjective(entry)).map(lineOf),
+    ...ofPeriod.filter((entry) => entry.act === 'override' || isOfTarget(entry) || isOfCounting(entry)).map(lineOf),
     first !== target && `${slo.name} began the period with a target of ${first}%, and is judged by ${target}%.`,
   ])
   function groundOf(what: string, entry: Entry | undefined): string {
@@ -111,7 +133,10 @@ export function decisionsOn(budget: Budget, entries: readonly Entry[], reader: R
   const grounds = compact([
     ...excluded.map((each) => groundOf(`exclusion of #${each.number}`, exclusionOf(each))),
     ...late.map(({ entry, before }) => groundOf(`change to #${before.number}`, entry)),
-    first !== target && groundOf('change of its target', ofPeriod.findLast(isOfObjective)),
+    first !== target && groundOf('change of its target', ofPeriod.findLast(isOfTarget)),
+    ...recounts.map((entry) => groundOf(`change of its ${hasChanged(entry, 'traffic') ? 'traffic' : 'hours'}`, entry)),
   ])
-  return { lines, effect: effectOf(budget, late), grounds }
+  const beforeExclusions = excluded.flatMap((each) => (exclusionOf(each) as Edit<'incident'> | undefined)?.before ?? [])
+  const earlier = [...beforeExclusions.filter(({ counts }) => counts === 'yes'), ...late.map(({ before }) => before)]
+  return { lines, effect: effectOf(budget, earlier, recounts), grounds: [...new Set(grounds)] }
 }

@@ -1,6 +1,6 @@
 // Finds the SLOs that a command is about.
 
-import { isGuest } from '../core/access/viewer.ts'
+import { isOfCompany } from '../core/access/checks.ts'
 import { Refusal } from '../core/refusal.ts'
 import type { Reader } from '../record/reader.ts'
 import type { SloRow } from '../store/schema.ts'
@@ -20,7 +20,7 @@ export const storedSlo = ({ id }: SloRow, { storedSlos }: Reader): SloRow =>
 
 /** Throws a Refusal unless a member has typed this where the whole channel sees it. */
 export async function checkDecider({ context: { asker }, viewer }: Reader): Promise<void> {
-  if (await isGuest(asker)) throw new Refusal('not-yours', 'Only a member of this workspace can do that.')
+  if (!(await isOfCompany(asker))) throw new Refusal('not-yours', 'Only a member of this workspace can do that.')
   if (viewer.isPrivate)
     throw new Refusal('not-here', 'The whole channel has to see that, so do it outside this private thread.')
   if (asker.forwarded !== undefined)

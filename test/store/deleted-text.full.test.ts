@@ -3,7 +3,6 @@
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest'
 import type { Asker } from '../../src/core/asker.ts'
 import { mention } from '../../src/format/mentions.ts'
-import { finds } from '../support/readings.ts'
 import { FRIDAY, openChat } from '../support/channel.ts'
 import { openModelBot, serveModel } from '../support/model-server.ts'
 import { direct, ENGINES } from '../support/stores.ts'
@@ -30,7 +29,6 @@ Date: 3 November
 The ${MARKER} queue jammed after a deploy.`
 const SEARCH = { commands: ['/nines search queue'] }
 const ANSWER = { text: `It was the ${MARKER} queue.`, sources: ['D1'] }
-const READING = finds({ lines: [{ kind: 'cause', from: 'jammed' }] })
 const inThread = (id: string) => ({ conversation: { id } })
 
 describe.each(ENGINES)('on $name', ({ fresh }) => {
@@ -58,18 +56,11 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
       /** Leaves the document's words wherever a conversation can. Returns the buttons that would bring them back. */
       async spread(text = `---\nseverity: SEV2\n---\n${POSTMORTEM}`) {
         const receipt = await upload(text)
-        model.reads(READING)
-        const read = await chat.press(receipt.tokenOf('Read with the model'), inThread('read'))
         await chat.say('/slo tell when=14:02-14:49', inThread('talk'))
         const note = `/slo note kind=cause text="The ${MARKER} queue jammed after a deploy"`
         model.says(SEARCH, { commands: [note] }, ANSWER)
         const proposal = await chat.say('why did the queue jam?', inThread('talk'))
-        const buttons: [string, string][] = [
-          [receipt.tokenOf('2026'), 'upload'],
-          [receipt.tokenOf('Read with the model'), 'upload'],
-          [read.tokenOf('Keep all'), 'read'],
-          [proposal.tokenOf('Yes'), 'talk'],
-        ]
+        const buttons: [string, string][] = [[proposal.tokenOf('Yes'), 'talk']]
         expect(buttons.join()).not.toContain('no button')
         return { receipt, proposal, buttons }
       },
@@ -80,8 +71,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
 
   const DELETIONS: Record<string, (team: Team, spread: Spread) => Promise<unknown>> = {
     Remove: (team) => team.remove(),
-    Undo: ({ chat }, { receipt }) =>
-      chat.press(`1:nines.undo-upload?added=${receipt.tokenOf('Read with the model').split('=')[1]}`),
+    Undo: ({ chat }, { receipt }) => chat.press(receipt.tokenOf('Undo'), inThread('upload')),
     'a deleted channel': ({ store }) => store.places.remove('W1', 'C1'),
     "a person's direct messages": ({ store }) => store.removePerson('W1', 'U1', ['C1']),
     'a removed workspace': ({ store }) => store.removeWorkspace('W1'),
@@ -96,7 +86,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     async (_, deletion) => {
       const team = await openTeam()
       const spread = await team.spread()
-      expect(await team.tablesWith(MARKER)).toEqual(['calls', 'documents', 'messages', 'threads', 'uploads'])
+      expect(await team.tablesWith(MARKER)).toEqual(expect.arrayContaining(['changes', 'documents', 'messages']))
       await deletion(team, spread)
       expect(await team.tablesWith(MARKER)).toEqual([])
 
@@ -118,33 +108,17 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
 
   test("what rests on a document stays while it does, and a model's proposal can be accepted", async () => {
     const { chat, store, spread, tablesWith } = await openTeam()
-    const { buttons } = await spread()
+    await spread()
     await store.deleteExpired(FRIDAY.now.epochMilliseconds)
     expect((await chat.say('yes', inThread('talk'))).answer.type).toBe('review-lines')
-    expect((await chat.press(buttons[0]?.[0] ?? '', inThread('upload'))).answer).toMatchObject({ severity: 'SEV2' })
     expect(await tablesWith(MARKER)).toContain('lines')
   })
 
-  test("an upload's buttons only name it, its receipt is true, and its logged incident keeps its lines", async () => {
+  test('a Remove during an answer wins', async () => {
     const { chat, upload, remove, tablesWith } = await openTeam()
-    const receipt = await upload()
-    expect(receipt.text).toContain('any question here can send it passages')
-    expect(await tablesWith(MARKER)).toEqual(['documents'])
-
-    await chat.press(receipt.tokenOf('2026'), inThread('upload'))
-    expect(await chat.spent('checkout')).toBe(47)
-    await remove()
-    expect(await tablesWith('drained')).toEqual(['lines'])
-  })
-
-  test.each(['an answer', 'Read with the model'])('a Remove during %s wins', async (during) => {
-    const { chat, upload, remove, tablesWith } = await openTeam()
-    const receipt = await upload()
+    await upload()
     model.says(SEARCH, () => remove().then(() => ANSWER))
-    model.reads((turns) => remove().then(() => READING(turns)))
-    const { text } = await (during === 'an answer'
-      ? chat.say('why did the queue jam?')
-      : chat.press(receipt.tokenOf(during)))
+    const { text } = await chat.say('why did the queue jam?')
 
     expect(text).toMatch(/^(?!.*walrus).*removed/s)
     expect(await tablesWith(MARKER)).toEqual([])

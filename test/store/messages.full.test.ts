@@ -49,7 +49,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     ['the channel of its thread', inThread, ({ store }) => store.places.remove('W1', 'C1')],
     ['its thread', inThread, ({ store }) => store.places.remove('W1', 'P1')],
     ['its workspace', {}, ({ store }) => store.removeWorkspace('W1')],
-    ['a deletion', {}, ({ bot }) => bot.forgetMessages?.({ workspace: 'W1', place: 'C1' }, ['m1'])],
+    ['a deletion', {}, async ({ bot }) => bot.forgetMessages?.({ workspace: 'W1', place: 'C1' }, ['m1'])],
     ['an edit', {}, ({ chat }) => chat.send({ say: 'why Timbuktu?', edited: true }, { messageId: 'm1' })],
     ['30 days', {}, ({ store }) => store.deleteExpired(FRIDAY.now.epochMilliseconds + 30 * DAY_MS + 1)],
   ])('it goes with %s', async (_, where, remove) => {
@@ -76,7 +76,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
   test("one that is deleted while it's being answered stays deleted", async () => {
     const { bot, chat, rows } = await open({})
     model.says(async () => {
-      await bot.forgetMessages?.({ workspace: 'W1', place: 'C1' }, ['m2'])
+      await bot.forgetMessages?.({ workspace: 'W1', place: 'C1' }, ['m2'], FRIDAY.now)
       return { text: 'Yes.' }
     })
     await chat.send({ say: 'and my password?' }, { messageId: 'm2' })
@@ -86,9 +86,12 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
 
   test('one that waits for the model and gets no public reply is kept without one', async () => {
     const { chat, rows } = await open({})
-    await chat.say('cause: disk full || /slo write postmortem')
+    await chat.say('/slo set checkout 99.9 || /slo log 14:02-14:49 || /slo write customers')
 
-    expect((await rows()).at(-1)).toEqual({ text: '/slo write postmortem', reply: '' })
+    expect((await rows()).at(-1)).toEqual({
+      text: '/slo write customers',
+      reply: "(A private reply, which isn't kept.)",
+    })
   })
 
   test("a wish for a draft goes with its author's data, and the replies mention kept messages", async () => {

@@ -67,9 +67,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     const asked = await send({ call: sloCall('share-lines') })
     await press(asked.tokenOf(asked.labels[0] ?? ''))
 
-    expect(await direct(config, 'select kind from lines where shared_with is not null')).toEqual([
-      { kind: 'cause' },
-    ])
+    expect(await direct(config, 'select kind from lines where shared_with is not null')).toEqual([{ kind: 'cause' }])
     expect((await say('/slo review')).labels).not.toContain('Share lines')
   })
 
@@ -99,7 +97,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
 
   test('a note that gets a kind is a line like any other', async () => {
     const { say, press, kept, whole } = await open()
-    await press(kept.tokenOf("Cause"))
+    await press(kept.tokenOf('Cause'))
     await say('log it')
 
     expect(await whole('/slo postmortem 1', OTHER_THREAD)).toContain('chewed')
@@ -112,7 +110,8 @@ afterAll(model.close)
 test.each(['customers', 'managers', 'postmortem'])("a model doesn't get it for a draft: %s", async (draft) => {
   const parts = remembering()
   onTestFinished(parts.close)
-  const { say } = await openReview((await openModelBot(model.env, {}, parts)).bot)
+  await openReview(await openBot(parts))
+  const { say } = openChat(HERE, (await openModelBot(model.env, {}, parts)).bot)
   model.says({ text: 'Checkout had errors.' })
   await say(`/slo write ${draft}`)
 

@@ -155,7 +155,9 @@ async function subjectButtons(raw: Raw, reader: Turn) {
   const recent = await incidentsOn(reader, usualSlos(slos, viewer.place), now - RECENT_MS, now)
   return recent
     .slice(-MOST_OFFERED)
-    .map((each) => context.button(`About ${incidentName(each, reader)}`, forButton(raw, { incident: refOf(each) })))
+    .map((each) =>
+      context.button(`About ${incidentName(each, reader)}`, forButton(raw, context, { incident: refOf(each) })),
+    )
 }
 
 /** Undefined if the model fails. */

@@ -127,8 +127,8 @@ export function createRunner(options: RunnerOptions): Omit<Bot, 'fromMemory'> {
       asker.conversation && lookups.failure && 'say' in turn.input && outcome.reply.answer.type !== 'refusal'
     const whole = lacksThread ? withParts(outcome.reply, caveat(WITHOUT_THREAD)) : outcome.reply
     const reply = await addDigests(await buttons.keep(layOut(whole)), after, buttons)
-    // A thread that couldn't be loaded mustn't be overwritten.
-    if (asker.conversation && !lookups.failure) {
+    // A thread that couldn't be loaded mustn't be overwritten, nor one that has lost the asker's data meanwhile.
+    if (asker.conversation && !lookups.failure && !context.model?.isAskerGone()) {
       const lastReply = shownAfter({ ...outcome, reply }, awaits, context)
       const saved = Promise.all([store(), options.keep?.(answered, turn).catch(onStoreProblem)]).then(
         ([opened, kept]) => saveThread(opened, asker, thread, { ...changes, ...kept, lastReply }),

@@ -13,6 +13,7 @@ import { addedLine } from '../lines/save.ts'
 import { onRivals } from '../log/affected.ts'
 import { findSame } from '../log/known.ts'
 import { type Destination, reviewFor } from '../log/review-for.ts'
+import { countsAfter } from '../revise.ts'
 import type { Finding, FoundLine, NewOutage, OtherFigures, Trouble } from './finding.ts'
 
 interface Saving {
@@ -90,9 +91,10 @@ async function figuresEdits(found: OtherFigures, saving: Saving): Promise<Edit[]
   const { turn } = saving
   const isUntouched = saving.isReading && incident.toldBy === 'model'
   const slo = isUntouched ? sloOf(incident, turn) : undefined
-  const figures = figuresOnly(await sizedByPrometheus(found.figures, slo, turn, incident.id))
+  const sized = figuresOnly(await sizedByPrometheus(found.figures, slo, turn, incident.id))
+  if (mayReplace({ ...found, figures: sized }, saving)) return replacement({ ...found, figures: sized })
+  const figures = sized.counts === incident.counts ? { ...sized, counts: countsAfter(incident, sized) } : sized
   const hasThem = (other: Figures): boolean => isDeepStrictEqual(figuresOnly(other), figures)
-  if (mayReplace({ ...found, figures }, saving)) return replacement({ ...found, figures })
   if (hasThem(incident)) return []
   if ((await suggestionsFor(turn, [incident])).some(hasThem)) return []
   const origin = found.origin ?? (await originOf(sloOf(incident, turn), turn))

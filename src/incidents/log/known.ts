@@ -18,7 +18,7 @@ import {
 } from '../../record/size.ts'
 import type { Figures, Incident } from '../../store/record.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
-import { DAY_MS } from '../../values/time.ts'
+import { DAY_MS, HOUR_MS } from '../../values/time.ts'
 
 export const alreadyKnown = (words: string): Refusal => new Refusal('changed-since', words, '/slo incidents')
 
@@ -47,12 +47,22 @@ export function covers(logged: Figures, known: Incident, now: Ms): boolean {
   return mayOverlap(logged, known) && theirs.every(({ from, to }) => to - from <= lengthOf(ours))
 }
 
+/** Somebody may have forgotten to end it, and then it mustn't hide every later outage. */
+const LONGEST_UNSEEN_MS = 4 * HOUR_MS
+
+/** The time that a planned or excluded incident stands for. */
+function coveredBy(known: Incident, now: Ms): Spell[] {
+  const lastSigns = known.phases.flatMap((phase) => (phase.kind === 'timed' ? phase.end.low : []))
+  const until = isRunning(known) ? Math.min(now, Math.max(...lastSigns) + LONGEST_UNSEEN_MS) : now
+  return sizeOf(known, 'certain', until)
+}
+
 function swallows(known: Incident, report: Figures, now: Ms): boolean {
   // What only a thread or a direct chat has mustn't swallow a report that more people would see.
   if (!known.isLogged && known.audience === 'thread') return false
   if ((report.failed ?? 0) > (known.failed ?? 0)) return false
   const reported = report.phases.map(widestOf)
-  if (known.counts !== 'yes') return !isRunning(report) && liesWithin(reported, sizeOf(known, 'certain', now))
+  if (known.counts !== 'yes') return !isRunning(report) && liesWithin(reported, coveredBy(known, now))
   if (known.phases[0]?.kind !== 'timed') return false
   return liesWithin(reported, isRunning(known) ? known.phases.map(widestOf) : sizeOf(known, 'certain', now))
 }
