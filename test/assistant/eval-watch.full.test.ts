@@ -49,7 +49,7 @@ test('a model that keeps the record right is fit to watch', async () => {
   model.reads(reading(RIGHT))
   const text = await printed()
 
-  expect(text).toMatch(/Minutes spent +34 of 34 +27 of 27 +17 to 193 of 71\n/)
+  expect(text).toMatch(/Minutes spent +34 of 34 +27 of 27 +0 to 202 of 71\n/)
   expect(text).toContain(`That took ${model.readings.length} requests`)
   expect(text).toMatch(/This model is fit to watch.\n$/)
 })

@@ -126,6 +126,7 @@ test.each([
   expect(JSON.stringify(body.messages.slice(1))).not.toContain('prompt_cache_breakpoint')
 })
 
+// A reply may take 22% of the 8,192 tokens that such a server has by default, and reasoning gets 4,000 more.
 test('a compatible server gets the schema, a temperature and max_tokens, and no key unless one is set', async () => {
   const env = { NINES_MODEL: 'qwen/qwen3-8b', NINES_MODEL_URL: 'https://llm.example/v1/', NINES_MODEL_KEY: '' }
   const body = await bodyOf(env, (matches) =>
@@ -134,20 +135,20 @@ test('a compatible server gets the schema, a temperature and max_tokens, and no 
       .reply(200, COMPLETION),
   )
 
-  expect(body).toMatchObject({ model: 'qwen/qwen3-8b', temperature: 0, max_tokens: 2000, reasoning_effort: 'none' })
+  expect(body).toMatchObject({ model: 'qwen/qwen3-8b', temperature: 0, max_tokens: 1802, reasoning_effort: 'none' })
   expectStrict(body.response_format.json_schema.schema)
 })
 
 test.each([
-  ['openai/gpt-6-luna', '', { reasoning_effort: 'none', max_completion_tokens: 6000 }, ['max_tokens']],
+  ['openai/gpt-6-luna', '', { reasoning_effort: 'none', max_completion_tokens: 5802 }, ['max_tokens']],
   [
     'openai/our-deployment',
     'low',
-    { reasoning_effort: 'low', max_completion_tokens: 6000 },
+    { reasoning_effort: 'low', max_completion_tokens: 5802 },
     ['max_tokens', 'temperature'],
   ],
-  ['qwen3:8b', 'high', { reasoning_effort: 'high', max_tokens: 6000 }, ['temperature']],
-  ['qwen3:8b', 'default', { max_tokens: 6000 }, ['reasoning_effort']],
+  ['qwen3:8b', 'high', { reasoning_effort: 'high', max_tokens: 5802 }, ['temperature']],
+  ['qwen3:8b', 'default', { max_tokens: 5802 }, ['reasoning_effort']],
 ])('%s with the reasoning "%s"', async (name, reasoning, has, lacks) => {
   const env = { NINES_MODEL: name, NINES_MODEL_URL: 'https://llm.example/v1', NINES_MODEL_REASONING: reasoning }
   const body = await bodyOf(env, (matches) =>
