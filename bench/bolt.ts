@@ -30,8 +30,9 @@ export async function benchBolt(turns = TURNS): Promise<readonly Row[]> {
     children.push(child)
     return child
   }
-  const asking = (name: string, { port }: Child): Contender => ({
+  const asking = (name: string, { port, cpuSeconds }: Child): Contender => ({
     name,
+    cpuSeconds,
     async ask() {
       const body = command()
       const started = performance.now()

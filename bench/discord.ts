@@ -8,26 +8,29 @@ import { type Loopback, openLoopback } from './discord-loopback.ts'
 import type { Row } from './rows.ts'
 import { type Contender, inTurns, TURNS } from './turns.ts'
 
+type Side = Pick<Loopback, 'interact'> & Pick<Contender, 'cpuSeconds'>
+
 const COMMAND = typed('/concept cap')
 
 export async function benchDiscord(turns = TURNS): Promise<readonly Row[]> {
   const ends: (() => void)[] = []
   /** Each has a Discord of its own, since a gateway tells every session the same. */
-  const open = async (kind: 'nines' | 'bare' | 'tuned', ...constant: readonly string[]): Promise<Loopback> => {
+  const open = async (kind: 'nines' | 'bare' | 'tuned', ...constant: readonly string[]): Promise<Side> => {
     const loopback = await openLoopback()
     const child = await startChild('discord-server.ts', [kind, loopback.url, ...constant])
     ends.push(() => {
       child.process.kill()
       loopback.close()
     })
-    return loopback
+    return { interact: loopback.interact, cpuSeconds: child.cpuSeconds }
   }
-  const asking = (name: string, loopback: Loopback): Contender => ({
+  const asking = (name: string, { interact, cpuSeconds }: Side): Contender => ({
     name,
+    cpuSeconds,
     async ask() {
       const asked = interaction(2, COMMAND, ADA)
       const started = performance.now()
-      await loopback.interact(asked)
+      await interact(asked)
       return performance.now() - started
     },
   })

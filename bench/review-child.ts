@@ -82,7 +82,7 @@ async function longThread(): Promise<number[]> {
     early.push(await lineNumber(30 + nth, short))
     late.push(await lineNumber(300 + nth, long))
   }
-  expectOnCard('103 actions open')
+  expectOnCard('103 actions are open')
   return [median(early), median(late)]
 }
 

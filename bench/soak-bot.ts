@@ -18,8 +18,6 @@ export interface Sizes {
 export interface SoakedBot {
   /** Of its HTTP. */
   readonly port: number
-  /** Answers by their outcome, as its log tells. */
-  readonly outcomes: ReadonlyMap<string, number>
   /** False once its process is gone. */
   alive(): boolean
   /** Rejects where it is gone. */
@@ -44,15 +42,21 @@ const told = ({ msg, limit, message = '', trace = '' }: Line): string =>
 
 const WARNING = 40
 
-/** `onProblem` hears of every line of the log that is a warning or worse, and of calls that met a limit. */
-export async function startBot(
-  apis: { readonly slack: string; readonly discord: string },
-  documents: { readonly dir: string; readonly workspaces: readonly string[] } | undefined,
-  onProblem: (line: string) => void,
-): Promise<SoakedBot> {
+export interface BotSetup {
+  readonly apis: { readonly slack: string; readonly discord: string }
+  readonly documents?: { readonly dir: string; readonly workspaces: readonly string[] } | undefined
+  /** Without it, the bot has a SQLite file of its own. */
+  readonly databaseUrl?: string | undefined
+  /** Hears of every line of the log that is a warning or worse, and of calls that met a limit. */
+  onProblem(line: string): void
+  /** Hears how each call went, as the log tells it. */
+  onOutcome?(outcome: string): void
+}
+
+export async function startBot({ apis, documents, databaseUrl, onProblem, onOutcome }: BotSetup): Promise<SoakedBot> {
   const folder = mkdtempSync(join(tmpdir(), 'nines-soak-'))
   const { PATH = '', HOME = '' } = process.env
-  const args = ['--max-semi-space-size=16', '--expose-gc', '--import', join(import.meta.dirname, 'soak-probe.ts')]
+  const args = ['--max-semi-space-size=16', '--expose-gc', '--import', join(import.meta.dirname, 'probe.ts')]
   const child = spawn(process.execPath, [...args, join(import.meta.dirname, '../src/main.ts')], {
     cwd: folder,
     env: {
@@ -66,24 +70,23 @@ export async function startBot(
       DISCORD_TOKEN: TOKEN,
       DISCORD_APPLICATION_ID: APPLICATION,
       DISCORD_API_URL: apis.discord,
+      ...(databaseUrl && { DATABASE_URL: databaseUrl }),
       ...(documents && { NINES_DOCS_DIR: documents.dir, NINES_DOCS_WORKSPACES: documents.workspaces.join(',') }),
     },
     stdio: ['ignore', 'pipe', 'inherit', 'ipc'],
   })
   const ended = new Promise<number | null>((resolve) => child.once('close', resolve))
-  const outcomes = new Map<string, number>()
   const ready = Promise.withResolvers<number>()
   ended.then((code) => ready.reject(new Error(`the bot ended (${code})`)))
   createInterface({ input: child.stdout as NodeJS.ReadableStream }).on('line', (text) => {
     const line = JSON.parse(text) as Line
     const { level, msg, outcome, limit, http } = line
     if (level >= WARNING || limit !== undefined) onProblem(told(line))
-    if (outcome !== undefined) outcomes.set(outcome, (outcomes.get(outcome) ?? 0) + 1)
+    if (outcome !== undefined) onOutcome?.(outcome)
     if (msg === 'ready') ready.resolve(Number(http))
   })
   return {
     port: await ready.promise,
-    outcomes,
     alive: () => child.connected,
     measure: () =>
       new Promise((resolve, reject) => {

@@ -54,8 +54,7 @@ export function openReviews(channels: ReviewChannels, failed: (what: string, car
       const review = open.values().find(({ isBusy }) => !isBusy) ?? begin()
       const { say, onCard } = review.left.shift() as ReviewMessage
       review.isBusy = true
-      const first = await review.say(say)
-      const answer = first.card.includes('Which review is that for') ? await review.say('A new one') : first
+      const answer = await review.say(say)
       const card = awaitCard(review, onCard).finally(() => cards.delete(card))
       cards.add(card)
       // A press on Undo would take back what the card is expected to show.

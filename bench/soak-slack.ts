@@ -15,8 +15,8 @@ type Fields = Readonly<Record<string, unknown>>
 export interface SlackSide extends Surface<Ask> {
   /** For SLACK_API_URL. */
   readonly apiUrl: string
-  /** Where the bot listens. */
-  use(port: number): void
+  /** Where the replicas listen. Requests go to them in turn. */
+  use(ports: readonly number[]): void
   close(): void
 }
 
@@ -46,7 +46,8 @@ export async function openSlack(random: () => number, failed: (what: string) => 
   const sharing = new Map<string, string>()
   const sender = createSender()
   let onWritten = (_: Written): void => {}
-  let port = 0
+  let ports: readonly number[] = []
+  let requests = 0
   let count = 0
   let messages = 0
   let refused = 0
@@ -103,7 +104,7 @@ export async function openSlack(random: () => number, failed: (what: string) => 
   /** What comes under a key, or in the acknowledgement itself. */
   async function exchange(key: string, who: Who, body: string, type: string): Promise<Shown> {
     const later = new Promise<Fields>((resolve) => waiting.set(key, resolve))
-    const acknowledged = await sender.send(port, body, type)
+    const acknowledged = await sender.send(ports[requests++ % ports.length] ?? 0, body, type)
     const card = acknowledged.startsWith('{') ? (JSON.parse(acknowledged) as Fields) : await later
     waiting.delete(key)
     return shown(card, who)
@@ -175,8 +176,8 @@ export async function openSlack(random: () => number, failed: (what: string) => 
         onWritten = listener
       },
     },
-    use(its) {
-      port = its
+    use(theirs) {
+      ports = theirs
     },
     ask(what) {
       const who = someone()

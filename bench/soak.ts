@@ -11,6 +11,8 @@
 //
 // With SOAK_REFUSED=50 both platforms turn one message in 50 away, second tries too. None may be lost, or take over 10 s.
 //
+// With SOAK_REPLICAS=2, two replicas share a PostgreSQL, and Slack's requests go to either. Memory and CPU time are then their sums.
+//
 // People also search a folder of 2 MB of documents (SOAK_DOCS_MB). With 0, there's no folder and no search.
 
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
@@ -20,8 +22,9 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { writeArchive } from './archive.ts'
 import { quantile } from './rows.ts'
 import { type Kind, openAsks } from './soak-asks.ts'
-import { type Sizes, startBot } from './soak-bot.ts'
+import type { Sizes } from './soak-bot.ts'
 import { openDiscord } from './soak-discord.ts'
+import { startReplicas } from './soak-replicas.ts'
 import { byMinute, growthOf, type Sample, slopeOf } from './soak-report.ts'
 import { openReviews } from './soak-reviews.ts'
 import { type Button, type Shown, wrongWith } from './soak-shown.ts'
@@ -30,6 +33,7 @@ import { openSlack } from './soak-slack.ts'
 const MINUTES = Number(process.env.SOAK_MINUTES ?? 10)
 const GIVEN_RATE = process.env.SOAK_RATE ? Number(process.env.SOAK_RATE) : undefined
 const REFUSED = Number(process.env.SOAK_REFUSED ?? 0)
+const REPLICAS = Number(process.env.SOAK_REPLICAS ?? 1)
 const DOCS_MB = Number(process.env.SOAK_DOCS_MB ?? 2)
 /** A sample stops the bot for up to a second, and costs it compiled code. So a run takes about 20. */
 const EVERY_MS = Math.max(10_000, MINUTES * 3000)
@@ -61,10 +65,14 @@ const slack = await openSlack(asks.random, failed, REFUSED)
 const discord = await openDiscord(asks.random, REFUSED)
 const wrongs = (): number => [...errors.values()].reduce((sum, each) => sum + each, 0)
 const documents = DOCS_MB > 0 ? { dir: archive, workspaces: [...slack.workspaces, ...discord.workspaces] } : undefined
-const bot = await startBot({ slack: slack.apiUrl, discord: discord.url }, documents, (line) =>
-  failed(`log: ${line.slice(0, 400)}`),
-)
-slack.use(bot.port)
+const outcomes = new Map<string, number>()
+const bot = await startReplicas(REPLICAS, {
+  apis: { slack: slack.apiUrl, discord: discord.url },
+  documents,
+  onProblem: (line) => failed(`log: ${line.slice(0, 400)}`),
+  onOutcome: (outcome) => outcomes.set(outcome, (outcomes.get(outcome) ?? 0) + 1),
+})
+slack.use(bot.ports)
 
 const surfaces = [slack, discord].map((surface) => ({
   ...surface,
@@ -127,7 +135,7 @@ async function one(side: Side, kind: Kind, send = (): Action => act(side, kind))
   const timer = setTimeout(() => late.resolve(undefined), LATE_MS)
   try {
     const answer = await Promise.race([shown, late.promise])
-    if (!answer && mayBeSilent && silent < (bot.outcomes.get('quiet') ?? 0)) {
+    if (!answer && mayBeSilent && silent < (outcomes.get('quiet') ?? 0)) {
       silent++
       return
     }
@@ -156,9 +164,11 @@ async function one(side: Side, kind: Kind, send = (): Action => act(side, kind))
 
 /** The bot is ready before it has indexed its folder. */
 async function untilIndexed(): Promise<void> {
+  const search = () => slack.ask({ name: 'nines', form: 'search', options: { words: 'ssh' } })
   for (let second = 0; second < INDEXING_SECONDS; second++) {
-    const { card } = await slack.ask({ name: 'nines', form: 'search', options: { words: 'ssh' } })
-    if (!card.includes('still reading your documents')) return
+    // Requests go to the replicas in turn, and each has an index of its own.
+    const answers = await Promise.all(bot.ports.map(search))
+    if (!answers.some(({ card }) => card.includes('still reading your documents'))) return
     await pause(1000)
   }
   failed(`the documents weren't indexed within ${INDEXING_SECONDS} s`)
@@ -258,11 +268,11 @@ discord.close()
 
 const growths = (['heap', 'rss'] as const).map((what) => ({ what, growth: growthOf(samples, what) }))
 const cpu = (atEnd?.cpu ?? 0) - atStart.cpu
-const outcomes = [...bot.outcomes].sort(([, a], [, b]) => b - a).map(([outcome, count]) => `${outcome} ${count}`)
+const counted = [...outcomes].sort(([, a], [, b]) => b - a).map(([outcome, count]) => `${outcome} ${count}`)
 console.log(`
 rate      ${rate} a second, ${reason}
 commands  ${sent} sent (${(sent / lasted).toFixed(0)} a second), ${answered} answered, ${silent - silentAtStart} met with silence, ${wrongs()} errors; Slack turned ${slack.refused()} messages away, Discord ${discord.refused()}
-outcomes  ${outcomes.join(', ')}
+outcomes  ${counted.join(', ')}
 reviews   ${reviews.join(' and ')} to their end, on Slack and Discord
 latency   p50 ${ms(took, 0.5)}, p99 ${ms(took, 0.99)}, slowest ${ms(took, 1)}
 processor ${(cpu / lasted).toFixed(2)} of a core for the bot (${((1000 * cpu) / sent).toFixed(2)} ms a command), ${((driverCpu.user + driverCpu.system) / 1e6 / lasted).toFixed(2)} for this side; load of the machine ${loadavg()[0]?.toFixed(1)} on ${availableParallelism()} cores

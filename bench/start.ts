@@ -66,7 +66,7 @@ function benchAsk(): Row[] {
 
 async function startService(): Promise<Sizes> {
   const [slack, discord] = [await openSlack(Math.random, console.error), await openDiscord(Math.random)]
-  const bot = await startBot({ slack: slack.apiUrl, discord: discord.url }, undefined, console.error)
+  const bot = await startBot({ apis: { slack: slack.apiUrl, discord: discord.url }, onProblem: console.error })
   const sizes = await bot.measure()
   await bot.stop()
   slack.close()

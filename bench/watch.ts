@@ -61,8 +61,9 @@ export async function benchWatch(turns = TURNS): Promise<readonly Row[]> {
 
   let [dueAt, sent] = [0, 0]
   /** The messages go by the clock, but there is at most one for each command, so a slow machine gets fewer. */
-  const asking = (name: string, { port }: Counts): Contender => ({
+  const asking = (name: string, { cpuSeconds }: Child, { port }: Counts): Contender => ({
     name,
+    cpuSeconds,
     async ask() {
       if (performance.now() >= dueAt) {
         dueAt = Math.max(dueAt, performance.now() - CATCH_UP_MS) + 1000 / MESSAGES_A_SECOND
@@ -86,8 +87,8 @@ export async function benchWatch(turns = TURNS): Promise<readonly Row[]> {
     const started = performance.now()
     const rates = await inTurns(
       `/concept cap beside up to ${MESSAGES_A_SECOND} messages a second`,
-      asking(`${WATCHED} of ${CHANNELS} channels watched`, await countsOf(ours)),
-      [asking('no watch', await countsOf(peer))],
+      asking(`${WATCHED} of ${CHANNELS} channels watched`, ours, await countsOf(ours)),
+      [asking('no watch', peer, await countsOf(peer))],
       turns,
     )
     console.log(`messages sent: ${((sent * 1000) / (performance.now() - started)).toFixed(0)} a second`)

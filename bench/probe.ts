@@ -1,4 +1,4 @@
-// Loaded into the program before it starts, for the soak: asked for by a message, collects the garbage and tells what is left.
+// Loaded into a measured process before it starts. For each message, it tells its memory and CPU time, after a collection if that's exposed.
 
 process.on('message', () => {
   globalThis.gc?.()
