@@ -7,7 +7,7 @@ import type { Answer } from './answer.ts'
 import type { Call } from './call.ts'
 import type { OutageGraph } from './pictures/outage-graph.ts'
 import type { Overview } from './pictures/overview.ts'
-import type { ThreadChanges } from './thread.ts'
+import type { Thread } from './thread.ts'
 
 /**
  * A piece of running text. `time` is an instant in epoch milliseconds; `person` is shown by name, and only a reminder `pings` their id.
@@ -197,7 +197,7 @@ export interface Reply<A extends Answer = Answer> {
   // What has changed
 
   /** The fields of the thread that change with this reply. */
-  readonly thread?: ThreadChanges
+  readonly thread?: Thread
   /** The value that it asks for, if people may type that. */
   readonly asksFor?: { readonly call: Call; readonly option: string }
   /** What the channels that own the changed incidents are told, if they're others. They never hold a line of a review. */

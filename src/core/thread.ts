@@ -132,6 +132,3 @@ export interface Calculation {
   readonly call: Call
   readonly option?: string | undefined
 }
-
-/** The fields that a reply replaces. */
-export type ThreadChanges = Omit<Thread, 'subject'>

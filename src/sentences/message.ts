@@ -30,7 +30,8 @@ export interface OpenMessage {
 function subjectOf({ review, incidents }: SeenReview, reader: Reader): Subject {
   const names = [...new Set(incidents.map((each) => sloOf(each, reader)?.name))]
   const slo = names.length === 1 ? names[0] : undefined
-  return { told: [], review: review.id, slo, incidents: incidents.map(({ number }) => number) }
+  const { zone } = reader.context.thread.subject ?? {}
+  return { told: [], zone, review: review.id, slo, incidents: incidents.map(({ number }) => number) }
 }
 
 async function loadFromStore(given: Context): Promise<Scene> {

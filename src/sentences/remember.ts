@@ -71,7 +71,7 @@ const leftOpen = ({ question, calculation }: Thread, { code, option }: Refusal):
   ...(calculation && { calculation: { ...calculation, option } }),
 })
 
-export function remember(read: Candidate, { answer, thread }: Reply, context: Context, refusal?: Refusal): Thread {
+function rememberAnswer(read: Candidate, { answer, thread }: Reply, context: Context, refusal?: Refusal): Thread {
   if (answer.type === 'quiet') return {}
   const { call } = read
   const answered = answer.type
@@ -86,4 +86,12 @@ export function remember(read: Candidate, { answer, thread }: Reply, context: Co
   // A thread keeps nobody's words or name.
   const hasWords = call.raw.about ?? call.raw.step ?? call.raw.lead
   return { answered, ...NO_SUM, about: hasWords ? undefined : call }
+}
+
+/** The zone of a pasted timeline outlasts sums and changes, until somebody starts over. */
+export function remember(read: Candidate, reply: Reply, context: Context, refusal?: Refusal): Thread {
+  const changes = rememberAnswer(read, reply, context, refusal)
+  const zone = context.thread.subject?.zone
+  if (zone === undefined || !('subject' in changes) || reply.thread?.review === '') return changes
+  return { ...changes, subject: { told: [], ...changes.subject, zone } }
 }

@@ -172,3 +172,22 @@ test('a pasted postmortem keeps its title and its cause', async () => {
   })
   expect(text).toContain('The disk filled up')
 })
+
+test("a thread's times are in the zone that its timeline names, until somebody starts over", async () => {
+  const team = await teamWithSlo()
+  const inBerlin = { ...THREAD, zone: async () => 'Europe/Berlin' }
+  const review = async () => (await team.say('/slo review', inBerlin)).text
+
+  const pasted = await paste(team, '2027-05-05 UTC\n04:02 checkout is down\n04:49 fully recovered', inBerlin)
+  await team.send({ say: 'we got paged at 04:10' }, inBerlin)
+  await team.say('/budget 99.9 30d 5m', inBerlin)
+  await team.say('/slo edit 04:02-04:55', inBerlin)
+
+  expect(pasted.text).toContain('Times in this thread are now in UTC.')
+  expect(await review()).toContain('from 04:02 to 04:55 UTC')
+  expect(await review()).toContain('detected at 04:10, 8 minutes after it began')
+
+  await team.send({ say: 'start over' }, inBerlin)
+  await team.say('/slo log checkout 18:00-18:10', inBerlin)
+  expect(await review()).toContain('from 18:00 to 18:10 Berlin time')
+})

@@ -6,7 +6,7 @@ import { caveat, type Part } from '../parts.ts'
 import type { Message } from '../read/message.ts'
 import { quoted, Refusal } from '../refusal.ts'
 import type { Reply } from '../reply.ts'
-import type { ThreadChanges } from '../thread.ts'
+import type { Thread } from '../thread.ts'
 
 /** One way to understand a line: a call to make, or a question back. */
 export interface Candidate {
@@ -20,7 +20,7 @@ export interface Candidate {
   /** The unused numbers that the asker wants checked. */
   readonly claims?: readonly ClaimedFigure[]
   /** What the thread remembers of it, such as the sum that a follow-up may change. */
-  readonly next?: ThreadChanges
+  readonly next?: Thread
   /** The name of the saved SLO that a sum takes figures from. Its reply may not say so. */
   readonly usedSlo?: string
   /** What the answer takes from earlier messages, in words. */

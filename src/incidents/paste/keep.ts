@@ -8,6 +8,7 @@ import type { Reply } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { plural } from '../../format/numbers.ts'
 import { maskSecrets } from '../../format/secrets.ts'
+import { zoneName } from '../../format/zone.ts'
 import { askFirst, type Change, newId, saveChange } from '../../record/change.ts'
 import { figuresText, incidentName } from '../../record/describe.ts'
 import { checkTimes, inSequence } from '../../record/phases.ts'
@@ -20,7 +21,7 @@ import type { Edit, Figures, Incident } from '../../store/record.ts'
 import { NAMES_A_SERVICE } from '../../values/alert.ts'
 import { findName } from '../../values/slo-names.ts'
 import { sloNamesIn } from '../../values/slo-names-in.ts'
-import { readTimeline } from '../../values/timeline/timeline.ts'
+import { readTimeline, zoneNameOf } from '../../values/timeline/timeline.ts'
 import { targetsIn } from '../../values/values.ts'
 import { draftsOf } from '../lines/drafts.ts'
 import { linesReceipt } from '../lines/receipt.ts'
@@ -103,6 +104,13 @@ async function pasteReceipt(change: Change, { known }: Home, turn: Turn): Promis
   return withParts(bound, question(words), ranked('answer', ...suggestionButtons(suggestion, known, turn)))
 }
 
+/** People go on in the times of their timeline. A direct chat doesn't, since it has no end. */
+function withThreadZone(receipt: Reply, zone: string, { context: { asker }, clock }: Turn): Reply {
+  if (asker.direct || !asker.conversation) return receipt
+  const told = withParts(receipt, caveat(zone !== clock.zone && `Times in this thread are now in ${zoneName(zone)}.`))
+  return { ...told, thread: { ...told.thread, subject: { told: [], zone } } }
+}
+
 const keep = subcommand({
   about: 'Keep a pasted timeline',
   hidden: 'plumbing',
@@ -138,7 +146,9 @@ const keep = subcommand({
     const draft = { edits, summary: `keep this timeline (${figuresText(figures, turn.clock)})` }
     if (await isGuest(context.asker)) throw await askFirst(draft, turn)
     const skipped = timeline.unread > 0 && `I left out ${plural(timeline.unread, 'line')} whose time doesn't exist.`
-    return withParts(await pasteReceipt(await saveChange(draft, turn), home, turn), caveat(skipped))
+    const receipt = withParts(await pasteReceipt(await saveChange(draft, turn), home, turn), caveat(skipped))
+    const setsZone = zoneNameOf(paste.layout) !== undefined && timeline.zone === home.seen.review.zone
+    return setsZone ? withThreadZone(receipt, timeline.zone, opened) : receipt
   },
 })
 
