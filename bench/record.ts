@@ -5,7 +5,7 @@ import type { Bot } from '../src/core/bot.ts'
 import { buttonsIn } from '../src/core/reply.ts'
 import { BESIDE, checkOut } from './beside.ts'
 import { asker, openWhole } from './bot.ts'
-import { median, type Row, table } from './rows.ts'
+import { type Row, table } from './rows.ts'
 
 /** Small answers take many runs until V8 has compiled their code. */
 const SIZES = [
@@ -87,9 +87,10 @@ export async function benchRecord(): Promise<readonly Row[]> {
       // They take turns, so that a busy machine slows both.
       for (let round = 0; round < warmUp + runs; round++)
         for (const { time, ms } of round % 2 ? sides.toReversed() : sides) ms.push(await time(command, shows))
-      const [ours = 0, theirs] = sides.map(({ ms }) => median(ms.slice(warmUp)))
+      // The system adds to a thread's time in steps of milliseconds, so only a mean is right for quick answers.
+      const [ours = 0, theirs] = sides.map(({ ms }) => ms.slice(warmUp).reduce((sum, each) => sum + each) / runs)
       const beside = theirs && { peer: `${BESIDE}: ${theirs.toFixed(1)} ms`, ratio: ours / theirs }
-      rows.push({ what: command, ours: `${ours.toFixed(1)} ms CPU p50`, ...beside, note: `${incidents} incidents` })
+      rows.push({ what: command, ours: `${ours.toFixed(1)} ms CPU`, ...beside, note: `${incidents} incidents` })
     }
   }
   console.log(table(rows))

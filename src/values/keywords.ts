@@ -28,9 +28,3 @@ export const withPhrasesJoined = (text: string): string =>
 
 export const keywords = (text: string): string[] =>
   terms(withPhrasesJoined(text)).flatMap((term) => WRITTEN_OUT.get(term) ?? term)
-
-/** LIKE patterns of which every text with this keyword has one. A stem's last letter may not be in the word: "primari", "primary". */
-export const patternsOf = (keyword: string): string[] =>
-  [keyword, ...[...WRITTEN_OUT].flatMap(([short, long]) => (long.includes(keyword) ? short : []))].map((each) =>
-    each.replace(/(?<=...)[ie]$/, '').replace(/^(roll|fail|tim)e?(back|ov|out)$/, '$1%$2'),
-  )

@@ -10,7 +10,7 @@ import { startOf } from '../../record/size.ts'
 import type { LineKind } from '../../store/line-groups.ts'
 import type { Incident, Line } from '../../store/record.ts'
 import { CAUSES, LESSONS, REMEDIES } from '../../values/review/kinds.ts'
-import { findEntries, matchLines, type SearchedText, searchWords } from './line-match.ts'
+import { findEntries, matchLines, searchWords } from './line-match.ts'
 import { durationText, fullDateText, notesOf } from './story.ts'
 import { linesOf, type View } from './view.ts'
 
@@ -67,10 +67,8 @@ export async function findSimilar({ words, isForCause, library, keeps }: Search,
   const linesByReview = Map.groupBy(lines, ({ review }) => review)
   const found = [...Map.groupBy(incidents.filter(keeps), ({ review }) => review)].flatMap(([review, ofReview]) => {
     const own = { lines: linesByReview.get(review) ?? [] }
-    const notes = ofReview.map(
-      ({ place, number, note }): SearchedText => ({ place, number, kind: 'incident', text: note }),
-    )
-    const match = matchLines([...linesOf(own, ...kinds), ...notes], wanted, entries)
+    const texts = [...linesOf(own, ...kinds).map(({ text }) => text), ...ofReview.map(({ note }) => note)]
+    const match = matchLines(texts.filter(Boolean), wanted, entries)
     if (!match) return []
     const openActions = linesOf(own, 'action').filter(({ isDone }) => !isDone)
     const { text, isClose, shared: sharedWords } = match
