@@ -18,6 +18,8 @@ import { maskSecrets } from '../format/secrets.ts'
 import { ask as quoteLines } from '../incidents/views/ask.ts'
 import { viewOf } from '../incidents/views/view.ts'
 import { threadReview } from '../record/reader.ts'
+import { usualSlos } from '../slos/choose.ts'
+import { withUnreadNote } from '../slos/unread-note.ts'
 import { LONGEST_QUESTION } from '../terms/ask-model.ts'
 import { plainText } from '../values/literals.ts'
 import { type Running, replan, startWork, type Work } from './commands/run.ts'
@@ -64,7 +66,9 @@ async function writtenReply(
   if (work.drafts.length > 0) return draftsFor(work.drafts, message, work.context, { mustBePublic: hasChanges(work) })
   if (!round?.text.trim() || !work.context.model?.mayWrite) return undefined
   const written = await dialogue.finish(round)
-  return written.blocks.length > 0 ? wordsReply(written, dialogue, work) : undefined
+  if (written.blocks.length === 0) return undefined
+  const { reader } = dialogue.material
+  return withUnreadNote(await wordsReply(written, dialogue, work), usualSlos(reader.slos, reader.viewer.place), reader)
 }
 
 async function showLookups(work: Work): Promise<void> {
@@ -93,7 +97,10 @@ async function assist(message: string, context: Context, model: Model, asking: A
   const advice = round?.advice.trim().toLowerCase() ?? ''
   const isOnDeploy = round !== undefined && written !== undefined && (advice !== '' || speaksOfDeploying(message))
   const verdict = isOnDeploy ? await verdictFor(message, advice, dialogue.material.reader, work.context) : NO_VERDICT
-  const reply = joinReply({ written, question: await askAbout(work.waiting, work.context), verdict }, work)
+  const reply = joinReply(
+    { written, question: await askAbout(work.waiting, dialogue.shownVersions(), work.context), verdict },
+    work,
+  )
   // What was saved from a message may be all that there's to say.
   if (!reply && asking.recorded) return { reply: NOTHING_TO_ADD, writes: false }
   if (!reply) model.overrule('silent')
