@@ -9,6 +9,7 @@ import { openReader, type Reader, type SeenReview, sloOf, threadReview } from '.
 import { cachePerObject } from '../runtime/recent.ts'
 import { within } from '../runtime/timeout.ts'
 import { STORE_TIMEOUT_MS } from '../store/lazy-store.ts'
+import { withoutRecordingOffsets } from '../values/timeline/recording.ts'
 import { analyse } from './analyse.ts'
 import { unlessStoreDown } from './sources/reading.ts'
 
@@ -51,7 +52,7 @@ export async function loadScene(text: string, context: Context): Promise<Scene> 
 }
 
 async function open(text: string, context: Context): Promise<OpenMessage> {
-  const bare = withoutMentions(text).trim()
+  const bare = withoutRecordingOffsets(withoutMentions(text)).trim()
   const scene = await loadScene(bare, context)
   const isCommand = context.isCommand === true
   const message = analyse(bare, scene, { isCommand, hasGaps: hasMention(text) })

@@ -9,7 +9,7 @@ import { TROUBLE } from '../values/outage/roles.ts'
 import { wordSet } from '../values/scan/chat-words.ts'
 import { words } from '../values/scan/words.ts'
 import type { Scene } from './message.ts'
-import { asksOfReview } from './models/review.ts'
+import { asksOfReview, tellsOfStory } from './models/review.ts'
 import { hasOwnTarget } from './thread.ts'
 
 const POLITE = wordSet(
@@ -52,7 +52,8 @@ export function isForSmallReader(read: Candidate, message: Message, scene: Scene
   // The receipt of a report says what's left, and a what-if would lose the outage.
   if (call.raw.another && read.also?.call.form === 'tell') return true
   if (isRequest(message) || (read.ask?.code === 'confirm' && !tellsOfOutage(message))) return false
-  if (review) return !(isFragment(message) || asksOfReview(message.masked)) || call.command === 'concept'
+  const namesPart = isFragment(message) && !tellsOfStory(message.masked)
+  if (review) return !(namesPart || asksOfReview(message.masked)) || call.command === 'concept'
   return tellsOfOutage(message) && isFirstReport(call, message, scene)
 }
 

@@ -6,6 +6,7 @@ import { wordSet } from '../values/scan/chat-words.ts'
 import { words } from '../values/scan/words.ts'
 import type { Scene } from './message.ts'
 import { chanceOf, type LedgerWant } from './models/ledger.ts'
+import { surelyMeans } from './models/review.ts'
 import { openingWords } from './statement.ts'
 
 const LIKELY = 0.5
@@ -43,7 +44,9 @@ function commandFor(message: Message): string | undefined {
 }
 
 /** Throws a Refusal if the message seems to ask for a change of the record. */
-export function refuseUnsaved(message: Message, { context }: Scene): void {
-  const command = !message.asks && !context.asker.readOnly && commandFor(message)
+export function refuseUnsaved(message: Message, { context, review }: Scene): void {
+  if (message.asks || context.asker.readOnly) return
+  const changesLine = review?.lines.length && surelyMeans(message.masked, 'change')
+  const command = commandFor(message) ?? (changesLine ? '/slo review card' : undefined)
   if (command) throw new Refusal('not-saved', "I didn't understand that, so I haven't saved anything.", command)
 }

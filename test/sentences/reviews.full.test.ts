@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { openTeam } from '../support/team.ts'
 
 const T = { thread: 'T' }
-const LOGGED = ['/slo log checkout 14:00-14:10', 'we got paged at 14:04', 'cause: the disk filled up']
+const LOGGED = ['/slo log checkout 14:00-14:10', 'we got paged at 14:04', 'cause: the disk filled up'] as const
 
 async function open(...said: readonly string[]) {
   const team = await openTeam()
@@ -66,4 +66,52 @@ describe('a report', () => {
 
     expect(await team.verdict()).toBe('yes')
   })
+})
+
+describe('a statement that only sounds like a report', () => {
+  test('saves nothing until a Yes, which begins an incident without a length', async () => {
+    const team = await open('Payments were broken for a while this morning')
+    expect(await team.verdict()).toBe('yes')
+
+    await team.tell('yes')
+
+    expect(await team.verdict()).toBe('depends')
+  })
+})
+
+describe('a correction', () => {
+  test('that tells of a relapse adds to the outage, and leaves out the time between', async () => {
+    const team = await open(LOGGED[0], 'then it broke again at 14:20', 'recovered at 14:25', 'yes')
+
+    expect((await team.tell('how long was it down?')).text).toContain('15 minutes')
+  })
+
+  test.each([
+    ["it's 35, not 40", '35%'],
+    ['make that a quarter', '25% of requests'],
+    ['every single payment failed', '100%'],
+  ])('"%s" is about the share', async (said, share) => {
+    const team = await open('/slo log checkout 14:00-14:10 40%')
+
+    expect((await team.tell(said)).text).toContain(`40% → ${share}?`)
+  })
+
+  test('with a bare number changes nothing if that may be the share', async () => {
+    const team = await open('/slo log checkout 14:00-14:10 40%', 'no 15')
+
+    expect((await team.review()).incidents).toMatchObject([{ seconds: 600, share: 0.4 }])
+  })
+})
+
+test("a recording's offsets aren't times of day", async () => {
+  const team = await open('From the call\n• checkout was down after the release [02:40]\n• it recovered [13:10]')
+
+  expect(JSON.stringify((await team.review()).incidents ?? [])).not.toContain('T02:40')
+})
+
+test('"checkout keeps crashing" holds deploys for more than an hour', async () => {
+  const team = await open('checkout keeps crashing')
+  await team.wait(120)
+
+  expect(await team.verdict()).not.toBe('yes')
 })

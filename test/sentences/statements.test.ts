@@ -114,7 +114,7 @@ describe('a sign of trouble', () => {
   test('holds deploys for an hour', async () => {
     const team = await open()
 
-    await team.tell("we're seeing lots of timeouts on checkout. what is a circuit breaker?")
+    await team.tell('checkout is having issues. what is a circuit breaker?')
 
     expect(await team.verdict()).toBe('depends')
     await team.wait(61)

@@ -7,11 +7,15 @@ import type { Reply } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { saveChange } from '../../record/change.ts'
 import { figuresText } from '../../record/describe.ts'
+import { checkTimes, noonOf, shareOf, UNKNOWN_SHARE } from '../../record/phases.ts'
 import { findIncidents, openReader, sloOf, threadReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { added, changed, newIncident, originOf } from '../../record/rows.ts'
 import { sloName, wholeWhen, window } from '../../slos/options.ts'
-import type { Incident } from '../../store/record.ts'
+import type { Figures, Incident } from '../../store/record.ts'
+import { dayOf } from '../../values/day.ts'
+import { readImpact } from '../../values/outage/options.ts'
+import { valuesIn } from '../../values/values.ts'
 import { fieldOptions, INCIDENT_FIELDS, REVIEW_FIELDS } from '../fields.ts'
 import { incidentReceipt } from '../receipt.ts'
 import { checkFailed } from '../revise.ts'
@@ -20,8 +24,18 @@ import { detailsOf, LOG_OPTIONS, readFigures } from './given.ts'
 import { findSame, knownReply } from './known.ts'
 import { reviewFor, takesTold } from './review-for.ts'
 
+const isOnlyDay = (text: string): boolean =>
+  valuesIn(text)
+    .map((value) => `${value.kind} ${value.text}`)
+    .join() === `day ${text}`
+
+const whenOrDay: typeof wholeWhen = {
+  ...wholeWhen,
+  pin: async (text, context) => (isOnlyDay(text) ? text : ((await wholeWhen.pin?.(text, context)) ?? text)),
+}
+
 const OPTIONS = {
-  when: LOG_OPTIONS.when,
+  when: { ...LOG_OPTIONS.when, kind: whenOrDay },
   phases: LOG_OPTIONS.phases,
   share: LOG_OPTIONS.share,
   name: optional(sloName, 'The saved SLO. Tell each of several with its own times'),
@@ -32,9 +46,24 @@ const OPTIONS = {
 }
 type TellArgs = Args<typeof OPTIONS>
 
+/** A report may give nothing but its day, so its length has no bound. */
+function onlyOnDay({ when = '', share }: TellArgs, { clock, now }: Turn): Figures[] | undefined {
+  const day = isOnlyDay(when) && dayOf(when, clock)
+  if (!day) return undefined
+  const length = { low: 0, high: null, isStated: false }
+  const hit = share ? shareOf(readImpact(share, clock)) : UNKNOWN_SHARE
+  const figures: Figures = {
+    phases: [{ kind: 'untimed', day: noonOf(day, clock), length, share: hit }],
+    failed: null,
+    counts: 'yes',
+  }
+  checkTimes(figures, now)
+  return [figures]
+}
+
 async function tellOutages(args: TellArgs, raw: Raw, turn: Turn): Promise<Reply> {
   const thread = await threadReview(turn)
-  const all = await readFigures(args, sloCall('tell', raw), turn)
+  const all = onlyOnDay(args, turn) ?? (await readFigures(args, sloCall('tell', raw), turn))
   const own = thread && all.some((figures) => takesTold(thread, figures)) ? thread : undefined
   const rivals = onRivals(args.name ?? args.service, turn)
   const affected = rivals.length > 0 ? rivals : [affectedBy(args, usualAffected(args, own, turn), turn)]

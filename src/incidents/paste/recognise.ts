@@ -7,6 +7,7 @@ import { plumbingCall } from '../../record/calls.ts'
 import { stateOfAlert } from '../../values/alert.ts'
 import { readPostmortem } from '../../values/postmortem/postmortem.ts'
 import { findTimeline } from '../../values/timeline/find.ts'
+import { withoutRecordingOffsets } from '../../values/timeline/recording.ts'
 import { stampsIn } from '../../values/timeline/stamps.ts'
 
 function isTimeline(text: string): boolean {
@@ -22,5 +23,5 @@ function isTimeline(text: string): boolean {
 export function readPastedTimeline(text: string, { files }: Pick<Context, 'files'>): Candidate | undefined {
   if (files.length > 1) return undefined
   const whole = files[0] ? `${text}\n${clean(files[0].text)}`.trim() : text
-  return isTimeline(whole) ? { call: plumbingCall('timeline', { text: whole }) } : undefined
+  return isTimeline(withoutRecordingOffsets(whole)) ? { call: plumbingCall('timeline', { text: whole }) } : undefined
 }

@@ -84,6 +84,10 @@ const SURE = 0.8
 /** Whether it asks about the review, although no word or question mark may say so. */
 export const asksOfReview = (text: string): boolean => chanceOfMeaning(text, [...ASKS, ...WHAT_IFS]) >= SURE
 
+/** Whether a few words, such as "bad deploy", tell what happened, and ask for nothing. */
+export const tellsOfStory = (text: string): boolean =>
+  chanceOfMeaning(text, ['cause', 'fix', 'event', 'note', 'action']) > 0.5
+
 export const surelyMeans = (text: string, ...meanings: readonly Meaning[]): boolean =>
   chanceOfMeaning(text, meanings) >= SURE
 

@@ -3,7 +3,7 @@
 import { type Call, sloCall } from '../../core/call.ts'
 import type { Message } from '../../core/read/message.ts'
 import { refOf } from '../../incidents/find.ts'
-import { lengthOf, sizeOf } from '../../record/size.ts'
+import { EVERYTHING, lengthOf, sizeOf } from '../../record/size.ts'
 import { pointerIn } from '../../values/pointer.ts'
 import { words } from '../../values/scan/words.ts'
 import { HOUR_MS } from '../../values/time.ts'
@@ -25,12 +25,16 @@ function whichIn({ text }: Message, { review, thread, slos }: Scene): { incident
   return ordinal === undefined ? {} : undefined
 }
 
-/** "No, it was 57" has the unit that the length had. */
+/** "No, it was 57" has the unit that the length had. If only some requests failed, it may as well be their share. */
 function bareLength({ text }: Message, { review, clock }: Scene): string | undefined {
   const number = words(pointerIn(text).rest).findLast((word) => Number(word) > 0)
   const [incident] = review?.incidents ?? []
   const before = incident && lengthOf(sizeOf(incident, 'seen', clock.now.epochMilliseconds))
-  return number && before && before < IN_MINUTES_MS && review?.incidents.length === 1 ? `${number}m` : undefined
+  const mayBeShare =
+    Number(number) < 100 && incident?.phases.some(({ share }) => share.isStated && share.low !== EVERYTHING)
+  return number && !mayBeShare && before && before < IN_MINUTES_MS && review?.incidents.length === 1
+    ? `${number}m`
+    : undefined
 }
 
 function timesIn({ moment, range, length }: SlotValues, message: Message, scene: Scene): Call['raw'] | undefined {

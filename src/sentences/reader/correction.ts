@@ -14,14 +14,17 @@ import { printImpact } from '../../values/outage/print.ts'
 import { hasOtherTopic, withoutValues } from '../../values/outage/vocabulary.ts'
 import { words } from '../../values/scan/words.ts'
 import { sloNamesIn } from '../../values/slo-names-in.ts'
+import { DAY_MS } from '../../values/time.ts'
 import { cuesOf, END } from '../../values/timeline/cues.ts'
 import { blankOut, isShare, isTimed, namesDay, valuesIn, withoutDenied } from '../../values/values.ts'
 import { surelyMeans } from '../models/review.ts'
 import { CORRECTS, LONGER, OURS, WIDER } from './cues.ts'
 import { type Edge, edgesIn } from './edges.ts'
 import { phaseByEdges } from './first-report.ts'
+import { isRelapse, withRelapse } from './relapse.ts'
 import type { Scene } from './scene.ts'
 import { isPresent, tellsOfTrouble } from './trouble.ts'
+import { unmarkedShare } from './unmarked-share.ts'
 
 /** When it began and ended, as far as people have said. */
 function statedEdges({ phases }: Figures): { readonly start: Ms | undefined; readonly end: Ms | undefined } {
@@ -103,7 +106,7 @@ function onlyValue(scene: Scene, known: Figures): NewValues {
   const candidates = tellsOfTrouble(stated) ? valuesIn(withoutDenied(stated)) : plain
   const ranges = candidates.filter(({ kind }) => kind === 'range')
   const [value, other] = ranges.length > 0 ? ranges : plain.filter(isTimed)
-  if (!value || other) return {}
+  if (!value || other || (value.kind === 'length' && value.value > (2 * DAY_MS) / 1000)) return {}
   if (value.kind === 'length') return { length: value.text }
   if (value.kind === 'range') return { when: valuesIn(stated).some(namesDay) ? report.when : value.text }
   return edgeFor(value.text, scene, known)
@@ -123,13 +126,11 @@ function timeValues(scene: Scene, known: Figures): NewValues {
   return onlyValue(scene, known)
 }
 
-function shareValue({ stated, report }: Scene): string | undefined {
+function shareValue({ stated, report }: Scene, known: Figures): string | undefined {
   const { percent, of } = report.change
   const shares = valuesIn(withoutDenied(stated)).filter(isShare)
-  const isClear =
-    percent !== undefined &&
-    shares.length <= 1 &&
-    (shares.length === 1 || tellsOfTrouble(stated) || !hasOtherTopic(stated))
+  if (percent === undefined || shares.length > 1) return unmarkedShare(stated, known)
+  const isClear = shares.length === 1 || tellsOfTrouble(stated) || !hasOtherTopic(stated)
   return isClear ? printImpact({ percent, ...(of && { of }) }) : undefined
 }
 
@@ -141,7 +142,7 @@ function endsNow({ stated }: Scene, known: Figures): boolean {
 function newValues(scene: Scene, known: Figures): NewValues {
   if (endsNow(scene, known)) return { end: utcText(scene.turn.now) }
   const times = timeValues(scene, known)
-  const share = shareValue(scene)
+  const share = shareValue(scene, known)
   const isWhole = known.phases.every(isExact)
   // A range with a share of its own is a part of a known outage, and doesn't replace it.
   if (times.when && share && isWhole && !CORRECTS.test(scene.stated)) return { phase: times.when, share }
@@ -174,6 +175,7 @@ export function findCorrection(scene: Scene, known: Figures): Figures | undefine
   const day = first?.kind === 'untimed' && first.length.high === null && dateText(first.day, turn.clock.zone)
   const placed = day && phaseByEdges(scene, first.share, day)
   if (placed && placed.end.low <= turn.now) return { phases: [placed], failed, counts }
+  if (isRelapse(stated)) return withRelapse(scene, known)
   const values = newValues(scene, known)
   const hasValues = Object.values(values).some((value) => value !== undefined)
   return unlessRefused(() => {

@@ -15,14 +15,14 @@ export const ASKS = opening(
   String.raw`${AUXILIARY} (?!down|back|up|out|over|about|only|actually|been|not|\d|an? (?:\w+ )?(?:outage|incident))\S+`,
 )
 const VERBS = [
-  'show|give|tell|list|write|draft|summari[sz]e|explain|define|find|search|look|pull|send|post|remind|export|generate|prepare|help',
+  'show|give|tell|list|write|draft|summari[sz]e|explain|define|find|search|look|pull|send|post|remind|export|help',
   'compare|calculate|check|make|create|add|put|set|save|log|record|remember|mark|close|assign|move|change|update|remove|delete|drop',
   'forget|undo|page|open|quiz|teach|turn|keep|strike',
 ].join('|')
 /** A clause that tells Nines to do something. In "search was down" and "page fired", the first word is no verb. */
 export const ORDERS = opening(
   String.raw`(?:${VERBS})(?!'s| (?:it|that) (?:an? |\d)| (?:is|was|were|has|had|went|came|got|keeps|\w+ed|down (?:for|from|since)|errors?)\b)`,
-  "(?:(?:i|we) )?(?:need|want|would like) (?:an?|the|some|you)|let'?s|tl;?dr|eli5",
+  "(?:(?:i|we) )?(?:need|want|would like) (?:an?|the|some|you)|let'?s",
 )
 /** "Log 20 minutes" reports an outage, although it's an order. */
 export const LOGS = opening('(?:log|record)(?! (?:it|this|that|the same))')
@@ -33,7 +33,7 @@ export const BEFORE_QUESTION =
 export const MEANWHILE = / (?=(?:while|even though|although|despite) )/i
 
 export const WHAT_IF = any(
-  "if|suppos\\w+|assum\\w+|imagine|hypothetical\\w*|^say|let'?s say|would(?:'ve)?|^had it|in case",
+  "if|suppos(?:e|ing)|assum\\w+|imagine|hypothetical\\w*|^say|let'?s say|would(?:'ve)?|^had it|in case",
 )
 export const FUTURE = any("will|\\p{L}+'ll|going to|plan(?:ning)? to|tomorrow|next week")
 export const NOT_PRODUCTION = any('staging|sandbox|drill|game ?day|test env\\w*')
@@ -42,7 +42,9 @@ export const UNSURE = any('maybe|might|perhaps|possibly')
 export const DEPLOYS = any('deploy\\w*|ship\\w*|releas\\w+|push\\w*|roll(?:ing)? ?out|green light|go ahead')
 
 /** The team's own service, without its name. */
-export const OURS = any('we|our|us|prod(?:uction)?|(?:web)?site|everything|users|customers|nobody|^it|^outage|^there')
+export const OURS = any(
+  'we|our|us|prod(?:uction)?|(?:web)?site|everything|users|customers|nobody|^it|^had|^outage|^there',
+)
 /** Nothing worked, unless a share says otherwise. "Down to two tickets" is about something else. */
 export const DOWN = any(
   "(?:is|are|was|were|been|went|goes|gone|\\p{L}+'(?:s|re))(?: \\w+)? (?:down(?! (?:to (?:\\p{L}|\\d+(?![\\d:]))|with|by))|offline|unavailable|unreachable|dead)",
@@ -65,9 +67,9 @@ export const STARTED = any(
   'the (?:start|begin(?:ning)?)(?! of)|went down|(?:down|failing|broken) (?:since|from)',
 )
 /** In "nobody noticed until 9:35", that time ends no outage. */
-export const NOT_UNTIL = /(?:n't|not|no\w*)\b(?!.*\b(?:stop|end|recover|back|clear)).* (?:until|till?) /i
+export const NOT_UNTIL = /(?:n't|[ds]nt|no\w*)\b(?!.*\b(?:stop|end|recover|back|clear)).* (?:until|till?) /i
 export const ENDED = any(
-  `${IT} (?:\\w+ ){0,2}(?:end(?:ed)?|stopped(?! \\w+ing)|over)|^\\W*(?:actually )?end(?:ed)?|the end(?! of)`,
+  `${IT} (?:\\w+ ){0,2}(?:end(?:ed)?|stopped(?! \\w+ing)|(?<!ll |ed )over)|^\\W*(?:actually )?end(?:ed)?|the end(?! of)`,
   '(?:until|till?) (?:about |around )?\\d\\S*|(?:sorted|fixed|over) (?:by|at)|recover(?:ed|y)|(?:was|were|came) back|back (?:up|online|to normal)|resolved',
 )
 export const CORRECTS = any(

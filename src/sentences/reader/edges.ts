@@ -1,6 +1,9 @@
 // Finds which of a statement's times of day are an outage's start and its end, by the words of each one's clause.
 
 import type { ScannedValue } from '../../core/read/values.ts'
+import { hasAnyOf } from '../../documents/terms.ts'
+import { withoutValues } from '../../values/outage/vocabulary.ts'
+import { words } from '../../values/scan/words.ts'
 import { cuesOf, END, START } from '../../values/timeline/cues.ts'
 import { valuesIn, withoutDenied } from '../../values/values.ts'
 import { surelyMeans } from '../models/review.ts'
@@ -19,16 +22,26 @@ export interface Edges {
 
 type Role = { readonly edge: keyof Edges; readonly isNamed: boolean }
 
+/** What the learned weights make of a clause, if they're sure. */
+const learnedEdge = (clause: string): keyof Edges | undefined =>
+  (['start', 'end'] as const).find((edge) => surelyMeans(clause, edge))
+
 function roleOf(clause: string): Role | undefined {
-  if (NOT_UNTIL.test(clause)) return surelyMeans(clause, 'start') ? { edge: 'start', isNamed: true } : undefined
+  const learned = learnedEdge(clause)
+  // "No errors until 9:05" is a start, and "not fixed until 9:35" an end.
+  if (NOT_UNTIL.test(clause)) return learned && { edge: learned, isNamed: true }
   const starts = STARTED.test(clause)
   const ends = ENDED.test(clause)
   if (starts && ends) return undefined
   if (starts || ends) return { edge: starts ? 'start' : 'end', isNamed: true }
   const { start, end, noticed } = cuesOf(clause)
   if (end >= END.works) return { edge: 'end', isNamed: end >= END.service }
-  return start >= START.symptom && !noticed ? { edge: 'start', isNamed: false } : undefined
+  if (start >= START.symptom && !noticed) return { edge: 'start', isNamed: false }
+  // A time with a word or two beside it could be either.
+  return learned && !noticed && !isTerse(clause) ? { edge: learned, isNamed: false } : undefined
 }
+
+const isTerse = (text: string): boolean => words(withoutValues(text)).length <= 2
 
 /** Each clause has to be scanned alone, since the scanner joins "restarted at 9:30, and back at 9:41" into a range. */
 export const clausesOf = (stated: string): string[] => stated.split(/[,;.!] | (?:and|but|then) /)
@@ -47,4 +60,19 @@ export function edgesIn(stated: string): Edges {
     return best.length === 1 ? best[0] : undefined
   }
   return { start: only('start'), end: only('end') }
+}
+
+const isLate = hasAnyOf('afternoon, evening, last night, tonight')
+const isEarly = hasAnyOf('morning, midnight')
+/** At night, an earlier hour lies after midnight. */
+const FIRST_EVENING_HOUR = 6
+
+/** "9:40 last night" is 21:40, although other words may stand between the two. */
+export function inPartOfDay(time: ScannedValue, stated: string): ScannedValue {
+  const written = time.parts?.time ?? ''
+  const hour = Number(/^([1-9]|1[01])(?:[:.]\d\d)?$/.exec(written)?.[1])
+  const first = words(stated).includes('afternoon') ? 1 : FIRST_EVENING_HOUR
+  return isLate(stated) && !isEarly(stated) && hour >= first
+    ? { ...time, parts: { ...time.parts, time: `${written}pm` } }
+    : time
 }

@@ -77,8 +77,9 @@ function isAnotherOutage(scene: Scene): boolean {
 
 /** While an incident has open values, each answer adds to the ones before it, so that one Yes takes them all. */
 async function knownFigures(incident: Incident, { turn }: Scene): Promise<Figures> {
-  if (incident.phases.every(isExact)) return incident
-  return (await suggestionsFor(turn, [incident])).findLast(({ thread }) => thread === turn.viewer.thread) ?? incident
+  const latest = (await suggestionsFor(turn, [incident])).findLast(({ thread }) => thread === turn.viewer.thread)
+  const hasOpenRelapse = latest && latest.phases.length > incident.phases.length && !latest.phases.every(isExact)
+  return latest && (hasOpenRelapse || !incident.phases.every(isExact)) ? latest : incident
 }
 
 /** Of several, it's the one that the words point at, or else the latest that lacks a value. */
@@ -95,7 +96,11 @@ async function corrections(scene: Scene): Promise<Finding[]> {
   const known = incident && (await knownFigures(incident, scene))
   const figures = known && findCorrection(scene, known)
   if (!incident || !figures || isDeepStrictEqual(figures.phases, known.phases)) return []
-  return [{ kind: 'figures', incident, figures, isBacked: true }]
+  const detection = (await isGuest(scene.turn.context.asker)) ? undefined : detectionIn(scene, startOf(figures))
+  return compact<Finding>([
+    { kind: 'figures', incident, figures, isBacked: true },
+    detection && { kind: 'line', values: detection },
+  ])
 }
 
 /** Somebody else may have written a forward, so its figures are never taken. */

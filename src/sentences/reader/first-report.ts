@@ -13,17 +13,19 @@ import { failingServiceIn } from '../../values/outage/failing-service.ts'
 import { isSaidToBeDown, isSaidToFail, neighboursOf } from '../../values/outage/name-place.ts'
 import { vagueShares } from '../../values/outage/report.ts'
 import { EVERYBODY } from '../../values/outage/share.ts'
-import { hasOtherTopic } from '../../values/outage/vocabulary.ts'
+import { foreignWords, hasOtherTopic, withoutValues } from '../../values/outage/vocabulary.ts'
+import { words } from '../../values/scan/words.ts'
 import { severityIn } from '../../values/severity.ts'
 import { withPlainNames } from '../../values/slo-names.ts'
 import { sloNamesIn } from '../../values/slo-names-in.ts'
 import { localOf, readTimeOption } from '../../values/time.ts'
+import { cuesOf, START } from '../../values/timeline/cues.ts'
 import { stampsIn } from '../../values/timeline/stamps.ts'
 import { SYMPTOM } from '../../values/timeline/words.ts'
 import { blankOut, hasTime, isShare, namesDay, valuesIn } from '../../values/values.ts'
-import { surelyMeans } from '../models/review.ts'
+import { chanceOfMeaning, surelyMeans } from '../models/review.ts'
 import { DOWN, GOES_ON, OUTAGE, PAST, UNSURE } from './cues.ts'
-import { type Edge, edgesIn } from './edges.ts'
+import { type Edge, edgesIn, inPartOfDay } from './edges.ts'
 import type { Scene } from './scene.ts'
 import { isAboutUs, isPresent, tellsOfTrouble } from './trouble.ts'
 
@@ -70,7 +72,10 @@ export function phaseByEdges(
   const edges = edgesIn(stated)
   const day = dayIn(stated, clock)?.toString() ?? knownDay
   const read = (edge: Edge | undefined, near?: Ms): Ms | undefined =>
-    edge && unlessRefused(() => readTimeOption(edge.time, 'when', clock, near === undefined ? { day } : { near }))
+    edge &&
+    unlessRefused(() =>
+      readTimeOption(inPartOfDay(edge.time, stated), 'when', clock, near === undefined ? { day } : { near }),
+    )
   const from = read(edges.start)
   const to = read(edges.end, from)
   if (from !== undefined && to !== undefined)
@@ -85,13 +90,24 @@ export function phaseByEdges(
   return { kind: 'timed', start, end: exactly(to), isRunning: false, share }
 }
 
+/** With more words than that, a word such as "error" may belong to something else. */
+const MOST_OTHER_WORDS = 2
+const LIKELY = 0.7
+
+/** "Checkout keeps crashing" has a symptom and little else, and the learned weights take it for a report. */
+const isFailureOnly = (unnamed: string, stated: string): boolean =>
+  cuesOf(stated).start >= START.symptom &&
+  foreignWords(unnamed).length <= MOST_OTHER_WORDS &&
+  chanceOfMeaning(stated, ['outage', 'start', 'share']) >= LIKELY
+
 /** Whether it says so in so many words, of the team or of an SLO by its name. */
 function isPlainOutage({ stated, turn }: Scene): boolean {
   const aroundNames = sloNamesIn(stated, withPlainNames(turn.slos)).map((name) => neighboursOf(stated, name))
   const isOfSlo = aroundNames.some(
     (around) => (isSaidToBeDown(around) || isSaidToFail(around)) && !around.after.includes('into'),
   )
-  return !UNSURE.test(stated) && (isOfSlo || DOWN.test(stated) || OUTAGE.test(stated))
+  const isFelt = aroundNames.length > 0 && isFailureOnly(blankOut(stated, sloNamesIn(stated, turn.slos)), stated)
+  return !UNSURE.test(stated) && (isOfSlo || isFelt || DOWN.test(stated) || OUTAGE.test(stated))
 }
 
 /** "We had a thing on Tuesday night" has no word for trouble. It sounds like a report, and has no word for anything else. */
@@ -99,7 +115,8 @@ function soundsLikeReport({ stated, asked, turn }: Scene): boolean {
   if (turn.slos.length === 0 || turn.context.thread.question || asked !== '') return false
   const isPlaced = valuesIn(stated).some(({ kind }) => kind === 'day' || kind === 'time' || kind === 'range')
   const unnamed = blankOut(stated, sloNamesIn(stated, turn.slos))
-  if (!isPlaced || isPresent(stated) || !surelyMeans(stated, 'outage', 'start')) return false
+  const isSentence = words(withoutValues(stated)).length > 1 || sloNamesIn(stated, turn.slos).length > 0
+  if (!isPlaced || !isSentence || isPresent(stated) || !surelyMeans(stated, 'outage', 'start')) return false
   return !hasOtherTopic(unnamed) || edgesIn(stated).start?.isNamed === true
 }
 
@@ -130,7 +147,9 @@ function affectedIn(scene: Scene): Affected[] {
   const { stated, named, turn, review } = scene
   if (named.length > 0) return named.map(({ id }) => ({ ...UNNAMED, slo: id }))
   const service = failingServiceIn(stated, (word) => turn.context.library.search.knows(word))
-  if (service) return hasTime(stated) ? [{ ...UNNAMED, service }] : []
+  // Without a saved SLO, there's nothing else that a review could be of.
+  const isReviewed = hasTime(stated) || (turn.slos.length === 0 && isPlainOutage(scene))
+  if (service) return isReviewed ? [{ ...UNNAMED, service }] : []
   const [known] = review?.incidents ?? []
   if (known) return [{ slo: known.slo, service: known.service, objective: known.objective }]
   if (!isAboutUs(scene) && !hasTime(stated) && !soundsLikeReport(scene)) return []

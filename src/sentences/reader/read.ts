@@ -19,10 +19,12 @@ import { findCorrection } from './correction.ts'
 import { CORRECTS, WIDER } from './cues.ts'
 import { figuresIn } from './figures.ts'
 import { findOutages } from './first-report.ts'
+import { reportQuestion } from './possible-report.ts'
+import { isRelapse } from './relapse.ts'
 import { objectiveIn, openScene, type Scene } from './scene.ts'
 import { splitMessage } from './split.ts'
 import { findTrouble, isBareReport, tellsOfTrouble } from './trouble.ts'
-import { keepCall } from './words.ts'
+import { detectionQuestion, keepCall } from './words.ts'
 
 export interface Statements {
   readonly findings: readonly Finding[]
@@ -40,7 +42,7 @@ const hasFigure = (stated: string): boolean =>
     (value) =>
       isShare(value) ||
       (isTimed(value) && !(value.kind === 'length' && value.value >= DAY_MS / 1000)) ||
-      (value.kind === 'number' && CORRECTS.test(stated) && tellsOfTrouble(stated)),
+      (value.kind === 'number' && CORRECTS.test(stated) && (tellsOfTrouble(stated) || !hasOtherTopic(stated))),
   )
 
 function askWhichValue({ incidents, turn }: Scene): Candidate {
@@ -51,11 +53,14 @@ function askWhichValue({ incidents, turn }: Scene): Candidate {
   return questionCandidate(new Refusal('guess', message).offering(choices))
 }
 
-/** Whether it corrects something, or gives figures for one of several incidents. */
+/** Whether it corrects something, tells of more downtime, or gives figures for one of several incidents. */
 function isUnclear(scene: Scene): boolean {
   const { stated, incidents } = scene
-  return CORRECTS.test(stated) || (incidents.length > 1 && incidents.some((each) => findCorrection(scene, each)))
+  if (CORRECTS.test(stated) || isRelapse(stated) || surelyMeans(stated, 'share')) return true
+  return incidents.length > 1 && incidents.some((each) => findCorrection(scene, each))
 }
+
+const onlyTells = (text: string): boolean => surelyMeans(text, 'action', 'cause', 'fix', 'note', 'detected', 'event')
 
 /** "Let's add an alert" and "could somebody add one?" are worded like requests, but not to Nines. */
 function wordsOfRequest(text: string): Pick<Statements, 'write'> {
@@ -70,13 +75,15 @@ function wordsOfRequest(text: string): Pick<Statements, 'write'> {
 function wordsOf(scene: Scene, text: string): Pick<Statements, 'write' | 'otherwise'> {
   const { review, asked, stated, incidents } = scene
   const mayCorrect = incidents.length > 0 && hasFigure(stated)
-  if (asked !== '' && review && surelyMeans(text, 'action', 'cause', 'fix')) return wordsOfRequest(text)
+  if (asked !== '' && review && onlyTells(text)) return wordsOfRequest(text)
   if (asked !== '') return mayCorrect ? { otherwise: askWhichValue(scene) } : {}
   // An outage that hit everybody can't have been wider, so that means something else.
   const isWider = incidents.length > 0 && WIDER.test(stated) && !hasOtherTopic(stated.split(WIDER)[0] ?? '')
   if (isWider || (mayCorrect && isUnclear(scene))) return { write: askWhichValue(scene) }
+  const detected = incidents.length > 0 && detectionQuestion(stated)
+  if (detected) return { write: questionCandidate(detected) }
   const call = review && !asksOfReview(text) && keepCall(text)
-  if (!call) return {}
+  if (!call) return mayCorrect ? { otherwise: askWhichValue(scene) } : {}
   return call.raw.kind === 'unsorted' ? { otherwise: { call } } : { write: { call } }
 }
 
@@ -132,9 +139,11 @@ export async function readStatements(text: string, context: Context): Promise<St
 
   const write = zoneQuestion(scene)
   const found = write || scene.stated === '' ? [] : await figuresIn(scene)
-  if (found.length > 0) return { findings: found, rest: scene.asked }
+  if (found.length > 0) return { findings: found, rest: onlyTells(scene.asked) ? '' : scene.asked }
   const findings = await findTrouble(scene)
   if (findings.length > 0 && isBareReport(scene)) return { findings, rest: '' }
+  const unsure = !write && findings.length === 0 && reportQuestion(scene)
+  if (unsure) return { findings, write: questionCandidate(unsure), rest: '' }
   const rest = scene.review ? respelled(text, context) : text
   return { findings, rest, ...(write ? { write } : wordsOf(scene, text)) }
 }

@@ -2,6 +2,7 @@
 
 import { clausesIn } from '../../values/outage/clauses.ts'
 import { sentencesOf } from '../../values/timeline/lines.ts'
+import { withoutRecordingOffsets } from '../../values/timeline/recording.ts'
 import { hasTime } from '../../values/values.ts'
 import { ASKS, BEFORE_QUESTION, FUTURE, LOGS, MEANWHILE, NOT_PRODUCTION, ORDERS, WHAT_IF } from './cues.ts'
 
@@ -36,7 +37,11 @@ function splitSentence(sentence: string): { stated: string[]; asked: string[] } 
 }
 
 export function splitMessage(text: string): Split {
-  const sentences = text.replace(QUOTED, '').replaceAll('’', "'").split('\n').flatMap(sentencesOf)
+  const sentences = withoutRecordingOffsets(text)
+    .replace(QUOTED, '')
+    .replaceAll('’', "'")
+    .split('\n')
+    .flatMap(sentencesOf)
   const imagined = sentences.findIndex((sentence) => WHAT_IF.test(sentence) && hasTime(sentence))
   const parts = sentences.map((sentence, at) =>
     imagined >= 0 && at >= imagined ? { stated: [], asked: [sentence] } : splitSentence(sentence),

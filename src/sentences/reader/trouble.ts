@@ -1,17 +1,28 @@
 // Tells whether a statement says that the team's own service is failing or has failed, and leaves a Hold if nothing else records that.
 
+import { hasAnyOf } from '../../documents/terms.ts'
 import type { Trouble } from '../../incidents/findings/finding.ts'
 import { incidentsOn } from '../../record/reader.ts'
 import { isFailing } from '../../record/size.ts'
 import { dayOf, todayOf } from '../../values/day.ts'
 import { keywords } from '../../values/keywords.ts'
+import { words } from '../../values/scan/words.ts'
 import { sloNamesIn } from '../../values/slo-names-in.ts'
 import { cuesOf, END, START } from '../../values/timeline/cues.ts'
 import { blankOut, isShare, isTimed, valuesIn } from '../../values/values.ts'
 import { DEPLOYS, DOWN, OURS, OUTAGE, PAST, PRESENT } from './cues.ts'
 import type { Scene } from './scene.ts'
 
-export const isPresent = (stated: string): boolean => PRESENT.test(stated) && !PAST.test(stated)
+const isUpToNow = hasAnyOf('since, ago, for the last, for the past')
+
+/** "Checkout timing out since 9:10" has no verb that gives its tense. */
+const goesOn = (stated: string): boolean =>
+  isUpToNow(stated) &&
+  words(stated).some((word) => word.endsWith('ing')) &&
+  cuesOf(stated).end < END.works &&
+  tellsOfTrouble(stated)
+
+export const isPresent = (stated: string): boolean => (PRESENT.test(stated) || goesOn(stated)) && !PAST.test(stated)
 
 /** It may also say that the trouble is over. */
 export const tellsOfTrouble = (stated: string): boolean =>

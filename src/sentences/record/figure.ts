@@ -2,7 +2,17 @@
 
 import type { Intent } from '../intent.ts'
 import type { Scene } from '../message.ts'
+import { surelyMeans } from '../models/review.ts'
 import { figureIntent } from './figure-question.ts'
 import { availabilityOfPart, calculationOn } from './from-record.ts'
 
-export const FIGURE: Intent<Scene> = figureIntent({ calculationOn, availabilityOfPart })
+const OF_SLOS: Intent<Scene> = figureIntent({ calculationOn, availabilityOfPart })
+
+/** In a review, what was spent is asked of its incident. */
+export const FIGURE: Intent<Scene> = {
+  ...OF_SLOS,
+  propose: (message, scene) =>
+    scene.review && !message.period && surelyMeans(message.masked, 'cost')
+      ? undefined
+      : OF_SLOS.propose(message, scene),
+}

@@ -2,6 +2,7 @@
 
 import { type Call, sloCall, withArguments } from '../../core/call.ts'
 import type { Message } from '../../core/read/message.ts'
+import type { Candidate } from '../../core/typed/candidate.ts'
 import { hasAnyOf } from '../../documents/terms.ts'
 import { isCommonWord } from '../../values/outage/vocabulary.ts'
 import { wordSet } from '../../values/scan/chat-words.ts'
@@ -49,6 +50,18 @@ function askOf(question: string): Ask | undefined {
   const [{ meaning }] = meaningsOf(question)
   const alike = ALIKE.find((group) => group.includes(meaning)) ?? [meaning]
   return isAsk(meaning) && chanceOfMeaning(question, alike) >= LIKELY ? meaning : undefined
+}
+
+/** Of two questions, one is answered and the other gets a button. A verdict on deploying mustn't wait behind one. */
+function firstOfTwo(question: string, { review }: Scene): { readonly rest: string } & Pick<Candidate, 'also'> {
+  const clauses = question.split(/(?<=\?) /).flatMap((sentence) => sentence.split(' and '))
+  const parts = clauses.filter((part) => asksOfReview(part) && askOf(part))
+  const [first, second] = parts.toSorted((a, b) => Number(askOf(b) === 'deploy') - Number(askOf(a) === 'deploy'))
+  const other = second && askOf(second)
+  if (!review || !first || !other || other === askOf(first) || askOf(question) === 'time-to-recover')
+    return { rest: question }
+  const [call, label] = REVIEW_CALLS[other]
+  return { rest: first, also: { question: 'I answer one question at a time.', label, call } }
 }
 
 const OPENS_SPAN = wordSet('from between')
@@ -106,7 +119,7 @@ function withValues(call: Call, rest: string, message: Message, scene: Scene): C
 }
 
 const OF_SEARCH = wordSet(
-  'happened similar recurring repeat past record ever like time last keep happening seen anything already theservice problem issue',
+  'happened similar recurring repeat past record ever like time last keep happening seen anything already theservice problem issue other year',
 )
 
 /** What a question about the past looks for. Without that, the search goes by the review's cause. */
@@ -117,11 +130,14 @@ const subjectIn = (question: string): string =>
 
 function mayAsk(message: Message, { context, slos, review }: Scene): boolean {
   const { text, mood } = message
-  if (text.length > LONGEST_SENTENCE || (slos.length === 0 && !review) || isOfMany(text)) return false
+  if (text.length > LONGEST_SENTENCE || (slos.length === 0 && !review)) return false
+  if (isOfMany(text) && !(review && surelyMeans(message.masked, 'similar'))) return false
   if (asksToSave(message) && !asksOfReview(message.masked)) return false
   if (mood === 'hypothetical' && words(text).includes('if') && !surelyMeans(message.masked, 'deploy', 'paged'))
     return false
   // "What is MTTR?" asks for the term, and "what was the MTTR?" for the figure.
+  const question = text.slice(0, text.lastIndexOf('?') + 1) || text
+  if (question !== text && surelyMeans(question, 'term')) return false
   const asksMeaning = context.library.asksMeaning(text) && !isOfTeam(text) && !isFragment(message)
   return (isRequest(message) || isFragment(message) || asksOfReview(message.masked)) && !asksMeaning
 }
@@ -134,10 +150,11 @@ export const INCIDENT_QUESTION: Intent<Scene> = {
   async propose(message, scene) {
     const meant = mayAsk(message, scene) && (await incidentMeant(message, scene))
     if (!meant) return undefined
-    const { which, rest, reading } = meant
-    if (releaseAsked(message) || askOf(rest) === 'deploy') {
+    const { which, reading } = meant
+    const { rest, also } = firstOfTwo(meant.rest, scene)
+    if ((!also && releaseAsked(message)) || askOf(rest) === 'deploy') {
       const call = releaseCall(message, scene)
-      return call && { call, isCertain: true }
+      return call && { call, ...(also && { also }), isCertain: true }
     }
     const isBare = which.incident !== undefined && words(rest).length <= 4 && words(rest).at(-1) === 'it'
     const found = callFor(rest, message, scene) ?? (isBare ? REVIEW_CALLS.summary[0] : undefined)
@@ -145,6 +162,11 @@ export const INCIDENT_QUESTION: Intent<Scene> = {
     if (!call || (call.form === 'similar' && which.incident)) return undefined
     // A search of the past and general advice still compete with the team's documents.
     if (call.form === 'similar') return { call: withArguments(call, { text: subjectIn(rest), cause: 'yes' }) }
-    return { call: withArguments(call, which), isCertain: true, readings: reading ? [reading] : [] }
+    return {
+      call: withArguments(call, which),
+      isCertain: true,
+      readings: reading ? [reading] : [],
+      ...(also && { also }),
+    }
   },
 }

@@ -38,6 +38,8 @@ function namingWords(masked: string): string[] {
   const head = said.findIndex((word) => HEADS.includes(word))
   const article = said.slice(0, Math.max(0, head)).findLastIndex((word) => word === 'the' || word === 'that')
   const between = article < 0 ? [] : said.slice(article + 1, head)
+  // In "the budget that this incident took", the article is another noun's.
+  if (between.includes('this')) return []
   return between.length > MOST_NAMING ? [] : between.filter((word) => !['theservice', 'whole', 'full'].includes(word))
 }
 
