@@ -115,3 +115,9 @@ test('"checkout keeps crashing" holds deploys for more than an hour', async () =
 
   expect(await team.verdict()).not.toBe('yes')
 })
+
+test("a start that somebody passes on isn't the detection", async () => {
+  const team = await open('/slo log checkout 14:00-14:10', 'Engineering says it began at 13:55', 'yes')
+
+  expect((await team.review()).lines).toEqual([])
+})

@@ -17,7 +17,7 @@ import { sloNamesIn } from '../../values/slo-names-in.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { cuesOf, END } from '../../values/timeline/cues.ts'
 import { blankOut, isShare, isTimed, namesDay, valuesIn, withoutDenied } from '../../values/values.ts'
-import { surelyMeans } from '../models/review.ts'
+import { chanceOfMeaning, surelyMeans } from '../models/review.ts'
 import { CORRECTS, LONGER, OURS, WIDER } from './cues.ts'
 import { type Edge, edgesIn } from './edges.ts'
 import { phaseByEdges } from './first-report.ts'
@@ -55,13 +55,16 @@ function isPlain(clause: string): boolean {
   return !hasOtherTopic(clause) || (OURS.exec(reported)?.index === 0 && !hasOtherTopic(reported))
 }
 
+/** A correction that's missed leaves a wrong figure, and a needless one only costs a press. */
+const LIKELY = 0.6
+
 /** The values in clauses that are about nothing else: "it took 30 minutes", but not "the rollback took 30 minutes". */
 function plainValues({ stated, turn }: Scene): ReturnType<typeof valuesIn> {
   const text = withoutDenied(stated)
   const unnamed = blankOut(text, sloNamesIn(text, turn.slos))
   // One word beside a value is mostly a slip for "actually" or the like.
   const isTerse = words(withoutValues(text)).length <= 1
-  const isOfOutage = isTerse || surelyMeans(text, 'outage', 'start', 'end')
+  const isOfOutage = isTerse || chanceOfMeaning(text, ['outage', 'start', 'end']) >= LIKELY
   const plain = phrasesIn(text).filter(({ from, to }) => isOfOutage || isPlain(unnamed.slice(from, to)))
   return valuesIn(text).filter((value) => plain.some(({ from, to }) => from <= value.from && value.from < to))
 }

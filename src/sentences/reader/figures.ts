@@ -16,6 +16,7 @@ import { pointerIn } from '../../values/pointer.ts'
 import { HOUR_MS } from '../../values/time.ts'
 import { cuesOf } from '../../values/timeline/cues.ts'
 import { hasTime, namesDay, valuesIn } from '../../values/values.ts'
+import { surelyMeans } from '../models/review.ts'
 import { findCorrection } from './correction.ts'
 import { CORRECTS } from './cues.ts'
 import { clausesOf } from './edges.ts'
@@ -39,7 +40,9 @@ async function isRetold({ on, figures }: NewOutage, { turn, mayStandFor }: Scene
 
 /** Such as "paged at 18:12" in a first report. */
 function detectionIn({ stated, turn }: Scene, near: Ms): FoundLine['values'] | undefined {
-  const text = clausesOf(stated).find((clause) => cuesOf(clause).noticed && hasTime(clause))
+  // "Support says it began at 8:20" has a word for noticing too.
+  const isDetection = (clause: string): boolean => cuesOf(clause).noticed && !surelyMeans(clause, 'start', 'end')
+  const text = clausesOf(stated).find((clause) => isDetection(clause) && hasTime(clause))
   const [time, other] = valuesIn(text ?? '')
   const happenedAt = time && !other && unlessRefused(() => readInstant(time.text, 'time', near, turn.clock))
   return text && happenedAt ? { kind: 'timeline', text, happenedAt, role: 'detected' } : undefined
