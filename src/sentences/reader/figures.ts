@@ -16,6 +16,7 @@ import { pointerIn } from '../../values/pointer.ts'
 import { HOUR_MS } from '../../values/time.ts'
 import { cuesOf } from '../../values/timeline/cues.ts'
 import { hasTime, namesDay, valuesIn } from '../../values/values.ts'
+import { surelyMeans } from '../models/review.ts'
 import { findCorrection } from './correction.ts'
 import { CORRECTS } from './cues.ts'
 import { clausesOf } from './edges.ts'
@@ -39,7 +40,9 @@ async function isRetold({ on, figures }: NewOutage, { turn, mayStandFor }: Scene
 
 /** Such as "paged at 18:12" in a first report. */
 function detectionIn({ stated, turn }: Scene, near: Ms): FoundLine['values'] | undefined {
-  const text = clausesOf(stated).find((clause) => cuesOf(clause).noticed && hasTime(clause))
+  // "Support says it began at 8:20" has a word for noticing too.
+  const isDetection = (clause: string): boolean => cuesOf(clause).noticed && !surelyMeans(clause, 'start', 'end')
+  const text = clausesOf(stated).find((clause) => isDetection(clause) && hasTime(clause))
   const [time, other] = valuesIn(text ?? '')
   const happenedAt = time && !other && unlessRefused(() => readInstant(time.text, 'time', near, turn.clock))
   return text && happenedAt ? { kind: 'timeline', text, happenedAt, role: 'detected' } : undefined
@@ -77,8 +80,9 @@ function isAnotherOutage(scene: Scene): boolean {
 
 /** While an incident has open values, each answer adds to the ones before it, so that one Yes takes them all. */
 async function knownFigures(incident: Incident, { turn }: Scene): Promise<Figures> {
-  if (incident.phases.every(isExact)) return incident
-  return (await suggestionsFor(turn, [incident])).findLast(({ thread }) => thread === turn.viewer.thread) ?? incident
+  const latest = (await suggestionsFor(turn, [incident])).findLast(({ thread }) => thread === turn.viewer.thread)
+  const hasOpenRelapse = latest && latest.phases.length > incident.phases.length && !latest.phases.every(isExact)
+  return latest && (hasOpenRelapse || !incident.phases.every(isExact)) ? latest : incident
 }
 
 /** Of several, it's the one that the words point at, or else the latest that lacks a value. */
@@ -95,7 +99,11 @@ async function corrections(scene: Scene): Promise<Finding[]> {
   const known = incident && (await knownFigures(incident, scene))
   const figures = known && findCorrection(scene, known)
   if (!incident || !figures || isDeepStrictEqual(figures.phases, known.phases)) return []
-  return [{ kind: 'figures', incident, figures, isBacked: true }]
+  const detection = (await isGuest(scene.turn.context.asker)) ? undefined : detectionIn(scene, startOf(figures))
+  return compact<Finding>([
+    { kind: 'figures', incident, figures, isBacked: true },
+    detection && { kind: 'line', values: detection },
+  ])
 }
 
 /** Somebody else may have written a forward, so its figures are never taken. */
