@@ -48,9 +48,13 @@ export function readingChannel(asker: Asker, store: OpenStore): Promise<Asker> {
   return withChannelTalk(asker, () => within(STORE_TIMEOUT_MS, hasReview())).catch(() => asker)
 }
 
-/** The reading and the answer both need the thread, and Slack only gives some apps one request a minute. */
+function once<T>(load: () => Promise<T>): () => Promise<T> {
+  let loaded: Promise<T> | undefined
+  return () => (loaded ??= load())
+}
+
+/** Several steps of an answer need the thread, and Slack only gives some apps one request a minute. */
 export function readingOnce(asker: Asker): Asker {
-  const { recent } = asker
-  let read: ReturnType<NonNullable<Asker['recent']>> | undefined
-  return recent ? { ...asker, recent: () => (read ??= recent()) } : asker
+  const { recent, parent } = asker
+  return { ...asker, ...(recent && { recent: once(recent) }), ...(parent && { parent: once(parent) }) }
 }

@@ -24,6 +24,8 @@ import { keepUp, needsUpkeep } from './upkeep.ts'
 /** Incident tools archive a channel as soon as it's resolved, and the bot may lose its access then. */
 const READ_PATTERN_AFTER_MS = 2 * 60_000
 const RETRY_MS = 5 * 60_000
+/** If a platform allows one read a minute, it fails after each. */
+const RETRY_FEW_READS_MS = 60_000
 const POLL_MS = 250
 /** Nobody waits for more fetches than this in a row. */
 const MOST_ROUNDS = 10
@@ -39,20 +41,22 @@ export interface ScheduleOptions {
   readonly store: OpenStore
   readonly known: KnownWatches
   readonly asTeams: AsTeams
+  hasFewReads(workspace: string): boolean
   readonly leased: RunLeased
   readonly replies: CardReplies
   onEvent(event: Event): void
 }
 
 /** The console's clock may jump either way. */
-const isRecent = (failedAt: Ms | undefined, now: Ms): boolean => Math.abs(now - (failedAt ?? 0)) < RETRY_MS
+const isRecent = (failedAt: Ms | undefined, now: Ms, waitMs = RETRY_MS): boolean =>
+  Math.abs(now - (failedAt ?? 0)) < waitMs
 
 function causeOf(setback: Setback | undefined): string {
   if (!setback) return BECAUSE.platform
   return BECAUSE[(['limit', 'unusable'] as const).find((each) => each === setback.reason) ?? 'model']
 }
 
-export function createSchedule({ store, known, asTeams, leased, replies, onEvent }: ScheduleOptions) {
+export function createSchedule({ store, known, asTeams, leased, replies, hasFewReads, onEvent }: ScheduleOptions) {
   /** Events from before this time may have been lost. */
   let startedAt: Ms | undefined
   const setbacks = new Map<string, Setback | undefined>()
@@ -180,8 +184,13 @@ export function createSchedule({ store, known, asTeams, leased, replies, onEvent
   }
 
   /** Leaves work alone that has failed in the last minutes. */
-  async function unlessFailing(key: string, now: Ms, work: () => Promise<JobOutcome>): Promise<boolean> {
-    if (isRecent(failedAt.get(key), now)) return false
+  async function unlessFailing(
+    workspace: string,
+    key: string,
+    now: Ms,
+    work: () => Promise<JobOutcome>,
+  ): Promise<boolean> {
+    if (isRecent(failedAt.get(key), now, hasFewReads(workspace) ? RETRY_FEW_READS_MS : RETRY_MS)) return false
     const hasFailed = (await work()) === 'failed'
     if (hasFailed) failedAt.set(key, now)
     else failedAt.delete(key)
@@ -196,7 +205,7 @@ export function createSchedule({ store, known, asTeams, leased, replies, onEvent
 
   async function doDueWork(team: InPlace, unread: readonly UnreadChannel[], now: Ms): Promise<void> {
     if (known.ofTeam(team).some((watch) => needsProbe(watch, now))) await forTeam('watch-probe', team, now, probeFound)
-    const isUnswept = await unlessFailing(keyOf(team), now, () => sweepIfDue(team, now))
+    const isUnswept = await unlessFailing(team.workspace, keyOf(team), now, () => sweepIfDue(team, now))
     const since = unsweptSince.get(keyOf(team)) ?? now
     const own = unread.filter((each) => keyOf(each) === keyOf(team))
     // The team is only told of what has waited longest.
@@ -204,7 +213,9 @@ export function createSchedule({ store, known, asTeams, leased, replies, onEvent
     if (isUnswept && now - since >= DAY_MS && since === oldest)
       await asTeams([team], now, ([first]) => tellIfLate({ source: '', since }, first))
     for (const channel of own.filter((each) => isDue(each, now))) {
-      const hasFailed = await unlessFailing(`${keyOf(team)} ${channel.source}`, now, () => readUpTo(channel, now))
+      const hasFailed = await unlessFailing(team.workspace, `${keyOf(team)} ${channel.source}`, now, () =>
+        readUpTo(channel, now),
+      )
       if (hasFailed && now - channel.since >= DAY_MS && channel.since === oldest)
         await asTeams([team], now, ([first]) => tellIfLate(channel, first))
     }

@@ -89,7 +89,9 @@ export function createWatcher(options: WatcherOptions): RunningWatcher {
     what: string,
   ): Promise<unknown> => asTeams([team], now, ([own]) => work(own)).catch(failed(what))
   const replies = createCardReplies(store, poster)
-  const schedule = createSchedule({ store, known, asTeams, leased: createLeased(store, log), replies, onEvent })
+  const hasFewReads = (workspace: string): boolean => poster.channels?.(workspace)?.hasFewReads?.(workspace) ?? false
+  const leased = createLeased(store, log)
+  const schedule = createSchedule({ store, known, asTeams, leased, replies, hasFewReads, onEvent })
   let refreshedAt: Ms = 0
   let unreadSince: Ms | undefined
 
