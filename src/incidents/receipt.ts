@@ -235,6 +235,15 @@ function othersText(change: Change, reader: Reader): string {
   ]).join(' ')
 }
 
+/** A private thread or a direct chat may take its incident for as private as its lines. */
+function readersText(edits: readonly IncidentEdit[], { viewer, context, slos }: Turn): string {
+  const shown = edits.filter(({ after }) => after.isLogged && !after.isRemoved)
+  const isOnOthers = shown.some(({ after }) => slos.some(({ id, place }) => id === after.slo && place !== viewer.place))
+  if (shown.length === 0 || !(viewer.isPrivate || (context.asker.direct && isOnOthers))) return ''
+  const who = viewer.isPrivate ? 'People outside this thread' : 'Other channels'
+  return `\n${who} can see the incident's times, share, severity, lead and note.`
+}
+
 async function usualButtons(
   parts: readonly Part[],
   kept: Incident | undefined,
@@ -272,6 +281,7 @@ export async function incidentReceipt(change: Change, given: Turn): Promise<Repl
   const words = text(
     ...paragraphs.flatMap((each, at) => spans(at > 0 && '\n', ...each)),
     others && `\n${others}`,
+    readersText(edits, turn),
     rivals.length > 0 && `\n${WHICH_RIVAL}`,
   )
 

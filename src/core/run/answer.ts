@@ -211,8 +211,10 @@ async function checkWrite({ context: { asker }, lookups }: Turn): Promise<void> 
 }
 
 /** The call with values such as "tomorrow" pinned. Throws the question that has to be answered first, if there is one. */
-async function confirmedCall(request: CallRequest, { context }: Turn): Promise<Call> {
+async function confirmedCall(request: CallRequest, { input, context }: Turn): Promise<Call> {
   if (request.ask) throw request.ask
+  // The thread still has the values of the old text, so they'd count twice.
+  if ('edited' in input && request.carried?.length) throw new Refusal('edited', EDIT_NOT_USED)
   // Menus, the gate and old buttons may ask for a feature that this bot doesn't have.
   if (!findSubcommand(context.commands, request.call))
     throw new Refusal('unknown-command', "I can't do that yet, so I've changed nothing.", '/nines commands')
@@ -290,6 +292,8 @@ async function refuse(error: unknown, request: CallRequest | undefined, turn: An
   const isKept =
     outcome.to === 'place' && (await isKeptFromPlace(outcome.reply, call, turn.context, request?.isBorrowed))
   const event = { ...callLogFields(turn.context.commands, call), outcome: 'refusal', code: refusal.code }
+  // An edit that wasn't used leaves nothing for a follow-up either.
+  if (refusal.code === 'edited') return { outcome: isKept ? toMember(outcome, turn.input) : outcome, event }
   // Its buttons and a typed answer would finish the sum for everybody.
   if (isKept && call && isCalculation(turn.context.commands, call))
     return { outcome: toMember({ ...outcome, reply: withoutButtons(outcome.reply) }, turn.input), event }
