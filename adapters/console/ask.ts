@@ -53,7 +53,7 @@ async function open(path: string): Promise<SentFile> {
   )
 }
 
-/** Resolves to the exit code: 0, 1 if the bot failed, 2 if the line was refused or an answer offers only other buttons. */
+/** Resolves to the exit code: 0, 1 if the bot failed, 2 if the line was refused, a file wasn't read or an answer offers only other buttons. */
 export async function answerOnce(
   bot: Bot,
   { line, files, presses, folder }: Question,
@@ -63,10 +63,9 @@ export async function answerOnce(
   const hasSteps = files.length + presses.length > 0
   const asker = { ...operator(now), ...(hasSteps && { conversation: { id: `ask-${now.epochMilliseconds}` } }) }
   const left = new Set(presses.map((label) => label.toLowerCase()))
-  let { reply } = await bot.answer(
-    { say: line, ...(files.length > 0 && { files: await Promise.all(files.map(open)) }) },
-    asker,
-  )
+  const opened = await Promise.all(files.map(open))
+  const hasUnread = opened.some((file) => 'problem' in file)
+  let { reply } = await bot.answer({ say: line, ...(files.length > 0 && { files: opened }) }, asker)
   for (;;) {
     const shown = render(folder === undefined ? reply : await saveFiles(reply, folder), terminalOf(out))
     out.write(`${shown.text}\n`)
@@ -76,7 +75,8 @@ export async function answerOnce(
       if (hasSteps && offered)
         out.write(`\nTo press a button, run this again with its name: --press "${offered.label}"\n`)
       const { type } = reply.answer
-      return type === 'bug' ? 1 : type === 'refusal' || (offered && left.size > 0) ? 2 : 0
+      if (type === 'bug') return 1
+      return type === 'refusal' || hasUnread || (offered && left.size > 0) ? 2 : 0
     }
     out.write(`\n> ${button.label}\n\n`)
     reply = (await bot.answer({ press: button.token, on: 'private' }, asker)).reply

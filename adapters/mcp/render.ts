@@ -23,11 +23,12 @@ function refusalText(reply: Reply): string {
   return code?.startsWith('which') && labels[0] ? `${message}\nOne of: ${labels.join('; ')}` : message
 }
 
-/** @param verdict the reply on a deploy, whose first block is added */
+/** @param verdict the reply on a deploy, whose words are added with its policy */
 export function render(reply: Reply, verdict: Reply | undefined, page: number): CallToolResult {
   const { answer } = reply
   const isError = ERRORS.includes(answer.type)
-  const added = verdict?.blocks.slice(0, 1).map((block) => `Can you deploy? ${plainBlock(block)}`) ?? []
+  const words = verdict?.blocks.filter(({ kind }) => kind !== 'buttons').map(plainBlock) ?? []
+  const added = words.length > 0 ? [`Can you deploy? ${words.join('\n\n')}`] : []
   const text = isError ? refusalText(reply) : [plainReply(reply), ...added].join('\n\n')
   const json = JSON.stringify(answer)
   const pages = splitText(`${text}\n\n${json}`, PAGE_CHARACTERS, sizeOf)
