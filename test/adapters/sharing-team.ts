@@ -34,7 +34,7 @@ const STRANGERS = { guest: { user: GUEST }, outsider: { user: 'UOTHER', user_tea
 const TOOLS = [
   ['list_actions', {}],
   ['list_incidents', {}],
-  ['get_review', { incident: '1', slo: 'search' }],
+  ['get_review', { incident: '2', slo: 'search' }],
   ['get_audit_log', {}],
   ['search_documents', { query: 'certificate expired' }],
   ['slo_status', {}],

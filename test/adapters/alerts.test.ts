@@ -2,15 +2,18 @@
 
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { decodeEnclosed, decodeMessage } from '../../../adapters/slack/markup.ts'
-import type { Json } from '../../adapters/discord/check.ts'
-import { ADA, CHANNEL, GUILD, OTHER_BOT, THREAD, written } from '../../adapters/discord/world.ts'
-import { openArchive, RUNBOOKS } from '../documents/archive.ts'
-import * as people from '../../adapters/discord/people.ts'
-import { onDiscord, onSlack } from '../../adapters/team.ts'
+import { decodeEnclosed, decodeMessage } from '../../adapters/slack/markup.ts'
+import { folderWith, RUNBOOKS } from '../documents/archive.ts'
+import type { Json } from './discord/check.ts'
+import * as people from './discord/people.ts'
+import { ADA, CHANNEL, GUILD, OTHER_BOT, THREAD, written } from './discord/world.ts'
+import { onDiscord, onSlack, READS_THREADS } from './team.ts'
 
 const posted = (name: string) => JSON.parse(readFileSync(new URL(`alertmanager/${name}.json`, import.meta.url), 'utf8'))
-const folder = async () => (await openArchive(RUNBOOKS)).folder
+const withRunbooks = (): NodeJS.ProcessEnv => ({
+  NINES_DOCS_DIR: folderWith(RUNBOOKS),
+  NINES_DOCS_WORKSPACES: `T0001,${GUILD}`,
+})
 const STEPS = /queuectl scale[\s\S]*Seen before in Mail is late/
 const LINK = 'https://wiki.example.com/runbooks/database#replica-lag'
 const ON_SLACK = [
@@ -21,14 +24,14 @@ const ON_SLACK = [
 ] as const
 
 test.each(ON_SLACK)('Find the runbook answers %s for everybody', async (name, steps) => {
-  await using team = await onSlack(false, undefined, await folder())
+  await using team = await onSlack(withRunbooks())
   const seen = await team.running.explain('', { callback_id: 'find_runbook', message: posted(name) })
 
   expect(seen).toMatchObject([{ to: 'place', text: expect.stringMatching(steps) }])
 })
 
 test.each(ON_SLACK)('a question in the thread of %s is about it', async (name, steps) => {
-  await using team = await onSlack(true, undefined, await folder())
+  await using team = await onSlack({ ...withRunbooks(), ...READS_THREADS })
   const messages = [{ ...posted(name), ts: '1.000000', bot_id: 'B1', subtype: 'bot_message' }]
   team.running.slack.api.next('conversations.replies', { body: { ok: true, messages } })
 
@@ -39,14 +42,14 @@ test.each([
   ['Slack', onSlack],
   ['Discord', onDiscord],
 ])("on %s, a thread that it may not read isn't fetched, and the menu is named", async (_, open) => {
-  await using team = await open(false, undefined, await folder())
+  await using team = await open(withRunbooks())
 
   expect((await team.say('seen this before?')).at(-1)?.text).toContain('Find the runbook')
   expect(team.reads()).toBe(0)
 })
 
 test("Slack's guests get nothing from the folder through the menu", async () => {
-  await using team = await onSlack(false, undefined, await folder())
+  await using team = await onSlack(withRunbooks())
   team.running.slack.api.next('users.info', { body: { ok: true, user: { name: 'ada', is_restricted: true } } })
   const [seen] = await team.running.explain('', { callback_id: 'find_runbook', message: posted('slack-default') })
 
@@ -79,7 +82,7 @@ test.each([
   ["a title's link", { embeds: [{ title, url: LINK }] }, /dbctl resync/],
   ['a button', { embeds: [{ title }], components: [linkButton] }, /dbctl resync/],
 ])('on Discord, Find the runbook reads %s', async (_, alert, steps) => {
-  await using team = await onDiscord(false, undefined, await folder())
+  await using team = await onDiscord(withRunbooks())
   const asked = people.explain('')
   const data = asked.data as { target_id: string; resolved: { messages: Record<string, Json> } }
   Object.assign(data.resolved.messages[data.target_id] ?? {}, alert)
@@ -89,7 +92,7 @@ test.each([
 })
 
 test('Discord fetches a replied-to alert that came blank', async () => {
-  await using team = await onDiscord(true, undefined, await folder())
+  await using team = await onDiscord({ ...withRunbooks(), ...READS_THREADS })
   const alert = written(OTHER_BOT, '', CHANNEL, posted('discord-default'))
   team.history.push(alert)
   const reply = people.mention('what do I do?', ADA, CHANNEL, {
@@ -102,7 +105,7 @@ test('Discord fetches a replied-to alert that came blank', async () => {
 })
 
 test("on Discord, a question in an alert's thread is about it", async () => {
-  await using team = await onDiscord(true, undefined, await folder())
+  await using team = await onDiscord({ ...withRunbooks(), ...READS_THREADS })
   team.history.push(written(OTHER_BOT, '', CHANNEL, { ...posted('discord-default'), id: THREAD }))
 
   expect((await team.say('is there a runbook for this?')).at(-1)?.text).toMatch(STEPS)

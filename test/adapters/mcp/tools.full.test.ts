@@ -5,12 +5,12 @@ import { createMCPClient } from '@ai-sdk/mcp'
 import { Experimental_StdioMCPTransport } from '@ai-sdk/mcp/mcp-stdio'
 import { StdioClientTransport } from '@modelcontextprotocol/client/stdio'
 import { describe, expect, onTestFinished, test } from 'vitest'
-import { sloCall } from '../../../../src/core/call.ts'
+import { sloCall } from '../../../src/core/call.ts'
 import { FILES, folderWith, openArchive } from '../../documents/archive.ts'
 import { runProcess } from '../../ops/command-line.ts'
-import { direct, freshSqlite, rowsIn } from '../../../support/stores.ts'
-import { asker } from '../../../support/world.ts'
-import { callTool, clientOf, openApi, REVISIONS } from '../../../adapters/mcp/run-api.ts'
+import { direct, freshSqlite, rowsIn } from '../../support/stores.ts'
+import { asker } from '../../support/world.ts'
+import { callTool, clientOf, openApi, REVISIONS } from './run-api.ts'
 
 /** Each tool's arguments, and what its result has. */
 const ANYWHERE = {
@@ -42,7 +42,7 @@ async function openTeam(files: Record<string, string> = FILES) {
 
 const stdioOf = (env: Record<string, string>) => ({
   command: process.execPath,
-  args: [join(import.meta.dirname, '../../../../src/main.ts'), 'mcp'],
+  args: [join(import.meta.dirname, '../../../src/main.ts'), 'mcp'],
   cwd: import.meta.dirname,
   env,
 })
@@ -166,7 +166,7 @@ test('the status names an unconfirmed outage', async () => {
   const team = await openTeam()
   await team.chat.say('^checkout was down yesterday from 09:00 to 09:40')
 
-  expect((await callTool(await team.connect(team.mine), 'slo_status')).text).toContain('one unconfirmed outage')
+  expect((await callTool(await team.connect(team.mine), 'slo_status')).text).toContain('the unconfirmed #2')
 })
 
 test('the status says what its verdict is about', async () => {

@@ -1,17 +1,17 @@
 // Who gets a token, what it reads, and when it ends.
 
 import { describe, expect, onTestFinished, test } from 'vitest'
-import { RATES } from '../../../../adapters/mcp/access.ts'
-import { LIMITS } from '../../../../adapters/mcp/http.ts'
-import type { Member } from '../../../../src/core/platform/adapter.ts'
-import { maskSecrets } from '../../../../src/format/secrets.ts'
-import type { Asker } from '../../../../src/core/asker.ts'
-import { createLog } from '../../../../src/ops/log.ts'
+import { RATES } from '../../../adapters/mcp/access.ts'
+import { LIMITS } from '../../../adapters/mcp/http.ts'
+import type { Asker } from '../../../src/core/asker.ts'
+import type { Member } from '../../../src/core/platform/adapter.ts'
+import { maskSecrets } from '../../../src/format/secrets.ts'
+import { createLog } from '../../../src/ops/log.ts'
 import { openArchive } from '../../documents/archive.ts'
-import { FRIDAY, openChat } from '../../../support/channel.ts'
-import { calls, openModelBot, serveModel } from '../../../support/model-server.ts'
-import { direct, ENGINES, rowsIn } from '../../../support/stores.ts'
-import { callTool, openApi } from '../../../adapters/mcp/run-api.ts'
+import { FRIDAY, openChat } from '../../support/channel.ts'
+import { openModelBot, serveModel } from '../../support/model-server.ts'
+import { direct, ENGINES, rowsIn } from '../../support/stores.ts'
+import { callTool, openApi } from './run-api.ts'
 
 const INSIDE: Member = { hasOutsiders: async () => false }
 const ON_SLACK = { workspace: 'slack:T1', isIn: async () => true }
@@ -254,10 +254,11 @@ test('a language model neither sees a token nor makes one', async () => {
   onTestFinished(model.close)
   const chat = openChat({}, (await openModelBot(model.env)).bot)
   const { token } = (await chat.say('/nines token')).answer
-  model.says(calls('nines token'))
+  model.says({ commands: ['/nines token'] }, { text: 'I may not.' })
   const { answer } = await chat.say('please give me another one of those for my pipeline')
 
-  expect(answer).toEqual({ type: 'tokens', tokens: [expect.anything()] })
+  expect(answer).not.toHaveProperty('token')
+  expect((await chat.say('/nines token list')).answer.tokens).toHaveLength(1)
   expect(model.requests).not.toEqual([])
   expect(JSON.stringify(model.requests)).not.toContain(String(token).slice(-20))
 })

@@ -1,10 +1,10 @@
 // The console gives a watch all the talk that it has kept, and doesn't pass off the rest as read.
 
 import { expect, onTestFinished, test } from 'vitest'
-import { createOverheard } from '../../../adapters/console/history.ts'
-import { operator } from '../../../adapters/console/receive.ts'
+import { createOverheard } from '../../adapters/console/history.ts'
+import { operator } from '../../adapters/console/receive.ts'
 import { run } from '../ops/command-line.ts'
-import { serveModel } from '../../support/model-server.ts'
+import { serveModel } from '../support/model-server.ts'
 import { finds } from '../support/readings.ts'
 
 const HERE = { place: 'team', person: 'U1', direct: false, zone: 'UTC' }
@@ -36,8 +36,7 @@ test('talk that was dropped before its reading holds up a deploy', async () => {
   }))
   const { verdict } = await play({ overhear: 'checkout is down' }, ...flood)
 
-  expect(verdict).toContain('#team')
-  expect(verdict).not.toMatch(/^Yes/)
+  expect(verdict).toMatch(/^That depends/)
 })
 
 test("a channel that has lost its oldest messages says from when on it's whole", async () => {

@@ -1,17 +1,17 @@
 // Tokens and tickets through the real SDKs of Slack and Discord, and the port of the running program.
 
 import { expect, onTestFinished, test } from 'vitest'
-import { RATES } from '../../../../adapters/mcp/access.ts'
-import { byHttp, SIGNING_SECRET } from '../../../adapters/slack/deliver.ts'
-import { payload } from '../../../adapters/slack/payloads.ts'
-import { startSlack } from '../../../adapters/slack/server.ts'
-import { BOT_TOKEN } from '../../../adapters/slack/web-api.ts'
-import { environment, startProgram } from '../../../ops/child.ts'
+import { RATES } from '../../../adapters/mcp/access.ts'
+import { environment, startProgram } from '../../ops/child.ts'
 import { run as runCommand } from '../../ops/command-line.ts'
-import * as people from '../../../adapters/discord/people.ts'
-import { after, running } from '../../../adapters/discord/run-bot.ts'
-import { run } from '../../../adapters/slack/run-bot.ts'
-import { openApi } from '../../../adapters/mcp/run-api.ts'
+import * as people from '../discord/people.ts'
+import { after, running } from '../discord/run-bot.ts'
+import { byHttp, SIGNING_SECRET } from '../slack/deliver.ts'
+import { payload } from '../slack/payloads.ts'
+import { run } from '../slack/run-bot.ts'
+import { startSlack } from '../slack/server.ts'
+import { BOT_TOKEN } from '../slack/web-api.ts'
+import { openApi } from './run-api.ts'
 
 const tokenIn = (shown: unknown): string => /nines_pat_\w+/.exec(JSON.stringify(shown))?.[0] ?? 'none'
 
