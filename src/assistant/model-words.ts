@@ -11,7 +11,6 @@ import { caveat, note, withParts } from '../core/parts.ts'
 import { quoted, Refusal } from '../core/refusal.ts'
 import { type Block, bold, type Reply, text } from '../core/reply.ts'
 import { subcommand } from '../core/subcommand.ts'
-import { maskSecrets } from '../format/secrets.ts'
 import { listText } from '../format/text.ts'
 import { markedAsSeries, SERIES_MARK } from '../prometheus/series.ts'
 import type { modelWordsAnswer } from '../terms/answer-types.ts'
@@ -103,8 +102,7 @@ export const wordsKind: ValueKind<ModelWords> = {
   read(json) {
     const read = parseJsonAs(schema, json)
     if (!read) throw badButton()
-    // Version 1.4 showed documents to the model with their secrets.
-    return read.cites?.length ? { ...read, text: maskSecrets(read.text) } : read
+    return read
   },
 }
 

@@ -6,7 +6,6 @@
 import { setImmediate } from 'node:timers/promises'
 import { LRUCache } from 'lru-cache'
 import type { IndexOfRows } from '../core/services/documents.ts'
-import { maskSecrets } from '../format/secrets.ts'
 import { createQueue } from '../runtime/queue.ts'
 import type { SearchIndex } from '../runtime/search-index.ts'
 import { ifAnswered } from '../runtime/timeout.ts'
@@ -21,11 +20,11 @@ const WAIT_MS = 1000
 const UNUSED_MS = 24 * 60 * 60 * 1000
 const TEXTS_A_QUERY = 10
 
-/** A stored text starts with its front matter. Version 1.4 stored documents with their secrets. */
+/** A stored text starts with its front matter. */
 export function storedDocument(row: ListedDocument, stored: string): Document {
-  const { frontMatter, body } = splitFrontMatter(maskSecrets(stored))
+  const { frontMatter, body } = splitFrontMatter(stored)
   return {
-    ...{ id: row.id, digest: row.digest, path: row.path, title: maskSecrets(row.title), text: body, frontMatter },
+    ...{ id: row.id, digest: row.digest, path: row.path, title: row.title, text: body, frontMatter },
     date: row.date ?? undefined,
     link: row.link ?? undefined,
     incident: row.incident === null ? undefined : `${row.incidentPlace} ${row.incident}`,

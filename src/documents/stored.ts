@@ -10,7 +10,6 @@ import { needed } from '../core/option.ts'
 import { quoted, Refusal } from '../core/refusal.ts'
 import { type Button, buttons, type Maybe, type Reply, text } from '../core/reply.ts'
 import { countText, plural } from '../format/numbers.ts'
-import { maskSecrets } from '../format/secrets.ts'
 import { privateTo } from '../store/audience.ts'
 import { digestOf, type ListedDocument } from '../store/document-rows.ts'
 import type { DocumentRow } from '../store/schema.ts'
@@ -74,14 +73,13 @@ export async function loadVersions(versions: string, context: Context): Promise<
   for (const version of versions.split(',', MOST_AT_ONCE)) {
     const [id = ''] = version.split('.')
     const row = await withDocuments(context, (documents) => documents.find(storedHere(context.asker), id))
-    // Some buttons of version 1.4 only have the id.
-    if (!row || ![id, versionsOf([row])].includes(version)) throw changedSince()
+    if (!row || version !== versionsOf([row])) throw changedSince()
     rows.push(row)
   }
   return rows
 }
 
-/** The text of one version that is stored here, with its secrets masked. Throws a Refusal if it's gone or has changed. */
+/** The text of one version that is stored here. Throws a Refusal if it's gone or has changed. */
 export async function loadDocument(version: string, context: Context): Promise<Document> {
   const [row] = (await loadVersions(version, context)) as [DocumentRow]
   return storedDocument(row, row.text)
@@ -96,7 +94,7 @@ export const mayBeLogged = ({ path, review, incident }: ListedDocument): boolean
 
 /** The title of one, or the count of several. */
 export const titlesText = (rows: readonly ListedDocument[]): string =>
-  rows.length === 1 ? quoted(maskSecrets(rows[0]?.title ?? '')) : plural(rows.length, 'document')
+  rows.length === 1 ? quoted(rows[0]?.title ?? '') : plural(rows.length, 'document')
 
 export interface DocumentChange {
   readonly act: z.infer<typeof storedAnswer>['act']

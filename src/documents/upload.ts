@@ -12,7 +12,7 @@ import { confirmUndo, lateText, SURE, undoQuestion } from '../core/replies/late-
 import { compact, type Reply } from '../core/reply.ts'
 import { subcommand } from '../core/subcommand.ts'
 import { withoutMentions } from '../format/mentions.ts'
-import { MASK, maskSecrets } from '../format/secrets.ts'
+import { MASK } from '../format/secrets.ts'
 import { clean, cut } from '../format/text.ts'
 import { STORE_TIMEOUT_MS, type StoreBreaker } from '../store/lazy-store.ts'
 import type { DocumentRow } from '../store/schema.ts'
@@ -79,7 +79,7 @@ async function parseUploads(context: Context): Promise<DocumentRow[]> {
 }
 
 function replaceDocumentText(old: DocumentRow, { text, date, digest, setBy, at }: DocumentRow): DocumentRow {
-  const replaced = JSON.stringify({ text: maskSecrets(old.text), date: old.date })
+  const replaced = JSON.stringify({ text: old.text, date: old.date })
   return { ...old, text, date, digest, setBy, at, replaced, revision: old.revision + 1 }
 }
 

@@ -33,7 +33,7 @@ export async function findHelp(question: string): Promise<HelpHit[]> {
   return best < MATCH.possible ? [] : hits.filter(({ score }) => score >= CLOSE * best).slice(0, MOST_BUTTONS)
 }
 
-/** Each of these has a subcommand of its own, which the reader, the language model and old buttons call. */
+/** Each of these has a subcommand of its own, which the reader and the language model call. */
 export const LIMITS = [
   'live',
   'forecast',

@@ -1,6 +1,6 @@
 // Deletes what rests on a stored document that has gone or changed: buttons, changes that wait for a Yes, and a language model's answers.
 //
-// Such a row names the document in its text, after "kept", "cites" or the marker of a kept reply. That's also true of those of version 1.4.
+// Such a row names the document in its text, after "kept", "cites" or the marker of a kept reply.
 
 import { sql } from 'kysely'
 import type { Db, Tables } from './schema.ts'

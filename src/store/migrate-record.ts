@@ -3,6 +3,7 @@
 import type { CreateTableBuilder } from 'kysely'
 import type { Db, Types } from './schema.ts'
 import { convertRecord } from './to-record/convert.ts'
+import { maskStoredSecrets } from './to-record/secrets.ts'
 
 /** Names by their type, with "?" after those that may be null. Times are `ms`, and flags `integer`. */
 type Columns = Partial<Record<'text' | 'ms' | 'integer', string>>
@@ -80,4 +81,5 @@ export async function record(db: Db, types: Types): Promise<void> {
       .columns(['workspace', ...columns.split(' ')])
       .execute()
   await convertRecord(db)
+  await maskStoredSecrets(db)
 }

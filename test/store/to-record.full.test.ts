@@ -3,12 +3,14 @@
 import { globSync } from 'node:fs'
 import { Kysely } from 'kysely'
 import { afterAll, describe, expect, test } from 'vitest'
+import { MASK } from '../../src/format/secrets.ts'
 import { ColumnNames } from '../../src/store/column-names.ts'
 import type { StoreConfig } from '../../src/store/config.ts'
 import { migrate } from '../../src/store/migrate.ts'
 import { STEPS } from '../../src/store/migrations.ts'
 import type { Db } from '../../src/store/schema.ts'
 import { openSqlite, sqliteDialect } from '../../src/store/sqlite.ts'
+import { direct } from '../support/direct.ts'
 import { askAgain, type Budget, budgetOf, type Door, nowAfter, type View } from '../support/every-kind.ts'
 import { hasPostgres, type PostgresServer, startPostgres } from '../support/postgres.ts'
 import {
@@ -234,6 +236,16 @@ async function beforeTheRecord(name: string) {
 
 test.each(globSync('**/*.db', { cwd: STORED }))('%s keeps its incidents, lines and audit log', async (name) => {
   await expectKept(await beforeTheRecord(name), await migrated(copyOf(name)))
+})
+
+test('a secret that 1.4 stored in a document is masked, also in the text that waits for an Undo', async () => {
+  const store = await beforeTheRecord('releases/1.4.0.db')
+  const text = 'Log in with password=Xk29fjq8Lm1z'
+  await direct(store, `update documents set text = '${text}', replaced = '${JSON.stringify({ text, date: null })}'`)
+  const rows = await direct(await migrated(store), 'select text, replaced from documents')
+
+  expect(rows[0]).toEqual({ text: expect.stringContaining(MASK), replaced: expect.stringContaining(MASK) })
+  expect(JSON.stringify(rows)).not.toContain('Xk29')
 })
 
 describe.runIf(hasPostgres)('on PostgreSQL', { timeout: 60_000 }, () => {

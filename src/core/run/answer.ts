@@ -215,7 +215,7 @@ async function confirmedCall(request: CallRequest, { input, context }: Turn): Pr
   if (request.ask) throw request.ask
   // The thread still has the values of the old text, so they'd count twice.
   if ('edited' in input && request.carried?.length) throw new Refusal('edited', EDIT_NOT_USED)
-  // Menus, the gate and old buttons may ask for a feature that this bot doesn't have.
+  // A platform's menu may be older or newer than this bot.
   if (!findSubcommand(context.commands, request.call))
     throw new Refusal('unknown-command', "I can't do that yet, so I've changed nothing.", '/nines commands')
   if (request.isPress) await askIfStale(request, context)

@@ -38,9 +38,7 @@ function lastSystem(context: Context): Last | undefined {
   const { thread } = context
   const { question, answered } = thread
   const isUnsettled = answered === 'refusal' && !thread.result && question?.facts.parts?.[1] !== undefined
-  // A thread of an earlier release only has its question.
-  const isInQuestion = isUnsettled || (answered === 'composition' && !thread.result)
-  const last = isInQuestion ? { system: question && systemText(question.facts) } : lastResult(context)
+  const last = isUnsettled ? { system: question && systemText(question.facts) } : lastResult(context)
   const whole = last?.system && unlessRefused(() => readExpression(last.system ?? ''))
   return whole ? { ...last, whole, isUnsettled } : undefined
 }
