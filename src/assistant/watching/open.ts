@@ -53,7 +53,7 @@ function once<T>(load: () => Promise<T>): () => Promise<T> {
   return () => (loaded ??= load())
 }
 
-/** Several steps of an answer need the thread, and A platform only gives some apps one request a minute. */
+/** Several steps of an answer need the thread, and a platform only gives some apps one request a minute. */
 export function readingOnce(asker: Asker): Asker {
   const { recent, parent } = asker
   return { ...asker, ...(recent && { recent: once(recent) }), ...(parent && { parent: once(parent) }) }
