@@ -47,6 +47,150 @@ const TIMES = 'checkout,2026-11-13T13:02:00Z,2026-11-13T13:49:00Z,2820'
 const PLAIN = `${TIMES},1,no,`
 
 test.each([
+  ...[
+    '2026-11-13 14:02',
+    '13.11.2026 14:02',
+    '13/11/26 14:02',
+    '11/13/2026 2:02:00 PM',
+    '2026/11/13 14:02',
+    '13-Nov-26 14:02',
+    'Nov 13, 2026, 2:02 PM',
+    'November 13, 2026 at 8:02am EST',
+    'Fri, 13 Nov 2026 13:02:00 GMT',
+    'Fri Nov 13 13:02:00 UTC 2026',
+    'Fri Nov 13 2026 14:02:00 GMT+0100 (Central European Standard Time)',
+    '2026-11-13 05:02:00 -0800',
+    '2026-11-13 05:02 -08:00',
+    '2026-11-13 13:02:00.000 +0000 UTC',
+    '2026-11-13 13:02:00+00',
+    '2026-11-13T14:02:00.000',
+    '1794574920',
+    '1794574920000',
+    '46339,5847222222',
+  ].map((start) => [`Start;Minutes\n${start};47`, PLAIN]),
+  ...['47m', '0:47:00', 'PT47M', '0d 0h 47m', '0 hrs, 47 mins', '2820s'].map((length) => [
+    `Start;Duration\n2026-11-13 14:02;${length}`,
+    PLAIN,
+  ]),
+  ['Start (UTC),End\n2026-11-13 13:02,13:49', PLAIN],
+  ['All times UTC\nStart,End\n2026-11-13 13:02,2026-11-13 13:49', PLAIN],
+  ['Start,Hours,Time zone\n2026-11-13 22:02,0:47,Asia/Tokyo', PLAIN],
+  ['Start date,Start time,End date,End time\n2026-11-13,14:02,2026-11-13,14:49', PLAIN],
+  ['| Date | Time |Cause|\n|---|---|--|\n| 13 Nov | 14:02-14:49 |dns|', `${PLAIN}dns`],
+  ['Start    Minutes\n2026-11-13 14:02    47', PLAIN],
+  [
+    'Outages;;\r\n\r\nDate;Start;End;Users affected\r\n13.11.2026;14:02;14:49;12,5 %\r\nTotal;;;1\r\n',
+    `${TIMES},0.125,no,`,
+  ],
+  ['slo, from, minutes, planned, notes\ncheckout, 2026-11-13T13:02:00Z, 47, x, "a, b"', `${TIMES},1,yes,"a, b"`],
+  ['Start,Minutes,Impact,Users affected,Type\n2026-11-13 14:02,47,major,1200,Maintenance', `${TIMES},1,yes,,,major,,`],
+  ['Event,Date-Time,Duration (in mins.)\nUp,2026-11-13 14:49,900\nDown,2026-11-13 14:02,47', PLAIN],
+  [
+    '{"data":[{"attributes":{"title":"dns","startedAt":"2026-11-13T13:02:00Z","resolvedAt":"2026-11-13T13:49:00Z","services":[{"name":"Checkout API"}]}}]}',
+    `${PLAIN}dns`,
+  ],
+  ['```json\n[{"start":1794574920,"minutes":47}]\n```\n', PLAIN],
+  ['Start,Duration (mm:ss)\n2026-11-13 14:02,47:00', PLAIN],
+  ['Date;Heure de début;Heure de fin\n13/11/2026;14h02;14h49', PLAIN],
+  ['Start Time,Resolve Time\n2026-11-13 14:02,2026-11-13 14:49', PLAIN],
+  ['Timestamp,Date of outage,Minutes\n2026-11-15 9:12:44,2026-11-13 14:02,47', PLAIN],
+  ['Start (New York time),Minutes\n2026-11-13 08:02,47', PLAIN],
+  ['Start,Minutes\n2026-11-13 13:02,47\nAll times are UTC', PLAIN],
+  ['Outages 2025\nStart,Minutes\n13 Nov 14:02,47', PLAIN.replaceAll('2026', '2025')],
+  ['Year,Start,Minutes\n2025,13 Nov 14:02,47', PLAIN.replaceAll('2026', '2025')],
+  ['Start,Minutes,Unplanned\n2026-11-13 14:02,47,no', `${TIMES},1,yes,`],
+  ['Start,Minutes,Sort of work\n2026-11-13 14:02,47,Planned', `${TIMES},1,yes,`],
+  // Each of these has a second row that isn't an outage of checkout.
+  ...[
+    ['Host', 'Checkout', 'db7'],
+    ['Stack', 'production', 'staging'],
+    ['Counts toward SLA', 'yes', 'no'],
+    ['up', 'false', 'true'],
+    ['Up', '0', '1'],
+    ['is_healthy', 'N', 'Y'],
+    ['down', 'TRUE', 'FALSE'],
+    ['Outage', 'x', ''],
+    ['False positive', 'no', 'yes'],
+    ['Status', 'offline', 'online'],
+    ['Status code', '503', '200'],
+    ['Probe said', 'DOWN', 'UP'],
+    ['checkout', '1.0', '0.0'],
+    ['checkout_affected', 'x', ''],
+    ['Checkout', 'down', 'up'],
+  ].map(([name, ours, other]) => [
+    `Start,Minutes,${name}\n2026-11-13 14:02,47,${ours}\n2026-11-14 14:02,5,${other}`,
+    PLAIN,
+  ]),
+  ['Start,Minutes\nCheckout,\n2026-11-13 14:02,47\nBilling,\n2026-11-14 14:02,5', PLAIN],
+  ['Start,Minutes\n2026-11-13 14:02,47\n2026-11-13 14:02,47', PLAIN],
+  ['{"checkout":[{"start":1794574920,"minutes":47}],"billing":[{"start":1794674920,"minutes":5}]}', PLAIN],
+  [
+    '[{"services":{"type":"list","value":["checkout"]},"period":{"start":1794574920,"end":{"$date":"2026-11-13T13:49:00Z"}}}]',
+    PLAIN,
+  ],
+  ['[{"minutes":47,"stamps":[{"value":{"value":"2026-11-13T13:02:00Z"},"stamp":{"name":"Impact started"}}]}]', PLAIN],
+  ['Start,Minutes,checkout\n2026-11-13 14:02,47,1\n2026-11-14 14:02,5,0\nTotal,52,7', PLAIN],
+  ['Monitor,State,Time\nCheckout,down,2026-11-13 14:02\nCHECKOUT,up,2026-11-13 14:49', PLAIN],
+  // Drills and notices.
+  ...[
+    ['isDrill', 'false', 'true'],
+    ['Type', 'incident', 'Game day'],
+    ['Impact', '', 'none'],
+  ].map(([name, real, other]) => [
+    `Start,Minutes,${name}\n2026-11-13 14:02,47,${real}\n2026-11-14 14:02,5,${other}`,
+    PLAIN,
+  ]),
+  // Statuspage's time of the fix: one that held, one that began the incident, and one before a relapse.
+  ...[
+    { monitoring_at: '2026-11-13T13:49:00Z', resolved_at: '2026-11-16T08:00:00Z' },
+    { monitoring_at: '2026-11-13T13:02:01Z' },
+    {
+      monitoring_at: '2026-11-13T13:10:00Z',
+      incident_updates: [{ status: 'identified', created_at: '2026-11-13T13:15:00Z' }],
+    },
+  ].map((more) => [
+    JSON.stringify([{ started_at: '2026-11-13T13:02:00Z', resolved_at: '2026-11-13T13:49:00Z', ...more }]),
+    PLAIN,
+  ]),
+  // One incident over several rows.
+  ...[
+    '7,2026-11-13 14:30,14:49\n7,2026-11-13 14:02,14:10\n7,2026-11-13 14:10,14:30',
+    '7,2026-11-13 14:02,14:49\n7,2026-11-13 14:10,14:20',
+    ',2026-11-13 14:02,14:10\n,2026-11-13 14:10,14:49',
+  ].map((rows) => [`incident_id,start,end\n${rows}`, PLAIN]),
+  [
+    'ID,Start,Minutes,Share\n7,2026-11-13 14:02,23.5,100%\n7,2026-11-13 14:25:30,23.5,50%',
+    `${TIMES},0.75,no,,"2026-11-13 13:02-13:25:30 UTC; 2026-11-13 13:25:30-13:49 UTC 50%",,,`,
+  ],
+  // Monitors' logs.
+  ...[
+    ['Status', 'Up', 'Down'],
+    ['up', '1', '0'],
+    ['failed', 'false', 'true'],
+    ['HTTP status', '200', '502'],
+    ['Event', 'recovered', 'outage'],
+  ].map(([name, up, down]) => [
+    `Time,${name}\n2026-11-13 15:00,${up}\n2026-11-13 14:49,${up}\n2026-11-13 14:30,${down}\n2026-11-13 14:02,${down}\n2026-11-13 09:00,${up}`,
+    PLAIN,
+  ]),
+  ...['Name', 'Monitor'].map((name) => [
+    `${name},Status,DateTime,Message\ncheckout,Down,2026-11-13 14:02,dns\nbilling,Up,2026-11-13 14:10,ok\ncheckout,Up,2026-11-13 14:49,ok`,
+    `${PLAIN}dns`,
+  ]),
+  ['URL,State,Time\n/a,down,2026-11-13 14:02\n/b,up,2026-11-13 14:10\n/a,up,2026-11-13 14:49', PLAIN],
+  ['Status,Time\nmaintenance,2026-11-13 14:02\nup,2026-11-13 14:49', `${TIMES},1,yes,`],
+  ['[{"time":1794574920,"up":false},{"time":1794577740,"up":true}]', PLAIN],
+  ['Start,Minutes,Note\n2026-11-13 14:02,47,\u001b[32mdns\u001b[0m\0\n\0\0\0\0', `${PLAIN}dns`],
+  ['Day,Minutes\n2026-11-13,47', 'checkout,2026-11-13T11:00:00 day,,2820,1,no,'],
+])('%j is stored once its preview is confirmed', async (file, stored) => {
+  const { upload, press, ledger } = await channel()
+  expect(await upload(file)).toContain('1 new incident (47 minutes in all')
+  expect(await ledger()).toEqual([])
+  await press('Import')
+  expect(await ledger()).toEqual([stored])
+})
+
+test.each([
   ['Start,Minutes\n03/11/2026 14:02,47', '3 Nov', '2026-11-03T13:02'],
   ['Start,Minutes\n03/11/2026 14:02,47', '11 Mar', '2026-03-11T13:02'],
   ['Start,Duration\n2026-11-13 14:02,47', '47 minutes', PLAIN],

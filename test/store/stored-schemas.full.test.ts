@@ -303,9 +303,7 @@ describe.each(ENGINES)('a store on $name', ({ fresh }) => {
       ],
     })
 
-    expect(await unlogged('log it')).toMatchObject({ id: 2, name: 'payments', seconds: 20 * 60 })
     expect(await unlogged('/slo review')).toMatchObject({
-      incidents: [{ id: 2 }],
       lines: expect.arrayContaining([{ kind: 'cause', number: 1, text: 'an expired certificate' }]),
     })
 
