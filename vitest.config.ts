@@ -12,14 +12,14 @@ const PROJECTS = [
   {
     name: 'quick',
     include: ALL,
-    exclude: [...named('full,sweep,long'), 'test/old/**'],
+    exclude: named('full,sweep,long'),
     testTimeout: 120_000,
     hookTimeout: 120_000,
     // These hardly wait, and each worker has to load and compile the whole program. Vitest wants a group for each number of workers.
     maxWorkers: 2,
     sequence: { groupOrder: 0 },
   },
-  { name: 'full', include: named('full,sweep'), exclude: ['test/old/**'] },
+  { name: 'full', include: named('full,sweep') },
   { name: 'long', include: named('long,sweep'), env: { THOROUGH: '1' } },
 ]
 

@@ -5,7 +5,6 @@ import type { Context, TextFile } from '../core/context.ts'
 import type { Candidate } from '../core/typed/candidate.ts'
 import { isWebPage } from '../format/decode.ts'
 import { hasQuestionMark } from '../format/text.ts'
-import { plumbingCall } from '../record/calls.ts'
 import { isMostlyTimed, isPostmortem } from '../values/postmortem/postmortem.ts'
 import { findHeader } from '../values/table/table.ts'
 import { isDocumentFile } from './documents/document-file.ts'
@@ -15,7 +14,7 @@ import { isSloFile } from './read/slo-files.ts'
 
 /** Unless somebody asks for the import, even Nines' own CSV gets a preview. */
 const importOf = (text: string | undefined, isAsked: boolean): Candidate => ({
-  call: isAsked ? sloCall('import', { text }) : plumbingCall('import-preview', { text }),
+  call: isAsked ? sloCall('import', { text }) : sloCall('import-preview', { text }),
 })
 
 const isTable = ({ text }: TextFile): boolean =>

@@ -4,7 +4,6 @@ import { type Call, sloCall } from '../core/call.ts'
 import type { Context } from '../core/context.ts'
 import type { Button } from '../core/reply.ts'
 import { shortened } from '../format/text.ts'
-import { plumbingCall } from '../record/calls.ts'
 import type { Turn } from '../record/receipt.ts'
 import { hasExactLength } from '../record/seen.ts'
 import { isExact, mayOverlap } from '../record/size.ts'
@@ -15,7 +14,7 @@ import { sharingFor } from './log/sharing.ts'
 type Maker = Pick<Context, 'button'>
 
 /** The call behind **Change**. */
-export const changeCall = (incident: Incident): Call => plumbingCall('log-form', { incident: refOf(incident) })
+export const changeCall = (incident: Incident): Call => sloCall('log-form', { incident: refOf(incident) })
 
 export const awaitsLogging = ({ isLogged, isRemoved, counts }: Incident): boolean =>
   !isLogged && !isRemoved && counts === 'yes'
@@ -46,7 +45,7 @@ export async function sharingButtons(incident: Incident, turn: Turn): Promise<(B
   const sharing = awaitsLogging(incident) && hasAllValues(incident) && (await sharingFor(incident, turn))
   if (!sharing) return usual
   const label = `Log it and share with ${shortened(sharing.name, LONGEST_CHANNEL)}`
-  return [turn.context.button(label, plumbingCall('log-and-share', { incident: refOf(incident) })), ...usual.slice(1)]
+  return [turn.context.button(label, sloCall('log-and-share', { incident: refOf(incident) })), ...usual.slice(1)]
 }
 
 /** Whether a known incident counts wherever a report does, so that nothing is lost if the report is taken for it. */
@@ -64,5 +63,5 @@ export function sameButton(report: Incident, others: readonly Incident[], { butt
   const known =
     awaitsLogging(report) && others.findLast((each) => mayStandFor(each, report) && mayOverlap(each, report))
   if (!known) return undefined
-  return button(`Same as #${known.number}`, plumbingCall('same', { incident: refOf(report), as: refOf(known) }))
+  return button(`Same as #${known.number}`, sloCall('same', { incident: refOf(report), as: refOf(known) }))
 }

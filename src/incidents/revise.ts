@@ -2,10 +2,9 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { isGuest } from '../core/access/viewer.ts'
-import type { Choice } from '../core/call.ts'
+import { type Choice, sloCall } from '../core/call.ts'
 import { Refusal } from '../core/refusal.ts'
 import { countText } from '../format/numbers.ts'
-import { plumbingCall } from '../record/calls.ts'
 import { askFirst, type Change, type Draft, newId, saveChange } from '../record/change.ts'
 import { figuresText, incidentName, lengthText } from '../record/describe.ts'
 import { isNoCheaper } from '../record/permissions.ts'
@@ -155,7 +154,7 @@ async function suggestMeanwhile(drastic: readonly Edit[], { summary }: Draft, re
 function keepChoice(answering: readonly Edit[]): Choice[] {
   const [only, other] = editsOf('suggestion', { edits: answering })
   if (!only?.before || other) return []
-  return [{ label: 'Keep it', call: plumbingCall('answer-suggestion', { suggestion: only.before.id, update: 'no' }) }]
+  return [{ label: 'Keep it', call: sloCall('answer-suggestion', { suggestion: only.before.id, update: 'no' }) }]
 }
 
 /** Saves a revision. Throws a Refusal that asks first if it makes an incident ten times as long. */

@@ -1,7 +1,7 @@
 // Asks which SLO a report was about, if several channels have one of its name. Until then it counts on each.
 
+import { sloCall } from '../core/call.ts'
 import type { Button } from '../core/reply.ts'
-import { plumbingCall } from '../record/calls.ts'
 import { type Reader, sloOf } from '../record/reader.ts'
 import type { Turn } from '../record/receipt.ts'
 import type { Incident } from '../store/record.ts'
@@ -32,7 +32,7 @@ export async function rivalButtons(told: readonly Incident[], turn: Turn): Promi
   const row: Button[] = []
   for (const incident of new Map(doubted.map((each) => [each.slo, each])).values()) {
     const label = await labelOf(sloOf(incident, turn) as SloRow, turn)
-    const button = turn.context.button(label, plumbingCall('pick-rival', { incident: refOf(incident) }))
+    const button = turn.context.button(label, sloCall('pick-rival', { incident: refOf(incident) }))
     if (button) row.push(button)
   }
   return row

@@ -1,13 +1,12 @@
 // Answers a suggestion: **Update to …** gives the incident its figures, and **Keep it** drops them.
 
-import type { Call } from '../core/call.ts'
+import { type Call, sloCall } from '../core/call.ts'
 import type { Context } from '../core/context.ts'
 import { needed } from '../core/option.ts'
 import { Refusal, unlessRefused } from '../core/refusal.ts'
 import { type Button, compact, type Reply } from '../core/reply.ts'
 import { subcommand } from '../core/subcommand.ts'
 import { cut } from '../format/text.ts'
-import { plumbingCall } from '../record/calls.ts'
 import { saveChange } from '../record/change.ts'
 import { figuresText, incidentName, phaseShareText } from '../record/describe.ts'
 import {
@@ -31,7 +30,7 @@ import { timeBeside } from './instants.ts'
 import { revise, saveRevision } from './revise.ts'
 
 const answerCall = ({ id }: Suggestion, update: 'yes' | 'no'): Call =>
-  plumbingCall('answer-suggestion', { suggestion: id, update })
+  sloCall('answer-suggestion', { suggestion: id, update })
 
 /** Throws a Refusal if the incident is logged, and the suggested figures aren't exact. */
 const phasesFor = ({ phases }: Suggestion, { isLogged }: Incident, now: number): readonly Phase[] =>

@@ -3,13 +3,12 @@
 import { randomBytes } from 'node:crypto'
 import { isGuest } from '../core/access/viewer.ts'
 import { expiredButton } from '../core/buttons.ts'
-import type { Call } from '../core/call.ts'
+import { type Call, sloCall } from '../core/call.ts'
 import { nameOf } from '../core/people.ts'
 import { confirmation, Refusal } from '../core/refusal.ts'
 import type { Edit, Entry, Incident } from '../store/record.ts'
 import type { Ms, SloRow } from '../store/schema.ts'
 import { DAY_MS, localOf } from '../values/time.ts'
-import { plumbingCall } from './calls.ts'
 import { namesakeEdits } from './namesake.ts'
 import { withCheckedSharing } from './passing-on.ts'
 import { changedFields, checkPlace, needsMember, type Surroundings } from './permissions.ts'
@@ -45,8 +44,8 @@ const REPORT_MS = 30 * DAY_MS
 /** Short enough for a button. */
 export const newId = (): string => randomBytes(9).toString('base64url')
 
-export const undoCall = ({ id }: Pick<Change, 'id'>): Call => plumbingCall('undo', { change: id })
-const approveCall = (id: string): Call => plumbingCall('approve', { change: id })
+export const undoCall = ({ id }: Pick<Change, 'id'>): Call => sloCall('undo', { change: id })
+const approveCall = (id: string): Call => sloCall('approve', { change: id })
 
 /** The place that numbers an incident, which is the widest one that can see it. */
 function homeOf(incident: Incident, slo: SloRow | undefined, { viewer }: Reader): string {

@@ -1,9 +1,9 @@
 // The buttons that settle a verdict which waits on an outage from chat: **It's back**, **Go ahead**, and the **Yes** for other figures.
 
+import { sloCall } from '../core/call.ts'
 import type { Context } from '../core/context.ts'
 import { digestOf } from '../core/overwrite.ts'
 import { type Button, compact } from '../core/reply.ts'
-import { plumbingCall } from '../record/calls.ts'
 import { figuresText } from '../record/describe.ts'
 import type { ReadContext, Reader } from '../record/reader.ts'
 import { isExact, isFailing, isRunning } from '../record/size.ts'
@@ -16,7 +16,7 @@ type Maker = Reader<ReadContext & Pick<Context, 'button'>>
 export const figuresDigest = ({ phases }: Pick<Figures, 'phases'>): string => digestOf([phases])
 
 const callFor = (form: 'is-back' | 'go-ahead', incident: Incident) =>
-  plumbingCall(form, { incident: incident.id, shown: figuresDigest(incident) })
+  sloCall(form, { incident: incident.id, shown: figuresDigest(incident) })
 
 /** For an outage that nobody has given an all-clear for. */
 export function backButton(incident: Incident, { context, now }: Maker): Button | undefined {
@@ -46,7 +46,7 @@ export function agreeButtons({ suggestions, incidents }: Budget, { context, view
   const latest = suggestions.at(-1)
   const incident = incidents.find(({ id }) => id === latest?.incident)
   if (!latest || latest.counts === 'yes' || incident?.place !== viewer.place) return []
-  const answer = (update: 'yes' | 'no') => plumbingCall('answer-suggestion', { suggestion: latest.id, update })
+  const answer = (update: 'yes' | 'no') => sloCall('answer-suggestion', { suggestion: latest.id, update })
   return compact([
     context.button(`Yes, don't count #${incident.number}`, answer('yes')),
     context.button('Keep it', answer('no')),

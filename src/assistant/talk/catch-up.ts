@@ -13,7 +13,6 @@ import type { Candidate } from '../../core/typed/candidate.ts'
 import { maskSecrets } from '../../format/secrets.ts'
 import { findingEdits } from '../../incidents/findings/save.ts'
 import { oneOf } from '../../incidents/options.ts'
-import { plumbingCall } from '../../record/calls.ts'
 import { newId } from '../../record/change.ts'
 import { openReader } from '../../record/reader.ts'
 import { words } from '../../slos/options.ts'
@@ -80,7 +79,7 @@ async function ofThread(after: Ms, context: Context): Promise<Reply> {
     throw cannotRead(
       'Reading threads is off, so I only see messages that mention me. Whoever runs me can turn it on with NINES_READ_THREADS=questions. Until then, paste the messages under “catch up”, or use Add to review on them.',
     )
-  const readOn = async (until: Ms): Promise<Call> => plumbingCall('read-on', { after: `${until}` })
+  const readOn = async (until: Ms): Promise<Call> => sloCall('read-on', { after: `${until}` })
   return propose(await asker.history(after), after, readOn, context)
 }
 
@@ -114,12 +113,7 @@ async function ofHeld(upload: string, after: Ms, context: Context): Promise<Repl
     .use(storedUploads)
     .held({ workspace, place, id: `transcript/${upload}` }, now.epochMilliseconds)
   if (!held) throw new Refusal('unknown-button', 'I only keep a transcript for a day. Send it again.')
-  return propose(
-    JSON.parse(held),
-    after,
-    async (until) => plumbingCall('read-on', { upload, after: `${until}` }),
-    context,
-  )
+  return propose(JSON.parse(held), after, async (until) => sloCall('read-on', { upload, after: `${until}` }), context)
 }
 
 /** A file only goes to the model after a press. */
@@ -129,10 +123,7 @@ async function offerToRead(context: Context): Promise<Reply> {
     context.files.map(({ text }) => text),
     context,
   )
-  const button = context.button(
-    'Read with the model',
-    plumbingCall('read-on', { upload: await hold(history, context) }),
-  )
+  const button = context.button('Read with the model', sloCall('read-on', { upload: await hold(history, context) }))
   const question = `Should I send this transcript to the language model (${name}), and propose what it finds?`
   const answer = { type: 'catch-up', read: 0, by: 'model', proposals: [], changes: [] } as Reply['answer']
   return { blocks: [text(question), ...buttons([button])], answer }
@@ -161,7 +152,7 @@ export const readOn = subcommand({
     if (!pasted) return ofThread(Number(after), context)
     const history = await loadTranscript([pasted], context)
     const next = async (until: Ms): Promise<Call> =>
-      plumbingCall('read-on', { upload: await hold(history, context), after: `${until}` })
+      sloCall('read-on', { upload: await hold(history, context), after: `${until}` })
     return propose(history, 0, next, context)
   },
 })
@@ -174,7 +165,7 @@ export function readCatchUp(message: string): Candidate | undefined {
   const [asked] = ASKS.exec(message) ?? []
   if (asked === undefined) return undefined
   const pasted = message.slice(asked.length).trim()
-  return { call: pasted ? plumbingCall('read-on', { pasted }) : sloCall('catch-up') }
+  return { call: pasted ? sloCall('read-on', { pasted }) : sloCall('catch-up') }
 }
 
 export const asksToCatchUp = (message: string): boolean => ASKS.test(message) || /^\/\S+ catch-up\b/.test(message)

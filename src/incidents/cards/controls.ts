@@ -3,7 +3,6 @@
 import { sloCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import { type Block, type Button, buttons, link, type Maybe, menu, smallText, text } from '../../core/reply.ts'
-import { plumbingCall } from '../../record/calls.ts'
 import { figuresText, incidentName } from '../../record/describe.ts'
 import { type ReadContext, type Reader, type SeenReview, suggestionsFor } from '../../record/reader.ts'
 import { backButton } from '../../slos/vague-buttons.ts'
@@ -63,7 +62,7 @@ function usualControls(seen: SeenReview, reader: CardReader): Block[] {
     ]),
     ...menu('More', [
       add,
-      editableLines(seen, reader).length > 0 && context.button('Edit', plumbingCall('lines-form', which)),
+      editableLines(seen, reader).length > 0 && context.button('Edit', sloCall('lines-form', which)),
       context.button('Timeline', sloCall('review', { ...which, part: 'timeline' })),
       ...dismissible.map((each) => dismissButton(each, context)),
       share && context.button(share.label, share.call),

@@ -1,10 +1,10 @@
 // Asks once about a forgotten incident: whether to log an unconfirmed one, and whether one that has been running for hours is over.
 
 import { nobodyIn } from '../../core/asker.ts'
+import { sloCall } from '../../core/call.ts'
 import { type LogProblem, mayHaveOutsiders, type Poster, type PostOutcome } from '../../core/platform/adapter.ts'
 import { type Block, bold, buttons, type Reply, text } from '../../core/reply.ts'
 import { postButton } from '../../core/schedule/post-button.ts'
-import { plumbingCall } from '../../record/calls.ts'
 import { figuresText, incidentName, lengthText } from '../../record/describe.ts'
 import { openReader, type Reader, sloOf } from '../../record/reader.ts'
 import { isRunning, startOf } from '../../record/size.ts'
@@ -87,7 +87,7 @@ function endQuestion(incident: Incident, reader: Reader): Reply {
       : { asks: `Is ${name} still down?`, why: "If it's over, tell me when it was back.", label: "It's back" }
   const facts = ` #${incident.number} has been running for ${lengthText(reader.now - at)}, since `
   const words = text(bold(wording.asks), facts, { kind: 'time', at }, `. ${wording.why}`)
-  const end = postButton(wording.label, plumbingCall('end-form', { incident: refOf(incident) }))
+  const end = postButton(wording.label, sloCall('end-form', { incident: refOf(incident) }))
   return questionOf('still-down', words, ...buttons([end]))
 }
 

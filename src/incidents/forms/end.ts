@@ -5,7 +5,6 @@ import { needed } from '../../core/option.ts'
 import { Refusal } from '../../core/refusal.ts'
 import type { Reply } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
-import { plumbingCall } from '../../record/calls.ts'
 import { figuresText, incidentName } from '../../record/describe.ts'
 import { openReader } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
@@ -21,7 +20,7 @@ export function endFormReply(incident: Incident, turn: Turn, end?: string): Repl
   const field = { name: 'end', label: 'When it was back', placeholder: '14:49, or now', ...(end && { value: end }) }
   const about = `Sending this ends ${incidentName(incident, turn)} (${figuresText(incident, turn.clock)}). ${zoneText(turn.clock)}`
   const send = sloCall('edit', { ...which, phase: 'last' })
-  const form = turn.context.form('End the incident', about, [field], send, plumbingCall('end-form', which))
+  const form = turn.context.form('End the incident', about, [field], send, sloCall('end-form', which))
   return { private: true, blocks: [form], answer: { type: 'review-form' } }
 }
 

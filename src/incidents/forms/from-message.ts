@@ -1,13 +1,12 @@
 // **Log as incident** in a message's menu: the outage's form, with the SLO, times and share that the message gives.
 
-import { defined } from '../../core/call.ts'
+import { defined, sloCall } from '../../core/call.ts'
 import { optional } from '../../core/option.ts'
 import type { Clock } from '../../core/read/values.ts'
 import { compact, type Reply } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { maskSecrets } from '../../format/secrets.ts'
 import { cut } from '../../format/text.ts'
-import { plumbingCall } from '../../record/calls.ts'
 import { incidentsOn, openReader } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { isRunning } from '../../record/size.ts'
@@ -60,7 +59,7 @@ function logForm(text: string, slo: SloRow | undefined, sent: Clock, turn: Turn)
   const about = compact([lead, guess, zoneText(turn.clock)]).join(' ')
   const fields = fieldsFor({ ...found, note: noteFor(text) }, undefined, turn)
   // The call that reopens it leaves out the message, because a long call is stored even if the form is cancelled.
-  const form = turn.context.form('Log as incident', about, fields, sendCall({}), plumbingCall('log-form', found))
+  const form = turn.context.form('Log as incident', about, fields, sendCall({}), sloCall('log-form', found))
   return { private: true, blocks: [form], answer: { type: 'review-form' } }
 }
 

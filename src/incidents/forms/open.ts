@@ -7,7 +7,6 @@ import { Refusal } from '../../core/refusal.ts'
 import { compact, type Field, type Reply, START_FORM } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { zoneLabel } from '../../format/zone.ts'
-import { plumbingCall } from '../../record/calls.ts'
 import { incidentName, serviceOf } from '../../record/describe.ts'
 import { openReader, threadReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
@@ -22,8 +21,8 @@ import { digestOf, hasUnknownShare, type Values, valuesOf } from './shown.ts'
 
 export const formAnswer = z.strictObject({ type: z.literal('review-form') })
 
-const formCall = (raw: Raw): Call => plumbingCall('log-form', raw)
-export const sendCall = (raw: Raw): Call => plumbingCall('send-form', raw)
+const formCall = (raw: Raw): Call => sloCall('log-form', raw)
+export const sendCall = (raw: Raw): Call => sloCall('send-form', raw)
 
 export const zoneText = ({ zone, isAssumed }: Clock): string =>
   isAssumed ? 'Give the times a zone, such as UTC.' : `Times are in ${zoneLabel(zone)}.`

@@ -1,12 +1,12 @@
 // **Edit** on a card: a form with a field for each of the review's lines. Emptying one drops it, and a label changes its kind.
 
+import { sloCall } from '../../core/call.ts'
 import { optional } from '../../core/option.ts'
 import { digestOf } from '../../core/overwrite.ts'
 import { Refusal } from '../../core/refusal.ts'
 import { type Field, menu, type Reply, text } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { maskSecrets } from '../../format/secrets.ts'
-import { plumbingCall } from '../../record/calls.ts'
 import { isLineFromHere, openReader, type Reader, type SeenReview } from '../../record/reader.ts'
 import type { Line } from '../../store/record.ts'
 import { FIELDS, lineTitle } from '../../values/review/kinds.ts'
@@ -38,7 +38,7 @@ export const linesForm = subcommand({
   options: { incident: WHICH.incident, page: optional(freeText, 'Which of its pages') },
   async run({ incident, page }, context, raw): Promise<Reply> {
     const turn = await openReader(context)
-    const lines = editableLines(await findReview({ incident }, plumbingCall('lines-form', raw), turn), turn)
+    const lines = editableLines(await findReview({ incident }, sloCall('lines-form', raw), turn), turn)
     const size = Math.min(NAMES.length, context.asker.mostFields ?? NAMES.length)
     const pages = Array.from({ length: Math.ceil(lines.length / size) }, (_, at) =>
       lines.slice(at * size, (at + 1) * size),
@@ -50,7 +50,7 @@ export const linesForm = subcommand({
     if (!shown) {
       const choices = pages.slice(0, MOST_PAGES).map((own, at) => {
         const ends = new Set([own[0], own.at(-1)].flatMap((line) => (line ? labelOf(line) : [])))
-        return context.button([...ends].join(' to '), plumbingCall('lines-form', { incident, page: String(at) }))
+        return context.button([...ends].join(' to '), sloCall('lines-form', { incident, page: String(at) }))
       })
       return { private: true, blocks: [text('Which lines do you want to edit?'), ...menu('Lines', choices)], answer }
     }
@@ -63,12 +63,12 @@ export const linesForm = subcommand({
         optional: true,
       }),
     )
-    const send = plumbingCall('send-lines', {
+    const send = sloCall('send-lines', {
       incident,
       shown: shown.map((line) => shownOf(line.id, line.text)).join(' '),
     })
     const about = 'Empty a line to drop it, add a line break to split it, or start it with a label such as "cause:".'
-    const form = context.form('Edit the lines', about, fields, send, plumbingCall('lines-form', { incident, page }))
+    const form = context.form('Edit the lines', about, fields, send, sloCall('lines-form', { incident, page }))
     return { private: true, blocks: [form], answer }
   },
 })
@@ -90,7 +90,7 @@ export const sendLines = subcommand({
   },
   async run({ incident, shown = '' }, context, raw): Promise<Reply> {
     const turn = await openReader(context)
-    const seen = await findReview({ incident }, plumbingCall('lines-form', { incident }), turn)
+    const seen = await findReview({ incident }, sloCall('lines-form', { incident }), turn)
     const lines = editableLines(seen, turn)
     const edits = shown.split(' ').flatMap((was, at) => {
       const [id = ''] = was.split('.')

@@ -6,7 +6,6 @@ import { confirmation, type Refusal } from '../../core/refusal.ts'
 import { delegateTo } from '../../core/replies/delegate.ts'
 import type { Reply } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
-import { plumbingCall } from '../../record/calls.ts'
 import { askFirst, type Draft, saveChange } from '../../record/change.ts'
 import { figuresText, incidentName } from '../../record/describe.ts'
 import { openReader, type Reader, type SeenReview, sloOf, threadReview } from '../../record/reader.ts'
@@ -131,7 +130,7 @@ async function logThread(args: LogArgs, raw: Raw, turn: Turn): Promise<Reply> {
   const meant = (counted.length > 0 ? counted : unconfirmed).filter(
     (each) => !slo || each.slo === null || each.slo === slo.id,
   )
-  if (meant.length === 0) return delegateTo(plumbingCall('log-form', raw), turn.context)
+  if (meant.length === 0) return delegateTo(sloCall('log-form', raw), turn.context)
   throw await askFirst(await loggingDraft(meant, args, turn), turn)
 }
 

@@ -1,10 +1,9 @@
 // Asks for one thing that a pasted timeline has left open, with the likeliest lines as buttons.
 
-import { defined, type Raw } from '../../core/call.ts'
+import { defined, type Raw, sloCall } from '../../core/call.ts'
 import { question, ranked, withParts } from '../../core/parts.ts'
 import type { Reply } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
-import { plumbingCall } from '../../record/calls.ts'
 import { loadReview, openReader } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { usualSlos } from '../../slos/choose.ts'
@@ -87,7 +86,7 @@ export async function withNextQuestion(reply: Reply, turn: Turn): Promise<Reply>
   const open = seen && incident && findOpen(incident, seen.lines, seen.review.zone, turn)
   if (!open) return reply
   const row = open.choices.map(({ label, values }) =>
-    turn.context.button(label, plumbingCall('pick', { ...values, incident: refOf(incident) })),
+    turn.context.button(label, sloCall('pick', { ...values, incident: refOf(incident) })),
   )
   return withParts(reply, question(open.words), ranked('answer', ...row))
 }

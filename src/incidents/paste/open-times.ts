@@ -1,9 +1,8 @@
 // Asks what a timeline's times mean, if they can be read in two ways. A Hold stands in for the outage meanwhile.
 
 import { isGuest } from '../../core/access/viewer.ts'
-import type { Raw } from '../../core/call.ts'
+import { type Raw, sloCall } from '../../core/call.ts'
 import { Refusal } from '../../core/refusal.ts'
-import { plumbingCall } from '../../record/calls.ts'
 import { newId, saveChange } from '../../record/change.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { added, deleted } from '../../record/rows.ts'
@@ -18,12 +17,12 @@ import type { Paste } from './read.ts'
 
 /** Throws the first question, whose answers make the call again. */
 async function askAboutTimes({ text, layout }: Paste, setting: TimelineContext, raw: Raw, turn: Turn): Promise<void> {
-  if (zoneNameOf(layout) === undefined) await clockForTimes(text, plumbingCall('timeline', raw), turn.context)
+  if (zoneNameOf(layout) === undefined) await clockForTimes(text, sloCall('timeline', raw), turn.context)
   const [open] = openQuestions(layout, setting)
   if (!open) return
   const choices = open.readings.map(({ label, rewrite, secondPassFrom }) => ({
     label,
-    call: plumbingCall('timeline', { ...raw, text: rewrite(text), later: secondPassFrom?.toString() ?? raw.later }),
+    call: sloCall('timeline', { ...raw, text: rewrite(text), later: secondPassFrom?.toString() ?? raw.later }),
   }))
   throw new Refusal('which', open.question, '/slo tell when=14:02-14:49').offering(choices)
 }

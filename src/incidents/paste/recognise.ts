@@ -1,9 +1,9 @@
 // Recognises a timeline that was pasted, or sent as a file.
 
+import { sloCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import type { Candidate } from '../../core/typed/candidate.ts'
 import { clean, LONGEST_PASTE } from '../../format/text.ts'
-import { plumbingCall } from '../../record/calls.ts'
 import { stateOfAlert } from '../../values/alert.ts'
 import { readPostmortem } from '../../values/postmortem/postmortem.ts'
 import { findTimeline } from '../../values/timeline/find.ts'
@@ -23,5 +23,5 @@ function isTimeline(text: string): boolean {
 export function readPastedTimeline(text: string, { files }: Pick<Context, 'files'>): Candidate | undefined {
   if (files.length > 1) return undefined
   const whole = files[0] ? `${text}\n${clean(files[0].text)}`.trim() : text
-  return isTimeline(withoutRecordingOffsets(whole)) ? { call: plumbingCall('timeline', { text: whole }) } : undefined
+  return isTimeline(withoutRecordingOffsets(whole)) ? { call: sloCall('timeline', { text: whole }) } : undefined
 }

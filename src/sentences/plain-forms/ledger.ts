@@ -1,7 +1,6 @@
 // The plain forms for SLOs and incidents.
 
 import { homeCall, sloCall } from '../../core/call.ts'
-import { plumbingCall } from '../../record/calls.ts'
 import { logCall } from '../../slo-command/log-call.ts'
 import { chooseSlo, requireChannelSlo } from '../../slos/choose.ts'
 import { businessHoursIn } from '../../values/business-hours.ts'
@@ -69,7 +68,7 @@ export const LEDGER_FORMS: readonly PlainForm[] = [
         return name === undefined && text === undefined ? sloCall('confirm') : sloCall('log', { name })
       const told = thread.subject?.told ?? []
       // The form shows what a sum's outage would be logged as.
-      return told.length > 0 ? plumbingCall('log-form', { name, when: printOutages(told), note: text }) : undefined
+      return told.length > 0 ? sloCall('log-form', { name, when: printOutages(told), note: text }) : undefined
     },
   },
   {
