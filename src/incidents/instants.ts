@@ -7,14 +7,15 @@ import { dateText } from '../values/day.ts'
 import { foreignWords } from '../values/outage/vocabulary.ts'
 import { DAY_MS, dateTimeText, readTimeOption } from '../values/time.ts'
 import { clockText } from '../values/time-text.ts'
-import { valuesIn } from '../values/values.ts'
+import { hasTime, valuesIn } from '../values/values.ts'
 
 /**
  * Parses one point in time. A time without a day falls on `day`, or else on the day that puts it nearest to `near`.
  * Throws a Refusal unless the text is exactly one time.
  */
 export function readInstant(given: string, option: string, near: Ms | undefined, clock: Clock, day?: string): Ms {
-  const [value, other] = valuesIn(given)
+  // "8 in the evening" is only a time after "at".
+  const [value, other] = valuesIn(hasTime(given) || !given.includes(' ') ? given : `at ${given}`)
   if (value?.kind === 'time' && !other && foreignWords(given).length === 0)
     return readTimeOption(value, option, clock, { near, day })
   const message = `I can't read ${quoted(given)} as a time. Write it like 14:02 or 2026-11-02 14:02.`

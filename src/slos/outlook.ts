@@ -49,7 +49,7 @@ export const isCurrent = ({ period, now }: Budget): boolean => period.from <= no
 const horizonOf = ({ period, now }: Budget): Ms =>
   period.kind === 'rolling' ? now + period.to - period.from : period.to
 
-function runsOutText(budget: Budget, { zone }: Clock): string {
+export function runsOutText(budget: Budget, { zone }: Clock): string {
   const { now, spent, traffic } = budget
   // A count says nothing of how fast events are failing now.
   const goesByCount = traffic !== undefined && counted(budget).some((each) => isRunning(each) && each.failed !== null)

@@ -3,6 +3,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { recordQueries } from '../../src/record/queries.ts'
+import { isExact } from '../../src/record/size.ts'
 import { openTeam } from '../support/team.ts'
 
 const pick = (words: string) => fc.constantFrom(...words.split('|'))
@@ -28,7 +29,7 @@ const sentence = fc
   )
   .map(([opening, clauses, words, ending]) => `${opening}${clauses.join(', and ')} ${words}${ending}`)
 
-test('only a plain form or a Yes changes the figures of an incident', async () => {
+test('only a plain form or a Yes changes the figures of an incident that has them all', async () => {
   let suggestions = 0
   await fc.assert(
     fc.asyncProperty(fc.boolean(), fc.array(sentence, { minLength: 4, maxLength: 8 }), async (isLogged, said) => {
@@ -46,7 +47,7 @@ test('only a plain form or a Yes changes the figures of an incident', async () =
         })) {
           const now = JSON.stringify([phases, counts, failed, slo, isRemoved])
           expect(now, say).toBe(figures.get(id) ?? now)
-          figures.set(id, now)
+          if (phases.every(isExact)) figures.set(id, now)
         }
       }
     }),

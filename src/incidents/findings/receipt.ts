@@ -1,19 +1,23 @@
 // Words what findings have become, with the buttons that settle each: a new outage, a suggestion, a Hold and lines.
 
+import type { Call } from '../../core/call.ts'
 import { note, question, ranked, withParts } from '../../core/parts.ts'
 import { buttonsOf, partsOfReply, withoutButtons } from '../../core/replies/layout.ts'
 import { type Button, compact, type Maybe, type Reply } from '../../core/reply.ts'
 import { plural } from '../../format/numbers.ts'
 import { cut } from '../../format/text.ts'
+import { plumbingCall } from '../../record/calls.ts'
 import { type Change, undoCall } from '../../record/change.ts'
 import { figuresText, incidentName } from '../../record/describe.ts'
 import { findIncidents, sloOf } from '../../record/reader.ts'
 import { editsOf, type Turn } from '../../record/receipt.ts'
 import { isRunning } from '../../record/size.ts'
+import { usualSlos } from '../../slos/choose.ts'
 import { holdButtons } from '../../slos/hold-buttons.ts'
 import type { Incident } from '../../store/record.ts'
 import { FIELDS } from '../../values/review/kinds.ts'
 import { dismissButton, sharingButtons } from '../buttons.ts'
+import { refOf } from '../find.ts'
 import { linesReceipt } from '../lines/receipt.ts'
 import { incidentReceipt } from '../receipt.ts'
 import { suggestionQuestion } from '../suggestions.ts'
@@ -31,10 +35,20 @@ const outageButtons = async (incident: Incident, turn: Turn): Promise<Maybe<Butt
 function missingText({ phases, failed }: Incident): Maybe<string> {
   const [first] = phases
   const last = phases.at(-1)
-  if (first?.kind === 'untimed') return first.length.high === null && 'From when to when was it?'
-  if (!first?.start.isStated) return 'When did it start?'
+  if (first?.kind === 'untimed' && first.length.high === null) return 'From when to when was it?'
+  if (first?.kind === 'timed' && !first.start.isStated) return 'When did it start?'
   if (last?.kind === 'timed' && !isRunning({ phases }) && !last.end.isStated) return 'When was it over?'
   return failed === null && phases.some(({ share }) => !share.isStated) && 'What share of requests failed?'
+}
+
+const MOST_SLOS = 3
+
+/** For an outage of which nobody has said what it hit. */
+function sloButtons(incident: Incident, { slos, viewer, context }: Turn): Maybe<Button>[] {
+  if ((incident.slo ?? incident.service ?? incident.objective) !== null) return []
+  const own = usualSlos(slos, viewer.place)
+  const pick = (move: string): Call => plumbingCall('pick', { move, incident: refOf(incident) })
+  return own.length > MOST_SLOS ? [] : own.map(({ name }) => context.button(name, pick(name)))
 }
 
 async function outageReply(change: Change, turn: Turn, isBrief: boolean): Promise<Reply | undefined> {
@@ -45,6 +59,9 @@ async function outageReply(change: Change, turn: Turn, isBrief: boolean): Promis
   if (!only || kept.length > 1 || only.isRemoved) return reply
   const row = ranked('first', ...(await outageButtons(only, turn)))
   const bare = withoutButtons(reply, ({ label }) => !label.startsWith('Same as'))
+  const choices = isBrief ? [] : sloButtons(only, turn)
+  if (choices.length > 0)
+    return withParts(bare, question('Does it count against an SLO here?'), ranked('answer', ...choices), row)
   if (!isBrief || only.isLogged) return withParts(bare, question(missingText(only)), row)
   const isNew = editsOf('incident', change).some(({ before }) => !before)
   // One that people only told each other isn't what the asker wants to know.

@@ -1,6 +1,7 @@
 // Saves findings as one change. Nothing that was only found lowers the cost of an incident that a person has touched.
 
 import { isDeepStrictEqual } from 'node:util'
+import { isGuest } from '../../core/access/viewer.ts'
 import { type Change, newId, saveChange } from '../../record/change.ts'
 import { changedFields, isNoCheaper } from '../../record/permissions.ts'
 import { loadReview, type Reader, type SeenReview, sloOf, suggestionsFor, threadReview } from '../../record/reader.ts'
@@ -13,7 +14,7 @@ import { addedLine } from '../lines/save.ts'
 import { onRivals } from '../log/affected.ts'
 import { findSame } from '../log/known.ts'
 import { type Destination, reviewFor } from '../log/review-for.ts'
-import { countsAfter } from '../revise.ts'
+import { countsAfter, revise } from '../revise.ts'
 import type { Finding, FoundLine, NewOutage, OtherFigures, Trouble } from './finding.ts'
 
 interface Saving {
@@ -86,9 +87,16 @@ function replacement({ incident, figures, on, details, origin, settles }: OtherF
   return changedFields(incident, { ...incident, ...values }).length > 0 ? [changed('incident', incident, values)] : []
 }
 
+/** A member's answer to what Nines has asked in the outage's own thread needs no Yes. */
+async function isTakenAtOnce({ incident, settles }: OtherFigures, { turn, isReading }: Saving): Promise<boolean> {
+  const isHere = incident.toldIn === turn.viewer.place && incident.toldBy !== 'guest' && !incident.isLogged
+  return !isReading && settles === true && isHere && !(await isGuest(turn.context.asker))
+}
+
 async function figuresEdits(found: OtherFigures, saving: Saving): Promise<Edit[]> {
   const { incident } = found
   const { turn } = saving
+  if (await isTakenAtOnce(found, saving)) return revise(incident, { phases: found.figures.phases }, turn)
   const isUntouched = saving.isReading && incident.toldBy === 'model'
   const slo = isUntouched ? sloOf(incident, turn) : undefined
   const sized = figuresOnly(await sizedByPrometheus(found.figures, slo, turn, incident.id))

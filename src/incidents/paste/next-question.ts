@@ -7,16 +7,21 @@ import { subcommand } from '../../core/subcommand.ts'
 import { plumbingCall } from '../../record/calls.ts'
 import { loadReview, openReader } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
+import { isExact } from '../../record/size.ts'
 import { usualSlos } from '../../slos/choose.ts'
 import type { Incident, Line, TimedPhase } from '../../store/record.ts'
+import { GOOD } from '../../values/outage/share.ts'
+import { exact } from '../../values/scan/numbers.ts'
 import { DAY_MS } from '../../values/time.ts'
-import { cuesOf } from '../../values/timeline/cues.ts'
+import { cuesOf, START } from '../../values/timeline/cues.ts'
 import type { TimedLine } from '../../values/timeline/instants.ts'
 import { lineLabel } from '../../values/timeline/timeline.ts'
+import { isShare, valuesIn } from '../../values/values.ts'
 import { edit } from '../edit.ts'
 import { refOf } from '../find.ts'
 import { utcText } from '../instants.ts'
 import { sharesIn } from './read.ts'
+import { type ShareFrom, steppedPhases } from './shares.ts'
 
 interface Open {
   readonly words: string
@@ -48,14 +53,37 @@ function aboutEnd(phase: TimedPhase, events: readonly TimedLine[], zone: string,
   return { words: 'When was it over?', choices: mayBeDown ? [...choices, stillDown] : choices }
 }
 
-function aboutShare({ phases }: Incident, lines: readonly Line[]): Open | undefined {
+/** The shares in lines that tell of trouble, each from its line's time on. */
+function sharesOver(events: readonly TimedLine[]): ShareFrom[] {
+  const all = events.flatMap(({ at, text }) => {
+    const [share, other] = valuesIn(text).filter(isShare)
+    const isOfTrouble = cuesOf(text).start >= START.symptom || cuesOf(text).still
+    const isFailed = share && !other && share.value > 0 && share.value <= 1 && !GOOD.test(text)
+    return isOfTrouble && isFailed ? { at, percent: Number(exact(100 * share.value)) } : []
+  })
+  return all.filter(({ percent }, nth) => percent !== all[nth - 1]?.percent)
+}
+
+/** Such as "100%, then 10%". */
+function stepsChoice({ phases }: Incident, steps: readonly ShareFrom[]): Open['choices'] {
+  const stepped = steps.length > 1 && steps.length <= MOST_CHOICES + 1 && steppedPhases(phases, steps)
+  if (!stepped || !stepped.every(isExact)) return []
+  const shares = steps.map(({ percent }) => `${percent}%`)
+  const written = stepped.map(({ start, end }, nth) => `${utcText(start.high)} to ${utcText(end.low)} ${shares[nth]}`)
+  return [{ label: shares.join(', then '), values: { phases: written.join('; ') } }]
+}
+
+function aboutShare(incident: Incident, lines: readonly Line[], events: readonly TimedLine[]): Open | undefined {
+  const { phases } = incident
   if (phases.every(({ share }) => share.isStated)) return undefined
-  const named = sharesIn(lines.map(({ text }) => text)).slice(0, MOST_CHOICES - 1)
+  const steps = sharesOver(events)
+  const told = [...sharesIn(lines.map(({ text }) => text)), ...steps.map(({ percent }) => `${percent}%`)]
+  const named = [...new Set(told)].filter((share) => share !== '100%').slice(0, MOST_CHOICES - 1)
   const choices = [...named, '100%'].map((share) => ({
     label: share === '100%' ? 'All failed' : share,
     values: { share, phase: 'all' },
   }))
-  return { words: 'What share of requests failed?', choices }
+  return { words: 'What share of requests failed?', choices: [...stepsChoice(incident, steps), ...choices] }
 }
 
 function aboutSlo({ slo, service, objective }: Incident, { slos, viewer }: Turn): Open | undefined {
@@ -77,7 +105,7 @@ function findOpen(incident: Incident, lines: readonly Line[], zone: string, turn
     const choices = open.choices.map(({ label, values }) => ({ label, values: { ...values, phase: `${nth + 1}` } }))
     return { ...open, choices }
   }
-  return aboutSlo(incident, turn) ?? aboutShare(incident, lines)
+  return aboutSlo(incident, turn) ?? aboutShare(incident, lines, events)
 }
 
 /** Adds the next question on the receipt's review, if it has one. */

@@ -20,7 +20,7 @@ import { DAY_MS, lengthText as typedLength } from '../../values/time.ts'
 import { type Cost, partText } from '../cost.ts'
 import { failingSpells, firstPage } from '../paging.ts'
 import { measured } from './answer.ts'
-import { hasExactSize, type Spending } from './spending.ts'
+import { hasExactSize, runningOutText, type Spending } from './spending.ts'
 import { loadCostsOf, type Subject, withTerms } from './subject.ts'
 
 export const sizeUnknown = (): Refusal =>
@@ -44,10 +44,12 @@ export function burnReply(spending: Spending): Reply {
   const spells = spending.incidents.flatMap((each) => exactSpells(each, budget))
   const shares = [...new Set(spells.map(({ share }) => share))].map((share) => shareRatio(share))
   const rates = shares.map((share) => div(share, allowed))
+  const runsOut = runningOutText(spending)
   return measured(
     { what: 'burn', burnRate: Math.max(...rates.map(toNumber)) },
     bold(`The burn rate was ${rates.map((rate) => numberText(rate)).join(', then ')}`),
     `, because ${listText(shares.map(shareText))} failed and ${budget.target}% allows ${shareText(allowed)}.`,
+    runsOut && ` ${runsOut}`,
   )
 }
 

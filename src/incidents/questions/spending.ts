@@ -5,12 +5,12 @@ import { plural } from '../../format/numbers.ts'
 import { capitalized } from '../../format/text.ts'
 import { div, equal, floor, most, type Ratio, ratio, sign, sum, ZERO } from '../../math/rational.ts'
 import { lengthText } from '../../record/describe.ts'
-import { isExact, isFailing } from '../../record/size.ts'
+import { isExact, isFailing, isRunning } from '../../record/size.ts'
 import { type Budget, incidentCosts, isUntracked, leftAfter, overWholePeriod, withData } from '../../slos/budget.ts'
 import { balanceJson, leavesAt, loggedJson } from '../../slos/budget-json.ts'
 import { balanceSpans, isSettled, leftText, objectiveText } from '../../slos/budget-text.ts'
 import { figureText, isMet, untrackedText, youngRecordText } from '../../slos/figures.ts'
-import { isCurrent, outlookText, recoveryText } from '../../slos/outlook.ts'
+import { isCurrent, outlookText, recoveryText, runsOutText } from '../../slos/outlook.ts'
 import type { Incident } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { dateText } from '../../values/day.ts'
@@ -32,6 +32,14 @@ export async function loadSpending(subject: Subject, period: string | undefined)
 }
 
 export const hasExactSize = ({ phases }: Incident): boolean => phases.every(isExact)
+
+/** Whether nothing is unknown but the end of a running outage. */
+const onlyLacksEnd = ({ incidents, measured: byMetric }: Budget): boolean =>
+  !byMetric && incidents.some(isRunning) && incidents.every(hasExactSize)
+
+/** When a running outage will have used up the budget. */
+export const runningOutText = ({ budget, turn }: Spending): string =>
+  isCurrent(budget) && onlyLacksEnd(budget) ? runsOutText(budget, turn.clock) : ''
 
 /** The budget that a question on the incident goes by: its own window's once it has left today's. */
 export const windowOf = (spending: Spending): Budget =>
@@ -74,7 +82,7 @@ export function costReply(spending: Spending): Reply {
 
 export function leftReply(what: 'left' | 'used' | 'recovery', spending: Spending): Reply {
   const { budget, turn } = spending
-  const next = (what === 'recovery' ? recoveryText : outlookText)(budget, turn.clock)
+  const next = (what === 'recovery' ? recoveryText : outlookText)(budget, turn.clock) || runningOutText(spending)
   if (what === 'recovery') return budgetReply(what, budget, spending, next, '\n', ...balanceSpans(budget))
   const used = what === 'used' ? [bold(figureText(budget, 'used')), '. '] : []
   return budgetReply(what, budget, spending, ...used, ...balanceSpans(budget), next && ` ${next}`)
@@ -125,7 +133,10 @@ export function verdictReply(what: Question, spending: Spending): Reply {
   const isWorse = worst !== undefined && severityOf(worst) > severityOf(today)
   const budget = worst && (isWorse || !holdsSubject(today, spending)) ? worst : today
   const since = isMet(budget) !== isMet(today) ? ['\nToday: ', ...balanceSpans(today)] : []
-  const lead = verdictText(what, budget, spending)
+  const runsOut = isMet(budget) === undefined && runningOutText(spending)
+  const lead = runsOut
+    ? `You haven't breached ${budget.target}% by what I've been told, but it's still failing. ${runsOut}`
+    : verdictText(what, budget, spending)
   return budgetReply(what, budget, spending, lead, ' ', ...balanceOf(budget, spending), ...since)
 }
 

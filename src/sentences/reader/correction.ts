@@ -4,26 +4,32 @@ import { sloCall } from '../../core/call.ts'
 import { unlessRefused } from '../../core/refusal.ts'
 import { correctedPhases, type NewValues } from '../../incidents/correct.ts'
 import { readInstant, utcText } from '../../incidents/instants.ts'
+import { steppedPhases } from '../../incidents/paste/shares.ts'
+import { toNumber } from '../../math/rational.ts'
 import { checkTimes, endOf } from '../../record/phases.ts'
-import { EVERYTHING, isExact, isRunning, lengthOf, sizeOf, startOf } from '../../record/size.ts'
-import type { Figures, Phase } from '../../store/record.ts'
+import { EVERYTHING, isExact, isRunning, lengthOf, shareRatio, sizeOf, startOf } from '../../record/size.ts'
+import type { Figures, Phase, Share } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { dateText } from '../../values/day.ts'
 import { phrasesIn } from '../../values/outage/clauses.ts'
+import { PLANNED } from '../../values/outage/planned.ts'
 import { printImpact } from '../../values/outage/print.ts'
 import { hasOtherTopic, withoutValues } from '../../values/outage/vocabulary.ts'
+import { exact } from '../../values/scan/numbers.ts'
 import { words } from '../../values/scan/words.ts'
 import { sloNamesIn } from '../../values/slo-names-in.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { cuesOf, END } from '../../values/timeline/cues.ts'
-import { blankOut, isShare, isTimed, namesDay, valuesIn, withoutDenied } from '../../values/values.ts'
+import { blankOut, hasTime, isShare, isTimed, namesDay, valuesIn, withoutDenied } from '../../values/values.ts'
 import { chanceOfMeaning, surelyMeans } from '../models/review.ts'
-import { CORRECTS, LONGER, OURS, WIDER } from './cues.ts'
-import { type Edge, edgesIn } from './edges.ts'
+import { CORRECTS, LONGER, OURS, PAST, UNSURE, WIDER } from './cues.ts'
+import { clausesOf, type Edge, edgesIn } from './edges.ts'
 import { phaseByEdges } from './first-report.ts'
 import { isRelapse, withRelapse } from './relapse.ts'
 import type { Scene } from './scene.ts'
-import { isPresent, tellsOfTrouble } from './trouble.ts'
+import { firstDayOf, isDayOfOutage, onDay, toldDay } from './told-day.ts'
+import { deniedSuccess, percentOf, replacingShare } from './told-share.ts'
+import { tellsOfTrouble } from './trouble.ts'
 import { unmarkedShare } from './unmarked-share.ts'
 
 /** When it began and ended, as far as people have said. */
@@ -61,6 +67,7 @@ const LIKELY = 0.6
 /** The values in clauses that are about nothing else: "it took 30 minutes", but not "the rollback took 30 minutes". */
 function plainValues({ stated, turn }: Scene): ReturnType<typeof valuesIn> {
   const text = withoutDenied(stated)
+  if (!CORRECTS.test(text) && chanceOfMeaning(text, ['talk', 'cost', 'left', 'met']) > 0.5) return []
   const unnamed = blankOut(text, sloNamesIn(text, turn.slos))
   // One word beside a value is mostly a slip for "actually" or the like.
   const isTerse = words(withoutValues(text)).length <= 1
@@ -88,6 +95,9 @@ function replacedValue({ stated, turn }: Scene, known: Figures): NewValues {
 /** A corrected time is mostly this near to the old one. */
 const NEAR_MS = 15 * 60_000
 
+/** A needless question costs a press, and a missed correction leaves a wrong figure. */
+const WORTH_ASKING = 0.3
+
 /** A bare time answers the question for the edge that's missing, or else corrects the only one that's near. */
 function edgeFor(time: string, { stated, turn }: Scene, known: Figures): NewValues {
   const old = statedEdges(known)
@@ -95,7 +105,8 @@ function edgeFor(time: string, { stated, turn }: Scene, known: Figures): NewValu
   if (old.start === undefined) return { start: time }
   if (old.end === undefined) return { end: time }
   const at = unlessRefused(() => readInstant(time, 'when', old.start, turn.clock))
-  if (at === undefined || !CORRECTS.test(stated)) return {}
+  if (at === undefined || !(CORRECTS.test(stated) || chanceOfMeaning(stated, ['start', 'end']) >= WORTH_ASKING))
+    return {}
   const isStart = Math.abs(at - old.start) <= NEAR_MS
   const isEnd = Math.abs(at - old.end) <= NEAR_MS
   if (isStart === isEnd) return {}
@@ -129,9 +140,14 @@ function timeValues(scene: Scene, known: Figures): NewValues {
   return onlyValue(scene, known)
 }
 
+const statedPercent = ({ low }: Share): number => Number(exact(100 * toNumber(shareRatio(low))))
+
 function shareValue({ stated, report }: Scene, known: Figures): string | undefined {
-  const { percent, of } = report.change
+  const old = known.phases.at(-1)?.share
+  const { percent, of } = { ...deniedSuccess(stated), ...report.change }
   const shares = valuesIn(withoutDenied(stated)).filter(isShare)
+  const replacing = shares.length > 1 && replacingShare(stated, old?.isStated ? statedPercent(old) : undefined)
+  if (replacing) return printImpact({ percent: replacing })
   if (percent === undefined || shares.length > 1) return unmarkedShare(stated, known)
   const isClear = shares.length === 1 || tellsOfTrouble(stated) || !hasOtherTopic(stated)
   return isClear ? printImpact({ percent, ...(of && { of }) }) : undefined
@@ -139,16 +155,57 @@ function shareValue({ stated, report }: Scene, known: Figures): string | undefin
 
 /** "We're back" ends a running outage now. */
 function endsNow({ stated }: Scene, known: Figures): boolean {
-  return isRunning(known) && valuesIn(stated).length === 0 && isPresent(stated) && cuesOf(stated).end >= END.works
+  if (!isRunning(known) || hasTime(stated) || cuesOf(stated).still || PAST.test(stated)) return false
+  const isAllClear = (text: string): boolean => cuesOf(text).end >= END.works || chanceOfMeaning(text, ['end']) > 0.5
+  const isPartial = valuesIn(stated).some((value) => isShare(value) && value.value > 0 && value.value < 1)
+  return !isPartial && !UNSURE.test(stated) && !surelyMeans(stated, 'share') && isAllClear(stated)
+}
+
+/** Such as "100% until 03:27, then 10%". */
+function phasesByShares({ stated, turn }: Scene, known: Figures): readonly Phase[] | undefined {
+  const values = valuesIn(withoutDenied(stated)).filter((value) => isShare(value) || isTimed(value))
+  const [first, time, second, other] = clausesOf(stated).length > 1 ? values : []
+  if (!first || !second || other || !isShare(first) || time?.kind !== 'time' || !isShare(second)) return undefined
+  const at = unlessRefused(() => readInstant(time.text, 'when', startOf(known), turn.clock))
+  if (at === undefined || !words(stated.slice(time.to, second.from)).includes('then')) return undefined
+  return steppedPhases(
+    known.phases,
+    [first, second].map((share) => ({ at, percent: percentOf(share) })),
+  )
+}
+
+/** "It was yesterday, not today" moves the whole outage. */
+function onOtherDay({ stated, turn: { clock } }: Scene, known: Figures): Figures | undefined {
+  const day = toldDay(stated, clock)
+  if (!day || hasTime(stated) || isRunning(known) || day.equals(firstDayOf(known, clock))) return undefined
+  const isMeant = !hasOtherTopic(withoutDenied(stated)) || (CORRECTS.test(stated) && isDayOfOutage(stated))
+  return isMeant ? onDay(known, day, clock) : undefined
+}
+
+/** Such as "the first 10 minutes it was everyone". */
+function firstPart({ stated }: Scene, known: Figures, share: string): NewValues {
+  const seconds = valuesIn(stated).find(({ kind }) => kind === 'length')?.value ?? 0
+  return { phase: `${utcText(startOf(known))} to ${utcText(startOf(known) + 1000 * seconds)}`, share }
 }
 
 function newValues(scene: Scene, known: Figures): NewValues {
   if (endsNow(scene, known)) return { end: utcText(scene.turn.now) }
   const times = timeValues(scene, known)
   const share = shareValue(scene, known)
+  // In "the 10% tail lasted until 03:57", the share only names a phase.
+  if (known.phases.length > 1 && !times.when && (times.start ?? times.end)) return times
+  if (times.when && cuesOf(scene.stated).relapse) return { phase: times.when, share }
+  const said = words(scene.stated)
+  const isCorrection = CORRECTS.test(scene.stated)
+  // "Now it's at 70%" leaves the share until now as it was.
+  const hasShare = known.phases.every((phase) => phase.share.isStated)
+  if (share && hasShare && isRunning(known) && said.includes('now') && !hasTime(scene.stated) && !isCorrection)
+    return { phase: `since ${utcText(scene.turn.now)}`, share }
+  if (share && times.length && known.phases[0]?.kind === 'timed' && said.includes('first'))
+    return firstPart(scene, known, share)
   const isWhole = known.phases.every(isExact)
   // A range with a share of its own is a part of a known outage, and doesn't replace it.
-  if (times.when && share && isWhole && !CORRECTS.test(scene.stated)) return { phase: times.when, share }
+  if (times.when && share && isWhole && !isCorrection) return { phase: times.when, share }
   return { ...times, share }
 }
 
@@ -169,22 +226,30 @@ function withoutBound(phases: readonly Phase[], stated: string): readonly Phase[
   )
 }
 
+export const plansPart = (stated: string): boolean =>
+  clausesOf(stated).some((clause) => PLANNED.test(clause) && hasTime(clause))
+
 /** Undefined if the statement gives none, or none that can be. */
 export function findCorrection(scene: Scene, known: Figures): Figures | undefined {
   const { stated, turn } = scene
   const { failed, counts } = known
+  // The values in "2 hours of that were planned" are of the part that doesn't count.
+  if (plansPart(stated)) return undefined
   const [first] = known.phases
   // An outage that only has a day has no length that a first time of day could keep.
   const day = first?.kind === 'untimed' && first.length.high === null && dateText(first.day, turn.clock.zone)
   const placed = day && phaseByEdges(scene, first.share, day)
   if (placed && placed.end.low <= turn.now) return { phases: [placed], failed, counts }
   if (isRelapse(stated)) return withRelapse(scene, known)
+  const stepped = phasesByShares(scene, known)
+  if (stepped) return { phases: stepped, failed, counts }
+  const moved = onOtherDay(scene, known)
   const values = newValues(scene, known)
   const hasValues = Object.values(values).some((value) => value !== undefined)
   return unlessRefused(() => {
     const phases = hasValues
-      ? correctedPhases(known.phases, values, sloCall('edit'), turn.clock)
-      : withoutBound(known.phases, stated)
+      ? correctedPhases((moved ?? known).phases, values, sloCall('edit'), turn.clock)
+      : (moved?.phases ?? withoutBound(known.phases, stated))
     if (phases) checkTimes({ phases, counts }, turn.now)
     return phases && { phases, failed, counts }
   })

@@ -33,7 +33,7 @@ export const BEFORE_QUESTION =
 export const MEANWHILE = / (?=(?:while|even though|although|despite) )/i
 
 export const WHAT_IF = any(
-  "if|suppos(?:e|ing)|assum\\w+|imagine|hypothetical\\w*|^say|let'?s say|would(?:'ve)?|^had it|in case",
+  "if|suppos(?:e|ing)|assum(?:e|ing)|imagine|hypothetical\\w*|^say|let'?s say|would(?:'ve)?|^had it|in case",
 )
 export const FUTURE = any("will|\\p{L}+'ll|going to|plan(?:ning)? to|tomorrow|next week")
 export const NOT_PRODUCTION = any('staging|sandbox|drill|game ?day|test env\\w*')

@@ -2,10 +2,10 @@
 
 import type { ScannedValue } from '../../core/read/values.ts'
 import { hasAnyOf } from '../../documents/terms.ts'
-import { withoutValues } from '../../values/outage/vocabulary.ts'
+import { hasOtherTopic, withoutValues } from '../../values/outage/vocabulary.ts'
 import { words } from '../../values/scan/words.ts'
 import { cuesOf, END, START } from '../../values/timeline/cues.ts'
-import { valuesIn, withoutDenied } from '../../values/values.ts'
+import { hasTime, valuesIn, withoutDenied } from '../../values/values.ts'
 import { surelyMeans } from '../models/review.ts'
 import { ENDED, NOT_UNTIL, STARTED } from './cues.ts'
 
@@ -38,7 +38,9 @@ function roleOf(clause: string): Role | undefined {
   if (end >= END.works) return { edge: 'end', isNamed: end >= END.service }
   if (start >= START.symptom && !noticed) return { edge: 'start', isNamed: false }
   // A time with a word or two beside it could be either.
-  return learned && !noticed && !isTerse(clause) ? { edge: learned, isNamed: false } : undefined
+  return learned && !noticed && (!isTerse(clause) || hasOtherTopic(clause))
+    ? { edge: learned, isNamed: false }
+    : undefined
 }
 
 const isTerse = (text: string): boolean => words(withoutValues(text)).length <= 2
@@ -46,18 +48,30 @@ const isTerse = (text: string): boolean => words(withoutValues(text)).length <= 
 /** Each clause has to be scanned alone, since the scanner joins "restarted at 9:30, and back at 9:41" into a range. */
 export const clausesOf = (stated: string): string[] => stated.split(/[,;.!] | (?:and|but|then) /)
 
+/** In "it broke after lunch, 13:10 to be exact", the time belongs to the clause before it. */
+function timedClauses(stated: string): string[] {
+  return clausesOf(stated).map((clause, at, all) => {
+    const before = all[at - 1]
+    const leadsWithTime = valuesIn(clause.trim()).some(({ kind, from }) => kind === 'time' && from === 0)
+    return before !== undefined && leadsWithTime && !hasTime(before) && !hasOtherTopic(clause)
+      ? `${before} ${clause}`
+      : clause
+  })
+}
+
 /** An edge is left out if two times have the same claim to it. */
 export function edgesIn(stated: string): Edges {
-  const found = clausesOf(withoutDenied(stated)).flatMap((clause) => {
+  const found = timedClauses(withoutDenied(stated)).flatMap((clause) => {
     const times = valuesIn(clause).filter(({ kind }) => kind === 'time' || kind === 'range')
     const [time] = times
     const role = times.length === 1 && time?.kind === 'time' ? roleOf(clause.trim()) : undefined
-    return role && time ? { ...role, time } : []
+    return role && time ? { ...role, time, isLearned: learnedEdge(clause.trim()) === role.edge } : []
   })
   const only = (edge: keyof Edges): Edge | undefined => {
     const all = found.filter((each) => each.edge === edge)
     const best = all.some(({ isNamed }) => isNamed) ? all.filter(({ isNamed }) => isNamed) : all
-    return best.length === 1 ? best[0] : undefined
+    const [edgeTime, rival] = best.length > 1 ? best.filter(({ isLearned, isNamed }) => isLearned && !isNamed) : best
+    return rival ? undefined : edgeTime
   }
   return { start: only('start'), end: only('end') }
 }

@@ -5,6 +5,7 @@ import { isGuest } from '../../core/access/viewer.ts'
 import { unlessRefused } from '../../core/refusal.ts'
 import { compact } from '../../core/reply.ts'
 import { withoutMentions } from '../../format/mentions.ts'
+import { onlyFills } from '../../incidents/findings/fills.ts'
 import type { Finding, FoundLine, NewOutage } from '../../incidents/findings/finding.ts'
 import { readInstant } from '../../incidents/instants.ts'
 import { nearby } from '../../incidents/log/known.ts'
@@ -12,18 +13,19 @@ import { sloOf, suggestionsFor } from '../../record/reader.ts'
 import { isExact, isRunning, lengthOf, mayOverlap, sizeOf, startOf } from '../../record/size.ts'
 import type { Figures, Incident } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
+import { hasOtherTopic } from '../../values/outage/vocabulary.ts'
 import { pointerIn } from '../../values/pointer.ts'
 import { HOUR_MS } from '../../values/time.ts'
 import { cuesOf } from '../../values/timeline/cues.ts'
-import { hasTime, namesDay, valuesIn } from '../../values/values.ts'
+import { hasTime, isTimed, namesDay, valuesIn } from '../../values/values.ts'
 import { surelyMeans } from '../models/review.ts'
 import { findCorrection } from './correction.ts'
-import { CORRECTS } from './cues.ts'
+import { CORRECTS, UNSURE } from './cues.ts'
 import { clausesOf } from './edges.ts'
 import { findOutages } from './first-report.ts'
 import type { Scene } from './scene.ts'
 import { splitMessage } from './split.ts'
-import { ledInLine } from './words.ts'
+import { causeBeside, ledInLine } from './words.ts'
 
 /** A report without times of day is most likely about an outage that its day already has. */
 async function isRetold({ on, figures }: NewOutage, { turn, mayStandFor }: Scene): Promise<boolean> {
@@ -41,27 +43,38 @@ async function isRetold({ on, figures }: NewOutage, { turn, mayStandFor }: Scene
 /** Such as "paged at 18:12" in a first report. */
 function detectionIn({ stated, turn }: Scene, near: Ms): FoundLine['values'] | undefined {
   // "Support says it began at 8:20" has a word for noticing too.
-  const isDetection = (clause: string): boolean => cuesOf(clause).noticed && !surelyMeans(clause, 'start', 'end')
+  const isDetection = (clause: string): boolean =>
+    surelyMeans(clause, 'detected') || (cuesOf(clause).noticed && !surelyMeans(clause, 'start', 'end'))
   const text = clausesOf(stated).find((clause) => isDetection(clause) && hasTime(clause))
-  const [time, other] = valuesIn(text ?? '')
+  const [time, other] = valuesIn(text ?? '').filter(isTimed)
   const happenedAt = time && !other && unlessRefused(() => readInstant(time.text, 'time', near, turn.clock))
   return text && happenedAt ? { kind: 'timeline', text, happenedAt, role: 'detected' } : undefined
+}
+
+/** The cause and the detection that stand beside figures or a question. A guest's words aren't kept without a Yes. */
+export async function linesBeside(scene: Scene, near: Ms): Promise<Finding[]> {
+  const { asker } = scene.turn.context
+  const told = splitMessage(withoutMentions(scene.typed)).stated
+  const lines = compact([ledInLine(told) ?? causeBeside(told), detectionIn(scene, near)]).filter(
+    ({ text }) => !scene.review?.lines.some((line) => line.text === text),
+  )
+  if (lines.length === 0 || asker.forwarded !== undefined || (await isGuest(asker))) return []
+  return lines.map((values) => ({ kind: 'line', values }))
 }
 
 async function newOutages(scene: Scene): Promise<Finding[]> {
   const outages: Finding[] = []
   for (const outage of findOutages(scene)) if (!(await isRetold(outage, scene))) outages.push(outage)
   const [first] = outages
-  if (first?.kind !== 'outage' || (await isGuest(scene.turn.context.asker))) return outages
-  const lines = compact([
-    ledInLine(splitMessage(withoutMentions(scene.typed)).stated),
-    detectionIn(scene, startOf(first.figures)),
-  ])
-  return [...outages, ...lines.map((values): Finding => ({ kind: 'line', values }))]
+  if (first?.kind !== 'outage') return outages
+  return [...outages, ...(await linesBeside(scene, startOf(first.figures)))]
 }
 
 /** In a later review, a time without a day is on its outage's day, and not today. */
 const LATER_MS = 12 * HOUR_MS
+
+const lacksTimes = ({ phases }: Figures): boolean =>
+  phases.some((phase) => phase.kind === 'untimed' && phase.length.high === null)
 
 /** In a review, only whole times that lie apart from the known ones make another outage. */
 function isAnotherOutage(scene: Scene): boolean {
@@ -72,7 +85,8 @@ function isAnotherOutage(scene: Scene): boolean {
   const isPlaced =
     values.some(namesDay) ||
     (values.some(({ kind }) => kind === 'range') && incidents.some(({ startsAt }) => turn.now - startsAt < LATER_MS))
-  if (!isPlaced || CORRECTS.test(stated)) return false
+  // Whoever is asked for an outage's times gives that one's.
+  if (!isPlaced || CORRECTS.test(stated) || incidents.some(lacksTimes)) return false
   return findOutages(scene).some(
     ({ figures }) => sizeOf(figures, 'most', turn.now) && !incidents.some((known) => mayOverlap(known, figures)),
   )
@@ -94,16 +108,20 @@ function incidentMeant({ incidents, stated }: Scene): Incident | undefined {
   return incidents.findLast((each) => isRunning(each) || !each.phases.every(isExact))
 }
 
+/** Whether it's plainly about the outage's own times or share. */
+const isAnswer = ({ stated }: Scene): boolean =>
+  !UNSURE.test(stated) && (!hasOtherTopic(stated) || surelyMeans(stated, 'outage', 'start', 'end', 'share'))
+
 async function corrections(scene: Scene): Promise<Finding[]> {
   const incident = incidentMeant(scene)
   const known = incident && (await knownFigures(incident, scene))
   const figures = known && findCorrection(scene, known)
   if (!incident || !figures || isDeepStrictEqual(figures.phases, known.phases)) return []
-  const detection = (await isGuest(scene.turn.context.asker)) ? undefined : detectionIn(scene, startOf(figures))
-  return compact<Finding>([
-    { kind: 'figures', incident, figures, isBacked: true },
-    detection && { kind: 'line', values: detection },
-  ])
+  const settles = known === incident && isAnswer(scene) && onlyFills(incident, figures)
+  return [
+    { kind: 'figures', incident, figures, isBacked: true, settles },
+    ...(await linesBeside(scene, startOf(figures))),
+  ]
 }
 
 /** Somebody else may have written a forward, so its figures are never taken. */

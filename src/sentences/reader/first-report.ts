@@ -1,41 +1,43 @@
 // Reads the first report of an outage. It takes one clear range or length, or the times that cue words pick, and leaves the rest open.
 
-import type { Clock } from '../../core/read/values.ts'
 import { unlessRefused } from '../../core/refusal.ts'
 import type { NewOutage } from '../../incidents/findings/finding.ts'
 import type { Affected } from '../../incidents/log/affected.ts'
 import { figuresOf } from '../../incidents/log/given.ts'
 import { checkTimes, exactly, failingPhase, noonOf, shareOf, UNKNOWN_SHARE } from '../../record/phases.ts'
+import { isRunning as goesOn } from '../../record/size.ts'
 import type { Figures, Phase, Share, TimedPhase } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
-import { dayOf, todayOf } from '../../values/day.ts'
+import { todayOf } from '../../values/day.ts'
 import { failingServiceIn } from '../../values/outage/failing-service.ts'
 import { isSaidToBeDown, isSaidToFail, neighboursOf } from '../../values/outage/name-place.ts'
 import { vagueShares } from '../../values/outage/report.ts'
 import { EVERYBODY } from '../../values/outage/share.ts'
-import { foreignWords, hasOtherTopic, withoutValues } from '../../values/outage/vocabulary.ts'
-import { words } from '../../values/scan/words.ts'
+import { foreignWords, hasOtherTopic, mayNameService, withoutValues } from '../../values/outage/vocabulary.ts'
+import { isStop, words } from '../../values/scan/words.ts'
 import { severityIn } from '../../values/severity.ts'
 import { withPlainNames } from '../../values/slo-names.ts'
 import { sloNamesIn } from '../../values/slo-names-in.ts'
-import { localOf, readTimeOption } from '../../values/time.ts'
+import { HOUR_MS, localOf, readTimeOption } from '../../values/time.ts'
 import { cuesOf, START } from '../../values/timeline/cues.ts'
 import { stampsIn } from '../../values/timeline/stamps.ts'
 import { SYMPTOM } from '../../values/timeline/words.ts'
 import { blankOut, hasTime, isShare, namesDay, valuesIn } from '../../values/values.ts'
 import { chanceOfMeaning, surelyMeans } from '../models/review.ts'
-import { DOWN, GOES_ON, OUTAGE, PAST, UNSURE } from './cues.ts'
+import { GOES_ON, OURS, OUTAGE, PAST, UNSURE } from './cues.ts'
 import { type Edge, edgesIn, inPartOfDay } from './edges.ts'
 import type { Scene } from './scene.ts'
+import { hasReadDay, isDayOfOutage, onDay, toldDay } from './told-day.ts'
+import { deniedSuccess, saysDown } from './told-share.ts'
 import { isAboutUs, isPresent, tellsOfTrouble } from './trouble.ts'
 
 /** "Down" means everybody, unless some share stands beside it. */
 function shareIn({ stated, report, asksToLog }: Scene): Share {
-  const { percent, of } = report.change
+  const { percent, of } = { ...deniedSuccess(stated), ...report.change }
   const shares = valuesIn(stated).filter((value) => isShare(value) && !report.aside.includes(value.text))
   if (shares.length > 1 || vagueShares(stated).length > 0) return UNKNOWN_SHARE
   if (percent !== undefined && percent > 0 && percent <= 100) return shareOf({ percent, ...(of && { of }) })
-  return shares.length === 0 && (asksToLog || DOWN.test(stated) || EVERYBODY.test(stated)) ? shareOf({}) : UNKNOWN_SHARE
+  return shares.length === 0 && (asksToLog || saysDown(stated) || EVERYBODY.test(stated)) ? shareOf({}) : UNKNOWN_SHARE
 }
 
 /** The outages whose times leave no doubt. One that has a share of its own keeps it. */
@@ -58,10 +60,15 @@ function clearFigures(scene: Scene): Figures[] {
   return all.map((figures) => ({ ...figures, phases: figures.phases.map((phase) => ({ ...phase, share })) }))
 }
 
-function dayIn(stated: string, clock: Clock): Temporal.PlainDate | undefined {
-  const days = valuesIn(stated).filter(({ kind }) => kind === 'day')
-  return days.length === 1 && days[0] ? unlessRefused(() => dayOf(days[0]?.text ?? '', clock)) : undefined
+/** A day that stands apart from the times goes for them too, if it's the outage's. */
+function onToldDay(figures: Figures, { stated, report, turn: { clock } }: Scene): Figures {
+  const day = toldDay(stated, clock)
+  const hasDay = goesOn(figures) || hasReadDay(report)
+  return day && !hasDay && isDayOfOutage(stated) ? onDay(figures, day, clock) : figures
 }
+
+/** An outage that began this recently, and of which nobody speaks in the past, isn't over. */
+const RECENT_MS = HOUR_MS
 
 /** Undefined if no cue word gives either edge. */
 export function phaseByEdges(
@@ -70,7 +77,7 @@ export function phaseByEdges(
   knownDay?: string,
 ): TimedPhase | undefined {
   const edges = edgesIn(stated)
-  const day = dayIn(stated, clock)?.toString() ?? knownDay
+  const day = toldDay(stated, clock)?.toString() ?? knownDay
   const read = (edge: Edge | undefined, near?: Ms): Ms | undefined =>
     edge &&
     unlessRefused(() =>
@@ -81,7 +88,7 @@ export function phaseByEdges(
   if (from !== undefined && to !== undefined)
     return to > from ? { kind: 'timed', start: exactly(from), end: exactly(to), isRunning: false, share } : undefined
   if (from !== undefined) {
-    const isRunning = isPresent(stated)
+    const isRunning = isPresent(stated) || (now - from <= RECENT_MS && !PAST.test(stated))
     const end = { low: isRunning ? now : from, high: null, isStated: false }
     return { kind: 'timed', start: exactly(from), end, isRunning, share }
   }
@@ -107,17 +114,26 @@ function isPlainOutage({ stated, turn }: Scene): boolean {
     (around) => (isSaidToBeDown(around) || isSaidToFail(around)) && !around.after.includes('into'),
   )
   const isFelt = aroundNames.length > 0 && isFailureOnly(blankOut(stated, sloNamesIn(stated, turn.slos)), stated)
-  return !UNSURE.test(stated) && (isOfSlo || isFelt || DOWN.test(stated) || OUTAGE.test(stated))
+  return !UNSURE.test(stated) && (isOfSlo || isFelt || saysDown(stated) || OUTAGE.test(stated))
 }
 
+const isPlaced = (stated: string): boolean =>
+  valuesIn(stated).some(({ kind }) => kind === 'day' || kind === 'time' || kind === 'range')
+
+const BEYOND_DOUBT = 0.95
+
 /** "We had a thing on Tuesday night" has no word for trouble. It sounds like a report, and has no word for anything else. */
-function soundsLikeReport({ stated, asked, turn }: Scene): boolean {
+function soundsLikeReport({ stated, asked, turn, named }: Scene): boolean {
   if (turn.slos.length === 0 || turn.context.thread.question || asked !== '') return false
-  const isPlaced = valuesIn(stated).some(({ kind }) => kind === 'day' || kind === 'time' || kind === 'range')
   const unnamed = blankOut(stated, sloNamesIn(stated, turn.slos))
   const isSentence = words(withoutValues(stated)).length > 1 || sloNamesIn(stated, turn.slos).length > 0
-  if (!isPlaced || !isSentence || isPresent(stated) || !surelyMeans(stated, 'outage', 'start')) return false
-  return !hasOtherTopic(unnamed) || edgesIn(stated).start?.isNamed === true
+  if (!isPlaced(stated) || !isSentence || isPresent(stated) || !surelyMeans(stated, 'outage', 'start', 'end'))
+    return false
+  const isOfSlo = named.length > 0 && chanceOfMeaning(stated, ['outage']) >= BEYOND_DOUBT
+  const { start, end } = edgesIn(stated)
+  return (
+    isOfSlo || !hasOtherTopic(unnamed) || start?.isNamed === true || (end?.isNamed === true && tellsOfTrouble(stated))
+  )
 }
 
 /** Without a usable time, only plain words such as "was down" make it an outage. */
@@ -127,16 +143,27 @@ function openPhase(scene: Scene): Phase | undefined {
   const byEdges = phaseByEdges(scene, share)
   const isReport = soundsLikeReport(scene)
   if (byEdges && (isReport || isAboutUs(scene) || (byEdges.start.isStated && byEdges.end.isStated))) return byEdges
-  const isFeltOnDay = isAboutUs(scene) && !isPresent(stated) && dayIn(stated, turn.clock) && SYMPTOM.test(stated)
+  const isFeltOnDay = isAboutUs(scene) && !isPresent(stated) && toldDay(stated, turn.clock) && SYMPTOM.test(stated)
   if (!isPlainOutage(scene) && !isFeltOnDay && !isReport) return undefined
   // "It just went down" has no end.
   if (isPresent(stated) || (!PAST.test(stated) && valuesIn(stated).length === 0))
     return { ...failingPhase(turn.now, turn.clock), share }
   // Whoever gives a share and no period is in the middle of telling of one outage.
   const isRecent = hasTime(stated) || (share.isStated && valuesIn(stated).length > 0 && valuesIn(stated).every(isShare))
-  const day = dayIn(stated, turn.clock) ?? (isRecent ? todayOf(turn.clock) : undefined)
+  const day = toldDay(stated, turn.clock) ?? (isRecent ? todayOf(turn.clock) : undefined)
   return (
     day && { kind: 'untimed', day: noonOf(day, turn.clock), length: { low: 0, high: null, isStated: false }, share }
+  )
+}
+
+/** "Search was down" may be about the channel's only SLO, or about something that has none. */
+function namesOtherSubject(stated: string): boolean {
+  const [subject = ''] = stated.split(' ', 1)
+  const isName = /^\p{L}+$/u.test(subject) && !OURS.test(subject) && !isStop(subject.toLowerCase()) && !hasTime(subject)
+  return (
+    isName &&
+    isSaidToBeDown(neighboursOf(stated, { from: 0, to: subject.length })) &&
+    mayNameService(subject.toLowerCase())
   )
 }
 
@@ -153,14 +180,13 @@ function affectedIn(scene: Scene): Affected[] {
   const [known] = review?.incidents ?? []
   if (known) return [{ slo: known.slo, service: known.service, objective: known.objective }]
   if (!isAboutUs(scene) && !hasTime(stated) && !soundsLikeReport(scene)) return []
+  if (namesOtherSubject(stated)) return [UNNAMED]
   const own = turn.slos.filter(({ place }) => place === turn.viewer.place)
   return [{ ...UNNAMED, slo: own.length === 1 ? (own[0]?.id ?? null) : null }]
 }
 
 /** Without a saved SLO, "we were down 47 minutes" is the start of a sum. */
-const isDated = (stated: string): boolean =>
-  isPresent(stated) ||
-  valuesIn(stated).some((value) => namesDay(value) || value.kind === 'range' || value.kind === 'time')
+const isDated = (stated: string): boolean => isPresent(stated) || isPlaced(stated)
 
 /** "It began at 8:20 and was over by 10:20" and "it was Tuesday 22:15-22:45" name no trouble, but can't be about anything else. */
 function hasOnlyOutageTimes({ stated, turn }: Scene): boolean {
@@ -168,20 +194,24 @@ function hasOnlyOutageTimes({ stated, turn }: Scene): boolean {
   const { start, end } = edgesIn(stated)
   const values = valuesIn(stated)
   const isDatedRange = values.some(namesDay) && values.some(({ kind }) => kind === 'range')
-  return (start?.isNamed === true && end?.isNamed === true) || (isDatedRange && !hasOtherTopic(stated))
+  const hasEdges = start && end && ((start.isNamed && end.isNamed) || surelyMeans(stated, 'outage', 'start', 'end'))
+  return hasEdges === true || (isDatedRange && !hasOtherTopic(stated))
 }
 
 function mayBeReport(scene: Scene): boolean {
   const { stated, named, asksToLog, turn } = scene
   if (turn.slos.length === 0 && !isDated(stated)) return false
-  if (asksToLog || [DOWN, OUTAGE, SYMPTOM].some((cue) => cue.test(stated))) return true
+  // "6 hours of downtime a year is how many nines" and "blips under a minute aren't downtime" tell of none.
+  if (!asksToLog && !isPlaced(scene.typed) && !isPlainOutage(scene) && surelyMeans(scene.typed, 'sum', 'note', 'term'))
+    return false
+  if (asksToLog || saysDown(stated) || [OUTAGE, SYMPTOM].some((cue) => cue.test(stated))) return true
   return (named.length > 0 && tellsOfTrouble(stated)) || hasOnlyOutageTimes(scene) || soundsLikeReport(scene)
 }
 
 export function findOutages(scene: Scene): NewOutage[] {
   const { stated, turn } = scene
   if (!mayBeReport(scene)) return []
-  const clear = clearFigures(scene)
+  const clear = clearFigures(scene).map((figures) => onToldDay(figures, scene))
   const open = clear.length === 0 ? openPhase(scene) : undefined
   const all: Figures[] = open ? [{ phases: [open], failed: null, counts: 'yes' }] : clear
   const possible = all.filter((figures) => unlessRefused(() => checkTimes(figures, turn.now) ?? true))

@@ -9,21 +9,25 @@ import { changeCall } from '../../incidents/buttons.ts'
 import type { Finding } from '../../incidents/findings/finding.ts'
 import { affectedBy } from '../../incidents/log/affected.ts'
 import { incidentName } from '../../record/describe.ts'
+import { isRunning } from '../../record/size.ts'
+import { todayOf, weekdayText } from '../../values/day.ts'
 import { hasOtherTopic } from '../../values/outage/vocabulary.ts'
 import { linesToKeep } from '../../values/review/labels.ts'
 import { DAY_MS, isAbsolute } from '../../values/time.ts'
+import { sentencesOf } from '../../values/timeline/lines.ts'
 import { isShare, isTimed, namesDay, targetsIn, typedTarget, valuesIn } from '../../values/values.ts'
 import { asksAboutPaste } from '../alerts/pasted.ts'
 import { asksOfReview, surelyMeans } from '../models/review.ts'
 import { respelled } from '../respell.ts'
-import { findCorrection } from './correction.ts'
+import { findCorrection, plansPart } from './correction.ts'
 import { CORRECTS, WIDER } from './cues.ts'
-import { figuresIn } from './figures.ts'
+import { figuresIn, linesBeside } from './figures.ts'
 import { findOutages } from './first-report.ts'
 import { reportQuestion } from './possible-report.ts'
 import { isRelapse } from './relapse.ts'
 import { objectiveIn, openScene, type Scene } from './scene.ts'
 import { splitMessage } from './split.ts'
+import { firstDayOf, hasReadDay, namesOnlyHoliday, toldDay } from './told-day.ts'
 import { findTrouble, isBareReport, tellsOfTrouble } from './trouble.ts'
 import { detectionQuestion, keepCall } from './words.ts'
 
@@ -57,8 +61,12 @@ function askWhichValue({ incidents, turn }: Scene): Candidate {
 /** Whether it corrects something, tells of more downtime, or gives figures for one of several incidents. */
 function isUnclear(scene: Scene): boolean {
   const { stated, incidents } = scene
-  if (CORRECTS.test(stated) || isRelapse(stated) || surelyMeans(stated, 'share')) return true
-  return incidents.length > 1 && incidents.some((each) => findCorrection(scene, each))
+  if (plansPart(stated) || isRelapse(stated) || surelyMeans(stated, 'share')) return true
+  const told = sentencesOf(stated).filter(hasFigure)
+  if (told.some((sentence) => CORRECTS.test(sentence))) return true
+  if (incidents.some((each) => findCorrection(scene, each))) return incidents.length > 1
+  // A value of the outage itself mustn't end as a note beside another figure.
+  return told.some((sentence) => surelyMeans(sentence, 'outage', 'start', 'end', 'share'))
 }
 
 const onlyTells = (text: string): boolean => surelyMeans(text, 'action', 'cause', 'fix', 'note', 'detected', 'event')
@@ -85,7 +93,8 @@ function wordsOf(scene: Scene, text: string): Pick<Statements, 'write' | 'otherw
   if (detected) return { write: questionCandidate(detected) }
   const call = review && !asksOfReview(text) && keepCall(text)
   if (!call) return mayCorrect ? { otherwise: askWhichValue(scene) } : {}
-  return call.raw.kind === 'unsorted' ? { otherwise: { call } } : { write: { call } }
+  const isTold = !text.includes('?') && surelyMeans(text, 'event', 'cause', 'fix', 'note')
+  return call.raw.kind === 'unsorted' && !isTold ? { otherwise: { call } } : { write: { call } }
 }
 
 /** Times of day can't be read until the asker's zone is known, and a call asks for that. */
@@ -117,6 +126,22 @@ function withTarget(scene: Scene, text: string): Statements {
   return findings.length > 0 ? { findings, rest: '' } : asSum
 }
 
+const WHICH_DATE = "I don't know that day's date, so I've kept nothing. Tell me again with the date."
+const DATED_EXAMPLE = '/slo log 26 March 14:00-14:30'
+
+/** In "we deployed yesterday, and it was down 9:00-9:30", the day may be the outage's too. */
+function dayQuestion(
+  { stated, asked, report, turn: { clock } }: Scene,
+  found: readonly Finding[],
+): Candidate | undefined {
+  const [outage, other] = found.filter((each) => each.kind === 'outage')
+  const day = toldDay(stated, clock)
+  if (!outage || other || !day || asked !== '' || isRunning(outage.figures)) return undefined
+  if (day.equals(firstDayOf(outage.figures, clock)) || hasReadDay(report)) return undefined
+  const question = `Was the outage on ${weekdayText(day, todayOf(clock))}?`
+  return questionCandidate(confirmation(question, sloCall('edit', { when: day.toString() })))
+}
+
 /** Undefined if the message can't be about an outage. */
 async function sceneOf(text: string, context: Context): Promise<Scene | undefined> {
   const split = splitMessage(respelled(withoutMentions(text), context))
@@ -141,14 +166,20 @@ export async function readStatements(text: string, context: Context): Promise<St
   if (targetsIn(scene.review ? scene.stated : text).length > 0) return withTarget(scene, text)
 
   const write = zoneQuestion(scene)
+  if (namesOnlyHoliday(scene.stated) && findOutages(scene).length > 0)
+    return { findings: [], rest: '', write: questionCandidate(new Refusal('bad-date', WHICH_DATE, DATED_EXAMPLE)) }
   const found = write || scene.stated === '' ? [] : await figuresIn(scene)
-  if (found.length > 0) return { findings: found, rest: onlyTells(scene.asked) ? '' : scene.asked }
+  if (found.length > 0)
+    return { findings: found, rest: onlyTells(scene.asked) ? '' : scene.asked, write: dayQuestion(scene, found) }
   const findings = await findTrouble(scene)
   if (findings.length > 0 && isBareReport(scene)) return { findings, rest: '' }
   const unsure = !write && findings.length === 0 && reportQuestion(scene)
   if (unsure) return { findings, write: questionCandidate(unsure), rest: '' }
   const rest = scene.review ? respelled(text, context) : text
-  return { findings, rest, ...(write ? { write } : wordsOf(scene, text)) }
+  const kept = write ? { write } : wordsOf(scene, text)
+  const [incident] = scene.incidents
+  const lines = incident && scene.asked !== '' && !kept.write ? await linesBeside(scene, incident.startsAt) : []
+  return { findings: [...findings, ...lines], rest: lines.length > 0 ? scene.asked : rest, ...kept }
 }
 
 /** Only the trouble that a message tells of, for when the assistant answers it and no reading has found anything. */

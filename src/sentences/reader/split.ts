@@ -26,7 +26,10 @@ const asks = (clause: string): boolean =>
 function splitSentence(sentence: string): { stated: string[]; asked: string[] } {
   const clauses = clausesIn(sentence).flatMap(({ from, to }) => sentence.slice(from, to).trim().split(BEFORE_QUESTION))
   const isQuestion = /\?\W*$/.test(sentence)
-  const found = clauses.findIndex(asks)
+  // In "we failed over, which didn't help", no question begins.
+  const found = clauses.findIndex(
+    (clause, at) => asks(clause) && (isQuestion || at === 0 || !clause.startsWith('which')),
+  )
   if (found < 0 && !isQuestion) return { stated: clauses, asked: [] }
   // In "we're down another hour, would we breach?", the first clause is imagined too.
   if (WHAT_IF.test(sentence) && hasTime(sentence)) return { stated: [], asked: clauses }

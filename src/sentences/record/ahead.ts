@@ -18,7 +18,7 @@ import { isReview, sloOf } from '../thread.ts'
 
 const DOWNTIME = wordSet('down downtime outage offline maintenance migration upgrade afford')
 /** These put the downtime that follows them into the future. */
-const AHEAD = wordSet('will going gonna plan plans planning want need upcoming taking')
+const AHEAD = wordSet('will going gonna plan plans planning want need needs upcoming taking')
 /** These only do so in a question. */
 const MAY_WE = wordSet('afford can could if would room')
 /** What may stand between those and the length. With any other verb, as in "need to report", it may be about a real outage. */

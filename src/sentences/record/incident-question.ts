@@ -43,6 +43,7 @@ const ALIKE: readonly (readonly Meaning[])[] = [
   ['cost', 'left', 'met'],
   ['actions', 'owner'],
   ['length', 'time-to-recover'],
+  ['burn', 'cost'],
   ['between', 'time-from-detection'],
 ]
 
@@ -86,7 +87,7 @@ function callFor(rest: string, message: Message, { slos }: Scene): Call | undefi
   if (isVerdict || ask === 'met' || (!ask && message.targets.length > 0)) return measure(verdictMeasure(message))
   if (!ask) return undefined
   const [call] = REVIEW_CALLS[ask]
-  if (ask === 'between') return betweenCall(rest) ?? call
+  if (ask === 'between' || ask === 'time-from-detection') return betweenCall(rest) ?? call
   if (ask === 'recall') return undefined
   return ask === 'credit' && message.targets.length > 0 ? withArguments(call, { tiers: rest }) : call
 }

@@ -17,6 +17,9 @@ function isLost({ call, ask }: Candidate, { masked, values }: Message, { context
   const [{ meaning }] = meaningsOf(masked)
   // The library has something to say about any words.
   if (call.command === 'concept' && isAsk(meaning) && meaning !== 'prevent') return true
+  // Help and the list of all incidents don't answer what is asked of this one.
+  const isGeneral = call.form.startsWith('help') || (call.form === 'incidents' && meaning === 'recall')
+  if (isGeneral && !ask && isAsk(meaning)) return true
   // A sum that has no number to begin with is only a guess.
   const isEmptySum = isCalculation(context.commands, call) && values.length === 0 && !surelyMeans(masked, 'sum')
   if (ask) return ask.code === 'not-understood' || isEmptySum
@@ -32,7 +35,9 @@ export function orFromReview(read: Candidate, message: Message, scene: Scene): C
   const likely = meaningsOf(masked).flatMap(({ meaning, chance }) =>
     isAsk(meaning) && chance >= WORTH_A_BUTTON ? [REVIEW_CALLS[meaning]] : [],
   )
-  const choices = new Map([...likely, REVIEW_CALLS.summary].map(([call, label]) => [label, call]))
+  const choices = new Map(
+    [...likely.slice(0, MOST_BUTTONS - 1), REVIEW_CALLS.summary, ...likely].map(([call, label]) => [label, call]),
+  )
   const row = () => [...choices].slice(0, MOST_BUTTONS).map(([label, call]) => scene.context.button(label, call))
   return { call: sloCall('ask', { question: text }), finish: (reply) => withParts(reply, ranked('first', ...row())) }
 }

@@ -5,7 +5,7 @@ import { fractionOf } from '../../math/fraction.ts'
 import { exact } from '../scan/numbers.ts'
 import { scanFully } from '../scan/respell.ts'
 
-const GOOD =
+export const GOOD =
   /\b(?:succe\w+|ok|okay|fine|good|healthy|worked|working|unaffected|survived|stayed up|(?:got|went|came|made it|getting|going) (?:through|thru))\b/i
 const BAD =
   /\b(?:fail\w*|err(?:or|ors|ored|oring)|affected|impacted|timed out|slower|locked out|could(?: not|n['’]?t)|unable)\b/i

@@ -1,0 +1,69 @@
+// Finds the day that a statement tells of, wherever it stands, and moves times of day there.
+
+import type { OutageReport } from '../../core/read/message.ts'
+import type { Clock, ScannedValue } from '../../core/read/values.ts'
+import { unlessRefused } from '../../core/refusal.ts'
+import { retimed } from '../../incidents/correct.ts'
+import { noonOf } from '../../record/phases.ts'
+import { startOf } from '../../record/size.ts'
+import type { Figures } from '../../store/record.ts'
+import { dayOf, todayOf } from '../../values/day.ts'
+import { hasOtherTopic } from '../../values/outage/vocabulary.ts'
+import { wordSet } from '../../values/scan/chat-words.ts'
+import { words } from '../../values/scan/words.ts'
+import { localOf } from '../../values/time.ts'
+import { namesDay, valuesIn, withoutDenied } from '../../values/values.ts'
+import { chanceOfMeaning } from '../models/review.ts'
+import { DEPLOYS } from './cues.ts'
+import { clausesOf } from './edges.ts'
+
+type Day = Temporal.PlainDate
+
+const dayText = ({ kind, text, parts }: ScannedValue): string | undefined =>
+  kind === 'day' ? text : (parts?.day ?? parts?.fromDay ?? parts?.onDay)
+
+/** Undefined unless all of its words for days mean the same one, which has begun. */
+export function toldDay(stated: string, clock: Clock): Day | undefined {
+  const days = valuesIn(withoutDenied(stated)).flatMap((value) => {
+    const text = dayText(value)
+    return (text && unlessRefused(() => dayOf(text, clock))) || []
+  })
+  const [day] = days
+  return day && days.every((each) => each.equals(day)) && todayOf(clock).until(day).days <= 0 ? day : undefined
+}
+
+const OF_OTHER_EVENTS = ['event', 'cause', 'fix', 'action', 'change'] as const
+
+/** Whether its day is the outage's, as in "we had a rough one yesterday", but not in "we deployed yesterday". */
+export const isDayOfOutage = (stated: string): boolean =>
+  clausesOf(stated)
+    .filter((clause) => valuesIn(clause).some(namesDay))
+    .some(
+      (clause) => !DEPLOYS.test(clause) && (!hasOtherTopic(clause) || chanceOfMeaning(clause, OF_OTHER_EVENTS) < 0.5),
+    )
+
+/** Whether its times have been read with a day of their own. */
+export const hasReadDay = ({ when = '', doubts }: OutageReport): boolean =>
+  valuesIn(when).some(namesDay) && !doubts.some((text) => valuesIn(text).some(namesDay))
+
+const OF_HOLIDAYS = wordSet('good black cyber easter boxing whit')
+
+/** "Good Friday" isn't last Friday. */
+export function namesOnlyHoliday(stated: string): boolean {
+  const days = valuesIn(stated).filter(namesDay)
+  return days.length > 0 && days.every(({ from }) => OF_HOLIDAYS.has(words(stated.slice(0, from)).at(-1) ?? ''))
+}
+
+export const firstDayOf = (figures: Figures, { zone }: Clock): Day => localOf(startOf(figures), zone).toPlainDate()
+
+/** The same times of day, beginning on this day. */
+export function onDay(figures: Figures, day: Day, clock: Clock): Figures {
+  const { days } = firstDayOf(figures, clock).until(day)
+  if (days === 0) return figures
+  const phases = figures.phases.map((phase) =>
+    phase.kind === 'timed'
+      ? retimed(phase, (at) => localOf(at, clock.zone).add({ days }).epochMilliseconds)
+      : { ...phase, day: noonOf(day, clock) },
+  )
+  return { ...figures, phases }
+}

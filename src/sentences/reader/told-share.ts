@@ -1,0 +1,43 @@
+// Finds the share of users or requests that a statement says failed.
+
+import type { OutageChange } from '../../core/read/outage.ts'
+import type { ScannedValue } from '../../core/read/values.ts'
+import { GOOD, sideOf } from '../../values/outage/share.ts'
+import { exact } from '../../values/scan/numbers.ts'
+import { words } from '../../values/scan/words.ts'
+import { isShare, valuesIn, withoutDenied } from '../../values/values.ts'
+import { chanceOfMeaning, surelyMeans } from '../models/review.ts'
+import { CORRECTS, DOWN } from './cues.ts'
+import { clausesOf } from './edges.ts'
+
+const LIKELY = 0.6
+
+export const percentOf = ({ value }: ScannedValue): number => Number(exact(100 * value))
+
+/** "Checkout hard down" has no verb. */
+export function saysDown(stated: string): boolean {
+  const said = words(stated)
+  return DOWN.test(stated) || said.some((word, at) => word === 'down' && said[at - 1] === 'hard')
+}
+
+/** The share in "half of the payments not going through", whose words are those for the share that was fine. */
+export function deniedSuccess(stated: string): Pick<OutageChange, 'percent'> {
+  const [clause = '', other] = clausesOf(withoutDenied(stated)).filter((each) => valuesIn(each).some(isShare))
+  const [share, second] = valuesIn(clause).filter(isShare)
+  if (!share || other || second || !surelyMeans(clause, 'share', 'outage')) return {}
+  const isDenied = words(clause.slice(share.to)).some((word) => word === 'not' || /n'?t$/.test(word))
+  return isDenied && GOOD.test(clause) ? { percent: percentOf(share) } : {}
+}
+
+/** The one that isn't the old one, or else the second of two in "the 35% was wrong, it's 45%". */
+export function replacingShare(stated: string, old: number | undefined): number | undefined {
+  const text = withoutDenied(stated)
+  const shares = valuesIn(text).filter(isShare)
+  const isOfFailed = ({ from, to }: ScannedValue): boolean => sideOf(text.slice(0, from), text.slice(to)) !== 'good'
+  if (!shares.every(isOfFailed) || chanceOfMeaning(stated, ['share']) < LIKELY) return undefined
+  const [first, second, third] = shares
+    .map(percentOf)
+    .filter((percent) => percent !== old && percent > 0 && percent <= 100)
+  if (second === undefined) return first
+  return third === undefined && old === undefined && CORRECTS.test(stated) ? second : undefined
+}

@@ -1,0 +1,41 @@
+// Without a model, a day, a time or a share that people tell is used, or Nines asks about it.
+
+import { expect, test } from 'vitest'
+import { GUEST, openTeam } from '../support/team.ts'
+
+const T = { thread: 'T' }
+const LOGGED = '/slo log checkout 09:00-12:00 35%'
+const NO_SHARE = 'checkout had errors yesterday 09:00-09:30'
+
+async function lastReply(said: readonly string[], who = {}) {
+  const team = await openTeam()
+  await team.say('/slo set checkout 99.9 30d')
+  for (const say of said.slice(0, -1)) await team.send({ say }, T)
+  return team.send({ say: said.at(-1) ?? '' }, { ...T, ...who })
+}
+
+test.each([
+  [['we had a bad one yesterday, checkout was down from 11am for 40 minutes'], 'yesterday 11:00'],
+  [['we deployed yesterday, checkout was down 9:00-9:30'], 'Was the outage on'],
+  [['checkout was down on good friday 14:00 to 14:30'], "I've kept nothing"],
+  [['search was down for 10 minutes today'], 'Does it count against an SLO here?'],
+  [['6 hours of downtime per year is how many nines'], '99.9315% available'],
+  [[LOGGED, 'it was yesterday, not today'], 'Should I change #1'],
+  [[LOGGED, 'the 35% was from the wrong graph, the real number is 45%'], 'share 35% → 45%'],
+  [[LOGGED, '2 hours of that were planned'], "I've changed nothing"],
+  [[LOGGED, 'it failed again from 12:30 to 12:40'], '2 phases'],
+  [[LOGGED, 'a bad migration dropped a column that the old pods still read'], 'cause 1'],
+  [['checkout is throwing errors right now', "ok we're back, errors at zero"], 'end running →'],
+  [[NO_SHARE, 'roughly 1 in 10 requests failed'], 'Corrected #1'],
+  [[NO_SHARE, '100% until 09:10, then 10%'], '100%, then 10%'],
+])('%j gets “%s”', async (said, expected) => {
+  expect((await lastReply(said)).text).toContain(expected)
+})
+
+test("a guest's answer fills in nothing by itself", async () => {
+  expect((await lastReply([NO_SHARE, 'roughly 1 in 10 requests failed'], GUEST)).text).not.toContain('Corrected')
+})
+
+test('a length in small talk moves no end', async () => {
+  expect((await lastReply([LOGGED, 'brb 5 min'])).text).not.toContain('Should I change')
+})
