@@ -94,7 +94,7 @@ describe('a correction', () => {
 
 test('a statement is kept as it was typed, and one press gives it a kind', async () => {
   const team = await open(LOGGED)
-  const said = 'the connection limit of the pooler had been halved'
+  const said = 'maybe the connection limit of the pooler had been halved'
 
   await team.press(await team.tell(said), 'Cause')
 

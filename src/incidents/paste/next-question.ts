@@ -66,8 +66,8 @@ function sharesOver(events: readonly TimedLine[]): ShareFrom[] {
 
 /** Such as "100%, then 10%". */
 function stepsChoice({ phases }: Incident, steps: readonly ShareFrom[]): Open['choices'] {
-  const stepped = steps.length > 1 && steps.length <= MOST_CHOICES + 1 && steppedPhases(phases, steps)
-  if (!stepped || !stepped.every(isExact)) return []
+  const stepped = steps.length > 1 && steps.length <= MOST_CHOICES + 1 ? steppedPhases(phases, steps) : undefined
+  if (!stepped?.every(isExact)) return []
   const shares = steps.map(({ percent }) => `${percent}%`)
   const written = stepped.map(({ start, end }, nth) => `${utcText(start.high)} to ${utcText(end.low)} ${shares[nth]}`)
   return [{ label: shares.join(', then '), values: { phases: written.join('; ') } }]

@@ -49,7 +49,8 @@ function edgeValues({ stated, turn }: Scene, known: Figures): NewValues {
   const take = (edge: Edge | undefined, was: Ms | undefined, outwards: 1 | -1): string | undefined => {
     const at = edge && unlessRefused(() => readInstant(edge.time.text, 'when', was ?? startOf(known), turn.clock))
     if (!edge || at === undefined) return undefined
-    const isMeant = edge.isNamed || CORRECTS.test(stated) || was === undefined || (at - was) * outwards > 0
+    const isNamed = edge.isNamed || (outwards === 1 && surelyMeans(stated, 'end'))
+    const isMeant = isNamed || CORRECTS.test(stated) || was === undefined || (at - was) * outwards > 0
     return isMeant ? utcText(at) : undefined
   }
   return { start: take(start, old.start, -1), end: take(end, old.end, 1) }

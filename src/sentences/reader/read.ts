@@ -66,7 +66,11 @@ function isUnclear(scene: Scene): boolean {
   if (told.some((sentence) => CORRECTS.test(sentence))) return true
   if (incidents.some((each) => findCorrection(scene, each))) return incidents.length > 1
   // A value of the outage itself mustn't end as a note beside another figure.
-  return told.some((sentence) => surelyMeans(sentence, 'outage', 'start', 'end', 'share'))
+  return told.some((sentence) => {
+    // Trouble at a time in the middle of the outage is an event.
+    const hasOnlyTimes = valuesIn(sentence).every(({ kind }) => kind === 'time')
+    return hasOnlyTimes ? surelyMeans(sentence, 'end') : surelyMeans(sentence, 'outage', 'start', 'end', 'share')
+  })
 }
 
 const onlyTells = (text: string): boolean => surelyMeans(text, 'action', 'cause', 'fix', 'note', 'detected', 'event')

@@ -34,7 +34,8 @@ export function replacingShare(stated: string, old: number | undefined): number 
   const text = withoutDenied(stated)
   const shares = valuesIn(text).filter(isShare)
   const isOfFailed = ({ from, to }: ScannedValue): boolean => sideOf(text.slice(0, from), text.slice(to)) !== 'good'
-  if (!shares.every(isOfFailed) || chanceOfMeaning(stated, ['share']) < LIKELY) return undefined
+  const correctsOld = CORRECTS.test(stated) && shares.some((share) => percentOf(share) === old)
+  if (!shares.every(isOfFailed) || !(correctsOld || chanceOfMeaning(stated, ['share']) >= LIKELY)) return undefined
   const [first, second, third] = shares
     .map(percentOf)
     .filter((percent) => percent !== old && percent > 0 && percent <= 100)
