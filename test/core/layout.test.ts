@@ -8,7 +8,7 @@ import { render as renderDiscord } from '../../adapters/discord/render.ts'
 import { render as renderSlack } from '../../adapters/slack/render.ts'
 import { budgetCall } from '../../src/core/call.ts'
 import { note, type Part, ranked, withParts } from '../../src/core/parts.ts'
-import { buttonsOf, layOut, layOutInReview } from '../../src/core/replies/layout.ts'
+import { buttonsOf, layOut } from '../../src/core/replies/layout.ts'
 import { plainReply } from '../../src/core/replies/plain-text.ts'
 import type { Reply } from '../../src/core/reply.ts'
 import { type Block, buttons, link, list, text } from '../../src/core/reply.ts'
@@ -32,10 +32,9 @@ const PARTS: Part[] = [
 
 test('whatever is added, and in whatever order, shortening keeps the answer first and every part', () => {
   const shorten = fc.constantFrom(brief, withoutWorking)
-  const finish = fc.constantFrom<(reply: Reply) => Reply>(layOut, layOutInReview)
   fc.assert(
-    fc.property(fc.shuffledSubarray(PARTS), shorten, finish, (parts, short, lay) => {
-      const reply = lay(short(withParts(ANSWER, ...parts), budgetCall('left'), button))
+    fc.property(fc.shuffledSubarray(PARTS), shorten, (parts, short) => {
+      const reply = layOut(short(withParts(ANSWER, ...parts), budgetCall('left'), button))
       const lines = plainReply(reply).split('\n\n')
       const labels = buttonsOf(reply).map(({ label }) => label)
       const added = ROLES.filter((role) => parts.some((part) => 'role' in part && part.role === role))

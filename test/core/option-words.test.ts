@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { type Call, sloCall } from '../../src/core/call.ts'
 import { findSubcommand, type Subcommand } from '../../src/core/command.ts'
-import { planText, valuesText } from '../../src/core/replies/values-text.ts'
+import { planText } from '../../src/core/replies/values-text.ts'
 import { commands } from '../../src/features.ts'
 
 const VALUE = 'zebra'
@@ -27,11 +27,8 @@ const NOUNS =
 
 test("no question has an option's name in place of a noun", () => {
   const showing = declared.filter(({ option, call, subcommand }) => {
-    const questions = [planText(call, subcommand), valuesText(call)]
     const asName = new RegExp(`the ${option}(?: “| to “|\\?)|a new ${option}$`)
-    return (
-      subcommand.hidden !== 'plumbing' && !NOUNS.includes(option) && questions.some((question) => asName.test(question))
-    )
+    return subcommand.hidden !== 'plumbing' && !NOUNS.includes(option) && asName.test(planText(call, subcommand))
   })
 
   expect(showing.map(({ where }) => where)).toEqual([])

@@ -5,7 +5,7 @@ import { DatabaseSync } from 'node:sqlite'
 import timers from 'node:timers/promises'
 import pg from 'pg'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
-import { allOf, sloCall } from '../../src/core/call.ts'
+import { homeCall, printJson, sloCall } from '../../src/core/call.ts'
 import { plainReply } from '../../src/core/replies/plain-text.ts'
 import type { Reply } from '../../src/core/reply.ts'
 import { SLOW, stopWaitingForWrites } from '../../src/core/run/dispatch.ts'
@@ -201,7 +201,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     const { write } = writes
     vi.spyOn(writes, 'write').mockImplementationOnce(write).mockRejectedValue(new TimeoutError('no answer'))
     const calls = [sloCall('log', { name: 'api', when: '25m' }), sloCall('policy', { text: 'No deploys.' })]
-    const { text } = await team.chat.send({ call: allOf(calls) })
+    const { text } = await team.chat.send({ call: homeCall('several', { calls: printJson(calls) }) })
 
     expect(text).toContain('Some of it may be stored')
     expect(text).not.toContain('Try this again')

@@ -2,7 +2,6 @@
 
 import { expect, test } from 'vitest'
 import { plainReply } from '../../src/core/replies/plain-text.ts'
-import { shortlist } from '../../src/terms/shortlist.ts'
 import { library } from '../support/library.ts'
 import { asker, openBot } from '../support/world.ts'
 
@@ -105,12 +104,6 @@ test('a written question on one system never answers the same question on anothe
   for (const question of onRedis) {
     const asked = question.replace('Redis', 'SQLite')
     expect(plainReply(await page(asked)), asked).not.toContain('Redis')
-    expect(
-      shortlist([asked], [], library)
-        .map(({ heading }) => heading)
-        .join('\n'),
-      asked,
-    ).not.toContain(question)
   }
 })
 
@@ -180,8 +173,4 @@ test("a cluster's numbers still go to the calculator", async () => {
 
 test("a system in an incident's cause is no term", () => {
   expect(library.namesIn('postgres and redis')).toEqual([])
-})
-
-test('a language model gets the point that was asked about first', () => {
-  expect(shortlist(['is sqs durable'], [], library)[0]?.key).toBe('sqs/writes/0')
 })

@@ -1,7 +1,7 @@
 // An outage is only a full one if somebody said so. Until then its cost is an upper bound in every view.
 
 import { expect, test } from 'vitest'
-import { leavesShareOpen, saysAllFailed } from '../../../src/values/outage/extent.ts'
+import { saysAllFailed } from '../../../src/values/outage/extent.ts'
 import { played } from '../../support/channel.ts'
 
 const SAVED = '/slo set shop 99.9 30d'
@@ -22,15 +22,6 @@ test.each([
   ['host 3 is down', false],
 ])('whether "%s" says that all failed: %s', (line, isFull) => {
   expect(saysAllFailed([line])).toBe(isFull)
-})
-
-test.each([
-  ['we had 502s for 20 minutes', true],
-  ['search was degraded for an hour', true],
-  ['we lost 12 minutes, how much error budget is left?', false],
-  ['we were down for 20 minutes with 502s', false],
-])('whether the sentence "%s" leaves the share open: %s', (sentence, isOpen) => {
-  expect(leavesShareOpen(sentence)).toBe(isOpen)
 })
 
 test.each(['what did that cost us?', 'can we deploy?', 'write the postmortem'])(
