@@ -1,4 +1,4 @@
-// One side of `reviews`: the bot of this checkout, which answers a message for each line of input and prints its CPU time.
+// One side of `reviews`: this checkout's bot, which answers a message for each line of input and prints its CPU time.
 
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'

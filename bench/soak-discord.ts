@@ -1,5 +1,6 @@
 // Discord's side of the soak: people in many servers and in direct messages who pick commands, write and press, through the gateway.
 
+import { setTimeout as pause } from 'node:timers/promises'
 import type { Json } from '../test/adapters/discord/check.ts'
 import {
   directId,
@@ -20,13 +21,15 @@ export interface DiscordSide extends Surface<Ask> {
   /** For DISCORD_API_URL. */
   readonly url: string
   /** Adds the bot to all servers. */
-  join(): void
+  join(): Promise<void>
   close(): void
 }
 
 const SERVERS = 30
 const PEOPLE = 40
 const FIRST = 1_181_000_000_000_000_000n
+/** Each greeting is claimed in the store. Sixty at once would wait longer for a new connection than a claim may. */
+const JOINING_MS = 100
 const SHARE_DIRECT = 0.2
 const [COMMAND, PRESS] = [2, 3]
 
@@ -127,11 +130,12 @@ export async function openDiscord(random: () => number, oneIn = 0): Promise<Disc
           listener({ id: String(id), thread: String(channel_id), text: JSON.stringify(components) })
       },
     },
-    join() {
+    async join() {
       // The second half is for reviews.
       for (let at = 0; at < 2 * SERVERS; at++) {
         const { server, channel } = serverAt(at)
         loopback.join(guild(server, channel))
+        await pause(JOINING_MS)
       }
     },
     async ask(what) {

@@ -4,7 +4,7 @@
 // Fails, with exit code 1, where anything goes wrong or the memory grows. Wrong is: no answer within the 3 s that the platforms wait,
 // another status than 200, an empty card, an apology, a card that does not show what was asked for, a warning in the log, a call that
 // met a limit. By what the memory is judged stands in soak-report.ts. Under 3 minutes it is not judged.
-// An error names its button. An answer that still comes after the 3 s gets a line that starts with "late", so one without never came.
+// An error names its button. An answer that still comes after the 3 s is checked too, and counted in the line "late".
 //
 // On Discord a message goes on from its sender's last one, and the bot may stay silent to a remark there. As many of those messages may
 // go unanswered as its log says that it chose to.
@@ -38,6 +38,7 @@ const DOCS_MB = Number(process.env.SOAK_DOCS_MB ?? 2)
 /** A sample stops the bot for up to a second, and costs it compiled code. So a run takes about 20. */
 const EVERY_MS = Math.max(10_000, MINUTES * 3000)
 const LATE_MS = REFUSED > 0 ? 10_000 : 3000
+const TOO_LATE = `no answer within ${LATE_MS / 1000} s`
 /** The first run keeps enough commands open that the bot never waits. Its start isn't counted, because the code is still cold. */
 const FIRST_RUN = { atOnce: 16, warmUpSeconds: 15, seconds: 20 }
 const SETTLING_MS = 2000
@@ -87,6 +88,7 @@ let silent = 0
 /** While the bot is saturated on purpose, a late answer isn't an error. A wrong one still is. */
 let isSaturated = false
 const took: number[] = []
+const tookLate: number[] = []
 const ms = (times: readonly number[], share: number): string => `${quantile(times, share).toFixed(1)} ms`
 
 /** One of the latest, no longer there. */
@@ -141,10 +143,14 @@ async function one(side: Side, kind: Kind, send = (): Action => act(side, kind))
     }
     if (!answer && isSaturated) return
     if (!answer) {
-      const tellLate = (): void =>
-        console.log(`late: ${action} was answered after ${ms([performance.now() - started], 1)}`)
-      shown.then(tellLate, () => {})
-      return failed(`${action}: no answer within ${LATE_MS / 1000} s`)
+      const checkLate = (came: Shown): void => {
+        tookLate.push(performance.now() - started)
+        const wrong = wrongWith(came, shows)
+        if (wrong !== undefined) failed(`${action}: ${wrong}`, came.card)
+      }
+      shown.then(checkLate, () => {})
+      // They're one kind of error, so that a stall of the machine doesn't push wrong answers out of the list.
+      return failed(TOO_LATE, action)
     }
     took.push(performance.now() - started)
     if (next) return one(side, kind, () => next(answer))
@@ -201,7 +207,7 @@ async function chooseRate(): Promise<{ rate: number; reason: string }> {
 }
 
 // It greets its servers; the store and the questions are opened by the first who need them. Neither is the load that is measured.
-discord.join()
+await discord.join()
 await pause(SETTLING_MS)
 if (documents) await untilIndexed()
 for (const kind of asks.kinds) for (const side of surfaces) await one(side, kind)
@@ -275,6 +281,7 @@ commands  ${sent} sent (${(sent / lasted).toFixed(0)} a second), ${answered} ans
 outcomes  ${counted.join(', ')}
 reviews   ${reviews.join(' and ')} to their end, on Slack and Discord
 latency   p50 ${ms(took, 0.5)}, p99 ${ms(took, 0.99)}, slowest ${ms(took, 1)}
+late      ${tookLate.length} of ${errors.get(TOO_LATE) ?? 0} came after all, the slowest after ${ms(tookLate, 1)}
 processor ${(cpu / lasted).toFixed(2)} of a core for the bot (${((1000 * cpu) / sent).toFixed(2)} ms a command), ${((driverCpu.user + driverCpu.system) / 1e6 / lasted).toFixed(2)} for this side; load of the machine ${loadavg()[0]?.toFixed(1)} on ${availableParallelism()} cores
 resident  ${byMinute(samples, 'rss')
   .map((size) => size.toFixed(0))
