@@ -206,10 +206,10 @@ async function chooseRate(): Promise<{ rate: number; reason: string }> {
   return { rate: sustained / 2, reason: `half of the ${sustained} that the first run sustained` }
 }
 
-// It greets its servers; the store and the questions are opened by the first who need them. Neither is the load that is measured.
-await discord.join()
+// It indexes its folder, greets its servers, and opens the questions for the first who needs them. None is the load that is measured.
 await pause(SETTLING_MS)
 if (documents) await untilIndexed()
+await discord.join()
 for (const kind of asks.kinds) for (const side of surfaces) await one(side, kind)
 const { rate, reason } = await chooseRate()
 
