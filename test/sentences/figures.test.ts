@@ -20,6 +20,8 @@ test.each([
   [['checkout was down on good friday 14:00 to 14:30'], "I've kept nothing"],
   [['search was down for 10 minutes today'], 'Does it count against an SLO here?'],
   [['6 hours of downtime per year is how many nines'], '99.9315% available'],
+  [['Had a 12 minute outage on checkout this morning', '12 was a guess, logs say 17'], '17 minutes'],
+  [[LOGGED, 'those times are CET'], "I've changed nothing"],
   [[LOGGED, 'it was yesterday, not today'], 'Should I change #1'],
   [[LOGGED, 'the 35% was from the wrong graph, the real number is 45%'], 'share 35% → 45%'],
   [[LOGGED, '2 hours of that were planned'], "I've changed nothing"],
@@ -27,6 +29,7 @@ test.each([
   [[LOGGED, 'a bad migration dropped a column that the old pods still read'], 'cause 1'],
   [['checkout is throwing errors right now', "ok we're back, errors at zero"], 'end running →'],
   [[NO_SHARE, 'roughly 1 in 10 requests failed'], 'Corrected #1'],
+  [[LOGGED, 'can we afford 10 minutes of downtime next week?', 'ok do the postmortem'], 'Postmortem'],
   [[NO_SHARE, '100% until 09:10, then 10%'], '100%, then 10%'],
 ])('%j gets “%s”', async (said, expected) => {
   expect((await lastReply(said)).text).toContain(expected)

@@ -3,7 +3,8 @@
 import { hash } from 'node:crypto'
 import { hasQuestionMark } from '../../format/text.ts'
 import { bareValue } from '../../values/answer.ts'
-import { valuesIn } from '../../values/values.ts'
+import { words } from '../../values/scan/words.ts'
+import { blankOut, valuesIn } from '../../values/values.ts'
 import { encodePress } from '../buttons.ts'
 import type { Call } from '../call.ts'
 import { findSubcommand } from '../command.ts'
@@ -89,6 +90,15 @@ export function shownAfter({ reply, to }: Outcome, awaits: Shown['awaits'], cont
 const decides = (request: Request, { commands }: Context): boolean =>
   request.act !== 'call' || findSubcommand(commands, request.call)?.changes === true
 
+const MOST_WORDS = 5
+
+/** Whoever says "do the postmortem" has moved on from the question. */
+function isSentence(text: string): boolean {
+  const values = valuesIn(text)
+  const said = words(blankOut(text, values))
+  return said.length > MOST_WORDS || (values.length === 0 && said.indexOf('the') > 0)
+}
+
 function withAwaitedValue(
   text: string,
   { call, option }: NonNullable<Shown['awaits']>,
@@ -97,7 +107,7 @@ function withAwaitedValue(
   const kind = findSubcommand(context.commands, call)?.options[option]?.kind
   const before = call.raw[option]
   const value = before === undefined ? bareValue(text) : kind?.complete?.(text, before)
-  if (value === undefined) return undefined
+  if (value === undefined || isSentence(value)) return undefined
   // Some kinds take any word, and "thanks" is no answer.
   const mayBeValue = kind?.answer !== undefined || valuesIn(value).length > 0
   if (!mayBeValue || unlessRefused(() => kind?.read(value, context)) === undefined) return undefined

@@ -2,6 +2,7 @@
 
 import { sloCall } from '../../core/call.ts'
 import { unlessRefused } from '../../core/refusal.ts'
+import { hasAnyOf } from '../../documents/terms.ts'
 import { correctedPhases, type NewValues } from '../../incidents/correct.ts'
 import { readInstant, utcText } from '../../incidents/instants.ts'
 import { steppedPhases } from '../../incidents/paste/shares.ts'
@@ -93,6 +94,15 @@ function replacedValue({ stated, turn }: Scene, known: Figures): NewValues {
   return { start: at === old.start ? value.text : undefined, end: at === old.end ? value.text : undefined }
 }
 
+/** In "12 was a guess, logs say 17", the old length gives the unit. */
+function replacedMinutes({ stated, turn }: Scene, known: Figures): number | undefined {
+  const [first, second, other] = valuesIn(stated)
+  if (first?.kind !== 'number' || second?.kind !== 'number' || other) return undefined
+  const old = lengthOf(sizeOf(known, 'seen', turn.now)) / 60_000
+  if (second.value === old) return first.value
+  return first.value === old ? second.value : undefined
+}
+
 /** A corrected time is mostly this near to the old one. */
 const NEAR_MS = 15 * 60_000
 
@@ -132,6 +142,8 @@ function timeValues(scene: Scene, known: Figures): NewValues {
   const { endBy, startBy } = report.change
   const old = statedEdges(known)
   if (startBy !== undefined && old.start !== undefined) return { start: utcText(old.start + startBy * 1000) }
+  const minutes = replacedMinutes(scene, known)
+  if (minutes) return { length: `${minutes}m` }
   const replaced = replacedValue(scene, known)
   if (replaced.length ?? replaced.start ?? replaced.end) return replaced
   const edges = edgeValues(scene, known)
@@ -189,13 +201,18 @@ function firstPart({ stated }: Scene, known: Figures, share: string): NewValues 
   return { phase: `${utcText(startOf(known))} to ${utcText(startOf(known) + 1000 * seconds)}`, share }
 }
 
+const namesAnother = hasAnyOf('a second, another, too, also')
+
+const isFurther = (stated: string): boolean =>
+  cuesOf(stated).relapse || (namesAnother(stated) && !CORRECTS.test(stated))
+
 function newValues(scene: Scene, known: Figures): NewValues {
   if (endsNow(scene, known)) return { end: utcText(scene.turn.now) }
   const times = timeValues(scene, known)
   const share = shareValue(scene, known)
   // In "the 10% tail lasted until 03:57", the share only names a phase.
   if (known.phases.length > 1 && !times.when && (times.start ?? times.end)) return times
-  if (times.when && cuesOf(scene.stated).relapse) return { phase: times.when, share }
+  if (times.when && isFurther(scene.stated)) return { phase: times.when, share }
   const said = words(scene.stated)
   const isCorrection = CORRECTS.test(scene.stated)
   // "Now it's at 70%" leaves the share until now as it was.
@@ -230,6 +247,12 @@ function withoutBound(phases: readonly Phase[], stated: string): readonly Phase[
 export const plansPart = (stated: string): boolean =>
   clausesOf(stated).some((clause) => PLANNED.test(clause) && hasTime(clause))
 
+function withShare(scene: Scene, figures: Figures): Figures {
+  const values = { share: shareValue(scene, figures) }
+  const phases = unlessRefused(() => correctedPhases(figures.phases, values, sloCall('edit'), scene.turn.clock))
+  return phases ? { ...figures, phases } : figures
+}
+
 /** Undefined if the statement gives none, or none that can be. */
 export function findCorrection(scene: Scene, known: Figures): Figures | undefined {
   const { stated, turn } = scene
@@ -240,7 +263,7 @@ export function findCorrection(scene: Scene, known: Figures): Figures | undefine
   // An outage that only has a day has no length that a first time of day could keep.
   const day = first?.kind === 'untimed' && first.length.high === null && dateText(first.day, turn.clock.zone)
   const placed = day && phaseByEdges(scene, first.share, day)
-  if (placed && placed.end.low <= turn.now) return { phases: [placed], failed, counts }
+  if (placed && placed.end.low <= turn.now) return withShare(scene, { phases: [placed], failed, counts })
   if (isRelapse(stated)) return withRelapse(scene, known)
   const stepped = phasesByShares(scene, known)
   if (stepped) return { phases: stepped, failed, counts }

@@ -30,7 +30,7 @@ function roleOf(clause: string): Role | undefined {
   const learned = learnedEdge(clause)
   // "No errors until 9:05" is a start, and "not fixed until 9:35" an end.
   if (NOT_UNTIL.test(clause)) return learned && { edge: learned, isNamed: true }
-  const starts = STARTED.test(clause)
+  const starts = STARTED.test(clause) || (words(clause)[0] === 'since' && isTerse(clause))
   const ends = ENDED.test(clause)
   if (starts && ends) return undefined
   if (starts || ends) return { edge: starts ? 'start' : 'end', isNamed: true }

@@ -18,7 +18,7 @@ import { pointerIn } from '../../values/pointer.ts'
 import { HOUR_MS } from '../../values/time.ts'
 import { cuesOf } from '../../values/timeline/cues.ts'
 import { hasTime, isTimed, namesDay, valuesIn } from '../../values/values.ts'
-import { surelyMeans } from '../models/review.ts'
+import { chanceOfMeaning, surelyMeans } from '../models/review.ts'
 import { findCorrection } from './correction.ts'
 import { CORRECTS, UNSURE } from './cues.ts'
 import { clausesOf } from './edges.ts'
@@ -110,7 +110,7 @@ function incidentMeant({ incidents, stated }: Scene): Incident | undefined {
 
 /** Whether it's plainly about the outage's own times or share. */
 const isAnswer = ({ stated }: Scene): boolean =>
-  !UNSURE.test(stated) && (!hasOtherTopic(stated) || surelyMeans(stated, 'outage', 'start', 'end', 'share'))
+  !UNSURE.test(stated) && (!hasOtherTopic(stated) || chanceOfMeaning(stated, ['outage', 'start', 'end', 'share']) > 0.7)
 
 async function corrections(scene: Scene): Promise<Finding[]> {
   const incident = incidentMeant(scene)

@@ -13,9 +13,10 @@ import { isRunning } from '../../record/size.ts'
 import { todayOf, weekdayText } from '../../values/day.ts'
 import { hasOtherTopic } from '../../values/outage/vocabulary.ts'
 import { linesToKeep } from '../../values/review/labels.ts'
+import { words } from '../../values/scan/words.ts'
 import { DAY_MS, isAbsolute } from '../../values/time.ts'
 import { sentencesOf } from '../../values/timeline/lines.ts'
-import { isShare, isTimed, namesDay, targetsIn, typedTarget, valuesIn } from '../../values/values.ts'
+import { hasTime, isShare, isTimed, namesDay, targetsIn, typedTarget, valuesIn } from '../../values/values.ts'
 import { asksAboutPaste } from '../alerts/pasted.ts'
 import { asksOfReview, surelyMeans } from '../models/review.ts'
 import { respelled } from '../respell.ts'
@@ -58,6 +59,12 @@ function askWhichValue({ incidents, turn }: Scene): Candidate {
   return questionCandidate(new Refusal('guess', message).offering(choices))
 }
 
+/** Such as "those times are CET". */
+function namesZoneOfTimes(stated: string): boolean {
+  const isZone = (word: string): boolean => valuesIn(`10:00 ${word}`)[0]?.parts?.zone !== undefined
+  return !hasTime(stated) && words(stated).includes('times') && stated.split(/[ ,.]+/).some(isZone)
+}
+
 /** Whether it corrects something, tells of more downtime, or gives figures for one of several incidents. */
 function isUnclear(scene: Scene): boolean {
   const { stated, incidents } = scene
@@ -92,7 +99,8 @@ function wordsOf(scene: Scene, text: string): Pick<Statements, 'write' | 'otherw
   if (asked !== '') return mayCorrect ? { otherwise: askWhichValue(scene) } : {}
   // An outage that hit everybody can't have been wider, so that means something else.
   const isWider = incidents.length > 0 && WIDER.test(stated) && !hasOtherTopic(stated.split(WIDER)[0] ?? '')
-  if (isWider || (mayCorrect && isUnclear(scene))) return { write: askWhichValue(scene) }
+  if (isWider || (incidents.length > 0 && namesZoneOfTimes(stated)) || (mayCorrect && isUnclear(scene)))
+    return { write: askWhichValue(scene) }
   const detected = incidents.length > 0 && detectionQuestion(stated)
   if (detected) return { write: questionCandidate(detected) }
   const call = review && !asksOfReview(text) && keepCall(text)

@@ -1,6 +1,7 @@
 // Splits a message into what it states and what it asks, since only a statement may leave anything on the record.
 
 import { clausesIn } from '../../values/outage/clauses.ts'
+import { words } from '../../values/scan/words.ts'
 import { sentencesOf } from '../../values/timeline/lines.ts'
 import { withoutRecordingOffsets } from '../../values/timeline/recording.ts'
 import { hasTime } from '../../values/values.ts'
@@ -19,8 +20,10 @@ export interface Split {
 const QUOTED = /```[\s\S]*?```|^>.*$/gm
 
 const logsOutage = (clause: string): boolean => LOGS.test(clause) && hasTime(clause)
+/** "Had a short outage" only leaves out its "we". */
+const lacksSubject = (clause: string): boolean => ['had a', 'had an'].includes(words(clause).slice(0, 2).join(' '))
 const asks = (clause: string): boolean =>
-  ASKS.test(clause) || WHAT_IF.test(clause) || (ORDERS.test(clause) && !logsOutage(clause))
+  (ASKS.test(clause) && !lacksSubject(clause)) || WHAT_IF.test(clause) || (ORDERS.test(clause) && !logsOutage(clause))
 
 /** What follows a question belongs to it as far as its question mark. */
 function splitSentence(sentence: string): { stated: string[]; asked: string[] } {

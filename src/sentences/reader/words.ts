@@ -5,6 +5,7 @@ import { confirmation, type Refusal } from '../../core/refusal.ts'
 import { hasAnyOf } from '../../documents/terms.ts'
 import type { LineKind } from '../../store/line-groups.ts'
 import { keywords } from '../../values/keywords.ts'
+import { linesToKeep } from '../../values/review/labels.ts'
 import { wordSet } from '../../values/scan/chat-words.ts'
 import { words } from '../../values/scan/words.ts'
 import { severityIn } from '../../values/severity.ts'
@@ -30,14 +31,16 @@ export function ledInLine(stated: string): { readonly kind: LineKind; readonly t
 
 /** With one of these, a cause is only suspected, or has been ruled out. The learned weights don't tell those from real ones. */
 const HEDGES = wordSet(
-  "thought think thinks suspect suspected suspicion assumed blamed doubt guess theory probably maybe might perhaps possibly initially first ruled not wasn't wasnt herring unrelated",
+  "thought think thinks suspect suspected suspicion assumed blamed doubt guess theory probably maybe might perhaps possibly initially first ruled not wasn't wasnt herring unrelated unknown unclear",
 )
 
 const isHedged = (text: string): boolean => words(text).some((word) => HEDGES.has(word))
 
+const namesCause = hasAnyOf('cause, because, culprit')
+
 /** Words for a cause are much like those for its fix, so a fix counts towards it. */
 const isCause = (sentence: string): boolean =>
-  chanceOfMeaning(sentence, ['cause']) >= 0.35 &&
+  chanceOfMeaning(sentence, ['cause']) >= (namesCause(sentence) ? 0.1 : 0.35) &&
   chanceOfMeaning(sentence, ['cause', 'fix', 'change']) >= 0.75 &&
   !isHedged(sentence) &&
   !hasTime(sentence)
@@ -45,7 +48,7 @@ const isCause = (sentence: string): boolean =>
 /** A report's sentence that only gives its cause. */
 export function causeBeside(stated: string): { readonly kind: LineKind; readonly text: string } | undefined {
   const text = sentencesOf(stated).find(isCause)
-  return text === undefined ? undefined : { kind: 'cause', text }
+  return text === undefined ? undefined : { kind: 'cause', text: linesToKeep(text)[0]?.text ?? text }
 }
 
 /** A false lead before the cause stays a note. */
