@@ -1,12 +1,11 @@
 // Words what findings have become, with the buttons that settle each: a new outage, a suggestion, a Hold and lines.
 
-import type { Call } from '../../core/call.ts'
+import { type Call, sloCall } from '../../core/call.ts'
 import { note, question, ranked, withParts } from '../../core/parts.ts'
 import { buttonsOf, partsOfReply, withoutButtons } from '../../core/replies/layout.ts'
 import { type Button, compact, type Maybe, type Reply } from '../../core/reply.ts'
 import { plural } from '../../format/numbers.ts'
 import { cut } from '../../format/text.ts'
-import { plumbingCall } from '../../record/calls.ts'
 import { type Change, undoCall } from '../../record/change.ts'
 import { figuresText, incidentName } from '../../record/describe.ts'
 import { findIncidents, sloOf } from '../../record/reader.ts'
@@ -47,7 +46,7 @@ const MOST_SLOS = 3
 function sloButtons(incident: Incident, { slos, viewer, context }: Turn): Maybe<Button>[] {
   if ((incident.slo ?? incident.service ?? incident.objective) !== null) return []
   const own = usualSlos(slos, viewer.place)
-  const pick = (move: string): Call => plumbingCall('pick', { move, incident: refOf(incident) })
+  const pick = (move: string): Call => sloCall('pick', { move, incident: refOf(incident) })
   return own.length > MOST_SLOS ? [] : own.map(({ name }) => context.button(name, pick(name)))
 }
 
