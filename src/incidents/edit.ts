@@ -32,7 +32,7 @@ import { hasExactTimes } from '../slos/measured/match.ts'
 import { phasesAsMeasured } from '../slos/measured/size.ts'
 import { note, sloName, when } from '../slos/options.ts'
 import type { Edit, Incident, Line, TimedPhase } from '../store/record.ts'
-import type { Ms } from '../store/schema.ts'
+import { type Ms, TEXT_FIELDS } from '../store/schema.ts'
 import { yesOrNo } from '../values/choice.ts'
 import { readChange } from '../values/outage/options.ts'
 import { badWhen } from '../values/outage/report.ts'
@@ -63,7 +63,7 @@ const OPTIONS = {
 export type EditArgs = Partial<Args<typeof OPTIONS>>
 
 /** These are about the outage as a whole, so they need no single incident. */
-const OF_REVIEW = ['title', 'zone', 'detected', 'severity', 'lead', 'incident', 'name', 'nth']
+const OF_REVIEW = ['title', 'zone', 'detected', ...TEXT_FIELDS, 'incident', 'name', 'nth']
 
 /** The review's own title or detection. Each channel that writes has its own. */
 export const ownLine = (

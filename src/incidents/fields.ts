@@ -1,6 +1,6 @@
 // The record's fields of text, each declared once. Options, the form, the card and "before → after" all come from these tables.
 //
-// For a new field of an incident, add its name to `DETAILS` in `store/schema.ts` and its column in a migration. The compiler then asks for
+// For a new field of an incident, add its name to `TEXT_FIELDS` in `store/schema.ts` and its column in a migration. The compiler then asks for
 // its entry here.
 
 import { type Option, optional, type ValueKind } from '../core/option.ts'
@@ -10,7 +10,7 @@ import { countText } from '../format/numbers.ts'
 import { zoneLabel } from '../format/zone.ts'
 import { SET_EXAMPLE } from '../slos/choose.ts'
 import { readName } from '../slos/definition.ts'
-import { DETAILS, type Detail, type Details } from '../store/schema.ts'
+import type { Detail } from '../store/schema.ts'
 import { owner } from '../values/actions.ts'
 import { zone } from '../values/asker-zone.ts'
 import { due, NONE } from '../values/due-day.ts'
@@ -28,6 +28,8 @@ export interface FieldDeclaration extends Pick<Field, 'label' | 'placeholder' | 
   readonly kind: ValueKind<string>
   /** Formats the value for a sentence. By default the value is shown unchanged. */
   shown?(value: string): string
+  /** The words before its value on a review's card. By default that's its label. */
+  readonly onCard?: string
 }
 
 type Declarations<Name extends string> = Readonly<Record<Name, FieldDeclaration>>
@@ -76,7 +78,13 @@ export const INCIDENT_FIELDS: Declarations<Detail> = {
     placeholder: 'SEV1',
     kind: { ...clearable('severity', readSeverity), anyWords: true, leading: leadingSeverity },
   },
-  lead: { label: 'Lead', about: 'Who led the response: a mention, a name or "me"', picks: 'person', kind: owner },
+  lead: {
+    label: 'Lead',
+    onCard: 'led by',
+    about: 'Who led the response: a mention, a name or "me"',
+    picks: 'person',
+    kind: owner,
+  },
   failed: {
     label: 'Failed events',
     about: 'Count of failed events',
@@ -118,9 +126,8 @@ export const givenFields = <Name extends string>(
     fieldEntries(fields).flatMap(([name]) => (values[name] === undefined ? [] : [[name, values[name] || null]])),
   ) as { [N in Name]?: string | null }
 
-/** Lists the details that an incident has, each with its label, such as "Severity: SEV1" and "Lead: @Mia". */
-export const detailTexts = (incident: Details): string[] =>
-  DETAILS.flatMap((name) => {
-    const [{ label, shown = String }, value] = [INCIDENT_FIELDS[name], incident[name]]
-    return value ? `${label}: ${shown(value)}` : []
-  })
+/** A field as the card shows it, such as "led by @Mia". */
+export function fieldText(name: Detail, value: string | null): string | undefined {
+  const { label, onCard = `${label}:` } = INCIDENT_FIELDS[name]
+  return value ? `${onCard} ${value}` : undefined
+}

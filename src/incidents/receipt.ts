@@ -23,9 +23,11 @@ import { promiseText } from '../slos/definition.ts'
 import { EXAMPLE_POLICY, ownText } from '../slos/policy-words.ts'
 import { leavesEnough } from '../slos/verdict.ts'
 import type { Edit, Figures, Incident } from '../store/record.ts'
+import { TEXT_FIELDS } from '../store/schema.ts'
 import { nameAtHome } from '../values/slo-names.ts'
 import { sameButton, sharingButtons } from './buttons.ts'
 import { costText, loadCosts } from './cost.ts'
+import { INCIDENT_FIELDS } from './fields.ts'
 import { hasSameFigures } from './log/known.ts'
 import { rivalButtons, WHICH_RIVAL } from './rivals.ts'
 import { loadBudgetOf } from './unsaved.ts'
@@ -50,8 +52,7 @@ const MOST_DESCRIBED = 5
 /** Such as "Severity: SEV1." for each of these fields that has changed. */
 function detailSentences({ before, after }: IncidentEdit): string[] {
   const details = [
-    ['severity', 'Severity', String],
-    ['lead', 'Lead', String],
+    ...TEXT_FIELDS.map((field) => [field, INCIDENT_FIELDS[field].label, String] as const),
     ['note', 'Note', (note: string) => quoted(note, 300)],
   ] as const
   return details.flatMap(([field, label, shown]) => {

@@ -6,12 +6,17 @@ import { compact } from '../core/reply.ts'
 import { aboutText, plural, shareText } from '../format/numbers.ts'
 import { mul, ratio, sum, toNumber } from '../math/rational.ts'
 import type { Figures, Incident, Phase, Share } from '../store/record.ts'
-import type { Ms } from '../store/schema.ts'
+import { type Ms, TEXT_FIELDS, type TextFields } from '../store/schema.ts'
 import { dayText, localOf } from '../values/time.ts'
 import { clockText, isoText, timeText } from '../values/time-text.ts'
 import { type Reader, sloOf } from './reader.ts'
 import { hasExactLength, hasStatedLeast, isShareUnknown, mayBeEarlier, seenLength } from './seen.ts'
 import { EVERYTHING, isRunning, lengthOf, type Spell, shareRatio, sizeOf, startOf } from './size.ts'
+
+const textFields = Object.fromEntries(TEXT_FIELDS.map((name) => [name, z.string().optional()])) as Record<
+  keyof TextFields,
+  z.ZodOptional<z.ZodString>
+>
 
 export const incidentFields = z.strictObject({
   id: z.number(),
@@ -28,8 +33,7 @@ export const incidentFields = z.strictObject({
   vague: z.literal(true).optional(),
   note: z.string(),
   phases: z.array(z.strictObject({ from: z.string(), to: z.string().optional(), share: z.number() })).optional(),
-  severity: z.string().optional(),
-  lead: z.string().optional(),
+  ...textFields,
   failed: z.number().optional(),
 })
 export type IncidentJson = z.infer<typeof incidentFields>
@@ -52,7 +56,7 @@ function meanShare(spells: readonly Spell[]): number {
 }
 
 export function incidentJson(incident: Incident, name: string, now: Ms): IncidentJson {
-  const { number, counts, note, severity, lead, failed, isLogged } = incident
+  const { number, counts, note, failed, isLogged } = incident
   const spells = sizeOf(incident, 'seen', now)
   const running = isRunning(incident)
   const phases = spells.flatMap(({ from, to, share, isTimed }, at) => {
@@ -79,8 +83,7 @@ export function incidentJson(incident: Incident, name: string, now: Ms): Inciden
     }),
     note,
     ...(first && { phases }),
-    ...(severity !== null && { severity }),
-    ...(lead !== null && { lead }),
+    ...Object.fromEntries(TEXT_FIELDS.filter((name) => incident[name] !== null).map((name) => [name, incident[name]])),
     ...(failed !== null && { failed }),
   }
 }

@@ -5,7 +5,7 @@
 
 import { mayBeOfIncident, namesWhole } from '../core/platform/history.ts'
 import type { Edit, Incident, Review } from '../store/record.ts'
-import type { SloRow } from '../store/schema.ts'
+import { NO_TEXT_FIELDS, type SloRow } from '../store/schema.ts'
 import type { Reader } from './reader.ts'
 
 const copyId = (id: string): string => `${id}-named`
@@ -37,8 +37,7 @@ function newCopy(incident: Incident, slo: SloRow, review: Pick<Review, 'zone' | 
     thread: null,
     toldBy: 'model',
     author: '',
-    severity: null,
-    lead: null,
+    ...NO_TEXT_FIELDS,
     note: '',
   }
   const story: Review = { workspace, place, id, thread: null, isPrivate: false, sharedWith: null, ...review }

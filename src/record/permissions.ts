@@ -6,7 +6,7 @@ import { Refusal } from '../core/refusal.ts'
 import { personOf } from '../format/mentions.ts'
 import type { Edit, Figures, Incident, Line, Rows } from '../store/record.ts'
 import { withDueTarget } from '../store/revisions.ts'
-import type { Ms, SloRow } from '../store/schema.ts'
+import { type Ms, type SloRow, TEXT_FIELDS } from '../store/schema.ts'
 import { findName } from '../values/slo-names.ts'
 import { hereOf, isLineFromHere, type Reader, seesIncident, sloOf, teamsOf } from './reader.ts'
 import { isFailing, liesWithin, sizeOf, widestOf } from './size.ts'
@@ -48,7 +48,7 @@ function mayWriteIncident(incident: Incident, reader: Reader): boolean {
 }
 
 /** These are about the outage as a whole, so whoever changes one of its incidents changes them on all. */
-const OF_OUTAGE = ['severity', 'lead', 'review'] as const
+const OF_OUTAGE = [...TEXT_FIELDS, 'review'] as const
 
 function checkIncident({ before, after }: Edit<'incident'>, reader: Reader, hasOwnSibling: boolean): void {
   if (before && after && hasOwnSibling && changesOnly(before, after, OF_OUTAGE)) return

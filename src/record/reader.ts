@@ -11,7 +11,7 @@ import type { SharedReviews } from '../store/audience.ts'
 import { cardQueue } from '../store/card-queue.ts'
 import { sourcesOf } from '../store/line-sources.ts'
 import type { Incident, Line, Origin, Review, Suggestion } from '../store/record.ts'
-import type { Ms, SloRow } from '../store/schema.ts'
+import { type Ms, NO_TEXT_FIELDS, type SloRow } from '../store/schema.ts'
 import type { Store } from '../store/store.ts'
 import { clockOf } from '../values/asker-zone.ts'
 import { isCalled, readableBy } from '../values/slo-names.ts'
@@ -102,7 +102,7 @@ export function seesOnlyFigures(incident: Incident, reader: Reader): boolean {
   return !(slo?.place === incident.toldIn && maySee(viewer, { slo }) === 'review')
 }
 
-const figuresOnly = (incident: Incident): Incident => ({ ...incident, note: '', lead: null, severity: null })
+const figuresOnly = (incident: Incident): Incident => ({ ...incident, note: '', ...NO_TEXT_FIELDS })
 
 /** Those that the viewer may see, as far as they may, in order. */
 export const asSeen = (incidents: readonly Incident[], reader: Reader): Incident[] =>

@@ -4,7 +4,7 @@ import { OPEN } from '../core/access/rules.ts'
 import { isGuest } from '../core/access/viewer.ts'
 import { privateTo } from '../store/audience.ts'
 import type { Edit, Figures, Incident, Line, Origin, Review, RowKind, Rows } from '../store/record.ts'
-import type { SloRow } from '../store/schema.ts'
+import { NO_TEXT_FIELDS, type SloRow } from '../store/schema.ts'
 import { DAY_MS } from '../values/time.ts'
 import { newId } from './change.ts'
 import { hereOf, type Reader } from './reader.ts'
@@ -57,8 +57,7 @@ export const newIncident = (given: Given, { workspace, viewer }: Reader): Incide
   number: 0,
   service: null,
   objective: null,
-  severity: null,
-  lead: null,
+  ...NO_TEXT_FIELDS,
   note: '',
   isLogged: false,
   isRemoved: false,

@@ -13,7 +13,7 @@ import {
   recordOf,
   rewriteEntries,
 } from './record-rows.ts'
-import type { Db } from './schema.ts'
+import { type Db, TEXT_FIELDS } from './schema.ts'
 
 /** Each table with a column that says who stored a row, and one that says where. */
 export const RECORD_AUTHORS = [
@@ -25,7 +25,7 @@ export const RECORD_AUTHORS = [
 
 /** The columns that may have a person's id. */
 const NAMING = {
-  reviewIncidents: ['author', 'lead', 'note', 'severity', 'service'],
+  reviewIncidents: ['author', 'note', 'service', ...TEXT_FIELDS],
   suggestions: ['author'],
   lines: ['setBy', 'author', 'owner', 'text', 'reading'],
   overrides: ['person', 'reason'],

@@ -1,7 +1,7 @@
 // The record of incidents as types. src/record/ reads and writes it, and migrate-record.ts has its tables.
 
 import type { LineKind } from './line-groups.ts'
-import type { InPlace, Ms, PolicyRow, SharingRow, SloRow, TrackerRow } from './schema.ts'
+import type { InPlace, Ms, PolicyRow, SharingRow, SloRow, TextFields, TrackerRow } from './schema.ts'
 
 /** The ends of a value that may not be known exactly. An exact value has no width. */
 export interface Range<Low, High = Low> {
@@ -88,7 +88,7 @@ export interface Review extends InPlace {
 export type Objective = Pick<SloRow, 'target' | 'window' | 'traffic'>
 
 /** What an outage did to one SLO or service. Its `place` is the channel, direct chat or private thread that numbers it. */
-export interface Incident extends InPlace, Figures, Origin {
+export interface Incident extends InPlace, Figures, Origin, TextFields {
   readonly id: string
   readonly review: string
   /** 0 until it's saved. */
@@ -97,9 +97,6 @@ export interface Incident extends InPlace, Figures, Origin {
   readonly slo: string | null
   readonly service: string | null
   readonly objective: Objective | null
-  readonly severity: string | null
-  /** A mention, or a name as it was typed. */
-  readonly lead: string | null
   readonly note: string
   /** A logged incident has an SLO, and exact figures. */
   readonly isLogged: boolean

@@ -9,6 +9,7 @@ import type { Turn } from '../../record/receipt.ts'
 import { clockForTimes } from '../../slos/ask-zone.ts'
 import { impact, note, phaseList, sloName, wholeWhen } from '../../slos/options.ts'
 import type { Figures, Incident } from '../../store/record.ts'
+import type { TextFields } from '../../store/schema.ts'
 import { yesOrNo } from '../../values/choice.ts'
 import { readImpact, readOutages } from '../../values/outage/options.ts'
 import { groupedByIncident } from '../../values/outage/phases.ts'
@@ -57,7 +58,7 @@ export async function readFigures(args: LogArgs, call: Call, { context, now }: T
   })
 }
 
-export function detailsOf(args: LogArgs): Partial<Pick<Incident, 'severity' | 'lead' | 'note'>> {
+export function detailsOf(args: LogArgs): Partial<TextFields & Pick<Incident, 'note'>> {
   const { failed: _, ...details } = givenFields(INCIDENT_FIELDS, args)
   return { ...details, ...(args.note && { note: wholeNote(args.note) }) }
 }

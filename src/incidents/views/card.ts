@@ -9,7 +9,9 @@ import { incidentName } from '../../record/describe.ts'
 import { isLineFromHere, type Reader, type SeenReview } from '../../record/reader.ts'
 import { isRunning } from '../../record/size.ts'
 import type { Incident } from '../../store/record.ts'
+import { TEXT_FIELDS } from '../../store/schema.ts'
 import { LESSONS } from '../../values/review/kinds.ts'
+import { fieldText } from '../fields.ts'
 import { lineText } from '../lines/json.ts'
 import { type ReviewJson, reviewJson } from './json.ts'
 import { sliceLine } from './measured.ts'
@@ -44,7 +46,7 @@ export const cardHead = (incident: Incident, reader: Reader): string =>
   `${capitalized(incidentName(incident, reader))}${BETWEEN}`
 
 function incidentText(incident: Incident, { reader }: View): string {
-  const { severity, lead, isLogged, counts, failed } = incident
+  const { severity, isLogged, counts, failed } = incident
   const facts = compact([
     severity,
     !isLogged && 'unconfirmed',
@@ -52,7 +54,7 @@ function incidentText(incident: Incident, { reader }: View): string {
     stateOf(incident),
     // A standing card isn't edited as time passes, so a growing length would soon be wrong.
     !isRunning(incident) && durationText(incident, reader.now),
-    lead && `led by ${lead}`,
+    ...TEXT_FIELDS.map((name) => name !== 'severity' && fieldText(name, incident[name])),
   ])
   const size = compact([`at ${sharesText(incident)}`, failed !== null && plural(failed, 'failed event')])
   return `${cardHead(incident, reader)}${facts.join(BETWEEN)}\n${capitalized(whenText(incident, reader.clock.zone))}, ${size.join(', ')}.${earlierText(incident)}`
