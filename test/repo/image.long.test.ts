@@ -8,6 +8,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { CLOSED } from '../support/closed-port.ts'
 
 const ROOT = join(import.meta.dirname, '../..')
 const [bundling = [], lines = []] = readFileSync(join(ROOT, 'Dockerfile'), 'utf8')

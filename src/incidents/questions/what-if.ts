@@ -28,7 +28,7 @@ import { periodAt } from '../../slos/objective.ts'
 import { minimumRule, ownText } from '../../slos/policy-words.ts'
 import { decide, loadStandings } from '../../slos/verdict.ts'
 import type { Figures, Incident } from '../../store/record.ts'
-import type { Ms } from '../../store/schema.ts'
+import { type Ms, NO_TEXT_FIELDS } from '../../store/schema.ts'
 import { dateText } from '../../values/day.ts'
 import { isOnDayOff } from '../../values/hours/counted.ts'
 import { DAY_MS } from '../../values/time.ts'
@@ -90,7 +90,8 @@ function asIncident(figures: Figures, nth: number, { slo, turn }: Subject): Inci
   return {
     ...figures,
     ...{ workspace, place, id: `what-if ${nth}`, review: '', number: 0, slo: slo.id, service: null, objective: null },
-    ...{ severity: null, lead: null, note: '', isLogged: true, isRemoved: false, isWaived: false },
+    ...NO_TEXT_FIELDS,
+    ...{ note: '', isLogged: true, isRemoved: false, isWaived: false },
     ...{ toldIn: place, thread: null, audience: 'place', toldBy: 'member', author: '', toldAt: turn.now },
     ...{ startsAt: startOf(figures), endsAt: null, expiresAt: null, remindAt: null },
   }
