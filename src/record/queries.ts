@@ -95,6 +95,14 @@ export function recordQueries(db: Db) {
     /** The ids of the reviews that began in a channel, outside its private threads. */
     reviewsOf: async (workspace: string, place: string): Promise<string[]> =>
       (await reviewIds(workspace, place)).map(({ id }) => id as string),
+    /** The channels of the teams that watch this one. */
+    async watchersOf(workspace: string, source: string): Promise<string[]> {
+      const watches = db
+        .selectFrom('watches')
+        .select('place')
+        .where(matching({ workspace, source, state: 'on' }))
+      return (await watches.execute()).map(({ place }) => place)
+    },
     /** A workspace has few, since each waits for an answer. */
     suggestions: async (workspace: string): Promise<Suggestion[]> => decode('suggestion', await suggestions(workspace)),
     holds: async (workspace: string, now: Ms): Promise<Hold[]> => decode('hold', await holds(workspace, now)),

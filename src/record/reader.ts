@@ -5,6 +5,7 @@ import { mayRead, maySee, OPEN } from '../core/access/rules.ts'
 import { type Viewer, viewerOf } from '../core/access/viewer.ts'
 import { roomOf } from '../core/asker.ts'
 import type { Context } from '../core/context.ts'
+import { isIncidentChannel } from '../core/platform/history.ts'
 import { describeChannels, isInternalAndPublic } from '../core/platform/watching.ts'
 import type { Clock } from '../core/read/values.ts'
 import type { SharedReviews } from '../store/audience.ts'
@@ -69,6 +70,16 @@ export async function withSharedReviews<R extends Reader>(reader: R): Promise<R>
   return { ...reader, viewer: { ...viewer, sharing } }
 }
 
+/** The same reader with what the private channels of these SLOs haven't logged, if they're open and their incidents are handled here. */
+export async function withHandledTeams<R extends Reader>(reader: R, slos: readonly SloRow[]): Promise<R> {
+  const { context, viewer, workspace, queries } = reader
+  const teams = slos.filter(({ place, shared }) => place !== viewer.place && shared === OPEN).map(({ place }) => place)
+  if (teams.length === 0 || viewer.isPrivate) return reader
+  const here = await context.asker.channelReader?.describe(viewer.place, true)
+  const handlesFor = here && isIncidentChannel(here.name) ? teams : await queries.watchersOf(workspace, viewer.place)
+  return { ...reader, viewer: { ...viewer, handlesFor } }
+}
+
 /** The channel, or else the private thread, that the viewer is in. */
 export const hereOf = ({ place, thread, isPrivate }: Viewer): string => (isPrivate && thread ? thread : place)
 
@@ -81,7 +92,8 @@ function seesTold({ toldIn, thread, audience }: Origin, slo: SloRow | undefined,
   if (slo?.place === toldIn && viewer.place !== toldIn && maySee(viewer, { slo }) === 'review') return true
   if (viewer.isPrivate) return false
   if (viewer.place === toldIn) return true
-  return audience === 'public' && slo !== undefined && (viewer.place === slo.place || slo.shared === OPEN)
+  const isKnownHere = audience === 'public' || (slo?.place === toldIn && viewer.handlesFor?.includes(toldIn) === true)
+  return isKnownHere && slo !== undefined && (viewer.place === slo.place || slo.shared === OPEN)
 }
 
 /** A guest has told it, and it only counts in its own thread. */
@@ -154,7 +166,9 @@ export async function incidentsToCount(reader: Reader, slos: readonly SloRow[], 
     slos.some((slo) => slo.place === each.toldIn && seesTold({ ...each, audience: 'public' }, slo, viewer))
   const ofTeams = all.filter(mayCount)
   const facts = await describeChannels(context.channels, workspace, [...new Set(ofTeams.map(({ toldIn }) => toldIn))])
-  const known = ofTeams.filter(({ toldIn }) => facts.get(toldIn)?.isPrivate === false).map(figuresOnly)
+  const known = ofTeams
+    .filter(({ toldIn }) => facts.get(toldIn)?.isPrivate === false || viewer.handlesFor?.includes(toldIn))
+    .map(figuresOnly)
   return known.length > 0 ? inOrder([...asSeen(all, reader), ...known]) : asSeen(all, reader)
 }
 

@@ -5,6 +5,7 @@ import { OPEN } from '../core/access/rules.ts'
 import { sloCall } from '../core/call.ts'
 import type { Context } from '../core/context.ts'
 import { optional, type ValueKind } from '../core/option.ts'
+import { describeChannels } from '../core/platform/watching.ts'
 import { Refusal } from '../core/refusal.ts'
 import { plainBlock } from '../core/replies/plain-text.ts'
 import {
@@ -25,12 +26,13 @@ import { subcommand } from '../core/subcommand.ts'
 import { mention } from '../format/mentions.ts'
 import { shareBeside } from '../format/numbers.ts'
 import { div, ratio, sign } from '../math/rational.ts'
-import { openReader, type Reader, seesIncident } from '../record/reader.ts'
+import { openReader, type Reader, seesIncident, withHandledTeams } from '../record/reader.ts'
 import type { Turn } from '../record/receipt.ts'
 import { lacksShare, mayBeEarlier, questionOn, seenLength } from '../record/seen.ts'
 import { isExact, isRunning, startOf } from '../record/size.ts'
 import { isStoreDown } from '../store/errors.ts'
 import type { Hold, Incident } from '../store/record.ts'
+import type { SloRow } from '../store/schema.ts'
 import { count } from '../values/literals.ts'
 import { clockText, shortTimeText } from '../values/time-text.ts'
 import { type Budget, leftAfter, withData } from './budget.ts'
@@ -147,10 +149,14 @@ function policyText(verdicts: readonly Verdict[], { viewer }: Reader): string {
 }
 
 /** Says so if the asker can't see all that the SLO's own channel counts. It doesn't depend on whether there is any. */
-function unseenText(verdicts: readonly Verdict[], { viewer }: Reader): string {
-  const isPartial = ({ budget: { slo } }: Verdict): boolean =>
-    viewer.isPrivate || (slo.place !== viewer.place && slo.shared !== OPEN)
-  return verdicts.some(isPartial) ? "I can't see from here whether the team's channel has unconfirmed outages." : ''
+async function unseenText(slos: readonly SloRow[], reader: Reader): Promise<string> {
+  const { context, viewer, workspace } = await withHandledTeams(reader, slos)
+  const others = slos.filter(({ place }) => place !== viewer.place)
+  const apart = [...new Set(others.map(({ place }) => place))].filter((place) => !viewer.handlesFor?.includes(place))
+  const facts = await describeChannels(context.channels, workspace, apart)
+  const isPublic = (place: string): boolean => !context.channels || facts.get(place)?.isPrivate === false
+  const isPartial = viewer.isPrivate || others.some(({ shared }) => shared !== OPEN) || !apart.every(isPublic)
+  return isPartial ? "I can't see from here whether the team's channel has unconfirmed outages." : ''
 }
 
 const isOpenlyVague = ({ isWaived, phases }: Incident): boolean => !isWaived && !phases.every(isExact)
@@ -227,8 +233,9 @@ async function verdictReply(question: keyof typeof LEADS, name: string | undefin
           slos: verdicts.map((each) => ({ ...budgetRowJson(each.budget), verdict: each.answer })),
         }
       : budgetJson(first.budget)
+  const unseen = await unseenText(slos, turn)
   return {
-    blocks: [...body, ...(policy ? [text(policy)] : []), ...smallText(unseenText(verdicts, turn)), ...buttons(row)],
+    blocks: [...body, ...(policy ? [text(policy)] : []), ...smallText(unseen), ...buttons(row)],
     answer: Object.assign(json, { verdict: answer }),
   }
 }

@@ -2,7 +2,8 @@
 
 import { describe, expect, test } from 'vitest'
 import { createReadLimits } from '../../adapters/slack/read-limit.ts'
-import { isIncidentChannel, withChannelTalk } from '../../src/assistant/talk/channel-talk.ts'
+import { withChannelTalk } from '../../src/assistant/talk/channel-talk.ts'
+import { isIncidentChannel } from '../../src/core/platform/history.ts'
 import { HOUR_MS } from '../../src/values/time.ts'
 import { type Channel, openWorkspace, PLATFORMS } from './channels.ts'
 import { startModel } from './whole-bot.ts'

@@ -3,25 +3,15 @@
 import { seesChannel } from '../../core/access/checks.ts'
 import { type Asker, placeOf } from '../../core/asker.ts'
 import {
-  beginsAsIncident,
   type ChannelReader,
   cannotRead,
-  channelParts,
   type History,
+  isIncidentChannel,
   mergeMessages,
   RECENT_MS,
   type Recent,
 } from '../../core/platform/history.ts'
 import { DAY_MS } from '../../values/time.ts'
-
-/** As incident tools name them: `inc-2026-12-21-checkout`, `incident-123` and `inc0012345`, but not `incident-response` or `sev-1-alerts`. */
-export function isIncidentChannel(name: string): boolean {
-  const [prefix = '', ...rest] = channelParts(name)
-  const parts = prefix === 'sev' ? rest.slice(1) : rest
-  const numbers = parts.filter((part) => /^\d+$/.test(part))
-  // A year alone isn't a date, as in `incident-reviews-2026`.
-  return beginsAsIncident(name) && (/^\d/.test(parts[0] ?? '') || numbers.join('').length >= 6)
-}
 
 /** Catching up is acknowledged first, so it may wait longer than a question. */
 const CATCH_UP_MS = 30_000

@@ -1,12 +1,12 @@
 // How the findings of a watched channel are saved: one review for an outage, with an incident for each team's SLO.
 
+import { isIncidentChannel } from '../../core/platform/history.ts'
 import type { FoundLine } from '../../incidents/findings/finding.ts'
 import { openReader, type Reader, teamsOf } from '../../record/reader.ts'
 import { slosForReading } from '../../slos/choose.ts'
 import { sourcesOf } from '../../store/line-sources.ts'
 import type { Line, Origin } from '../../store/record.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
-import { isIncidentChannel } from '../talk/channel-talk.ts'
 import type { Found, Messages } from '../talk/keep-reading.ts'
 import { distinctRows, loadTalkRecord, type TalkRecord } from '../talk/load-record.ts'
 import type { Said } from '../talk/reading/items.ts'

@@ -35,6 +35,8 @@ export interface Viewer extends Audience {
   readonly mayWrite: boolean
   /** The answer goes to a language model. */
   readonly isModel?: true
+  /** The teams that handle their incidents in this channel. */
+  readonly handlesFor?: readonly string[]
 }
 
 /** What is known without asking the platform. */

@@ -96,6 +96,15 @@ export const channelParts = (name: string): string[] => nameParts(name.replace(/
 
 export const beginsAsIncident = (name: string): boolean => INCIDENT_PREFIXES.includes(channelParts(name)[0] ?? '')
 
+/** As incident tools name them: `inc-2026-12-21-checkout`, `incident-123` and `inc0012345`, but not `incident-response` or `sev-1-alerts`. */
+export function isIncidentChannel(name: string): boolean {
+  const [prefix = '', ...rest] = channelParts(name)
+  const parts = prefix === 'sev' ? rest.slice(1) : rest
+  const numbers = parts.filter((part) => /^\d+$/.test(part))
+  // A year alone isn't a date, as in `incident-reviews-2026`.
+  return beginsAsIncident(name) && (/^\d/.test(parts[0] ?? '') || numbers.join('').length >= 6)
+}
+
 /** Whether a channel may be an incident's, wherever its name says so: `inc-orders`, `orders-outage`, `p1-orders`. */
 export const mayBeOfIncident = (name: string): boolean =>
   channelParts(name).some((part) => INCIDENT_PREFIXES.includes(part)) ||
