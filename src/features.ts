@@ -1,7 +1,7 @@
 // The list of features: their commands, in the order in which help lists them.
 
 import { z } from 'zod'
-import { askModel } from './assistant/assistant.ts'
+import { askAgain, askModel } from './assistant/assistant.ts'
 import { several, undoAll } from './assistant/commands/several.ts'
 import { modelWords } from './assistant/model-words.ts'
 import { availability } from './budgets/availability/command.ts'
@@ -47,6 +47,9 @@ const home = command({
   ]),
 })
 
-const concepts = command({ ...concept, subcommands: { ...concept.subcommands, 'ask-model': askModel } })
+const concepts = command({
+  ...concept,
+  subcommands: { ...concept.subcommands, 'ask-model': askModel, 'ask-again': askAgain },
+})
 
 export const commands: Commands = [concepts, availability, budget, slo, calc, quiz, home]

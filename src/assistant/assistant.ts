@@ -14,7 +14,6 @@ import { labelKey } from '../core/run/short-answer.ts'
 import type { Model } from '../core/services/model.ts'
 import { readArgs, subcommand } from '../core/subcommand.ts'
 import type { Candidate } from '../core/typed/candidate.ts'
-import { maskSecrets } from '../format/secrets.ts'
 import { ask as quoteLines } from '../incidents/views/ask.ts'
 import { viewOf } from '../incidents/views/view.ts'
 import { threadReview } from '../record/reader.ts'
@@ -30,6 +29,7 @@ import { forAllReaders, loadMaterial, openModelReader } from './material/materia
 import { MODEL_FAILED, writingIsOff } from './model-words.ts'
 import { assistantPrompt, type Round } from './prompt.ts'
 import { joinReply, wordsReply } from './reply.ts'
+import { findKept, keptMark } from './thread/kept.ts'
 import { NO_VERDICT, speaksOfDeploying, verdictFor } from './verdict.ts'
 
 const ONLY_COMMANDS =
@@ -123,13 +123,15 @@ export async function askAssistant(
 }
 
 /** Says that the reply comes without the model, if that has failed. */
-export function withModelFailure(answered: Answered, message: string, { model, answerButton }: Context): Answered {
+export function withModelFailure(answered: Answered, message: string, turn: AnswerTurn): Answered {
+  const { model, answerButton } = turn.context
   const failure = model?.failure()
   const { outcome } = answered
   if (!failure || failure === 'silent' || outcome.reply.blocks.length === 0) return answered
   const why = failure === 'limit' ? "The language model has reached today's limit here." : MODEL_FAILED
   const mayRetry = failure !== 'limit' && model?.mayWrite && !outcome.writes && message.length <= LONGEST_QUESTION
-  const again = mayRetry && answerButton('Try again', conceptCall('ask-model', { question: maskSecrets(message) }))
+  const mark = mayRetry && keptMark(answered, turn)
+  const again = mark && answerButton('Try again', conceptCall('ask-again', { mark }))
   return { ...answered, outcome: { ...outcome, reply: withParts(outcome.reply, note(why), ranked('retry', again)) } }
 }
 
@@ -139,16 +141,30 @@ async function answerQuestion(question: string, context: Context): Promise<Reply
   return model?.mayWrite ? (await assist(question, context, model, { mode: 'asking' }))?.reply : undefined
 }
 
+async function modelReply(question: string, context: Context): Promise<Reply> {
+  if (!context.model?.mayWrite) throw writingIsOff()
+  const reply = await answerQuestion(question, context)
+  if (!reply) throw new Refusal('not-now', MODEL_FAILED)
+  return { ...reply, answer: Object.assign({ type: 'model-words' } as const, { text: reply.answer.words ?? '' }) }
+}
+
 export const askModel = subcommand({
   about: 'Ask the language model',
   hidden: 'plumbing',
   asksModel: true,
   options: { question: needed(plainText('question', LONGEST_QUESTION, '/concept quorum'), 'The question') },
-  async run({ question }, context): Promise<Reply> {
-    if (!context.model?.mayWrite) throw writingIsOff()
-    const reply = await answerQuestion(question, context)
-    if (!reply) throw new Refusal('not-now', MODEL_FAILED)
-    return { ...reply, answer: Object.assign({ type: 'model-words' } as const, { text: reply.answer.words ?? '' }) }
+  run: ({ question }, context) => modelReply(question, context),
+})
+
+export const askAgain = subcommand({
+  about: 'Give the language model a message that it has failed on',
+  hidden: 'plumbing',
+  asksModel: true,
+  options: { mark: needed(plainText('mark', 8, '/concept quorum'), 'Which message') },
+  async run({ mark }, context): Promise<Reply> {
+    const question = await findKept(mark, context)
+    if (question === undefined) throw new Refusal('changed-since', 'I no longer have that message. Send it again.')
+    return modelReply(question, context)
   },
 })
 

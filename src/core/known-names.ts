@@ -6,6 +6,7 @@
 export interface KnownCalls {
   concept: {
     'answer': 'term' | 'other' | 'aspect' | 'query'
+    'ask-again': 'mark'
     'ask-model': 'question'
     'passages': 'first' | 'second' | 'question'
     'show': 'term' | 'part' | 'page'

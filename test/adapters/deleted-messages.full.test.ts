@@ -115,8 +115,7 @@ test.each([
   model.says(deleteFirst, said)
   await chat.ask('was it Zanzibar?')
 
-  // After a failure, Try again has the question.
-  if (said !== 400) expect(await stored()).not.toContain('Zanzibar')
+  expect(await stored()).not.toContain('Zanzibar')
   expect(await nextRequests()).toMatch(/^(?!.*Zanzibar).*how so/s)
 })
 

@@ -187,6 +187,21 @@ test('if the model fails, the message takes the path without one, and Try again 
   expect((await team.press(got, 'Try again')).text).toContain('Not much.')
 })
 
+test.each(['memory is off', 'it is edited', 'it is deleted'])(
+  'a message that the model has failed on is gone if %s',
+  async (why) => {
+    const team = await openTeamWithModel(why === 'memory is off' ? { NINES_MODEL_MEMORY: '0' } : {})
+    const got = await team.ask('what do quokkas make of us?', [400])
+    if (why === 'it is edited') await team.send({ say: 'and wombats?', edited: true }, got.who)
+    if (why === 'it is deleted') await team.bot.forgetMessages?.(team.askerOf(T), ['m1'])
+    team.model.says({ text: 'Not much.' })
+
+    if (why === 'memory is off') expect(got.labels).not.toContain('Try again')
+    else expect((await team.press(got, 'Try again')).text).toContain('Send it again')
+    expect(team.model.requests).toEqual([])
+  },
+)
+
 test('a change keeps its receipt if the model fails after it', async () => {
   const team = await openTeamWithModel()
   await team.say('/slo log checkout 14:00-14:10', T)

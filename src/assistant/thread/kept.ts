@@ -1,6 +1,6 @@
 // Keeps the messages to Nines with their public replies, so that the language model understands a later "why?". docs/privacy.md has the rules.
 
-import { randomUUID } from 'node:crypto'
+import { hash, randomUUID } from 'node:crypto'
 import { isMember } from '../../core/access/checks.ts'
 import type { Asker } from '../../core/asker.ts'
 import type { Bot } from '../../core/bot.ts'
@@ -28,14 +28,32 @@ function keyOf({ asker, thread, model }: Context): MessagesKey | undefined {
 
 const deletionKey = ({ place }: Pick<Asker, 'place'>, id: string): string => `deleted-message/${place}/${id}`
 
-/** Without the message that is being answered. */
-export async function loadKept(context: Context): Promise<KeptMessage[]> {
-  const { asker } = context
+async function loadAll(context: Context): Promise<KeptMessage[]> {
   const key = keyOf(context)
   if (!key) return []
-  const all = await (await context.store()).use(storedMessages).latest(key, MOST_KEPT, asker.now.epochMilliseconds)
-  return all.filter(({ id }) => id !== asker.messageId)
+  return (await context.store()).use(storedMessages).latest(key, MOST_KEPT, context.asker.now.epochMilliseconds)
 }
+
+/** Without the message that is being answered. */
+export const loadKept = async (context: Context): Promise<KeptMessage[]> =>
+  (await loadAll(context)).filter(({ id }) => id !== context.asker.messageId)
+
+const keptText = (said: string): string => cut(maskSecrets(clean(said)).trim(), LONGEST_PASTE)
+
+const markOf = (text: string): string => hash('sha256', text, 'base64url').slice(0, 8)
+
+/** Otherwise "delete my data" would be the first thing that is stored again. */
+const isPersonal = ({ outcome: { reply } }: Answered): boolean =>
+  reply.private === true && !NOT_PERSONAL.has(reply.answer.type)
+
+/** Stands for this turn's message in a button, which so outlives none of its words. Undefined if the message won't be kept. */
+export function keptMark(answered: Answered, { input, context }: AnswerTurn): string | undefined {
+  return 'say' in input && keyOf(context) && !isPersonal(answered) ? markOf(keptText(input.say)) : undefined
+}
+
+/** Undefined once it has been edited or deleted, or has expired. */
+export const findKept = async (mark: string, context: Context): Promise<string | undefined> =>
+  (await loadAll(context)).findLast(({ text }) => markOf(text) === mark)?.text
 
 /** Whether a text may hold a paste, a quote or an alert. */
 export const mayBePasted = (text: string): boolean => hasForeignText(text) || readAlert(text) !== undefined
@@ -63,13 +81,11 @@ export async function keepExchange(answered: Answered, { input, context }: Answe
   if (!key || model?.isAskerGone()) return undefined
   const store = await context.store()
   const messages = store.use(storedMessages)
-  const { event, outcome } = answered
+  const { event } = answered
   if (event.form === 'start-over' && event.outcome !== 'refusal') return void (await messages.remove(key))
   const changes = conversation?.before === undefined ? undefined : { firstConversation: key.thread }
-  const text = 'say' in input ? cut(maskSecrets(clean(input.say)).trim(), LONGEST_PASTE) : ''
-  // Otherwise "delete my data" would be the first thing that is stored again.
-  const isPersonal = outcome.reply.private && !NOT_PERSONAL.has(outcome.reply.answer.type) && !('edited' in input)
-  if (answered.remembered === undefined && (isPersonal || !text)) return changes
+  const text = 'say' in input ? keptText(input.say) : ''
+  if (answered.remembered === undefined && ((isPersonal(answered) && !('edited' in input)) || !text)) return changes
 
   const reply = cut(maskSecrets(wordsOf(answered, context)), LONGEST_PASTE)
   const words = { text, reply, isTrusted: (await isMembersOwn(text, context)) ? 1 : 0 } as const
