@@ -31,6 +31,7 @@ import { readPastedTimeline } from './incidents/paste/recognise.ts'
 import { quotesStranger } from './sentences/alerts/pasted.ts'
 import { readAlertQuestion } from './sentences/alerts/read.ts'
 import { withOnlyBudget } from './sentences/only-budget.ts'
+import { asReport } from './sentences/plain-forms/announcement.ts'
 import { readStatements, readTrouble } from './sentences/reader/read.ts'
 import { tellsOfTrouble } from './sentences/reader/trouble.ts'
 import { readExact, readOwnSum, readPlainForm, readQuestion, readSum, readUnknown } from './sentences/steps.ts'
@@ -80,17 +81,17 @@ async function answerExact(exact: Candidate, text: string, turn: AnswerTurn): Pr
 
 async function withoutModel(text: string, turn: AnswerTurn): Promise<Answered> {
   const form = await readBy(PLAIN_FORMS, text, turn.context)
-  const byForm = form && (await answerCall(withOnlyBudget(form, text), turn))
+  const byForm = form && (await answerCall(withOnlyBudget(form, text, turn.context), turn))
   // Nobody may answer "Which SLO?", so a report is kept without one.
   const lacksSlo = form?.call.form === 'tell' && byForm?.event.code === 'which-slo'
   if (byForm && !lacksSlo) return byForm
   // What a message states is saved first, so that the answer to its question counts it.
-  const { findings, write, rest, otherwise } = await readStatements(text, turn.context)
+  const { findings, write, rest, otherwise } = await readStatements(await asReport(text, turn.context), turn.context)
   if (byForm && findings.length === 0) return byForm
   const receipt = await keep(findings, text, turn)
   const after = afterReceipt(turn, receipt)
   const read = write ?? (rest === '' ? undefined : await readBy(QUESTIONS, rest, after.context)) ?? otherwise
-  if (read) return withReceipt(await answerCall(withOnlyBudget(read, rest), after), receipt, turn)
+  if (read) return withReceipt(await answerCall(withOnlyBudget(read, rest, after.context), after), receipt, turn)
   if (receipt) return answerReply(receipt, turn, { writes: true })
   return answerCall(await readUnknown(text, turn.context), turn)
 }
@@ -103,7 +104,7 @@ async function withModel(
   const hold = hasOutage ? undefined : await holdFor(text, turn)
   const answered =
     (await askAssistant(text, turn, { recorded: read && plainReply(layOut(read)) })) ??
-    withModelFailure(await withoutModel(text, turn).catch((error) => answerError(error, turn)), text, turn.context)
+    withModelFailure(await withoutModel(text, turn).catch((error) => answerError(error, turn)), text, turn)
   return withReceipt(answered, hold, turn)
 }
 

@@ -1,14 +1,16 @@
-// Says that a yes to deploying only rests on the budget, if the message has words that Nines may not have understood.
+// Gives no plain yes to deploying if the message has words that Nines may not have understood.
 
-import { caveat, withParts } from '../core/parts.ts'
+import { sloCall } from '../core/call.ts'
+import type { Context } from '../core/context.ts'
+import { caveat, ranked, withParts } from '../core/parts.ts'
 import { NAME } from '../core/read/message.ts'
-import type { Reply } from '../core/reply.ts'
+import { bold, type Reply, text } from '../core/reply.ts'
 import type { Candidate } from '../core/typed/candidate.ts'
 import { wordSet } from '../values/scan/chat-words.ts'
 import { words } from '../values/scan/words.ts'
 import { DEPLOYS } from './reader/cues.ts'
 
-export const ONLY_BUDGET = 'I only checked the budget, so hold off if something is failing.'
+const ONLY_BUDGET = 'I only checked the budget, so hold off if something is failing.'
 
 /** There's no end to the ways of saying that something is wrong, so these are the words that can't. */
 const HARMLESS = wordSet(
@@ -18,9 +20,19 @@ const HARMLESS = wordSet(
   still right about all team nines like that id question quick`,
 )
 
-export function withOnlyBudget(read: Candidate, text: string): Candidate {
-  const { finish = (reply) => reply, message } = read
-  if (words(message?.masked ?? text).every((word) => HARMLESS.has(word) || DEPLOYS.test(word))) return read
+/** Only the first words of a verdict on deploying are its yes. */
+function withoutYes(reply: Reply): Reply {
+  const [first, ...others] = reply.blocks
+  if (first?.kind !== 'text' || first.text[0]?.kind !== 'bold') return reply
+  return { ...reply, blocks: [text(bold('Nothing on my record holds releases.'), ...first.text.slice(1)), ...others] }
+}
+
+export function withOnlyBudget(read: Candidate, said: string, { button }: Context): Candidate {
+  const { finish = (reply) => reply, message, call } = read
+  if (words(message?.masked ?? said).every((word) => HARMLESS.has(word) || DEPLOYS.test(word))) return read
   const isYes = ({ answer }: Reply): boolean => 'verdict' in answer && answer.verdict === 'yes'
-  return { ...read, finish: (reply) => (isYes(reply) ? withParts(finish(reply), caveat(ONLY_BUDGET)) : finish(reply)) }
+  const failing = () => button("It's failing now", sloCall('tell', { name: call.raw.name, when: 'since now' }))
+  const qualified = (reply: Reply): Reply =>
+    withParts(finish(withoutYes(reply)), caveat(ONLY_BUDGET), ranked('first', failing()))
+  return { ...read, finish: (reply) => (isYes(reply) ? qualified(reply) : finish(reply)) }
 }

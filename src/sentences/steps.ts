@@ -1,11 +1,11 @@
-// The router's steps for plain words without a language model. All but the plain forms only read, or ask before they write.
+// The router's steps for plain words without a language model. But for the plain forms and a review's notes, they only read or ask.
 
-import { homeCall, isDeclined, sloCall } from '../core/call.ts'
+import { homeCall, isDeclined } from '../core/call.ts'
 import { findSubcommand, isCalculation } from '../core/command.ts'
 import type { Context } from '../core/context.ts'
 import type { Message } from '../core/read/message.ts'
-import { confirmation, storeIsDown } from '../core/refusal.ts'
-import { type Candidate, questionCandidate } from '../core/typed/candidate.ts'
+import { storeIsDown } from '../core/refusal.ts'
+import type { Candidate } from '../core/typed/candidate.ts'
 import { cachePerObject } from '../runtime/recent.ts'
 import { missingOf } from '../values/take-values.ts'
 import { valuesIn } from '../values/values.ts'
@@ -16,6 +16,7 @@ import { matchForms } from './plain-forms/form.ts'
 import { PLAIN_FORMS } from './plain-forms/table.ts'
 import { isForSmallReader, isFragment } from './statement.ts'
 import { hasOwnTarget } from './thread.ts'
+import { askToKeep, readStrayYes, readUnheard } from './unheard.ts'
 import { refuseUnsaved } from './unsaved.ts'
 
 type Step = (text: string, context: Context) => Promise<Candidate | undefined>
@@ -80,8 +81,6 @@ export const readSum: Step = stepFor(isSum)
 /** A question for the record, the library, the team's documents or help. */
 export const readQuestion: Step = stepFor((read, context) => !isSum(read, context) && !isUnanswered(read))
 
-const NOT_KEPT = "I haven't kept that. Should I add it as a note?"
-
 /** For whatever is left: says that nothing was saved or what Nines can't do, or stays quiet. */
 export async function readUnknown(text: string, context: Context): Promise<Candidate> {
   const opened = await openMessage(text, context)
@@ -91,8 +90,9 @@ export async function readUnknown(text: string, context: Context): Promise<Candi
   if (isUnanswered(read)) refuseUnsaved(message, scene)
   // The library's words on a remark would pass for its receipt.
   if (scene.review && read.call.command === 'concept' && !isFragment(message) && !context.asker.readOnly)
-    return questionCandidate(confirmation(NOT_KEPT, sloCall('note', { kind: 'note', text })))
-  return finished(read, message, scene)
+    return askToKeep(text)
+  const reply = readStrayYes(message, scene) ?? (read.call.form === 'quiet' && readUnheard(text, message, scene))
+  return reply || finished(read, message, scene)
 }
 
 /** For the words of a guessed command, which never reach the small reader and never write without a Yes. */

@@ -165,12 +165,12 @@ function pickSubcommand(
   const isSlo = beginsWithName(line, slos)
   if (!subcommand || !isAskable(subcommand)) return (!isSlo && labelledNote(word, rest)) || ['show', line]
   const hasOptions = labelsIn(rest).some(({ name }) => Object.hasOwn(subcommand.options, name))
-  // A subcommand that has no reader in `READERS` can only be typed with named options.
+  // A subcommand that has no reader in `READERS` can only be typed alone, or with named options.
   const isOrder = word === 'watch' && (TURNS.includes(firstWord(rest)[0].toLowerCase()) || /[#*]/.test(rest))
   const isDecision = Object.hasOwn(DECISION_READERS, word) && /^(?:[#u]?\d{1,3}|off)(?!\S)/i.test(rest)
   const hasText = TAKE_TEXT.includes(word) && rest !== '' && !isPeriodLike(rest)
   const hasValues = leadingName(line, slos)?.text === first && (hasText || beginsWithName(rest, slos))
-  const isVerb = Object.hasOwn(READERS, word) && (!isSlo || hasValues)
+  const isVerb = Object.hasOwn(READERS, word) ? !isSlo || hasValues : !isSlo && rest === ''
   return hasOptions || isOrder || isDecision || isVerb ? [word, rest] : ['show', line]
 }
 

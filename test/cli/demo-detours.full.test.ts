@@ -10,20 +10,20 @@ const { bot, parts } = await open(demoConfig(), {})
 await parts.store()
 afterAll(parts.close)
 
-const TOLD = `${STORY} || from 9:00 to 9:40`
+const TOLD = `${STORY} || from 9:00 to 9:40 || everybody was hit || yes`
 const CERTIFICATE = 'what postmortems do we have? || open the second one'
 
 test.each([
   ['what is this?', /^I keep an incident's timeline/],
   ['how do I quit?', /Ctrl-D/],
   ['status', /checkout: 7 minutes left/],
-  ['list incidents', /^Three incidents/],
+  ['list incidents', /^3 incidents/],
   ['what does the policy say?', /freeze releases/],
   ['show me a chart', /name a saved SLO/],
   ['how is checkout doing? || show me a chart', /went from 43 minutes to 7/],
   ['how is checkout doing? || why is it so low?', /orders table locked.*payments fail/s],
   ['how is checkout doing? || what does 99.9 mean?', /allows 43 minutes/],
-  ['/slo || why only 7 minutes?', /^Three incidents/],
+  ['/slo || why only 7 minutes?', /^3 incidents/],
   ['/slo review 3 || how much downtime this month?', /36 minutes down/],
   [`${TOLD} || plot it`, /^148 minutes left.*went from/s],
   [`${TOLD} || what now?`, /^Still missing/],
@@ -32,15 +32,15 @@ test.each([
   [`${TOLD} || /slo review 3 || how is search doing?`, /148 minutes/],
   [`${TOLD} || /slo review 3 || go back to it || log it || new conversation || how is search doing?`, /^148 minutes/],
   ["search went down at 9:40 last night || it's still down", /since.*21:40/],
-  ['go back to the search review', /Reviewing #2/],
+  ['go back to the search review', /#2 on search/],
   [`${CERTIFICATE} || what did we learn from it?`, /expires.*:\s+Lessons/s],
   [`${CERTIFICATE} || what were the action items?`, /no single section/],
   ['show me the rollback runbook || show me the whole runbook', /rollout undo/],
   ['search the docs for cache', /cache flush/],
-  ["which actions are overdue? || Mia's one is done", /is done: set a statement timeout/],
-  ["which actions are overdue? || Tom's one is done || yes || /slo actions", /1 action is open/],
-  ["any open actions? || that's done || yes", /is done: set a statement timeout/],
-  ['any open actions? || give it to Ana || yes', /\(Ana/],
+  ["which actions are overdue? || Mia's one is done || yes", /^Closed #1, action 1: set a statement timeout/],
+  ["which actions are overdue? || Tom's one is done", /changed nothing/],
+  ["any open actions? || that's done", /^Closed #1, action 1: set a statement timeout/],
+  ['any open actions? || give it to Ana', /\(Ana/],
 ])('%s', async (said, expected) => {
   const now = Temporal.Instant.from('2026-12-30T15:00Z')
   const asker = { ...operator(now), workspace: said, zone: async () => 'UTC', conversation: { id: 'prompt' } }

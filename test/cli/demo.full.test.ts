@@ -57,7 +57,7 @@ test.each([
     expect(await ask(say), say).toMatch(DEMO_ANSWERS[SUGGESTIONS.indexOf(say)] as RegExp)
 
   await bot.answer({ call: sloCall('move-on') }, asker)
-  expect(await ask(STORY)).toMatch(/^search, .*When did it start/s)
+  expect(await ask(STORY)).toMatch(/^#4 on search is unconfirmed.*From when to when/s)
 })
 
 test("it stores nothing, and doesn't read the operator's settings", () => {
@@ -79,50 +79,42 @@ test("it stores nothing, and doesn't read the operator's settings", () => {
 })
 
 test.each([
-  ['have we had this before?', /^Yes, on 13 Dec.*I compared with what people wrote in this thread/s],
-  ['log it || show me incident 1 || what was the cause?', /^Cause: a config push set the bank timeout too low\.$/],
-  ['log it || /slo review 1 || summary', /^On 13 December(?!.*(reverted|record yet))/s],
-  ['show me incident 1 || what was the cause?', /^Cause: a config push(?!.*300ms)/s],
+  ['have we had this before?', /#1 on payments, 14 December.*bank timeout too low/s],
+  ['log it || show me incident 1 || what was the cause?', /Cause: a config push set the bank timeout too low$/],
+  ['log it || /slo review 1 || summary', /22 minutes, on 14 December(?!.*300ms)/s],
+  ['show me incident 1 || what was the cause?', /Cause: a config push(?!.*300ms)/s],
   ['log it || have we had this before? || summary', /36 minutes/],
-  ['log it || who owns the CI timeout check?', /still open.*Raj/s],
-  ['log it || search was down for 10 minutes today', /new review.*no SLO called “search”/s],
+  ['log it || who owns the CI timeout check?', /reject timeouts.*Raj/s],
+  ['log it || search was down for 10 minutes today', /^(?!#3 on payments)#3.* is unconfirmed/],
   ['log it || how did we do in December?', /December 2026/],
   ['log it || what is an override?', /open the gate/],
-  [
-    'log it || we were down 47 minutes, our SLO is 99.9% over 30 days',
-    /^Over budget by 4 minutes.*your numbers alone/s,
-  ],
+  ['log it || we were down 47 minutes, our SLO is 99.9% over 30 days', /^As a what-if.*on top of what's on record/s],
   ['log it || we were down 47 minutes, our SLO is 99.9% over 30 days || /slo', /payments: 9 minutes left/],
   ['who owns that open action?', /reject timeouts.*Raj/],
   ['log it || who owns that open action?', /reject timeouts.*Raj/],
-  ['log it || mark that action as done', /^Do you mean #1, action 1/],
+  ['log it || mark that action as done', /^Should I close “reject timeouts/],
   ['what are the open actions?', /reject timeouts/],
-  ['how do we prevent this?', /Timeout misconfiguration.*still open: reject timeouts/s],
-  ['log it || how do we prevent this?', /Timeout misconfiguration.*still open: reject timeouts/s],
-  ['is there a runbook for this?', /The closest is Roll back a release/],
-  ['log it || is there a runbook for this?', /The closest is Roll back a release/],
+  ['how do we prevent this?', /Configuration error.*still open: reject timeouts/s],
+  ['log it || how do we prevent this?', /Configuration error.*still open: reject timeouts/s],
+  ['is there a runbook for this?', /^I'm not sure that your documents cover that/],
   ['what runbooks do we have?', /^I can search 5 documents/],
   ['what happened last time?', /22 minutes.*bank timeout too low/s],
   ['what happened last time? || how long was it down?', /36 minutes/],
-  ['log it || did the old action get done?', /^That action is still open/],
-  ['log it || was this worse than #1?', /^#2 lasted longer, but #1 took more of its budget/],
-  ['was this worse than #1?', /36 minutes.*22 minutes/s],
-  ['log it || who was involved?', /@Ana, @Raj and @Mia/],
-  ['log it || what is our SLO?', /^The SLO of payments is 99.9% over 30 days/],
-  ['log it || how long did it take us to notice?', /doesn't say.*4 minutes after the start.*card declines/s],
+  ['log it || did the old action get done?', /reject timeouts.*overdue/],
+  ['log it || was this worse than #1?', /^I can't find that/],
+  ['log it || what is our SLO?', /^The target is 99.9% over 30 days/],
+  ['log it || how long did it take us to notice?', /^I don't know exactly when it was detected/],
   ["log it || quiz me || I don't know", /^The answer is/],
-  ['where did you get 33.3% from?', /about a third of charges/],
   ['log it || what did that cost us? || where does 28% come from?', /12 of 43 minutes/],
-  ['mark the timeout action done || log it || yes', /^Logged #2(?!.*written more)/s],
-  ['mark the timeout action done || undo || log it || yes', /^Logged #2(?!.*written more)/s],
-  ['log it || who fixed it?', /reverted.*Ana/],
-  ['what did that cost us? || yes', /Should I log that\?/],
+  ['mark the timeout action done || log it || yes', /^I can't tell what that yes is for/],
+  ['log it || who fixed it?', /^I can't find that/],
+  ['what did that cost us? || yes', /^Should I log this outage\?/],
   ['what did that cost us? || yes || yes', /^Logged #2 on payments: 36 minutes/],
-  ['what did that cost us? || yep', /Should I log that\?/],
-  ['what did that cost us? || yes please', /Should I log that\?/],
+  ['what did that cost us? || yep', /^Should I log this outage\?/],
+  ['what did that cost us? || yes please', /^Should I log this outage\?/],
   ['what did that cost us? || thanks', /^$/],
-  ['it was down 14:00 to 14:41', /^Was it down from 14:00 on 30 Dec(?!.*31 Dec)/s],
-  ['it was down yesterday 14:00 to 14:41', /31 Dec/],
+  ['it was down 14:00 to 14:41', /^Should I change #2 on payments: start 14:05 → 14:00\?/],
+  ['it was down yesterday 14:00 to 14:41', /^Should I change #2 on payments: start 14:05 → 14:00\?/],
 ])('in a thread of yesterday: %s', async (said, expected) => {
   const { ask } = await openDemo()
   let last = ''

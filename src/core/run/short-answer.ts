@@ -131,6 +131,8 @@ const NOTHING_CHANGED = "OK, I've changed nothing."
 const LATE_YES =
   "I can't tell what that yes is for, so I've changed nothing. If it's for an earlier question, press its button."
 
+export const lateYes = (): Refusal => new Refusal('not-yours', LATE_YES)
+
 /**
  * Undefined for any other message. Only the person who was asked can decide something in this way, while the question is fresh, and
  * without a question mark of their own.
@@ -145,7 +147,7 @@ export async function readShortAnswer(text: string, turn: Turn): Promise<Request
   if (token !== undefined) {
     const request = await readRequest({ press: token, on: 'public' }, turn)
     if (mayDecide || !decides(request, context)) return request
-    if (key === YES_KEY) throw new Refusal('not-yours', LATE_YES)
+    if (key === YES_KEY) throw lateYes()
     return undefined
   }
   if (!mayDecide) return undefined

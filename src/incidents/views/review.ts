@@ -1,7 +1,9 @@
 // /slo review: a review's card, or one part of it.
 
 import { sloCall } from '../../core/call.ts'
+import type { Context } from '../../core/context.ts'
 import { optional } from '../../core/option.ts'
+import { premise, withParts } from '../../core/parts.ts'
 import { delegateTo } from '../../core/replies/delegate.ts'
 import { type Block, bold, buttons, code, compact, list, type Reply, spans, type Text, text } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
@@ -11,6 +13,7 @@ import { openReader, threadReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import type { Line } from '../../store/record.ts'
 import { CAUSES, LESSONS, lineTitle, REMEDIES, SUSPECTS } from '../../values/review/kinds.ts'
+import { loadActions } from '../actions/load.ts'
 import { cardControls } from '../cards/controls.ts'
 import { findReview, WHICH } from '../find.ts'
 import { lineText } from '../lines/json.ts'
@@ -70,13 +73,14 @@ function missingBlocks(view: View): Block[] {
   return rows.length > 0 ? [text('Still missing:'), list(rows)] : [text(gapsText(view) || 'Nothing is missing.')]
 }
 
+const NO_ACTIONS = 'This review has no actions yet.'
 const NO_TIMES = "I need the outage's start and end before I write to customers. Set them with /slo edit."
 
 const BLOCKS: Readonly<Record<TextPart, (view: View) => Block[]>> = {
   summary: summaryBlocks,
   timeline: timelineBlocks,
   cause: causeBlocks,
-  actions: (view) => listed(linesOf(view, 'action'), 'There are no actions yet.', view),
+  actions: (view) => listed(linesOf(view, 'action'), NO_ACTIONS, view),
   lessons: (view) => listed(linesOf(view, ...LESSONS), 'There are no lessons yet.', view),
   notes: (view) => listed([...linesOf(view, 'note'), ...view.unsorted], 'There are no notes yet.', view),
   missing: missingBlocks,
@@ -104,6 +108,16 @@ export async function partReply(part: TextPart, view: View<Turn>): Promise<Reply
   }
 }
 
+/** Without actions of the thread's own, a question is about those that are open from earlier reviews. */
+async function channelActions(name: string | undefined, context: Context): Promise<Reply | undefined> {
+  const turn = await openReader(context)
+  const own = await threadReview(turn)
+  if (!own) return delegateTo(sloCall('actions', { name }), context)
+  if (!context.isInWords || own.lines.some(({ kind }) => kind === 'action')) return undefined
+  if ((await loadActions(turn)).actions.every(({ isDone }) => isDone)) return undefined
+  return withParts(await delegateTo(sloCall('actions', { incident: 'all' }), context), premise(NO_ACTIONS))
+}
+
 export const review = subcommand({
   about: "An incident's review: its card, summary, timeline, actions, what's missing, a text for customers",
   assistant: { kind: 'read', usage: '[part=] incident=N' },
@@ -122,8 +136,7 @@ export const review = subcommand({
         thread: { review: seen.review.id },
       }
     }
-    if (part === 'actions' && which.incident === undefined && !(await threadReview(await openReader(context))))
-      return delegateTo(sloCall('actions', { name: which.name }), context)
-    return partReply(part, await findView(which, call, context))
+    const others = part === 'actions' && which.incident === undefined && (await channelActions(which.name, context))
+    return others || partReply(part, await findView(which, call, context))
   },
 })

@@ -88,9 +88,15 @@ function unseenText({ slos, viewer }: Turn): string {
   return names && `I can't see the reviews of ${names} here, so I only searched their incidents' notes.`
 }
 
+/** A bare "Summary" could be typed by somebody who wants the thread's own. */
 export const similarRow = (similar: Similar, reader: Reader, { button }: Context): Row => ({
   text: spans(similarText(similar, reader)),
-  buttons: [button('Summary', sloCall('review', { incident: refOf(similar.incident), part: 'summary' }))],
+  buttons: [
+    button(
+      `Summary of #${similar.incident.number}`,
+      sloCall('review', { incident: refOf(similar.incident), part: 'summary' }),
+    ),
+  ],
 })
 
 export const similarJson = ({ incident, text: matched, isClose, openActions }: Similar, reader: Reader) => ({

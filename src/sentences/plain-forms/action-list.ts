@@ -1,11 +1,10 @@
 // The plain forms for the channel's actions, which name one by its words, its owner or its reference.
 
 import { sloCall } from '../../core/call.ts'
-import { readActionName } from '../../values/review/action-name.ts'
 import { isTicket } from '../../values/review/ticket.ts'
 import { words } from '../../values/scan/words.ts'
 import { assigned, assignedIfPerson, changingBy, done, doneIfTold, postponed } from './action-changes.ts'
-import { actionNamed, hasActions } from './find-action.ts'
+import { actionNamed, hasActions, wordsOfAction } from './find-action.ts'
 import { LOGGED, type PlainForm } from './form.ts'
 
 export const AFTER = `${LOGGED} || action: Mia to add a canary stage || ^/slo actions`
@@ -70,6 +69,13 @@ export const ACTION_FORMS: readonly PlainForm[] = [
     examples: ['the canary stage is done'],
     after: AFTER,
     read: changing('hint', doneIfTold),
+  },
+  {
+    does: 'Closes the one that was just listed',
+    templates: [`(that's|it's|thats) [now|all|already] ${DONE} [now|already]`],
+    examples: ["that's done"],
+    after: AFTER,
+    read: (_, message, scene) => changing('hint', done)({ task: 'that' }, message, scene),
   },
   {
     does: 'Reopens any of them',
@@ -183,7 +189,7 @@ export const ACTION_FORMS: readonly PlainForm[] = [
     after: AFTER,
     async read({ task = '' }, _, scene) {
       const named = await actionNamed(task, 'hint', scene)
-      return named && sloCall('actions', { about: readActionName(named.line).keywords.join(' ') })
+      return named && sloCall('actions', { about: await wordsOfAction(named.line, scene) })
     },
   },
   {

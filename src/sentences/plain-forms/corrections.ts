@@ -65,6 +65,12 @@ export const correctShare: PlainForm['read'] = ({ share }, message, scene) => {
   return which && sloCall('edit', { ...which, ...values })
 }
 
+export const countAgain: PlainForm['read'] = (_, message, scene) => {
+  const which = whichIn(message, scene)
+  const isExcluded = scene.review?.incidents.some(({ counts }) => counts === 'excluded')
+  return which && (isExcluded ? sloCall('include', which) : sloCall('edit', { ...which, planned: 'no' }))
+}
+
 export const removeIncident: PlainForm['read'] = ({ number, length }, { values }, { review, slos, thread, clock }) => {
   if (number) return slos.length > 0 || review ? sloCall('remove', { incident: number }) : undefined
   // After a list of actions or a new line, "the last one" is one of those.

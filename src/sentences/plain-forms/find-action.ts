@@ -29,11 +29,19 @@ function pointedAction(task: string, { thread, review }: Scene): Named | undefin
   return all.length === 1 ? { line: all.join() } : undefined
 }
 
+/** "That action" may also be the only one that the channel has open. */
+async function onlyOpenAction({ context }: Scene): Promise<Named | undefined> {
+  const { actions } = await loadActions(await openReader(context))
+  const [only, other] = actions.filter(({ isDone }) => !isDone)
+  return only && !other ? { line: lineRef(only), unsure: 'yes' } : undefined
+}
+
 /** Undefined if the words are about something else. */
 export async function actionNamed(task: string, strength: Strength, scene: Scene): Promise<Named | undefined> {
   const pointed = pointedAction(task, scene)
-  if (pointed || pointsAtAction(task) || scene.context.store.isEmpty?.()) return pointed
+  if (pointed || scene.context.store.isEmpty?.()) return pointed
   const { keywords, isLabelled, isByPlace, numbers } = readActionName(task)
+  if (pointsAtAction(task)) return isLabelled ? onlyOpenAction(scene) : undefined
   if (isByPlace || hedges(task)) return undefined
   if (numbers.length > 0 || keywords.length === 0)
     return isLabelled && numbers.length === 1 ? { line: task } : undefined
@@ -55,6 +63,12 @@ async function namedByWords(
   if (strength === 'order' || keywords.length > 1) return { line: task }
   // In a review, "the rollback is done" is more likely an event.
   return review ? undefined : { line: task, unsure: 'yes' }
+}
+
+/** What a list is searched for. A reference has no words, so its action's own stand in. */
+export async function wordsOfAction(line: string, { context }: Scene): Promise<string> {
+  const { actions } = await loadActions(await withSharedReviews(await openReader(context)))
+  return actions.find((each) => lineRef(each) === line)?.text ?? readActionName(line).keywords.join(' ')
 }
 
 export async function hasActions(owner: string, { context }: Scene): Promise<boolean> {

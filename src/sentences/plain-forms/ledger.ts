@@ -12,7 +12,7 @@ import { ANOTHER } from '../cues.ts'
 import { windowText } from '../record/save.ts'
 import { weeklyCall } from '../record/weekly.ts'
 import { hasOwnTarget, threadSlo } from '../thread.ts'
-import { correctShare, correctTimes, removeIncident } from './corrections.ts'
+import { correctShare, correctTimes, countAgain, removeIncident } from './corrections.ts'
 import { LOGGED, type PlainForm, SAVED } from './form.ts'
 import { isOn, runningOn } from './running.ts'
 
@@ -33,7 +33,7 @@ export const LEDGER_FORMS: readonly PlainForm[] = [
   },
   {
     does: 'Forgets an SLO',
-    templates: ['forget the (SLO (of|for) {service}|{service} SLO)'],
+    templates: ['forget the (SLO (of|for) {service}|{service} SLO) [, {text}]'],
     examples: ['forget the SLO of checkout'],
     after: SAVED,
     read: ({ service }) => sloCall('forget', { name: service }),
@@ -59,6 +59,14 @@ export const LEDGER_FORMS: readonly PlainForm[] = [
       logCall(service ?? threadSlo(thread), report, clock, printOutages),
   },
   {
+    does: 'Opens the form for an incident',
+    templates: ['(log|record) an (outage|incident) [<on>]'],
+    examples: ['log an outage on checkout'],
+    after: SAVED,
+    read: ({ service: name }, _, { slos, review }) =>
+      slos[0] && !review ? plumbingCall('log-form', { name }) : undefined,
+  },
+  {
     does: "Logs the thread's outage",
     templates: ['log (it|that|this|them) [<on>|(as|under) {name}] [: {text}]'],
     examples: ['log it'],
@@ -74,7 +82,7 @@ export const LEDGER_FORMS: readonly PlainForm[] = [
   {
     does: 'Starts an incident',
     templates: [
-      '<we> went down [at] {time} [: {text}]',
+      '<we> [just] went down [at|,] {time} [: {text}]',
       "{service} (is|has been|'s) down [since {time}] [: {text}]",
       '{service} down (since|at) {time} [: {text}]',
     ],
@@ -90,10 +98,10 @@ export const LEDGER_FORMS: readonly PlainForm[] = [
   },
   {
     does: 'Ends it',
-    templates: ["({service}|it|we) ((is|are|'s|'re|came) back [up]|recovered) [now|again|[at|since] {time}]"],
+    templates: ["({service}|it|we) ((is|are|'s|'re|came) back [up]|recovered) [now|again|[at|since] {moment}]"],
     examples: ['checkout is back', 'checkout recovered at 14:49'],
     after: `${SAVED} || checkout went down at 14:02`,
-    async read({ service, time }, _, scene) {
+    async read({ service, moment: time }, _, scene) {
       const isRunning = (await runningOn(service, scene)).length > 0
       if (isRunning && (service || !scene.review)) return sloCall('end', { name: service, when: time })
       const isOwn = scene.review?.incidents.some((each) => isOn(each, service, scene))
@@ -167,8 +175,21 @@ export const LEDGER_FORMS: readonly PlainForm[] = [
     read: correctShare,
   },
   {
+    does: 'Counts a planned or excluded one',
+    templates: [
+      "[<sorry>] <it> ((wasn't|was not|isn't|is not) [actually] planned|was [actually] unplanned) [maintenance|after all]",
+      '[<sorry>] <it> (counts|(does|should) count) [after all|too]',
+    ],
+    examples: ["that wasn't planned", 'that one counts'],
+    after: `${LOGGED} || that one was planned`,
+    read: countAgain,
+  },
+  {
     does: 'Removes an incident',
-    templates: ['(delete|remove) (the last (one|incident)|(#|incident) {number})', 'forget the {length} one'],
+    templates: [
+      '(delete|remove) ((the|that) last (one|incident)|(#|incident) {number}) [, [it was a] (false alarm|mistake|duplicate)]',
+      'forget the {length} one',
+    ],
     examples: ['delete the last one'],
     after: LOGGED,
     read: removeIncident,

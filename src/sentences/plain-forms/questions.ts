@@ -4,7 +4,8 @@ import { type Call, sloCall } from '../../core/call.ts'
 import { refOf } from '../../incidents/find.ts'
 import { nameKey } from '../../values/slo-names.ts'
 import { isReview, threadSlo } from '../thread.ts'
-import { LOGGED, type PlainForm } from './form.ts'
+import { ANNOUNCEMENT, reviewOfDay } from './announcement.ts'
+import { LOGGED, type PlainForm, SAVED } from './form.ts'
 
 const AFTER = `${LOGGED} || timeline: 14:10 paged || action: add fencing`
 
@@ -138,6 +139,13 @@ export const QUESTION_FORMS: readonly PlainForm[] = [
     },
   },
   {
+    does: 'Finds an earlier incident with its cause',
+    templates: ['what happened [the] last time [?]'],
+    examples: ['what happened last time?'],
+    after: `${LOGGED} || cause: the pool ran dry`,
+    read: (_, __, { review }) => (review?.lines.some(({ kind }) => kind === 'cause') ? sloCall('similar') : undefined),
+  },
+  {
     does: 'Says when it was',
     templates: ['when was (that|it|this) [?]'],
     examples: ['when was that?'],
@@ -168,17 +176,33 @@ export const QUESTION_FORMS: readonly PlainForm[] = [
     },
   },
   {
-    does: "Keeps this thread's unconfirmed outage out of the channel's budgets",
+    does: "Keeps this thread's outage out of the channel's budgets",
     templates: [
       "[(it|this|that) was [only|just] a (drill|test) [,] [so]] (don't|do not) count (it|this|that) [one|review]",
     ],
     examples: ["that was a drill, don't count it"],
     after: '/slo tell when=14:02-14:49',
-    read(_, __, { review }) {
-      const [incident] = review?.incidents ?? []
-      const isMeant = incident && review?.incidents.length === 1 && !incident.isLogged
-      return isMeant ? sloCall('remove', { incident: refOf(incident) }) : undefined
+    read(_, { text }, { review }) {
+      const [incident, other] = review?.incidents ?? []
+      if (!incident || other) return undefined
+      const which = { incident: refOf(incident) }
+      // What's logged has happened, so it stays on the record.
+      return incident.isLogged ? sloCall('exclude', { ...which, reason: text }) : sloCall('remove', which)
     },
+  },
+  {
+    does: "Deletes this thread's review, after a Yes",
+    templates: ['(delete|remove|discard) (this|the|that) [whole] review'],
+    examples: ['delete this review'],
+    after: LOGGED,
+    read: () => sloCall('delete-review'),
+  },
+  {
+    does: "Opens the review of a day's outage, or begins it",
+    templates: [ANNOUNCEMENT],
+    examples: ["let's review yesterday's outage"],
+    after: `${SAVED} || /slo log checkout yesterday 14:02-14:49 || new conversation`,
+    read: (filled, _, scene) => reviewOfDay(filled, scene),
   },
   {
     does: 'Opens the review of a logged incident',

@@ -73,7 +73,10 @@ export const RECORD_FORMS: readonly PlainForm[] = [
     async read({ name, time }, { text }, scene) {
       const now = utcText(scene.clock.now.epochMilliseconds)
       const ended = await justEnded(name, scene)
-      const values = words(text).includes('again') ? { phase: `since ${time ?? now}` } : { end: 'running' }
+      const values =
+        words(text).includes('again') && !(ended && hasNoEnd(ended))
+          ? { phase: `since ${time ?? now}` }
+          : { end: 'running' }
       return ended && sloCall('edit', { incident: refOf(ended), ...values })
     },
   },

@@ -1,5 +1,6 @@
 // Finds the incident that "it's back" or "it's down again" is about.
 
+import { hasNoEnd } from '../../incidents/edit.ts'
 import { incidentsOn, openReader } from '../../record/reader.ts'
 import { extentOf, isRunning } from '../../record/size.ts'
 import { slosMeant } from '../../slos/meant.ts'
@@ -32,6 +33,8 @@ export async function justEnded(name: string | undefined, scene: Scene): Promise
   const own = scene.review?.incidents.filter((each) => isOn(each, name, scene)) ?? []
   const all = own.length > 0 || name === undefined ? own : await recentOn(name, scene)
   const last = all.findLast(({ phases }) => phases.every(({ kind }) => kind === 'timed'))
+  // Nobody has said that it's over, so it may have gone on all the time.
+  if (last && own.length === 1 && !isRunning(last) && hasNoEnd(last)) return last
   const endsAt = last && !all.some(isRunning) ? extentOf(last).endsAt : null
   const isOfOneService = new Set(all.map(({ slo, service }) => slo ?? service)).size === 1
   return endsAt !== null && isOfOneService && scene.clock.now.epochMilliseconds - endsAt < RELAPSE_MS ? last : undefined

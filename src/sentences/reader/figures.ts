@@ -20,7 +20,7 @@ import { cuesOf } from '../../values/timeline/cues.ts'
 import { hasTime, isTimed, namesDay, valuesIn } from '../../values/values.ts'
 import { chanceOfMeaning, surelyMeans } from '../models/review.ts'
 import { findCorrection } from './correction.ts'
-import { CORRECTS, UNSURE } from './cues.ts'
+import { CORRECTS, OUTAGE, UNSURE } from './cues.ts'
 import { clausesOf } from './edges.ts'
 import { findOutages } from './first-report.ts'
 import type { Scene } from './scene.ts'
@@ -88,7 +88,9 @@ function isAnotherOutage(scene: Scene): boolean {
   // Whoever is asked for an outage's times gives that one's.
   if (!isPlaced || CORRECTS.test(stated) || incidents.some(lacksTimes)) return false
   return findOutages(scene).some(
-    ({ figures }) => sizeOf(figures, 'most', turn.now) && !incidents.some((known) => mayOverlap(known, figures)),
+    ({ figures }) =>
+      (sizeOf(figures, 'most', turn.now) || OUTAGE.test(stated)) &&
+      !incidents.some((known) => mayOverlap(known, figures)),
   )
 }
 

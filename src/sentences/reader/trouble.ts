@@ -1,16 +1,20 @@
 // Tells whether a statement says that the team's own service is failing or has failed, and leaves a Hold if nothing else records that.
 
+import type { Clock } from '../../core/read/values.ts'
 import { hasAnyOf } from '../../documents/terms.ts'
 import type { Trouble } from '../../incidents/findings/finding.ts'
 import { incidentsOn } from '../../record/reader.ts'
 import { isFailing } from '../../record/size.ts'
+import type { SloRow } from '../../store/schema.ts'
 import { dayOf, todayOf } from '../../values/day.ts'
 import { keywords } from '../../values/keywords.ts'
+import { wordSet } from '../../values/scan/chat-words.ts'
 import { words } from '../../values/scan/words.ts'
 import { sloNamesIn } from '../../values/slo-names-in.ts'
+import { DAY_MS } from '../../values/time.ts'
 import { cuesOf, END, START } from '../../values/timeline/cues.ts'
 import { blankOut, isShare, isTimed, valuesIn } from '../../values/values.ts'
-import { DEPLOYS, DOWN, OURS, OUTAGE, PAST, PRESENT } from './cues.ts'
+import { DEPLOYS, DOWN, OURS, OUTAGE, PAST, PRESENT, WHAT_IF } from './cues.ts'
 import type { Scene } from './scene.ts'
 
 const isUpToNow = hasAnyOf('since, ago, for the last, for the past')
@@ -34,14 +38,16 @@ export const tellsOfTrouble = (stated: string): boolean =>
 export const isAboutUs = ({ stated, asked, named }: Scene): boolean =>
   named.length > 0 || OURS.test(stated) || DEPLOYS.test(asked)
 
-function isOfAnotherDay({ stated, turn: { clock } }: Scene): boolean {
+function isOfAnotherDay(stated: string, clock: Clock): boolean {
   const days = valuesIn(stated).filter(({ kind }) => kind === 'day' || kind === 'period')
   return days.length > 0 && !isPresent(stated) && days.every(({ text }) => !dayOf(text, clock)?.equals(todayOf(clock)))
 }
 
 /** In a review, the past tense is about its outage. The present is too while that goes on. */
 async function isKnown({ stated, named, incidents, turn, mayStandFor }: Scene): Promise<boolean> {
-  if (incidents.some(mayStandFor) && !(isPresent(stated) && cuesOf(stated).start >= START.symptom)) return true
+  const hasAll = named.every(({ id }) => incidents.some(({ slo }) => slo === id || slo === null))
+  if (hasAll && incidents.some(mayStandFor) && !(isPresent(stated) && cuesOf(stated).start >= START.symptom))
+    return true
   const current = await incidentsOn(turn, named.length > 0 ? named : turn.slos, turn.now, turn.now)
   const failing = current.filter((each) => each.counts === 'yes' && isFailing(each, turn.now) && mayStandFor(each))
   return failing.length > 0 && named.every(({ id }) => failing.some(({ slo }) => slo === id))
@@ -61,14 +67,55 @@ export function isBareReport({ stated, asked, review, turn }: Scene): boolean {
   return keywords(blankOut(stated, [...values, ...sloNamesIn(stated, turn.slos)])).length === 0
 }
 
-export async function findTrouble(scene: Scene): Promise<Trouble[]> {
-  const { stated, named, turn } = scene
-  const isTold = (tellsOfTrouble(stated) || isUnknownState(scene)) && isAboutUs(scene)
-  if (turn.slos.length === 0 || !(isTold || isBareReport(scene)) || isOfAnotherDay(scene)) return []
+const ALSO = wordSet('too also both well hit affected impacted')
+const DENIALS = wordSet('not never wasn weren isn didn wasnt no only fine unaffected')
+const OTHERS = wordSet('another other')
+
+/** The SLOs that a review has no incident on, if a statement says that its outage has reached them. */
+function alsoHit({ stated, named, review, turn }: Scene): readonly SloRow[] {
+  const said = words(stated)
+  const incidents = review?.incidents ?? []
+  const hasSpread = said.some((word) => ALSO.has(word)) && !said.some((word) => DENIALS.has(word))
+  if (incidents.length === 0 || !hasSpread || cuesOf(stated).end >= END.part) return []
+  const isOfAny = said.some((word, at) => OTHERS.has(word) && said[at + 1]?.startsWith('service'))
+  const meant = isOfAny ? turn.slos.filter(({ place }) => place === turn.viewer.place) : named
+  return meant.filter(({ id }) => !incidents.some(({ slo }) => slo === id))
+}
+
+/** "Our uptime after it crashed at 9" takes an outage for granted. That's news unless the record has one of the last day. */
+async function isTakenForGranted({ asked, named, turn }: Scene): Promise<boolean> {
+  const all = asked.split(' ')
+  const opens = all.findLastIndex((word) => word === 'after' || word === 'since')
+  const clause = opens < 0 || WHAT_IF.test(asked) ? '' : all.slice(opens + 1).join(' ')
+  const isOfUs = OURS.exec(clause)?.index === 0 || sloNamesIn(clause, turn.slos)[0]?.from === 0
+  if (!isOfUs || !tellsOfTrouble(clause) || isOfAnotherDay(clause, turn.clock)) return false
+  return (await incidentsOn(turn, named.length > 0 ? named : turn.slos, turn.now - DAY_MS, turn.now)).length === 0
+}
+
+/** Trouble that users feel at a time of day is most likely the team's, whatever it names. */
+const isFeltAtTime = (stated: string): boolean =>
+  cuesOf(stated).start >= START.symptom && valuesIn(stated).some(({ kind }) => kind === 'time' || kind === 'range')
+
+async function isNews(scene: Scene): Promise<boolean> {
+  const { stated, review, turn } = scene
+  const isTrouble = tellsOfTrouble(stated.replaceAll('never down', '')) || isUnknownState(scene)
+  const isTold = isTrouble && (isAboutUs(scene) || (!review && isFeltAtTime(stated)))
+  if (!(isTold || isBareReport(scene))) return !review && (await isTakenForGranted(scene))
   const isGoodNews = isPresent(stated) && cuesOf(stated).end >= END.works
-  if (isGoodNews || (await isKnown(scene))) return []
-  if (named.length > 0) return named.map(({ id }) => ({ kind: 'trouble', slo: id }))
+  return !isOfAnotherDay(stated, turn.clock) && !isGoodNews && !(await isKnown(scene))
+}
+
+/** Null stands for any of the channel's. In a review, "again" means that review's service. */
+function slosMeant({ stated, named, incidents, turn }: Scene): (string | null)[] {
+  if (named.length > 0) return named.map(({ id }) => id)
+  if (incidents.length > 0 && words(stated).includes('again')) return [...new Set(incidents.map(({ slo }) => slo))]
   const own = turn.slos.filter(({ place }) => place === turn.viewer.place)
   const meant = own.length > 0 ? own : turn.slos
-  return [{ kind: 'trouble', slo: meant.length === 1 ? (meant[0]?.id ?? null) : null }]
+  return [meant.length === 1 ? (meant[0]?.id ?? null) : null]
+}
+
+export async function findTrouble(scene: Scene): Promise<Trouble[]> {
+  if (scene.turn.slos.length === 0) return []
+  const slos = (await isNews(scene)) ? slosMeant(scene) : alsoHit(scene).map(({ id }) => id)
+  return slos.map((slo) => ({ kind: 'trouble', slo }))
 }

@@ -160,7 +160,8 @@ export const INCIDENT_QUESTION: Intent<Scene> = {
     const isBare = which.incident !== undefined && words(rest).length <= 4 && words(rest).at(-1) === 'it'
     const found = callFor(rest, message, scene) ?? (isBare ? REVIEW_CALLS.summary[0] : undefined)
     const call = found && withValues(found, rest, message, scene)
-    if (!call || (call.form === 'similar' && which.incident)) return undefined
+    // Words in quotes are searched for as they are.
+    if (!call || (call.form === 'similar' && (which.incident || message.text.includes('"')))) return undefined
     // A search of the past and general advice still compete with the team's documents.
     if (call.form === 'similar') return { call: withArguments(call, { text: subjectIn(rest), cause: 'yes' }) }
     return {

@@ -73,7 +73,8 @@ function followUp(message: Message, { thread: { about, answered } }: Scene): Tri
   const goesOn =
     answered === 'error-budget' &&
     values.length === 1 &&
-    ONLY_GOES_ON.test(blankOut(message.text, values).replace(COMPARES, ''))
+    (ONLY_GOES_ON.test(blankOut(message.text, values).replace(COMPARES, '')) ||
+      (targets.length > 0 && supposes(masked)))
   if (!about || !goesOn || masked !== message.text) return undefined
   const last = about.form === 'what-if' ? about.raw : { name: about.raw.name, period: about.raw.period }
   if (targets[0]) return { ...last, target: typedTarget(targets[0]) }
