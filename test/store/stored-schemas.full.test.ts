@@ -262,6 +262,26 @@ describe.each(ENGINES)('a store on $name', ({ fresh }) => {
   })
 
   test.each([
+    ['slack:T1', 'U1', 'C50'],
+    ['discord:1001', '2001', '3050'],
+  ])('lets %s end the outage that only had a start in schema-18', async (workspace, person, place) => {
+    const now = Temporal.Instant.from('2026-11-24T14:00:00Z')
+    const config = await fresh()
+    await restore('schema-18', config)
+    const world = await openBotIn(config)
+    const { reply } = await world.say('/slo edit end=14:41', {
+      workspace,
+      person,
+      place,
+      now,
+      conversation: { id: '450' },
+    })
+
+    expect(plainReply(reply)).toMatch(/36 minutes.*14:05.*50%/)
+    await world.parts.close()
+  })
+
+  test.each([
     ['slack:T1', 'U1', 'C40'],
     ['discord:1001', '2001', '3020'],
   ])('gives %s its actions and its quiz level in schema-9', async (workspace, person, place) => {
@@ -303,7 +323,9 @@ describe.each(ENGINES)('a store on $name', ({ fresh }) => {
       ],
     })
 
+    expect(await unlogged('log it')).toMatchObject({ id: 2, name: 'payments', seconds: 20 * 60 })
     expect(await unlogged('/slo review')).toMatchObject({
+      incidents: [{ id: 2 }],
       lines: expect.arrayContaining([{ kind: 'cause', number: 1, text: 'an expired certificate' }]),
     })
 

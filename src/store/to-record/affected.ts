@@ -13,7 +13,7 @@ export interface Affected extends Pick<Incident, 'service' | 'objective'> {
   readonly isGuess?: boolean
 }
 
-const keyOf = (name: string): string =>
+export const keyOf = (name: string): string =>
   name.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase().replace(/\s+/g, ' ').trim()
 
 /** A channel's own SLOs, or else those that others share. */

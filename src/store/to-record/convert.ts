@@ -6,9 +6,11 @@ import type { Db } from '../schema.ts'
 import { convertLog } from './decisions.ts'
 import { type Converted, convertLogged } from './logged.ts'
 import { loadOld } from './old.ts'
+import { withOpenFacts } from './open-facts.ts'
 import { convertOverrides } from './overrides.ts'
 import { repoint } from './repoint.ts'
 import { convertLines, convertReviews, type ReviewIds, reviewIds } from './reviews.ts'
+import { withThreadFigures } from './thread-figures.ts'
 import { convertUnconfirmed } from './unconfirmed.ts'
 
 const ROWS_AT_ONCE = 200
@@ -44,7 +46,7 @@ function numbered(all: readonly Converted[], idOf: ReviewIds): Converted[] {
 
 async function convertWorkspace(db: Db, workspace: string): Promise<void> {
   const old = await loadOld(db, workspace)
-  const found = convertUnconfirmed(old, convertLogged(old))
+  const found = convertUnconfirmed(withOpenFacts(withThreadFigures(old)), convertLogged(old))
   const idOf = reviewIds(
     old,
     found.incidents.map(({ incident }) => incident),

@@ -48,6 +48,7 @@ export interface OldSubject {
   readonly isApart?: boolean
   readonly round?: number
   readonly zone?: string
+  readonly firstZone?: string
   readonly told?: readonly OldTold[]
 }
 
@@ -86,7 +87,31 @@ export interface OldListing {
   readonly hasOnlyFollowUps?: true
 }
 
-export type OldOutage = StoredOutage & { readonly listing: OldListing }
+/** An instant, or a time on the clock in minutes since midnight. */
+export interface OldMoment {
+  readonly at?: Ms
+  readonly minutes?: number
+  readonly mayBePm?: boolean
+  readonly zone?: string
+  readonly day?: string
+}
+
+/** What people had said of one service's outage so far. */
+export interface OldFacts extends Details {
+  /** Empty for the review's first one. */
+  readonly service: string
+  readonly toldAt: Ms
+  readonly zone: string
+  readonly day?: string
+  readonly part?: string
+  readonly start?: OldMoment
+  readonly end?: OldMoment
+  readonly seconds?: number
+  readonly isRunning?: boolean
+  readonly share?: Pick<OldTold, 'percent' | 'of'>
+}
+
+export type OldOutage = StoredOutage & { readonly listing: OldListing; readonly facts?: OldFacts }
 
 /** The `shared` of an SLO that other channels may log on. */
 export const OPEN = 2
@@ -107,17 +132,20 @@ export async function loadOld(db: Db, workspace: string) {
     .orderBy('part', 'desc')
     .execute()
   const decisions = await old.selectFrom('decisions').selectAll().where(isHere).orderBy('at').orderBy('id').execute()
-  const latest = table(db, 'threads').select(filter).clearSelect().select('at').orderBy('at', 'desc').limit(1)
+  const threads = await table(db, 'threads').select(filter).orderBy('at', 'desc').orderBy('thread').execute()
+  const everUnlogged = await old.selectFrom('unloggedIncidents').selectAll().where(isHere).execute()
   return {
     workspace,
     /** It's no earlier than this now. The same store is converted alike on any day, since no clock is asked. */
-    lastUsedAt: Math.max((await latest.executeTakeFirst())?.at ?? 0, decisions.at(-1)?.at ?? 0),
+    lastUsedAt: Math.max(threads[0]?.at ?? 0, decisions.at(-1)?.at ?? 0),
     outages: outages.map(
       (row): OldOutage => ({ ...row, listing: { subject: {}, zone: 'UTC', ...JSON.parse(row.subject) } }),
     ),
     slos: await table(db, 'slos').select(filter).execute(),
     incidents: await old.selectFrom('incidents').selectAll().where(isHere).orderBy('number').execute(),
-    unlogged: await old.selectFrom('unloggedIncidents').selectAll().where(isHere).where('removed', '=', 0).execute(),
+    threads,
+    everUnlogged,
+    unlogged: everUnlogged.filter(({ removed }) => !removed),
     numbers: await old.selectFrom('outageNumbers').selectAll().where(isHere).execute(),
     lines: await old.selectFrom('reviewLines').selectAll().where(isHere).orderBy('id').execute(),
     decisions,

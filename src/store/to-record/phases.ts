@@ -3,7 +3,7 @@
 import { fractionOf } from '../../math/fraction.ts'
 import type { Fraction, Phase, Range, Share } from '../record.ts'
 import type { Ms } from '../schema.ts'
-import { DAY_MS, type OldRange } from './old.ts'
+import { DAY_MS, type OldFacts, type OldRange } from './old.ts'
 import type { OldPhase } from './old-tables.ts'
 
 /** When something was told, and in which zone. */
@@ -40,6 +40,11 @@ function shareOf({ percent, shares, isEstimate, guessed = [] }: OldRange): Share
     high: fractionOf(high / 100),
     isStated: !isEstimate && !guessed.includes('percent'),
   }
+}
+
+export function toldShare(share: OldFacts['share']): Share {
+  if (!share) return ANY_SHARE
+  return { ...shareOf({ percent: share.percent ?? 100 }), ...(share.of && { of: share.of }) }
 }
 
 /** Nobody has said how long it was, so its most never gets a bound. */

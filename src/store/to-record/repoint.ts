@@ -2,30 +2,13 @@
 
 import type { Db } from '../schema.ts'
 import { table } from '../table.ts'
-import { loggedName, type Old, type OldSubject, reviewName } from './old.ts'
+import { loggedName, type Old, reviewName } from './old.ts'
+import { type OldThread, parseThread } from './thread-figures.ts'
 
 /** The id of the first review that has one of these names of old.ts. */
 export type FindReview = (...names: string[]) => string | undefined
 
 const THREAD_VERSION = 3
-
-interface OldThread {
-  readonly version?: number
-  readonly subject?: OldSubject
-  readonly calculation?: object
-  readonly result?: object
-  readonly term?: object
-  readonly practice?: object
-}
-
-/** A damaged row counted as empty. */
-function parseThread(json: string): OldThread {
-  try {
-    return JSON.parse(json) ?? {}
-  } catch {
-    return {}
-  }
-}
 
 /** Its questions, lists and Undo pointed at rows that are gone. An empty `review` says that it was started over. */
 function convertThread(stored: OldThread, review: string | undefined): object {
@@ -36,9 +19,9 @@ function convertThread(stored: OldThread, review: string | undefined): object {
   return { ...kept, subject: { zone: subject.zone, told }, calculation, result, term, practice }
 }
 
-async function repointThreads(db: Db, { workspace, slos }: Old, find: FindReview): Promise<void> {
+async function repointThreads(db: Db, { workspace, slos, threads: rows }: Old, find: FindReview): Promise<void> {
   const threads = table(db, 'threads')
-  for (const { place, thread, question } of await threads.select({ workspace }).execute()) {
+  for (const { place, thread, question } of rows) {
     const stored = parseThread(question)
     const { review: key = '', sloId, incidents = [] } = stored.subject ?? {}
     const home = slos.find(({ id }) => id === sloId)?.place ?? place

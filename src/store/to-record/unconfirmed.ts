@@ -6,6 +6,7 @@ import { type Affected, affectedBy, holdFor, holdsForOthers, originOf } from './
 import { blankIncident, type Converted, idFor } from './logged.ts'
 import { DAY_MS, KEPT_MS, type Old, type OldListing, type OldOutage, type OldTold, OPEN, reviewName } from './old.ts'
 import type { ReviewLine, UnloggedRow } from './old-tables.ts'
+import { toldByFacts } from './open-facts.ts'
 import { mostMsOf, rangedPhase, unboundedPhase } from './phases.ts'
 import { isExcludedByTeam, isWaived } from './rulings.ts'
 import { hasLostOutage, isAccountedFor, isRepeat, type Known, knownOn } from './settled.ts'
@@ -34,9 +35,10 @@ export function expiryOf(at: Ms, lines: readonly ReviewLine[]): Ms {
   return Math.max(at, ...lines.map((line) => line.at ?? 0)) + (hasOpenAction ? 365 * DAY_MS : KEPT_MS)
 }
 
-function figuresOf({ listing, listedAt, changedAt }: OldOutage, told: readonly OldTold[] = []): Told[] {
+function figuresOf({ listing, listedAt, changedAt, facts }: OldOutage, told: readonly OldTold[] = []): Told[] {
   const { zone, seenAt = changedAt, about = listedAt, ranges, percent } = listing
   if (told.length > 0) return toldOutages(told, { at: listedAt, zone }, seenAt)
+  if (facts) return [toldByFacts(facts)]
   const phases = ranges?.map((range) => rangedPhase(range, { at: seenAt, zone })) ?? [
     unboundedPhase({ at: about, zone }, percent),
   ]
@@ -140,7 +142,7 @@ function convertReview(
 ): void {
   const { listing } = row
   const told: readonly OldTold[] = listing.joined?.replaced ?? JSON.parse(part?.outages ?? '[]')
-  const hasLines = lines.some(({ removed, kind }) => !removed && kind !== 'unsorted')
+  const hasLines = row.facts !== undefined || lines.some(({ removed, kind }) => !removed && kind !== 'unsorted')
   if (!hasLines && !part && (row.isCounted || !listing.ranges)) return
   if (told.length === 0 && (listing.hasOnlyFollowUps || listing.isWithdrawn)) return
   if (row.kind === 'sum' && !hasLines && !listing.isReported && row.audience === 'channel') return
