@@ -64,7 +64,7 @@ export const LEDGER_FORMS: readonly PlainForm[] = [
     examples: ['log an outage on checkout'],
     after: SAVED,
     read: ({ service: name }, _, { slos, review }) =>
-      slos[0] && !review ? plumbingCall('log-form', { name }) : undefined,
+      slos[0] && !review ? sloCall('log-form', { name }) : undefined,
   },
   {
     does: "Logs the thread's outage",
