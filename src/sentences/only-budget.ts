@@ -23,7 +23,7 @@ const HARMLESS = wordSet(
 /** Only the first words of a verdict on deploying are its yes. */
 function withoutYes(reply: Reply): Reply {
   const [first, ...others] = reply.blocks
-  if (first?.kind !== 'text' || first.text[0]?.kind !== 'bold') return reply
+  if (first?.kind !== 'text' || first.text[0]?.kind !== 'bold' || !first.text[0].text.startsWith('Yes')) return reply
   return { ...reply, blocks: [text(bold('Nothing on my record holds releases.'), ...first.text.slice(1)), ...others] }
 }
 

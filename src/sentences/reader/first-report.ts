@@ -178,7 +178,8 @@ function affectedIn(scene: Scene): Affected[] {
   const isReviewed = hasTime(stated) || (turn.slos.length === 0 && isPlainOutage(scene))
   if (service) return isReviewed ? [{ ...UNNAMED, service }] : []
   const [known] = review?.incidents ?? []
-  if (known) return [{ slo: known.slo, service: known.service, objective: known.objective }]
+  if (known && !namesOtherSubject(stated))
+    return [{ slo: known.slo, service: known.service, objective: known.objective }]
   if (!isAboutUs(scene) && !hasTime(stated) && !soundsLikeReport(scene)) return []
   if (namesOtherSubject(stated)) return [UNNAMED]
   const own = turn.slos.filter(({ place }) => place === turn.viewer.place)

@@ -13,7 +13,7 @@ const UNITS = wordSet('minute min hour second')
 /** These describe an outage or a service, and name none. */
 const QUALITIES = wordSet('entire main public own huge nasty tiny little large severe serious sudden possible third')
 /** Parts of a system that teams also call their services. With an article, they're parts. */
-const PARTS_AS_NAMES = wordSet('queue cache config index data worker broker router backup search')
+const PARTS_AS_NAMES = wordSet('queue cache config index data worker broker router backup')
 
 const fails = (around: Neighbours): boolean => isSaidToBeDown(around) || isSaidToFail(around)
 const isOpening = (before: readonly string[]): boolean => before.every((word) => OPENERS.has(word))
