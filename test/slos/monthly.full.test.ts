@@ -92,7 +92,7 @@ test.each<PostOutcome>([
 })
 
 test.each([
-  ['/slo monthly', 'slos'],
+  ['/slo monthly', 'slo-monthly'],
   ['/slo monthly on the 15th', 'refusal'],
   ['/slo monthly pause', 'refusal'],
   ['/slo monthly show', 'slo-monthly'],
