@@ -5,7 +5,7 @@ import { optional } from '../core/option.ts'
 import type { Outage, OutageChange } from '../core/read/outage.ts'
 import { omitUndefined } from '../core/read/question.ts'
 import type { Clock } from '../core/read/values.ts'
-import { quoted, Refusal } from '../core/refusal.ts'
+import { amendingRefusal, quoted, Refusal } from '../core/refusal.ts'
 import { phaseText } from '../record/describe.ts'
 import {
   allTimed,
@@ -287,7 +287,12 @@ function corrected(phases: readonly Phase[], values: NewValues, call: Call, cloc
     if ([start, end, length, whole, which].some((each) => each && each !== written))
       throw badWhen('Tell me either its phases, or a new start, end or length.')
     const { from } = asOutage(phases, clock)
-    return list ? readPhaseList(list, share, clock, from, from) : withStretch(phases, written, share, clock)
+    const option = (['phases', 'phase'] as const).find((name) => values[name] === written)
+    return amendingRefusal(
+      () => (list ? readPhaseList(list, share, clock, from, from) : withStretch(phases, written, share, clock)),
+      (refusal) =>
+        option ? new Refusal(refusal.code, refusal.message, refusal.example, refusal.likely, option) : refusal,
+    )
   }
   if (![whole, start, end, length, share].some(Boolean)) {
     if (which === undefined) return phases

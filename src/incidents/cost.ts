@@ -16,7 +16,7 @@ import { fittingBurns, hasExactTimes, LAG_MS } from '../slos/measured/match.ts'
 import { BRIEF_WAIT_MS, loadSeries, type Problem, type Series } from '../slos/measured/series.ts'
 import { worstAdded } from '../slos/measured/spent.ts'
 import { coveredText } from '../slos/measured/text.ts'
-import { isCalendar, periodAt, targetAsRatio } from '../slos/objective.ts'
+import { isCalendar, objectiveUntil, periodAt, targetAsRatio } from '../slos/objective.ts'
 import type { Incident, Suggestion } from '../store/record.ts'
 import type { Ms, SloRow } from '../store/schema.ts'
 import type { Period } from '../values/budget-period.ts'
@@ -63,10 +63,18 @@ function lastEnd(incidents: readonly Incident[], now: Ms): Ms {
   return Math.max(firstStart(incidents), Math.min(now, Math.max(...ends)))
 }
 
+/** The kind of window that the SLO had when an outage ended. A period that was cut short by a change gives way to the new one. */
+function windowThen(slo: SloRow, end: Ms, now: Ms): string {
+  const { window } = objectiveUntil(slo, end, now)
+  const { to } = periodAt({ ...slo, window }, Temporal.Instant.fromEpochMilliseconds(Math.round(end)))
+  return objectiveUntil(slo, to, now).window
+}
+
 /** The rolling window that ended with them, or each calendar period that they lie in. */
 function windowsOf(slo: SloRow, incidents: readonly Incident[], now: Ms): Period[] {
-  const at = (time: Ms): Period => periodAt(slo, Temporal.Instant.fromEpochMilliseconds(Math.round(time)))
-  if (!isCalendar(slo.window)) return [at(lastEnd(incidents, now))]
+  const then = { ...slo, window: windowThen(slo, lastEnd(incidents, now), now) }
+  const at = (time: Ms): Period => periodAt(then, Temporal.Instant.fromEpochMilliseconds(Math.round(time)))
+  if (!isCalendar(then.window)) return [at(lastEnd(incidents, now))]
   const windows = new Map<Ms, Period>()
   for (const { from, to, isTimed } of incidents.flatMap((each) => sizeOf(each, 'seen', now))) {
     let window = at(from)

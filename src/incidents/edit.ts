@@ -24,7 +24,7 @@ import {
 } from '../record/reader.ts'
 import { editsOf, receipt, type Turn } from '../record/receipt.ts'
 import { added, changed, newLine, originOf } from '../record/rows.ts'
-import { isFailing, startOf } from '../record/size.ts'
+import { extentOf, isFailing, startOf } from '../record/size.ts'
 import { clockForTimes } from '../slos/ask-zone.ts'
 import { requireChannelSlo } from '../slos/choose.ts'
 import { sloMeant, slosMeant } from '../slos/meant.ts'
@@ -95,7 +95,20 @@ function readDetected(given: string, incident: Incident | undefined, old: Ms | u
   return at
 }
 
-/** The detection goes along if the whole incident moves to another day. */
+/** How far a detection moves with its incident: by whole days, or with the start if the new times have left it outside. */
+function detectionShift(detected: Ms, before: Incident, after: Incident): Ms {
+  const moved = startOf(after) - startOf(before)
+  const byDays = Math.round(moved / DAY_MS) * DAY_MS
+  const isDuring = (incident: Incident, at: Ms): boolean =>
+    startOf(incident) <= at && at <= (extentOf(incident).endsAt ?? Infinity)
+  const isTimed = [before, after].every(({ phases }) => phases[0]?.kind === 'timed')
+  const hasNewEnd = extentOf(before).endsAt !== extentOf(after).endsAt
+  const hasLeftIt = hasNewEnd && !isDuring(after, detected + byDays)
+  if (isTimed && hasLeftIt && isDuring(before, detected) && isDuring(after, detected + moved)) return moved
+  return Math.abs(detected + byDays - startOf(after)) < DAY_MS / 2 ? byDays : 0
+}
+
+/** The detection goes along if the whole incident moves. */
 function detectionEdits(
   given: string | undefined,
   [before, after]: readonly (Incident | undefined)[],
@@ -105,13 +118,9 @@ function detectionEdits(
   const old = ownLine('detected', seen, reader)?.happenedAt ?? undefined
   if (given === 'none') return fieldEdits('detected', null, seen, reader)
   if (given) return fieldEdits('detected', { happenedAt: readDetected(given, after, old, reader.clock) }, seen, reader)
-  const days = before && after ? Math.round((startOf(after) - startOf(before)) / DAY_MS) : 0
-  const hasMoved =
-    old !== undefined &&
-    days !== 0 &&
-    seen.incidents.length === 1 &&
-    Math.abs(old + days * DAY_MS - startOf(after as Incident)) < DAY_MS / 2
-  return hasMoved ? fieldEdits('detected', { happenedAt: old + days * DAY_MS }, seen, reader) : []
+  if (old === undefined || !before || !after || seen.incidents.length !== 1) return []
+  const shift = detectionShift(old, before, after)
+  return shift === 0 ? [] : fieldEdits('detected', { happenedAt: old + shift }, seen, reader)
 }
 
 /** Where an incident goes for `move`, `service` and `target`. An excluded one counts again on another SLO. */

@@ -17,7 +17,7 @@ import {
   threadReview,
 } from '../record/reader.ts'
 import type { Turn } from '../record/receipt.ts'
-import { startOf } from '../record/size.ts'
+import { mayOverlap, startOf } from '../record/size.ts'
 import { usualSlos } from '../slos/choose.ts'
 import { sloMeant } from '../slos/meant.ts'
 import { incidentNumber, sloName } from '../slos/options.ts'
@@ -156,11 +156,12 @@ export async function candidatesFor(
 ): Promise<readonly Incident[]> {
   if (incident !== undefined && incident.toLowerCase() !== 'last') return incidentsNamed(incident, name, turn)
   const ofThread = incident === undefined ? ((await threadReview(turn))?.incidents ?? []) : []
-  if (nth !== undefined && ofThread.length > 0) {
-    if (nth > ofThread.length) throw new Refusal('no-incident', `This review has no outage ${nth}.`, '/slo review')
-    return ofThread.slice(nth - 1, nth)
-  }
   const named = ofThread.filter((each) => isOn(each, name, turn))
+  if (nth !== undefined && ofThread.length > 0) {
+    const missing = `This review has no outage ${nth}${name === undefined ? '' : ` on ${name}`}.`
+    if (nth > named.length) throw new Refusal('no-incident', missing, '/slo review')
+    return named.slice(nth - 1, nth)
+  }
   return named.length > 0 ? named : latestFor(name, isChange, turn)
 }
 
@@ -169,8 +170,24 @@ const namesOne = ({ incident = 'last' }: Which): boolean => incident.toLowerCase
 const ALL_OF_IT =
   'The last report here lay within a known incident, so I kept no outage for it. Do you mean to change this whole incident?'
 
+const GONE = "This thread's incident has been removed, or joined with another. Which one do you mean?"
+
+/** Asks before a change if the thread's own incident is gone, since the latest may be about something else. */
+async function checkNotGone({ incident, name }: Which, call: Call, turn: Turn): Promise<void> {
+  const own = incident === undefined ? await threadReview(turn) : undefined
+  if (!own || own.incidents.length > 0) return
+  const rows = await turn.queries.find('incident', { workspace: turn.workspace, review: own.review.id })
+  const gone = rows.filter((each) => each.isRemoved && isOn(each, name, turn))
+  if (gone.length === 0) return
+  const all = await latest(name, turn)
+  const heirs = all.filter((each) => gone.some((it) => it.slo === each.slo && mayOverlap(it, each)))
+  const likeliest = [...new Set([...heirs, ...all])].slice(0, MOST_OFFERED)
+  if (likeliest.length > 0) throw whichIncident(likeliest, call, turn, GONE)
+}
+
 /** The one incident that a command means. Throws a Refusal that offers `call` for each if several fit. */
 export async function findIncident(which: Which, call: Call, turn: Turn, { isChange = false } = {}): Promise<Incident> {
+  if (isChange) await checkNotGone(which, call, turn)
   const found = await candidatesFor(which, isChange, turn)
   if (found.length > 1) throw whichIncident(found, call, turn)
   if (isChange && turn.context.thread.hasUnsavedReport && !namesOne(which))
@@ -182,6 +199,7 @@ export async function findIncident(which: Which, call: Call, turn: Turn, { isCha
 export async function findReview(which: Which, call: Call, turn: Turn, { isChange = false } = {}): Promise<SeenReview> {
   const own = which.incident === undefined && which.name === undefined ? await threadReview(turn) : undefined
   if (own && own.incidents.length + own.lines.length > 0) return own
+  if (isChange) await checkNotGone(which, call, turn)
   const found = await candidatesFor(which, isChange, turn)
   if (new Set(found.map(({ review }) => review)).size > 1) throw whichIncident(found, call, turn)
   return (await loadReview(turn, (found[0] as Incident).review)) as SeenReview

@@ -148,6 +148,12 @@ interface Part {
 }
 
 function headlineOf({ edits }: Part, change: Change, reader: Reader, nameOf: (incident: Incident) => string): string {
+  const joined = change.purpose === 'join' ? edits.filter(({ after }) => after.isRemoved) : []
+  const kept = edits.find(({ after }) => !after.isRemoved)?.after
+  if (joined.length > 0 && kept) {
+    const numbers = listText(joined.map(({ after }) => `#${after.number}`))
+    return `Joined ${numbers} with ${nameOf(kept)}, which is now ${figuresText(kept, reader.clock)}.`
+  }
   const described = edits.slice(0, MOST_DESCRIBED).map((edit) => sentenceFor(edit, nameOf(edit.after), change, reader))
   return compact([
     ...described,

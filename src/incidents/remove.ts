@@ -147,7 +147,13 @@ export const join = subcommand({
       ...(await movedAlong(kept, gone, turn)),
     ]
     const summary = `join ${listText(incidents.map((each) => incidentName(each, turn)))} into one`
-    return revisionReceipt(await saveChange({ edits, summary }, turn), turn)
+    const change = await saveChange({ edits, summary, purpose: 'join' }, turn)
+    // The receipt names the incident that stays, even if the others lay inside it and it hasn't changed.
+    const isChanged = editsOf('incident', change).some(({ after }) => after?.id === kept.id)
+    return revisionReceipt(
+      isChanged ? change : { ...change, edits: [changed('incident', kept, {}), ...change.edits] },
+      turn,
+    )
   },
 })
 

@@ -136,7 +136,11 @@ async function loadSurroundings(edits: readonly Edit[], reader: Reader): Promise
     suggested.size > 0 ? queries.find('incident', { workspace, id: [...suggested] }) : [],
     foreignLines.size > 0 ? findLines(await withSharedReviews(reader), { id: [...foreignLines] }) : [],
   ])
-  return { incidents: [...ofReviews, ...ofSuggestions], readable: new Set(lines.map(({ id }) => id)) }
+  // A suggestion may be for an incident that comes with it.
+  const arriving = edits.flatMap(({ kind, before, after }) =>
+    kind === 'incident' && !before && after && suggested.has(after.id) ? after : [],
+  )
+  return { incidents: [...ofReviews, ...ofSuggestions, ...arriving], readable: new Set(lines.map(({ id }) => id)) }
 }
 
 type Terms = Omit<Draft, 'edits'> & { readonly undoes?: string | null; readonly approves?: string }

@@ -126,9 +126,11 @@ function standingOf(budget: Budget, months: readonly Budget[], decisionsOf: (bud
 }
 
 /** An override also bears on the period that it reaches into. */
-function lastsUntil(entry: Entry): Ms {
+function lastsUntil(entry: Entry, all: readonly Entry[]): Ms {
   const { kind, after } = entry as Edit
-  return kind === 'override' && after ? Math.max(entry.at, after.until - 1) : entry.at
+  if (kind !== 'override' || !after) return entry.at
+  const next = all.find((each) => each.kind === kind && each.slo === entry.slo && each.sequence > entry.sequence)
+  return Math.max(entry.at, Math.min(after.until - 1, next?.at ?? Infinity))
 }
 
 const usedShare = ({ budget }: Standing): number => shareOfBudget(budget, budget.spent.seen) ?? 0
@@ -152,7 +154,9 @@ export async function gatherReport(request: ReportRequest, reader: Reader): Prom
   const suggestions = await suggestionsFor(reader, incidents)
   const budgets = await Promise.all(slos.map((slo) => budgetsOf(slo, request, loaded, suggestions, reader)))
   const standings = budgets.map(({ budget, months }) => {
-    const own = entries.filter((entry) => entry.place === budget.slo.place && lastsUntil(entry) >= budget.period.from)
+    const own = entries.filter(
+      (entry) => entry.place === budget.slo.place && lastsUntil(entry, entries) >= budget.period.from,
+    )
     return standingOf(budget, months, (each) => decisionsOn(each, own, reader))
   })
   const [figures, before] = [figuresIn(loaded, period, now), figuresIn(loaded, earlier, now)]

@@ -1,6 +1,7 @@
 // Finds when a postmortem's outage was, as people would type it. It's all pure.
 
 import type { Clock } from '../../core/read/values.ts'
+import { misfitsIn } from '../../incidents/paste/misfits.ts'
 import { phasesOf } from '../../incidents/paste/phases.ts'
 import { UNKNOWN_SHARE } from '../../incidents/paste/read.ts'
 import type { TimedPhase } from '../../store/record.ts'
@@ -66,6 +67,9 @@ export function findTimes(postmortem: Postmortem, date: string | undefined, cloc
   if (!noon && !postmortem.timeline.includes(when.slice(0, 4))) return undefined
   // A page's own date may be when it was written, so the outage's day has to stand in its text.
   const hasDay = layout.entries.some(({ stamp, heading }) => (stamp.day ?? heading) !== undefined)
-  const isStated = hasDay && hasOneReading(layout, setting) && phases.every((phase) => isStatedBy(timeline, phase))
+  const summary = postmortem.passages.flatMap(({ isSummary, text }) => (isSummary ? text : [])).join('\n')
+  const isUndisputed = misfitsIn(summary, phases, { ...setting, zone }).length === 0
+  const isStated =
+    hasDay && isUndisputed && hasOneReading(layout, setting) && phases.every((phase) => isStatedBy(timeline, phase))
   return { when, timeline, isStated }
 }

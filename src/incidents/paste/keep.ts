@@ -3,11 +3,12 @@
 import { isGuest } from '../../core/access/viewer.ts'
 import { needed, optional } from '../../core/option.ts'
 import { caveat, question, ranked, withParts } from '../../core/parts.ts'
-import { Refusal } from '../../core/refusal.ts'
+import { quoted, Refusal } from '../../core/refusal.ts'
 import type { Reply } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { plural } from '../../format/numbers.ts'
 import { maskSecrets } from '../../format/secrets.ts'
+import { listText } from '../../format/text.ts'
 import { zoneName } from '../../format/zone.ts'
 import { askFirst, type Change, newId, saveChange } from '../../record/change.ts'
 import { figuresText, incidentName } from '../../record/describe.ts'
@@ -33,10 +34,13 @@ import { freeText, instant, NOTE_EXAMPLE, prose } from '../options.ts'
 import { incidentReceipt } from '../receipt.ts'
 import { suggestionButtons } from '../suggestions.ts'
 import { eventsOf, newLines } from './lines.ts'
+import { type Misfit, misfitsIn } from './misfits.ts'
 import { withNextQuestion } from './next-question.ts'
 import { settleTimes } from './open-times.ts'
 import { phasesOf } from './phases.ts'
 import { type Paste, readPaste, shareIn } from './read.ts'
+
+const MOST_MISFITS = 3
 
 /** The one SLO that its summary names, or else its lines. With no name it's the thread's or the channel's only one. */
 function affectedIn({ text, summary }: Paste, own: SeenReview | undefined, turn: Turn): Affected {
@@ -94,6 +98,27 @@ async function findHome(paste: Paste, figures: Figures, thread: SeenReview | und
   return { seen: { review, incidents: [], lines: own?.lines ?? [] }, edits: [added('incident', incident), ...edits] }
 }
 
+/** The worst case covers a longer outage that the summary tells of, until somebody says which is right. */
+async function misfitEdits(misfits: readonly Misfit[], { edits }: Home, turn: Turn): Promise<Edit[]> {
+  const incident = editsOf('incident', { edits })[0]?.after
+  if (!incident) return []
+  const origin = await originOf(sloOf(incident, turn), turn)
+  return misfits.flatMap(({ longer }) => {
+    if (!longer) return []
+    const ids = { workspace: turn.workspace, place: origin.toldIn, id: newId(), incident: incident.id }
+    return added('suggestion', { ...ids, phases: inSequence(longer), failed: null, counts: 'yes', ...origin })
+  })
+}
+
+function withMisfits(receipt: Reply, misfits: readonly Misfit[], change: Change, turn: Turn): Reply {
+  const incident = editsOf('incident', change)[0]?.after
+  if (!incident || misfits.length === 0) return receipt
+  const words = `I went by its timeline, but it also says ${listText(misfits.map(({ text }) => quoted(text)))}.`
+  const suggestion = editsOf('suggestion', change)[0]?.after
+  const choices = suggestion ? suggestionButtons(suggestion, incident, turn) : []
+  return withParts(receipt, caveat(words), ranked('answer', ...choices))
+}
+
 async function pasteReceipt(change: Change, { known }: Home, turn: Turn): Promise<Reply> {
   if (!known) return withNextQuestion(await incidentReceipt(change, turn), turn)
   const reply = await linesReceipt(change, turn)
@@ -132,8 +157,9 @@ const keep = subcommand({
     if (!timeline) throw new Refusal('bad-when', "I can't read the times of that timeline.", NOTE_EXAMPLE)
 
     const turn = { ...opened, clock: { ...opened.clock, zone: timeline.zone } }
-    const phases = inSequence(phasesOf(timeline, shareIn(paste, timeline, turn.clock)))
-    const figures: Figures = { phases, failed: null, counts: 'yes' }
+    const phases = phasesOf(timeline, shareIn(paste, timeline, turn.clock))
+    const misfits = misfitsIn(paste.summary, phases, turn.clock).slice(0, MOST_MISFITS)
+    const figures: Figures = { phases: inSequence(phases), failed: null, counts: 'yes' }
     checkTimes(figures, turn.now)
     const home = await findHome(paste, figures, thread, turn)
     const labelled = paste.labelled.flatMap((line) => draftsOf(line, {}, home.seen, turn))
@@ -143,10 +169,15 @@ const keep = subcommand({
       throw new Refusal('changed-since', "The review has that already, so I've added nothing.")
 
     const edits = home.known ? [...lines, ...home.edits, ...lifted] : [...home.edits, ...lines, ...lifted]
-    const draft = { edits, summary: `keep this timeline (${figuresText(figures, turn.clock)})` }
+    const doubts = await misfitEdits(misfits, home, turn)
+    const draft = { edits: [...edits, ...doubts], summary: `keep this timeline (${figuresText(figures, turn.clock)})` }
     if (await isGuest(context.asker)) throw await askFirst(draft, turn)
     const skipped = timeline.unread > 0 && `I left out ${plural(timeline.unread, 'line')} whose time doesn't exist.`
-    const receipt = withParts(await pasteReceipt(await saveChange(draft, turn), home, turn), caveat(skipped))
+    const change = await saveChange(draft, turn)
+    const receipt = withParts(
+      withMisfits(await pasteReceipt(change, home, turn), misfits, change, turn),
+      caveat(skipped),
+    )
     const setsZone = zoneNameOf(paste.layout) !== undefined && timeline.zone === home.seen.review.zone
     return setsZone ? withThreadZone(receipt, timeline.zone, opened) : receipt
   },

@@ -98,6 +98,11 @@ function deployCall(what: 'deploy' | 'freeze', { target, period }: Asked, { slo,
   return sloCall('what-if', { ...which, deploy: 'yes', target: target && slo.target, period })
 }
 
+/** "Did we breach the SLO?" is about the incident that is named or the thread's. "Are we within it?" gets no yes while today's is missed. */
+async function isOfIncident({ what, incident }: Asked, turn: Turn): Promise<boolean> {
+  return what === 'breach' && (incident !== undefined || Boolean((await threadReview(turn))?.incidents.length))
+}
+
 async function budgetReply(asked: Asked, subject: Subject): Promise<Reply> {
   const { what } = asked
   if (what === 'deploy' || what === 'freeze') return delegateTo(deployCall(what, asked, subject), subject.turn.context)
@@ -110,7 +115,7 @@ async function budgetReply(asked: Asked, subject: Subject): Promise<Reply> {
     case 'breach':
     case 'met':
     case 'verdict':
-      return verdictReply(what, spending)
+      return verdictReply(what, spending, await isOfIncident(asked, subject.turn))
     case 'fits':
       return fitsReply(readLimit(asked.length, subject.turn.clock), spending)
     case 'availability':

@@ -5,11 +5,12 @@ import { plural } from '../../format/numbers.ts'
 import { capitalized } from '../../format/text.ts'
 import { div, equal, floor, most, type Ratio, ratio, sign, sum, ZERO } from '../../math/rational.ts'
 import { lengthText } from '../../record/describe.ts'
-import { isExact, isFailing, isRunning } from '../../record/size.ts'
+import { isExact, isFailing, isRunning, startOf } from '../../record/size.ts'
 import { type Budget, incidentCosts, isUntracked, leftAfter, overWholePeriod, withData } from '../../slos/budget.ts'
 import { balanceJson, leavesAt, loggedJson } from '../../slos/budget-json.ts'
 import { balanceSpans, isSettled, leftText, objectiveText } from '../../slos/budget-text.ts'
 import { figureText, isMet, untrackedText, youngRecordText } from '../../slos/figures.ts'
+import { objectiveUntil, periodAt } from '../../slos/objective.ts'
 import { isCurrent, outlookText, recoveryText, runsOutText } from '../../slos/outlook.ts'
 import type { Incident } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
@@ -125,13 +126,16 @@ function verdictText(what: Question, budget: Budget, { turn }: Subject): string 
 /** A miss is worse than a doubt, and that's worse than a met target. */
 const severityOf = (budget: Budget): number => [true, undefined, false].indexOf(isMet(budget))
 
-/** Goes by the worst window that the incident lies in, and adds today's if that has another result. */
-export function verdictReply(what: Question, spending: Spending): Reply {
+/**
+ * Goes by the worst window that the incident lies in, and adds today's if that has another result.
+ * @param isOfIncident whether it asks about that incident alone, so that a later outage isn't held against it
+ */
+export function verdictReply(what: Question, spending: Spending, isOfIncident: boolean): Reply {
   const { budget: today, costs, hasPeriod } = spending
   const windows = hasPeriod ? [] : costs.map(({ budget }) => budget)
   const worst = windows.toSorted((a, b) => severityOf(a) - severityOf(b)).at(-1)
-  const isWorse = worst !== undefined && severityOf(worst) > severityOf(today)
-  const budget = worst && (isWorse || !holdsSubject(today, spending)) ? worst : today
+  const gap = worst ? severityOf(worst) - severityOf(today) : 0
+  const budget = worst && (gap > 0 || (gap < 0 && isOfIncident) || !holdsSubject(today, spending)) ? worst : today
   const since = isMet(budget) !== isMet(today) ? ['\nToday: ', ...balanceSpans(today)] : []
   const runsOut = isMet(budget) === undefined && runningOutText(spending)
   const lead = runsOut
@@ -170,10 +174,13 @@ export function leavesReply({ incidents, costs, turn, slo }: Spending): Reply {
   const what = 'leaves'
   const { now, clock } = turn
   const { budget } = costs.at(-1) as Cost
-  const { period } = budget
+  // It leaves by today's kind of window, whichever the SLO had then.
+  const isSameWindow = objectiveUntil(slo, budget.period.to, now).window === slo.window
+  const ended = Temporal.Instant.fromEpochMilliseconds(Math.max(...incidents.map(startOf)))
+  const period = isSameWindow ? budget.period : periodAt(slo, ended)
   if (incidents.some((each) => isFailing(each, now))) return measured({ what }, "I can't tell until it's over.")
   if (period.kind === 'calendar') {
-    const lead = `It ${isCurrent(budget) ? 'stops' : 'stopped'} counting on ${dateText(period.to, slo.zone)}`
+    const lead = `It ${period.to > now ? 'stops' : 'stopped'} counting on ${dateText(period.to, slo.zone)}`
     return measured({ what }, bold(lead), ', when the next window begins.')
   }
   const at = Math.max(...incidents.flatMap((each) => leavesAt(each, period, now) ?? []))

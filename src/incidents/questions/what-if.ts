@@ -153,7 +153,9 @@ function differenceText(base: Budget, budget: Budget, { real, extra }: Scenario)
   if (extra.length > 0) return ''
   const more = sub(budget.spent.seen, base.spent.seen)
   const amount = amountText(budget, more)
-  return sign(more) > 0 ? `That would have cost ${amount} more.` : `That would have saved ${amount}.`
+  // Only one window is shown, and an incident may lie in two.
+  const where = real && startOf(real) < budget.period.from ? ' in this window' : ''
+  return sign(more) > 0 ? `That would have cost ${amount} more${where}.` : `That would have saved ${amount}${where}.`
 }
 
 const DEPLOY_TEXTS = {

@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { openChat } from '../../support/channel.ts'
 
 const UTC = { zone: async () => 'UTC' }
+const on = (day: string) => ({ now: Temporal.Instant.from(`2026-${day}T12:00:00Z`) })
 const slo = (form: string, raw: Record<string, string>) => ({ call: { command: 'slo', form, raw } })
 
 async function reviewed(messages: string) {
@@ -45,4 +46,29 @@ test('a window that is corrected at once never held', async () => {
   )
 
   expect((await chat.say('/slo review card')).answer.costs).toMatchObject([{ windowKind: 'calendar' }])
+})
+
+test("a later outage doesn't make an earlier one a breach of a rolling window", async () => {
+  const { measure } = await reviewed(
+    '/slo set api 99.9 || /slo log api 10:00-11:00 || ^/slo log api yesterday 10:00-10:05',
+  )
+
+  for (const which of [{}, { incident: '2' }])
+    expect((await measure('breach', which)).text).toMatch(/^(?!Yes).*38 minutes left.*\nToday: Over budget by 22/)
+  expect((await measure('met')).text).toMatch(/^No, you breached/)
+})
+
+test.each(['99.5 30d', '99.9 calendar quarter', '99 7d'])('a later change to %s leaves a cost alone', async (terms) => {
+  const { chat } = await reviewed('/slo set api 99.9 30d || /slo log api yesterday 10:00-11:00')
+  await chat.say(`/slo set api ${terms}`, on('11-21'))
+
+  expect((await chat.say('/slo review card', on('11-22'))).text).toContain('It took 139%')
+  expect((await chat.send(slo('measure', { what: 'cost' }), on('11-22'))).text).toMatch(/^It took 139%/)
+})
+
+test("an incident stops counting by today's window", async () => {
+  const { chat } = await reviewed('/slo set api 99.9 30d || /slo log api yesterday 10:00-11:00')
+  await chat.say('/slo set api 99 7d', on('11-21'))
+
+  expect((await chat.send(slo('measure', { what: 'leaves' }), on('11-22'))).text).toContain('on 26 Nov')
 })

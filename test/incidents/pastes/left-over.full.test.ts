@@ -102,3 +102,31 @@ describe('one more date, time or share changes the result, or the reply mentions
     )
   })
 })
+
+describe.each([
+  ['\nThe API was down from 07:50 to 08:40.', '07:50 to 08:40', false],
+  ['\nThe API failed again between 12:00 and 12:05.', '12:00 and 12:05', false],
+  ['Duration: 2 hours\n\nThe API failed.', '2 hours', false],
+  ['\n## Summary\n\nOn 1 November 2026 the API was down.', '1 November 2026', true],
+])("a summary that the timeline doesn't bear out: %j", (top, named, mayDeploy) => {
+  test('keeps a document from being logged unasked', async () => {
+    const { reply, spent } = await imported(document(top))
+
+    expect(reply.labels).toContain('Log as incident')
+    expect(await spent()).toBe(0)
+  })
+
+  test('is named in a paste, and counts in the worst case', async () => {
+    const chat = openChat({ zone: async () => 'UTC' })
+    await chat.say('/slo set api 99.9 30d')
+
+    expect((await chat.say(document(top))).text).toContain(`it also says “${named}”`)
+    expect((await chat.say('/slo deploy')).text.startsWith('Yes')).toBe(mayDeploy)
+  })
+})
+
+test('a summary that agrees with the timeline is logged', async () => {
+  const top = 'Duration: 40 minutes\n\nOn 3 November 2026 the API was down from 09:00 to 09:40 CET.'
+
+  expect(await (await imported(document(top))).spent()).toBe(40)
+})

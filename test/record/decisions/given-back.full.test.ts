@@ -66,17 +66,17 @@ describe('an import', () => {
   })
 })
 
-test.each([[[], true]])(
-  "an override is in the report of each month that it's in force in (%j)",
-  async (acts, isInDecember) => {
-    const team = await teamAfter(LOGGED)
-    await team.wait(8 * 24)
-    for (const act of ['/slo override checkout 7d the okapi fix', ...acts]) await team.aside(act)
-    await team.wait(40 * 24)
-    expect((await team.aside('/slo report November 2026')).text).toContain('okapi')
-    expect((await team.aside('/slo report December 2026')).text.includes('okapi')).toBe(isInDecember)
-  },
-)
+test.each([
+  [[], true],
+  [['/slo override off'], false],
+])("an override is in the report of each month that it's in force in (%j)", async (acts, isInDecember) => {
+  const team = await teamAfter(LOGGED)
+  await team.wait(8 * 24)
+  for (const act of ['/slo override checkout 7d the okapi fix', ...acts]) await team.aside(act)
+  await team.wait(40 * 24)
+  expect((await team.aside('/slo report November 2026')).text).toContain('okapi')
+  expect((await team.aside('/slo report December 2026')).text.includes('okapi')).toBe(isInDecember)
+})
 
 test.each([
   [2, /change of its traffic, checkout would have missed/],
