@@ -11,6 +11,9 @@ export type CardPlace = CardKey & Pick<ReviewCard, 'room' | 'thread' | 'privateT
 /** The value of `shown` for a card that is to be posted again. */
 export const MOVED = 'moved'
 
+/** The value of `shown` until a card that nobody has asked for is posted. */
+export const UNASKED = 'unasked'
+
 /** A replica that has had a card for this long has died. */
 const CLAIM_MS = 60_000
 
@@ -21,8 +24,9 @@ export function cardQueue(db: Db) {
 
   return {
     /** A review has one card in a channel, so this does nothing if it has that. */
-    async want(card: CardPlace, now: Ms): Promise<void> {
-      const blank = { names: '', zone: 'UTC', call: '{}', ref: null, shown: '', revision: 0, claimedAt: null }
+    async want(card: CardPlace, now: Ms, { isUnasked = false } = {}): Promise<void> {
+      const shown = isUnasked ? UNASKED : ''
+      const blank = { names: '', zone: 'UTC', call: '{}', ref: null, shown, revision: 0, claimedAt: null }
       await cards.add({ ...card, ...blank, dueAt: now, at: now })
     },
     /** Has a card posted again, unless it would enter or leave a private thread. */
@@ -35,7 +39,8 @@ export function cardQueue(db: Db) {
     /** Makes a thread's cards due whose last edit was refused. */
     async wake(thread: Pick<ReviewCard, 'workspace' | 'place' | 'room'>, now: Ms): Promise<void> {
       await cards
-        .updating({ ...thread, shown: '' })
+        .updating(thread)
+        .where('shown', 'in', ['', UNASKED])
         .set({ dueAt: now, revision: sql`revision + 1` })
         .execute()
     },

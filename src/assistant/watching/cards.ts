@@ -28,7 +28,9 @@ async function wantCard(review: string, { place, room, conversation }: Spot, rea
     const below = { ...nobodyIn({ workspace, place }, clock.now), conversation: { id: thread } }
     await saveThread(store, below, {}, { review })
   }
-  await store.use(cardQueue).want({ workspace, place, id: review, room, thread, privateTo: null }, now)
+  await store
+    .use(cardQueue)
+    .want({ workspace, place, id: review, room, thread, privateTo: null }, now, { isUnasked: true })
 }
 
 /** It's over, and lay in one maintenance window. */

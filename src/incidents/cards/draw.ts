@@ -9,6 +9,7 @@ import { layOut } from '../../core/replies/layout.ts'
 import { type Reply, text } from '../../core/reply.ts'
 import { createButtonMaker } from '../../core/run/stored-calls.ts'
 import { loadReview, openReader, sloOf } from '../../record/reader.ts'
+import { UNASKED } from '../../store/card-queue.ts'
 import type { ReviewCard } from '../../store/schema.ts'
 import type { Store } from '../../store/store.ts'
 import { cardOf } from '../views/card.ts'
@@ -48,6 +49,8 @@ export async function drawCard(
   const { workspace, place, id, thread } = card
   const hasOutsiders = poster.hasOutsiders ? await poster.hasOutsiders(workspace, place) : false
   if (hasOutsiders === undefined) return undefined
+  // A watch ends when another company joins, but its card may still have been waiting.
+  if (hasOutsiders && card.shown === UNASKED) return notice(HIDDEN)
   const inThread = { ...nobodyIn(card, now), ...(thread !== null && { conversation: { id: thread } }) }
   const asker = asAskerIn({ ...inThread, hasOutsiders: async () => hasOutsiders }, card)
   const maker = createButtonMaker((_, query) => query(store), asker)

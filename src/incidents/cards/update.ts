@@ -7,7 +7,7 @@ import type { Bot } from '../../core/bot.ts'
 import type { Outcome } from '../../core/outcome.ts'
 import type { LogProblem, Poster, PostOutcome } from '../../core/platform/adapter.ts'
 import { plainReply } from '../../core/replies/plain-text.ts'
-import { type CardKey, type CardState, cardQueue, MOVED } from '../../store/card-queue.ts'
+import { type CardKey, type CardState, cardQueue, MOVED, UNASKED } from '../../store/card-queue.ts'
 import type { Ms, ReviewCard } from '../../store/schema.ts'
 import { DAY_MS, localOf } from '../../values/time.ts'
 import { type Drawing, type Drawn, drawCard, notice } from './draw.ts'
@@ -44,7 +44,7 @@ async function send(card: ReviewCard, drawn: Drawn, poster: Poster, now: Ms): Pr
   if (sent.outcome === 'later') return { ...state, dueAt: now + sent.seconds * 1000 }
   // A post may have gone out, and a retry could make two cards. So it waits for the next change.
   const mayRetry = sent.outcome === 'unknown' && (ref !== null || poster.repeatable?.(workspace))
-  return { ...state, shown: '', dueAt: mayRetry ? now + RETRY_MS : null }
+  return { ...state, shown: card.shown === UNASKED ? UNASKED : '', dueAt: mayRetry ? now + RETRY_MS : null }
 }
 
 interface Sender extends Drawing {

@@ -202,3 +202,22 @@ describe.each([
     )
   })
 })
+
+test.each([true, false])(
+  "a card that waits isn't posted once another company has joined, if it was refused before: %s",
+  async (wasRefused) => {
+    const team = await openTeam()
+    await team.say('05-03 14:31', 'checkout was down 14:00-14:30', THERE)
+    team.model.reads(outageWith('Full pool'))
+    await team.gate()
+    team.state.mayPost = false
+    if (wasRefused) await team.tickAt('05-03 14:32')
+    team.facts.team = { isShared: true }
+    team.state.mayPost = true
+    await team.send('/slo edit 1 end=14:35')
+    await team.tickAt('05-03 15:10', '05-03 15:20')
+
+    expect(team.cards().filter(({ place }) => place === 'team')).toEqual([])
+    if (!wasRefused) expect(team.cards().map(({ place }) => place)).toEqual(['incidents'])
+  },
+)

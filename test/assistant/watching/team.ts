@@ -109,6 +109,7 @@ export async function openTeam({
           return { outcome: 'posted', reference } as const
         },
         names: async () => new Map([['U7', 'Yuki']]),
+        hasOutsiders: async (_: string, place: string) => facts[place]?.isShared === true,
         isIn: async (_: string, __: string, person: string) => !state.gone.includes(person),
         channels,
       },
