@@ -74,7 +74,8 @@ function checkLine({ before, after }: Edit<'line'>, reader: Reader, isReadable: 
     // Joining two incidents takes all their lines along, and shows them to nobody new.
     if (changesOnly(before, after, ['review', 'number'])) return
     const isOwner = personOf(before.owner ?? '') === reader.context.asker.person
-    const isHandOver = before.kind === 'action' && changesOnly(before, after, ['owner', 'due', 'isDone', 'setBy'])
+    const isHandOver =
+      before.kind === 'action' && changesOnly(before, after, ['owner', 'due', 'isDone', 'setBy', 'reading'])
     if (isHandOver && (isOwner || (isReadable && isOnOpenSlo))) return
   }
   throw notHere('That line', ((before ?? after) as Line).place)

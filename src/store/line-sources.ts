@@ -25,7 +25,7 @@ export interface LineReading {
   /** Of the line as the reading left it. A person's line has none. */
   readonly digest?: string | undefined
   readonly from?: readonly LineSource[] | undefined
-  /** A reading has closed it, so if it's open again, somebody has reopened it. False if a reading has reopened it. */
+  /** It has been closed, so if it's open again, somebody has reopened it. False if a reading has reopened it. */
   readonly hasClosed?: boolean | undefined
   /** It's from past talk, and was found with its outage or added to a known one. */
   readonly past?: 'found' | 'added' | undefined

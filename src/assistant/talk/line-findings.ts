@@ -69,10 +69,11 @@ function isKnown({ kind, text, sources }: TalkLine, lines: readonly Line[]): boo
   )
 }
 
+const isReopened = (line: Line): boolean => !line.isDone && readingOf(line).hasClosed === true
+
 /** A member's word closes anybody's action, but only once. If it's open again, somebody has meant that. */
 function closing({ action, sources }: TalkLine, known: Line): FoundLine | undefined {
-  const old = readingOf(known)
-  if (!action?.done || known.isDone || old.hasClosed || !sources.some(({ ownWords }) => ownWords)) return undefined
+  if (!action?.done || known.isDone || isReopened(known) || !sources.some(({ ownWords }) => ownWords)) return undefined
   return { kind: 'line', known, values: closedValues(known) }
 }
 
@@ -100,8 +101,8 @@ function revisedValues(found: TalkLine, known: Line): Values {
 function changedLine(found: TalkLine, known: Line, setting: Setting): FoundLine[] {
   const { sources } = found
   if (known.isRemoved || !sources.some(setting.isFresh)) return []
-  if (!setting.revisesLines || !isAsRead(known)) return compact([closing(found, known)])
   const old = readingOf(known)
+  if (!setting.revisesLines || !isAsRead(known) || isReopened(known)) return compact([closing(found, known)])
   const revised = revisedValues(found, known)
   if (found.kind !== known.kind && !found.isDropped) {
     const added = addedLine(withReading(valuesOf(found), sources), sources, { review: known.review }, setting)

@@ -4,6 +4,7 @@ import { Refusal } from '../../core/refusal.ts'
 import { changedFields } from '../../record/permissions.ts'
 import { isLineFromHere, type Reader, type SeenReview } from '../../record/reader.ts'
 import { added, changed, newLine } from '../../record/rows.ts'
+import { readingOf } from '../../store/line-sources.ts'
 import type { Edit, Line } from '../../store/record.ts'
 import { roleOf } from '../../values/timeline/roles.ts'
 import {
@@ -59,6 +60,7 @@ function valuesFor(
     ...(text !== undefined && text !== line.text && wordsFor(kind, text, seen, reader)),
     ...(time !== undefined && { happenedAt: readLineTime(time, line.happenedAt ?? undefined, seen, reader) }),
     ...(state !== undefined && { isDone: state === 'done' }),
+    ...(state === 'open' && line.isDone && { reading: JSON.stringify({ ...readingOf(line), hasClosed: true }) }),
     ...actionFields(change, { ...reader.clock, zone: seen.review.zone }),
   }
 }

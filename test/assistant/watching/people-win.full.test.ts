@@ -63,6 +63,14 @@ describe('an action', () => {
     expect(await isOpen()).toBe(true)
   })
 
+  test('stays open once somebody has closed and reopened it', async () => {
+    const { move, close, isOpen } = await openAction()
+    await move('done')
+    await move('open')
+    await close()
+    expect(await isOpen()).toBe(true)
+  })
+
   test('that only readings have closed and reopened can be closed again', async () => {
     const { change, close, isOpen } = await openAction()
     await close()
