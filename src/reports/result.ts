@@ -3,6 +3,7 @@
 import { abs, compare, mul, type Ratio, ratio, sign } from '../math/rational.ts'
 import { LATE_MS } from '../record/size.ts'
 import { type Budget, computeBudget, isUntracked, leftAfter } from '../slos/budget.ts'
+import { goesByShare } from '../slos/budget-text.ts'
 import type { Incident } from '../store/record.ts'
 
 /** The worst comes first. */
@@ -28,6 +29,13 @@ export const isOver = (budget: Pick<Budget, 'allowed'>, spent: Ratio): boolean =
 /** An estimate within this share of the budget may well be on the wrong side of it. */
 const TOO_CLOSE = ratio(1, 4)
 
+const isClose = (budget: Budget, spent: Ratio): boolean =>
+  compare(abs(leftAfter(budget, spent)), mul(budget.allowed, TOO_CLOSE)) <= 0
+
+/** A running period's budget of measured requests rests on the traffic so far, and more traffic would make it larger. */
+const mayGrowEnough = (budget: Budget): boolean =>
+  goesByShare(budget) && budget.period.to > budget.now && isClose(budget, budget.spent.certain)
+
 const hasEnded = ({ phases }: Incident): boolean =>
   phases.every((phase) => phase.kind === 'untimed' || (phase.end.isStated && !phase.isRunning))
 
@@ -46,17 +54,17 @@ function isOffTrack(budget: Budget): boolean {
 }
 
 export function resultOf(budget: Budget): Result {
-  const { problem, spent, allowed, suggestions, unconfirmed } = budget
+  const { problem, spent, suggestions, unconfirmed } = budget
   if (problem) return 'unmeasured'
   if (isUntracked(budget)) return 'untracked'
   if (isOffTrack(budget)) return 'off-track'
-  if (isOver(budget, spent.certain)) return 'missed'
+  if (isOver(budget, spent.certain)) return mayGrowEnough(budget) ? 'probably-missed' : 'missed'
   // It no longer holds deploys, but it may have been this SLO's.
   if (budget.lapsed.some(({ counts }) => counts === 'yes')) return 'open'
   if (spent.most && !isOver(budget, spent.most)) return 'met'
   // The estimate covers neither suggestions nor an outage that may be another SLO's.
   if (!spent.estimate || suggestions.length > 0 || unconfirmed.some((each) => each.slo === null)) return 'open'
-  if (compare(abs(leftAfter(budget, spent.estimate)), mul(allowed, TOO_CLOSE)) <= 0) return 'close'
+  if (isClose(budget, spent.estimate)) return 'close'
   if (isOver(budget, spent.estimate)) return 'probably-missed'
   return unconfirmed.every(hasEnded) && !unconfirmed.some(hasBlindStart) ? 'probably-met' : 'open'
 }
