@@ -99,7 +99,8 @@ export function entryText(entry: Entry, reader: Reader): string {
       if (!edit.after) return 'answered a suggestion of other figures'
       return `suggested other figures for an incident (${figuresText(edit.after, reader.clock)})`
     case 'hold':
-      return entry.act === 'hold' ? 'told me of a possible outage' : 'cleared a possible outage'
+      if (entry.act !== 'hold') return 'cleared a possible outage'
+      return `${entry.purpose === 'reading' ? 'noted' : 'told me of'} a possible outage`
     case 'sharing':
       return entry.act === 'share' ? 'shared reviews' : 'stopped sharing reviews'
     default:
@@ -107,15 +108,20 @@ export function entryText(entry: Entry, reader: Reader): string {
   }
 }
 
+function whoText({ person, purpose }: Entry): string {
+  if (person) return mention(person)
+  return purpose === 'reading' ? 'I' : 'Somebody'
+}
+
 const MOST_NAMED = 3
 
 /** One line for the entries of one change. */
 export function changeText(entries: readonly Entry[], reader: Reader): string {
-  const { at, person, reason, undoes, purpose } = entries[0] as Entry
+  const { at, reason, undoes, purpose } = entries[0] as Entry
   const named = entries.slice(0, MOST_NAMED).map((entry) => entryText(entry, reader))
   const more = entries.length > MOST_NAMED && `made ${plural(entries.length - MOST_NAMED, 'more change')}`
   const how = undoes ? ' with Undo' : purpose === 'import' ? ' by an import' : ''
-  const who = person ? mention(person) : 'Somebody'
+  const who = whoText(entries[0] as Entry)
   const sentence = `${capitalized(timeText(at, reader.clock))}: ${who} ${listText(compact([...named, more]))}${how}.`
   return reason ? `${sentence} Reason: ${withStop(reason)}` : sentence
 }

@@ -1,5 +1,6 @@
 // /slo incidents and /slo list: how many incidents a period had, how long they took to detect and repair, and which was the worst.
 
+import { isDeepStrictEqual } from 'node:util'
 import { z } from 'zod'
 import { isForModel } from '../core/access/viewer.ts'
 import { type Raw, sloCall } from '../core/call.ts'
@@ -185,6 +186,7 @@ export const listAll = subcommand({
   options: {},
   async run(_, context): Promise<Reply> {
     const [budgets, listed] = await Promise.all([show.call({}, context), incidents.call({}, context)])
-    return { ...listed, blocks: [...withoutButtons(budgets).blocks, ...listed.blocks] }
+    const parts = (listed.parts ?? []).filter((part) => !budgets.parts?.some((each) => isDeepStrictEqual(each, part)))
+    return { ...listed, parts, blocks: [...withoutButtons(budgets).blocks, ...listed.blocks] }
   },
 })

@@ -12,6 +12,7 @@ import type { Reader } from '../record/reader.ts'
 import { sizeOf } from '../record/size.ts'
 import type { Budget } from '../slos/budget.ts'
 import { shareOfBudget } from '../slos/budget-json.ts'
+import { shownLeast } from '../slos/budget-text.ts'
 import { touches } from '../slos/ledger.ts'
 import { notableBurns } from '../slos/measured/trouble.ts'
 import { savedAt } from '../slos/objective.ts'
@@ -73,7 +74,8 @@ function rowOf(standing: Standing): OverviewRow {
     tone: result === 'met' && badMonths.length > 0 ? 'unsure' : TONES[result],
   }
   if (row.tone === 'none') return { ...row, figures: '' }
-  const { least, estimate, most } = budget.spent
+  const { estimate, most } = budget.spent
+  const least = shownLeast(budget)
   // The bar is filled up to the estimate.
   const isEstimated = estimate && !equal(estimate, least) && sign(budget.allowed) > 0
   const probably = isEstimated && `probably ${percentText(share(estimate))}`

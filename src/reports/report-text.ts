@@ -8,7 +8,7 @@ import { div, type Ratio, sign } from '../math/rational.ts'
 import { pastRecordText } from '../record/past-text.ts'
 import type { Reader } from '../record/reader.ts'
 import type { Budget } from '../slos/budget.ts'
-import { amountText, isSettled } from '../slos/budget-text.ts'
+import { amountText, isSettled, shownLeast } from '../slos/budget-text.ts'
 import { countedTimeText } from '../slos/hours/text.ts'
 import { caveatsText, coverageText } from '../slos/measured/text.ts'
 import { savedAt } from '../slos/objective.ts'
@@ -45,7 +45,8 @@ export function usedText(budget: Budget): string {
   const part = (amount: Ratio): string =>
     sign(allowed) === 0 ? amountText(budget, amount) : aboutShare(div(amount, allowed))
   if (isSettled(budget)) return part(spent.least)
-  return spent.most ? `${part(spent.least)} to ${part(spent.most)}` : `at least ${part(spent.least)}`
+  const least = part(shownLeast(budget))
+  return spent.most ? `${least} to ${part(spent.most)}` : `at least ${least}`
 }
 
 export const reportName = ({ figures: { period } }: Report, { now }: Reader): string =>

@@ -4,6 +4,7 @@ import { bold, compact, type Span, spans } from '../core/reply.ts'
 import { aboutBalance, aboutShare, aboutText, countText, plural } from '../format/numbers.ts'
 import { capitalized, listText, uncapitalized } from '../format/text.ts'
 import { abs, add, ceil, div, equal, floor, mul, type Ratio, ratio, sign, sub, ZERO } from '../math/rational.ts'
+import { lacksShare } from '../record/seen.ts'
 import { EVERYTHING } from '../record/size.ts'
 import { type Budget, leftAfter } from './budget.ts'
 import { limitText } from './hours/text.ts'
@@ -98,6 +99,11 @@ function lapsedText({ lapsed }: Budget): string {
 /** Whether all cases are the same, so that one figure says it all. */
 export const isSettled = ({ spent: { least, most } }: Budget): boolean => most !== undefined && equal(least, most)
 
+/** The low end of a range that people are shown. A share that only a model has guessed gives none, since far less may have failed. */
+export function shownLeast({ spent, unconfirmed }: Budget): Ratio {
+  return unconfirmed.some(lacksShare) && sign(sub(spent.least, spent.certain)) > 0 ? spent.certain : spent.least
+}
+
 /** Nothing has to add up beside the end of a range, so it needs no seconds. */
 function endText(budget: Budget, spent: Ratio): string {
   const left = leftAfter(budget, spent)
@@ -106,7 +112,8 @@ function endText(budget: Budget, spent: Ratio): string {
 }
 
 function rangeText(budget: Budget): readonly [headline: string, rest: string] {
-  const { least, most } = budget.spent
+  const least = shownLeast(budget)
+  const { most } = budget.spent
   const isOver = sign(leftAfter(budget, least)) < 0
   const best = isOver
     ? endText(budget, least).replace(' by ', ' by at least ')

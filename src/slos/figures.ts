@@ -11,7 +11,7 @@ import { countedBetween } from '../values/hours/counted.ts'
 import { soFarText } from '../values/period-before.ts'
 import { DAY_MS } from '../values/time.ts'
 import { type Budget, isUntracked, leftAfter, uptimeOf } from './budget.ts'
-import { goesByShare, isSettled, leftText, objectiveText, spentText } from './budget-text.ts'
+import { goesByShare, isSettled, leftText, objectiveText, shownLeast, spentText } from './budget-text.ts'
 import { savedAt, targetAsRatio } from './objective.ts'
 import { isCurrent } from './outlook.ts'
 
@@ -19,8 +19,9 @@ export const FIGURES = ['uptime', 'used', 'left', 'burn', 'pace', 'track', 'targ
 export type Figure = (typeof FIGURES)[number]
 
 /** A figure that follows what was spent, from its lower end to its higher. */
-export function rangeText({ spent }: Budget, goes: 'up' | 'down', figureOf: (spent: Ratio) => string): string {
-  const best = figureOf(spent.least)
+export function rangeText(budget: Budget, goes: 'up' | 'down', figureOf: (spent: Ratio) => string): string {
+  const { spent } = budget
+  const best = figureOf(isSettled(budget) ? spent.least : shownLeast(budget))
   if (!spent.most) return `${goes === 'up' ? 'at least' : 'at most'} ${best}`
   const worst = figureOf(spent.most)
   if (worst === best) return best

@@ -33,7 +33,7 @@ function rangeText(budget: Budget): string {
   )
   const least = hasShares && !budget.measured ? seen : certain
   if (hasShares && !budget.measured && isSeenWhole(budget))
-    return `By the times that people gave, ${partOf(budget, seen)} spent, ${leftOf(budget, seen)}.`
+    return `From the first sign of trouble to the all-clear, ${partOf(budget, seen)} spent, ${leftOf(budget, seen)}.`
   const open = `that turns on ${pendingText(budget)}`
   if (budget.unconfirmed.some(lacksShare) && sign(least) === 0) return `What's left is unknown: ${open}.`
   // The far ends of a reading's ranges are only its guesses.

@@ -65,7 +65,7 @@ export function leftOf(budget: Budget, spent: Ratio, isLeast = false): string {
 function startText({ start }: TimedPhase, zone: string): string {
   if (!start.isStated) return `first reported ${stamp(start.high, zone)}, and nobody knows when it began,`
   if (start.low === start.high) return `from ${stamp(start.high, zone)}`
-  const doubt = start.high - start.low > PROMPT_MS ? ', though it may have begun earlier,' : ''
+  const doubt = start.high - start.low > PROMPT_MS ? ', though it may have begun earlier,' : ' or just before'
   return `from ${stamp(start.high, zone)}${doubt}`
 }
 
@@ -75,7 +75,7 @@ function endText({ start, end, isRunning }: TimedPhase, zone: string): string {
   if (!end.isStated || end.high === null) return `with no all-clear so far (last seen failing ${time(end.low)})`
   const doubt = end.high - end.low
   if (doubt > LATE_MS) return `ending between ${time(end.low)} and ${time(end.high)}`
-  return `to ${time(end.high)}${doubt > PROMPT_MS ? ' or somewhat earlier' : ''}`
+  return `to ${time(end.high)}${doubt > 0 ? ` at the latest (last seen failing ${time(end.low)})` : ''}`
 }
 
 function untimedText({ day, length: { low, high, isStated } }: UntimedPhase, zone: string): string {

@@ -18,11 +18,15 @@ import { MINUTE_MS, WIDE_END_MS } from './reading/told-phase.ts'
 const isGiven = (phase: TalkPhase, value: 'from' | 'seconds' | 'percent'): boolean =>
   !isGuessed(phase, value) || phase.said?.includes(value) === true
 
+const ANY_SHARE: Share = { low: NOTHING, high: EVERYTHING, isStated: false }
+
 function shareIn(phase: TalkPhase): Share {
   const { percent, shares, isEstimate, said } = phase
-  if (percent === undefined && !shares) return { low: NOTHING, high: EVERYTHING, isStated: false }
+  if (percent === undefined && !shares) return ANY_SHARE
   const [low = 0, high = 100] = shares ?? [percent, percent]
   const isStated = isGiven(phase, 'percent') && (!isEstimate || said?.includes('percent') === true)
+  // A single figure that nobody has stated would pass for exact, and could open the gate.
+  if (!isStated && low === high && high < 100) return ANY_SHARE
   return { low: fractionOf(low / 100), high: fractionOf(high / 100), isStated }
 }
 
@@ -87,7 +91,7 @@ export function toFigures(
   return { phases: phases.map(convert), failed: failed ? Number(failed) : null, counts: isPlanned ? 'planned' : 'yes' }
 }
 
-const percentOf = (share: Fraction): number => Number((100 * toNumber(shareRatio(share))).toPrecision(12))
+const percentOf = (share: Fraction): number => Number((100 * toNumber(shareRatio(share))).toPrecision(4))
 
 function talkShare({ low, high, isStated }: Share): Partial<TalkPhase> {
   if (low === NOTHING && high === EVERYTHING) return {}
@@ -134,9 +138,15 @@ function keptRange<R extends Range<unknown>>(range: R, known: R): R {
   return isSame ? { ...known, isStated: known.isStated || range.isStated } : range
 }
 
+/** The model is only shown a share's first digits. */
+function keptShare(share: Share, known: Share): Share {
+  const isSame = percentOf(share.low) === percentOf(known.low) && percentOf(share.high) === percentOf(known.high)
+  return isSame ? { ...known, isStated: known.isStated || share.isStated } : share
+}
+
 function keptPhase(phase: Phase, known: Phase | undefined, { zone }: Clock): Phase {
   if (!known) return phase
-  const share = keptRange(phase.share, known.share)
+  const share = keptShare(phase.share, known.share)
   if (phase.kind === 'timed' && known.kind === 'timed') {
     const isRunning = phase.isRunning || (known.isRunning && phase.end.high === null)
     return {

@@ -32,7 +32,8 @@ export const fullDateText = (at: Ms, zone: string): string =>
 /** Without the gaps between its phases. A guessed bound is never given. */
 export function durationText(incident: Incident, now: Ms): string {
   const least = lengthOf(sizeOf(incident, isRunning(incident) ? 'seen' : 'least', now))
-  const atLeast = least > 0 ? `at least ${minutesText(least)}` : 'an unknown time'
+  const isShown = least > 0 && incident.phases.every((phase) => phase.kind === 'timed' || phase.length.isStated)
+  const atLeast = isShown ? `at least ${minutesText(least)}` : 'an unknown time'
   if (isRunning(incident)) return `${hasExactStart(incident.phases[0]) ? minutesText(least) : atLeast} so far`
   const seen = seenLength(incident, now)
   if (seen) return `${seen.isPartial ? 'at least ' : ''}${minutesText(seen.length)}`

@@ -54,7 +54,7 @@ describe('a vague outage', () => {
     expect(await team.ask('/slo deploy', { place: 'random' })).not.toContain('Stuck')
     expect(textOf(team.card)).toMatch(/from 08:00.*Nobody has said what share failed/s)
     expect(textOf(team.card)).not.toMatch(/00:00|15%|estimate/)
-    expect(await team.ask('/slo report')).toMatch(/^(?!.*to repair).*an estimated 10\S* min \(2 min to 90 min\)/is)
+    expect(await team.ask('/slo report')).toMatch(/^(?!.*to repair).*an estimated 10\S* min \(0 min to 90 min\)/is)
   })
 
   test('gets a yes if its most fits, and no question if an answer would change little', async () => {

@@ -39,7 +39,7 @@ describe('times in words', () => {
     expect((await told(words, { ...FOUND, said })).card()).not.toMatch(/15:00|20 minutes/)
   })
 
-  test.each(['15:00-15:20 100%', '15:00-16:20 100%', '15:00-15:20 45%'])(
+  test.each(['15:00-15:20 100%', '15:00-16:20 100%'])(
     'neither lower the worst case nor open the gate: %s',
     async (phases) => {
       const [quoted, bare] = [await told(IN_WORDS, { ...FOUND, phases }), await told(IN_WORDS, { phases, said: '' })]

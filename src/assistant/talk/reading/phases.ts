@@ -140,9 +140,10 @@ function assumedLastSign({ earliest = 0, from, to }: ToldPhase, toldAt: readonly
   return from ?? to ?? Math.min(earliest + DAY_MS, ...minutes)
 }
 
+/** @param placedWithin a length only gets times of day if the range of its start is at most this wide */
 function parsePhase(
   { start, end, share }: WrittenPhase,
-  mayBeUntimed: boolean,
+  placedWithin: Ms,
   toldAt: readonly Ms[],
   clock: Clock,
 ): TalkPhase {
@@ -157,9 +158,8 @@ function parsePhase(
     return { ...phase, from: firstSign, lastSign: Math.min(last, to ?? last) }
   }
   const began = from !== undefined && from > earliest && { began: [earliest, from] as const }
-  // A stated length holds whenever it began. It only needs a time of day beside a phase without an end.
-  if (from === undefined || (mayBeUntimed && from - earliest > CLOSE_ENOUGH_MS))
-    return { ...common, ...began, seconds, shortest }
+  // A stated length holds whenever it began. It only needs a time of day to stand among other phases.
+  if (from === undefined || from - earliest > placedWithin) return { ...common, ...began, seconds, shortest }
   return { ...common, ...began, from: earliest, lastSign: earliest + 1000 * shortest, to: earliest + 1000 * seconds }
 }
 
@@ -198,7 +198,8 @@ function asOneLength(phases: readonly TalkPhase[]): TalkPhase {
  */
 export function parsePhases(written: readonly WrittenPhase[], toldAt: readonly Ms[], clock: Clock): TalkPhase[] {
   const haveEnded = !written.some(({ end }) => lacksEnd(parseEnd(end, clock)))
-  const phases = written.map((each) => parsePhase(each, haveEnded, toldAt, clock))
+  const closeEnough = written.length > 1 ? CLOSE_ENOUGH_MS : 0
+  const phases = written.map((each) => parsePhase(each, haveEnded ? closeEnough : Infinity, toldAt, clock))
   const isUntimed = haveEnded && phases.some(({ seconds }) => seconds)
   return (isUntimed ? [asOneLength(phases)] : phases)
     .sort((a, b) => (a.from ?? 0) - (b.from ?? 0))
