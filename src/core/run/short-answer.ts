@@ -107,7 +107,7 @@ function withAwaitedValue(
   const kind = findSubcommand(context.commands, call)?.options[option]?.kind
   const before = call.raw[option]
   const value = before === undefined ? bareValue(text) : kind?.complete?.(text, before)
-  if (value === undefined || isSentence(value)) return undefined
+  if (value === undefined || (before === undefined && isSentence(value))) return undefined
   // Some kinds take any word, and "thanks" is no answer.
   const mayBeValue = kind?.answer !== undefined || valuesIn(value).length > 0
   if (!mayBeValue || unlessRefused(() => kind?.read(value, context)) === undefined) return undefined
