@@ -26,8 +26,7 @@ export async function playThread(complete = replay(RECORDING)): Promise<(Said | 
   const answer = forChat(await bot.answer({ say: ASKED.text }, { ...asker, ...thread }))
   await parts.close()
   close()
-  if (!answer.answer.words)
-    throw new Error("The README's thread has lost its answer")
+  if (!answer.answer.words) throw new Error("The README's thread has lost its answer")
   return [...TALK, { ...ASKED, text: `@Nines ${ASKED.text}` }, answer]
 }
 

@@ -4,8 +4,6 @@ import { replaceMentions } from '../format/mentions.ts'
 
 /** The tokens that a context keeps free for the calls that a message is translated into. */
 export const REPLY_TOKENS = 1692
-/** The most that a request takes if it's to fit the smallest context. */
-export const MOST_TOKENS = 8192 - REPLY_TOKENS
 
 /**
  * Estimates the tokens of a line. Some tokenizers make a token of each digit, and non-Latin scripts take more tokens as

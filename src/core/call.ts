@@ -10,17 +10,7 @@ export type Raw = Readonly<Record<string, string>>
 
 export type Call = { readonly command: CommandName; readonly form: AnySubcommandName; readonly raw: Raw }
 
-/**
- * The argument `wording` says that a line's text comes from a language model, which has either quoted or worded it. It's no option, so
- * nobody can type it. It's part of the call, so it survives a question back and its button.
- * If it's a mention, the text is that person's own sentence, and only its heading is a guess.
- */
-export type Wording = 'quote' | 'model'
-
 export const withoutWording = ({ wording: _, ...raw }: Raw): Raw => raw
-
-/** The most calls of one message or one button. */
-export const MOST_CALLS = 80
 
 /** A call that's offered as a button, with its label. */
 export interface Choice {
@@ -111,19 +101,8 @@ export const callsIn = (json: string): readonly Call[] => parseJsonAs(z.array(ca
 /** The calls that a call stands for, which is mostly just itself. */
 export const partsOf = (call: Call): readonly Call[] => (isSeveral(call) ? callsIn(call.raw.calls ?? '') : [call])
 
-/** One call that makes all of these. */
-export function allOf(calls: readonly Call[]): Call {
-  const all = calls.flatMap(partsOf)
-  return all[1] || !all[0] ? homeCall('several', { calls: printJson(all) }) : all[0]
-}
-
 export const isSeveral = ({ command, form }: Call): boolean => command === HOME && form === 'several'
 
 /** Whether the call means that a message wasn't understood, or needs no answer. */
 export const isDeclined = ({ command, form }: Call): boolean =>
   command === HOME && ['quiet', 'unsure', 'unable'].includes(form)
-
-/** Whether a call's reply is a figure, and not a list, a record or a file. */
-export const givesFigure = ({ command, form }: Call): boolean =>
-  ['budget', 'availability'].includes(command) ||
-  (command === 'slo' && ['measure', 'what-if', 'show', 'deploy', 'freeze'].includes(form))

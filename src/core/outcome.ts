@@ -1,6 +1,6 @@
 import type { Input } from './input.ts'
 import type { AnswerType } from './known-names.ts'
-import { type Reply, text } from './reply.ts'
+import type { Reply } from './reply.ts'
 
 /** A reply and where it goes. */
 export interface Outcome {
@@ -51,11 +51,3 @@ export const privateOutcome = (input: Input, reply: Reply): Outcome => ({
   act: 'press' in input && input.on === 'private' ? 'replace' : 'post',
   reply,
 })
-
-/** A button may repeat a message that gets no reply. Without one, the press would look as if it had failed. */
-export function answeringEveryPress(outcome: Outcome, input: Input): Outcome {
-  const { answer, blocks } = outcome.reply
-  if (!('press' in input) || answer.type !== 'quiet' || blocks.length > 0) return outcome
-  const said = text("I found nothing in that message to keep or answer, so I've changed nothing.")
-  return { ...outcome, reply: { ...outcome.reply, blocks: [said] } }
-}

@@ -1,7 +1,7 @@
 // Makes the parts that a turn adds to a reply. Each says what it is, and src/core/replies/layout.ts decides where it goes.
 
 import type { ButtonPart, Part, Rank, Role } from './reply.ts'
-import { type Block, type Button, compact, type Maybe, type Reply, type Span, text } from './reply.ts'
+import { type Button, compact, type Maybe, type Reply, type Span, text } from './reply.ts'
 
 export type { Part, Role } from './reply.ts'
 
@@ -15,8 +15,6 @@ export const premise = sentencePart('premise')
 export const caveat = sentencePart('caveat')
 export const question = sentencePart('question')
 export const note = sentencePart('note')
-
-export const aside = (...blocks: readonly Block[]): Part => ({ role: 'aside', blocks })
 
 export const ranked = (rank: Rank, ...row: readonly Maybe<Button>[]): ButtonPart => ({ rank, buttons: compact(row) })
 

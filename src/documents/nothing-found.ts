@@ -17,13 +17,3 @@ export async function limitText(corpus: Corpus, { asker, documents }: Context): 
     ? 'I have no documents here yet. Send me your runbooks with “import this”.'
     : undefined
 }
-
-export async function whereSearchedText(corpus: Corpus, { asker, documents }: Context): Promise<string> {
-  if (corpus.gap) return `I found nothing with those words. ${corpus.gap}`
-  if (!(await documentAudience(asker)).isInternal) return `Nothing from this channel has those words. ${MEMBERS_ONLY}`
-  const setting = documents?.folder && settingThatBars(documents.folder, asker)
-  if (setting) return `I found nothing with those words. ${barredText(setting)}`
-  if (!isEmpty(corpus)) return 'None of your documents or incidents has those words.'
-  const orFolder = documents?.folder ? 'put them into my folder' : 'set NINES_DOCS_DIR'
-  return `No incident has those words, and I have no documents here yet. Send me postmortems or runbooks with “import this”, or ask whoever runs me to ${orFolder}.`
-}

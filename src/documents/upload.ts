@@ -14,13 +14,11 @@ import { subcommand } from '../core/subcommand.ts'
 import { withoutMentions } from '../format/mentions.ts'
 import { MASK } from '../format/secrets.ts'
 import { clean, cut } from '../format/text.ts'
-import { STORE_TIMEOUT_MS, type StoreBreaker } from '../store/lazy-store.ts'
 import type { DocumentRow } from '../store/schema.ts'
 import { UnreadableDocument } from './document.ts'
 import { withFrontMatter } from './front-matter.ts'
 import { parseDocument } from './parse.ts'
 import { refuseGuest } from './publish.ts'
-import { storedDocuments } from './queries.ts'
 import { withDocuments } from './readable.ts'
 import {
   changedSince,
@@ -53,14 +51,6 @@ async function parseUpload(file: TextFile, asker: Asker): Promise<DocumentRow> {
   const { title: _, date: __, ...fields } = parsed.frontMatter
   const [title, text] = [withoutMentions(parsed.title), withoutMentions(withFrontMatter(fields, parsed.text))]
   return newDocument({ path, title, text, date: parsed.date ?? null }, `${path}\n${title}`, asker)
-}
-
-/** The id and version of the document that is stored here with this file's text. Throws if it can't be read, or the store fails. */
-export async function keptVersion(file: TextFile, asker: Asker, breaker: StoreBreaker): Promise<string | undefined> {
-  const { digest } = await parseUpload(file, asker)
-  const rows = await breaker(STORE_TIMEOUT_MS, (store) => store.use(storedDocuments).list(storedHere(asker)))
-  const row = rows.find((each) => each.digest === digest)
-  return row && versionsOf([row])
 }
 
 async function parseUploads(context: Context): Promise<DocumentRow[]> {

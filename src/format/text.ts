@@ -46,9 +46,6 @@ export const withoutInvisible = (text: string): string =>
 /** Somebody else's words may be in it: a quote, code, or a paste of several lines. */
 export const hasForeignText = (message: string): boolean => /^\s*>|```|\n.*\n|"[^"\s]+(?: [^"\s]+){3,}"/m.test(message)
 
-/** Whether a message marks some of its lines as somebody else's. */
-export const hasBlockQuote = (message: string): boolean => /^\s*>/m.test(message)
-
 /** Tests a pattern in which `\W` stands for punctuation. To JavaScript, a letter of any other script is `\W` too. */
 export const matchesInAnyScript = (pattern: RegExp, text: string): boolean =>
   pattern.test(text.replace(/[[\p{L}\p{Nd}]--\w]/gv, 'q'))

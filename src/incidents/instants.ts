@@ -5,7 +5,7 @@ import { quoted, Refusal } from '../core/refusal.ts'
 import type { Ms } from '../store/schema.ts'
 import { dateText } from '../values/day.ts'
 import { foreignWords } from '../values/outage/vocabulary.ts'
-import { DAY_MS, dateTimeText, readTimeOption } from '../values/time.ts'
+import { dateTimeText, readTimeOption } from '../values/time.ts'
 import { clockText } from '../values/time-text.ts'
 import { hasTime, valuesIn } from '../values/values.ts'
 
@@ -37,16 +37,6 @@ export function readDetection(
 /** Formats an instant in UTC, so that every option parses it the same way in any zone. */
 export const utcText = (at: Ms): string => `${dateTimeText(at, 'UTC')} UTC`
 
-/**
- * Formats a new time for a button's call. Within six hours of `old` the date is left out, so that the button still
- * works if the incident has moved to another day since.
- */
-export const instantText = (at: Ms, old: Ms): string => utcText(at).slice(Math.abs(at - old) < DAY_MS / 4 ? 11 : 0)
-
 /** Formats a time such as "14:02", and adds its day if that differs from the day of `beside`. */
 export const timeBeside = (at: Ms, beside: Ms, zone: string): string =>
   `${dateText(at, zone) === dateText(beside, zone) ? '' : `${dateText(at, zone)} `}${clockText(at, zone)}`
-
-/** The times of an incident that people can pick or correct. */
-export const MILESTONES = ['start', 'end', 'detected'] as const
-export type Milestone = (typeof MILESTONES)[number]

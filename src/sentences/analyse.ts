@@ -17,8 +17,6 @@ import { blankOut, targetsIn, valuesIn, withoutDenied } from '../values/values.t
 import { asksOfOldFix, asksOfPast } from './alerts/questions.ts'
 import { speechOf } from './models/speech.ts'
 
-/** Without the punctuation after it. */
-export const LINK = /https?:\/\/\S*[^\s,.;:!?)]/g
 const NOT_THEIRS = [/```[\s\S]*?```/g, /`[^`\n]*`/g, /^[^\S\n]*>.*$/gm, /<?https?:\/\/[^\s>]+>?/g]
 
 /** "SLO `99.9%`" is formatting, not a quote. */

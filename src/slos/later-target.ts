@@ -1,12 +1,11 @@
 // Reads and words the day on which a new target begins.
 
-import type { Context } from '../core/context.ts'
 import type { ValueKind } from '../core/option.ts'
 import type { Clock } from '../core/read/values.ts'
 import { Refusal, unlessRefused } from '../core/refusal.ts'
 import type { SloRow } from '../store/schema.ts'
 import { clockOf } from '../values/asker-zone.ts'
-import { dateText, daysMeant, todayOf, weekdayText } from '../values/day.ts'
+import { dateText, daysMeant, todayOf } from '../values/day.ts'
 import { dueDaysMeant } from '../values/due-day.ts'
 import { wordSet } from '../values/scan/chat-words.ts'
 import { scan } from '../values/scan/scan.ts'
@@ -53,13 +52,6 @@ export const firstDay: ValueKind<string> = {
   example: SET_EXAMPLE,
   read: (given) => given,
   pin: async (given, context) => `${readFirstDay(given, await clockOf(context))}`,
-}
-
-/** Such as " from Mon 1 Mar". Empty without a day. */
-export async function firstDayText(given: string | undefined, context: Context): Promise<string> {
-  if (!given) return ''
-  const clock = await clockOf(context)
-  return ` from ${weekdayText(readFirstDay(given, clock), todayOf(clock))}`
 }
 
 type Scheduled = Pick<SloRow, 'scheduled' | 'zone'>

@@ -78,7 +78,3 @@ export const allOrNothing = (db: Db, write: (step: Db) => Promise<void>): Promis
       () => true,
       (error: unknown) => (error instanceof Conflict ? false : Promise.reject(error)),
     )
-
-/** Runs the work in a transaction, unless it's in one already. */
-export const inTransaction = <T>(db: Db, work: (step: Db) => Promise<T>): Promise<T> =>
-  db.isTransaction ? work(db) : db.transaction().execute(work)

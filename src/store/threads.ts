@@ -11,23 +11,6 @@ export const THREAD_RETENTION_MS = 30 * 86_400_000
 /** Where a message stands. A thread is known in its own place and workspace alone. */
 export type ThreadKey = InPlace & { readonly thread: string }
 
-/** A change to a thread that is stored in one transaction with other rows. */
-export interface ThreadWrite {
-  readonly key: ThreadKey
-  readonly at: Ms
-  /** Gets the row as it's stored by then, and returns the new one. */
-  change(row: string | undefined): string
-}
-
-/** Applies a change to a thread's row, and retries if somebody else writes first. */
-export async function writeThread(db: Db, { key, at, change }: ThreadWrite): Promise<void> {
-  const threads = storedThreads(db)
-  for (;;) {
-    const row = await threads.find(key, at)
-    if (await threads.swap(key, row, change(row), at)) return
-  }
-}
-
 export function storedThreads(db: Db) {
   const threads = table(db, 'threads', 'place', 'thread')
   /** Replaces the row if it passes a test against one more value. */

@@ -61,14 +61,6 @@ const VERBS =
 const VERB = `(?:${VERBS.replaceAll(' ', '|')})`
 const TASK = new RegExp(`^${VERB} `, 'i')
 export const beginsWithVerb = (text: string): boolean => TASK.test(text)
-/** What follows an owner, as a whole action: "adds a test" is "add a test". Undefined for a verb that it doesn't know. */
-export function asOrder(rest: string): string | undefined {
-  const [verb = ''] = rest.split(' ', 1)
-  if (!/^\p{L}*[^s]s$/u.test(verb)) return rest
-  // "Adds a test and updates the docs" has a second one.
-  if (/ and \p{L}+s /u.test(rest)) return undefined
-  return [1, 2].map((cut) => `${verb.slice(0, -cut)}${rest.slice(verb.length)}`).find(beginsWithVerb)
-}
 /** After a name alone these would tell what happens: "Users get errors". */
 const AFTER_TO = 'get|put|give|prepare|configure|contact|confirm|verify|reduce|increase|lower|improve|work|start|stop'
 /** What an action is about, and so isn't its owner, although it stands first with a capital letter. */
@@ -143,31 +135,6 @@ function withoutDue(text: string, clock: Clock): Pick<Action, 'text' | 'due'> {
     return none
   // The text stays whole, because "freeze deploys until Friday" also says for how long. A day alone, as in "fix the ceph mon", needs an owner.
   return label || /^(?:tomorrow|next|this|eo)/i.test(words) || hasOwner(text) ? { text, due } : none
-}
-
-/** "Next Wednesday" can be this many days after the day on which it was written. */
-const FURTHEST_WEEKDAY = 14
-
-/** The text of an action without the words that gave it this due day. Any other day in it stays. */
-export function withoutDueDay(text: string, due: string, { zone }: Clock): string {
-  // Nobody knows any more when the text was written, so each day that could give this due day is tried.
-  for (let days = 0; days <= FURTHEST_WEEKDAY; days++) {
-    const now = Temporal.PlainDate.from(due).subtract({ days }).toZonedDateTime(zone).toInstant()
-    if (withoutDue(text, { zone, now }).due !== due) continue
-    const words = text.slice(0, lastDayIn(text, { zone, now })?.from).replace(GAP, '').split(' ')
-    return (['till', 'til'].includes(words.at(-1) ?? '') ? words.slice(0, -1) : words).join(' ') || text
-  }
-  return text
-}
-
-/** The text of an action without this owner in front: "Jon to add a test" is "add a test". */
-export function withoutOwner(text: string, name: string): string {
-  const [first = '', ...others] = text.slice(name.length).trimStart().split(' ')
-  const isLed = [' ', ':'].some((gap) => text.toLowerCase().startsWith(name.toLowerCase() + gap))
-  if (!isLed || !others[0]) return text
-  if ([':', 'to', 'will', 'must', 'should'].includes(first)) return others.join(' ')
-  const order = asOrder([first, ...others].join(' '))
-  return order && beginsWithVerb(order) ? order : text
 }
 
 const MENTIONED_LAST = new RegExp(String.raw`(?<=\S \S+) (?<who>${MENTION.source}|@[\p{L}\d._-]+)$`, 'u')

@@ -186,18 +186,6 @@ export function readAlert(text: string): Alert | undefined {
   }
 }
 
-/**
- * The text of the alert that a question is about: the message above, or else the one that its thread has `kept`. An app's message in an
- * unknown format may be another alert, so then there's none. Empty without one.
- */
-export function alertInSight(
-  above: { readonly text: string; readonly isApp?: boolean | undefined } | undefined,
-  kept = '',
-): string {
-  if (above && readAlert(above.text)) return above.text
-  return above?.isApp ? '' : kept
-}
-
 /** Whether its names and links alone still read as an alert. */
 export const isIdentified = ({ names, links }: Alert): boolean =>
   names.length > 0 || links.some(({ isRunbook }) => isRunbook)

@@ -1,7 +1,7 @@
 // The day on which an action is due: finds it among the words around it, and writes it for people.
 
 import type { ValueKind } from '../core/option.ts'
-import type { Clock, TextRange } from '../core/read/values.ts'
+import type { Clock } from '../core/read/values.ts'
 import { quoted, Refusal } from '../core/refusal.ts'
 import { countedDays, weekdayNamed } from './counted-day.ts'
 import { daysMeant, todayOf, weekdayText, whichDay } from './day.ts'
@@ -110,16 +110,6 @@ export function partlyReadDeadline(text: string, clock: Clock): string | undefin
   const last = text.split(' ').slice(-LONGEST_DAY)
   const at = last.findLastIndex((word, nth) => word.startsWith('(') || DEADLINES.has(last[nth - 1] ?? ''))
   return at < 0 ? undefined : last.slice(at).join(' ').replace(/[()]/g, '')
-}
-
-/** The whole deadline around some of its words, if it's counted from another day or can only be read in part. */
-export function deadlineAround(text: string, part: TextRange): TextRange | undefined {
-  const clause = text.slice(0, part.to + text.slice(part.to).search(/[,;!?]|\.(?: |$)|$/))
-  const start = lastDayIn(clause, ANY_TIME)?.from ?? clause.length
-  const isCounted = countedDays(clause.slice(start), todayOf(ANY_TIME)).length > 0
-  const words = isCounted ? clause.slice(start) : partlyReadDeadline(clause, ANY_TIME)
-  const from = clause.length - (words?.length ?? 0)
-  return from < part.to ? { from, to: clause.length } : undefined
 }
 
 /** What takes an owner or a due day away. */

@@ -95,8 +95,6 @@ const OTHER_RHYTHM = new RegExp(
 )
 const WEEKLY = /\b(?:weekly|(?:once a|twice a|\w+ times a|every|each) week)\b/i
 
-export const otherRhythmIn = (text: string): string | undefined => OTHER_RHYTHM.exec(text)?.[0]
-
 /** Throws a Refusal that names the rhythm if the text asks for one that isn't the same every week. */
 export function refuseOtherRhythm(text: string, example: string, option?: string): void {
   const [rhythm] = OTHER_RHYTHM.exec(text) ?? []

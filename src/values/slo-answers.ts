@@ -5,13 +5,7 @@ import type { Message } from '../core/read/message.ts'
 import { printImpact } from './outage/print.ts'
 import { foreignWords } from './outage/vocabulary.ts'
 import { words } from './scan/words.ts'
-import { typedTarget, valuesIn } from './values.ts'
-
-export const targetAnswer: Answer = ({ text, targets: [only], values, asks }) => {
-  if (only) return !values[1] && !asks ? typedTarget(only) : undefined
-  // Elsewhere a bare "99" could be anything, but here it was asked for.
-  return Number(text) >= 50 && Number(text) < 100 ? text : undefined
-}
+import { valuesIn } from './values.ts'
 
 /** Whether a message only gives values. */
 const isAnswer = ({ asks, names, masked, report }: Message): boolean =>

@@ -98,10 +98,6 @@ function mayBeAmount({ kind, text, value }: ScannedValue, { numbers, values, isC
   return !isCount && numbers.some((each) => isSame(each, value) || (each === numeral && numeral > SMALL))
 }
 
-/** Whether a text has a sum or a restated figure that is still to be filled in. */
-export const hasBraces = (text: string): boolean =>
-  text.includes('{=') || [RESTATED, UNMARKED].some((form) => text.search(form) >= 0)
-
 /**
  * Puts each restated figure in its place, and says whether its quote backs it.
  * @param said what people have written

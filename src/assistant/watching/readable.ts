@@ -9,13 +9,6 @@ import { toSaid } from '../talk/reading/read.ts'
 import { loadLeftOut, unreadableKey } from './left-out.ts'
 import { fitsPattern, isPattern, type Team } from './team.ts'
 
-export interface Readable {
-  /** The oldest comes first. */
-  readonly said: readonly Said[]
-  /** The platform had more than it gives at once. Fetch again from this time for the rest. */
-  readonly cutAt: Ms | undefined
-}
-
 /** A watch's own stop lasts until its next notice. That of a pattern or of another team only counts until this watch was ordered. */
 function endOfStop(stop: WatchStopRow, watch: WatchRow): Ms {
   const endsAt = stop.endsAt ?? Infinity
@@ -57,16 +50,4 @@ export async function keepReadable(messages: readonly ThreadMessage[], watch: Wa
   const leftOut = await loadLeftOut(team)
   const said = await toSaid(allowed, team.context)
   return said.filter((each) => !each.isForeign && !leftOut.has(unreadableKey(watch.source, each, team)))
-}
-
-/**
- * The readable messages of a watched channel from that time on, but none from before `watch.since`. Rejects if the platform fails.
- * A channel's audience may change at any time, so call `checkWatches` just before they go to the model.
- * @param thread empty for the top level
- */
-export async function fetchReadable(watch: WatchRow, thread: string, from: Ms, team: Team): Promise<Readable> {
-  const { workspace, source, since } = watch
-  // A verdict waits for unread talk, so this mustn't use up the platform's rate limit.
-  const { messages, cutAt } = await team.channels.read(workspace, source, thread, Math.max(from, since), true)
-  return { said: await keepReadable(messages, watch, team), cutAt }
 }

@@ -1,6 +1,6 @@
 // Words the first lines of a budget's balance, for the calculator and for a review without a saved SLO.
 
-import { bold, type Reply, type Span, spans, type Text, text } from '../../core/reply.ts'
+import { bold, spans, type Text } from '../../core/reply.ts'
 import { aboutShare, countText } from '../../format/numbers.ts'
 import { compare, ONE, type Ratio, ratio, round } from '../../math/rational.ts'
 
@@ -37,14 +37,4 @@ export function balanceLead(
       : `You've used ${partOfBudget(spentRatio)}${met ? '' : ' and missed the SLO'}.`,
     more,
   )
-}
-
-const inConditional = (span: Span): Span =>
-  span.kind === 'plain' ? { ...span, text: span.text.replace("You've ", 'You would have ') } : span
-
-/** Rewords a reply that opens with a balance, so that it doesn't state an imagined one as a fact. */
-export function asImagined(reply: Reply): Reply {
-  const [first, ...rest] = reply.blocks
-  if (first?.kind !== 'text') return reply
-  return { ...reply, blocks: [text('As a what-if: ', ...first.text.map(inConditional)), ...rest] }
 }

@@ -93,9 +93,6 @@ export const asSoleReader = <A extends Standing>(asker: A): A => ({ ...asker, ha
 export const readingShared = <A extends Standing>(asker: A, sharing: Sharing | undefined): A =>
   sharing === asker.sharing ? asker : { ...asker, sharing }
 
-/** The asker as one of their own company in the channel itself, for work whose result they aren't shown. */
-export const asInsider = <A extends Standing>(asker: A): A => ({ ...asker, isPrivateThread: false, isOutsider: false })
-
 /** The asker in the channel or the private thread where something was written. */
 export function asAskerIn<A extends Standing>(
   { channel: _, ...asker }: A,

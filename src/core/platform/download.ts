@@ -15,8 +15,6 @@ const TOO_LARGE = "it's over 5 MB"
 const NOT_TEXT = 'I can only read text files. If it is one, save it as UTF-8'
 const ELSEWHERE = "it's stored somewhere else. Upload the file itself"
 export const WEB_PAGE = "it's a web page or a canvas. Paste its text"
-/** Pictures and documents have these problems. Such files often come with a question that doesn't need them. */
-export const NO_DATA: readonly string[] = [NOT_TEXT, ELSEWHERE, WEB_PAGE]
 export const FAILED = "I couldn't download it. Send it again, or paste its text"
 const TIMEOUT_MS = 20_000
 const MOST_REDIRECTS = 3

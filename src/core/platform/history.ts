@@ -141,10 +141,6 @@ export interface InChannel {
 export const isAtTopLevel = ({ channelReader, incidentChannel }: InChannel): boolean =>
   channelReader?.isTopLevel === true && !incidentChannel
 
-/** What a question reads there, as a reply names it. */
-export const talkText = ({ incidentChannel, channelReader }: InChannel): string =>
-  incidentChannel ? 'this channel' : channelReader?.isTopLevel ? "the last day's messages" : 'this thread'
-
 export const MOST_MESSAGES = 1000
 /** How long reading may wait for a platform's rate limit. A reply to a button has to come within 15 minutes. */
 const READING_SECONDS = 300

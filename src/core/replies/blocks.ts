@@ -1,6 +1,6 @@
 // Builds paragraphs, lists, tables and charts from plain strings.
 
-import { type Block, type ChartData, compact, list, type Maybe, spans, type Text, text } from '../reply.ts'
+import { type Block, type ChartData, compact, type Maybe, spans, type Text, text } from '../reply.ts'
 
 /** A paragraph of the sentences that apply, if any does. */
 export function sentences(...all: readonly Maybe<string>[]): Block | undefined {
@@ -24,9 +24,3 @@ export const chart = ({ alt, ...data }: ChartData & { readonly alt: string }): B
   chart: data,
   alt,
 })
-
-/** Renders items as a list, or as a file if they're long, so that nothing is cut off. */
-export const listOrFile = (name: string, items: readonly string[]): Block =>
-  items.join('').length > 2500
-    ? { kind: 'file', name: `${name}.txt`, text: items.join('\n') }
-    : list(items.map((item) => spans(item)))

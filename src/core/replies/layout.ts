@@ -68,13 +68,6 @@ export function partsOfReply(reply: Draft, role: Role, rank: Rank): Part[] {
   return [...own, ...(reply.parts ?? [])]
 }
 
-/** Turns a reply's own buttons into a part, so that they compete for the room like any others. */
-export function withRankedButtons(reply: Reply, rank: Rank): Reply {
-  const { words, rows } = splitRows(reply.blocks)
-  const own = rows.map((row) => ({ rank, buttons: row.buttons, menu: row.menu }))
-  return { ...reply, blocks: words, parts: [...own, ...(reply.parts ?? [])] }
-}
-
 /** Puts an opening heading in bold before the text under it, for where a reply is cut to one paragraph, or gets words before it. */
 export function withRunInHeading(blocks: readonly Block[]): readonly Block[] {
   const [first, second, ...rest] = blocks
@@ -193,18 +186,4 @@ export const buttonsOf = (reply: Draft): Button[] => (reply.parts ? arrange(repl
 export function withoutButtons(reply: Reply, isDropped: (button: Button) => boolean = () => true): Reply {
   const whole = layOut(reply)
   return { ...whole, blocks: keepButtons(whole.blocks, (button) => !isDropped(button)) }
-}
-
-/** Cards, previews and quiz questions are made to be worked through, so they keep all of their buttons. */
-const hasOwnLayout = (reply: Reply): boolean =>
-  reply.look === 'card' || isCard(reply) || ['catch-up', 'quiz-question', 'slo-import'].includes(reply.answer.type)
-
-/** Lays out a reply for a review's thread, where whatever is past three buttons moves into one menu. */
-export function layOutInReview(draft: Reply): Reply {
-  const reply = layOut(draft)
-  const { rows = [], menus = [] } = Object.groupBy(reply.blocks.filter(isRow), (row) => (row.menu ? 'menus' : 'rows'))
-  const surplus = buttonsOf({ blocks: rows }).slice(MOST_BUTTONS)
-  if (hasOwnLayout(reply) || (surplus.length === 0 && menus.length <= 1)) return reply
-  const moved = [...surplus, ...buttonsOf({ blocks: menus })]
-  return { ...reply, blocks: [...keepButtons(reply.blocks, (each) => !moved.includes(each)), ...menu('More', moved)] }
 }

@@ -7,17 +7,6 @@ import { quoted } from '../refusal.ts'
 import { compact } from '../reply.ts'
 import { flagText, optionNoun } from './option-words.ts'
 
-/** Such as 'the share to "30%" and the note to "failover"'. Leaves out the options that only say what is to be changed. */
-export function valuesText({ form, raw: { name, incident, nth, line, ...values } }: Call): string {
-  const changes = Object.entries(values).map(([option, value]) => {
-    const flag = flagText(form, option, value)
-    if (flag) return `it to count ${flag}`
-    const noun = optionNoun(form, option)
-    return noun && `${option === 'to' ? 'it' : `the ${noun}`} to ${quoted(value.replace(/^at /, ''), 200)}`
-  })
-  return listText(compact(changes))
-}
-
 const VERBS: Readonly<Record<string, string>> = {
   set: 'Save the SLO',
   log: 'Log the incident',

@@ -3,7 +3,6 @@
 import type { Message } from '../../core/read/message.ts'
 import { isSubject } from '../../documents/query.ts'
 import { hasAnyOf, termsOf } from '../../documents/terms.ts'
-import { parseQuestion } from '../../terms/question.ts'
 
 export const asksOfPast = hasAnyOf('before, last time, familiar, seen this, seen it, seen that')
 export const asksForRunbook = hasAnyOf('runbook, runbooks, playbook')
@@ -50,9 +49,6 @@ export const mayMeanAlert = ({ text, asks, values, speech }: Message): boolean =
   values.length === 0 &&
   !addressesBot(text) &&
   hasOnly([...FILLERS, ...TRIAGE], text)
-
-export const asksForCause = (message: Message): boolean =>
-  mayMeanAlert(message) && parseQuestion(message.text).aspect === 'cause'
 
 /** The rule that marks a reading as a weak guess. Its name stands here, so that a typed command needn't load the reader's rules. */
 export const WEAK_GUESS = 'a weak guess gets no card'

@@ -57,8 +57,6 @@ export function mix(template: number, a: number, b = 0, c = 0): number {
   return (hash ^ (hash >>> 15)) >>> 0
 }
 
-export const hashesOf = (words: string): Set<number> => new Set(words.split(' ').map((word) => hashOf(word)))
-
 const WORD = /\p{L}+(?:['’]\p{L}+)?|[?:;,.()=/+>|\n-]/gu
 
 export function tokensOf(text: string, quantities: readonly ScannedValue[]): Tokens {

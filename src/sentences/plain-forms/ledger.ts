@@ -63,8 +63,7 @@ export const LEDGER_FORMS: readonly PlainForm[] = [
     templates: ['(log|record) an (outage|incident) [<on>]'],
     examples: ['log an outage on checkout'],
     after: SAVED,
-    read: ({ service: name }, _, { slos, review }) =>
-      slos[0] && !review ? sloCall('log-form', { name }) : undefined,
+    read: ({ service: name }, _, { slos, review }) => (slos[0] && !review ? sloCall('log-form', { name }) : undefined),
   },
   {
     does: "Logs the thread's outage",

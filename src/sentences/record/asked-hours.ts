@@ -8,15 +8,11 @@ import { chatValuesIn } from '../../values/scan/chat.ts'
 import { wordSet } from '../../values/scan/chat-words.ts'
 import { words } from '../../values/scan/words.ts'
 import { cuesOf, START } from '../../values/timeline/cues.ts'
-import { valuesIn } from '../../values/values.ts'
 import { splitPeriods } from './history.ts'
 
 const BEFORE_HOURS = wordSet('between from since until')
 const ASKS_WHETHER = wordSet('was were any')
 const ASKS_OTHER = wordSet('how what can')
-const PROPOSES = wordSet('can could should')
-/** With any other verb, such as "log", the length may well be an outage's. */
-const SUSPENDS = wordSet('pause suspend stop freeze block hold mute silence')
 /** With these, a question takes something for granted, as in "can we deploy after the trouble from 9 to 11?" */
 const PRESUPPOSES = wordSet('the a an that this it after with because since as when and but though being cost')
 
@@ -31,20 +27,6 @@ function onlyAsks(lead: string, { mood, clauses }: Message): boolean {
   if (mood !== 'question' || clauses.length > 0 || hasOtherTopic(lead)) return false
   if (said.some((word) => PRESUPPOSES.has(word))) return false
   return ASKS_WHETHER.has(first) || (ASKS_OTHER.has(first) && !tellsOfTrouble(lead.replace('much downtime', '')))
-}
-
-/** "Can we pause checkout for an hour?" proposes that hour, so it hasn't happened. */
-export function proposesLength({ masked }: Message): boolean {
-  const [length, other] = valuesIn(masked)
-  if (length?.kind !== 'length' || other || words(masked.slice(length.to)).length > 0) return false
-  const lead = masked.slice(0, length.from)
-  const [modal = '', subject, verb = '', ...rest] = words(lead)
-  if (!SUSPENDS.has(verb)) return false
-  // With more than a verb and its object, it may tell why.
-  const isProposal = PROPOSES.has(modal) && subject === 'we' && rest.length <= 3 && rest.at(-1) === 'for'
-  return (
-    isProposal && isOneClause(lead) && !rest.some((word) => PRESUPPOSES.has(word)) && !tellsOfTrouble(rest.join(' '))
-  )
 }
 
 /** The "between 9 and 5" that ends "what was the uptime between 9 and 5?" Undefined if the hours may be an outage's. */

@@ -1,9 +1,9 @@
 // Answers a question about the saved SLOs as a whole: what's left, whether to deploy, which incidents there were.
 
-import { words } from '../../values/scan/words.ts'
-import { wordSet } from '../../values/scan/chat-words.ts'
 import { type Call, homeCall, sloCall } from '../../core/call.ts'
 import { hasAnyOf } from '../../documents/terms.ts'
+import { wordSet } from '../../values/scan/chat-words.ts'
+import { words } from '../../values/scan/words.ts'
 import { valuesIn } from '../../values/values.ts'
 import { type Intent, proposerOf } from '../intent.ts'
 import type { Scene } from '../message.ts'

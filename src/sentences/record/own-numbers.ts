@@ -1,10 +1,7 @@
 // A sum that goes by a message's own numbers, although the channel has saved SLOs.
 
-import { budgetCall, type Call, sloCall, withArguments } from '../../core/call.ts'
-import type { Message } from '../../core/read/message.ts'
+import { type Call, sloCall, withArguments } from '../../core/call.ts'
 import type { Candidate } from '../../core/typed/candidate.ts'
-import { outagesText } from '../../values/outage/print.ts'
-import { typedTarget } from '../../values/values.ts'
 
 /** Without a target, the only percentage of "/budget burn 2%" is its error rate. */
 export function withoutLowTarget(call: Call): Call {
@@ -20,16 +17,4 @@ export const APART_FROM_LEDGER: Pick<Candidate, 'also'> = {
     label: "What's logged",
     call: sloCall('show'),
   },
-}
-
-/** The budget from a message's own outage, target and window. Its last value is the window. */
-export function sumOfOwnNumbers({ values, targets: [goal], report }: Message): Candidate | undefined {
-  const window = values.at(-1)?.text
-  if (!goal || !report.outages[0]) return undefined
-  const raw = {
-    target: `${Number.parseFloat(typedTarget(goal))}`,
-    window,
-    outages: outagesText(report.outages.slice(0, 1)),
-  }
-  return { call: budgetCall('left', raw), ...APART_FROM_LEDGER }
 }

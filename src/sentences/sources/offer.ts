@@ -36,10 +36,3 @@ export interface Alternatives {
   /** A sentence on what couldn't be searched. */
   readonly gap?: string | undefined
 }
-
-/** How the source of an answer was chosen, for `ask --explain`. */
-export interface SourceChoice {
-  readonly about: About
-  readonly offers: readonly SourceOffer[]
-  readonly lead?: SourceOffer | undefined
-}

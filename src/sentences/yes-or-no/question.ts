@@ -80,12 +80,6 @@ function questionsIn({ unquotedText: text, targets }: Message): string[][] {
     .map((clause) => clause.map((word) => (NAMES_OF_SLO.includes(word) ? 'slo' : word)))
 }
 
-/** "Ok" agrees too, but may only acknowledge an answer. */
-export const saysYes = ({ agrees, text }: Message): boolean =>
-  agrees === true && /^y/i.test(text) && words(text).length <= 2
-
-export const asksYesOrNo = (message: Message): boolean => questionsIn(message).length > 0
-
 /** Whether the question asks nothing but what its phrases say. */
 function isPlain(question: readonly string[], phrases: readonly string[], { name = '', mood }: Message): boolean {
   const factsAt = question.findIndex((word) => FACTS_FOLLOW.includes(word))
@@ -154,18 +148,6 @@ function possibleServices({ masked }: Message): string[] {
     return [subject ?? '', object ?? '', said[said.indexOf('service') - 1] ?? ''].filter(mayBeName)
   })
 }
-
-const EXCEPTS = words('except excluding besides apart everything')
-
-/** In "everything except checkout", the name isn't what is to be deployed. */
-function namesException({ masked }: Message): boolean {
-  const [before = '', after] = masked.split(NAME)
-  return after !== undefined && words(before).some((word) => EXCEPTS.includes(word))
-}
-
-/** Whether a question about releases may mean a service that it has no SLO's name for. A reply mustn't claim to cover that. */
-export const mayNameOtherService = (message: Message): boolean =>
-  possibleServices(message).length > 0 || namesException(message)
 
 const HOW_OR_WHEN = words('anyway anyways regardless asap soon early late ahead forward live afterwards everywhere')
 const SHIPPED = words('code changes fixes hotfixes updates patches migrations deployments stuff something main master')

@@ -88,12 +88,6 @@ const tokensIn = (text: string, pattern: RegExp): readonly Token[] =>
     to: index + said.length,
   }))
 
-/** The part of a sentence from its first date to its last. */
-export function datesIn(sentence: string): string {
-  const tokens = tokensIn(sentence, WRITTEN_OUT.test(sentence) ? TOKENS.writtenOut : TOKENS.short)
-  return tokens.every(({ isBare }) => isBare) ? '' : sentence.slice(tokens[0]?.from, tokens.at(-1)?.to)
-}
-
 const wholeDaysOnly = (said: string, word: string): Refusal =>
   badDate(
     `I can't use ${quoted(word)} in ${quoted(said.trim())}, so I've changed nothing. A holiday is one whole day with a date, and its name if you like.`,

@@ -1,6 +1,5 @@
 // Tells from the words of a report whether the whole service was down. Errors and timeouts don't say how many were hit.
 
-import type { Message } from '../../core/read/message.ts'
 import { wordSet } from '../scan/chat-words.ts'
 import { words } from '../scan/words.ts'
 import { nameKey } from '../slo-names.ts'
@@ -59,15 +58,6 @@ export function withoutNames(text: string, names: readonly string[]): string {
 export function saysAllFailed(lines: readonly string[]): boolean {
   const extents = lines.flatMap(extentsIn)
   return extents.includes('whole') && !extents.includes('part')
-}
-
-/** Whether a sentence only tells of symptoms, or of a part. "We lost 12 minutes" does neither, and states the downtime itself. */
-export const leavesShareOpen = (text: string): boolean => extentsIn(text).some(Boolean) && !saysAllFailed([text])
-
-/** Whether a message has words that its report can't place, other than those for an unknown share. */
-export function hasDoubts({ text, report }: Message): boolean {
-  const vague = vagueShares(text).map(({ from, to }) => text.slice(from, to))
-  return report.doubts.some((doubt) => !vague.includes(doubt))
 }
 
 /** Whether a word that stands where a service's name would only names a part of one: "the db was down", "for android users". */

@@ -33,9 +33,6 @@ export function printWhen({ seconds, from, day, written, running }: Outage): str
   return written ?? (running ? `since ${start}` : `${start ? `${start} for ` : ''}${lengthText(seconds)}`)
 }
 
-/** Whether a text begins as `printWhen` writes a start and a length. */
-export const isPrinted = (text: string): boolean => /^[\d-]{10} [\d:]+ UTC for /.test(text)
-
 export const printImpact = ({ percent, of }: OutageChange): string | undefined =>
   percent === undefined ? undefined : `${printShare(percent)}${of ? ` of ${of}` : ''}`
 

@@ -3,11 +3,9 @@
 import type { TextRange } from '../../core/read/values.ts'
 import { keywords } from '../keywords.ts'
 import { clausesIn, phrasesIn } from '../outage/clauses.ts'
-import { stem } from '../scan/words.ts'
 
 /** A mention is a word of private-use characters. */
 const wordsIn = (text: string): string[] => text.toLowerCase().match(/\p{L}+|\p{N}+|\p{Co}+/gu) ?? []
-export const stemsIn = (text: string): string[] => wordsIn(text).map(stem)
 
 /** Only letters with a case count, because Japanese and Chinese put no space between words. */
 const IN_WORD = String.raw`[\p{LC}\p{N}'’]`
@@ -17,12 +15,6 @@ export function findExactly(text: string, message: string): TextRange | undefine
   const pattern = text.split(/\s+/).map(RegExp.escape).join('\\s+')
   const found = new RegExp(`(?<!${IN_WORD})${pattern}(?!${IN_WORD})`, 'iu').exec(message)
   return found?.[0] ? { from: found.index, to: found.index + found[0].length } : undefined
-}
-
-/** Whether a text repeats a pasted line. The line may begin with a word that is left of its time, such as "Uhr". */
-export function repeatsLine(text: string, line: string): boolean {
-  const words = wordsIn(line)
-  return [words, words.slice(1)].some((each) => each.join() === wordsIn(text).join())
 }
 
 const NEGATIONS = new Set(wordsIn('not never neither nor nothing isnt wasnt werent didnt dont ruled unrelated'))

@@ -6,8 +6,6 @@ export const meansRunning = (text: string): boolean => /^(?:running|ongoing|stil
 /** As a line's time: that of its message. */
 export const meansNow = (text: string): boolean => /^(?:just |right )?now\W*$/i.test(text)
 
-export const JUST_NOW = /\b(?:just|right) now\b/i
-
 export const ASKS_DEPLOY = /\b(?:can|should|ok to|safe to) (?:we |i )?(?:still )?(?:deploy|ship|release)\b/i
 
 /** Whether the option `phase` names one that there is, and doesn't give the times of a new one. */

@@ -39,12 +39,6 @@ export function endsOf(
   return high ? [Number(((upper * Number(low)) / Number(high)).toPrecision(12)), upper] : [upper]
 }
 
-/** A review weighs each value of a message against all others, which would take seconds for a few hundred. */
-export const MOST_VALUES = 50
-
-export const hasTooManyValues = (text: string): boolean =>
-  chatValuesIn(text).filter(({ kind }) => kind !== 'number').length > MOST_VALUES
-
 /** The latest such day that isn't in the future. Undefined for "tomorrow", and for words that fit two days, such as "3/11". */
 export function pastDayOf(day: string, clock: Clock): Temporal.PlainDate | undefined {
   const date = dayOf(day, clock)

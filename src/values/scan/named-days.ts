@@ -2,7 +2,7 @@
 
 import type { TextRange } from '../../core/read/values.ts'
 import { quoted } from '../../core/refusal.ts'
-import { endsNumber, isLetter, wordSet, wordsAfter, wordsBefore } from './chat-words.ts'
+import { wordSet, wordsAfter, wordsBefore } from './chat-words.ts'
 import { matchesOf } from './patterns.ts'
 import { WEEKDAY } from './times.ts'
 
@@ -29,15 +29,6 @@ export function namedDaysIn(text: string): NamedDay[] {
     const to = weekday.to + (isLed ? 0 : ` ${joint} ${feast}`.length)
     return { from, to, name: text.slice(from, to), weekday }
   })
-}
-
-const COMPARES = wordSet('like as than')
-
-/** Whether a holiday only describes something, as in "like Black Friday" and "Black Friday traffic". */
-export function isRemark(text: string, { from, to }: NamedDay): boolean {
-  const [before = ''] = wordsBefore(text, from)
-  const [after = ''] = wordsAfter(text, to)
-  return COMPARES.has(before) || (isLetter(after[0]) && !endsNumber(after))
 }
 
 export const whichDateText = ({ name }: NamedDay): string =>

@@ -6,14 +6,6 @@ import type { LineRole, Roles, Stretch, TimelineLine } from './roles.ts'
 
 type Picks = NonNullable<Layout['picks']>
 
-/** "2;3;8", or "2,9;3;8,11" with a relapse. */
-export const printPicks = ({ start, detected, end }: Picks): string => [start, detected, end].map(String).join(';')
-
-export function parsePicks(text: string): Picks {
-  const [start = [], detected = [], end = []] = text.split(';').map((list) => list.match(/\d+/g)?.map(Number) ?? [])
-  return { start, detected, end }
-}
-
 /** @param found the roles by our own rules. They stand if no start was picked, and they still tell of the response and the cause. */
 export function pickedRoles(picks: Picks, found: Roles): Roles {
   const picked = (role: keyof Picks): TimelineLine[] =>

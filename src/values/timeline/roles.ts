@@ -4,7 +4,7 @@ import { words } from '../scan/words.ts'
 import { cuesOf, END, START } from './cues.ts'
 import { type CuedLine, doubtAboutEnd, findEnd, findStart, LONG_MS, splitAtRelapses } from './edges.ts'
 import type { TimedLine } from './instants.ts'
-import { ALERT, CHANGE, MONITOR_NAME, NAME, PEOPLE } from './words.ts'
+import { ALERT, CHANGE, NAME, PEOPLE } from './words.ts'
 
 export type LineRole = 'start' | 'detected' | 'responded' | 'cause' | 'end'
 
@@ -154,31 +154,4 @@ export function roleOf(line: string): LineRole | null {
   const [verb = '', ...rest] = words(line)
   if (verb.endsWith('ed') && CHANGE.test(verb) && noticed && !line.includes(',') && !rest.includes('and')) return null
   return noticed || /\bdeclar/i.test(line) ? 'detected' : responded ? 'responded' : null
-}
-
-/** Whether a line only names a monitor as its source, as in "down, according to Pingdom". Nobody need have seen that then. */
-export function citesMonitor(line: string): boolean {
-  const { noticed, start } = cuesOf(line.replace(MONITOR_NAME, ''))
-  return MONITOR_NAME.test(line) && !noticed && start >= START.fault
-}
-
-/**
- * The outages of a timeline with the answers so far, and the doubt about the next one that has no end. Undefined if it has only one.
- * @param ends each belongs to the next outage that has none, and takes in any that begin before it
- */
-export function settle({ unsettled = [] }: Roles, start: number | undefined, ends: readonly number[]) {
-  if (unsettled.length < 2) return undefined
-  const stretches: Stretch[] = []
-  const answers = [...ends]
-  for (const [nth, outage] of unsettled.entries()) {
-    const from = (nth === 0 && start) || outage.from
-    if (from < (stretches.at(-1)?.to ?? from)) continue
-    const to = outage.to ?? answers.shift()
-    if (to === undefined || (to <= from && outage.to === undefined)) {
-      const doubt: UnclearEdge = { about: 'end', choices: outage.choices.filter(({ at }) => at > from), from }
-      return { stretches, doubt, used: ends.slice(0, ends.length - answers.length - Number(to !== undefined)) }
-    }
-    if (to > from) stretches.push({ from, to })
-  }
-  return { stretches, doubt: undefined, used: ends }
 }

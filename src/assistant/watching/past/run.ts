@@ -2,7 +2,6 @@
 
 import { channelsOf } from '../../../store/past-readings.ts'
 import type { Ms, PastChannel, PastReadingRow } from '../../../store/schema.ts'
-import { DAY_MS } from '../../../values/time.ts'
 import { Overtaken } from '../checked-model.ts'
 import type { Team } from '../team.ts'
 import type { PastPart } from './part.ts'
@@ -46,6 +45,3 @@ export function saveChannel(channel: PastChannel, run: Run, team: Team): Promise
   const channels = channelsOf(run.reading).map((each) => (each.source === channel.source ? channel : each))
   return advance(run, { channels: JSON.stringify(channels) }, team)
 }
-
-/** A retro may come this long after its outage. */
-export const LOOK_BACK_MS = 21 * DAY_MS
