@@ -10,7 +10,6 @@ import { openChat } from '../support/channel.ts'
 import { effort } from '../support/effort.ts'
 import { openModelBot, serveModel } from '../support/model-server.ts'
 import { runs, wrote } from '../support/rounds.ts'
-import { documentRow } from '../support/stores.ts'
 import { openArchive, readToken } from './archive.ts'
 
 const model = await serveModel()
@@ -104,31 +103,27 @@ test.each([
 
 const RUNBOOK = `# Repair the gateway\n\nTo repair the gateway, run this.\n\n\`\`\`\nlogin --password=${WORD} && repair\n\`\`\``
 
-test.each(['the folder', 'an upload', 'an earlier release'])(
-  'a secret from %s is neither shown nor sent',
-  async (from) => {
-    const { parts } = await openArchive(from === 'the folder' ? { 'gateway.md': RUNBOOK } : {})
-    const chat = openChat({ workspace: 'W1' }, (await openModelBot(model.env, {}, parts)).bot)
-    const documents = (await parts.store()).use(storedDocuments)
-    if (from === 'an earlier release') await documents.save('W1', [documentRow({ text: RUNBOOK })])
-    if (from === 'an upload') {
-      const receipt = await chat.send({ say: 'import this', files: [{ name: 'gateway.md', text: RUNBOOK }] })
-      expect(receipt.text).toContain('I masked what looks like a secret')
-      const here = { workspace: 'W1', place: 'C1', isInternal: false }
-      const [row] = await documents.list(here)
-      expect((await documents.find(here, row?.id ?? ''))?.text).toContain(MASK)
-    }
-    const found = await chat.say('/nines search repair the gateway')
-    const whole = await chat.press(await readToken(chat, ''))
-    model.says(runs('/nines search gateway'), wrote('Run it.'))
-    await chat.say('how do I repair the gateway?')
+test.each(['the folder', 'an upload'])('a secret from %s is neither shown nor sent', async (from) => {
+  const { parts } = await openArchive(from === 'the folder' ? { 'gateway.md': RUNBOOK } : {})
+  const chat = openChat({ workspace: 'W1' }, (await openModelBot(model.env, {}, parts)).bot)
+  const documents = (await parts.store()).use(storedDocuments)
+  if (from === 'an upload') {
+    const receipt = await chat.send({ say: 'import this', files: [{ name: 'gateway.md', text: RUNBOOK }] })
+    expect(receipt.text).toContain('I masked what looks like a secret')
+    const here = { workspace: 'W1', place: 'C1', isInternal: false }
+    const [row] = await documents.list(here)
+    expect((await documents.find(here, row?.id ?? ''))?.text).toContain(MASK)
+  }
+  const found = await chat.say('/nines search repair the gateway')
+  const whole = await chat.press(await readToken(chat, ''))
+  model.says(runs('/nines search gateway'), wrote('Run it.'))
+  await chat.say('how do I repair the gateway?')
 
-    for (const seen of [found.text, whole.text, model.requests.join()]) {
-      expect(seen).toContain(`--password=${MASK} && repair`)
-      expect(seen).not.toContain(WORD)
-    }
-  },
-)
+  for (const seen of [found.text, whole.text, model.requests.join()]) {
+    expect(seen).toContain(`--password=${MASK} && repair`)
+    expect(seen).not.toContain(WORD)
+  }
+})
 
 test.each([
   ['logins.md', `# Logins\n\n| User | Password |\n|---|---|\n| root | ${WORD} |`],

@@ -21,7 +21,7 @@ test.each([
   `${SEARCH} || checkout was hit too`,
   `${SEARCH} || it also affected checkout`,
   `${SEARCH} || another service was hit too`,
-  `${SEARCH} || checkout and search both threw errors`,
+  `${SEARCH} || search and checkout both threw errors`,
   `${PLANNED} || that wasn't planned`,
   `${PLANNED} || actually that one counts`,
   '/slo log checkout today 09:00-14:00 || /slo exclude || that does count',

@@ -79,9 +79,6 @@ export function openChat(usual: Partial<Asker> = {}, bot = shared) {
   }
 }
 
-/** The same as `played`, with a yes to all that is only proposed. */
-export const agreed = (messages: string, label?: string) => played(messages, label, 'agree')
-
 /** In a channel of its own: the reply to the last message, or to a press on its button. */
 export async function played(messages: string, label?: string, how: 'say' | 'agree' = 'say') {
   const chat = openChat()

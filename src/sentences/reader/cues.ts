@@ -21,7 +21,7 @@ const VERBS = [
 ].join('|')
 /** A clause that tells Nines to do something. In "search was down" and "page fired", the first word is no verb. */
 export const ORDERS = opening(
-  String.raw`(?:${VERBS})(?!'s| (?:it|that) (?:an? |\d)| (?:is|was|were|has|had|went|came|got|keeps|\w+ed|down (?:for|from|since)|errors?)\b)`,
+  String.raw`(?:${VERBS})(?!'s| (?:it|that) (?:an? |\d)| (?:is|was|were|has|had|went|came|got|keeps|\w+ed|down (?:for|from|since)|errors?|and \w+ (?:both|were|are))\b)`,
   "(?:(?:i|we) )?(?:need|want|would like) (?:an?|the|some|you)|let'?s",
 )
 /** "Log 20 minutes" reports an outage, although it's an order. */

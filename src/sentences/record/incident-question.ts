@@ -29,7 +29,7 @@ import { deployCall } from './ledger-question.ts'
 import { incidentMeant, windowAsked } from './meant-incident.ts'
 import { ONLY_GOES_ON, parseQuery } from './query.ts'
 import { measure, REVIEW_CALLS } from './review-calls.ts'
-import { ASKS_ADVICE, ASKS_WHEN, turnedForFreeze } from './topic.ts'
+import { ASKS_ADVICE, ASKS_WHEN, SERVICE_RETURNS, turnedForFreeze } from './topic.ts'
 
 const isOfMany = hasAnyOf('incidents, outages, our slos, services')
 const isOfTeam = hasAnyOf('the, our, we, was, it, this, that, here')
@@ -88,7 +88,7 @@ function callFor(rest: string, message: Message, { slos }: Scene): Call | undefi
   if (!ask) return undefined
   const [call] = REVIEW_CALLS[ask]
   if (ask === 'between' || ask === 'time-from-detection') return betweenCall(rest) ?? call
-  if (ask === 'recall') return undefined
+  if (ask === 'recall' || (ask === 'recovery' && SERVICE_RETURNS.test(rest))) return undefined
   return ask === 'credit' && message.targets.length > 0 ? withArguments(call, { tiers: rest }) : call
 }
 

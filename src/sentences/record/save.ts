@@ -87,15 +87,20 @@ interface MentionedObjective {
   readonly isOnlyName: boolean
 }
 
+/** Whether a message that neither says "remember" nor corrects an SLO is likely to state one. */
+function statesSlo(message: Message, { text, saves }: Request, readerContext: ReaderContext): boolean {
+  const namesSavedSlo = message.names.length > 0 && (targetsIn(text).length > 0 || saves)
+  if (namesSavedSlo || matchWhole('<has-slo>', message, readerContext)) return true
+  return chanceOf(message, 'save', 'told') >= (saves ? 0.15 : 0.5)
+}
+
 function readSlo(message: Message, readerContext: ReaderContext): Candidate | undefined {
   const request = parseRequest(message, readerContext)
-  const { text, saves, remembers, corrects } = request
+  const { text, remembers, corrects } = request
   if ((message.asks && !remembers) || message.mood === 'hypothetical') return undefined
   const [target, secondTarget] = targetsIn(text)
   const isGuess = !remembers && !corrects
-  const namesSavedSlo = message.names[0] && (target || saves)
-  const isStated = namesSavedSlo || matchWhole('<has-slo>', message, readerContext)
-  if (isGuess && !isStated && chanceOf(message, 'save', 'told') < (saves ? 0.15 : 0.5)) return undefined
+  if (isGuess && !statesSlo(message, request, readerContext)) return undefined
   if (secondTarget && remembers) throw new Refusal('several', 'Tell me one SLO at a time, please.', SET_EXAMPLE)
   const objective = parseObjective(request, target, readerContext)
   if (!objective || !(target || takesEarlierTarget(request, objective))) return undefined

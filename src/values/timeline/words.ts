@@ -173,8 +173,6 @@ export const CLOSED = any(
   '(?<!longer )resolve[sd]|resolution$|clos(?:e[sd]?|ing) (?:the |this |our )?(?:incident|out)|(?:^|(?:incident|ticket|bridge|sev\\S*) (?:\\w+ ){0,2})(?:clos(?:ed|ing)|end(?:s|ed)?|over)|(?:it|this|issue|case|call|outage|alert|page|mark\\w*|resolved and) (?:is |was |as |now )?closed|end of (?:the )?incident|all[ -]clear|st(?:and\\w*|ood) down|(?:^|(?:issue|problem|it) (?:\\w+ )?)fixed',
 )
 export const ALERT = any('alert\\w*|alarm\\w*|pager\\w*|monitors?|synthetic\\w*|probes?', MONITORS)
-/** With a colon behind it, the rest is the monitor's own message. */
-export const MONITOR_NAME = any(`(?:${MONITORS})(?!:)`)
 export const FIRES = any(nearPattern(ALERT.source, 'fire[sd]|firing|trigger(?:s|ed)|go(?:es)? off'), 'paged')
 export const ALERT_ENDS = any(nearPattern(ALERT.source, `resolve[sd]|clear\\w*|recover\\w*|green|ok|stop\\w*`, 4))
 export const REMEDY = any(
