@@ -1,8 +1,9 @@
 // Works out which SLO a row of a channel's list was on, and who could see it.
 
-import type { Hold, Incident, Origin } from '../record.ts'
+import type { Hold, Origin } from '../record.ts'
 import { windowMs } from '../record-expiry.ts'
 import type { Ms, SloRow } from '../schema.ts'
+import type { Incident } from './incident.ts'
 import { idFor } from './logged.ts'
 import { DAY_MS, KEPT_MS, type Old, type OldOutage, type OldSubject, OPEN } from './old.ts'
 import { SEVERAL } from './old-tables.ts'

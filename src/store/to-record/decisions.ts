@@ -1,7 +1,8 @@
 // Converts the audit log.
 
-import type { Entry, Figures, Incident } from '../record.ts'
+import type { Entry, Figures } from '../record.ts'
 import type { PolicyRow, SloRow } from '../schema.ts'
+import type { Incident } from './incident.ts'
 import { blankIncident, idFor, type LoggedFigures, loggedFigures, type Named } from './logged.ts'
 import { loggedName, type Old, type OldRange, type OldTold } from './old.ts'
 import type { DecisionRow } from './old-tables.ts'

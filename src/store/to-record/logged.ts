@@ -1,7 +1,8 @@
 // Converts the logged incidents, which keep their numbers.
 
-import type { Figures, Incident } from '../record.ts'
+import type { Figures } from '../record.ts'
 import type { InPlace, Ms } from '../schema.ts'
+import type { Incident } from './incident.ts'
 import { loggedName, type Old } from './old.ts'
 import type { IncidentRow, OldPhase } from './old-tables.ts'
 import { exactPhase, extentOf } from './phases.ts'

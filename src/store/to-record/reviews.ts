@@ -1,8 +1,9 @@
 // Gathers the incidents and lines of one outage into a review. Schema 29 tied them together by keys, numbers and messages.
 
-import type { Incident, Line, Review } from '../record.ts'
+import type { Line, Review } from '../record.ts'
 import { teamsColumn } from '../record-rows.ts'
 import type { Ms } from '../schema.ts'
+import type { Incident } from './incident.ts'
 import { withCopies } from './line-copies.ts'
 import { CONVERTED, idFor } from './logged.ts'
 import { loggedName, type Old, reviewName } from './old.ts'

@@ -1,8 +1,9 @@
 // Converts a channel's list: outages become incidents, amendments suggestions, and unread talk Holds.
 
-import type { Figures, Hold, Incident, Origin, Suggestion } from '../record.ts'
+import type { Figures, Hold, Origin, Suggestion } from '../record.ts'
 import type { Ms } from '../schema.ts'
 import { type Affected, affectedBy, holdFor, holdsForOthers, originOf } from './affected.ts'
+import type { Incident } from './incident.ts'
 import { blankIncident, type Converted, idFor } from './logged.ts'
 import { DAY_MS, KEPT_MS, type Old, type OldListing, type OldOutage, type OldTold, OPEN, reviewName } from './old.ts'
 import type { ReviewLine, UnloggedRow } from './old-tables.ts'
