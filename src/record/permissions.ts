@@ -74,8 +74,10 @@ function checkLine({ before, after }: Edit<'line'>, reader: Reader, isReadable: 
     // Joining two incidents takes all their lines along, and shows them to nobody new.
     if (changesOnly(before, after, ['review', 'number'])) return
     const isOwner = personOf(before.owner ?? '') === reader.context.asker.person
+    // A new owner's name may end the line's sharing with the channel that it was read from.
+    const asShared = { ...after, sharedWith: after.sharedWith ?? before.sharedWith }
     const isHandOver =
-      before.kind === 'action' && changesOnly(before, after, ['owner', 'due', 'isDone', 'setBy', 'reading'])
+      before.kind === 'action' && changesOnly(before, asShared, ['owner', 'due', 'isDone', 'setBy', 'reading'])
     if (isHandOver && (isOwner || (isReadable && isOnOpenSlo))) return
   }
   throw notHere('That line', ((before ?? after) as Line).place)

@@ -49,9 +49,12 @@ describe('a watch', () => {
     const card = await team.say('/slo review part=card incident=1', FIND)
     expect((await team.press(card, 'Log it')).text).toMatch(/^Logged #1 on search/)
 
-    await team.say('/slo line line=quokka owner=Sam', FIND)
+    const leads = { place: 'leads' }
+    expect((await team.say('/slo actions', leads)).text).not.toContain('quokka')
+    await team.press(await team.say('/slo share reviews', FIND), 'Yes')
+    await team.press(await team.say('/slo share reviews'), 'Yes')
+    await team.say('/slo line line=quokka owner=Sam', leads)
     expect((await team.say('/slo actions')).answer.actions).toMatchObject([{ owner: 'Sam' }])
-    expect((await team.say('/slo actions', { place: 'sales' })).text).not.toContain('quokka')
     await team.say('/slo exclude 1 not ours')
     expect([await team.isOpen('checkout'), await team.isOpen('search', FIND)]).toEqual([true, false])
   })
