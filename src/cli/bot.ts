@@ -2,7 +2,7 @@
 
 import { asksToCatchUp } from '../assistant/talk/catch-up.ts'
 import { forgetMessagesIn, keepExchange } from '../assistant/thread/kept.ts'
-import { readingChannel, readingOnce } from '../assistant/watching/open.ts'
+import { readingChannel } from '../assistant/watching/open.ts'
 import type { Asker } from '../core/asker.ts'
 import type { Bot } from '../core/bot.ts'
 import type { Input } from '../core/input.ts'
@@ -55,7 +55,7 @@ export function createBot(options: BotOptions): Bot {
   const read: Bot['read'] = (call, asker) => catchUp(asker).then(() => runner.read(call, asker))
   async function answer(input: Input, asker: Asker): Promise<Outcome> {
     await catchUp(asker)
-    return runner.answer(input, readingOnce(runner.readsChannels ? await readingChannel(asker, store) : asker))
+    return runner.answer(input, runner.readsChannels ? await readingChannel(asker, store) : asker)
   }
   const fromMemory = (input: Input): boolean => isFromMemory(input, { commands, prefix }, library())
   return { ...runner, read, answer, fromMemory, forgetMessages: forgetMessagesIn(store), ...homePage(store, read) }

@@ -180,11 +180,11 @@ describe('Slack', () => {
   test.each([
     [
       '0',
-      /I only see messages that mention me, so I can't answer.*\n.*NINES_READ_THREADS=channels.*\n.*\n\nNothing is broken, but I can't/,
+      /I only see messages that mention me, so I can't answer.*\n.*language model.*NINES_READ_THREADS=watch.*\n.*\n\nNothing is broken, but I can't/,
     ],
     [
       '1',
-      /when somebody says "catch up", so I can't answer.*\n.*NINES_READ_THREADS=channels.*\n.*\n\nNothing is broken, but I can't/,
+      /when somebody says "catch up", so I can't answer.*\n.*language model.*NINES_READ_THREADS=watch.*\n.*\n\nNothing is broken, but I can't/,
     ],
     ['questions', /Threads: I read a thread when somebody there asks me about it\nok.*\n\nEverything looks good/],
     ['channels', /Threads: I read a thread or a channel when somebody there asks me about it\nok/],

@@ -47,14 +47,3 @@ export function readingChannel(asker: Asker, store: OpenStore): Promise<Asker> {
   }
   return withChannelTalk(asker, () => within(STORE_TIMEOUT_MS, hasReview())).catch(() => asker)
 }
-
-function once<T>(load: () => Promise<T>): () => Promise<T> {
-  let loaded: Promise<T> | undefined
-  return () => (loaded ??= load())
-}
-
-/** Several steps of an answer need the thread, and a platform only gives some apps one request a minute. */
-export function readingOnce(asker: Asker): Asker {
-  const { recent, parent } = asker
-  return { ...asker, ...(recent && { recent: once(recent) }), ...(parent && { parent: once(parent) }) }
-}

@@ -50,3 +50,14 @@ export function createLookups<S extends Store>(
     },
   }
 }
+
+function once<T>(load: () => Promise<T>): () => Promise<T> {
+  let loaded: Promise<T> | undefined
+  return () => (loaded ??= load())
+}
+
+/** Several steps of an answer need the thread, and a platform only gives some apps one request a minute. */
+export function readingOnce(asker: Asker): Asker {
+  const { recent, parent } = asker
+  return { ...asker, ...(recent && { recent: once(recent) }), ...(parent && { parent: once(parent) }) }
+}

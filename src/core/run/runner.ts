@@ -20,7 +20,7 @@ import { type Model, WITHOUT_MODEL, type WithModel } from '../services/model.ts'
 import { type Answered, type AnswerTurn, answerTurn, bugEvent } from './answer.ts'
 import { createAutocomplete } from './autocomplete.ts'
 import { callLogFields } from './calls.ts'
-import { createLookups } from './lookups.ts'
+import { createLookups, readingOnce } from './lookups.ts'
 import { createNotation } from './notation.ts'
 import { errorReference, errorReply } from './refusal-reply.ts'
 import { shownAfter } from './short-answer.ts'
@@ -141,7 +141,7 @@ export function createRunner(options: RunnerOptions): Omit<Bot, 'fromMemory'> {
   async function answer(input: Input, asker: Asker, model: Model | undefined, isWhole = false): Promise<Outcome> {
     const began = performance.now()
     try {
-      const turn = { ...(await openTurn(input, asker, model)), isWhole }
+      const turn = { ...(await openTurn(input, readingOnce(asker), model)), isWhole }
       const answered = await answerTurn(turn)
       // A program presses no buttons, and isn't part of any thread's talk.
       const outcome = isWhole ? answered.outcome : await finishTurn(answered, turn)

@@ -18,7 +18,8 @@ function isLost({ call, ask }: Candidate, { masked, values }: Message, { context
   // The library has something to say about any words.
   if (call.command === 'concept' && isAsk(meaning) && meaning !== 'prevent') return true
   // Help and the list of all incidents don't answer what is asked of this one.
-  const isGeneral = call.form.startsWith('help') || (call.form === 'incidents' && meaning === 'recall')
+  const isGeneral =
+    call.form.startsWith('help') || (call.form === 'incidents' && !call.raw.severity && meaning === 'recall')
   if (isGeneral && !ask && isAsk(meaning)) return true
   // A sum that has no number to begin with is only a guess.
   const isEmptySum = isCalculation(context.commands, call) && values.length === 0 && !surelyMeans(masked, 'sum')

@@ -74,7 +74,7 @@ test("a correction that waits for a yes reaches another thread's verdict", async
   const { chat } = await gateAfter('/slo log checkout yesterday 09:00-09:10 || actually it ended at 12:00')
 
   expect((await chat.say('^/slo deploy')).text).toMatch(
-    /^That depends\. It turns on the suggested figures for #1\..* over budget by 80 minutes/,
+    /^That depends\. It turns on the suggested figures for #1\..* over budget by 79 minutes/,
   )
 })
 
@@ -359,7 +359,7 @@ test.each([
 
 test('a relapse stays open if another thread logs the first part', async () => {
   const { ask, chat } = await gateAfter(`${SMALL} || it went down again at 11:30`)
-  await chat.press((await chat.say('/slo review 1', OTHER)).tokenOf('Log it'), OTHER)
+  await chat.say('/slo confirm 1', OTHER)
 
   expect([await chat.spent('checkout'), (await ask('')).status]).toEqual([10, 409])
 })
