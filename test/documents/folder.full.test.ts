@@ -38,7 +38,7 @@ describe('a file', () => {
     const skipped = [
       `I skipped "x.pdf", because it's damaged or has a password`,
       `I skipped "y.docx", because it's damaged or has a password`,
-      `I skipped "z.md", because it isn't text`,
+      `I skipped "z.md", because it isn't text in UTF-8`,
     ]
     expect(warnings.sort()).toEqual(skipped)
     expect((await checkDocuments(folder.config, false)).map(({ says }) => says).sort()).toEqual([
