@@ -32,7 +32,7 @@ import { quotesStranger } from './sentences/alerts/pasted.ts'
 import { readAlertQuestion } from './sentences/alerts/read.ts'
 import { withOnlyBudget } from './sentences/only-budget.ts'
 import { asReport } from './sentences/plain-forms/announcement.ts'
-import { readStatements, readTrouble } from './sentences/reader/read.ts'
+import { readEdgeInLine, readStatements, readTrouble } from './sentences/reader/read.ts'
 import { tellsOfTrouble } from './sentences/reader/trouble.ts'
 import { readExact, readOwnSum, readPlainForm, readQuestion, readSum, readUnknown } from './sentences/steps.ts'
 import { readTypedLine } from './sentences/typed/line.ts'
@@ -75,8 +75,10 @@ async function answerExact(exact: Candidate, text: string, turn: AnswerTurn): Pr
   const { context } = turn
   const isPasted = context.asker.forwarded === undefined && quotesStranger(text, context.asker)
   const read = isPasted ? await confirmingWrite(exact, context) : exact
-  const hold = isWrite(context.commands, read.call) && read === exact ? undefined : await holdFor(text, turn)
-  return withReceipt(await answerCall(read, turn), hold, turn)
+  const writes = isWrite(context.commands, read.call) && read === exact
+  const edges = writes && read.call.form === 'note' ? await readEdgeInLine(text, context) : []
+  const receipt = writes ? await keep(edges, text, turn) : await holdFor(text, turn)
+  return withReceipt(await answerCall(read, turn), receipt, turn)
 }
 
 async function withoutModel(text: string, turn: AnswerTurn): Promise<Answered> {

@@ -5,6 +5,7 @@ import { GUEST, openTeam } from '../support/team.ts'
 
 const T = { thread: 'T' }
 const LOGGED = '/slo log checkout 09:00-12:00 35%'
+const IN_PHASES = [LOGGED, '10% until 09:20, then 50%', 'yes']
 const NO_SHARE = 'checkout had errors yesterday 09:00-09:30'
 
 async function lastReply(said: readonly string[], who = {}) {
@@ -31,6 +32,27 @@ test.each([
   [[NO_SHARE, 'roughly 1 in 10 requests failed'], 'Corrected #1'],
   [[LOGGED, 'can we afford 10 minutes of downtime next week?', 'ok do the postmortem'], 'Postmortem'],
   [[NO_SHARE, '100% until 09:10, then 10%'], '100%, then 10%'],
+  [[LOGGED, 'one fix to the timeline: errors were back to baseline at 12:03, I misread it'], 'end 12:00 → 12:03'],
+  [[LOGGED, 'the first errors showed up at 09:03'], 'start 09:00 → 09:03'],
+  [[LOGGED, 'errors spiked at 09:40'], 'timeline 1'],
+  [[LOGGED, 'Raj will add a soak test to the release pipeline, due May 14'], 'action 1'],
+  [[LOGGED, 'it ended at 12:05, Raj will add a test'], 'end 12:00 → 12:05'],
+  [[NO_SHARE, 'it finished 9h25, not 9h30'], 'end 09:30 → 09:25'],
+  [[LOGGED, '2,400 of 20,000 requests failed in that window, so 12%'], 'share 35% → 12%'],
+  [
+    ['checkout broke yesterday. It began around 08:40 and lasted about 45 minutes, nobody could pay at all.'],
+    '45 spent',
+  ],
+  [[NO_SHARE, '10% for the first 20 minutes and then a full outage for 12'], '32 minutes in 2 phases'],
+  [[NO_SHARE, '10% for the first 20 minutes and then a full outage'], '10%, then 100%'],
+  [[...IN_PHASES, 'the first part was more like 15%'], '15%, then 50%'],
+  [[...IN_PHASES, '60%, not 50%'], '10%, then 60%'],
+  [[LOGGED, 'paged 09:15, acked 09:17', 'time to detect?'], '15 minutes'],
+  [
+    [LOGGED, 'Hana already fixed NTP last week. Still to do: clock skew monitoring, Felix is taking that.'],
+    'note 1: Hana',
+  ],
+  [[LOGGED, 'it was more like 12%', '12%'], 'share 35% → 12%'],
 ])('%j gets “%s”', async (said, expected) => {
   expect((await lastReply(said)).text).toContain(expected)
 })

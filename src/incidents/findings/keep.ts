@@ -1,11 +1,12 @@
 // Saves what the small reader has found in a message, and words the receipt.
 
+import { isDeepStrictEqual } from 'node:util'
 import type { Context } from '../../core/context.ts'
 import { type Reply, text } from '../../core/reply.ts'
-import { openReader, threadReview } from '../../record/reader.ts'
+import { openReader, suggestionsFor, threadReview } from '../../record/reader.ts'
 import { findSame, knownReply } from '../log/known.ts'
 import type { Finding } from './finding.ts'
-import { findingsReceipt } from './receipt.ts'
+import { askAbout, findingsReceipt } from './receipt.ts'
 import { saveFindings } from './save.ts'
 
 const KNOWN = "I have that on the record already, so I've changed nothing."
@@ -14,6 +15,11 @@ export async function keepFindings(findings: readonly Finding[], context: Contex
   const turn = await openReader(context)
   const change = await saveFindings(findings, turn, { isReading: false })
   if (change) return findingsReceipt(change, turn)
+  // Figures that are told twice still wait for their Yes.
+  const told = findings.find((finding) => finding.kind === 'figures')
+  const waiting = told ? await suggestionsFor(turn, [told.incident]) : []
+  const repeated = waiting.find(({ phases }) => isDeepStrictEqual(phases, told?.figures.phases))
+  if (told && repeated) return askAbout(repeated, told.incident, turn)
   const outage = findings.find((finding) => finding.kind === 'outage')
   const same = outage && (await findSame(outage.figures, outage.on, turn))
   if (same) return knownReply(same, await threadReview(turn), turn)

@@ -13,7 +13,7 @@ import { editsOf, type Turn } from '../../record/receipt.ts'
 import { isRunning } from '../../record/size.ts'
 import { usualSlos } from '../../slos/choose.ts'
 import { holdButtons } from '../../slos/hold-buttons.ts'
-import type { Incident } from '../../store/record.ts'
+import type { Incident, Suggestion } from '../../store/record.ts'
 import { FIELDS } from '../../values/review/kinds.ts'
 import { dismissButton, sharingButtons } from '../buttons.ts'
 import { refOf } from '../find.ts'
@@ -77,8 +77,11 @@ async function outageReply(change: Change, turn: Turn, isBrief: boolean): Promis
 async function suggestionReply(change: Change, turn: Turn): Promise<Reply | undefined> {
   const latest = editsOf('suggestion', change).at(-1)?.after
   const [incident] = latest ? await findIncidents(turn, { id: latest.incident }) : []
-  if (!latest || !incident) return undefined
-  const { words, buttons } = suggestionQuestion(latest, incident, turn)
+  return latest && incident ? askAbout(latest, incident, turn) : undefined
+}
+
+export function askAbout(suggestion: Suggestion, incident: Incident, turn: Turn): Reply {
+  const { words, buttons } = suggestionQuestion(suggestion, incident, turn)
   const thread = { review: incident.review }
   return withParts<Reply>({ blocks: [], answer: NO_LINES, thread }, question(words), ranked('answer', ...buttons))
 }

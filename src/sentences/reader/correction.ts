@@ -5,18 +5,15 @@ import { unlessRefused } from '../../core/refusal.ts'
 import { hasAnyOf } from '../../documents/terms.ts'
 import { correctedPhases, type NewValues } from '../../incidents/correct.ts'
 import { readInstant, utcText } from '../../incidents/instants.ts'
-import { steppedPhases } from '../../incidents/paste/shares.ts'
-import { toNumber } from '../../math/rational.ts'
 import { checkTimes, endOf } from '../../record/phases.ts'
-import { EVERYTHING, isExact, isRunning, lengthOf, shareRatio, sizeOf, startOf } from '../../record/size.ts'
-import type { Figures, Phase, Share } from '../../store/record.ts'
+import { EVERYTHING, isExact, isRunning, lengthOf, sizeOf, startOf } from '../../record/size.ts'
+import type { Figures, Phase } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { dateText } from '../../values/day.ts'
 import { phrasesIn } from '../../values/outage/clauses.ts'
 import { PLANNED } from '../../values/outage/planned.ts'
 import { printImpact } from '../../values/outage/print.ts'
 import { hasOtherTopic, withoutValues } from '../../values/outage/vocabulary.ts'
-import { exact } from '../../values/scan/numbers.ts'
 import { words } from '../../values/scan/words.ts'
 import { sloNamesIn } from '../../values/slo-names-in.ts'
 import { DAY_MS } from '../../values/time.ts'
@@ -26,10 +23,11 @@ import { chanceOfMeaning, surelyMeans } from '../models/review.ts'
 import { CORRECTS, LONGER, OURS, PAST, UNSURE, WIDER } from './cues.ts'
 import { clausesOf, type Edge, edgesIn } from './edges.ts'
 import { phaseByEdges } from './first-report.ts'
+import { phaseMeant, phasesByShares } from './parts.ts'
 import { isRelapse, withRelapse } from './relapse.ts'
 import type { Scene } from './scene.ts'
 import { firstDayOf, isDayOfOutage, onDay, toldDay } from './told-day.ts'
-import { deniedSuccess, percentOf, replacingShare } from './told-share.ts'
+import { deniedSuccess, replacingShare, statedPercent } from './told-share.ts'
 import { tellsOfTrouble } from './trouble.ts'
 import { unmarkedShare } from './unmarked-share.ts'
 
@@ -50,7 +48,8 @@ function edgeValues({ stated, turn }: Scene, known: Figures): NewValues {
   const take = (edge: Edge | undefined, was: Ms | undefined, outwards: 1 | -1): string | undefined => {
     const at = edge && unlessRefused(() => readInstant(edge.time.text, 'when', was ?? startOf(known), turn.clock))
     if (!edge || at === undefined) return undefined
-    const isNamed = edge.isNamed || (outwards === 1 && surelyMeans(stated, 'end'))
+    const isTold = outwards === 1 ? surelyMeans(stated, 'end') : surelyMeans(stated, 'start') && cuesOf(stated).onset
+    const isNamed = edge.isNamed || isTold
     const isMeant = isNamed || CORRECTS.test(stated) || was === undefined || (at - was) * outwards > 0
     return isMeant ? utcText(at) : undefined
   }
@@ -84,14 +83,16 @@ function replacedValue({ stated, turn }: Scene, known: Figures): NewValues {
   const [value, other] = valuesIn(kept).filter(isTimed)
   const denied = valuesIn(stated).find(({ from, to }) => kept.slice(from, to).trim() === '')
   if (!value || other || !denied) return {}
-  if (value.kind === 'length') {
-    const seconds = denied.kind === 'length' ? denied.value : 60 * denied.value
-    return 1000 * seconds === lengthOf(sizeOf(known, 'seen', turn.now)) ? { length: value.text } : {}
-  }
+  const seconds = denied.kind === 'length' ? denied.value : 60 * denied.value
+  if (value.kind === 'length' && 1000 * seconds === lengthOf(sizeOf(known, 'seen', turn.now)))
+    return { length: value.text }
+  // "6h50" looks like a length, but it's a time of day if the record has that time.
+  const [time, oldTime] = [value, denied].map(({ text }) => valuesIn(`at ${text.replace(/(?<=\d)h(?=\d)/, ':')}`)[0])
+  if (time?.kind !== 'time' || !oldTime) return {}
   const old = statedEdges(known)
-  const at = unlessRefused(() => readInstant(denied.text, 'when', startOf(known), turn.clock))
-  if (at === undefined || value.kind !== 'time') return {}
-  return { start: at === old.start ? value.text : undefined, end: at === old.end ? value.text : undefined }
+  const at = unlessRefused(() => readInstant(oldTime.text, 'when', startOf(known), turn.clock))
+  if (at === undefined) return {}
+  return { start: at === old.start ? time.text : undefined, end: at === old.end ? time.text : undefined }
 }
 
 /** In "12 was a guess, logs say 17", the old length gives the unit. */
@@ -114,7 +115,7 @@ function edgeFor(time: string, { stated, turn }: Scene, known: Figures): NewValu
   const old = statedEdges(known)
   if (surelyMeans(stated, 'detected', 'event', 'fix')) return {}
   if (old.start === undefined) return { start: time }
-  if (old.end === undefined) return { end: time }
+  if (old.end === undefined || surelyMeans(stated, 'end')) return { end: time }
   const at = unlessRefused(() => readInstant(time, 'when', old.start, turn.clock))
   if (at === undefined || !(CORRECTS.test(stated) || chanceOfMeaning(stated, ['start', 'end']) >= WORTH_ASKING))
     return {}
@@ -153,8 +154,6 @@ function timeValues(scene: Scene, known: Figures): NewValues {
   return onlyValue(scene, known)
 }
 
-const statedPercent = ({ low }: Share): number => Number(exact(100 * toNumber(shareRatio(low))))
-
 function shareValue({ stated, report }: Scene, known: Figures): string | undefined {
   const old = known.phases.at(-1)?.share
   const { percent, of } = { ...deniedSuccess(stated), ...report.change }
@@ -172,19 +171,6 @@ function endsNow({ stated }: Scene, known: Figures): boolean {
   const isAllClear = (text: string): boolean => cuesOf(text).end >= END.works || chanceOfMeaning(text, ['end']) > 0.5
   const isPartial = valuesIn(stated).some((value) => isShare(value) && value.value > 0 && value.value < 1)
   return !isPartial && !UNSURE.test(stated) && !surelyMeans(stated, 'share') && isAllClear(stated)
-}
-
-/** Such as "100% until 03:27, then 10%". */
-function phasesByShares({ stated, turn }: Scene, known: Figures): readonly Phase[] | undefined {
-  const values = valuesIn(withoutDenied(stated)).filter((value) => isShare(value) || isTimed(value))
-  const [first, time, second, other] = clausesOf(stated).length > 1 ? values : []
-  if (!first || !second || other || !isShare(first) || time?.kind !== 'time' || !isShare(second)) return undefined
-  const at = unlessRefused(() => readInstant(time.text, 'when', startOf(known), turn.clock))
-  if (at === undefined || !words(stated.slice(time.to, second.from)).includes('then')) return undefined
-  return steppedPhases(
-    known.phases,
-    [first, second].map((share) => ({ at, percent: percentOf(share) })),
-  )
 }
 
 /** "It was yesterday, not today" moves the whole outage. */
@@ -208,8 +194,10 @@ const isFurther = (stated: string): boolean =>
 
 function newValues(scene: Scene, known: Figures): NewValues {
   if (endsNow(scene, known)) return { end: utcText(scene.turn.now) }
-  const times = timeValues(scene, known)
   const share = shareValue(scene, known)
+  const index = share && phaseMeant(scene, known)
+  if (typeof index === 'number') return { phase: `${index + 1}`, share }
+  const times = timeValues(scene, known)
   // In "the 10% tail lasted until 03:57", the share only names a phase.
   if (known.phases.length > 1 && !times.when && (times.start ?? times.end)) return times
   if (times.when && isFurther(scene.stated)) return { phase: times.when, share }

@@ -2,12 +2,13 @@
 
 import type { ScannedValue } from '../../core/read/values.ts'
 import { hasAnyOf } from '../../documents/terms.ts'
+import type { Ms } from '../../store/schema.ts'
 import { hasOtherTopic, withoutValues } from '../../values/outage/vocabulary.ts'
 import { words } from '../../values/scan/words.ts'
 import { cuesOf, END, START } from '../../values/timeline/cues.ts'
 import { hasTime, valuesIn, withoutDenied } from '../../values/values.ts'
 import { surelyMeans } from '../models/review.ts'
-import { ENDED, NOT_UNTIL, STARTED } from './cues.ts'
+import { ENDED, GOES_ON, NOT_UNTIL, STARTED } from './cues.ts'
 
 export interface Edge {
   readonly time: ScannedValue
@@ -74,6 +75,17 @@ export function edgesIn(stated: string): Edges {
     return rival ? undefined : edgeTime
   }
   return { start: only('start'), end: only('end') }
+}
+
+const saysHowLong = hasAnyOf('lasted, lasting, for')
+
+/** The length in "it began at 22:40 and lasted 45 minutes", if its clause is about nothing else. */
+export function lastedIn(stated: string): Ms | undefined {
+  const lengthsIn = (text: string): ScannedValue[] => valuesIn(text).filter(({ kind }) => kind === 'length')
+  const [clause = '', other] = clausesOf(withoutDenied(stated)).filter((each) => lengthsIn(each).length > 0)
+  const [length, second] = lengthsIn(clause)
+  if (!length || other || second || GOES_ON.test(stated) || words(clause).includes('first')) return undefined
+  return saysHowLong(clause) && !hasOtherTopic(clause) ? 1000 * length.value : undefined
 }
 
 const isLate = hasAnyOf('afternoon, evening, last night, tonight')

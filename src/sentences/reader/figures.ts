@@ -15,17 +15,18 @@ import type { Figures, Incident } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { hasOtherTopic } from '../../values/outage/vocabulary.ts'
 import { pointerIn } from '../../values/pointer.ts'
+import { linesToKeep } from '../../values/review/labels.ts'
 import { HOUR_MS } from '../../values/time.ts'
 import { cuesOf } from '../../values/timeline/cues.ts'
 import { hasTime, isTimed, namesDay, valuesIn } from '../../values/values.ts'
 import { chanceOfMeaning, surelyMeans } from '../models/review.ts'
 import { findCorrection } from './correction.ts'
 import { CORRECTS, OUTAGE, UNSURE } from './cues.ts'
-import { clausesOf } from './edges.ts'
+import { clausesOf, edgesIn } from './edges.ts'
 import { findOutages } from './first-report.ts'
 import type { Scene } from './scene.ts'
 import { splitMessage } from './split.ts'
-import { causeBeside, ledInLine } from './words.ts'
+import { causeBeside, ledInLine, onlyPromises } from './words.ts'
 
 /** A report without times of day is most likely about an outage that its day already has. */
 async function isRetold({ on, figures }: NewOutage, { turn, mayStandFor }: Scene): Promise<boolean> {
@@ -115,6 +116,7 @@ const isAnswer = ({ stated }: Scene): boolean =>
   !UNSURE.test(stated) && (!hasOtherTopic(stated) || chanceOfMeaning(stated, ['outage', 'start', 'end', 'share']) > 0.7)
 
 async function corrections(scene: Scene): Promise<Finding[]> {
+  if (onlyPromises(scene.typed)) return []
   const incident = incidentMeant(scene)
   const known = incident && (await knownFigures(incident, scene))
   const figures = known && findCorrection(scene, known)
@@ -124,6 +126,17 @@ async function corrections(scene: Scene): Promise<Finding[]> {
     { kind: 'figures', incident, figures, isBacked: true, settles },
     ...(await linesBeside(scene, startOf(figures))),
   ]
+}
+
+/** A line for the timeline that puts the outage's start or end at another time than the record does. */
+export async function edgeInLine(scene: Scene): Promise<Finding[]> {
+  const [line, other] = linesToKeep(scene.typed)
+  if (!line || other || !['timeline', 'note'].includes(line.kind)) return []
+  const { start, end } = edgesIn(line.text)
+  const tellsEdge = start?.isNamed || end?.isNamed || (hasTime(line.text) && surelyMeans(line.text, 'start', 'end'))
+  if (!tellsEdge || scene.turn.context.asker.forwarded !== undefined) return []
+  const found = await corrections({ ...scene, stated: line.text })
+  return found.flatMap((each) => (each.kind === 'figures' ? { ...each, settles: false } : []))
 }
 
 /** Somebody else may have written a forward, so its figures are never taken. */

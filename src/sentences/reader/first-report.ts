@@ -25,11 +25,12 @@ import { SYMPTOM } from '../../values/timeline/words.ts'
 import { blankOut, hasTime, isShare, namesDay, valuesIn } from '../../values/values.ts'
 import { chanceOfMeaning, surelyMeans } from '../models/review.ts'
 import { GOES_ON, OURS, OUTAGE, PAST, UNSURE } from './cues.ts'
-import { type Edge, edgesIn, inPartOfDay } from './edges.ts'
+import { type Edge, edgesIn, inPartOfDay, lastedIn } from './edges.ts'
 import type { Scene } from './scene.ts'
 import { hasReadDay, isDayOfOutage, onDay, toldDay } from './told-day.ts'
 import { deniedSuccess, saysDown } from './told-share.ts'
 import { isAboutUs, isPresent, tellsOfTrouble } from './trouble.ts'
+import { hitsEverybody } from './unmarked-share.ts'
 
 /** "Down" means everybody, unless some share stands beside it. */
 function shareIn({ stated, report, asksToLog }: Scene): Share {
@@ -37,7 +38,8 @@ function shareIn({ stated, report, asksToLog }: Scene): Share {
   const shares = valuesIn(stated).filter((value) => isShare(value) && !report.aside.includes(value.text))
   if (shares.length > 1 || vagueShares(stated).length > 0) return UNKNOWN_SHARE
   if (percent !== undefined && percent > 0 && percent <= 100) return shareOf({ percent, ...(of && { of }) })
-  return shares.length === 0 && (asksToLog || saysDown(stated) || EVERYBODY.test(stated)) ? shareOf({}) : UNKNOWN_SHARE
+  const isTotal = asksToLog || saysDown(stated) || EVERYBODY.test(stated) || hitsEverybody(stated)
+  return shares.length === 0 && isTotal ? shareOf({}) : UNKNOWN_SHARE
 }
 
 /** The outages whose times leave no doubt. One that has a share of its own keeps it. */
@@ -84,7 +86,9 @@ export function phaseByEdges(
       readTimeOption(inPartOfDay(edge.time, stated), 'when', clock, near === undefined ? { day } : { near }),
     )
   const from = read(edges.start)
-  const to = read(edges.end, from)
+  const lasted = lastedIn(stated)
+  const afterLength = from !== undefined && lasted !== undefined && from + lasted <= now ? from + lasted : undefined
+  const to = read(edges.end, from) ?? afterLength
   if (from !== undefined && to !== undefined)
     return to > from ? { kind: 'timed', start: exactly(from), end: exactly(to), isRunning: false, share } : undefined
   if (from !== undefined) {

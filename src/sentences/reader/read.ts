@@ -22,7 +22,7 @@ import { asksOfReview, surelyMeans } from '../models/review.ts'
 import { respelled } from '../respell.ts'
 import { findCorrection, plansPart } from './correction.ts'
 import { CORRECTS, WIDER } from './cues.ts'
-import { figuresIn, linesBeside } from './figures.ts'
+import { edgeInLine, figuresIn, linesBeside } from './figures.ts'
 import { findOutages } from './first-report.ts'
 import { reportQuestion } from './possible-report.ts'
 import { isRelapse } from './relapse.ts'
@@ -30,7 +30,7 @@ import { objectiveIn, openScene, type Scene } from './scene.ts'
 import { splitMessage } from './split.ts'
 import { firstDayOf, hasReadDay, namesOnlyHoliday, toldDay } from './told-day.ts'
 import { findTrouble, isBareReport, tellsOfTrouble } from './trouble.ts'
-import { detectionQuestion, keepCall } from './words.ts'
+import { detectionQuestion, keepCall, onlyPromises } from './words.ts'
 
 export interface Statements {
   readonly findings: readonly Finding[]
@@ -94,7 +94,7 @@ function wordsOfRequest(text: string): Pick<Statements, 'write'> {
 /** What becomes of a statement that gave no figures. Beside a question, its words aren't kept. */
 function wordsOf(scene: Scene, text: string): Pick<Statements, 'write' | 'otherwise'> {
   const { review, asked, stated, incidents } = scene
-  const mayCorrect = incidents.length > 0 && hasFigure(stated)
+  const mayCorrect = incidents.length > 0 && hasFigure(stated) && !onlyPromises(text)
   if (asked !== '' && review && onlyTells(text)) return wordsOfRequest(text)
   if (asked !== '') return mayCorrect ? { otherwise: askWhichValue(scene) } : {}
   // An outage that hit everybody can't have been wider, so that means something else.
@@ -174,7 +174,7 @@ export async function readStatements(text: string, context: Context): Promise<St
   const scene = await sceneOf(text, context)
   if (!scene) return { findings: [], rest: text }
   if (scene.review && !text.includes('?') && linesToKeep(text).length > 0)
-    return { findings: [], write: { call: sloCall('note', { text }) }, rest: '' }
+    return { findings: await edgeInLine(scene), write: { call: sloCall('note', { text }) }, rest: '' }
   if (targetsIn(scene.review ? scene.stated : text).length > 0) return withTarget(scene, text)
 
   const write = zoneQuestion(scene)
@@ -192,6 +192,12 @@ export async function readStatements(text: string, context: Context): Promise<St
   const [incident] = scene.incidents
   const lines = incident && scene.asked !== '' && !kept.write ? await linesBeside(scene, incident.startsAt) : []
   return { findings: [...findings, ...lines], rest: lines.length > 0 ? scene.asked : rest, ...kept }
+}
+
+/** For a labelled line, which is kept as it is: the suggestion that it makes if it tells of another start or end. */
+export async function readEdgeInLine(text: string, context: Context): Promise<Finding[]> {
+  const scene = hasTime(text) ? await sceneOf(text, context) : undefined
+  return scene ? edgeInLine(scene) : []
 }
 
 /** Only the trouble that a message tells of, for when the assistant answers it and no reading has found anything. */

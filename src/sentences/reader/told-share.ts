@@ -2,6 +2,9 @@
 
 import type { OutageChange } from '../../core/read/outage.ts'
 import type { ScannedValue } from '../../core/read/values.ts'
+import { toNumber } from '../../math/rational.ts'
+import { shareRatio } from '../../record/size.ts'
+import type { Share } from '../../store/record.ts'
 import { GOOD, sideOf } from '../../values/outage/share.ts'
 import { exact } from '../../values/scan/numbers.ts'
 import { words } from '../../values/scan/words.ts'
@@ -13,6 +16,8 @@ import { clausesOf } from './edges.ts'
 const LIKELY = 0.6
 
 export const percentOf = ({ value }: ScannedValue): number => Number(exact(100 * value))
+
+export const statedPercent = ({ low }: Share): number => Number(exact(100 * toNumber(shareRatio(low))))
 
 /** "Checkout hard down" has no verb. */
 export function saysDown(stated: string): boolean {
@@ -36,9 +41,9 @@ export function replacingShare(stated: string, old: number | undefined): number 
   const isOfFailed = ({ from, to }: ScannedValue): boolean => sideOf(text.slice(0, from), text.slice(to)) !== 'good'
   const correctsOld = CORRECTS.test(stated) && shares.some((share) => percentOf(share) === old)
   if (!shares.every(isOfFailed) || !(correctsOld || chanceOfMeaning(stated, ['share']) >= LIKELY)) return undefined
-  const [first, second, third] = shares
-    .map(percentOf)
-    .filter((percent) => percent !== old && percent > 0 && percent <= 100)
+  const [first, second, third] = new Set(
+    shares.map(percentOf).filter((percent) => percent !== old && percent > 0 && percent <= 100),
+  )
   if (second === undefined) return first
   return third === undefined && old === undefined && CORRECTS.test(stated) ? second : undefined
 }

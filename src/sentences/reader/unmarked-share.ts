@@ -5,9 +5,10 @@ import { toNumber } from '../../math/rational.ts'
 import { shareRatio } from '../../record/size.ts'
 import type { Figures } from '../../store/record.ts'
 import { words } from '../../values/scan/words.ts'
-import { cuesOf, END } from '../../values/timeline/cues.ts'
+import { cuesOf, END, START } from '../../values/timeline/cues.ts'
 import { isShare, valuesIn, withoutDenied } from '../../values/values.ts'
-import { chanceOfMeaning } from '../models/review.ts'
+import { chanceOfMeaning, surelyMeans } from '../models/review.ts'
+import { clausesOf } from './edges.ts'
 
 const LIKELY = 0.6
 
@@ -16,6 +17,16 @@ const isOfAll = hasAnyOf(
   'all, every, everything, everyone, everybody, nobody, no one, nothing, fully, completely, totally',
 )
 const hasException = hasAnyOf('not, wasn t, weren t, almost, nearly, except, but, only, some, most, who, with')
+
+/** Such as "nobody could pay at all", as a clause of its own beside the times. */
+export function hitsEverybody(stated: string): boolean {
+  const isTotal = (clause: string): boolean =>
+    valuesIn(clause).length === 0 &&
+    isOfAll(clause) &&
+    surelyMeans(clause, 'share') &&
+    cuesOf(clause).start >= START.fault
+  return !hasException(stated) && !valuesIn(stated).some(isShare) && clausesOf(stated).some(isTotal)
+}
 
 /** The old value says that the new one is a share. */
 function replacedNumber(stated: string, { phases }: Figures): string | undefined {
@@ -29,6 +40,7 @@ function replacedNumber(stated: string, { phases }: Figures): string | undefined
 export function unmarkedShare(stated: string, known: Figures): string | undefined {
   const replaced = replacedNumber(stated, known)
   if (replaced) return replaced
+  if (hitsEverybody(stated)) return '100%'
   // By itself, "a quarter" is three months.
   const completed = words(stated).at(-1) === 'quarter' ? `${stated} of requests` : stated
   if (chanceOfMeaning(completed, ['share']) < LIKELY) return undefined

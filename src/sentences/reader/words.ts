@@ -12,9 +12,10 @@ import { severityIn } from '../../values/severity.ts'
 import { sentencesOf } from '../../values/timeline/lines.ts'
 import { withoutRecordingOffsets } from '../../values/timeline/recording.ts'
 import { stampsIn } from '../../values/timeline/stamps.ts'
-import { hasTime, valuesIn } from '../../values/values.ts'
+import { hasTime, isShare, valuesIn } from '../../values/values.ts'
 import { chanceOfMeaning, surelyMeans, tellsOfStory } from '../models/review.ts'
-import { FUTURE, LEAD_INS, PROMISES } from './cues.ts'
+import { FUTURE, LEAD_INS, PAST, PROMISES } from './cues.ts'
+import { clausesOf } from './edges.ts'
 
 /** Such as the cause in "it was down because the pool ran dry". */
 export function ledInLine(stated: string): { readonly kind: LineKind; readonly text: string } | undefined {
@@ -61,11 +62,30 @@ function causeCall(stated: string): Call | undefined {
   return sloCall('note', { text: `note: ${before}\ncause: ${stated.slice(at)}` })
 }
 
+const isAction = (text: string): boolean =>
+  PROMISES.test(text) ? !surelyMeans(text, 'talk') : chanceOfMeaning(text, ['action']) >= 0.6
+
+const givesFigure = (clause: string): boolean =>
+  (hasTime(clause) || valuesIn(clause).some(isShare)) && surelyMeans(clause, 'outage', 'start', 'end', 'share')
+
+/** Whether all its values belong to something that's still to do, as the day does in "Raj will add a test, due May 14". */
+export function onlyPromises(text: string): boolean {
+  const told = sentencesOf(text).filter((sentence) => hasTime(sentence) || PAST.test(sentence))
+  return isAction(text) && told.every(isAction) && !clausesOf(text).some(givesFigure)
+}
+
+const saysDone = hasAnyOf('already')
+
+/** What has been done is no open action. */
+const isDone = (sentence: string): boolean =>
+  (PAST.test(sentence) || saysDone(sentence)) && !FUTURE.test(sentence) && !isAction(sentence)
+
 /** Each sentence that promises something is an action of its own, and "Great." before one is none. */
 function actionsCall(stated: string): Call {
   const told = sentencesOf(stated).filter((sentence) => keywords(sentence).length > 1)
   const areSeveral = told.length > 0 && told.every((sentence) => surelyMeans(sentence, 'action', 'change'))
-  return sloCall('note', { text: (areSeveral ? told : [stated]).map((each) => `action: ${each}`).join('\n') })
+  const labelled = (each: string): string => `${isDone(each) ? 'note' : 'action'}: ${each}`
+  return sloCall('note', { text: (areSeveral ? told : [stated]).map(labelled).join('\n') })
 }
 
 /** "Thanks all" and "makes sense" say nothing of the outage. */
@@ -74,6 +94,18 @@ const FEWEST_KEYWORDS = 3
 /** The note takes such a time out of its words by itself. */
 const startsWithTime = (stated: string): boolean => stampsIn(stated)[0]?.from === 0
 
+/** "Paged 09:15, acked 09:17" is two events, since a line has one time and one role. */
+function eventsCall(stated: string): Call | undefined {
+  const clauses = clausesOf(stated)
+  const lines = clauses.flatMap((clause) => {
+    const [time, other] = valuesIn(clause)
+    if (time?.kind !== 'time' || other) return []
+    return startsWithTime(clause) ? `timeline: ${clause}` : `timeline: ${time.text} ${clause}`
+  })
+  const areEvents = lines.length > 1 && lines.length === clauses.length && !FUTURE.test(stated)
+  return areEvents && surelyMeans(stated, 'detected', 'event') ? sloCall('note', { text: lines.join('\n') }) : undefined
+}
+
 /** Undefined for small talk. */
 export function keepCall(stated: string): Call | undefined {
   const severity = severityIn(stated)
@@ -81,11 +113,12 @@ export function keepCall(stated: string): Call | undefined {
   if (severity && count <= FEWEST_KEYWORDS) return sloCall('edit', { severity })
   const line = ledInLine(stated)
   if (line) return sloCall('note', line)
-  const isAction = PROMISES.test(stated) ? !surelyMeans(stated, 'talk') : chanceOfMeaning(stated, ['action']) >= 0.6
-  if (isAction && count >= FEWEST_KEYWORDS) return actionsCall(stated)
+  if (isAction(stated) && count >= FEWEST_KEYWORDS) return actionsCall(stated)
   const cause = count >= FEWEST_KEYWORDS && causeCall(stated)
   if (cause) return cause
   const times = valuesIn(withoutRecordingOffsets(stated)).filter(({ kind }) => kind === 'time')
+  const events = eventsCall(stated)
+  if (events) return events
   if (times.length === 1 && !FUTURE.test(stated) && !surelyMeans(stated, 'note', 'action'))
     return sloCall('note', {
       kind: 'timeline',
