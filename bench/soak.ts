@@ -4,12 +4,14 @@
 // Fails, with exit code 1, where anything goes wrong or the memory grows. Wrong is: no answer within the 3 s that the platforms wait,
 // another status than 200, an empty card, an apology, a card that does not show what was asked for, a warning in the log, a call that
 // met a limit. By what the memory is judged stands in soak-report.ts. Under 3 minutes it is not judged.
-// An error names its button. An answer that still comes after the 3 s gets a line that starts with "late", so one without never came.
+// An error names its button. An answer that still comes after the 3 s is checked too, and counted in the line "late".
 //
 // On Discord a message goes on from its sender's last one, and the bot may stay silent to a remark there. As many of those messages may
 // go unanswered as its log says that it chose to.
 //
 // With SOAK_REFUSED=50 both platforms turn one message in 50 away, second tries too. None may be lost, or take over 10 s.
+//
+// With SOAK_REPLICAS=2, two replicas share a PostgreSQL, and Slack's requests go to either. Memory and CPU time are then their sums.
 //
 // People also search a folder of 2 MB of documents (SOAK_DOCS_MB). With 0, there's no folder and no search.
 
@@ -20,8 +22,9 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { writeArchive } from './archive.ts'
 import { quantile } from './rows.ts'
 import { type Kind, openAsks } from './soak-asks.ts'
-import { type Sizes, startBot } from './soak-bot.ts'
+import type { Sizes } from './soak-bot.ts'
 import { openDiscord } from './soak-discord.ts'
+import { startReplicas } from './soak-replicas.ts'
 import { byMinute, growthOf, type Sample, slopeOf } from './soak-report.ts'
 import { openReviews } from './soak-reviews.ts'
 import { type Button, type Shown, wrongWith } from './soak-shown.ts'
@@ -30,10 +33,12 @@ import { openSlack } from './soak-slack.ts'
 const MINUTES = Number(process.env.SOAK_MINUTES ?? 10)
 const GIVEN_RATE = process.env.SOAK_RATE ? Number(process.env.SOAK_RATE) : undefined
 const REFUSED = Number(process.env.SOAK_REFUSED ?? 0)
+const REPLICAS = Number(process.env.SOAK_REPLICAS ?? 1)
 const DOCS_MB = Number(process.env.SOAK_DOCS_MB ?? 2)
 /** A sample stops the bot for up to a second, and costs it compiled code. So a run takes about 20. */
 const EVERY_MS = Math.max(10_000, MINUTES * 3000)
 const LATE_MS = REFUSED > 0 ? 10_000 : 3000
+const TOO_LATE = `no answer within ${LATE_MS / 1000} s`
 /** The first run keeps enough commands open that the bot never waits. Its start isn't counted, because the code is still cold. */
 const FIRST_RUN = { atOnce: 16, warmUpSeconds: 15, seconds: 20 }
 const SETTLING_MS = 2000
@@ -61,10 +66,14 @@ const slack = await openSlack(asks.random, failed, REFUSED)
 const discord = await openDiscord(asks.random, REFUSED)
 const wrongs = (): number => [...errors.values()].reduce((sum, each) => sum + each, 0)
 const documents = DOCS_MB > 0 ? { dir: archive, workspaces: [...slack.workspaces, ...discord.workspaces] } : undefined
-const bot = await startBot({ slack: slack.apiUrl, discord: discord.url }, documents, (line) =>
-  failed(`log: ${line.slice(0, 400)}`),
-)
-slack.use(bot.port)
+const outcomes = new Map<string, number>()
+const bot = await startReplicas(REPLICAS, {
+  apis: { slack: slack.apiUrl, discord: discord.url },
+  documents,
+  onProblem: (line) => failed(`log: ${line.slice(0, 400)}`),
+  onOutcome: (outcome) => outcomes.set(outcome, (outcomes.get(outcome) ?? 0) + 1),
+})
+slack.use(bot.ports)
 
 const surfaces = [slack, discord].map((surface) => ({
   ...surface,
@@ -79,6 +88,7 @@ let silent = 0
 /** While the bot is saturated on purpose, a late answer isn't an error. A wrong one still is. */
 let isSaturated = false
 const took: number[] = []
+const tookLate: number[] = []
 const ms = (times: readonly number[], share: number): string => `${quantile(times, share).toFixed(1)} ms`
 
 /** One of the latest, no longer there. */
@@ -127,16 +137,20 @@ async function one(side: Side, kind: Kind, send = (): Action => act(side, kind))
   const timer = setTimeout(() => late.resolve(undefined), LATE_MS)
   try {
     const answer = await Promise.race([shown, late.promise])
-    if (!answer && mayBeSilent && silent < (bot.outcomes.get('quiet') ?? 0)) {
+    if (!answer && mayBeSilent && silent < (outcomes.get('quiet') ?? 0)) {
       silent++
       return
     }
     if (!answer && isSaturated) return
     if (!answer) {
-      const tellLate = (): void =>
-        console.log(`late: ${action} was answered after ${ms([performance.now() - started], 1)}`)
-      shown.then(tellLate, () => {})
-      return failed(`${action}: no answer within ${LATE_MS / 1000} s`)
+      const checkLate = (came: Shown): void => {
+        tookLate.push(performance.now() - started)
+        const wrong = wrongWith(came, shows)
+        if (wrong !== undefined) failed(`${action}: ${wrong}`, came.card)
+      }
+      shown.then(checkLate, () => {})
+      // They're one kind of error, so that a stall of the machine doesn't push wrong answers out of the list.
+      return failed(TOO_LATE, action)
     }
     took.push(performance.now() - started)
     if (next) return one(side, kind, () => next(answer))
@@ -156,9 +170,11 @@ async function one(side: Side, kind: Kind, send = (): Action => act(side, kind))
 
 /** The bot is ready before it has indexed its folder. */
 async function untilIndexed(): Promise<void> {
+  const search = () => slack.ask({ name: 'nines', form: 'search', options: { words: 'ssh' } })
   for (let second = 0; second < INDEXING_SECONDS; second++) {
-    const { card } = await slack.ask({ name: 'nines', form: 'search', options: { words: 'ssh' } })
-    if (!card.includes('still reading your documents')) return
+    // Requests go to the replicas in turn, and each has an index of its own.
+    const answers = await Promise.all(bot.ports.map(search))
+    if (!answers.some(({ card }) => card.includes('still reading your documents'))) return
     await pause(1000)
   }
   failed(`the documents weren't indexed within ${INDEXING_SECONDS} s`)
@@ -190,10 +206,10 @@ async function chooseRate(): Promise<{ rate: number; reason: string }> {
   return { rate: sustained / 2, reason: `half of the ${sustained} that the first run sustained` }
 }
 
-// It greets its servers; the store and the questions are opened by the first who need them. Neither is the load that is measured.
-discord.join()
+// It indexes its folder, greets its servers, and opens the questions for the first who needs them. None is the load that is measured.
 await pause(SETTLING_MS)
 if (documents) await untilIndexed()
+await discord.join()
 for (const kind of asks.kinds) for (const side of surfaces) await one(side, kind)
 const { rate, reason } = await chooseRate()
 
@@ -258,13 +274,14 @@ discord.close()
 
 const growths = (['heap', 'rss'] as const).map((what) => ({ what, growth: growthOf(samples, what) }))
 const cpu = (atEnd?.cpu ?? 0) - atStart.cpu
-const outcomes = [...bot.outcomes].sort(([, a], [, b]) => b - a).map(([outcome, count]) => `${outcome} ${count}`)
+const counted = [...outcomes].sort(([, a], [, b]) => b - a).map(([outcome, count]) => `${outcome} ${count}`)
 console.log(`
 rate      ${rate} a second, ${reason}
 commands  ${sent} sent (${(sent / lasted).toFixed(0)} a second), ${answered} answered, ${silent - silentAtStart} met with silence, ${wrongs()} errors; Slack turned ${slack.refused()} messages away, Discord ${discord.refused()}
-outcomes  ${outcomes.join(', ')}
+outcomes  ${counted.join(', ')}
 reviews   ${reviews.join(' and ')} to their end, on Slack and Discord
 latency   p50 ${ms(took, 0.5)}, p99 ${ms(took, 0.99)}, slowest ${ms(took, 1)}
+late      ${tookLate.length} of ${errors.get(TOO_LATE) ?? 0} came after all, the slowest after ${ms(tookLate, 1)}
 processor ${(cpu / lasted).toFixed(2)} of a core for the bot (${((1000 * cpu) / sent).toFixed(2)} ms a command), ${((driverCpu.user + driverCpu.system) / 1e6 / lasted).toFixed(2)} for this side; load of the machine ${loadavg()[0]?.toFixed(1)} on ${availableParallelism()} cores
 resident  ${byMinute(samples, 'rss')
   .map((size) => size.toFixed(0))

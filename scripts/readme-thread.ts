@@ -4,15 +4,15 @@
 
 import '../src/runtime/temporal.ts'
 import { operator } from '../adapters/console/receive.ts'
+import { addDemoThread, demoConfig, TALK } from '../src/cli/demo-team.ts'
+import { open } from '../src/cli/open.ts'
 import { forChat } from '../src/core/platform/plan-delivery.ts'
-import { addDemoThread, demoConfig, MENTIONS, TALK } from '../src/old/cli/demo-team.ts'
-import { open } from '../src/old/cli/open.ts'
-import type { Reply } from '../src/old/declarations/reply.ts'
+import type { Reply } from '../src/core/reply.ts'
 import { record, replay, serveModel } from './recorded-model.ts'
 import type { Said } from './thread-picture.ts'
 
 const RECORDING = new URL('readme-replies.json', import.meta.url)
-const ASKED = { ...MENTIONS[0], text: 'can we still ship wallets tonight? and have we had this before?' }
+const ASKED = { time: '14:50', name: 'Mia', text: 'can we still ship wallets tonight? and have we had this before?' }
 
 /** What people wrote to each other, the question and its answer. */
 export async function playThread(complete = replay(RECORDING)): Promise<(Said | Reply)[]> {
@@ -26,8 +26,7 @@ export async function playThread(complete = replay(RECORDING)): Promise<(Said | 
   const answer = forChat(await bot.answer({ say: ASKED.text }, { ...asker, ...thread }))
   await parts.close()
   close()
-  if (!answer.answer.words || !('spentSeconds' in answer.answer))
-    throw new Error("The README's thread has lost its answer")
+  if (!answer.answer.words) throw new Error("The README's thread has lost its answer")
   return [...TALK, { ...ASKED, text: `@Nines ${ASKED.text}` }, answer]
 }
 

@@ -1,7 +1,7 @@
 // The list of features: their commands, in the order in which help lists them.
 
 import { z } from 'zod'
-import { askModel } from './assistant/assistant.ts'
+import { askAgain, askModel } from './assistant/assistant.ts'
 import { several, undoAll } from './assistant/commands/several.ts'
 import { modelWords } from './assistant/model-words.ts'
 import { availability } from './budgets/availability/command.ts'
@@ -14,7 +14,7 @@ import { storedAnswer } from './documents/stored.ts'
 import { documentSubcommands } from './documents/subcommands.ts'
 import { nines } from './help/command.ts'
 import { revokeToken, token, tokensAnswer } from './help/tokens.ts'
-import { searchAll, searchAllAnswer } from './incidents/views/search-all.ts'
+import { search, searchAnswer } from './incidents/views/search-all.ts'
 import { quiz } from './quiz/command.ts'
 import { privacy, privacyAnswer } from './quiz/command-privacy.ts'
 import { slo } from './slo-command/command.ts'
@@ -26,7 +26,7 @@ const home = command({
   ...nines,
   subcommands: {
     ...nines.subcommands,
-    search: searchAll,
+    search,
     'search-results': searchResults,
     ...documentSubcommands,
     several,
@@ -39,7 +39,7 @@ const home = command({
   answer: z.union([
     nines.answer,
     privacyAnswer,
-    searchAllAnswer,
+    searchAnswer,
     listAnswer,
     storedAnswer,
     tokensAnswer,
@@ -47,6 +47,9 @@ const home = command({
   ]),
 })
 
-const concepts = command({ ...concept, subcommands: { ...concept.subcommands, 'ask-model': askModel } })
+const concepts = command({
+  ...concept,
+  subcommands: { ...concept.subcommands, 'ask-model': askModel, 'ask-again': askAgain },
+})
 
 export const commands: Commands = [concepts, availability, budget, slo, calc, quiz, home]

@@ -21,14 +21,18 @@ import {
   writeFor,
 } from './core/run/answer.ts'
 import { readShortAnswer } from './core/run/short-answer.ts'
+import { confirmingWrite } from './core/run/typed-command.ts'
 import { type Candidate, orQuestionBack } from './core/typed/candidate.ts'
 import { readImport } from './imports/recognise.ts'
 import type { Finding } from './incidents/findings/finding.ts'
 import { keepFindings } from './incidents/findings/keep.ts'
 import { readLabelledLines } from './incidents/lines/labelled.ts'
 import { readPastedTimeline } from './incidents/paste/recognise.ts'
+import { quotesStranger } from './sentences/alerts/pasted.ts'
+import { readAlertQuestion } from './sentences/alerts/read.ts'
 import { withOnlyBudget } from './sentences/only-budget.ts'
-import { readStatements, readTrouble } from './sentences/reader/read.ts'
+import { asReport } from './sentences/plain-forms/announcement.ts'
+import { readEdgeInLine, readStatements, readTrouble } from './sentences/reader/read.ts'
 import { tellsOfTrouble } from './sentences/reader/trouble.ts'
 import { readExact, readOwnSum, readPlainForm, readQuestion, readSum, readUnknown } from './sentences/steps.ts'
 import { readTypedLine } from './sentences/typed/line.ts'
@@ -41,6 +45,7 @@ const EXACT: readonly Step[] = [
   readStartOver,
   readCatchUp,
   readImport,
+  readAlertQuestion,
   readPastedTimeline,
   readLabelledLines,
   readExact,
@@ -66,24 +71,29 @@ const keep = async (findings: readonly Finding[], text: string, turn: AnswerTurn
 const holdFor = async (text: string, turn: AnswerTurn): Promise<Reply | undefined> =>
   keep(await readTrouble(text, turn.context), text, turn)
 
-async function answerExact(read: Candidate, text: string, turn: AnswerTurn): Promise<Answered> {
-  const hold = isWrite(turn.context.commands, read.call) ? undefined : await holdFor(text, turn)
-  return withReceipt(await answerCall(read, turn), hold, turn)
+async function answerExact(exact: Candidate, text: string, turn: AnswerTurn): Promise<Answered> {
+  const { context } = turn
+  const isPasted = context.asker.forwarded === undefined && quotesStranger(text, context.asker)
+  const read = isPasted ? await confirmingWrite(exact, context) : exact
+  const writes = isWrite(context.commands, read.call) && read === exact
+  const edges = writes && read.call.form === 'note' ? await readEdgeInLine(text, context) : []
+  const receipt = writes ? await keep(edges, text, turn) : await holdFor(text, turn)
+  return withReceipt(await answerCall(read, turn), receipt, turn)
 }
 
 async function withoutModel(text: string, turn: AnswerTurn): Promise<Answered> {
   const form = await readBy(PLAIN_FORMS, text, turn.context)
-  const byForm = form && (await answerCall(withOnlyBudget(form, text), turn))
+  const byForm = form && (await answerCall(withOnlyBudget(form, text, turn.context), turn))
   // Nobody may answer "Which SLO?", so a report is kept without one.
   const lacksSlo = form?.call.form === 'tell' && byForm?.event.code === 'which-slo'
   if (byForm && !lacksSlo) return byForm
   // What a message states is saved first, so that the answer to its question counts it.
-  const { findings, write, rest, otherwise } = await readStatements(text, turn.context)
+  const { findings, write, rest, otherwise } = await readStatements(await asReport(text, turn.context), turn.context)
   if (byForm && findings.length === 0) return byForm
   const receipt = await keep(findings, text, turn)
   const after = afterReceipt(turn, receipt)
   const read = write ?? (rest === '' ? undefined : await readBy(QUESTIONS, rest, after.context)) ?? otherwise
-  if (read) return withReceipt(await answerCall(withOnlyBudget(read, rest), after), receipt, turn)
+  if (read) return withReceipt(await answerCall(withOnlyBudget(read, rest, after.context), after), receipt, turn)
   if (receipt) return answerReply(receipt, turn, { writes: true })
   return answerCall(await readUnknown(text, turn.context), turn)
 }
@@ -96,7 +106,7 @@ async function withModel(
   const hold = hasOutage ? undefined : await holdFor(text, turn)
   const answered =
     (await askAssistant(text, turn, { recorded: read && plainReply(layOut(read)) })) ??
-    withModelFailure(await withoutModel(text, turn).catch((error) => answerError(error, turn)), text, turn.context)
+    withModelFailure(await withoutModel(text, turn).catch((error) => answerError(error, turn)), text, turn)
   return withReceipt(answered, hold, turn)
 }
 

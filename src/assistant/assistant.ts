@@ -14,21 +14,22 @@ import { labelKey } from '../core/run/short-answer.ts'
 import type { Model } from '../core/services/model.ts'
 import { readArgs, subcommand } from '../core/subcommand.ts'
 import type { Candidate } from '../core/typed/candidate.ts'
-import { maskSecrets } from '../format/secrets.ts'
 import { ask as quoteLines } from '../incidents/views/ask.ts'
 import { viewOf } from '../incidents/views/view.ts'
 import { threadReview } from '../record/reader.ts'
+import { usualSlos } from '../slos/choose.ts'
+import { withUnreadNote } from '../slos/unread-note.ts'
 import { LONGEST_QUESTION } from '../terms/ask-model.ts'
 import { plainText } from '../values/literals.ts'
 import { type Running, replan, startWork, type Work } from './commands/run.ts'
 import { askAbout } from './commands/waiting.ts'
-import { openDialogue } from './dialogue.ts'
 import { draftsFor } from './drafts/write.ts'
 import { converse } from './loop.ts'
 import { forAllReaders, loadMaterial, openModelReader } from './material/material.ts'
 import { MODEL_FAILED, writingIsOff } from './model-words.ts'
 import { assistantPrompt, type Round } from './prompt.ts'
 import { joinReply, wordsReply } from './reply.ts'
+import { findKept, keptMark } from './thread/kept.ts'
 import { NO_VERDICT, speaksOfDeploying, verdictFor } from './verdict.ts'
 
 const ONLY_COMMANDS =
@@ -50,6 +51,8 @@ async function begin(message: string, asked: Context, model: Model, asking: Aski
   const given = asking.recorded && `Nines has just saved this from it, and shows that itself:\n${asking.recorded}`
   const material = await loadMaterial({ message, view, purpose: 'answer', given }, reader)
   const system = assistantPrompt(context.commands) + (model.mayWrite ? '' : ONLY_COMMANDS)
+  // It brings a Markdown parser, which a bot without a model needn't load.
+  const { openDialogue } = await import('./dialogue.ts')
   const dialogue = openDialogue('answer', system, material, model)
   return { work: startWork(context), dialogue, message, mode: asking.mode ?? 'message' }
 }
@@ -63,7 +66,9 @@ async function writtenReply(
   if (work.drafts.length > 0) return draftsFor(work.drafts, message, work.context, { mustBePublic: hasChanges(work) })
   if (!round?.text.trim() || !work.context.model?.mayWrite) return undefined
   const written = await dialogue.finish(round)
-  return written.blocks.length > 0 ? wordsReply(written, dialogue, work) : undefined
+  if (written.blocks.length === 0) return undefined
+  const { reader } = dialogue.material
+  return withUnreadNote(await wordsReply(written, dialogue, work), usualSlos(reader.slos, reader.viewer.place), reader)
 }
 
 async function showLookups(work: Work): Promise<void> {
@@ -92,7 +97,10 @@ async function assist(message: string, context: Context, model: Model, asking: A
   const advice = round?.advice.trim().toLowerCase() ?? ''
   const isOnDeploy = round !== undefined && written !== undefined && (advice !== '' || speaksOfDeploying(message))
   const verdict = isOnDeploy ? await verdictFor(message, advice, dialogue.material.reader, work.context) : NO_VERDICT
-  const reply = joinReply({ written, question: await askAbout(work.waiting, work.context), verdict }, work)
+  const reply = joinReply(
+    { written, question: await askAbout(work.waiting, dialogue.shownVersions(), work.context), verdict },
+    work,
+  )
   // What was saved from a message may be all that there's to say.
   if (!reply && asking.recorded) return { reply: NOTHING_TO_ADD, writes: false }
   if (!reply) model.overrule('silent')
@@ -115,13 +123,15 @@ export async function askAssistant(
 }
 
 /** Says that the reply comes without the model, if that has failed. */
-export function withModelFailure(answered: Answered, message: string, { model, answerButton }: Context): Answered {
+export function withModelFailure(answered: Answered, message: string, turn: AnswerTurn): Answered {
+  const { model, answerButton } = turn.context
   const failure = model?.failure()
   const { outcome } = answered
   if (!failure || failure === 'silent' || outcome.reply.blocks.length === 0) return answered
   const why = failure === 'limit' ? "The language model has reached today's limit here." : MODEL_FAILED
   const mayRetry = failure !== 'limit' && model?.mayWrite && !outcome.writes && message.length <= LONGEST_QUESTION
-  const again = mayRetry && answerButton('Try again', conceptCall('ask-model', { question: maskSecrets(message) }))
+  const mark = mayRetry && keptMark(answered, turn)
+  const again = mark && answerButton('Try again', conceptCall('ask-again', { mark }))
   return { ...answered, outcome: { ...outcome, reply: withParts(outcome.reply, note(why), ranked('retry', again)) } }
 }
 
@@ -131,16 +141,30 @@ async function answerQuestion(question: string, context: Context): Promise<Reply
   return model?.mayWrite ? (await assist(question, context, model, { mode: 'asking' }))?.reply : undefined
 }
 
+async function modelReply(question: string, context: Context): Promise<Reply> {
+  if (!context.model?.mayWrite) throw writingIsOff()
+  const reply = await answerQuestion(question, context)
+  if (!reply) throw new Refusal('not-now', MODEL_FAILED)
+  return { ...reply, answer: Object.assign({ type: 'model-words' } as const, { text: reply.answer.words ?? '' }) }
+}
+
 export const askModel = subcommand({
   about: 'Ask the language model',
   hidden: 'plumbing',
   asksModel: true,
   options: { question: needed(plainText('question', LONGEST_QUESTION, '/concept quorum'), 'The question') },
-  async run({ question }, context): Promise<Reply> {
-    if (!context.model?.mayWrite) throw writingIsOff()
-    const reply = await answerQuestion(question, context)
-    if (!reply) throw new Refusal('not-now', MODEL_FAILED)
-    return { ...reply, answer: Object.assign({ type: 'model-words' } as const, { text: reply.answer.words ?? '' }) }
+  run: ({ question }, context) => modelReply(question, context),
+})
+
+export const askAgain = subcommand({
+  about: 'Give the language model a message that it has failed on',
+  hidden: 'plumbing',
+  asksModel: true,
+  options: { mark: needed(plainText('mark', 8, '/concept quorum'), 'Which message') },
+  async run({ mark }, context): Promise<Reply> {
+    const question = await findKept(mark, context)
+    if (question === undefined) throw new Refusal('changed-since', 'I no longer have that message. Send it again.')
+    return modelReply(question, context)
   },
 })
 

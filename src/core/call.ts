@@ -3,27 +3,14 @@
 // `sloCall` and its siblings only take the subcommands and options in known-names.ts.
 
 import { z } from 'zod'
-import type { AnySubcommandName, KnownCalls } from './known-names.ts'
+import type { KnownCalls } from './known-names.ts'
 
 /** A call's arguments by option name, as unparsed text. Several values of one option are separated by ";". */
 export type Raw = Readonly<Record<string, string>>
 
 export type Call = { readonly command: CommandName; readonly form: AnySubcommandName; readonly raw: Raw }
 
-/**
- * The argument `wording` says that a line's text comes from a language model, which has either quoted or worded it. It's no option, so
- * nobody can type it. It's part of the call, so it survives a question back and its button.
- * If it's a mention, the text is that person's own sentence, and only its heading is a guess.
- */
-export type Wording = 'quote' | 'model'
-
-/** As a note's `wording`, it says that somebody forwarded the text, so "I" isn't whoever presses Yes. */
-export const FORWARDED = 'forwarded'
-
 export const withoutWording = ({ wording: _, ...raw }: Raw): Raw => raw
-
-/** The most calls of one message or one button. */
-export const MOST_CALLS = 80
 
 /** A call that's offered as a button, with its label. */
 export interface Choice {
@@ -36,6 +23,7 @@ export const defined = (raw: Readonly<Record<string, string | undefined>>): Raw 
   Object.fromEntries(Object.entries(raw).filter((entry): entry is [string, string] => !!entry[1]))
 
 export type CommandName = keyof KnownCalls
+type AnySubcommandName = { [C in CommandName]: keyof KnownCalls[C] }[CommandName]
 export type SubcommandName<C extends CommandName> = keyof KnownCalls[C] & AnySubcommandName
 type OptionName<C extends CommandName, F extends SubcommandName<C>> = KnownCalls[C][F] & string
 
@@ -113,19 +101,8 @@ export const callsIn = (json: string): readonly Call[] => parseJsonAs(z.array(ca
 /** The calls that a call stands for, which is mostly just itself. */
 export const partsOf = (call: Call): readonly Call[] => (isSeveral(call) ? callsIn(call.raw.calls ?? '') : [call])
 
-/** One call that makes all of these. */
-export function allOf(calls: readonly Call[]): Call {
-  const all = calls.flatMap(partsOf)
-  return all[1] || !all[0] ? homeCall('several', { calls: printJson(all) }) : all[0]
-}
-
 export const isSeveral = ({ command, form }: Call): boolean => command === HOME && form === 'several'
 
 /** Whether the call means that a message wasn't understood, or needs no answer. */
 export const isDeclined = ({ command, form }: Call): boolean =>
   command === HOME && ['quiet', 'unsure', 'unable'].includes(form)
-
-/** Whether a call's reply is a figure, and not a list, a record or a file. */
-export const givesFigure = ({ command, form }: Call): boolean =>
-  ['budget', 'availability'].includes(command) ||
-  (command === 'slo' && ['measure', 'what-if', 'would', 'show', 'deploy', 'freeze'].includes(form))

@@ -1,6 +1,6 @@
-import type { Input, Meaning } from './input.ts'
+import type { Input } from './input.ts'
 import type { AnswerType } from './known-names.ts'
-import { type Reply, text } from './reply.ts'
+import type { Reply } from './reply.ts'
 
 /** A reply and where it goes. */
 export interface Outcome {
@@ -21,8 +21,6 @@ export interface Outcome {
   readonly updateCards?: () => Promise<boolean>
   /** The reply is itself the review's card, so it's only sent if `updateCards` didn't send the card. */
   readonly isCard?: true
-  /** What the message meant, so that an edit that means the same isn't answered again. */
-  readonly meaning?: Meaning
   /** Whether the input has changed stored data. */
   readonly writes?: boolean
   /** Who changed something by a button or a form, which a chat doesn't show by itself. */
@@ -53,14 +51,3 @@ export const privateOutcome = (input: Input, reply: Reply): Outcome => ({
   act: 'press' in input && input.on === 'private' ? 'replace' : 'post',
   reply,
 })
-
-/** A button may repeat a message that gets no reply. Without one, the press would look as if it had failed. */
-export function answeringEveryPress(outcome: Outcome, input: Input): Outcome {
-  const { answer, blocks } = outcome.reply
-  if (!('press' in input) || answer.type !== 'quiet' || blocks.length > 0) return outcome
-  const said = text("I found nothing in that message to keep or answer, so I've changed nothing.")
-  return { ...outcome, reply: { ...outcome.reply, blocks: [said] } }
-}
-
-/** The code of a refusal that no platform shows. */
-export const UNCHANGED = 'unchanged'

@@ -12,15 +12,13 @@ import { confirmUndo, lateText, SURE, undoQuestion } from '../core/replies/late-
 import { compact, type Reply } from '../core/reply.ts'
 import { subcommand } from '../core/subcommand.ts'
 import { withoutMentions } from '../format/mentions.ts'
-import { MASK, maskSecrets } from '../format/secrets.ts'
+import { MASK } from '../format/secrets.ts'
 import { clean, cut } from '../format/text.ts'
-import { STORE_TIMEOUT_MS, type StoreBreaker } from '../store/lazy-store.ts'
 import type { DocumentRow } from '../store/schema.ts'
 import { UnreadableDocument } from './document.ts'
 import { withFrontMatter } from './front-matter.ts'
 import { parseDocument } from './parse.ts'
 import { refuseGuest } from './publish.ts'
-import { storedDocuments } from './queries.ts'
 import { withDocuments } from './readable.ts'
 import {
   changedSince,
@@ -55,14 +53,6 @@ async function parseUpload(file: TextFile, asker: Asker): Promise<DocumentRow> {
   return newDocument({ path, title, text, date: parsed.date ?? null }, `${path}\n${title}`, asker)
 }
 
-/** The id and version of the document that is stored here with this file's text. Throws if it can't be read, or the store fails. */
-export async function keptVersion(file: TextFile, asker: Asker, breaker: StoreBreaker): Promise<string | undefined> {
-  const { digest } = await parseUpload(file, asker)
-  const rows = await breaker(STORE_TIMEOUT_MS, (store) => store.use(storedDocuments).list(storedHere(asker)))
-  const row = rows.find((each) => each.digest === digest)
-  return row && versionsOf([row])
-}
-
 async function parseUploads(context: Context): Promise<DocumentRow[]> {
   if (context.files.length > MOST_AT_ONCE) throw nothingKept(`Send me up to ${MOST_AT_ONCE} files at a time.`)
   const uploads: DocumentRow[] = []
@@ -79,7 +69,7 @@ async function parseUploads(context: Context): Promise<DocumentRow[]> {
 }
 
 function replaceDocumentText(old: DocumentRow, { text, date, digest, setBy, at }: DocumentRow): DocumentRow {
-  const replaced = JSON.stringify({ text: maskSecrets(old.text), date: old.date })
+  const replaced = JSON.stringify({ text: old.text, date: old.date })
   return { ...old, text, date, digest, setBy, at, replaced, revision: old.revision + 1 }
 }
 

@@ -3,8 +3,8 @@
 import { sloCall } from '../core/call.ts'
 import type { Context, TextFile } from '../core/context.ts'
 import type { Candidate } from '../core/typed/candidate.ts'
+import { isWebPage } from '../format/decode.ts'
 import { hasQuestionMark } from '../format/text.ts'
-import { plumbingCall } from '../record/calls.ts'
 import { isMostlyTimed, isPostmortem } from '../values/postmortem/postmortem.ts'
 import { findHeader } from '../values/table/table.ts'
 import { isDocumentFile } from './documents/document-file.ts'
@@ -14,13 +14,14 @@ import { isSloFile } from './read/slo-files.ts'
 
 /** Unless somebody asks for the import, even Nines' own CSV gets a preview. */
 const importOf = (text: string | undefined, isAsked: boolean): Candidate => ({
-  call: isAsked ? sloCall('import', { text }) : plumbingCall('import-preview', { text }),
+  call: isAsked ? sloCall('import', { text }) : sloCall('import-preview', { text }),
 })
 
 const isTable = ({ text }: TextFile): boolean =>
   isImportable(text) || isLogFile(text) || isCalendarFile(text) || unsupportedFormat(text) !== undefined
 
-const isTimeline = (file: TextFile): boolean => !isTable(file) && !isPostmortem(file) && isMostlyTimed(file.text)
+const isTimeline = (file: TextFile): boolean =>
+  !isTable(file) && !isWebPage(file.name) && !isPostmortem(file) && isMostlyTimed(file.text)
 
 function readFiles(text: string, files: readonly TextFile[]): Candidate | undefined {
   const isAsked = ASKS_TO_IMPORT.test(text)

@@ -23,9 +23,11 @@ import { promiseText } from '../slos/definition.ts'
 import { EXAMPLE_POLICY, ownText } from '../slos/policy-words.ts'
 import { leavesEnough } from '../slos/verdict.ts'
 import type { Edit, Figures, Incident } from '../store/record.ts'
+import { TEXT_FIELDS } from '../store/schema.ts'
 import { nameAtHome } from '../values/slo-names.ts'
 import { sameButton, sharingButtons } from './buttons.ts'
 import { costText, loadCosts } from './cost.ts'
+import { INCIDENT_FIELDS } from './fields.ts'
 import { hasSameFigures } from './log/known.ts'
 import { rivalButtons, WHICH_RIVAL } from './rivals.ts'
 import { loadBudgetOf } from './unsaved.ts'
@@ -50,13 +52,14 @@ const MOST_DESCRIBED = 5
 /** Such as "Severity: SEV1." for each of these fields that has changed. */
 function detailSentences({ before, after }: IncidentEdit): string[] {
   const details = [
-    ['severity', 'Severity', String],
-    ['lead', 'Lead', String],
+    ...TEXT_FIELDS.map((field) => [field, INCIDENT_FIELDS[field].label, String] as const),
     ['note', 'Note', (note: string) => quoted(note, 300)],
   ] as const
   return details.flatMap(([field, label, shown]) => {
     const value = after[field]
-    if ((before?.[field] || null) === (value || null) || (field === 'note' && !before)) return []
+    if ((before?.[field] || null) === (value || null)) return []
+    // A mistyped value ends up in a typed line's note, so people have to see that.
+    if (field === 'note' && !before && !after.isLogged) return []
     return value ? `${label}: ${shown(value)}.` : `It has no ${field} now.`
   })
 }
@@ -145,6 +148,12 @@ interface Part {
 }
 
 function headlineOf({ edits }: Part, change: Change, reader: Reader, nameOf: (incident: Incident) => string): string {
+  const joined = change.purpose === 'join' ? edits.filter(({ after }) => after.isRemoved) : []
+  const kept = edits.find(({ after }) => !after.isRemoved)?.after
+  if (joined.length > 0 && kept) {
+    const numbers = listText(joined.map(({ after }) => `#${after.number}`))
+    return `Joined ${numbers} with ${nameOf(kept)}, which is now ${figuresText(kept, reader.clock)}.`
+  }
   const described = edits.slice(0, MOST_DESCRIBED).map((edit) => sentenceFor(edit, nameOf(edit.after), change, reader))
   return compact([
     ...described,
@@ -233,6 +242,15 @@ function othersText(change: Change, reader: Reader): string {
   ]).join(' ')
 }
 
+/** A private thread or a direct chat may take its incident for as private as its lines. */
+function readersText(edits: readonly IncidentEdit[], { viewer, context, slos }: Turn): string {
+  const shown = edits.filter(({ after }) => after.isLogged && !after.isRemoved)
+  const isOnOthers = shown.some(({ after }) => slos.some(({ id, place }) => id === after.slo && place !== viewer.place))
+  if (shown.length === 0 || !(viewer.isPrivate || (context.asker.direct && isOnOthers))) return ''
+  const who = viewer.isPrivate ? 'People outside this thread' : 'Other channels'
+  return `\n${who} can see the incident's times, share, severity, lead and note.`
+}
+
 async function usualButtons(
   parts: readonly Part[],
   kept: Incident | undefined,
@@ -270,6 +288,7 @@ export async function incidentReceipt(change: Change, given: Turn): Promise<Repl
   const words = text(
     ...paragraphs.flatMap((each, at) => spans(at > 0 && '\n', ...each)),
     others && `\n${others}`,
+    readersText(edits, turn),
     rivals.length > 0 && `\n${WHICH_RIVAL}`,
   )
 

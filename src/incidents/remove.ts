@@ -132,14 +132,14 @@ export const join = subcommand({
     checkJoinable(incidents, turn)
     const [kept, ...gone] = incidents as [Incident, ...Incident[]]
     const phases = merged(incidents.flatMap((each) => each.phases))
-    const first = <K extends 'severity' | 'lead' | 'note'>(field: K): Incident[K] =>
+    const first = <K extends 'severity' | 'lead'>(field: K): Incident[K] =>
       incidents.find((each) => each[field])?.[field] ?? kept[field]
     const values = {
       phases: kept.isLogged ? exactPhases(phases, turn.now) : phases,
       failed: kept.failed === null ? null : incidents.reduce((total, { failed }) => total + (failed ?? 0), 0),
       severity: first('severity'),
       lead: first('lead'),
-      note: first('note'),
+      note: [...new Set(incidents.flatMap(({ note }) => note || []))].join('; '),
     }
     const edits = [
       changed('incident', kept, values),
@@ -147,7 +147,13 @@ export const join = subcommand({
       ...(await movedAlong(kept, gone, turn)),
     ]
     const summary = `join ${listText(incidents.map((each) => incidentName(each, turn)))} into one`
-    return revisionReceipt(await saveChange({ edits, summary }, turn), turn)
+    const change = await saveChange({ edits, summary, purpose: 'join' }, turn)
+    // The receipt names the incident that stays, even if the others lay inside it and it hasn't changed.
+    const isChanged = editsOf('incident', change).some(({ after }) => after?.id === kept.id)
+    return revisionReceipt(
+      isChanged ? change : { ...change, edits: [changed('incident', kept, {}), ...change.edits] },
+      turn,
+    )
   },
 })
 

@@ -8,7 +8,8 @@ import { div, type Ratio, sign } from '../math/rational.ts'
 import { pastRecordText } from '../record/past-text.ts'
 import type { Reader } from '../record/reader.ts'
 import type { Budget } from '../slos/budget.ts'
-import { amountText, isSettled } from '../slos/budget-text.ts'
+import { amountText, isSettled, shownLeast } from '../slos/budget-text.ts'
+import { countedTimeText } from '../slos/hours/text.ts'
 import { caveatsText, coverageText } from '../slos/measured/text.ts'
 import { savedAt } from '../slos/objective.ts'
 import { DAY_MS } from '../values/time.ts'
@@ -44,7 +45,8 @@ export function usedText(budget: Budget): string {
   const part = (amount: Ratio): string =>
     sign(allowed) === 0 ? amountText(budget, amount) : aboutShare(div(amount, allowed))
   if (isSettled(budget)) return part(spent.least)
-  return spent.most ? `${part(spent.least)} to ${part(spent.most)}` : `at least ${part(spent.least)}`
+  const least = part(shownLeast(budget))
+  return spent.most ? `${least} to ${part(spent.most)}` : `at least ${least}`
 }
 
 export const reportName = ({ figures: { period } }: Report, { now }: Reader): string =>
@@ -102,16 +104,18 @@ function measuredText(budget: Budget, { clock }: Reader): string {
 
 /** What the report can't know of. */
 export function limitsText(
-  { request: { slos }, standings, measurements, hasHold, past, figures: { period } }: Report,
+  { request: { slos }, standings, measurements, hasHold, hasUnreadTalk, past, figures: { period } }: Report,
   reader: Reader,
 ): string {
   const young = slos.filter((slo) => !slo.indicator && savedAt(slo) >= period.from + DAY_MS && savedAt(slo) < period.to)
   return compact([
     hasHold && "There may be an outage that I don't know of. /slo deploy says why.",
+    hasUnreadTalk && !hasHold && "There's talk of that time that I couldn't read, so an outage may be missing.",
     past && pastRecordText(past, reader.clock.zone),
     young.length > 0 &&
       (past?.recordFrom ?? Infinity) > period.from &&
       `The record of ${namesText(young.map(({ name }) => name))} began during this period, so earlier outages may be missing.`,
+    ...standings.map(({ budget }) => countedTimeText(budget.slo.name, budget.period)),
     ...standings.map(({ budget }) => measuredText(budget, reader)),
     burnCountText(measurements),
     unseenText(slos, reader),

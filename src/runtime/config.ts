@@ -140,7 +140,7 @@ export const coreConfig = part(
     },
     NINES_READ_THREADS: {
       about:
-        'With `questions`, Nines [reads a thread](../install.md#let-it-read-threads) when somebody there asks about its incident, and a language model sees it too. With `channels`, it also reads the channel. With `watch`, a team can also have it read unasked, with `/slo watch`. With `1`, it only reads a thread when somebody asks it to catch up',
+        'What Nines [may read](../install.md#let-it-read-threads) besides messages to it: `1`, `questions`, `channels` or `watch`. A language model sees all of that',
       read: z
         .enum(['0', '1', 'questions', 'channels', 'watch'], 'must be 0, 1, questions, channels or watch')
         .default('0'),
@@ -150,16 +150,6 @@ export const coreConfig = part(
       about: 'With `0`, no member can [override the gate](../deciding.md#ship-anyway)',
       read: z.enum(['0', '1'], 'must be 0 or 1').default('1'),
       fallback: '1',
-    },
-    NINES_NEXT: {
-      about: 'With `1`, Nines starts as [the unfinished next version](architecture.md#two-halves) of the bot',
-      read: z.enum(['0', '1'], 'must be 0 or 1').default('0'),
-      fallback: '0',
-    },
-    NINES_NEXT_EXISTING: {
-      about: 'With `1`, the next version may open a database that exists already. Back it up first',
-      read: z.enum(['0', '1'], 'must be 0 or 1').default('0'),
-      fallback: '0',
     },
     NINES_READ_PAST_DAYS: {
       about:
@@ -182,8 +172,6 @@ export const coreConfig = part(
     NINES_READ_THREADS,
     NINES_READ_PAST_DAYS,
     NINES_OVERRIDES,
-    NINES_NEXT,
-    NINES_NEXT_EXISTING,
   }) => ({
     port: PORT,
     host: HOST,
@@ -197,8 +185,6 @@ export const coreConfig = part(
     watches: NINES_READ_THREADS === 'watch',
     allowsOverrides: NINES_OVERRIDES === '1',
     pastDays: NINES_READ_PAST_DAYS,
-    isNext: NINES_NEXT === '1',
-    refusesExisting: NINES_NEXT === '1' && NINES_NEXT_EXISTING === '0',
   }),
 )
 

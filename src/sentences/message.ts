@@ -31,7 +31,8 @@ export interface OpenMessage {
 function subjectOf({ review, incidents }: SeenReview, reader: Reader): Subject {
   const names = [...new Set(incidents.map((each) => sloOf(each, reader)?.name))]
   const slo = names.length === 1 ? names[0] : undefined
-  return { told: [], review: review.id, slo, incidents: incidents.map(({ number }) => number) }
+  const { zone } = reader.context.thread.subject ?? {}
+  return { told: [], zone, review: review.id, slo, incidents: incidents.map(({ number }) => number) }
 }
 
 async function loadFromStore(given: Context): Promise<Scene> {
@@ -55,8 +56,9 @@ async function open(text: string, context: Context): Promise<OpenMessage> {
   const bare = withoutRecordingOffsets(withoutMentions(text)).trim()
   const scene = await loadScene(bare, context)
   const isCommand = context.isCommand === true
-  const message = analyse(bare, scene, { isCommand, hasGaps: hasMention(text) })
-  return { message, withMentions: hasMention(text) ? analyse(text, scene, { isCommand }) : message, scene }
+  const origin = { isCommand, hasGaps: hasMention(text) }
+  const message = analyse(bare, scene, origin)
+  return { message, withMentions: origin.hasGaps ? analyse(text, scene, origin) : message, scene }
 }
 
 const openedIn = cachePerObject((_: Context) => new Map<string, Promise<OpenMessage>>())

@@ -18,13 +18,13 @@ import { knownIn } from './sums/thread.ts'
 
 /** "And last month?" asks one of these again. */
 const OF_LEDGER: readonly Call['form'][] = ['show', 'deploy', 'freeze', 'incidents', 'burns', 'what-if']
-const NO_SUM: Thread = { question: undefined, calculation: undefined, subject: undefined, scenario: undefined }
+const NO_SUM: Thread = { question: undefined, calculation: undefined, subject: undefined }
 
 /** Whether a sum only tries other outages, so that "what's left?" goes back to the ones that happened. */
-function isWhatIf({ mood, asks, report }: Message, { facts }: Question, { subject, scenario }: Thread): boolean {
+function isWhatIf({ mood, asks, report }: Message, { facts }: Question, { subject }: Thread): boolean {
   if (mood === 'hypothetical') return (subject?.told.length ?? 0) > 0
-  const goesOn = report.outages.length === 0 && isDeepStrictEqual(facts.outages, scenario?.outages)
-  return scenario !== undefined && (asks || goesOn)
+  const goesOn = report.outages.length === 0 && isDeepStrictEqual(facts.outages, subject?.whatIf)
+  return subject?.whatIf !== undefined && (asks || goesOn)
 }
 
 function subjectAfter(question: Question, message: Message | undefined, thread: Thread): Thread {
@@ -34,8 +34,9 @@ function subjectAfter(question: Question, message: Message | undefined, thread: 
   const isDetour = question.wanted === 'allowed' && question.aside?.outages && message && triesTarget(message)
   if (question.isSaved || question.unsure || leavesOutagesAside || isDetour) return {}
   const isChanged = !isDeepStrictEqual(outages, subject?.told ?? []) || message?.mood === 'hypothetical'
-  if (message && isChanged && isWhatIf(message, question, thread)) return { scenario: { outages } }
-  return { subject: { told: outages, target, window }, scenario: undefined }
+  if (message && isChanged && isWhatIf(message, question, thread))
+    return { subject: { told: [], ...subject, whatIf: outages } }
+  return { subject: { told: outages, target, window } }
 }
 
 /** A typed line or a button is read back into its question. Only the call has the names of a system's parts. */
@@ -70,7 +71,7 @@ const leftOpen = ({ question, calculation }: Thread, { code, option }: Refusal):
   ...(calculation && { calculation: { ...calculation, option } }),
 })
 
-export function remember(read: Candidate, { answer, thread }: Reply, context: Context, refusal?: Refusal): Thread {
+function rememberAnswer(read: Candidate, { answer, thread }: Reply, context: Context, refusal?: Refusal): Thread {
   if (answer.type === 'quiet') return {}
   const { call } = read
   const answered = answer.type
@@ -85,4 +86,12 @@ export function remember(read: Candidate, { answer, thread }: Reply, context: Co
   // A thread keeps nobody's words or name.
   const hasWords = call.raw.about ?? call.raw.step ?? call.raw.lead
   return { answered, ...NO_SUM, about: hasWords ? undefined : call }
+}
+
+/** The zone of a pasted timeline outlasts sums and changes, until somebody starts over. */
+export function remember(read: Candidate, reply: Reply, context: Context, refusal?: Refusal): Thread {
+  const changes = rememberAnswer(read, reply, context, refusal)
+  const zone = context.thread.subject?.zone
+  if (zone === undefined || !('subject' in changes) || reply.thread?.review === '') return changes
+  return { ...changes, subject: { told: [], ...changes.subject, zone } }
 }

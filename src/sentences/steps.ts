@@ -1,15 +1,14 @@
-// The router's steps for plain words without a language model. All but the plain forms only read, or ask before they write.
+// The router's steps for plain words without a language model. But for the plain forms and a review's notes, they only read or ask.
 
-import { homeCall, isDeclined, sloCall } from '../core/call.ts'
+import { homeCall, isDeclined } from '../core/call.ts'
 import { findSubcommand, isCalculation } from '../core/command.ts'
 import type { Context } from '../core/context.ts'
 import type { Message } from '../core/read/message.ts'
-import { confirmation, storeIsDown } from '../core/refusal.ts'
-import { type Candidate, questionCandidate } from '../core/typed/candidate.ts'
+import { storeIsDown } from '../core/refusal.ts'
+import type { Candidate } from '../core/typed/candidate.ts'
 import { cachePerObject } from '../runtime/recent.ts'
 import { missingOf } from '../values/take-values.ts'
 import { valuesIn } from '../values/values.ts'
-import { readAlertQuestion } from './alerts/read.ts'
 import { answerFor } from './answer.ts'
 import { type OpenMessage, openMessage, type Scene } from './message.ts'
 import { withNotes } from './notes.ts'
@@ -17,6 +16,7 @@ import { matchForms } from './plain-forms/form.ts'
 import { PLAIN_FORMS } from './plain-forms/table.ts'
 import { isForSmallReader, isFragment } from './statement.ts'
 import { hasOwnTarget } from './thread.ts'
+import { askToKeep, readStrayYes, readUnheard } from './unheard.ts'
 import { refuseUnsaved } from './unsaved.ts'
 
 type Step = (text: string, context: Context) => Promise<Candidate | undefined>
@@ -27,12 +27,10 @@ const readingOf = cachePerObject((opened: OpenMessage) => answerFor(opened))
 const finished = (read: Candidate, message: Message, scene: Scene): Candidate =>
   withNotes({ ...read, message }, message, scene.context)
 
-/** A term's exact name, or a pasted alert. */
+/** A term's exact name. */
 export const readExact: Step = async (text, context) => {
   const { library, thread } = context
   if (text === '') return { call: homeCall('greeting') }
-  const alert = readAlertQuestion(text, context)
-  if (alert) return alert
   // In a review or after a sum, a word such as "postmortem" or "uptime" asks for the thread's own.
   if (thread.review || thread.question || thread.about || !library.isName(text) || valuesIn(text).length > 0)
     return undefined
@@ -83,8 +81,6 @@ export const readSum: Step = stepFor(isSum)
 /** A question for the record, the library, the team's documents or help. */
 export const readQuestion: Step = stepFor((read, context) => !isSum(read, context) && !isUnanswered(read))
 
-const NOT_KEPT = "I haven't kept that. Should I add it as a note?"
-
 /** For whatever is left: says that nothing was saved or what Nines can't do, or stays quiet. */
 export async function readUnknown(text: string, context: Context): Promise<Candidate> {
   const opened = await openMessage(text, context)
@@ -94,8 +90,9 @@ export async function readUnknown(text: string, context: Context): Promise<Candi
   if (isUnanswered(read)) refuseUnsaved(message, scene)
   // The library's words on a remark would pass for its receipt.
   if (scene.review && read.call.command === 'concept' && !isFragment(message) && !context.asker.readOnly)
-    return questionCandidate(confirmation(NOT_KEPT, sloCall('note', { kind: 'note', text })))
-  return finished(read, message, scene)
+    return askToKeep(text)
+  const reply = readStrayYes(message, scene) ?? (read.call.form === 'quiet' && readUnheard(text, message, scene))
+  return reply || finished(read, message, scene)
 }
 
 /** For the words of a guessed command, which never reach the small reader and never write without a Yes. */

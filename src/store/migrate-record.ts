@@ -1,8 +1,9 @@
-// The migration that makes the record's tables, and fills them. Only NINES_NEXT runs it, so it isn't released yet.
+// The migration that makes the record's tables, and fills them.
 
 import type { CreateTableBuilder } from 'kysely'
 import type { Db, Types } from './schema.ts'
 import { convertRecord } from './to-record/convert.ts'
+import { maskStoredSecrets } from './to-record/secrets.ts'
 
 /** Names by their type, with "?" after those that may be null. Times are `ms`, and flags `integer`. */
 type Columns = Partial<Record<'text' | 'ms' | 'integer', string>>
@@ -80,4 +81,5 @@ export async function record(db: Db, types: Types): Promise<void> {
       .columns(['workspace', ...columns.split(' ')])
       .execute()
   await convertRecord(db)
+  await maskStoredSecrets(db)
 }

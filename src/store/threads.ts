@@ -4,30 +4,12 @@ import { type RawBuilder, sql } from 'kysely'
 import { prepared } from './prepared.ts'
 import type { Db, InPlace, Ms } from './schema.ts'
 import { table } from './table.ts'
-import { readOnce } from './turn-reads.ts'
 
 /** Thirty days after the last message that changed it. */
 export const THREAD_RETENTION_MS = 30 * 86_400_000
 
 /** Where a message stands. A thread is known in its own place and workspace alone. */
 export type ThreadKey = InPlace & { readonly thread: string }
-
-/** A change to a thread that is stored in one transaction with other rows. */
-export interface ThreadWrite {
-  readonly key: ThreadKey
-  readonly at: Ms
-  /** Gets the row as it's stored by then, and returns the new one. */
-  change(row: string | undefined): string
-}
-
-/** Applies a change to a thread's row, and retries if somebody else writes first. */
-export async function writeThread(db: Db, { key, at, change }: ThreadWrite): Promise<void> {
-  const threads = storedThreads(db)
-  for (;;) {
-    const row = await threads.find(key, at)
-    if (await threads.swap(key, row, change(row), at)) return
-  }
-}
 
 export function storedThreads(db: Db) {
   const threads = table(db, 'threads', 'place', 'thread')
@@ -38,7 +20,7 @@ export function storedThreads(db: Db) {
     )
   const replace = putIf((before) => sql`threads.question = ${before}`)
   const begin = putIf((oldest) => sql`threads.at < ${oldest}`)
-  const byKey = readOnce(db, ['threads'], (workspace: string, place: string, thread: string) =>
+  const byKey = prepared(db, (workspace: string, place: string, thread: string) =>
     threads.select({ workspace, place, thread }),
   )
   return {

@@ -3,8 +3,9 @@
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { readEnvironment } from '../../src/cli/config.ts'
 import { readCases } from '../../src/cli/eval-cases.ts'
-import { next } from '../../src/cli/next.ts'
-import { type Said, serveModel } from '../support/scripted-model.ts'
+import { evaluate } from '../../src/cli/eval-run.ts'
+import { checkModel } from '../../src/cli/model-doctor.ts'
+import { type Said, serveModel } from '../support/model-server.ts'
 
 test.each([
   [{ commands: ['/slo set api 99.5 30d'] }, { text: '{= 37 - 18 as minutes} longer.' }, [true, true]],
@@ -12,9 +13,10 @@ test.each([
   [{ text: 'Saved.' }, {}, [false]],
 ])('doctor tries a command and an answer', async (first, second, expected) => {
   const model = await serveModel()
+  onTestFinished(model.close)
   model.says(first, second)
-  const config = readEnvironment({ NINES_NEXT: '1', NINES_MODEL_CONTEXT: '32000', ...model.env })
-  const findings = await Array.fromAsync(next.checkModel?.(config, false) ?? [])
+  const config = readEnvironment({ NINES_MODEL_CONTEXT: '32000', ...model.env })
+  const findings = await Array.fromAsync(checkModel(config, false) ?? [])
 
   expect(findings.map(({ ok }) => ok)).toEqual(expected)
 })
@@ -33,6 +35,7 @@ const CHANGES: Readonly<Record<string, string>> = {
 
 test('eval counts the changes of a right model as right, and its empty words as wrong', async () => {
   const model = await serveModel()
+  onTestFinished(model.close)
   model.says((messages): Said => {
     const said = messages[1]?.split('THE LAST MESSAGE')[1] ?? ''
     const commands = Object.entries(CHANGES).flatMap(([word, command]) => (said.includes(word) ? command : []))
@@ -41,7 +44,7 @@ test('eval counts the changes of a right model as right, and its empty words as 
   const write = vi.spyOn(process.stdout, 'write').mockReturnValue(true)
   onTestFinished(() => write.mockRestore())
   const cases = readCases()
-  await next.evaluate?.(readEnvironment({ NINES_NEXT: '1', ...model.env }), [`${cases.length}`, '--misses'])
+  await evaluate(readEnvironment({ ...model.env }), [`${cases.length}`, '--misses'])
   const printed = write.mock.calls.map(([text]) => text).join('')
 
   expect(cases.filter(({ say, afterwards }) => afterwards && printed.includes(say))).toEqual([])

@@ -12,7 +12,7 @@ import { plainBlock, unnamedReply } from '../../core/replies/plain-text.ts'
 import { type Block, buttons, compact, heading, type Reply, text } from '../../core/reply.ts'
 import type { Model } from '../../core/services/model.ts'
 import { readArgs } from '../../core/subcommand.ts'
-import { withoutMentions } from '../../format/mentions.ts'
+import { MENTION, mention, mentionsIn, withoutMentions } from '../../format/mentions.ts'
 import { shortened } from '../../format/text.ts'
 import { findReview, refOf } from '../../incidents/find.ts'
 import { reviewAnswer, reviewJson } from '../../incidents/views/json.ts'
@@ -27,14 +27,14 @@ import { periodIn } from '../../values/period.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { isCopied } from '../commands/at-once.ts'
 import { startWork } from '../commands/run.ts'
-import { openDialogue, type Written } from '../dialogue.ts'
+import type { Written } from '../dialogue.ts'
 import { citationButtons, sourcesText } from '../documents/citations.ts'
 import { converse } from '../loop.ts'
 import { forAllReaders, loadMaterial, openModelReader, type Subject } from '../material/material.ts'
 import { type ModelWords, marked, repeatCall, uncheckedText } from '../model-words.ts'
 import { withBareNames } from './bare-names.ts'
 import { publishDraftButton } from './publish.ts'
-import { CUSTOMERS, isForCustomers, MANAGERS, POSTMORTEM, wantsStory } from './readers.ts'
+import { CUSTOMERS, isForCustomers, MANAGERS, namesOnlyOutsiders, POSTMORTEM, wantsStory } from './readers.ts'
 import { type DraftKind, draftPrompt } from './tasks.ts'
 
 /** The file says so too, because people pass it on without the chat message. */
@@ -123,19 +123,23 @@ async function ownParts(
   return { answer, blocks: blocks.filter((block) => block.kind === 'picture') }
 }
 
-const forButton = (raw: Raw, changed: Raw = {}): Call => {
+/** A wish is followed by its authors' mentions, so that its button goes with their data. */
+function forButton(raw: Raw, { asker }: Context, changed: Raw = {}): Call {
   const { wish = '', ...rest } = { ...raw, ...changed }
-  return {
-    ...sloCall('write'),
-    raw: { ...rest, ...(wish && { wish: shortened(withoutMentions(wish), LONGEST_WISH) }) },
-  }
+  const words = shortened(withoutMentions(wish).trim(), LONGEST_WISH)
+  const authors = new Set([...mentionsIn(wish), asker.person])
+  const signed = raw.wish ? `${words}${[...authors].map(mention).join('')}` : words
+  return { ...sloCall('write'), raw: { ...rest, ...(wish && { wish: signed }) } }
 }
 
-function nextButtons(raw: Raw, words: string, kind: DraftKind, view: View | undefined, { button }: Context) {
+const SIGNATURE = new RegExp(`(?<=[^ ])(?:${MENTION.source})+$`)
+
+function nextButtons(raw: Raw, words: string, kind: DraftKind, view: View | undefined, context: Context) {
+  const { button } = context
   const which = view ? pointerTo(view) : {}
   if (kind !== 'postmortem') {
     const wish = `In at most ${Math.ceil(words.split(/\s+/).length * 0.6)} words. ${raw.wish?.replace(/^In at most \d+ words\. /, '') ?? ''}`
-    return [button('Shorter', forButton(raw, { ...which, wish }))]
+    return [button('Shorter', forButton(raw, context, { ...which, wish }))]
   }
   if (!view?.incidents[0]) return []
   const others = [MANAGERS, CUSTOMERS].map((each) => button(`For ${each}`, sloCall('write', { ...which, for: each })))
@@ -151,7 +155,9 @@ async function subjectButtons(raw: Raw, reader: Turn) {
   const recent = await incidentsOn(reader, usualSlos(slos, viewer.place), now - RECENT_MS, now)
   return recent
     .slice(-MOST_OFFERED)
-    .map((each) => context.button(`About ${incidentName(each, reader)}`, forButton(raw, { incident: refOf(each) })))
+    .map((each) =>
+      context.button(`About ${incidentName(each, reader)}`, forButton(raw, context, { incident: refOf(each) })),
+    )
 }
 
 /** Undefined if the model fails. */
@@ -162,12 +168,16 @@ async function draft(raw: Raw, asked: Context, model: Model): Promise<Reply | un
   const first = await openModelReader(context)
   const view = await findSubject(raw, kind, first)
   const reader = view?.reader ?? first
-  const message = compact([kind === 'postmortem' ? 'The postmortem.' : `A text for ${readers}.`, raw.wish]).join(' ')
+  const message = compact([
+    kind === 'postmortem' ? 'The postmortem.' : `A text for ${readers}.`,
+    raw.wish?.replace(SIGNATURE, ''),
+  ]).join(' ')
   const material = await loadMaterial(
     { message, view, purpose: PURPOSES[kind], given: await reportText(raw, reader) },
     reader,
   )
   const system = draftPrompt(kind, { mayQuery: material.metrics !== undefined })
+  const { openDialogue } = await import('../dialogue.ts')
   const dialogue = openDialogue(isLong(kind) ? 'document' : 'text', system, material, model)
   const round = await converse({ work: startWork(context), dialogue, message, mode: 'draft' }, model)
   const written = round && (await dialogue.finish(round))
@@ -209,7 +219,7 @@ async function draft(raw: Raw, asked: Context, model: Model): Promise<Reply | un
 function offerPrivately(raw: Raw, context: Context): Reply {
   const offer = `Only you should see a draft for ${raw.for} until you share it.`
   const answer = Object.assign({ type: 'model-words' } as const, { text: '' })
-  return { blocks: [text(offer), ...buttons([context.button('Show me the draft', forButton(raw))])], answer }
+  return { blocks: [text(offer), ...buttons([context.button('Show me the draft', forButton(raw, context))])], answer }
 }
 
 async function draftOrOwnWords(raw: Raw, context: Context, mustBePublic: boolean): Promise<Reply> {
@@ -220,7 +230,11 @@ async function draftOrOwnWords(raw: Raw, context: Context, mustBePublic: boolean
   if (reply) return reply
   model.overrule('silent')
   const own = await withoutModel.call({ for: POSTMORTEM, ...withoutWish(raw) }, context)
-  return withParts(own, note(NO_DRAFT))
+  const isForAsker = raw.for !== undefined && isPrivate(kindFor(raw.for), context)
+  if (!isForAsker) return withParts(own, note(NO_DRAFT))
+  const standard = sloCall('review', { part: 'customers', incident: raw.incident, name: raw.name })
+  const again = raw.period ? sloCall('report', { period: raw.period, name: raw.name }) : standard
+  return withParts<Reply>({ ...own, private: true }, note(NO_DRAFT), ranked('first', context.shareButton(again)))
 }
 
 const withoutWish = ({ wish: _, ...raw }: Raw): Raw => raw
@@ -236,7 +250,9 @@ export const write: Subcommand = {
 }
 
 /** The assistant has seen internals, so no word of its own goes into a draft for outsiders. The asker's message is the wish. */
-function orderOf({ raw: { for: readers = 'team', incident, name, period } }: Call, message: string): Raw {
+function orderOf({ raw: { for: picked = 'team', incident, name, period } }: Call, message: string): Raw {
+  // Planted text could make the model pick a reader inside, to get internals into a text that goes out.
+  const readers = kindFor(picked) === 'insiders' && namesOnlyOutsiders(message) ? CUSTOMERS : picked
   const kind = kindFor(readers)
   const usual = kind === 'blog' ? 'blog' : CUSTOMERS
   const isInside = PURPOSES[kind] !== 'outsiders'
@@ -257,5 +273,8 @@ export async function draftsFor(
   const isAloud = mustBePublic || context.asker.canWhisper === false
   const reply = await draftOrOwnWords(first as Raw, { ...context, isInWords: true }, isAloud)
   const labelOf = (raw: Raw): string => (raw.for === POSTMORTEM ? 'The postmortem' : `For ${raw.for}`)
-  return withParts(reply, ranked('first', ...others.map((raw) => context.button(labelOf(raw), forButton(raw)))))
+  return withParts(
+    reply,
+    ranked('first', ...others.map((raw) => context.button(labelOf(raw), forButton(raw, context)))),
+  )
 }

@@ -65,7 +65,7 @@ export function leftOf(budget: Budget, spent: Ratio, isLeast = false): string {
 function startText({ start }: TimedPhase, zone: string): string {
   if (!start.isStated) return `first reported ${stamp(start.high, zone)}, and nobody knows when it began,`
   if (start.low === start.high) return `from ${stamp(start.high, zone)}`
-  const doubt = start.high - start.low > PROMPT_MS ? ', though it may have begun earlier,' : ''
+  const doubt = start.high - start.low > PROMPT_MS ? ', though it may have begun earlier,' : ' or just before'
   return `from ${stamp(start.high, zone)}${doubt}`
 }
 
@@ -75,7 +75,7 @@ function endText({ start, end, isRunning }: TimedPhase, zone: string): string {
   if (!end.isStated || end.high === null) return `with no all-clear so far (last seen failing ${time(end.low)})`
   const doubt = end.high - end.low
   if (doubt > LATE_MS) return `ending between ${time(end.low)} and ${time(end.high)}`
-  return `to ${time(end.high)}${doubt > PROMPT_MS ? ' or somewhat earlier' : ''}`
+  return `to ${time(end.high)}${doubt > 0 ? ` at the latest (last seen failing ${time(end.low)})` : ''}`
 }
 
 function untimedText({ day, length: { low, high, isStated } }: UntimedPhase, zone: string): string {
@@ -121,7 +121,10 @@ export function phaseLines({ phases, failed }: Figures, { clock: { zone }, now }
 
 function ledgerCostText(cost: Cost): string {
   const { budget, least, most, isBalanceExact, spentAtEnd } = cost
-  const of = `the ${budget.target}% ${budget.period.text} of ${budget.slo.name}, which allows ${amountOf(budget, budget.allowed)}`
+  const whose = budget.slo.name && ` of ${budget.slo.name}`
+  const isSaved = cost.incidents.some(({ slo }) => slo !== null)
+  const caveat = isSaved ? '' : ". That SLO isn't saved, so it may have had other outages"
+  const of = `the ${budget.target}% ${budget.period.text}${whose}, which allows ${amountOf(budget, budget.allowed)}${caveat}`
   const isOn = cost.incidents.some((each) => isFailing(each, budget.now))
   const itCost = isOn ? 'so far it has cost' : 'it cost'
   const isVague = cost.incidents.some(({ phases }) => !phases.every(isExactPhase))

@@ -35,6 +35,8 @@ export interface Viewer extends Audience {
   readonly mayWrite: boolean
   /** The answer goes to a language model. */
   readonly isModel?: true
+  /** The teams that handle their incidents in this channel. */
+  readonly handlesFor?: readonly string[]
 }
 
 /** What is known without asking the platform. */
@@ -90,9 +92,6 @@ export const asSoleReader = <A extends Standing>(asker: A): A => ({ ...asker, ha
 /** The asker with these channels' shared reviews, or without any. Only an answer that changes nothing may have them. */
 export const readingShared = <A extends Standing>(asker: A, sharing: Sharing | undefined): A =>
   sharing === asker.sharing ? asker : { ...asker, sharing }
-
-/** The asker as one of their own company in the channel itself, for work whose result they aren't shown. */
-export const asInsider = <A extends Standing>(asker: A): A => ({ ...asker, isPrivateThread: false, isOutsider: false })
 
 /** The asker in the channel or the private thread where something was written. */
 export function asAskerIn<A extends Standing>(

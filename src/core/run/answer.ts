@@ -23,7 +23,7 @@ import { callLogFields, cleanCall } from './calls.ts'
 import { aloud, deliver, takeBack } from './delivery.ts'
 import { dispatch, pinCall, runWithTimeout } from './dispatch.ts'
 import { numbersForm } from './numbers-form.ts'
-import { isKeptFromPlace, toMember } from './outsiders.ts'
+import { borrows, isKeptFromPlace, toMember } from './outsiders.ts'
 import { errorReference, errorReply, refusalOutcome } from './refusal-reply.ts'
 import { type CallRequest, type Request, readRequest } from './request.ts'
 import { awaited } from './short-answer.ts'
@@ -82,7 +82,10 @@ export async function answerRequest(read: Request, turn: AnswerTurn): Promise<An
   try {
     if (read.act === 'take-back')
       return { outcome: takeBack(read.person, context.asker), event: { outcome: 'retract' } }
-    request = { ...read, call: cleanCall(turn.meantBy(read.call, context)) }
+    const isBorrowed = read.isBorrowed || (await borrows(read.usedSlo, context))
+    // Another company may have joined by the time one of its buttons is pressed.
+    if (isBorrowed) turn.buttons.markBorrowed()
+    request = { ...read, isBorrowed, call: cleanCall(turn.meantBy(read.call, context)) }
     if (request.act === 'edit') return await openForm(request.call, turn)
 
     await checkAccess(request.call, turn)
@@ -96,7 +99,9 @@ export async function answerRequest(read: Request, turn: AnswerTurn): Promise<An
 
 /** The same for a call that was read from plain words. Somebody else may have written a forward, so its write waits for a Yes. */
 export async function answerCall(read: Candidate, turn: AnswerTurn): Promise<Answered> {
-  const meant = turn.context.asker.forwarded === undefined ? read : await confirmingWrite(read, turn.context)
+  const { asker, commands } = turn.context
+  const mustAsk = asker.forwarded !== undefined && !findSubcommand(commands, read.call)?.asksIfForwarded
+  const meant = mustAsk ? await confirmingWrite(read, turn.context) : read
   return answerRequest({ ...meant, act: 'call', isSentence: true }, turn)
 }
 
@@ -206,9 +211,11 @@ async function checkWrite({ context: { asker }, lookups }: Turn): Promise<void> 
 }
 
 /** The call with values such as "tomorrow" pinned. Throws the question that has to be answered first, if there is one. */
-async function confirmedCall(request: CallRequest, { context }: Turn): Promise<Call> {
+async function confirmedCall(request: CallRequest, { input, context }: Turn): Promise<Call> {
   if (request.ask) throw request.ask
-  // Menus, the gate and old buttons may ask for a feature that this bot doesn't have.
+  // The thread still has the values of the old text, so they'd count twice.
+  if ('edited' in input && request.carried?.length) throw new Refusal('edited', EDIT_NOT_USED)
+  // A platform's menu may be older or newer than this bot.
   if (!findSubcommand(context.commands, request.call))
     throw new Refusal('unknown-command', "I can't do that yet, so I've changed nothing.", '/nines commands')
   if (request.isPress) await askIfStale(request, context)
@@ -221,7 +228,10 @@ async function confirmedCall(request: CallRequest, { context }: Turn): Promise<C
 function fitForRequest(whole: Reply, request: CallRequest, turn: AnswerTurn): Reply {
   const { act, call, unread = [], isSentence = false, wantsWorking, finish } = request
   const calculates = isCalculation(turn.context.commands, call)
-  const short = turn.isWhole || wantsWorking ? whole : fitReply(whole, { act, call, calculates, isSentence }, turn)
+  // A typed "show the working" asks for all that its button would show.
+  const isTypedLabel = request.isPress && act === 'call' && 'say' in turn.input
+  const short =
+    turn.isWhole || wantsWorking || isTypedLabel ? whole : fitReply(whole, { act, call, calculates, isSentence }, turn)
   return withParts(finish?.(short) ?? short, ignoredCaveat(unread))
 }
 
@@ -236,8 +246,8 @@ async function address(whole: Reply, request: CallRequest, writes: boolean, turn
   const reply = lacksPrivateReplies && !writes ? aloud(fitted, call, buttons.button) : fitted
   const named = act === 'share' ? { ...asker, name: await nameOf(asker) } : asker
   const outcome = deliver(input, act, call, reply, named, buttons.button)
-  // A sum's buttons hold its figures without saying whose they are, so what they lead to could be shared.
-  if (calculates && (await isKeptFromPlace(reply, call, context, request.usedSlo)))
+  // A sum's buttons hold its figures, which mustn't be shared from there.
+  if (calculates && (await isKeptFromPlace(reply, call, context, request.isBorrowed)))
     return toMember({ ...outcome, reply: withoutButtons(outcome.reply) }, input)
   if (outcome.to === 'asker') return outcome
 
@@ -279,8 +289,11 @@ async function refuse(error: unknown, request: CallRequest | undefined, turn: An
   const refused = { call, usage: request?.usage, isInChat, isAnswer: request?.act === 'answer' }
   const bare = await refusalOutcome(refusal, refused, turn)
   const outcome = { ...bare, reply: request?.finish?.(bare.reply) ?? bare.reply }
-  const isKept = outcome.to === 'place' && (await isKeptFromPlace(outcome.reply, call, turn.context, request?.usedSlo))
+  const isKept =
+    outcome.to === 'place' && (await isKeptFromPlace(outcome.reply, call, turn.context, request?.isBorrowed))
   const event = { ...callLogFields(turn.context.commands, call), outcome: 'refusal', code: refusal.code }
+  // An edit that wasn't used leaves nothing for a follow-up either.
+  if (refusal.code === 'edited') return { outcome: isKept ? toMember(outcome, turn.input) : outcome, event }
   // Its buttons and a typed answer would finish the sum for everybody.
   if (isKept && call && isCalculation(turn.context.commands, call))
     return { outcome: toMember({ ...outcome, reply: withoutButtons(outcome.reply) }, turn.input), event }

@@ -11,6 +11,7 @@ import type { Context, Services } from '../context.ts'
 import { type Input, readableFiles } from '../input.ts'
 import { withNames } from '../names.ts'
 import { type Outcome, privateOutcome } from '../outcome.ts'
+import { caveat, withParts } from '../parts.ts'
 import { namesOf } from '../people.ts'
 import type { Event, Poster } from '../platform/adapter.ts'
 import { layOut } from '../replies/layout.ts'
@@ -19,7 +20,7 @@ import { type Model, WITHOUT_MODEL, type WithModel } from '../services/model.ts'
 import { type Answered, type AnswerTurn, answerTurn, bugEvent } from './answer.ts'
 import { createAutocomplete } from './autocomplete.ts'
 import { callLogFields } from './calls.ts'
-import { createLookups } from './lookups.ts'
+import { createLookups, readingOnce } from './lookups.ts'
 import { createNotation } from './notation.ts'
 import { errorReference, errorReply } from './refusal-reply.ts'
 import { shownAfter } from './short-answer.ts'
@@ -28,6 +29,9 @@ import { type ButtonMaker, createButtonMaker } from './stored-calls.ts'
 import { loadThread, saveThread, threadKey } from './thread.ts'
 import { controlsFor } from './turn.ts'
 import { namingUnread } from './unread-files.ts'
+
+const WITHOUT_THREAD = "I couldn't load all that I know of this thread, so I've only gone by your last message."
+
 import { createWorked } from './worked-examples.ts'
 
 export interface RunnerOptions
@@ -45,12 +49,14 @@ export interface RunnerOptions
   onUnsaved?(asker: Asker, command: string | undefined): void
   /** Keeps an input and its reply for a language model, and resolves to what the thread has to remember for that. */
   keep?(answered: Answered, turn: AnswerTurn): Promise<Answered['changes']>
+  /** Whether a message may wait minutes for the platform. It changes nothing, so its thread's next message needn't wait too. */
+  isLengthy?(text: string): boolean
   /** What the operator has put before each command's name. */
   readonly prefix: string
   readonly onEvent?: ((event: Event) => void) | undefined
 }
 
-export function createRunner(options: RunnerOptions): Bot {
+export function createRunner(options: RunnerOptions): Omit<Bot, 'fromMemory'> {
   const {
     commands,
     store,
@@ -116,9 +122,13 @@ export function createRunner(options: RunnerOptions): Bot {
     const { context, buttons, lookups } = turn
     const { asker, thread } = context
     const after = { ...context, thread: { ...thread, ...changes } }
-    const reply = await addDigests(await buttons.keep(layOut(outcome.reply)), after, buttons)
-    // A thread that couldn't be loaded mustn't be overwritten.
-    if (asker.conversation && !lookups.failure) {
+    // A follow-up may have been taken for a whole question.
+    const lacksThread =
+      asker.conversation && lookups.failure && 'say' in turn.input && outcome.reply.answer.type !== 'refusal'
+    const whole = lacksThread ? withParts(outcome.reply, caveat(WITHOUT_THREAD)) : outcome.reply
+    const reply = await addDigests(await buttons.keep(layOut(whole)), after, buttons)
+    // A thread that couldn't be loaded mustn't be overwritten, nor one that has lost the asker's data meanwhile.
+    if (asker.conversation && !lookups.failure && !context.model?.isAskerGone()) {
       const lastReply = shownAfter({ ...outcome, reply }, awaits, context)
       const saved = Promise.all([store(), options.keep?.(answered, turn).catch(onStoreProblem)]).then(
         ([opened, kept]) => saveThread(opened, asker, thread, { ...changes, ...kept, lastReply }),
@@ -131,7 +141,7 @@ export function createRunner(options: RunnerOptions): Bot {
   async function answer(input: Input, asker: Asker, model: Model | undefined, isWhole = false): Promise<Outcome> {
     const began = performance.now()
     try {
-      const turn = { ...(await openTurn(input, asker, model)), isWhole }
+      const turn = { ...(await openTurn(input, readingOnce(asker), model)), isWhole }
       const answered = await answerTurn(turn)
       // A program presses no buttons, and isn't part of any thread's talk.
       const outcome = isWhole ? answered.outcome : await finishTurn(answered, turn)
@@ -153,7 +163,8 @@ export function createRunner(options: RunnerOptions): Bot {
     answer(input, asker) {
       const run = (): Promise<Outcome> => withModel(asker, (model) => answer(input, asker, model))
       const { conversation } = asker
-      return 'say' in input && conversation ? inOrder(JSON.stringify(threadKey(asker, conversation.id)), run) : run()
+      const isQueued = 'say' in input && conversation && !options.isLengthy?.(input.say)
+      return isQueued ? inOrder(JSON.stringify(threadKey(asker, conversation.id)), run) : run()
     },
     read: async (call, asker) => (await answer({ call }, { ...asker, readOnly: ONLY_READS }, undefined, true)).reply,
     ...createAutocomplete({ commands, store, termCache }, libraryFor, (error, call) =>

@@ -1,6 +1,7 @@
 // Finds when a postmortem's outage was, as people would type it. It's all pure.
 
 import type { Clock } from '../../core/read/values.ts'
+import { misfitsIn } from '../../incidents/paste/misfits.ts'
 import { phasesOf } from '../../incidents/paste/phases.ts'
 import { UNKNOWN_SHARE } from '../../incidents/paste/read.ts'
 import type { TimedPhase } from '../../store/record.ts'
@@ -23,12 +24,20 @@ const MOST_OUTAGES = 4
 /** A timeline this far from its document's date has a mistyped year. */
 const FURTHEST_MS = 60 * DAY_MS
 
+/** After a recovery, people who look into the outage name its symptoms again. */
+function looksBack(text: string): boolean {
+  const { responded, causeFound, comesBack } = cuesOf(text)
+  return (responded || causeFound) && !comesBack
+}
+
 /** An alert or a deploy only suggests a start, and a fix an end. */
 function isStatedBy({ lines }: Timeline, { start, end }: TimedPhase): boolean {
   const saysStart = lines.some(({ at, text }) => at === start.high && cuesOf(text).start >= START.symptom)
   const saysEnd = lines.some(
     ({ at, until, text }) => until === end.low || (at === end.low && cuesOf(text).end >= END.closed),
   )
+  const mayBeSequel = lines.some(({ at, role }) => role === 'end' && at < start.high)
+  if (mayBeSequel && lines.some(({ at, text }) => at === start.high && looksBack(text))) return false
   return start.isStated && end.isStated && saysStart && saysEnd
 }
 
@@ -58,6 +67,9 @@ export function findTimes(postmortem: Postmortem, date: string | undefined, cloc
   if (!noon && !postmortem.timeline.includes(when.slice(0, 4))) return undefined
   // A page's own date may be when it was written, so the outage's day has to stand in its text.
   const hasDay = layout.entries.some(({ stamp, heading }) => (stamp.day ?? heading) !== undefined)
-  const isStated = hasDay && hasOneReading(layout, setting) && phases.every((phase) => isStatedBy(timeline, phase))
+  const summary = postmortem.passages.flatMap(({ isSummary, text }) => (isSummary ? text : [])).join('\n')
+  const isUndisputed = misfitsIn(summary, phases, { ...setting, zone }).length === 0
+  const isStated =
+    hasDay && isUndisputed && hasOneReading(layout, setting) && phases.every((phase) => isStatedBy(timeline, phase))
   return { when, timeline, isStated }
 }

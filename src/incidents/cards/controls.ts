@@ -3,13 +3,13 @@
 import { sloCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import { type Block, type Button, buttons, link, type Maybe, menu, smallText, text } from '../../core/reply.ts'
-import { plumbingCall } from '../../record/calls.ts'
 import { figuresText, incidentName } from '../../record/describe.ts'
 import { type ReadContext, type Reader, type SeenReview, suggestionsFor } from '../../record/reader.ts'
 import { backButton } from '../../slos/vague-buttons.ts'
 import type { Incident } from '../../store/record.ts'
 import { awaitsLogging, changeCall, dismissButton, settlingButtons } from '../buttons.ts'
 import type { Cost } from '../cost.ts'
+import { refOf } from '../find.ts'
 import { editableLines } from '../lines/form.ts'
 import { shareChoice } from '../lines/share-lines.ts'
 import { suggestionButtons } from '../suggestions.ts'
@@ -31,6 +31,12 @@ function changeButtons(incidents: readonly Incident[], reader: CardReader): Mayb
     .map((each) => context.button(each.isLogged ? `Change ${nameOf(each)}` : `Log ${nameOf(each)}…`, changeCall(each)))
 }
 
+/** Only a model has taken it for planned work, so people have to be able to object. */
+function objectionButton(incident: Incident, { context }: CardReader): Maybe<Button> {
+  const isGuess = incident.counts === 'planned' && incident.toldBy === 'model'
+  return isGuess && context.button("It wasn't planned", sloCall('include', { incident: refOf(incident) }))
+}
+
 function usualControls(seen: SeenReview, reader: CardReader): Block[] {
   const { context } = reader
   const { incidents } = seen
@@ -50,12 +56,13 @@ function usualControls(seen: SeenReview, reader: CardReader): Block[] {
     ...buttons([
       ...changeButtons(settled, reader),
       ...dismissible.map((each) => backButton(each, reader)),
+      ...(incidents.length === 1 ? incidents.map((only) => objectionButton(only, reader)) : []),
       context.button('Postmortem', sloCall('postmortem', which)),
       where && context.button(where.label, where.call),
     ]),
     ...menu('More', [
       add,
-      editableLines(seen, reader).length > 0 && context.button('Edit', plumbingCall('lines-form', which)),
+      editableLines(seen, reader).length > 0 && context.button('Edit', sloCall('lines-form', which)),
       context.button('Timeline', sloCall('review', { ...which, part: 'timeline' })),
       ...dismissible.map((each) => dismissButton(each, context)),
       share && context.button(share.label, share.call),

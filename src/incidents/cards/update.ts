@@ -3,10 +3,11 @@
 import { hash } from 'node:crypto'
 import { viewerOf } from '../../core/access/viewer.ts'
 import type { Asker } from '../../core/asker.ts'
+import type { Bot } from '../../core/bot.ts'
 import type { Outcome } from '../../core/outcome.ts'
 import type { LogProblem, Poster, PostOutcome } from '../../core/platform/adapter.ts'
 import { plainReply } from '../../core/replies/plain-text.ts'
-import { type CardKey, type CardState, cardQueue, MOVED } from '../../store/card-queue.ts'
+import { type CardKey, type CardState, cardQueue, MOVED, UNASKED } from '../../store/card-queue.ts'
 import type { Ms, ReviewCard } from '../../store/schema.ts'
 import { DAY_MS, localOf } from '../../values/time.ts'
 import { type Drawing, type Drawn, drawCard, notice } from './draw.ts'
@@ -43,7 +44,7 @@ async function send(card: ReviewCard, drawn: Drawn, poster: Poster, now: Ms): Pr
   if (sent.outcome === 'later') return { ...state, dueAt: now + sent.seconds * 1000 }
   // A post may have gone out, and a retry could make two cards. So it waits for the next change.
   const mayRetry = sent.outcome === 'unknown' && (ref !== null || poster.repeatable?.(workspace))
-  return { ...state, shown: '', dueAt: mayRetry ? now + RETRY_MS : null }
+  return { ...state, shown: card.shown === UNASKED ? UNASKED : '', dueAt: mayRetry ? now + RETRY_MS : null }
 }
 
 interface Sender extends Drawing {
@@ -72,6 +73,16 @@ export async function updateCards(sender: Sender, instant: Temporal.Instant): Pr
   for (const key of due) await updateCard(key, sender, instant)
   if (due.length > 0) await queue.removeUnchangedSince(instant.epochMilliseconds - RETENTION_MS)
 }
+
+/** A thread that was archived is open again, so its cards get the edits that it has refused. */
+export const wakeThread =
+  (openSender: () => Promise<Sender>): NonNullable<Bot['wakeThread']> =>
+  async ({ workspace, place }, room, now) => {
+    const sender = await openSender()
+    const queue = sender.store.use(cardQueue)
+    await queue.wake({ workspace, place, room }, now.epochMilliseconds)
+    for (const key of await queue.dueIn(workspace, now.epochMilliseconds, AT_ONCE)) await updateCard(key, sender, now)
+  }
 
 /** Has the adapter bring the cards up to date as soon as a reply is sent. Whatever that leaves waits for the next tick. */
 export function withCardUpdates(outcome: Outcome, asker: Asker, openSender: () => Promise<Sender>): Outcome {

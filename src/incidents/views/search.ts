@@ -1,6 +1,7 @@
 // Finds the reviews whose notes and lines fit some words.
 
 import type { Context } from '../../core/context.ts'
+import { hasName } from '../../documents/runbooks.ts'
 import { plural } from '../../format/numbers.ts'
 import { oneLine, shortened, withStop } from '../../format/text.ts'
 import { incidentName } from '../../record/describe.ts'
@@ -9,7 +10,7 @@ import { startOf } from '../../record/size.ts'
 import type { LineKind } from '../../store/line-groups.ts'
 import type { Incident, Line } from '../../store/record.ts'
 import { CAUSES, LESSONS, REMEDIES } from '../../values/review/kinds.ts'
-import { findEntries, matchLines, type SearchedText, searchWords } from './line-match.ts'
+import { findEntries, matchLines, searchWords } from './line-match.ts'
 import { durationText, fullDateText, notesOf } from './story.ts'
 import { linesOf, type View } from './view.ts'
 
@@ -66,16 +67,23 @@ export async function findSimilar({ words, isForCause, library, keeps }: Search,
   const linesByReview = Map.groupBy(lines, ({ review }) => review)
   const found = [...Map.groupBy(incidents.filter(keeps), ({ review }) => review)].flatMap(([review, ofReview]) => {
     const own = { lines: linesByReview.get(review) ?? [] }
-    const notes = ofReview.map(
-      ({ place, number, note }): SearchedText => ({ place, number, kind: 'incident', text: note }),
-    )
-    const match = matchLines([...linesOf(own, ...kinds), ...notes], wanted, entries)
+    const texts = [...linesOf(own, ...kinds).map(({ text }) => text), ...ofReview.map(({ note }) => note)]
+    const match = matchLines(texts.filter(Boolean), wanted, entries)
     if (!match) return []
     const openActions = linesOf(own, 'action').filter(({ isDone }) => !isDone)
     const { text, isClose, shared: sharedWords } = match
     return { incident: ofReview[0] as Incident, text, isClose, sharedWords, openActions }
   })
   return found.reverse().sort((a, b) => Number(b.isClose) - Number(a.isClose) || b.sharedWords - a.sharedWords)
+}
+
+/** One incident of each review whose notes or lines have one of an alert's names, the latest first. */
+export async function findNaming(names: readonly string[], reader: Reader): Promise<Incident[]> {
+  const isNaming = (text: string): boolean => names.some((name) => hasName(text, name))
+  const [incidents, lines] = await Promise.all([loadSearched(reader), findLines(reader, { kind: [...SEARCHED] })])
+  const reviews = new Set(lines.filter(({ text }) => isNaming(text)).map(({ review }) => review))
+  const naming = incidents.filter(({ review, note }) => reviews.has(review) || isNaming(note))
+  return [...new Map(naming.map((each) => [each.review, each])).values()].reverse()
 }
 
 /** The outages that began before this one and had much the same cause. One with an open action comes first. */

@@ -3,7 +3,6 @@
 import type { Message } from '../../core/read/message.ts'
 import { isSubject } from '../../documents/query.ts'
 import { hasAnyOf, termsOf } from '../../documents/terms.ts'
-import { parseQuestion } from '../../terms/question.ts'
 
 export const asksOfPast = hasAnyOf('before, last time, familiar, seen this, seen it, seen that')
 export const asksForRunbook = hasAnyOf('runbook, runbooks, playbook')
@@ -22,6 +21,7 @@ const FILLERS = termsOf(
 export const asksToCount = hasAnyOf(
   'log this, log it, log that, record this, record it, count this, count it, add this, add it, cost, costing, budget, downtime',
 )
+export const asksToLog = hasAnyOf('log this, log it, log that')
 const LONGEST_QUESTION = 120
 
 /** What people want to know of any alert. */
@@ -49,9 +49,6 @@ export const mayMeanAlert = ({ text, asks, values, speech }: Message): boolean =
   values.length === 0 &&
   !addressesBot(text) &&
   hasOnly([...FILLERS, ...TRIAGE], text)
-
-export const asksForCause = (message: Message): boolean =>
-  mayMeanAlert(message) && parseQuestion(message.text).aspect === 'cause'
 
 /** The rule that marks a reading as a weak guess. Its name stands here, so that a typed command needn't load the reader's rules. */
 export const WEAK_GUESS = 'a weak guess gets no card'

@@ -73,7 +73,10 @@ export const RECORD_FORMS: readonly PlainForm[] = [
     async read({ name, time }, { text }, scene) {
       const now = utcText(scene.clock.now.epochMilliseconds)
       const ended = await justEnded(name, scene)
-      const values = words(text).includes('again') ? { phase: `since ${time ?? now}` } : { end: 'running' }
+      const values =
+        words(text).includes('again') && !(ended && hasNoEnd(ended))
+          ? { phase: `since ${time ?? now}` }
+          : { end: 'running' }
       return ended && sloCall('edit', { incident: refOf(ended), ...values })
     },
   },
@@ -154,10 +157,14 @@ export const RECORD_FORMS: readonly PlainForm[] = [
     templates: [
       "[<sorry>] {incident} (is still (down|failing|ongoing|happening|going [on])|(isn't|is not) over [yet])",
     ],
-    examples: ['U1 is still going'],
+    examples: ['#1 is still going'],
     after: `${SAVED} || checkout was down from 16:02 to 16:49`,
-    read(_, { text }) {
+    read(_, { text }, { review, thread }) {
       const { incident } = pointerIn(text)
+      const known = review?.incidents.find(({ number }) => number === Number(incident))
+      // It can't run without a start, and a question for that would leave the gate open. So what goes on counts from now.
+      if (known?.phases.some(({ kind }) => kind === 'untimed') && thread.subject?.slo)
+        return sloCall('tell', { name: thread.subject.slo, when: 'since now' })
       return isOutageNumber(incident) ? sloCall('edit', { incident, end: 'running' }) : undefined
     },
   },

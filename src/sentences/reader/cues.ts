@@ -21,7 +21,7 @@ const VERBS = [
 ].join('|')
 /** A clause that tells Nines to do something. In "search was down" and "page fired", the first word is no verb. */
 export const ORDERS = opening(
-  String.raw`(?:${VERBS})(?!'s| (?:it|that) (?:an? |\d)| (?:is|was|were|has|had|went|came|got|keeps|\w+ed|down (?:for|from|since)|errors?)\b)`,
+  String.raw`(?:${VERBS})(?!'s| (?:it|that) (?:an? |\d)| (?:is|was|were|has|had|went|came|got|keeps|\w+ed|down (?:for|from|since)|errors?|and \w+ (?:both|were|are))\b)`,
   "(?:(?:i|we) )?(?:need|want|would like) (?:an?|the|some|you)|let'?s",
 )
 /** "Log 20 minutes" reports an outage, although it's an order. */
@@ -33,7 +33,7 @@ export const BEFORE_QUESTION =
 export const MEANWHILE = / (?=(?:while|even though|although|despite) )/i
 
 export const WHAT_IF = any(
-  "if|suppos(?:e|ing)|assum\\w+|imagine|hypothetical\\w*|^say|let'?s say|would(?:'ve)?|^had it|in case",
+  "if|suppos(?:e|ing)|assum(?:e|ing)|imagine|hypothetical\\w*|^say|let'?s say|would(?:'ve)?|^had it|in case",
 )
 export const FUTURE = any("will|\\p{L}+'ll|going to|plan(?:ning)? to|tomorrow|next week")
 export const NOT_PRODUCTION = any('staging|sandbox|drill|game ?day|test env\\w*')

@@ -2,12 +2,13 @@
 
 import type { ScannedValue } from '../../core/read/values.ts'
 import { hasAnyOf } from '../../documents/terms.ts'
-import { withoutValues } from '../../values/outage/vocabulary.ts'
+import type { Ms } from '../../store/schema.ts'
+import { hasOtherTopic, withoutValues } from '../../values/outage/vocabulary.ts'
 import { words } from '../../values/scan/words.ts'
 import { cuesOf, END, START } from '../../values/timeline/cues.ts'
-import { valuesIn, withoutDenied } from '../../values/values.ts'
+import { hasTime, valuesIn, withoutDenied } from '../../values/values.ts'
 import { surelyMeans } from '../models/review.ts'
-import { ENDED, NOT_UNTIL, STARTED } from './cues.ts'
+import { ENDED, GOES_ON, NOT_UNTIL, STARTED } from './cues.ts'
 
 export interface Edge {
   readonly time: ScannedValue
@@ -30,7 +31,7 @@ function roleOf(clause: string): Role | undefined {
   const learned = learnedEdge(clause)
   // "No errors until 9:05" is a start, and "not fixed until 9:35" an end.
   if (NOT_UNTIL.test(clause)) return learned && { edge: learned, isNamed: true }
-  const starts = STARTED.test(clause)
+  const starts = STARTED.test(clause) || (words(clause)[0] === 'since' && isTerse(clause))
   const ends = ENDED.test(clause)
   if (starts && ends) return undefined
   if (starts || ends) return { edge: starts ? 'start' : 'end', isNamed: true }
@@ -38,7 +39,9 @@ function roleOf(clause: string): Role | undefined {
   if (end >= END.works) return { edge: 'end', isNamed: end >= END.service }
   if (start >= START.symptom && !noticed) return { edge: 'start', isNamed: false }
   // A time with a word or two beside it could be either.
-  return learned && !noticed && !isTerse(clause) ? { edge: learned, isNamed: false } : undefined
+  return learned && !noticed && (!isTerse(clause) || hasOtherTopic(clause))
+    ? { edge: learned, isNamed: false }
+    : undefined
 }
 
 const isTerse = (text: string): boolean => words(withoutValues(text)).length <= 2
@@ -46,20 +49,43 @@ const isTerse = (text: string): boolean => words(withoutValues(text)).length <= 
 /** Each clause has to be scanned alone, since the scanner joins "restarted at 9:30, and back at 9:41" into a range. */
 export const clausesOf = (stated: string): string[] => stated.split(/[,;.!] | (?:and|but|then) /)
 
+/** In "it broke after lunch, 13:10 to be exact", the time belongs to the clause before it. */
+function timedClauses(stated: string): string[] {
+  return clausesOf(stated).map((clause, at, all) => {
+    const before = all[at - 1]
+    const leadsWithTime = valuesIn(clause.trim()).some(({ kind, from }) => kind === 'time' && from === 0)
+    return before !== undefined && leadsWithTime && !hasTime(before) && !hasOtherTopic(clause)
+      ? `${before} ${clause}`
+      : clause
+  })
+}
+
 /** An edge is left out if two times have the same claim to it. */
 export function edgesIn(stated: string): Edges {
-  const found = clausesOf(withoutDenied(stated)).flatMap((clause) => {
+  const found = timedClauses(withoutDenied(stated)).flatMap((clause) => {
     const times = valuesIn(clause).filter(({ kind }) => kind === 'time' || kind === 'range')
     const [time] = times
     const role = times.length === 1 && time?.kind === 'time' ? roleOf(clause.trim()) : undefined
-    return role && time ? { ...role, time } : []
+    return role && time ? { ...role, time, isLearned: learnedEdge(clause.trim()) === role.edge } : []
   })
   const only = (edge: keyof Edges): Edge | undefined => {
     const all = found.filter((each) => each.edge === edge)
     const best = all.some(({ isNamed }) => isNamed) ? all.filter(({ isNamed }) => isNamed) : all
-    return best.length === 1 ? best[0] : undefined
+    const [edgeTime, rival] = best.length > 1 ? best.filter(({ isLearned, isNamed }) => isLearned && !isNamed) : best
+    return rival ? undefined : edgeTime
   }
   return { start: only('start'), end: only('end') }
+}
+
+const saysHowLong = hasAnyOf('lasted, lasting, for')
+
+/** The length in "it began at 22:40 and lasted 45 minutes", if its clause is about nothing else. */
+export function lastedIn(stated: string): Ms | undefined {
+  const lengthsIn = (text: string): ScannedValue[] => valuesIn(text).filter(({ kind }) => kind === 'length')
+  const [clause = '', other] = clausesOf(withoutDenied(stated)).filter((each) => lengthsIn(each).length > 0)
+  const [length, second] = lengthsIn(clause)
+  if (!length || other || second || GOES_ON.test(stated) || words(clause).includes('first')) return undefined
+  return saysHowLong(clause) && !hasOtherTopic(clause) ? 1000 * length.value : undefined
 }
 
 const isLate = hasAnyOf('afternoon, evening, last night, tonight')

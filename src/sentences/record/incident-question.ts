@@ -29,7 +29,7 @@ import { deployCall } from './ledger-question.ts'
 import { incidentMeant, windowAsked } from './meant-incident.ts'
 import { ONLY_GOES_ON, parseQuery } from './query.ts'
 import { measure, REVIEW_CALLS } from './review-calls.ts'
-import { ASKS_ADVICE, ASKS_WHEN, turnedForFreeze } from './topic.ts'
+import { ASKS_ADVICE, ASKS_WHEN, SERVICE_RETURNS, turnedForFreeze } from './topic.ts'
 
 const isOfMany = hasAnyOf('incidents, outages, our slos, services')
 const isOfTeam = hasAnyOf('the, our, we, was, it, this, that, here')
@@ -43,6 +43,7 @@ const ALIKE: readonly (readonly Meaning[])[] = [
   ['cost', 'left', 'met'],
   ['actions', 'owner'],
   ['length', 'time-to-recover'],
+  ['burn', 'cost'],
   ['between', 'time-from-detection'],
 ]
 
@@ -86,8 +87,8 @@ function callFor(rest: string, message: Message, { slos }: Scene): Call | undefi
   if (isVerdict || ask === 'met' || (!ask && message.targets.length > 0)) return measure(verdictMeasure(message))
   if (!ask) return undefined
   const [call] = REVIEW_CALLS[ask]
-  if (ask === 'between') return betweenCall(rest) ?? call
-  if (ask === 'recall') return undefined
+  if (ask === 'between' || ask === 'time-from-detection') return betweenCall(rest) ?? call
+  if (ask === 'recall' || (ask === 'recovery' && SERVICE_RETURNS.test(rest))) return undefined
   return ask === 'credit' && message.targets.length > 0 ? withArguments(call, { tiers: rest }) : call
 }
 
@@ -159,7 +160,8 @@ export const INCIDENT_QUESTION: Intent<Scene> = {
     const isBare = which.incident !== undefined && words(rest).length <= 4 && words(rest).at(-1) === 'it'
     const found = callFor(rest, message, scene) ?? (isBare ? REVIEW_CALLS.summary[0] : undefined)
     const call = found && withValues(found, rest, message, scene)
-    if (!call || (call.form === 'similar' && which.incident)) return undefined
+    // Words in quotes are searched for as they are.
+    if (!call || (call.form === 'similar' && (which.incident || message.text.includes('"')))) return undefined
     // A search of the past and general advice still compete with the team's documents.
     if (call.form === 'similar') return { call: withArguments(call, { text: subjectIn(rest), cause: 'yes' }) }
     return {

@@ -1,10 +1,12 @@
 // Works out which SLO a row of a channel's list was on, and who could see it.
 
-import type { Hold, Incident, Origin } from '../record.ts'
+import type { Hold, Origin } from '../record.ts'
 import { windowMs } from '../record-expiry.ts'
-import { type Ms, SEVERAL, type SloRow } from '../schema.ts'
+import type { Ms, SloRow } from '../schema.ts'
+import type { Incident } from './incident.ts'
 import { idFor } from './logged.ts'
 import { DAY_MS, KEPT_MS, type Old, type OldOutage, type OldSubject, OPEN } from './old.ts'
+import { SEVERAL } from './old-tables.ts'
 
 export interface Affected extends Pick<Incident, 'service' | 'objective'> {
   readonly slo: SloRow | undefined
@@ -12,7 +14,7 @@ export interface Affected extends Pick<Incident, 'service' | 'objective'> {
   readonly isGuess?: boolean
 }
 
-const keyOf = (name: string): string =>
+export const keyOf = (name: string): string =>
   name.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase().replace(/\s+/g, ' ').trim()
 
 /** A channel's own SLOs, or else those that others share. */

@@ -1,4 +1,4 @@
-// Fills the record's tables from those of schema 29, one workspace at a time, and empties those.
+// Fills the record's tables from those of schema 29, one workspace at a time, and drops those.
 
 import { sql } from 'kysely'
 import { type RecordTables, recordOf } from '../record-rows.ts'
@@ -6,9 +6,11 @@ import type { Db } from '../schema.ts'
 import { convertLog } from './decisions.ts'
 import { type Converted, convertLogged } from './logged.ts'
 import { loadOld } from './old.ts'
+import { withOpenFacts } from './open-facts.ts'
 import { convertOverrides } from './overrides.ts'
 import { repoint } from './repoint.ts'
 import { convertLines, convertReviews, type ReviewIds, reviewIds } from './reviews.ts'
+import { withThreadFigures } from './thread-figures.ts'
 import { convertUnconfirmed } from './unconfirmed.ts'
 
 const ROWS_AT_ONCE = 200
@@ -44,7 +46,7 @@ function numbered(all: readonly Converted[], idOf: ReviewIds): Converted[] {
 
 async function convertWorkspace(db: Db, workspace: string): Promise<void> {
   const old = await loadOld(db, workspace)
-  const found = convertUnconfirmed(old, convertLogged(old))
+  const found = convertUnconfirmed(withOpenFacts(withThreadFigures(old)), convertLogged(old))
   const idOf = reviewIds(
     old,
     found.incidents.map(({ incident }) => incident),
@@ -70,5 +72,5 @@ export async function convertRecord(db: Db): Promise<void> {
     union select workspace from threads union select workspace from review_cards`.execute(db)
   for (const { workspace } of rows) await convertWorkspace(db, workspace)
   // A second copy of people's words would outlive whatever they delete or correct from now on.
-  for (const name of OLD_TABLES) await db.deleteFrom(name).execute()
+  for (const name of OLD_TABLES) await db.schema.dropTable(name).execute()
 }

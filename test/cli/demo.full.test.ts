@@ -1,0 +1,124 @@
+// Each line that the demo suggests gets a good answer on any date, and the demo leaves the operator's data alone.
+
+import { spawnSync } from 'node:child_process'
+import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { expect, onTestFinished, test } from 'vitest'
+import { operator } from '../../adapters/console/receive.ts'
+import { beginDemo } from '../../src/cli/demo.ts'
+import { demoConfig, JOBS, nextSteps, STORY, SUGGESTIONS } from '../../src/cli/demo-team.ts'
+import { open } from '../../src/cli/open.ts'
+import { sloCall } from '../../src/core/call.ts'
+import { plainReply } from '../../src/core/replies/plain-text.ts'
+import { DEMO_ANSWERS, THREAD_ANSWERS } from '../support/demo.ts'
+
+const THREAD_SUGGESTIONS = Object.values(JOBS).flat()
+
+async function openDemo(time = '2027-01-01T12:00[UTC]') {
+  const now = Temporal.ZonedDateTime.from(time)
+  const asker = { ...operator(now.toInstant()), zone: async () => now.timeZoneId, conversation: { id: 'prompt' } }
+  const { parts, ...empty } = await open(demoConfig(), {})
+  onTestFinished(parts.close)
+  await parts.store()
+  const { bot, greeting } = await beginDemo(empty.bot, asker)
+  const ask = async (say: string): Promise<string> => plainReply((await bot.answer({ say }, asker)).reply)
+  return { bot, greeting, asker, ask }
+}
+
+test.each([
+  '2027-01-01T00:00[UTC]',
+  '2028-02-29T23:59[Pacific/Kiritimati]',
+  '2027-03-29T00:30[Europe/Berlin]',
+  '2027-11-07T01:30[America/Los_Angeles]',
+  '2041-07-31T14:10[Asia/Kathmandu]',
+])('the suggestions work in either order on %s', async (time) => {
+  const { bot, greeting, asker, ask } = await openDemo(time)
+
+  expect(plainReply({ blocks: greeting, answer: { type: 'help' } })).toMatch(
+    /#2 on payments is unconfirmed: 36 minutes.*had this before\?.*#1 on payments.*22 minutes/s,
+  )
+  expect(await ask('log it')).toMatch(/^Logged #2 on payments: 36 minutes/)
+  for (const say of [...THREAD_SUGGESTIONS, ...THREAD_SUGGESTIONS.toReversed()]) {
+    const answer = await ask(say)
+    expect(answer, say).toMatch(THREAD_ANSWERS[THREAD_SUGGESTIONS.indexOf(say)] as RegExp)
+  }
+
+  const [override = '', audit = '', report = ''] = nextSteps(Temporal.ZonedDateTime.from(time).subtract({ days: 1 }))
+  expect(await ask(override)).toContain('opened the gate for payments')
+  expect(await ask('can we deploy?')).toMatch(
+    /^Yes, you can deploy. @you has opened the gate(?!.*minutes left.*minutes left)/,
+  )
+  expect(await ask(audit)).toContain('shipping the fix')
+  expect(await ask(report)).toContain('300ms')
+
+  await bot.answer({ call: sloCall('move-on') }, asker)
+  for (const say of [...SUGGESTIONS, ...SUGGESTIONS.toReversed()])
+    expect(await ask(say), say).toMatch(DEMO_ANSWERS[SUGGESTIONS.indexOf(say)] as RegExp)
+
+  await bot.answer({ call: sloCall('move-on') }, asker)
+  expect(await ask(STORY)).toMatch(/^#4 on search is unconfirmed.*From when to when/s)
+})
+
+test("it stores nothing, and doesn't read the operator's settings", () => {
+  const cwd = mkdtempSync(join(tmpdir(), 'nines-demo-'))
+  onTestFinished(() => rmSync(cwd, { recursive: true }))
+  const { status, stdout } = spawnSync(process.execPath, [join(import.meta.dirname, '../../src/main.ts'), 'demo'], {
+    cwd,
+    env: { DATA_DIR: cwd, SLACK_BOT_TOKEN: 'not a token' },
+    input: 'log it\n/new\nhow is payments doing?\n/slo review 3\n/slo set api 99.9',
+    encoding: 'utf8',
+  })
+
+  expect(status).toBe(0)
+  for (const shown of [...THREAD_SUGGESTIONS, ...SUGGESTIONS, 'Logged #2', 'Saved: api'])
+    expect(stdout).toContain(shown)
+  expect(stdout.split('This is a direct chat')[1]).toContain('34 spent')
+  expect(stdout, "the review's card").toMatch(/#3 on checkout.*Postmortem.*Edit/s)
+  expect(readdirSync(cwd)).toEqual([])
+})
+
+test.each([
+  ['have we had this before?', /#1 on payments, 14 December.*bank timeout too low/s],
+  ['log it || show me incident 1 || what was the cause?', /Cause: a config push set the bank timeout too low$/],
+  ['log it || /slo review 1 || summary', /22 minutes, on 14 December(?!.*300ms)/s],
+  ['show me incident 1 || what was the cause?', /Cause: a config push(?!.*300ms)/s],
+  ['log it || have we had this before? || summary', /36 minutes/],
+  ['log it || who owns the CI timeout check?', /reject timeouts.*Raj/s],
+  ['log it || search was down for 10 minutes today', /^(?!#3 on payments)#3.* is unconfirmed/],
+  ['log it || how did we do in December?', /December 2026/],
+  ['log it || what is an override?', /open the gate/],
+  ['log it || we were down 47 minutes, our SLO is 99.9% over 30 days', /^As a what-if.*on top of what's on record/s],
+  ['log it || we were down 47 minutes, our SLO is 99.9% over 30 days || /slo', /payments: 9 minutes left/],
+  ['who owns that open action?', /reject timeouts.*Raj/],
+  ['log it || who owns that open action?', /reject timeouts.*Raj/],
+  ['log it || mark that action as done', /^Should I close “reject timeouts/],
+  ['what are the open actions?', /reject timeouts/],
+  ['how do we prevent this?', /Configuration error.*still open: reject timeouts/s],
+  ['log it || how do we prevent this?', /Configuration error.*still open: reject timeouts/s],
+  ['is there a runbook for this?', /^I'm not sure that your documents cover that/],
+  ['what runbooks do we have?', /^I can search 5 documents/],
+  ['what happened last time?', /22 minutes.*bank timeout too low/s],
+  ['what happened last time? || how long was it down?', /36 minutes/],
+  ['log it || did the old action get done?', /reject timeouts.*overdue/],
+  ['log it || was this worse than #1?', /^I can't find that/],
+  ['log it || what is our SLO?', /^The target is 99.9% over 30 days/],
+  ['log it || how long did it take us to notice?', /^I don't know exactly when it was detected/],
+  ["log it || quiz me || I don't know", /^The answer is/],
+  ['log it || what did that cost us? || where does 28% come from?', /12 of 43 minutes/],
+  ['mark the timeout action done || log it || yes', /^I can't tell what that yes is for/],
+  ['log it || who fixed it?', /^I can't find that/],
+  ['what did that cost us? || yes', /^Should I log this outage\?/],
+  ['what did that cost us? || yes || yes', /^Logged #2 on payments: 36 minutes/],
+  ['what did that cost us? || yep', /^Should I log this outage\?/],
+  ['what did that cost us? || yes please', /^Should I log this outage\?/],
+  ['what did that cost us? || thanks', /^$/],
+  ['it was down 14:00 to 14:41', /^Should I change #2 on payments: start 14:05 → 14:00\?/],
+  ['it was down yesterday 14:00 to 14:41', /^Should I change #2 on payments: start 14:05 → 14:00\?/],
+])('in a thread of yesterday: %s', async (said, expected) => {
+  const { ask } = await openDemo()
+  let last = ''
+  for (const say of said.split(' || ')) last = await ask(say)
+
+  expect(last).toMatch(expected)
+})
