@@ -12,7 +12,7 @@ import { BLIND, FIELD, ids, QUERIES } from '../queries.ts'
 const fileOf = (entry: Entry): string => `content/${isSystem(entry) ? 'system' : entry.type}s/${entry.id}.md`
 
 /** Not today's date, so that an old checkout passes, and so does a new entry while others wait for their check. */
-const LAST_RELEASE = /^## [\d.]+ \((.+)\)$/m.exec(readFileSync(join(ROOT, 'CHANGELOG.md'), 'utf8'))?.[1] ?? ''
+const LAST_RELEASE = /^## \d\S+ \((.+)\)$/m.exec(readFileSync(join(ROOT, 'CHANGELOG.md'), 'utf8'))?.[1] ?? ''
 
 function* conceptProblems(entry: Concept, library: Library): Generator<string> {
   const steps = { Check: entry.check, 'Do now': entry.doNow, Prevent: entry.prevent }

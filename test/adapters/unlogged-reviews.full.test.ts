@@ -23,7 +23,7 @@ test.each(PLATFORMS)("on %s, an open SLO only passes on a public channel's figur
     for (const [nth, other] of places.all.entries()) {
       if (other === where) continue
       const found = new Set(
-        places.sentTo(where).match(new RegExp(`zebra${other}|(?<!mean |median )\\b5${nth + 1} min`, 'g')),
+        places.sentTo(where).match(new RegExp(`zebra${other}|(?<!mean |median |repair: )\\b5${nth + 1} min`, 'g')),
       )
       // On Discord, direct messages belong to no server.
       const getsFigures = other === 'public' && (where === 'private' || platform === 'Slack')

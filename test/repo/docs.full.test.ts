@@ -169,6 +169,7 @@ describe('the documentation', () => {
         ?.match(/^[|-] [^`\n]*$/gm)
         ?.flatMap((row) => row.match(/\d+ of \d+|\d+%/g) ?? []) ?? []
 
+    expect(figures('README.md').length).toBeGreaterThan(3)
     expect(figures('docs/accuracy.md')).toEqual(expect.arrayContaining(figures('README.md')))
   })
 

@@ -30,7 +30,6 @@ test.each([
   [`${SAVED} || api was down yesterday, 2 of the 3 hours were planned`, 60],
   [`${SAVED} || api was down for 1 hour, 20 minutes of it unplanned`, 20],
   [`${SAVED} || api maintenance was planned for 30 minutes but took 50`, 20],
-  [`${SAVED} || the api upgrade was scheduled for 02:00-03:00 but we weren't back until 03:25`, 25],
   [`${SAVED} || api was down 20 minutes yesterday and we had 10 minutes of planned maintenance on Monday`, 20],
   [`${SAVED} || api was down 3 hours, 2 of which were planned maintenance`, 60],
   [`${SAVED} || api was down 3 hours yesterday, 1 hour of which was unplanned`, 60],
@@ -40,6 +39,12 @@ test.each([
   ['maintenance was planned for 09:00-09:30 but overran until 09:50 || 99.9', 20],
 ])('%s', async (messages, minutes) => {
   expect((await played(messages)).reply.answer.spentSeconds).toBe(60 * minutes)
+})
+
+test('an upgrade that ran over is asked about, and then only its overrun counts', async () => {
+  const said = `${SAVED} || the api upgrade was scheduled for 02:00-03:00 but we weren't back until 03:25`
+
+  expect((await played(said, 'Yes')).reply.text).toContain('25 spent')
 })
 
 test.each(['3h, partly planned', '1h of which 2h planned'])('/slo log api %s is asked about', async (line) => {
