@@ -7,6 +7,8 @@ const T = { thread: 'T' }
 const LOGGED = '/slo log checkout 09:00-12:00 35%'
 const IN_PHASES = [LOGGED, '10% until 09:20, then 50%', 'yes']
 const NO_SHARE = 'checkout had errors yesterday 09:00-09:30'
+const OVERNIGHT =
+  "Catching up on the incident from Sunday night. Checkout broke at 23:40 and wasn't fixed until 00:20 Monday morning"
 
 async function lastReply(said: readonly string[], who = {}) {
   const team = await openTeam()
@@ -53,12 +55,26 @@ test.each([
     'note 1: Hana',
   ],
   [[LOGGED, 'it was more like 12%', '12%'], 'share 35% → 12%'],
+  [[OVERNIGHT], 'Was the outage on Sun 2 May?'],
+  [['got paged last night. checkout hard down 02:05 to 02:31'], 'today 02:05'],
+  [['got paged last night. checkout hard down 22:05 to 22:31'], 'yesterday 22:05'],
+  [[NO_SHARE, 'so fully down until 09:10, then 20% failing until 09:30'], '100%, then 20%'],
+  [[NO_SHARE, 'fully down until 09:10 and 20% failing until 09:30'], "I've changed nothing"],
+  [['checkout failed from 13:00, 10% for 20 minutes, then full for 12'], '32 minutes in 2 phases'],
+  [['checkout was down 13:00-13:30, 10% at first, then everybody'], 'unknown share'],
+  [['checkout was down 13:00-13:30 for 10% of users, the disk was full'], '10% of users'],
+  [[LOGGED, 'Should we be holding off on releases for now?'], 'Freeze releases'],
 ])('%j gets “%s”', async (said, expected) => {
   expect((await lastReply(said)).text).toContain(expected)
 })
 
 test("a guest's answer fills in nothing by itself", async () => {
   expect((await lastReply([NO_SHARE, 'roughly 1 in 10 requests failed'], GUEST)).text).not.toContain('Corrected')
+})
+
+test("a release's day isn't the outage's", async () => {
+  const { text } = await lastReply([LOGGED, 'We have a big release planned for Monday, can it go ahead?'])
+  expect(text).not.toContain('Should I change')
 })
 
 test('a length in small talk moves no end', async () => {

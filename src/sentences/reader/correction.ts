@@ -20,10 +20,10 @@ import { DAY_MS } from '../../values/time.ts'
 import { cuesOf, END } from '../../values/timeline/cues.ts'
 import { blankOut, hasTime, isShare, isTimed, namesDay, valuesIn, withoutDenied } from '../../values/values.ts'
 import { chanceOfMeaning, surelyMeans } from '../models/review.ts'
-import { CORRECTS, LONGER, OURS, PAST, UNSURE, WIDER } from './cues.ts'
+import { CORRECTS, DEPLOYS, LONGER, OURS, PAST, UNSURE, WIDER } from './cues.ts'
 import { clausesOf, type Edge, edgesIn } from './edges.ts'
 import { phaseByEdges } from './first-report.ts'
-import { phaseMeant, phasesByShares } from './parts.ts'
+import { hasSeveralShares, inParts, phaseMeant, phasesByShares } from './parts.ts'
 import { isRelapse, withRelapse } from './relapse.ts'
 import type { Scene } from './scene.ts'
 import { firstDayOf, isDayOfOutage, onDay, toldDay } from './told-day.ts'
@@ -155,6 +155,7 @@ function timeValues(scene: Scene, known: Figures): NewValues {
 }
 
 function shareValue({ stated, report }: Scene, known: Figures): string | undefined {
+  if (hasSeveralShares(stated)) return undefined
   const old = known.phases.at(-1)?.share
   const { percent, of } = { ...deniedSuccess(stated), ...report.change }
   const shares = valuesIn(withoutDenied(stated)).filter(isShare)
@@ -174,9 +175,11 @@ function endsNow({ stated }: Scene, known: Figures): boolean {
 }
 
 /** "It was yesterday, not today" moves the whole outage. */
-function onOtherDay({ stated, turn: { clock } }: Scene, known: Figures): Figures | undefined {
+function onOtherDay({ stated, typed, turn: { clock } }: Scene, known: Figures): Figures | undefined {
   const day = toldDay(stated, clock)
   if (!day || hasTime(stated) || isRunning(known) || day.equals(firstDayOf(known, clock))) return undefined
+  // A release's day is mostly still to come.
+  if ((DEPLOYS.test(typed) || PLANNED.test(stated)) && !PAST.test(stated) && !CORRECTS.test(stated)) return undefined
   const isMeant = !hasOtherTopic(withoutDenied(stated)) || (CORRECTS.test(stated) && isDayOfOutage(stated))
   return isMeant ? onDay(known, day, clock) : undefined
 }
@@ -251,10 +254,12 @@ export function findCorrection(scene: Scene, known: Figures): Figures | undefine
   // An outage that only has a day has no length that a first time of day could keep.
   const day = first?.kind === 'untimed' && first.length.high === null && dateText(first.day, turn.clock.zone)
   const placed = day && phaseByEdges(scene, first.share, day)
-  if (placed && placed.end.low <= turn.now) return withShare(scene, { phases: [placed], failed, counts })
+  if (placed && placed.end.low <= turn.now)
+    return inParts(scene, withShare(scene, { phases: [placed], failed, counts }))
   if (isRelapse(stated)) return withRelapse(scene, known)
   const stepped = phasesByShares(scene, known)
   if (stepped) return { phases: stepped, failed, counts }
+  if (hasSeveralShares(stated)) return undefined
   const moved = onOtherDay(scene, known)
   const values = newValues(scene, known)
   const hasValues = Object.values(values).some((value) => value !== undefined)

@@ -26,6 +26,7 @@ import { blankOut, hasTime, isShare, namesDay, valuesIn } from '../../values/val
 import { chanceOfMeaning, surelyMeans } from '../models/review.ts'
 import { GOES_ON, OURS, OUTAGE, PAST, UNSURE } from './cues.ts'
 import { type Edge, edgesIn, inPartOfDay, lastedIn } from './edges.ts'
+import { inParts } from './parts.ts'
 import type { Scene } from './scene.ts'
 import { hasReadDay, isDayOfOutage, onDay, toldDay } from './told-day.ts'
 import { deniedSuccess, saysDown } from './told-share.ts'
@@ -219,7 +220,8 @@ export function findOutages(scene: Scene): NewOutage[] {
   const clear = clearFigures(scene).map((figures) => onToldDay(figures, scene))
   const open = clear.length === 0 ? openPhase(scene) : undefined
   const all: Figures[] = open ? [{ phases: [open], failed: null, counts: 'yes' }] : clear
-  const possible = all.filter((figures) => unlessRefused(() => checkTimes(figures, turn.now) ?? true))
+  const parted = all.length === 1 ? all.map((figures) => inParts(scene, figures)) : all
+  const possible = parted.filter((figures) => unlessRefused(() => checkTimes(figures, turn.now) ?? true))
   const severity = severityIn(stated)
   const details = severity ? { severity } : {}
   return affectedIn(scene).flatMap((on) => possible.map((figures) => ({ kind: 'outage', on, figures, details })))

@@ -4,13 +4,16 @@ import type { ScannedValue } from '../../core/read/values.ts'
 import { unlessRefused } from '../../core/refusal.ts'
 import { readInstant } from '../../incidents/instants.ts'
 import { type ShareFrom, steppedPhases } from '../../incidents/paste/shares.ts'
-import { exactly } from '../../record/phases.ts'
+import { exactly, UNKNOWN_SHARE } from '../../record/phases.ts'
 import { startOf } from '../../record/size.ts'
 import type { Figures, Phase } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { EVERYBODY } from '../../values/outage/share.ts'
+import { wordSet } from '../../values/scan/chat-words.ts'
 import { words } from '../../values/scan/words.ts'
-import { isShare, valuesIn, withoutDenied } from '../../values/values.ts'
+import { hasTime, isShare, valuesIn, withoutDenied } from '../../values/values.ts'
+import { CORRECTS } from './cues.ts'
+import { clausesOf } from './edges.ts'
 import type { Scene } from './scene.ts'
 import { percentOf, saysDown, statedPercent } from './told-share.ts'
 import { hitsEverybody } from './unmarked-share.ts'
@@ -23,12 +26,42 @@ interface Part {
   readonly isFrom: boolean
 }
 
-function partOf(text: string): Part | undefined {
-  const values = valuesIn(text)
+const WHOLLY = wordSet('full fully total totally complete completely entirely hard')
+const OUT = wordSet('down out outage offline')
+const BEFORE_EXTENT = wordSet('for until till from')
+
+/** "Fully down" and a bare "full for 12", but not "the disk was full for an hour". */
+function saysFull(text: string): boolean {
+  const said = words(text).filter((word) => word !== 'then')
+  const [first = '', second] = said
+  if (WHOLLY.has(first) && (second === undefined || BEFORE_EXTENT.has(second))) return true
+  return said.some((word, at) => OUT.has(word) && WHOLLY.has(said[at - 1] ?? ''))
+}
+
+const saysAll = (text: string): boolean =>
+  saysFull(text) || EVERYBODY.test(text) || saysDown(text) || hitsEverybody(text)
+
+const isDenied = (text: string): boolean => words(text).some((word) => word === 'not' || /n'?t$/.test(word))
+
+/** Whether it gives different shares for different times, so that none of them is the whole outage's. */
+export function hasSeveralShares(stated: string): boolean {
+  const kept = withoutDenied(stated)
+  const steps = kept.split(' then ')
+  const hasSteps = steps.length > 1
+  if (!hasSteps && (!hasTime(kept) || CORRECTS.test(stated))) return false
+  // Beside a share, a plain "down" only says that something failed.
+  const isAll = hasSteps ? saysAll : saysFull
+  const percents = (hasSteps ? steps : clausesOf(kept)).flatMap((text) => {
+    const shares = valuesIn(text).filter(isShare).map(percentOf)
+    return shares.length === 0 && isAll(text) && !isDenied(text) ? 100 : shares
+  })
+  return new Set(percents.filter((percent) => percent > 0)).size > 1
+}
+
+function partOf(text: string, values: readonly ScannedValue[] = valuesIn(text)): Part | undefined {
   const [share, second] = values.filter(isShare)
   const [extent, other] = values.filter((value) => !isShare(value))
-  const isAll = EVERYBODY.test(text) || saysDown(text) || hitsEverybody(text)
-  if (second || other || !(share || isAll)) return undefined
+  if (second || other || !(share || saysAll(text))) return undefined
   const before = words(text.slice(0, extent?.to))
   const isFrom = extent?.kind === 'time' && ['from', 'since', 'at', 'after'].some((word) => before.includes(word))
   return { percent: share ? percentOf(share) : 100, extent, isFrom }
@@ -45,9 +78,19 @@ function endOfPart({ extent, isFrom }: Part, from: Ms, scene: Scene): Ms | undef
   return extent?.kind === 'number' && hasMinutes ? from + 60_000 * extent.value : undefined
 }
 
+/** In "from 13:00, 10% for 20 minutes", the time is the known start, and the length is the part's. */
+function openingPart(text: string, known: Figures, scene: Scene): Part | undefined {
+  const isStart = (value: ScannedValue): boolean =>
+    value.kind === 'time' && readTime(value, startOf(known), scene) === startOf(known)
+  const others = valuesIn(text).filter((value) => !isStart(value) && value.kind !== 'day')
+  return partOf(text) ?? (others.some(({ kind }) => kind === 'length') ? partOf(text, others) : undefined)
+}
+
 /** Such as "100% until 03:27, then 10%". Undefined unless every part has a share, and a start that follows from the words. */
 export function phasesByShares(scene: Scene, known: Figures): readonly Phase[] | undefined {
-  const parts = withoutDenied(scene.stated).split(' then ').map(partOf)
+  const parts = withoutDenied(scene.stated)
+    .split(' then ')
+    .map((text, at) => (at === 0 ? openingPart(text, known, scene) : partOf(text)))
   const [whole, other] = known.phases
   if (parts.length < 2 || whole?.kind !== 'timed' || other || !whole.start.isStated) return undefined
   const steps: ShareFrom[] = []
@@ -60,6 +103,23 @@ export function phasesByShares(scene: Scene, known: Figures): readonly Phase[] |
   }
   if (end === undefined) return steppedPhases([whole], steps)
   return end > scene.turn.now ? undefined : steppedPhases([{ ...whole, end: exactly(end), isRunning: false }], steps)
+}
+
+/** An outage with several shares gets phases. Failing that, its share is open, and so is an end that may be only a part's. */
+export function inParts(scene: Scene, figures: Figures): Figures {
+  const { stated } = scene
+  const [whole, other] = figures.phases
+  if (!whole || other || !hasSeveralShares(stated)) return figures
+  const stepped = phasesByShares(scene, figures)
+  if (stepped) return { ...figures, phases: stepped }
+  const [, ...later] = stated.split(' then ')
+  const goesFurther = later.some((text) => valuesIn(text).some((value) => !isShare(value)))
+  const open = goesFurther ? { high: null, isStated: false } : {}
+  const phase: Phase =
+    whole.kind === 'timed'
+      ? { ...whole, end: { ...whole.end, ...open } }
+      : { ...whole, length: { ...whole.length, ...open } }
+  return { ...figures, phases: [{ ...phase, share: UNKNOWN_SHARE }] }
 }
 
 /** The index of the one phase that a share is for: by the share that it denies, by the phase's start, or by its place. */

@@ -24,11 +24,12 @@ import { findCorrection, plansPart } from './correction.ts'
 import { CORRECTS, WIDER } from './cues.ts'
 import { edgeInLine, figuresIn, linesBeside } from './figures.ts'
 import { findOutages } from './first-report.ts'
+import { hasSeveralShares } from './parts.ts'
 import { reportQuestion } from './possible-report.ts'
 import { isRelapse } from './relapse.ts'
 import { objectiveIn, openScene, type Scene } from './scene.ts'
 import { splitMessage } from './split.ts'
-import { firstDayOf, hasReadDay, namesOnlyHoliday, toldDay } from './told-day.ts'
+import { firstDayOf, hasReadDay, namesOnlyHoliday, toldDays } from './told-day.ts'
 import { findTrouble, isBareReport, tellsOfTrouble } from './trouble.ts'
 import { detectionQuestion, keepCall, onlyPromises } from './words.ts'
 
@@ -68,7 +69,7 @@ function namesZoneOfTimes(stated: string): boolean {
 /** Whether it corrects something, tells of more downtime, or gives figures for one of several incidents. */
 function isUnclear(scene: Scene): boolean {
   const { stated, incidents } = scene
-  if (plansPart(stated) || isRelapse(stated) || surelyMeans(stated, 'share')) return true
+  if (plansPart(stated) || isRelapse(stated) || hasSeveralShares(stated) || surelyMeans(stated, 'share')) return true
   const told = sentencesOf(stated).filter(hasFigure)
   if (told.some((sentence) => CORRECTS.test(sentence))) return true
   if (incidents.some((each) => findCorrection(scene, each))) return incidents.length > 1
@@ -142,14 +143,12 @@ const WHICH_DATE = "I don't know that day's date, so I've kept nothing. Tell me 
 const DATED_EXAMPLE = '/slo log 26 March 14:00-14:30'
 
 /** In "we deployed yesterday, and it was down 9:00-9:30", the day may be the outage's too. */
-function dayQuestion(
-  { stated, asked, report, turn: { clock } }: Scene,
-  found: readonly Finding[],
-): Candidate | undefined {
+function dayQuestion({ stated, report, turn: { clock } }: Scene, found: readonly Finding[]): Candidate | undefined {
   const [outage, other] = found.filter((each) => each.kind === 'outage')
-  const day = toldDay(stated, clock)
-  if (!outage || other || !day || asked !== '' || isRunning(outage.figures)) return undefined
-  if (day.equals(firstDayOf(outage.figures, clock)) || hasReadDay(report)) return undefined
+  const days = toldDays(stated, clock).filter((each) => todayOf(clock).until(each).days <= 0)
+  const [day] = days
+  if (!outage || other || !day || isRunning(outage.figures)) return undefined
+  if (days.some((each) => each.equals(firstDayOf(outage.figures, clock))) || hasReadDay(report)) return undefined
   const question = `Was the outage on ${weekdayText(day, todayOf(clock))}?`
   return questionCandidate(confirmation(question, sloCall('edit', { when: day.toString() })))
 }

@@ -15,19 +15,37 @@ import { localOf } from '../../values/time.ts'
 import { namesDay, valuesIn, withoutDenied } from '../../values/values.ts'
 import { chanceOfMeaning } from '../models/review.ts'
 import { DEPLOYS } from './cues.ts'
-import { clausesOf } from './edges.ts'
+import { clausesOf, edgesIn } from './edges.ts'
 
 type Day = Temporal.PlainDate
 
 const dayText = ({ kind, text, parts }: ScannedValue): string | undefined =>
   kind === 'day' ? text : (parts?.day ?? parts?.fromDay ?? parts?.onDay)
 
+const SMALL_HOURS = /^(?:0[0-6]|[0-5](?!\d)|12\S* ?am)(?!.*pm)/i
+
+function beginsAfterMidnight(stated: string): boolean {
+  const values = valuesIn(stated)
+  const first =
+    values.find(({ kind }) => kind === 'range') ??
+    edgesIn(stated).start?.time ??
+    values.find(({ kind }) => kind === 'time')
+  const { time, fromTime = '', toTime = '' } = first?.parts ?? {}
+  return SMALL_HOURS.test(time ?? `${fromTime} ${toTime}`)
+}
+
+/** The small hours of a night are on the day after it. */
+export const toldDays = (stated: string, clock: Clock): Day[] =>
+  valuesIn(withoutDenied(stated)).flatMap((value) => {
+    const text = dayText(value)
+    const day = text && unlessRefused(() => dayOf(text, clock))
+    if (!day) return []
+    return words(text).includes('night') && beginsAfterMidnight(stated) ? day.add({ days: 1 }) : day
+  })
+
 /** Undefined unless all of its words for days mean the same one, which has begun. */
 export function toldDay(stated: string, clock: Clock): Day | undefined {
-  const days = valuesIn(withoutDenied(stated)).flatMap((value) => {
-    const text = dayText(value)
-    return (text && unlessRefused(() => dayOf(text, clock))) || []
-  })
+  const days = toldDays(stated, clock)
   const [day] = days
   return day && days.every((each) => each.equals(day)) && todayOf(clock).until(day).days <= 0 ? day : undefined
 }

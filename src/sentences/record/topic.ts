@@ -177,7 +177,7 @@ function isForCalculator(topic: Topic, query: Query): boolean {
 }
 
 const FREEZES_OR_SHIPS =
-  /\b(?:(freez\w+|frozen|hold|stop|pause|block\w*|halt|delay|postpone)|can|ok|okay|safe|clear|allowed|ship|go)\b/i
+  /\b(?:(freez\w+|frozen|block\w*|(?:hold|stop+|paus|halt|delay|postpon)(?:e|(?<=[bw]e \w+)ing)?)|can|ok|okay|safe|clear|allowed|ship|go)\b/i
 
 /** The same call with yes and no swapped, if it's about a deploy and the words ask about a freeze. */
 export function turnedForFreeze(call: Call, text: string): Call | undefined {
