@@ -24,7 +24,12 @@ const TEXTS_A_QUERY = 10
 export function storedDocument(row: ListedDocument, stored: string): Document {
   const { frontMatter, body } = splitFrontMatter(stored)
   return {
-    ...{ id: row.id, digest: row.digest, path: row.path, title: row.title, text: body, frontMatter },
+    id: row.id,
+    digest: row.digest,
+    path: row.path,
+    title: row.title,
+    text: body,
+    frontMatter,
     date: row.date ?? undefined,
     link: row.link ?? undefined,
     incident: row.incident === null ? undefined : `${row.incidentPlace} ${row.incident}`,

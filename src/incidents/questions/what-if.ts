@@ -89,11 +89,29 @@ function asIncident(figures: Figures, nth: number, { slo, turn }: Subject): Inci
   const { workspace, place } = slo
   return {
     ...figures,
-    ...{ workspace, place, id: `what-if ${nth}`, review: '', number: 0, slo: slo.id, service: null, objective: null },
+    workspace,
+    place,
+    id: `what-if ${nth}`,
+    review: '',
+    number: 0,
+    slo: slo.id,
+    service: null,
+    objective: null,
     ...NO_TEXT_FIELDS,
-    ...{ note: '', isLogged: true, isRemoved: false, isWaived: false },
-    ...{ toldIn: place, thread: null, audience: 'place', toldBy: 'member', author: '', toldAt: turn.now },
-    ...{ startsAt: startOf(figures), endsAt: null, expiresAt: null, remindAt: null },
+    note: '',
+    isLogged: true,
+    isRemoved: false,
+    isWaived: false,
+    toldIn: place,
+    thread: null,
+    audience: 'place',
+    toldBy: 'member',
+    author: '',
+    toldAt: turn.now,
+    startsAt: startOf(figures),
+    endsAt: null,
+    expiresAt: null,
+    remindAt: null,
   }
 }
 

@@ -55,7 +55,11 @@ function openPhase(facts: OldFacts): Phase {
 export const toldByFacts = (facts: OldFacts): Told => ({
   phases: [openPhase(facts)],
   failed: facts.failed ? Number(facts.failed) : null,
-  ...{ counts: 'yes', account: undefined, severity: facts.severity || null, lead: null, isRead: false },
+  counts: 'yes',
+  account: undefined,
+  severity: facts.severity || null,
+  lead: null,
+  isRead: false,
 })
 
 /** Whole facts had made an incident, which has their figures unless it was removed. */

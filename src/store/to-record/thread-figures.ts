@@ -27,9 +27,23 @@ const FIRST_PART = -1
 /** A review that its channel didn't list only counted in its thread. */
 function unlistedRow({ workspace, place, thread, at }: ThreadRow, review: string, subject: OldSubject): OldOutage {
   return {
-    ...{ workspace, place, thread, review, kind: 'review', part: 0, state: 'open', subject: '' },
-    ...{ audience: 'thread', toldBy: 'unknown', isCounted: 1, isLasting: 0, listedAt: at, changedAt: at },
-    ...{ number: null, numberedIn: null, alias: null },
+    workspace,
+    place,
+    thread,
+    review,
+    kind: 'review',
+    part: 0,
+    state: 'open',
+    subject: '',
+    audience: 'thread',
+    toldBy: 'unknown',
+    isCounted: 1,
+    isLasting: 0,
+    listedAt: at,
+    changedAt: at,
+    number: null,
+    numberedIn: null,
+    alias: null,
     listing: { subject, zone: subject.zone ?? subject.firstZone ?? 'UTC' },
   }
 }
@@ -57,8 +71,19 @@ export function withThreadFigures(old: Old): Old {
     if (told.length === 0) continue
     figured.add(row)
     parts.push({
-      ...{ workspace, place, review, at, number: FIRST_PART, service: null, target: null },
-      ...{ outages: JSON.stringify(told), removed: 0, revision: 1, history: '[]', changedAt: null, sloId: null },
+      workspace,
+      place,
+      review,
+      at,
+      number: FIRST_PART,
+      service: null,
+      target: null,
+      outages: JSON.stringify(told),
+      removed: 0,
+      revision: 1,
+      history: '[]',
+      changedAt: null,
+      sloId: null,
     })
   }
   const outages = [...old.outages, ...added].map((row) => (figured.has(row) ? { ...row, part: FIRST_PART } : row))
