@@ -87,7 +87,9 @@ function replacedValue({ stated, turn }: Scene, known: Figures): NewValues {
   if (value.kind === 'length' && 1000 * seconds === lengthOf(sizeOf(known, 'seen', turn.now)))
     return { length: value.text }
   // "6h50" looks like a length, but it's a time of day if the record has that time.
-  const [time, oldTime] = [value, denied].map(({ text }) => valuesIn(`at ${text.replace(/(?<=\d)h(?=\d)/, ':')}`)[0])
+  const timeIn = (text: string) => valuesIn(`at ${text.replace(/(?<=\d)h(?=\d)/, ':')}`)[0]
+  const time = timeIn(value.text)
+  const oldTime = timeIn(denied.text)
   if (time?.kind !== 'time' || !oldTime) return {}
   const old = statedEdges(known)
   const at = unlessRefused(() => readInstant(oldTime.text, 'when', startOf(known), turn.clock))
