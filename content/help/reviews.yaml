@@ -101,7 +101,7 @@ actions:
 reminders:
   title: Reminders
   answer: >-
-    If an action has an owner and a due day, I remind the owner once in its thread, at 09:00 on that day.
+    If an action has an owner and a due day, I remind the owner in its thread at 09:00 on that day, and up to three more times, a week apart.
     I also ask once about an unconfirmed outage, but can't set any other reminder, and `/slo reminders off` stops them in a channel.
   buttons: [Open actions: /slo actions]
   keywords: [remind, nag, nudge]

@@ -2,6 +2,7 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { sql } from 'kysely'
+import { isProgress, PROGRESS } from '../store/action-progress.ts'
 import type { Edit, Entry, Incident, RowKind } from '../store/record.ts'
 import type { Db, Engine } from '../store/schema.ts'
 import { Conflict } from '../store/table.ts'
@@ -41,6 +42,7 @@ function actOfIncident({ before, after }: Edit<'incident'>): string {
 export function actOf(edit: Edit): string {
   const { kind, before, after } = edit
   if (kind === 'incident') return actOfIncident(edit)
+  if (kind === 'line' && isProgress(edit)) return PROGRESS
   if (kind === 'slo') return after?.removed ? 'forget' : before && before.name !== after?.name ? 'rename' : 'set'
   if (kind === 'override') return after ? 'override' : 'end-override'
   if (kind === 'sharing') return after ? 'share' : 'unshare'

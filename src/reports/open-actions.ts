@@ -1,5 +1,6 @@
 // Loads the open actions that a report or a post tells of.
 
+import { loadHistory } from '../incidents/actions/history.ts'
 import { isOverdue, lineText } from '../incidents/lines/json.ts'
 import { isOnRecord, loadIncidentsOf } from '../incidents/lines/names.ts'
 import { incidentName } from '../record/describe.ts'
@@ -20,7 +21,7 @@ export async function loadOpenActions(
   { withOwn }: { readonly withOwn: boolean },
 ): Promise<OpenActions> {
   const all = await findLines(reader, { kind: 'action', isDone: false })
-  const incidents = await loadIncidentsOf(all, reader)
+  const [incidents, history] = await Promise.all([loadIncidentsOf(all, reader), loadHistory(all, reader)])
   const ids = new Set<string | null>(slos.map(({ id }) => id))
   const incidentOf = ({ review }: Line) => incidents.get(review)?.find(({ slo }) => ids.has(slo))
   const open = all.filter(
@@ -31,7 +32,7 @@ export async function loadOpenActions(
     .sort((a, b) => (a.due ?? '').localeCompare(b.due ?? ''))
     .map((action) => {
       const incident = incidentOf(action)
-      return `${incident ? `${incidentName(incident, reader)}, action ${action.number}: ` : ''}${lineText(action, reader)}`
+      return `${incident ? `${incidentName(incident, reader)}, action ${action.number}: ` : ''}${lineText(action, reader, history)}`
     })
   return { count: open.length, overdue }
 }

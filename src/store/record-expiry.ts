@@ -1,6 +1,7 @@
 // Deletes what has expired in the record, and erases words that were removed or replaced once Undo has had its time.
 
 import { type RawBuilder, sql } from 'kysely'
+import { PROGRESS } from './action-progress.ts'
 import { DAY_MS } from './expiring.ts'
 import { ERASED_LINE } from './record-person.ts'
 import {
@@ -131,10 +132,20 @@ export async function eraseOldWords(db: Db, engine: Engine, before: Ms, limit: n
     .updateTable('changes')
     .set({ before: null, after: null })
     .where('kind', '=', 'line')
+    .where('act', '<>', PROGRESS)
     .where('at', '<', before)
     .where((eb) => eb('before', 'is not', null).or('after', 'is not', null))
     .execute()
-  let rewritten = 0
+  const progress = await record
+    .selectFrom('changes')
+    .selectAll()
+    .where('act', '=', PROGRESS)
+    .where('at', '<', before)
+    .where(hasWords('after', 'kind'))
+    .limit(limit)
+    .execute()
+  await rewriteEntries(db, progress, ({ id, due, isDone }) => ({ id, due, isDone }))
+  let rewritten = progress.length
   for (const [kind, field] of Object.entries(WORDS) as [keyof typeof WORDS, string][]) {
     const entries = await record
       .selectFrom('changes')

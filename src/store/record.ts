@@ -152,7 +152,7 @@ export interface Line extends InPlace {
   readonly addedAt: Ms
   readonly isRemoved: boolean
   readonly expiresAt: Ms | null
-  /** The due day that its owner was last reminded of. No change records this. */
+  /** The due day that its owner was last reminded of, with "+2" for the second week after it. No change records this. */
   readonly remindedOf: string | null
 }
 

@@ -96,7 +96,16 @@ test("an action's form clears an empty field, and never overwrites a later chang
   const form = formOf((await press(await say('/slo note action: add fencing due=2027-05-20'), 'Assign')).reply)
   const filled = { fill: form?.submit ?? '', values: { owner: 'Tom', due: '', ticket: 'OPS-1' } }
   expect((await send(filled)).answer.lines).toEqual([
-    { kind: 'action', number: 1, text: 'add fencing', done: false, owner: 'Tom', ticket: 'OPS-1' },
+    {
+      kind: 'action',
+      number: 1,
+      text: 'add fencing',
+      done: false,
+      owner: 'Tom',
+      ticket: 'OPS-1',
+      firstDue: '2027-05-20',
+      moves: 0,
+    },
   ])
   expect((await send(filled)).answer.code).toBe('changed-since')
 })

@@ -29,7 +29,7 @@ test.each(['link action 1 to OPS-412'])('%j sets the ticket and keeps the owner'
   const { chat, lines } = await played(`${SET} || ${PASTE} || action: add fencing, Mia, by Friday || ${said}`)
 
   expect(await lines('action')).toMatchObject([{ text: 'add fencing', owner: 'Mia', ticket: 'OPS-412' }])
-  expect((await chat.say('/slo actions csv')).text).toMatch(/,link,ticket\n.*,OPS-412/)
+  expect((await chat.say('/slo actions csv')).text).toMatch(/,link,ticket,first_due,moves\n.*,OPS-412/)
 })
 
 test('a second owner is kept or asked about, and never dropped', async () => {

@@ -5,6 +5,7 @@ import { compact } from '../../core/reply.ts'
 import { personOf } from '../../format/mentions.ts'
 import { plural } from '../../format/numbers.ts'
 import { oneLine, shortened } from '../../format/text.ts'
+import { type History, loadHistory, NO_HISTORY, slipText } from '../../incidents/actions/history.ts'
 import { type Cost, loadCosts } from '../../incidents/cost.ts'
 import { isOverdue } from '../../incidents/lines/json.ts'
 import type { View } from '../../incidents/views/view.ts'
@@ -47,17 +48,17 @@ interface Setting {
   readonly reader: Reader
   readonly costs: readonly Cost[]
   readonly suggestions: readonly Suggestion[]
-  readonly firstDue: ReadonlyMap<string, string>
+  readonly history: History
 }
 
-function actionState(action: Line, { reader, firstDue }: Setting): string {
-  const { id, owner, due, ticket, isDone } = action
-  const first = firstDue.get(id)
-  const day = due && `due ${dayStamp(Date.parse(due), 'UTC')}${first && first !== due ? `, at first ${first}` : ''}`
+function actionState(action: Line, { reader, history }: Setting): string {
+  const { owner, due, ticket, isDone } = action
+  const day = due && `due ${dayStamp(Date.parse(due), 'UTC')}`
   return compact([
     owner ?? 'no owner',
     isDone ? 'done' : 'open',
     day,
+    slipText(action, history),
     isOverdue(action, reader) && 'overdue',
     ticket,
   ]).join(', ')
@@ -153,30 +154,30 @@ export async function loadRecord(
   reader: Reader<Context>,
   { isDraft }: { readonly isDraft: boolean },
 ): Promise<RecordRows> {
-  const { now, store, workspace, viewer } = reader
+  const { now, store, workspace } = reader
   const slos = slosFor(view, message, reader)
   const span = { from: now - LOOKS_BACK_MS, to: now + LOOKS_AHEAD_MS }
-  const [budgets, listed, channel, firstDue] = await Promise.all([
+  const [budgets, listed, channel] = await Promise.all([
     budgetRows(slos, reader, { isDraft }),
     loadListed(reader, slos, span, { withServices: true }),
     isDraft ? [] : channelRows(reader),
-    store.use(materialQueries).firstDueDays({ workspace, place: viewer.place }),
   ])
   const all = listed.filter(({ incident }) => incident.review !== view?.review.id).toReversed()
   const others = all.slice(0, MOST.incidents)
   const incidents = [...(view?.incidents ?? []), ...others.map(({ incident }) => incident)]
-  const [costs, suggestions, editors] = await Promise.all([
+  const lines = [...(view?.lines ?? []), ...(view?.unsorted ?? []), ...others.flatMap((row) => row.lines)]
+  const [costs, suggestions, editors, history] = await Promise.all([
     // A measured SLO's row has its burns, and each cost would be another look at Prometheus.
     loadCosts(others.flatMap(({ incident, slo }) => (slo?.indicator ? [] : incident)).toReversed(), reader),
     suggestionsFor(reader, incidents),
     store.use(materialQueries).editors(workspace, incidents),
+    loadHistory(lines, reader),
   ])
-  const setting = { reader, costs: [...(view?.costs ?? []), ...costs], suggestions, firstDue }
+  const setting = { reader, costs: [...(view?.costs ?? []), ...costs], suggestions, history }
   // A review's lines are only given once, however many incidents it has.
   const once = others.map((row, at) =>
     others.findIndex(({ incident }) => incident.review === row.incident.review) === at ? row : { ...row, lines: [] },
   )
-  const lines = [...(view?.lines ?? []), ...(view?.unsorted ?? []), ...others.flatMap((row) => row.lines)]
   return {
     slos,
     budgets,
@@ -191,7 +192,7 @@ export async function loadRecord(
 
 /** All that a text for outsiders gets: one review's times, shares and lines, and nothing of a budget. */
 export function recordForOutsiders(view: View | undefined, reader: Reader): RecordRows {
-  const setting = { reader, costs: [], suggestions: [], firstDue: new Map() }
+  const setting = { reader, costs: [], suggestions: [], history: NO_HISTORY }
   const outages = (view?.incidents ?? []).flatMap((each) => [
     `${incidentName({ ...each, number: 0 }, reader)}${each.note && `: ${oneLine(each.note)}`}`,
     ...phaseLines(each, reader, false).map((line) => `  - ${line}`),

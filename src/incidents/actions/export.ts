@@ -6,11 +6,12 @@ import { type Block, compact } from '../../core/reply.ts'
 import { rowsToCsv } from '../../format/csv.ts'
 import type { Reader } from '../../record/reader.ts'
 import { incidentLabel } from '../lines/names.ts'
-import type { Actions } from './load.ts'
+import { slipOf, slipText } from './history.ts'
+import type { ShownActions } from './load.ts'
 
 export async function actionsFile(
   as: 'csv' | 'checklist',
-  { actions, incidents }: Actions,
+  { actions, incidents, history }: ShownActions,
   reader: Reader,
 ): Promise<Block> {
   const named = await loadMentionReplacer(
@@ -26,6 +27,8 @@ export async function actionsFile(
     status: action.isDone ? 'done' : 'open',
     link: action.link ?? '',
     ticket: action.ticket ?? '',
+    first_due: slipOf(action, history)?.firstDue ?? action.due ?? '',
+    moves: String(slipOf(action, history)?.moves ?? 0),
   }))
   if (as === 'csv')
     return {
@@ -33,10 +36,12 @@ export async function actionsFile(
       name: 'actions.csv',
       text: rowsToCsv([Object.keys(rows[0] ?? {}), ...rows.map(Object.values)]),
     }
-  const items = rows.map((row) => {
+  const slips = actions.map((action) => slipText(action, history))
+  const items = rows.map((row, at) => {
     const details = compact([
       row.owner,
       row.due && `due ${row.due}`,
+      slips[at],
       row.ticket,
       row.incident && `incident ${row.incident}`,
     ])

@@ -26,6 +26,7 @@ import { seenIncidentsOf } from '../lines/names.ts'
 import { freeText, oneOf, TEAMS } from '../options.ts'
 import { actionsFile } from './export.ts'
 import { hasWords } from './find.ts'
+import { loadHistory } from './history.ts'
 import { type Actions, byDueDay, loadActions, loadOwnActions, ownedBy } from './load.ts'
 import { type ActionsAnswer, answerOf, listReply, pageOf } from './rows.ts'
 import { askForTracker, loadTicketLinks, loadTracker } from './tracker.ts'
@@ -102,12 +103,13 @@ function noneText(asked: Asked, seen: SeenReview | undefined, hasUnseen: boolean
 }
 
 async function replyFor(
-  found: Actions,
+  actions: Actions,
   { as, page = 1 }: Asked,
   call: Call,
   turn: Turn,
 ): Promise<Reply<ActionsAnswer>> {
-  const answer = answerOf(found.actions)
+  const found = { ...actions, history: await loadHistory(actions.actions, turn) }
+  const answer = answerOf(found.actions, found.history)
   if (as === 'csv' || as === 'checklist')
     return {
       blocks: [text(`That's ${plural(found.actions.length, 'action')}.`), await actionsFile(as, found, turn)],
@@ -150,7 +152,7 @@ async function ownReply(page: number, turn: Turn): Promise<Reply<ActionsAnswer>>
   if (own.actions.length === 0)
     return { private: true, blocks: [text('You have no open actions.')], answer: answerOf([]) }
   const { blocks, answer } = listReply(
-    { ...own, actions: own.actions.toSorted(byDueDay) },
+    { ...own, actions: own.actions.toSorted(byDueDay), history: await loadHistory(own.actions, turn) },
     { page, call: sloCall('my-actions-page') },
     turn,
   )

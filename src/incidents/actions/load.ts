@@ -9,11 +9,16 @@ import { ifAnswered } from '../../runtime/timeout.ts'
 import type { Line } from '../../store/record.ts'
 import { isSamePerson } from '../../values/actions.ts'
 import { type IncidentsByReview, isOnRecord, loadIncidentsOf } from '../lines/names.ts'
+import type { History } from './history.ts'
 import { homeOf } from './reminders.ts'
 
 export interface Actions {
   readonly actions: readonly Line[]
   readonly incidents: IncidentsByReview
+}
+
+export interface ShownActions extends Actions {
+  readonly history: History
 }
 
 async function onRecord(all: readonly Line[], reader: Reader): Promise<Actions> {

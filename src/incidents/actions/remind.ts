@@ -1,18 +1,20 @@
-// Reminds an action's owner once, on the morning of its due day, in its review's thread.
+// Reminds an action's owner in its review's thread, on the morning of its due day and weekly while it's overdue.
 
 import type { LogProblem, Poster, PostOutcome } from '../../core/platform/adapter.ts'
-import { buttons, main, type Reply, type Span, smallText, text } from '../../core/reply.ts'
+import { type Button, buttons, compact, main, type Reply, type Span, smallText, text } from '../../core/reply.ts'
 import { postButton } from '../../core/schedule/post-button.ts'
 import { personOf } from '../../format/mentions.ts'
 import { recordQueries } from '../../record/queries.ts'
-import type { Incident, Line, Review } from '../../store/record.ts'
+import type { Incident, Review } from '../../store/record.ts'
 import type { Store } from '../../store/store.ts'
 import { todayOf } from '../../values/day.ts'
 import { dueText } from '../../values/due-day.ts'
 import { HOUR_MS } from '../../values/time.ts'
 import { actionCall, isOnRecord, loadIncidentsOf } from '../lines/names.ts'
-import { reminderQueries } from './reminder-queries.ts'
-import { homeOf, LATEST_DAYS, MORNING } from './reminders.ts'
+import { type History, loadHistory, slipText } from './history.ts'
+import { LAST_WEEK, MORNING, weekMark } from './reminder-days.ts'
+import { reminderQueries, type Waiting } from './reminder-queries.ts'
+import { homeOf } from './reminders.ts'
 
 interface Sender {
   readonly store: Store
@@ -20,16 +22,28 @@ interface Sender {
   readonly log: LogProblem
 }
 
-interface Reminder {
-  readonly action: Line
+interface Reminder extends Waiting {
   readonly review: Review
   readonly incidents: readonly Incident[]
+  readonly history: History
 }
 
 /** No reminder goes out for this long after a change to its review, because people are still at it. */
 const QUIET_MS = HOUR_MS
 
-function reminderReply({ action, review, incidents }: Reminder, isAway: boolean, now: Temporal.Instant): Reply {
+/** An action that's overdue already needs a day that somebody has thought about. */
+function reminderButtons({ action, week }: Reminder): Button[] {
+  const done = main(postButton('Done', actionCall(action, { to: 'done' })))
+  if (week > 0) return compact([done, postButton('New date', actionCall(action))])
+  return compact([
+    done,
+    postButton('Another week', actionCall(action, { later: '1 week' })),
+    postButton('Reassign', actionCall(action)),
+  ])
+}
+
+function reminderReply(reminder: Reminder, isAway: boolean, now: Temporal.Instant): Reply {
+  const { action, week, review, incidents, history } = reminder
   const owner = action.owner ?? ''
   const due = action.due ?? ''
   const clock = { now, zone: review.zone }
@@ -40,24 +54,28 @@ function reminderReply({ action, review, incidents }: Reminder, isAway: boolean,
   )
   const name = `action ${action.number}${incident ? ` of #${incident.number}` : ''}`
   const when = due === todayOf(clock).toString() ? 'is due today' : `was due on ${dueText(due, clock)}`
-  const row = [
-    main(postButton('Done', actionCall(action, { to: 'done' }))),
-    postButton('Another week', actionCall(action, { later: '1 week' })),
-    postButton('Reassign', actionCall(action)),
-  ]
-  const note = smallText(isAway && "They can't read this, so somebody has to tell them.")
+  const slip = slipText(action, history)
+  const notes = compact([
+    isAway && "They can't read this, so somebody has to tell them.",
+    person === undefined && "I only have a name and can't ping anybody, so somebody has to pass this on.",
+    week === LAST_WEEK && 'This is my last reminder, unless it gets a new date.',
+  ])
   return {
     look: 'question',
-    blocks: [text(who, `, ${name} ${when}: ${action.text}`), ...note, ...buttons(row)],
+    blocks: [
+      text(who, `, ${name} ${when}${slip && ` (${slip})`}: ${action.text}`),
+      ...smallText(notes.join(' ')),
+      ...buttons(reminderButtons(reminder)),
+    ],
     answer: { type: 'reminder' },
   }
 }
 
-async function post({ action, review }: Reminder, reply: Reply, poster: Poster): Promise<PostOutcome> {
+async function post({ action, week, review }: Reminder, reply: Reply, poster: Poster): Promise<PostOutcome> {
   const { workspace, place, privateTo, id, due } = action
   const conversation = privateTo ?? (review.place === place && !review.isPrivate ? review.thread : null) ?? ''
   const postIn = (thread: string): Promise<PostOutcome> =>
-    poster.post(workspace, place, reply, `reminder-${id}-${due}`, { thread, conversation })
+    poster.post(workspace, place, reply, `reminder-${id}-${due}${weekMark(week)}`, { thread, conversation })
   const posted = await postIn(conversation)
   // A thread may have been locked or deleted since. Its channel may read the action, unless the thread was private.
   return posted.outcome === 'refused' && conversation !== '' && privateTo === null ? postIn('') : posted
@@ -69,47 +87,49 @@ async function remind(reminder: Reminder, { store, poster }: Sender, now: Tempor
   // A mention may invite somebody into a conversation, so only somebody who's there is pinged.
   const isAway = person !== undefined && (await poster.isIn?.(action.workspace, homeOf(action), person)) === false
   const queries = store.use(reminderQueries)
-  if (!(await queries.claim(action))) return
+  if (!(await queries.claim(reminder))) return
   const posted = await post(reminder, reminderReply(reminder, isAway, now), poster)
-  if (posted.outcome === 'later') await queries.release(action)
+  if (posted.outcome === 'later') await queries.release(reminder)
 }
 
 async function remindWorkspace(
   workspace: string,
-  actions: readonly Line[],
+  waiting: readonly Waiting[],
   sender: Sender,
   now: Temporal.Instant,
 ): Promise<void> {
   const queries = sender.store.use(recordQueries)
   const own = sender.store.use(reminderQueries)
+  const actions = waiting.map(({ action }) => action)
   const reviews = await queries.find('review', { workspace, id: actions.map(({ review }) => review) })
-  const due = actions.flatMap((action) => {
+  const due = waiting.flatMap(({ action, week }) => {
     const review = reviews.find(({ id }) => id === action.review)
-    const morning = review && Temporal.PlainDateTime.from(`${action.due}T${MORNING}`).toZonedDateTime(review.zone)
-    return review && morning && morning.epochMilliseconds <= now.epochMilliseconds ? { action, review } : []
+    const morning =
+      review &&
+      Temporal.PlainDateTime.from(`${action.due}T${MORNING}`).add({ weeks: week }).toZonedDateTime(review.zone)
+    return review && morning && morning.epochMilliseconds <= now.epochMilliseconds ? { action, week, review } : []
   })
   if (due.length === 0) return
-  const [incidents, muted, busy] = await Promise.all([
+  const [incidents, history, muted, busy] = await Promise.all([
     loadIncidentsOf(actions, { queries, workspace }),
+    loadHistory(actions, { queries, workspace }),
     queries.find('muted', { workspace }),
     own.changedSince(workspace, now.epochMilliseconds - QUIET_MS),
   ])
-  for (const { action, review } of due) {
+  for (const { action, week, review } of due) {
     const isWanted = isOnRecord(action, incidents) && !muted.some(({ place }) => place === homeOf(action))
     // Claiming an unwanted one keeps it from arriving late, once reminders are on again.
-    if (!isWanted) await own.claim(action)
+    if (!isWanted) await own.claim({ action, week })
     if (!isWanted || busy.has(review.id)) continue
-    const reminder = { action, review, incidents: incidents.get(review.id) ?? [] }
+    const reminder = { action, week, review, history, incidents: incidents.get(review.id) ?? [] }
     await remind(reminder, sender, now).catch((error: unknown) => sender.log('error', 'a reminder failed', error))
   }
 }
 
-/** An action is claimed in the store first, so its reminder goes out at most once. */
+/** A reminder is claimed in the store first, so neither a restart nor another replica sends it again. */
 export async function remindOwners(sender: Sender, now: Temporal.Instant): Promise<void> {
   const today = now.toZonedDateTimeISO('UTC').toPlainDate()
-  const from = today.subtract({ days: LATEST_DAYS })
-  const to = today.add({ days: 1 })
-  const waiting = await sender.store.use(reminderQueries).waiting(String(from), String(to))
-  for (const [workspace, actions] of Map.groupBy(waiting, (action) => action.workspace))
-    await remindWorkspace(workspace, actions, sender, now)
+  const waiting = await sender.store.use(reminderQueries).waiting(today)
+  for (const [workspace, own] of Map.groupBy(waiting, ({ action }) => action.workspace))
+    await remindWorkspace(workspace, own, sender, now)
 }

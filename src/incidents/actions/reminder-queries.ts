@@ -1,28 +1,47 @@
 // The queries of the job that reminds owners of their actions. They read across all workspaces.
 
-import { sql } from 'kysely'
+import { type RawBuilder, sql } from 'kysely'
 import { matching } from '../../record/queries.ts'
 import { decode, untyped } from '../../record/tables.ts'
 import type { Line } from '../../store/record.ts'
 import type { Db, Ms } from '../../store/schema.ts'
+import { dueDaysFor, WEEKS, weekMark } from './reminder-days.ts'
 
-const IS_WAITING = sql<boolean>`kind = 'action' and is_done = 0 and is_removed = 0 and owner is not null
-  and (reminded_of is null or reminded_of <> due)`
+/** An open action whose owner has had neither that week's reminder of its day nor a later one. */
+function isWaiting(week: number): RawBuilder<boolean> {
+  const marks = WEEKS.slice(week).map((each) => sql`due || ${sql.lit(weekMark(each))}`)
+  return sql`(kind = 'action' and is_done = 0 and is_removed = 0 and owner is not null
+    and (reminded_of is null or reminded_of not in (${sql.join(marks)})))`
+}
+
+export interface Waiting {
+  readonly action: Line
+  /** 0 on its due day. */
+  readonly week: number
+}
 
 export function reminderQueries(db: Db) {
   const update = ({ workspace, id, due, owner }: Line, remindedOf: string | null) =>
     untyped(db).updateTable('lines').set({ remindedOf }).where(matching({ workspace, id, due, owner }))
 
   return {
-    /** The open actions that are due on one of these days, and whose owner hasn't been reminded of that day. */
-    async waiting(from: string, to: string): Promise<Line[]> {
-      const query = untyped(db).selectFrom('lines').selectAll().where('due', '>=', from).where('due', '<=', to)
-      return decode('line', await query.where(IS_WAITING).orderBy('addedAt').execute())
+    /** The reminders that may be due on this day in some zone. */
+    async waiting(today: Temporal.PlainDate): Promise<Waiting[]> {
+      const days = WEEKS.map((week) => dueDaysFor(week, today))
+      const ofWeeks = days.map(({ from, to }, week) => sql`(due between ${from} and ${to} and ${isWaiting(week)})`)
+      const query = untyped(db)
+        .selectFrom('lines')
+        .selectAll()
+        .where(sql<boolean>`(${sql.join(ofWeeks, sql` or `)})`)
+      const actions = decode('line', await query.orderBy('addedAt').execute())
+      return actions.map((action) => ({ action, week: days.findIndex(({ from }) => from <= (action.due ?? '')) }))
     },
     /** Only one replica gets true. */
-    claim: async (action: Line): Promise<boolean> =>
-      (await update(action, action.due).where(IS_WAITING).executeTakeFirst()).numUpdatedRows > 0n,
-    async release(action: Line): Promise<void> {
+    async claim({ action, week }: Waiting): Promise<boolean> {
+      const claim = update(action, `${action.due}${weekMark(week)}`).where(isWaiting(week))
+      return (await claim.executeTakeFirst()).numUpdatedRows > 0n
+    },
+    async release({ action }: Waiting): Promise<void> {
       await update(action, action.remindedOf).execute()
     },
     /** The ids of the reviews whose lines or incidents somebody has changed since then. */

@@ -16,10 +16,7 @@ import type { Line } from '../../store/record.ts'
 import { todayOf } from '../../values/day.ts'
 import { partlyReadDeadline } from '../../values/due-day.ts'
 import { oneOf } from '../options.ts'
-
-export const MORNING = '09:00'
-/** After an outage of the bot, a reminder may be this many days late. */
-export const LATEST_DAYS = 3
+import { LAST_WEEK, LATEST_DAYS, MORNING } from './reminder-days.ts'
 
 export const remindersAnswer = z.strictObject({ type: z.literal('reminders'), on: z.boolean() })
 type RemindersAnswer = z.infer<typeof remindersAnswer>
@@ -38,8 +35,8 @@ async function whyNoReminder(
     return deadline && `Which day is ${quoted(deadline, 80)}? Action ${number} has no due day until you set one.`
   }
   if (muted.includes(homeOf(action))) return "Reminders are off, so I won't send one."
-  if (due <= todayOf(clock).subtract({ days: LATEST_DAYS }).toString())
-    return `Action ${number}'s day is over, so I won't send a reminder.`
+  if (due <= todayOf(clock).subtract({ weeks: LAST_WEEK, days: LATEST_DAYS }).toString())
+    return `Action ${number}'s day is weeks ago, so I won't send a reminder.`
   if (!owner) return `I can't remind anybody of action ${number} until it has an owner.`
   const person = personOf(owner)
   if (person === undefined || person === asker.person) return undefined
@@ -59,7 +56,7 @@ export async function reminderCaveats(lines: readonly Line[], reader: Reader): P
 function stateText(isOn: boolean, { viewer }: Reader): string {
   const here = viewer.isPrivate ? 'thread' : 'channel'
   if (!isOn) return `Reminders are off in this ${here}, so I won't ping anybody.`
-  return `Reminders are on in this ${here}. I remind an action's owner once, at ${MORNING} on its due day.`
+  return `Reminders are on in this ${here}. I remind an action's owner at ${MORNING} on its due day, and then weekly, three times at most.`
 }
 
 export function mutedReceipt(change: Change, turn: Turn): Reply<RemindersAnswer> {

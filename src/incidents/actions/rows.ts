@@ -10,9 +10,10 @@ import { capitalized } from '../../format/text.ts'
 import { isLineFromHere } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import type { Line } from '../../store/record.ts'
-import { actionState, isOverdue, lineFields, lineJson } from '../lines/json.ts'
+import { actionState, isOverdue, lineFields, linesJson } from '../lines/json.ts'
 import { actionCall, lineName, lineRef } from '../lines/names.ts'
-import type { Actions } from './load.ts'
+import { NO_HISTORY } from './history.ts'
+import type { ShownActions } from './load.ts'
 
 export const actionsAnswer = z.strictObject({
   type: z.literal('actions'),
@@ -25,9 +26,9 @@ export type ActionsAnswer = z.infer<typeof actionsAnswer>
 /** So many rows with a button each fit into a message on every platform. */
 const PAGE = 10
 
-export const answerOf = (actions: readonly Line[]): ActionsAnswer => ({
+export const answerOf = (actions: readonly Line[], history = NO_HISTORY): ActionsAnswer => ({
   type: 'actions',
-  actions: actions.map(lineJson),
+  actions: linesJson(actions, history),
 })
 
 /** Throws a Refusal if there's no such page. */
@@ -53,7 +54,7 @@ interface Paging {
 
 /** The JSON has all the actions, whichever page is shown. */
 export function listReply(
-  { actions, incidents }: Actions,
+  { actions, incidents, history }: ShownActions,
   { page, call, links }: Paging,
   turn: Turn,
 ): Reply<ActionsAnswer> {
@@ -63,7 +64,7 @@ export function listReply(
     (action.place === viewer.place && isLineFromHere(action, turn)) || action.owner === mention(context.asker.person)
   const all = shown.map((action) => ({
     text: spans(bold(capitalized(lineName(action, incidents, turn))), `: ${action.text}`),
-    note: spans(actionState(action, turn), links?.has(action.id) && ' · ', links?.get(action.id)),
+    note: spans(actionState(action, turn, history), links?.has(action.id) && ' · ', links?.get(action.id)),
     buttons: [mayFinish(action) && context.button('Done', actionCall(action, { to: 'done' }))],
   }))
   const pages = Math.ceil(actions.length / PAGE)
@@ -75,7 +76,7 @@ export function listReply(
       ...smallText(pages > 1 && `Page ${page} of ${pages}`),
       ...buttons([next]),
     ],
-    answer: answerOf(actions),
+    answer: answerOf(actions, history),
     thread: { listed: shown.map((action) => ({ line: lineRef(action) })) },
   }
 }

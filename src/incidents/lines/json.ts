@@ -7,6 +7,7 @@ import type { Line } from '../../store/record.ts'
 import { todayOf } from '../../values/day.ts'
 import { dueText } from '../../values/due-day.ts'
 import { isoText, shortTimeText } from '../../values/time-text.ts'
+import { type History, NO_HISTORY, slipOf, slipText } from '../actions/history.ts'
 
 export const lineFields = z.strictObject({
   kind: z.string(),
@@ -17,6 +18,9 @@ export const lineFields = z.strictObject({
   done: z.boolean().optional(),
   owner: z.string().optional(),
   due: z.string().optional(),
+  /** Only of an action that has had another day. */
+  firstDue: z.string().optional(),
+  moves: z.number().optional(),
   ticket: z.string().optional(),
 })
 export type LineJson = z.infer<typeof lineFields>
@@ -35,21 +39,26 @@ export function lineJson({ kind, number, text, happenedAt, role, isDone, owner, 
   }
 }
 
+export const linesJson = (lines: readonly Line[], history: History): LineJson[] =>
+  lines.map((line) => ({ ...lineJson(line), ...slipOf(line, history) }))
+
 type Timed = Pick<Reader, 'clock'>
 
 export const isOverdue = ({ due, isDone }: Line, { clock }: Timed): boolean =>
   !isDone && due !== null && due < todayOf(clock).toString()
 
-/** Such as "Ben, due Fri 12 Feb, OPS-412", or "no owner". */
-export function actionState(action: Line, reader: Timed): string {
+/** Such as "Ben, due Fri 12 Feb, first 5 Feb, moved once, OPS-412", or "no owner". */
+export function actionState(action: Line, reader: Timed, history = NO_HISTORY): string {
   const { owner, due, ticket, isDone } = action
+  if (isDone) return compact([owner, 'done', ticket]).join(', ')
+  const slip = slipText(action, history)
   const day = due && `${isOverdue(action, reader) ? 'overdue since' : 'due'} ${dueText(due, reader.clock)}`
-  return compact([owner ?? (!isDone && 'no owner'), isDone ? 'done' : day, ticket]).join(', ')
+  return compact([owner ?? 'no owner', day ?? (slip && 'no due day'), slip, ticket]).join(', ')
 }
 
 /** Its words without its kind. An event has its time in front, and an action its state behind. */
-export function lineText(line: Line, reader: Timed): string {
-  if (line.kind === 'action') return `${line.text} (${actionState(line, reader)})`
+export function lineText(line: Line, reader: Timed, history = NO_HISTORY): string {
+  if (line.kind === 'action') return `${line.text} (${actionState(line, reader, history)})`
   if (line.kind !== 'timeline' || line.happenedAt === null) return line.text
   return `${shortTimeText(line.happenedAt, reader.clock)} ${line.text}`
 }

@@ -22,9 +22,10 @@ import { isLineFromHere } from '../../record/reader.ts'
 import { editsOf, receipt, type Turn } from '../../record/receipt.ts'
 import type { Edit, Line } from '../../store/record.ts'
 import { FIELDS, lineTitle } from '../../values/review/kinds.ts'
+import { type History, loadHistory } from '../actions/history.ts'
 import { reminderCaveats } from '../actions/reminders.ts'
 import { fieldsReceipt } from '../edit.ts'
-import { lineFields, lineJson, lineText } from './json.ts'
+import { lineFields, linesJson, lineText } from './json.ts'
 import { actionCall, type IncidentsByReview, lineName, lineRef, loadIncidentsOf, seenIncidentsOf } from './names.ts'
 
 export const linesAnswer = z.strictObject({
@@ -35,6 +36,11 @@ export const linesAnswer = z.strictObject({
 export type LinesAnswer = z.infer<typeof linesAnswer>
 
 type LineEdit = Edit<'line'>
+
+interface Around {
+  readonly incidents: IncidentsByReview
+  readonly history: History
+}
 
 const MOST_SHOWN = 12
 
@@ -56,19 +62,20 @@ function verbOf(edit: LineEdit): string {
   return before.isDone ? 'Reopened' : 'Closed'
 }
 
-function editText(edit: LineEdit, incidents: IncidentsByReview, turn: Turn): Text {
+function editText(edit: LineEdit, { incidents, history }: Around, turn: Turn): Text {
   const line = lineOf(edit)
-  const words = isDropped(edit) ? line.text : lineText(line, turn)
+  const words = isDropped(edit) ? line.text : lineText(line, turn, history)
   const old = edit.before && edit.before.text !== line.text && ` (was ${quoted(edit.before.text, 100)})`
   return spans(bold(`${verbOf(edit)} ${lineName(line, incidents, turn)}`), `: ${words}`, old)
 }
 
-function editBlocks(edits: readonly LineEdit[], incidents: IncidentsByReview, turn: Turn): Block[] {
+function editBlocks(edits: readonly LineEdit[], around: Around, turn: Turn): Block[] {
+  const { incidents, history } = around
   const [from, to] = edits.map(lineOf)
   // A line that gets another kind is dropped and added anew.
   if (edits.length === 2 && from?.isRemoved && to && !to.isRemoved && from.text === to.text)
-    return [text(bold(`That's ${lineName(to, incidents, turn)} now`), `: ${lineText(to, turn)}`)]
-  const items = edits.slice(0, MOST_SHOWN).map((edit) => editText(edit, incidents, turn))
+    return [text(bold(`That's ${lineName(to, incidents, turn)} now`), `: ${lineText(to, turn, history)}`)]
+  const items = edits.slice(0, MOST_SHOWN).map((edit) => editText(edit, around, turn))
   if (items.length === 1) return [text(...items.flat())]
   const more = edits.length > MOST_SHOWN ? [text(`And ${plural(edits.length - MOST_SHOWN, 'more line')}.`)] : []
   return [list(items), ...more]
@@ -114,13 +121,17 @@ export async function linesReceipt(change: Change, turn: Turn): Promise<Reply> {
   const kept = edits.filter((edit) => !isDropped(edit)).map(lineOf)
   const fresh = edits.filter(({ before }) => !before).map(lineOf)
   const all = edits.map(lineOf)
-  const [incidents, ofReminders] = await Promise.all([loadIncidentsOf(all, turn), reminderCaveats(kept, turn)])
+  const [incidents, history, ofReminders] = await Promise.all([
+    loadIncidentsOf(all, turn),
+    loadHistory(kept, turn),
+    reminderCaveats(kept, turn),
+  ])
   const caveats = [...caveatsFor(fresh, incidents, turn), ...ofReminders]
-  const blocks = [...editBlocks(edits, incidents, turn), ...smallText(caveats.join(' '))]
+  const blocks = [...editBlocks(edits, { incidents, history }, turn), ...smallText(caveats.join(' '))]
   const answer: LinesAnswer = {
     type: 'review-lines',
     change: changeOf(edits, change),
-    lines: (kept.length > 0 ? kept : all).map(lineJson),
+    lines: linesJson(kept.length > 0 ? kept : all, history),
   }
   const next = fresh.length === 1 ? fresh.flatMap((line) => nextButtons(line, turn)) : []
   const reply = withParts(receipt(change, blocks, answer, turn), { ...ranked('first', ...next), isKept: true })

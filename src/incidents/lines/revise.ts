@@ -1,9 +1,11 @@
 // Works out the edits that reword, split, move or drop a line, or that set an action's fields.
 
 import { Refusal } from '../../core/refusal.ts'
+import { newId } from '../../record/change.ts'
 import { changedFields } from '../../record/permissions.ts'
 import { isLineFromHere, type Reader, type SeenReview } from '../../record/reader.ts'
 import { added, changed, newLine } from '../../record/rows.ts'
+import { nextIdOf } from '../../store/action-progress.ts'
 import { readingOf } from '../../store/line-sources.ts'
 import type { Edit, Line } from '../../store/record.ts'
 import { roleOf } from '../../values/timeline/roles.ts'
@@ -34,9 +36,9 @@ const dropped = (line: Line): Edit => changed('line', line, { isRemoved: true })
  * used twice. It keeps its readers, unless it was an unsorted note.
  */
 export function replaced(line: Line, values: Partial<Line>, reader: Reader): Edit[] {
-  const { id: _, number: __, privateTo, expiresAt, ...carried } = { ...line, ...values }
+  const { number: _, privateTo, expiresAt, ...carried } = { ...line, ...values }
   const readers = line.kind === 'unsorted' ? {} : { privateTo, expiresAt }
-  return [dropped(line), added('line', newLine({ ...carried, ...readers }, reader))]
+  return [dropped(line), added('line', newLine({ ...carried, ...readers, id: nextIdOf(line, newId()) }, reader))]
 }
 
 const NO_ACTION = { owner: null, due: null, ticket: null, isDone: false } as const

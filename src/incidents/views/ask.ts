@@ -16,7 +16,7 @@ import type { Line } from '../../store/record.ts'
 import { keywords } from '../../values/keywords.ts'
 import { lineTitle } from '../../values/review/kinds.ts'
 import { WHICH } from '../find.ts'
-import { lineFields, lineJson } from '../lines/json.ts'
+import { lineFields, linesJson } from '../lines/json.ts'
 import { freeText, prose } from '../options.ts'
 import { labelledLine } from './review.ts'
 import { notesOf } from './story.ts'
@@ -83,7 +83,7 @@ export const ask = subcommand({
       lines.length > 0
         ? [text(`${lead}${more}:`), list(lines.map((line) => labelledLine(line, view)))]
         : [text(notFoundText(view))]
-    const answer: z.infer<typeof quotesAnswer> = { type: 'quotes', lines: lines.map(lineJson) }
+    const answer: z.infer<typeof quotesAnswer> = { type: 'quotes', lines: linesJson(lines, view.history) }
     return {
       blocks: [...blocks, ...buttons([term && context.button('Look up the term', answerCall({ term }))])],
       answer,

@@ -64,7 +64,7 @@ function actionBlocks(view: View): Block[] {
   const open = linesOf(view, 'action').filter(({ isDone }) => !isDone)
   const rows = open
     .slice(0, MOST_ACTIONS)
-    .map((line) => spans(lineText({ ...line, text: shortened(oneLine(line.text), 150) }, view.reader)))
+    .map((line) => spans(lineText({ ...line, text: shortened(oneLine(line.text), 150) }, view.reader, view.history)))
   return compact([actionsText(view) && text(actionsText(view)), rows.length > 0 && list(rows)])
 }
 

@@ -16,6 +16,7 @@ import { goesByShare, objectiveText } from '../../slos/budget-text.ts'
 import type { LineKind } from '../../store/line-groups.ts'
 import type { Incident, Line } from '../../store/record.ts'
 import { CAUSES, KINDS, LESSONS, lineTitle, REMEDIES, SUSPECTS } from '../../values/review/kinds.ts'
+import { slipText } from '../actions/history.ts'
 import type { Cost } from '../cost.ts'
 import { type Similar, similarText } from './search.ts'
 import {
@@ -110,7 +111,7 @@ function actionBlocks(view: View): Block[] {
     String(line.number),
     quote(line),
     line.owner ?? 'nobody yet',
-    line.due ?? '',
+    compact([line.due, slipText(line, view.history)]).join(', '),
     words(line.ticket ?? ''),
     line.isDone ? 'done' : 'open',
   ])

@@ -5,7 +5,7 @@ import { incidentFields, incidentJson, serviceOf } from '../../record/describe.t
 import { balanceFields, balanceJson } from '../../slos/budget-json.ts'
 import { isoText } from '../../values/time-text.ts'
 import { costFields, costJson } from '../cost.ts'
-import { lineFields, lineJson } from '../lines/json.ts'
+import { lineFields, linesJson } from '../lines/json.ts'
 import { PARTS, type Part } from '../parts.ts'
 import { loadBudgetOf } from '../unsaved.ts'
 import { gapsOf, type View } from './view.ts'
@@ -47,7 +47,7 @@ export async function reviewJson(part: Part, view: View): Promise<ReviewJson> {
     ...(title !== undefined && { title }),
     zone: reader.clock.zone,
     incidents: incidentsJson(view),
-    lines: [...lines, ...(part === 'notes' ? unsorted : [])].map(lineJson),
+    lines: linesJson([...lines, ...(part === 'notes' ? unsorted : [])], view.history),
     missing: gapsOf(view).map(({ what }) => what),
     ...(budget && { budget: balanceJson(budget, budget.spent.seen) }),
     ...(known.length > 0 && { costs: known.map(costJson) }),

@@ -30,10 +30,10 @@ import { findView, gapsOf, gapsText, HIDDEN_TEXT, linesOf, pointerTo, type View 
 type TextPart = Exclude<Part, 'card' | 'times'>
 
 /** A line with its kind in front, and its author behind. */
-export const labelledLine = (line: Line, { reader }: View): Text =>
+export const labelledLine = (line: Line, { reader, history }: View): Text =>
   spans(
     bold(`${lineTitle(line.kind)}${line.kind === 'action' ? ` ${line.number}` : ''}:`),
-    ` ${lineText(line, reader)}`,
+    ` ${lineText(line, reader, history)}`,
     line.author && ` (${line.author})`,
   )
 

@@ -12,6 +12,7 @@ import { sourcesOf } from '../../store/line-sources.ts'
 import type { Incident, Line, Phase, Review } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { FIELDS } from '../../values/review/kinds.ts'
+import { type History, loadHistory } from '../actions/history.ts'
 import { type Cost, loadCosts } from '../cost.ts'
 import { detectionOf } from '../detection.ts'
 import { findReview, refOf, type Which } from '../find.ts'
@@ -25,6 +26,7 @@ export interface View<R extends Reader = Reader> {
   readonly title: string | undefined
   readonly detectedAt: Ms | undefined
   readonly costs: readonly Cost[]
+  readonly history: History
   /** It was written where this reader can't read it, so a line that isn't here may still exist. */
   readonly isHidden: boolean
   /** Its clock has the review's zone. */
@@ -60,7 +62,7 @@ export async function viewOf<R extends Reader>(seen: SeenReview, reader: R): Pro
   const { review, incidents } = seen
   const { clock } = reader
   const lines = seen.lines.filter(({ kind }) => !FIELDS.includes(kind)).sort((a, b) => a.addedAt - b.addedAt)
-  const costs = await loadCosts(incidents, reader)
+  const [costs, history] = await Promise.all([loadCosts(incidents, reader), loadHistory(lines, reader)])
   // A cost has its incidents with the times and the share that Prometheus shows for them.
   const measured = new Map(costs.flatMap((cost) => cost.incidents).map((each) => [each.id, each]))
   return {
@@ -71,6 +73,7 @@ export async function viewOf<R extends Reader>(seen: SeenReview, reader: R): Pro
     title: titleLine(seen, reader)?.text,
     detectedAt: detectionOf({ ...seen, all: incidents }, reader.viewer.place)?.happenedAt,
     costs,
+    history,
     isHidden: isWrittenElsewhere(seen, reader),
     reader:
       review.zone === clock.zone

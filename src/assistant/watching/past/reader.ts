@@ -1,6 +1,7 @@
 // Reads a part of the past into the record. That may add to it, but only changes what this same reading has found.
 
 import type { Model } from '../../../core/services/model.ts'
+import { allReminded } from '../../../incidents/actions/reminder-days.ts'
 import type { Finding } from '../../../incidents/findings/finding.ts'
 import { readingOf } from '../../../store/line-sources.ts'
 import { channelsOf } from '../../../store/past-readings.ts'
@@ -34,7 +35,12 @@ function asPast(finding: Finding, record: TalkRecord, reading: PastReadingRow): 
   if (known) return readingOf(known).past ? [finding] : []
   const isAdded = record.incidents.some((each) => each.review === review && !isFromPast(each, record.entries, reading))
   const marked = { ...readingOf({ reading: values.reading ?? null }), past: isAdded ? 'added' : 'found' }
-  return [{ ...finding, values: { ...values, reading: JSON.stringify(marked), remindedOf: values.due ?? null } }]
+  return [
+    {
+      ...finding,
+      values: { ...values, reading: JSON.stringify(marked), remindedOf: values.due ? allReminded(values.due) : null },
+    },
+  ]
 }
 
 function watchersOf(reading: PastReadingRow, team: RecordTeam): Watchers {
