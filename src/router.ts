@@ -34,7 +34,15 @@ import { withOnlyBudget } from './sentences/only-budget.ts'
 import { asReport } from './sentences/plain-forms/announcement.ts'
 import { readEdgeInLine, readStatements, readTrouble } from './sentences/reader/read.ts'
 import { tellsOfTrouble } from './sentences/reader/trouble.ts'
-import { readExact, readOwnSum, readPlainForm, readQuestion, readSum, readUnknown } from './sentences/steps.ts'
+import {
+  readExact,
+  readOwnSum,
+  readPlainForm,
+  readPlan,
+  readQuestion,
+  readSum,
+  readUnknown,
+} from './sentences/steps.ts'
 import { readTypedLine } from './sentences/typed/line.ts'
 
 /** Reads a message into a call. It may throw a Refusal, which is then the question back. */
@@ -50,8 +58,8 @@ const EXACT: readonly Step[] = [
   readLabelledLines,
   readExact,
 ]
-/** Without a model: the wordings that are listed in the manual, and sums that don't touch the record. */
-const PLAIN_FORMS: readonly Step[] = [readPlainForm, readOwnSum]
+/** Without a model: the wordings that are listed in the manual, sums that don't touch the record, and plans. */
+const PLAIN_FORMS: readonly Step[] = [readPlainForm, readOwnSum, readPlan]
 /** Without a model: whatever only asks. */
 const QUESTIONS: readonly Step[] = [readSum, readQuestion]
 

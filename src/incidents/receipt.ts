@@ -75,7 +75,7 @@ function editSentence({ before, after }: IncidentEdit, name: string, reader: Rea
   return compact([
     hasNewFigures ? `Corrected ${name}: ${now}.` : `Changed ${name}.`,
     hasNewFigures && was !== now && `It was ${was}.`,
-    countsAgain && `All of it counts again, because it has grown beyond what was ${before.counts}.`,
+    countsAgain && `All of it counts again, because it now reaches beyond what was ${before.counts}.`,
     serviceOf(before, reader) !== serviceOf(after, reader) &&
       serviceOf(before, reader) &&
       `It was on ${serviceOf(before, reader)}.`,

@@ -22,11 +22,14 @@ import { TRAFFIC_EXAMPLE } from '../values/traffic.ts'
 /** Throws a Refusal if a count of failed events has no traffic to be measured against, or is more than all of it. */
 export function checkFailed(failed: number | null | undefined, slo: SloRow | undefined): void {
   if (typeof failed !== 'number' || !slo || slo.indicator) return
-  const problem = slo.traffic
-    ? tooManyText(String(failed), slo)
-    : `To count ${countText(failed)} failed events against ${slo.name}'s budget, I need its usual traffic. Save that first.`
-  if (problem)
-    throw new Refusal('missing', problem, TRAFFIC_EXAMPLE.replace(/name=\S+ target=\S+/, `name="${slo.name}"`))
+  const example = TRAFFIC_EXAMPLE.replace(/name=\S+ target=\S+/, `name="${slo.name}"`)
+  if (!slo.traffic) {
+    const question = `To count ${countText(failed)} failed events against ${slo.name}'s budget, I need its usual traffic. Tell me that first, and then send this again.`
+    const call = sloCall('set', { name: slo.name })
+    throw new Refusal('missing', question, example, [], 'traffic').offering([], { call })
+  }
+  const problem = tooManyText(String(failed), slo)
+  if (problem) throw new Refusal('missing', problem, example)
 }
 
 const timesOf = ({ phases }: Pick<Figures, 'phases'>) =>

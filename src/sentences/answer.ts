@@ -10,7 +10,7 @@ import { isWrite } from './is-write.ts'
 import type { OpenMessage, Scene } from './message.ts'
 import { pointedDocument } from './pointed-document.ts'
 import { askAwaited } from './readers/ask-back.ts'
-import { withConditions } from './record/checks.ts'
+import { withChecks } from './record/checks.ts'
 import { orFromReview } from './record/lost-question.ts'
 import { listPointerIn } from './record/meant-incident.ts'
 import { withBestSource } from './sources/best.ts'
@@ -42,6 +42,6 @@ export async function answerFor({ message, scene }: OpenMessage): Promise<Candid
   const { read, stage } = await guessCall(message, scene)
   const isSettled = stage === 'plain' || stage === 'result' || (read.isCertain && read.call.command === 'slo')
   const best = isSettled ? read : await withBestSource(read, message, scene)
-  const checked = withConditions(orFromReview(best, message, scene), message, scene)
+  const checked = withChecks(orFromReview(best, message, scene), message, scene)
   return onlyProposed(await withAwaitedAsked(checked, scene), scene)
 }

@@ -14,6 +14,7 @@ import { type OpenMessage, openMessage, type Scene } from './message.ts'
 import { withNotes } from './notes.ts'
 import { matchForms } from './plain-forms/form.ts'
 import { PLAIN_FORMS } from './plain-forms/table.ts'
+import { DOWNTIME_AHEAD } from './record/ahead.ts'
 import { isForSmallReader, isFragment } from './statement.ts'
 import { hasOwnTarget } from './thread.ts'
 import { askToKeep, readStrayYes, readUnheard } from './unheard.ts'
@@ -56,6 +57,13 @@ export const readOwnSum: Step = async (text, context) => {
   const read = await readingOf(opened)
   const isWhole = !read.ask && missingValues(read, context).length === 0
   return isSum(read, context) && (goesOn || isWhole) ? finished(read, message, scene) : undefined
+}
+
+/** "Maintenance checkout 20m sunday" only announces downtime. The small reader would store it on last Sunday. */
+export const readPlan: Step = async (text, context) => {
+  const { message, scene } = await openMessage(text, context)
+  const read = message.asks || message.clauses.length > 1 ? undefined : await DOWNTIME_AHEAD.propose(message, scene)
+  return read && finished(read, message, scene)
 }
 
 const missingValues = ({ call }: Candidate, { commands }: Context): readonly string[] => {

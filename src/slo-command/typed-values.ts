@@ -16,6 +16,7 @@ import { badWhen, doubtText, readReport } from '../values/outage/report.ts'
 import { unclearNumberIn } from '../values/outage/unclear-number.ts'
 import { unclearWordIn } from '../values/outage/unclear-word.ts'
 import { isAllTime } from '../values/period.ts'
+import { qualifiedPeriodIn } from '../values/period-part.ts'
 import { outageNumberIn } from '../values/pointer.ts'
 import { meansRunning } from '../values/review/words.ts'
 import { scan } from '../values/scan/scan.ts'
@@ -399,6 +400,7 @@ export function nameFirst({ text, given, isTail, slos }: Words): NameAndRest {
     /^[\d~@#(-]|\(/.test(first) ||
     startsWithValue(text) ||
     PERIOD.test(text) ||
+    qualifiedPeriodIn(text)?.from === 0 ||
     scan(text)[0]?.from === 0
   // After a named option, words without a time are a note.
   const mayBeName = !given.name && (!isTail || hasTime(text))

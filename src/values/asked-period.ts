@@ -7,6 +7,7 @@ import type { Period } from './budget-period.ts'
 import { calendarName, WHOLE_UNITS } from './calendar-names.ts'
 import { pastDayText, readDay, todayOf } from './day.ts'
 import { BEFORE_LAST, daysInMonths, isAllTime, refusalOfNext } from './period.ts'
+import { readQualifiedPeriod } from './period-part.ts'
 import { readSpan, splitSpan } from './span.ts'
 import { valuesIn } from './values.ts'
 import { window as windowKind } from './window.ts'
@@ -18,6 +19,8 @@ export async function readPeriod(text: string, context: Context, zone: string): 
   const tooEarly = refusalOfNext(text)
   if (tooEarly) throw tooEarly
   if (isAllTime(text)) return { from: 0, to, kind: 'rolling', text: 'so far' }
+  const qualified = await readQualifiedPeriod(text, { now: to, zone }, (base) => readPeriod(base, context, zone))
+  if (qualified) return qualified
   if (/^since /i.test(text)) {
     const { from } = await readPeriod(text.slice(6), context, zone)
     return { from, to, kind: 'rolling', text: `since ${pastDayText(from, { now, zone })}` }

@@ -3,10 +3,13 @@
 import type { TextRange } from '../core/read/values.ts'
 import { MONTHS } from './day.ts'
 import { findMentions } from './mentions.ts'
+import { qualifiedPeriodIn } from './period-part.ts'
 import { AND, splitSpan, UNTIL } from './span.ts'
 
+type Found = TextRange & { readonly period: string }
+
 /** The first run of days or periods in a sentence, as `splitSpan` takes it. */
-export function spanIn(text: string): (TextRange & { readonly period: string }) | undefined {
+function runIn(text: string): Found | undefined {
   const found = findMentions(text).filter(({ kind }) => kind === 'date' || kind === 'period')
   for (const [at, { from, to: valueEnd, value }] of found.entries()) {
     // The scanner only sees the first month of "Oct-Dec".
@@ -23,3 +26,6 @@ export function spanIn(text: string): (TextRange & { readonly period: string }) 
   }
   return undefined
 }
+
+/** A run, or else a part of a period such as "the first week of March", as `readPeriod` takes it. */
+export const spanIn = (text: string): Found | undefined => runIn(text) ?? qualifiedPeriodIn(text)

@@ -40,9 +40,9 @@ const YES_KEY = labelKey('Yes')
 
 /** The labels that a message may stand for. An "ok" agrees to a change, but doesn't say that anything is failing. */
 function labelsMeant(key: string): string[] {
-  if (key === YES_KEY) return [key, labelKey("It's failing now")]
+  if (key === YES_KEY) return [key, ...keysOf("It's failing now, Import")]
   if (NO.has(key)) return [key, ...keysOf('No, Keep it, It was nothing')]
-  return YES.has(key) ? [key, YES_KEY] : [key]
+  return YES.has(key) ? [key, ...keysOf('Yes, Import')] : [key]
 }
 
 /** "More: Quorum" may also be typed as "more". A label that two buttons share is left out, since it could mean either. */

@@ -10,6 +10,7 @@ import { isLineFromHere, loadReview, openReader, type SeenReview, withSharedRevi
 import type { Turn } from '../../record/receipt.ts'
 import type { Line } from '../../store/record.ts'
 import { kindOfLabel, LINE_KINDS } from '../../values/review/kinds.ts'
+import { isTicket } from '../../values/review/ticket.ts'
 import { actionForm } from '../actions/form.ts'
 import { ACTION_FIELDS, fieldOptions } from '../fields.ts'
 import { WHICH } from '../find.ts'
@@ -32,12 +33,22 @@ function readTo(to: string, line: Line, call: Call): LineChange {
   const kind = kindOfLabel(to.replace(/^(?:an?|the) /i, ''))
   if (kind && LINE_KINDS.includes(kind)) return { kind }
   if (timeOfDayIn(to)) return { time: to }
+  if (line.kind === 'action' && isTicket(to)) return { ticket: to }
   if (line.kind !== 'action' || to.split(/\s+/).length >= WORDS_OF_A_TASK) return { text: to }
   const pinned = withArguments(call, { line: lineRef(line), to: undefined })
   throw new Refusal('which', `Is ${quoted(to)} the action's owner, its due day or its new text?`, EXAMPLE).offering([
     { label: 'Its owner', call: withArguments(pinned, { owner: to }) },
     { label: 'Its due day', call: withArguments(pinned, { due: to }) },
     { label: 'Its text', call: withArguments(pinned, { text: to }) },
+  ])
+}
+
+/** Throws a Refusal for `owner=OPS-412`, which would take the action from its owner. */
+function checkOwner(owner: string | undefined, line: Line, call: Call): void {
+  if (owner === undefined || !isTicket(owner)) return
+  const asTicket = withArguments(call, { line: lineRef(line), owner: undefined, ticket: owner })
+  throw new Refusal('which', `${quoted(owner)} looks like a ticket, so I've changed nothing.`, EXAMPLE).offering([
+    { label: 'Its ticket', call: asTicket },
   ])
 }
 
@@ -74,6 +85,7 @@ export const line = subcommand({
     const [to, words] = [raw.to, raw.text].map((given) => (given?.trim() ? maskSecrets(given.trim()) : undefined))
     const call = withArguments(sloCall('line', raw), { to, text: words })
     const lines = await findLinesNamed(phrase, { incident, name }, call, turn, { isAction: false })
+    checkOwner(raw.owner, lines[0], call)
     const change: LineChange = { ...values, text: words, ...(to && readTo(to, lines[0], call)) }
     if (change.text !== undefined && lines.length > 1)
       throw new Refusal('which', 'I can only reword one line at a time.', '/slo line cause 1: the disk filled up')

@@ -5,10 +5,14 @@ import type { Message } from '../../core/read/message.ts'
 import { quoted, Refusal } from '../../core/refusal.ts'
 import { type Candidate, questionCandidate } from '../../core/typed/candidate.ts'
 import { listText } from '../../format/text.ts'
+import { qualifiedPeriodIn } from '../../values/period-part.ts'
 import { findName } from '../../values/slo-names.ts'
+import { spanIn } from '../../values/span-in-sentence.ts'
 import type { Scene } from '../message.ts'
 import { askedHours } from './asked-hours.ts'
 import { changesCount, conditionIn, WHAT_COUNTS } from './conditions.ts'
+import { splitPeriods } from './history.ts'
+import { otherSubjectIn } from './other-subject.ts'
 
 const withReading = (read: Candidate, reading: string): Candidate => ({
   ...read,
@@ -22,8 +26,33 @@ function withOthersNamed(read: Candidate, { names }: Message, { slos }: Scene): 
   return withReading(read, `That's only for ${covered}, and not for ${listText(others)}.`)
 }
 
-export function withConditions(read: Candidate, message: Message, scene: Scene): Candidate {
-  if (read.ask || read.call.command !== 'slo') return read
+/** Only the whole of "before April" or "the first week of March" is the period, and beside another period it's a question. */
+function withWholePeriod(read: Candidate, { masked }: Message): Candidate {
+  const { call } = read
+  const whole = qualifiedPeriodIn(masked) && spanIn(masked)
+  if (!whole || call.raw.period === undefined || call.raw.versus || call.raw.compare) return read
+  const periods = splitPeriods(masked).periods.map(({ period }) => period)
+  if (periods.length === 1) return { ...read, call: { ...call, raw: { ...call.raw, period: whole.period } } }
+  const question = 'Which days do you mean? Give me the first and the last, such as 1 Nov to 10 Nov.'
+  return questionCandidate(new Refusal('bad-window', question, '/slo', periods, 'period').offering([], { call }))
+}
+
+function withOwnSubject(read: Candidate, message: Message, scene: Scene): Candidate {
+  const { call } = read
+  const other = ['show', 'measure'].includes(call.form) && otherSubjectIn(message, scene)
+  if (!other || call.raw.name?.toLowerCase() === other.toLowerCase()) return read
+  const question = `I have no figures for ${quoted(other)}, only for the SLOs and incidents on my record.`
+  return questionCandidate(new Refusal('which', question, '/slo').offering([{ label: 'Show those', call }], { call }))
+}
+
+export function withChecks(read: Candidate, message: Message, scene: Scene): Candidate {
+  return [withWholePeriod, withOwnSubject, withConditions].reduce(
+    (last, check) => (last.ask || last.call.command !== 'slo' ? last : check(last, message, scene)),
+    read,
+  )
+}
+
+function withConditions(read: Candidate, message: Message, scene: Scene): Candidate {
   const hours = askedHours(message)
   // The hours that a question is about would otherwise be tried as an outage.
   const call = hours && read.call.form === 'what-if' ? sloCall('show', { name: read.call.raw.name }) : read.call

@@ -17,6 +17,7 @@ import { ABSENCE, TROUBLE } from '../../values/outage/roles.ts'
 import { isCommonWord, withoutValues } from '../../values/outage/vocabulary.ts'
 import { periodIn } from '../../values/period.ts'
 import { periodBefore } from '../../values/period-before.ts'
+import { qualifiedPeriodIn } from '../../values/period-part.ts'
 import { lengthBoundIn } from '../../values/review/filters.ts'
 import { words } from '../../values/scan/words.ts'
 import { spanIn } from '../../values/span-in-sentence.ts'
@@ -79,9 +80,12 @@ const GOES_ON =
 export function splitPeriods(text: string) {
   const periods: { readonly period: string; readonly isOther: boolean }[] = []
   // "Compare October and November" names two periods, and not one that is made of both.
-  const span = COMPARES.test(text) ? undefined : spanIn(text)
-  if (span) periods.push({ period: span.period, isOther: false })
-  let rest = span ? blankOut(text, [span]) : text
+  const nextSpan = COMPARES.test(text) ? qualifiedPeriodIn : spanIn
+  let rest = text
+  for (let found = nextSpan(rest); found; found = qualifiedPeriodIn(rest)) {
+    periods.push({ period: found.period, isOther: BEFORE_OTHER.test(rest.slice(0, found.from)) })
+    rest = blankOut(rest, [found])
+  }
   for (let found = periodIn(rest); found; found = periodIn(rest)) {
     if (found.period) periods.push({ period: found.period, isOther: BEFORE_OTHER.test(rest.slice(0, found.from)) })
     rest = blankOut(rest, [found])

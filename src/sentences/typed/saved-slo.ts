@@ -14,6 +14,7 @@ import { findName, mentionsIn } from '../../values/slo-names.ts'
 import { replaceRange } from '../../values/spots.ts'
 import { analyse } from '../analyse.ts'
 import type { Scene } from '../message.ts'
+import { questionOf } from '../numbers/recall.ts'
 import { FIGURE } from '../record/figure.ts'
 import { calculationOn } from '../record/from-record.ts'
 import { withoutLowTarget } from '../record/own-numbers.ts'
@@ -36,6 +37,15 @@ function budgetOf(
 const hasCounts = ({ raw: { outages = '' } }: Call, { context }: Scene): boolean =>
   (unlessRefused(() => outagesOrFailed.read(outages, context))?.basis ?? 'time') !== 'time'
 
+/** The thread remembers only what was typed, so that a follow-up on another SLO doesn't start from this one's balance. */
+function asSaved(filled: Candidate, typed: Call, { clock }: Scene): Candidate {
+  const { call, usedSlo: name } = filled
+  const { target, window } = call.raw
+  const question = name && call.form === 'burn' && questionOf(withArguments(typed, { target, window }), clock)
+  if (!question) return filled
+  return { ...filled, next: { question: { ...question, isSaved: true }, about: sloCall('show', { name }) } }
+}
+
 /** Completes a calculation without a target. Undefined if the record has no part in it. */
 export async function onSavedSlo(typed: Call, slo: SloRow | undefined, scene: Scene): Promise<Candidate | undefined> {
   const call = withoutLowTarget(typed)
@@ -50,7 +60,9 @@ export async function onSavedSlo(typed: Call, slo: SloRow | undefined, scene: Sc
   // If the record has no failures, the calculator asks for its numbers.
   if (call.form === 'repair' && filled?.ask?.code === 'no-data') return undefined
   const isApart = call.form === 'left' && !call.raw.each
-  return isApart && filled ? { ...filled, readings: [`That leaves out the incidents of ${slo?.name}.`] } : filled
+  return isApart && filled
+    ? { ...filled, readings: [`That leaves out the incidents of ${slo?.name}.`] }
+    : filled && asSaved(filled, call, scene)
 }
 
 /** A line without numbers, such as "/availability last month" or "/calc mttr checkout", asks for a figure of the record. */
