@@ -83,6 +83,13 @@ function checkLine({ before, after }: Edit<'line'>, reader: Reader, isReadable: 
   throw notHere('That line', ((before ?? after) as Line).place)
 }
 
+/** Joining two incidents takes a postmortem along, and shows it to nobody new. */
+function checkPostmortem({ before, after }: Edit<'postmortem'>, { viewer }: Reader): void {
+  if (before && after && changesOnly(before, after, ['review'])) return
+  for (const line of [before, after])
+    if (line && !mayChange(viewer, { line })) throw notHere('That postmortem', line.place)
+}
+
 /** A guest's report only counts in its own thread, so without one nobody would ever see it. */
 function checkCountsSomewhere({ kind, before, after }: Edit): void {
   if (before || (kind !== 'incident' && kind !== 'suggestion') || !after || ('isLogged' in after && after.isLogged))
@@ -116,6 +123,7 @@ export function checkPlace(edits: readonly Edit[], reader: Reader, { incidents, 
       const isOnOpenSlo = siblings.some((each) => sloOf(each, reader)?.shared === OPEN)
       checkLine(edit, reader, readable.has((row as Line).id), isOnOpenSlo)
     } else if (edit.kind === 'suggestion') checkSuggestion(edit, incidents, reader)
+    else if (edit.kind === 'postmortem') checkPostmortem(edit, reader)
     else if (!mayChangeSetting(edit, reader) && !(edit.kind === 'review' && hasOwn())) throw notHere('That', row.place)
   }
 }
@@ -186,6 +194,7 @@ export function needsMember(edit: Edit, reader: Reader): boolean {
     case 'review':
     case 'muted':
       return false
+    case 'postmortem':
     case 'override':
     case 'tracker':
     case 'sharing':

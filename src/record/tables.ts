@@ -25,6 +25,7 @@ export const TABLES: Readonly<Record<RowKind | 'entry', Table>> = {
   },
   suggestion: { name: 'suggestions', key: ['id'], json: ['phases'] },
   line: { name: 'lines', key: ['id'], flags: ['isDone', 'isWorded', 'isRemoved'] },
+  postmortem: { name: 'postmortems', key: ['id'], json: ['sources', 'basis', 'quotes'], flags: ['isWorded'] },
   hold: { name: 'holds', key: ['id'] },
   override: { name: 'overrides', key: ['id'], json: ['known'] },
   slo: { name: 'slos', key: ['id'] },

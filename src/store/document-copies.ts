@@ -3,6 +3,7 @@
 // Such a row names the document in its text, after "kept", "cites" or the marker of a kept reply.
 
 import { sql } from 'kysely'
+import { eraseQuotes } from './postmortem-quotes.ts'
 import type { Db, Tables } from './schema.ts'
 import { table } from './table.ts'
 
@@ -48,6 +49,8 @@ export async function deleteDocumentCopies(db: Db, workspace?: string): Promise<
     return false
   }
 
+  // Whatever has deleted documents may have deleted lines too, and this covers both.
+  await eraseQuotes(db, workspace)
   for (const { text, at, ...key } of await naming('calls'))
     if (await isOutdated(key, text)) await deleteCall(db, key, text)
   for (const { text, at, ...key } of await naming('uploads'))

@@ -23,6 +23,7 @@ const TABLES: Readonly<Record<string, Columns>> = {
     ms: 'happenedAt? addedAt expiresAt?',
     integer: 'number isDone isWorded isRemoved',
   },
+  postmortems: { text: 'id review privateTo? text sources basis quotes setBy', ms: 'writtenAt', integer: 'isWorded' },
   holds: { text: 'id slo? reason onlyIn? link?', ms: 'since until' },
   overrides: { text: 'id known person reason', ms: 'since until' },
   changes: {
@@ -48,6 +49,7 @@ const INDEXES = [
   ['changes', 'place number'],
   ['changes', 'incident'],
   ['reviewCards', 'id'],
+  ['postmortems', 'review'],
 ] as const
 
 function withColumns(

@@ -3,10 +3,12 @@
 import { type RawBuilder, sql } from 'kysely'
 import { PROGRESS } from './action-progress.ts'
 import { DAY_MS } from './expiring.ts'
+import { eraseQuotes } from './postmortem-quotes.ts'
 import { ERASED_LINE } from './record-person.ts'
 import {
   deleteIncidents,
   deleteLines,
+  deleteOrphanedPostmortems,
   hasIncident,
   IS_EMPTY_REVIEW,
   markReviewCards,
@@ -31,6 +33,7 @@ async function expireIncident(db: Db, workspace: string, id: string, now: Ms): P
   const { review, toldBy, author } = incident
   if (toldBy === 'guest')
     await deleteLines(db, workspace, sql`review = ${review} and set_by = ${author} and not ${hasIncident()}`)
+  await deleteOrphanedPostmortems(db, workspace)
   await tidyReviews(db, workspace, [review])
 }
 
@@ -40,6 +43,7 @@ async function expireLines(db: Db, condition: RawBuilder<boolean>): Promise<void
   for (const { workspace } of workspaces)
     await db.transaction().execute(async (step) => {
       const lines = await deleteLines(step, workspace, condition)
+      await eraseQuotes(step, workspace)
       await tidyReviews(
         step,
         workspace,
@@ -107,15 +111,18 @@ async function eraseRemoved(db: Db, before: Ms): Promise<void> {
     db,
     sql`added_at < ${before} and ${hasIncident(sql`i.is_logged = 1`)} and not ${hasIncident(sql`not ${isGone(before)}`)}`,
   )
+  await deleteOrphanedPostmortems(db, undefined, sql`not ${isGone(before)}`)
   const canBeUndone = sql<boolean>`exists (select 1 from changes c where c.workspace = lines.workspace and c.place = lines.place
     and c.kind = 'line' and c.at >= ${before} and c.after like '%"id":"' || lines.id || '"%')`
-  await recordOf(db)
+  const erased = await recordOf(db)
     .updateTable('lines')
     .set(ERASED_LINE)
     .where('isRemoved', '=', 1)
     .where('text', '<>', '')
     .where((eb) => eb.not(canBeUndone))
+    .returning('workspace')
     .execute()
+  for (const workspace of new Set(erased.map((line) => line.workspace))) await eraseQuotes(db, workspace)
 }
 
 /** The field in which a logged row of each kind has somebody's words, or leads to them. */
@@ -131,7 +138,7 @@ export async function eraseOldWords(db: Db, engine: Engine, before: Ms, limit: n
   await record
     .updateTable('changes')
     .set({ before: null, after: null })
-    .where('kind', '=', 'line')
+    .where('kind', 'in', ['line', 'postmortem'])
     .where('act', '<>', PROGRESS)
     .where('at', '<', before)
     .where((eb) => eb('before', 'is not', null).or('after', 'is not', null))

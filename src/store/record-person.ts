@@ -21,6 +21,7 @@ export const RECORD_AUTHORS = [
   ['reviewIncidents', 'author', 'toldIn'],
   ['suggestions', 'author', 'toldIn'],
   ['lines', 'setBy', 'place'],
+  ['postmortems', 'setBy', 'place'],
 ] as const
 
 /** The columns that may have a person's id. */
@@ -28,6 +29,7 @@ const NAMING = {
   reviewIncidents: ['author', 'note', 'service', ...TEXT_FIELDS],
   suggestions: ['author'],
   lines: ['setBy', 'author', 'owner', 'text', 'reading'],
+  postmortems: ['setBy', 'text'],
   overrides: ['person', 'reason'],
 } as const
 

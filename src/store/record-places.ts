@@ -5,6 +5,7 @@ import {
   contains,
   deleteIncidents,
   deleteLines,
+  deleteOrphanedPostmortems,
   entryContains,
   hasIncident,
   IS_EMPTY_REVIEW,
@@ -57,13 +58,15 @@ async function removeRest(db: Db, workspace: string, place: string): Promise<voi
   const beganHere = sql`(place = ${place} or (is_private = 1 and thread = ${place}))`
   const conditions = {
     suggestions: sql`place = ${place} or (${wasToldIn(place)} and not ${isOfWatch(place)})`,
+    postmortems: sql`place = ${place} or private_to = ${place}`,
     holds: sql`place = ${place} or only_in = ${place}`,
     overrides: sql`place = ${place}`,
-    changes: sql`place = ${place} or (made_in = ${place} and (is_waiting = 1 or kind in ('review', 'line', 'hold')))`,
+    changes: sql`place = ${place} or (made_in = ${place} and (is_waiting = 1 or kind in ('review', 'line', 'postmortem', 'hold')))`,
     reviews: sql`${beganHere} and ${IS_EMPTY_REVIEW}`,
   }
   for (const [name, condition] of Object.entries(conditions))
     await sql`delete from ${sql.table(name)} where workspace = ${workspace} and (${condition})`.execute(db)
+  await deleteOrphanedPostmortems(db, workspace)
   await sql`update reviews set link = null where workspace = ${workspace} and ${beganHere}`.execute(db)
 }
 

@@ -1,7 +1,7 @@
 // The record's rows as its tables hold them, for deletion and expiry, which work on all of them and log nothing.
 
 import { type Kysely, type RawBuilder, sql } from 'kysely'
-import type { Entry, Hold, Incident, Line, Override, Review, Suggestion } from './record.ts'
+import type { Entry, Hold, Incident, Line, Override, Postmortem, Review, Suggestion } from './record.ts'
 import type { Db } from './schema.ts'
 
 /** Flags are 1 and 0, and lists and objects are JSON. */
@@ -18,6 +18,7 @@ export interface RecordTables {
   readonly reviewIncidents: Encoded<Incident>
   readonly suggestions: Encoded<Required<Suggestion>>
   readonly lines: Encoded<Required<Line>>
+  readonly postmortems: Encoded<Postmortem>
   readonly holds: Encoded<Hold>
   readonly overrides: Encoded<Override>
   readonly changes: Encoded<Entry>
@@ -28,6 +29,7 @@ export const RECORD_TABLES = [
   'reviewIncidents',
   'suggestions',
   'lines',
+  'postmortems',
   'holds',
   'overrides',
   'changes',
@@ -117,6 +119,29 @@ export async function deleteIncidents(
     .where(condition)
     .returningAll()
     .execute()
+}
+
+/** Deletes the postmortems whose reviews have no incident that fits, with their texts in the log. */
+export async function deleteOrphanedPostmortems(
+  db: Db,
+  workspace: string | undefined,
+  fits: RawBuilder<boolean> = sql`true`,
+): Promise<void> {
+  const record = recordOf(db)
+  const deleted = await record
+    .deleteFrom('postmortems')
+    .where(workspace === undefined ? sql<boolean>`true` : sql<boolean>`workspace = ${workspace}`)
+    .where(sql<boolean>`not exists (select 1 from review_incidents i
+      where i.workspace = postmortems.workspace and i.review = postmortems.review and ${fits})`)
+    .returning(['workspace', 'id'])
+    .execute()
+  for (const row of deleted)
+    await record
+      .updateTable('changes')
+      .set({ before: null, after: null })
+      .where((eb) => eb.and({ workspace: row.workspace, kind: 'postmortem' }))
+      .where(entryContains(`"id":"${row.id}"`))
+      .execute()
 }
 
 /** Whether the review of a row in `lines` has an incident that fits. */

@@ -156,6 +156,35 @@ export interface Line extends InPlace {
   readonly remindedOf: string | null
 }
 
+/** What went into a postmortem. Whoever gets it has to be allowed to read all of that. */
+export interface Sources {
+  readonly lines: readonly string[]
+  readonly slos: readonly string[]
+  /** Their versions. */
+  readonly documents: readonly string[]
+  /** Label values from Prometheus. */
+  readonly hasSeries: boolean
+}
+
+/** A review's postmortem as a model or a member has written it. Its `place` is the channel that wrote it, which keeps one. */
+export interface Postmortem extends InPlace {
+  readonly id: string
+  readonly review: string
+  /** The private thread that wrote it. */
+  readonly privateTo: string | null
+  /** Markdown, with its mentions. */
+  readonly text: string
+  /** A language model wrote some of it, and had its channel's thread for that. */
+  readonly isWorded: boolean
+  readonly sources: Sources
+  /** The review as the text knows it: what each incident and line was called, and a digest of its values, by its id. */
+  readonly basis: Readonly<Record<string, readonly [name: string, digest: string]>>
+  /** The keys of the sentences that have a source's words, by a line's id or a stored document's version. */
+  readonly quotes: Readonly<Record<string, readonly string[]>>
+  readonly setBy: string
+  readonly writtenAt: Ms
+}
+
 /** Something that may tell of an outage, and wasn't read. Its `place` is the channel whose deploys it holds. */
 export interface Hold extends InPlace {
   readonly id: string
@@ -198,6 +227,7 @@ export interface Rows {
   readonly incident: Incident
   readonly suggestion: Suggestion
   readonly line: Line
+  readonly postmortem: Postmortem
   readonly hold: Hold
   readonly override: Override
   readonly slo: SloRow

@@ -9,6 +9,7 @@ import { markCards } from '../../record/cards.ts'
 import { changed } from '../../record/rows.ts'
 import { decode, untyped } from '../../record/tables.ts'
 import { isAsRead, type LineSource, readingOf, sourcesLeft, sourcesOf } from '../../store/line-sources.ts'
+import { eraseQuotes } from '../../store/postmortem-quotes.ts'
 import type { Line } from '../../store/record.ts'
 import type { Db, Ms } from '../../store/schema.ts'
 import { wordsFrom } from '../talk/reading/source-words.ts'
@@ -42,6 +43,7 @@ export function erasing(db: Db) {
           .set({ before: null, after: null })
           .where(sql<boolean>`workspace = ${line.workspace} and kind = 'line' and after like ${`%"id":"${line.id}"%`}`)
           .execute()
+        await eraseQuotes(step, line.workspace)
         await markCards(step, line.workspace, [changed('line', line, {})], now)
       }),
   }

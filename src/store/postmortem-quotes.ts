@@ -1,0 +1,83 @@
+// Takes a sentence out of a kept postmortem once the line or the document that it quotes has been erased. The log's copies lose it too.
+
+import { hash } from 'node:crypto'
+import { wordsIn } from './line-sources.ts'
+import type { Postmortem } from './record.ts'
+import { recordOf, rewriteEntries } from './record-rows.ts'
+import type { Db } from './schema.ts'
+
+const ERASED_SENTENCE = '(deleted)'
+
+/** It begins behind any mark of a heading or an item, and ends with its line or its table's cell at the latest. */
+const SENTENCE = /(?!\d+[.)] )[^\s|#>*.)+-](?:[^\n|.!?]|[.!?](?=\S))*[.!?]?/g
+const IDS_AT_ONCE = 5000
+
+export const sentencesOf = (text: string): string[] => text.match(SENTENCE) ?? []
+
+/** Mentions have no letters, so the key stays if a person's data is deleted. */
+export const sentenceKey = (sentence: string): string =>
+  hash('sha256', wordsIn(sentence).join(' '), 'base64url').slice(0, 8)
+
+type Quoting = Pick<Postmortem, 'text' | 'quotes'>
+
+function without({ text, quotes }: Quoting, gone: ReadonlySet<string>): Quoting {
+  const keys = new Set(Object.entries(quotes).flatMap(([source, sentences]) => (gone.has(source) ? sentences : [])))
+  return {
+    text: text.replace(SENTENCE, (sentence) => (keys.has(sentenceKey(sentence)) ? ERASED_SENTENCE : sentence)),
+    quotes: Object.fromEntries(Object.entries(quotes).filter(([source]) => !gone.has(source))),
+  }
+}
+
+/** Those of these lines' ids and documents' versions that no longer have their words. */
+async function findGone(db: Db, workspace: string, sources: ReadonlySet<string>): Promise<Set<string>> {
+  const gone = new Set(sources)
+  const all = [...sources]
+  for (let at = 0; at < all.length; at += IDS_AT_ONCE) {
+    const ids = all.slice(at, at + IDS_AT_ONCE).map((source) => source.split(':')[0] ?? '')
+    const lines = recordOf(db).selectFrom('lines').select('id').where('workspace', '=', workspace)
+    for (const { id } of await lines.where('id', 'in', ids).where('text', '<>', '').execute()) gone.delete(id)
+    const documents = db.selectFrom('documents').select(['id', 'digest']).where('workspace', '=', workspace)
+    for (const { id, digest } of await documents.where('id', 'in', ids).execute()) gone.delete(`${id}:${digest}`)
+  }
+  return gone
+}
+
+const sourcesIn = (quotes: string | null): string[] => Object.keys(JSON.parse(quotes ?? '{}'))
+
+const loggedSources = (row: string | null): string[] => Object.keys(JSON.parse(row ?? '{}').quotes ?? {})
+
+async function eraseIn(db: Db, workspace: string): Promise<void> {
+  const record = recordOf(db)
+  const kept = record.selectFrom('postmortems').where('workspace', '=', workspace)
+  const rows = await kept.select(['id', 'quotes']).execute()
+  const entries = await record
+    .selectFrom('changes')
+    .selectAll()
+    .where((eb) => eb.and({ workspace, kind: 'postmortem' }))
+    .execute()
+  const ofEntry = ({ before, after }: (typeof entries)[number]): string[] => [before, after].flatMap(loggedSources)
+  const sources = new Set([...rows.flatMap(({ quotes }) => sourcesIn(quotes)), ...entries.flatMap(ofEntry)])
+  const gone = await findGone(db, workspace, sources)
+  const isGone = (source: string): boolean => gone.has(source)
+  for (const { id } of rows.filter(({ quotes }) => sourcesIn(quotes).some(isGone))) {
+    const row = await kept.select(['text', 'quotes']).where('id', '=', id).executeTakeFirst()
+    if (!row) continue
+    const { text, quotes } = without({ text: row.text, quotes: JSON.parse(row.quotes ?? '{}') }, gone)
+    await record
+      .updateTable('postmortems')
+      .set({ text, quotes: JSON.stringify(quotes) })
+      .where((eb) => eb.and({ workspace, id, text: row.text }))
+      .execute()
+  }
+  const quoting = entries.filter((entry) => ofEntry(entry).some(isGone))
+  await rewriteEntries(db, quoting, (row) => ({ ...row, ...without(row as Quoting, gone) }))
+}
+
+/** @param workspace all of them by default */
+export async function eraseQuotes(db: Db, workspace?: string): Promise<void> {
+  if (workspace !== undefined) return eraseIn(db, workspace)
+  const record = recordOf(db)
+  const logged = record.selectFrom('changes').select('workspace').where('kind', '=', 'postmortem')
+  for (const each of await record.selectFrom('postmortems').select('workspace').union(logged).execute())
+    await eraseIn(db, each.workspace)
+}
