@@ -29,7 +29,7 @@ const union = (names: readonly string[]): string => names.map((name) => `'${name
 const commandLines = ({ name, subcommands }: Command): string[] => [
   `  ${name}: {`,
   ...Object.entries(subcommands)
-    .map(([form, { options }]) => `    '${form}': ${union(Object.keys(options))}`)
+    .map(([form, { options, plumbing }]) => `    '${form}': ${union(Object.keys({ ...options, ...plumbing }))}`)
     .sort(),
   '  }',
 ]

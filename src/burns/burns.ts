@@ -101,7 +101,10 @@ function logButton(label: string, row: Row, { context, viewer }: Turn): Button |
   if (slo.place !== viewer.place || incident?.isLogged) return undefined
   if (incident && hasExactTimes(incident))
     return context.button(`Log #${incident.number}`, sloCall('confirm', { incident: `id:${incident.id}` }))
-  return context.button(label, sloCall('once', { name: slo.name, ...burnOptions(row, { isRunning: isBurning(row) }) }))
+  return context.button(
+    label,
+    sloCall('log', { once: 'yes', name: slo.name, ...burnOptions(row, { isRunning: isBurning(row) }) }),
+  )
 }
 
 function logButtons(shown: readonly Row[], all: readonly Burns[], turn: Turn): Block[] {

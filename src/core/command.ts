@@ -1,6 +1,6 @@
 // Declares, checks and finds commands. Their fields are described in generic/command.ts.
 
-import type { ForeignCall } from './call.ts'
+import type { ForeignCall, Raw } from './call.ts'
 import type { Context } from './context.ts'
 import type * as generic from './generic/command.ts'
 import type { Options } from './option.ts'
@@ -61,6 +61,17 @@ export const findCommand = (commands: Commands, wanted: string): Command | undef
 export function findSubcommand(commands: Commands, call: Omit<ForeignCall, 'raw'>): Subcommand | undefined {
   const found = findCommand(commands, call.command)
   return found && Object.hasOwn(found.subcommands, call.form) ? found.subcommands[call.form] : undefined
+}
+
+/** Its options, with the plumbing that these arguments have. A refusal that lists the options then names no other plumbing. */
+export function optionsFor({ options, plumbing }: Pick<Subcommand, 'options' | 'plumbing'>, raw: Raw): Options {
+  if (!plumbing) return options
+  return { ...options, ...Object.fromEntries(Object.entries(plumbing).filter(([name]) => Object.hasOwn(raw, name))) }
+}
+
+export function findOption(commands: Commands, call: ForeignCall, name: string): Options[string] | undefined {
+  const subcommand = findSubcommand(commands, call)
+  return subcommand?.options[name] ?? subcommand?.plumbing?.[name]
 }
 
 export const isCalculation = (commands: Commands, call: ForeignCall): boolean =>

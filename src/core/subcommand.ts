@@ -4,7 +4,7 @@
 import { withoutMentions } from '../format/mentions.ts'
 import { listText } from '../format/text.ts'
 import { type Raw, withoutWording } from './call.ts'
-import type { Effect, Overwrite, Subcommand } from './command.ts'
+import { type Effect, type Overwrite, optionsFor, type Subcommand } from './command.ts'
 import type { Context } from './context.ts'
 import type { Args, Options } from './option.ts'
 import { amendingRefusal, quoted, Refusal } from './refusal.ts'
@@ -89,27 +89,29 @@ export async function pinSome(options: Options, raw: Raw, context: Context): Pro
 export const goAhead = (statement: string): Effect => ({ question: `${statement} Should I go ahead?` })
 
 /** A subcommand as it's written: its functions get the arguments parsed. */
-interface SubcommandSpec<O extends Options> extends Omit<Subcommand, 'effect' | 'overwrites' | 'call'> {
+interface SubcommandSpec<O extends Options, P extends Options>
+  extends Omit<Subcommand, 'effect' | 'overwrites' | 'call'> {
   readonly options: O
-  effect?(args: Args<O>, context: Context, raw: Raw): Effect | undefined | Promise<Effect | undefined>
-  overwrites?(args: Args<O>, context: Context, raw: Raw): Promise<Overwrite | undefined>
-  run(args: Args<O>, context: Context, raw: Raw): Reply | Promise<Reply>
+  readonly plumbing?: P
+  effect?(args: Args<O> & Args<P>, context: Context, raw: Raw): Effect | undefined | Promise<Effect | undefined>
+  overwrites?(args: Args<O> & Args<P>, context: Context, raw: Raw): Promise<Overwrite | undefined>
+  run(args: Args<O> & Args<P>, context: Context, raw: Raw): Reply | Promise<Reply>
 }
 
 /**
  * A function of the subcommand that makes calls needs its return type written out. A call's type comes from the subcommands, so the compiler would
  * otherwise go round in a circle, and report that the subcommand "implicitly has type 'any'".
  */
-export function subcommand<const O extends Options>({
+export function subcommand<const O extends Options, const P extends Options = Record<never, never>>({
   run,
   effect,
   overwrites,
   ...declared
-}: SubcommandSpec<O>): Subcommand<O> {
+}: SubcommandSpec<O, P>): Subcommand<O> {
   const withArgs =
-    <T>(use: (args: Args<O>, context: Context, raw: Raw) => T | Promise<T>) =>
+    <T>(use: (args: Args<O> & Args<P>, context: Context, raw: Raw) => T | Promise<T>) =>
     async (raw: Raw, context: Context): Promise<T> =>
-      use(readArgs(declared.options, raw, context, declared.example), context, raw)
+      use(readArgs(optionsFor(declared, raw), raw, context, declared.example) as Args<O> & Args<P>, context, raw)
   return {
     ...declared,
     ...(effect && { effect: withArgs(effect) }),

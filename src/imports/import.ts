@@ -6,7 +6,7 @@ import type { Overwrite } from '../core/command.ts'
 import type { Context } from '../core/context.ts'
 import { type Option, optional } from '../core/option.ts'
 import { Refusal, unlessBug } from '../core/refusal.ts'
-import { type Block, buttons, text } from '../core/reply.ts'
+import { type Block, buttons, type Reply, text } from '../core/reply.ts'
 import { subcommand } from '../core/subcommand.ts'
 import { plural } from '../format/numbers.ts'
 import { listText } from '../format/text.ts'
@@ -18,6 +18,7 @@ import { note } from '../slos/options.ts'
 import { storedUploads } from '../store/uploads.ts'
 import { type Answers, DOUBTS, ImportQuestion, UnknownLayout } from '../values/table/problems.ts'
 import { NOTHING } from './answers.ts'
+import { importDocuments } from './documents/import.ts'
 import type { Batch, Plan } from './plan.ts'
 import { planIncidents } from './plan-incidents.ts'
 import { planSlos } from './plan-slos.ts'
@@ -48,7 +49,7 @@ async function keepWaiting(file: string, answers: Answers, turn: Turn): Promise<
   const id = fileId(file)
   await turn.store.use(storedUploads).hold({ ...fileKey(id, turn), text: file, at: turn.now })
   const given = Object.fromEntries(Object.entries(answers).flatMap(([name, value]) => (value ? [[name, value]] : [])))
-  return (more) => sloCall('importing', { file: id, ...given, ...more })
+  return (more) => sloCall('import', { file: id, ...given, ...more })
 }
 
 /** Resolves to the question that has to be answered first, if there is one. Throws a Refusal for a faulty file. */
@@ -127,43 +128,39 @@ async function begin(pasted: string | undefined, context: Context, { isAsked = f
   return isAsked && plan.isCertain ? save(plan, [plan.additions], turn) : showPreview(plan, file, {}, turn)
 }
 
-const start = subcommand({
-  about: 'Import incidents from CSV or JSON, or SLOs from OpenSLO, Sloth or Pyrra',
-  changes: true,
-  options: { text: optional(note, 'The text to import. Leave it out to paste or upload it') },
-  example: '/slo import',
-  run: ({ text: pasted }, context) => begin(pasted, context, { isAsked: true }),
-})
-
-/** Without `readsFiles`, the runner says that the files were not read. */
-export const importFile = { ...start, readsFiles: true as const }
-
-const preview = subcommand({
-  about: 'Show what a table would import',
-  hidden: 'plumbing',
-  changes: true,
-  options: start.options,
-  run: ({ text: pasted }, context) => begin(pasted, context),
-})
-
-export const previewImport = { ...preview, readsFiles: true as const }
-
 const ANSWERS = Object.fromEntries(
   DOUBTS.map((name) => [name, optional(note, 'The answer to a question about the file')]),
 ) as Record<keyof Answers, Option<string | undefined>>
 
-/** Goes on with an import when somebody presses one of its buttons. */
-export const importing = subcommand({
-  about: 'Go on with an import',
-  hidden: 'plumbing',
+type Decided = Answers & { readonly ok: string | undefined; readonly updates: string | undefined }
+
+/** Goes on with a file that waits, when somebody presses one of its buttons. */
+async function goOn(id: string, { ok, updates, ...answers }: Decided, context: Context): Promise<ImportReply> {
+  const turn = await openTurn(context)
+  const file = await waitingFile(id, turn)
+  const plan = await readFile(file, answers, turn)
+  if (plan instanceof ImportQuestion) return ask(plan, file, answers, turn)
+  if (!ok) return showPreview(plan, file, answers, turn)
+  const reply = await save(plan, updates === 'no' ? [plan.additions] : [plan.additions, plan.updates], turn)
+  // The import still counts if this fails, and the file expires anyway.
+  await turn.store.use(storedUploads).release(fileKey(id, turn)).catch(unlessBug)
+  return reply
+}
+
+export const importFile = subcommand({
+  about: 'Import incidents from CSV or JSON, or SLOs from OpenSLO, Sloth or Pyrra',
   changes: true,
-  options: {
+  readsFiles: true,
+  options: { text: optional(note, 'The text to import. Leave it out to paste or upload it') },
+  plumbing: {
+    as: optional(note, '"preview" if nobody has asked for the import, or "documents"'),
     file: optional(note, 'The id of the file that waits'),
     ok: optional(note, 'Whether the preview was confirmed'),
     updates: optional(note, 'Whether logged incidents may be changed'),
     ...ANSWERS,
     states: optional(meanings, 'Which states mean down'),
   },
+  example: '/slo import',
   async overwrites({ file: id = '', ok }, context): Promise<Overwrite | undefined> {
     if (!ok) return undefined
     const turn = await openTurn(context)
@@ -172,15 +169,8 @@ export const importing = subcommand({
     const { lines } = (await planSlos(file, turn)).updates
     return { values: lines, question: `Should I still import the file? Then ${listText(firstFew(lines))}.` }
   },
-  async run({ file: id = '', ok, updates, ...answers }, context): Promise<ImportReply> {
-    const turn = await openTurn(context)
-    const file = await waitingFile(id, turn)
-    const plan = await readFile(file, answers, turn)
-    if (plan instanceof ImportQuestion) return ask(plan, file, answers, turn)
-    if (!ok) return showPreview(plan, file, answers, turn)
-    const reply = await save(plan, updates === 'no' ? [plan.additions] : [plan.additions, plan.updates], turn)
-    // The import still counts if this fails, and the file expires anyway.
-    await turn.store.use(storedUploads).release(fileKey(id, turn)).catch(unlessBug)
-    return reply
+  run({ text: pasted, as, file, ...decided }, context): Promise<Reply> {
+    if (file !== undefined) return goOn(file, decided, context)
+    return as === 'documents' ? importDocuments(context) : begin(pasted, context, { isAsked: as !== 'preview' })
   },
 })

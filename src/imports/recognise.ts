@@ -14,7 +14,7 @@ import { isSloFile } from './read/slo-files.ts'
 
 /** Unless somebody asks for the import, even Nines' own CSV gets a preview. */
 const importOf = (text: string | undefined, isAsked: boolean): Candidate => ({
-  call: isAsked ? sloCall('import', { text }) : sloCall('import-preview', { text }),
+  call: sloCall('import', { text, as: isAsked ? undefined : 'preview' }),
 })
 
 const isTable = ({ text }: TextFile): boolean =>
@@ -28,7 +28,7 @@ function readFiles(text: string, files: readonly TextFile[]): Candidate | undefi
   if (files.length === 1 && files.every(isTimeline)) return undefined
   if (files.some(isDocumentFile)) {
     const isMeant = isAsked || (files.every(isPostmortem) && (text === '' || text.toLowerCase().startsWith('log ')))
-    return isMeant ? { call: sloCall('import-documents') } : undefined
+    return isMeant ? { call: sloCall('import', { as: 'documents' }) } : undefined
   }
   return isAsked || (files.some(isTable) && !ASKS_RECOVERY.test(text)) ? importOf(undefined, isAsked) : undefined
 }

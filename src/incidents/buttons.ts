@@ -45,7 +45,10 @@ export async function sharingButtons(incident: Incident, turn: Turn): Promise<(B
   const sharing = awaitsLogging(incident) && hasAllValues(incident) && (await sharingFor(incident, turn))
   if (!sharing) return usual
   const label = `Log it and share with ${shortened(sharing.name, LONGEST_CHANNEL)}`
-  return [turn.context.button(label, sloCall('log-and-share', { incident: refOf(incident) })), ...usual.slice(1)]
+  return [
+    turn.context.button(label, sloCall('confirm', { incident: refOf(incident), sharing: 'yes' })),
+    ...usual.slice(1),
+  ]
 }
 
 /** Whether a known incident counts wherever a report does, so that nothing is lost if the report is taken for it. */

@@ -46,6 +46,7 @@ import { findIncident, findReview, NTH, refOf, WHICH, whichIncident } from './fi
 import { readDetection, utcText } from './instants.ts'
 import { affectedBy } from './log/affected.ts'
 import { wholeNote } from './options.ts'
+import { withNextQuestion } from './paste/next-question.ts'
 import { incidentReceipt } from './receipt.ts'
 import { revise, saveRevision } from './revise.ts'
 
@@ -279,9 +280,10 @@ export const edit = subcommand({
   },
   changes: true,
   options: OPTIONS,
+  plumbing: { asks: optional(yesOrNo, "Whether the review's next open question follows") },
   fields: ['incident', 'when', 'share', 'planned', 'note'],
   example: '/slo edit last 57m',
-  async run(args, context, raw): Promise<Reply> {
+  async run({ asks, ...args }, context, { asks: _, ...raw }): Promise<Reply> {
     const given = Object.keys(raw).filter((name) => !['incident', 'name', 'nth'].includes(name))
     if (given.length === 0) throw new Refusal('missing', 'What should I change?', '/slo edit last 57m')
     const call = sloCall('edit', raw)
@@ -292,7 +294,9 @@ export const edit = subcommand({
       ? ((await loadReview(turn, incident.review)) as SeenReview)
       : await findReview(args, call, turn, { isChange: true })
     const pinned = incident ? withArguments(call, { incident: refOf(incident), nth: undefined }) : call
-    return revisionReceipt(await saveRevision(await planEdit(args, incident, seen, pinned, turn), turn), turn)
+    const change = await saveRevision(await planEdit(args, incident, seen, pinned, turn), turn)
+    const reply = await revisionReceipt(change, turn)
+    return asks ? withNextQuestion(reply, await openReader(context)) : reply
   },
 })
 

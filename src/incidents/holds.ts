@@ -15,6 +15,7 @@ import type { Edit, Hold } from '../store/record.ts'
 import type { SloRow } from '../store/schema.ts'
 import { yesOrNo } from '../values/choice.ts'
 import { shortTimeText } from '../values/time-text.ts'
+import { passUnread } from './pass-unread.ts'
 import { incidentReceipt } from './receipt.ts'
 
 export function holdReceipt(change: Change, turn: Turn): Reply {
@@ -38,16 +39,18 @@ async function failingEdits(hold: Hold, slo: SloRow, turn: Turn): Promise<Edit[]
 }
 
 export const answerHold = subcommand({
-  about: 'Say whether a sign of trouble is an outage',
+  about: 'Say whether a sign of trouble is an outage, or let deploys pass over unread talk',
   hidden: 'plumbing',
   changes: true,
   options: {
-    hold: needed(words('hold', 'the id of a hold'), 'Which sign of trouble'),
     failing: needed(yesOrNo, "Whether it's failing now"),
+    hold: optional(words('hold', 'the id of a hold'), 'Which sign of trouble'),
+    until: optional(words('time', 'a time'), 'Or the talk that was unread at this time'),
     name: optional(sloName, 'Which SLO'),
   },
-  async run({ hold: id, failing, name }, context): Promise<Reply> {
+  async run({ hold: id = '', until, failing, name }, context): Promise<Reply> {
     const turn = await openReader(context)
+    if (until !== undefined) return passUnread(Number(until), turn)
     const { workspace, viewer } = turn
     const [hold] = await turn.queries.find('hold', { workspace, place: viewer.place, id })
     if (failing === 'no' && hold) {

@@ -32,7 +32,7 @@ export async function rivalButtons(told: readonly Incident[], turn: Turn): Promi
   const row: Button[] = []
   for (const incident of new Map(doubted.map((each) => [each.slo, each])).values()) {
     const label = await labelOf(sloOf(incident, turn) as SloRow, turn)
-    const button = turn.context.button(label, sloCall('pick-rival', { incident: refOf(incident) }))
+    const button = turn.context.button(label, sloCall('same', { as: refOf(incident) }))
     if (button) row.push(button)
   }
   return row

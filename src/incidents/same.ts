@@ -1,6 +1,6 @@
 // **Same as #3**: a report turns out to be of a known incident. Its lines go to that review, and its figures become a suggestion.
 
-import { needed } from '../core/option.ts'
+import { needed, optional } from '../core/option.ts'
 import { question, ranked, withParts } from '../core/parts.ts'
 import { Refusal } from '../core/refusal.ts'
 import { type Reply, text } from '../core/reply.ts'
@@ -15,6 +15,7 @@ import { incidentNumber } from '../slos/options.ts'
 import type { Edit, Incident } from '../store/record.ts'
 import { mayStandFor } from './buttons.ts'
 import { incidentsNamed } from './find.ts'
+import { pickRival } from './pick-rival.ts'
 import { movedAlong } from './remove.ts'
 import { suggestionQuestion } from './suggestions.ts'
 
@@ -42,14 +43,18 @@ export async function sameReceipt(change: Change, turn: Turn): Promise<Reply> {
 }
 
 export const sameAs = subcommand({
-  about: 'Say that a report is of a known incident',
+  about: 'Say which incident a report is of',
   hidden: 'plumbing',
   changes: true,
-  options: { incident: needed(incidentNumber, 'The report'), as: needed(incidentNumber, 'The known incident') },
+  options: {
+    as: needed(incidentNumber, 'The incident that stays'),
+    incident: optional(incidentNumber, 'The report. By default its copies on other SLOs of the same name'),
+  },
   async run({ incident, as }, context): Promise<Reply> {
     const turn = await openReader(context)
-    const [report] = (await incidentsNamed(incident, undefined, turn)) as [Incident]
     const [known] = (await incidentsNamed(as, undefined, turn)) as [Incident]
+    if (incident === undefined) return pickRival(known, turn)
+    const [report] = (await incidentsNamed(incident, undefined, turn)) as [Incident]
     if (report.isLogged || !mayStandFor(known, report))
       throw new Refusal('changed-since', "One of those has changed since, so I've left them apart.")
     const edits = [

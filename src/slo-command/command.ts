@@ -8,7 +8,7 @@ import { edit, end, fieldsAnswer } from '../incidents/edit.ts'
 import { exclude, include } from '../incidents/exclude.ts'
 import { confirm } from '../incidents/log/confirm.ts'
 import { figuresOf } from '../incidents/log/given.ts'
-import { log, logOnce } from '../incidents/log/log.ts'
+import { log } from '../incidents/log/log.ts'
 import { tell } from '../incidents/log/tell.ts'
 import { incidentAnswer, timelineAnswer } from '../incidents/receipt.ts'
 import { deleteReview, join, moveOn, remove, startOver } from '../incidents/remove.ts'
@@ -19,7 +19,7 @@ import { budgetAnswer, budgetsAnswer } from '../slos/budget-json.ts'
 import { decisionAnswer } from '../slos/decision.ts'
 import { sloAnswer } from '../slos/definition.ts'
 import { deploy, freeze, gate, gateAnswer } from '../slos/deploy.ts'
-import { override, overrideForm } from '../slos/override.ts'
+import { override } from '../slos/override.ts'
 import { policy } from '../slos/policy.ts'
 import { policyAnswer } from '../slos/policy-words.ts'
 import { forget, rename, set } from '../slos/set.ts'
@@ -53,12 +53,10 @@ export const slo: Command = command({
     forget,
     policy,
     override,
-    'override-form': overrideForm,
     rename,
     gate,
     exclude,
     include,
-    once: logOnce,
     edit,
     join,
     remove,

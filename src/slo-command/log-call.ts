@@ -6,7 +6,6 @@ import type { Outage, OutageChange } from '../core/read/outage.ts'
 import { omitUndefined } from '../core/read/question.ts'
 import type { Clock } from '../core/read/values.ts'
 import { confirmation, Refusal } from '../core/refusal.ts'
-import { WHOLE_LEDGER } from '../slos/options.ts'
 import { printChange, printImpact, printOutages, printWhen } from '../values/outage/print.ts'
 import { badWhen, doubtText } from '../values/outage/report.ts'
 import { aroundWindow } from '../values/outage/within.ts'
@@ -15,7 +14,7 @@ const yesOrNo = (value: boolean | undefined): string | undefined =>
   value === undefined ? undefined : value ? 'yes' : 'no'
 
 /** Turns a log call into one that skips a repeat, because two people may press the same button or submit the same form. */
-export const onlyOnce = ({ raw }: Call): Call => sloCall('once', { ...raw, after: WHOLE_LEDGER })
+export const onlyOnce = ({ raw }: Call): Call => sloCall('log', { ...raw, once: 'yes' })
 
 /** The call that logs a report. Throws a Refusal that asks first if a value went unused, or if the times can't be read. */
 export function logCall(

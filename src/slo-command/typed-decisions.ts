@@ -41,7 +41,7 @@ function readOverride(words: Words): Call {
   // "/slo override checkout status" guesses at a verb, which mustn't pass for a reason and open the gate.
   if (SHOW.includes(text.toLowerCase()) || text.endsWith('?')) return sloCall('deploy', { name })
   const isOneWord = text !== '' && !text.includes(' ') && !scan(text)[0]
-  if (isOneWord && !words.given.reason && !words.given.length) return sloCall('override-form', { name, reason: text })
+  if (isOneWord && !words.given.reason && !words.given.length) return sloCall('override', { name, draft: text })
   const rest = text.replace(/^for /, '')
   const [value] = scan(rest)
   // "Until 18:00" stands where the length would, and the subcommand asks for that.
@@ -53,7 +53,8 @@ function readOverride(words: Words): Call {
     return sloCall('override', { name: lead, length: value.text, reason: asReason(rest.slice(value.to)) })
   const isLast = value?.kind === 'length' && value.to === rest.length
   if (isLast) return sloCall('override', { name, length: value.text, reason: asReason(lead.replace(/ for$/, '')) })
-  return sloCall(lead === 'until' ? 'override-form' : 'override', { name, reason: asReason(text) })
+  if (lead === 'until') return sloCall('override', { name, draft: asReason(text) })
+  return sloCall('override', { name, reason: asReason(text) })
 }
 
 export const DECISION_READERS: Readers = {

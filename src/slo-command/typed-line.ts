@@ -124,7 +124,6 @@ const READERS: Readers = {
     const [channel = '', ...since] = ` ${text}`.split(' since ')
     return sloCall('watch', { turn, channel: channel.trim(), since: since.join(' ') })
   },
-  'catch-up': ({ text }) => sloCall('catch-up', { from: text.replace(/^from /, '') }),
 }
 
 /** For these subcommands, the words that belong to no named option are free text, which may be pasted from anywhere. */

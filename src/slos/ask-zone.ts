@@ -15,7 +15,7 @@ import { clockOf, zone } from '../values/asker-zone.ts'
 import { foreignWords, isCommonWord } from '../values/outage/vocabulary.ts'
 import { isAbsolute } from '../values/time.ts'
 import { valuesIn } from '../values/values.ts'
-import { incidentNumber, note, WHOLE_LEDGER } from './options.ts'
+import { incidentNumber, note } from './options.ts'
 
 /** A short checksum that shows who was asked. It's too short to identify a person, because a button outlives the deletion of their data. */
 const askerTag = ({ asker }: Context, message: string): string => String(crc32(asker.person + message) % 1000)
@@ -71,13 +71,10 @@ export const zoned = subcommand({
     const raw = Object.fromEntries(new URLSearchParams(values))
     if (by !== askerTag(context, said))
       throw new Refusal('not-yours', 'Only the person who gave those times can say which zone they are in.', '/slo')
-    // The button may be pressed twice, so a log goes through `once`, which skips a repeat.
-    const call =
-      name === 'log'
-        ? sloCall('once', { after: WHOLE_LEDGER, ...raw })
-        : { command: 'slo', form: name, raw: defined(raw) }
+    // The button may be pressed twice.
+    const call = { command: 'slo', form: name, raw: defined({ ...raw, once: name === 'log' ? 'yes' : undefined }) }
     const next =
-      /^(?:once|end|edit|would|tell|what-if|note|timeline)$/.test(call.form) &&
+      /^(?:log|end|edit|tell|what-if|note|timeline)$/.test(call.form) &&
       /^\d{1,14}$/.test(said) &&
       findSubcommand(commands, call)
     if (!next) throw new Refusal('bad-button', "I can't read this button. Ask again to get a new one.", '/slo')

@@ -11,7 +11,8 @@ const answerCall = ({ id }: Hold, failing: 'yes' | 'no'): Call => sloCall('answe
 /** Only its own channel can answer it. */
 export function holdButtons(hold: Hold, { context, viewer }: Turn): Button[] {
   if (hold.place !== viewer.place) return []
-  if (isOfWatch(hold)) return compact([context.button('Go ahead', sloCall('pass-unread', { until: `${hold.since}` }))])
+  if (isOfWatch(hold))
+    return compact([context.button('Go ahead', sloCall('answer-hold', { failing: 'no', until: `${hold.since}` }))])
   return compact([
     context.button("It's failing now", answerCall(hold, 'yes')),
     context.button('It was nothing', answerCall(hold, 'no')),

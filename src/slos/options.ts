@@ -107,7 +107,4 @@ export const sharing: ValueKind<SloRow['shared']> = {
   read: (text, context) => (/^open$/i.test(text) ? OPEN : yesOrNo.read(text, context) === 'yes' ? 1 : 0),
 }
 
-/** `slo once` skips an outage that is already logged with a number above its `after`. This value checks every incident. */
-export const WHOLE_LEDGER = '0'
-
 export const sloName: ValueKind<string> = { ...words('name', 'the name of an SLO'), stored: true, anyWords: true }

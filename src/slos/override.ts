@@ -87,7 +87,7 @@ function formReply({ name }: SloRow, length: string, reason: string, { context }
     { name: 'length', label: 'For how long?', value: length },
   ]
   const about = `An override lets ${name} deploy whatever its budget says. It needs a reason, which this channel and its reports will show with your name.`
-  const reopen = sloCall('override-form', { name, length, reason })
+  const reopen = sloCall('override', { name, length, draft: reason })
   const form = context.form('Override the gate', about, fields, sloCall('override', { name }), reopen)
   return { private: true, blocks: [form], answer: { type: 'review-form' } }
 }
@@ -97,34 +97,23 @@ function sloToOverride(name: string | undefined, turn: Turn): Promise<SloRow> {
   return sloToDecideOn(name, turn)
 }
 
-const OPTIONS = {
-  name: optional(sloName, 'Which SLO'),
-  length: optional(words('length', 'a length such as 2h, or off'), '1h by default, or off'),
-  reason: optional(reasonKind, 'Why'),
-}
-
 export const override = subcommand({
   about: 'Open the deploy gate for a while',
   assistant: { kind: 'edit', usage: 'NAME length= reason=' },
   hidden: 'askable',
   changes: true,
-  options: OPTIONS,
+  options: {
+    name: optional(sloName, 'Which SLO'),
+    length: optional(words('length', 'a length such as 2h, or off'), '1h by default, or off'),
+    reason: optional(reasonKind, 'Why'),
+  },
+  plumbing: { draft: optional(reasonKind, 'Words that may be the reason, which the form shows') },
   example: EXAMPLE,
-  async run({ name, length = '1h', reason }, context): Promise<Reply> {
+  async run({ name, length = '1h', reason, draft = '' }, context): Promise<Reply> {
     const turn = await openReader(context)
     if (length.toLowerCase() === 'off') return endOverride(name, turn)
     const slo = await sloToOverride(name, turn)
     const lengthMs = readLength(length)
-    return reason ? beginOverride(slo, lengthMs, reason, turn) : formReply(slo, length, '', turn)
-  },
-})
-
-export const overrideForm = subcommand({
-  about: 'The form for an override',
-  hidden: 'plumbing',
-  options: OPTIONS,
-  async run({ name, length = '1h', reason = '' }, context): Promise<Reply> {
-    const turn = await openReader(context)
-    return formReply(await sloToOverride(name, turn), length, reason, turn)
+    return reason ? beginOverride(slo, lengthMs, reason, turn) : formReply(slo, length, draft, turn)
   },
 })

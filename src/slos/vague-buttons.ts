@@ -15,20 +15,20 @@ type Maker = Reader<ReadContext & Pick<Context, 'button'>>
 /** A button carries it, so that it settles no trouble which came later, and no outage that has grown. */
 export const figuresDigest = ({ phases }: Pick<Figures, 'phases'>): string => digestOf([phases])
 
-const callFor = (form: 'is-back' | 'go-ahead', incident: Incident) =>
-  sloCall(form, { incident: incident.id, shown: figuresDigest(incident) })
+const callFor = (as: 'back' | 'waived', incident: Incident) =>
+  sloCall('settle', { incident: incident.id, shown: figuresDigest(incident), as })
 
 /** For an outage that nobody has given an all-clear for. */
 export function backButton(incident: Incident, { context, now }: Maker): Button | undefined {
   const lacksAllClear = incident.counts === 'yes' && !isRunning(incident) && isFailing(incident, now)
-  return lacksAllClear ? context.button("It's back", callFor('is-back', incident)) : undefined
+  return lacksAllClear ? context.button("It's back", callFor('back', incident)) : undefined
 }
 
 /** Only an SLO's own channel may decide to go by what's certain. */
 export function goAheadButton(incident: Incident, { context, viewer, now }: Maker): Button | undefined {
   const { phases, place, isWaived, isLogged } = incident
   const isOpen = !isWaived && !isLogged && !phases.every(isExact) && !isFailing(incident, now)
-  return isOpen && place === viewer.place ? context.button('Go ahead', callFor('go-ahead', incident)) : undefined
+  return isOpen && place === viewer.place ? context.button('Go ahead', callFor('waived', incident)) : undefined
 }
 
 /** Says what somebody has last suggested, with a space before it. Empty if nobody has. */

@@ -42,7 +42,7 @@ const FORM: Block = {
   about: 'When?',
   fields: [{ name: 'when', label: 'When' }],
   submit: '1:slo.log',
-  open: '1:slo.draft',
+  open: '1:slo.log-form',
 }
 const TS = '1795337000.000100'
 

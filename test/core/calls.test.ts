@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { readJsonLine } from '../../adapters/console/receive.ts'
+import { findCommand } from '../../src/core/command.ts'
 import { commands } from '../../src/features.ts'
 import { FRIDAY, openChat } from '../support/channel.ts'
 
@@ -65,10 +66,26 @@ test('undo takes back the last write of the thread, once', async () => {
   expect((await call('nines undo', {}, openChat())).answer).toMatchObject({ code: 'changed-since' })
 })
 
-test.each(['slo once', 'nines quiet', 'slo nothing', 'nothing'])('JSON lines refuse the call "%s"', (name) => {
+test.each(['slo approve', 'nines quiet', 'slo nothing', 'nothing'])('JSON lines refuse the call "%s"', (name) => {
   expect(readJsonLine(JSON.stringify({ call: name }), FRIDAY.now, commands)).toMatchObject({
     error: { code: 'unknown-call' },
   })
+})
+
+test('/slo has at most 75 subcommands, with its plumbing', () => {
+  expect(Object.keys(findCommand(commands, 'slo')?.subcommands ?? {}).length).toBeLessThanOrEqual(75)
+})
+
+test("neither a program nor a typed line can give a button's options", async () => {
+  const chat = openChat()
+  await chat.say('/slo set api 99.9 || /slo log api 5m')
+
+  expect((await call('slo note', { text: 'cause: a typo', author: 'Sam' }, chat)).answer).toMatchObject({
+    code: 'unknown-option',
+    message: expect.not.stringContaining('link'),
+  })
+  expect((await chat.say('/slo share incident=1')).answer).toMatchObject({ type: 'refusal' })
+  expect((await chat.say('/slo confirm incident=1 sharing=yes')).answer).toMatchObject({ code: 'unknown-option' })
 })
 
 test.each([

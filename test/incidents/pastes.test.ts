@@ -4,8 +4,6 @@ import { expect, test } from 'vitest'
 import type { Input } from '../../src/core/input.ts'
 import { logAsIncident } from '../../src/core/platform/message-menu.ts'
 import { formOf } from '../../src/core/reply.ts'
-import { readImport } from '../../src/imports/recognise.ts'
-import { readPastedTimeline } from '../../src/incidents/paste/recognise.ts'
 import { GUEST, openTeam, type Team, type Who } from '../support/team.ts'
 
 const THREAD = { thread: 'outage' }
@@ -17,9 +15,7 @@ async function teamWithSlo(): Promise<Team> {
 }
 
 function paste(team: Team, text: string, who: Who = THREAD, files: { name: string; text: string }[] = []) {
-  const read = readImport(text, { files }) ?? readPastedTimeline(text, { files })
-  if (!read) throw new Error(`That wasn't recognised: ${text}`)
-  return team.send({ call: read.call, files }, who)
+  return team.send({ say: text, files }, who)
 }
 
 /** Sends a form with what it shows, and these changes. */

@@ -124,7 +124,7 @@ test('a list has the dated postmortems, with or without an SLO, and can log an u
   const text =
     '# Postmortem: the queue stalled\n\nDate: 2026-03-04\n\n## Root cause\n\nA full disk.\n\n## Lessons\n\nWatch it.'
   await team.send({
-    call: { command: 'slo', form: 'import-documents', raw: {} },
+    say: 'import this',
     files: [{ name: '2026-03-04.md', text }],
   })
   expect((await team.say('/slo incidents period=2026')).text).toContain('the queue stalled')

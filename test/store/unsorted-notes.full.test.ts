@@ -62,9 +62,9 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
   })
 
   test("it isn't shared", async () => {
-    const { say, send, press, config } = await open('C2')
+    const { say, press, config } = await open('C2')
     await say('log it')
-    const asked = await send({ call: sloCall('share-lines') })
+    const asked = await press((await say('/slo review')).tokenOf('Share lines'))
     await press(asked.tokenOf(asked.labels[0] ?? ''))
 
     expect(await direct(config, 'select kind from lines where shared_with is not null')).toEqual([{ kind: 'cause' }])

@@ -12,7 +12,6 @@ import { subcommand } from '../../core/subcommand.ts'
 import type { Candidate } from '../../core/typed/candidate.ts'
 import { maskSecrets } from '../../format/secrets.ts'
 import { findingEdits } from '../../incidents/findings/save.ts'
-import { oneOf } from '../../incidents/options.ts'
 import { newId } from '../../record/change.ts'
 import { openReader } from '../../record/reader.ts'
 import { words } from '../../slos/options.ts'
@@ -79,7 +78,7 @@ async function ofThread(after: Ms, context: Context): Promise<Reply> {
     throw cannotRead(
       'Reading threads is off, so I only see messages that mention me. Whoever runs me can turn it on with NINES_READ_THREADS=questions. Until then, paste the messages under “catch up”, or use Add to review on them.',
     )
-  const readOn = async (until: Ms): Promise<Call> => sloCall('read-on', { after: `${until}` })
+  const readOn = async (until: Ms): Promise<Call> => sloCall('catch-up', { after: `${until}` })
   return propose(await asker.history(after), after, readOn, context)
 }
 
@@ -113,7 +112,7 @@ async function ofHeld(upload: string, after: Ms, context: Context): Promise<Repl
     .use(storedUploads)
     .held({ workspace, place, id: `transcript/${upload}` }, now.epochMilliseconds)
   if (!held) throw new Refusal('unknown-button', 'I only keep a transcript for a day. Send it again.')
-  return propose(JSON.parse(held), after, async (until) => sloCall('read-on', { upload, after: `${until}` }), context)
+  return propose(JSON.parse(held), after, async (until) => sloCall('catch-up', { upload, after: `${until}` }), context)
 }
 
 /** A file only goes to the model after a press. */
@@ -123,37 +122,34 @@ async function offerToRead(context: Context): Promise<Reply> {
     context.files.map(({ text }) => text),
     context,
   )
-  const button = context.button('Read with the model', sloCall('read-on', { upload: await hold(history, context) }))
+  const button = context.button('Read with the model', sloCall('catch-up', { upload: await hold(history, context) }))
   const question = `Should I send this transcript to the language model (${name}), and propose what it finds?`
   const answer = { type: 'catch-up', read: 0, by: 'model', proposals: [], changes: [] } as Reply['answer']
   return { blocks: [text(question), ...buttons([button])], answer }
 }
 
+async function ofPasted(pasted: string, context: Context): Promise<Reply> {
+  const history = await loadTranscript([pasted], context)
+  const readOn = async (until: Ms): Promise<Call> =>
+    sloCall('catch-up', { upload: await hold(history, context), after: `${until}` })
+  return propose(history, 0, readOn, context)
+}
+
 export const catchUp = subcommand({
   about: 'Read this thread, and propose lines for its review',
-  options: { from: optional(oneOf('start', ['start']), '"start" also proposes what was left out before') },
-  example: '/slo catch-up',
-  readsFiles: true,
-  asksModel: true,
-  run: (_, context) => (context.files.length > 0 ? offerToRead(context) : ofThread(0, context)),
-})
-
-export const readOn = subcommand({
-  about: 'Read a transcript, or go on with a long thread',
-  hidden: 'plumbing',
-  asksModel: true,
-  options: {
+  options: {},
+  plumbing: {
     after: optional(words('time', 'a time'), 'The last message that was read'),
     upload: optional(words('upload', 'the id of a file'), 'A transcript that was kept'),
     pasted: optional(words('text', 'a transcript'), 'A transcript that was pasted'),
   },
-  async run({ after = '0', upload, pasted }, context): Promise<Reply> {
+  example: '/slo catch-up',
+  readsFiles: true,
+  asksModel: true,
+  run({ after = '0', upload, pasted }, context): Promise<Reply> {
     if (upload) return ofHeld(upload, Number(after), context)
-    if (!pasted) return ofThread(Number(after), context)
-    const history = await loadTranscript([pasted], context)
-    const next = async (until: Ms): Promise<Call> =>
-      sloCall('read-on', { upload: await hold(history, context), after: `${until}` })
-    return propose(history, 0, next, context)
+    if (pasted) return ofPasted(pasted, context)
+    return context.files.length > 0 ? offerToRead(context) : ofThread(Number(after), context)
   },
 })
 
@@ -165,7 +161,7 @@ export function readCatchUp(message: string): Candidate | undefined {
   const [asked] = ASKS.exec(message) ?? []
   if (asked === undefined) return undefined
   const pasted = message.slice(asked.length).trim()
-  return { call: pasted ? sloCall('read-on', { pasted }) : sloCall('catch-up') }
+  return { call: sloCall('catch-up', { pasted }) }
 }
 
 export const asksToCatchUp = (message: string): boolean => ASKS.test(message) || /^\/\S+ catch-up\b/.test(message)

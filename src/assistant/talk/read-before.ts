@@ -19,7 +19,7 @@ import { loadThreadSetting, openThreadReader, type Rules } from './thread-settin
 
 /** The subcommands of /slo that give a verdict, a budget or a list. */
 const DEPEND_ON_TALK = ['deploy', 'freeze', 'gate', 'show', 'incidents', 'list', 'similar', 'report', 'since-last']
-const LOGGING = ['confirm', 'send-form', 'log-and-share']
+const LOGGING = ['confirm', 'send-form']
 const LONGEST_WAIT_SECONDS = 120
 
 /** Reads for the teams of these SLOs, and for those that watch the asker's channel. */

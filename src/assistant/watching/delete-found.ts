@@ -1,16 +1,12 @@
 // Deletes what a watch has found and nobody has logged or changed, with the words of its lines.
 
-import { type Call, sloCall, withArguments } from '../../core/call.ts'
-import { needed, optional } from '../../core/option.ts'
+import { type Call, withArguments } from '../../core/call.ts'
 import { confirmation } from '../../core/refusal.ts'
 import { type Reply, text } from '../../core/reply.ts'
-import { subcommand } from '../../core/subcommand.ts'
 import { plural } from '../../format/numbers.ts'
 import { saveChange } from '../../record/change.ts'
-import { findIncidents, findLines, openReader, type Reader } from '../../record/reader.ts'
+import { findIncidents, findLines, type Reader } from '../../record/reader.ts'
 import { changed } from '../../record/rows.ts'
-import { checkDecider } from '../../slos/meant.ts'
-import { words } from '../../slos/options.ts'
 import { isAsRead } from '../../store/line-sources.ts'
 import type { Incident, Line } from '../../store/record.ts'
 import { isReadings } from '../talk/load-record.ts'
@@ -62,19 +58,3 @@ export async function deleteUntouched({ incidents, lines }: Untouched, call: Cal
   const answer = { type: 'watch', watching: [] } as Reply['answer']
   return { public: true, blocks: [text(`I've deleted ${outages}. ${stays}`)], answer }
 }
-
-export const AGREED = {
-  count: optional(words('count', 'a number'), 'How many outages the person has agreed to delete'),
-}
-
-export const watchDelete = subcommand({
-  about: 'Delete the unconfirmed outages that a watch has found',
-  hidden: 'plumbing',
-  changes: true,
-  options: { sources: needed(words('channels', 'the ids of channels'), 'Its channels'), ...AGREED },
-  async run({ sources }, context, raw): Promise<Reply> {
-    const reader = await openReader(context)
-    await checkDecider(reader)
-    return deleteUntouched(await findUntouched(sources, reader), sloCall('watch-delete', raw), reader)
-  },
-})

@@ -2,9 +2,9 @@
 
 import { seesChannel } from '../../core/access/checks.ts'
 import { OPEN } from '../../core/access/rules.ts'
-import { sloCall } from '../../core/call.ts'
+import { type Raw, sloCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
-import { needed, optional } from '../../core/option.ts'
+import { optional } from '../../core/option.ts'
 import { Refusal } from '../../core/refusal.ts'
 import type { Reply } from '../../core/reply.ts'
 import { goAhead, subcommand } from '../../core/subcommand.ts'
@@ -14,12 +14,14 @@ import { saveChange } from '../../record/change.ts'
 import { openReader } from '../../record/reader.ts'
 import { changed } from '../../record/rows.ts'
 import { checkDecider, storedSlo } from '../../slos/meant.ts'
-import { words } from '../../slos/options.ts'
+import { sloName, words } from '../../slos/options.ts'
 import { set } from '../../slos/set.ts'
 import { isStoreDown } from '../../store/errors.ts'
 import type { SloRow } from '../../store/schema.ts'
+import { yesOrNo } from '../../values/choice.ts'
 import { openTeam } from './open-team.ts'
 import { orderPast, readSince, withPastOffer } from './past/offer-past.ts'
+import { stopPast } from './past/tidy.ts'
 import {
   cannot,
   checkRoom,
@@ -53,8 +55,7 @@ function firstSloForm({ channel, since }: Order, context: Context): Reply {
     { name: 'window', label: 'Over', value: '30d' },
   ]
   const about = `This channel has no SLO yet. A usual first one is 99.9% over 30 days, which allows 43 minutes of downtime, and you can change it later. I'll then send what people write in ${channel ?? 'this channel'} to a language model, and keep the record from that.${channel ? '' : FOR_TEAMS}`
-  const reopen = sloCall('watch', { turn: 'on', channel, since })
-  const form = context.form('Start watching', about, fields, sloCall('watch-first', { channel, since }), reopen)
+  const form = context.form('Start watching', about, fields, sloCall('watch', { turn: 'on', channel, since }))
   return { private: true, blocks: [form], answer: { type: 'review-form' } }
 }
 
@@ -66,7 +67,7 @@ async function openSlos(slos: readonly SloRow[], { channel, since, opens }: Orde
   if (!opens) {
     const why = `To watch another channel, ${names} must be open. Every channel can then see the budget and the incidents with their notes, and log on it.`
     throw new Refusal('not-here', why).offering([
-      { label: 'Open and watch', call: sloCall('open-and-watch', { channel, since }) },
+      { label: 'Open and watch', call: sloCall('watch', { turn: 'on', channel, since, opens: 'yes' }) },
     ])
   }
   const reader = await openReader(context)
@@ -127,64 +128,43 @@ export async function asOrder(
   })
 }
 
-const CHANNEL = optional(
-  words('text', 'a channel'),
-  'Another public channel, or the beginning of their names, such as inc-*',
-)
-const SINCE = optional(words('text', 'a time such as 90d'), 'Offers to read the past too, such as 90d or since a day')
+/** Saves the SLO from the form, and goes on to watch. */
+async function watchWithSlo({ name, target, window }: Raw, order: Order, team: OrderingTeam): Promise<Reply> {
+  const saved = await set.call(sloCall('set', { name, target, window }).raw, team.context)
+  const status = await turnOn(order, team)
+  return { ...status, public: true, blocks: [...saved.blocks.slice(0, 1), ...status.blocks] }
+}
 
 export const watch = subcommand({
   about: "Have a language model keep the record from a channel's talk",
   changes: true,
-  options: { turn: optional(oneOf('switch', ['on', 'off']), 'On by default'), channel: CHANNEL, since: SINCE },
+  options: {
+    turn: optional(oneOf('switch', ['on', 'off']), 'On by default'),
+    channel: optional(
+      words('text', 'a channel'),
+      'Another public channel, or the beginning of their names, such as inc-*',
+    ),
+    since: optional(words('text', 'a time such as 90d'), 'Offers to read the past too, such as 90d or since a day'),
+  },
+  plumbing: {
+    name: optional(sloName, "The team's first SLO"),
+    target: set.options.target,
+    window: set.options.window,
+    opens: optional(yesOrNo, "Whether the team's SLOs may be opened"),
+    terms: optional(words('text', 'a digest'), 'A digest of what the offer to read the past named'),
+    past: optional(yesOrNo, 'Whether only the reading of the past stops'),
+  },
   example: EXAMPLE,
   effect: ({ turn, channel = 'this channel' }) =>
     turn === 'off'
       ? { question: `Should I stop watching ${channel}?` }
       : goAhead(`That sends what people write in ${channel} to a language model, without anybody asking.`),
-  run({ turn, channel, since }, context) {
-    if (since && !turn && !channel) return asOrder(context, (team) => orderPast(since, undefined, team))
-    if (turn !== 'off') return asOrder(context, (team) => turnOn({ channel, since }, team))
-    return asOrder(context, async (team) => turnOff(await findStopped(channel, team), team), {
-      isEnding: true,
-    })
+  run({ turn, channel, since, opens, terms, past }, context, raw): Promise<Reply> {
+    if (past) return stopPast(context)
+    if (turn === 'off')
+      return asOrder(context, async (team) => turnOff(await findStopped(channel, team), team), { isEnding: true })
+    if (since && !turn && !channel) return asOrder(context, (team) => orderPast(since, terms, team))
+    const order = { channel, since, opens: opens === 'yes' }
+    return asOrder(context, (team) => ('name' in raw ? watchWithSlo(raw, order, team) : turnOn(order, team)))
   },
-})
-
-export const watchFirst = subcommand({
-  about: "Save the form's SLO, and go on to watch",
-  hidden: 'plumbing',
-  changes: true,
-  options: {
-    name: set.options.name,
-    target: set.options.target,
-    window: set.options.window,
-    channel: CHANNEL,
-    since: SINCE,
-  },
-  run: ({ channel, since }, context, { name, target, window }) =>
-    asOrder(context, async (team) => {
-      const saved = await set.call(sloCall('set', { name, target, window }).raw, context)
-      const status = await turnOn({ channel, since }, team)
-      return { ...status, public: true, blocks: [...saved.blocks.slice(0, 1), ...status.blocks] }
-    }),
-})
-
-export const pastRead = subcommand({
-  about: "Have a language model read the watched channels' past",
-  hidden: 'plumbing',
-  changes: true,
-  options: {
-    since: needed(words('text', 'a time such as 90d'), 'How far back'),
-    terms: needed(words('text', 'a digest'), 'A digest of what the offer named'),
-  },
-  run: ({ since, terms }, context) => asOrder(context, (team) => orderPast(since, terms, team)),
-})
-
-export const openAndWatch = subcommand({
-  about: "Open this channel's SLOs, and watch another channel for them",
-  hidden: 'plumbing',
-  changes: true,
-  options: { channel: CHANNEL, since: SINCE },
-  run: ({ channel, since }, context) => asOrder(context, (team) => turnOn({ channel, since, opens: true }, team)),
 })

@@ -1,66 +1,55 @@
 // **It's back** and **Go ahead**: a member settles an outage whose end or size nobody has stated.
 
-import type { Context } from '../../core/context.ts'
 import { needed } from '../../core/option.ts'
 import { Refusal } from '../../core/refusal.ts'
 import { type Reply, text } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
+import { oneOf } from '../../incidents/options.ts'
 import { incidentReceipt } from '../../incidents/receipt.ts'
 import { saveChange } from '../../record/change.ts'
 import { incidentName } from '../../record/describe.ts'
 import { findIncidents, openReader } from '../../record/reader.ts'
-import { receipt } from '../../record/receipt.ts'
+import { receipt, type Turn } from '../../record/receipt.ts'
 import { changed } from '../../record/rows.ts'
 import { isFailing } from '../../record/size.ts'
 import { words } from '../../slos/options.ts'
 import { figuresDigest } from '../../slos/vague-buttons.ts'
-
-const OPTIONS = {
-  incident: needed(words('incident', 'the id of an incident'), 'Which outage'),
-  shown: needed(words('digest', 'a digest'), 'Stands for the figures that the button knew of'),
-}
+import type { Incident } from '../../store/record.ts'
 
 const changedSince = (): Refusal =>
   new Refusal('changed-since', 'That outage has changed since. Ask again.', '/slo deploy')
 
-async function load(id: string, shown: string, context: Context) {
-  const turn = await openReader(context)
-  const [incident] = await findIncidents(turn, { id, isLogged: false })
-  if (!incident || figuresDigest(incident) !== shown) throw changedSince()
-  return { turn, incident }
+async function noteBack(incident: Incident, turn: Turn): Promise<Reply> {
+  const last = incident.phases.at(-1)
+  if (last?.kind !== 'timed' || !isFailing(incident, turn.now)) throw changedSince()
+  const end = { low: Math.min(last.end.low, turn.now), high: turn.now, isStated: true }
+  // It stays a reading's, since the press says nothing of its other figures.
+  const edit = changed('incident', incident, { phases: incident.phases.with(-1, { ...last, end, isRunning: false }) })
+  const summary = `say that ${incidentName(incident, turn)} is over`
+  return incidentReceipt(await saveChange({ edits: [edit], summary }, turn), turn)
 }
 
-export const isBack = subcommand({
-  about: 'Note that an outage from chat is over',
-  hidden: 'plumbing',
-  changes: true,
-  options: OPTIONS,
-  async run({ incident: id, shown }, context): Promise<Reply> {
-    const { turn, incident } = await load(id, shown, context)
-    const last = incident.phases.at(-1)
-    if (last?.kind !== 'timed' || !isFailing(incident, turn.now)) throw changedSince()
-    const end = { low: Math.min(last.end.low, turn.now), high: turn.now, isStated: true }
-    // It stays a reading's, since the press says nothing of its other figures.
-    const edit = changed('incident', incident, { phases: incident.phases.with(-1, { ...last, end, isRunning: false }) })
-    const summary = `say that ${incidentName(incident, turn)} is over`
-    return incidentReceipt(await saveChange({ edits: [edit], summary }, turn), turn)
-  },
-})
+async function goAhead(incident: Incident, turn: Turn): Promise<Reply> {
+  const name = incidentName(incident, turn)
+  const draft = { edits: [changed('incident', incident, { isWaived: true })], summary: `go ahead in spite of ${name}` }
+  const said = `Deploys now go by what's certain of ${name}, though it may have cost more. New figures for it end that.`
+  const answer = { type: 'watch', watching: [] } as Reply['answer']
+  return receipt(await saveChange(draft, turn), [text(said)], answer, turn)
+}
 
-export const goAhead = subcommand({
-  about: "Let deploys go by what's certain of an outage",
+export const settle = subcommand({
+  about: "Say that an outage from chat is over, or let deploys go by what's certain of it",
   hidden: 'plumbing',
   changes: true,
-  options: OPTIONS,
-  async run({ incident: id, shown }, context): Promise<Reply> {
-    const { turn, incident } = await load(id, shown, context)
-    const name = incidentName(incident, turn)
-    const draft = {
-      edits: [changed('incident', incident, { isWaived: true })],
-      summary: `go ahead in spite of ${name}`,
-    }
-    const said = `Deploys now go by what's certain of ${name}, though it may have cost more. New figures for it end that.`
-    const answer = { type: 'watch', watching: [] } as Reply['answer']
-    return receipt(await saveChange(draft, turn), [text(said)], answer, turn)
+  options: {
+    incident: needed(words('incident', 'the id of an incident'), 'Which outage'),
+    shown: needed(words('digest', 'a digest'), 'Stands for the figures that the button knew of'),
+    as: needed(oneOf('answer', ['back', 'waived']), 'The answer'),
+  },
+  async run({ incident: id, shown, as }, context): Promise<Reply> {
+    const turn = await openReader(context)
+    const [incident] = await findIncidents(turn, { id, isLogged: false })
+    if (!incident || figuresDigest(incident) !== shown) throw changedSince()
+    return as === 'back' ? noteBack(incident, turn) : goAhead(incident, turn)
   },
 })

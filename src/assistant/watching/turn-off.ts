@@ -48,7 +48,7 @@ export async function turnOff(source: string | undefined, team: OrderingTeam): P
   const sources = source ? own.map((each) => each.source).join(' ') : ALL
   const hasFindings = (await findUntouched(sources, await openReader(context))).incidents.length > 0
   const deleting =
-    hasFindings && context.answerButton('Delete its unconfirmed outages', sloCall('watch-delete', { sources }))
+    hasFindings && context.answerButton('Delete its unconfirmed outages', sloCall('tidy', { act: 'delete', sources }))
   const lead = compact([
     `I've stopped watching ${stoppedText(source, stopped)}.`,
     await droppedText(dropped, team),

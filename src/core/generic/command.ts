@@ -17,6 +17,8 @@ import type { Options } from './option.ts'
 export interface Subcommand<C, O extends Options<C> = Options<C>> {
   readonly about: string
   readonly options: O
+  /** Options that only its own buttons and forms give. No menu or help has them, and nobody can type them, not even the assistant. */
+  readonly plumbing?: Options<C>
   /** A complete command line, which is shown if a value can't be read. */
   readonly example?: string
   /** The id of the concept that this subcommand calculates. That concept's card links to this subcommand. */

@@ -28,7 +28,7 @@ export interface MenuItem {
 
 /** Builds the input for "Log as incident". `sent` is when the message was sent, in epoch milliseconds. */
 export const logAsIncident = (text: string, sent: number): Input => ({
-  call: sloCall('draft', { text, sent: String(Math.round(sent)) }),
+  call: sloCall('log-form', { text, sent: String(Math.round(sent)) }),
 })
 
 export const MESSAGE_MENU: readonly MenuItem[] = [

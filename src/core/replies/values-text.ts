@@ -47,7 +47,7 @@ export function planText({ form, raw }: Call, subcommand: Subcommand): string {
   const isNumbered = bare.endsWith('the incident') && raw.incident?.startsWith('#') === true
   const order = isNumbered ? bare.replace('the incident', raw.incident ?? '') : bare
   const given = Object.entries(withoutWording(raw)).filter(
-    ([option, value]) => value && !(isNumbered && option === 'incident'),
+    ([option, value]) => value && !subcommand.plumbing?.[option] && !(isNumbered && option === 'incident'),
   )
   const flags = compact(given.map(([option, value]) => flagText(form, option, value)))
   const values = given.flatMap(([option, value]) => {

@@ -3,7 +3,7 @@
 import { TimeoutError, within } from '../../runtime/timeout.ts'
 import type { Attempt } from '../../store/attempt.ts'
 import type { Call } from '../call.ts'
-import { findSubcommand, type Subcommand } from '../command.ts'
+import { findSubcommand, optionsFor, type Subcommand } from '../command.ts'
 import type { Context } from '../context.ts'
 import { Refusal } from '../refusal.ts'
 import type { Reply } from '../reply.ts'
@@ -101,8 +101,9 @@ export async function pinCall({ call, ask }: Candidate, context: Context): Promi
   const [subcommand, cleaned] = [findSubcommand(context.commands, call), cleanCall(call)]
   if (!subcommand) return cleaned
   try {
-    const raw = await pinRaw(subcommand.options, cleaned.raw, context, subcommand.example)
-    if (ask) readArgs(subcommand.options, raw, context, subcommand.example)
+    const options = optionsFor(subcommand, cleaned.raw)
+    const raw = await pinRaw(options, cleaned.raw, context, subcommand.example)
+    if (ask) readArgs(options, raw, context, subcommand.example)
     return { ...call, raw }
   } catch (error) {
     if (error instanceof Refusal) return error

@@ -2,7 +2,7 @@
 
 import { type CallPress, expiredButton } from '../buttons.ts'
 import { callsIn, withoutWording } from '../call.ts'
-import { type Commands, findSubcommand } from '../command.ts'
+import { type Commands, findOption, findSubcommand } from '../command.ts'
 import { shownOptions } from './numbers-form.ts'
 
 /** Throws a Refusal unless today's commands could have made this press. A digest that nothing checks may stand for outdated data. */
@@ -13,7 +13,7 @@ export function checkNotExpired({ act, call, digest }: CallPress, commands: Comm
   const parts = call.raw.calls === undefined ? [call] : callsIn(call.raw.calls)
   const subcommands = parts.map((part) => {
     const subcommand = findSubcommand(commands, part)
-    if (!subcommand || Object.keys(withoutWording(part.raw)).some((name) => !Object.hasOwn(subcommand.options, name)))
+    if (!subcommand || Object.keys(withoutWording(part.raw)).some((name) => !findOption(commands, part, name)))
       throw expiredButton()
     return subcommand
   })

@@ -3,8 +3,11 @@
 import { withoutMentions } from '../../format/mentions.ts'
 import { clean } from '../../format/text.ts'
 import { type CallPress, isBorrowed, type Press } from '../buttons.ts'
+import type { Call } from '../call.ts'
+import { type Commands, findSubcommand } from '../command.ts'
 import { type Pressed, parsePress } from '../input.ts'
 import { Refusal } from '../refusal.ts'
+import { noSuchOption } from '../subcommand.ts'
 import { splitCommand } from '../typed/aliases.ts'
 import type { Candidate } from '../typed/candidate.ts'
 import { checkNotExpired } from './expired-buttons.ts'
@@ -20,6 +23,13 @@ export interface CallRequest extends CallPress, Candidate {
   readonly isSentence?: boolean
 }
 export type Request = CallRequest | Extract<Press, { act: 'take-back' }>
+
+/** A menu or a program may only give the options that people can type. */
+function refusePlumbing(call: Call, commands: Commands): void {
+  const { options = {}, plumbing = {}, example } = findSubcommand(commands, call) ?? {}
+  const given = Object.keys(call.raw).find((name) => Object.hasOwn(plumbing, name))
+  if (given !== undefined) throw noSuchOption(given, options, example)
+}
 
 /** Throws a Refusal if the input can't be read. */
 export async function readRequest(input: Pressed, { context, lookups }: Turn): Promise<Request> {
@@ -37,7 +47,10 @@ export async function readRequest(input: Pressed, { context, lookups }: Turn): P
       call: { ...press.call, raw: await filledIn(press.call.raw, input.values, asker) },
       isBorrowed: isBorrowed(input.fill),
     }
-  if ('call' in input) return { ...press, ...(await readMenuAlias(press.call, context)) }
+  if ('call' in input) {
+    refusePlumbing(press.call, context.commands)
+    return { ...press, ...(await readMenuAlias(press.call, context)) }
+  }
   return { ...press, isPress: 'press' in input, isBorrowed: 'press' in input && isBorrowed(input.press) }
 }
 

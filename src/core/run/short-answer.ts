@@ -7,7 +7,7 @@ import { words } from '../../values/scan/words.ts'
 import { blankOut, valuesIn } from '../../values/values.ts'
 import { encodePress } from '../buttons.ts'
 import type { Call } from '../call.ts'
-import { findSubcommand } from '../command.ts'
+import { findOption, findSubcommand } from '../command.ts'
 import type { Context } from '../context.ts'
 import { NOT_PERSONAL, type Outcome } from '../outcome.ts'
 import { Refusal, unlessRefused } from '../refusal.ts'
@@ -66,7 +66,7 @@ const HELP_TOKENS = tokensByLabel(
 /** The value that a refusal waits for. What was refused could be anybody's words, so it isn't kept. */
 export function awaited(call: Call, option: string, { commands }: Context): Shown['awaits'] {
   const { [option]: _, ...raw } = call.raw
-  const kind = findSubcommand(commands, call)?.options[option]?.kind
+  const kind = findOption(commands, call, option)?.kind
   return kind && !kind.prose ? { call: { ...call, raw }, option } : undefined
 }
 
@@ -104,7 +104,7 @@ function withAwaitedValue(
   { call, option }: NonNullable<Shown['awaits']>,
   context: Context,
 ): Request | undefined {
-  const kind = findSubcommand(context.commands, call)?.options[option]?.kind
+  const kind = findOption(context.commands, call, option)?.kind
   const before = call.raw[option]
   const value = before === undefined ? bareValue(text) : kind?.complete?.(text, before)
   if (value === undefined || (before === undefined && isSentence(value))) return undefined

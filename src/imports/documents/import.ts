@@ -5,7 +5,6 @@ import type { Context } from '../../core/context.ts'
 import { caveat, withParts } from '../../core/parts.ts'
 import { Refusal, unlessBug } from '../../core/refusal.ts'
 import { type Button, menu, type Reply } from '../../core/reply.ts'
-import { subcommand } from '../../core/subcommand.ts'
 import { publishButton } from '../../documents/publish.ts'
 import { changeReply, type DocumentChange, mayBeLogged, versionsOf } from '../../documents/stored.ts'
 import { keepUploads } from '../../documents/upload.ts'
@@ -40,27 +39,19 @@ function keptReply(kept: DocumentChange, context: Context): Reply {
   return { ...reply, blocks: [...reply.blocks, ...menu('Log as incident', choices)] }
 }
 
-const keep = subcommand({
-  about: 'Keep uploaded documents',
-  hidden: 'plumbing',
-  changes: true,
-  options: {},
-  async run(_, context): Promise<Reply> {
-    const { files } = context
-    if (files.length === 0 || !files.every(isDocumentFile))
-      throw new Refusal(
-        'unread-file',
-        "I haven't kept anything. Send me documents by themselves, and each table in a message of its own.",
-      )
-    const kept = await keepUploads(context)
-    const postmortems = kept.added.filter(({ path, text }) => isPostmortem({ name: path, text }))
-    const [only] = files.length === 1 ? postmortems : []
-    // The document is kept, so its receipt goes out whatever becomes of its outage.
-    const logged = only && (await logIfStated(only, context).catch(unlessBug))
-    if (logged) return withParts(logged, caveat(kept.message))
-    const message = postmortems.length > 0 ? `${kept.message} I haven't logged an incident.` : kept.message
-    return keptReply({ ...kept, message }, context)
-  },
-})
-
-export const importDocuments = { ...keep, readsFiles: true as const }
+export async function importDocuments(context: Context): Promise<Reply> {
+  const { files } = context
+  if (files.length === 0 || !files.every(isDocumentFile))
+    throw new Refusal(
+      'unread-file',
+      "I haven't kept anything. Send me documents by themselves, and each table in a message of its own.",
+    )
+  const kept = await keepUploads(context)
+  const postmortems = kept.added.filter(({ path, text }) => isPostmortem({ name: path, text }))
+  const [only] = files.length === 1 ? postmortems : []
+  // The document is kept, so its receipt goes out whatever becomes of its outage.
+  const logged = only && (await logIfStated(only, context).catch(unlessBug))
+  if (logged) return withParts(logged, caveat(kept.message))
+  const message = postmortems.length > 0 ? `${kept.message} I haven't logged an incident.` : kept.message
+  return keptReply({ ...kept, message }, context)
+}

@@ -153,7 +153,7 @@ async function ownReply(page: number, turn: Turn): Promise<Reply<ActionsAnswer>>
     return { private: true, blocks: [text('You have no open actions.')], answer: answerOf([]) }
   const { blocks, answer } = listReply(
     { ...own, actions: own.actions.toSorted(byDueDay), history: await loadHistory(own.actions, turn) },
-    { page, call: sloCall('my-actions-page') },
+    { page, call: sloCall('my-actions') },
     turn,
   )
   return { private: true, blocks, answer }
@@ -163,12 +163,6 @@ export const myActions = subcommand({
   about: "The asker's own open actions, from all channels that they are in",
   hidden: 'askable',
   options: {},
-  run: async (_, context): Promise<Reply> => ownReply(1, await openReader(context)),
-})
-
-export const myActionsPage = subcommand({
-  about: "Another page of the asker's own actions",
-  hidden: 'plumbing',
-  options: { page: PAGE },
+  plumbing: { page: PAGE },
   run: async ({ page = 1 }, context): Promise<Reply> => ownReply(page, await openReader(context)),
 })

@@ -46,7 +46,7 @@ const MOST_SLOS = 3
 function sloButtons(incident: Incident, { slos, viewer, context }: Turn): Maybe<Button>[] {
   if ((incident.slo ?? incident.service ?? incident.objective) !== null) return []
   const own = usualSlos(slos, viewer.place)
-  const pick = (move: string): Call => sloCall('pick', { move, incident: refOf(incident) })
+  const pick = (move: string): Call => sloCall('edit', { move, incident: refOf(incident), asks: 'yes' })
   return own.length > MOST_SLOS ? [] : own.map(({ name }) => context.button(name, pick(name)))
 }
 

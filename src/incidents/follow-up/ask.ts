@@ -87,7 +87,7 @@ function endQuestion(incident: Incident, reader: Reader): Reply {
       : { asks: `Is ${name} still down?`, why: "If it's over, tell me when it was back.", label: "It's back" }
   const facts = ` #${incident.number} has been running for ${lengthText(reader.now - at)}, since `
   const words = text(bold(wording.asks), facts, { kind: 'time', at }, `. ${wording.why}`)
-  const end = postButton(wording.label, sloCall('end-form', { incident: refOf(incident) }))
+  const end = postButton(wording.label, sloCall('log-form', { incident: refOf(incident), ends: 'yes' }))
   return questionOf('still-down', words, ...buttons([end]))
 }
 

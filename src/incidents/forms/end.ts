@@ -1,15 +1,11 @@
 // **It's back**: the form that ends one running incident.
 
 import { sloCall } from '../../core/call.ts'
-import { needed } from '../../core/option.ts'
 import { Refusal } from '../../core/refusal.ts'
 import type { Reply } from '../../core/reply.ts'
-import { subcommand } from '../../core/subcommand.ts'
 import { figuresText, incidentName } from '../../record/describe.ts'
-import { openReader } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { isRunning } from '../../record/size.ts'
-import { incidentNumber } from '../../slos/options.ts'
 import type { Incident } from '../../store/record.ts'
 import { incidentsNamed, refOf } from '../find.ts'
 import { zoneText } from './open.ts'
@@ -20,19 +16,19 @@ export function endFormReply(incident: Incident, turn: Turn, end?: string): Repl
   const field = { name: 'end', label: 'When it was back', placeholder: '14:49, or now', ...(end && { value: end }) }
   const about = `Sending this ends ${incidentName(incident, turn)} (${figuresText(incident, turn.clock)}). ${zoneText(turn.clock)}`
   const send = sloCall('edit', { ...which, phase: 'last' })
-  const form = turn.context.form('End the incident', about, [field], send, sloCall('end-form', which))
+  const form = turn.context.form(
+    'End the incident',
+    about,
+    [field],
+    send,
+    sloCall('log-form', { ...which, ends: 'yes' }),
+  )
   return { private: true, blocks: [form], answer: { type: 'review-form' } }
 }
 
-export const endForm = subcommand({
-  about: 'A form to end an incident that is running',
-  hidden: 'plumbing',
-  options: { incident: needed(incidentNumber, 'Which incident') },
-  async run(args, context): Promise<Reply> {
-    const turn = await openReader(context)
-    const [incident] = (await incidentsNamed(args.incident, undefined, turn)) as [Incident]
-    if (isRunning(incident)) return endFormReply(incident, turn)
-    const message = `${incidentName(incident, turn)} has ended already: ${figuresText(incident, turn.clock)}.`
-    throw new Refusal('changed-since', message)
-  },
-})
+export async function openEndForm(which: string, turn: Turn): Promise<Reply> {
+  const [incident] = (await incidentsNamed(which, undefined, turn)) as [Incident]
+  if (isRunning(incident)) return endFormReply(incident, turn)
+  const message = `${incidentName(incident, turn)} has ended already: ${figuresText(incident, turn.clock)}.`
+  throw new Refusal('changed-since', message)
+}

@@ -1,18 +1,16 @@
 // **Log as incident** in a message's menu: the outage's form, with the SLO, times and share that the message gives.
 
 import { defined, sloCall } from '../../core/call.ts'
-import { optional } from '../../core/option.ts'
 import type { Clock } from '../../core/read/values.ts'
 import { compact, type Reply } from '../../core/reply.ts'
-import { subcommand } from '../../core/subcommand.ts'
 import { maskSecrets } from '../../format/secrets.ts'
 import { cut } from '../../format/text.ts'
-import { incidentsOn, openReader } from '../../record/reader.ts'
+import { incidentsOn } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { isRunning } from '../../record/size.ts'
 import { usualSlos, writableSlo } from '../../slos/choose.ts'
 import { sloMeant } from '../../slos/meant.ts'
-import type { SloRow } from '../../store/schema.ts'
+import type { Ms, SloRow } from '../../store/schema.ts'
 import {
   endOfAlert,
   localText,
@@ -26,7 +24,6 @@ import { readAlert } from '../../values/alert-names.ts'
 import { findName } from '../../values/slo-names.ts'
 import { sloNamesIn } from '../../values/slo-names-in.ts'
 import { clockText } from '../../values/time-text.ts'
-import { instant, prose } from '../options.ts'
 import { endFormReply } from './end.ts'
 import { fieldsFor, sendCall, zoneText } from './open.ts'
 
@@ -63,22 +60,16 @@ function logForm(text: string, slo: SloRow | undefined, sent: Clock, turn: Turn)
   return { private: true, blocks: [form], answer: { type: 'review-form' } }
 }
 
-export const logMessage = subcommand({
-  about: 'A form to log the incident that a message tells of',
-  hidden: 'plumbing',
-  options: { text: optional(prose, 'The message'), sent: optional(instant, 'When it was sent') },
-  async run({ text = '', sent }, context): Promise<Reply> {
-    const turn = await openReader(context)
-    const named = namedIn(text, turn)
-    const usual = usualSlos(turn.slos, turn.viewer.place)
-    // Whoever can't log here should hear that before they fill anything in.
-    writableSlo(named ?? usual[0] ?? sloMeant(undefined, turn), context.asker)
-    // The channel's only SLO isn't filled in for an alert about another service.
-    const unnamed = NAMES_A_SERVICE.test(text) ? [] : usual
-    const meant = named ? [named] : unnamed
-    // "Yesterday" is the day before the message.
-    const clock = { ...turn.clock, now: Temporal.Instant.fromEpochMilliseconds(sent ?? turn.now) }
-    const ending = stateOfAlert(text) === 'resolved' ? await endForm(endOfAlert(text, clock), meant, turn) : undefined
-    return ending ?? logForm(text, meant.length === 1 ? meant[0] : undefined, clock, turn)
-  },
-})
+export async function formForMessage(text: string, sent: Ms, turn: Turn): Promise<Reply> {
+  const named = namedIn(text, turn)
+  const usual = usualSlos(turn.slos, turn.viewer.place)
+  // Whoever can't log here should hear that before they fill anything in.
+  writableSlo(named ?? usual[0] ?? sloMeant(undefined, turn), turn.context.asker)
+  // The channel's only SLO isn't filled in for an alert about another service.
+  const unnamed = NAMES_A_SERVICE.test(text) ? [] : usual
+  const meant = named ? [named] : unnamed
+  // "Yesterday" is the day before the message.
+  const clock = { ...turn.clock, now: Temporal.Instant.fromEpochMilliseconds(sent) }
+  const ending = stateOfAlert(text) === 'resolved' ? await endForm(endOfAlert(text, clock), meant, turn) : undefined
+  return ending ?? logForm(text, meant.length === 1 ? meant[0] : undefined, clock, turn)
+}

@@ -1,7 +1,7 @@
 // Opens the one form for an outage, which logs a new one or changes a known one, and the form that starts a review.
 
 import { z } from 'zod'
-import { type Call, defined, type Raw, sloCall } from '../../core/call.ts'
+import { type Call, type Raw, sloCall } from '../../core/call.ts'
 import type { Clock } from '../../core/read/values.ts'
 import { Refusal } from '../../core/refusal.ts'
 import { compact, type Field, type Reply, START_FORM } from '../../core/reply.ts'
@@ -15,13 +15,12 @@ import { sloMeant } from '../../slos/meant.ts'
 import type { Incident } from '../../store/record.ts'
 import { toLocalTimesText } from '../../values/unpinned.ts'
 import { changeCall } from '../buttons.ts'
-import { findIncident, refOf, WHICH } from '../find.ts'
-import { log } from '../log/log.ts'
+import { refOf } from '../find.ts'
 import { digestOf, hasUnknownShare, type Values, valuesOf } from './shown.ts'
 
 export const formAnswer = z.strictObject({ type: z.literal('review-form') })
 
-const formCall = (raw: Raw): Call => sloCall('log-form', raw)
+export const formCall = (raw: Raw): Call => sloCall('log-form', raw)
 export const sendCall = (raw: Raw): Call => sloCall('send-form', raw)
 
 export const zoneText = ({ zone, isAssumed }: Clock): string =>
@@ -73,7 +72,7 @@ async function likelySlo(turn: Turn): Promise<string | undefined> {
   return names.length === 1 ? names[0] : undefined
 }
 
-async function newOutageForm(raw: Raw, turn: Turn): Promise<Reply['blocks'][number]> {
+export async function newOutageForm(raw: Raw, turn: Turn): Promise<Reply['blocks'][number]> {
   const { context, clock } = turn
   const { name: given, when, phases, share, note, ...others } = raw
   const meant = given ?? (await likelySlo(turn))
@@ -85,7 +84,7 @@ async function newOutageForm(raw: Raw, turn: Turn): Promise<Reply['blocks'][numb
   return context.form('Log an incident', about, fields, sendCall(others), formCall(raw))
 }
 
-function changeForm(incident: Incident, turn: Turn): Reply['blocks'][number] {
+export function changeForm(incident: Incident, turn: Turn): Reply['blocks'][number] {
   const values = valuesOf(incident, turn)
   const does = incident.isLogged ? 'corrects' : 'logs'
   const about = `Sending this ${does} ${incidentName(incident, turn)}. ${zoneText(turn.clock)}`
@@ -93,20 +92,6 @@ function changeForm(incident: Incident, turn: Turn): Reply['blocks'][number] {
   const title = incident.isLogged ? 'Change the incident' : 'Log the incident'
   return turn.context.form(title, about, fieldsFor(values, incident, turn), send, changeCall(incident))
 }
-
-export const logForm = subcommand({
-  about: 'The form that logs or changes an incident',
-  hidden: 'plumbing',
-  options: { ...log.options, incident: WHICH.incident },
-  async run({ incident, name }, context, raw): Promise<Reply> {
-    const turn = await openReader(context)
-    const form =
-      incident === undefined
-        ? await newOutageForm(defined(raw), turn)
-        : changeForm(await findIncident({ incident, name }, formCall(raw), turn, { isChange: true }), turn)
-    return { private: true, blocks: [form], answer: { type: 'review-form' } }
-  },
-})
 
 export const startReview = subcommand({
   about: 'A form to start an incident review',

@@ -1,6 +1,6 @@
 // **Edit** on a card: a form with a field for each of the review's lines. Emptying one drops it, and a label changes its kind.
 
-import { sloCall } from '../../core/call.ts'
+import { type Raw, sloCall } from '../../core/call.ts'
 import { optional } from '../../core/option.ts'
 import { digestOf } from '../../core/overwrite.ts'
 import { Refusal } from '../../core/refusal.ts'
@@ -8,6 +8,7 @@ import { type Field, menu, type Reply, text } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { maskSecrets } from '../../format/secrets.ts'
 import { isLineFromHere, openReader, type Reader, type SeenReview } from '../../record/reader.ts'
+import type { Turn } from '../../record/receipt.ts'
 import type { Line } from '../../store/record.ts'
 import { FIELDS, lineTitle } from '../../values/review/kinds.ts'
 import { linesToKeep } from '../../values/review/labels.ts'
@@ -32,46 +33,40 @@ const labelOf = ({ kind, number }: Line): string => `${lineTitle(kind)} ${number
 /** Stands for a line as the form showed it, so that a field which was left alone overwrites nobody's later change. */
 const shownOf = (id: string, words: string): string => `${id}.${digestOf([words])}`
 
-export const linesForm = subcommand({
-  about: "Open the form for a review's lines",
-  hidden: 'plumbing',
-  options: { incident: WHICH.incident, page: optional(freeText, 'Which of its pages') },
-  async run({ incident, page }, context, raw): Promise<Reply> {
-    const turn = await openReader(context)
-    const lines = editableLines(await findReview({ incident }, sloCall('lines-form', raw), turn), turn)
-    const size = Math.min(NAMES.length, context.asker.mostFields ?? NAMES.length)
-    const pages = Array.from({ length: Math.ceil(lines.length / size) }, (_, at) =>
-      lines.slice(at * size, (at + 1) * size),
-    )
-    if (pages.length === 0)
-      throw new Refusal('missing', 'This review has no lines from this channel yet.', NOTE_EXAMPLE)
-    const shown = pages.length === 1 ? pages[0] : pages[Number(page)]
-    const answer = { type: 'review-form' } as const
-    if (!shown) {
-      const choices = pages.slice(0, MOST_PAGES).map((own, at) => {
-        const ends = new Set([own[0], own.at(-1)].flatMap((line) => (line ? labelOf(line) : [])))
-        return context.button([...ends].join(' to '), sloCall('lines-form', { incident, page: String(at) }))
-      })
-      return { private: true, blocks: [text('Which lines do you want to edit?'), ...menu('Lines', choices)], answer }
-    }
-    const fields = shown.map(
-      (line, at): Field => ({
-        name: NAMES[at] ?? '',
-        label: labelOf(line),
-        value: line.text,
-        long: true,
-        optional: true,
-      }),
-    )
-    const send = sloCall('send-lines', {
-      incident,
-      shown: shown.map((line) => shownOf(line.id, line.text)).join(' '),
+function openForm(seen: SeenReview, { incident, page }: Raw, turn: Turn): Reply {
+  const { context } = turn
+  const lines = editableLines(seen, turn)
+  const size = Math.min(NAMES.length, context.asker.mostFields ?? NAMES.length)
+  const pages = Array.from({ length: Math.ceil(lines.length / size) }, (_, at) =>
+    lines.slice(at * size, (at + 1) * size),
+  )
+  if (pages.length === 0) throw new Refusal('missing', 'This review has no lines from this channel yet.', NOTE_EXAMPLE)
+  const shown = pages.length === 1 ? pages[0] : pages[Number(page)]
+  const answer = { type: 'review-form' } as const
+  if (!shown) {
+    const choices = pages.slice(0, MOST_PAGES).map((own, at) => {
+      const ends = new Set([own[0], own.at(-1)].flatMap((line) => (line ? labelOf(line) : [])))
+      return context.button([...ends].join(' to '), sloCall('lines-form', { incident, page: String(at) }))
     })
-    const about = 'Empty a line to drop it, add a line break to split it, or start it with a label such as "cause:".'
-    const form = context.form('Edit the lines', about, fields, send, sloCall('lines-form', { incident, page }))
-    return { private: true, blocks: [form], answer }
-  },
-})
+    return { private: true, blocks: [text('Which lines do you want to edit?'), ...menu('Lines', choices)], answer }
+  }
+  const fields = shown.map(
+    (line, at): Field => ({
+      name: NAMES[at] ?? '',
+      label: labelOf(line),
+      value: line.text,
+      long: true,
+      optional: true,
+    }),
+  )
+  const send = sloCall('lines-form', {
+    incident,
+    shown: shown.map((line) => shownOf(line.id, line.text)).join(' '),
+  })
+  const about = 'Empty a line to drop it, add a line break to split it, or start it with a label such as "cause:".'
+  const form = context.form('Edit the lines', about, fields, send, sloCall('lines-form', { incident, page }))
+  return { private: true, blocks: [form], answer }
+}
 
 function changeFor(words: string): LineChange {
   if (words === '') return { state: 'drop' }
@@ -79,31 +74,36 @@ function changeFor(words: string): LineChange {
   return labelled && !other ? { kind: labelled.kind, text: labelled.text } : { text: words }
 }
 
-export const sendLines = subcommand({
-  about: "Save the form for a review's lines",
+async function saveForm(seen: SeenReview, shown: string, raw: Raw, turn: Turn): Promise<Reply> {
+  const lines = editableLines(seen, turn)
+  const edits = shown.split(' ').flatMap((was, at) => {
+    const [id = ''] = was.split('.')
+    const words = maskSecrets(raw[NAMES[at] ?? '']?.trim() ?? '')
+    if (shownOf(id, words) === was) return []
+    const line = lines.find((each) => shownOf(each.id, each.text) === was)
+    if (!line)
+      throw new Refusal('changed-since', "Somebody has just changed one of those lines, so I've changed nothing.")
+    return revisedLine(line, changeFor(words), seen, turn)
+  })
+  const unchanged: LinesAnswer = { type: 'review-lines', change: 'none', lines: [] }
+  if (edits.length === 0) return { private: true, blocks: [text("You've changed nothing.")], answer: unchanged }
+  checkRoom(edits, seen)
+  return saveLines(edits, turn)
+}
+
+export const linesForm = subcommand({
+  about: "Open the form for a review's lines, or save it",
   hidden: 'plumbing',
   changes: true,
   options: {
     incident: WHICH.incident,
-    shown: optional(freeText, 'The lines that the form showed'),
+    page: optional(freeText, 'Which of its pages'),
+    shown: optional(freeText, 'The lines that a sent form showed'),
     ...Object.fromEntries(NAMES.map((name) => [name, optional(prose, "A line's words")])),
   },
-  async run({ incident, shown = '' }, context, raw): Promise<Reply> {
+  async run({ incident, page, shown }, context, raw): Promise<Reply> {
     const turn = await openReader(context)
-    const seen = await findReview({ incident }, sloCall('lines-form', { incident }), turn)
-    const lines = editableLines(seen, turn)
-    const edits = shown.split(' ').flatMap((was, at) => {
-      const [id = ''] = was.split('.')
-      const words = maskSecrets(raw[NAMES[at] ?? '']?.trim() ?? '')
-      if (shownOf(id, words) === was) return []
-      const line = lines.find((each) => shownOf(each.id, each.text) === was)
-      if (!line)
-        throw new Refusal('changed-since', "Somebody has just changed one of those lines, so I've changed nothing.")
-      return revisedLine(line, changeFor(words), seen, turn)
-    })
-    const unchanged: LinesAnswer = { type: 'review-lines', change: 'none', lines: [] }
-    if (edits.length === 0) return { private: true, blocks: [text("You've changed nothing.")], answer: unchanged }
-    checkRoom(edits, seen)
-    return saveLines(edits, turn)
+    const seen = await findReview({ incident }, sloCall('lines-form', { incident, page }), turn)
+    return shown === undefined ? openForm(seen, raw, turn) : saveForm(seen, shown, raw, turn)
   },
 })

@@ -14,13 +14,11 @@ import { linesToKeep } from '../../values/review/labels.ts'
 import { dateTimeText } from '../../values/time.ts'
 import { stampsIn } from '../../values/timeline/stamps.ts'
 import { WHICH } from '../find.ts'
-import { freeText, instant, NOTE_EXAMPLE, prose } from '../options.ts'
-import { keepNote, NOTE_OPTIONS } from './note.ts'
+import { instant, NOTE_EXAMPLE, prose } from '../options.ts'
+import { SOURCE } from './note.ts'
 
 /** The most characters that every platform can prefill a form's field with. */
 const LONGEST_FIELD = 3000
-
-const SOURCE = { author: optional(freeText, 'Who wrote it'), link: optional(freeText, 'Its address') }
 
 const KIND: Field = {
   name: 'kind',
@@ -70,20 +68,7 @@ export const addForm = subcommand({
     const about = `Keep it as a line of the timeline, a cause, a lesson or an action. Times are in ${zoneLabel(zone)}.`
     // The call that reopens it leaves out the message, because a long call is stored even if the form is cancelled.
     const reopen = sloCall('add', { ...origin, sent: sent?.toString() })
-    const form = context.form('Add to review', about, fields, sloCall('added', origin), reopen)
+    const form = context.form('Add to review', about, fields, sloCall('note', { ...origin, filled: 'yes' }), reopen)
     return { private: true, blocks: [form], answer: { type: 'review-form' } }
-  },
-})
-
-export const addSent = subcommand({
-  about: 'Keep a line or a message with a review',
-  hidden: 'plumbing',
-  changes: true,
-  example: NOTE_EXAMPLE,
-  options: { ...NOTE_OPTIONS, ...SOURCE },
-  run({ author, link, ...args }, context, raw): Promise<Reply> {
-    // The form fills in the message's time before anybody has picked a kind, and an action has none.
-    const time = args.kind === 'action' ? undefined : args.time
-    return keepNote({ ...args, time }, sloCall('added', raw), context, { author, link })
   },
 })

@@ -11,6 +11,7 @@ import { isLineFromHere, openReader, type SeenReview, threadReview } from '../..
 import type { Turn } from '../../record/receipt.ts'
 import { added, changed, newReview } from '../../record/rows.ts'
 import type { Edit, Line } from '../../store/record.ts'
+import { yesOrNo } from '../../values/choice.ts'
 import { pointerIn } from '../../values/pointer.ts'
 import type { LineToKeep } from '../../values/review/labels.ts'
 import { DAY_MS } from '../../values/time.ts'
@@ -101,7 +102,7 @@ const newKind: typeof lineKind = {
   read: (given, context) => (given === 'unsorted' ? given : lineKind.read(given, context)),
 }
 
-export const NOTE_OPTIONS = {
+const NOTE_OPTIONS = {
   text: needed(prose, 'Such as "cause: the disk filled up" or "14:22 rollback started"', 'What should I add?'),
   kind: optional(newKind, 'What it is. Its text is then kept as it stands'),
   time: optional(freeText, 'When it happened, such as 14:22 or "now"'),
@@ -109,17 +110,19 @@ export const NOTE_OPTIONS = {
   ...WHICH,
 }
 
+export const SOURCE = { author: optional(freeText, 'Who wrote it'), link: optional(freeText, 'Its address') }
+
 /** Somebody else's message that the lines come from. */
 interface Source {
   readonly author?: string | undefined
   readonly link?: string | undefined
 }
 
-export async function keepNote(
+async function keepNote(
   args: Args<typeof NOTE_OPTIONS>,
   given: Call,
   context: Context,
-  source: Source = {},
+  source: Source,
 ): Promise<Reply> {
   const turn = await openReader(context)
   const words = maskSecrets(args.text)
@@ -150,6 +153,11 @@ export const note = subcommand({
   changes: true,
   asksIfForwarded: true,
   options: NOTE_OPTIONS,
+  plumbing: { ...SOURCE, filled: optional(yesOrNo, 'Whether the values come from the form') },
   example: NOTE_EXAMPLE,
-  run: (args, context, raw) => keepNote(args, sloCall('note', raw), context),
+  run({ author, link, filled, ...args }, context, raw): Promise<Reply> {
+    // The form fills in a message's time before anybody has picked a kind, and an action has none.
+    const time = filled && args.kind === 'action' ? undefined : args.time
+    return keepNote({ ...args, time }, sloCall('note', raw), context, { author, link })
+  },
 })

@@ -3,9 +3,9 @@
 import { mayRead } from '../../core/access/rules.ts'
 import { hasOtherCompany } from '../../core/access/viewer.ts'
 import { type Choice, sloCall } from '../../core/call.ts'
+import type { Context } from '../../core/context.ts'
 import { Refusal } from '../../core/refusal.ts'
 import { type Reply, text } from '../../core/reply.ts'
-import { subcommand } from '../../core/subcommand.ts'
 import { plural } from '../../format/numbers.ts'
 import { askFirst, type Change } from '../../record/change.ts'
 import { isLineFromHere, openReader, type Reader, type SeenReview, sloOf } from '../../record/reader.ts'
@@ -14,7 +14,7 @@ import { changed } from '../../record/rows.ts'
 import { checkMember, mayLog } from '../../slos/choose.ts'
 import type { Incident, Line } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
-import { findReview, refOf, WHICH } from '../find.ts'
+import { findReview, refOf } from '../find.ts'
 import type { LinesAnswer } from './receipt.ts'
 
 type Shown = Pick<SeenReview, 'incidents' | 'lines'>
@@ -44,28 +44,22 @@ function offerFor({ incidents, lines: all }: Shown, reader: Reader): Offer | und
 
 export function shareChoice(seen: Shown, reader: Reader): Choice | undefined {
   const offer = offerFor(seen, reader)
-  return offer && { label: 'Share lines', call: sloCall('share-lines', { incident: refOf(offer.incident) }) }
+  return offer && { label: 'Share lines', call: sloCall('share', { incident: refOf(offer.incident) }) }
 }
 
-export const shareLines = subcommand({
-  about: "Show a review's lines to the channel of its SLO",
-  hidden: 'plumbing',
-  changes: true,
-  options: WHICH,
-  async run(which, context, raw): Promise<Reply> {
-    await checkMember(context)
-    const turn = await openReader(context)
-    const offer = offerFor(await findReview(which, sloCall('share-lines', raw), turn), turn)
-    if (!offer) throw new Refusal('changed-since', "The SLO's channel can read all of this review already.")
-    const { slo, lines } = offer
-    const later = (await hasOtherCompany(context.asker, slo.place))
-      ? "Another company may read along there. They won't see new or corrected lines."
-      : "They'll see corrections too, but no new lines."
-    const summary = `show ${plural(lines.length, 'line')} of this review to everybody in the channel of ${slo.name}`
-    const edits = lines.map((line) => changed('line', line, { sharedWith: slo.place }))
-    throw await askFirst({ edits, summary, purpose: 'share-lines' }, turn, `Should I ${summary}? ${later}`)
-  },
-})
+export async function shareLines(incident: string, context: Context): Promise<never> {
+  await checkMember(context)
+  const turn = await openReader(context)
+  const offer = offerFor(await findReview({ incident }, sloCall('share', { incident }), turn), turn)
+  if (!offer) throw new Refusal('changed-since', "The SLO's channel can read all of this review already.")
+  const { slo, lines } = offer
+  const later = (await hasOtherCompany(context.asker, slo.place))
+    ? "Another company may read along there. They won't see new or corrected lines."
+    : "They'll see corrections too, but no new lines."
+  const summary = `show ${plural(lines.length, 'line')} of this review to everybody in the channel of ${slo.name}`
+  const edits = lines.map((line) => changed('line', line, { sharedWith: slo.place }))
+  throw await askFirst({ edits, summary, purpose: 'share-lines' }, turn, `Should I ${summary}? ${later}`)
+}
 
 export function sharedLinesReceipt(change: Change, turn: Turn): Reply<LinesAnswer> {
   const count = plural(editsOf('line', change).length, 'line')

@@ -17,7 +17,9 @@ import { checkDecider, storedSlo } from '../../slos/meant.ts'
 import { sourcesOf } from '../../store/line-sources.ts'
 import type { Edit } from '../../store/record.ts'
 import type { SharingRow, SloRow } from '../../store/schema.ts'
+import { WHICH } from '../find.ts'
 import { oneOf } from '../options.ts'
+import { shareLines } from './share-lines.ts'
 
 export const sharingAnswer = z.strictObject({ type: z.literal('sharing'), on: z.boolean() })
 type SharingAnswer = z.infer<typeof sharingAnswer>
@@ -105,8 +107,10 @@ export const share = subcommand({
       'reviews or off. Without it, I say how things stand',
     ),
   },
+  plumbing: { incident: WHICH.incident },
   example: EXAMPLE,
-  async run({ what }, context): Promise<Reply<SharingAnswer>> {
+  async run({ what, incident }, context): Promise<Reply<SharingAnswer>> {
+    if (incident !== undefined) return shareLines(incident, context)
     const turn = await openReader(context)
     if (context.asker.direct || turn.viewer.isPrivate)
       throw new Refusal('not-here', "Only a channel can share its reviews. Type that in your team's channel.", EXAMPLE)

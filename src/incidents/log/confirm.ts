@@ -20,6 +20,7 @@ import { incidentNumber } from '../../slos/options.ts'
 import { sloEdit } from '../../slos/set.ts'
 import type { Edit, Figures, Incident } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
+import { yesOrNo } from '../../values/choice.ts'
 import { readImpact } from '../../values/outage/options.ts'
 import { findName, nameKey } from '../../values/slo-names.ts'
 import { exactPhases } from '../correct.ts'
@@ -27,6 +28,7 @@ import { candidatesFor, whichIncident } from '../find.ts'
 import { incidentReceipt } from '../receipt.ts'
 import { detailsOf, LOG_OPTIONS, type LogArgs } from './given.ts'
 import { alreadyKnown } from './known.ts'
+import { logAndShare } from './log-and-share.ts'
 
 /** The SLOs that logging saves, by their services' keys. */
 type NewSlos = Map<string, Edit<'slo'> & { readonly after: SloRow }>
@@ -84,6 +86,7 @@ export const confirm = subcommand({
   hidden: 'askable',
   changes: true,
   options: { incident: optional(incidentNumber, '"last", its number or its day'), share: LOG_OPTIONS.share },
+  plumbing: { sharing: optional(yesOrNo, "Whether its SLO's channel gets the review's lines") },
   example: '/slo confirm 3',
   async run(args, context, raw): Promise<Reply> {
     const turn = await openReader(context)
@@ -93,6 +96,8 @@ export const confirm = subcommand({
       throw alreadyKnown(`${listText(found.map((each) => incidentName(each, turn)))} is logged already.`)
     if (new Set(unconfirmed.map(({ review }) => review)).size > 1)
       throw whichIncident(unconfirmed, sloCall('confirm', raw), turn)
-    return incidentReceipt(await saveChange(await loggingDraft(unconfirmed, args, turn), turn), turn)
+    const draft = await loggingDraft(unconfirmed, args, turn)
+    if (args.sharing) return logAndShare(unconfirmed[0] as Incident, draft, turn)
+    return incidentReceipt(await saveChange(draft, turn), turn)
   },
 })

@@ -1,20 +1,13 @@
 // **Log it and share with #orders**: logs an outage, and shows its review's lines to the SLO's channel, later ones too.
 
-import { needed } from '../../core/option.ts'
 import { note, withParts } from '../../core/parts.ts'
 import type { Reply } from '../../core/reply.ts'
-import { subcommand } from '../../core/subcommand.ts'
-import { saveChange } from '../../record/change.ts'
-import { incidentName } from '../../record/describe.ts'
-import { loadReview, openReader } from '../../record/reader.ts'
+import { type Draft, saveChange } from '../../record/change.ts'
+import { loadReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { changed } from '../../record/rows.ts'
-import { incidentNumber } from '../../slos/options.ts'
 import type { Edit, Incident, Line } from '../../store/record.ts'
-import { incidentsNamed } from '../find.ts'
 import { incidentReceipt } from '../receipt.ts'
-import { loggingDraft } from './confirm.ts'
-import { alreadyKnown } from './known.ts'
 import { sharingFor } from './sharing.ts'
 
 const NOT_SHARED = "I couldn't share the review's lines, so they stay here."
@@ -42,25 +35,13 @@ function sharingThreadLines(turn: Turn, sharedWith: string): Turn {
   return threadLines ? { ...turn, context: { ...turn.context, threadLines } } : turn
 }
 
-export const logAndShare = subcommand({
-  about: "Log an outage, and share its review's lines with the channel of its SLO",
-  hidden: 'plumbing',
-  changes: true,
-  options: { incident: needed(incidentNumber, 'The unconfirmed incident') },
-  async run(args, context): Promise<Reply> {
-    const turn = await openReader(context)
-    const [incident] = (await incidentsNamed(args.incident, undefined, turn)) as [Incident]
-    if (incident.isLogged) throw alreadyKnown(`${incidentName(incident, turn)} is logged already.`)
-    const draft = await loggingDraft([incident], {}, turn)
-    // Either channel may have changed since the button was made.
-    const sharing = await sharingFor(incident, turn)
-    const shared = sharing ? await sharingEdits(incident, sharing.place, turn) : []
-    const saving = sharing && shared.length > 0 ? sharingThreadLines(turn, sharing.place) : turn
-    const reply = await incidentReceipt(
-      await saveChange({ ...draft, edits: [...draft.edits, ...shared] }, saving),
-      turn,
-    )
-    const done = shared.length > 0 && `Everybody in ${sharing?.name} can now read this review's lines, later ones too.`
-    return withParts(reply, note(done || NOT_SHARED))
-  },
-})
+/** @param draft logs the incident */
+export async function logAndShare(incident: Incident, draft: Draft, turn: Turn): Promise<Reply> {
+  // Either channel may have changed since the button was made.
+  const sharing = await sharingFor(incident, turn)
+  const shared = sharing ? await sharingEdits(incident, sharing.place, turn) : []
+  const saving = sharing && shared.length > 0 ? sharingThreadLines(turn, sharing.place) : turn
+  const reply = await incidentReceipt(await saveChange({ ...draft, edits: [...draft.edits, ...shared] }, saving), turn)
+  const done = shared.length > 0 && `Everybody in ${sharing?.name} can now read this review's lines, later ones too.`
+  return withParts(reply, note(done || NOT_SHARED))
+}

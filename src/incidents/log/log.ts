@@ -14,7 +14,6 @@ import { added, changed, newIncident, originOf } from '../../record/rows.ts'
 import { isRunning, liesWithin, mayOverlap, widestOf } from '../../record/size.ts'
 import { writableSlo } from '../../slos/choose.ts'
 import { sloMeant } from '../../slos/meant.ts'
-import { incidentNumber } from '../../slos/options.ts'
 import type { Edit, Figures, Incident } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { yesOrNo } from '../../values/choice.ts'
@@ -99,7 +98,7 @@ async function editsFor({ figures, same }: Match, { slo, own, args }: Logging, t
 async function askIfSame(known: Incident, draft: Draft, raw: Raw, turn: Turn): Promise<Refusal> {
   const question = `Is that the unconfirmed ${incidentName(known, turn)} (${figuresText(known, turn.clock)})? Yes logs it with your times.`
   const { choices } = await askFirst(draft, turn)
-  const apart = { label: 'No, log a second one', call: sloCall('once', { ...raw, joins: 'no' }) }
+  const apart = { label: 'No, log a second one', call: sloCall('log', { ...raw, once: 'yes', joins: 'no' }) }
   return confirmation(question, choices[0]?.call as Call, [apart])
 }
 
@@ -142,23 +141,14 @@ export const log = subcommand({
   },
   changes: true,
   options: LOG_OPTIONS,
-  example: '/slo log checkout 14:02-14:49 30% database failover',
-  async run(args, context, raw): Promise<Reply> {
-    const turn = await openReader(context)
-    return (args.when ?? args.phases) ? logOutages(args, raw, turn) : logThread(args, raw, turn)
-  },
-})
-
-export const logOnce = subcommand({
-  about: 'Log an incident, unless that has been done',
-  hidden: 'plumbing',
-  changes: true,
-  options: {
-    ...LOG_OPTIONS,
-    after: optional(incidentNumber, 'Not used'),
+  plumbing: {
+    once: optional(yesOrNo, 'Whether a repeat is skipped'),
     joins: optional(yesOrNo, 'Whether it may be an unconfirmed outage'),
   },
-  async run(args, context, { after: _, joins, ...raw }): Promise<Reply> {
-    return logOutages(args, raw, await openReader(context), { isOnce: true, isApart: joins === 'no' })
+  example: '/slo log checkout 14:02-14:49 30% database failover',
+  async run(args, context, { once, joins, ...raw }): Promise<Reply> {
+    const turn = await openReader(context)
+    if (once) return logOutages(args, raw, turn, { isOnce: true, isApart: joins === 'no' })
+    return (args.when ?? args.phases) ? logOutages(args, raw, turn) : logThread(args, raw, turn)
   },
 })

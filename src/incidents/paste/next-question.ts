@@ -1,10 +1,9 @@
 // Asks for one thing that a pasted timeline has left open, with the likeliest lines as buttons.
 
-import { defined, type Raw, sloCall } from '../../core/call.ts'
+import { type Raw, sloCall } from '../../core/call.ts'
 import { question, ranked, withParts } from '../../core/parts.ts'
 import type { Reply } from '../../core/reply.ts'
-import { subcommand } from '../../core/subcommand.ts'
-import { loadReview, openReader } from '../../record/reader.ts'
+import { loadReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { isExact } from '../../record/size.ts'
 import { usualSlos } from '../../slos/choose.ts'
@@ -16,7 +15,6 @@ import { cuesOf, START } from '../../values/timeline/cues.ts'
 import type { TimedLine } from '../../values/timeline/instants.ts'
 import { lineLabel } from '../../values/timeline/timeline.ts'
 import { isShare, valuesIn } from '../../values/values.ts'
-import { edit } from '../edit.ts'
 import { refOf } from '../find.ts'
 import { utcText } from '../instants.ts'
 import { sharesIn } from './read.ts'
@@ -114,17 +112,7 @@ export async function withNextQuestion(reply: Reply, turn: Turn): Promise<Reply>
   const open = seen && incident && findOpen(incident, seen.lines, seen.review.zone, turn)
   if (!open) return reply
   const row = open.choices.map(({ label, values }) =>
-    turn.context.button(label, sloCall('pick', { ...values, incident: refOf(incident) })),
+    turn.context.button(label, sloCall('edit', { ...values, incident: refOf(incident), asks: 'yes' })),
   )
   return withParts(reply, question(open.words), ranked('answer', ...row))
 }
-
-export const pick = subcommand({
-  about: 'Answer a question about a timeline',
-  hidden: 'plumbing',
-  changes: true,
-  options: edit.options,
-  async run(_, context, raw): Promise<Reply> {
-    return withNextQuestion(await edit.call(defined(raw), context), await openReader(context))
-  },
-})

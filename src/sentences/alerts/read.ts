@@ -26,7 +26,7 @@ export function readAlertQuestion(text: string, context: Context): Candidate | u
   // An alert that is over may just as well have been pasted to log it.
   const mayBeOutage = (stateOfAlert(pasted.alert) === 'resolved' || isForLedger(pasted)) && !asker.readOnly
   if (!mayBeOutage) return { call }
-  const form = sloCall('draft', { text: pasted.alert })
+  const form = sloCall('log-form', { text: pasted.alert })
   if (asksToLog(pasted.words)) return { call: form }
   const question = "I haven't counted it. Was it an outage?"
   return withNotes({ call, also: { question, label: 'Log as incident', call: form } }, undefined, context)

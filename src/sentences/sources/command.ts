@@ -20,7 +20,7 @@ const FEW_WORDS = 4
 const LIKELY = 0.5
 const OTHER_POSTS = ['summary', 'report', 'digest']
 /** A pasted error has times and numbers too, and may be taken for one of these. */
-const OF_OUTAGE: readonly Call['form'][] = ['log', 'once', 'tell']
+const OF_OUTAGE: readonly Call['form'][] = ['log', 'tell']
 
 /** Whether the message is, word for word, one of the sentences that the call's subcommand was written for. */
 function isWrittenFor({ command, form }: Call, { unquotedText }: Message, readerContext: ReaderContext): boolean {

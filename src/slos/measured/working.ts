@@ -51,7 +51,7 @@ export function logGapButton(budget: Budget, { context, viewer }: Turn): Button 
   const [gap] = unexplainedGaps(budget)
   if (!gap || budget.slo.place !== viewer.place || !isSettled(budget)) return undefined
   const when = `${isoText(gap.from).slice(0, 19).replace('T', ' ')} UTC for ${Math.round((gap.to - gap.from) / 1000)}s`
-  return context.button('Log the gap', sloCall('once', { name: budget.slo.name, when }))
+  return context.button('Log the gap', sloCall('log', { once: 'yes', name: budget.slo.name, when }))
 }
 
 /** Empty unless the SLO is connected. */

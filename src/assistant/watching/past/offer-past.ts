@@ -64,7 +64,7 @@ async function offerBlocks(
     'The outages that it finds count against your budgets, and can hold deploys.',
     obstaclesText(channels, team),
   ])
-  const call = sloCall('past-read', { since, terms: termsOf(channels, team) })
+  const call = sloCall('watch', { since, terms: termsOf(channels, team) })
   const label = `Read the last ${plural(daysSince(from, team), 'day')}`
   return [text(lead, sentences.join(' ')), ...buttons([context.button(label, call)])]
 }

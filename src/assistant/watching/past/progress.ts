@@ -28,7 +28,7 @@ export function progressReply(reading: PastReadingRow, wait: Wait | undefined, {
       : " I'm looking through the channels first."
   return asMessage([
     text(bold(`I'm reading what people wrote since ${dateText(startsAt, zone)}.`), progress, wait && waitText(wait)),
-    ...buttons([context.button('Stop', sloCall('past-stop'))]),
+    ...buttons([context.button('Stop', sloCall('watch', { turn: 'off', past: 'yes' }))]),
   ])
 }
 

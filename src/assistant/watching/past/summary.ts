@@ -101,8 +101,9 @@ async function findingsReply(reading: PastReadingRow, team: RecordTeam): Promise
     text(gapsText(reading, team)),
     ...buttons([
       hasFindings && context.button('All outages', sloCall('incidents', { period })),
-      old > 0 && context.button(`Close ${plural(old, 'action')} older than ${OLD_DAYS} days`, sloCall('past-close')),
-      hasFindings && context.button('Remove what nobody has touched', sloCall('past-remove')),
+      old > 0 &&
+        context.button(`Close ${plural(old, 'action')} older than ${OLD_DAYS} days`, sloCall('tidy', { act: 'close' })),
+      hasFindings && context.button('Remove what nobody has touched', sloCall('tidy', { act: 'delete' })),
     ]),
   ])
 }

@@ -1,23 +1,26 @@
 // The buttons of a reading's message: stop it, close the old actions that it has found, and remove what nobody has touched.
 
-import { sloCall } from '../../../core/call.ts'
+import { type Call, sloCall } from '../../../core/call.ts'
 import type { Context } from '../../../core/context.ts'
+import { needed, optional } from '../../../core/option.ts'
 import { Refusal } from '../../../core/refusal.ts'
 import { type Reply, text } from '../../../core/reply.ts'
 import { subcommand } from '../../../core/subcommand.ts'
 import { plural } from '../../../format/numbers.ts'
 import { loadActions } from '../../../incidents/actions/load.ts'
+import { oneOf } from '../../../incidents/options.ts'
 import { saveChange } from '../../../record/change.ts'
 import { findIncidents, findLines, openReader, type Reader } from '../../../record/reader.ts'
 import { changed } from '../../../record/rows.ts'
 import { checkDecider } from '../../../slos/meant.ts'
+import { words } from '../../../slos/options.ts'
 import { isAsRead, readingOf, sourcesOf } from '../../../store/line-sources.ts'
 import { storedPastReadings } from '../../../store/past-readings.ts'
 import type { Incident, Line } from '../../../store/record.ts'
 import type { Ms, PastReadingRow } from '../../../store/schema.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { closedValues } from '../../talk/line-findings.ts'
-import { AGREED, ALL, deleteUntouched, findUntouched } from '../delete-found.ts'
+import { ALL, deleteUntouched, findUntouched } from '../delete-found.ts'
 import { OLD_DAYS } from './progress.ts'
 import { isFromPast } from './reader.ts'
 
@@ -54,47 +57,51 @@ async function openPast(context: Context) {
   return { reader, readings, reading }
 }
 
-const BUTTON = { hidden: 'plumbing', changes: true, options: {} } as const
+export async function stopPast(context: Context): Promise<Reply> {
+  const { reading, readings } = await openPast(context)
+  if (!(await readings.stop(reading))) throw new Refusal('changed-since', "I'm not reading past talk right now.")
+  return pastReply("I've stopped. No more past talk goes to the language model.")
+}
 
-export const pastStop = subcommand({
-  ...BUTTON,
-  about: 'Stop reading past talk',
-  async run(_, context): Promise<Reply> {
-    const { reading, readings } = await openPast(context)
-    if (!(await readings.stop(reading))) throw new Refusal('changed-since', "I'm not reading past talk right now.")
-    return pastReply("I've stopped. No more past talk goes to the language model.")
+async function closeOldActions(context: Context): Promise<Reply> {
+  const { reader, reading, readings } = await openPast(context)
+  // A late press closes no more than the button has counted.
+  const old = (await loadFoundActions(reader)).filter((action) => isOld(action, reading.orderedAt))
+  const what = `${plural(old.length, 'action')} older than ${OLD_DAYS} days`
+  const edits = old.map((action) => changed('line', action, closedValues(action)))
+  if (edits.length > 0) await saveChange({ edits, summary: `close ${what}` }, reader)
+  await readings.change(reading, { isDue: 1 })
+  return pastReply(`I've closed ${what}.`)
+}
+
+async function deleteFromPast(call: Call, context: Context): Promise<Reply> {
+  const { reader, reading, readings } = await openPast(context)
+  if (reading.state === 'running')
+    throw new Refusal('not-now', "I'm reading past talk right now. Press Stop on that message first.")
+  const found = new Set((await loadFoundIncidents(reading, reader)).map(({ id }) => id))
+  const { incidents, lines } = await findUntouched(ALL, reader, ({ id }) => found.has(id))
+  const own = await findLines(reader, { place: reader.viewer.place })
+  const added = own.filter((line) => isUntouched(line) && readingOf(line).past === 'added')
+  const reply = await deleteUntouched({ incidents, lines: [...lines, ...added] }, call, reader)
+  await readings.change(reading, { state: 'removed', recordFrom: null, isDue: 1 })
+  return reply
+}
+
+export const tidy = subcommand({
+  about: 'Close the old actions that a watch has found, or delete what nobody has touched',
+  hidden: 'plumbing',
+  changes: true,
+  options: {
+    act: needed(oneOf('act', ['close', 'delete']), 'What to do'),
+    sources: optional(words('channels', 'the ids of channels'), "An ended watch's channels. The past by default"),
+    count: optional(words('count', 'a number'), 'How many outages the person has agreed to delete'),
   },
-})
-
-export const pastClose = subcommand({
-  ...BUTTON,
-  about: 'Close the old actions that were found in past talk',
-  async run(_, context): Promise<Reply> {
-    const { reader, reading, readings } = await openPast(context)
-    // A late press closes no more than the button has counted.
-    const old = (await loadFoundActions(reader)).filter((action) => isOld(action, reading.orderedAt))
-    const what = `${plural(old.length, 'action')} older than ${OLD_DAYS} days`
-    const edits = old.map((action) => changed('line', action, closedValues(action)))
-    if (edits.length > 0) await saveChange({ edits, summary: `close ${what}` }, reader)
-    await readings.change(reading, { isDue: 1 })
-    return pastReply(`I've closed ${what}.`)
-  },
-})
-
-export const pastRemove = subcommand({
-  ...BUTTON,
-  about: 'Remove what was found in past talk, as far as nobody has touched it',
-  options: AGREED,
-  async run(_, context, raw): Promise<Reply> {
-    const { reader, reading, readings } = await openPast(context)
-    if (reading.state === 'running')
-      throw new Refusal('not-now', "I'm reading past talk right now. Press Stop on that message first.")
-    const found = new Set((await loadFoundIncidents(reading, reader)).map(({ id }) => id))
-    const { incidents, lines } = await findUntouched(ALL, reader, ({ id }) => found.has(id))
-    const own = await findLines(reader, { place: reader.viewer.place })
-    const added = own.filter((line) => isUntouched(line) && readingOf(line).past === 'added')
-    const reply = await deleteUntouched({ incidents, lines: [...lines, ...added] }, sloCall('past-remove', raw), reader)
-    await readings.change(reading, { state: 'removed', recordFrom: null, isDue: 1 })
-    return reply
+  async run({ act, sources }, context, raw): Promise<Reply> {
+    if (act === 'close') return closeOldActions(context)
+    const call = sloCall('tidy', raw)
+    if (sources === undefined) return deleteFromPast(call, context)
+    const reader = await openReader(context)
+    await checkDecider(reader)
+    return deleteUntouched(await findUntouched(sources, reader), call, reader)
   },
 })
