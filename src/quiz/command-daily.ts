@@ -15,8 +15,8 @@ import { namedChoice } from '../values/choice.ts'
 import { date, period, readDate } from '../values/dates.ts'
 import { DAYS } from '../values/day.ts'
 import { onlyIfMentioned } from '../values/phrases.ts'
-import { chatValuesIn } from '../values/scan/chat.ts'
 import { days, timeOfDay } from '../values/schedule.ts'
+import { dateIn } from '../values/talk.ts'
 import { postingProblem, withOwnSchedule, withQuiz } from './command-context.ts'
 import {
   type DailySchedule,
@@ -337,9 +337,10 @@ const typedDay: typeof date = {
   expects: 'one day, such as 1 Jan or friday',
   example: '/quiz skip 1 Jan',
   spot({ text: said, origin }) {
-    const [day, other] = origin === 'line' ? chatValuesIn(said) : []
-    const isAlone = day && ['', 'on'].includes(said.replace(day.text, '').trim().toLowerCase())
-    return isAlone && day.kind === 'day' && !other ? [{ from: day.from, to: day.to, text: day.day }] : []
+    const written = said.trim().replace(/^on /i, '')
+    const day = origin === 'line' && dateIn(written)
+    const from = said.indexOf(written)
+    return day ? [{ from, to: from + written.length, text: day }] : []
   },
 }
 

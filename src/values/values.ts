@@ -1,84 +1,19 @@
 // Finds the values of a message: what the scanner sees, with neighbours joined ("1 of 4", "2 days ago") and look-alikes left out.
 
 import type { ScannedValue, TextRange } from '../core/read/values.ts'
+import { div } from '../math/rational.ts'
 import { cacheRecent } from '../runtime/recent.ts'
-import { inFigures, MERIDIEM, SPOKEN_TIME, WITHOUT_COLON } from './clock-time.ts'
 import { withLooseZone } from './loose-zones.ts'
 import { isOneIn } from './quantity.ts'
 import { matchesOf } from './scan/patterns.ts'
 import { scanFully, scanRespelled } from './scan/respell.ts'
 import { scan } from './scan/scan.ts'
-import { spokenValuesIn } from './scan/spoken.ts'
+import { sureSpellingsIn } from './scan/spellings.ts'
 import { severitiesIn } from './severity.ts'
 import { replaceRange } from './spots.ts'
 
-export type Rewrite = readonly [pattern: RegExp, spell: (...match: string[]) => string]
-export const rule = (source: string, spell: Rewrite[1]): Rewrite => [new RegExp(source, 'gi'), spell]
-
-/** Clock times that the scanner doesn't know, and that can't be anything else. */
-export const CLOCK_SPELLINGS: readonly Rewrite[] = [
-  // Clock times without a colon: "from 9h10 to 9h45", "13.10 till 14.40", "0410-0455". "From 1h10 to 1h45" may be lengths, and is asked about.
-  rule(
-    String.raw`(?<![\w.:/$€£-]|\b(?:for|takes?|took|last\w*|of|about|around|is|was|ticket|phone) (?:from )?)(0\d[h.]?|(?:[6-9]|1\d|2[0-3])(?:h|\.(?=\d\d (?:till|until))))([0-5]\d)( ?[-–] ?| (?:to|till|until) )([01]?\d|2[0-3])[h.]?([0-5]\d)(?![\w%-]|\.\d)`,
-    (_, hour = '', minute, joins, toHour, toMinute) =>
-      `${hour.replace(/\D/, '')}:${minute}${joins}${toHour}:${toMinute}`,
-  ),
-  // "Ended 14h30", "until 14h", "ended at 14h". Without its "at", a whole hour may be a length: "it ended 2h into the call".
-  rule(
-    String.raw`(?<=\b(?:started|began|finished|ended|until|till)(?: at)? )([01]?\d|2[0-3])h([0-5]\d|(?<=(?:at|l) \w+)(?! \d(?![\d.]*%)))\b(?! (?:ago|earlier|later|after|before|of\b))`,
-    (_, hour, minute) => `${hour}:${minute || '00'}`,
-  ),
-  rule(String.raw`(?<![\d.])(1?\d)\.([0-5]\d)(?=${MERIDIEM})`, (_, hour, minute) => `${hour}:${minute}`),
-  rule(String.raw`(?<=\d:[0-5]\d)[ap]\b`, (half) => `${half}m`),
-  rule(SPOKEN_TIME, inFigures),
-]
-
-/** A text with its spoken times and lengths in figures: "at 10:30" for "at half ten". */
-export const withSpokenInFigures = (text: string): string =>
-  spokenValuesIn(text).reduceRight((rest, each) => replaceRange(rest, each, each.spelled), text)
-
-const withColon = (time: string): string => time.replace(/[.h]/i, ':')
-
-/** The same where an outage is told. Elsewhere "at 14" may be a burn rate. */
-const SPELLINGS: readonly Rewrite[] = [
-  ...CLOCK_SPELLINGS,
-  rule(String.raw`(?<=:\d\d:\d\d)(?:\.\d+)? ?([+-]\d\d):?(\d\d)(?![:\d])(?: UTC)?`, (_, h, m) => ` UTC${h}:${m}`),
-  rule(String.raw`(?<=:\d\d:\d\d)\.\d+`, () => ''),
-  rule(String.raw`(?<=\b(?:at|since|from|until|till|to) )${WITHOUT_COLON}\b(?! ?[hmx])`, withColon),
-  rule(
-    String.raw`\b([012]\d)([0-5]\d) ?- ?([012]\d)([0-5]\d)(?= ?(?:utc|z)\b)`,
-    (_, a, b, c, d) => `${a}:${b}-${c}:${d}`,
-  ),
-  rule(
-    String.raw`(?<=\b(?:at|since|until|till) )([01]?\d|2[0-3])(?: o'?clock|(?=$|[,;!]\B| (?:this|today|yesterday|last|on|for|and|utc)\b))`,
-    (_, hour) => `${hour}:00`,
-  ),
-  // "At 13h". An hour under 6 is more often a length, as in "the lag peaked at 2h".
-  rule(String.raw`(?<=\bat )(0?[6-9]|1\d|2[0-3])h\b(?! ?\d(?![\d.]*%)| of\b)`, (_, hour) => `${hour}:00`),
-  // The scanner would take "rolled back at 14:20, recovered at 14:30" for a range.
-  rule(String.raw`(?<=\b(?:roll\w* ?back|restart\w*|deploy\w*|failed over|fix) (?:at )?\d\d?:\d\d),`, () => '.'),
-  rule(String.raw`\bevery other(?= (?:request|call|user|customer|login|order|attempt)\b)`, () => '50% of'),
-  // "30pc of users" is a share, but "2PC" and "3PC" are commit protocols, and a "24pc bundle" has pieces.
-  rule(String.raw`％|(?<=[\d.]\d|[4-9])pc(?=$|[,;]| of )`, () => '%'),
-  // "20m 429s" holds a status code, and no seconds.
-  rule(String.raw`(?<=(?:\dm|mins?|minutes) )[45]\d\ds\b`, () => 'errors'),
-  // "09:00 UTC (10:00 CET)" is one moment.
-  rule(String.raw`(?<=\d(?: ?[ap]m)? [a-z]{2,4}) \(\d\d?:\d\d(?: ?[ap]m)? (?:utc|[a-z]{1,3}t)\)`, () => ''),
-]
-
-/** Scans the text with its times spelled out. The places are those in the text as it was typed. */
-function scanSpelled(text: string): readonly ScannedValue[] {
-  const spoken = spokenValuesIn(text)
-  if (!/\d|every other/i.test(text)) return scanRespelled(text, spoken, scanFully)
-  const respelled = SPELLINGS.flatMap(([pattern, spell]) =>
-    matchesOf(text, pattern).map((match) => ({
-      from: match.index,
-      to: match.index + match[0].length,
-      spelled: spell(match[0], ...match.slice(1)),
-    })),
-  )
-  return scanRespelled(text, [...respelled, ...spoken], scanFully)
-}
+const quotientOf = ({ amount: part }: ScannedValue, { amount: whole }: ScannedValue): Pick<ScannedValue, 'amount'> =>
+  part && whole?.n ? { amount: div(part, whole) } : {}
 
 /** Two values that say one thing. */
 function mergeValues(first: ScannedValue, second: ScannedValue, text: string): ScannedValue | undefined {
@@ -92,7 +27,7 @@ function mergeValues(first: ScannedValue, second: ScannedValue, text: string): S
     second.kind === 'number' &&
     (/^(?:\/| (?:out of|of|in) (?:our |the |every )?)$/.test(gap) || isOneIn(first.value, gap, text.slice(second.to)))
   )
-    return { ...both, kind: 'part', value: first.value / second.value }
+    return { ...both, kind: 'part', value: first.value / second.value, ...quotientOf(first, second) }
   if (first.kind === 'day' && /^ (?:of )?last week$/i.test(gap + second.text)) return { ...first, ...both }
   return undefined
 }
@@ -139,9 +74,10 @@ function isLookAlike({ kind, from, to, text: valueText }: ScannedValue, text: st
   )
 }
 
-function findValues(text: string): readonly ScannedValue[] {
+/** Joins the neighbours among what the scanner found in a text, and leaves out the look-alikes. */
+export function toValues(scanned: readonly ScannedValue[], text: string): readonly ScannedValue[] {
   const found: ScannedValue[] = []
-  for (const each of scanSpelled(text)) {
+  for (const each of scanned) {
     const last = found.at(-1)
     const both = last && mergeValues(last, each, text)
     if (both) found.splice(-1, 1, both)
@@ -158,7 +94,7 @@ function findValues(text: string): readonly ScannedValue[] {
 }
 
 /** All values of a text, in order. */
-export const valuesIn = cacheRecent(findValues, 16)
+export const valuesIn = cacheRecent((text) => toValues(scanRespelled(text, sureSpellingsIn(text), scanFully), text), 16)
 
 /** A length, a clock range or a time of day. */
 export const isTimed = ({ kind }: ScannedValue): boolean => kind === 'length' || kind === 'range' || kind === 'time'

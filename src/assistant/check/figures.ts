@@ -5,9 +5,9 @@
 
 import type { ScannedValue } from '../../core/read/values.ts'
 import { minutesOf, startBefore } from '../../values/clock-time.ts'
-import { chatValuesIn } from '../../values/scan/chat.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { DAY } from '../../values/scan/times.ts'
+import { clockTimesOf, valuesInTalk } from '../../values/talk.ts'
 import { isUsualTarget, isWindowLength, SMALL, speaksOfBudget } from './common-figures.ts'
 
 /** An address, or a name with a digit in it, such as "us-east-1", "SEV1", "7.0.1" or "24/7". */
@@ -153,6 +153,8 @@ function impliedFigures(figures: readonly Figure[], material: string): Figure[] 
   ]
 }
 
+const RELATIVE = /^ (?:later?|after(?:wards?)?|earl(?:y|ier)|before(?:hand)?|sooner|faster|quicker|prior)\b/i
+
 /**
  * Whether a length is the rough distance of two times, as in "two minutes later" or "within half an hour". A long thread has
  * nearly every distance, so a length in digits or one that stands by itself, which may be a cost, still needs its sum.
@@ -160,9 +162,7 @@ function impliedFigures(figures: readonly Figure[], material: string): Figure[] 
 function isDistance({ kind, text, value, from, to }: ScannedValue, words: string, figures: readonly Figure[]): boolean {
   if (kind !== 'length' || /\d/.test(text)) return false
   const lead = words.slice(Math.max(0, from - 16), from).toLowerCase()
-  const isRelative = chatValuesIn(lead + words.slice(from, to + 12)).some(
-    (each) => each.kind === 'length' && (each.relation === 'later' || each.relation === 'earlier'),
-  )
+  const isRelative = RELATIVE.test(words.slice(to, to + 12)) && !/\b(?:for|lasted) $/.test(lead)
   // "Back after ten minutes" is the outage's length.
   if (lead.includes('after ') || !(isRelative || lead.includes('within '))) return false
   const times = [...new Set(figures.flatMap((each) => (each.unit === 'time' ? each.value * 60 : [])))]
@@ -179,9 +179,12 @@ function isBetweenDays({ kind, text, value, from, to }: ScannedValue, words: str
 /** The times of day that people give as a bare hour, as in "at 10". */
 function bareHours(material: string): Figure[] {
   const phrases = new Set(material.match(/\b(?:at|until|till|since) \d\d?(?![\w%]|[.,:]\d)(?: ?[\p{L}%]+)?/giu))
-  return [...phrases]
-    .flatMap((phrase) => chatValuesIn(phrase))
-    .flatMap(({ kind, text }) => (kind === 'time' && /^\d+$/.test(text) ? timeFigure(`${text}:00`) : []))
+  return [...phrases].flatMap((phrase) =>
+    valuesInTalk(phrase).flatMap((value) => {
+      const written = phrase.slice(value.from, value.to)
+      return clockTimesOf(value)[0] && /^\d+$/.test(written) ? timeFigure(`${written}:00`) : []
+    }),
+  )
 }
 
 /** Tools print a length under an hour as "00:41:17", and people drop its seconds. After a date, it's a time. */

@@ -81,5 +81,3 @@ type Amount =
 
 export type AmountInText = Amount & TextRange
 export type Quantity = AmountInText & { readonly text: string }
-
-export type DayPart = 'morning' | 'midday' | 'afternoon' | 'evening' | 'night'

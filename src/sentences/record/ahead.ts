@@ -9,9 +9,9 @@ import { dayOf, todayOf, weekdayText } from '../../values/day.ts'
 import { dueDaysMeant } from '../../values/due-day.ts'
 import { PLANNED, plannedIn } from '../../values/outage/planned.ts'
 import { TROUBLE } from '../../values/outage/roles.ts'
-import { chatValuesIn } from '../../values/scan/chat.ts'
 import { wordSet } from '../../values/scan/chat-words.ts'
 import { words } from '../../values/scan/words.ts'
+import { daysInTalk } from '../../values/talk.ts'
 import { blankOut, isShare, namesDay } from '../../values/values.ts'
 import type { Intent } from '../intent.ts'
 import { isReview, sloOf } from '../thread.ts'
@@ -81,11 +81,11 @@ function isOfDowntime({ text }: Message, when: TextRange, clause: TextRange): bo
 
 /** The days of the downtime, if they're after today. Taking a real outage for a what-if would clear a deploy, so a doubt is a no. */
 function daysAhead(message: Message, length: TextRange, clock: Clock): string[] {
-  const days = chatValuesIn(message.text).filter(({ kind }) => kind === 'day')
+  const days = daysInTalk(message.text)
   const [day, clause] = [days[0], clauseAround(message.text, length)]
   if (!day || !isOfDowntime(message, day, clause)) return []
-  const saysItself = day.from >= clause.from && ['next', 'tomorrow'].includes(words(day.text)[0] ?? '')
-  const meant = days.flatMap((each) => dueDaysMeant(each.text, clock)[0] ?? [])
+  const saysItself = day.from >= clause.from && ['next', 'tomorrow'].includes(words(day.day)[0] ?? '')
+  const meant = days.flatMap((each) => dueDaysMeant(each.day, clock)[0] ?? [])
   const isLater = meant.length === days.length && meant.every((each) => isAfterToday(each, clock))
   const isPlanned = isPlan(message, Math.max(day.to, length.to)) && meant.every((each) => isSoon(each, clock))
   return isLater && (saysItself || isPlanned || isAnnounced(message, length, clause)) ? meant.map(String) : []

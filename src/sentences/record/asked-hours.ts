@@ -4,9 +4,9 @@ import { type Message, NAME } from '../../core/read/message.ts'
 import { askedFigure } from '../../values/asked-figure.ts'
 import { TROUBLE } from '../../values/outage/roles.ts'
 import { hasOtherTopic } from '../../values/outage/vocabulary.ts'
-import { chatValuesIn } from '../../values/scan/chat.ts'
 import { wordSet } from '../../values/scan/chat-words.ts'
 import { words } from '../../values/scan/words.ts'
+import { clockTimesOf, valuesInTalk } from '../../values/talk.ts'
 import { cuesOf, START } from '../../values/timeline/cues.ts'
 import { splitPeriods } from './history.ts'
 
@@ -32,7 +32,7 @@ function onlyAsks(lead: string, { mood, clauses }: Message): boolean {
 /** The "between 9 and 5" that ends "what was the uptime between 9 and 5?" Undefined if the hours may be an outage's. */
 export function askedHours(message: Message): string | undefined {
   const { masked } = message
-  const [start, end = start] = chatValuesIn(masked).filter(({ kind }) => kind === 'time')
+  const [start, end = start] = valuesInTalk(masked).filter((value) => clockTimesOf(value).length > 0)
   if (!start || !end || words(splitPeriods(masked.slice(end.to)).rest).length > 0) return undefined
   const before = masked.slice(0, start.from).trimEnd()
   const from = before.lastIndexOf(' ') + 1

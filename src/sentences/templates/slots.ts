@@ -14,13 +14,13 @@ import { periodIn } from '../../values/period.ts'
 import { isOutageNumber, pointerIn } from '../../values/pointer.ts'
 import { kindOfLabel } from '../../values/review/kinds.ts'
 import { namesIncident } from '../../values/review/label-scope.ts'
-import { chatValuesIn } from '../../values/scan/chat.ts'
 import { matchesOf } from '../../values/scan/patterns.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { words } from '../../values/scan/words.ts'
 import { readDays, readTimeOfDay } from '../../values/schedule.ts'
 import { nameKey } from '../../values/slo-names.ts'
 import { spanIn } from '../../values/span-in-sentence.ts'
+import { dateIn } from '../../values/talk.ts'
 import { zoneNamed } from '../../values/time-zones.ts'
 import { isShare, namesDay, targetsIn } from '../../values/values.ts'
 
@@ -93,12 +93,6 @@ const POINTERS = ['that', 'this', 'it', 'them', 'these', 'those', 'that topic', 
 
 export const countIn = (text: string): number | undefined =>
   /^\d{1,6}$/.test(text) ? Number(text) : SMALL_NUMBERS.indexOf(text.toLowerCase()) + 1 || undefined
-
-/** One day in the words that `day.ts` reads, if the text is nothing else. */
-export function dateIn(text: string): string | undefined {
-  const [value] = chatValuesIn(text)
-  return value?.kind === 'day' && value.text === text ? value.day : undefined
-}
 
 const areSubjects = (text: string, { context: { library } }: ReaderContext): boolean =>
   [[text], text.replaceAll(' and ', ',').split(',')].some((names) =>

@@ -10,7 +10,7 @@ import { listText } from '../../format/text.ts'
 import { mayBePm } from '../clock-time.ts'
 import { exact } from '../scan/numbers.ts'
 import { matchesOf } from '../scan/patterns.ts'
-import { spokenValuesIn } from '../scan/spoken.ts'
+import { spokenTimesIn } from '../scan/spellings.ts'
 import { DAY_MS } from '../time.ts'
 import { blankOut, hasTime, isTimed, valuesIn, withoutDenied } from '../values.ts'
 import { isDayOfAny, isEnd, JOINS, type PlacedOutage, type Share, textBetween } from './build.ts'
@@ -278,7 +278,7 @@ export function overlapInTime(a: Outage, b: Outage): boolean {
 /** Nobody says "half past one" on a 24-hour clock, so an outage of over 12 hours may well have it in the wrong half of the day. */
 function inEitherHalfOfDay(placed: readonly PlacedOutage[], text: string): TextRange[] {
   if (placed.every(({ outage }) => 1000 * outage.seconds < DAY_MS / 2)) return []
-  return spokenValuesIn(text).filter(({ spelled }) => mayBePm(spelled.split(' ')[0] ?? ''))
+  return spokenTimesIn(text).filter(({ spelled }) => mayBePm(spelled.split(' ')[0] ?? ''))
 }
 
 /** Two ranges at once are mostly those of two services, unless their shares differ. */

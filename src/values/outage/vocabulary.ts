@@ -5,8 +5,8 @@
 import { NAME } from '../../core/read/message.ts'
 import { matchesOf } from '../scan/patterns.ts'
 import { scanFully } from '../scan/respell.ts'
+import { CLOCK_SPELLINGS, withSpokenInFigures } from '../scan/spellings.ts'
 import { severitiesIn } from '../severity.ts'
-import { CLOCK_SPELLINGS, withSpokenInFigures } from '../values.ts'
 import { hasFigureAsked, isSaidToBeDown, neighboursOf, standsAsUnknownName } from './name-place.ts'
 
 const wordsOf = (text: string): ReadonlySet<string> => new Set(text.trim().split(/\s+/))

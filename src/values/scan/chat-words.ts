@@ -1,44 +1,7 @@
-// What the readers behind `chat.ts` share: the kinds of values, and the words beside a value.
+// Gives the words beside a value, which tell what it is: "at 9 we knew" has a time, and "at 9 stores" doesn't.
 
-import type { DayPart, TextRange } from '../../core/read/values.ts'
-import type { Ratio } from '../../math/rational.ts'
-
-export type { DayPart } from '../../core/read/values.ts'
-
-/** "For the last 10 min" is `ago` too, and "5 minutes into it" is `in`. */
-export type Relation = 'ago' | 'later' | 'in' | 'earlier' | 'longer' | 'shorter'
-
-export type FoundValue = TextRange & {
-  /** It was written as a range, such as "10 to 15 min". */
-  readonly isUpperEnd?: true
-} & Readonly<
-    | {
-        kind: 'time'
-        /** Since midnight, as written. Seconds are a fraction. */
-        minutes: number
-        /** It doesn't say which half of the day: "4:10", but not "04:10" or "4pm". */
-        mayBePm: boolean
-        /** As Temporal takes it. Of several zones with one abbreviation, it's the likeliest. */
-        zone?: string
-        /** The ends of a range are two values. */
-        edge?: 'from' | 'to'
-      }
-    | { kind: 'minute'; minute: number }
-    | { kind: 'day'; day: string; part?: DayPart }
-    | { kind: 'part'; part: DayPart }
-    | { kind: 'length'; seconds: number; relation?: Relation }
-    | { kind: 'share'; share: Ratio }
-    | { kind: 'number'; value: number }
-  >
-export type ChatValue = FoundValue & { readonly text: string }
-
-/** Stands for each character that an earlier reader took. */
+/** Stands for each character of a day or a link while times are looked for. */
 export const MASK = '¦'
-
-/** The ranges must be in order. Everything else stays where it is. */
-export const maskRanges = (text: string, ranges: readonly TextRange[]): string =>
-  ranges.map(({ from, to }, at) => text.slice(ranges[at - 1]?.to ?? 0, from) + MASK.repeat(to - from)).join('') +
-  text.slice(ranges.at(-1)?.to ?? 0)
 
 export const wordSet = (...lines: string[]): ReadonlySet<string> => new Set(lines.flatMap((line) => line.split(' ')))
 

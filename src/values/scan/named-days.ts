@@ -4,7 +4,8 @@ import type { TextRange } from '../../core/read/values.ts'
 import { quoted } from '../../core/refusal.ts'
 import { wordSet, wordsAfter, wordsBefore } from './chat-words.ts'
 import { matchesOf } from './patterns.ts'
-import { WEEKDAY } from './times.ts'
+import { OTHER_DAY } from './respell.ts'
+import { DAY, WEEKDAY } from './times.ts'
 
 const BEFORE_WEEKDAY = wordSet('good easter whit pentecost maundy holy palm ash shrove black cyber giving thanksgiving')
 /** "The Friday after Thanksgiving" */
@@ -33,3 +34,19 @@ export function namedDaysIn(text: string): NamedDay[] {
 
 export const whichDateText = ({ name }: NamedDay): string =>
   `Which date do you mean by ${quoted(name)}? I have no calendar of holidays, so say it again with the date.`
+
+const DATES = new RegExp(String.raw`(?<![\w/]|\d[.:])(?:the )?(?:${OTHER_DAY}|${DAY}|[0-3]?\d\.[01]\d\.)(?!\w)`, 'gi')
+const BESIDE = /^[ ,(]*(?:on )?$/
+
+/** The text with only the date, if one stands beside the name: "Black Friday (27 Nov)", "27 Nov, Black Friday". */
+export function withDateForName(text: string, { from, to }: NamedDay): string | undefined {
+  const blanked = text.slice(0, from) + ' '.repeat(to - from) + text.slice(to)
+  const gapTo = (date: TextRange): string => (date.to <= from ? text.slice(date.to, from) : text.slice(to, date.from))
+  const date = matchesOf(blanked, DATES)
+    .map(({ 0: written, index }) => ({ from: index, to: index + written.length, written }))
+    .find((each) => /\d/.test(each.written) && BESIDE.test(gapTo(each)))
+  if (!date) return undefined
+  const end = Math.max(to, date.to)
+  const closesBracket = gapTo(date).includes('(') && text[end] === ')'
+  return text.slice(0, Math.min(from, date.from)) + date.written + text.slice(end + Number(closesBracket))
+}

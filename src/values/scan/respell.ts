@@ -9,7 +9,7 @@ import { MERIDIEM } from '../clock-time.ts'
 import { leadingPlace, ZONE_NAME } from '../time-zones.ts'
 import { matchesOf } from './patterns.ts'
 import { scan } from './scan.ts'
-import { MONTH, WEEKDAY } from './times.ts'
+import { DAY, MONTH, WEEKDAY } from './times.ts'
 
 /** A part of a text, and what the scanner gets instead. */
 export interface Respelling extends TextRange {
@@ -73,10 +73,19 @@ function zonesAndOthers(text: string): { readonly zones: TextRange[]; readonly o
 export const FULL_DATE = String.raw`(?:[12]\d{3}[-/.][01]?\d[-/.][0-3]?\d|[0-3]?\d[-/.][0-3]?\d[-/.]20\d\d|[0-3]?\d[/-]${MONTH}[/-](?:20)?\d\d)(?!\d)`
 /** The days that the scanner's `DAY` doesn't find, or not with their weekday. */
 export const OTHER_DAY = String.raw`(?:(?:${WEEKDAY},? )?(?:${FULL_DATE}|(?:\d\d?\/\d\d?(?:\/\d\d)?|[0-3]?\d\.[01]?\d\.)(?=,? (?:at |from )?\d\d?:))|(?:y['’]?day|yest)\b)`
-const OTHER_DAYS = new RegExp(
+export const OTHER_DAYS = new RegExp(
   String.raw`(?<![\w./-])(?!\d{4}-\d\d-\d\d|\d\d?\.\d\d?\.20|\d\d?\/\d\d?[ ,])${OTHER_DAY}`,
   'gi',
 )
+/** `day.ts` reads these, but the scanner finds only a part of each. */
+export const LONGER_DAY = `(?:${[
+  `next ${WEEKDAY}|${WEEKDAY},? (?:of )?(?:last|next) week|(?:the )?day (?:before yesterday|after tomorrow)`,
+  String.raw`(?:${WEEKDAY},? )?the (?=\d\w* (?:of )?${MONTH})${DAY}`,
+  String.raw`(?<=\b(?:on|the) )\d\d?/\d\d?(?!/| of\b| \w{3,}s\b)`,
+  String.raw`${WEEKDAY},? (?:the )?\d\d?(?:st|nd|rd|th)(?! (?:of )?${MONTH})`,
+  // No sentence ends before one of these marks, so the second dot belongs to a date.
+  String.raw`[0-3]?\d\.[01]\d\.(?=[),:;?])|(?<=the |${WEEKDAY}, |(?:incident|outage) (?:from|of) )[0-3]?\d\.[01]\d\.`,
+].join('|')})`
 
 const ONE_POINT = /(?<![\d.,])[1-9]\d{0,2}\.\d{3}(?![\w%]|[.,]\d| ?%)/g
 const TWO_POINTS = /(?<![\d.])\d{1,3}(?:\.\d{3}){2}(?!\.?\d)/
@@ -104,7 +113,8 @@ function thousands(text: string): RegExpExecArray[] {
 /** No calendar and no list of zones has these. */
 const STAND_IN = /9999-\d\d-\d\d| Etc\/_+/g
 
-function scanWithStandIns(text: string): readonly ScannedValue[] {
+/** @param otherDays finds the days that need a stand-in */
+export function scanWithStandIns(text: string, otherDays = OTHER_DAYS): readonly ScannedValue[] {
   const standIns = new Map<string, string>()
   const standingIn = (ranges: readonly TextRange[], nth: (count: number) => string): Respelling[] =>
     ranges.map(({ from, to }) => ({ from, to, spelled: standInFor(text.slice(from, to), nth) }))
@@ -115,7 +125,7 @@ function scanWithStandIns(text: string): readonly ScannedValue[] {
   const { zones, others } = zonesAndOthers(text)
   const parts = [
     ...standingIn(zones, (count) => ` Etc/${'_'.repeat(count + 1)}`),
-    ...standingIn(matchesOf(text, OTHER_DAYS).map(rangeOf), (count) =>
+    ...standingIn(matchesOf(text, otherDays).map(rangeOf), (count) =>
       String(count)
         .padStart(4, '0')
         .replace(/(..)(..)/, '9999-$1-$2'),

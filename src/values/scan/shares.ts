@@ -1,7 +1,8 @@
 // Lists the shares that a text may stand for, in any spelling, to see whether somebody's figure comes from it, or rounds it.
 
 import { ONE, type Ratio, sub, toNumber } from '../../math/rational.ts'
-import { chatValuesIn, endsOf } from './chat.ts'
+import { lowerEndsIn, valuesInTalk } from '../talk.ts'
+import { isShare } from '../values.ts'
 import { scan } from './scan.ts'
 
 /** A text with more counts than this is a table or a log, in which some quotient fits any share. */
@@ -12,10 +13,7 @@ export function sharesIn(text: string): number[] {
   const values = scan(text)
   const counts = values.flatMap(({ kind, value }) => (kind === 'number' || kind === 'rate' ? value : []))
   const quotients = counts.length > MOST_COUNTS ? [] : counts.flatMap((part) => counts.map((whole) => part / whole))
-  const stated = [
-    ...values.flatMap(({ kind, value }) => (kind === 'percent' || kind === 'part' ? value : [])),
-    ...chatValuesIn(text).flatMap((value) => (value.kind === 'share' ? endsOf(value, toNumber(value.share)) : [])),
-  ]
+  const stated = [...values, ...valuesInTalk(text), ...lowerEndsIn(text)].filter(isShare).map(({ value }) => value)
   return [...stated, ...counts, ...quotients].filter((each) => each > 0 && each < 1).flatMap((each) => [each, 1 - each])
 }
 
@@ -24,7 +22,7 @@ const FINEST_FRACTION = 12n
 
 /** The shares that a text states, each with its rest. */
 export const statedShares = (text: string): Ratio[] =>
-  chatValuesIn(text).flatMap((value) => (value.kind === 'share' ? [value.share, sub(ONE, value.share)] : []))
+  valuesInTalk(text).flatMap((value) => (isShare(value) && value.amount ? [value.amount, sub(ONE, value.amount)] : []))
 
 /**
  * Puts the stated fraction in place of each percentage that only rounds it. A model writes "a third" as 33%, which would make 9.9

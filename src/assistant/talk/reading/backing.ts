@@ -8,9 +8,10 @@ import { unlessRefused } from '../../../core/refusal.ts'
 import { compact } from '../../../core/reply.ts'
 import { inDays, readWindow } from '../../../slos/definition.ts'
 import type { Ms } from '../../../store/schema.ts'
-import { chatValuesIn, endsOf, pastDayOf } from '../../../values/scan/chat.ts'
+import { dayOf, todayOf } from '../../../values/day.ts'
 import { scan } from '../../../values/scan/scan.ts'
 import { sharesIn } from '../../../values/scan/shares.ts'
+import { clockTimesOf, daysInTalk, lowerEndsIn, typedSecondsOf, valuesInTalk } from '../../../values/talk.ts'
 import { DAY_MS, dateOf, lengthText, localOf } from '../../../values/time.ts'
 import { clockText } from '../../../values/time-text.ts'
 import type { Figures, Said, TalkPhase } from './items.ts'
@@ -24,7 +25,8 @@ const HALF_DAY = 720
 export const LONGEST_SCANNED = 2000
 
 const wordsOf = ({ text, forwarded = '' }: ThreadMessage): string => `${text}\n${forwarded}`
-export const valuesOf = (message: ThreadMessage) => chatValuesIn(wordsOf(message).slice(0, LONGEST_SCANNED))
+const scannedOf = (message: ThreadMessage): string => wordsOf(message).slice(0, LONGEST_SCANNED)
+export const valuesOf = (message: ThreadMessage) => valuesInTalk(scannedOf(message))
 const isSameMinute = (a: Ms, b: Ms): boolean => Math.abs(a - b) < MINUTE_MS
 
 interface Objective {
@@ -39,23 +41,28 @@ export interface Source {
 
 /** Whether a message has this time of day. One without a zone may be on the team's clock, or a machine's. */
 export function isTyped(at: Ms, { values }: Source, zones: readonly string[]): boolean {
-  return values.some((value) => {
-    if (value.kind !== 'time') return false
-    return (value.zone ? [value.zone] : zones).some((zone) => {
+  return values.flatMap(clockTimesOf).some((time) =>
+    (time.zone ? [time.zone] : zones).some((zone) => {
       const { hour, minute } = localOf(at, zone)
-      const gap = Math.abs(60 * hour + minute - Math.floor(value.minutes))
-      return value.mayBePm ? gap % HALF_DAY === 0 : gap === 0
-    })
-  })
+      const gap = Math.abs(60 * hour + minute - Math.floor(time.minutes))
+      return time.mayBePm ? gap % HALF_DAY === 0 : gap === 0
+    }),
+  )
+}
+
+/** Undefined for "tomorrow", and for words that fit two days, such as "3/11". */
+function pastDateOf(day: string, clock: Clock): string | undefined {
+  const date = dayOf(day, clock)
+  return date && Temporal.PlainDate.compare(date, todayOf(clock)) <= 0 ? date.toString() : undefined
 }
 
 /** The days that a message names, as dates. One that could be any, such as "last week", is undefined. */
 function daysNamedIn({ message, values }: Source, zone: string): (string | undefined)[] {
   const clock = { now: Temporal.Instant.fromEpochMilliseconds(message.at), zone }
   const isVague =
-    values.some((value) => value.kind === 'length' && value.seconds * 1000 >= DAY_MS) ||
-    scan(wordsOf(message).slice(0, LONGEST_SCANNED)).some(({ kind }) => kind === 'period')
-  const named = values.flatMap((value) => (value.kind === 'day' ? [pastDayOf(value.day, clock)?.toString()] : []))
+    values.some((value) => 1000 * (typedSecondsOf(value) ?? 0) >= DAY_MS) ||
+    scan(scannedOf(message)).some(({ kind }) => kind === 'period')
+  const named = daysInTalk(scannedOf(message)).map(({ day }) => pastDateOf(day, clock))
   return isVague ? [undefined] : named
 }
 
@@ -134,7 +141,7 @@ export function findUnbackedObjective(given: Objective, known: readonly Objectiv
 }
 
 export const typedLengthsIn = (sources: readonly Source[]): number[] =>
-  sources.flatMap(({ values }) => values.flatMap((it) => (it.kind === 'length' ? it.seconds : [])))
+  sources.flatMap(({ values }) => compact(values.map(typedSecondsOf)))
 
 /** A time is backed if it's recorded, typed, a message's own, or a typed length away from one of those. */
 function timeTest(sources: readonly Source[], recorded: readonly Ms[], zones: readonly string[]): (at: Ms) => boolean {
@@ -160,11 +167,9 @@ export function backingOf(talk: readonly ThreadMessage[], known: readonly TalkPh
   const seen = (phase: TalkPhase, values: readonly ('from' | 'lastSign' | 'to')[]): Ms[] =>
     compact(values.map((value) => !phase.guessed?.includes(value) && phase[value]))
   const recorded = known.flatMap((phase) => seen(phase, ['from', 'lastSign', 'to']))
-  const typed = sources.flatMap(({ values }) =>
-    values.flatMap((it) => (it.kind === 'length' ? endsOf(it, it.seconds) : [])),
-  )
   const lengths = [
-    ...typed,
+    ...typedLengthsIn(sources),
+    ...compact(talk.map(scannedOf).flatMap(lowerEndsIn).map(typedSecondsOf)),
     ...known.flatMap((phase) => seenPhase({ ...phase, said: undefined }).length ?? []).map((ms) => ms / 1000),
   ]
   return {
@@ -203,7 +208,7 @@ export function findUnbacked(
   const shares = [
     1,
     ...old.map(({ percent = 100 }) => percent / 100),
-    ...[...sources.map(({ message }) => wordsOf(message).slice(0, LONGEST_SCANNED)), ...quotients].flatMap(sharesIn),
+    ...[...sources.map(({ message }) => scannedOf(message)), ...quotients].flatMap(sharesIn),
   ]
   // "33%" stands for a third, but "30%" doesn't.
   const isShare = (percent: number): boolean =>
@@ -226,7 +231,7 @@ export function findUnbacked(
 
 /** In any spelling, such as "21k". */
 export const hasCount = (count: string, talk: readonly ThreadMessage[]): boolean =>
-  talk.some((message) => scan(wordsOf(message).slice(0, LONGEST_SCANNED)).some(({ value }) => value === Number(count)))
+  talk.some((message) => scan(scannedOf(message)).some(({ value }) => value === Number(count)))
 
 /** Whether people have given a phase's share, or both ends of its range. An unknown share is no estimate either. */
 export function isShareStated(

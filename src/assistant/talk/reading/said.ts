@@ -6,8 +6,9 @@ import { randomUUID } from 'node:crypto'
 import type { Clock } from '../../../core/read/values.ts'
 import { unlessRefused } from '../../../core/refusal.ts'
 import { clausesAt, findExactly } from '../../../values/review/quoting.ts'
-import { chatValuesIn } from '../../../values/scan/chat.ts'
 import { sharesIn } from '../../../values/scan/shares.ts'
+import { clockTimesOf, typedSecondsOf, valuesInTalk } from '../../../values/talk.ts'
+import { isShare } from '../../../values/values.ts'
 import type { Said, TalkLine, TalkPhase, ValueQuote } from './items.ts'
 import type { Material } from './material.ts'
 import { itemToProposal } from './message-items.ts'
@@ -42,9 +43,10 @@ function valuesOf(written: WrittenPhase, clock: Clock): ToldPhase {
 
 /** Whether the scanner reads something else in a quote. It would have backed the value if it had read that. */
 function hasOtherValue(quote: string, value: Value, { percent = 0 }: ToldPhase): boolean {
-  const kinds = chatValuesIn(quote).map(({ kind }) => kind)
-  if (/\d/.test(quote) || kinds.includes('time') || kinds.includes('length')) return true
-  if (value !== 'percent' || !kinds.includes('share')) return kinds.includes('share')
+  const values = valuesInTalk(quote)
+  if (/\d/.test(quote) || values.some((each) => clockTimesOf(each)[0] ?? typedSecondsOf(each))) return true
+  if (!values.some(isShare)) return false
+  if (value !== 'percent') return true
   const [share = 0] = sharesIn(quote)
   return Math.abs(percent / 100 - share) > HEDGE * share
 }

@@ -1,10 +1,10 @@
-// The scanner of chat and the plain one read a value alike, so that it means the same in a review, a sum and a command.
+// A value in words means the same in people's talk, a review, a sum and a command.
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { toNumber } from '../../src/math/rational.ts'
+import type { ScannedValue } from '../../src/core/read/values.ts'
 import { minutesOf } from '../../src/values/clock-time.ts'
-import { chatValuesIn } from '../../src/values/scan/chat.ts'
+import { valuesInTalk } from '../../src/values/talk.ts'
 import { isShare, valuesIn } from '../../src/values/values.ts'
 import { played } from '../support/channel.ts'
 import '../support/seed.ts'
@@ -13,15 +13,8 @@ type Reading = readonly [kind: string, value: number]
 
 const rounded = (kind: string, value: number): Reading => [kind, Number(value.toFixed(9))]
 
-const byChat = (text: string): Reading[] =>
-  chatValuesIn(text).map((each) => {
-    if (each.kind === 'time') return rounded('time', each.minutes)
-    if (each.kind === 'length') return rounded('length', each.seconds)
-    return each.kind === 'share' ? rounded('share', toNumber(each.share)) : [each.kind, Number.NaN]
-  })
-
-const byPlain = (text: string): Reading[] =>
-  valuesIn(text).map((each) =>
+const readingsOf = (values: readonly ScannedValue[]): Reading[] =>
+  values.map((each) =>
     each.kind === 'time'
       ? rounded('time', minutesOf(each.text))
       : rounded(isShare(each) ? 'share' : each.kind, each.value),
@@ -48,10 +41,11 @@ const TIMES = Object.entries({
 })
 
 function expectBoth(text: string, reading: Reading): void {
-  expect({ text, chat: byChat(text), plain: byPlain(text) }).toEqual({ text, chat: [reading], plain: [reading] })
+  expect(readingsOf(valuesIn(text)), text).toEqual([reading])
+  expect(readingsOf(valuesInTalk(text)), text).toEqual([reading])
 }
 
-describe('both scanners read the same', () => {
+describe('talk and a message to Nines are read alike', () => {
   test('time in words', () => {
     const frame = fc.constantFrom('it broke at T', 'failing since T, sorry', 'it lasted until T')
     fc.assert(
@@ -80,6 +74,7 @@ describe('both scanners read the same', () => {
     ['an hour twenty', 80],
     ['an hour and 50', 110],
     ['2 hours and 20', 140],
+    ['1 hr and 25', 85],
     ['2 hours and quarter', 135],
   ])('length: %s', (length, minutes) => expectBoth(`it was down for ${length}`, ['length', 60 * minutes]))
 
@@ -96,6 +91,10 @@ test.each(['we went from ten to five replicas', 'half the users', 'it takes five
   'there is no time of day in: %s',
   (text) => expect(valuesIn(text).filter(({ kind }) => kind === 'time' || kind === 'range')).toEqual([]),
 )
+
+test('the day of a date is no minutes', () => {
+  expect(valuesIn('down 2 hours 3 Nov')).toMatchObject([{ value: 7200 }, { kind: 'day', text: '3 Nov' }])
+})
 
 test.each([
   'down from half ten to 11:15, slo 99.9',

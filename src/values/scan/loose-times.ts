@@ -1,28 +1,49 @@
-// Finds clock times in chat: "9.15", "20h35", "1405", "at 9", "ten to five", "from 9 to half ten", ":45".
+// Spells loose clock times in figures, so that the scanner can read them: "9.15", "20h35", "1405", "at 9", "ten to five", "from 9 to half ten", ":45".
 //
 // One pattern finds whatever could be a time. The words beside it, or the other end of its range, decide whether it is one.
 
 import type { TextRange } from '../../core/read/values.ts'
-import { DAY_MINUTES, MERIDIEM, mayBePm, minutesOf } from '../clock-time.ts'
+import { DAY_MINUTES, MERIDIEM, mayBePm, minutesOf, timeOfDayText } from '../clock-time.ts'
 import { leadingZone } from '../loose-zones.ts'
 import { ABBREVIATION, leadingPlace, ZONE_NAME, zonesMeant } from '../time-zones.ts'
-import { DAY_PART, dayPartIn } from './chat-days.ts'
-import {
-  type DayPart,
-  endsNumber,
-  type FoundValue,
-  isPlural,
-  MASK,
-  withoutHedges,
-  wordSet,
-  wordsAfter,
-  wordsBefore,
-  wordsOf,
-} from './chat-words.ts'
+import { endsNumber, isPlural, MASK, withoutHedges, wordSet, wordsAfter, wordsBefore, wordsOf } from './chat-words.ts'
 import { UNIT, unitOf } from './lengths.ts'
 import { numberOf, ONE_TO_TWELVE } from './numbers.ts'
 import { matchesOf } from './patterns.ts'
-import { AFTER_ZONE, LONGEST_ZONE } from './respell.ts'
+import { AFTER_ZONE, LONGER_DAY, LONGEST_ZONE, OTHER_DAY, type Respelling } from './respell.ts'
+import { scan } from './scan.ts'
+import { DAY } from './times.ts'
+
+type DayPart = 'morning' | 'midday' | 'afternoon' | 'evening' | 'night'
+
+const PARTS: ReadonlyMap<string, DayPart> = new Map([
+  ['morning', 'morning'],
+  ['lunchtime', 'midday'],
+  ['lunch', 'midday'],
+  ['afternoon', 'afternoon'],
+  ['arvo', 'afternoon'],
+  ['evening', 'evening'],
+  ['night', 'night'],
+  ['nite', 'night'],
+  ['overnight', 'night'],
+  ['tonight', 'night'],
+])
+export const DAY_PART = `(?:${[...PARTS.keys()].join('|')})`
+const dayPartIn = (text: string): DayPart | undefined => wordsOf(text).flatMap((word) => PARTS.get(word) ?? [])[0]
+
+/** Links, mentions, emoji and long IDs hold no values. */
+export const OPAQUE = String.raw`https?://\S+|<[@#!][^\s<>]+>|(?<!\S):[\w+-]+:(?!\w)|[\w.,]{40,}`
+/** A day's figures are no time, but it shows that those beside it may be one. */
+const DAYS = String.raw`(?<![\w/]|\d[.:]|[a-z]-)(?!(?<!\b(?:on|last) )sat at)(?:${[
+  String.raw`\w+ (?:day|week)s? (?:ago|back)|(?:christmas|boxing|new year['’]?s) (?:day|eve)`,
+  `(?:this|last) (?:${DAY_PART}|noon)|overnight`,
+  LONGER_DAY,
+  OTHER_DAY,
+  DAY,
+].join('|')})(?:['’]?s)?(?: (?:in the |at |early |late )?${DAY_PART})?(?:T(?=\d)|(?!\w))`
+const MASKED = new RegExp(`${OPAQUE}|${DAYS}`, 'gi')
+
+export const withDaysMasked = (text: string): string => text.replace(MASKED, (masked) => MASK.repeat(masked.length))
 
 const NOON = DAY_MINUTES / 2
 const MINUTE = `(?:twenty|thirty|forty|fifty)(?:[- ](?:${ONE_TO_TWELVE}))?|fifteen|ten`
@@ -217,20 +238,54 @@ function toRange(first: Candidate, second: Candidate): Candidate[] {
   ]
 }
 
-function toValue(candidate: Candidate): FoundValue {
-  const { from, to, minutes, zone, edge } = candidate
-  return hasHour(candidate)
-    ? { kind: 'time', from, to, minutes, mayBePm: candidate.mayBePm, ...(zone && { zone }), ...(edge && { edge }) }
-    : { kind: 'minute', from, to, minute: minutes }
-}
-
 /** "At 7 and 20" may be 7:20, or two times. */
 function isCutShort({ to, groups, edge }: Candidate, text: string): boolean {
   const [next, second] = wordsAfter(text, to)
   return !edge && text.endsWith(groups.hour ?? MASK, to) && !groups.minute && next === 'and' && Number(second) > 0
 }
 
-export function findTimes(text: string): FoundValue[] {
+const ONLY_IN_TIMES = wordSet('half past clock oclock :')
+/** Without such a word, "ten to five" is only a time after one of these. */
+const BEFORE_SPOKEN = wordSet('at since from until till til between')
+const SPOKEN = wordSet('half quarter past clock oclock ish hrs hs morning afternoon evening night five ten twenty')
+
+export const hasSpokenWord = (text: string): boolean => wordsOf(text).some((word) => SPOKEN.has(word))
+
+function isSpoken({ from, to, edge }: Candidate, text: string): boolean {
+  const written = text.slice(from, to)
+  if (!hasSpokenWord(written) && (!edge || /\d/.test(written))) return false
+  const [scanned] = scan(written)
+  if (scanned?.kind === 'time') return false
+  if (wordsOf(written).some((word) => ONLY_IN_TIMES.has(word))) return true
+  // "Since 1600 hrs" may be a length, and is asked about.
+  if (scanned?.text === written) return false
+  return edge !== undefined || BEFORE_SPOKEN.has(withoutHedges(wordsBefore(text, from))[0] ?? '')
+}
+
+export interface LooseTime extends Respelling {
+  /** It's in words that can't be anything else, unlike "1405" or "9.15". */
+  readonly isSpoken: boolean
+}
+
+const ZONE_LAST = new RegExp(`(?<= )${ZONE_NAME}$`, 'i')
+
+/** It says which half of the day it is only if the time did. */
+function inFigures({ minutes, mayBePm: isOpen }: Candidate): string {
+  const clock = timeOfDayText(minutes)
+  if (isOpen) return clock.replace(/^0/, '')
+  return mayBePm(clock) ? `${clock}${minutes < NOON ? 'am' : 'pm'}` : clock
+}
+
+function toLooseTime(candidate: Candidate, text: string): LooseTime {
+  const { from, to } = candidate
+  // An abbreviation stays, because it may stand for several zones. A bare "-05:00" would end a range.
+  const zone = ZONE_LAST.exec(text.slice(from, to))?.[0] ?? candidate.zone?.replace(/^-(\d\d):/, 'UTC-$1')
+  const spelled = [inFigures(candidate), zone].filter(Boolean).join(' ')
+  return { from, to, spelled, isSpoken: isSpoken(candidate, text) }
+}
+
+export function looseTimesIn(written: string): LooseTime[] {
+  const text = withDaysMasked(written)
   const found: Candidate[] = []
   for (const each of matchesOf(text, TIMES).map(toCandidate)) {
     const last = found.at(-1)
@@ -238,5 +293,7 @@ export function findTimes(text: string): FoundValue[] {
     if (last && isRange(last, each, text)) found.splice(-1, 1, ...toRange(last, each))
     else found.push(each)
   }
-  return found.filter((each) => each.verdict === 'sure' && !isCutShort(each, text)).map(toValue)
+  return found
+    .filter((each) => each.verdict === 'sure' && hasHour(each) && !isCutShort(each, text))
+    .map((each) => toLooseTime(each, written))
 }
