@@ -11,7 +11,7 @@ import { plural } from '../format/numbers.ts'
 import { capitalized, listText } from '../format/text.ts'
 import { type Change, undoCall } from '../record/change.ts'
 import { figuresText, incidentFields, incidentJson, incidentName, serviceOf } from '../record/describe.ts'
-import { changedFields } from '../record/permissions.ts'
+import { changedFields, isNoCheaper } from '../record/permissions.ts'
 import { findIncidents, isLineFromHere, openReader, type Reader, seesIncident, sloOf } from '../record/reader.ts'
 import { editsOf, receipt, type Turn } from '../record/receipt.ts'
 import { isRunning, mayOverlap } from '../record/size.ts'
@@ -23,6 +23,7 @@ import { promiseText } from '../slos/definition.ts'
 import { EXAMPLE_POLICY, ownText } from '../slos/policy-words.ts'
 import { leavesEnough } from '../slos/verdict.ts'
 import type { Edit, Figures, Incident } from '../store/record.ts'
+import type { Ms } from '../store/schema.ts'
 import { TEXT_FIELDS } from '../store/schema.ts'
 import { nameAtHome } from '../values/slo-names.ts'
 import { sameButton, sharingButtons } from './buttons.ts'
@@ -124,10 +125,14 @@ function remarksOn(incident: Incident, budget: Budget): string[] {
   ])
 }
 
-/** Says that a new outage has closed the gate, with the policy. Empty for any other change, and outside the SLO's channel. */
+const hasGrown = ({ before, after }: IncidentEdit, now: Ms): boolean =>
+  !before || (!after.isRemoved && isNoCheaper(before, after, now) && !isNoCheaper(after, before, now))
+
+/** Says that a new or grown outage has closed the gate, with the policy. Empty for any other change, and outside the SLO's channel. */
 async function closedGateText(edit: IncidentEdit, budget: Budget, reader: Reader): Promise<string> {
   const { slo } = budget
-  if (edit.before || edit.after.counts !== 'yes' || slo.id === '' || slo.place !== reader.viewer.place) return ''
+  if (!hasGrown(edit, budget.now) || edit.after.counts !== 'yes' || slo.id === '' || slo.place !== reader.viewer.place)
+    return ''
   const [policy = { text: null, minimum: null }] = await reader.queries.policies(reader.workspace, [slo.place])
   if (leavesEnough(budget, budget.spent.certain, policy.minimum) || !mayTouch(edit.after, budget.period, budget.now))
     return ''

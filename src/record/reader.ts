@@ -17,7 +17,7 @@ import type { Store } from '../store/store.ts'
 import { clockOf } from '../values/asker-zone.ts'
 import { isCalled, readableBy } from '../values/slo-names.ts'
 import { type Filter, type RecordQueries, recordQueries } from './queries.ts'
-import { startOf } from './size.ts'
+import { liesWithin, startOf, widestOf } from './size.ts'
 
 export type ReadContext = Pick<
   Context,
@@ -233,15 +233,28 @@ export async function loadReview(reader: Reader, id: string): Promise<SeenReview
   return review && { review, incidents, lines }
 }
 
+/** A review whose incident was joined with another one is empty, so its thread goes on with the one that now has those times. */
+async function loadFollowed(reader: Reader, id: string): Promise<SeenReview | undefined> {
+  const seen = await loadReview(reader, id)
+  if (!seen || seen.incidents.length + seen.lines.length > 0) return seen
+  const [gone] = await findIncidents(reader, { review: id, isRemoved: true })
+  const slo = gone && sloOf(gone, reader)
+  if (!slo) return seen
+  const spells = gone.phases.map(widestOf)
+  const near = await incidentsOn(reader, [slo], startOf(gone), startOf(gone) + 1)
+  const kept = near.find(({ phases }) => phases.length > 1 && liesWithin(spells, phases.map(widestOf)))
+  return kept ? loadReview(reader, kept.review) : seen
+}
+
 /** The review that the thread last worked on. Once the thread has forgotten that, it's the one that began there, or whose card it stands under. */
 export async function threadReview(reader: Reader): Promise<SeenReview | undefined> {
   const { context, viewer, workspace, queries } = reader
   const { review: remembered } = context.thread
-  if (remembered !== undefined) return remembered ? loadReview(reader, remembered) : undefined
+  if (remembered !== undefined) return remembered ? loadFollowed(reader, remembered) : undefined
   if (viewer.thread === undefined || context.asker.direct) return undefined
   const begun = await queries.find('review', { workspace, place: viewer.place, thread: viewer.thread })
   if (begun.length > 1) return undefined
   const id =
     begun[0]?.id ?? (await reader.store.use(cardQueue).reviewAbove(workspace, viewer.place, roomOf(context.asker)))
-  return id === undefined ? undefined : loadReview(reader, id)
+  return id === undefined ? undefined : loadFollowed(reader, id)
 }

@@ -2,7 +2,7 @@
 
 import { budgetOf } from '../budgets/math/error-budget.ts'
 import type { Clock } from '../core/read/values.ts'
-import { type Ratio, sign, sub } from '../math/rational.ts'
+import { mul, type Ratio, ratio, sign, sub } from '../math/rational.ts'
 import { isFailing, isRunning } from '../record/size.ts'
 import type { Incident } from '../store/record.ts'
 import type { Ms } from '../store/schema.ts'
@@ -103,4 +103,14 @@ export function recoveryText(budget: Budget, clock: Clock): string {
   if (period.kind === 'calendar') return next
   const at = firstTime(now, horizonOf(budget) + 1, (then) => sign(balanceAt(budget, then).spent) === 0)
   return at === undefined ? next : `${next} You have the whole budget back on ${dateText(at, clock.zone)}.`
+}
+
+/** When a policy's minimum is left again. Empty if it is today, or if no day can be told. */
+export function minimumBackText(budget: Budget, minimum: number, { zone }: Clock): string {
+  const { now, period, allowed, measured } = budget
+  const isKnown = isCurrent(budget) && isSettled(budget) && !measured && !counted(budget).some(isRunning)
+  const hasMinimum = (at: Ms): boolean => sign(sub(balanceAt(budget, at).left, mul(allowed, ratio(minimum, 100)))) >= 0
+  if (!isKnown || period.kind !== 'rolling' || hasMinimum(now)) return ''
+  const at = firstTime(now, horizonOf(budget) + 1, hasMinimum)
+  return at === undefined ? '' : `You have your policy's ${minimum}% again on ${dateText(at, zone)}.`
 }

@@ -10,6 +10,8 @@ const REFUSED: Readonly<Record<string, string>> = {
   'U1 is still going': 'no-incident',
   'join the outages': 'missing',
   'join 1 and 2': 'confirm',
+  'record that': 'confirm',
+  "Mia's out, give the canary one to Ana": 'confirm',
   'disconnect checkout from Prometheus': 'not-connected',
   'how often does this happen?': 'missing',
   'is there a runbook for this?': 'missing',

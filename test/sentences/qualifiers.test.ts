@@ -73,3 +73,24 @@ test("a ticket's key never replaces an action's owner", async () => {
   expect((await team.say('/slo line action 1 owner=OPS-412', review)).text).toContain('looks like a ticket')
   expect((await team.say('/slo line action 1 to OPS-412', review)).text).toContain('(Tom, OPS-412)')
 })
+
+test('in a review, a count of incidents is no search for similar ones', async () => {
+  const team = await teamWith('04-20', '05-02')
+  await team.say('cause: a cron job deleted the price cache', { thread: '05-02' })
+  const { text } = await team.say('How many incidents have we had in the last 30 days?', { thread: '05-02' })
+  expect(text).toContain('2 incidents logged')
+})
+
+test("a review's outage is measured against the RTO that a question names", async () => {
+  const team = await teamWith('05-02')
+  expect((await team.say('were we within our 5 minute RTO?', { thread: '05-02' })).text).toContain('No. It was over')
+})
+
+test("a what-if's length can be corrected, and is only logged after a Yes", async () => {
+  const team = await teamWith()
+  await team.say('we were down 47 minutes, SLO 99.9 over 30 days', THREAD)
+  await team.say('no, it was 57', THREAD)
+  const asked = await team.say('log it', THREAD)
+  expect((await team.say('/slo incidents')).text).toContain('No incidents')
+  expect((await team.press(asked, 'Yes')).text).toContain('Logged #1 on checkout: 57 minutes')
+})

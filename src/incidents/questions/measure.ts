@@ -29,6 +29,7 @@ import {
   leavesReply,
   leftReply,
   loadSpending,
+  recoveryReply,
   verdictReply,
 } from './spending.ts'
 import { byService, noTarget, type Subject, subjectOf, withTerms } from './subject.ts'
@@ -110,8 +111,9 @@ async function budgetReply(asked: Asked, subject: Subject): Promise<Reply> {
   switch (what) {
     case 'left':
     case 'used':
-    case 'recovery':
       return leftReply(what, spending)
+    case 'recovery':
+      return recoveryReply(spending)
     case 'breach':
     case 'met':
     case 'verdict':

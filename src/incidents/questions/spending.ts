@@ -11,7 +11,7 @@ import { balanceJson, leavesAt, loggedJson } from '../../slos/budget-json.ts'
 import { balanceSpans, isSettled, leftText, objectiveText } from '../../slos/budget-text.ts'
 import { figureText, isMet, untrackedText, youngRecordText } from '../../slos/figures.ts'
 import { objectiveUntil, periodAt } from '../../slos/objective.ts'
-import { isCurrent, outlookText, recoveryText, runsOutText } from '../../slos/outlook.ts'
+import { isCurrent, minimumBackText, outlookText, recoveryText, runsOutText } from '../../slos/outlook.ts'
 import type { Incident } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { dateText } from '../../values/day.ts'
@@ -81,10 +81,19 @@ export function costReply(spending: Spending): Reply {
   return budgetReply('cost', windowOf(spending), spending, took, lead, ...balanceSpans(budget))
 }
 
-export function leftReply(what: 'left' | 'used' | 'recovery', spending: Spending): Reply {
+/** A policy is its channel's own, so its minimum is only named there. */
+export async function recoveryReply(spending: Spending): Promise<Reply> {
+  const { budget, turn, slo } = spending
+  const isAtHome = slo.id !== '' && slo.place === turn.viewer.place
+  const [policy] = isAtHome ? await turn.queries.policies(turn.workspace, [slo.place]) : []
+  const minimum = policy?.minimum ? minimumBackText(budget, policy.minimum, turn.clock) : ''
+  const next = recoveryText(budget, turn.clock) || runningOutText(spending)
+  return budgetReply('recovery', budget, spending, `${minimum} ${next}`.trim(), '\n', ...balanceSpans(budget))
+}
+
+export function leftReply(what: 'left' | 'used', spending: Spending): Reply {
   const { budget, turn } = spending
-  const next = (what === 'recovery' ? recoveryText : outlookText)(budget, turn.clock) || runningOutText(spending)
-  if (what === 'recovery') return budgetReply(what, budget, spending, next, '\n', ...balanceSpans(budget))
+  const next = outlookText(budget, turn.clock) || runningOutText(spending)
   const used = what === 'used' ? [bold(figureText(budget, 'used')), '. '] : []
   return budgetReply(what, budget, spending, ...used, ...balanceSpans(budget), next && ` ${next}`)
 }

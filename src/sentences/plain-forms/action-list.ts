@@ -126,6 +126,16 @@ export const ACTION_FORMS: readonly PlainForm[] = [
         : changing('order', assigned)({ ...filled, person }, message, readerContext),
   },
   {
+    does: 'Does that after a reason, with a Yes',
+    templates: ['{term} (,|.|;) [so] [please] (give|hand|assign|reassign) {task} [over] to ({person}|{name})'],
+    examples: ["Mia's out, give the canary one to Ana"],
+    after: AFTER,
+    read({ name, person = name, task = '' }, message, readerContext) {
+      const change = changing('order', (filled) => ({ ...assigned(filled, message), unsure: 'yes' }))
+      return change({ task, ...(person && { person }) }, message, readerContext)
+    },
+  },
+  {
     does: 'Takes its owner away',
     templates: ['unassign {task}'],
     examples: ['unassign the canary action'],

@@ -32,6 +32,16 @@ export const LEDGER_FORMS: readonly PlainForm[] = [
     },
   },
   {
+    does: 'Fills in the form for a maintenance window',
+    templates: ['<we> (has|have) a [weekly] maintenance window (every|each) {text}'],
+    examples: ['checkout has a maintenance window every Sunday 02:00-04:00'],
+    after: SAVED,
+    read: ({ service: name, text = '' }, { values }, { slos }) =>
+      slos[0] && values.some(({ kind }) => kind === 'range')
+        ? sloCall('hours', { name, maintenance: text })
+        : undefined,
+  },
+  {
     does: 'Forgets an SLO',
     templates: ['forget the (SLO (of|for) {service}|{service} SLO) [, {text}]'],
     examples: ['forget the SLO of checkout'],

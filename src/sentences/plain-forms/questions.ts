@@ -21,7 +21,7 @@ export const QUESTIONS: readonly (readonly [string, string, string, Call])[] = [
   ['Says what it lacks', "what ('s|is) [still] missing", "what's missing?", sloCall('review', { part: 'missing' })],
   [
     'Lists its actions',
-    "who owns what|what ('s|is) still open|[are there] any actions from (it|this|that)",
+    "[remind (me|us)] who (owns|is doing|'s doing) what|what ('s|is) still open|[are there] any actions from (it|this|that)",
     "what's still open?",
     sloCall('review', { part: 'actions' }),
   ],
@@ -30,6 +30,12 @@ export const QUESTIONS: readonly (readonly [string, string, string, Call])[] = [
     'what did (that|it|this) cost [us]',
     'what did that cost us?',
     sloCall('measure', { what: 'cost' }),
+  ],
+  [
+    'Gives its length',
+    'how long (have we|has (it|this|{service})) been (down|failing|going on) [now|so far]',
+    'how long have we been down?',
+    sloCall('measure', { what: 'length' }),
   ],
   [
     'Gives the time to detect it',

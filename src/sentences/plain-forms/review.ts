@@ -43,6 +43,17 @@ export const REVIEW_FORMS: readonly PlainForm[] = [
         : undefined,
   },
   {
+    does: "Keeps an incident's cause, from any thread",
+    templates: [
+      '[incident] # {number} was (caused by|due to) {text}',
+      'the [root] cause of [incident] # {number} was {text}',
+    ],
+    examples: ['#1 was caused by DNS'],
+    after: LOGGED,
+    read: ({ number: incident, text }, { asks }) =>
+      asks ? undefined : sloCall('note', { kind: 'cause', text, incident }),
+  },
+  {
     does: 'Closes an action',
     templates: [
       '(<action>|{number}) is (done|finished|complete|completed) [now]',

@@ -1,6 +1,7 @@
 // All plain forms. `npm run docs` lists them in docs/reference/sentences.md, and a test says each of their examples.
 
 import { ACTION_FORMS } from './action-list.ts'
+import { AFTER_WHAT_IF_FORMS } from './after-what-if.ts'
 import { BUDGET_FORMS } from './budget.ts'
 import { CHANNEL_FORMS } from './channel.ts'
 import { DOCUMENT_FORMS } from './documents.ts'
@@ -16,6 +17,7 @@ import { SUM_FORMS } from './sums.ts'
 import { UNSUPPORTED_FORMS } from './unsupported.ts'
 
 export const PLAIN_FORMS: readonly PlainForm[] = [
+  ...AFTER_WHAT_IF_FORMS,
   ...RECORD_FORMS,
   ...LEDGER_FORMS,
   ...REVIEW_FORMS,

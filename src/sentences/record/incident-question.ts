@@ -32,6 +32,10 @@ import { measure, REVIEW_CALLS } from './review-calls.ts'
 import { ASKS_ADVICE, ASKS_WHEN, SERVICE_RETURNS, turnedForFreeze } from './topic.ts'
 
 const isOfMany = hasAnyOf('incidents, outages, our slos, services')
+const isOfLikeness = hasAnyOf(
+  'similar, like, same, such, related, comparable, before, kind, sort, type, because, cause, caused',
+)
+const isAgainstLimit = hasAnyOf('meet, met, within, inside, make, made')
 const isOfTeam = hasAnyOf('the, our, we, was, it, this, that, here')
 /** These take a period or a target, and the others would ignore one. */
 const BY_OBJECTIVE = ['left', 'cost', 'availability', 'breach', 'met', 'verdict', 'before', 'paged', 'burn', 'credit']
@@ -78,6 +82,13 @@ function betweenCall(question: string): Call | undefined {
   return from && to ? sloCall('measure', { what: 'between', from, to }) : undefined
 }
 
+/** "Did this meet our RTO?" measures the incident against a limit, which is asked for if it isn't given. */
+function recoveryTimeCall({ values, text }: Message): Call | undefined {
+  const [limit, other] = values
+  const isCheck = words(text).includes('rto') && isAgainstLimit(text) && !other && (!limit || limit.kind === 'length')
+  return isCheck ? sloCall('measure', { what: 'within', length: limit?.text }) : undefined
+}
+
 function callFor(rest: string, message: Message, { slos }: Scene): Call | undefined {
   // "And October?" moves the budget of a review that has no saved SLO to ask.
   if (slos.length === 0 && message.period && ONLY_GOES_ON.test(splitPeriods(rest).rest)) return measure('left')
@@ -107,7 +118,7 @@ function releaseCall(message: Message, scene: Scene): Call | undefined {
 function withValues(call: Call, rest: string, message: Message, scene: Scene): Call | undefined {
   const { targets, values } = message
   const period = call.raw.what === 'availability' ? message.period : windowAsked(message, scene)
-  if (call.raw.tiers || (call.raw.from && call.raw.to)) return call
+  if (call.raw.tiers || call.raw.length || (call.raw.from && call.raw.to)) return call
   const isUsed = ({ kind, text, from }: Message['values'][number]): boolean =>
     kind === 'period' || !rest.includes(text) || !/\d/.test(text) || targets.some((target) => target.from === from)
   if (call.form !== 'measure') return targets.length > 0 ? undefined : call
@@ -129,10 +140,16 @@ const subjectIn = (question: string): string =>
     .filter((word) => !isStop(word) && !OF_SEARCH.has(word) && !isCommonWord(word))
     .join(' ')
 
+/** "Have we had other incidents this month?" names no likeness, so it isn't a search for similar ones. */
+function asksForAll({ masked, period }: Message): boolean {
+  const isCount = period !== undefined || masked.toLowerCase().includes('how many')
+  return isCount && !isOfLikeness(masked) && subjectIn(splitPeriods(masked).rest) === ''
+}
+
 function mayAsk(message: Message, { context, slos, review }: Scene): boolean {
   const { text, mood } = message
   if (text.length > LONGEST_SENTENCE || (slos.length === 0 && !review)) return false
-  if (isOfMany(text) && !(review && surelyMeans(message.masked, 'similar'))) return false
+  if (isOfMany(text) && !(review && !asksForAll(message) && surelyMeans(message.masked, 'similar'))) return false
   if (asksToSave(message) && !asksOfReview(message.masked)) return false
   if (mood === 'hypothetical' && words(text).includes('if') && !surelyMeans(message.masked, 'deploy', 'paged'))
     return false
@@ -158,7 +175,8 @@ export const INCIDENT_QUESTION: Intent<Scene> = {
       return call && { call, ...(also && { also }), isCertain: true }
     }
     const isBare = which.incident !== undefined && words(rest).length <= 4 && words(rest).at(-1) === 'it'
-    const found = callFor(rest, message, scene) ?? (isBare ? REVIEW_CALLS.summary[0] : undefined)
+    const found =
+      recoveryTimeCall(message) ?? callFor(rest, message, scene) ?? (isBare ? REVIEW_CALLS.summary[0] : undefined)
     const call = found && withValues(found, rest, message, scene)
     // Words in quotes are searched for as they are.
     if (!call || (call.form === 'similar' && (which.incident || message.text.includes('"')))) return undefined

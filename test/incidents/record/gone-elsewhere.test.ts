@@ -24,11 +24,10 @@ test.each(['/slo remove', '/slo edit 2m', '/slo note cause: a full disk'])(
   },
 )
 
-test("a joined incident's thread is first offered the one that it's a part of", async () => {
+test("a joined incident's thread adds its lines to the one that it's a part of", async () => {
   const chat = await withThreeThreads()
   await chat.say('/slo join 1, 2', inThread('aside'))
-  const asked = await chat.say('/slo note cause: a full disk', inThread('own'))
-  await chat.press(asked.tokenOf(asked.labels[0] ?? ''), inThread('own'))
+  await chat.say('/slo note cause: a full disk', inThread('own'))
 
   expect((await chat.say('/slo review 1', inThread('aside'))).text).toContain('a full disk')
 })
