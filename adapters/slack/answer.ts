@@ -11,7 +11,8 @@ import type { Claims } from '../../src/core/platform/deduplicate.ts'
 import { type DeliveryPlan, forChat, planDelivery } from '../../src/core/platform/plan-delivery.ts'
 import { acknowledgingIfSlow, createMessageHandler, formError, notice } from '../../src/core/platform/respond.ts'
 import type { ThreadLinks } from '../../src/core/platform/thread-links.ts'
-import { type BlockOf, formOf } from '../../src/core/reply.ts'
+import { withoutButtons } from '../../src/core/replies/layout.ts'
+import { type BlockOf, formOf, type Reply } from '../../src/core/reply.ts'
 import { BUTTON_ID } from './blocks.ts'
 import type { Channels, Delivery } from './channels.ts'
 import { failureOf } from './errors.ts'
@@ -144,6 +145,8 @@ async function answerOnMessage(
   if (messageEdit && !isAmended && !sent) await respondAs(origin, { ...outcome, to: 'asker' })
 }
 
+const ownCopy = (reply: Reply, { isForOthers }: Outcome): Reply => (isForOthers ? withoutButtons(reply) : reply)
+
 /** Shows the outcome of a button on a modal or the home tab in a modal. If that doesn't open, it goes to the person as a message. */
 async function answerInModal(
   { client, asker }: Origin,
@@ -154,7 +157,7 @@ async function answerInModal(
   const { on, view, trail, trigger, source } = press
   const form = formOf(outcome.reply)
   const { reply, sendPictures } = await uploadFiles(client, asker, outcome.to, outcome.reply)
-  const shown = openedIn(asker, form ? renderForm(form) : renderModal(reply, 'Nines', trail), source)
+  const shown = openedIn(asker, form ? renderForm(form) : renderModal(ownCopy(reply, outcome), 'Nines', trail), source)
   if (on === 'modal' && !form) await retried(() => client.views.update({ view_id: view ?? '', view: shown }))
   else
     await client.views[on === 'modal' ? 'push' : 'open']({ trigger_id: trigger, view: shown }).catch(() =>
@@ -293,7 +296,7 @@ export function addListeners(
     const form = formOf(reply)
     const opener = openers.get(openerKey(asker, input.fill))
     const { sent, messageEdit } = planPublicDelivery(outcome, asker, source, opener?.token)
-    const view = openedIn(asker, form ? renderForm(form) : renderModal(reply, title), source)
+    const view = openedIn(asker, form ? renderForm(form) : renderModal(ownCopy(reply, outcome), title), source)
     const isReplaced = source !== undefined && sent?.act === 'replace' && sent.to === 'place'
     // The modal closes if the card or the question behind it shows what came of it.
     if (!isLate)

@@ -35,6 +35,8 @@ export interface Outcome {
   readonly isUndo?: boolean
   /** The pressed button stays because it can be used again, like the greeting's button that starts a review. */
   readonly keepsButton?: boolean
+  /** Its buttons are for other people, so the asker's own copy of it goes without them. */
+  readonly isForOthers?: true
   /** The asker said no to a question. */
   readonly isDropped?: boolean
   /** `asks` identifies the question that the reply asks, and `answers` the question that the input has answered. */

@@ -4,9 +4,12 @@ import { type Call, sloCall } from '../core/call.ts'
 import type { Context } from '../core/context.ts'
 import type { Button } from '../core/reply.ts'
 import { shortened } from '../format/text.ts'
+import { mayWriteIncident } from '../record/permissions.ts'
+import { type ReadContext, type Reader, sloOf } from '../record/reader.ts'
 import type { Turn } from '../record/receipt.ts'
 import { hasExactLength } from '../record/seen.ts'
 import { isExact, mayOverlap } from '../record/size.ts'
+import { mayLog } from '../slos/choose.ts'
 import type { Incident } from '../store/record.ts'
 import { refOf } from './find.ts'
 import { sharingFor } from './log/sharing.ts'
@@ -18,6 +21,12 @@ export const changeCall = (incident: Incident): Call => sloCall('log-form', { in
 
 export const awaitsLogging = ({ isLogged, isRemoved, counts }: Incident): boolean =>
   !isLogged && !isRemoved && counts === 'yes'
+
+/** Whether the viewer's channel may log it. */
+export function isLoggable(incident: Incident, reader: Reader): boolean {
+  const slo = sloOf(incident, reader)
+  return awaitsLogging(incident) && mayWriteIncident(incident, reader) && (!slo || mayLog(slo, reader.context.asker))
+}
 
 const hasAllValues = ({ phases, failed }: Incident): boolean => phases.every(failed === null ? isExact : hasExactLength)
 
@@ -31,7 +40,10 @@ export const dismissButton = (incident: Incident, { button }: Maker): Button | u
   button("Don't count it", sloCall('exclude', { incident: refOf(incident) }))
 
 /** **Log it** and **Change**. Both would open the same form if a value is missing, so that gets one. */
-export function settlingButtons(incident: Incident, maker: Maker): (Button | undefined)[] {
+export function settlingButtons(incident: Incident, reader: Reader<ReadContext & Maker>): (Button | undefined)[] {
+  // The form of an unconfirmed outage logs it too.
+  if (awaitsLogging(incident) ? !isLoggable(incident, reader) : !mayWriteIncident(incident, reader)) return []
+  const maker = reader.context
   const change = maker.button('Change', changeCall(incident))
   if (!awaitsLogging(incident)) return [change]
   return hasAllValues(incident) ? [logButton(incident, maker), change] : [logButton(incident, maker)]
@@ -41,8 +53,8 @@ const LONGEST_CHANNEL = 40
 
 /** The same for a reply, whose **Log it** shares the review's lines with the SLO's channel if it may. */
 export async function sharingButtons(incident: Incident, turn: Turn): Promise<(Button | undefined)[]> {
-  const usual = settlingButtons(incident, turn.context)
-  const sharing = awaitsLogging(incident) && hasAllValues(incident) && (await sharingFor(incident, turn))
+  const usual = settlingButtons(incident, turn)
+  const sharing = isLoggable(incident, turn) && hasAllValues(incident) && (await sharingFor(incident, turn))
   if (!sharing) return usual
   const label = `Log it and share with ${shortened(sharing.name, LONGEST_CHANNEL)}`
   return [

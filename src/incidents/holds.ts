@@ -42,6 +42,7 @@ export const answerHold = subcommand({
   about: 'Say whether a sign of trouble is an outage, or let deploys pass over unread talk',
   hidden: 'plumbing',
   changes: true,
+  isForMembers: ({ until }) => until !== undefined,
   options: {
     failing: needed(yesOrNo, "Whether it's failing now"),
     hold: optional(words('hold', 'the id of a hold'), 'Which sign of trouble'),

@@ -104,7 +104,7 @@ function sentenceFor(edit: IncidentEdit, name: string, change: Change, reader: R
       ? `${capitalized(name)} counts again: ${figures}.`
       : (sentences[actOf(edit)]?.() ?? editSentence(edit, name, reader)),
     isUnlogged && "It's unconfirmed again.",
-    isRenumbered && `It was #${before.number} here, and has its SLO's channel's next number now.`,
+    isRenumbered && `It was #${before.number} before.`,
     ...(after.isRemoved ? [] : detailSentences(edit)),
   ]).join(' ')
 }
@@ -194,9 +194,10 @@ async function noticeFor(part: Part, change: Change, turn: Turn): Promise<NonNul
   const isOnlyItsOwn = change.edits.every((edit) => edit.kind === 'review' || part.edits.includes(edit as IncidentEdit))
   // Undo would hand such an incident back to where it was told, which only that place may do.
   const wasHidden = edits.some(({ before }) => before && !seesIncident(before, home))
+  const isHandedBack = edits.some(({ after }) => after.place !== slo.place)
   const blocks = [
     text(`From another channel: ${headline}\n`, ...balanceSpans(await tryBudget(home, slo))),
-    ...buttons([isOnlyItsOwn && !wasHidden && turn.context.button('Undo', undoCall(change))]),
+    ...buttons([isOnlyItsOwn && !wasHidden && !isHandedBack && turn.context.button('Undo', undoCall(change))]),
   ]
   return [{ place: slo.place, blocks }]
 }

@@ -36,7 +36,7 @@ export function isNoCheaper(before: Figures, after: Figures, now: Ms): boolean {
 const notHere = (what: string, place: string): Refusal =>
   new Refusal('not-here', `${what} belongs to another channel. Change it there.`, '/slo').sendingTo(place)
 
-function mayWriteIncident(incident: Incident, reader: Reader): boolean {
+export function mayWriteIncident(incident: Incident, reader: Reader): boolean {
   const { viewer } = reader
   const slo = sloOf(incident, reader)
   if (!seesIncident(incident, reader)) return false

@@ -10,7 +10,7 @@ import { withoutButtons } from '../core/replies/layout.ts'
 import { type Block, buttons, compact, divider, list, type Reply, type Row, rows, spans, text } from '../core/reply.ts'
 import { subcommand } from '../core/subcommand.ts'
 import { countText } from '../format/numbers.ts'
-import { awaitsLogging, logButton } from '../incidents/buttons.ts'
+import { isLoggable, logButton } from '../incidents/buttons.ts'
 import { refOf } from '../incidents/find.ts'
 import { toNumber } from '../math/rational.ts'
 import { incidentJson, incidentLine } from '../record/describe.ts'
@@ -108,7 +108,7 @@ function rowOf(row: Listed, { only, headings }: Listing, reader: Reader<Context>
     note: spans([...words].join(' · ')),
     buttons: [
       reader.context.button('Open', sloCall('review', { part: 'summary', ...which })),
-      awaitsLogging(incident) ? logButton(incident, reader.context) : undefined,
+      isLoggable(incident, reader) ? logButton(incident, reader.context) : undefined,
     ],
   }
 }

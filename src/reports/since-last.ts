@@ -9,7 +9,7 @@ import { NOT_REMEMBERED, sourceText } from '../documents/document.ts'
 import { answerButton } from '../documents/show.ts'
 import { plural } from '../format/numbers.ts'
 import { withStop } from '../format/text.ts'
-import { awaitsLogging, logButton } from '../incidents/buttons.ts'
+import { isLoggable, logButton } from '../incidents/buttons.ts'
 import { incidentLine } from '../record/describe.ts'
 import { openReader } from '../record/reader.ts'
 import type { Turn } from '../record/receipt.ts'
@@ -79,7 +79,7 @@ export const sinceLast = subcommand({
     return {
       blocks: [
         text(bold(leadText(last, days, now)), withStop(` That's ${incidentLine(last, reader)}`)),
-        ...buttons([awaitsLogging(last) && logButton(last, context)]),
+        ...buttons([isLoggable(last, reader) && logButton(last, context)]),
       ],
       answer: { type: 'since-last-incident', days },
     }

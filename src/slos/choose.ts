@@ -37,8 +37,11 @@ export function usualSlos(slos: readonly SloRow[], place: string): readonly SloR
 export const correctedNameText = (name: string | undefined, slo: SloRow): string =>
   name === undefined || isCalled(slo, name) ? '' : ` I read ${quoted(name)} as ${slo.name}.`
 
-/** The SLO that a name means; the only one if no name is given. Throws a Refusal that asks which one otherwise. */
-export function chooseSlo(name: string | undefined, slos: readonly SloRow[]): SloRow {
+/**
+ * The SLO that a name means; the only one if no name is given. Throws a Refusal that asks which one otherwise.
+ * @param offered the answers to that question, if only some would work
+ */
+export function chooseSlo(name: string | undefined, slos: readonly SloRow[], offered = slos): SloRow {
   if (slos.length === 0) throw nothingSaved()
   const [only, ...others] = slos
   if (name === undefined && only && others.length === 0) return only
@@ -51,7 +54,7 @@ export function chooseSlo(name: string | undefined, slos: readonly SloRow[]): Sl
   }
   const asked =
     name === undefined ? 'Which SLO do you mean?' : `There's no SLO called ${quoted(name)} here. Which one do you mean?`
-  throw new Refusal('which-slo', asked, SET_EXAMPLE, namesNear(name, slos), 'name')
+  throw new Refusal('which-slo', asked, SET_EXAMPLE, namesNear(name, offered), 'name')
 }
 
 /** The SLO names to offer as buttons. Those that begin like the typed name come first. */

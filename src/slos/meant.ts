@@ -1,9 +1,11 @@
 // Finds the SLOs that a command is about.
 
 import { isOfCompany } from '../core/access/checks.ts'
+import { mayChange } from '../core/access/rules.ts'
 import { Refusal } from '../core/refusal.ts'
 import type { Reader } from '../record/reader.ts'
 import type { SloRow } from '../store/schema.ts'
+import { findName } from '../values/slo-names.ts'
 import { chooseSlo, requireChannelSlo, usualSlos } from './choose.ts'
 
 /** The SLO that is named, or else the channel's own, or the shared ones if it has none. Throws a Refusal if there's none. */
@@ -13,6 +15,15 @@ export const slosMeant = (name: string | undefined, { slos, viewer }: Reader): r
 /** The SLO that is named, or the only one. Throws a Refusal that asks which otherwise. */
 export const sloMeant = (name: string | undefined, reader: Reader): SloRow =>
   chooseSlo(undefined, slosMeant(name, reader))
+
+/** The same for a change that only the SLO's own channel may make, so it never offers another channel's. */
+export function ownSloMeant(name: string | undefined, { slos, viewer, context }: Reader): SloRow {
+  const own = slos.filter((slo) => mayChange(viewer, { slo }))
+  if (own.length === 0 && slos.length > 1 && (name === undefined || !findName(name, slos)))
+    throw new Refusal('not-here', "There's no SLO that belongs here. Change a shared one in its own channel.", '/slo')
+  const candidates = name === undefined ? usualSlos(slos, viewer.place) : slos
+  return requireChannelSlo(chooseSlo(name, candidates, own), context.asker)
+}
 
 /** The stored row of an SLO, which its edit has to begin from. */
 export const storedSlo = ({ id }: SloRow, { storedSlos }: Reader): SloRow =>
@@ -30,5 +41,5 @@ export async function checkDecider({ context: { asker }, viewer }: Reader): Prom
 /** The SLO that a name means, if the asker may decide for it. */
 export async function sloToDecideOn(name: string | undefined, reader: Reader): Promise<SloRow> {
   await checkDecider(reader)
-  return requireChannelSlo(sloMeant(name, reader), reader.context.asker)
+  return ownSloMeant(name, reader)
 }

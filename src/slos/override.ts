@@ -102,6 +102,7 @@ export const override = subcommand({
   assistant: { kind: 'edit', usage: 'NAME length= reason=' },
   hidden: 'askable',
   changes: true,
+  isForMembers: () => true,
   options: {
     name: optional(sloName, 'Which SLO'),
     length: optional(words('length', 'a length such as 2h, or off'), '1h by default, or off'),

@@ -25,7 +25,7 @@ import { target } from '../values/target.ts'
 import { usualTraffic } from '../values/traffic.ts'
 import { computeBudget } from './budget.ts'
 import { changesAtOnce, changesMoreThanTarget, checkLeavesBudget, refuseLimits } from './checks.ts'
-import { requireChannelSlo, SET_EXAMPLE } from './choose.ts'
+import { SET_EXAMPLE } from './choose.ts'
 import { reasonKind } from './decision.ts'
 import {
   buildSloAnswer,
@@ -41,7 +41,7 @@ import { keepsZone, scheduleColumns } from './hours/change.ts'
 import { SCHEDULE_OPTIONS } from './hours/options.ts'
 import { scheduleText } from './hours/text.ts'
 import { firstDay, readFirstDay, scheduledText } from './later-target.ts'
-import { sloMeant, sloToDecideOn, storedSlo } from './meant.ts'
+import { ownSloMeant, sloToDecideOn, storedSlo } from './meant.ts'
 import { periodAt } from './objective.ts'
 import { sharing, sloName, window } from './options.ts'
 
@@ -268,7 +268,7 @@ export const forget = subcommand({
   example: '/slo forget checkout',
   async run({ name }, context): Promise<Reply> {
     const turn = await openReader(context)
-    const slo = requireChannelSlo(sloMeant(name, turn), context.asker)
+    const slo = ownSloMeant(name, turn)
     const draft = { edits: [sloEdit(slo.name, { removed: 1 }, turn)], summary: `forget the SLO of ${slo.name}` }
     const actions = await openActionsText(slo, turn)
     if (actions || !(name === undefined || isCalled(slo, name)))

@@ -1,4 +1,4 @@
-// Presses every button and sends every form of the record through Bolt and discord.js. None may be refused or ignored.
+// Presses every button and sends every form of the record through Bolt and discord.js. None may be refused or ignored, whoever is offered it.
 
 import { describe, expect, inject, onTestFinished, test, vi } from 'vitest'
 import { slo } from '../../src/slo-command/command.ts'
@@ -10,6 +10,7 @@ import { type Office, pressLabel, type Shown, type Spot } from './office.ts'
 import { officeOnSlack } from './slack/office.ts'
 
 type Scene = readonly [name: string, play: () => Promise<Shown[]>]
+type SceneMaker = (office: Office, cards: Shown[]) => Scene[] | Promise<Scene[]>
 
 const inThread = (thread: string, place: Spot['place'] = 'team'): Spot => ({ place, thread, who: 'ada' })
 
@@ -86,6 +87,30 @@ function scenesIn(office: Office, cards: Shown[]): Scene[] {
   ]
 }
 
+/** What somebody types who isn't a member in the team's channel, with and without an incident's name. */
+function scenesAt(spot: Spot, { say, menu, command }: Office): Scene[] {
+  const named = ['review card', 'review', 'postmortem', 'actions'].flatMap((name) =>
+    [1, 2].map((number) => `/slo ${name} name=checkout incident=${number}`),
+  )
+  const lines = [...new Set([...LINES, ...named, 'checkout was down 14:00-14:20', 'can we deploy checkout?'])]
+  const typed = lines.flatMap((line): Scene[] => [
+    [line, () => say(spot, line)],
+    [`${line} (as a command)`, async () => (line.startsWith('/') && command?.(spot, line)) || []],
+  ])
+  return [
+    ['Log as incident', () => menu(spot, 'Log as incident', 'checkout was down 14:00-14:20')],
+    ['Add to review', () => menu(spot, 'Add to review', 'the pool was too small')],
+    ...sampleOf(typed, 7),
+  ]
+}
+
+/** A button in public may be meant for a member, so it only counts against whoever alone can see it. */
+const leavingPublicToMembers = (office: Office): Office => ({
+  ...office,
+  press: (on, button) =>
+    office.press(on, button, on.to === 'place' && button.label !== 'Take back' ? 'ada' : on.spot.who),
+})
+
 async function logElsewhere({ say }: Office, spot: Spot): Promise<Shown[]> {
   await say(spot, '/slo log checkout 2027-05-02 10:00-11:00')
   await say(spot, '/slo note cause: the index was full')
@@ -100,7 +125,7 @@ const NEEDS = ['missing', 'unknown-zone', 'no-prometheus']
 const REACHED = ['undo', 'send-form', 'log-form', 'save-hours', 'answer-suggestion', 'change-action']
 
 /** Resolves to what went wrong. */
-async function pressEverything(office: Office): Promise<string[]> {
+async function pressEverything(office: Office, scenesOf: SceneMaker = scenesIn): Promise<string[]> {
   const answers = vi.spyOn(office.bot, 'answer')
   const calls = Object.entries(slo.subcommands).map(([name, each]) => ({ name, spy: vi.spyOn(each, 'call') }))
   onTestFinished(() => void vi.restoreAllMocks())
@@ -122,9 +147,9 @@ async function pressEverything(office: Office): Promise<string[]> {
   }
 
   const crawl = await openCrawler(office, { onStep })
-  for (const [name, play] of scenesIn(office, await setUp(office))) await crawl(name, play)
+  for (const [name, play] of await scenesOf(office, await setUp(office))) await crawl(name, play)
   const unreached = calls.filter(({ spy }) => spy.mock.calls.length === 0).map(({ name }) => name)
-  return [...faults, ...unreached.filter((name) => THOROUGH && REACHED.includes(name))]
+  return [...faults, ...unreached.filter((name) => THOROUGH && scenesOf === scenesIn && REACHED.includes(name))]
 }
 
 describe.each([
@@ -134,6 +159,23 @@ describe.each([
   test('every button and form works', async () => {
     expect(await pressEverything(await openOffice())).toEqual([])
   })
+})
+
+test.each<[string, Spot, string]>([
+  ['a guest', { place: 'team', thread: 'new', who: 'guest' }, 'open'],
+  ["another team's channel", inThread('new', 'other'), 'open'],
+  ['a channel that may only read the SLO', inThread('new', 'other'), 'yes'],
+  ['a private channel', inThread('new', 'private'), 'yes'],
+  ['a direct chat', { place: 'direct', who: 'ada' }, 'open'],
+])('%s is offered no button that can only refuse', async (_, spot, shared) => {
+  const office = leavingPublicToMembers(await officeOnSlack())
+  const faults = await pressEverything(office, async () => {
+    await office.say(inThread('settings'), `/slo set checkout shared=${shared}`)
+    return scenesAt(spot, office)
+  })
+
+  // These forms work with other values than the crawl's.
+  expect(faults.filter((each) => !/^\/slo (?:edit|import|log)\b.*\(send\):/.test(each))).toEqual([])
 })
 
 test('the same holds in PostgreSQL', { skip: !hasPostgres }, async () => {

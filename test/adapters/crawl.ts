@@ -62,7 +62,7 @@ export async function openCrawler(office: Office, { onStep, follows = () => true
   function movesOn(on: Shown, path: readonly string[]): [string, () => Promise<Shown[]>][] {
     if (on.how === 'form' && on.handle && follows(on)) return [['(send)', () => office.fill(on, goodValues(on))]]
     return on.buttons.flatMap((button) => {
-      const kind = `${on.spot.place} ${on.spot.who} ${kindOf(button, path)}`
+      const kind = `${on.spot.place} ${on.spot.who} ${on.to} ${kindOf(button, path)}`
       // A link has no token.
       if (!/^1\W/.test(button.token) || tried.has(kind) || !follows(on, button)) return []
       tried.add(kind)

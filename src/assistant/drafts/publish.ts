@@ -90,6 +90,7 @@ export const publish: Subcommand = subcommand({
   about: inOwnWords.about,
   hidden: 'plumbing',
   changes: true,
+  isForMembers: () => true,
   options: {
     ...inOwnWords.options,
     draft: optional({ ...wordsKind, mentions: true }, "A language model's draft"),

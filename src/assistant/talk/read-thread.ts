@@ -123,7 +123,7 @@ async function conclude(change: Change | undefined, about: Incident | undefined,
   const receipt = change && (await findingsReceipt(change, turn, { isBrief: asked.model?.mayWrite === true }))
   const isFree = asked.thread.review !== '' && !isAtTopLevel(asked.asker) && !asked.asker.direct
   if (!about || !isFree || receipt?.thread?.review) return { receipt, review: receipt?.thread?.review }
-  const words = caveat(`I take this thread to be about ${incidentName(about, turn)}.`)
+  const words = caveat(`This thread seems to be about ${incidentName(about, turn)}.`)
   const empty: Reply = { blocks: [], answer: { type: 'review-lines', change: 'none', lines: [] } as Reply['answer'] }
   return { receipt: withParts(receipt ?? empty, words), review: about.review }
 }

@@ -138,6 +138,7 @@ async function watchWithSlo({ name, target, window }: Raw, order: Order, team: O
 export const watch = subcommand({
   about: "Have a language model keep the record from a channel's talk",
   changes: true,
+  isForMembers: () => true,
   options: {
     turn: optional(oneOf('switch', ['on', 'off']), 'On by default'),
     channel: optional(

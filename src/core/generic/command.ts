@@ -36,6 +36,8 @@ export interface Subcommand<C, O extends Options<C> = Options<C>> {
   readonly hidden?: 'askable' | 'fixed' | 'plumbing'
   /** It writes something that others see. A sentence that asks a question is never read as this subcommand. */
   readonly changes?: true
+  /** Whether this call refuses a guest, who then isn't offered its button in private. It still has to check that itself. */
+  isForMembers?(raw: Raw): boolean
   /** The assistant may only use a subcommand that has this. */
   readonly assistant?: ForAssistant
   /** With a language model, it waits for that, and so has no time limit of its own. */

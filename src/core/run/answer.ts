@@ -22,6 +22,7 @@ import { fitReply } from './brief.ts'
 import { callLogFields, cleanCall } from './calls.ts'
 import { aloud, deliver, takeBack } from './delivery.ts'
 import { dispatch, pinCall, runWithTimeout } from './dispatch.ts'
+import { withoutMembersButtons } from './guest-buttons.ts'
 import { numbersForm } from './numbers-form.ts'
 import { borrows, isKeptFromPlace, toMember } from './outsiders.ts'
 import { errorReference, errorReply, refusalOutcome } from './refusal-reply.ts'
@@ -121,7 +122,7 @@ async function finishReply(
 ): Promise<Answered> {
   const { context } = turn
   await sendNotices(reply, turn)
-  const addressed = await address(reply, request, writes, turn)
+  const addressed = await withoutMembersButtons(await address(reply, request, writes, turn), turn)
   const isCard = reply.look === 'card' && addressed.to === 'place' && 'say' in turn.input
   const outcome: Outcome = isCard ? { ...addressed, isCard } : addressed
   const review = reply.thread?.review

@@ -163,7 +163,8 @@ export async function refusalOutcome(
   )
   const reply = refusal.link ? withParts(shown, note(link('The message', refusal.link))) : shown
   if (asksBack) return { to: 'place', act: 'post', reply }
-  if (refusal.isForEverybody) return { to: 'place', act: 'post', reply: { blocks: reply.blocks, answer: reply.answer } }
+  if (refusal.isForEverybody)
+    return { to: 'place', act: 'post', reply: { blocks: reply.blocks, answer: reply.answer }, isForOthers: true }
   const outcome = privateOutcome(input, reply)
   return 'fill' in input && option !== undefined ? { ...outcome, wrong: { field: option, message } } : outcome
 }

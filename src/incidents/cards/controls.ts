@@ -4,6 +4,7 @@ import { sloCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import { type Block, type Button, buttons, link, type Maybe, menu, smallText, text } from '../../core/reply.ts'
 import { figuresText, incidentName } from '../../record/describe.ts'
+import { mayWriteIncident } from '../../record/permissions.ts'
 import { type ReadContext, type Reader, type SeenReview, suggestionsFor } from '../../record/reader.ts'
 import { backButton } from '../../slos/vague-buttons.ts'
 import type { Incident } from '../../store/record.ts'
@@ -25,7 +26,7 @@ function changeButtons(incidents: readonly Incident[], reader: CardReader): Mayb
   const { context } = reader
   const hasOnePlace = new Set(incidents.map(({ place }) => place)).size === 1
   const nameOf = (each: Incident): string => (hasOnePlace ? `#${each.number}` : incidentName(each, reader))
-  if (incidents.length === 1) return incidents.flatMap((only) => settlingButtons(only, context))
+  if (incidents.length === 1) return incidents.flatMap((only) => settlingButtons(only, reader))
   return incidents
     .slice(-MOST_CHANGEABLE)
     .map((each) => context.button(each.isLogged ? `Change ${nameOf(each)}` : `Log ${nameOf(each)}…`, changeCall(each)))
@@ -45,7 +46,7 @@ function usualControls(seen: SeenReview, reader: CardReader): Block[] {
   if (incidents.length === 0) return buttons([add])
   // An outage that hit several teams has an incident for each, and a team settles its own.
   const own = incidents.filter(({ place }) => place === reader.viewer.place)
-  const settled = own.length > 0 ? own : incidents
+  const settled = own.length > 0 ? own : incidents.filter((each) => mayWriteIncident(each, reader))
   const dismissible = settled.length === 1 ? settled.filter(awaitsLogging) : []
   const where = breakdownChoice(incidents, reader)
   const share = shareChoice(seen, reader)

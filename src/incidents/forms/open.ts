@@ -4,12 +4,14 @@ import { z } from 'zod'
 import { type Call, type Raw, sloCall } from '../../core/call.ts'
 import type { Clock } from '../../core/read/values.ts'
 import { Refusal } from '../../core/refusal.ts'
+import { delegateTo } from '../../core/replies/delegate.ts'
 import { compact, type Field, type Reply, START_FORM } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { zoneLabel } from '../../format/zone.ts'
 import { incidentName, serviceOf } from '../../record/describe.ts'
 import { openReader, threadReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
+import { originOf } from '../../record/rows.ts'
 import { mayLog, usualSlos, writableSlo } from '../../slos/choose.ts'
 import { sloMeant } from '../../slos/meant.ts'
 import type { Incident } from '../../store/record.ts'
@@ -106,6 +108,9 @@ export const startReview = subcommand({
         { label: 'Start over', call: sloCall('start-over') },
       ])
     }
+    // A guest's unconfirmed outage would only count in its thread, so without one it has to be logged.
+    const { audience, thread } = await originOf(undefined, turn)
+    if (audience === 'thread' && thread === null) return delegateTo(formCall({}), context)
     const service = await likelySlo(turn)
     const [, when, share] = fieldsFor({}, undefined, turn)
     const fields = compact<Field>([

@@ -38,12 +38,13 @@ async function findObstacle({ context, workspace, viewer }: Reader): Promise<str
 
 async function statusReply(isOn: boolean, turn: Turn): Promise<Reply<SharingAnswer>> {
   const { context } = turn
-  const obstacle = isOn && (await findObstacle(turn))
-  const words = obstacle ? `Sharing is paused, because ${obstacle}.` : isOn ? IS_ON : IS_OFF
+  const obstacle = await findObstacle(turn)
+  const words = obstacle ? `Sharing is paused, because ${obstacle}.` : IS_ON
+  const mayShare = !obstacle && turn.slos.some(({ place }) => place === turn.viewer.place)
   const button = isOn
     ? context.answerButton('Stop sharing', sloCall('share', { what: 'off' }))
-    : context.button('Share them…', sloCall('share', { what: 'reviews' }))
-  return { blocks: [text(words), ...buttons([button])], answer: { type: 'sharing', on: isOn } }
+    : mayShare && context.button('Share them…', sloCall('share', { what: 'reviews' }))
+  return { blocks: [text(isOn ? words : IS_OFF), ...buttons([button])], answer: { type: 'sharing', on: isOn } }
 }
 
 /** The team's own row, and one for each watched channel that its lines came from. Those haven't had a notice, so their lines stay here. */
@@ -101,6 +102,7 @@ export const share = subcommand({
   about: "Let the whole workspace read this channel's reviews, or end that",
   hidden: 'askable',
   changes: true,
+  isForMembers: ({ what, incident }) => what === 'reviews' || incident !== undefined,
   options: {
     what: optional(
       oneOf('switch', ['reviews', 'off'], (given) => (given === 'on' ? 'reviews' : undefined)),

@@ -77,7 +77,7 @@ export const ask = subcommand({
 
     const all = named ?? bestLines(question ?? '', view)
     const lines = all.slice(0, MOST_QUOTES)
-    const lead = named ? 'From the review' : 'These lines of the review have words of your question'
+    const lead = named ? 'From the review' : 'This comes closest in the review'
     const more = all.length > lines.length ? ` (${lines.length} of ${all.length})` : ''
     const blocks =
       lines.length > 0

@@ -94,6 +94,7 @@ export const publish = subcommand({
   about: "Let the whole workspace read a review's postmortem",
   hidden: 'plumbing',
   changes: true,
+  isForMembers: () => true,
   options: { ...WHICH, confirmed: optional(freeText, 'A digest of what the question was about') },
   async run({ confirmed, ...which }, context): Promise<Reply> {
     await refuseGuest(context)

@@ -66,7 +66,7 @@ function firstOfTwo(question: string, { review }: Scene): { readonly rest: strin
   if (!review || !first || !other || other === askOf(first) || askOf(question) === 'time-to-recover')
     return { rest: question }
   const [call, label] = REVIEW_CALLS[other]
-  return { rest: first, also: { question: 'I answer one question at a time.', label, call } }
+  return { rest: first, also: { question: 'Do you want the other answer too?', label, call } }
 }
 
 const OPENS_SPAN = wordSet('from between')

@@ -120,13 +120,7 @@ export function offerOfHits(
     call,
     buttons: (each) => hits.map((hit) => answerButton(hit, each)),
     hint: best.isClose
-      ? spans(
-          'I also searched your documents. ',
-          unmatchedText(corpus, query),
-          'The closest is ',
-          ...sourceText(best.item),
-          '.',
-        )
+      ? spans(unmatchedText(corpus, query), 'The closest in your documents is ', ...sourceText(best.item), '.')
       : undefined,
     documents: hits.map(({ item, passages }) => documentToJson(item, passages[0].text)),
   }

@@ -9,9 +9,8 @@ import { subcommand } from '../../core/subcommand.ts'
 import { openReader } from '../../record/reader.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
 import { dayAt, weekAt } from '../../values/hours/schedule.ts'
-import { requireChannelSlo } from '../choose.ts'
 import { buildSloAnswer } from '../definition.ts'
-import { sloMeant } from '../meant.ts'
+import { ownSloMeant } from '../meant.ts'
 import { note, sloName } from '../options.ts'
 import { askedText, keepsZone, scheduleOf } from './change.ts'
 import { NONE, SCHEDULE_OPTIONS } from './options.ts'
@@ -52,7 +51,7 @@ export const hours = subcommand({
   async run({ name, ...given }, context, raw): Promise<Reply> {
     const reader = await openReader(context)
     const { clock } = reader
-    const slo = requireChannelSlo(sloMeant(name, reader), context.asker)
+    const slo = ownSloMeant(name, reader)
     const current = currentOf(slo, reader.now)
     const holidays = given.holidays?.length === 0 ? [] : [...current.coming, ...(given.holidays ?? [])]
     const askersZone = clock.isAssumed ? '' : clock.zone
@@ -96,7 +95,7 @@ export const saveHours = subcommand({
   },
   async run({ name, revision, zone, from, ...sent }, context): Promise<Reply> {
     const reader = await openReader(context)
-    const slo = requireChannelSlo(sloMeant(name, reader), context.asker)
+    const slo = ownSloMeant(name, reader)
     if (`${slo.revision}` !== revision)
       throw new Refusal('changed-since', `${slo.name} has changed since you opened this form. Open it again.`)
     const current = currentOf(slo, reader.now)

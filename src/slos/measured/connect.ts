@@ -24,7 +24,7 @@ import { tryBudget } from '../budget.ts'
 import { balanceSpans } from '../budget-text.ts'
 import { chooseSlo, correctedNameText, requireChannelSlo } from '../choose.ts'
 import { buildSloAnswer, promiseText, readName, readWindow } from '../definition.ts'
-import { sloMeant, slosMeant } from '../meant.ts'
+import { ownSloMeant, sloMeant, slosMeant } from '../meant.ts'
 import { windowDays } from '../objective.ts'
 import { sloName } from '../options.ts'
 import { outlookText } from '../outlook.ts'
@@ -57,7 +57,7 @@ async function tryIndicator({ name, from, ...given }: Args<typeof OPTIONS>, turn
   const { origin } = indicator
   const slo = origin
     ? { name: readName(name ?? shownName(origin.name)), window: readWindow(discoveredObjective(origin).window) }
-    : requireChannelSlo(sloMeant(name, turn), context.asker)
+    : ownSloMeant(name, turn)
   const hasSeries = await prometheus.check(indicator, { from: now - windowDays(slo.window) * DAY_MS, to: now })
   return { indicator, name: slo.name, hasSeries }
 }

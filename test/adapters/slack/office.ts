@@ -196,7 +196,8 @@ export async function officeOnSlack(env: NodeJS.ProcessEnv = {}): Promise<Office
     command(spot, line) {
       const [command, ...words] = line.split(' ')
       const where = { team_id: teamOf(spot), channel_id: channels[spot.place], user_id: people[spot.who] }
-      const body = payload('slash-command', { command, text: escaped(words.join(' ')), ...where })
+      const named = isDirect(spot) && { channel_name: 'directmessage' }
+      const body = payload('slash-command', { command, text: escaped(words.join(' ')), ...where, ...named })
       return request('command', spot, { ephemeral: true }, body)
     },
     press(on, button, who = on.spot.who) {

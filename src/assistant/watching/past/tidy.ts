@@ -91,6 +91,7 @@ export const tidy = subcommand({
   about: 'Close the old actions that a watch has found, or delete what nobody has touched',
   hidden: 'plumbing',
   changes: true,
+  isForMembers: () => true,
   options: {
     act: needed(oneOf('act', ['close', 'delete']), 'What to do'),
     sources: optional(words('channels', 'the ids of channels'), "An ended watch's channels. The past by default"),
