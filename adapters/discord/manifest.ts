@@ -49,11 +49,6 @@ interface Entry {
   readonly autocomplete?: true
 }
 
-/** Version 1.12 had these under the home command, so they stay there too. It has no room for more. */
-const ALSO_UNDER_HOME = 'disconnect tracker override rename audit exclude include join reminders write confirm'.split(
-  ' ',
-)
-
 export function commandList(commands: Commands, prefix: string): RESTPutAPIApplicationCommandsJSONBody {
   const chatCommand = (name: string, description: string, options: readonly Entry[]) => ({
     type: CHAT,
@@ -79,8 +74,7 @@ export function commandList(commands: Commands, prefix: string): RESTPutAPIAppli
 function entriesOf(command: Command, commands: Commands): Entry[] {
   if (command.name !== HOME) return hasSubcommands(command) ? subcommandEntries(command) : optionsOf(command)
   const others = commands.filter((each) => each !== command)
-  const kept = others.flatMap(overflowSubcommands).filter(([name]) => ALSO_UNDER_HOME.includes(name))
-  return [...subcommandEntries(command), ...kept.map(subcommandEntry).map(terse), ...others.map(nestedCommandEntry)]
+  return [...subcommandEntries(command), ...others.map(nestedCommandEntry)]
 }
 
 const optionsOf = (command: Command): Entry[] =>

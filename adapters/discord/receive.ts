@@ -2,7 +2,7 @@
 
 import { type Asker, INSIDER } from '../../src/core/asker.ts'
 import { asCall, type Call, HOME, type Raw } from '../../src/core/call.ts'
-import { type Commands, findCommand, overflowName, overflowSubcommands, VALUES } from '../../src/core/command.ts'
+import { type Commands, findCommand, overflowName, VALUES } from '../../src/core/command.ts'
 import type { Input } from '../../src/core/input.ts'
 import { stripAddressing } from '../../src/core/platform/formatting.ts'
 import { compact, type Maybe } from '../../src/core/reply.ts'
@@ -78,8 +78,7 @@ export function readCall(name: string, options: readonly CommandOption[], comman
   }
   if (command !== HOME || Object.hasOwn(found?.subcommands ?? {}, first.name))
     return asCall({ command, form: first.name, raw: readRaw(inner) })
-  const owner = commands.find((each) => overflowSubcommands(each).some(([form]) => form === first.name))
-  return owner ? readCall(owner.name, options, commands, '') : readCall(first.name, inner, commands, '')
+  return readCall(first.name, inner, commands, '')
 }
 
 /** A command as input: its call, or a typed line if the subcommand is itself an option. */

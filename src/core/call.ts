@@ -10,8 +10,6 @@ export type Raw = Readonly<Record<string, string>>
 
 export type Call = { readonly command: CommandName; readonly form: AnySubcommandName; readonly raw: Raw }
 
-export const withoutWording = ({ wording: _, ...raw }: Raw): Raw => raw
-
 /** A call that's offered as a button, with its label. */
 export interface Choice {
   readonly label: string

@@ -10,9 +10,7 @@ export interface KnownCalls {
     'ask-model': 'question'
     'passages': 'first' | 'second' | 'question'
     'show': 'term' | 'part' | 'page'
-    'term-ask': 'question'
     'term-edit': 'name'
-    'term-follow-up': 'question'
     'term-list': never
     'term-offer': 'name' | 'meaning'
     'term-random': never
@@ -178,7 +176,6 @@ export interface KnownCalls {
     'greeting': never
     'help': 'words'
     'help-entry': 'ids' | 'term'
-    'help-guesses': 'ids' | 'term'
     'model-words': 'words'
     'no-act': never
     'no-cause': never

@@ -3,7 +3,7 @@
 
 import { withoutMentions } from '../format/mentions.ts'
 import { listText } from '../format/text.ts'
-import { type Raw, withoutWording } from './call.ts'
+import type { Raw } from './call.ts'
 import { type Effect, type Overwrite, optionsFor, type Subcommand } from './command.ts'
 import type { Context } from './context.ts'
 import type { Args, Options } from './option.ts'
@@ -28,7 +28,7 @@ const isAsked = (text: string): boolean => text === UNSAID || /^\? .+\|/.test(te
  * missing or unreadable option.
  */
 export function readArgs<O extends Options>(options: O, raw: Raw, context: Context, example?: string): Args<O> {
-  const unknown = Object.keys(withoutWording(raw)).find((name) => !Object.hasOwn(options, name))
+  const unknown = Object.keys(raw).find((name) => !Object.hasOwn(options, name))
   if (unknown !== undefined) throw noSuchOption(unknown, options, example)
   const entries = Object.entries(options).map(([name, option]) => {
     const given = (option.kind.mentions ? (raw[name] ?? '') : withoutMentions(raw[name] ?? '')).trim()

@@ -150,13 +150,6 @@ export const entrySubcommands = {
     hidden: 'plumbing',
     run: async ({ ids, term }, context): Promise<Reply> => showEntry(await entriesWith(ids), context, term),
   }),
-  'help-guesses': subcommand({
-    about: 'Offers the help entries that may have been meant',
-    options,
-    hidden: 'plumbing',
-    run: async ({ ids, term }, context): Promise<Reply> =>
-      offer(guessButtons(await entriesWith(ids), term, context), context),
-  }),
   ...(Object.fromEntries(LIMITS.map((limit) => [`no-${limit}`, limitSubcommand(limit)])) as Record<
     `no-${Limit}`,
     ReturnType<typeof limitSubcommand>

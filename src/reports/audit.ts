@@ -30,8 +30,6 @@ const entryFields = z.strictObject({
   person: z.string().nullable(),
   act: z.string(),
   slo: z.string().nullable(),
-  /** Always null, since an incident has only one number. */
-  outage: z.null(),
   incident: z.number().nullable(),
   reason: z.string(),
 })
@@ -85,7 +83,6 @@ const entryJson = ({ sequence, at, person, act, slo, number, reason }: Entry): z
   person: person || null,
   act,
   slo,
-  outage: null,
   incident: number,
   reason,
 })

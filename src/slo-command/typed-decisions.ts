@@ -14,7 +14,7 @@ function splitName({ text, slos, given }: Words): readonly [name: string | undef
   return [name, text.slice(name?.length ?? 0).trim()]
 }
 
-// "U3", "#1, #2 and U4", "last"
+// "3", "#1, #2 and #4", "last". 1.14's "U3" is taken too, so that it's refused and doesn't pass for the reason.
 const NUMBERS = /^(?:last|[#u]?\d{1,9}(?:(?:,? and |, ?| (?=[#u]))[#u]?\d{1,9})*)(?![^\s:,])/i
 
 const asReason = (text: string): string => text.replace(/^[\s:,-]*(?:because )?/, '').replace(/^"(.*)"$/, '$1')

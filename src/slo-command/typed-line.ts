@@ -1,7 +1,7 @@
 // Reads what follows /slo on a typed line: picks the subcommand, and says how each subcommand of a review reads the values that have no name.
 
 import type { Opening } from '../core/alias.ts'
-import { asCall, type Call, type SubcommandName, sloCall, withArguments } from '../core/call.ts'
+import { asCall, type Call, type SubcommandName, sloCall } from '../core/call.ts'
 import { type Command, isAskable, type Subcommand } from '../core/command.ts'
 import type { Clock } from '../core/read/values.ts'
 import { quoted, Refusal } from '../core/refusal.ts'
@@ -70,10 +70,11 @@ const READERS: Readers = {
     return sloCall('write', { incident, ...(given.for ? { wish: rest } : READER_FIRST.exec(rest)?.groups) })
   },
   end(words) {
-    const { incident, rest } = incidentFirst(words.text)
-    const isUnconfirmed = outageNumberIn(incident) !== undefined
-    const [name, when] = nameFirst(isUnconfirmed ? { ...words, text: rest } : words)
-    return withArguments(sloCall('end', { name, when }), isUnconfirmed ? { incident } : {})
+    const [incident, end] = firstWord(words.text)
+    // /slo edit refuses 1.14's "U3", where /slo end would skip it and end another incident.
+    if (outageNumberIn(incident) && !leadingName(words.text, words.slos)) return sloCall('edit', { incident, end })
+    const [name, when] = nameFirst(words)
+    return sloCall('end', { name, when })
   },
   confirm({ text }) {
     const [incident, share] = firstWord(text)
@@ -89,8 +90,7 @@ const READERS: Readers = {
     return sloCall('breakdown', { ...incidentOrPeriod({ ...words, text: rest.trim() }), by })
   },
   similar: ({ text }) => sloCall('similar', { text }),
-  // "U1," would pass for a name.
-  join: (words) => sloCall('join', /^#?u\d+,/i.test(words.text) ? { incident: words.text } : whichIncident(words)),
+  join: (words) => sloCall('join', whichIncident(words)),
   review(words) {
     const { part = [], other = [] } = Object.groupBy(words.text.split(/\s+/), (each) =>
       isPart(each) ? 'part' : 'other',

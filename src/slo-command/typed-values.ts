@@ -168,7 +168,7 @@ function onlyName({ text, isTail, slos }: Words): { readonly name: string } {
   return { name: unquote(text) }
 }
 
-/** Reads "3 checkout" and "U2 on search", which is how lists name another team's incidents. */
+/** Reads "3 checkout" and "#2 on search", which is how lists name another team's incidents. */
 function nameLast(words: Words): NameAndRest | undefined {
   const [first = '', ...others] = words.text.split(/\s+/)
   const name = takeWord({ ...words, text: others.join(' ') }, ['on', 'of'])[1].text

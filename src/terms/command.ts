@@ -134,18 +134,6 @@ export const concept = command({
         return { blocks, answer: { type: 'topic-entries', id: topic.id, ids } }
       },
     }),
-    'term-ask': subcommand({
-      about: 'Answers a question about a term',
-      hidden: 'plumbing',
-      options: { question: needed(term, 'The question') },
-      run: (_, context, raw) => ask(raw.question ?? '', { ...context, thread: {} }),
-    }),
-    'term-follow-up': subcommand({
-      about: "Answers a question that may be about the thread's last term",
-      hidden: 'plumbing',
-      options: { question: needed(term, 'The question') },
-      run: (_, context, raw) => ask(raw.question ?? '', context),
-    }),
     passages: subcommand({
       about: 'Shows the passages that were chosen for a question',
       hidden: 'plumbing',

@@ -43,13 +43,13 @@ describe('on Discord', () => {
     for (const line of new Set(lines)) expect(() => people.typed(line)).not.toThrow()
   })
 
-  test("the forms that /slo's menu has no room for work under /slo-more and /nines", async () => {
+  test("the forms that /slo's menu has no room for work under /slo-more", async () => {
     await using team = await prepared(await onDiscord())
     await team.command(`/slo log when:${YESTERDAY} 10:00-10:10`)
 
     expect(textOf(await team.command('/slo-more reminders turn:off'))).toContain('Reminders are off')
-    expect(textOf(await team.command('/nines write for:managers'))).toContain('10 minutes')
-    expect(textOf(await team.command('/nines join'))).toContain('Which incidents should I join?')
+    expect(textOf(await team.command('/slo-more write for:managers'))).toContain('10 minutes')
+    expect(textOf(await team.command('/slo-more join'))).toContain('Which incidents should I join?')
   })
 
   test("a channel's report doesn't miss a review that a private thread has", async () => {

@@ -325,12 +325,6 @@ describe('a call with named values', () => {
 
     expect(plainReply(reply)).toMatch(expected)
   })
-
-  test.each(['term-ask', 'term-follow-up'])('a released button for %s still answers', async (form) => {
-    const call = { command: 'concept', form, raw: { question: 'is Kafka CP or AP?' } }
-
-    expect(plainReply((await ours.answer({ call }, asker())).reply)).toMatch(/acks=all/)
-  })
 })
 
 describe('a follow-up', () => {

@@ -52,7 +52,6 @@ const NOUNS: Readonly<Record<string, string>> = {
   words: 'words',
   zone: 'time zone',
   'cannot what': 'request',
-  'catch-up from': 'start',
   'compose shared': 'shared cause',
   'connect errors': 'counter of failed requests',
   'connect from': 'SLO of Sloth or Pyrra',

@@ -1,7 +1,7 @@
 // Words the values of a call for a question before it's made.
 
 import { listText } from '../../format/text.ts'
-import { type Call, withoutWording } from '../call.ts'
+import type { Call } from '../call.ts'
 import type { Subcommand } from '../command.ts'
 import { quoted } from '../refusal.ts'
 import { compact } from '../reply.ts'
@@ -26,7 +26,6 @@ const ORDERS: Readonly<Record<string, string>> = {
   tracker: 'Set the tracker',
   note: 'Add a line to the review',
   import: 'Import that',
-  facts: 'Change the outage',
   level: "Change the quiz's level",
   pause: 'Pause the quiz',
   reports: 'Change the weekly post of reported mistakes',
@@ -46,7 +45,7 @@ export function planText({ form, raw }: Call, subcommand: Subcommand): string {
   const bare = orderText(form, subcommand).replace(/[A-Z]/, (first) => first.toLowerCase())
   const isNumbered = bare.endsWith('the incident') && raw.incident?.startsWith('#') === true
   const order = isNumbered ? bare.replace('the incident', raw.incident ?? '') : bare
-  const given = Object.entries(withoutWording(raw)).filter(
+  const given = Object.entries(raw).filter(
     ([option, value]) => value && !subcommand.plumbing?.[option] && !(isNumbered && option === 'incident'),
   )
   const flags = compact(given.map(([option, value]) => flagText(form, option, value)))

@@ -1,7 +1,7 @@
 // Tells the buttons and forms of earlier releases whose calls no longer exist.
 
 import { type CallPress, expiredButton } from '../buttons.ts'
-import { callsIn, withoutWording } from '../call.ts'
+import { callsIn } from '../call.ts'
 import { type Commands, findOption, findSubcommand } from '../command.ts'
 import { shownOptions } from './numbers-form.ts'
 
@@ -13,8 +13,7 @@ export function checkNotExpired({ act, call, digest }: CallPress, commands: Comm
   const parts = call.raw.calls === undefined ? [call] : callsIn(call.raw.calls)
   const subcommands = parts.map((part) => {
     const subcommand = findSubcommand(commands, part)
-    if (!subcommand || Object.keys(withoutWording(part.raw)).some((name) => !findOption(commands, part, name)))
-      throw expiredButton()
+    if (!subcommand || Object.keys(part.raw).some((name) => !findOption(commands, part, name))) throw expiredButton()
     return subcommand
   })
   if (digest !== undefined && !subcommands.some(({ overwrites }) => overwrites)) throw expiredButton()

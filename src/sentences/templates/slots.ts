@@ -145,7 +145,7 @@ export const SLOTS = {
   level: phrase('easy, hard or a word like them', 1, levelNamed),
   count: phrase('5 or five', 1, (text) => countIn(text) !== undefined),
   label: phrase('cause, fix or another label', 3, kindOfLabel),
-  incident: phrase('U1 or the DNS incident', 6, (text) => isOnlyNumber(text) || isIncident(text)),
+  incident: phrase('#1 or the DNS incident', 6, (text) => isOnlyNumber(text) || isIncident(text)),
   term: phrase('a few words', 6, () => true),
   task: {
     takes: "an action's words, its owner or its reference",

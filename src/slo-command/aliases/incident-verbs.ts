@@ -18,7 +18,6 @@ import {
 import { sloCall } from '../../core/call.ts'
 import { quoted } from '../../core/refusal.ts'
 import { usageCall } from '../../core/typed/aliases.ts'
-import { outageNumberIn } from '../../values/pointer.ts'
 import { kindOfLabel } from '../../values/review/kinds.ts'
 import { prioritiesIn, severitiesIn } from '../../values/severity.ts'
 import { valuesIn } from '../../values/values.ts'
@@ -42,7 +41,6 @@ const mayStart = (name: string, rest = ''): Guess => ({
 const INCIDENT = ['incident', 'incidents', 'outage']
 const OR_INCIDENT = [...INCIDENT, '']
 const WHICH = slot((text, known) => text === 'last' || NUMBER.fits(text, known))
-const UNCONFIRMED = unlessSlo(slot((text) => outageNumberIn(text) !== undefined))
 const FIELD = wordOf(['severity', 'lead', 'title'])
 const LABEL = slot((text) => kindOfLabel(text) !== undefined)
 /** The channel's only SLO is meant by default. Any other word could be the name of another. */
@@ -59,8 +57,6 @@ const starts = (...verb: Alias['steps']): Alias[] => [
 export const INCIDENTS: readonly Alias[] = [
   alias([INCIDENT, VERB, maybe(SLO), HELP], () => usageCall('slo', 'incident')),
   alias([START, maybe(SLO), HELP], () => usageCall('slo', 'incident')),
-  alias([OR_INCIDENT, 'log', UNCONFIRMED, REST], (incident, share) => sloCall('confirm', { incident, share })),
-  alias([[...SHOW, ''], UNCONFIRMED], (incident) => sloCall('review', { incident })),
   // An SLO may be called "search" or "history".
   alias(['incidents', SLO, REST], (name, rest) => `/slo incidents ${name} ${rest}`),
   ...[

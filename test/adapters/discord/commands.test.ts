@@ -91,9 +91,8 @@ describe.each(['', 'ops-', 'abcdefghijklmno-'])('the command list with the prefi
   test.each([
     ...['disconnect', 'tracker', 'override', 'rename name:a to:b', 'audit', 'exclude', 'include'],
     ...['join', 'reminders', 'write for:managers', 'confirm'],
-  ])('has "%s" under /slo-more, and still under /nines', (rest) => {
+  ])('has "%s" under /slo-more', (rest) => {
     expect(callOf(`slo-more ${rest}`)).toMatchObject({ command: 'slo', form: rest.split(' ')[0] })
-    expect(callOf(`nines ${rest}`)).toEqual(callOf(`slo-more ${rest}`))
   })
 
   test('has room for further subcommands of /slo', () => {
