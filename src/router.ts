@@ -6,6 +6,7 @@ import type { ThreadReading } from './assistant/talk/read-thread.ts'
 import { withTalkRead } from './assistant/talk/step.ts'
 import { isWrite } from './core/command.ts'
 import type { Context } from './core/context.ts'
+import { type Part, withParts } from './core/parts.ts'
 import { layOut } from './core/replies/layout.ts'
 import { plainReply } from './core/replies/plain-text.ts'
 import type { Reply } from './core/reply.ts'
@@ -32,7 +33,13 @@ import { quotesStranger } from './sentences/alerts/pasted.ts'
 import { readAlertQuestion } from './sentences/alerts/read.ts'
 import { withOnlyBudget } from './sentences/only-budget.ts'
 import { asReport } from './sentences/plain-forms/announcement.ts'
-import { readEdgeInLine, readStatements, readTrouble } from './sentences/reader/read.ts'
+import {
+  readDayBeside,
+  readFiguresInLine,
+  readStatements,
+  readTrouble,
+  type Statements,
+} from './sentences/reader/read.ts'
 import { tellsOfTrouble } from './sentences/reader/trouble.ts'
 import {
   readExact,
@@ -79,14 +86,24 @@ const keep = async (findings: readonly Finding[], text: string, turn: AnswerTurn
 const holdFor = async (text: string, turn: AnswerTurn): Promise<Reply | undefined> =>
   keep(await readTrouble(text, turn.context), text, turn)
 
+const withDoubt = ({ outcome, ...answered }: Answered, doubt: readonly Part[] = []): Answered => ({
+  ...answered,
+  outcome: { ...outcome, reply: withParts(outcome.reply, ...doubt) },
+})
+
 async function answerExact(exact: Candidate, text: string, turn: AnswerTurn): Promise<Answered> {
   const { context } = turn
   const isPasted = context.asker.forwarded === undefined && quotesStranger(text, context.asker)
   const read = isPasted ? await confirmingWrite(exact, context) : exact
   const writes = isWrite(context.commands, read.call) && read === exact
-  const edges = writes && read.call.form === 'note' ? await readEdgeInLine(text, context) : []
-  const receipt = writes ? await keep(edges, text, turn) : await holdFor(text, turn)
-  return withReceipt(await answerCall(read, turn), receipt, turn)
+  const figures = writes && read.call.form === 'note' ? await readFiguresInLine(text, context) : []
+  const receipt = writes ? await keep(figures, text, turn) : await holdFor(text, turn)
+  const answered = await withReceipt(await answerCall(read, afterReceipt(turn, receipt)), receipt, turn)
+  if (!writes || read.call.form !== 'timeline') return answered
+  return withDoubt(
+    answered,
+    await readDayBeside(text, { ...context, thread: { ...context.thread, ...answered.changes } }),
+  )
 }
 
 async function withoutModel(text: string, turn: AnswerTurn): Promise<Answered> {
@@ -96,8 +113,13 @@ async function withoutModel(text: string, turn: AnswerTurn): Promise<Answered> {
   const lacksSlo = form?.call.form === 'tell' && byForm?.event.code === 'which-slo'
   if (byForm && !lacksSlo) return byForm
   // What a message states is saved first, so that the answer to its question counts it.
-  const { findings, write, rest, otherwise } = await readStatements(await asReport(text, turn.context), turn.context)
-  if (byForm && findings.length === 0) return byForm
+  const told = await readStatements(await asReport(text, turn.context), turn.context)
+  if (byForm && told.findings.length === 0) return byForm
+  return withDoubt(await answerStatements(told, text, turn), told.doubt)
+}
+
+async function answerStatements(told: Statements, text: string, turn: AnswerTurn): Promise<Answered> {
+  const { findings, write, rest, otherwise } = told
   const receipt = await keep(findings, text, turn)
   const after = afterReceipt(turn, receipt)
   const read = write ?? (rest === '' ? undefined : await readBy(QUESTIONS, rest, after.context)) ?? otherwise

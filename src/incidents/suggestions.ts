@@ -3,6 +3,7 @@
 import { type Call, sloCall } from '../core/call.ts'
 import type { Context } from '../core/context.ts'
 import { needed } from '../core/option.ts'
+import type { Clock } from '../core/read/values.ts'
 import { Refusal, unlessRefused } from '../core/refusal.ts'
 import { type Button, compact, type Reply } from '../core/reply.ts'
 import { subcommand } from '../core/subcommand.ts'
@@ -21,7 +22,7 @@ import type { Turn } from '../record/receipt.ts'
 import { deleted } from '../record/rows.ts'
 import { isExact } from '../record/size.ts'
 import { words } from '../slos/options.ts'
-import type { Edit, Incident, Phase, Suggestion, TimedPhase } from '../store/record.ts'
+import type { Edit, Figures, Incident, Phase, Suggestion, TimedPhase } from '../store/record.ts'
 import { yesOrNo } from '../values/choice.ts'
 import { changeCall } from './buttons.ts'
 import { exactPhases } from './correct.ts'
@@ -54,7 +55,7 @@ export function suggestionButtons(
 }
 
 /** Such as "end 08:42 → 08:47". With several phases, it gives all of the new figures. */
-function differenceText(suggestion: Suggestion, incident: Incident, { clock }: Reader): string {
+export function differenceText(suggestion: Figures, incident: Figures, clock: Clock): string {
   const whole = figuresText(suggestion, clock)
   const [before] = incident.phases
   const [after] = suggestion.phases
@@ -90,7 +91,7 @@ export function suggestionQuestion(
     const words = `What are the right figures for ${name}? Until I know, it may have cost more than ${figuresText(incident, turn.clock)}.`
     return { words, buttons: compact([context.button('Update…', changeCall(incident)), keep]) }
   }
-  const words = `Should I change ${name}: ${differenceText(suggestion, incident, turn)}?`
+  const words = `Should I change ${name}: ${differenceText(suggestion, incident, turn.clock)}?`
   return { words, buttons: compact([context.button('Yes', answerCall(suggestion, 'yes')), keep]) }
 }
 

@@ -9,7 +9,7 @@ import { isWorkingWord } from './counted-day.ts'
 import { monthOf, todayOf } from './day.ts'
 import { ALSO_NAMES, lastDayIn, NONE } from './due-day.ts'
 import { leadingPerson } from './leading.ts'
-import { isCommonWord } from './outage/vocabulary.ts'
+import { isCommonWord, withoutValues } from './outage/vocabulary.ts'
 import { wordSet, wordsOf } from './scan/chat-words.ts'
 import { nameKey } from './slo-names.ts'
 
@@ -239,4 +239,13 @@ export function actionsIn(
     const action = { ...read, owner: read.owner ?? (first && isName(first) ? first : null) }
     return named.length === text.length ? { ...action, text: asTyped(action.text) } : action
   })
+}
+
+/** The one or two words of an action that look like names. */
+export function possibleOwners(text: string, isWord: (word: string) => boolean): string[] {
+  const capitals = new Set(withoutValues(text).match(/(?<![\p{L}\d_./-])\p{Lu}\p{Ll}{2,}(?![\p{L}\d_/-])/gu))
+  const names = [...capitals].filter(
+    (word) => !isWord(word.toLowerCase()) && !isCommonWord(word) && !NO_NAME.test(word),
+  )
+  return names.length <= 2 ? names : []
 }

@@ -21,6 +21,7 @@ import type { Change } from '../../record/change.ts'
 import { isLineFromHere } from '../../record/reader.ts'
 import { editsOf, receipt, type Turn } from '../../record/receipt.ts'
 import type { Edit, Line } from '../../store/record.ts'
+import { possibleOwners } from '../../values/actions.ts'
 import { FIELDS, lineTitle } from '../../values/review/kinds.ts'
 import { type History, loadHistory } from '../actions/history.ts'
 import { reminderCaveats } from '../actions/reminders.ts'
@@ -81,9 +82,19 @@ function editBlocks(edits: readonly LineEdit[], around: Around, turn: Turn): Blo
   return [list(items), ...more]
 }
 
+/** A name in an action's words may be a vendor's or a bystander's, so it's only offered. */
+function ownerButtons(line: Line, { context, slos }: Turn): (Button | undefined)[] {
+  const isWord = (word: string): boolean => context.library.search.knows(word) || slos.some(({ key }) => key === word)
+  return possibleOwners(line.text, isWord).map((owner) =>
+    context.button(`Assign to ${owner}`, sloCall('line', { line: lineRef(line), owner })),
+  )
+}
+
 /** What people most likely do next with a line that they've just added. */
-function nextButtons(line: Line, { context }: Turn): (Button | undefined)[] {
-  if (line.kind === 'action') return [context.button(line.owner ? 'Change' : 'Assign', actionCall(line))]
+function nextButtons(line: Line, turn: Turn): (Button | undefined)[] {
+  const { context } = turn
+  if (line.kind === 'action' && line.owner) return [context.button('Change', actionCall(line))]
+  if (line.kind === 'action') return [...ownerButtons(line, turn), context.button('Assign', actionCall(line))]
   if (line.kind !== 'note' && line.kind !== 'unsorted') return []
   const kinds = ['cause', 'fix', 'action'] as const
   return kinds.map((kind) => context.button(lineTitle(kind), sloCall('line', { line: lineRef(line), kind })))

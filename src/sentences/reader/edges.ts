@@ -35,6 +35,8 @@ function roleOf(clause: string): Role | undefined {
   const ends = ENDED.test(clause)
   if (starts && ends) return undefined
   if (starts || ends) return { edge: starts ? 'start' : 'end', isNamed: true }
+  // "Rolled back at 9:15" has the words of "back at 9:15".
+  if (surelyMeans(clause, 'event', 'fix', 'action')) return undefined
   const { start, end, noticed } = cuesOf(clause)
   if (end >= END.works) return { edge: 'end', isNamed: end >= END.service }
   if (start >= START.symptom && !noticed) return { edge: 'start', isNamed: false }
@@ -88,17 +90,25 @@ export function lastedIn(stated: string): Ms | undefined {
   return saysHowLong(clause) && !hasOtherTopic(clause) ? 1000 * length.value : undefined
 }
 
-const isLate = hasAnyOf('afternoon, evening, last night, tonight')
 const isEarly = hasAnyOf('morning, midnight')
-/** At night, an earlier hour lies after midnight. */
-const FIRST_EVENING_HOUR = 6
+/** The first hour that each part of the day can have. At night, an earlier one lies after midnight. */
+const FIRST_HOURS = [
+  [hasAnyOf('evening'), 4],
+  [hasAnyOf('last night, tonight'), 6],
+  [hasAnyOf('afternoon'), 1],
+] as const
+const LAST_AFTERNOON_HOUR = 6
 
-/** "9:40 last night" is 21:40, although other words may stand between the two. */
+/** Whether "9:40" is 21:40, because "last night" stands somewhere in the statement. */
+export function isAfterNoon(written: string, stated: string): boolean {
+  const hour = Number(/^([1-9]|1[01])(?:[:.]\d\d)?$/.exec(written)?.[1])
+  const told = stated.replace(/\bgood (?:morning|afternoon|evening)/gi, '')
+  const first = FIRST_HOURS.find(([isNamed]) => isNamed(told))?.[1]
+  if (first === undefined || isEarly(told)) return false
+  return hour >= first && (first > 1 || hour <= LAST_AFTERNOON_HOUR)
+}
+
 export function inPartOfDay(time: ScannedValue, stated: string): ScannedValue {
   const written = time.parts?.time ?? ''
-  const hour = Number(/^([1-9]|1[01])(?:[:.]\d\d)?$/.exec(written)?.[1])
-  const first = words(stated).includes('afternoon') ? 1 : FIRST_EVENING_HOUR
-  return isLate(stated) && !isEarly(stated) && hour >= first
-    ? { ...time, parts: { ...time.parts, time: `${written}pm` } }
-    : time
+  return isAfterNoon(written, stated) ? { ...time, parts: { ...time.parts, time: `${written}pm` } } : time
 }

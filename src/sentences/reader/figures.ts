@@ -2,6 +2,7 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { isGuest } from '../../core/access/viewer.ts'
+import type { ScannedValue } from '../../core/read/values.ts'
 import { unlessRefused } from '../../core/refusal.ts'
 import { compact } from '../../core/reply.ts'
 import { withoutMentions } from '../../format/mentions.ts'
@@ -22,10 +23,16 @@ import { hasTime, isTimed, namesDay, valuesIn } from '../../values/values.ts'
 import { chanceOfMeaning, surelyMeans } from '../models/review.ts'
 import { findCorrection } from './correction.ts'
 import { CORRECTS, OUTAGE, UNSURE } from './cues.ts'
+import { doubtedValues } from './doubt.ts'
 import { clausesOf, edgesIn } from './edges.ts'
 import { findOutages } from './first-report.ts'
+import { wholeReadings } from './readings.ts'
 import type { Scene } from './scene.ts'
 import { splitMessage } from './split.ts'
+import { onDay, toldDay } from './told-day.ts'
+import { statedPercent } from './told-share.ts'
+import { wholeShare } from './unmarked-share.ts'
+import { statedTimes, unplacedValues } from './unplaced.ts'
 import { causeBeside, ledInLine, onlyPromises } from './words.ts'
 
 /** A report without times of day is most likely about an outage that its day already has. */
@@ -103,7 +110,7 @@ async function knownFigures(incident: Incident, { turn }: Scene): Promise<Figure
 }
 
 /** Of several, it's the one that the words point at, or else the latest that lacks a value. */
-function incidentMeant({ incidents, stated }: Scene): Incident | undefined {
+export function incidentMeant({ incidents, stated }: Scene): Incident | undefined {
   if (incidents.length === 1) return incidents[0]
   const { ordinal, incident } = pointerIn(stated)
   if (ordinal !== undefined) return incidents[ordinal]
@@ -115,12 +122,47 @@ function incidentMeant({ incidents, stated }: Scene): Incident | undefined {
 const isAnswer = ({ stated }: Scene): boolean =>
   !UNSURE.test(stated) && (!hasOtherTopic(stated) || chanceOfMeaning(stated, ['outage', 'start', 'end', 'share']) > 0.7)
 
+/** A corrected share is mostly within this factor of the old one. */
+const NEAR_FACTOR = 1.25
+
+/** Whether a single phase gets both another time and quite another share, where it had one. */
+function changesBoth(known: Figures, next: Figures): boolean {
+  const [before] = known.phases
+  const [after, other] = next.phases
+  if (!before?.share.isStated || !after || other) return false
+  const percents = [before.share, after.share].map(statedPercent)
+  const isFar = Math.max(...percents) > NEAR_FACTOR * Math.min(...percents)
+  return isFar && !isDeepStrictEqual(statedTimes(known), statedTimes(next))
+}
+
+/** What cue words have read gives way to a reading that uses more of the values. A time with a share of its own marks a phase. */
+function likeliestFigures(scene: Scene, known: Figures): Figures | undefined {
+  const { stated, turn } = scene
+  const byCues = findCorrection(scene, known)
+  if (!byCues) return undefined
+  const whole = hasTime(stated) ? wholeShare(stated, known) : undefined
+  const isPhase = !CORRECTS.test(stated) && (changesBoth(known, byCues) || whole !== undefined)
+  const leftOut = (figures: Figures): readonly ScannedValue[] => doubtedValues(stated, [known, figures], scene)
+  const values = unplacedValues(stated, [known], turn.clock)
+  const [reading] = wholeReadings({ stated, values, whole }, known, turn.clock)
+  const isBetter = reading && (isPhase || leftOut(reading.figures).length < leftOut(byCues).length)
+  const figures = isBetter ? reading.figures : byCues
+  const day = leftOut(figures).some(({ kind }) => kind === 'day') && toldDay(stated, turn.clock)
+  return day && !isRunning(figures) ? onDay(figures, day, turn.clock) : figures
+}
+
+/** A share of users and the same share of requests cost the same. */
+const isSame = (a: Figures, b: Figures): boolean => {
+  const bare = ({ phases }: Figures): unknown => phases.map((each) => ({ ...each, share: { ...each.share, of: '' } }))
+  return isDeepStrictEqual(bare(a), bare(b))
+}
+
 async function corrections(scene: Scene): Promise<Finding[]> {
   if (onlyPromises(scene.typed)) return []
   const incident = incidentMeant(scene)
   const known = incident && (await knownFigures(incident, scene))
-  const figures = known && findCorrection(scene, known)
-  if (!incident || !figures || isDeepStrictEqual(figures.phases, known.phases)) return []
+  const figures = known && likeliestFigures(scene, known)
+  if (!incident || !figures || isSame(figures, known)) return []
   const settles = known === incident && isAnswer(scene) && onlyFills(incident, figures)
   return [
     { kind: 'figures', incident, figures, isBacked: true, settles },
@@ -128,9 +170,11 @@ async function corrections(scene: Scene): Promise<Finding[]> {
   ]
 }
 
-/** A line for the timeline that puts the outage's start or end at another time than the record does. */
-export async function edgeInLine(scene: Scene): Promise<Finding[]> {
+/** A labelled line may tell of the thread's first outage, or put its start or end at another time than the record does. */
+export async function figuresInLine(scene: Scene): Promise<Finding[]> {
   const [line, other] = linesToKeep(scene.typed)
+  const mayBeFirst = line && !other && ['impact', 'note'].includes(line.kind) && scene.incidents.length === 0
+  if (mayBeFirst && scene.named.length > 0) return (await figuresIn(scene)).filter(({ kind }) => kind === 'outage')
   if (!line || other || !['timeline', 'note'].includes(line.kind)) return []
   const { start, end } = edgesIn(line.text)
   const tellsEdge = start?.isNamed || end?.isNamed || (hasTime(line.text) && surelyMeans(line.text, 'start', 'end'))

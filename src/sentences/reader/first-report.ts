@@ -1,11 +1,14 @@
 // Reads the first report of an outage. It takes one clear range or length, or the times that cue words pick, and leaves the rest open.
 
+import type { Clock } from '../../core/read/values.ts'
 import { unlessRefused } from '../../core/refusal.ts'
+import { hasAnyOf } from '../../documents/terms.ts'
+import { retimed } from '../../incidents/correct.ts'
 import type { NewOutage } from '../../incidents/findings/finding.ts'
 import type { Affected } from '../../incidents/log/affected.ts'
 import { figuresOf } from '../../incidents/log/given.ts'
 import { checkTimes, exactly, failingPhase, noonOf, shareOf, UNKNOWN_SHARE } from '../../record/phases.ts'
-import { isRunning as goesOn } from '../../record/size.ts'
+import { isRunning as goesOn, startOf } from '../../record/size.ts'
 import type { Figures, Phase, Share, TimedPhase } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { todayOf } from '../../values/day.ts'
@@ -25,13 +28,19 @@ import { SYMPTOM } from '../../values/timeline/words.ts'
 import { blankOut, hasTime, isShare, namesDay, valuesIn } from '../../values/values.ts'
 import { chanceOfMeaning, surelyMeans } from '../models/review.ts'
 import { GOES_ON, OURS, OUTAGE, PAST, UNSURE } from './cues.ts'
-import { type Edge, edgesIn, inPartOfDay, lastedIn } from './edges.ts'
+import { clausesOf, type Edge, edgesIn, inPartOfDay, isAfterNoon, lastedIn } from './edges.ts'
 import { inParts } from './parts.ts'
 import type { Scene } from './scene.ts'
-import { hasReadDay, isDayOfOutage, onDay, toldDay } from './told-day.ts'
+import { hasReadDay, isDayOfOutage, namesEarlierDay, onDay, toldDay } from './told-day.ts'
 import { deniedSuccess, saysDown } from './told-share.ts'
 import { isAboutUs, isPresent, tellsOfTrouble } from './trouble.ts'
 import { hitsEverybody } from './unmarked-share.ts'
+
+const namesPart = hasAnyOf('region, zone, az, shard')
+
+/** In "the EU region was down", only a part was. */
+const isOfPart = (stated: string): boolean =>
+  clausesOf(stated).some((clause) => saysDown(clause) && namesPart(clause)) && !EVERYBODY.test(stated)
 
 /** "Down" means everybody, unless some share stands beside it. */
 function shareIn({ stated, report, asksToLog }: Scene): Share {
@@ -40,15 +49,19 @@ function shareIn({ stated, report, asksToLog }: Scene): Share {
   if (shares.length > 1 || vagueShares(stated).length > 0) return UNKNOWN_SHARE
   if (percent !== undefined && percent > 0 && percent <= 100) return shareOf({ percent, ...(of && { of }) })
   const isTotal = asksToLog || saysDown(stated) || EVERYBODY.test(stated) || hitsEverybody(stated)
-  return shares.length === 0 && isTotal ? shareOf({}) : UNKNOWN_SHARE
+  return shares.length === 0 && isTotal && !isOfPart(stated) ? shareOf({}) : UNKNOWN_SHARE
 }
+
+/** Beside an earlier day, the present tense only tells of a running outage with a word such as "since" or "still". */
+const isGoingOn = (stated: string, clock: Clock): boolean =>
+  isPresent(stated) && (!namesEarlierDay(stated, clock) || GOES_ON.test(stated) || words(stated).includes('since'))
 
 /** The outages whose times leave no doubt. One that has a share of its own keeps it. */
 function clearFigures(scene: Scene): Figures[] {
   const { report, turn, stated } = scene
   const hasOtherTimes = stampsIn(stated).length > 2 * report.outages.length
   const hasOpenTime = hasOtherTimes || report.problem !== undefined || report.doubts.some(hasTime)
-  const isGuessedRunning = report.outages.some(({ running }) => running) && !isPresent(stated)
+  const isGuessedRunning = report.outages.some(({ running }) => running) && !isGoingOn(stated, turn.clock)
   if (hasOpenTime || isGuessedRunning) return []
   const share = shareIn(scene)
   const hasOwnShares = report.outages.length > 1 && report.outages.some(({ percent }) => percent !== undefined)
@@ -66,8 +79,18 @@ function clearFigures(scene: Scene): Figures[] {
 /** A day that stands apart from the times goes for them too, if it's the outage's. */
 function onToldDay(figures: Figures, { stated, report, turn: { clock } }: Scene): Figures {
   const day = toldDay(stated, clock)
-  const hasDay = goesOn(figures) || hasReadDay(report)
+  const hasDay = goesOn(figures) || (hasReadDay(report) && !words(report.when).includes('last'))
   return day && !hasDay && isDayOfOutage(stated) ? onDay(figures, day, clock) : figures
+}
+
+/** The same for the half of the day. */
+function inToldHalf(figures: Figures, { stated, turn: { clock, now } }: Scene): Figures {
+  const [range, other] = valuesIn(stated).filter(({ kind }) => kind === 'range')
+  const isMorning = localOf(startOf(figures), clock.zone).hour < 12
+  if (!range || other || !isMorning || !isAfterNoon(range.parts?.fromTime ?? '', stated)) return figures
+  const later = (at: Ms): Ms => localOf(at, clock.zone).add({ hours: 12 }).epochMilliseconds
+  const phases = figures.phases.map((phase) => (phase.kind === 'timed' ? retimed(phase, later) : phase))
+  return startOf({ phases }) < now && !/am\b/i.test(range.text) ? { ...figures, phases } : figures
 }
 
 /** An outage that began this recently, and of which nobody speaks in the past, isn't over. */
@@ -93,7 +116,7 @@ export function phaseByEdges(
   if (from !== undefined && to !== undefined)
     return to > from ? { kind: 'timed', start: exactly(from), end: exactly(to), isRunning: false, share } : undefined
   if (from !== undefined) {
-    const isRunning = isPresent(stated) || (now - from <= RECENT_MS && !PAST.test(stated))
+    const isRunning = isGoingOn(stated, clock) || (now - from <= RECENT_MS && !PAST.test(stated))
     const end = { low: isRunning ? now : from, high: null, isStated: false }
     return { kind: 'timed', start: exactly(from), end, isRunning, share }
   }
@@ -134,7 +157,8 @@ function soundsLikeReport({ stated, asked, turn, named }: Scene): boolean {
   const isSentence = words(withoutValues(stated)).length > 1 || sloNamesIn(stated, turn.slos).length > 0
   if (!isPlaced(stated) || !isSentence || isPresent(stated) || !surelyMeans(stated, 'outage', 'start', 'end'))
     return false
-  const isOfSlo = named.length > 0 && chanceOfMeaning(stated, ['outage']) >= BEYOND_DOUBT
+  const hasRange = valuesIn(stated).some(({ kind }) => kind === 'range')
+  const isOfSlo = named.length > 0 && chanceOfMeaning(stated, ['outage']) >= (hasRange ? LIKELY : BEYOND_DOUBT)
   const { start, end } = edgesIn(stated)
   return (
     isOfSlo || !hasOtherTopic(unnamed) || start?.isNamed === true || (end?.isNamed === true && tellsOfTrouble(stated))
@@ -151,7 +175,7 @@ function openPhase(scene: Scene): Phase | undefined {
   const isFeltOnDay = isAboutUs(scene) && !isPresent(stated) && toldDay(stated, turn.clock) && SYMPTOM.test(stated)
   if (!isPlainOutage(scene) && !isFeltOnDay && !isReport) return undefined
   // "It just went down" has no end.
-  if (isPresent(stated) || (!PAST.test(stated) && valuesIn(stated).length === 0))
+  if (isGoingOn(stated, turn.clock) || (!PAST.test(stated) && valuesIn(stated).length === 0))
     return { ...failingPhase(turn.now, turn.clock), share }
   // Whoever gives a share and no period is in the middle of telling of one outage.
   const isRecent = hasTime(stated) || (share.isStated && valuesIn(stated).length > 0 && valuesIn(stated).every(isShare))
@@ -217,7 +241,7 @@ function mayBeReport(scene: Scene): boolean {
 export function findOutages(scene: Scene): NewOutage[] {
   const { stated, turn } = scene
   if (!mayBeReport(scene)) return []
-  const clear = clearFigures(scene).map((figures) => onToldDay(figures, scene))
+  const clear = clearFigures(scene).map((figures) => inToldHalf(onToldDay(figures, scene), scene))
   const open = clear.length === 0 ? openPhase(scene) : undefined
   const all: Figures[] = open ? [{ phases: [open], failed: null, counts: 'yes' }] : clear
   const parted = all.length === 1 ? all.map((figures) => inParts(scene, figures)) : all

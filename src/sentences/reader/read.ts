@@ -2,6 +2,7 @@
 
 import { sloCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
+import type { Part } from '../../core/parts.ts'
 import { confirmation, Refusal, unlessBug, unlessRefused } from '../../core/refusal.ts'
 import { type Candidate, questionCandidate } from '../../core/typed/candidate.ts'
 import { withoutMentions } from '../../format/mentions.ts'
@@ -9,8 +10,6 @@ import { changeCall } from '../../incidents/buttons.ts'
 import type { Finding } from '../../incidents/findings/finding.ts'
 import { affectedBy } from '../../incidents/log/affected.ts'
 import { incidentName } from '../../record/describe.ts'
-import { isRunning } from '../../record/size.ts'
-import { todayOf, weekdayText } from '../../values/day.ts'
 import { hasOtherTopic } from '../../values/outage/vocabulary.ts'
 import { linesToKeep } from '../../values/review/labels.ts'
 import { words } from '../../values/scan/words.ts'
@@ -21,15 +20,16 @@ import { asksAboutPaste } from '../alerts/pasted.ts'
 import { asksOfReview, surelyMeans } from '../models/review.ts'
 import { respelled } from '../respell.ts'
 import { findCorrection, plansPart } from './correction.ts'
-import { CORRECTS, WIDER } from './cues.ts'
-import { edgeInLine, figuresIn, linesBeside } from './figures.ts'
+import { CORRECTS, WHAT_IF, WIDER } from './cues.ts'
+import { askWhatIsLeftOut, askWhetherItChanges, readingChoices } from './doubt.ts'
+import { figuresIn, figuresInLine, incidentMeant, linesBeside } from './figures.ts'
 import { findOutages } from './first-report.ts'
 import { hasSeveralShares } from './parts.ts'
 import { reportQuestion } from './possible-report.ts'
 import { isRelapse } from './relapse.ts'
 import { objectiveIn, openScene, type Scene } from './scene.ts'
 import { splitMessage } from './split.ts'
-import { firstDayOf, hasReadDay, namesOnlyHoliday, toldDays } from './told-day.ts'
+import { namesOnlyHoliday } from './told-day.ts'
 import { findTrouble, isBareReport, tellsOfTrouble } from './trouble.ts'
 import { detectionQuestion, keepCall, onlyPromises } from './words.ts'
 
@@ -41,6 +41,8 @@ export interface Statements {
   readonly rest: string
   /** What becomes of it if it turns out to ask nothing that Nines knows. */
   readonly otherwise?: Candidate | undefined
+  /** A question about the values that nothing has used, for below the reply. */
+  readonly doubt?: readonly Part[] | undefined
 }
 
 /** Whether it has a value that an outage may have. A length of days is mostly a setting's. */
@@ -52,12 +54,17 @@ const hasFigure = (stated: string): boolean =>
       (value.kind === 'number' && CORRECTS.test(stated) && (tellsOfTrouble(stated) || !hasOtherTopic(stated))),
   )
 
-function askWhichValue({ incidents, turn }: Scene): Candidate {
-  const choices = incidents
-    .slice(-3)
-    .map((each) => ({ label: `Change ${incidentName(each, turn)}`, call: changeCall(each) }))
-  const message = "I can't tell what that corrects, so I've changed nothing. Do you want to put it into the form?"
-  return questionCandidate(new Refusal('guess', message).offering(choices))
+function askWhichValue(scene: Scene): Candidate {
+  const { incidents, stated, turn } = scene
+  const meant = incidentMeant(scene)
+  const readings = meant ? readingChoices(stated, meant, scene, meant) : []
+  const forms = (readings.length > 0 && meant ? [meant] : incidents.slice(-3)).map((each) => ({
+    label: `Change ${incidentName(each, turn)}`,
+    call: changeCall(each),
+  }))
+  const ask = readings.length > 0 ? 'What should it be?' : 'Do you want to put it into the form?'
+  const message = `I can't tell what that corrects, so I've changed nothing. ${ask}`
+  return questionCandidate(new Refusal('guess', message).offering([...readings, ...forms]))
 }
 
 /** Such as "those times are CET". */
@@ -142,15 +149,21 @@ function withTarget(scene: Scene, text: string): Statements {
 const WHICH_DATE = "I don't know that day's date, so I've kept nothing. Tell me again with the date."
 const DATED_EXAMPLE = '/slo log 26 March 14:00-14:30'
 
-/** In "we deployed yesterday, and it was down 9:00-9:30", the day may be the outage's too. */
-function dayQuestion({ stated, report, turn: { clock } }: Scene, found: readonly Finding[]): Candidate | undefined {
-  const [outage, other] = found.filter((each) => each.kind === 'outage')
-  const days = toldDays(stated, clock).filter((each) => todayOf(clock).until(each).days <= 0)
-  const [day] = days
-  if (!outage || other || !day || isRunning(outage.figures)) return undefined
-  if (days.some((each) => each.equals(firstDayOf(outage.figures, clock))) || hasReadDay(report)) return undefined
-  const question = `Was the outage on ${weekdayText(day, todayOf(clock))}?`
-  return questionCandidate(confirmation(question, sloCall('edit', { when: day.toString() })))
+/** Several outages in one message share its values, so only a single one is checked. */
+function doubtAbout(found: readonly Finding[], scene: Scene): Part[] {
+  const [only, other] = found.filter((each) => each.kind === 'outage' || each.kind === 'figures')
+  if (!only || other) return []
+  return askWhatIsLeftOut(only.kind === 'outage' ? [only.figures] : [only.incident, only.figures], scene)
+}
+
+/** An order such as "make it nine minutes" may be a correction too, but a question isn't. */
+function doubtBeside(scene: Scene, text: string): Part[] {
+  const { stated, asked, incidents, turn } = scene
+  const incident = incidentMeant(scene) ?? incidents.at(-1)
+  const isOrder = asked !== '' && !text.includes('?') && !asksOfReview(text) && !WHAT_IF.test(text)
+  const told = isOrder ? `${stated} ${asked}`.trim() : stated
+  if (!incident || told === '' || onlyPromises(text) || turn.context.asker.forwarded !== undefined) return []
+  return askWhetherItChanges(told, incident, scene)
 }
 
 /** Undefined if the message can't be about an outage. */
@@ -173,7 +186,7 @@ export async function readStatements(text: string, context: Context): Promise<St
   const scene = await sceneOf(text, context)
   if (!scene) return { findings: [], rest: text }
   if (scene.review && !text.includes('?') && linesToKeep(text).length > 0)
-    return { findings: await edgeInLine(scene), write: { call: sloCall('note', { text }) }, rest: '' }
+    return { findings: await figuresInLine(scene), write: { call: sloCall('note', { text }) }, rest: '' }
   if (targetsIn(scene.review ? scene.stated : text).length > 0) return withTarget(scene, text)
 
   const write = zoneQuestion(scene)
@@ -181,7 +194,7 @@ export async function readStatements(text: string, context: Context): Promise<St
     return { findings: [], rest: '', write: questionCandidate(new Refusal('bad-date', WHICH_DATE, DATED_EXAMPLE)) }
   const found = write || scene.stated === '' ? [] : await figuresIn(scene)
   if (found.length > 0)
-    return { findings: found, rest: onlyTells(scene.asked) ? '' : scene.asked, write: dayQuestion(scene, found) }
+    return { findings: found, rest: onlyTells(scene.asked) ? '' : scene.asked, doubt: doubtAbout(found, scene) }
   const findings = await findTrouble(scene)
   if (findings.length > 0 && isBareReport(scene)) return { findings, rest: '' }
   const unsure = !write && findings.length === 0 && reportQuestion(scene)
@@ -190,13 +203,23 @@ export async function readStatements(text: string, context: Context): Promise<St
   const kept = write ? { write } : wordsOf(scene, text)
   const [incident] = scene.incidents
   const lines = incident && scene.asked !== '' && !kept.write ? await linesBeside(scene, incident.startsAt) : []
-  return { findings: [...findings, ...lines], rest: lines.length > 0 ? scene.asked : rest, ...kept }
+  const doubt = kept.write?.ask || findings.length > 0 ? [] : doubtBeside(scene, text)
+  return { findings: [...findings, ...lines], rest: lines.length > 0 ? scene.asked : rest, ...kept, doubt }
 }
 
-/** For a labelled line, which is kept as it is: the suggestion that it makes if it tells of another start or end. */
-export async function readEdgeInLine(text: string, context: Context): Promise<Finding[]> {
+/** For a labelled line, which is kept as it is: the outage, or the other start or end, that it tells of. */
+export async function readFiguresInLine(text: string, context: Context): Promise<Finding[]> {
   const scene = hasTime(text) ? await sceneOf(text, context) : undefined
-  return scene ? edgeInLine(scene) : []
+  return scene ? figuresInLine(scene) : []
+}
+
+/** For a paste that has been saved: the question whether it was on a day that only stands beside its times. */
+export async function readDayBeside(text: string, context: Context): Promise<Part[]> {
+  const beside = text.split('\n').filter((line) => !hasTime(line) && linesToKeep(line).length === 0)
+  const hasDay = beside.some((line) => valuesIn(line).some(namesDay))
+  const scene = hasDay ? await sceneOf(beside.join('\n'), context) : undefined
+  const incident = scene?.incidents.at(-1)
+  return scene && incident ? askWhetherItChanges(scene.stated, incident, scene) : []
 }
 
 /** Only the trouble that a message tells of, for when the assistant answers it and no reading has found anything. */

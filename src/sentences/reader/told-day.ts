@@ -34,14 +34,29 @@ function beginsAfterMidnight(stated: string): boolean {
   return SMALL_HOURS.test(time ?? `${fromTime} ${toTime}`)
 }
 
-/** The small hours of a night are on the day after it. */
-export const toldDays = (stated: string, clock: Clock): Day[] =>
-  valuesIn(withoutDenied(stated)).flatMap((value) => {
-    const text = dayText(value)
-    const day = text && unlessRefused(() => dayOf(text, clock))
-    if (!day) return []
-    return words(text).includes('night') && beginsAfterMidnight(stated) ? day.add({ days: 1 }) : day
-  })
+/** The small hours of a night are on the day after it, and nobody calls yesterday "last Wednesday". */
+function dayIn(value: ScannedValue, stated: string, clock: Clock): Day | undefined {
+  const text = dayText(value)
+  const day = text && unlessRefused(() => dayOf(text, clock))
+  if (!day) return undefined
+  const said = words(text)
+  if (said.includes('night')) return beginsAfterMidnight(stated) ? day.add({ days: 1 }) : day
+  const isYesterday = day.until(todayOf(clock)).days === 1
+  return isYesterday && said[0] === 'last' && said[1]?.endsWith('day') ? day.subtract({ days: 7 }) : day
+}
+
+/** Undefined unless the value names a day that has begun. */
+export function pastDayOf(value: ScannedValue, stated: string, clock: Clock): Day | undefined {
+  const day = dayIn(value, stated, clock)
+  return day && todayOf(clock).until(day).days <= 0 ? day : undefined
+}
+
+const toldDays = (stated: string, clock: Clock): Day[] =>
+  valuesIn(withoutDenied(stated)).flatMap((value) => dayIn(value, stated, clock) ?? [])
+
+/** Whether it names a day before today, so that its outage is hardly still going on. */
+export const namesEarlierDay = (stated: string, clock: Clock): boolean =>
+  toldDays(stated, clock).some((day) => todayOf(clock).until(day).days < 0)
 
 /** Undefined unless all of its words for days mean the same one, which has begun. */
 export function toldDay(stated: string, clock: Clock): Day | undefined {

@@ -17,6 +17,12 @@ const LIKELY = 0.6
 
 export const percentOf = ({ value }: ScannedValue): number => Number(exact(100 * value))
 
+/** The share that failed, also if people give the one that was fine. */
+export function failedPercent(value: ScannedValue, stated: string): number {
+  const isGood = sideOf(stated.slice(0, value.from), stated.slice(value.to)) === 'good'
+  return isGood ? Number(exact(100 - percentOf(value))) : percentOf(value)
+}
+
 export const statedPercent = ({ low }: Share): number => Number(exact(100 * toNumber(shareRatio(low))))
 
 /** "Checkout hard down" has no verb. */

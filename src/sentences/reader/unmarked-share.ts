@@ -2,7 +2,7 @@
 
 import { hasAnyOf } from '../../documents/terms.ts'
 import { toNumber } from '../../math/rational.ts'
-import { shareRatio } from '../../record/size.ts'
+import { EVERYTHING, shareRatio } from '../../record/size.ts'
 import type { Figures } from '../../store/record.ts'
 import { words } from '../../values/scan/words.ts'
 import { cuesOf, END, START } from '../../values/timeline/cues.ts'
@@ -26,6 +26,16 @@ export function hitsEverybody(stated: string): boolean {
     surelyMeans(clause, 'share') &&
     cuesOf(clause).start >= START.fault
   return !hasException(stated) && !valuesIn(stated).some(isShare) && clausesOf(stated).some(isTotal)
+}
+
+const isEntire = hasAnyOf('entirely, full, total')
+
+/** "100%" if it says in words that everything failed, and less had until then. */
+export function wholeShare(stated: string, { phases }: Figures): string | undefined {
+  const last = phases.at(-1)?.share
+  const wasPartial = last?.isStated && last.low !== EVERYTHING
+  const saysAll = (isOfAll(stated) || isEntire(stated)) && !hasException(stated) && cuesOf(stated).end < END.works
+  return wasPartial && saysAll && !valuesIn(stated).some(isShare) ? '100%' : undefined
 }
 
 /** The old value says that the new one is a share. */

@@ -9,6 +9,7 @@ import { linesToKeep } from '../../values/review/labels.ts'
 import { wordSet } from '../../values/scan/chat-words.ts'
 import { words } from '../../values/scan/words.ts'
 import { severityIn } from '../../values/severity.ts'
+import { cuesOf } from '../../values/timeline/cues.ts'
 import { sentencesOf } from '../../values/timeline/lines.ts'
 import { withoutRecordingOffsets } from '../../values/timeline/recording.ts'
 import { stampsIn } from '../../values/timeline/stamps.ts'
@@ -62,8 +63,19 @@ function causeCall(stated: string): Call | undefined {
   return sloCall('note', { text: `note: ${before}\ncause: ${stated.slice(at)}` })
 }
 
+const hasDayAhead = (text: string): boolean => valuesIn(text).some(({ kind }) => kind === 'day') && !PAST.test(text)
+
 const isAction = (text: string): boolean =>
-  PROMISES.test(text) ? !surelyMeans(text, 'talk') : chanceOfMeaning(text, ['action']) >= 0.6
+  PROMISES.test(text)
+    ? !surelyMeans(text, 'talk')
+    : chanceOfMeaning(text, ['action']) >= (hasDayAhead(text) ? 0.25 : 0.5)
+
+/** What was tried in vain has the words of a fix too. One with a time of day goes into the timeline. */
+const isFix = (text: string): boolean =>
+  chanceOfMeaning(text, ['fix']) >= 0.7 &&
+  !(isHedged(text) || cuesOf(text).still || hasDayAhead(text) || FUTURE.test(text)) &&
+  !valuesIn(text).some(({ kind }) => kind === 'time' || kind === 'range') &&
+  !words(text).some((word) => word === 'no' || word === 'nothing' || /n'?t$/.test(word))
 
 const givesFigure = (clause: string): boolean =>
   (hasTime(clause) || valuesIn(clause).some(isShare)) && surelyMeans(clause, 'outage', 'start', 'end', 'share')
@@ -114,6 +126,8 @@ export function keepCall(stated: string): Call | undefined {
   const line = ledInLine(stated)
   if (line) return sloCall('note', line)
   if (isAction(stated) && count >= FEWEST_KEYWORDS) return actionsCall(stated)
+  if (count > 1 && isFix(stated) && !sentencesOf(stated).some(namesCause))
+    return sloCall('note', { kind: 'fix', text: stated })
   const cause = count >= FEWEST_KEYWORDS && causeCall(stated)
   if (cause) return cause
   const times = valuesIn(withoutRecordingOffsets(stated)).filter(({ kind }) => kind === 'time')

@@ -105,7 +105,7 @@ export const RECOVERED = any(
   "back (?:up|on-?line|in (?:service|business)|(?:to|at) (?:zero|~?\\d)|above|below|under|within|on its own|where)|(?:is|are|was|were|comes?|came|'s|'re|site|service|api|app|host|everything|all|now|be) (?:back|up)(?! (?:to|by|down|\\d))|^(?:back|up)$",
   nearPattern(
     BAD,
-    `${VANISHES}|back (?:to|at)|no longer|(?:below|under|within)(?= \\d| an? | the (?:threshold|slo))|(?:fall|fell|drop)\\w* back|(?:to|at|near) (?:0|zero)(?![.,]?\\d*[1-9])|(?:below|under|within|<) ?(?:\\S+ )?(?:threshold|slo|target|[01])`,
+    `${VANISHES}|back (?:to|at)|no longer|(?:below|under|within)(?= \\d| an? | the (?:threshold|slo))|(?:fall|fell|drop)\\w* back|(?:to|at|near) (?:0|zero)(?![.,]?\\d*[1-9])|(?<![\\d.,])0 ?%|(?:below|under|within|<) ?(?:\\S+ )?(?:threshold|slo|target|[01])`,
     4,
   ),
   nearPattern(GOOD, '(?:at|to|above) (?:100|99)|back|return\\w*'),

@@ -1,0 +1,107 @@
+// Asks about the values of a statement that the record doesn't show afterwards, with a button for each thing that they could mean.
+
+import { type Choice, defined, sloCall } from '../../core/call.ts'
+import { caveat, type Part, question, ranked } from '../../core/parts.ts'
+import type { Clock, ScannedValue } from '../../core/read/values.ts'
+import { quoted } from '../../core/refusal.ts'
+import { compact } from '../../core/reply.ts'
+import { capitalized, cut, listText } from '../../format/text.ts'
+import { changeCall } from '../../incidents/buttons.ts'
+import { refOf } from '../../incidents/find.ts'
+import { differenceText } from '../../incidents/suggestions.ts'
+import { figuresText, incidentName } from '../../record/describe.ts'
+import { isExact } from '../../record/size.ts'
+import type { Figures, Incident } from '../../store/record.ts'
+import { todayOf, weekdayText } from '../../values/day.ts'
+import { hasOtherTopic } from '../../values/outage/vocabulary.ts'
+import { valuesIn } from '../../values/values.ts'
+import { chanceOfMeaning, surelyMeans } from '../models/review.ts'
+import { CORRECTS, PAST } from './cues.ts'
+import { clausesOf } from './edges.ts'
+import { allReadings, type Reading } from './readings.ts'
+import type { Scene } from './scene.ts'
+import { tellsOfTrouble } from './trouble.ts'
+import { wholeShare } from './unmarked-share.ts'
+import { unplacedValues } from './unplaced.ts'
+
+const LONGEST_LABEL = 75
+const MOST_READINGS = 2
+
+const OF_FIGURES = ['outage', 'start', 'end', 'share'] as const
+const OF_OTHER_THINGS = ['event', 'detected', 'cause', 'fix', 'action'] as const
+
+/** A needless question costs a line, and a missed correction leaves a wrong figure. */
+const WORTH_ASKING = 0.15
+
+const isOfFigures = (text: string): boolean => chanceOfMeaning(text, OF_FIGURES) > 0.5
+const isOfOtherThings = (text: string): boolean => chanceOfMeaning(text, OF_OTHER_THINGS) > 0.5
+
+function mayBeOfOutage(value: ScannedValue, stated: string): boolean {
+  const clause = clausesOf(stated).find((each) => valuesIn(each).some(({ text }) => text === value.text)) ?? stated
+  // "Kim looks into it on Monday" means the next one.
+  if (value.kind === 'day' && hasOtherTopic(clause) && !PAST.test(stated) && !tellsOfTrouble(stated)) return false
+  if (isOfOtherThings(stated)) return false
+  if (isOfOtherThings(clause)) return valuesIn(stated).length === 1 && isOfFigures(stated)
+  return [clause, stated].some((text) => chanceOfMeaning(text, OF_FIGURES) >= WORTH_ASKING)
+}
+
+/** The values that may be the outage's, and aren't in any of these figures. */
+export const doubtedValues = (stated: string, all: readonly Figures[], { turn }: Scene): ScannedValue[] =>
+  unplacedValues(stated, all, turn.clock).filter((value) => CORRECTS.test(stated) || mayBeOfOutage(value, stated))
+
+function labelOf({ day, figures }: Reading, known: Figures, clock: Clock): string {
+  if (day) return `It was on ${weekdayText(day, todayOf(clock))}`
+  return cut(capitalized(differenceText(figures, known, clock)), LONGEST_LABEL)
+}
+
+/** Without `incident`, they're for the thread's, which is about to be saved. */
+export function readingChoices(stated: string, known: Figures, scene: Scene, incident?: Incident): Choice[] {
+  const { turn } = scene
+  const told = { stated, values: doubtedValues(stated, [known], scene), whole: wholeShare(stated, known) }
+  return allReadings(told, known, turn.clock)
+    .slice(0, MOST_READINGS)
+    .map((reading) => ({
+      label: labelOf(reading, known, turn.clock),
+      call: sloCall('edit', defined({ ...reading.values, incident: incident && refOf(incident) })),
+    }))
+}
+
+const valuesText = (values: readonly ScannedValue[]): string =>
+  listText(values.slice(0, 3).map(({ text }) => quoted(text))) || 'that'
+
+const buttonRow = (choices: readonly Choice[], { turn }: Scene): Part =>
+  ranked('answer', ...choices.map(({ label, call }) => turn.context.button(label, call)))
+
+/** "The share was double that" has no value that the scanner knows. */
+function mayChangeInWords(stated: string): boolean {
+  const values = valuesIn(stated)
+  if (values.some(({ kind }) => kind !== 'number')) return false
+  if (values.length > 0 && CORRECTS.test(stated)) return !surelyMeans(stated, 'cause', 'fix', 'action')
+  return surelyMeans(stated, 'start', 'share')
+}
+
+/** For a statement that has changed no figure of the thread's incident. */
+export function askWhetherItChanges(stated: string, incident: Incident, scene: Scene): Part[] {
+  const { turn } = scene
+  const values = doubtedValues(stated, [incident], scene)
+  if (values.length === 0 && !mayChangeInWords(stated)) return []
+  const choices = [
+    ...readingChoices(stated, incident, scene, incident),
+    { label: 'Change', call: changeCall(incident) },
+  ]
+  const name = incidentName(incident, turn)
+  const words = `Should ${valuesText(values)} change ${name}? So far I have: ${figuresText(incident, turn.clock)}.`
+  return compact([question(words), buttonRow(choices, scene)])
+}
+
+/** For figures that have been read, after those that there were. If a value is missing, the receipt asks already. */
+export function askWhatIsLeftOut(all: readonly Figures[], scene: Scene): Part[] {
+  const [figures, corrected] = all
+  const values = doubtedValues(scene.stated, all, scene)
+  if (!figures || values.length === 0) return []
+  const without = `That's without ${valuesText(values)}.`
+  if (corrected) return compact([caveat(without)])
+  const row = buttonRow(readingChoices(scene.stated, figures, scene), scene)
+  if (figures.phases.every(isExact)) return compact([question(`${without} Is it right?`), row])
+  return compact([caveat(values.some(({ kind }) => kind === 'day') && without), row])
+}

@@ -1,0 +1,112 @@
+// Without a model, a day, time, length or share that the record doesn't show afterwards gets a question.
+
+import { expect, test } from 'vitest'
+import { openTeam } from '../support/team.ts'
+
+const IN_THREAD = { thread: 'T' }
+
+async function openReview(report: string) {
+  const team = await openTeam()
+  await team.say('/slo set checkout 99.9 30d')
+  const first = await team.say(report, IN_THREAD)
+  return { team, first, say: (text: string) => team.say(text, IN_THREAD) }
+}
+
+const REPORT = 'checkout failed for 20% of requests on Monday 10:00-10:40'
+
+test.each([
+  [
+    'Final number is 23%, that shard is a bit busier than the rest.',
+    'Share 20% of requests → 23%',
+    '3 May 10:00 UTC, 23%',
+  ],
+  ["I've got my weekend muddled, it was the Sunday.", 'It was on Sun 2 May', '40 minutes, 2 May 10:00 UTC'],
+  ['It went on 20 minutes more than I wrote.', 'End 10:40 → 11:00', '1 hour, 3 May 10:00 UTC'],
+  ['Make it nine minutes.', 'End 10:40 → 10:09', '9 minutes, 3 May 10:00 UTC'],
+])('"%s" changes nothing, and is one press from its figure', async (said, label, figures) => {
+  const { team, say } = await openReview(REPORT)
+  const asked = await say(said)
+  expect((await say('/slo incidents')).text).toContain('40 minutes')
+  expect((await team.press(asked, label)).text).toContain(figures)
+})
+
+test('a change in words that have no value gets the form', async () => {
+  const { say } = await openReview(REPORT)
+  const asked = await say("The share was double that, I'd only counted one region.")
+  expect(asked.text).toContain('Should that change #1 on checkout?')
+  expect(asked.buttons.map(({ label }) => label)).toContain('Change')
+})
+
+test.each([
+  'db cpu pinned at 95%',
+  'rolled back at 10:15',
+  'We spent 20 minutes chasing a DDoS that did not exist.',
+  'Bianca is drafting the merchant notice for Friday.',
+])('"%s" is about something else, and gets no question', async (said) => {
+  const { say } = await openReview(REPORT)
+  expect((await say(said)).text).not.toContain('?')
+})
+
+test.each([
+  [
+    'There was a tail: 5% kept failing until 11:00 from cached DNS.',
+    '1 hour in 2 phases, 3 May 10:00 UTC, 20%, then 5%',
+  ],
+  ['then it fell over completely until 10:50', '50 minutes in 2 phases, 3 May 10:00 UTC, 20%, then 100%'],
+  ['it had been limping before that, 5% errors from 09:50', '50 minutes in 2 phases, 3 May 09:50 UTC, 5%, then 20%'],
+])('a time with a share of its own is offered as a phase: "%s"', async (said, figures) => {
+  const { say } = await openReview(REPORT)
+  expect((await say(said)).text).toContain(`Should I change #1 on checkout: ${figures}`)
+})
+
+test('a correction uses the day beside its time', async () => {
+  const { say } = await openReview('checkout was down for 20 minutes')
+  expect((await say('This was yesterday, starting at 3pm.')).text).toContain('20 minutes, yesterday 15:00 UTC')
+})
+
+test("a first report says which day it hasn't used", async () => {
+  const { team, first } = await openReview('A week ago today checkout refused all orders from 08:30.')
+  expect(first.text).toContain("That's without “7 days ago”")
+  expect((await team.press(first, 'It was on Thu 29 Apr')).text).toContain('29 Apr 08:30')
+})
+
+test('a share that a first report leaves open is a button', async () => {
+  const { team, first } = await openReview('About 45 min of checkout errors on Tuesday, 15% or so.')
+  expect((await team.press(first, '45 minutes, 4 May, 15% affected')).text).toContain('6.8 spent')
+})
+
+test.each([
+  ['Checkout was down last Wednesday, 11:00 to 11:25.', '25 minutes, 28 Apr 11:00 UTC'],
+  ['On Tuesday checkout was down from 5:30 to 6:20. I mean in the evening.', '50 minutes, 4 May 17:30 UTC'],
+  ['Good afternoon! Checkout was down yesterday from 3:00 to 3:20.', '20 minutes, yesterday 03:00 UTC'],
+  ['the EU region was down 13:00-14:10 today', '70 minutes, today 13:00 UTC, an unknown share'],
+  ['Context: checkout was down on Saturday from midnight to 01:40.', '1 May 00:00 UTC'],
+])('"%s" is on the record as told', async (report, figures) => {
+  expect((await openReview(report)).first.text).toContain(figures)
+})
+
+test('a day below a pasted timeline is asked about', async () => {
+  const { team, first } = await openReview(
+    '10:00 checkout down\n10:05 paged\n10:30 checkout is back up\nThat was on Tuesday.',
+  )
+  expect((await team.press(first, 'It was on Tue 4 May')).text).toContain('30 minutes, 4 May 10:00 UTC')
+})
+
+test("an SLO's name with a range is never taken for a what-if", async () => {
+  const { first } = await openReview("G'day, checkout carked it Saturday, 14:00 till 15:30.")
+  expect(first.text).not.toContain('what-if')
+  expect(first.text).toMatch(/outage of checkout\?|unconfirmed/)
+})
+
+test('a fix is kept as one, but not what was tried in vain', async () => {
+  const { say } = await openReview(REPORT)
+  expect((await say('Pinning the previous version solved it.')).text).toContain('fix 1')
+  expect((await say("Restarting the pods didn't help.")).text).not.toContain('fix 2')
+})
+
+test("a name in an action's words is offered as its owner", async () => {
+  const { team, say } = await openReview(REPORT)
+  const added = await say('action: the load test before the next sale is with Zainab')
+  expect(added.text).toContain('no owner')
+  expect((await team.press(added, 'Assign to Zainab')).answer.lines[0].owner).toBe('Zainab')
+})
