@@ -33,13 +33,7 @@ import { quotesStranger } from './sentences/alerts/pasted.ts'
 import { readAlertQuestion } from './sentences/alerts/read.ts'
 import { withOnlyBudget } from './sentences/only-budget.ts'
 import { asReport } from './sentences/plain-forms/announcement.ts'
-import {
-  readDayBeside,
-  readFiguresInLine,
-  readStatements,
-  readTrouble,
-  type Statements,
-} from './sentences/reader/read.ts'
+import { readDoubt, readFiguresInLine, readStatements, readTrouble, type Statements } from './sentences/reader/read.ts'
 import { tellsOfTrouble } from './sentences/reader/trouble.ts'
 import {
   readExact,
@@ -99,11 +93,8 @@ async function answerExact(exact: Candidate, text: string, turn: AnswerTurn): Pr
   const figures = writes && read.call.form === 'note' ? await readFiguresInLine(text, context) : []
   const receipt = writes ? await keep(figures, text, turn) : await holdFor(text, turn)
   const answered = await withReceipt(await answerCall(read, afterReceipt(turn, receipt)), receipt, turn)
-  if (!writes || read.call.form !== 'timeline') return answered
-  return withDoubt(
-    answered,
-    await readDayBeside(text, { ...context, thread: { ...context.thread, ...answered.changes } }),
-  )
+  if (!writes || receipt || !['timeline', 'note'].includes(read.call.form)) return answered
+  return withDoubt(answered, await readDoubt(text, { ...context, thread: { ...context.thread, ...answered.changes } }))
 }
 
 async function withoutModel(text: string, turn: AnswerTurn): Promise<Answered> {

@@ -139,7 +139,8 @@ const IN_THE_PAST: readonly Spelling[] = [
   }),
   spelling(`(?:this )?${WEEKDAY}s?`, ({ today }, name) => onOrBefore(today, weekdayNumber(name))),
   // "Last Friday", said on a Friday, is a week ago.
-  spelling(`last ${WEEKDAY}s?`, ({ today }, name) => onOrBefore(today.subtract({ days: 1 }), weekdayNumber(name))),
+  // Nobody calls yesterday "last Wednesday".
+  spelling(`last ${WEEKDAY}s?`, ({ today }, name) => onOrBefore(today.subtract({ days: 2 }), weekdayNumber(name))),
   spelling(`(?:last |this )?${WEEKDAY}s? (?:of )?last week`, ({ today }, name) =>
     inWeek(today, weekdayNumber(name), -1),
   ),

@@ -30,6 +30,16 @@ test.each([
   expect((await team.press(asked, label)).text).toContain(figures)
 })
 
+test.each([
+  'nginx log has the first 502 at 09:56, go with that over pingdom',
+  "and the pod wasn't deleted until 10:55 so extend to then",
+  'shift both times 5 min earlier, I was going by the slack messages',
+  'impact: 60% until 10:20, 95% after that',
+])('"%s" is kept, but not without a question', async (said) => {
+  const { say } = await openReview(REPORT)
+  expect((await say(said)).text).toMatch(/Should .* change #1 on checkout/)
+})
+
 test('a change in words that have no value gets the form', async () => {
   const { say } = await openReview(REPORT)
   const asked = await say("The share was double that, I'd only counted one region.")
@@ -50,9 +60,9 @@ test.each([
 test.each([
   [
     'There was a tail: 5% kept failing until 11:00 from cached DNS.',
-    '1 hour in 2 phases, 3 May 10:00 UTC, 20%, then 5%',
+    '1 hour in 2 phases, 3 May 10:00 UTC, 20% of requests, then 5%',
   ],
-  ['then it fell over completely until 10:50', '50 minutes in 2 phases, 3 May 10:00 UTC, 20%, then 100%'],
+  ['then it fell over completely until 10:50', '50 minutes in 2 phases, 3 May 10:00 UTC, 20% of requests, then 100%'],
   ['it had been limping before that, 5% errors from 09:50', '50 minutes in 2 phases, 3 May 09:50 UTC, 5%, then 20%'],
 ])('a time with a share of its own is offered as a phase: "%s"', async (said, figures) => {
   const { say } = await openReview(REPORT)

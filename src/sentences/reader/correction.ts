@@ -53,6 +53,9 @@ function edgeValues({ stated, turn }: Scene, known: Figures): NewValues {
     const isMeant = isNamed || CORRECTS.test(stated) || was === undefined || (at - was) * outwards > 0
     return isMeant ? utcText(at) : undefined
   }
+  // In "the last good order was at 16:42, and none since", good news is the start.
+  if (old.start === undefined && !start && words(stated).includes('since') && words(stated).includes('last'))
+    return { start: take(end, undefined, -1) }
   return { start: take(start, old.start, -1), end: take(end, old.end, 1) }
 }
 

@@ -5,24 +5,28 @@ import { caveat, type Part, question, ranked } from '../../core/parts.ts'
 import type { Clock, ScannedValue } from '../../core/read/values.ts'
 import { quoted } from '../../core/refusal.ts'
 import { compact } from '../../core/reply.ts'
+import { hasAnyOf } from '../../documents/terms.ts'
 import { capitalized, cut, listText } from '../../format/text.ts'
 import { changeCall } from '../../incidents/buttons.ts'
 import { refOf } from '../../incidents/find.ts'
 import { differenceText } from '../../incidents/suggestions.ts'
 import { figuresText, incidentName } from '../../record/describe.ts'
-import { isExact } from '../../record/size.ts'
+import { isExact, isRunning, startOf } from '../../record/size.ts'
 import type { Figures, Incident } from '../../store/record.ts'
 import { todayOf, weekdayText } from '../../values/day.ts'
 import { hasOtherTopic } from '../../values/outage/vocabulary.ts'
-import { valuesIn } from '../../values/values.ts'
+import { HOUR_MS } from '../../values/time.ts'
+import { cuesOf, START } from '../../values/timeline/cues.ts'
+import { isShare, valuesIn } from '../../values/values.ts'
 import { chanceOfMeaning, surelyMeans } from '../models/review.ts'
 import { CORRECTS, PAST } from './cues.ts'
 import { clausesOf } from './edges.ts'
 import { allReadings, type Reading } from './readings.ts'
 import type { Scene } from './scene.ts'
+import { isNear, percentOf, statedPercent } from './told-share.ts'
 import { tellsOfTrouble } from './trouble.ts'
 import { wholeShare } from './unmarked-share.ts'
-import { unplacedValues } from './unplaced.ts'
+import { instantsOf, statedTimes, unplacedValues } from './unplaced.ts'
 
 const LONGEST_LABEL = 75
 const MOST_READINGS = 2
@@ -36,18 +40,51 @@ const WORTH_ASKING = 0.15
 const isOfFigures = (text: string): boolean => chanceOfMeaning(text, OF_FIGURES) > 0.5
 const isOfOtherThings = (text: string): boolean => chanceOfMeaning(text, OF_OTHER_THINGS) > 0.5
 
+/** An event this soon after the end may have been a part of the outage. */
+const SOON_MS = HOUR_MS
+
+/** Whatever its words are, a time matters if the record has none, or if it's one of trouble before the start or just after the end. */
+function isAtOdds(time: ScannedValue, stated: string, figures: Figures, clock: Clock): boolean {
+  const [start, ...later] = statedTimes(figures)
+  const [at] = instantsOf(time, startOf(figures), clock)
+  if (start === undefined || at === undefined) return figures.phases.every(({ kind }) => kind === 'untimed')
+  if (at < start) return cuesOf(stated).start >= START.symptom
+  const end = isRunning(figures) ? undefined : later.at(-1)
+  return end !== undefined && at > end && at - end <= SOON_MS && !cuesOf(stated).closes
+}
+
+const compares = hasAnyOf('earlier, later, longer, shorter')
+
 function mayBeOfOutage(value: ScannedValue, stated: string): boolean {
   const clause = clausesOf(stated).find((each) => valuesIn(each).some(({ text }) => text === value.text)) ?? stated
   // "Kim looks into it on Monday" means the next one.
-  if (value.kind === 'day' && hasOtherTopic(clause) && !PAST.test(stated) && !tellsOfTrouble(stated)) return false
+  if (
+    (value.kind === 'day' || value.kind === 'period') &&
+    hasOtherTopic(clause) &&
+    !PAST.test(stated) &&
+    !tellsOfTrouble(stated)
+  )
+    return false
   if (isOfOtherThings(stated)) return false
   if (isOfOtherThings(clause)) return valuesIn(stated).length === 1 && isOfFigures(stated)
   return [clause, stated].some((text) => chanceOfMeaning(text, OF_FIGURES) >= WORTH_ASKING)
 }
 
 /** The values that may be the outage's, and aren't in any of these figures. */
-export const doubtedValues = (stated: string, all: readonly Figures[], { turn }: Scene): ScannedValue[] =>
-  unplacedValues(stated, all, turn.clock).filter((value) => CORRECTS.test(stated) || mayBeOfOutage(value, stated))
+export function doubtedValues(stated: string, all: readonly Figures[], { turn }: Scene): ScannedValue[] {
+  const figures = all.at(-1)
+  const isDoubted = (value: ScannedValue): boolean => {
+    if (CORRECTS.test(stated) || !hasOtherTopic(stated) || mayBeOfOutage(value, stated)) return true
+    if (value.kind === 'time') return figures !== undefined && isAtOdds(value, stated, figures, turn.clock)
+    if (value.kind === 'length') return compares(stated) && !surelyMeans(stated, 'event', 'detected', 'fix')
+    if (isOfOtherThings(stated)) return false
+    if (value.kind === 'number') return true
+    return (
+      isShare(value) && figures?.phases.some(({ share }) => isNear(statedPercent(share), percentOf(value))) === true
+    )
+  }
+  return unplacedValues(stated, all, turn.clock).filter(isDoubted)
+}
 
 function labelOf({ day, figures }: Reading, known: Figures, clock: Clock): string {
   if (day) return `It was on ${weekdayText(day, todayOf(clock))}`
@@ -103,5 +140,5 @@ export function askWhatIsLeftOut(all: readonly Figures[], scene: Scene): Part[] 
   if (corrected) return compact([caveat(without)])
   const row = buttonRow(readingChoices(scene.stated, figures, scene), scene)
   if (figures.phases.every(isExact)) return compact([question(`${without} Is it right?`), row])
-  return compact([caveat(values.some(({ kind }) => kind === 'day') && without), row])
+  return compact([caveat(values.some(({ kind }) => kind === 'day' || kind === 'period') && without), row])
 }

@@ -68,6 +68,8 @@ export function edgesIn(stated: string): Edges {
     const times = valuesIn(clause).filter(({ kind }) => kind === 'time' || kind === 'range')
     const [time] = times
     const role = times.length === 1 && time?.kind === 'time' ? roleOf(clause.trim()) : undefined
+    // "A total outage to 06:45" tells of trouble, but not of its start.
+    if (role?.edge === 'start' && words(clause.slice(0, time?.from)).at(-1) === 'to') return []
     return role && time ? { ...role, time, isLearned: learnedEdge(clause.trim()) === role.edge } : []
   })
   const only = (edge: keyof Edges): Edge | undefined => {

@@ -30,7 +30,7 @@ import { wholeReadings } from './readings.ts'
 import type { Scene } from './scene.ts'
 import { splitMessage } from './split.ts'
 import { onDay, toldDay } from './told-day.ts'
-import { statedPercent } from './told-share.ts'
+import { isNear, statedPercent } from './told-share.ts'
 import { wholeShare } from './unmarked-share.ts'
 import { statedTimes, unplacedValues } from './unplaced.ts'
 import { causeBeside, ledInLine, onlyPromises } from './words.ts'
@@ -122,16 +122,12 @@ export function incidentMeant({ incidents, stated }: Scene): Incident | undefine
 const isAnswer = ({ stated }: Scene): boolean =>
   !UNSURE.test(stated) && (!hasOtherTopic(stated) || chanceOfMeaning(stated, ['outage', 'start', 'end', 'share']) > 0.7)
 
-/** A corrected share is mostly within this factor of the old one. */
-const NEAR_FACTOR = 1.25
-
 /** Whether a single phase gets both another time and quite another share, where it had one. */
 function changesBoth(known: Figures, next: Figures): boolean {
   const [before] = known.phases
   const [after, other] = next.phases
   if (!before?.share.isStated || !after || other) return false
-  const percents = [before.share, after.share].map(statedPercent)
-  const isFar = Math.max(...percents) > NEAR_FACTOR * Math.min(...percents)
+  const isFar = !isNear(statedPercent(before.share), statedPercent(after.share))
   return isFar && !isDeepStrictEqual(statedTimes(known), statedTimes(next))
 }
 
@@ -173,7 +169,8 @@ async function corrections(scene: Scene): Promise<Finding[]> {
 /** A labelled line may tell of the thread's first outage, or put its start or end at another time than the record does. */
 export async function figuresInLine(scene: Scene): Promise<Finding[]> {
   const [line, other] = linesToKeep(scene.typed)
-  const mayBeFirst = line && !other && ['impact', 'note'].includes(line.kind) && scene.incidents.length === 0
+  const mayBeFirst =
+    line && !other && ['impact', 'note', 'timeline'].includes(line.kind) && scene.incidents.length === 0
   if (mayBeFirst && scene.named.length > 0) return (await figuresIn(scene)).filter(({ kind }) => kind === 'outage')
   if (!line || other || !['timeline', 'note'].includes(line.kind)) return []
   const { start, end } = edgesIn(line.text)

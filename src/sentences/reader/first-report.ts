@@ -23,6 +23,7 @@ import { withPlainNames } from '../../values/slo-names.ts'
 import { sloNamesIn } from '../../values/slo-names-in.ts'
 import { HOUR_MS, localOf, readTimeOption } from '../../values/time.ts'
 import { cuesOf, START } from '../../values/timeline/cues.ts'
+import { sentencesOf } from '../../values/timeline/lines.ts'
 import { stampsIn } from '../../values/timeline/stamps.ts'
 import { SYMPTOM } from '../../values/timeline/words.ts'
 import { blankOut, hasTime, isShare, namesDay, valuesIn } from '../../values/values.ts'
@@ -67,7 +68,7 @@ function clearFigures(scene: Scene): Figures[] {
   const hasOwnShares = report.outages.length > 1 && report.outages.some(({ percent }) => percent !== undefined)
   // "It has been down for 10 minutes" isn't over.
   const outages = report.outages.map((outage) =>
-    outage.from === undefined && GOES_ON.test(stated)
+    outage.from === undefined && sentencesOf(stated).some((each) => hasTime(each) && GOES_ON.test(each))
       ? { ...outage, from: turn.now - 1000 * outage.seconds, running: true as const }
       : outage,
   )
@@ -79,7 +80,7 @@ function clearFigures(scene: Scene): Figures[] {
 /** A day that stands apart from the times goes for them too, if it's the outage's. */
 function onToldDay(figures: Figures, { stated, report, turn: { clock } }: Scene): Figures {
   const day = toldDay(stated, clock)
-  const hasDay = goesOn(figures) || (hasReadDay(report) && !words(report.when).includes('last'))
+  const hasDay = goesOn(figures) || hasReadDay(report)
   return day && !hasDay && isDayOfOutage(stated) ? onDay(figures, day, clock) : figures
 }
 

@@ -213,12 +213,14 @@ export async function readFiguresInLine(text: string, context: Context): Promise
   return scene ? figuresInLine(scene) : []
 }
 
-/** For a paste that has been saved: the question whether it was on a day that only stands beside its times. */
-export async function readDayBeside(text: string, context: Context): Promise<Part[]> {
-  const beside = text.split('\n').filter((line) => !hasTime(line) && linesToKeep(line).length === 0)
-  const hasDay = beside.some((line) => valuesIn(line).some(namesDay))
-  const scene = hasDay ? await sceneOf(beside.join('\n'), context) : undefined
-  const incident = scene?.incidents.at(-1)
+/** For what has been kept as it stands: the question about a labelled line's values, or about a day beside a paste's times. */
+export async function readDoubt(text: string, context: Context): Promise<Part[]> {
+  const [line, other] = linesToKeep(text)
+  const isOfOutage = line && !other && !text.includes('\n') && ['impact', 'note', 'timeline'].includes(line.kind)
+  const beside = text.split('\n').filter((row) => !hasTime(row) && linesToKeep(row).length === 0)
+  const told = isOfOutage ? line.text : beside.filter((row) => valuesIn(row).some(namesDay)).join('\n')
+  const scene = valuesIn(told).length > 0 ? await sceneOf(told, context) : undefined
+  const incident = scene && (incidentMeant(scene) ?? scene.incidents.at(-1))
   return scene && incident ? askWhetherItChanges(scene.stated, incident, scene) : []
 }
 

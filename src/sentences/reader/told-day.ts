@@ -34,15 +34,12 @@ function beginsAfterMidnight(stated: string): boolean {
   return SMALL_HOURS.test(time ?? `${fromTime} ${toTime}`)
 }
 
-/** The small hours of a night are on the day after it, and nobody calls yesterday "last Wednesday". */
+/** The small hours of a night are on the day after it. */
 function dayIn(value: ScannedValue, stated: string, clock: Clock): Day | undefined {
   const text = dayText(value)
   const day = text && unlessRefused(() => dayOf(text, clock))
   if (!day) return undefined
-  const said = words(text)
-  if (said.includes('night')) return beginsAfterMidnight(stated) ? day.add({ days: 1 }) : day
-  const isYesterday = day.until(todayOf(clock)).days === 1
-  return isYesterday && said[0] === 'last' && said[1]?.endsWith('day') ? day.subtract({ days: 7 }) : day
+  return words(text).includes('night') && beginsAfterMidnight(stated) ? day.add({ days: 1 }) : day
 }
 
 /** Undefined unless the value names a day that has begun. */

@@ -25,6 +25,9 @@ export function failedPercent(value: ScannedValue, stated: string): number {
 
 export const statedPercent = ({ low }: Share): number => Number(exact(100 * toNumber(shareRatio(low))))
 
+/** A corrected share is mostly within a quarter of the old one. */
+export const isNear = (a: number, b: number): boolean => Math.max(a, b) <= 1.25 * Math.min(a, b)
+
 /** "Checkout hard down" has no verb. */
 export function saysDown(stated: string): boolean {
   const said = words(stated)

@@ -8,6 +8,8 @@ import { endOf } from '../../record/phases.ts'
 import { isRunning, lengthOf, sizeOf, startOf } from '../../record/size.ts'
 import type { Figures } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
+import { monthOf } from '../../values/day.ts'
+import { words } from '../../values/scan/words.ts'
 import { DAY_MS, localOf } from '../../values/time.ts'
 import { isShare, isTimed, valuesIn, withoutDenied } from '../../values/values.ts'
 import { pastDayOf } from './told-day.ts'
@@ -56,9 +58,18 @@ function showsDay(day: Temporal.PlainDate, figures: Figures, { zone, now }: Cloc
   return times.some((at) => localOf(at, zone).toPlainDate().equals(day))
 }
 
+/** "The 18th" beside "from March" isn't the latest 18th. */
+function showsMonth({ text }: ScannedValue, figures: Figures, { zone }: Clock): boolean {
+  const month = monthOf(words(text).at(-1) ?? '')
+  return !month || month === localOf(startOf(figures), zone).month
+}
+
 function isShown(value: ScannedValue, stated: string, figures: Figures, clock: Clock): boolean {
   const day = pastDayOf(value, stated, clock)
   if (day && !showsDay(day, figures, clock)) return false
+  // No count begins with a zero, so "05-04" and "0402" are a day or a time that the scanner hasn't understood.
+  if (value.kind === 'number') return !/^0\d/.test(value.text)
+  if (value.kind === 'period') return showsMonth(value, figures, clock)
   if (isShare(value)) return showsShare(value, stated, figures)
   if (value.kind === 'length') return showsLength(value, figures, clock)
   return !isTimed(value) || showsTime(value, figures, clock)
