@@ -76,7 +76,7 @@ export function doubtedValues(stated: string, all: readonly Figures[], { turn }:
   const isDoubted = (value: ScannedValue): boolean => {
     if (CORRECTS.test(stated) || !hasOtherTopic(stated) || mayBeOfOutage(value, stated)) return true
     if (value.kind === 'time') return figures !== undefined && isAtOdds(value, stated, figures, turn.clock)
-    if (value.kind === 'length') return compares(stated) && !surelyMeans(stated, 'event', 'detected', 'fix')
+    if (value.kind === 'length') return compares(stated) && !surelyMeans(stated, 'event', 'fix')
     if (isOfOtherThings(stated)) return false
     if (value.kind === 'number') return true
     return (
