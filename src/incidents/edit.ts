@@ -11,6 +11,7 @@ import { zoneLabel } from '../format/zone.ts'
 import type { Change } from '../record/change.ts'
 import { figuresText, incidentName, serviceOf } from '../record/describe.ts'
 import { endOf } from '../record/phases.ts'
+import { untilSaved } from '../record/races.ts'
 import {
   findIncidents,
   incidentsOn,
@@ -289,13 +290,14 @@ export const edit = subcommand({
     const call = sloCall('edit', raw)
     const turn = { ...(await openReader(context)), clock: await clockForTimes(timesIn(args), call, context) }
     const isOfReview = given.every((name) => OF_REVIEW.includes(name))
-    const incident = isOfReview ? undefined : await findIncident(args, call, turn, { isChange: true })
-    const seen = incident
-      ? ((await loadReview(turn, incident.review)) as SeenReview)
-      : await findReview(args, call, turn, { isChange: true })
-    const pinned = incident ? withArguments(call, { incident: refOf(incident), nth: undefined }) : call
-    const change = await saveRevision(await planEdit(args, incident, seen, pinned, turn), turn)
-    const reply = await revisionReceipt(change, turn)
+    const reply = await untilSaved(turn, async (reader) => {
+      const incident = isOfReview ? undefined : await findIncident(args, call, reader, { isChange: true })
+      const seen = incident
+        ? ((await loadReview(reader, incident.review)) as SeenReview)
+        : await findReview(args, call, reader, { isChange: true })
+      const pinned = incident ? withArguments(call, { incident: refOf(incident), nth: undefined }) : call
+      return revisionReceipt(await saveRevision(await planEdit(args, incident, seen, pinned, reader), reader), reader)
+    })
     return asks ? withNextQuestion(reply, await openReader(context)) : reply
   },
 })

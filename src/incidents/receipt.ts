@@ -11,7 +11,7 @@ import { plural } from '../format/numbers.ts'
 import { capitalized, listText } from '../format/text.ts'
 import { type Change, undoCall } from '../record/change.ts'
 import { figuresText, incidentFields, incidentJson, incidentName, serviceOf } from '../record/describe.ts'
-import { changedFields, isNoCheaper } from '../record/permissions.ts'
+import { changedFields } from '../record/permissions.ts'
 import { findIncidents, isLineFromHere, openReader, type Reader, seesIncident, sloOf } from '../record/reader.ts'
 import { editsOf, receipt, type Turn } from '../record/receipt.ts'
 import { isRunning, mayOverlap } from '../record/size.ts'
@@ -20,13 +20,11 @@ import { type Budget, mayTouch, tryBudget } from '../slos/budget.ts'
 import { balanceFields, balanceJson, budgetJson } from '../slos/budget-json.ts'
 import { balanceSpans } from '../slos/budget-text.ts'
 import { promiseText } from '../slos/definition.ts'
-import { EXAMPLE_POLICY, ownText } from '../slos/policy-words.ts'
-import { leavesEnough } from '../slos/verdict.ts'
 import type { Edit, Figures, Incident } from '../store/record.ts'
-import type { Ms } from '../store/schema.ts'
 import { TEXT_FIELDS } from '../store/schema.ts'
 import { nameAtHome } from '../values/slo-names.ts'
 import { sameButton, sharingButtons } from './buttons.ts'
+import { closedGateText } from './closed-gate.ts'
 import { costText, loadCosts } from './cost.ts'
 import { INCIDENT_FIELDS } from './fields.ts'
 import { hasSameFigures } from './log/known.ts'
@@ -125,20 +123,6 @@ function remarksOn(incident: Incident, budget: Budget): string[] {
   ])
 }
 
-const hasGrown = ({ before, after }: IncidentEdit, now: Ms): boolean =>
-  !before || (!after.isRemoved && isNoCheaper(before, after, now) && !isNoCheaper(after, before, now))
-
-/** Says that a new or grown outage has closed the gate, with the policy. Empty for any other change, and outside the SLO's channel. */
-async function closedGateText(edit: IncidentEdit, budget: Budget, reader: Reader): Promise<string> {
-  const { slo } = budget
-  if (!hasGrown(edit, budget.now) || edit.after.counts !== 'yes' || slo.id === '' || slo.place !== reader.viewer.place)
-    return ''
-  const [policy = { text: null, minimum: null }] = await reader.queries.policies(reader.workspace, [slo.place])
-  if (leavesEnough(budget, budget.spent.certain, policy.minimum) || !mayTouch(edit.after, budget.period, budget.now))
-    return ''
-  return `\nThat leaves too little budget for a deploy. ${ownText(policy) ?? (policy.minimum === null ? EXAMPLE_POLICY : '')}`.trimEnd()
-}
-
 /** On a connected SLO, an incident's own figures don't tell what it cost. It has a space before it. */
 async function measuredCostText(incident: Incident, { measured }: Budget, reader: Reader): Promise<string> {
   if (!measured || incident.isRemoved || incident.counts !== 'yes') return ''
@@ -173,7 +157,12 @@ async function partSpans(part: Part, change: Change, reader: Reader): Promise<re
   if (!budget) return spans(headline, !last.after.isRemoved && " I have no target for it, so I can't say what it cost.")
   const remarks = remarksOn(last.after, budget).map((remark) => ` ${remark}`)
   const cost = await measuredCostText(last.after, budget, reader)
-  return spans(`${headline}${cost}\n`, ...balanceSpans(budget), ...remarks, await closedGateText(last, budget, reader))
+  return spans(
+    `${headline}${cost}\n`,
+    ...balanceSpans(budget),
+    ...remarks,
+    await closedGateText(part.edits, budget, reader),
+  )
 }
 
 /** Tells an SLO's channel of a change from elsewhere, with the budget as that channel sees it, and without a decision's reason. */
@@ -195,8 +184,9 @@ async function noticeFor(part: Part, change: Change, turn: Turn): Promise<NonNul
   // Undo would hand such an incident back to where it was told, which only that place may do.
   const wasHidden = edits.some(({ before }) => before && !seesIncident(before, home))
   const isHandedBack = edits.some(({ after }) => after.place !== slo.place)
+  const budget = await tryBudget(home, slo)
   const blocks = [
-    text(`From another channel: ${headline}\n`, ...balanceSpans(await tryBudget(home, slo))),
+    text(`From another channel: ${headline}\n`, ...balanceSpans(budget), await closedGateText(edits, budget, home)),
     ...buttons([isOnlyItsOwn && !wasHidden && !isHandedBack && turn.context.button('Undo', undoCall(change))]),
   ]
   return [{ place: slo.place, blocks }]

@@ -12,6 +12,7 @@ import { DAY_MS, localOf } from '../values/time.ts'
 import { namesakeEdits } from './namesake.ts'
 import { withCheckedSharing } from './passing-on.ts'
 import { changedFields, checkPlace, needsMember, type Surroundings } from './permissions.ts'
+import { LostRace } from './races.ts'
 import { findLines, hereOf, type Reader, seesOnlyFigures, withSharedReviews } from './reader.ts'
 import { extentOf } from './size.ts'
 import { type Heading, recordWrites } from './writes.ts'
@@ -210,8 +211,9 @@ async function commit(edits: readonly Edit[], terms: Terms, reader: Reader, ifCh
   if (edits.some((edit) => takesUsedName(edit, reader))) throw new Refusal('changed-since', ifChanged)
   await check(edits, terms, reader)
   const heading = headingOf(terms, false, reader)
-  const saved = await reader.store.use(recordWrites).write(heading, edits, terms.approves !== undefined)
-  if (!saved) throw new Refusal('changed-since', ifChanged)
+  const conditions = { approves: terms.approves !== undefined, lastSeen: reader.lastSeen }
+  const saved = await reader.store.use(recordWrites).write(heading, edits, conditions)
+  if (!saved) throw new LostRace(ifChanged)
   const elsewhere = await namesakeEdits(saved, reader)
   const unsigned = { ...headingOf({ summary: '', purpose: 'reading' }, false, reader), person: '' }
   if (elsewhere.length > 0) await reader.store.use(recordWrites).write(unsigned, elsewhere)

@@ -119,6 +119,11 @@ export function recordQueries(db: Db) {
       const rows: Stored[] = await select('line', filter.workspace).where(matching(filter)).where(isOfPlaces).execute()
       return decode('line', rows)
     },
+    /** 0 if the workspace has had none. */
+    async lastChange(workspace: string): Promise<number> {
+      const last = select('entry', workspace).clearSelect().select('sequence').orderBy('sequence', 'desc')
+      return Number((await last.limit(1).executeTakeFirst())?.sequence ?? 0)
+    },
     entries: async (workspace: string, change: string): Promise<Entry[]> =>
       decode('entry', await select('entry', workspace).where('change', '=', change).orderBy('nth').execute()),
   }

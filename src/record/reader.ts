@@ -38,6 +38,8 @@ export interface Reader<C extends ReadContext = ReadContext> {
   readonly slos: readonly SloRow[]
   /** The rows as they're stored, which a change begins from. They include forgotten ones. */
   readonly storedSlos: readonly SloRow[]
+  /** The number of the workspace's last change before the record was read. `untilSaved` sets it. */
+  readonly lastSeen?: number | undefined
 }
 
 export async function openReader<C extends ReadContext>(context: C): Promise<Reader<C>> {

@@ -8,7 +8,8 @@ import type { Db, Engine } from '../store/schema.ts'
 import { Conflict } from '../store/table.ts'
 import { markCards } from './cards.ts'
 import { findRows, matching } from './queries.ts'
-import { encode, keyOf, type Stored, TABLES, type TableKind, untyped } from './tables.ts'
+import { mayRepeat } from './races.ts'
+import { decode, encode, keyOf, type Stored, TABLES, type TableKind, untyped } from './tables.ts'
 
 /** What all entries of one change have in common. */
 export type Heading = Pick<
@@ -140,8 +141,31 @@ async function numbered(db: Db, workspace: string, edits: readonly Edit[]): Prom
   return all
 }
 
-async function write(db: Db, heading: Heading, given: readonly Edit[], approves: boolean): Promise<Edit[]> {
+/** Throws a Conflict if a change that the edits don't know of may have added one of their new rows. */
+async function checkNoRepeat(db: Db, workspace: string, edits: readonly Edit[], lastSeen: number): Promise<void> {
+  const since = untyped(db)
+    .selectFrom('changes')
+    .selectAll()
+    .where(matching({ workspace, isWaiting: false }))
+    .where('sequence', '>', lastSeen)
+  const entries = decode('entry', await since.execute())
+  if (entries.some((entry) => edits.some((edit) => mayRepeat(edit, entry)))) throw new Conflict()
+}
+
+interface Conditions {
+  /** The change has been waiting, and only one Yes may apply it. */
+  readonly approves?: boolean
+  readonly lastSeen?: number | undefined
+}
+
+async function write(
+  db: Db,
+  heading: Heading,
+  given: readonly Edit[],
+  { approves, lastSeen }: Conditions,
+): Promise<Edit[]> {
   const { workspace, change, isWaiting } = heading
+  if (lastSeen !== undefined) await checkNoRepeat(db, workspace, given, lastSeen)
   if (approves) {
     const waiting = untyped(db)
       .deleteFrom('changes')
@@ -164,18 +188,15 @@ async function write(db: Db, heading: Heading, given: readonly Edit[], approves:
 
 export function recordWrites(db: Db, engine: Engine) {
   return {
-    /**
-     * Resolves to the edits with their numbers, or to undefined if a row has changed since it was read.
-     * @param approves the change has been waiting, and only one Yes may apply it
-     */
-    write: (heading: Heading, edits: readonly Edit[], approves = false): Promise<Edit[] | undefined> =>
+    /** Resolves to the edits with their numbers, or to undefined if the record has changed since it was read. */
+    write: (heading: Heading, edits: readonly Edit[], conditions: Conditions = {}): Promise<Edit[] | undefined> =>
       db
         .transaction()
         .execute(async (step) => {
           // One change of a workspace at a time. SQLite's transactions hold the whole file anyway.
           if (engine === 'postgres')
             await sql`select pg_advisory_xact_lock(hashtext(${heading.workspace}))`.execute(step)
-          return write(step, heading, edits, approves)
+          return write(step, heading, edits, conditions)
         })
         .catch((error: unknown) => (error instanceof Conflict ? undefined : Promise.reject(error))),
   }

@@ -1,7 +1,7 @@
 // Watching channels, and reading their past.
 
 import { describe, expect, test } from 'vitest'
-import { GUEST } from '../support/team.ts'
+import { GUEST, type Who } from '../support/team.ts'
 import { finding, messagesWith, openTalkingTeam, phase } from './talking.ts'
 
 const TOLD = 'checkout and search were down 14:00-16:00. I will renew the quokka certificate by 13 May'
@@ -27,6 +27,29 @@ describe('a watch', () => {
     await team.askThere('how bad was that?')
     expect(team.model.readings).toHaveLength(1)
     expect(await team.incidents()).toHaveLength(1)
+  })
+
+  test.each([
+    ['by itself', '/slo review'],
+    ['with an action', 'action: ask the search team'],
+  ])('counts a finding on an SLO that another team has only told of in private, %s', async (_, then) => {
+    const team = await openTalkingTeam('watch')
+    const pay = { place: 'a-pay' }
+    await team.say('/slo set cards 99.9 30d open', pay)
+    await team.say('/slo watch #incidents', pay)
+    await team.say('/slo set search 99.9 30d open', FIND)
+    await team.say('/slo watch #incidents', FIND)
+    const { channelReader, ...there } = team.inThread('T', pay.place)
+    const describe = async () => ({ name: pay.place, isPrivate: true })
+    const inPrivate = { ...there, channelReader: { ...channelReader, describe } } as Who
+    await team.say('/slo tell name=search when=13:55-16:30', inPrivate)
+    await team.say(then, inPrivate)
+    expect(await team.isOpen('search', FIND)).toBe(true)
+
+    team.model.reads(finding('quokka', { id: 'o9', slo: 'search', phases: PHASES }))
+    await team.talk(TOLD, { place: 'incidents' })
+    await team.wait(16)
+    expect((await team.say('/slo deploy', FIND)).text).toMatch(/^No.*120 spent/)
   })
 
   test('gives two teams one review, and each its own budget', async () => {

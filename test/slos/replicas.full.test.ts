@@ -1,10 +1,10 @@
-// Two replicas on one store, in both engines: changes at the same time lose nothing in silence, and nothing crosses a workspace.
+// Two replicas on one store, in both engines: changes at the same time lose nothing, and nothing crosses a workspace.
 
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import type { Bot } from '../../src/core/bot.ts'
 import type { Input } from '../../src/core/input.ts'
 import { plainReply } from '../../src/core/replies/plain-text.ts'
-import type { Reply } from '../../src/core/reply.ts'
+import { formOf, type Reply } from '../../src/core/reply.ts'
 import { ENGINES } from '../support/stores.ts'
 import { asker, openBot, remembering } from '../support/world.ts'
 
@@ -51,11 +51,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     await Promise.all([1, 2, 3, 4, 5, 6].map((minutes) => say(`/slo log api ${minutes}m`)))
     expect((await say('/slo incidents')).answer).toMatchObject({ count: 6, totalSeconds: 21 * 60 })
 
-    // Whoever loses a race is told so, and sends it again.
-    async function edit(value: string): Promise<void> {
-      if (plainReply(await say(`/slo edit 1 ${value}`)).includes('Somebody has just changed that')) await edit(value)
-    }
-    await Promise.all(['50%', 'severity=SEV2', '9m', 'bad deploy'].map(edit))
+    await Promise.all(['50%', 'severity=SEV2', '9m', 'bad deploy'].map((value) => say(`/slo edit 1 ${value}`)))
     expect((await say('/slo postmortem 1')).answer).toMatchObject({
       incident: { share: 0.5, severity: 'SEV2', seconds: 540, note: 'bad deploy' },
     })
@@ -78,6 +74,47 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     for (const line of lines) expect(postmortem).toContain(line.slice(-7))
     const numbers = replies.flatMap(({ reply }) => /action (\d+)/.exec(plainReply(reply))?.[1] ?? [])
     expect(numbers.toSorted()).toEqual([...'12345678'])
+  })
+
+  test.each(['log', 'tell'])('people who edit different phases at once lose nothing, after /slo %s', async (form) => {
+    const send = async (name: string, raw: Record<string, string>, at = 0) =>
+      (
+        await (bots[at % 2] as Bot).answer(
+          { call: { command: 'slo', form: name, raw } },
+          asker({ zone: async () => 'UTC', workspace: form, person: `U${at}`, conversation: { id: 'T' } }),
+        )
+      ).reply
+    await send('set', { name: 'api', target: '99.9' })
+    await send(form, { phases: '2026-11-01 08:00-08:20; 08:20-09:00 50%' })
+    const changes = [
+      { start: '07:50' },
+      { phase: '1', share: '90%' },
+      { phase: '2', share: '10%' },
+      { end: '09:10' },
+      { severity: '1' },
+    ]
+    await Promise.all(changes.map((change, at) => send('edit', change, at)))
+
+    expect((await send('review', { part: 'card' })).answer).toMatchObject({
+      incidents: [{ seconds: 80 * 60, severity: 'SEV1', phases: [{ share: 0.9 }, { share: 0.1 }] }],
+    })
+  })
+
+  test('what two people press, send or report at once is saved once', async () => {
+    const say = inWorkspace('twice')
+    await say('/slo set api 99.9 30d')
+    const form = formOf(await say(pressesOf(await say('/slo log'))[0] ?? '/slo log'))
+    const inputs: (Input | string)[] = [
+      ...pressesOf(await say('/slo log web 5m'), 'api'),
+      { fill: form?.submit ?? '', values: { name: 'api', when: '06:00-06:07' } },
+      '/slo tell when=07:00-07:10',
+      'api was down from 08:00 to 08:04',
+      '/slo log since 08:50',
+    ]
+    for (const input of inputs) await Promise.all([say(input), say(input)])
+
+    const numbers = new Set(plainReply(await say('/slo incidents all')).match(/#\d+/g))
+    expect([...numbers].sort()).toEqual(['#1', '#2', '#3', '#4', '#5'])
   })
 
   test('another workspace gets nothing by name, number, button, completion or a cached answer', async () => {

@@ -9,13 +9,13 @@ import { noonOf } from '../../record/phases.ts'
 import { EVERYTHING, isFailing, NOTHING, shareRatio } from '../../record/size.ts'
 import type { Figures, Fraction, Phase, Range, Share, TimedPhase, UntimedPhase } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
-import { dateOf } from '../../values/time.ts'
+import { dateOf, localOf } from '../../values/time.ts'
 import type { Figures as TalkFigures, TalkOutage, TalkPhase } from './reading/items.ts'
 import { isGuessed, isToldByLength } from './reading/seen.ts'
 import { MINUTE_MS, WIDE_END_MS } from './reading/told-phase.ts'
 
 /** A member's words count as stating a value, even if only the model can read them. */
-const isGiven = (phase: TalkPhase, value: 'from' | 'seconds' | 'percent'): boolean =>
+const isGiven = (phase: TalkPhase, value: 'from' | 'to' | 'seconds' | 'percent'): boolean =>
   !isGuessed(phase, value) || phase.said?.includes(value) === true
 
 const ANY_SHARE: Share = { low: NOTHING, high: EVERYTHING, isStated: false }
@@ -33,7 +33,8 @@ function shareIn(phase: TalkPhase): Share {
 function untimedPhase(phase: TalkPhase, seconds: number, clock: Clock): UntimedPhase {
   const isStated = isGiven(phase, 'seconds')
   const least = phase.shortest ?? (isStated ? seconds : 0)
-  const length = { low: Math.round(1000 * least), high: Math.round(1000 * seconds), isStated }
+  const isBound = isStated || phase.shortest !== undefined
+  const length = { low: Math.round(1000 * least), high: isBound ? Math.round(1000 * seconds) : null, isStated }
   const day = noonOf(Temporal.PlainDate.from(phase.day), clock)
   return { kind: 'untimed', day, length, share: shareIn(phase), ...(phase.began && { began: phase.began }) }
 }
@@ -45,23 +46,32 @@ function lastSeen(phase: TalkPhase, lastSign: Ms, firstSign: Ms, signs: readonly
   return isSeen ? lastSign : Math.max(firstSign, ...minutes.filter((at) => at <= lastSign))
 }
 
+/** Whether anything but the model's word says that it was over by its end. For a length, the model's range has to do. */
+function hasBoundEnd(phase: TalkPhase): boolean {
+  if (isToldByLength(phase)) return isGiven(phase, 'seconds') || phase.lastSign !== undefined
+  return isGiven(phase, 'to') || phase.settlesAt !== undefined || phase.followsFix === true
+}
+
 /** A guessed end is no all-clear, but a message that soon looks back on the outage is. */
 function overOf(phase: TalkPhase): Pick<TimedPhase['end'], 'high' | 'isStated'> {
   const { to, settlesAt, overBy } = phase
   if (!to) return { high: null, isStated: false }
   if (overBy !== undefined && overBy - to <= WIDE_END_MS) return { high: overBy, isStated: true }
+  if (!hasBoundEnd(phase)) return { high: overBy ?? null, isStated: false }
   return { high: settlesAt ?? to, isStated: !settlesAt && !isGuessed(phase, isToldByLength(phase) ? 'seconds' : 'to') }
 }
 
-function timedPhase(phase: TalkPhase, signs: readonly Ms[], now: Ms): TimedPhase {
+function timedPhase(phase: TalkPhase, signs: readonly Ms[], { now, zone }: Clock): TimedPhase {
   const { earliest, from, to, reportedAt } = phase
-  const lastSign = phase.lastSign ?? to ?? from ?? now
+  const lastSign = phase.lastSign ?? to ?? from ?? now.epochMilliseconds
   const isStartGiven = from !== undefined && isGiven(phase, 'from')
   // A guessed start is no sign of trouble, but its first report is.
   const firstSign = isStartGiven ? from : Math.min(lastSign, reportedAt ?? from ?? lastSign)
+  // A single time that nobody has stated would pass for a bound, and could open the gate.
+  const low = isStartGiven ? from : localOf(from ?? lastSign, zone).startOfDay().epochMilliseconds
   return {
     kind: 'timed',
-    start: { low: earliest ?? from ?? lastSign - MINUTE_MS, high: firstSign, isStated: isStartGiven },
+    start: { low: earliest ?? low, high: firstSign, isStated: isStartGiven },
     end: { low: lastSeen(phase, lastSign, firstSign, signs), ...overOf(phase) },
     isRunning: false,
     share: shareIn(phase),
@@ -86,7 +96,7 @@ export function toFigures(
   function convert(phase: TalkPhase): Phase {
     const seconds = phase.seconds ?? (phases.length === 1 ? statedSeconds(phase) : undefined)
     if (seconds !== undefined) return untimedPhase(phase, seconds, clock)
-    return { ...timedPhase(phase, signs, clock.now.epochMilliseconds), isRunning: staysRunning && phase.to === null }
+    return { ...timedPhase(phase, signs, clock), isRunning: staysRunning && phase.to === null }
   }
   return { phases: phases.map(convert), failed: failed ? Number(failed) : null, counts: isPlanned ? 'planned' : 'yes' }
 }

@@ -1,10 +1,10 @@
 // Has the language model read some talk, and saves what it has found.
 
-import { Refusal } from '../../core/refusal.ts'
 import type { Model } from '../../core/services/model.ts'
 import type { Finding } from '../../incidents/findings/finding.ts'
 import { saveFindings } from '../../incidents/findings/save.ts'
 import type { Change } from '../../record/change.ts'
+import { untilSaved } from '../../record/races.ts'
 import type { Reader } from '../../record/reader.ts'
 import { lineFindings } from './line-findings.ts'
 import { outageFindings } from './outage-findings.ts'
@@ -49,34 +49,12 @@ export function toFindings(read: Findings, setting: Setting, own?: Story): Found
   return { findings: [...findings, ...lines], stories }
 }
 
-const MOST_TRIES = 3
-
 type Planned = Pick<Found, 'findings'> & { readonly reader: Reader }
 type Saved = { readonly change: Change | undefined }
 
 /** The model may take minutes, so `plan` has to load the record again. It does so once more if somebody changes that meanwhile. */
-async function planAndSave<F extends Planned>(plan: () => Promise<F>): Promise<F & Saved> {
-  for (let tries = 1; ; tries++) {
+export const saveReading = <F extends Planned>(reader: Reader, plan: () => Promise<F>): Promise<F & Saved> =>
+  untilSaved(reader, async ({ lastSeen }) => {
     const found = await plan()
-    try {
-      return { ...found, change: await saveFindings(found.findings, found.reader, { isReading: true }) }
-    } catch (error) {
-      if (!(error instanceof Refusal) || error.code !== 'changed-since' || tries === MOST_TRIES) throw error
-    }
-  }
-}
-
-/** The last save that each workspace has begun in this process. */
-const saving = new Map<string, Promise<unknown>>()
-
-/** A workspace's readings are saved in turn, or two channels that tell of one outage would each add it. */
-export async function saveReading<F extends Planned>(workspace: string, plan: () => Promise<F>): Promise<F & Saved> {
-  const save = (): Promise<F & Saved> => planAndSave(plan)
-  const own = (saving.get(workspace) ?? Promise.resolve()).then(save, save)
-  saving.set(workspace, own)
-  try {
-    return await own
-  } finally {
-    if (saving.get(workspace) === own) saving.delete(workspace)
-  }
-}
+    return { ...found, change: await saveFindings(found.findings, { ...found.reader, lastSeen }, { isReading: true }) }
+  })

@@ -129,7 +129,7 @@ async function conclude(change: Change | undefined, about: Incident | undefined,
 }
 
 async function keep(read: Findings, since: Ms, rules: Rules, turn: Turn, asked: Context) {
-  const { change, about } = await saveReading(turn.workspace, async () => {
+  const { change, about } = await saveReading(turn, async () => {
     const setting = await loadThreadSetting(turn, since, rules)
     const { own, record } = setting
     const known = own ? undefined : record.incidents.find(({ id }) => id === read.about)

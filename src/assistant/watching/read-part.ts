@@ -4,6 +4,7 @@ import { code } from '../../core/reply.ts'
 import type { Model } from '../../core/services/model.ts'
 import type { Finding } from '../../incidents/findings/finding.ts'
 import { recordQueries } from '../../record/queries.ts'
+import { openReader } from '../../record/reader.ts'
 import { isExact, isRunning } from '../../record/size.ts'
 import { askModel, type Messages, saveReading, toFindings } from '../talk/keep-reading.ts'
 import { shownRecord } from '../talk/load-record.ts'
@@ -104,7 +105,7 @@ export async function askAbout(
 
 async function save(read: Findings, messages: Messages, { reviews, replies = [] }: About, watchers: Watchers) {
   for (const each of watchers) await tellOfSharing(each)
-  const { change, setting } = await saveReading(watchers[0].team.workspace, async () => {
+  const { change, setting } = await saveReading(await openReader(watchers[0].team.context), async () => {
     const setting = await loadWatchSetting(watchers, messages, reviews)
     const own = reviews.length === 1 ? { review: reviews[0] } : undefined
     const { findings } = withTeams(toFindings(read, setting, own), setting, watchers)

@@ -5,7 +5,7 @@ import type { FoundLine } from '../../incidents/findings/finding.ts'
 import { openReader, type Reader, teamsOf } from '../../record/reader.ts'
 import { slosForReading } from '../../slos/choose.ts'
 import { sourcesOf } from '../../store/line-sources.ts'
-import type { Line, Origin } from '../../store/record.ts'
+import type { Incident, Line, Origin } from '../../store/record.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
 import type { Found, Messages } from '../talk/keep-reading.ts'
 import { distinctRows, loadTalkRecord, type TalkRecord } from '../talk/load-record.ts'
@@ -35,7 +35,10 @@ function joined(records: readonly TalkRecord[], source: string): TalkRecord {
   if (records.length === 1) return records[0] as TalkRecord
   const isFromHere = (line: Line): boolean =>
     (line.place === source || line.sharedWith === source) && sourcesOf(line).some(({ place }) => place === source)
-  const incidents = distinctRows(records.flatMap((each) => each.incidents))
+  // What one team has told in private of another's SLO doesn't count there, so no finding may be taken for it.
+  const ownIncidents = ({ incidents, slos }: TalkRecord): Incident[] =>
+    incidents.filter(({ slo }) => slo === null || slos.some(({ id }) => id === slo))
+  const incidents = distinctRows(records.flatMap(ownIncidents))
   return {
     slos: withDistinctNames(records.flatMap(({ slos }) => slos)),
     incidents: incidents.sort((a, b) => a.startsAt - b.startsAt),

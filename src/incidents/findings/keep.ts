@@ -3,6 +3,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Context } from '../../core/context.ts'
 import { type Reply, text } from '../../core/reply.ts'
+import { untilSaved } from '../../record/races.ts'
 import { openReader, suggestionsFor, threadReview } from '../../record/reader.ts'
 import { findSame, knownReply } from '../log/known.ts'
 import type { Finding } from './finding.ts'
@@ -13,7 +14,7 @@ const KNOWN = "I have that on the record already, so I've changed nothing."
 
 export async function keepFindings(findings: readonly Finding[], context: Context): Promise<Reply> {
   const turn = await openReader(context)
-  const change = await saveFindings(findings, turn, { isReading: false })
+  const change = await untilSaved(turn, (reader) => saveFindings(findings, reader, { isReading: false }))
   if (change) return findingsReceipt(change, turn)
   // Figures that are told twice still wait for their Yes.
   const told = findings.find((finding) => finding.kind === 'figures')

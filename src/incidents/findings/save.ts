@@ -43,7 +43,7 @@ async function outageEdits(found: NewOutage, saving: Saving): Promise<Edit[]> {
       saving,
     )
   const figures = isReading ? await sizedByPrometheus(found.figures, sloOf(on, turn), turn) : found.figures
-  const same = await findSame(figures, on, turn)
+  const same = await findSame(figures, on, turn, found.origin?.toldIn)
   // Its lines then go to that review, and begin none of their own.
   if (same && found.review !== undefined && !saving.reviews.has(found.review))
     saving.reviews.set(found.review, await destinationOf(same.review, saving))

@@ -9,6 +9,7 @@ import { type Reply, text } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { incidentName } from '../../record/describe.ts'
 import { inSequence } from '../../record/phases.ts'
+import { untilSaved } from '../../record/races.ts'
 import { loadReview, openReader, type SeenReview, sloOf } from '../../record/reader.ts'
 import { receipt, type Turn } from '../../record/receipt.ts'
 import { writableSlo } from '../../slos/choose.ts'
@@ -151,8 +152,11 @@ export const sendForm = subcommand({
         ({ code, message, example, likely }) => new Refusal(code, message, example, likely, 'share'),
       )
     const actions = readActionsBox(sent.actions ?? '', turn)
-    const save = sent.incident === undefined ? logNew : changeKnown
-    const reply = await save(sent, raw, actions, turn).catch((error: unknown) => {
+    const saving =
+      sent.incident === undefined
+        ? logNew(sent, raw, actions, turn)
+        : untilSaved(turn, (reader) => changeKnown(sent, raw, actions, reader))
+    const reply = await saving.catch((error: unknown) => {
       throw besideField(error)
     })
     return actions.length > 0 ? withParts(reply, caveat(actionsText(actions, turn))) : reply

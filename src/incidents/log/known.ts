@@ -58,8 +58,6 @@ function coveredBy(known: Incident, now: Ms): Spell[] {
 }
 
 function swallows(known: Incident, report: Figures, now: Ms): boolean {
-  // What only a thread or a direct chat has mustn't swallow a report that more people would see.
-  if (!known.isLogged && known.audience === 'thread') return false
   if ((report.failed ?? 0) > (known.failed ?? 0)) return false
   const reported = report.phases.map(widestOf)
   if (known.counts !== 'yes') return !isRunning(report) && liesWithin(reported, coveredBy(known, now))
@@ -67,15 +65,23 @@ function swallows(known: Incident, report: Figures, now: Ms): boolean {
   return liesWithin(reported, isRunning(known) ? known.phases.map(widestOf) : sizeOf(known, 'certain', now))
 }
 
+/** What only a thread, a direct chat or a third team's private channel has mustn't swallow a report that more people would see. */
+function standsFor({ isLogged, audience, toldIn }: Incident, places: readonly string[]): boolean {
+  if (isLogged || audience === 'public') return true
+  return audience === 'place' && places.includes(toldIn)
+}
+
 /** A report that lies wholly in a known incident, at no larger share, is taken for that one. */
 export async function findSame(
   figures: Figures,
   affected: Pick<Incident, 'slo'>,
   reader: Reader,
+  toldIn = reader.viewer.place,
 ): Promise<Incident | undefined> {
   const slo = sloOf(affected, reader)
-  const known = slo ? await nearby(slo, [figures], reader) : []
-  return known.find((each) => swallows(each, figures, reader.now))
+  if (!slo) return undefined
+  const known = await nearby(slo, [figures], reader)
+  return known.find((each) => standsFor(each, [slo.place, toldIn]) && swallows(each, figures, reader.now))
 }
 
 /** The reply to a report that `findSame` has found. The thread's next change asks first, since it may only mean that report. */

@@ -8,6 +8,7 @@ import type { Reply } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { askFirst, type Draft, saveChange } from '../../record/change.ts'
 import { figuresText, incidentName } from '../../record/describe.ts'
+import { untilSaved } from '../../record/races.ts'
 import { openReader, type Reader, type SeenReview, sloOf, threadReview } from '../../record/reader.ts'
 import { editsOf, type Turn } from '../../record/receipt.ts'
 import { added, changed, newIncident, originOf } from '../../record/rows.ts'
@@ -102,8 +103,7 @@ async function askIfSame(known: Incident, draft: Draft, raw: Raw, turn: Turn): P
   return confirmation(question, choices[0]?.call as Call, [apart])
 }
 
-/** Logs outages with their times. One that covers an unconfirmed incident logs that, and adds no second. */
-export async function logOutages(args: LogArgs, raw: Raw, turn: Turn, options: LogOptions = {}): Promise<Reply> {
+async function tryLogging(args: LogArgs, raw: Raw, turn: Turn, options: LogOptions): Promise<Reply> {
   const own = await threadReview(turn)
   const slo = writableSlo(sloForThread(args.name, own, turn), turn.context.asker)
   const all = await readFigures(args, sloCall('log', raw), turn)
@@ -120,6 +120,10 @@ export async function logOutages(args: LogArgs, raw: Raw, turn: Turn, options: L
   if (unsure) throw await askIfSame(unsure, draft, raw, turn)
   return incidentReceipt(await saveChange(draft, turn), turn)
 }
+
+/** Logs outages with their times. One that covers an unconfirmed incident logs that, and adds no second. */
+export const logOutages = (args: LogArgs, raw: Raw, turn: Turn, options: LogOptions = {}): Promise<Reply> =>
+  untilSaved(turn, (reader) => tryLogging(args, raw, reader, options))
 
 /** Without times, it offers to log the thread's unconfirmed incidents, or else opens the form. */
 async function logThread(args: LogArgs, raw: Raw, turn: Turn): Promise<Reply> {

@@ -8,6 +8,7 @@ import { subcommand } from '../../core/subcommand.ts'
 import { saveChange } from '../../record/change.ts'
 import { figuresText } from '../../record/describe.ts'
 import { checkTimes, noonOf, shareOf, UNKNOWN_SHARE } from '../../record/phases.ts'
+import { untilSaved } from '../../record/races.ts'
 import { findIncidents, openReader, sloOf, threadReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { added, changed, newIncident, originOf } from '../../record/rows.ts'
@@ -19,10 +20,11 @@ import { valuesIn } from '../../values/values.ts'
 import { fieldOptions, INCIDENT_FIELDS, REVIEW_FIELDS } from '../fields.ts'
 import { incidentReceipt } from '../receipt.ts'
 import { checkFailed } from '../revise.ts'
-import { affectedBy, onRivals, usualAffected } from './affected.ts'
+import { type Affected, affectedBy, onRivals, usualAffected } from './affected.ts'
 import { detailsOf, LOG_OPTIONS, readFigures } from './given.ts'
 import { findSame, knownReply } from './known.ts'
 import { reviewFor, takesTold } from './review-for.ts'
+import { tellAgain } from './told-again.ts'
 
 const isOnlyDay = (text: string): boolean =>
   valuesIn(text)
@@ -69,6 +71,8 @@ async function tellOutages(args: TellArgs, raw: Raw, turn: Turn): Promise<Reply>
   const affected = rivals.length > 0 ? rivals : [affectedBy(args, usualAffected(args, own, turn), turn)]
   for (const on of affected) checkFailed(all[0]?.failed, sloOf(on, turn))
   const told = affected.flatMap((on) => all.map((figures) => ({ ...figures, ...on })))
+  const again = told.length === 1 && own && (await tellAgain(told[0] as Figures & Affected, args, own, turn))
+  if (again) return again
   const same = await Promise.all(told.map((each) => findSame(each, each, turn)))
   const fresh = told.filter((_, at) => !same[at])
   if (fresh.length === 0) return knownReply(same[0] as Incident, own, turn)
@@ -100,6 +104,7 @@ export const tell = subcommand({
   options: OPTIONS,
   async run(args, context, raw): Promise<Reply> {
     const turn = await openReader(context)
-    return (args.when ?? args.phases) ? tellOutages(args, raw, turn) : tellTarget(args, turn)
+    if (!(args.when ?? args.phases)) return tellTarget(args, turn)
+    return untilSaved(turn, (reader) => tellOutages(args, raw, reader))
   },
 })

@@ -11,7 +11,7 @@ import { incidentLine, lengthText } from '../../record/describe.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { EVERYTHING, isRunning, type Spell, sizeOf } from '../../record/size.ts'
 import { downtime } from '../../slos/ledger.ts'
-import type { Incident } from '../../store/record.ts'
+import type { Incident, Phase } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { dateText } from '../../values/day.ts'
 import { readChange } from '../../values/outage/options.ts'
@@ -70,12 +70,20 @@ export function extentReply(story: Story, turn: Turn): Reply {
   )
 }
 
+/** A model's range bounds a verdict, but doesn't show how long an outage was. */
+function isSeenWhole(phase: Phase): boolean {
+  if (phase.kind === 'untimed') return phase.length.isStated
+  const { start, end, isRunning } = phase
+  return start.isStated && start.low === start.high && (isRunning || end.isStated)
+}
+
 export function withinReply(given: string | undefined, story: Story, turn: Turn): Reply {
   const limit = readLimit(given, turn.clock)
   const [least, most] = boundsOf(story.incidents, turn.now, timeToRecover)
   const limitText = `the limit of ${lengthText(limit)}`
   const met = least <= limit
-  if (met && (most === undefined || most > limit))
+  const isSeen = story.incidents.every(({ phases }) => phases.every(isSeenWhole))
+  if (met && (!isSeen || most === undefined || most > limit))
     return measured({ what: 'within' }, `I can't tell whether it was within ${limitText}.\n`, figuresOf(story, turn))
   const isGoingOn = story.incidents.some(isRunning)
   const bound = met ? `at most ${lengthText(most ?? least)}` : `at least ${lengthText(least)}`

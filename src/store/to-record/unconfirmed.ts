@@ -129,7 +129,9 @@ function addOutage(item: Item, told: Told, old: Old, found: Found): void {
   const incident = addIncident(item, told, old, found)
   if (incident.counts !== 'yes' || incident.isWaived) return
   found.holds.push(...holdsForOthers(item.row, incident, old))
-  if (!isPartial || mostMsOf(told.phases) === Infinity) return
+  // What people had told with only a start or an end never got a bound, but its phase would after a day.
+  const lacksEdge = item.row.facts !== undefined && told.phases.some(({ kind }) => kind === 'timed')
+  if (!lacksEdge && (!isPartial || mostMsOf(told.phases) === Infinity)) return
   const phases = [unboundedPhase({ at: incident.startsAt, zone })]
   suggest(item, { phases, failed: null, counts: 'yes' }, incident, found)
 }

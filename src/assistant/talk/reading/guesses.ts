@@ -56,7 +56,13 @@ function standIns(phase: TalkPhase, guessed: Guesses, { sources, known, material
   const quietFrom = lastLive ? lastLive + WIDE_END_MS : 0
   const overBy =
     guessed.includes('to') && settlesAt && !followsFix ? firstFrom(Math.max(settlesAt, quietFrom)) : undefined
-  return { ...(reportedAt && reportedAt < (to ?? Infinity) && { reportedAt }), ...(overBy && { overBy }) }
+  // A later reading repeats such an end without the fix's message.
+  const isRepeated = known?.phases.some((each) => each.to === to && each.lastSign !== undefined)
+  return {
+    ...(reportedAt && reportedAt < (to ?? Infinity) && { reportedAt }),
+    ...(overBy && { overBy }),
+    ...((followsFix || isRepeated) && { followsFix: true }),
+  }
 }
 
 export function withGuessesMarked(phases: readonly TalkPhase[], evidence: Evidence): TalkPhase[] {

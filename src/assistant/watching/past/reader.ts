@@ -3,6 +3,7 @@
 import type { Model } from '../../../core/services/model.ts'
 import { allReminded } from '../../../incidents/actions/reminder-days.ts'
 import type { Finding } from '../../../incidents/findings/finding.ts'
+import { openReader } from '../../../record/reader.ts'
 import { readingOf } from '../../../store/line-sources.ts'
 import { channelsOf } from '../../../store/past-readings.ts'
 import type { Entry, Incident } from '../../../store/record.ts'
@@ -53,7 +54,7 @@ async function save({ findings: read, said, step, check }: ReadPart, team: Recor
   const watchers = watchersOf(reading, team)
   const { earlier = [], fresh = [] } = Object.groupBy(said, ({ at }) => (at > reading.readUntil ? 'fresh' : 'earlier'))
   if (read.outages.length + read.lines.length > 0)
-    await saveReading(team.workspace, async () => {
+    await saveReading(await openReader(team.context), async () => {
       await check()
       const setting = await loadWatchSetting(watchers, { earlier, fresh }, [])
       const { findings } = withTeams(toFindings(read, setting), setting, watchers)
