@@ -38,6 +38,14 @@ export async function findRows<K extends TableKind>(db: Db, kind: K, filter: Fil
   return decode(kind, await untyped(db).selectFrom(TABLES[kind].name).selectAll().where(matching(filter)).execute())
 }
 
+type Places = readonly [string, ...string[]]
+type ReviewText = Pick<Line, 'review' | 'text'>
+
+function isOfPlaces(places: Places): RawBuilder<boolean> {
+  const ofTeams = places.map((place) => sql`teams like ${`% ${place} %`}`)
+  return sql`(place in (${sql.join(places)}) or shared_with = ${places[0]} or ${sql.join(ofTeams, sql` or `)})`
+}
+
 export function recordQueries(db: Db) {
   const select = (kind: TableKind, workspace: string) =>
     untyped(db).selectFrom(TABLES[kind].name).selectAll().where('workspace', '=', workspace)
@@ -113,11 +121,24 @@ export function recordQueries(db: Db) {
     policies: async (workspace: string, places: readonly string[]): Promise<PolicyRow[]> =>
       decode('policy', await policies(workspace, ...places)),
     /** Those that these channels wrote, or that were shared with the first. */
-    async lines(places: readonly [string, ...string[]], filter: Filter<'line'>): Promise<Line[]> {
-      const ofTeams = places.map((place) => sql`teams like ${`% ${place} %`}`)
-      const isOfPlaces = sql<boolean>`(place in (${sql.join(places)}) or shared_with = ${places[0]} or ${sql.join(ofTeams, sql` or `)})`
-      const rows: Stored[] = await select('line', filter.workspace).where(matching(filter)).where(isOfPlaces).execute()
+    async lines(places: Places, filter: Filter<'line'>): Promise<Line[]> {
+      const rows: Stored[] = await select('line', filter.workspace)
+        .where(matching(filter))
+        .where(isOfPlaces(places))
+        .execute()
       return decode('line', rows)
+    },
+    /** Only the words of those lines, and the notes of the incidents on these SLOs or on none. Whole rows take far longer to load. */
+    async texts(places: Places, filter: Filter<'line'>, slos: readonly string[]): Promise<ReviewText[]> {
+      const { workspace } = filter
+      const lines = select('line', workspace).clearSelect().select(['review', 'text'])
+      const notes = select('incident', workspace).clearSelect().select(['review', 'note as text'])
+      const isSearched = sql<boolean>`note <> '' and (${matching({ slo: slos })} or (slo is null and told_in = ${places[0]}))`
+      return (await lines
+        .where(matching(filter))
+        .where(isOfPlaces(places))
+        .unionAll(notes.where(isSearched))
+        .execute()) as ReviewText[]
     },
     /** 0 if the workspace has had none. */
     async lastChange(workspace: string): Promise<number> {

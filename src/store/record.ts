@@ -22,6 +22,8 @@ export interface TimedPhase {
   readonly kind: 'timed'
   /** From its earliest possible start to the first sign of trouble. */
   readonly start: Range<Ms>
+  /** Nobody wrote while it was going on, so a start that isn't stated wasn't reported then either. */
+  readonly isUnseen?: true
   /** From the last sign of trouble to the first sign that it's over, if there was one. */
   readonly end: Range<Ms, Ms | null>
   /** People said that it's going on, so it lasts until somebody ends it. */

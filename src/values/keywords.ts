@@ -28,3 +28,16 @@ export const withPhrasesJoined = (text: string): string =>
 
 export const keywords = (text: string): string[] =>
   terms(withPhrasesJoined(text)).flatMap((term) => WRITTEN_OUT.get(term) ?? term)
+
+/** How the other spellings of each keyword begin. */
+const SPELLINGS = [
+  ...Object.entries(SHORT_FORMS).map(([short, long]) => ({ begins: short.slice(0, 3), words: terms(long) })),
+  ...['roll back', 'fail over', 'timed out'].map((phrase) => ({ begins: phrase.slice(0, 3), words: keywords(phrase) })),
+]
+
+/** Any text with this keyword has one of these, in lower case. Stemming only rewrites the last two letters that it keeps. */
+export function tracesOf(keyword: string): string[] {
+  const others = SPELLINGS.filter(({ words }) => words.some((word) => word.endsWith(keyword)))
+  const own = /\d/.test(keyword) ? keyword : keyword.slice(0, Math.max(2, keyword.length - 2))
+  return [own, ...others.map(({ begins }) => begins)]
+}

@@ -261,3 +261,14 @@ describe.runIf(hasPostgres)('on PostgreSQL', { timeout: 60_000 }, () => {
     expect(record).toEqual(await allRows(await migrated(copyOf(name.replace('.sql', '.db'))), TABLES))
   })
 })
+
+test('an outage that was told with a start and no end gets no bound, however long ago that was', async () => {
+  const { bot } = await openBotOn(copyOf('releases/1.6.0-threads.db'))
+  const { workspace = 'W1', place = 'C1' } = linesOf<{ turns: { workspace?: string; place?: string }[] }>(
+    'releases/1.6.0-threads.jsonl',
+  )[0]?.turns[0] ?? {}
+  const asker = memberIn(workspace, place, 'new', '2026-11-25T12:00Z')
+  const { answer } = said((await bot.answer({ command: '/slo search' }, asker)).reply)
+
+  expect(answer).toMatchObject({ unconfirmed: { worstRemainingSeconds: null } })
+})

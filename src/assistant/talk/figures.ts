@@ -15,7 +15,7 @@ import { isGuessed, isToldByLength } from './reading/seen.ts'
 import { MINUTE_MS, WIDE_END_MS } from './reading/told-phase.ts'
 
 /** A member's words count as stating a value, even if only the model can read them. */
-const isGiven = (phase: TalkPhase, value: 'from' | 'to' | 'seconds' | 'percent'): boolean =>
+const isGiven = (phase: TalkPhase, value: 'from' | 'seconds' | 'percent'): boolean =>
   !isGuessed(phase, value) || phase.said?.includes(value) === true
 
 const ANY_SHARE: Share = { low: NOTHING, high: EVERYTHING, isStated: false }
@@ -33,7 +33,7 @@ function shareIn(phase: TalkPhase): Share {
 function untimedPhase(phase: TalkPhase, seconds: number, clock: Clock): UntimedPhase {
   const isStated = isGiven(phase, 'seconds')
   const least = phase.shortest ?? (isStated ? seconds : 0)
-  const isBound = isStated || phase.shortest !== undefined
+  const isBound = !isGuessed(phase, 'seconds') || phase.shortest !== undefined
   const length = { low: Math.round(1000 * least), high: isBound ? Math.round(1000 * seconds) : null, isStated }
   const day = noonOf(Temporal.PlainDate.from(phase.day), clock)
   return { kind: 'untimed', day, length, share: shareIn(phase), ...(phase.began && { began: phase.began }) }
@@ -46,18 +46,21 @@ function lastSeen(phase: TalkPhase, lastSign: Ms, firstSign: Ms, signs: readonly
   return isSeen ? lastSign : Math.max(firstSign, ...minutes.filter((at) => at <= lastSign))
 }
 
-/** Whether anything but the model's word says that it was over by its end. For a length, the model's range has to do. */
+/** Otherwise it's only the model's word that it was over by then. For a length, the model's range has to do. */
 function hasBoundEnd(phase: TalkPhase): boolean {
-  if (isToldByLength(phase)) return isGiven(phase, 'seconds') || phase.lastSign !== undefined
-  return isGiven(phase, 'to') || phase.settlesAt !== undefined || phase.followsFix === true
+  if (isToldByLength(phase)) return !isGuessed(phase, 'seconds') || phase.lastSign !== undefined
+  return !isGuessed(phase, 'to') || phase.settlesAt !== undefined
 }
 
 /** A guessed end is no all-clear, but a message that soon looks back on the outage is. */
 function overOf(phase: TalkPhase): Pick<TimedPhase['end'], 'high' | 'isStated'> {
-  const { to, settlesAt, overBy } = phase
+  const { to, settlesAt, overBy, latest } = phase
   if (!to) return { high: null, isStated: false }
   if (overBy !== undefined && overBy - to <= WIDE_END_MS) return { high: overBy, isStated: true }
-  if (!hasBoundEnd(phase)) return { high: overBy ?? null, isStated: false }
+  if (!hasBoundEnd(phase)) {
+    const bounds = compact([overBy, latest])
+    return { high: bounds.length > 0 ? Math.min(...bounds) : null, isStated: false }
+  }
   return { high: settlesAt ?? to, isStated: !settlesAt && !isGuessed(phase, isToldByLength(phase) ? 'seconds' : 'to') }
 }
 
@@ -67,11 +70,16 @@ function timedPhase(phase: TalkPhase, signs: readonly Ms[], { now, zone }: Clock
   const isStartGiven = from !== undefined && isGiven(phase, 'from')
   // A guessed start is no sign of trouble, but its first report is.
   const firstSign = isStartGiven ? from : Math.min(lastSign, reportedAt ?? from ?? lastSign)
+  const isUnseen = from !== undefined && !isStartGiven && (earliest ?? reportedAt) === undefined
   // A single time that nobody has stated would pass for a bound, and could open the gate.
-  const low = isStartGiven ? from : localOf(from ?? lastSign, zone).startOfDay().epochMilliseconds
+  const low =
+    from !== undefined && !isGuessed(phase, 'from')
+      ? from
+      : localOf(from ?? lastSign, zone).startOfDay().epochMilliseconds
   return {
     kind: 'timed',
     start: { low: earliest ?? low, high: firstSign, isStated: isStartGiven },
+    ...(isUnseen && { isUnseen }),
     end: { low: lastSeen(phase, lastSign, firstSign, signs), ...overOf(phase) },
     isRunning: false,
     share: shareIn(phase),
@@ -161,6 +169,7 @@ function keptPhase(phase: Phase, known: Phase | undefined, { zone }: Clock): Pha
     const isRunning = phase.isRunning || (known.isRunning && phase.end.high === null)
     return {
       ...phase,
+      ...(known.isUnseen && known.start.high === phase.start.high && { isUnseen: true }),
       start: keptRange(phase.start, known.start),
       end: keptRange(phase.end, known.end),
       isRunning,

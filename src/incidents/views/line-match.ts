@@ -4,7 +4,7 @@ import type { Context } from '../../core/context.ts'
 import { ASKING } from '../../documents/query.ts'
 import type { SloRow } from '../../store/schema.ts'
 import type { Concept } from '../../terms/content/entry.ts'
-import { keywords } from '../../values/keywords.ts'
+import { keywords, tracesOf } from '../../values/keywords.ts'
 import { entryFor } from './failures.ts'
 
 /** Words that any incident, or any question about the past, may have. */
@@ -53,6 +53,18 @@ function matchLine(text: string, wanted: readonly string[], entries: readonly Na
   const shared = wanted.filter((word) => joined.includes(` ${word} `) || isPart(word))
   const named = entries.filter(({ names }) => names.some((name) => joined.includes(` ${name.join(' ')} `)))
   return { text, shared, named, fit: shared.length + named.length }
+}
+
+/** Returns a test for whether a text fits at all. It only stems those with a trace of a word, since there may be thousands. */
+export function fitsTest(wanted: readonly string[], entries: readonly NamedEntry[]): (text: string) => boolean {
+  const ofNames = entries.flatMap(({ names }) =>
+    names.flatMap((name) => name.toSorted((a, b) => b.length - a.length)[0] ?? []),
+  )
+  const traces = [...new Set([...wanted, ...ofNames].flatMap(tracesOf))]
+  return (text) => {
+    const lower = text.toLowerCase()
+    return traces.some((trace) => lower.includes(trace)) && matchLine(text, wanted, entries).fit > 0
+  }
 }
 
 /** How well the lines of one incident fit. Undefined if none does. */

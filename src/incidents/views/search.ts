@@ -5,12 +5,12 @@ import { hasName } from '../../documents/runbooks.ts'
 import { plural } from '../../format/numbers.ts'
 import { oneLine, shortened, withStop } from '../../format/text.ts'
 import { incidentName } from '../../record/describe.ts'
-import { findIncidents, findLines, inOrder, type Reader } from '../../record/reader.ts'
+import { findIncidents, findLines, type Reader, reviewsWith } from '../../record/reader.ts'
 import { startOf } from '../../record/size.ts'
 import type { LineKind } from '../../store/line-groups.ts'
 import type { Incident, Line } from '../../store/record.ts'
 import { CAUSES, LESSONS, REMEDIES } from '../../values/review/kinds.ts'
-import { findEntries, matchLines, searchWords } from './line-match.ts'
+import { findEntries, fitsTest, matchLines, searchWords } from './line-match.ts'
 import { durationText, fullDateText, notesOf } from './story.ts'
 import { linesOf, type View } from './view.ts'
 
@@ -44,13 +44,14 @@ export const causeWords = (view: Pick<View, 'lines' | 'incidents'>): string =>
     .map(({ text }) => text)
     .join('. ') || notesOf(view).join('. ')
 
-/** Those of every SLO that the reader sees, and those without one that were told in their channel. */
-async function loadSearched(reader: Reader): Promise<Incident[]> {
-  const [onSlos, withoutSlo] = await Promise.all([
-    findIncidents(reader, { slo: reader.slos.map(({ id }) => id) }),
-    findIncidents(reader, { slo: null, toldIn: reader.viewer.place }),
+/** What the reader sees of the reviews that may have a text which fits, with their actions. An incident without an SLO has to be from here. */
+async function loadSearched(kinds: readonly LineKind[], fits: (text: string) => boolean, reader: Reader) {
+  const review = await reviewsWith(reader, kinds, fits)
+  const [incidents, lines] = await Promise.all([
+    findIncidents(reader, { review }),
+    findLines(reader, { review, kind: [...kinds, 'action'] }),
   ])
-  return inOrder([...onSlos, ...withoutSlo])
+  return { incidents: incidents.filter(({ slo, toldIn }) => slo !== null || toldIn === reader.viewer.place), lines }
 }
 
 /** The close ones come first, then those with more of the words, then the latest. */
@@ -60,10 +61,7 @@ export async function findSimilar({ words, isForCause, library, keeps }: Search,
   if (wanted.length === 0) return []
   const entries = library ? findEntries(query, { library }) : []
   const kinds = isForCause ? CAUSES : SEARCHED
-  const [incidents, lines] = await Promise.all([
-    loadSearched(reader),
-    findLines(reader, { kind: [...kinds, 'action'] }),
-  ])
+  const { incidents, lines } = await loadSearched(kinds, fitsTest(wanted, entries), reader)
   const linesByReview = Map.groupBy(lines, ({ review }) => review)
   const found = [...Map.groupBy(incidents.filter(keeps), ({ review }) => review)].flatMap(([review, ofReview]) => {
     const own = { lines: linesByReview.get(review) ?? [] }
@@ -80,8 +78,10 @@ export async function findSimilar({ words, isForCause, library, keeps }: Search,
 /** One incident of each review whose notes or lines have one of an alert's names, the latest first. */
 export async function findNaming(names: readonly string[], reader: Reader): Promise<Incident[]> {
   const isNaming = (text: string): boolean => names.some((name) => hasName(text, name))
-  const [incidents, lines] = await Promise.all([loadSearched(reader), findLines(reader, { kind: [...SEARCHED] })])
-  const reviews = new Set(lines.filter(({ text }) => isNaming(text)).map(({ review }) => review))
+  const { incidents, lines } = await loadSearched(SEARCHED, isNaming, reader)
+  const reviews = new Set(
+    lines.filter(({ kind, text }) => SEARCHED.includes(kind) && isNaming(text)).map(({ review }) => review),
+  )
   const naming = incidents.filter(({ review, note }) => reviews.has(review) || isNaming(note))
   return [...new Map(naming.map((each) => [each.review, each])).values()].reverse()
 }

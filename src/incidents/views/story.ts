@@ -56,7 +56,7 @@ export function whenText(incident: Incident, zone: string): string {
 }
 
 /** Without a stated time, it has when somebody told of trouble, and when it was over at the latest. */
-function seenTimes({ start }: TimedPhase, last: TimedPhase, zone: string): string {
+function seenTimes({ start, isUnseen }: TimedPhase, last: TimedPhase, zone: string): string {
   const time = (at: Ms): string => timeBeside(at, start.high, zone)
   const { low: lastSign, high: over, isStated } = last.end
   const end = seenEnd(last)
@@ -64,7 +64,7 @@ function seenTimes({ start }: TimedPhase, last: TimedPhase, zone: string): strin
   if (start.isStated)
     return ` from ${time(start.high)}${lastSign > start.high ? ` until at least ${time(lastSign)}` : ''}`
   if (end !== undefined && end === lastSign) return ` until ${time(end)}`
-  const isReported = start.low < start.high
+  const isReported = start.low < start.high && !isUnseen
   return `${isReported ? `, reported at ${time(start.high)}` : ''}${isStated && over !== null ? `, over by ${time(over)}` : ''}`
 }
 

@@ -20,14 +20,14 @@ async function told(words = IN_WORDS, outage = FOUND, where = {}) {
 
 describe('times in words', () => {
   test('give a length and a cost', async () => {
-    expect((await told()).card()).toMatch(/from 15:00 until at least 15:20 UTC, at 100%.*took 46%/s)
+    expect((await told()).card()).toMatch(/from 15:00 until at least 15:20 UTC, at 100%.*took at least 46%/s)
   })
 
   test('may be a length', async () => {
     const outage = { phases: '-45m 100%', said: ' | eine Dreiviertelstunde | ' }
 
     expect((await told('checkout was down, eine Dreiviertelstunde lang', outage)).card()).toMatch(
-      /45 minutes.*took 104%/s,
+      /45 minutes.*took at least 104%/s,
     )
   })
 
@@ -88,7 +88,7 @@ describe('the quote', () => {
     await team.tickAt('05-03 23:00', '05-03 23:31')
 
     expect(await team.kept()).not.toMatch(QUOTE)
-    expect(team.card()).toContain('took 46% of the budget')
+    expect(team.card()).toContain('took at least 46% of the budget')
   })
 
   test("goes with a watch's findings", async () => {

@@ -68,7 +68,11 @@ test("the far ends of a model's guesses are in no reply", async () => {
 })
 
 test('a guessed share gives no least cost', async () => {
-  const team = await told('03:00..07:51-16:45..17:19 25%..85%', { '07:51': '502 for anyone else', '16:45': 'scrapers' })
+  const team = await told('03:00..07:51-16:45..17:19 25%..85%', {
+    '07:51': '502 for anyone else',
+    '16:45': 'scrapers',
+    '17:19': 'blocked',
+  })
 
   expect(await team.ask('/slo deploy')).toContain('At most 43 minutes left')
   expect(await team.ask('/slo report May')).toContain('(0 min to ')

@@ -56,23 +56,37 @@ function standIns(phase: TalkPhase, guessed: Guesses, { sources, known, material
   const quietFrom = lastLive ? lastLive + WIDE_END_MS : 0
   const overBy =
     guessed.includes('to') && settlesAt && !followsFix ? firstFrom(Math.max(settlesAt, quietFrom)) : undefined
-  // A later reading repeats such an end without the fix's message.
-  const isRepeated = known?.phases.some((each) => each.to === to && each.lastSign !== undefined)
   return {
     ...(reportedAt && reportedAt < (to ?? Infinity) && { reportedAt }),
     ...(overBy && { overBy }),
-    ...((followsFix || isRepeated) && { followsFix: true }),
+    ...(followsFix && settlesAt && { latest: settlesAt }),
+  }
+}
+
+/** A later reading may lack the messages that an outage's bounds came from, so a guess inside those keeps them. */
+function knownBounds(
+  { earliest, from, to }: TalkPhase,
+  guessed: Guesses,
+  known: TalkPhase | undefined,
+): Partial<TalkPhase> {
+  if (!known || !guessed.includes('seconds')) return {}
+  const isStartInside = guessed.includes('from') && Number(known.earliest) <= Number(from)
+  return {
+    ...(earliest === undefined && isStartInside && { earliest: known.earliest }),
+    ...(to && known.to && to <= known.to && { latest: known.to }),
   }
 }
 
 export function withGuessesMarked(phases: readonly TalkPhase[], evidence: Evidence): TalkPhase[] {
   const backing = backingOf(evidence.sources, evidence.known?.phases ?? [], evidence.material.clock)
   const isFullGuessed = phases.some(({ percent }) => percent === 100) && !isCalledFull(evidence)
-  return phases.map((phase) => {
+  return phases.map((phase, nth) => {
     const guessed = [
       ...(isToldByLength(phase) ? guessedLengths : guessedTimes)(phase, backing),
       ...(isFullGuessed && phase.percent === 100 ? (['percent'] as const) : []),
     ]
-    return guessed.length > 0 ? { ...phase, guessed, ...standIns(phase, guessed, evidence) } : phase
+    if (guessed.length === 0) return phase
+    const bounds = knownBounds(phase, guessed, evidence.known?.phases[nth])
+    return { ...phase, guessed, ...bounds, ...standIns(phase, guessed, evidence) }
   })
 }

@@ -13,8 +13,8 @@ export interface ToldPhase {
   readonly to?: Ms | null | undefined
   /** Its end was still to come when it was read, since nobody had seen the remedy work. It counts as running until then. */
   readonly settlesAt?: Ms | undefined
-  /** Its guessed end is the time that a fix needs. */
-  readonly followsFix?: true | undefined
+  /** Bounds a guessed end: when a fix has had its time, or the bound that the record has. */
+  readonly latest?: Ms | undefined
   /** Its length in seconds, if it has no times. */
   readonly shortest?: number | undefined
   readonly seconds?: number | undefined
