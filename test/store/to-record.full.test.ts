@@ -263,12 +263,11 @@ describe.runIf(hasPostgres)('on PostgreSQL', { timeout: 60_000 }, () => {
 })
 
 test('an outage that was told with a start and no end gets no bound, however long ago that was', async () => {
-  const { bot } = await openBotOn(copyOf('releases/1.6.0-threads.db'))
-  const { workspace = 'W1', place = 'C1' } = linesOf<{ turns: { workspace?: string; place?: string }[] }>(
-    'releases/1.6.0-threads.jsonl',
-  )[0]?.turns[0] ?? {}
-  const asker = memberIn(workspace, place, 'new', '2026-11-25T12:00Z')
-  const { answer } = said((await bot.answer({ command: '/slo search' }, asker)).reply)
+  const rows = await query(
+    await migrated(copyOf('releases/1.6.0.db')),
+    `select s.phases from suggestions s join review_incidents i on i.id = s.incident
+      where i.starts_at = ${Date.parse('2026-11-17T08:10Z')}`,
+  )
 
-  expect(answer).toMatchObject({ unconfirmed: { worstRemainingSeconds: null } })
+  expect(rows.map(({ phases }) => JSON.parse(`${phases}`))).toMatchObject([[{ length: { high: null } }]])
 })
