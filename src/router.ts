@@ -33,6 +33,7 @@ import { quotesStranger } from './sentences/alerts/pasted.ts'
 import { readAlertQuestion } from './sentences/alerts/read.ts'
 import { withOnlyBudget } from './sentences/only-budget.ts'
 import { asReport } from './sentences/plain-forms/announcement.ts'
+import { readPostmortemRequest } from './sentences/postmortem.ts'
 import { readDoubt, readFiguresInLine, readStatements, readTrouble, type Statements } from './sentences/reader/read.ts'
 import { tellsOfTrouble } from './sentences/reader/trouble.ts'
 import {
@@ -53,6 +54,7 @@ type Step = (text: string, context: Context) => Candidate | undefined | Promise<
 const EXACT: readonly Step[] = [
   readStartOver,
   readCatchUp,
+  readPostmortemRequest,
   readImport,
   readAlertQuestion,
   readPastedTimeline,

@@ -61,9 +61,12 @@ const hasChanges = ({ receipts, waiting }: Work): boolean => receipts.length + w
 
 async function writtenReply(
   round: Round | undefined,
-  { dialogue, work, message }: Running,
+  { dialogue, work, message, mode }: Running,
 ): Promise<Reply | undefined> {
-  if (work.drafts.length > 0) return draftsFor(work.drafts, message, work.context, { mustBePublic: hasChanges(work) })
+  if (work.drafts.length > 0) {
+    const isTrusted = mode === 'message' && (await dialogue.isTrusted())
+    return draftsFor(work.drafts, message, work.context, { mustBePublic: hasChanges(work), isTrusted })
+  }
   if (!round?.text.trim() || !work.context.model?.mayWrite) return undefined
   const written = await dialogue.finish(round)
   if (written.blocks.length === 0) return undefined

@@ -70,6 +70,8 @@ export interface Dialogue {
   facts(): string
   /** Of the documents that the model has seen. */
   shownVersions(): string[]
+  /** Whether the model gets all of this text, and has room to write it again. */
+  canRewrite(text: string): boolean
   /** The tokens that further turns may take. */
   spare(): number
   /** Sends the next request, with our answer to the model's last reply. Undefined if the model fails, or nothing more fits. */
@@ -193,6 +195,8 @@ export function openDialogue(kind: keyof typeof LIMITS, system: string, material
     results,
     facts,
     shownVersions,
+    canRewrite: (text) =>
+      fitted.text.includes(text) && text.length < characters && estimateLinesTokens([text]) < outputTokens,
     spare: () => room - estimateLinesTokens(turns) - LEAST_MATERIAL,
     ask,
     finish,

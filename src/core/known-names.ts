@@ -82,7 +82,7 @@ export interface KnownCalls {
     'policy': 'text' | 'min'
     'postmortem': 'incident' | 'name'
     'prevent': 'text' | 'incident' | 'name'
-    'publish': 'incident' | 'name' | 'confirmed' | 'draft' | 'restricted'
+    'publish': 'incident' | 'name' | 'own' | 'confirmed'
     'reminders': 'turn'
     'remove': 'incident' | 'name' | 'nth' | 'phase'
     'rename': 'name' | 'to'
@@ -107,7 +107,7 @@ export interface KnownCalls {
     'watch': 'turn' | 'channel' | 'since' | 'name' | 'target' | 'window' | 'opens' | 'terms' | 'past'
     'weekly': 'when'
     'what-if': 'start' | 'detected' | 'end' | 'length' | 'share' | 'phases' | 'phase' | 'failed' | 'step' | 'at' | 'times' | 'another' | 'on' | 'target' | 'period' | 'deploy' | 'incident' | 'name' | 'nth'
-    'write': 'for' | 'wish' | 'incident' | 'name' | 'period'
+    'write': 'for' | 'wish' | 'incident' | 'name' | 'period' | 'act' | 'text' | 'text2' | 'text3' | 'text4' | 'text5' | 'shown'
     'zoned': 'form' | 'said' | 'zone' | 'by' | 'values'
   }
   calc: {

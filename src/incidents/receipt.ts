@@ -234,6 +234,7 @@ function othersText(change: Change, reader: Reader): string {
     slos.length > 0 && `I've saved ${listText(slos)}.`,
     kept > 0 && `I've kept ${plural(kept, 'line')} with it.`,
     dropped > 0 && `${capitalized(plural(dropped, 'line'))} of its review went too.`,
+    editsOf('postmortem', change).some(({ after }) => !after) && 'Its postmortem is removed with it.',
     answered.length > 0 && `That settles the suggested figures (${answered.join('; ')}).`,
   ]).join(' ')
 }

@@ -27,6 +27,7 @@ import { exactPhases, phaseIndex } from './correct.ts'
 import { revisionReceipt } from './edit.ts'
 import { candidatesFor, findIncident, incidentsNamed, NTH, WHICH, whichIncident } from './find.ts'
 import { freeText } from './options.ts'
+import { droppedPostmortems, movedPostmortems } from './postmortem/along.ts'
 import { revise, revisionSummary, saveRevision } from './revise.ts'
 
 /** Drops the lines that were written here. Another channel's stay with that channel. */
@@ -62,7 +63,8 @@ export const remove = subcommand({
     const edits = await revise(incident, { isRemoved: true }, turn)
     const seen = (await loadReview(turn, incident.review)) as SeenReview
     const isLast = seen.incidents.length === 1 && edits[0]?.kind === 'incident'
-    return revisionReceipt(await saveRevision([...edits, ...(isLast ? droppedLines(seen, turn) : [])], turn), turn)
+    const written = isLast ? [...droppedLines(seen, turn), ...(await droppedPostmortems(incident.review, turn))] : []
+    return revisionReceipt(await saveRevision([...edits, ...written], turn), turn)
   },
 })
 
@@ -116,6 +118,7 @@ export async function movedAlong(kept: Incident, gone: readonly Incident[], read
       .sort((a, b) => a.number - b.number)
       .map((line) => changed('line', line, { review: kept.review, number: 0 })),
     ...suggestions.map((each) => changed('suggestion', each, { incident: kept.id })),
+    ...(await movedPostmortems(review, kept.review, reader)),
   ]
 }
 
@@ -182,7 +185,7 @@ const FORGOTTEN = {
 
 async function removalOf(seen: SeenReview, turn: Turn): Promise<Edit[]> {
   const incidents = await Promise.all(seen.incidents.map((each) => revise(each, { isRemoved: true }, turn)))
-  return [...incidents.flat(), ...droppedLines(seen, turn)]
+  return [...incidents.flat(), ...droppedLines(seen, turn), ...(await droppedPostmortems(seen.review.id, turn))]
 }
 
 export const startOver = subcommand({
@@ -234,6 +237,7 @@ export const deleteReview = subcommand({
     const parts = [
       ...seen.incidents.map((each) => incidentName(each, turn)),
       plural(droppedLines(seen, turn).length, 'line'),
+      ...(edits.some(({ kind }) => kind === 'postmortem') ? ['its postmortem'] : []),
     ]
     throw await askFirst(
       { edits, summary: `delete this review, with ${listText(parts)}`, purpose: 'delete-review' },

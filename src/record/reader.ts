@@ -195,7 +195,12 @@ export const isLineFromHere = (line: Line, { viewer }: Reader): boolean =>
   (!viewer.isPrivate && line.privateTo === null && teamsOf(line).includes(viewer.place))
 
 /** @param incidents all of its review, since one on an SLO of the team that isn't shared keeps the lines at home */
-function isSharedBy(team: string, line: Line, incidents: readonly Incident[], reader: Reader): boolean {
+export function isSharedBy(
+  team: string,
+  line: Pick<Line, 'privateTo' | 'kind' | 'reading'>,
+  incidents: readonly Incident[],
+  reader: Reader,
+): boolean {
   const shared = reader.viewer.sharing?.get(team)
   if (!shared || line.privateTo !== null || line.kind === 'unsorted') return false
   if (sourcesOf(line).some(({ place = '' }) => shared.withheld.includes(place))) return false

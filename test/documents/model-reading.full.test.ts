@@ -179,15 +179,15 @@ describe("Publish under a model's draft", () => {
     expect((await chat.press(refused.tokenOf('Publish that'))).text).toContain('Should I publish the postmortem')
   })
 
-  test('is refused if the model saw another review, until that is published', async () => {
+  test('works beside an unpublished review, since the model gets none of its words', async () => {
     const chat = await open({})
-    await chat.say('/slo set api 99.9 || /slo log api 2026-11-03 09:00-09:10 || /slo note cause: a secret deal')
-    const own = await chat.say('/slo postmortem')
-    await chat.say('^/slo log api 14:02-14:49')
-    expect((await pressPublish(chat)).text).toContain('the model saw another review')
+    await chat.say('/slo set api 99.9 || /slo log api 2026-11-03 09:00-09:10 note="a secret note"')
+    await chat.say('/slo note cause: a secret deal || ^/slo log api 14:02-14:49')
+    model.says(wrote('Last time it was a secret deal.'))
+    await chat.say('what caused the one before?')
+    expect(sent()).toMatch(/secret note.*secret deal/s)
 
-    const first = { conversation: { id: 'T0' } }
-    await chat.press((await chat.press(own.tokenOf('Publish'), first)).tokenOf('Yes'), first)
     expect((await pressPublish(chat)).labels).toContain('Yes')
+    expect(sent()).not.toContain('secret')
   })
 })

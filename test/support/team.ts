@@ -45,7 +45,7 @@ export async function openTeam(
     channels: () => ({ describe, ...channels }),
   } as unknown as Poster
   const config = readEnvironment(env)
-  const store = env.DATABASE_URL ? config.store : IN_MEMORY
+  const store = env.DATABASE_URL || env.DATA_DIR ? config.store : IN_MEMORY
   const { bot, parts } = await open({ ...config, store }, { poster, ...(!expectsFaults && watchFaults()) })
   onTestFinished(() => parts.close())
 

@@ -1,24 +1,25 @@
-// /slo write: the language model drafts the postmortem, or a text for some reader. A draft has its own request, and changes nothing.
+// /slo write: the language model drafts the postmortem, or a text for some reader. A draft has its own request, and only a postmortem is kept.
 
 import { z } from 'zod'
 import { type Call, type Raw, sloCall } from '../../core/call.ts'
 import type { Subcommand } from '../../core/command.ts'
 import type { Context } from '../../core/context.ts'
-import { note, ranked, withParts } from '../../core/parts.ts'
+import { caveat, note, ranked, withParts } from '../../core/parts.ts'
 import { Refusal } from '../../core/refusal.ts'
 import { delegateTo } from '../../core/replies/delegate.ts'
 import { markdownReply } from '../../core/replies/markdown.ts'
 import { plainBlock, unnamedReply } from '../../core/replies/plain-text.ts'
-import { type Block, buttons, compact, heading, type Reply, text } from '../../core/reply.ts'
+import { buttons, compact, type Reply, text } from '../../core/reply.ts'
 import type { Model } from '../../core/services/model.ts'
 import { readArgs } from '../../core/subcommand.ts'
 import { MENTION, mention, mentionsIn, withoutMentions } from '../../format/mentions.ts'
 import { shortened } from '../../format/text.ts'
 import { findReview, refOf } from '../../incidents/find.ts'
+import { loadKept } from '../../incidents/postmortem/kept.ts'
 import { reviewAnswer, reviewJson } from '../../incidents/views/json.ts'
-import { postmortemAnswer, postmortemReply } from '../../incidents/views/postmortem.ts'
-import { pointerTo, type View, viewOf } from '../../incidents/views/view.ts'
-import { write as withoutModel } from '../../incidents/views/write.ts'
+import { currentReply, postmortemReply } from '../../incidents/views/postmortem.ts'
+import { pointerTo, postmortemCall, type View, viewOf } from '../../incidents/views/view.ts'
+import { write as withoutModel, withTypedAct } from '../../incidents/views/write.ts'
 import { incidentName } from '../../record/describe.ts'
 import { incidentsOn, threadReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
@@ -31,19 +32,18 @@ import type { Written } from '../dialogue.ts'
 import { citationButtons, sourcesText } from '../documents/citations.ts'
 import { converse } from '../loop.ts'
 import { forAllReaders, loadMaterial, openModelReader, type Subject } from '../material/material.ts'
-import { type ModelWords, marked, repeatCall, uncheckedText } from '../model-words.ts'
+import { type ModelWords, marked, repeatCall } from '../model-words.ts'
 import { withBareNames } from './bare-names.ts'
-import { publishDraftButton } from './publish.ts'
+import { type Drafted, fileText, keepDraft, revisionText, tooLongToRevise } from './postmortem.ts'
 import { CUSTOMERS, isForCustomers, MANAGERS, namesOnlyOutsiders, POSTMORTEM, wantsStory } from './readers.ts'
 import { type DraftKind, draftPrompt } from './tasks.ts'
 
-/** The file says so too, because people pass it on without the chat message. */
-const FILE_MARK = "Drafted by a language model from the team's review."
 const NO_DRAFT = "I couldn't get a draft from the language model."
+const FILE_NOT_READ = 'I didn\'t read your file. To keep it, send it with the words "use this as the postmortem".'
 /** Of a wish that a button carries. */
 const LONGEST_WISH = 300
 
-export const draftAnswers = [reviewAnswer, postmortemAnswer].map((each) => each.extend({ draft: z.string() }))
+export const draftAnswer = reviewAnswer.extend({ draft: z.string() })
 
 function kindFor(readers: string): DraftKind {
   if (readers.replace(/[ -]/g, '').toLowerCase() === POSTMORTEM) return 'postmortem'
@@ -79,12 +79,6 @@ async function reportText({ period, name }: Raw, { context }: Turn): Promise<str
   const report = await delegateTo(sloCall('report', { period, name }), context)
   const file = report.blocks.find((block) => block.kind === 'file')
   return `\nTHE PERIOD'S REPORT\n${file?.text ?? unnamedReply(report)}`
-}
-
-function fileText(blocks: readonly Block[], written: Written): string {
-  const [title, ...rest] = blocks[0]?.kind === 'heading' ? blocks : [heading('Postmortem'), ...blocks]
-  const mark = text(compact([FILE_MARK, uncheckedText(written)]).join(' '))
-  return `${markdownReply({ blocks: [title as Block, mark, ...rest] }).replace(/^#+ /, '# ')}\n`
 }
 
 async function wordsOf(written: Written, kind: DraftKind, context: Context): Promise<ModelWords & { draft: string }> {
@@ -143,7 +137,7 @@ function nextButtons(raw: Raw, words: string, kind: DraftKind, view: View | unde
   }
   if (!view?.incidents[0]) return []
   const others = [MANAGERS, CUSTOMERS].map((each) => button(`For ${each}`, sloCall('write', { ...which, for: each })))
-  return [button('In our own words', sloCall('postmortem', which)), ...others]
+  return [button('In our own words', postmortemCall(view, 'own-words')), ...others]
 }
 
 const MOST_OFFERED = 3
@@ -160,36 +154,80 @@ async function subjectButtons(raw: Raw, reader: Turn) {
     )
 }
 
+interface Order {
+  readonly mustBePublic: boolean
+  /** Nobody but members can have had a say in ordering it. */
+  readonly isTrusted: boolean
+}
+
+interface Task {
+  readonly kind: DraftKind
+  readonly view: View<Turn> | undefined
+  /** The postmortem to revise, as the model gets it. */
+  readonly revises?: string | undefined
+}
+
 /** Undefined if the model fails. */
-async function draft(raw: Raw, asked: Context, model: Model): Promise<Reply | undefined> {
-  const readers = raw.for ?? (raw.period ? MANAGERS : POSTMORTEM)
-  const kind = kindFor(readers)
-  const context = await forAllReaders(asked)
-  const first = await openModelReader(context)
-  const view = await findSubject(raw, kind, first)
-  const reader = view?.reader ?? first
+async function compose(raw: Raw, { kind, view, revises }: Task, reader: Turn, model: Model) {
+  const readers = raw.for ?? MANAGERS
   const message = compact([
     kind === 'postmortem' ? 'The postmortem.' : `A text for ${readers}.`,
     raw.wish?.replace(SIGNATURE, ''),
   ]).join(' ')
-  const material = await loadMaterial(
-    { message, view, purpose: PURPOSES[kind], given: await reportText(raw, reader) },
-    reader,
-  )
-  const system = draftPrompt(kind, { mayQuery: material.metrics !== undefined })
+  const given = revises ?? (await reportText(raw, reader))
+  const material = await loadMaterial({ message, view, purpose: revises ? 'revision' : PURPOSES[kind], given }, reader)
+  const system = draftPrompt(revises ? 'revision' : kind, { mayQuery: material.metrics !== undefined })
   const { openDialogue } = await import('../dialogue.ts')
   const dialogue = openDialogue(isLong(kind) ? 'document' : 'text', system, material, model)
-  const round = await converse({ work: startWork(context), dialogue, message, mode: 'draft' }, model)
+  if (view && revises && !dialogue.canRewrite(revises)) throw tooLongToRevise(view)
+  const round = await converse({ work: startWork(reader.context), dialogue, message, mode: 'draft' }, model)
   const written = round && (await dialogue.finish(round))
-  if (!written?.blocks[0]) return undefined
+  return written?.blocks[0] ? { written, dialogue } : undefined
+}
 
+/** Gives the kept postmortem, or has it written or revised. Undefined if the model fails. */
+async function draftPostmortem(
+  raw: Raw,
+  view: View<Turn>,
+  { isTrusted }: Order,
+  model: Model,
+): Promise<Reply | undefined> {
+  const kept = await loadKept(view)
+  if (kept.current && !raw.wish && !raw.act) return currentReply(view)
+  const old = raw.act === 'afresh' ? undefined : kept.current
+  const task = { kind: 'postmortem', view, revises: old && revisionText(old, kept, view) } as const
+  const composed = await compose(raw, task, view.reader, model)
+  if (!composed) return undefined
+  if (!kept.mayKeep)
+    return withParts(
+      await draftReply(raw, task, composed),
+      note("I haven't kept this draft, since the review can't be changed from here."),
+    )
+  const reply = await keepDraft({ ...composed, old, isTrusted }, kept, view)
+  return withParts(reply, note(...sourcesText(composed.written)))
+}
+
+/** Undefined if the model fails. */
+async function draft(raw: Raw, asked: Context, order: Order, model: Model): Promise<Reply | undefined> {
+  const kind = kindFor(raw.for ?? (raw.period ? MANAGERS : POSTMORTEM))
+  const first = await openModelReader(await forAllReaders(asked))
+  const view = await findSubject(raw, kind, first)
+  if (kind === 'postmortem' && view?.incidents[0]) return draftPostmortem(raw, view, order, model)
+  const composed = await compose(raw, { kind, view }, view?.reader ?? first, model)
+  return composed && draftReply(raw, { kind, view }, composed)
+}
+
+/** Shows a draft that isn't kept. */
+async function draftReply(
+  raw: Raw,
+  { kind, view }: Task,
+  { written, dialogue }: Pick<Drafted, 'written' | 'dialogue'>,
+): Promise<Reply> {
+  const { reader } = dialogue.material
+  const { context } = reader
   const { draft: whole, ...words } = await wordsOf(written, kind, context)
   const again = repeatCall(words)
-  const [shown, own, publish] = await Promise.all([
-    marked(words),
-    ownParts(kind, view),
-    kind === 'postmortem' && publishDraftButton(fileText(written.blocks, written), written, dialogue),
-  ])
+  const [shown, own] = await Promise.all([marked(words), ownParts(kind, view)])
   const reply: Reply = {
     ...shown,
     blocks: [...shown.blocks, ...(own?.blocks ?? [])],
@@ -206,12 +244,7 @@ async function draft(raw: Raw, asked: Context, model: Model): Promise<Reply | un
     note(...sourcesText(written)),
     ranked('first', ...(view || raw.period ? [] : await subjectButtons(raw, reader))),
     ranked('first', isPrivate(kind, context) && context.shareButton(again)),
-    ranked(
-      'usual',
-      publish,
-      ...nextButtons(raw, whole, kind, view, context),
-      ...citationButtons(written.citations, context),
-    ),
+    ranked('usual', ...nextButtons(raw, whole, kind, view, context), ...citationButtons(written.citations, context)),
   )
 }
 
@@ -222,14 +255,20 @@ function offerPrivately(raw: Raw, context: Context): Reply {
   return { blocks: [text(offer), ...buttons([context.button('Show me the draft', forButton(raw, context))])], answer }
 }
 
-async function draftOrOwnWords(raw: Raw, context: Context, mustBePublic: boolean): Promise<Reply> {
+/** A member's own text and the buttons that only show or mark the postmortem need no model. */
+function needsModel({ for: readers = POSTMORTEM, act, text: own, shown, period }: Raw): boolean {
+  if (own || shown) return false
+  return !act || (['afresh', 'update'].includes(act) && kindFor(readers) === 'postmortem' && !period)
+}
+
+async function draftOrOwnWords(raw: Raw, context: Context, order: Order): Promise<Reply> {
   const { model } = context
-  if (!model?.mayWrite) return withoutModel.call(withoutWish(raw), context)
-  if (raw.for && isPrivate(kindFor(raw.for), context) && mustBePublic) return offerPrivately(raw, context)
-  const reply = await draft(raw, context, model)
+  if (!model?.mayWrite || !needsModel(raw)) return withoutModel.call(raw, context)
+  if (raw.for && isPrivate(kindFor(raw.for), context) && order.mustBePublic) return offerPrivately(raw, context)
+  const reply = await draft(raw, context, order, model)
   if (reply) return reply
   model.overrule('silent')
-  const own = await withoutModel.call({ for: POSTMORTEM, ...withoutWish(raw) }, context)
+  const own = await withoutModel.call({ for: POSTMORTEM, ...onlyShowing(raw) }, context)
   const isForAsker = raw.for !== undefined && isPrivate(kindFor(raw.for), context)
   if (!isForAsker) return withParts(own, note(NO_DRAFT))
   const standard = sloCall('review', { part: 'customers', incident: raw.incident, name: raw.name })
@@ -237,20 +276,26 @@ async function draftOrOwnWords(raw: Raw, context: Context, mustBePublic: boolean
   return withParts<Reply>({ ...own, private: true }, note(NO_DRAFT), ranked('first', context.shareButton(again)))
 }
 
-const withoutWish = ({ wish: _, ...raw }: Raw): Raw => raw
+/** Without a model, writing afresh would drop the kept text. */
+const onlyShowing = ({ wish: _, act: __, ...raw }: Raw): Raw => raw
 
 export const write: Subcommand = {
   ...withoutModel,
-  assistant: { kind: 'show', usage: 'for=postmortem/blog/team/managers/customers/vendor [incident=] [period=]' },
+  assistant: {
+    kind: 'show',
+    usage: 'for=postmortem/blog/team/managers/customers/vendor [incident=] [period=] [act=afresh]',
+  },
   asksModel: true,
   async call(raw, context) {
     readArgs(withoutModel.options, raw, context, withoutModel.example)
-    return draftOrOwnWords(raw, context, false)
+    const order = { mustBePublic: false, isTrusted: context.asker.forwarded === undefined }
+    const reply = await draftOrOwnWords(withTypedAct(raw), context, order)
+    return withParts(reply, caveat(context.files.length > 0 && raw.act !== 'replace' && FILE_NOT_READ))
   },
 }
 
 /** The assistant has seen internals, so no word of its own goes into a draft for outsiders. The asker's message is the wish. */
-function orderOf({ raw: { for: picked = 'team', incident, name, period } }: Call, message: string): Raw {
+function orderOf({ raw: { for: picked = 'team', incident, name, period, act } }: Call, message: string): Raw {
   // Planted text could make the model pick a reader inside, to get internals into a text that goes out.
   const readers = kindFor(picked) === 'insiders' && namesOnlyOutsiders(message) ? CUSTOMERS : picked
   const kind = kindFor(readers)
@@ -259,7 +304,9 @@ function orderOf({ raw: { for: picked = 'team', incident, name, period } }: Call
   // A period's report has its budgets, so only the asker can order that for outsiders.
   const wanted = isInside ? period : period && periodIn(message)?.period
   const isKept = isInside || readers === 'vendor' || isCopied(readers, message)
-  return sloCall('write', { for: isKept ? readers : usual, incident, name, period: wanted, wish: message }).raw
+  const isAfresh = act === 'afresh' && kind === 'postmortem' && !period
+  const which = { incident, name, period: wanted, act: isAfresh ? act : undefined }
+  return sloCall('write', { for: isKept ? readers : usual, ...which, wish: message }).raw
 }
 
 /** The first draft that the assistant has ordered, with a button for each other one. */
@@ -267,11 +314,12 @@ export async function draftsFor(
   calls: readonly Call[],
   message: string,
   context: Context,
-  { mustBePublic }: { readonly mustBePublic: boolean },
+  { mustBePublic, isTrusted }: Order,
 ): Promise<Reply> {
   const [first, ...others] = calls.map((call) => orderOf(call, message))
   const isAloud = mustBePublic || context.asker.canWhisper === false
-  const reply = await draftOrOwnWords(first as Raw, { ...context, isInWords: true }, isAloud)
+  const raw = context.model?.mayWrite ? (first as Raw) : onlyShowing(first as Raw)
+  const reply = await draftOrOwnWords(raw, { ...context, isInWords: true }, { mustBePublic: isAloud, isTrusted })
   const labelOf = (raw: Raw): string => (raw.for === POSTMORTEM ? 'The postmortem' : `For ${raw.for}`)
   return withParts(
     reply,

@@ -36,7 +36,7 @@ export interface Subject {
   readonly message: string
   /** The thread's review, or the one that a draft is about. */
   readonly view: View<Turn> | undefined
-  readonly purpose: 'answer' | 'postmortem' | 'insiders' | 'outsiders'
+  readonly purpose: 'answer' | 'postmortem' | 'revision' | 'insiders' | 'outsiders'
   /** What Nines adds to it, such as a period's report. */
   readonly given?: string | undefined
 }
@@ -61,7 +61,7 @@ export interface Material {
   readonly documents: Documents | undefined
   readonly metrics: Metrics | undefined
   readonly authors: readonly string[]
-  readonly otherWords: RecordRows['otherWords']
+  readonly slos: RecordRows['slos']
   within(room: number): Fitted
   /** Whether members have typed all of it, so that nobody else can have planted an instruction there. */
   isFromMembers(): Promise<boolean>
@@ -147,7 +147,7 @@ function fitted({ start, record, asked, given, thread, metrics, reader, printDoc
 
 /** An answer looks up what it needs. A postmortem gets the team's layout, and earlier ones with a like cause. */
 async function documentPrinter({ purpose, view }: Subject, documents?: Documents): Promise<Parts['printDocuments']> {
-  if (!documents || purpose === 'insiders') return () => []
+  if (!documents || purpose === 'insiders' || purpose === 'revision') return () => []
   if (purpose === 'answer') return () => [documents.offer]
   const causes = view && compact([view.title, ...linesOf(view, 'cause', 'trigger').map(({ text }) => text)]).join(' ')
   const hits = causes
@@ -170,9 +170,12 @@ export async function loadMaterial(subject: Subject, reader: Turn): Promise<Mate
   const { message, purpose } = subject
   const { context, clock, now } = reader
   const isInside = purpose !== 'outsiders'
+  const isKept = purpose === 'postmortem' || purpose === 'revision'
   const view = purpose === 'answer' ? subject.view : subject.view && { ...subject.view, unsorted: [] }
   const [record, corpus] = await Promise.all([
-    isInside ? loadRecord(view, message, reader, { isDraft: purpose !== 'answer' }) : recordForOutsiders(view, reader),
+    isInside
+      ? loadRecord(view, message, reader, { isDraft: purpose !== 'answer', isKept })
+      : recordForOutsiders(view, reader),
     isInside ? loadCorpus(context) : { indexes: [] },
   ])
   const measured = await slosWithSeries(record.slos, reader)
@@ -183,7 +186,8 @@ export async function loadMaterial(subject: Subject, reader: Turn): Promise<Mate
     loadThread(reader, {
       corpus,
       withSeries: measured.length > 0,
-      withReplies: isInside,
+      // An earlier answer may quote other reviews.
+      withReplies: isInside && !isKept,
       cardHeads,
       review: isInside ? view?.review : undefined,
     }),
@@ -219,7 +223,7 @@ export async function loadMaterial(subject: Subject, reader: Turn): Promise<Mate
     documents,
     metrics,
     authors,
-    otherWords: record.otherWords,
+    slos: record.slos,
     within: (room) => fitted(parts, room),
     isFromMembers,
   }

@@ -35,8 +35,6 @@ export interface RecordRows {
   /** The latest first. */
   readonly others: readonly string[]
   readonly otherCount: number
-  /** The notes and lines of the other reviews. */
-  readonly otherWords: readonly string[]
   readonly channel: readonly string[]
   /** The ids of those whose words the rows have. */
   readonly authors: readonly string[]
@@ -147,12 +145,15 @@ function originsOf(
   }
 }
 
+/** A text that is kept and published mustn't take another review's words along. */
+const withoutWords = (row: Listed): Listed => ({ ...row, incident: { ...row.incident, note: '' }, lines: [] })
+
 /** A draft gets nothing on Nines' own state, such as its gate or its schedules, since it would repeat that. */
 export async function loadRecord(
   view: View | undefined,
   message: string,
   reader: Reader<Context>,
-  { isDraft }: { readonly isDraft: boolean },
+  { isDraft, isKept }: { readonly isDraft: boolean; readonly isKept: boolean },
 ): Promise<RecordRows> {
   const { now, store, workspace } = reader
   const slos = slosFor(view, message, reader)
@@ -163,7 +164,7 @@ export async function loadRecord(
     isDraft ? [] : channelRows(reader),
   ])
   const all = listed.filter(({ incident }) => incident.review !== view?.review.id).toReversed()
-  const others = all.slice(0, MOST.incidents)
+  const others = all.slice(0, MOST.incidents).map((row) => (isKept ? withoutWords(row) : row))
   const incidents = [...(view?.incidents ?? []), ...others.map(({ incident }) => incident)]
   const lines = [...(view?.lines ?? []), ...(view?.unsorted ?? []), ...others.flatMap((row) => row.lines)]
   const [costs, suggestions, editors, history] = await Promise.all([
@@ -184,7 +185,6 @@ export async function loadRecord(
     review: view ? reviewRows(view, setting) : [],
     others: once.map((row, at) => otherRow(row, at < MOST.withLines, setting)),
     otherCount: all.length,
-    otherWords: others.flatMap((row) => [row.incident.note, ...row.lines.map(({ text }) => text)]),
     channel,
     ...originsOf(incidents, lines, editors),
   }
@@ -205,7 +205,6 @@ export function recordForOutsiders(view: View | undefined, reader: Reader): Reco
     review,
     others: [],
     otherCount: 0,
-    otherWords: [],
     channel: [],
     ...originsOf(view?.incidents ?? [], lines),
   }

@@ -158,3 +158,9 @@ export function postmortemText(view: View, { paging, earlier, breakdown }: Findi
   // Without its first "#", the title stands one level above the other headings.
   return `${markdownReply({ blocks }).slice(1)}\n`
 }
+
+/** For a copy that is stored. It has no links to messages, which lead to their authors, and quotes no other review. */
+export function standaloneText(view: View): string {
+  const lines = view.lines.map((line) => ({ ...line, link: null }))
+  return postmortemText({ ...view, review: { ...view.review, link: null }, lines }, { paging: '', earlier: [] })
+}

@@ -1,28 +1,55 @@
-// /slo postmortem: a review as a Markdown file, in the team's own words.
+// /slo postmortem: a review's kept postmortem, or else one in the team's own words, as a Markdown file.
 
 import { z } from 'zod'
 import { sloCall } from '../../core/call.ts'
-import { ranked, withParts } from '../../core/parts.ts'
-import { loadMentionReplacer } from '../../core/people.ts'
+import { caveat, note, withParts } from '../../core/parts.ts'
+import { loadMentionReplacer, namesOf } from '../../core/people.ts'
 import { Refusal } from '../../core/refusal.ts'
-import { bold, buttons, type Reply, text } from '../../core/reply.ts'
+import { MOST_BUTTONS } from '../../core/replies/layout.ts'
+import { literal } from '../../core/replies/markdown.ts'
+import {
+  type Block,
+  type Button,
+  bold,
+  buttons,
+  buttonsIn,
+  compact,
+  list,
+  menu,
+  type Reply,
+  spans,
+  text,
+} from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
+import { mention, mentionsIn, replaceMentions } from '../../format/mentions.ts'
+import { plural } from '../../format/numbers.ts'
 import { listText } from '../../format/text.ts'
 import { incidentFields, incidentJson, incidentName, serviceOf } from '../../record/describe.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { isExact, startOf } from '../../record/size.ts'
-import type { Incident, Line } from '../../store/record.ts'
+import type { Incident, Line, Postmortem } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { localOf } from '../../values/time.ts'
 import { costFields, costJson } from '../cost.ts'
 import { WHICH } from '../find.ts'
 import { failingSpells, firstPage } from '../paging.ts'
+import { changesSince } from '../postmortem/changes.ts'
+import { isFromHere, type Kept, loadKept } from '../postmortem/kept.ts'
 import { postmortemText } from './document.ts'
 import { incidentsJson, reviewedFields } from './json.ts'
 import { breakdownOf, graphOf, outageOf, WAIT_MS } from './measured.ts'
 import { findRepeated, type Similar } from './search.ts'
-import { minutesText } from './story.ts'
-import { findView, gapsOf, gapsText, pointerTo, publishButton, type View } from './view.ts'
+import { fullDateText, minutesText } from './story.ts'
+import {
+  findView,
+  gapsOf,
+  gapsText,
+  type PostmortemAct,
+  pointerTo,
+  postmortemCall,
+  publishButton,
+  type View,
+} from './view.ts'
 
 export const postmortemAnswer = z.strictObject({
   type: z.literal('postmortem'),
@@ -36,9 +63,14 @@ export const postmortemAnswer = z.strictObject({
   costs: z.array(costFields),
   missing: z.array(z.string()),
   markdown: z.string(),
+  /** The same text, if a language model has written some of it. */
+  draft: z.string().optional(),
 })
 
 const MOST_EARLIER = 3
+
+export const incidentsText = ({ incidents, reader }: View): string =>
+  listText(incidents.map((each) => incidentName(each, reader)))
 
 /** @param after undefined if the incident's figures aren't exact */
 function pagingText(after: Ms | null | undefined, name: string): string {
@@ -68,7 +100,10 @@ async function withNames(view: View, earlier: readonly Similar[]): Promise<[View
   ]
 }
 
-export async function postmortemReply(view: View<Turn>): Promise<Reply<z.infer<typeof postmortemAnswer>>> {
+type PostmortemReply = Reply<z.infer<typeof postmortemAnswer>>
+
+/** The postmortem in the team's own words, without buttons. */
+export async function postmortemReply(view: View<Turn>): Promise<PostmortemReply> {
   const { incidents, costs, reader } = view
   const [first] = incidents
   if (!first)
@@ -89,13 +124,9 @@ export async function postmortemReply(view: View<Turn>): Promise<Reply<z.infer<t
   const gaps = gapsText(view)
   return {
     blocks: [
-      text(
-        bold(`Postmortem for ${listText(incidents.map((each) => incidentName(each, reader)))}.`),
-        gaps && ` ${gaps}`,
-      ),
+      text(bold(`Postmortem for ${incidentsText(view)}.`), gaps && ` ${gaps}`),
       ...(typeof graph === 'string' ? [] : [graph.picture]),
       { kind: 'file', name: `postmortem-${day}.md`, text: markdown },
-      ...buttons([publishButton(view, reader)]),
     ],
     answer: {
       type: 'postmortem',
@@ -114,14 +145,109 @@ export async function postmortemReply(view: View<Turn>): Promise<Reply<z.infer<t
   }
 }
 
+/** A kept text as its file, with any graph. Its thread keeps no copy, since no deletion would reach that. */
+export async function textReply({ text: whole, isWorded }: Postmortem, view: View<Turn>): Promise<PostmortemReply> {
+  const own = await postmortemReply(view)
+  const names = await namesOf(view.reader.context.asker, mentionsIn(whole))
+  const markdown = replaceMentions(whole, (id) => literal(names.get(id)?.replace(/^@+/, '') ?? 'somebody'))
+  const blocks = own.blocks.slice(1).map((block) => (block.kind === 'file' ? { ...block, text: markdown } : block))
+  const reply: PostmortemReply = {
+    ...own,
+    blocks,
+    answer: { ...own.answer, markdown, ...(isWorded && { draft: markdown }) },
+    again: sloCall('postmortem', pointerTo(view)),
+    remembered: '(The postmortem, which is kept with its review.)',
+  }
+  return withParts(
+    reply,
+    note(isWorded && 'A language model wrote this, so somebody has to read it before it goes out.'),
+  )
+}
+
+const MOST_CHANGES = 5
+
+function changeBlocks(changes: readonly string[]): Block[] {
+  if (changes.length === 0) return []
+  const more = changes.length > MOST_CHANGES && `And ${plural(changes.length - MOST_CHANGES, 'more change')}`
+  const rows = compact([...changes.slice(0, MOST_CHANGES), more]).map((change) => spans(change))
+  return [text('The review has changed since it was written:'), list(rows)]
+}
+
+const actButton = (label: string, act: PostmortemAct, view: View<Turn>): Button | undefined =>
+  view.reader.context.button(label, postmortemCall(view, act))
+
+/** The most useful first. */
+function keptButtons({ seen, mayKeep }: Kept, isOwn: boolean, isOutdated: boolean, view: View<Turn>): Button[] {
+  const { context } = view.reader
+  const mayDraft = context.model?.mayWrite === true
+  const others = ['managers', 'customers'].map((each) =>
+    context.button(`For ${each}`, sloCall('write', { ...pointerTo(view), for: each })),
+  )
+  return compact([
+    mayKeep && isOutdated && actButton('Update it', 'update', view),
+    mayKeep && isOutdated && actButton("It's up to date", 'up-to-date', view),
+    isOwn && publishButton(seen, view.reader),
+    mayKeep && actButton('Edit', 'edit', view),
+    mayKeep && (isOwn || mayDraft) && actButton('Write afresh', 'afresh', view),
+    actButton('In our own words', 'own-words', view),
+    ...(mayDraft ? others : []),
+  ])
+}
+
+function withButtons(reply: Reply, all: readonly (Button | false | undefined)[]): Reply {
+  const row = compact(all)
+  const rows = [...buttons(row.slice(0, MOST_BUTTONS)), ...menu('More', row.slice(MOST_BUTTONS))]
+  return { ...reply, blocks: [...reply.blocks, ...rows] }
+}
+
+/** The team's own words, whatever is kept. */
+export async function ownWordsReply(view: View<Turn>): Promise<Reply> {
+  const { context } = view.reader
+  const publish = sloCall('publish', { ...pointerTo(view), own: 'yes' })
+  return withButtons(await postmortemReply(view), [
+    publishButton(view, view.reader) && context.button('Publish', publish),
+  ])
+}
+
+const WITHHELD =
+  "There's a later version that I can't show here, because it rests on something that not everybody here may read."
+
+interface AfterChange {
+  /** Takes the place of its heading. */
+  readonly opening?: string
+  /** Their buttons come before its own. */
+  readonly first?: readonly Block[]
+}
+
+export async function currentReply(view: View<Turn>, { opening, first = [] }: AfterChange = {}): Promise<Reply> {
+  const { reader } = view
+  const kept = await loadKept(view)
+  const { current } = kept
+  const leading = first.flatMap(buttonsIn)
+  const withheld = caveat(kept.isWithheld && WITHHELD)
+  if (!current) {
+    const own = await postmortemReply(view)
+    const blocks = opening ? [text(opening), ...own.blocks.slice(1)] : own.blocks
+    const draft = reader.context.model?.mayWrite && reader.context.button('Draft it', postmortemCall(view))
+    const row = [...leading, publishButton(kept.seen, reader), draft, kept.mayKeep && actButton('Edit', 'edit', view)]
+    return withParts(withButtons({ ...own, blocks }, row), withheld)
+  }
+  const isOwn = isFromHere(current, reader)
+  const changes = isOwn ? changesSince(current, kept.seen, reader) : []
+  const title = bold(`Postmortem for ${incidentsText(view)}.`)
+  const saved = ` Last saved by ${mention(current.setBy)} on ${fullDateText(current.writtenAt, reader.clock.zone)}.`
+  const shown = await textReply(current, view)
+  const blocks = [opening ? text(opening) : text(title, saved), ...changeBlocks(changes), ...shown.blocks]
+  const row = [...leading, ...keptButtons(kept, isOwn, changes.length > 0, view)]
+  return withParts(withButtons({ ...shown, blocks }, row), withheld)
+}
+
 export const postmortem = subcommand({
   about: 'The postmortem: impact, cause, timeline, lessons, actions and a text for customers',
+  assistant: { kind: 'show', usage: '[incident=] (sends the kept one unchanged)' },
   options: WHICH,
   example: '/slo postmortem checkout',
   async run(which, context, raw): Promise<Reply> {
-    const view = await findView(which, sloCall('postmortem', raw), context)
-    const draft = sloCall('write', { ...pointerTo(view), for: 'postmortem' })
-    const offer = context.model?.mayWrite && context.button('Draft it', draft)
-    return withParts(await postmortemReply(view), ranked('usual', offer))
+    return currentReply(await findView(which, sloCall('postmortem', raw), context))
   },
 })

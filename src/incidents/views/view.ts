@@ -4,7 +4,15 @@ import { type Call, sloCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import { type Button, compact } from '../../core/reply.ts'
 import { listText } from '../../format/text.ts'
-import { openReader, type ReadContext, type Reader, type SeenReview, withSharedReviews } from '../../record/reader.ts'
+import {
+  isLineFromHere,
+  openReader,
+  type ReadContext,
+  type Reader,
+  type SeenReview,
+  teamsOf,
+  withSharedReviews,
+} from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { isRunning } from '../../record/size.ts'
 import type { LineKind } from '../../store/line-groups.ts'
@@ -92,13 +100,19 @@ export async function findView(which: Which, call: Call, context: Context): Prom
 export const pointerTo = ({ incidents: [first] }: Pick<View, 'incidents'>): { incident?: string } =>
   first ? { incident: refOf(first) } : {}
 
+export const POSTMORTEM_ACTS = ['afresh', 'update', 'edit', 'replace', 'up-to-date', 'own-words'] as const
+export type PostmortemAct = (typeof POSTMORTEM_ACTS)[number]
+
+export const postmortemCall = (view: Pick<View, 'incidents'>, act?: PostmortemAct): Call =>
+  sloCall('write', { ...pointerTo(view), for: 'postmortem', act })
+
 /** Undefined in the terminal, which has no workspace to publish to. */
 export function publishButton(
   seen: SeenReview,
   reader: Reader<ReadContext & Pick<Context, 'button'>>,
 ): Button | undefined {
   const { context } = reader
-  if (context.asker.isAlone || seen.incidents.length === 0 || !isWhollyOwn(seen, reader)) return undefined
+  if (context.asker.isAlone || seen.incidents.length === 0 || !mayChangeReview(seen, reader)) return undefined
   return context.button('Publish', sloCall('publish', pointerTo(seen)))
 }
 
@@ -138,10 +152,14 @@ export function gapsText(view: View): string {
   return gaps.length > 0 ? `Still missing: ${listText(gaps)}.` : ''
 }
 
-/** Whether all of the review is this channel's to publish. */
-export function isWhollyOwn(seen: SeenReview, reader: Reader): boolean {
-  const { lines, incidents } = seen
-  const { place } = reader.viewer
-  const isForeign = incidents.some((each) => !each.isLogged && each.toldIn !== place && each.place !== place)
-  return !isWrittenElsewhere(seen, reader) && !isForeign && lines.every((line) => line.place === place)
+/** Whether the line is this channel's to pass on. One that was only shared with it isn't. */
+export const isOwnLine = (line: Line, reader: Reader): boolean =>
+  teamsOf(line).includes(reader.viewer.place) && isLineFromHere(line, reader)
+
+/** Whether the review began here, has lines from here, or is about an incident of this channel. */
+export function mayChangeReview({ review, incidents, lines }: SeenReview, reader: Reader): boolean {
+  const { place, thread, isPrivate } = reader.viewer
+  if (lines.some((line) => isOwnLine(line, reader))) return true
+  if (isPrivate) return review.isPrivate && review.thread === thread
+  return (review.place === place && !review.isPrivate) || incidents.some((each) => each.place === place)
 }

@@ -1,17 +1,22 @@
-// /slo write without a language model: the nearest text that the record gives by itself.
+// /slo write without a language model: the kept postmortem and its changes, or the nearest text that the record gives by itself.
 
-import { sloCall } from '../../core/call.ts'
+import { type Raw, sloCall } from '../../core/call.ts'
 import { optional } from '../../core/option.ts'
+import { Refusal } from '../../core/refusal.ts'
 import { delegateTo } from '../../core/replies/delegate.ts'
 import { type Reply, smallText } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
+import type { Turn } from '../../record/receipt.ts'
 import { period } from '../../slos/options.ts'
 import { plainText } from '../../values/literals.ts'
 import { WHICH } from '../find.ts'
-import { prose } from '../options.ts'
-import { postmortemReply } from './postmortem.ts'
+import { freeText, oneOf, prose } from '../options.ts'
+import { dropKept, markUpToDate } from '../postmortem/keep.ts'
+import { loadKept } from '../postmortem/kept.ts'
+import { BOXES, editForm, keepForm, keepPasted } from '../postmortem/own-version.ts'
+import { currentReply, ownWordsReply } from './postmortem.ts'
 import { partReply } from './review.ts'
-import { findView } from './view.ts'
+import { findView, POSTMORTEM_ACTS, type PostmortemAct, type View } from './view.ts'
 
 const EXAMPLE = '/slo write managers'
 const POSTMORTEM = /\bpost[ -]?mortem\b/i
@@ -23,9 +28,45 @@ const withoutDraft = (reply: Reply, instead: string): Reply => ({
   blocks: [...smallText(`I can't write a draft without a language model, so this is ${instead}.`), ...reply.blocks],
 })
 
+const TYPED_ACT = /^(?:(?:the |final )*post[ -]?mortem)? ?(afresh|again|from scratch|edit)?$/i
+
+/** Reads "/slo write postmortem afresh" and "/slo write the final postmortem", whose words arrive as a reader or a wish. */
+export function withTypedAct(raw: Raw): Raw {
+  const { for: readers = '', wish = '', ...rest } = raw
+  if (raw.act || raw.text || raw.shown) return { for: 'postmortem', ...raw }
+  const typed = POSTMORTEM.test(readers) && TYPED_ACT.exec(`${readers} ${wish}`.trim().replace(/\s+/g, ' '))
+  if (!typed) return raw
+  const word = typed[1]?.toLowerCase()
+  return { ...rest, for: 'postmortem', ...(word && { act: word === 'edit' ? word : 'afresh' }) }
+}
+
+async function changePostmortem(act: PostmortemAct, raw: Raw, view: View<Turn>): Promise<Reply> {
+  const kept = await loadKept(view)
+  if (!kept.mayKeep) {
+    const why =
+      view.reader.context.asker.readOnly || 'This review belongs to another channel, so change its postmortem there.'
+    throw new Refusal('not-here', view.incidents[0] ? why : 'When was the outage? I need that for a postmortem.')
+  }
+  if (raw.shown) return keepForm(raw, kept, view)
+  if (act === 'replace') return keepPasted(raw.text, kept, view)
+  if (act === 'edit' || act === 'update') return editForm(kept, view)
+  if (!kept.own || !kept.current) return currentReply(view)
+  return act === 'afresh' ? dropKept(kept.own, view) : markUpToDate(kept.own, kept, view)
+}
+
+async function postmortemFor(raw: Raw, view: View<Turn>): Promise<Reply> {
+  const act = raw.text || raw.shown ? 'replace' : (raw.act?.toLowerCase() as PostmortemAct | undefined)
+  if (act === 'own-words') return ownWordsReply(view)
+  if (act) return changePostmortem(act, raw, view)
+  const reply = await currentReply(view)
+  if (!(await loadKept(view)).current) return withoutDraft(reply, "the postmortem in your team's words")
+  return raw.wish ? withoutDraft(reply, 'the postmortem as it was') : reply
+}
+
 export const write = subcommand({
   about: 'Draft the postmortem, or a short update or status text for some reader',
   hidden: 'askable',
+  readsFiles: true,
   options: {
     for: optional(
       plainText('reader', 80, EXAMPLE),
@@ -34,18 +75,30 @@ export const write = subcommand({
     wish: optional(prose, 'How to write it or redo it, such as "shorter"'),
     ...WHICH,
     period: optional(period, 'For a text on a whole month, quarter or year'),
+    act: optional(oneOf('act', POSTMORTEM_ACTS), 'What to do with the kept postmortem'),
+    ...Object.fromEntries(
+      BOXES.map((name, at) => [name, optional(prose, at ? 'More of that' : 'Your own postmortem')]),
+    ),
+    shown: optional(freeText, 'The version that its form showed'),
   },
   example: EXAMPLE,
-  async run({ for: readers = '', period: asked, incident, name }, context, raw): Promise<Reply> {
+  async run({ period: asked, incident, name }, context, given): Promise<Reply> {
+    const raw = withTypedAct(given)
+    const readers = raw.for ?? ''
+    const isPostmortem = POSTMORTEM.test(readers) && !OUTSIDERS.test(readers) && asked === undefined
+    if (!isPostmortem && (raw.act || raw.text || raw.shown))
+      throw new Refusal(
+        'bad-choice',
+        "I only keep the postmortem, and no text for other readers, so I've changed nothing.",
+      )
     if (asked !== undefined) {
       const report = await delegateTo(sloCall('report', { period: asked, name }), context)
       return withoutDraft(report, "the team's own report")
     }
     const view = await findView({ incident, name }, sloCall('write', raw), context)
+    if (isPostmortem) return postmortemFor(raw, view)
     if (OUTSIDERS.test(readers))
       return withoutDraft(await partReply('customers', view), 'my standard text for customers')
-    if (POSTMORTEM.test(readers))
-      return withoutDraft(await postmortemReply(view), "the postmortem in your team's words")
     return withoutDraft(await partReply('summary', view), "the team's own summary")
   },
 })

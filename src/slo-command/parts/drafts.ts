@@ -2,8 +2,7 @@
 
 import { z } from 'zod'
 import { ask } from '../../assistant/assistant.ts'
-import { publish } from '../../assistant/drafts/publish.ts'
-import { draftAnswers, write } from '../../assistant/drafts/write.ts'
+import { draftAnswer, write } from '../../assistant/drafts/write.ts'
 import { documentsField } from '../../documents/document.ts'
 import { quotesAnswer } from '../../incidents/views/ask.ts'
 import { modelWordsAnswer } from '../../terms/answer-types.ts'
@@ -16,6 +15,6 @@ const wordsAnswer = quotesAnswer.extend({
 })
 
 export const drafts: SloPart = {
-  subcommands: { ask, write, publish },
-  answers: [...draftAnswers, wordsAnswer, modelWordsAnswer],
+  subcommands: { ask, write },
+  answers: [draftAnswer, wordsAnswer, modelWordsAnswer],
 }

@@ -1,5 +1,6 @@
 // What /slo has for a review's summary, postmortem and searches.
 
+import { postmortemReceipt } from '../../incidents/postmortem/keep.ts'
 import { ask, quotesAnswer } from '../../incidents/views/ask.ts'
 import { reviewAnswer } from '../../incidents/views/json.ts'
 import { postmortem, postmortemAnswer } from '../../incidents/views/postmortem.ts'
@@ -13,4 +14,5 @@ import type { SloPart } from './part.ts'
 export const views: SloPart = {
   subcommands: { review, similar, postmortem, write, ask, prevent, publish },
   answers: [reviewAnswer, similarAnswer, postmortemAnswer, quotesAnswer],
+  receipts: { postmortem: postmortemReceipt },
 }

@@ -41,11 +41,11 @@ describe('the postmortem', () => {
     const chat = await openReview()
     const own = await chat.say('/slo postmortem')
     model.says(POSTMORTEM, GOOD)
-    const { to, text, answer, labels } = await chat.say('ok write up the postmortem pls')
+    const { to, text, answer, row } = await chat.say('ok write up the postmortem pls')
 
-    expect([to, labels]).toEqual(['place', ['Publish', 'In our own words', 'For managers']])
-    expect(text).toMatch(/^Draft of the postmortem\..*\nA language model wrote this/s)
-    expect(answer).toEqual({ ...own.answer, draft: expect.any(String) })
+    expect([to, row]).toEqual(['place', ['Undo', 'Publish', 'Edit']])
+    expect(text).toMatch(/^I've kept this as the postmortem for #1.*\nA language model wrote this/s)
+    expect(answer).toEqual({ ...own.answer, markdown: answer.draft, draft: expect.any(String) })
     expect(String(answer.draft).trim()).toMatchInlineSnapshot(`
       "# A slow regular expression took checkout down
 
@@ -78,10 +78,11 @@ describe('the postmortem', () => {
   test('is shared as it was read, without asking the model again', async () => {
     const chat = await openReview()
     model.says(GOOD)
+    await chat.send({ command: '/slo write postmortem' })
     const draft = await chat.send({ command: '/slo write postmortem' })
     const shared = await chat.press(draft.tokenOf('Share'))
 
-    expect([draft.to, shared.to, shared.answer.text]).toEqual(['asker', 'place', draft.answer.draft])
+    expect([draft.to, shared.to, shared.answer.draft]).toEqual(['asker', 'place', draft.answer.draft])
     expect(shared.text).toContain('A language model wrote this')
     expect(model.requests).toHaveLength(1)
   })
@@ -346,13 +347,13 @@ describe('without a draft', () => {
     const bots = { now: on.bot }
     const chat = await openReview({}, { ...on.bot, answer: (...given) => bots.now.answer(...given) })
     model.says(TEXT)
-    const old = await chat.say('/slo write customers')
+    const old = await chat.say('/slo write postmortem || /slo write customers')
     const unknown = await chat.send({ command: '/concept zorblax' })
     bots.now = off.bot
 
     model.says({ commands: ['/slo write for=postmortem'] }, TEXT)
     const replies = [
-      await chat.say('write the postmortem'),
+      await chat.say('ok write up the postmortem for everybody'),
       await chat.say('/slo postmortem'),
       await chat.press(old.tokenOf('Share')),
       await chat.press(old.tokenOf('Shorter')),

@@ -46,6 +46,11 @@ const TABLE: Record<string, readonly (readonly [Thing, string, string])[]> = {
     [{ line: { ...line, privateTo: 'private' } }, '---r -----', '---x -----'],
     [{ line: { ...line, place: 'other', sharedWith: 'team' } }, 'rrr- rrrrr', '---- xxxxx'],
   ],
+  // It has a line's readers at most. test/incidents/postmortem/ has what its sources take away from that.
+  'A kept postmortem': [
+    [{ line: { place: 'team', privateTo: null } }, 'rrr- -----', 'xxx- -----'],
+    [{ line: { place: 'team', privateTo: 'private' } }, '---r -----', '---x -----'],
+  ],
   'The same, if its channel': [
     [{ line }, 'rrr- ----r', 'xxx- -----'],
     [{ line: { ...line, incidentPlace: null } }, 'rrr- ----r', 'xxx- -----'],

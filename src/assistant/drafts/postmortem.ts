@@ -1,0 +1,68 @@
+// Has the language model revise the kept postmortem, and keeps what it writes.
+
+import { Refusal } from '../../core/refusal.ts'
+import { markdownReply } from '../../core/replies/markdown.ts'
+import { type Block, compact, heading, type Reply, text } from '../../core/reply.ts'
+import { changesSince } from '../../incidents/postmortem/changes.ts'
+import { keepVersion } from '../../incidents/postmortem/keep.ts'
+import { isFromHere, type Kept } from '../../incidents/postmortem/kept.ts'
+import { postmortemCall, type View } from '../../incidents/views/view.ts'
+import type { Turn } from '../../record/receipt.ts'
+import type { Postmortem } from '../../store/record.ts'
+import type { Dialogue, Written } from '../dialogue.ts'
+import { uncheckedText } from '../model-words.ts'
+
+/** The file says so too, because people pass it on without the chat message. */
+const FILE_MARK = "Drafted by a language model from the team's review."
+const MARK_LINE = new RegExp(`^${RegExp.escape(FILE_MARK)}.*\\n*`, 'm')
+
+export function fileText(blocks: readonly Block[], written: Pick<Written, 'unchecked'>): string {
+  const [title, ...rest] = blocks[0]?.kind === 'heading' ? blocks : [heading('Postmortem'), ...blocks]
+  const mark = text(compact([FILE_MARK, uncheckedText(written)]).join(' '))
+  return `${markdownReply({ blocks: [title as Block, mark, ...rest] }).replace(/^#+ /, '# ')}\n`
+}
+
+/** What the model gets of the version that it revises. */
+export function revisionText(old: Postmortem, { seen }: Kept, { reader }: View): string {
+  const changes = isFromHere(old, reader) ? changesSince(old, seen, reader) : []
+  const since = changes.length > 0 ? ['\nWHAT HAS CHANGED IN THE RECORD SINCE', ...changes] : []
+  return ['\nTHE CURRENT POSTMORTEM', old.text.replace(MARK_LINE, '').trim(), ...since].join('\n')
+}
+
+export const tooLongToRevise = (view: View): Refusal =>
+  new Refusal(
+    'too-long',
+    "The postmortem is too long for the language model to revise, so I've left it as it is.",
+  ).offering([{ label: 'Edit', call: postmortemCall(view, 'edit') }])
+
+/** A figure isn't backed by having stood in the earlier version. */
+function stillUnchecked(old: Postmortem | undefined, written: Written): string[] {
+  const mark = MARK_LINE.exec(old?.text ?? '')?.[0] ?? ''
+  const words = markdownReply({ blocks: written.blocks })
+  const earlier = [...mark.matchAll(/[“"](.+?)[”"]/g)].map(([, figure = '']) => figure)
+  return [...new Set([...written.unchecked, ...earlier.filter((figure) => words.includes(figure))])]
+}
+
+export interface Drafted {
+  readonly written: Written
+  readonly dialogue: Dialogue
+  /** The version that it revises. */
+  readonly old: Postmortem | undefined
+  /** Nobody but members can have had a say in ordering it. */
+  readonly isTrusted: boolean
+}
+
+export async function keepDraft(drafted: Drafted, kept: Kept, view: View<Turn>): Promise<Reply> {
+  const { written, dialogue, old } = drafted
+  const documents = [...new Set([...dialogue.shownVersions(), ...written.versions])]
+  const sources = {
+    lines: kept.seen.lines.flatMap(({ id, kind }) => (kind === 'unsorted' ? [] : id)),
+    slos: dialogue.material.slos.map(({ id }) => id),
+    documents,
+    hasSeries: written.hasSeries,
+  }
+  const words = fileText(written.blocks, { unchecked: stillUnchecked(old, written) })
+  const isTrusted = drafted.isTrusted && documents.length === 0 && (await dialogue.isTrusted())
+  const version = { text: words, isWorded: true, sources, from: old }
+  return keepVersion(version, kept, view, { isTrusted, remark: written.remarks })
+}

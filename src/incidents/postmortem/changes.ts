@@ -1,0 +1,64 @@
+// Tells what has changed in a review since its postmortem was written. It's all pure.
+
+import { digestOf } from '../../core/overwrite.ts'
+import { oneLine, shortened } from '../../format/text.ts'
+import { figuresText } from '../../record/describe.ts'
+import { isLineFromHere, type Reader, type SeenReview, sloOf } from '../../record/reader.ts'
+import type { Incident, Line, Postmortem } from '../../store/record.ts'
+import { FIELDS, lineTitle } from '../../values/review/kinds.ts'
+import { dateTimeText } from '../../values/time.ts'
+import { lineText } from '../lines/json.ts'
+
+const LONGEST_VALUE = 120
+
+interface Item {
+  readonly id: string
+  readonly name: string
+  readonly digest: string
+  /** What it says now. */
+  readonly value: string
+}
+
+function incidentItem(incident: Incident, reader: Reader): Item {
+  const { id, number, phases, failed, counts, severity, lead, note, isLogged } = incident
+  const slo = sloOf(incident, reader)
+  const facts = [severity, lead && `led by ${lead}`, !isLogged && 'unconfirmed', note]
+  return {
+    id,
+    name: `#${number}`,
+    digest: digestOf([phases, failed, counts, slo?.id, facts]),
+    value: [figuresText(incident, reader.clock), ...facts].filter(Boolean).join(', '),
+  }
+}
+
+function lineItem(line: Line, reader: Reader): Item {
+  const { id, kind, number, text, happenedAt, isDone, owner, due, ticket } = line
+  const detection = kind === 'detected' && happenedAt !== null && dateTimeText(happenedAt, reader.clock.zone)
+  return {
+    id,
+    name: FIELDS.includes(kind) ? lineTitle(kind) : `${lineTitle(kind)} ${number}`,
+    digest: digestOf([kind, text, happenedAt, isDone, owner, due, ticket]),
+    value: detection || lineText(line, reader),
+  }
+}
+
+/** Other teams' shared lines stay out, since they come and go with the asker. */
+function itemsOf({ incidents, lines }: SeenReview, reader: Reader): Item[] {
+  const own = lines.filter((line) => line.kind !== 'unsorted' && isLineFromHere(line, reader))
+  return [...incidents.map((each) => incidentItem(each, reader)), ...own.map((line) => lineItem(line, reader))]
+}
+
+export const basisOf = (seen: SeenReview, reader: Reader): Postmortem['basis'] =>
+  Object.fromEntries(itemsOf(seen, reader).map(({ id, name, digest }) => [id, [name, digest]]))
+
+/** One sentence for each incident or line that is new, different or gone. */
+export function changesSince({ basis }: Postmortem, seen: SeenReview, reader: Reader): string[] {
+  const items = itemsOf(seen, reader)
+  const changed = items
+    .filter(({ id, digest }) => basis[id]?.[1] !== digest)
+    .map(
+      ({ id, name, value }) => `${name} is ${basis[id] ? 'now' : 'new'}: ${shortened(oneLine(value), LONGEST_VALUE)}`,
+    )
+  const gone = Object.entries(basis).filter(([id]) => !items.some((item) => item.id === id))
+  return [...changed, ...gone.map(([, [name]]) => `${name} has been removed`)]
+}

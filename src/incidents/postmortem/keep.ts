@@ -1,0 +1,138 @@
+// Keeps a new version of a review's postmortem, at once or after a member's Yes.
+
+import { isGuest } from '../../core/access/viewer.ts'
+import { caveat, withParts } from '../../core/parts.ts'
+import { bold, buttons, type Reply, text } from '../../core/reply.ts'
+import { versionOf } from '../../documents/citations.ts'
+import { findDocument } from '../../documents/readable.ts'
+import { maskSecrets } from '../../format/secrets.ts'
+import { type Change, keepForYes, newId, saveChange } from '../../record/change.ts'
+import { loadReview, withSharedReviews } from '../../record/reader.ts'
+import { editsOf, type Receipt, receipt, type Turn } from '../../record/receipt.ts'
+import { changed, deleted } from '../../record/rows.ts'
+import { privateTo } from '../../store/audience.ts'
+import type { Edit, Postmortem, Sources } from '../../store/record.ts'
+import { currentReply, incidentsText, textReply } from '../views/postmortem.ts'
+import { type View, viewOf } from '../views/view.ts'
+import { basisOf } from './changes.ts'
+import { documentId, isOfStore, type Kept, NO_SOURCES, storedLines } from './kept.ts'
+import { quotesIn } from './quotes.ts'
+
+export interface Version extends Pick<Postmortem, 'text' | 'isWorded' | 'sources'> {
+  /** The version that it was made from. It rests on all that this one did. */
+  readonly from?: Postmortem | undefined
+  /** If it doesn't tell of the review as that is now. */
+  readonly basis?: Postmortem['basis'] | undefined
+}
+
+const union = (a: readonly string[], b: readonly string[]): string[] => [...new Set([...a, ...b])]
+
+const joined = (a: Sources, b: Sources): Sources => ({
+  lines: union(a.lines, b.lines),
+  slos: union(a.slos, b.slos),
+  documents: union(a.documents, b.documents),
+  hasSeries: a.hasSeries || b.hasSeries,
+})
+
+async function loadDocuments(versions: readonly string[], { context }: Turn): Promise<Map<string, string>> {
+  const ids = new Set(versions.filter(isOfStore).map(documentId))
+  const found = await Promise.all([...ids].map((id) => findDocument(id, context)))
+  return new Map(found.flatMap((document) => (document ? [[versionOf(document), document.text]] : [])))
+}
+
+async function rowOf(version: Version, { seen, own }: Kept, reader: Turn): Promise<Postmortem> {
+  const { workspace, viewer, now, context } = reader
+  const { from } = version
+  const words = maskSecrets(version.text)
+  const sources = joined(version.sources, from?.sources ?? NO_SOURCES)
+  // The earlier version may have the words of a line that has been dropped since.
+  const [earlier, documents] = await Promise.all([
+    storedLines(Object.keys(from?.quotes ?? {}), reader),
+    loadDocuments(sources.documents, reader),
+  ])
+  const lines = [...earlier, ...seen.lines.filter(({ kind }) => kind !== 'unsorted')]
+  return {
+    workspace,
+    place: viewer.place,
+    id: own?.id ?? newId(),
+    review: seen.review.id,
+    privateTo: privateTo(viewer),
+    text: words,
+    isWorded: version.isWorded || from?.isWorded === true,
+    sources,
+    basis: version.basis ?? basisOf(seen, reader),
+    quotes: quotesIn(words, { lines, documents }),
+    setBy: context.asker.person,
+    writtenAt: now,
+  }
+}
+
+/** It names the incident, since a message outside its thread may have meant another. */
+function outcomeText(change: Change, view: View): string {
+  const { before, after } = editOf(change)
+  const it = `the postmortem for ${incidentsText(view)}`
+  if (change.isUndo) return `I've taken that back, so this is ${it} again.`
+  if (!after) return `I've dropped the kept text, so ${it} comes from the review's lines again.`
+  if (before?.text === after.text) return `I've noted that ${it} is up to date.`
+  return `I've kept this as ${before ? 'the new version of ' : ''}${it}.`
+}
+
+const editOf = (change: Change): Edit<'postmortem'> => editsOf('postmortem', change)[0] as Edit<'postmortem'>
+
+/** Shows the postmortem as it is after a change, with its Undo. */
+async function receiptFor(change: Change, view: View<Turn>): Promise<Reply> {
+  const undo = receipt(change, [], { type: 'quiet' }, view.reader)
+  const reply = await currentReply(view, { opening: outcomeText(change, view), first: undo.blocks })
+  return { ...reply, public: true, thread: { ...reply.thread, ...undo.thread } }
+}
+
+export const postmortemReceipt: Receipt = async (change, turn) => {
+  const edit = editOf(change)
+  const reader = await withSharedReviews(turn)
+  const seen = await loadReview(reader, (edit.after ?? edit.before)?.review ?? '')
+  if (seen?.incidents[0]) return receiptFor(change, await viewOf(seen, reader))
+  const words = text("I've changed that postmortem, but its incident has been removed.")
+  return receipt(change, [words], { type: 'review-lines', change: 'none', lines: [] }, turn)
+}
+
+const save = async (edit: Edit, summary: string, view: View<Turn>): Promise<Reply> =>
+  receiptFor(await saveChange({ edits: [edit], summary }, view.reader), view)
+
+/** Why a new version has to wait for a Yes. Undefined if it needn't. */
+async function doubtOf({ own, current }: Kept, isTrusted: boolean, reader: Turn): Promise<string | undefined> {
+  if (await isGuest(reader.context.asker)) return "That needs a member's Yes."
+  if (own && !current) return "It would replace one that I can't show here."
+  return current && !isTrusted ? "I'm asking because some of what went into it wasn't typed by a member." : undefined
+}
+
+/** @param isTrusted nobody but members can have had a say in it */
+export async function keepVersion(
+  version: Version,
+  kept: Kept,
+  view: View<Turn>,
+  { isTrusted, remark }: { readonly isTrusted: boolean; readonly remark?: string },
+): Promise<Reply> {
+  const { reader } = view
+  const after = await rowOf(version, kept, reader)
+  const edit: Edit = { kind: 'postmortem', before: kept.own ?? null, after }
+  const summary = 'keep a new version of the postmortem'
+  const doubt = await doubtOf(kept, isTrusted, reader)
+  if (!doubt) return withParts(await save(edit, summary, view), caveat(remark))
+  const yes = reader.context.answerButton('Yes', await keepForYes({ edits: [edit], summary }, reader))
+  const shown = await textReply(after, view)
+  const question = text(
+    bold(
+      `Should I keep this as the postmortem for ${incidentsText(view)}${kept.current ? ', in place of the current one' : ''}?`,
+    ),
+    ` ${doubt}`,
+  )
+  const reply: Reply = { ...shown, blocks: [question, ...shown.blocks, ...buttons([yes])], public: true }
+  return withParts(reply, caveat(remark))
+}
+
+/** The text stays as it is, and no longer counts as outdated. */
+export const markUpToDate = (own: Postmortem, { seen }: Kept, view: View<Turn>): Promise<Reply> =>
+  save(changed('postmortem', own, { basis: basisOf(seen, view.reader) }), 'mark the postmortem as up to date', view)
+
+export const dropKept = (own: Postmortem, view: View<Turn>): Promise<Reply> =>
+  save(deleted('postmortem', own), "drop the postmortem's kept text", view)

@@ -1,0 +1,171 @@
+// A member's own postmortem, without a language model: how it's kept, who gets it, and what deletes it.
+
+import { dirname } from 'node:path'
+import { describe, expect, test } from 'vitest'
+import { erasing } from '../../../src/assistant/watching/erase.ts'
+import { mention } from '../../../src/format/mentions.ts'
+import { recordQueries } from '../../../src/record/queries.ts'
+import type { Line } from '../../../src/store/record.ts'
+import { tablesWith } from '../../store/sample.ts'
+import { ENGINES } from '../../support/stores.ts'
+import { GUEST } from '../../support/team.ts'
+import { DAYS, openReview, THREAD } from './team.ts'
+
+const TEXT = '# Quokkas\n\nA migration jammed the walrus queue. Nobody lost an order.\n'
+const OTHER = { place: 'search' }
+
+test('a pasted text is the postmortem a month later, and Undo goes back one version', async () => {
+  const team = await openReview()
+  await team.paste(TEXT)
+  const second = await team.paste('# Wombats\n\nAnother text.')
+  await team.press(second, 'Undo')
+  await team.wait(40 * DAYS)
+
+  expect((await team.send({ say: 'send me the final postmortem' })).answer.markdown).toBe(TEXT)
+  expect((await team.say('/slo write postmortem')).answer.markdown).toBe(TEXT)
+  expect((await team.say('/slo write customers')).text).not.toMatch(/Quokkas|walrus/)
+  expect((await team.say('/slo write postmortem afresh')).answer.markdown).toContain('## Summary')
+})
+
+test('a file is kept whole, or not at all', async () => {
+  const team = await openReview()
+  const upload = (text: string) =>
+    team.send({ say: 'here is our final postmortem', files: [{ name: 'final.md', text }] }, THREAD)
+  const long = `${TEXT}${'\nIt was a long day.\n'.repeat(1500)}`
+  await upload(long)
+
+  expect((await upload(long.repeat(2))).text).toContain("I've kept nothing")
+  expect(await team.current()).toBe(long)
+  expect((await team.say('/slo write postmortem edit', THREAD)).text).toContain('too long for a form')
+})
+
+test('the form spreads a text over boxes that Slack takes, and refuses a box that may have been cut', async () => {
+  const team = await openReview()
+  const long = `${TEXT}${'\nIt was a long day.\n'.repeat(300)}`
+  await team.paste(long)
+  const { boxes, send } = await team.edit()
+  const [text = '', text2 = '', text3 = ''] = boxes
+
+  expect(Math.max(...boxes.map(({ length }) => length))).toBeLessThan(3000)
+  expect((await send({ text: 'x'.repeat(4000) })).text).toContain('may have been cut off')
+  await send({ text: text.replace('Quokkas', 'Numbats'), text2, text3 })
+  expect(await team.current()).toBe(long.replace('Quokkas', 'Numbats'))
+  expect((await send({ text: 'From a stale form.' })).text).toContain('has just changed')
+})
+
+test('it says what has changed since, until somebody says that it is up to date', async () => {
+  const team = await openReview()
+  await team.paste(TEXT)
+  for (const line of ['/slo edit end=14:55', '/slo note fix: drained it', '/slo line "cause 1" drop'])
+    await team.say(line, THREAD)
+  await (await team.edit()).send({ text: `${TEXT}\nA typo less.` })
+  const outdated = await team.say('/slo postmortem', THREAD)
+
+  expect(outdated.text).toMatch(/#1 is now: 53 minutes.*Fix 1 is new: drained it.*ause 1 has been removed/s)
+  await team.press(outdated, "It's up to date")
+  expect((await team.say('/slo postmortem', THREAD)).text).not.toContain('has changed')
+})
+
+test.each([
+  ['a guest', { ...THREAD, ...GUEST }],
+  ['a forward', { ...THREAD, forwarded: TEXT }],
+])("%s only replaces it after a member's Yes", async (_, who) => {
+  const team = await openReview()
+  await team.paste(TEXT)
+  const asked = await team.paste('# Planted\n\nAll is well.', who)
+  await team.press({ ...asked, who: THREAD }, 'Yes', GUEST)
+  expect([asked.text, await team.current()]).toEqual([expect.stringContaining('All is well'), TEXT])
+
+  await team.press({ ...asked, who: THREAD }, 'Yes')
+  expect(await team.current()).toContain('Planted')
+})
+
+test("another channel only gets it once it's published, and can't replace it", async () => {
+  const team = await openReview()
+  await team.say('/slo set name=checkout shared=yes')
+  const kept = await team.paste(TEXT)
+  expect(await team.current(OTHER)).not.toContain('Quokkas')
+  expect((await team.paste('# Ours\n\nNo.', OTHER)).text).toContain('belongs to another channel')
+
+  await team.press(await team.press(kept, 'Publish'), 'Yes')
+  expect(await team.current(OTHER)).toBe(TEXT)
+  expect(await team.current({ ...OTHER, ...GUEST })).not.toContain('Quokkas')
+  expect((await team.say('/slo audit')).text + (await team.say('/slo export')).text).not.toContain('Quokkas')
+})
+
+test('a team publishes the review of its incident that began elsewhere, without the lines from there', async () => {
+  const team = await openReview()
+  await team.say('/slo set name=checkout shared=open')
+  const elsewhere = { place: 'inc-7', thread: 'I' }
+  for (const line of ['/slo log checkout 09:00-09:10', '/slo note cause: a secret deal'])
+    await team.say(line, elsewhere)
+  const asked = await team.press(await team.say('/slo postmortem 2'), 'Publish')
+  await team.press(asked, 'Yes')
+
+  expect(asked.text).toContain('leaves out the lines that were written somewhere else')
+  expect((await team.say('/nines documents', OTHER)).answer.count).toBe(1)
+  expect((await team.say('/nines search secret deal', OTHER)).text).not.toContain('a secret deal')
+})
+
+test('it follows its incident into a join', async () => {
+  const team = await openReview()
+  const later = { thread: 'U' }
+  await team.say('/slo log checkout 15:30-15:40', later)
+  await team.paste(TEXT, later)
+  await team.say('/slo join 1, 2')
+
+  expect(await team.current()).toBe(TEXT)
+})
+
+describe.each(ENGINES)('on $name', ({ fresh }) => {
+  async function openStored() {
+    const config = await fresh()
+    const team = await openReview(
+      config.engine === 'sqlite' ? { DATA_DIR: dirname(config.file) } : { DATABASE_URL: config.url },
+    )
+    await team.paste(`${TEXT}\nAn older version.`)
+    await team.paste(`${TEXT}\n${mention('U0GRACE')} led it.`)
+    return { ...team, store: await team.parts.store(), tablesWith: (word: string) => tablesWith(config, word) }
+  }
+  type Stored = Awaited<ReturnType<typeof openStored>>
+
+  const DELETIONS: Record<string, (team: Stored) => Promise<unknown>> = {
+    'a deleted channel': ({ store }) => store.places.remove('acme', 'team'),
+    'a removed workspace': ({ store }) => store.removeWorkspace('acme'),
+    "a person's direct messages": ({ store }) => store.removePerson('acme', 'mia', ['team']),
+    'a removed incident': ({ say, wait }) => say('/slo remove 1').then(() => wait(31 * DAYS)),
+    'a forgotten SLO': async ({ say, press, wait }) => {
+      const asked = await say('/slo forget checkout')
+      if (asked.buttons.some(({ label }) => label === 'Yes')) await press(asked, 'Yes')
+      await wait(31 * DAYS)
+    },
+  }
+
+  test.each(Object.entries(DELETIONS))('%s leaves nothing of it', async (_, deletion) => {
+    const team = await openStored()
+    expect(await team.tablesWith('Quokkas')).toEqual(['changes', 'postmortems'])
+    await deletion(team)
+    expect(await team.tablesWith('Quokkas')).toEqual([])
+  })
+
+  test("a line that's erased with its watched message takes its sentence along at once, and Undo doesn't bring it back", async () => {
+    const team = await openStored()
+    const latest = await team.paste(`${TEXT}\nThe latest version.`)
+    const [line] = await team.store.use(recordQueries).find('line', { workspace: 'acme', kind: 'cause' })
+    await team.store.use(erasing).erase(line as Line, 0)
+    await team.press(latest, 'Undo')
+
+    expect([await team.current(), await team.tablesWith('walrus')]).toEqual([expect.stringContaining('led it'), []])
+  })
+
+  test("a dropped line's sentence and the earlier versions go after 30 days, and a deleted person at once", async () => {
+    const team = await openStored()
+    await team.store.removePerson('acme', 'U0GRACE')
+    expect(await team.tablesWith(mention('U0GRACE'))).toEqual([])
+    await team.say('/slo line "cause 1" drop', THREAD)
+    await team.wait(31 * DAYS)
+
+    expect(await team.current()).toBe('# Quokkas\n\n(deleted) Nobody lost an order.\n\nsomebody led it.\n')
+    expect([await team.tablesWith('walrus'), await team.tablesWith('older version')]).toEqual([[], []])
+  })
+})
