@@ -58,9 +58,12 @@ export async function wordsReply(written: Written, dialogue: Dialogue, work: Wor
   )
 }
 
-function questionReply({ blocks, yes }: Question, context: Context): Reply {
+function questionReply({ blocks, yes, no }: Question, context: Context): Reply {
   const answer = { type: 'refusal', code: 'confirm', message: blocks.map(plainBlock).join('\n') } as const
-  return withParts<Reply>({ blocks, answer }, ranked('answer', context.answerButton('Yes', yes)))
+  return withParts<Reply>(
+    { blocks, answer },
+    ranked('answer', context.answerButton('Yes', yes), no && context.answerButton('No', no)),
+  )
 }
 
 /** The model may say "done" whatever it was told. */

@@ -8,6 +8,7 @@ import { buttonsOf } from '../core/replies/layout.ts'
 import { type Block, bold, compact, type Reply, spans, type Text, text } from '../core/reply.ts'
 import { dispatch } from '../core/run/dispatch.ts'
 import type { Reader } from '../record/reader.ts'
+import { excludedText } from '../slos/exclusions.ts'
 import { words } from '../values/scan/words.ts'
 import { mentionsIn } from '../values/slo-names.ts'
 
@@ -32,6 +33,18 @@ function oneLine({ blocks: [first, second], answer }: Reply): Text {
   const { slos = [] } = answer as { slos?: readonly { verdict: string }[] }
   const held = second.items.filter((_, at) => slos[at]?.verdict !== 'yes')
   return spans(...lead, ...held.flatMap((item) => [' ', ...item]))
+}
+
+interface Row {
+  readonly name?: string
+  readonly excluded?: readonly number[]
+}
+
+/** The model may keep quiet about an exclusion that has opened the gate. Empty if there's none. */
+function exclusionsText({ answer }: Reply): string {
+  const { slos = [answer as Row] } = answer as { slos?: readonly Row[] }
+  const names = slos.flatMap(({ name, excluded = [] }) => excluded.map((number) => `#${number} on ${name}`))
+  return names.length > 0 ? `The deploy gate is only open because it leaves out ${excludedText(names)}.` : ''
 }
 
 /** It's for the one SLO that the message names, or else for all of the channel's. The model has no say in that. */
@@ -60,5 +73,6 @@ export async function verdictFor(
   // The answer may hold a deploy for a reason of its own, and a "yes" as its last words would seem to overrule that.
   const isOpen = answer === 'yes'
   const why = ranked('usual', context.button(isOpen ? 'Deploy gate: open' : 'Show the budget', call))
-  return { lead: [], parts: compact([note(!isOpen && "The budget's deploy gate is closed."), why, row]), answer }
+  const words = isOpen && !(reply instanceof Refusal) ? exclusionsText(reply) : "The budget's deploy gate is closed."
+  return { lead: [], parts: compact([note(words), why, row]), answer }
 }

@@ -41,7 +41,7 @@ export interface KnownCalls {
     'add': 'text' | 'sent' | 'author' | 'link' | 'incident'
     'answer-hold': 'failing' | 'hold' | 'until' | 'name'
     'answer-suggestion': 'suggestion' | 'update'
-    'approve': 'change'
+    'approve': 'change' | 'answer'
     'ask': 'question' | 'lines' | 'term' | 'incident' | 'name' | 'search'
     'audit': 'name' | 'incident' | 'before'
     'breakdown': 'incident' | 'name' | 'by' | 'period'

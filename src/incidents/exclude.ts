@@ -6,11 +6,11 @@ import { Refusal } from '../core/refusal.ts'
 import type { Reply } from '../core/reply.ts'
 import { subcommand } from '../core/subcommand.ts'
 import { listText } from '../format/text.ts'
-import { saveChange } from '../record/change.ts'
+import { askFirst, type Draft, saveChange } from '../record/change.ts'
 import { figuresText, incidentName } from '../record/describe.ts'
 import { checkTimes } from '../record/phases.ts'
 import { openReader, sloOf } from '../record/reader.ts'
-import type { Turn } from '../record/receipt.ts'
+import { editsOf, type Turn } from '../record/receipt.ts'
 import { changed } from '../record/rows.ts'
 import { reasonKind } from '../slos/decision.ts'
 import { phasesAsMeasured } from '../slos/measured/size.ts'
@@ -18,7 +18,8 @@ import { sloName } from '../slos/options.ts'
 import type { Incident } from '../store/record.ts'
 import { exactPhases } from './correct.ts'
 import { revisionReceipt } from './edit.ts'
-import { findIncident, WHICH, type Which } from './find.ts'
+import { exclusionEffect, NO } from './exclusion-effect.ts'
+import { findIncident, refOf, WHICH, type Which } from './find.ts'
 import { revise } from './revise.ts'
 
 const INCIDENT = { ...WHICH.incident, about: 'Such as 3, or "3, 4"' }
@@ -33,6 +34,22 @@ function findEach({ incident, name }: Which, call: Call, turn: Turn): Promise<In
 
 const named = (incidents: readonly Incident[], turn: Turn): string =>
   listText(incidents.map((each) => `${incidentName(each, turn)} (${figuresText(each, turn.clock)})`))
+
+/** "Don't count it" answers whether a report was an outage at all, so it isn't asked about again. */
+const isDismissal = (
+  { incident, reason }: Which & { readonly reason?: string | undefined },
+  incidents: readonly Incident[],
+): boolean => reason === undefined && incidents.every((each) => !each.isLogged && incident === refOf(each))
+
+/** A guest's question goes to a member, who gets the No too. */
+async function askWithNo(draft: Draft, turn: Turn): Promise<Refusal> {
+  const asking = await askFirst(draft, turn).catch((error: unknown) => {
+    if (error instanceof Refusal && error.code === 'confirm') return error
+    throw error
+  })
+  const withNo = asking.offering([...asking.choices, NO], asking.understood)
+  return asking.isForEverybody ? withNo.forEverybody() : withNo
+}
 
 export const exclude = subcommand({
   about: 'Stop counting an outage',
@@ -55,13 +72,11 @@ export const exclude = subcommand({
         return revise(each, { counts: 'excluded', ...logging }, turn)
       }),
     )
-    return revisionReceipt(
-      await saveChange(
-        { edits: edits.flat(), summary: `exclude ${named(incidents, turn)}`, reason: args.reason },
-        turn,
-      ),
-      turn,
-    )
+    const draft = { edits: edits.flat(), summary: `exclude ${named(incidents, turn)}`, reason: args.reason }
+    const excluded = editsOf('incident', draft).flatMap(({ after }) => after ?? [])
+    const effect = isDismissal(args, incidents) ? '' : await exclusionEffect(excluded, turn)
+    if (effect) throw await askWithNo({ ...draft, summary: `${draft.summary}, which ${effect}` }, turn)
+    return revisionReceipt(await saveChange(draft, turn), turn)
   },
 })
 

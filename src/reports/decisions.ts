@@ -10,13 +10,14 @@ import { inOrder, type Reader, seesIncident } from '../record/reader.ts'
 import { isRunning } from '../record/size.ts'
 import { accountOf, type Budget, computeBudget } from '../slos/budget.ts'
 import { maySeeNames } from '../slos/choose.ts'
+import { asCounted, excludedIn } from '../slos/exclusions.ts'
 import { spentBy } from '../slos/ledger.ts'
 import { objectiveAt, targetAsRatio } from '../slos/objective.ts'
 import type { Edit, Entry, Incident } from '../store/record.ts'
 import type { SloRow } from '../store/schema.ts'
 import { dayText, HOUR_MS } from '../values/time.ts'
 import { entryText } from './audit-text.ts'
-import { isOver, resultOf } from './result.ts'
+import { isOver, mayBeMissed, resultOf } from './result.ts'
 
 export interface Decisions {
   readonly lines: readonly string[]
@@ -75,14 +76,22 @@ function countingBefore(entry: Entry, slo: SloRow): SloRow {
   return { ...slo, traffic, schedule, history: '[]' }
 }
 
-/** @param earlier the incidents as they were before an exclusion or a late change */
-function effectOf(budget: Budget, earlier: readonly Incident[], recounts: readonly Entry[]): Decisions['effect'] {
+/**
+ * @param target the one that the period began with
+ * @param earlier the incidents as they were before an exclusion or a late change
+ */
+function effectOf(
+  budget: Budget,
+  target: string,
+  earlier: readonly Incident[],
+  recounts: readonly Entry[],
+): Decisions['effect'] {
   const result = resultOf(budget)
-  if (result !== 'met' && result !== 'probably-met') return undefined
+  if (['missed', 'off-track', 'unmeasured', 'untracked'].includes(result)) return undefined
   const restored = new Map(budget.incidents.map((each) => [each.id, each]))
-  for (const each of budget.incidents) if (each.counts === 'excluded') restored.set(each.id, { ...each, counts: 'yes' })
+  for (const each of budget.incidents)
+    if (each.counts === 'excluded') restored.set(each.id, asCounted(each, budget.now))
   for (const before of earlier) if (!isRunning(before)) restored.set(before.id, before)
-  const { target } = objectiveAt(budget.slo, budget.period.from)
   const hasNone =
     earlier.length === 0 && target === budget.target && budget.incidents.every((it) => it.counts !== 'excluded')
   if (hasNone && recounts.length === 0) return undefined
@@ -93,8 +102,13 @@ function effectOf(budget: Budget, earlier: readonly Incident[], recounts: readon
     if (isOver(without, spent.certain)) return 'changed'
     return !spent.most || isOver(without, spent.most) ? 'may-have-changed' : undefined
   })
-  return effects.includes('changed') ? 'changed' : effects.find(Boolean)
+  if (effects.includes('changed')) return 'changed'
+  return mayBeMissed(result) ? undefined : effects.find(Boolean)
 }
+
+/** The same for a budget's exclusions alone, which needs no log. */
+export const exclusionsEffect = (budget: Budget): Decisions['effect'] =>
+  excludedIn(budget).length > 0 ? effectOf(budget, budget.target, [], []) : undefined
 
 /** @param entries of the SLO's channel, since the period began. Only that channel learns who decided, and why. */
 export function decisionsOn(budget: Budget, entries: readonly Entry[], reader: Reader): Decisions {
@@ -137,6 +151,11 @@ export function decisionsOn(budget: Budget, entries: readonly Entry[], reader: R
     ...recounts.map((entry) => groundOf(`change of its ${hasChanged(entry, 'traffic') ? 'traffic' : 'hours'}`, entry)),
   ])
   const beforeExclusions = excluded.flatMap((each) => (exclusionOf(each) as Edit<'incident'> | undefined)?.before ?? [])
-  const earlier = [...beforeExclusions.filter(({ counts }) => counts === 'yes'), ...late.map(({ before }) => before)]
-  return { lines, effect: effectOf(budget, earlier, recounts), grounds: [...new Set(grounds)] }
+  const earlier = [
+    ...beforeExclusions
+      .filter(({ counts }) => counts === 'yes')
+      .map((each) => (isRunning(each) ? each : asCounted(each, budget.now))),
+    ...late.map(({ before }) => before),
+  ]
+  return { lines, effect: effectOf(budget, first, earlier, recounts), grounds: [...new Set(grounds)] }
 }

@@ -1,9 +1,12 @@
 // Gathers all that a report on a month, a quarter or a year has, in a fixed number of queries.
 
 import type { Context } from '../core/context.ts'
+import { type History, loadHistory } from '../incidents/actions/history.ts'
 import { type Reader, suggestionsFor } from '../record/reader.ts'
+import { startOf } from '../record/size.ts'
 import { type Budget, computeBudget, mayBeOn } from '../slos/budget.ts'
 import { shareOfBudget } from '../slos/budget-json.ts'
+import { excludedIn } from '../slos/exclusions.ts'
 import { keepsZone } from '../slos/hours/change.ts'
 import { loadSeries } from '../slos/measured/series.ts'
 import { windowDays } from '../slos/objective.ts'
@@ -19,14 +22,15 @@ import { calendarAround } from '../values/calendar-unit.ts'
 import { periodBefore } from '../values/period-before.ts'
 import { DAY_MS, localOf } from '../values/time.ts'
 import { type Decisions, decisionsOn } from './decisions.ts'
-import { figuresIn, type PeriodFigures } from './figures.ts'
+import { asOutages, figuresIn, type Outage, type PeriodFigures } from './figures.ts'
 import { lacks } from './filter.ts'
 import { logQueries } from './log-queries.ts'
 import { loadMeasurements, type Measurements } from './measured-rows.ts'
 import { loadOpenActions, type OpenActions } from './open-actions.ts'
-import { type Recurring, recurringCauses } from './recurring.ts'
+import { groupByCause, type Recurring, recurringCauses } from './recurring.ts'
+import { findRelapses, type Relapse } from './relapses.ts'
 import { mayBeMissed, type Result, rankOf, resultOf } from './result.ts'
-import { inPeriod, type Listed, loadListed } from './rows.ts'
+import { inPeriod, isCounted, type Listed, loadListed } from './rows.ts'
 
 export interface ReportRequest {
   readonly slos: readonly SloRow[]
@@ -46,6 +50,8 @@ export interface Standing {
   /** The months that may have missed the target, which a longer period's budget would hide. */
   readonly badMonths: readonly Budget[]
   readonly decisions: Decisions
+  /** The months whose results the decisions have changed, unless that's the whole period's. */
+  readonly decidedMonths: readonly Budget[]
 }
 
 export interface Report {
@@ -61,6 +67,9 @@ export interface Report {
   /** For a year or a half: each month that has begun. */
   readonly months: readonly PeriodFigures[]
   readonly recurring: readonly Recurring[]
+  readonly relapses: readonly Relapse[]
+  /** Of the relapses' actions. */
+  readonly history: History
   readonly actions: OpenActions
   readonly measurements: Measurements
   readonly unreviewed: readonly Listed[]
@@ -120,9 +129,15 @@ function standingOf(budget: Budget, months: readonly Budget[], decisionsOf: (bud
   )
   const [result = whole] = isMonthly ? badMonths.map(resultOf).sort((a, b) => rankOf(a) - rankOf(b)) : []
   const decisions = decisionsOf(budget)
-  const ofMonth = isMonthly && badMonths.length === 0 ? months.map(decisionsOf).find((it) => it.effect) : undefined
-  const { effect, grounds } = decisions.effect ? decisions : (ofMonth ?? decisions)
-  return { budget, result, badMonths, decisions: { ...decisions, effect, grounds } }
+  const decided = months
+    .filter((month) => isMonthly || (!decisions.effect && excludedIn(month).length > 0))
+    .map((month) => ({ month, ...decisionsOf(month) }))
+    .filter(({ effect }) => effect)
+  if (decided.length === 0) return { budget, result, badMonths, decisions, decidedMonths: [] }
+  const effect = decided.every((each) => each.effect === 'changed') ? 'changed' : 'may-have-changed'
+  const grounds = [...new Set(decided.flatMap((each) => each.grounds))]
+  const decidedMonths = decided.map(({ month }) => month)
+  return { budget, result, badMonths, decisions: { ...decisions, effect, grounds }, decidedMonths }
 }
 
 /** An override also bears on the period that it reaches into. */
@@ -134,6 +149,41 @@ function lastsUntil(entry: Entry, all: readonly Entry[]): Ms {
 }
 
 const usedShare = ({ budget }: Standing): number => shareOfBudget(budget, budget.spent.seen) ?? 0
+
+/** The outages from before a time whose actions are still open, since such a cause may come back after any time. */
+async function loadUnfinished(
+  { slos }: ReportRequest,
+  { incidents }: OpenActions,
+  to: Ms,
+  reader: Reader,
+): Promise<Outage[]> {
+  const older = incidents.filter((each) => startOf(each) < to)
+  if (older.length === 0) return []
+  const reviews = new Set(older.map(({ review }) => review))
+  const from = older.reduce((first, { startsAt }) => Math.min(first, startsAt), to)
+  const rows = await loadListed(reader, slos, { from, to }, { kinds: ['cause', 'trigger', 'action'] })
+  return asOutages(
+    rows.filter((row) => isCounted(row) && reviews.has(row.incident.review) && startOf(row.incident) < to),
+  )
+}
+
+async function loadCauses(
+  request: ReportRequest,
+  { figures, before, actions }: Pick<Report, 'figures' | 'before' | 'actions'>,
+  reader: Reader,
+): Promise<Pick<Report, 'recurring' | 'relapses' | 'history'>> {
+  const older = await loadUnfinished(request, actions, before.period.from, reader)
+  const groups = await groupByCause([...older, ...before.outages, ...figures.outages], request.library)
+  const history = await loadHistory(
+    groups.flatMap(({ told }) => told.flatMap(({ row }) => row.lines)),
+    reader,
+  )
+  return {
+    recurring: recurringCauses(groups, figures.period, before.period),
+    relapses: findRelapses(groups, figures.period, history),
+    history,
+  }
+}
 
 export async function gatherReport(request: ReportRequest, reader: Reader): Promise<Report> {
   const { slos, unit, zone } = request
@@ -169,7 +219,7 @@ export async function gatherReport(request: ReportRequest, reader: Reader): Prom
     figures,
     before,
     months: months.map((month) => figuresIn(loaded, month, now)),
-    recurring: await recurringCauses(figures.outages, before.outages, request.library),
+    ...(await loadCauses(request, { figures, before, actions }, reader)),
     actions,
     measurements,
     unreviewed: figures.outages.flatMap(([row]) => (lacks(row, 'review') ? row : [])),

@@ -1,17 +1,32 @@
 // Loads the open actions that a report or a post tells of.
 
-import { loadHistory } from '../incidents/actions/history.ts'
+import { compact } from '../core/reply.ts'
+import { plural } from '../format/numbers.ts'
+import { listText } from '../format/text.ts'
+import { loadHistory, slipOf } from '../incidents/actions/history.ts'
+import { byDueDay } from '../incidents/actions/load.ts'
 import { isOverdue, lineText } from '../incidents/lines/json.ts'
-import { isOnRecord, loadIncidentsOf } from '../incidents/lines/names.ts'
+import { isOnRecord, loadIncidentsOf, seenIncidentsOf } from '../incidents/lines/names.ts'
 import { incidentName } from '../record/describe.ts'
 import { findLines, isLineFromHere, type Reader } from '../record/reader.ts'
-import type { Line } from '../store/record.ts'
+import type { Incident, Line } from '../store/record.ts'
 import type { SloRow } from '../store/schema.ts'
 
+export interface ListedAction {
+  readonly id: string
+  readonly words: string
+}
+
+/** No action is in two lists, and each has the earliest due first. */
 export interface OpenActions {
   readonly count: number
-  /** Each in words, the longest overdue first. */
-  readonly overdue: readonly string[]
+  readonly overdue: readonly ListedAction[]
+  /** One that keeps getting a later day, or has lost its day, is never overdue. */
+  readonly postponed: readonly ListedAction[]
+  /** They lack an owner or a day, so nobody is reminded of them. */
+  readonly unplanned: readonly ListedAction[]
+  /** Those that they came from. */
+  readonly incidents: readonly Incident[]
 }
 
 /** Those of the reviews of these SLOs. With `withOwn`, also any other that this channel wrote. */
@@ -23,16 +38,41 @@ export async function loadOpenActions(
   const all = await findLines(reader, { kind: 'action', isDone: false })
   const [incidents, history] = await Promise.all([loadIncidentsOf(all, reader), loadHistory(all, reader)])
   const ids = new Set<string | null>(slos.map(({ id }) => id))
-  const incidentOf = ({ review }: Line) => incidents.get(review)?.find(({ slo }) => ids.has(slo))
+  const incidentOf = (action: Line) => seenIncidentsOf(action, incidents, reader).find(({ slo }) => ids.has(slo))
   const open = all.filter(
     (action) => isOnRecord(action, incidents) && (incidentOf(action) || (withOwn && isLineFromHere(action, reader))),
   )
-  const overdue = open
-    .filter((action) => isOverdue(action, reader))
-    .sort((a, b) => (a.due ?? '').localeCompare(b.due ?? ''))
-    .map((action) => {
-      const incident = incidentOf(action)
-      return `${incident ? `${incidentName(incident, reader)}, action ${action.number}: ` : ''}${lineText(action, reader, history)}`
-    })
-  return { count: open.length, overdue }
+  function stateOf(action: Line): 'overdue' | 'postponed' | 'unplanned' | 'onTime' {
+    if (isOverdue(action, reader)) return 'overdue'
+    const slip = slipOf(action, history)
+    if (slip && (action.due === null || action.due > slip.firstDue)) return 'postponed'
+    return action.owner === null || action.due === null ? 'unplanned' : 'onTime'
+  }
+  function listed(action: Line): ListedAction {
+    const incident = incidentOf(action)
+    const name = incident ? `${incidentName(incident, reader)}, action ${action.number}: ` : ''
+    return { id: action.id, words: `${name}${lineText(action, reader, history)}` }
+  }
+  const { overdue = [], postponed = [], unplanned = [] } = Object.groupBy(open.toSorted(byDueDay), stateOf)
+  return {
+    count: open.length,
+    overdue: overdue.map(listed),
+    postponed: postponed.map(listed),
+    unplanned: unplanned.map(listed),
+    incidents: compact(open.map(incidentOf)),
+  }
+}
+
+/** Such as "2 are overdue and 1 was postponed". Empty if all are on time. */
+export function slippingText({ overdue, postponed, unplanned }: OpenActions, { withNoun = false } = {}): string {
+  const counts = [
+    { count: overdue.length, one: 'is overdue', many: 'are overdue' },
+    { count: postponed.length, one: 'was postponed', many: 'were postponed' },
+    { count: unplanned.length, one: 'lacks an owner or a day', many: 'lack an owner or a day' },
+  ].filter(({ count }) => count > 0)
+  return listText(
+    counts.map(({ count, one, many }, at) =>
+      withNoun && at === 0 ? plural(count, `action ${one}`, `actions ${many}`) : plural(count, one, many),
+    ),
+  )
 }

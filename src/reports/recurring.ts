@@ -4,12 +4,15 @@ import type { Context } from '../core/context.ts'
 import { compact } from '../core/reply.ts'
 import { createFailureFinder } from '../incidents/views/failures.ts'
 import { searchWords } from '../incidents/views/line-match.ts'
+import { startOf } from '../record/size.ts'
 import { mapInSlices } from '../runtime/time-slices.ts'
+import type { Period } from '../values/budget-period.ts'
 import { keywords } from '../values/keywords.ts'
 import type { Outage } from './figures.ts'
 import { type Listed, textsOf } from './rows.ts'
 
 export interface Recurring {
+  readonly kind: CauseGroup['kind']
   /** The wording that the causes share, or else the library's name for their failure. */
   readonly cause: string
   /** More than one if they only seem the same kind of failure. */
@@ -18,10 +21,16 @@ export interface Recurring {
   readonly before: number
 }
 
-interface Told {
+export interface Told {
   readonly row: Listed
   readonly cause: string
-  readonly isEarlier: boolean
+}
+
+export interface CauseGroup {
+  /** The library's name for the failure, or else the words that the causes share. */
+  readonly kind: string
+  /** At least two outages, in order. */
+  readonly told: readonly Told[]
 }
 
 /** Its review's causes, or else its note. One that only names its service says nothing. */
@@ -41,26 +50,32 @@ function separate(all: readonly Told[]): Told[] {
   return [...new Map([...byTimes.values()].map((each) => [reviewOf(each), each])).values()]
 }
 
-/** The most frequent first. Without the library, only the same words match. */
-export async function recurringCauses(
+/** Without the library, only the same words match. */
+export async function groupByCause(
   outages: readonly Outage[],
-  earlier: readonly Outage[],
   library: Context['library'] | undefined,
-): Promise<Recurring[]> {
-  const toldIn = (some: readonly Outage[], isEarlier: boolean): Told[] =>
-    some.flatMap(([row]) => causesOf(row).map((cause) => ({ row, cause, isEarlier })))
-  const all = [...toldIn(earlier, true), ...toldIn(outages, false)]
+): Promise<CauseGroup[]> {
+  const all = outages.flatMap(([row]) => causesOf(row).map((cause) => ({ row, cause })))
   if (all.length < 2) return []
   const failureOf = library && createFailureFinder({ library })
   const causes = [...new Set(all.map(({ cause }) => cause))]
   const kinds = new Map(await mapInSlices(causes, (it) => [it, failureOf?.(it)?.title ?? wordsOf(it)] as const))
-  const groups = Map.groupBy(all, ({ cause }) => kinds.get(cause) ?? cause)
-  const recurring = [...groups].map(([kind, group]): Recurring => {
-    const wordings = [...new Map(group.map(({ cause }) => [wordsOf(cause), cause])).values()]
-    const distinct = separate(group)
-    const before = distinct.filter(({ isEarlier }) => isEarlier).length
-    const cause = wordings.length > 1 ? kind : (wordings[0] ?? kind)
-    return { cause, wordings, count: distinct.length - before, before }
+  return [...Map.groupBy(all, ({ cause }) => kinds.get(cause) ?? cause)]
+    .map(([kind, group]) => ({ kind, told: separate(group) }))
+    .filter(({ told }) => told.length > 1)
+}
+
+export function nameOfCause(kind: string, told: readonly Told[]): Pick<Recurring, 'cause' | 'wordings'> {
+  const wordings = [...new Map(told.map(({ cause }) => [wordsOf(cause), cause])).values()]
+  return { cause: wordings.length > 1 ? kind : (wordings[0] ?? kind), wordings }
+}
+
+/** Those of a period that it or the period before had too. The most frequent come first. */
+export function recurringCauses(groups: readonly CauseGroup[], period: Period, earlier: Period): Recurring[] {
+  const recurring = groups.map(({ kind, told }): Recurring => {
+    const ofBoth = told.filter(({ row }) => startOf(row.incident) >= earlier.from)
+    const count = ofBoth.filter(({ row }) => startOf(row.incident) >= period.from).length
+    return { kind, ...nameOfCause(kind, ofBoth), count, before: ofBoth.length - count }
   })
   return recurring
     .filter(({ count, before }) => count > 0 && count + before > 1)

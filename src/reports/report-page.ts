@@ -1,26 +1,38 @@
 // Writes a report's Markdown file, which gets passed on.
 
 import { markdownReply } from '../core/replies/markdown.ts'
-import { type Block, bold, compact, heading, list, spans, text } from '../core/reply.ts'
+import { type Block, compact, heading, list, spans, text } from '../core/reply.ts'
 import { countText, plural } from '../format/numbers.ts'
-import { type Ratio, sign, toNumber } from '../math/rational.ts'
+import { uncapitalized } from '../format/text.ts'
+import { compare, type Ratio, sign, toNumber } from '../math/rational.ts'
 import { figuresText, incidentName, lengthText } from '../record/describe.ts'
 import type { Reader } from '../record/reader.ts'
 import { mayBeEarlier, seenLength } from '../record/seen.ts'
 import { isExact } from '../record/size.ts'
-import type { Budget } from '../slos/budget.ts'
+import { type Budget, uptimeOf } from '../slos/budget.ts'
 import { MOST_LISTED } from '../slos/budget-json.ts'
 import { amountText, goesByShare } from '../slos/budget-text.ts'
 import { estimateOf, rangeText, uptimeText } from '../slos/figures.ts'
 import { limitText } from '../slos/hours/text.ts'
+import { targetAsRatio } from '../slos/objective.ts'
 import type { Incident } from '../store/record.ts'
 import type { Ms } from '../store/schema.ts'
 import type { Outage } from './figures.ts'
 import { comparedText, downtimeText } from './figures-text.ts'
-import type { Report } from './gather.ts'
+import type { Report, Standing } from './gather.ts'
 import { burnLines } from './measured-rows.ts'
-import { headline, incidentsSummary, limitsText, recurringText, reportName, resultText } from './report-text.ts'
-import { costsIn, isLogged, type Listed, textsOf } from './rows.ts'
+import type { ListedAction } from './open-actions.ts'
+import { relapsesTitle, relapseText, shownActions } from './relapses.ts'
+import {
+  effectText,
+  incidentsSummary,
+  limitsText,
+  otherRecurring,
+  recurringText,
+  reportName,
+  resultText,
+} from './report-text.ts'
+import { costsIn, isCounted, isLogged, type Listed, textsOf } from './rows.ts'
 import { TIMES } from './spread.ts'
 
 function table(caption: string, head: readonly string[], rows: readonly (readonly string[])[]): Block[] {
@@ -58,7 +70,14 @@ function usedCell(budget: Budget): string {
   return estimate ? `an estimated ${cellText(budget, estimate)} (${range})` : range
 }
 
-function budgetTable({ standings }: Report): Block[] {
+/** "Met so far" beside an uptime below the target would look like a mistake. */
+const isBehindSoFar = ({ budget, result }: Standing): boolean =>
+  result === 'met' &&
+  budget.period.to > budget.now &&
+  compare(uptimeOf(budget, budget.spent.seen), targetAsRatio(budget.target)) < 0
+
+function budgetTable(report: Report): Block[] {
+  const { standings } = report
   const rows = standings.map((standing) => {
     const { budget } = standing
     const hasFigures = standing.result !== 'unmeasured' && standing.result !== 'untracked'
@@ -68,9 +87,14 @@ function budgetTable({ standings }: Report): Block[] {
     const target = `${budget.target}%${limitText(budget.period)}`
     return [budget.slo.name, resultText(standing), uptime, target, used, allowed]
   })
-  const hasStar = standings.some(({ decisions }) => decisions.effect)
-  const star = hasStar ? [text('A star marks a result that a decision or a late change has changed, or may have.')] : []
-  return [...table('Error budgets', ['Service', 'Result', 'Uptime', 'Target', 'Used', 'Allowed'], rows), ...star]
+  const effect = effectText(report)
+  const notes = compact([
+    effect && `* ${effect}`,
+    standings.some(isBehindSoFar) &&
+      "Uptime only covers the time so far, so it can be below a target whose budget for the whole period isn't spent.",
+  ])
+  const head = ['Service', 'Result', 'Uptime', 'Target', 'Used', 'Allowed']
+  return [...table('Error budgets', head, rows), ...notes.map((note) => text(note))]
 }
 
 /** What stands before an incident's cost. Undefined unless people saw its length and stated its share. */
@@ -98,18 +122,21 @@ function incidentTable({ rows, standings, measurements }: Report, reader: Reader
     const cost = ledger.costOf(row)
     return sign(cost) === 0 && !bound ? 'nothing' : bound + amountText(ledger.budget, cost)
   }
-  const cells = rows
-    .slice(-MOST_LISTED)
-    .map((row) => [
-      `${incidentName(row.incident, reader)}${isLogged(row) ? '' : ' (unconfirmed)'}`,
-      figuresText(row.incident, reader.clock),
-      row.incident.severity ?? '',
-      costText(row),
-      textsOf(row, ['cause', 'title'])[0] ?? row.incident.note,
-    ])
+  const shown = rows.slice(-MOST_LISTED)
+  const hasLogged = rows.some(isLogged)
+  // The count above has said how many are unconfirmed, so a mark only has to tell them from the others.
+  const isMarked = (row: Listed): boolean => hasLogged && !isLogged(row) && isCounted(row)
+  const cells = shown.map((row) => [
+    `${incidentName(row.incident, reader)}${isMarked(row) ? ' †' : ''}`,
+    figuresText(row.incident, reader.clock),
+    row.incident.severity ?? '',
+    costText(row),
+    textsOf(row, ['cause', 'title'])[0] ?? row.incident.note,
+  ])
   const earlier = rows.length - MOST_LISTED
   return [
     ...table('Incidents', ['Incident', 'What happened', 'Severity', 'Cost', 'Cause or note'], cells),
+    ...(shown.some(isMarked) ? [text('† Nobody has logged it yet.')] : []),
     ...(earlier > 0 ? [text(`This table leaves out ${plural(earlier, 'earlier incident')}. The totals don't.`)] : []),
   ]
 }
@@ -124,26 +151,46 @@ function monthTable({ months }: Report): Block[] {
   return table('By month', ['Month', 'Incidents', 'Downtime', 'Mean time to repair'], rows)
 }
 
+/** An action that the report leads with isn't listed again. */
+function actionSections({ actions, relapses }: Report): Block[] {
+  const named = new Set(relapses.flatMap(shownActions).map(({ id }) => id))
+  function sectionOf(title: string, all: readonly ListedAction[]): Block[] {
+    const others = all.filter(({ id }) => !named.has(id)).map(({ words }) => words)
+    return section(others.length < all.length ? `Other ${uncapitalized(title)}` : title, others)
+  }
+  return [
+    ...sectionOf('Overdue actions', actions.overdue),
+    ...sectionOf('Postponed actions', actions.postponed),
+    ...sectionOf('Actions without an owner or a day', actions.unplanned),
+  ]
+}
+
 /** People are still mentions in it. */
 export function reportPage(report: Report, reader: Reader): string {
-  const { figures, before, standings, recurring, actions, unreviewed } = report
+  const { figures, before, standings, relapses, history, unreviewed } = report
   const times = TIMES.filter((time) => figures[time] ?? before[time]).map((time) => comparedText(time, figures, before))
   const counts = severityCounts(figures.outages)
   const severities = counts.map(({ severity, count }) => `${severity ?? 'No severity'}: ${countText(count)}`)
   const decisions = standings.flatMap((each) => each.decisions.lines)
   const withoutReview = unreviewed.map(({ incident }) => incidentName(incident, reader))
   const blocks = [
-    text(bold(headline(report, reader))),
-    ...compact([incidentsSummary(report), limitsText(report, reader)]).map((line) => text(line)),
+    ...section(
+      relapsesTitle(relapses),
+      relapses.map((each) => relapseText(each, reader, history)),
+    ),
     ...budgetTable(report),
+    ...compact([incidentsSummary(report, reader), limitsText(report, reader)]).map((line) => text(line)),
+    ...actionSections(report),
     ...section('Decisions and uncounted time', decisions),
     ...incidentTable(report, reader),
     ...section('Burns without an outage', burnLines(report.measurements, reader.clock)),
     ...section('Times to repair and detect', times),
     ...section('By severity', counts.some(({ severity }) => severity) ? severities : []),
     ...monthTable(report),
-    ...section('Causes that came back', recurring.map(recurringText)),
-    ...section('Overdue actions', actions.overdue),
+    ...section(
+      relapses.length > 0 ? 'Other causes that came back' : 'Causes that came back',
+      otherRecurring(report).map(recurringText),
+    ),
     ...section('Without a review', withoutReview),
   ]
   return `# Reliability report: ${reportName(report, reader)}\n\n${markdownReply({ blocks })}\n`

@@ -20,6 +20,7 @@ import type { Incident } from '../store/record.ts'
 import type { Period } from '../values/budget-period.ts'
 import { dateText } from '../values/day.ts'
 import { localOf } from '../values/time.ts'
+import { exclusionsEffect } from './decisions.ts'
 import type { Report, Standing } from './gather.ts'
 import { badMonthsText, reportName, usedText } from './report-text.ts'
 import { LABELS, type Result, resultOf } from './result.ts'
@@ -168,12 +169,21 @@ export function weeklyPicture(
   week: Pick<Pictured, 'period' | 'incidents'>,
   reader: Reader,
 ): Block[] {
-  const decisions = { lines: [], effect: undefined, grounds: [] }
+  function standingOf(budget: Budget): Standing {
+    const effect = exclusionsEffect(budget)
+    return {
+      budget,
+      result: resultOf(budget),
+      badMonths: [],
+      decisions: { lines: [], effect, grounds: [] },
+      decidedMonths: [],
+    }
+  }
   const pictured = {
     ...week,
     name: 'error-budgets',
     title: "Error budget used, and the past week's outages",
-    standings: budgets.map((budget) => ({ budget, result: resultOf(budget), badMonths: [], decisions })),
+    standings: budgets.map(standingOf),
     zone: reader.clock.zone,
   }
   return pictureBlocks(pictured, reader)

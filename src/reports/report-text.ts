@@ -5,17 +5,20 @@ import { compact } from '../core/reply.ts'
 import { aboutShare, countText, plural } from '../format/numbers.ts'
 import { capitalized, listText, uncapitalized } from '../format/text.ts'
 import { div, type Ratio, sign } from '../math/rational.ts'
+import { incidentName } from '../record/describe.ts'
 import { pastRecordText } from '../record/past-text.ts'
 import type { Reader } from '../record/reader.ts'
 import type { Budget } from '../slos/budget.ts'
 import { amountText, isSettled, shownLeast } from '../slos/budget-text.ts'
+import { excludedIn, excludedText } from '../slos/exclusions.ts'
 import { countedTimeText } from '../slos/hours/text.ts'
 import { caveatsText, coverageText } from '../slos/measured/text.ts'
 import { savedAt } from '../slos/objective.ts'
 import { DAY_MS } from '../values/time.ts'
-import { countAndDowntimeText, downText, outagesText } from './figures-text.ts'
+import { countAndDowntimeText, downtimeText, outagesText } from './figures-text.ts'
 import type { Report, Standing } from './gather.ts'
 import { burnCountText } from './measured-rows.ts'
+import { slippingText } from './open-actions.ts'
 import type { Recurring } from './recurring.ts'
 import { LABELS, resultOf } from './result.ts'
 import { namesText, unseenText } from './scope.ts'
@@ -52,12 +55,14 @@ export function usedText(budget: Budget): string {
 export const reportName = ({ figures: { period } }: Report, { now }: Reader): string =>
   `${period.name}${period.to > now ? ' so far' : ''}`
 
-function effectText({ standings }: Report): string {
-  const sentences = standings.flatMap(({ budget, decisions: { effect, grounds } }) => {
+/** Says which results rest on a decision. Empty if none does. */
+export function effectText({ standings }: Report): string {
+  const sentences = standings.flatMap(({ budget, decidedMonths, decisions: { effect, grounds } }) => {
     if (!effect) return []
-    return ` Without ${namesText(grounds)}, ${budget.slo.name} ${effect === 'changed' ? 'would' : 'might'} have missed.`
+    const when = decidedMonths.length > 0 ? ` in ${monthsText(decidedMonths)}` : ''
+    return `Without ${namesText(grounds)}, ${budget.slo.name} ${effect === 'changed' ? 'would' : 'might'} have missed${when}.`
   })
-  return sentences.join('')
+  return sentences.join(' ')
 }
 
 /** Such as "March 2027. Missed: checkout. Met: search and api." */
@@ -65,15 +70,37 @@ export function headline(report: Report, reader: Reader): string {
   const groups = [...Map.groupBy(report.standings, (each) => resultText(each).replace('*', ''))].map(
     ([result, all]) => `${result}: ${namesText(all.map(({ budget }) => budget.slo.name))}.`,
   )
-  return `${reportName(report, reader)}. ${groups.join(' ')}${effectText(report)}`
+  return compact([`${reportName(report, reader)}.`, ...groups, effectText(report)]).join(' ')
 }
 
-export function incidentsSummary({ figures, before, request }: Report): string {
-  // Having no record of a period doesn't mean that it had no incident.
-  const hasBefore = before.outages.length > 0 || request.slos.some((slo) => savedAt(slo) < before.period.to)
-  const against = hasBefore ? `, against ${countAndDowntimeText(before)}` : ''
-  return `${outagesText(figures)}${downText(figures)}${against}.`
+/** A report that somebody has dismissed was no outage, unless a result turns on it. */
+function uncountedText({ standings }: Report, reader: Reader): string {
+  const names = standings.flatMap(({ budget, decisions }) =>
+    excludedIn(budget)
+      .filter(({ isLogged }) => isLogged || decisions.effect)
+      .map((each) => incidentName(each, reader)),
+  )
+  return names.length > 0 ? `That leaves out ${excludedText([...new Set(names)])}.` : ''
 }
+
+export function incidentsSummary(report: Report, reader: Reader): string {
+  const { figures, before, request } = report
+  // Having no record of a period, or only of its end, doesn't mean that it had no incident.
+  const hasBefore = before.outages.length > 0 || request.slos.some((slo) => savedAt(slo) < before.period.from + DAY_MS)
+  const whole =
+    figures.period.to > reader.now ? { ...before.period, text: `in all of ${before.period.name}` } : before.period
+  const down = downtimeText(figures)
+  const clauses = compact([
+    outagesText(figures),
+    down && `${down} down`,
+    hasBefore && `against ${countAndDowntimeText({ ...before, period: whole })}`,
+  ])
+  return compact([`${clauses.join(', ')}.`, uncountedText(report, reader)]).join(' ')
+}
+
+/** Those that the report doesn't lead with. */
+export const otherRecurring = ({ recurring, relapses }: Report): Recurring[] =>
+  recurring.filter(({ kind }) => !relapses.some((each) => each.kind === kind))
 
 const MOST_QUOTED = 3
 
@@ -86,8 +113,9 @@ export function recurringText({ cause, wordings, count, before }: Recurring): st
 
 /** What's still to do. Empty if nothing is. */
 export function followUpText({ actions, unreviewed }: Report): string {
+  const slipping = slippingText(actions, { withNoun: true })
   return compact([
-    actions.overdue.length > 0 && `${plural(actions.overdue.length, 'action is', 'actions are')} overdue.`,
+    slipping && `${slipping}.`,
     unreviewed.length > 0 && `${plural(unreviewed.length, 'incident has', 'incidents have')} no review.`,
   ]).join(' ')
 }

@@ -7,13 +7,15 @@ import { optional } from '../core/option.ts'
 import { caveat, withParts } from '../core/parts.ts'
 import { loadMentionReplacer } from '../core/people.ts'
 import { Refusal } from '../core/refusal.ts'
-import { type Button, bold, buttons, compact, type Reply, text } from '../core/reply.ts'
+import { type Block, type Button, bold, buttons, compact, list, type Reply, spans, text } from '../core/reply.ts'
 import { subcommand } from '../core/subcommand.ts'
+import { lineFields, linesJson } from '../incidents/lines/json.ts'
 import { TEAMS } from '../incidents/options.ts'
 import { toNumber } from '../math/rational.ts'
 import { openReader, type Reader, withSharedReviews } from '../record/reader.ts'
 import { balanceFields, balanceJson, sourceJson } from '../slos/budget-json.ts'
 import { correctedNameText } from '../slos/choose.ts'
+import { excludedIn } from '../slos/exclusions.ts'
 import { targetAsRatio } from '../slos/objective.ts'
 import { period as periodKind, sloName } from '../slos/options.ts'
 import { readPeriod } from '../values/asked-period.ts'
@@ -22,9 +24,10 @@ import { isoText } from '../values/time-text.ts'
 import { figuresJson, trendJson } from './figures.ts'
 import { gatherReport, periodId, type Report, type ReportRequest, type Standing } from './gather.ts'
 import { zoneFor } from './listing.ts'
+import { relapsesTitle, relapseText } from './relapses.ts'
 import { reportPage, severityCounts } from './report-page.ts'
 import { reportPicture } from './report-picture.ts'
-import { followUpText, headline, incidentsSummary, limitsText, recurringText } from './report-text.ts'
+import { followUpText, headline, incidentsSummary, limitsText, otherRecurring, recurringText } from './report-text.ts'
 import { resultOf } from './result.ts'
 import { isLogged } from './rows.ts'
 import { type Scope, slosIn } from './scope.ts'
@@ -43,6 +46,8 @@ export const reportAnswer = figuresAnswer.extend({
       /** It's false if the period or one of its months was missed, and null unless the result is certain. */
       met: z.boolean().nullable(),
       source: z.enum(['ledger', 'prometheus']),
+      /** The numbers of its excluded incidents, if its result rests on a decision. */
+      excluded: z.array(z.number()).optional(),
     }),
   ),
   severities: z.array(z.strictObject({ severity: z.string().nullable(), count: z.number() })),
@@ -50,7 +55,10 @@ export const reportAnswer = figuresAnswer.extend({
   months: z.array(figuresAnswer.extend({ period: z.string() })),
   trend: z.strictObject({ repair: trendAnswer, detect: trendAnswer }),
   recurring: z.array(z.strictObject({ cause: z.string(), count: z.number(), before: z.number() })),
+  /** The causes that came back while these actions were open. */
+  relapses: z.array(z.strictObject({ cause: z.string(), count: z.number(), actions: z.array(lineFields) })),
   overdue: z.number(),
+  postponed: z.number(),
   unreviewed: z.number(),
   markdown: z.string(),
   draft: z.string().optional(),
@@ -68,7 +76,8 @@ function wasMet({ result, badMonths }: Standing, hasHold: boolean): boolean | nu
 }
 
 function standingJson(standing: Standing, { hasHold }: Report): ReportJson['slos'][number] {
-  const { budget, result } = standing
+  const { budget, result, decisions } = standing
+  const excluded = excludedIn(budget).map(({ number }) => number)
   const named = { name: budget.slo.name, target: toNumber(targetAsRatio(budget.target)) }
   if (result === 'unmeasured')
     return {
@@ -84,6 +93,7 @@ function standingJson(standing: Standing, { hasHold }: Report): ReportJson['slos
     ...balanceJson(budget),
     met: wasMet(standing, hasHold),
     source: sourceJson(budget).source,
+    ...(decisions.effect && excluded.length > 0 && { excluded }),
   }
 }
 
@@ -100,11 +110,26 @@ function reportJson(report: Report, markdown: string): ReportJson {
     before: figuresJson(before),
     months: months.map((month) => ({ period: periodId('month', month.period, request.zone), ...figuresJson(month) })),
     trend: trendJson(figures, before),
-    recurring: recurring.slice(0, MOST_RECURRING).map(({ wordings: _, ...counts }) => counts),
+    recurring: recurring.slice(0, MOST_RECURRING).map(({ cause, count, before }) => ({ cause, count, before })),
+    relapses: report.relapses.slice(0, MOST_RECURRING).map(({ cause, again, actions }) => ({
+      cause,
+      count: again.length,
+      actions: linesJson(actions, report.history),
+    })),
     overdue: report.actions.overdue.length,
+    postponed: report.actions.postponed.length,
     unreviewed: report.unreviewed.filter(isLogged).length,
     markdown,
   }
+}
+
+const MOST_RELAPSES = 3
+
+function relapseBlocks({ relapses, history }: Report, reader: Reader): Block[] {
+  if (relapses.length === 0) return []
+  const rows = relapses.slice(0, MOST_RELAPSES).map((each) => relapseText(each, reader, history))
+  const more = relapses.length > MOST_RELAPSES && 'The file has the others.'
+  return [text(bold(`${relapsesTitle(relapses)}.`)), list(compact([...rows, more]).map((row) => spans(row)))]
 }
 
 export type MakeButton = (label: string, call: Call) => Button | undefined
@@ -116,19 +141,21 @@ export async function reportReply(
   button: MakeButton,
 ): Promise<Reply<ReportJson>> {
   const report = await gatherReport(request, reader)
-  const { id, before, recurring, actions, unreviewed } = report
+  const { id, before, actions, unreviewed } = report
+  const [recurring] = otherRecurring(report)
   const page = reportPage(report, reader)
   const withNames = await loadMentionReplacer(reader.context.asker, [page])
   const markdown = withNames(page)
   const lines = compact([
-    incidentsSummary(report),
-    recurring[0] && `A cause came back: ${recurringText(recurring[0])}.`,
+    incidentsSummary(report, reader),
+    recurring && `A cause came back: ${recurringText(recurring)}.`,
     followUpText(report),
     limitsText(report, reader),
   ])
   const earlier = periodId(request.unit, before.period, request.zone)
   return {
     blocks: [
+      ...relapseBlocks(report, reader),
       text(bold(headline(report, reader)), ...lines.map((line) => `\n${line}`)),
       ...settleBlocks(report, reader),
       ...reportPicture(report, reader),

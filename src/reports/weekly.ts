@@ -6,51 +6,68 @@ import { postButton } from '../core/schedule/post-button.ts'
 import { WEEKLY } from '../core/schedule/rhythms.ts'
 import { scheduleAnswerOf, type WeeklyPost, weeklySubcommand } from '../core/schedule/weekly.ts'
 import { plural } from '../format/numbers.ts'
-import { figuresText } from '../record/describe.ts'
+import { figuresText, incidentName } from '../record/describe.ts'
 import { incidentsOn, type Reader } from '../record/reader.ts'
 import { type Budget, mayBeOn, mayTouch, tryBudgets } from '../slos/budget.ts'
 import { balanceSpans } from '../slos/budget-text.ts'
+import { leftOutText } from '../slos/exclusions.ts'
 import { estimateText } from '../slos/figures.ts'
 import { caveatsText } from '../slos/measured/text.ts'
 import { periodAt } from '../slos/objective.ts'
 import { outlookText } from '../slos/outlook.ts'
 import type { Incident } from '../store/record.ts'
-import { loadOpenActions, type OpenActions } from './open-actions.ts'
+import { exclusionsEffect } from './decisions.ts'
+import { loadOpenActions, type OpenActions, slippingText } from './open-actions.ts'
 import { lackOfSlos, openPosting, type Posting } from './posting.ts'
 import { weeklyPicture } from './report-picture.ts'
 import { rankOf, resultOf } from './result.ts'
 import { namesText, unseenText } from './scope.ts'
 
 const MOST_NAMED = 3
-const MOST_OVERDUE = 10
+const MOST_ACTIONS = 10
+
+/** A logged one has happened even if it's excluded. Planned work and a dismissed report are no outages. */
+const isOutage = ({ counts, isLogged }: Incident): boolean => counts === 'yes' || (counts === 'excluded' && isLogged)
 
 function weekText(incidents: readonly Incident[], { clock }: Reader): string {
   if (incidents.length === 0) return 'No incident was logged in the last 7 days.'
-  const named = incidents
-    .slice(-MOST_NAMED)
-    .map((each) => `#${each.number} (${figuresText(each, clock)}${each.isLogged ? '' : ', unconfirmed'})`)
+  const named = incidents.slice(-MOST_NAMED).map((each) => `#${each.number} (${figuresText(each, clock)})`)
   const earlier = incidents.length > MOST_NAMED && plural(incidents.length - MOST_NAMED, 'earlier one')
   return `In the last 7 days: ${namesText(compact([...named, earlier]))}.`
+}
+
+/** Empty unless the result rests on an exclusion. */
+function exclusionText(budget: Budget): string {
+  const effect = exclusionsEffect(budget)
+  if (!effect) return ''
+  return leftOutText(budget, `${budget.slo.name} ${effect === 'changed' ? 'would' : 'might'} be over budget`)
+}
+
+function unconfirmedText(budgets: readonly Budget[], reader: Reader): string {
+  const names = new Set(budgets.flatMap(({ unconfirmed }) => unconfirmed.map((each) => incidentName(each, reader))))
+  return names.size > 0 ? `That includes what's still unconfirmed: ${namesText([...names])}.` : ''
 }
 
 function budgetLine(budget: Budget, ofWeek: readonly Incident[], reader: Reader): Text {
   const own = ofWeek.filter((each) => mayBeOn(each, budget.slo))
   const sentences = compact([
     estimateText(budget),
+    exclusionText(budget),
     weekText(own, reader),
     outlookText(budget, reader.clock).trim(),
     caveatsText(budget, reader.clock),
   ])
-  return spans(`${budget.slo.name}: `, ...balanceSpans(budget), ` ${sentences.join(' ')}`)
+  return spans(`${budget.slo.name}: `, ...balanceSpans(budget, { isBrief: true }), ` ${sentences.join(' ')}`)
 }
 
-function actionBlocks({ count, overdue }: OpenActions): Block[] {
+function actionBlocks(actions: OpenActions): Block[] {
+  const { count, overdue, postponed } = actions
   if (count === 0) return []
   const open = `${plural(count, 'action from a review is', 'actions from reviews are')} still open`
   const button = buttons([postButton('Open actions', sloCall('actions', { incident: 'all' }))])
-  if (overdue.length === 0) return [text(`${open}.`), ...button]
-  const late = list(overdue.slice(0, MOST_OVERDUE).map((action) => spans(action)))
-  return [text(`${open}, and ${plural(overdue.length, 'is', 'are')} overdue:`), late, ...button]
+  const slipping = slippingText(actions)
+  const late = [...overdue, ...postponed].slice(0, MOST_ACTIONS).map(({ words }) => spans(words))
+  return [text(`${open}.`, slipping && ` ${slipping}.`), ...(late.length > 0 ? [list(late)] : []), ...button]
 }
 
 async function weeklyBlocks({ reader, slos }: Posting): Promise<Block[]> {
@@ -61,13 +78,14 @@ async function weeklyBlocks({ reader, slos }: Posting): Promise<Block[]> {
     incidentsOn(reader, slos, week.from, week.to),
     loadOpenActions(reader, slos, { withOwn: true }),
   ])
-  const ofWeek = incidents.filter((each) => each.counts === 'yes' && mayTouch(each, week, now))
+  const ofWeek = incidents.filter((each) => isOutage(each) && mayTouch(each, week, now))
   const worstFirst = budgets.toSorted((a, b) => rankOf(resultOf(a)) - rankOf(resultOf(b)))
   const lines = worstFirst.map((budget) => budgetLine(budget, ofWeek, reader))
   return [
     text(bold('Error budgets this week')),
     list(lines),
-    ...weeklyPicture(worstFirst, { period: week, incidents: ofWeek }, reader),
+    ...compact([unconfirmedText(worstFirst, reader)]).map((line) => text(line)),
+    ...weeklyPicture(worstFirst, { period: week, incidents: ofWeek.filter(({ counts }) => counts === 'yes') }, reader),
     ...actionBlocks(actions),
     ...smallText(unseenText(slos, reader)),
   ]

@@ -1,6 +1,7 @@
 // The buttons under every change: Undo takes it back, and Yes makes one that has been waiting. Both find its receipt here.
 
-import { needed } from '../core/option.ts'
+import { needed, optional } from '../core/option.ts'
+import { Refusal } from '../core/refusal.ts'
 import type { Reply } from '../core/reply.ts'
 import { subcommand } from '../core/subcommand.ts'
 import { fieldsReceipt, suggestionReceipt } from '../incidents/edit.ts'
@@ -13,6 +14,7 @@ import { words } from '../slos/options.ts'
 import { overrideReceipt } from '../slos/override.ts'
 import { policyReceipt } from '../slos/policy.ts'
 import { sloReceipt } from '../slos/set.ts'
+import { yesOrNo } from '../values/choice.ts'
 import { PARTS } from './parts/all.ts'
 
 /** By a change's purpose, or else by the kind of its first edit. */
@@ -32,13 +34,13 @@ const RECEIPTS: Readonly<Record<string, Receipt>> = {
 const receiptOf = (change: Change, turn: Turn): Reply | Promise<Reply> =>
   ((RECEIPTS[change.purpose ?? ''] ?? RECEIPTS[change.edits[0]?.kind ?? '']) as Receipt)(change, turn)
 
-const OPTIONS = { change: needed(words('change', 'the id of a change'), 'Which change') }
+const CHANGE = words('change', 'the id of a change')
 
 export const undo = subcommand({
   about: 'Take back a change',
   hidden: 'plumbing',
   changes: true,
-  options: OPTIONS,
+  options: { change: needed(CHANGE, 'Which change') },
   async run({ change }, context): Promise<Reply> {
     const turn = await openReader(context)
     return receiptOf(await undoChange(change, turn), turn)
@@ -49,8 +51,12 @@ export const approve = subcommand({
   about: 'Make a change that waits for a yes',
   hidden: 'plumbing',
   changes: true,
-  options: OPTIONS,
-  async run({ change }, context): Promise<Reply> {
+  options: {
+    change: optional(CHANGE, 'Which change'),
+    answer: optional(yesOrNo, 'With no, nothing changes'),
+  },
+  async run({ change = '', answer }, context): Promise<Reply> {
+    if (answer === 'no') throw new Refusal('later', "OK, I've changed nothing.")
     const turn = await openReader(context)
     return receiptOf(await approveChange(change, turn), turn)
   },

@@ -64,6 +64,8 @@ export const budgetAnswer = z.strictObject({
   without: z.strictObject({ spentSeconds: z.number(), remainingSeconds: z.number() }).optional(),
   /** Only in the answer to "can we deploy?". */
   verdict: z.enum(['yes', 'no', 'depends']).optional(),
+  /** The numbers of the excluded incidents, if the verdict would be worse with them. */
+  excluded: z.array(z.number()).optional(),
   incidents: z.array(listedFields),
 })
 export type BudgetJson = z.infer<typeof budgetAnswer>
@@ -82,6 +84,7 @@ export const budgetsAnswer = z.strictObject({
       coveredRatio: z.number().optional(),
       count: z.number(),
       verdict: budgetAnswer.shape.verdict,
+      excluded: budgetAnswer.shape.excluded,
       ...balanceFields.shape,
     }),
   ),

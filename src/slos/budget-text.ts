@@ -66,16 +66,24 @@ function numbersText(numbers: readonly number[], one: string): string {
   return all.length > MOST_NAMED ? plural(all.length, one) : listText(all.map((number) => `#${number}`))
 }
 
+interface Wording {
+  /** Its reply says elsewhere which outages are unconfirmed. */
+  readonly isBrief?: boolean
+}
+
 /** Such as "the unconfirmed #3 and other figures for #1". Empty if all is logged. */
-export function pendingText({ unconfirmed, suggestions, incidents, unseen }: Budget): string {
+export function pendingText(
+  { unconfirmed, suggestions, incidents, unseen }: Budget,
+  { isBrief = false }: Wording = {},
+): string {
   const suggested = incidents.filter(({ id }) => suggestions.some(({ incident }) => incident === id))
   const own = numbersText(
     unconfirmed.map(({ number }) => number),
-    'unconfirmed outage',
+    isBrief ? 'outage' : 'unconfirmed outage',
   )
   return listText(
     compact([
-      own && (unconfirmed.length > MOST_NAMED ? own : `the unconfirmed ${own}`),
+      own && (isBrief || unconfirmed.length > MOST_NAMED ? own : `the unconfirmed ${own}`),
       suggested.length > 0 &&
         `the suggested figures for ${numbersText(
           suggested.map(({ number }) => number),
@@ -111,7 +119,7 @@ function endText(budget: Budget, spent: Ratio): string {
   return sign(left) > 0 ? `${capitalized(aboutText(left))} left` : `Over budget by ${aboutText(abs(left))}`
 }
 
-function rangeText(budget: Budget): readonly [headline: string, rest: string] {
+function rangeText(budget: Budget, wording: Wording): readonly [headline: string, rest: string] {
   const least = shownLeast(budget)
   const { most } = budget.spent
   const isOver = sign(leftAfter(budget, least)) < 0
@@ -121,7 +129,7 @@ function rangeText(budget: Budget): readonly [headline: string, rest: string] {
   const worst = most
     ? `In the worst case, it's ${uncapitalized(endText(budget, most))}`
     : 'I have no bound for the worst case'
-  return [best, `. ${worst}, because of ${pendingText(budget)}.`]
+  return [best, `. ${worst}, because of ${pendingText(budget, wording)}.`]
 }
 
 /** Says what a measured balance has beyond the counters, with a space before it. */
@@ -135,19 +143,19 @@ function estimateText(budget: Budget, { bad, secondsEach, imagined }: Measured):
 }
 
 /** Such as "**Over budget by 4 minutes**: 47 spent, 43 allowed (99.9% over 30 days)." It counts whatever is unconfirmed. */
-export function balanceSpans(budget: Budget): readonly Span[] {
+export function balanceSpans(budget: Budget, wording: Wording = {}): readonly Span[] {
   if (budget.problem) return spans(bold("I can't tell what's left"), `. ${budget.problem}`)
   const source = budget.measured && ` ${sourceText(budget.measured)}${estimateText(budget, budget.measured)}`
   const lapsed = lapsedText(budget)
   if (!isSettled(budget)) {
-    const [headline, rest] = rangeText(budget)
+    const [headline, rest] = rangeText(budget, wording)
     return spans(bold(headline), ` (${objectiveText(budget)})${rest}`, source, lapsed && ` ${lapsed}`)
   }
   const { least: spent } = budget.spent
   const isGuessed = budget.unconfirmed.some(
     ({ phases, failed }) => failed === null && phases.some(({ share }) => !share.isStated && share.low === EVERYTHING),
   )
-  const counted = pendingText({ ...budget, suggestions: [], unseen: [] })
+  const counted = (isGuessed || !wording.isBrief) && pendingText({ ...budget, suggestions: [], unseen: [] }, wording)
   const pending = counted && ` That counts ${counted}${isGuessed ? ', if everything failed' : ''}.`
   return spans(
     bold(leftText(budget, spent)),

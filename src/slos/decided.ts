@@ -4,16 +4,15 @@ import { compact } from '../core/reply.ts'
 import { mention } from '../format/mentions.ts'
 import { plural } from '../format/numbers.ts'
 import type { Turn } from '../record/receipt.ts'
-import type { Entry, Incident } from '../store/record.ts'
+import type { Entry } from '../store/record.ts'
 import { shortTimeText } from '../values/time-text.ts'
 import type { Budget } from './budget.ts'
 import { maySeeNames } from './choose.ts'
+import { excludedIn } from './exclusions.ts'
 import { isCurrent } from './outlook.ts'
 import { hasNewTrouble } from './override-cover.ts'
 
 const MOST_NAMED = 3
-
-const excludedIn = ({ incidents }: Budget): Incident[] => incidents.filter(({ counts }) => counts === 'excluded')
 
 const whoAndWhy = ({ person, reason }: Pick<Entry, 'person' | 'reason'>): string =>
   `${person && ` by ${mention(person)}`}${reason && ` (${reason})`}`

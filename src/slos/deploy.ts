@@ -39,6 +39,7 @@ import { type Budget, leftAfter, withData } from './budget.ts'
 import { balanceFields, balanceJson, budgetJson, budgetRowJson, shareOfBudget } from './budget-json.ts'
 import { balanceSpans, goesByShare, isSettled, pendingText } from './budget-text.ts'
 import { correctedNameText, maySeeNames } from './choose.ts'
+import { exclusionCaveat, exclusionsJson } from './exclusions.ts'
 import { holdButtons } from './hold-buttons.ts'
 import { sloMeant, slosMeant } from './meant.ts'
 import { gapsText, stillBurningText, troubleText } from './measured/text.ts'
@@ -121,7 +122,8 @@ function verdictSpans(verdict: Verdict, reader: Reader): readonly Span[] {
   ])
   const gaps = gapsText(budget, reader.clock)
   const suggested = (ground.kind === 'spent' || ground.kind === 'unsure') && suggestedText(budget, reader)
-  return spans(why.length > 0 && `${why.join(' ')} `, ...balanceSpans(budget), suggested, gaps && ` ${gaps}`)
+  const after = compact([gaps, exclusionCaveat(verdict)]).map((sentence) => ` ${sentence}`)
+  return spans(why.length > 0 && `${why.join(' ')} `, ...balanceSpans(budget), suggested, ...after)
 }
 
 const LEADS = {
@@ -230,9 +232,13 @@ async function verdictReply(question: keyof typeof LEADS, name: string | undefin
     verdicts.length > 1
       ? {
           type: 'slos' as const,
-          slos: verdicts.map((each) => ({ ...budgetRowJson(each.budget), verdict: each.answer })),
+          slos: verdicts.map((each) => ({
+            ...budgetRowJson(each.budget),
+            verdict: each.answer,
+            ...exclusionsJson(each),
+          })),
         }
-      : budgetJson(first.budget)
+      : { ...budgetJson(first.budget), ...exclusionsJson(first) }
   const unseen = await unseenText(slos, turn)
   return {
     blocks: [...body, ...(policy ? [text(policy)] : []), ...smallText(unseen), ...buttons(row)],
@@ -268,6 +274,8 @@ export const gateAnswer = z.strictObject({
   ...balanceFields.shape,
   remainingRatio: z.number().nullable(),
   minRatio: z.number().nullable(),
+  /** The numbers of the excluded incidents, if the verdict would be worse with them. */
+  excluded: z.array(z.number()).optional(),
 })
 type GateJson = z.infer<typeof gateAnswer>
 
@@ -337,6 +345,7 @@ export const gate = subcommand({
         ...balanceJson(budget),
         remainingRatio: shareOfBudget(budget, leftAfter(budget, budget.spent.logged)),
         minRatio: policy.minimum === null ? null : policy.minimum / 100,
+        ...exclusionsJson(verdict),
       },
     }
   },

@@ -61,7 +61,8 @@ test("a report's file gives each SLO's uptime, and the minutes used and allowed"
 })
 
 test("a report admits an exclusion, and only the SLO's channel learns why", async () => {
-  const team = await teamWith('/slo set checkout 99.9 30d shared', '/slo log 10:00-11:00', '/slo exclude 1 a drill')
+  const team = await teamWith('/slo set checkout 99.9 30d shared', '/slo log 10:00-11:00')
+  await team.press(await team.say('/slo exclude 1 a drill'), 'Yes')
   const [own, other] = [await team.say('/slo report'), await team.say('/slo report', LEADS)]
   expect(own.answer.markdown).toContain('a drill')
   expect(own.text).toMatch(/^.*Without @?Mia's exclusion of #1, checkout would have missed/)

@@ -8,6 +8,7 @@ import { planText } from '../../core/replies/values-text.ts'
 import { type Block, code, compact, list, spans, type Text, text } from '../../core/reply.ts'
 import { dispatch } from '../../core/run/dispatch.ts'
 import { capitalized } from '../../format/text.ts'
+import { NO } from '../../incidents/exclusion-effect.ts'
 import { lineText } from '../../incidents/lines/json.ts'
 import { keepForYes } from '../../record/change.ts'
 import { incidentName } from '../../record/describe.ts'
@@ -131,6 +132,8 @@ export type Waiting = readonly Planned[]
 export interface Question {
   readonly blocks: readonly Block[]
   readonly yes: Call
+  /** An exclusion gives budget back, so its question has a button against it too. */
+  readonly no: Call | undefined
 }
 
 /** The command goes along if its words leave out one of its values. */
@@ -161,5 +164,6 @@ export async function askAbout(
           text('Should I make these changes?'),
           list(waiting.map((each) => itemOf({ ...each, words: capitalized(each.words) }))),
         ]
-  return { blocks, yes: homeCall('several', { calls: printJson(calls), cites: versions.join(' ') }) }
+  const no = waiting.some(({ call }) => call.form === 'exclude') ? NO.call : undefined
+  return { blocks, no, yes: homeCall('several', { calls: printJson(calls), cites: versions.join(' ') }) }
 }

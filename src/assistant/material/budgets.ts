@@ -10,6 +10,7 @@ import type { Reader } from '../../record/reader.ts'
 import { lacksShare, mayBeEarlier, seenLength } from '../../record/seen.ts'
 import { type Budget, uptimeOf } from '../../slos/budget.ts'
 import { balanceSpans, isSettled, objectiveText, pendingText } from '../../slos/budget-text.ts'
+import { exclusionCaveat } from '../../slos/exclusions.ts'
 import { troubleText } from '../../slos/measured/text.ts'
 import { notableBurns } from '../../slos/measured/trouble.ts'
 import { savedAt, targetAsRatio } from '../../slos/objective.ts'
@@ -78,7 +79,7 @@ function verdictText({ ground, budget, answer }: Verdict, { clock }: Reader): st
 }
 
 const deployLine = (verdict: Verdict, reader: Reader): string =>
-  `Only if you're asked whether the budget allows a deploy: ${verdictText(verdict, reader)}`
+  `Only if you're asked whether the budget allows a deploy: ${verdictText(verdict, reader)} ${exclusionCaveat(verdict)}`.trimEnd()
 
 function measuredText(budget: Budget, { clock }: Reader): string {
   const what = `${budget.slo.name}, ${objectiveText(budget)}, whose failures Prometheus measures:`

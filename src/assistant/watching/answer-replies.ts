@@ -6,6 +6,7 @@ import type { Context } from '../../core/context.ts'
 import { type Button, buttons, type Maybe, type Reply, text } from '../../core/reply.ts'
 import { createButtonMaker } from '../../core/run/stored-calls.ts'
 import { dismissButton } from '../../incidents/buttons.ts'
+import { exclusionEffect, NO } from '../../incidents/exclusion-effect.ts'
 import { refOf } from '../../incidents/find.ts'
 import { suggestionQuestion } from '../../incidents/suggestions.ts'
 import type { Change } from '../../record/change.ts'
@@ -44,14 +45,23 @@ function changeAnswer(incident: Incident, change: Change, reader: Poster): Answe
 }
 
 /** Talk decides nothing by itself, so each of these takes a press. */
-function decisionAnswer(incident: Incident, says: ReadReply['says'], reader: Poster): Answer | undefined {
+async function decisionAnswer(
+  incident: Incident,
+  says: ReadReply['says'],
+  reader: Poster,
+): Promise<Answer | undefined> {
   const { button } = reader.context
   const which = { incident: refOf(incident) }
   const name = described(incident, reader)
   if (says === 'include' && incident.counts !== 'yes')
     return { words: `Should I count ${name} again?`, buttons: [button('Yes', sloCall('include', which))] }
-  if (DISMISSING.includes(says) && incident.counts === 'yes')
-    return { words: `Should I stop counting ${name}?`, buttons: [button('Yes', sloCall('exclude', which))] }
+  if (DISMISSING.includes(says) && incident.counts === 'yes') {
+    const effect = await exclusionEffect([incident], reader)
+    return {
+      words: `Should I stop counting ${name}?${effect && ` That ${effect}.`}`,
+      buttons: [button('Yes', sloCall('exclude', which)), effect !== '' && button(NO.label, NO.call)],
+    }
+  }
   const slo = sloOf(incident, reader)
   if (says !== 'override' || !slo) return undefined
   const words = `To deploy ${slo.name} anyway, a member has to open its gate.`
@@ -81,7 +91,7 @@ async function answerTo(
   if (changed) return changed
   const own = incidents.findLast(({ place }) => place === viewer.place)
   const says = replies.findLast((each) => each.message.in?.thread === message.in?.thread)?.says
-  const decision = own && says && decisionAnswer(own, says, reader)
+  const decision = own && says && (await decisionAnswer(own, says, reader))
   if (decision) return decision
   // A retro may go on below a card, so only the first reply that changes nothing gets an answer.
   const incident = own ?? incidents.at(-1)

@@ -8,6 +8,7 @@ import type { Entry, Line } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { CONVERTED } from '../../store/to-record/logged.ts'
 import { dateText } from '../../values/day.ts'
+import { DAY_MS } from '../../values/time.ts'
 
 type Step = Pick<Entry, 'change' | 'undoes' | 'at'> & { readonly before: Progress; readonly after: Progress }
 
@@ -70,7 +71,10 @@ export function slipText(action: Line, history: History): string {
 
 /** False if the log doesn't tell, as for an action that was closed before the upgrade. */
 export function wasOpenAt(action: Line, time: Ms, history: History): boolean {
-  if (action.addedAt >= time) return false
+  // An older review may have been typed in or imported later, and its day shows that the action existed.
+  const firstDue = slipOf(action, history)?.firstDue ?? action.due
+  const wasDueBefore = firstDue !== null && Date.parse(firstDue) + DAY_MS <= time
+  if (action.addedAt >= time && (action.isDone || !wasDueBefore)) return false
   const next = lasting(history.get(firstIdOf(action)) ?? []).find(({ at }) => at > time)
   return !(next?.before ?? action).isDone
 }

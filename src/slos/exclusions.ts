@@ -1,0 +1,67 @@
+// Finds out whether a result rests on excluded outages, and says so. It never gives who decided or why, so any channel may read it.
+
+import { plural } from '../format/numbers.ts'
+import { listText } from '../format/text.ts'
+import { sign } from '../math/rational.ts'
+import type { Incident, Phase } from '../store/record.ts'
+import type { Ms } from '../store/schema.ts'
+import { DAY_MS } from '../values/time.ts'
+import { type Budget, computeBudget, leftAfter } from './budget.ts'
+import { decide, type Verdict } from './verdict.ts'
+
+const MOST_NAMED = 5
+
+export const excludedIn = ({ incidents }: Budget): Incident[] => incidents.filter(({ counts }) => counts === 'excluded')
+
+function endedAtLastSign(phase: Phase): Phase {
+  if (phase.kind === 'untimed' || (!phase.isRunning && phase.end.high !== null)) return phase
+  return { ...phase, isRunning: false, end: { ...phase.end, high: phase.end.low } }
+}
+
+/** Nobody ends a report that they've dismissed. After a day it ends at its last sign, or else every result would rest on it for ever. */
+export function asCounted(incident: Incident, now: Ms): Incident {
+  const isLeft = !incident.isLogged && now - incident.toldAt > DAY_MS
+  return { ...incident, counts: 'yes', phases: isLeft ? incident.phases.map(endedAtLastSign) : incident.phases }
+}
+
+/** Undefined if it has no exclusion. */
+function withExclusionsCounted(budget: Budget): Budget | undefined {
+  if (excludedIn(budget).length === 0) return undefined
+  const incidents = budget.incidents.map((each) => (each.counts === 'excluded' ? asCounted(each, budget.now) : each))
+  return computeBudget({ ...budget, incidents })
+}
+
+export const isOverspent = (budget: Budget): boolean => sign(leftAfter(budget, budget.spent.certain)) < 0
+
+export const mayBeOverspent = (budget: Budget): boolean =>
+  budget.spent.most === undefined || sign(leftAfter(budget, budget.spent.most)) < 0
+
+/** Such as "the excluded #1 and #2". */
+export function excludedText(names: readonly string[]): string {
+  return names.length > MOST_NAMED ? plural(names.length, 'excluded outage') : `the excluded ${listText(names)}`
+}
+
+/** @param otherwise what follows "If it counted," */
+export function leftOutText(budget: Budget, otherwise: string): string {
+  const names = excludedIn(budget).map(({ number }) => `#${number}`)
+  return `That leaves out ${excludedText(names)}. If ${names.length > 1 ? 'they' : 'it'} counted, ${otherwise}.`
+}
+
+/** The answer that a deploy would get if the excluded outages counted. Undefined unless that's a worse one. */
+function answerWithExclusions(verdict: Verdict): 'no' | 'depends' | undefined {
+  const budget = verdict.answer !== 'no' && withExclusionsCounted(verdict.budget)
+  if (!budget) return undefined
+  const { answer } = decide({ ...verdict, budget })
+  return answer === 'yes' || answer === verdict.answer ? undefined : answer
+}
+
+/** Has the numbers of the excluded incidents if they have changed the verdict, and is empty otherwise. */
+export const exclusionsJson = (verdict: Verdict): { excluded?: number[] } =>
+  answerWithExclusions(verdict) ? { excluded: excludedIn(verdict.budget).map(({ number }) => number) } : {}
+
+/** Empty unless an exclusion has changed the verdict. */
+export function exclusionCaveat(verdict: Verdict): string {
+  const answer = answerWithExclusions(verdict)
+  if (!answer) return ''
+  return leftOutText(verdict.budget, answer === 'no' ? 'releases would be on hold' : "I couldn't clear a deploy")
+}
