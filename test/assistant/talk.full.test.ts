@@ -141,7 +141,8 @@ test("an outage in a channel that is named after a private SLO holds its deploys
 
 test('the relapse of an excluded incident holds deploys', async () => {
   const team = await openTalkingTeam('questions')
-  for (const line of ['/slo log checkout 14:00-16:00', '/slo exclude 1 the CDN']) await team.say(line, { thread: 'T' })
+  await team.say('/slo log checkout 14:00-16:00', { thread: 'T' })
+  await team.press(await team.say('/slo exclude 1 the CDN', { thread: 'T' }), 'Yes')
   team.model.reads(finding('again', { phases: [phase('14:00', '16:00'), phase('16:30', '16:58..running')] }))
 
   await team.talk('checkout is completely down again since 16:30')

@@ -78,7 +78,7 @@ describe('a watch', () => {
     await team.press(await team.say('/slo share reviews'), 'Yes')
     await team.say('/slo line line=quokka owner=Sam', leads)
     expect((await team.say('/slo actions')).answer.actions).toMatchObject([{ owner: 'Sam' }])
-    await team.say('/slo exclude 1 not ours')
+    await team.press(await team.say('/slo exclude 1 not ours'), 'Yes')
     expect([await team.isOpen('checkout'), await team.isOpen('search', FIND)]).toEqual([true, false])
   })
 

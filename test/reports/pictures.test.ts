@@ -26,7 +26,7 @@ test("a report's picture keeps its results short, and explains its star", async 
   await team.say('/slo log api 2027-03-03 10:00-11:00')
   await team.say('/slo log api 2027-04-03 10:00-11:00')
   await team.say('/slo log checkout 2027-05-03 10:00-11:00')
-  await team.say('/slo exclude 3 reason=vendor')
+  await team.press(await team.say('/slo exclude 3 reason=vendor'), 'Yes')
   const year = overviewIn((await team.say('/slo report 2027')).reply)
   expect(year?.rows[0]).toMatchObject({ result: 'Missed', figures: '23%, missed in March and April' })
   const month = await team.say('/slo report')

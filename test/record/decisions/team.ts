@@ -65,7 +65,14 @@ export async function openTeam({ isOpen = false, home = 'shop' } = {}) {
         const shown = Object.fromEntries(pressed.form.fields.map(({ name, value = '' }) => [name, value]))
         return send({ fill: pressed.form.submit, values: { ...shown, ...values } })
       }
-      return { say: (say: string) => send({ say }), press, fill }
+      /** A member who types an exclusion means it, whatever it does to the result. */
+      async function say(words: string) {
+        const reply = await send({ say: words })
+        return words.startsWith('/slo exclude') && reply.text.startsWith('Should I exclude')
+          ? press(reply, 'Yes')
+          : reply
+      }
+      return { say, press, fill }
     }
     return { ...usedBy({}), guest: usedBy(GUEST) }
   }
