@@ -24,7 +24,7 @@ test.each([
   `${SEARCH} || search and checkout both threw errors`,
   `${PLANNED} || that wasn't planned`,
   `${PLANNED} || actually that one counts`,
-  '/slo log checkout today 09:00-14:00 || /slo exclude || that does count',
+  '/slo log checkout today 09:00-14:00 || /slo exclude || yes || that does count',
   '/slo log checkout 2027-05-03 14:02-14:22 || we had an outage yesterday',
   'TLS handshakes all started failing at midnight',
   "what's checkout's uptime after it crashed from 9am to 11am?",

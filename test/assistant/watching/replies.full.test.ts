@@ -68,7 +68,8 @@ test("a finding under an SLO's old name counts", async () => {
 
 test("an exclusion doesn't follow its outage to another SLO", async () => {
   const team = await withCard('08:00-10:00 100%')
-  for (const line of ['/slo set mail 99.9 30d', '/slo exclude #1 checkout is a beta']) await team.send(line)
+  for (const line of ['/slo set mail 99.9 30d', '/slo exclude #1 checkout is a beta', 'yes']) await team.send(line)
+  expect(await team.ask('/slo deploy checkout')).toMatch(/^Yes/)
   await team.reply('sorry, it was mail', '', { slo: 'mail', phases: '08:00-10:00 100%' })
   expect(await team.ask('/slo deploy mail')).toMatch(/^No/)
 })
@@ -122,7 +123,7 @@ test.each([
 ])("“%s” only excludes it after a member's Yes", async (words, says) => {
   const team = await withCard('08:00-10:00 100%')
   const [question] = await team.reply(words, says)
-  expect(textOf(question)).toMatch(/^Should I stop counting #1/)
+  expect(textOf(question)).toMatch(/^Should I stop counting #1.*turns “missed” into “met”/)
   await team.press(question?.reply, 'Yes', { ...team.below, by: GUEST })
   expect((await team.gate()).verdict).toBe('no')
 
