@@ -68,7 +68,8 @@ test("a finding under an SLO's old name counts", async () => {
 
 test("an exclusion doesn't follow its outage to another SLO", async () => {
   const team = await withCard('08:00-10:00 100%')
-  for (const line of ['/slo set mail 99.9 30d', '/slo exclude #1 checkout is a beta', 'yes']) await team.send(line)
+  await team.send('/slo set mail 99.9 30d')
+  await team.press(await team.send('/slo exclude #1 checkout is a beta'), 'Yes')
   expect(await team.ask('/slo deploy checkout')).toMatch(/^Yes/)
   await team.reply('sorry, it was mail', '', { slo: 'mail', phases: '08:00-10:00 100%' })
   expect(await team.ask('/slo deploy mail')).toMatch(/^No/)
