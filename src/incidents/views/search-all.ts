@@ -1,6 +1,7 @@
 // /nines search: the team's documents and its incidents together. An alert gets its runbook, and what has had its name before.
 
 import { z } from 'zod'
+import { asAnyReader } from '../../core/access/viewer.ts'
 import { sloCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import { caveat, ranked, withParts } from '../../core/parts.ts'
@@ -35,7 +36,8 @@ export const searchAnswer = z.strictObject({
 /** Undefined while the database is away, since the folder can be searched without it. */
 async function openRecord({ gap }: Corpus, context: Context): Promise<Reader | undefined> {
   if (gap === STORE_IS_DOWN || context.store.isEmpty?.()) return undefined
-  return withSharedReviews(await openReader(context))
+  // The check for other companies only knows /slo's replies.
+  return withSharedReviews(await openReader({ ...context, asker: await asAnyReader(context.asker) }))
 }
 
 function mentionOf(incident: Incident, reader: Reader): Text {
