@@ -9,7 +9,7 @@ import { UNSAID } from '../../core/subcommand.ts'
 import { listText } from '../../format/text.ts'
 import { isOne, isVague } from '../../values/labelled-values.ts'
 import { quantitiesIn } from '../../values/quantity.ts'
-import { isSaidAgain } from '../sums/candidate.ts'
+import { unusedValues } from '../../values/unused.ts'
 
 /** Days of a month, hours of a day and what is counted on fingers: mostly dates, and counts of what is listed anyway. */
 const LARGEST_SMALL = 31
@@ -36,8 +36,6 @@ export function checkUnplacedValues(
   options: Options = {},
 ): readonly string[] {
   const passage = { text: said, whole: said, origin: 'sentence', sure: true, quantities: over } as const
-  const values = Object.values(raw)
-  const counts = new Set(values.map((text) => String(text.split(';').length)))
   const unclear = over.find((each) => {
     if (isOne(each) || (/^tw(?:o|ice)$/i.test(each.text) && PAIR.test(said))) return false
     if (NAMED.test(said.slice(0, each.from)) || APART.test(said.slice(each.from))) return false
@@ -62,9 +60,13 @@ export function checkUnplacedValues(
   const refuse = (message: string): Refusal => new Refusal('unplaced-number', message, line)
   if (unclear && open.length === 2)
     throw refuse(`Is ${quoted(unclear.text)} ${listText(open, 'or')}? Ask again with that beside the number.`)
+  const unused = unusedValues(
+    over.map(({ text }) => text),
+    raw,
+  )
   const left = over.filter(
     ({ text, from }) =>
-      /\d/.test(text) && !counts.has(text) && !isSaidAgain(text, values) && !PERCENTILE.test(said.slice(0, from)),
+      /\d/.test(text) && text !== '1' && unused.includes(text) && !PERCENTILE.test(said.slice(0, from)),
   )
   // "8 min to detect, 15 to decide": the unit was said once.
   const asked =

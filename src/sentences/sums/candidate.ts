@@ -2,6 +2,7 @@
 
 import type { Question } from '../../core/read/question.ts'
 import type { Candidate } from '../../core/typed/candidate.ts'
+import { unusedValues } from '../../values/unused.ts'
 import type { Answerable } from './question.ts'
 
 export const toCandidate = (reading: Answerable): Candidate & { readonly next: { readonly question: Question } } => {
@@ -12,10 +13,4 @@ export const toCandidate = (reading: Answerable): Candidate & { readonly next: {
 /** Whether these facts or options say nothing but the SLO. */
 export const isBare = (values: object): boolean => Object.keys(values).every((name) => /^(?:target|window)$/.test(name))
 
-/** "Plus 6 on Wednesday, sorry, 6 minutes." */
-export const isSaidAgain = (text: string, values: readonly string[]): boolean =>
-  values.some((value) => new RegExp(String.raw`(?<![\d.,])${RegExp.escape(text)}(?![\d.,]*\d)`).test(value))
-
-/** "Lost 6, sorry, 6 minutes" leaves nothing out. */
-export const unreadOf = ({ unused, call }: Answerable): readonly string[] =>
-  unused.filter((text) => !isSaidAgain(text, Object.values(call.raw)))
+export const unreadOf = ({ unused, call }: Answerable): readonly string[] => unusedValues(unused, call.raw)
