@@ -328,3 +328,11 @@ describe('a draft', () => {
     expect((await team.say('/slo write postmortem', T)).answer.markdown).toContain('audit the alerts')
   })
 })
+
+test('its question before an exclusion says what that does to the result, and has a No', async () => {
+  const team = await openReview()
+  const got = await team.ask('that one was not ours', running('/slo exclude 1 not ours'))
+
+  expect(got.text).toContain('turns “missed” into “met”')
+  expect((await team.press(got, 'No')).text).toContain("I've changed nothing")
+})
