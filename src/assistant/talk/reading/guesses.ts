@@ -72,7 +72,10 @@ function knownBounds(
   if (!known || !guessed.includes('seconds')) return {}
   const isStartInside = guessed.includes('from') && Number(known.earliest) <= Number(from)
   // A guess that cuts a stated outage short only becomes a suggestion, which has to show that guess.
-  const isKnownExactly = (known.earliest ?? known.lastSign ?? known.shares) === undefined && known.percent !== undefined && !known.guessed?.length
+  const isKnownExactly =
+    (known.earliest ?? known.lastSign ?? known.shares) === undefined &&
+    known.percent !== undefined &&
+    !known.guessed?.length
   return {
     ...(earliest === undefined && isStartInside && { earliest: known.earliest }),
     ...(to && known.to && to <= known.to && { latest: isKnownExactly ? to : known.to }),
