@@ -35,6 +35,7 @@ export const publishUploads = subcommand({
   about: 'Let the whole workspace read documents',
   hidden: 'plumbing',
   changes: true,
+  isForMembers: () => true,
   options: { versions: VERSIONS, publish: optional(yesOrNo, 'Whether to publish them, or to take that back') },
   async run({ versions, publish }, context): Promise<Reply> {
     await refuseGuest(context)

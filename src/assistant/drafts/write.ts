@@ -2,7 +2,7 @@
 
 import { z } from 'zod'
 import { type Call, type Raw, sloCall } from '../../core/call.ts'
-import type { Subcommand } from '../../core/command.ts'
+import { optionsFor, type Subcommand } from '../../core/command.ts'
 import type { Context } from '../../core/context.ts'
 import { caveat, note, ranked, withParts } from '../../core/parts.ts'
 import { Refusal } from '../../core/refusal.ts'
@@ -287,7 +287,7 @@ export const write: Subcommand = {
   },
   asksModel: true,
   async call(raw, context) {
-    readArgs(withoutModel.options, raw, context, withoutModel.example)
+    readArgs(optionsFor(withoutModel, raw), raw, context, withoutModel.example)
     const order = { mustBePublic: false, isTrusted: context.asker.forwarded === undefined }
     const reply = await draftOrOwnWords(withTypedAct(raw), context, order)
     return withParts(reply, caveat(context.files.length > 0 && raw.act !== 'replace' && FILE_NOT_READ))

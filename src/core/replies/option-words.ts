@@ -63,6 +63,7 @@ const NOUNS: Readonly<Record<string, string>> = {
   'rename to': 'new name',
   'share what': 'setting',
   'token what': 'choice',
+  'write act': 'choice',
 }
 
 /** How a yes reads for the options that take a yes or a no. */

@@ -76,9 +76,10 @@ export const write = subcommand({
     ...WHICH,
     period: optional(period, 'For a text on a whole month, quarter or year'),
     act: optional(oneOf('act', POSTMORTEM_ACTS), 'What to do with the kept postmortem'),
-    ...Object.fromEntries(
-      BOXES.map((name, at) => [name, optional(prose, at ? 'More of that' : 'Your own postmortem')]),
-    ),
+    text: optional(prose, 'Your own postmortem'),
+  },
+  plumbing: {
+    ...Object.fromEntries(BOXES.slice(1).map((name) => [name, optional(prose, 'More of that text')])),
     shown: optional(freeText, 'The version that its form showed'),
   },
   example: EXAMPLE,
