@@ -87,6 +87,12 @@ function windowsOf(slo: SloRow, incidents: readonly Incident[], now: Ms): Period
   return [...windows.values()].sort((a, b) => a.from - b.from)
 }
 
+/** A rolling window moves on during an outage, so it may have held more when that began. */
+function windowAtStart(period: Period, incidents: readonly Incident[]): Period {
+  const moved = period.kind === 'rolling' ? period.to - firstStart(incidents) : 0
+  return { ...period, from: period.from - moved, to: period.to - moved }
+}
+
 const isCounted = ({ counts }: Incident): boolean => counts === 'yes'
 const hasExactFigures = ({ phases }: Incident): boolean => phases.every(isExact)
 
@@ -202,9 +208,14 @@ export function computeCosts(basis: CostBasis): Cost[] {
   const ids = new Set(incidents.map(({ id }) => id))
   const all = inOrder([...others.filter((each) => !ids.has(each.id) && mayBeOn(each, slo)), ...incidents])
   if (slo.indicator) return measuredCosts(basis, all)
-  return windowsOf(slo, incidents, now).map((period) =>
-    costIn(computeBudget({ slo, period, incidents: all, suggestions, now }), incidents),
-  )
+  const budgetFor = (period: Period): Budget => computeBudget({ slo, period, incidents: all, suggestions, now })
+  return windowsOf(slo, incidents, now).map((period) => {
+    const cost = costIn(budgetFor(period), incidents)
+    if (period.kind !== 'rolling') return cost
+    const before = budgetFor(windowAtStart(period, incidents))
+    const earlier = before.incidents.filter((each) => isCounted(each) && each.slo !== null && !ids.has(each.id))
+    return { ...cost, spentAtStart: spentUntil(firstStart(incidents), earlier, before) }
+  })
 }
 
 /**
@@ -219,8 +230,11 @@ export async function loadCosts(incidents: readonly Incident[], reader: Reader):
     return slo ? { slo, incidents: own } : []
   })
   const saved = groups.filter(({ slo }) => slo.id !== '')
-  const windows = saved.flatMap((group) => windowsOf(group.slo, group.incidents, now))
-  const [from, to] = [Math.min(...windows.map((it) => it.from)), Math.max(...windows.map((it) => it.to))]
+  const windows = saved.flatMap((group) =>
+    windowsOf(group.slo, group.incidents, now).flatMap((window) => [window, windowAtStart(window, group.incidents)]),
+  )
+  const from = Math.min(...windows.map((it) => it.from))
+  const to = Math.max(...windows.map((it) => it.to))
   const slos = [...new Set(saved.map(({ slo }) => slo))]
   const others = slos.length > 0 ? await incidentsOn(reader, slos, from, to) : []
   const suggestions = await suggestionsFor(reader, [...others, ...incidents])

@@ -60,6 +60,8 @@ class World {
     const isAsked = first.text.startsWith('Is that the unconfirmed')
     const answer = isAsked ? 'No' : first.text.includes('ten times as long') && 'Yes'
     const reply = answer ? await this.chat.press(first.tokenOf(answer), who) : first
+    // The dice may pick the value that an outage has already.
+    if (reply.text.startsWith("That's how it is already")) return reply
     expect(reply.answer.type, `${command}: ${reply.text}`).not.toBe('refusal')
     return reply
   }
