@@ -1,6 +1,27 @@
-// Says which of a message's values a call didn't use. Whether such a value is asked about or only named is up to its reader.
+// The one check for values that a reading hasn't used. Whether such a value is asked about or only named is up to its reader.
 
 import type { Raw } from '../core/call.ts'
+
+/** A value of a message, with whatever it may stand for. One of several amounts is enough, but a range needs both of its times. */
+export interface Meaning {
+  /** As it was typed. */
+  readonly text: string
+  readonly numbers?: readonly number[]
+  readonly seconds?: readonly number[]
+  readonly percents?: readonly number[]
+  /** In milliseconds. Its day and its half of the day are values of their own. */
+  readonly times?: readonly number[]
+  /** 'YYYY-MM-DD', or '-MM-' for a month. A value that has one is only used with it. */
+  readonly day?: string | undefined
+}
+
+/** What came of a reading. */
+export interface Result extends Omit<Meaning, 'text' | 'day'> {
+  readonly options?: Raw
+  readonly days?: readonly string[]
+}
+
+const HALF_DAY_MS = 12 * 3_600_000
 
 /** Not as a part of a longer number. */
 const contains = (option: string, value: string): boolean =>
@@ -10,11 +31,31 @@ const contains = (option: string, value: string): boolean =>
 const isCountOf = (option: string, value: string): boolean =>
   option.includes(';') && String(option.split(';').length) === value
 
-/**
- * A value that a reader had no place for is still used if the call has it anyway, as in "plus 6 on Wednesday, sorry, 6 minutes".
- * @param unplaced those values, as they were typed
- */
-export function unusedValues(unplaced: readonly string[], raw: Raw): string[] {
-  const options = Object.values(raw)
-  return unplaced.filter((value) => !options.some((option) => contains(option, value) || isCountOf(option, value)))
+const hasAny = (wanted: readonly number[] = [], all: readonly number[] = [], rounding = 0): boolean =>
+  wanted.some((amount) => all.some((each) => Math.abs(each - amount) <= rounding))
+
+const hasTimes = (wanted: readonly number[] = [], all: readonly number[] = []): boolean =>
+  wanted.length > 0 && wanted.every((at) => all.some((each) => Math.abs(each - at) % HALF_DAY_MS < 60_000))
+
+function isUsed(value: Meaning, result: Result): boolean {
+  const { text, day, times } = value
+  if (day !== undefined && !result.days?.some((each) => each.includes(day))) return false
+  if (day !== undefined && !times) return true
+  return (
+    Object.values(result.options ?? {}).some((option) => contains(option, text) || isCountOf(option, text)) ||
+    hasAny(value.numbers, result.numbers) ||
+    hasAny(value.seconds, result.seconds, 59) ||
+    hasAny(value.percents, result.percents, 0.49) ||
+    hasTimes(times, result.times)
+  )
+}
+
+/** It goes by the result alone, so a value that a reader had no place for is still used if the result has it anyway. */
+export const unusedValues = <M extends Meaning>(values: readonly M[], result: Result): M[] =>
+  values.filter((value) => !isUsed(value, result))
+
+/** The same for a call, and values of which only the text is known. */
+export function unusedTexts(texts: readonly string[], options: Raw): string[] {
+  const values = texts.map((text) => ({ text }))
+  return unusedValues(values, { options }).map(({ text }) => text)
 }

@@ -4,7 +4,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Outage } from '../../core/read/outage.ts'
 import { type Facts, omitUndefined, type Question } from '../../core/read/question.ts'
-import type { ScannedValue } from '../../core/read/values.ts'
+import { unusedValues } from '../../values/unused.ts'
 import { ANEW, IN_TOTAL, oneByOne, pointedAt, type Sentence } from '../sums/follow-up.ts'
 import { matchCall } from '../sums/match-call.ts'
 import type { WeighedReading } from '../sums/question.ts'
@@ -75,12 +75,11 @@ function newNumberIsUnused({ before, reading, known, quantities }: FollowUp): Ri
   if (before.open || !isDeepStrictEqual(matchCall(before)?.call, matchCall(reading)?.call)) return undefined
   const { target, window, attained, errors, burn, failed, total, outages = [] } = known
   const sizes = outages.map(({ seconds, percent }) => [seconds, percent])
-  const numbers = new Set(
-    JSON.stringify([target, window, attained, errors, burn, failed, total, sizes]).match(/[\d.]+/g),
-  )
-  const isNew = ({ text, value }: ScannedValue): boolean =>
-    /\d/.test(text) && ![value, 60 * value, Number.parseFloat(text)].some((each) => numbers.has(String(each)))
-  return quantities.some((each) => /^(?:number|percent|length)$/.test(each.kind) && isNew(each)) ? [] : undefined
+  const written = JSON.stringify([target, window, attained, errors, burn, failed, total, sizes]).match(/[\d.]+/g) ?? []
+  const told = quantities
+    .filter(({ kind, text }) => ['number', 'percent', 'length'].includes(kind) && /\d/.test(text))
+    .map(({ text, value }) => ({ text, numbers: [value, 60 * value, Number.parseFloat(text)] }))
+  return unusedValues(told, { numbers: written.map(Number) }).length > 0 ? [] : undefined
 }
 
 /** "Same procedure as every year" names no window. */

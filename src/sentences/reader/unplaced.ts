@@ -11,11 +11,10 @@ import type { Ms } from '../../store/schema.ts'
 import { monthOf } from '../../values/day.ts'
 import { words } from '../../values/scan/words.ts'
 import { DAY_MS, localOf } from '../../values/time.ts'
+import { type Meaning, type Result, unusedValues } from '../../values/unused.ts'
 import { isShare, isTimed, valuesIn, withoutDenied } from '../../values/values.ts'
 import { pastDayOf } from './told-day.ts'
 import { failedPercent, percentOf, statedPercent } from './told-share.ts'
-
-const MINUTE_MS = 60_000
 
 /** The times that people have stated, in order. */
 export const statedTimes = ({ phases }: Figures): Ms[] =>
@@ -33,60 +32,51 @@ export function instantsOf({ kind, text }: ScannedValue, near: Ms, clock: Clock)
   return unlessRefused(read) ?? []
 }
 
-/** Its day and its half of the day are values of their own. */
-function showsTime(value: ScannedValue, figures: Figures, clock: Clock): boolean {
-  const instants = instantsOf(value, startOf(figures), clock)
-  const isShown = (at: Ms): boolean =>
-    statedTimes(figures).some((edge) => Math.abs(edge - at) % (DAY_MS / 2) < MINUTE_MS)
-  return instants.length > 0 && instants.every(isShown)
-}
-
-function showsLength({ value }: ScannedValue, figures: Figures, { now }: Clock): boolean {
-  const spells = sizeOf(figures, 'seen', now.epochMilliseconds)
-  const lengths = [lengthOf(spells), ...spells.map(({ from, to }) => to - from)]
-  return lengths.some((length) => Math.abs(length - 1000 * value) < MINUTE_MS)
-}
-
-/** The rules for outages know more wordings for the share that was fine, so the rest of a share counts too. */
-function showsShare(value: ScannedValue, stated: string, { phases }: Figures): boolean {
-  const meant = [failedPercent(value, stated), 100 - percentOf(value)]
-  return phases.some(({ share }) => share.isStated && meant.some((it) => Math.abs(it - statedPercent(share)) < 0.5))
-}
-
-function showsDay(day: Temporal.PlainDate, figures: Figures, { zone, now }: Clock): boolean {
-  const times = [startOf(figures), ...statedTimes(figures), ...(isRunning(figures) ? [now.epochMilliseconds] : [])]
-  return times.some((at) => localOf(at, zone).toPlainDate().equals(day))
-}
-
-/** "The 18th" beside "from March" isn't the latest 18th. */
-function showsMonth({ text }: ScannedValue, figures: Figures, { zone }: Clock): boolean {
-  const month = monthOf(words(text).at(-1) ?? '')
-  return !month || month === localOf(startOf(figures), zone).month
-}
-
-function isShown(value: ScannedValue, stated: string, figures: Figures, clock: Clock): boolean {
-  const day = pastDayOf(value, stated, clock)
-  if (day && !showsDay(day, figures, clock)) return false
+/** Undefined for a value that no outage has. A length of days or seconds is mostly a setting's. */
+function meaningOf(value: ScannedValue, stated: string, near: Ms, clock: Clock): Omit<Meaning, 'text'> | undefined {
+  const { kind, text } = value
+  const day = pastDayOf(value, stated, clock)?.toString()
+  if (kind === 'length')
+    return value.value >= 60 && value.value < DAY_MS / 1000 ? { seconds: [value.value] } : undefined
+  if (isTimed(value)) return { day, times: instantsOf(value, near, clock) }
+  // The rules for outages know more wordings for the share that was fine, so the rest of a share counts too.
+  if (isShare(value))
+    return value.value > 0 && value.value <= 1
+      ? { percents: [failedPercent(value, stated), 100 - percentOf(value)] }
+      : undefined
   // No count begins with a zero, so "05-04" and "0402" are a day or a time that the scanner hasn't understood.
-  if (value.kind === 'number') return !/^0\d/.test(value.text)
-  if (value.kind === 'period') return showsMonth(value, figures, clock)
-  if (isShare(value)) return showsShare(value, stated, figures)
-  if (value.kind === 'length') return showsLength(value, figures, clock)
-  return !isTimed(value) || showsTime(value, figures, clock)
+  if (kind === 'number') return /^0\d/.test(text) ? {} : undefined
+  // "The 18th" beside "from March" isn't the latest 18th.
+  const month = kind === 'period' ? monthOf(words(text).at(-1) ?? '') : 0
+  if (month > 0) return { day: `-${String(month).padStart(2, '0')}-` }
+  return day === undefined ? undefined : { day }
 }
 
-/** A correction may name the old values too, so `all` has the figures before it and after it. */
+/** A correction may name the old values and the difference too. */
+function resultOf(all: readonly Figures[], { now, zone }: Clock): Result {
+  const sizes = all.map((figures) => sizeOf(figures, 'seen', now.epochMilliseconds))
+  const totals = sizes.map(lengthOf)
+  const lengths = [
+    ...totals,
+    Math.max(...totals) - Math.min(...totals),
+    ...sizes.flat().map(({ from, to }) => to - from),
+  ]
+  const times = all.flatMap(statedTimes)
+  const ends = all.some(isRunning) ? [now.epochMilliseconds] : []
+  return {
+    seconds: lengths.map((length) => length / 1000),
+    percents: all.flatMap(({ phases }) => phases.flatMap(({ share }) => (share.isStated ? statedPercent(share) : []))),
+    times,
+    days: [...all.map(startOf), ...times, ...ends].map((at) => localOf(at, zone).toPlainDate().toString()),
+  }
+}
+
+/** @param all the figures before a correction and after it, or those of a first report */
 export function unplacedValues(stated: string, all: readonly Figures[], clock: Clock): ScannedValue[] {
-  const totals = all.map((figures) => lengthOf(sizeOf(figures, 'seen', clock.now.epochMilliseconds)))
-  const isDifference = ({ kind, value }: ScannedValue): boolean =>
-    kind === 'length' && Math.max(...totals) - Math.min(...totals) === 1000 * value
-  // A length of days or seconds is mostly a setting's.
-  const mayBeOfOutage = (value: ScannedValue): boolean =>
-    value.kind === 'length'
-      ? value.value >= 60 && value.value < DAY_MS / 1000
-      : !isShare(value) || (value.value > 0 && value.value <= 1)
-  return valuesIn(withoutDenied(stated)).filter(
-    (value) =>
-      mayBeOfOutage(value) && !isDifference(value) && !all.some((figures) => isShown(value, stated, figures, clock)),
-  )
+  const near = Math.min(...all.map(startOf))
+  const told = valuesIn(withoutDenied(stated)).flatMap((value) => {
+    const meaning = meaningOf(value, stated, near, clock)
+    return meaning ? { ...meaning, text: value.text, value } : []
+  })
+  return unusedValues(told, resultOf(all, clock)).map(({ value }) => value)
 }

@@ -9,7 +9,7 @@ import { UNSAID } from '../../core/subcommand.ts'
 import { listText } from '../../format/text.ts'
 import { isOne, isVague } from '../../values/labelled-values.ts'
 import { quantitiesIn } from '../../values/quantity.ts'
-import { unusedValues } from '../../values/unused.ts'
+import { unusedTexts } from '../../values/unused.ts'
 
 /** Days of a month, hours of a day and what is counted on fingers: mostly dates, and counts of what is listed anyway. */
 const LARGEST_SMALL = 31
@@ -60,7 +60,7 @@ export function checkUnplacedValues(
   const refuse = (message: string): Refusal => new Refusal('unplaced-number', message, line)
   if (unclear && open.length === 2)
     throw refuse(`Is ${quoted(unclear.text)} ${listText(open, 'or')}? Ask again with that beside the number.`)
-  const unused = unusedValues(
+  const unused = unusedTexts(
     over.map(({ text }) => text),
     raw,
   )

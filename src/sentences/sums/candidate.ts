@@ -2,7 +2,7 @@
 
 import type { Question } from '../../core/read/question.ts'
 import type { Candidate } from '../../core/typed/candidate.ts'
-import { unusedValues } from '../../values/unused.ts'
+import { unusedTexts } from '../../values/unused.ts'
 import type { Answerable } from './question.ts'
 
 export const toCandidate = (reading: Answerable): Candidate & { readonly next: { readonly question: Question } } => {
@@ -13,4 +13,4 @@ export const toCandidate = (reading: Answerable): Candidate & { readonly next: {
 /** Whether these facts or options say nothing but the SLO. */
 export const isBare = (values: object): boolean => Object.keys(values).every((name) => /^(?:target|window)$/.test(name))
 
-export const unreadOf = ({ unused, call }: Answerable): readonly string[] => unusedValues(unused, call.raw)
+export const unreadOf = ({ unused, call }: Answerable): readonly string[] => unusedTexts(unused, call.raw)
