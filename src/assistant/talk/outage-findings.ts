@@ -1,6 +1,7 @@
 // Turns the outages of a reading into findings: new ones, and other figures for known ones. It's all pure.
 
 import { isDeepStrictEqual } from 'node:util'
+import { namesWhole } from '../../core/platform/history.ts'
 import { unlessRefused } from '../../core/refusal.ts'
 import type { Finding, NewOutage, OtherFigures } from '../../incidents/findings/finding.ts'
 import type { Affected } from '../../incidents/log/affected.ts'
@@ -10,6 +11,7 @@ import { isOnAnySlo } from '../../slos/budget.ts'
 import { readWindow } from '../../slos/definition.ts'
 import type { Figures, Incident, Phase, Range } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
+import { rivalsFor } from '../../values/slo-names.ts'
 import { toFigures, withRepeatsKept } from './figures.ts'
 import { changedAt, isReadings, outageOf } from './load-record.ts'
 import { areSameOutage, matchOutage, withoutRemoved } from './match-outage.ts'
@@ -46,10 +48,24 @@ function detailsOf({ severity, lead, sources }: TalkOutage, setting: Setting): N
 const tellersOf = ({ sources, isForeign }: TalkOutage) =>
   sources.filter((each) => !each.isToNines && Boolean(each.isForeign) === Boolean(isForeign))
 
+/** Several channels may share an SLO of the name that people used. The model can't tell which it was, so it counts on each. */
+function slosHit(found: TalkOutage, setting: Setting): readonly (SloRow | undefined)[] {
+  const named = sloNamed(found, setting)
+  if (named) return [named]
+  const { slos } = setting.record
+  const texts = found.service === undefined ? found.sources.map(({ text }) => text) : [found.service]
+  const rivals = slos.filter(
+    ({ plainKey }) =>
+      plainKey && rivalsFor(plainKey, slos).length > 0 && texts.some((text) => namesWhole(text, plainKey)),
+  )
+  return rivals.length > 0 ? rivals : [undefined]
+}
+
 function newOutages(found: TalkOutage, figures: Figures, story: Story, setting: Setting): NewOutage[] {
-  const slo = sloNamed(found, setting)
-  const common = { on: affectedBy(found, slo), figures, details: detailsOf(found, setting), ...story }
-  return setting.originsOf(slo, tellersOf(found)).map((origin) => ({ kind: 'outage', ...common, origin }))
+  return slosHit(found, setting).flatMap((slo) => {
+    const common = { on: affectedBy(found, slo), figures, details: detailsOf(found, setting), ...story }
+    return setting.originsOf(slo, tellersOf(found)).map((origin) => ({ kind: 'outage' as const, ...common, origin }))
+  })
 }
 
 /** Whether a member's own words have the new values. Nothing backs that an outage was planned, or was none. */
