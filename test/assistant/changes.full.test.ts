@@ -302,23 +302,26 @@ describe('a draft', () => {
     expect(await search()).toMatch(/Drafted by a language model.*The numbat did it/s)
   })
 
-  test("isn't published if the model saw a review that stays in its channel", async () => {
+  test('can be published, since the model never saw a review that stays in its channel', async () => {
     const team = await openReview()
     await team.say('/slo log checkout 09:00-09:05 note="the wombat job"')
-    const refused = await team.press(await team.ask('write it up', WRITE_UP), 'Publish')
+    const asked = await team.press(await team.ask('write it up', WRITE_UP), 'Publish')
 
-    expect(refused.text).toContain('saw another review')
-    expect((await team.press(refused, 'Publish that')).text).toContain('Should I publish the postmortem')
+    expect(team.model.requests.at(-1)?.join()).toMatch(/^(?!.*wombat).*A postmortem is blameless.*09:00/s)
+    expect(asked.text).toContain('Should I publish')
   })
 
-  test("isn't published if the model saw a document that stays in its channel", async () => {
+  test("can be published, since the model never saw an earlier answer from a channel's own document", async () => {
     const team = await openReview({ NINES_DOCS_CHANNELS: 'team' })
     await team.ask('how do we fail over?', [
       { commands: ['/nines search failover'] },
       { text: 'For a failover, page the wombat rota.', sources: ['D1'] },
     ])
 
-    expect((await team.press(await team.ask('write it up', WRITE_UP), 'Publish')).text).toContain('saw a document')
+    const asked = await team.press(await team.ask('write it up', WRITE_UP), 'Publish')
+
+    expect(team.model.requests.at(-1)?.join()).toMatch(/^(?!.*wombat).*A postmortem is blameless/s)
+    expect(asked.text).toContain('Should I publish')
   })
 
   test("falls back on the team's own words if the model fails", async () => {
