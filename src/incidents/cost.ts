@@ -63,6 +63,16 @@ function lastEnd(incidents: readonly Incident[], now: Ms): Ms {
   return Math.max(firstStart(incidents), Math.min(now, Math.max(...ends)))
 }
 
+/** An outage with a break at the turn of a month ends before it in the one, and starts after it in the other. */
+function edgesIn(period: Period, incidents: readonly Incident[], now: Ms): { readonly start: Ms; readonly end: Ms } {
+  const spells = incidents.flatMap((each) => sizeOf(each, 'seen', now))
+  const inside = spells.filter(({ from, to }) => from < period.to && to > period.from)
+  if (inside.length === 0 || inside.length === spells.length)
+    return { start: firstStart(incidents), end: lastEnd(incidents, now) }
+  const end = Math.min(now, Math.max(...inside.map(({ to }) => to)))
+  return { start: Math.min(...inside.map(({ from }) => from)), end }
+}
+
 /** The kind of window that the SLO had when an outage ended. A period that was cut short by a change gives way to the new one. */
 function windowThen(slo: SloRow, end: Ms, now: Ms): string {
   const { window } = objectiveUntil(slo, end, now)
@@ -119,7 +129,7 @@ function addedIn(taken: 'least' | 'most', own: readonly Incident[], others: read
 function costIn(budget: Budget, incidents: readonly Incident[]): Cost {
   const { now } = budget
   const own = incidents.filter(isCounted)
-  const end = lastEnd(incidents, now)
+  const { start, end } = edgesIn(budget.period, incidents, now)
   const isOwn = ({ id }: Incident): boolean => incidents.some((each) => each.id === id)
   const around = budget.incidents.filter((each) => isCounted(each) && !isOwn(each))
   const others = around.filter(({ slo }) => slo !== null)
@@ -135,7 +145,7 @@ function costIn(budget: Budget, incidents: readonly Incident[]): Cost {
     spent,
     least: isOwnExact ? spent : (addedIn('least', own, others, budget) ?? ZERO),
     most: isOwnExact ? spent : addedIn('most', own, others, budget),
-    spentAtStart: spentUntil(firstStart(incidents), others, budget),
+    spentAtStart: spentUntil(start, others, budget),
     spentAtEnd: spentUntil(end, [...others, ...own], budget),
     isBalanceExact: isOwnExact && around.every((each) => each.startsAt > end || isFirm(each)),
   }

@@ -89,6 +89,7 @@ test.each([
   ['Checkout was down last Wednesday, 11:00 to 11:25.', '25 minutes, 28 Apr 11:00 UTC'],
   ['On Tuesday checkout was down from 5:30 to 6:20. I mean in the evening.', '50 minutes, 4 May 17:30 UTC'],
   ['Good afternoon! Checkout was down yesterday from 3:00 to 3:20.', '20 minutes, yesterday 03:00 UTC'],
+  ['checkout is down for 20 minutes now, maintenance on sunday', 'down since today 16:40 UTC'],
   ['the EU region was down 13:00-14:10 today', '70 minutes, today 13:00 UTC, an unknown share'],
   ['Context: checkout was down on Saturday from midnight to 01:40.', '1 May 00:00 UTC'],
 ])('"%s" is on the record as told', async (report, figures) => {

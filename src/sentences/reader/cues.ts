@@ -58,7 +58,9 @@ export const OUTAGE = any(
 export const PRESENT = any(
   "is|are|isn't|aren't|(?!\\p{L}*day)\\p{L}+'(?:s|re)|(?:has|have|\\p{L}+'ve) been|keeps?|still|again|now|ongoing|counting|can'?t|won'?t|have an?",
 )
-export const GOES_ON = any("(?:has|have|\\p{L}+'(?:s|ve)) been|and counting|so far|still")
+export const GOES_ON = any(
+  "(?:has|have|\\p{L}+'(?:s|ve)) been|and counting|so far|still|(?<=minutes |mins |hours? )now",
+)
 export const PAST = any('was|were|had|yesterday|earlier|last (?:night|week|month|\\p{L}+day)')
 
 const IT = '(?:it|this|that|outage|incident|impact|downtime|errors?|failures?|problems?|trouble|thing)'

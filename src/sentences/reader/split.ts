@@ -1,11 +1,23 @@
 // Splits a message into what it states and what it asks, since only a statement may leave anything on the record.
 
 import { clausesIn } from '../../values/outage/clauses.ts'
+import { PLANNED } from '../../values/outage/planned.ts'
 import { words } from '../../values/scan/words.ts'
 import { sentencesOf } from '../../values/timeline/lines.ts'
 import { withoutRecordingOffsets } from '../../values/timeline/recording.ts'
-import { hasTime } from '../../values/values.ts'
-import { ASKS, BEFORE_QUESTION, FUTURE, LOGS, MEANWHILE, NOT_PRODUCTION, ORDERS, WHAT_IF } from './cues.ts'
+import { hasTime, valuesIn } from '../../values/values.ts'
+import {
+  ASKS,
+  BEFORE_QUESTION,
+  FUTURE,
+  LOGS,
+  MEANWHILE,
+  NOT_PRODUCTION,
+  ORDERS,
+  PAST,
+  PRESENT,
+  WHAT_IF,
+} from './cues.ts'
 
 export interface Split {
   /** What it says has happened in production. */
@@ -24,6 +36,13 @@ const logsOutage = (clause: string): boolean => LOGS.test(clause) && hasTime(cla
 const lacksSubject = (clause: string): boolean => ['had a', 'had an'].includes(words(clause).slice(0, 2).join(' '))
 const asks = (clause: string): boolean =>
   (ASKS.test(clause) && !lacksSubject(clause)) || WHAT_IF.test(clause) || (ORDERS.test(clause) && !logsOutage(clause))
+
+/** In "it's down now, maintenance on Sunday", the work is still to come. */
+function liesAhead(clause: string, all: readonly string[]): boolean {
+  const isDatedWork = PLANNED.test(clause) && valuesIn(clause).some(({ kind }) => kind === 'day')
+  const isNow = (other: string): boolean => other !== clause && PRESENT.test(other) && !PAST.test(other)
+  return FUTURE.test(clause) || (isDatedWork && !PAST.test(clause) && all.some(isNow))
+}
 
 /** What follows a question belongs to it as far as its question mark. */
 function splitSentence(sentence: string): { stated: string[]; asked: string[] } {
@@ -53,7 +72,7 @@ export function splitMessage(text: string): Split {
     imagined >= 0 && at >= imagined ? { stated: [], asked: [sentence] } : splitSentence(sentence),
   )
   const real = parts.map(({ stated }, at) =>
-    NOT_PRODUCTION.test(sentences[at] ?? '') ? [] : stated.filter((clause) => !FUTURE.test(clause)),
+    NOT_PRODUCTION.test(sentences[at] ?? '') ? [] : stated.filter((clause) => !liesAhead(clause, stated)),
   )
   const lines = real.map((clauses) => clauses.join(' ').trim()).filter(Boolean)
   return {
