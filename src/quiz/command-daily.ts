@@ -282,10 +282,10 @@ export const pause = scheduleSubcommand(
     about: 'Pauses the daily question until you resume it, until a date, or between two dates',
     assistant: { kind: 'ask', usage: '[until=] [during=]' },
     options: {
-      until: optional(date, 'The day to start again, such as 2027-01-07'),
+      until: optional(date, 'The day to start again, such as 7 January'),
       during: optional(period, 'The first and last day without a question, such as 23 Dec to 2 Jan, or next week'),
     },
-    example: '/quiz pause until 2027-01-07',
+    example: '/quiz pause until next Monday',
   },
   'pause',
   ({ until: given, during }, old, { asker }): ScheduleInput | undefined => {

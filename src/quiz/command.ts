@@ -142,7 +142,7 @@ export const quiz = command({
     '/quiz board month',
     '/quiz daily 9am Europe/London mon,wed,fri availability, security',
     '/quiz pause from 23 Dec to 2 Jan',
-    '/quiz pause until 2027-01-07',
+    '/quiz pause until next Monday',
     '/quiz level harder',
     '/quiz me',
     '/quiz practice quorum hard',

@@ -9,7 +9,7 @@ import { DAY, MONTH, WEEKDAY } from './scan/times.ts'
 import { readDays } from './schedule.ts'
 import { spotOfMatch } from './spots.ts'
 
-const DATE_EXAMPLE = '/quiz pause until 2027-01-07'
+const DATE_EXAMPLE = '/quiz pause until next Monday'
 const ISO = /(?<!\d)\d{4}-\d{2}-\d{2}(?!\d)/
 
 const withoutFiller = (text: string): string => text.replace(/^\s*(?:(?:until|till|to)\s+)+|(?<!\d\.\d+)[.,]\s*$/gi, '')

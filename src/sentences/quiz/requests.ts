@@ -121,7 +121,7 @@ function refuseOccasion(message: Message, call: Call): void {
   throw new Refusal(
     'left-over',
     `Which days do you mean by ${quoted(occasion)}? I have no calendar of holidays, so give me dates, as in “skip the quiz on 26 Mar”.`,
-    '/quiz pause until 2027-01-07',
+    '/quiz pause until next Monday',
   )
 }
 
