@@ -1,4 +1,4 @@
-// Saves a change to the record, keeps one until a Yes, or takes one back. Every write comes through here, and is checked and logged.
+// Saves a change to the record, keeps one until a Yes, or takes one back. Each is checked and logged.
 
 import { randomBytes } from 'node:crypto'
 import { isGuest } from '../core/access/viewer.ts'
@@ -6,7 +6,7 @@ import { expiredButton } from '../core/buttons.ts'
 import { type Call, sloCall } from '../core/call.ts'
 import { nameOf } from '../core/people.ts'
 import { confirmation, Refusal } from '../core/refusal.ts'
-import type { Edit, Entry, Incident } from '../store/record.ts'
+import type { Edit, Entry, Incident, Purpose } from '../store/record.ts'
 import type { Ms, SloRow } from '../store/schema.ts'
 import { DAY_MS, localOf } from '../values/time.ts'
 import { namesakeEdits } from './namesake.ts'
@@ -25,7 +25,7 @@ export interface Draft {
   /** For the audit log. */
   readonly reason?: string | undefined
   /** What the whole change is, if its edits don't tell, such as "import". It picks the receipt. */
-  readonly purpose?: string | null
+  readonly purpose?: Purpose | null
 }
 
 /** A change that was saved. */
@@ -33,7 +33,7 @@ export interface Change {
   readonly id: string
   readonly edits: readonly Edit[]
   readonly reason: string
-  readonly purpose: string | null
+  readonly purpose: Purpose | null
   readonly isUndo: boolean
 }
 
@@ -211,12 +211,11 @@ async function commit(edits: readonly Edit[], terms: Terms, reader: Reader, ifCh
   if (edits.some((edit) => takesUsedName(edit, reader))) throw new Refusal('changed-since', ifChanged)
   await check(edits, terms, reader)
   const heading = headingOf(terms, false, reader)
-  const conditions = { approves: terms.approves !== undefined, lastSeen: reader.lastSeen }
+  const unsigned = { ...headingOf({ summary: '', purpose: 'reading' }, false, reader), person: '' }
+  const following = { heading: unsigned, edits: await namesakeEdits(edits, reader) }
+  const conditions = { approves: terms.approves !== undefined, lastSeen: reader.lastSeen, following }
   const saved = await reader.store.use(recordWrites).write(heading, edits, conditions)
   if (!saved) throw new LostRace(ifChanged)
-  const elsewhere = await namesakeEdits(saved, reader)
-  const unsigned = { ...headingOf({ summary: '', purpose: 'reading' }, false, reader), person: '' }
-  if (elsewhere.length > 0) await reader.store.use(recordWrites).write(unsigned, elsewhere)
   return {
     id: heading.change,
     edits: saved,
@@ -296,12 +295,14 @@ function reversed(edit: Edit, now: Ms): Edit[] {
   return [{ kind: edit.kind, before: edit.after, after: isKept ? { ...edit.after, isRemoved: true } : null } as Edit]
 }
 
+const OPPOSITES: Partial<Record<Purpose, Purpose>> = { import: 'unimport', unimport: 'import' }
+
 /** Gives a change's rows their earlier values, unless something has changed them since. */
 export async function undoChange(id: string, reader: Reader): Promise<Change> {
   const entries = await loadEntries(id, reader)
   if (entries[0].isWaiting) throw expiredButton()
   const edits = entries.flatMap((entry) => reversed(editOf(entry), reader.now))
-  const purpose = { import: 'unimport', unimport: 'import' }[entries[0].purpose ?? ''] ?? null
+  const purpose = entries[0].purpose && (OPPOSITES[entries[0].purpose] ?? null)
   // Taking back an Undo makes its change anew, which then has an Undo of its own.
   const undoes = entries[0].undoes === null ? id : null
   const terms = { summary: 'take back that change', undoes, purpose }

@@ -61,23 +61,27 @@ function followingEdit(incident: Incident, copy: Incident, isDismissed: boolean)
 const isRestored = ({ id }: Incident, edits: readonly Edit[]): boolean =>
   edits.some(({ kind, before }) => kind === 'incident' && before?.id === id && !staysHere(before))
 
-/** The edits for other channels that follow from these. */
+/** The edits for other channels that follow from these, which aren't saved yet. */
 export async function namesakeEdits(edits: readonly Edit[], reader: Reader): Promise<Edit[]> {
   const { workspace, viewer, queries, context, clock } = reader
   const told = edits.flatMap(({ kind, after }) => (kind === 'incident' && after?.toldIn === viewer.place ? after : []))
   if (told.length === 0 || reader.slos.some(({ place }) => place === viewer.place)) return []
   const channel = await context.asker.channelReader?.describe()
   if (channel?.isPrivate !== false || !mayBeOfIncident(channel.name)) return []
-  const [slos, copies, reviews] = await Promise.all([
+  const copyIds = told.map(({ id }) => copyId(id))
+  const [slos, copies, stored] = await Promise.all([
     queries.find('slo', { workspace, removed: 0 }),
-    queries.find('incident', { workspace, id: told.map(({ id }) => copyId(id)) }),
-    queries.find('review', { workspace, id: told.map(({ review }) => review) }),
+    queries.find('incident', { workspace, id: copyIds }),
+    queries.find('review', { workspace, id: [...told.map(({ review }) => review), ...copyIds] }),
   ])
+  const reviews = [...edits.flatMap(({ kind, after }) => (kind === 'review' && after ? after : [])), ...stored]
+  // A review may outlast its copy, and adding it again would fail the whole change.
+  const isMissing = ({ kind, after }: Edit): boolean => kind !== 'review' || !stored.some(({ id }) => id === after?.id)
   return told.flatMap((incident) => {
     const copy = copies.find(({ id }) => id === copyId(incident.id))
     if (copy) return followingEdit(incident, copy, copy.isRemoved && !isRestored(incident, edits))
     const slo = staysHere(incident) ? namesakeOf(incident, channel.name, slos) : undefined
     const link = reviews.find(({ id }) => id === incident.review)?.link ?? null
-    return slo ? newCopy(incident, slo, { zone: clock.zone, link }) : []
+    return slo ? newCopy(incident, slo, { zone: clock.zone, link }).filter(isMissing) : []
   })
 }

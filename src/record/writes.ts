@@ -1,4 +1,4 @@
-// Applies a change's edits and logs them, all or nothing. Only change.ts calls this.
+// Applies a change's edits and logs them, all or nothing. Only change.ts calls `write`.
 
 import { isDeepStrictEqual } from 'node:util'
 import { sql } from 'kysely'
@@ -116,6 +116,9 @@ async function highest(db: Db, kind: TableKind, column: string, filter: object):
   return Number(last ?? 0)
 }
 
+const nextSequence = async (db: Db, workspace: string): Promise<number> =>
+  (await highest(db, 'entry', 'sequence', { workspace })) + 1
+
 /** Gives new incidents and lines their numbers. The log remembers those of incidents that have moved, so none is used twice. */
 async function numbered(db: Db, workspace: string, edits: readonly Edit[]): Promise<Edit[]> {
   const last = new Map<string, number>()
@@ -156,13 +159,15 @@ interface Conditions {
   /** The change has been waiting, and only one Yes may apply it. */
   readonly approves?: boolean
   readonly lastSeen?: number | undefined
+  /** A second change that follows from it. Neither is saved without the other. */
+  readonly following?: { readonly heading: Heading; readonly edits: readonly Edit[] }
 }
 
 async function write(
   db: Db,
   heading: Heading,
   given: readonly Edit[],
-  { approves, lastSeen }: Conditions,
+  { approves, lastSeen, following }: Conditions,
 ): Promise<Edit[]> {
   const { workspace, change, isWaiting } = heading
   if (lastSeen !== undefined) await checkNoRepeat(db, workspace, given, lastSeen)
@@ -177,27 +182,39 @@ async function write(
     for (const [kind, ofKind] of Map.groupBy(edits, (edit) => edit.kind)) await apply(db, workspace, kind, ofKind)
     await markCards(db, workspace, edits, heading.at)
   }
-  const sequence = (await highest(db, 'entry', 'sequence', { workspace })) + 1
+  const sequence = await nextSequence(db, workspace)
   await insert(
     db,
     'entry',
     edits.map((edit, nth) => entryOf(edit, nth, sequence, heading)),
   )
+  if (following?.edits.length) await write(db, following.heading, following.edits, {})
   return edits
 }
 
+/** A watch is no row of the record, so only the log tells that it began or ended. */
+type WatchEntry = Pick<Entry, 'workspace' | 'place' | 'change' | 'at' | 'person' | 'act' | 'purpose'>
+
+async function logWatch(db: Db, entry: WatchEntry): Promise<void> {
+  const sequence = await nextSequence(db, entry.workspace)
+  // A change without its first entry can't be undone.
+  const values = { ...entry, nth: 1, sequence, isWaiting: 0, madeIn: entry.place, reason: '', kind: 'watch' }
+  await untyped(db).insertInto('changes').values(values).execute()
+}
+
 export function recordWrites(db: Db, engine: Engine) {
+  /** One change of a workspace at a time. SQLite's transactions hold the whole file anyway. */
+  const locked = <T>(workspace: string, work: (step: Db) => Promise<T>): Promise<T> =>
+    db.transaction().execute(async (step) => {
+      if (engine === 'postgres') await sql`select pg_advisory_xact_lock(hashtext(${workspace}))`.execute(step)
+      return work(step)
+    })
   return {
     /** Resolves to the edits with their numbers, or to undefined if the record has changed since it was read. */
     write: (heading: Heading, edits: readonly Edit[], conditions: Conditions = {}): Promise<Edit[] | undefined> =>
-      db
-        .transaction()
-        .execute(async (step) => {
-          // One change of a workspace at a time. SQLite's transactions hold the whole file anyway.
-          if (engine === 'postgres')
-            await sql`select pg_advisory_xact_lock(hashtext(${heading.workspace}))`.execute(step)
-          return write(step, heading, edits, conditions)
-        })
-        .catch((error: unknown) => (error instanceof Conflict ? undefined : Promise.reject(error))),
+      locked(heading.workspace, (step) => write(step, heading, edits, conditions)).catch((error: unknown) =>
+        error instanceof Conflict ? undefined : Promise.reject(error),
+      ),
+    logWatch: (entry: WatchEntry): Promise<void> => locked(entry.workspace, (step) => logWatch(step, entry)),
   }
 }

@@ -3,12 +3,9 @@
 // Only this process knows of them until then.
 
 import type { Asker } from '../core/asker.ts'
-import { nobodyIn, placeOf } from '../core/asker.ts'
-import { newId, saveChange } from '../record/change.ts'
-import { openReader } from '../record/reader.ts'
-import { added } from '../record/rows.ts'
+import { placeOf } from '../core/asker.ts'
+import { holdForDay } from '../record/day-hold.ts'
 import type { OpenStore } from '../store/store.ts'
-import { DAY_MS } from '../values/time.ts'
 
 export interface LostMessages {
   note(asker: Asker): void
@@ -19,20 +16,6 @@ export interface LostMessages {
 export function createLostMessages(store: OpenStore): LostMessages {
   const lost = new Map<string, Set<string>>()
 
-  async function saveHold(workspace: string, place: string, now: Temporal.Instant): Promise<void> {
-    const reader = await openReader({
-      asker: nobodyIn({ workspace, place }, now),
-      store,
-      thread: {},
-      zones: { get: async () => 'UTC' },
-    })
-    const hold = { workspace, place, id: newId(), slo: null, reason: 'unsaved', onlyIn: null, link: null } as const
-    await saveChange(
-      { edits: [added('hold', { ...hold, since: reader.now, until: reader.now + DAY_MS })], summary: 'hold deploys' },
-      reader,
-    )
-  }
-
   return {
     note(asker) {
       lost.set(asker.workspace, (lost.get(asker.workspace) ?? new Set<string>()).add(placeOf(asker)))
@@ -40,7 +23,7 @@ export function createLostMessages(store: OpenStore): LostMessages {
     async saveHolds(workspace, now) {
       const places = lost.get(workspace)
       for (const place of [...(places ?? [])]) {
-        await saveHold(workspace, place, now)
+        await holdForDay({ workspace, place }, 'unsaved', store, now.epochMilliseconds)
         places?.delete(place)
       }
       if (places?.size === 0) lost.delete(workspace)

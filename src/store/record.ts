@@ -246,6 +246,19 @@ export type Edit<K extends RowKind = RowKind> = {
   readonly [P in K]: { readonly kind: P; readonly before: Rows[P] | null; readonly after: Rows[P] | null }
 }[K]
 
+/** What a whole change is. These are stored, so none may be renamed. */
+export type Purpose =
+  | 'import'
+  | 'unimport'
+  | 'reading'
+  | 'join'
+  | 'same'
+  | 'share-lines'
+  | 'start-over'
+  | 'delete-review'
+  | 'own-channel'
+  | 'other-channel'
+
 /** One edit as the log holds it. Its `place` is that of its row, and the entries of one change have the same `change`. */
 export interface Entry extends InPlace {
   /** Random, so that a button never reaches another change. */
@@ -262,7 +275,7 @@ export interface Entry extends InPlace {
   readonly madeIn: string
   readonly act: string
   /** What the whole change was, if its edits don't tell, such as "import". */
-  readonly purpose: string | null
+  readonly purpose: Purpose | null
   readonly reason: string
   /** The change that it takes back. */
   readonly undoes: string | null

@@ -1,11 +1,8 @@
 // The queries of watching on the record. Talk that will never be read leaves a Hold.
 
-import { sql } from 'kysely'
-import { nobodyIn } from '../../core/asker.ts'
-import { newId, saveChange } from '../../record/change.ts'
-import { openReader } from '../../record/reader.ts'
-import { added } from '../../record/rows.ts'
-import { untyped } from '../../record/tables.ts'
+import { newId } from '../../record/change.ts'
+import { holdForDay } from '../../record/day-hold.ts'
+import { recordWrites } from '../../record/writes.ts'
 import { storedPastReadings } from '../../store/past-readings.ts'
 import type { Db, InPlace, Ms, ReviewCard, SharingRow, WatchRow } from '../../store/schema.ts'
 import type { Store } from '../../store/store.ts'
@@ -19,7 +16,6 @@ import {
   type WatchGap,
   watchQueries,
 } from '../../store/watches.ts'
-import { DAY_MS } from '../../values/time.ts'
 import type { WatchStore } from './team.ts'
 
 export function watchWrites(db: Db) {
@@ -32,22 +28,6 @@ export function watchWrites(db: Db) {
         if (unread && gapOf) await addWatchGap(step, gapOf(unread))
         return unread
       })) as WatchStore['watches']['end'],
-    /** Only a team's own people learn which channels it watches, so the entry doesn't say. */
-    async audit(
-      { workspace, place, source }: WatchRow,
-      act: 'watch' | 'unwatch',
-      person: string,
-      at: Ms,
-    ): Promise<void> {
-      const sequence = sql`(select coalesce(max(sequence), 0) + 1 from changes where workspace = ${workspace})`
-      const purpose = source === place ? 'own-channel' : 'other-channel'
-      // A change without its first entry can't be undone.
-      const entry = { workspace, place, change: newId(), nth: 1, sequence, isWaiting: 0, at, person, madeIn: place }
-      await untyped(db)
-        .insertInto('changes')
-        .values({ ...entry, act, purpose, reason: '', kind: 'watch' })
-        .execute()
-    },
     addGap: (gap: WatchGap): Promise<void> => addWatchGap(db, gap),
     /** False if another replica has read the thread meanwhile, or its watch has ended. */
     moveCursor: (move: CursorMove): Promise<boolean> => allOrNothing(db, (step) => moveCursor(step, move)),
@@ -58,19 +38,17 @@ export function watchWrites(db: Db) {
   }
 }
 
-async function holdMissed({ workspace, place }: InPlace, store: Store, now: Ms): Promise<void> {
-  const asker = nobodyIn({ workspace, place }, Temporal.Instant.fromEpochMilliseconds(now))
-  const reader = await openReader({ asker, store: async () => store, thread: {}, zones: { get: async () => 'UTC' } })
-  const hold = { workspace, place, id: newId(), slo: null, reason: 'unread', onlyIn: null, link: null } as const
-  await saveChange({ edits: [added('hold', { ...hold, since: now, until: now + DAY_MS })], summary: '' }, reader)
-}
-
 /** @param actor the member who gives an order, and their channel. Another channel's log doesn't name them. */
 export function openWatchStore(store: Store, now: Ms, actor?: { person: string; place: string }): WatchStore {
   const writes = store.use(watchWrites)
   const watches = store.use(watchQueries)
-  const audit = (watch: WatchRow, act: 'watch' | 'unwatch'): Promise<void> =>
-    writes.audit(watch, act, actor?.place === watch.place ? actor.person : '', now)
+  const holdMissed = (watch: InPlace): Promise<void> => holdForDay(watch, 'unread', async () => store, now)
+  /** Only a team's own people learn which channels it watches, so the entry doesn't say. */
+  function audit({ workspace, place, source }: WatchRow, act: 'watch' | 'unwatch'): Promise<void> {
+    const person = actor?.place === place ? actor.person : ''
+    const purpose = source === place ? 'own-channel' : 'other-channel'
+    return store.use(recordWrites).logWatch({ workspace, place, change: newId(), at: now, person, act, purpose })
+  }
   return {
     leases: store.leases,
     claims: store.claims,
@@ -85,7 +63,7 @@ export function openWatchStore(store: Store, now: Ms, actor?: { person: string; 
       // The Hold comes first, so that a crash in between leaves no talk unread without one.
       async end(watch, next, gapOf) {
         const unread = (await watches.unread(watch)).filter(({ source }) => source === watch.source)
-        if (gapOf?.(unread).missed) await holdMissed(watch, store, now)
+        if (gapOf?.(unread).missed) await holdMissed(watch)
         const dropped = await writes.end(watch, next, gapOf)
         if (dropped && (watch.state === 'on' || watch.state === 'new')) await audit(watch, 'unwatch')
         return dropped
@@ -94,7 +72,7 @@ export function openWatchStore(store: Store, now: Ms, actor?: { person: string; 
     watchGaps: {
       ...store.use(gapQueries),
       async add(gap, watch) {
-        if (gap.missed) await holdMissed(watch, store, now)
+        if (gap.missed) await holdMissed(watch)
         await writes.addGap(gap)
       },
     },

@@ -113,7 +113,7 @@ function sidesOf(row: DecisionRow, incident: Incident | undefined, old: Old): Si
   }
 }
 
-function purposeOf({ act, details }: DecisionRow): string | null {
+function purposeOf({ act, details }: DecisionRow): Entry['purpose'] {
   if (act !== 'watch' && act !== 'unwatch') return null
   return JSON.parse(details).isOwn ? 'own-channel' : 'other-channel'
 }
