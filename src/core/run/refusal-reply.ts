@@ -85,11 +85,13 @@ async function refusalReply(
   const offered: (Button | undefined)[] = []
   let line: string | undefined
   if (call && option !== undefined) {
-    const options = findSubcommand(context.commands, call)?.options ?? {}
+    const { options = {}, plumbing } = findSubcommand(context.commands, call) ?? {}
+    // A button may be pressed twice.
+    const once = plumbing?.once && { once: 'yes' }
     if (first !== undefined && Object.values(call.raw).join('').length <= LONGEST_REPEATED)
       line = wholeLine({ ...call, raw: { ...call.raw, [option]: first } }, context.commands)
     for (const value of likely.slice(0, LIKELY_SHOWN)) {
-      const raw = await pinSome(options, { ...call.raw, [option]: value }, context)
+      const raw = { ...(await pinSome(options, { ...call.raw, [option]: value }, context)), ...once }
       offered.push(toButton(periodName(value) ?? value, { act: 'call', call: cleanCall({ ...call, raw }) }))
     }
   }

@@ -32,7 +32,7 @@ export interface LogOptions {
   /** Somebody has said that it isn't the unconfirmed outage that it overlaps. */
   readonly isApart?: boolean
   /** More edits for its review, such as the lines of a form. */
-  readonly along?: (review: string) => readonly Edit[]
+  readonly along?: (review: string) => readonly Edit[] | Promise<readonly Edit[]>
 }
 
 /** The SLO of the thread's review, if it has just one, or else the channel's only one. */
@@ -115,7 +115,7 @@ async function tryLogging(args: LogArgs, raw: Raw, turn: Turn, options: LogOptio
   const edits = (await Promise.all(matches.map((match) => editsFor(match, { slo, own, args }, turn)))).flat()
   const review = editsOf('incident', { edits }).at(-1)?.after?.review ?? ''
   const summary = `log this on ${slo.name}: ${all.map((each) => figuresText(each, turn.clock)).join('; ')}`
-  const draft = { edits: [...edits, ...(options.along?.(review) ?? [])], summary }
+  const draft = { edits: [...edits, ...((await options.along?.(review)) ?? [])], summary }
   const unsure = matches.find(({ figures, same }) => same && !covers(figures, same, turn.now))?.same
   if (unsure) throw await askIfSame(unsure, draft, raw, turn)
   return incidentReceipt(await saveChange(draft, turn), turn)
@@ -152,7 +152,7 @@ export const log = subcommand({
   example: '/slo log checkout 14:02-14:49 30% database failover',
   async run(args, context, { once, joins, ...raw }): Promise<Reply> {
     const turn = await openReader(context)
-    if (once) return logOutages(args, raw, turn, { isOnce: true, isApart: joins === 'no' })
-    return (args.when ?? args.phases) ? logOutages(args, raw, turn) : logThread(args, raw, turn)
+    if (!(args.when ?? args.phases)) return logThread(args, raw, turn)
+    return logOutages(args, raw, turn, once ? { isOnce: true, isApart: joins === 'no' } : {})
   },
 })
