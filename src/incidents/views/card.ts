@@ -82,8 +82,7 @@ function countsText(view: View): string {
 }
 
 /** People may have said all that seems to be missing, since their words are only stored when it's logged. */
-const isOnlyRead = ({ incidents, lines, isHidden }: View): boolean =>
-  !isHidden &&
+const isOnlyRead = ({ incidents, lines }: View): boolean =>
   lines.length === 0 &&
   incidents.length > 0 &&
   incidents.every(({ isLogged, toldBy }) => !isLogged && toldBy === 'model')

@@ -54,6 +54,15 @@ test('talk is read 15 minutes after its first message, silence costs nothing, an
   expect(team.model.readings).toHaveLength(2)
 })
 
+test("the card of a finding in another channel doesn't tell of a review that nobody has written", async () => {
+  const team = await openTeam()
+  team.model.reads(finds({ outages: ['14:00-14:30 100%'] }), '{}')
+  await team.say('05-03 14:31', DOWN, THERE)
+  await team.tickAt('05-03 14:47', '05-03 15:05')
+
+  expect(homeCards(team).map(textOf)).toEqual([expect.not.stringContaining('somewhere else')])
+})
+
 test('a minute after a report in another channel, the gate is closed and the card is due', async () => {
   const team = await openTeam()
   team.model.reads(finds({ outages: ['14:00-running ?'] }))
