@@ -185,6 +185,12 @@ export function summaryParagraphs(view: View): string[] {
   return compact(paragraphs.map((sentences) => compact(sentences).join(' ')))
 }
 
+/** Empty if everybody was hit at some point, or may have been. */
+function whomText({ phases }: Incident): string {
+  if (phases.some(({ share }) => share.high === EVERYTHING)) return ''
+  return phases.every(({ share }) => share.of === 'users') ? ' for some users' : ' for some requests'
+}
+
 /** It has no line, no note and no budget, since outsiders read it. Undefined until the outage's times are known. */
 export function customerText(view: View): string | undefined {
   const { incidents, reader } = view
@@ -199,8 +205,10 @@ export function customerText(view: View): string | undefined {
     const name = serviceOf(each, reader) || 'our service'
     const state = isFull(each) ? 'unavailable' : 'not working properly'
     const when = capitalized(whenText(each, reader.clock.zone))
-    if (isRunning(each)) return `${when}, ${name} has been ${state}.`
-    return `${when}, ${name} was ${state} for ${durationText(each, reader.now)}${each.phases.length > 1 ? ' in all' : ''}.`
+    const whom = whomText(each)
+    if (isRunning(each)) return `${when}, ${name} has been ${state}${whom}.`
+    const length = `${durationText(each, reader.now)}${each.phases.length > 1 ? ' in all' : ''}`
+    return `${when}, ${name} was ${state}${whom ? `${whom}. That lasted` : ' for'} ${length}.`
   })
   const state = incidents.some(isRunning) ? "We're working to restore it." : 'Service has been restored.'
   return `${sentences.join(' ')} ${state} We're sorry for the disruption.`

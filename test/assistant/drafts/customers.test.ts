@@ -7,7 +7,7 @@ const { model, openReview } = await serveDrafts()
 afterAll(model.close)
 
 test.each([
-  ['27%', 'checkout was not working properly'],
+  ['27%', 'checkout was not working properly for some requests'],
   ['100%', 'checkout was unavailable'],
 ])('at %s, with and without a model', async (share, said) => {
   const chat = await openReview()
