@@ -90,7 +90,7 @@ export interface KnownCalls {
     'review': 'part' | 'incident' | 'name'
     'same': 'as' | 'incident'
     'save-hours': 'name' | 'revision' | 'hours' | 'maintenance' | 'holidays' | 'zone' | 'from'
-    'send-form': 'name' | 'when' | 'share' | 'planned' | 'note' | 'phases' | 'severity' | 'lead' | 'failed' | 'actions' | 'incident' | 'shown' | 'joins'
+    'send-form': 'name' | 'when' | 'share' | 'planned' | 'note' | 'phases' | 'severity' | 'lead' | 'failed' | 'cause' | 'actions' | 'incident' | 'shown' | 'joins'
     'set': 'name' | 'target' | 'window' | 'shared' | 'traffic' | 'from' | 'hours' | 'maintenance' | 'holidays' | 'zone' | 'reason' | 'new'
     'settle': 'incident' | 'shown' | 'as'
     'share': 'what' | 'incident'

@@ -39,13 +39,14 @@ test('a bare /slo log opens a form, which logs once and keeps the owners of its 
   const team = await withCheckout()
   const actions =
     'add a probe (Tom)\nTom: fix the alert by Monday\n- rotate the keys - Priya\nwrite it up\nCheckout: add a cache'
-  const input = filled(await team.say('/slo log'), { when: '14:02-14:32', share: '50%', note: 'failover', actions })
+  const input = filled(await team.say('/slo log'), { when: '14:02-14:32', share: '50%', cause: 'failover', actions })
 
   const logged = await team.send(input)
 
-  expect(logged.answer).toMatchObject({ type: 'incident', seconds: 1800, share: 0.5, note: 'failover' })
+  expect(logged.answer).toMatchObject({ type: 'incident', seconds: 1800, share: 0.5 })
   expect(logged.text).toContain('“write it up” (no owner)')
   expect((await team.send(input)).text).toContain('logged already')
+  expect((await team.say('/slo review missing 1')).text).toMatch(/^Still missing:(?!.*root cause)/s)
   expect(await findLines(await readerOf(team), { kind: 'action' })).toMatchObject([
     { text: 'add a probe', owner: 'Tom' },
     { text: 'fix the alert', owner: 'Tom', due: '2027-05-10' },
@@ -60,7 +61,7 @@ test.each([
   ['when', { when: 'a while' }, {}],
   ['when', {}, { zone: async () => undefined }],
   ['share', { share: 'lots' }, {}],
-  ['note', { note: 'long '.repeat(80) }, {}],
+  ['cause', { cause: 'long '.repeat(210) }, {}],
 ])('an error stands beside the field %s', async (field, values, who) => {
   const team = await withCheckout()
   const input = filled(await team.say('/slo log'), { when: '14:02-14:32', ...values })
@@ -75,14 +76,41 @@ test('Change only saves the fields that were edited', async () => {
   const opened = await call(team, 'log-form', { incident: '1' })
   await team.say('/slo edit 1 end=14:40')
 
-  const { answer } = await team.send(filled(opened, { note: 'dns' }))
+  const { answer } = await team.send(filled(opened, { share: '40%' }))
 
-  expect(answer).toMatchObject({ seconds: 2400, share: 0.5, note: 'dns' })
+  expect(answer).toMatchObject({ seconds: 2400, share: 0.4 })
   const again = await call(team, 'log-form', { incident: '1' })
-  expect((await team.send(filled(again, { when: '14:00-14:10' }))).answer).toMatchObject({ seconds: 600, share: 0.5 })
+  expect((await team.send(filled(again, { when: '14:00-14:10' }))).answer).toMatchObject({ seconds: 600, share: 0.4 })
   expect((await team.send(filled(again, { actions: 'add a probe' }))).text).toContain('Added to #1')
   expect((await team.send(filled(again, { share: '' }))).answer).toMatchObject({ seconds: 600, share: 1 })
 })
+
+test("a known incident's form adds a cause once, and leaves its note alone", async () => {
+  const team = await withCheckout()
+  await team.say('/slo log checkout 14:00-14:30 database failover')
+  const opened = await call(team, 'log-form', { incident: '1' })
+
+  await team.send(filled(opened, { when: '14:00-14:40' }))
+  expect((await team.send(filled(opened, { cause: 'dns' }))).text).toContain('Cause: “dns”')
+  await team.send(filled(opened, { cause: 'DNS' }))
+
+  expect(await findIncidents(await readerOf(team), {})).toMatchObject([{ note: 'database failover' }])
+  expect(await findLines(await readerOf(team), {})).toMatchObject([{ kind: 'cause', text: 'dns' }])
+})
+
+test.each(['/slo log 14:00-14:30', 'log 20 minutes yesterday'])(
+  'an answer to “Which SLO?” after “%s” logs once, however often it is pressed',
+  async (say) => {
+    const team = await withCheckout()
+    await team.say('/slo set search 99.9 30d')
+    const asked = await team.send({ say }, { thread: 'T' })
+
+    await team.press(asked, 'checkout')
+
+    expect((await team.press(asked, 'checkout')).text).toContain('logged already')
+    expect(await findIncidents(await readerOf(team), {})).toHaveLength(1)
+  },
+)
 
 test.each(['phases="14:00-14:20; 14:20-14:50 30%"', 'yesterday 47m 30%', 'since 16:30'])(
   'the form reads back what it shows of %s',

@@ -37,8 +37,27 @@ function sloField(value: string | undefined, { slos, context }: Turn): Field {
   return { ...field, picks: 'choice', options: names.map((name) => ({ label: name, value: name })) }
 }
 
+/** The cause becomes a line of the review, as each action does, so the box is empty for a known incident. */
+const causeField = (value: string | undefined, incident: Incident | undefined): Field => ({
+  name: 'cause',
+  label: incident ? 'A cause to add' : 'Cause',
+  placeholder: 'Database failover',
+  optional: true,
+  ...(value && { value }),
+})
+
+interface Filled extends Values {
+  readonly cause?: string | undefined
+  /** An alert's name, which is no cause, and takes that box's place. */
+  readonly note?: string
+}
+
 /** Five, since some platforms allow no more. */
-export function fieldsFor({ name, when, share, note }: Values, incident: Incident | undefined, turn: Turn): Field[] {
+export function fieldsFor(
+  { name, when, share, cause, note }: Filled,
+  incident: Incident | undefined,
+  turn: Turn,
+): Field[] {
   const needsShare = incident !== undefined && hasUnknownShare(incident)
   return [
     sloField(name, turn),
@@ -55,7 +74,7 @@ export function fieldsFor({ name, when, share, note }: Values, incident: Inciden
       ...(share && { value: share }),
       ...(!needsShare && { optional: true }),
     },
-    { name: 'note', label: 'Cause', placeholder: 'Database failover', optional: true, ...(note && { value: note }) },
+    note ? { name: 'note', label: 'Note', optional: true, value: note } : causeField(cause, incident),
     {
       name: 'actions',
       label: incident ? 'More actions, one on each line' : 'Actions, one on each line',
@@ -76,12 +95,12 @@ async function likelySlo(turn: Turn): Promise<string | undefined> {
 
 export async function newOutageForm(raw: Raw, turn: Turn): Promise<Reply['blocks'][number]> {
   const { context, clock } = turn
-  const { name: given, when, phases, share, note, ...others } = raw
+  const { name: given, when, phases, share, note: cause, ...others } = raw
   const meant = given ?? (await likelySlo(turn))
   // Whoever can't log here should hear that before they fill anything in.
   const isOpen = meant === undefined && turn.slos.length > 0
   const name = isOpen ? undefined : writableSlo(sloMeant(meant, turn), context.asker).name
-  const fields = fieldsFor({ name, when: toLocalTimesText(when ?? phases ?? '', clock), share, note }, undefined, turn)
+  const fields = fieldsFor({ name, when: toLocalTimesText(when ?? phases ?? '', clock), share, cause }, undefined, turn)
   const about = `I'll log it when you send this. ${zoneText(clock)}`
   return context.form('Log an incident', about, fields, sendCall(others), formCall(raw))
 }

@@ -4,14 +4,14 @@ import { defined, type Raw } from '../../core/call.ts'
 import { type Args, optional } from '../../core/option.ts'
 import { caveat, withParts } from '../../core/parts.ts'
 import type { Clock } from '../../core/read/values.ts'
-import { amendingRefusal, Refusal, unlessRefused } from '../../core/refusal.ts'
-import { type Reply, text } from '../../core/reply.ts'
+import { amendingRefusal, quoted, Refusal, unlessRefused } from '../../core/refusal.ts'
+import { compact, type Reply, text } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { incidentName } from '../../record/describe.ts'
 import { inSequence } from '../../record/phases.ts'
 import { untilSaved } from '../../record/races.ts'
 import { loadReview, openReader, type SeenReview, sloOf } from '../../record/reader.ts'
-import { receipt, type Turn } from '../../record/receipt.ts'
+import { editsOf, receipt, type Turn } from '../../record/receipt.ts'
 import { writableSlo } from '../../slos/choose.ts'
 import { readName } from '../../slos/definition.ts'
 import { sloMeant } from '../../slos/meant.ts'
@@ -33,6 +33,7 @@ import { log, logOutages } from '../log/log.ts'
 import { prose } from '../options.ts'
 import { saveRevision } from '../revise.ts'
 import { actionEdits, actionsText, readActionsBox } from './actions-box.ts'
+import { causeEdits, readCauseBox } from './cause-box.ts'
 import { sendCall } from './open.ts'
 import { digestOf, editedFields, hasUnknownShare, valuesOf } from './shown.ts'
 
@@ -40,12 +41,24 @@ const OPTIONS = {
   ...log.options,
   // It isn't pinned, because it may be a list of phases, and is compared with what the form showed.
   when: optional(when, 'When it was down'),
+  cause: optional(prose, 'Its cause'),
   actions: optional(prose, 'Its actions, one on each line'),
   incident: WHICH.incident,
   shown: optional(words('digest', 'a digest'), 'What the form showed'),
   joins: optional(yesOrNo, 'Whether it may be an unconfirmed outage'),
 }
 type Sent = Args<typeof OPTIONS>
+
+/** What the form adds to the review. */
+interface Boxes {
+  readonly cause: string
+  readonly actions: readonly Action[]
+}
+
+const lineEdits = async ({ cause, actions }: Boxes, review: string, turn: Turn): Promise<Edit[]> => [
+  ...(await causeEdits(cause, review, turn)),
+  ...actionEdits(actions, review, turn),
+]
 
 /** The usual question for the zone would close the form. */
 function checkZone(times: string, clock: Clock): void {
@@ -58,24 +71,24 @@ function checkZone(times: string, clock: Clock): void {
 export function besideField(error: unknown): unknown {
   if (!(error instanceof Refusal) || error.choices.length > 0) return error
   const { code, message, example, likely, option = '' } = error
-  if (['name', 'when', 'share', 'note'].includes(option)) return error
+  if (['name', 'when', 'share', 'note', 'cause'].includes(option)) return error
   if (['not-here', 'no-slo', 'has-slo', 'bad-name'].includes(code))
     return new Refusal(code, message, example, [], 'name')
   if (code === 'bad-share') return new Refusal(code, message, example, likely, 'share')
   return ['not-yours', 'not-now'].includes(code) ? error : new Refusal(code, message, example, likely, 'when')
 }
 
-async function logNew(sent: Sent, raw: Raw, actions: readonly Action[], turn: Turn): Promise<Reply> {
+async function logNew(sent: Sent, raw: Raw, boxes: Boxes, turn: Turn): Promise<Reply> {
   const { when: times = '', joins } = sent
   if (times === '') throw badWhen(when.question ?? '')
   checkZone(times, turn.clock)
   const args = times.includes(';') ? { ...sent, when: undefined, phases: times } : sent
-  const along = (review: string): Edit[] => actionEdits(actions, review, turn)
+  const along = (review: string): Promise<Edit[]> => lineEdits(boxes, review, turn)
   try {
     return await logOutages(args, raw, turn, { isOnce: true, isApart: joins === 'no', along })
   } catch (error) {
     if (!(error instanceof Refusal) || error.choices.length === 0) throw error
-    // "No, log a second one" has to bring the actions along too.
+    // "No, log a second one" has to bring the lines along too.
     const apart = sendCall({ ...raw, joins: 'no' })
     const choices = error.choices.map((each) => (each.call.raw.joins ? { ...each, call: apart } : each))
     throw error.isForEverybody ? error : error.offering(choices, error.understood)
@@ -115,13 +128,13 @@ function logging(edit: Edit, name: string | undefined, turn: Turn): Edit[] {
   return [{ ...edit, after }, ...(saved ? [saved] : [])]
 }
 
-async function changeKnown(sent: Sent, raw: Raw, actions: readonly Action[], turn: Turn): Promise<Reply> {
+async function changeKnown(sent: Sent, raw: Raw, boxes: Boxes, turn: Turn): Promise<Reply> {
   const call = sendCall(raw)
   const incident = await findIncident({ incident: sent.incident }, call, turn, { isChange: true })
   const edited = editedFields(sent, sent.shown ?? digestOf(valuesOf(incident, turn)))
   const args: EditArgs = {
     ...newFigures(sent, edited, incident, turn),
-    ...(edited.has('note') && { note: sent.note ?? '' }),
+    ...(sent.note && { note: sent.note }),
     ...(edited.has('name') && incident.slo !== null && { move: sloMeant(sent.name, turn).name }),
   }
   const seen = (await loadReview(turn, incident.review)) as SeenReview
@@ -129,11 +142,13 @@ async function changeKnown(sent: Sent, raw: Raw, actions: readonly Action[], tur
   const edits = [
     ...(incident.isLogged ? [own] : logging(own, sent.name, turn)),
     ...others,
-    ...actionEdits(actions, incident.review, turn),
+    ...(await lineEdits(boxes, incident.review, turn)),
   ]
   const change = await saveRevision(edits, turn)
   if (change.edits.some(({ kind }) => kind !== 'line')) return revisionReceipt(change, turn)
-  const lines = actions.map((action) => ({ kind: 'action', text: action.text, done: false }))
+  const lines = editsOf('line', change).flatMap(({ after }) =>
+    after ? { kind: after.kind, text: after.text, done: false } : [],
+  )
   const answer = { type: 'review-lines', change: 'added', lines } as const
   return receipt(change, [text(`Added to ${incidentName(incident, turn)}.`)], answer, turn)
 }
@@ -152,13 +167,15 @@ export const sendForm = subcommand({
         ({ code, message, example, likely }) => new Refusal(code, message, example, likely, 'share'),
       )
     const actions = readActionsBox(sent.actions ?? '', turn)
+    const cause = readCauseBox(sent.cause ?? '')
     const saving =
       sent.incident === undefined
-        ? logNew(sent, raw, actions, turn)
-        : untilSaved(turn, (reader) => changeKnown(sent, raw, actions, reader))
+        ? logNew(sent, raw, { cause, actions }, turn)
+        : untilSaved(turn, (reader) => changeKnown(sent, raw, { cause, actions }, reader))
     const reply = await saving.catch((error: unknown) => {
       throw besideField(error)
     })
-    return actions.length > 0 ? withParts(reply, caveat(actionsText(actions, turn))) : reply
+    const kept = compact([cause && `Cause: ${quoted(cause)}.`, actions.length > 0 && actionsText(actions, turn)])
+    return kept.length > 0 ? withParts(reply, caveat(kept.join(' '))) : reply
   },
 })

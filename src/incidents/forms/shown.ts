@@ -13,7 +13,7 @@ import { printPhase } from '../../values/outage/phases.ts'
 import { printChange, printImpact } from '../../values/outage/print.ts'
 import { localOf } from '../../values/time.ts'
 
-const FIELDS = ['name', 'when', 'share', 'note'] as const
+const FIELDS = ['name', 'when', 'share'] as const
 type FieldName = (typeof FIELDS)[number]
 export type Values = { readonly [F in FieldName]?: string | undefined }
 
@@ -46,7 +46,6 @@ export function valuesOf(incident: Incident, reader: Reader): Values {
     name: serviceOf(incident, reader),
     when: times.includes('') ? '' : phases.join('; '),
     share: hasOneShare ? shares[0] : '',
-    note: incident.note,
   }
 }
 
