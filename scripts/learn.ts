@@ -4,10 +4,10 @@
 
 import { readFileSync, writeFileSync } from 'node:fs'
 import { CAUSE_WEIGHTS } from '../src/incidents/views/failures.ts'
+import { COMMAND_WEIGHTS } from '../src/sentences/intents/route.ts'
 import { SLO_WEIGHTS } from '../src/sentences/models/ledger.ts'
 import { REVIEW_WEIGHTS } from '../src/sentences/models/review.ts'
 import { weightsFile } from '../src/sentences/models/weights.ts'
-import { COMMAND_WEIGHTS } from '../src/sentences/readers/route.ts'
 import { buildWeights, isStale, type TrainingData } from './learning/build.ts'
 import { causeData, labelledFailures } from './learning/causes.ts'
 import { commandData } from './learning/commands.ts'

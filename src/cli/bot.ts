@@ -13,15 +13,15 @@ import { commands as ALL_COMMANDS } from '../features.ts'
 import { route } from '../router.ts'
 import { within } from '../runtime/timeout.ts'
 import { remember } from '../sentences/remember.ts'
+import { readTyped } from '../sentences/typed/calculation.ts'
 import { completeCall } from '../sentences/typed/line.ts'
-import { readTyped } from '../sentences/typed-line.ts'
 import { homePage } from '../slo-command/home.ts'
 import { createOpening } from '../slo-command/parts/migration.ts'
 import { createLostMessages } from '../slos/lost-messages.ts'
 import { STORE_TIMEOUT_MS } from '../store/lazy-store.ts'
 import { withTeamTerms } from '../terms/definitions.ts'
 import { storedTerms } from '../terms/queries.ts'
-import { isFromMemory } from './from-memory.ts'
+import { isFromMemory } from './skips-queue.ts'
 
 export type BotOptions = Omit<
   RunnerOptions,

@@ -1,7 +1,7 @@
 // Rewrites the dialects of Markdown, and reStructuredText's directives, as plain Markdown. A box keeps its label, and a tab becomes a heading.
 
 import { capitalized } from '../format/text.ts'
-import { wordSet } from '../values/scan/chat-words.ts'
+import { wordSet } from '../values/scan/words-beside.ts'
 import { convert } from './convert.ts'
 import { includedText } from './markup.ts'
 import { BOX_KINDS, closesFence, FENCE, indentOf, LIST_ITEM, outdent, TAB_HEADING } from './paragraphs.ts'

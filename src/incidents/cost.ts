@@ -22,8 +22,8 @@ import type { Ms, SloRow } from '../store/schema.ts'
 import type { Period } from '../values/budget-period.ts'
 import { DAY_MS } from '../values/time.ts'
 import { isoText } from '../values/time-text.ts'
+import { objectiveOf } from './budget-of.ts'
 import { noShareText, seenCostOf } from './seen-cost.ts'
-import { objectiveOf } from './unsaved.ts'
 
 /** What one review's incidents on one SLO cost in one window. Every amount is in seconds. */
 export interface Cost {

@@ -41,15 +41,15 @@ import { findName, nameKey } from '../values/slo-names.ts'
 import { DAY_MS, readRange, readTimeOption } from '../values/time.ts'
 import { timeText } from '../values/time-text.ts'
 import { valuesIn } from '../values/values.ts'
-import { correctedPhases, exactPhases, keepingEnd, NEW_VALUES, timesIn } from './correct.ts'
+import { correctedPhases, exactPhases, keepingEnd, NEW_VALUES, timesIn } from './corrected-phases.ts'
 import { fieldOptions, givenFields, INCIDENT_FIELDS, REVIEW_FIELDS } from './fields.ts'
+import { revise, saveRevision } from './figure-edits.ts'
 import { findIncident, findReview, NTH, refOf, WHICH, whichIncident } from './find.ts'
 import { readDetection, utcText } from './instants.ts'
 import { affectedBy } from './log/affected.ts'
 import { wholeNote } from './options.ts'
 import { withNextQuestion } from './paste/next-question.ts'
 import { incidentReceipt } from './receipt.ts'
-import { revise, saveRevision } from './revise.ts'
 
 const OPTIONS = {
   ...WHICH,

@@ -16,11 +16,11 @@ import { reasonKind } from '../slos/decision.ts'
 import { phasesAsMeasured } from '../slos/measured/size.ts'
 import { sloName } from '../slos/options.ts'
 import type { Incident } from '../store/record.ts'
-import { exactPhases } from './correct.ts'
+import { exactPhases } from './corrected-phases.ts'
 import { revisionReceipt } from './edit.ts'
 import { exclusionEffect, NO } from './exclusion-effect.ts'
+import { revise } from './figure-edits.ts'
 import { findIncident, refOf, WHICH, type Which } from './find.ts'
-import { revise } from './revise.ts'
 
 const INCIDENT = { ...WHICH.incident, about: 'Such as 3, or "3, 4"' }
 const NAME = optional(sloName, 'Which SLO')

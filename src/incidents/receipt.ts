@@ -23,13 +23,13 @@ import { promiseText } from '../slos/definition.ts'
 import type { Edit, Figures, Incident } from '../store/record.ts'
 import { TEXT_FIELDS } from '../store/schema.ts'
 import { nameAtHome } from '../values/slo-names.ts'
+import { loadBudgetOf } from './budget-of.ts'
 import { sameButton, sharingButtons } from './buttons.ts'
 import { closedGateText } from './closed-gate.ts'
 import { costText, loadCosts } from './cost.ts'
 import { INCIDENT_FIELDS } from './fields.ts'
 import { hasSameFigures } from './log/known.ts'
 import { rivalButtons, WHICH_RIVAL } from './rivals.ts'
-import { loadBudgetOf } from './unsaved.ts'
 
 export const incidentAnswer = incidentFields.extend({
   type: z.literal('incident'),

@@ -23,12 +23,12 @@ import {
 import { editsOf, receipt, type Turn } from '../record/receipt.ts'
 import { changed } from '../record/rows.ts'
 import type { Edit, Incident } from '../store/record.ts'
-import { exactPhases, phaseIndex } from './correct.ts'
+import { exactPhases, phaseIndex } from './corrected-phases.ts'
 import { revisionReceipt } from './edit.ts'
+import { revise, revisionSummary, saveRevision } from './figure-edits.ts'
 import { candidatesFor, findIncident, incidentsNamed, NTH, WHICH, whichIncident } from './find.ts'
 import { freeText } from './options.ts'
 import { droppedPostmortems, movedPostmortems } from './postmortem/along.ts'
-import { revise, revisionSummary, saveRevision } from './revise.ts'
 
 /** Drops the lines that were written here. Another channel's stay with that channel. */
 const droppedLines = ({ lines }: SeenReview, reader: Reader): Edit[] =>

@@ -25,10 +25,10 @@ import { words } from '../slos/options.ts'
 import type { Edit, Figures, Incident, Phase, Suggestion, TimedPhase } from '../store/record.ts'
 import { yesOrNo } from '../values/choice.ts'
 import { changeCall } from './buttons.ts'
-import { exactPhases } from './correct.ts'
+import { exactPhases } from './corrected-phases.ts'
 import { revisionReceipt } from './edit.ts'
+import { revise, saveRevision } from './figure-edits.ts'
 import { timeBeside } from './instants.ts'
-import { revise, saveRevision } from './revise.ts'
 
 const answerCall = ({ id }: Suggestion, update: 'yes' | 'no'): Call =>
   sloCall('answer-suggestion', { suggestion: id, update })

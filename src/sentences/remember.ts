@@ -10,10 +10,10 @@ import type { Refusal } from '../core/refusal.ts'
 import type { Reply } from '../core/reply.ts'
 import type { Thread } from '../core/thread.ts'
 import type { Candidate } from '../core/typed/candidate.ts'
+import { withoutText } from './intents/recalculate.ts'
 import { triesTarget } from './last-sum.ts'
 import { questionOf } from './numbers/recall.ts'
 import { markMissingLength } from './numbers/untold.ts'
-import { withoutText } from './readers/recalculate.ts'
 import { knownIn } from './sums/thread.ts'
 
 /** "And last month?" asks one of these again. */

@@ -2,8 +2,8 @@
 
 import type { Message } from '../core/read/message.ts'
 import { Refusal } from '../core/refusal.ts'
-import { wordSet } from '../values/scan/chat-words.ts'
 import { words } from '../values/scan/words.ts'
+import { wordSet } from '../values/scan/words-beside.ts'
 import type { Scene } from './message.ts'
 import { chanceOf, type LedgerWant } from './models/ledger.ts'
 import { surelyMeans } from './models/review.ts'

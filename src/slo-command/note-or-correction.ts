@@ -2,7 +2,7 @@
 
 import type { Call } from '../core/call.ts'
 import { quoted, Refusal, unlessRefused } from '../core/refusal.ts'
-import { wordSet } from '../values/scan/chat-words.ts'
+import { wordSet } from '../values/scan/words-beside.ts'
 
 /** People put these before a correction. Any other word begins a note. */
 const LEAD_INS = wordSet('it was actually only really sorry')

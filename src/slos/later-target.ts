@@ -7,9 +7,9 @@ import type { SloRow } from '../store/schema.ts'
 import { clockOf } from '../values/asker-zone.ts'
 import { dateText, daysMeant, todayOf } from '../values/day.ts'
 import { dueDaysMeant } from '../values/due-day.ts'
-import { wordSet } from '../values/scan/chat-words.ts'
 import { scan } from '../values/scan/scan.ts'
 import { words } from '../values/scan/words.ts'
+import { wordSet } from '../values/scan/words-beside.ts'
 import { SET_EXAMPLE } from './choose.ts'
 
 const BEGINS = wordSet('from starting beginning effective as of on in')

@@ -7,9 +7,9 @@ import type { ValueKind } from '../core/option.ts'
 import { quoted, Refusal } from '../core/refusal.ts'
 import { type Button, compact } from '../core/reply.ts'
 import type { PolicyRow } from '../store/schema.ts'
-import { wordSet } from '../values/scan/chat-words.ts'
 import { scan } from '../values/scan/scan.ts'
 import { words } from '../values/scan/words.ts'
+import { wordSet } from '../values/scan/words-beside.ts'
 
 export const policyAnswer = z.strictObject({
   type: z.literal('slo-policy'),

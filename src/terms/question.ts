@@ -1,8 +1,8 @@
 // Takes a search query apart: the aspect that it asks for, and the words that say what it's about.
 
 import { cacheRecent } from '../runtime/recent.ts'
-import { wordSet } from '../values/scan/chat-words.ts'
 import { isStop, stem, words } from '../values/scan/words.ts'
+import { wordSet } from '../values/scan/words-beside.ts'
 import { type AspectName, cueIn } from './aspects.ts'
 
 export interface TermQuestion {

@@ -1,8 +1,8 @@
 // Reads what a message asks of which real systems: what they are, the thread's last question again, or something in its own words.
 
 import { cachePerObject } from '../runtime/recent.ts'
-import { wordSet } from '../values/scan/chat-words.ts'
 import { words } from '../values/scan/words.ts'
+import { wordSet } from '../values/scan/words-beside.ts'
 import { isFraming } from './asked-name.ts'
 import type { AspectName } from './aspects.ts'
 import type { Inquiry, ShownEntries } from './candidates.ts'

@@ -1,6 +1,6 @@
 // Tells which real systems a question is about, in its thread, and whether a passage is about another one.
 
-import { wordSet } from '../values/scan/chat-words.ts'
+import { wordSet } from '../values/scan/words-beside.ts'
 import type { Inquiry, ShownEntries } from './candidates.ts'
 import { isSystem, type System, unmarkedText } from './content/entry.ts'
 import type { Library } from './library.ts'

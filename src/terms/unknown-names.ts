@@ -1,7 +1,7 @@
 // Finds the names that no entry speaks of, such as a database that the library doesn't know, also if they're typed in lower case.
 
 import type { AnswerIndex } from '../core/services/library.ts'
-import { wordSet } from '../values/scan/chat-words.ts'
+import { wordSet } from '../values/scan/words-beside.ts'
 import type { Concept, System } from './content/entry.ts'
 import { lookAlikesOf } from './names.ts'
 import { stemsOf } from './question.ts'

@@ -10,7 +10,7 @@ import { monthOf, todayOf } from './day.ts'
 import { ALSO_NAMES, lastDayIn, NONE } from './due-day.ts'
 import { leadingPerson } from './leading.ts'
 import { isCommonWord, withoutValues } from './outage/vocabulary.ts'
-import { wordSet, wordsOf } from './scan/chat-words.ts'
+import { wordSet, wordsOf } from './scan/words-beside.ts'
 import { nameKey } from './slo-names.ts'
 
 export interface Action {

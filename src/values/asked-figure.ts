@@ -3,7 +3,7 @@
 // Every word has to be known. Any other may be what the question is really about, as in "how do we improve uptime?".
 
 import type { Call } from '../core/call.ts'
-import { wordSet } from './scan/chat-words.ts'
+import { wordSet } from './scan/words-beside.ts'
 
 export type AskedFigure = (typeof FIGURES)[number][0]
 

@@ -1,7 +1,7 @@
 // Tidies what was copied out of a chat window: puts each name on one line with its time, and drops reactions, counts of replies and
 // the like.
 
-import { wordSet, wordsOf } from './scan/chat-words.ts'
+import { wordSet, wordsOf } from './scan/words-beside.ts'
 import { dayIn, stampsIn } from './timeline/stamps.ts'
 
 /** What a thread's pane shows instead of a time. */

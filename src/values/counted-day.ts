@@ -1,8 +1,8 @@
 // Reads a day that is counted from another: "2 days before 20 Jan", "in 5 business days", "the first Monday in February".
 
 import { daysMeant } from './day.ts'
-import { wordSet } from './scan/chat-words.ts'
 import { numberOf } from './scan/numbers.ts'
+import { wordSet } from './scan/words-beside.ts'
 
 type Day = Temporal.PlainDate
 

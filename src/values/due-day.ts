@@ -5,9 +5,9 @@ import type { Clock } from '../core/read/values.ts'
 import { quoted, Refusal } from '../core/refusal.ts'
 import { countedDays, weekdayNamed } from './counted-day.ts'
 import { daysMeant, todayOf, weekdayText, whichDay } from './day.ts'
-import { wordSet, wordsOf } from './scan/chat-words.ts'
 import { namedDaysIn } from './scan/named-days.ts'
 import { TIME, ZONE } from './scan/times.ts'
+import { wordSet, wordsOf } from './scan/words-beside.ts'
 import { ANY_TIME, localOf } from './time.ts'
 
 /** In words: "deadline is the end of next week". */

@@ -4,10 +4,10 @@
 import type { AmountInText, Quantity, ScannedValue } from '../core/read/values.ts'
 import { add, compare, div, mul, neg, ONE, type Ratio, ratio } from '../math/rational.ts'
 import { cacheRecent } from '../runtime/recent.ts'
+import { scanFully } from './scan/full-scan.ts'
 import { UNIT, unitOf } from './scan/lengths.ts'
 import { NUMBER, readNumber } from './scan/numbers.ts'
 import { matchesOf } from './scan/patterns.ts'
-import { scanFully } from './scan/respell.ts'
 
 /** All quantities of a text, in order. None overlaps another. */
 export const quantitiesIn = cacheRecent(parseQuantities, 32)

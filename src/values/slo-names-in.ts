@@ -3,8 +3,8 @@
 import type { TextRange } from '../core/read/values.ts'
 import { neighboursOf, standsAsName } from './outage/name-place.ts'
 import { isCommonWord } from './outage/vocabulary.ts'
-import { wordSet } from './scan/chat-words.ts'
 import { isStop } from './scan/words.ts'
+import { wordSet } from './scan/words-beside.ts'
 import { findName, mentionsIn, nameKey, type SloName } from './slo-names.ts'
 
 /** People ask Nines for things in these words. Any other name means its SLO wherever it stands. */

@@ -2,9 +2,9 @@
 
 import type { TextRange } from '../core/read/values.ts'
 import { MONTHS } from './day.ts'
-import { findMentions } from './mentions.ts'
 import { qualifiedPeriodIn } from './period-part.ts'
 import { AND, splitSpan, UNTIL } from './span.ts'
+import { findMentions } from './stated-values.ts'
 
 type Found = TextRange & { readonly period: string }
 

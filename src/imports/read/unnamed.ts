@@ -1,9 +1,9 @@
 // Gives a role to columns whose names aren't known, if their cells show that they hold services, shares or states.
 
 import type { SloRow } from '../../store/schema.ts'
-import { findMentions } from '../../values/mentions.ts'
 import { words } from '../../values/scan/words.ts'
 import { nameKey } from '../../values/slo-names.ts'
+import { findMentions } from '../../values/stated-values.ts'
 import { readShare } from '../../values/table/cells.ts'
 import type { Column, ColumnRole } from '../../values/table/columns.ts'
 import type { Table } from '../../values/table/table.ts'

@@ -10,11 +10,11 @@ import { isFailing } from '../../record/size.ts'
 import { sizedByPrometheus } from '../../slos/measured/size.ts'
 import type { Edit, Figures, Origin, Review, RowKind } from '../../store/record.ts'
 import { HOUR_MS } from '../../values/time.ts'
+import { countsAfter, revise } from '../figure-edits.ts'
 import { addedLine } from '../lines/save.ts'
 import { onRivals } from '../log/affected.ts'
 import { findSame } from '../log/known.ts'
 import { type Destination, reviewFor } from '../log/review-for.ts'
-import { countsAfter, revise } from '../revise.ts'
 import type { Finding, FoundLine, NewOutage, OtherFigures, Trouble } from './finding.ts'
 
 interface Saving {

@@ -14,7 +14,7 @@ import { yesOrNo } from '../../values/choice.ts'
 import { readImpact, readOutages } from '../../values/outage/options.ts'
 import { groupedByIncident } from '../../values/outage/phases.ts'
 import { badWhen } from '../../values/outage/report.ts'
-import { readPhaseList } from '../correct.ts'
+import { readPhaseList } from '../corrected-phases.ts'
 import { fieldOptions, givenFields, INCIDENT_FIELDS } from '../fields.ts'
 import { wholeNote } from '../options.ts'
 

@@ -19,7 +19,7 @@ import { meansNow, meansRunning, namesPhase } from '../../values/review/words.ts
 import { targetKind } from '../../values/target.ts'
 import { DAY_MS, HOUR_MS, localOf } from '../../values/time.ts'
 import { failedCount } from '../../values/traffic.ts'
-import { correctedPhases, NEW_VALUES, phaseIndex, readPhaseList, retimed } from '../correct.ts'
+import { correctedPhases, NEW_VALUES, phaseIndex, readPhaseList, retimed } from '../corrected-phases.ts'
 import { NTH, WHICH } from '../find.ts'
 import { readDetection, readInstant, utcText } from '../instants.ts'
 import { freeText, oneOf } from '../options.ts'

@@ -9,8 +9,8 @@ import { periodFor } from '../../slos/periods.ts'
 import type { Incident, Objective } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { isoText } from '../../values/time-text.ts'
+import { loadBudgetOf, objectiveOf } from '../budget-of.ts'
 import { type Cost, loadCosts } from '../cost.ts'
-import { loadBudgetOf, objectiveOf } from '../unsaved.ts'
 
 /** An SLO, saved or not, with the incidents on it that were asked about. */
 export interface Subject {

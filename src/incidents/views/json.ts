@@ -4,10 +4,10 @@ import { z } from 'zod'
 import { incidentFields, incidentJson, serviceOf } from '../../record/describe.ts'
 import { balanceFields, balanceJson } from '../../slos/budget-json.ts'
 import { isoText } from '../../values/time-text.ts'
+import { loadBudgetOf } from '../budget-of.ts'
 import { costFields, costJson } from '../cost.ts'
 import { lineFields, linesJson } from '../lines/json.ts'
 import { PARTS, type Part } from '../parts.ts'
-import { loadBudgetOf } from '../unsaved.ts'
 import { gapsOf, type View } from './view.ts'
 
 export const reviewedFields = incidentFields.extend({ detected: z.string().optional() })

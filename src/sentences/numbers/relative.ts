@@ -2,8 +2,8 @@
 
 import { type Facts, omitUndefined, type Question } from '../../core/read/question.ts'
 import type { Clock, ScannedValue } from '../../core/read/values.ts'
+import { scanFully } from '../../values/scan/full-scan.ts'
 import { secondsOf, UNIT } from '../../values/scan/lengths.ts'
-import { scanFully } from '../../values/scan/respell.ts'
 import { pointedAt } from '../sums/follow-up.ts'
 import { joinsIn } from '../sums/joins.ts'
 import { knownIn } from '../sums/thread.ts'

@@ -7,7 +7,7 @@ import { openReader, withSharedReviews } from '../../record/reader.ts'
 import { readActionName } from '../../values/review/action-name.ts'
 import { findName } from '../../values/slo-names.ts'
 import type { Scene } from '../message.ts'
-import { listPointerIn } from '../record/meant-incident.ts'
+import { listPointerIn } from '../record-questions/meant-incident.ts'
 import { hedges, namesOtherThing, pointsAtAction, type Strength } from './action-changes.ts'
 
 interface Named {

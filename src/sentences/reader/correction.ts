@@ -3,7 +3,7 @@
 import { sloCall } from '../../core/call.ts'
 import { unlessRefused } from '../../core/refusal.ts'
 import { hasAnyOf } from '../../documents/terms.ts'
-import { correctedPhases, type NewValues } from '../../incidents/correct.ts'
+import { correctedPhases, type NewValues } from '../../incidents/corrected-phases.ts'
 import { readInstant, utcText } from '../../incidents/instants.ts'
 import { checkTimes, endOf } from '../../record/phases.ts'
 import { EVERYTHING, isExact, isRunning, lengthOf, sizeOf, startOf } from '../../record/size.ts'

@@ -3,7 +3,7 @@
 import type { Clock } from '../../core/read/values.ts'
 import { unlessRefused } from '../../core/refusal.ts'
 import { hasAnyOf } from '../../documents/terms.ts'
-import { retimed } from '../../incidents/correct.ts'
+import { retimed } from '../../incidents/corrected-phases.ts'
 import type { NewOutage } from '../../incidents/findings/finding.ts'
 import type { Affected } from '../../incidents/log/affected.ts'
 import { figuresOf } from '../../incidents/log/given.ts'

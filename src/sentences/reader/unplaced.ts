@@ -2,7 +2,7 @@
 
 import type { Clock, ScannedValue } from '../../core/read/values.ts'
 import { unlessRefused } from '../../core/refusal.ts'
-import { readPhaseList } from '../../incidents/correct.ts'
+import { readPhaseList } from '../../incidents/corrected-phases.ts'
 import { readInstant } from '../../incidents/instants.ts'
 import { endOf } from '../../record/phases.ts'
 import { isRunning, lengthOf, sizeOf, startOf } from '../../record/size.ts'

@@ -6,10 +6,10 @@ import type { Message } from '../../core/read/message.ts'
 import type { ScannedValue } from '../../core/read/values.ts'
 import type { LastResult, Thread } from '../../core/thread.ts'
 import { parseQuestion } from '../../terms/question.ts'
-import { isLetter } from '../../values/scan/chat-words.ts'
 import { exact } from '../../values/scan/numbers.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { words } from '../../values/scan/words.ts'
+import { isLetter } from '../../values/scan/words-beside.ts'
 import { isReview } from '../thread.ts'
 
 /** A longer message tells a story of its own. */

@@ -14,7 +14,7 @@ import { overlapInTime } from '../../values/outage/report.ts'
 import { lengthText } from '../../values/time.ts'
 import { valuesIn } from '../../values/values.ts'
 import type { Rule } from '../intent.ts'
-import { inDoubt } from '../readers/ask-back.ts'
+import { inDoubt } from '../intents/ask-back.ts'
 import { offer } from '../sums/ask-back.ts'
 import {
   askAboutMaintenance,

@@ -8,10 +8,10 @@ import { questionCandidate } from '../../core/typed/candidate.ts'
 import { words } from '../../values/scan/words.ts'
 import { takeSpots } from '../../values/take-values.ts'
 import type { Rule } from '../intent.ts'
-import { isOurs } from '../readers/budget-question.ts'
-import { CERTAIN } from '../readers/guesses.ts'
-import { withoutText } from '../readers/recalculate.ts'
-import { routesIn } from '../readers/subcommands.ts'
+import { isOurs } from '../intents/budget-question.ts'
+import { CERTAIN } from '../intents/guesses.ts'
+import { withoutText } from '../intents/recalculate.ts'
+import { routesIn } from '../intents/subcommands.ts'
 
 /** The objectives that aren't an SLO, each with its calculator. There it's the option of the same name. */
 const OBJECTIVES = [

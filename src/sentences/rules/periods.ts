@@ -16,7 +16,7 @@ import { lengthText } from '../../values/time.ts'
 import { isTimed } from '../../values/values.ts'
 import { endingAt } from '../../values/window.ts'
 import type { Rule } from '../intent.ts'
-import { isRemark, overWindow } from '../readers/window.ts'
+import { isRemark, overWindow } from '../intents/window.ts'
 import { askForWindow, restsOnWindow } from '../sums/ask-back.ts'
 import { wordsAround } from '../sums/parts.ts'
 

@@ -5,7 +5,7 @@
 import type { ReaderContext } from '../../core/context.ts'
 import type { Message } from '../../core/read/message.ts'
 import { cachePerObject } from '../../runtime/recent.ts'
-import { wordSet } from '../../values/scan/chat-words.ts'
+import { wordSet } from '../../values/scan/words-beside.ts'
 import { PHRASES } from './phrases.ts'
 import { SLOTS, type SlotName } from './slots.ts'
 

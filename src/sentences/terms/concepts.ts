@@ -7,7 +7,7 @@ import { answerCall } from '../../core/replies/calls.ts'
 import { findAnswer, likelyEntries, namesNumber, toldIn } from '../../terms/answer.ts'
 import { parseQuestion } from '../../terms/question.ts'
 import type { Intent, Rule } from '../intent.ts'
-import { ownSentence, routesIn } from '../readers/subcommands.ts'
+import { ownSentence, routesIn } from '../intents/subcommands.ts'
 import { isOwnState } from '../rules/weak-guess.ts'
 
 export const LONGEST = 300

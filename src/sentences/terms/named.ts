@@ -13,7 +13,7 @@ import { parseQuestion } from '../../terms/question.ts'
 import { findSystemAnswer } from '../../terms/system-answer.ts'
 import { chooseWording } from '../../terms/wording.ts'
 import { isStop, words } from '../../values/scan/words.ts'
-import { asksWhatToDo } from '../readers/guesses.ts'
+import { asksWhatToDo } from '../intents/guesses.ts'
 import { CLEARLY_TERM, isOwnState, isWithTime, TALK } from '../rules/weak-guess.ts'
 import { isLookUp } from '../sources/library.ts'
 

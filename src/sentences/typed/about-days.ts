@@ -1,7 +1,7 @@
 // Tells a question about some days from a calculation, although both begin with the name of a command.
 
-import { findMentions } from '../../values/mentions.ts'
 import { spanIn } from '../../values/span-in-sentence.ts'
+import { findMentions } from '../../values/stated-values.ts'
 import { LONGEST_SENTENCE } from '../analyse.ts'
 import { LEAVES_OUT } from '../rules/deciding-words.ts'
 

@@ -6,8 +6,8 @@ import { Refusal } from '../../core/refusal.ts'
 import { confirmingWrite } from '../../core/run/typed-command.ts'
 import type { Candidate } from '../../core/typed/candidate.ts'
 import { doubtText } from '../../values/outage/report.ts'
-import { wordSet } from '../../values/scan/chat-words.ts'
 import { words } from '../../values/scan/words.ts'
+import { wordSet } from '../../values/scan/words-beside.ts'
 import { namesDay, valuesIn } from '../../values/values.ts'
 
 const LIMITS = wordSet('from until till starting after before')

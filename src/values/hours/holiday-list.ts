@@ -2,9 +2,9 @@
 
 import { quoted, Refusal } from '../../core/refusal.ts'
 import { DAYS } from '../day.ts'
-import { wordSet } from '../scan/chat-words.ts'
 import { MONTH, WEEKDAY } from '../scan/times.ts'
 import { words } from '../scan/words.ts'
+import { wordSet } from '../scan/words-beside.ts'
 
 export const HOLIDAYS_EXAMPLE = '/slo set portal 99.5 holidays="2027-05-06, 2027-05-17" zone=UTC'
 

@@ -1,7 +1,7 @@
 // Tells from the words of a report whether the whole service was down. Errors and timeouts don't say how many were hit.
 
-import { wordSet } from '../scan/chat-words.ts'
 import { words } from '../scan/words.ts'
+import { wordSet } from '../scan/words-beside.ts'
 import { nameKey } from '../slo-names.ts'
 import { sloNamesIn } from '../slo-names-in.ts'
 import { replaceRange } from '../spots.ts'

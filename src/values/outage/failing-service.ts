@@ -1,8 +1,8 @@
 // Finds the service that a report says has failed, by where its name stands: "the billing service returned 500s", "a billing outage".
 
-import { wordSet } from '../scan/chat-words.ts'
 import { matchesOf } from '../scan/patterns.ts'
 import { isStop } from '../scan/words.ts'
+import { wordSet } from '../scan/words-beside.ts'
 import { isSaidToBeDown, isSaidToFail, looksLikeAdjective, type Neighbours, neighboursOf } from './name-place.ts'
 import { isCommonWord, mayNameService } from './vocabulary.ts'
 

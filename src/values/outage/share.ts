@@ -2,8 +2,8 @@
 
 import { quoted, Refusal } from '../../core/refusal.ts'
 import { fractionOf } from '../../math/fraction.ts'
+import { scanFully } from '../scan/full-scan.ts'
 import { exact } from '../scan/numbers.ts'
-import { scanFully } from '../scan/respell.ts'
 
 export const GOOD =
   /\b(?:succe\w+|ok|okay|fine|good|healthy|worked|working|unaffected|survived|stayed up|(?:got|went|came|made it|getting|going) (?:through|thru))\b/i

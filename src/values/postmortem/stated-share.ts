@@ -2,9 +2,9 @@
 
 import type { OutageChange } from '../../core/read/outage.ts'
 import type { Clock } from '../../core/read/values.ts'
-import { findMentions, isStatedShare, type Mention, percentHit } from '../mentions.ts'
 import { readReport } from '../outage/report.ts'
 import { EVERYBODY } from '../outage/share.ts'
+import { findMentions, isStatedShare, type Mention, percentHit } from '../stated-values.ts'
 
 export type Share = Pick<OutageChange, 'percent' | 'of'>
 

@@ -2,8 +2,8 @@
 
 import { mentionsIn, withoutMentions } from '../../format/mentions.ts'
 import { keywords } from '../keywords.ts'
-import { wordSet } from '../scan/chat-words.ts'
 import { words } from '../scan/words.ts'
+import { wordSet } from '../scan/words-beside.ts'
 import { ORDINALS } from './line-name.ts'
 
 export interface ActionName {

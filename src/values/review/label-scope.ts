@@ -3,8 +3,8 @@
 import { hasMention } from '../../format/mentions.ts'
 import { isDayAndNoName } from '../due-day.ts'
 import { pointerIn } from '../pointer.ts'
-import { wordSet } from '../scan/chat-words.ts'
 import { words } from '../scan/words.ts'
+import { wordSet } from '../scan/words-beside.ts'
 import type { LineToKeep } from './line-to-keep.ts'
 
 const INCIDENTS = wordSet('incident outage postmortem')

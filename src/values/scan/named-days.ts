@@ -2,10 +2,10 @@
 
 import type { TextRange } from '../../core/read/values.ts'
 import { quoted } from '../../core/refusal.ts'
-import { wordSet, wordsAfter, wordsBefore } from './chat-words.ts'
+import { OTHER_DAY } from './full-scan.ts'
 import { matchesOf } from './patterns.ts'
-import { OTHER_DAY } from './respell.ts'
 import { DAY, WEEKDAY } from './times.ts'
+import { wordSet, wordsAfter, wordsBefore } from './words-beside.ts'
 
 const BEFORE_WEEKDAY = wordSet('good easter whit pentecost maundy holy palm ash shrove black cyber giving thanksgiving')
 /** "The Friday after Thanksgiving" */

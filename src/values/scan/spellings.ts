@@ -4,13 +4,13 @@
 
 import { inFigures, MERIDIEM, SPOKEN_TIME, WITHOUT_COLON } from '../clock-time.ts'
 import { overlap, replaceRange } from '../spots.ts'
-import { endsNumber, wordsAfter } from './chat-words.ts'
+import type { Respelling } from './full-scan.ts'
 import { UNIT } from './lengths.ts'
 import { DAY_PART, hasSpokenWord, looseTimesIn, OPAQUE, withDaysMasked } from './loose-times.ts'
 import { NUMBER, numberOf, WORDS } from './numbers.ts'
 import { matchesOf } from './patterns.ts'
-import type { Respelling } from './respell.ts'
 import { MONTH, WEEKDAY } from './times.ts'
+import { endsNumber, wordsAfter } from './words-beside.ts'
 
 export type Rewrite = readonly [pattern: RegExp, spell: (...match: string[]) => string]
 export const rule = (source: string, spell: Rewrite[1]): Rewrite => [new RegExp(source, 'gi'), spell]

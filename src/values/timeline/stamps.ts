@@ -1,10 +1,10 @@
 // Finds the timestamps of a timeline's line, and the dates and zones that its headings state once for all lines.
 
 import { TIME } from '../clock-time.ts'
-import { wordSet, wordsOf } from '../scan/chat-words.ts'
+import { FULL_DATE } from '../scan/full-scan.ts'
 import { matchesOf } from '../scan/patterns.ts'
-import { FULL_DATE } from '../scan/respell.ts'
 import { MONTH, WEEKDAY, YEAR_IN_WORDS } from '../scan/times.ts'
+import { wordSet, wordsOf } from '../scan/words-beside.ts'
 import {
   ABBREVIATION,
   IANA_NAME,

@@ -1,8 +1,8 @@
 // The milestones of an incident, the words that name them, and the patterns that find their times.
 
 import { TIME, WITHOUT_COLON } from '../../../values/clock-time.ts'
+import { OTHER_DAY } from '../../../values/scan/full-scan.ts'
 import { matchesOf } from '../../../values/scan/patterns.ts'
-import { OTHER_DAY } from '../../../values/scan/respell.ts'
 import { DAY as SCANNED_DAY } from '../../../values/scan/times.ts'
 import { ZONE_NAME } from '../../../values/time-zones.ts'
 

@@ -2,8 +2,8 @@
 
 import { type Call, homeCall, sloCall } from '../../core/call.ts'
 import { hasAnyOf } from '../../documents/terms.ts'
-import { wordSet } from '../../values/scan/chat-words.ts'
 import { words } from '../../values/scan/words.ts'
+import { wordSet } from '../../values/scan/words-beside.ts'
 import { valuesIn } from '../../values/values.ts'
 import { type Intent, proposerOf } from '../intent.ts'
 import type { Scene } from '../message.ts'

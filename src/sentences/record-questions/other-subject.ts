@@ -3,7 +3,7 @@
 import { type Message, NAME } from '../../core/read/message.ts'
 import { keywords } from '../../values/keywords.ts'
 import { isCommonWord, withoutValues } from '../../values/outage/vocabulary.ts'
-import { wordSet } from '../../values/scan/chat-words.ts'
+import { wordSet } from '../../values/scan/words-beside.ts'
 import { COMPONENT } from '../../values/timeline/words.ts'
 import type { Scene } from '../message.ts'
 

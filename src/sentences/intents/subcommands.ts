@@ -15,7 +15,7 @@ import { missingOf, takeSpots } from '../../values/take-values.ts'
 import { type RefinedCall, refineQuiz } from '../quiz/call.ts'
 import { verdictCall } from '../sums/question.ts'
 import { type RoutedSubcommand, route } from './route.ts'
-import { checkUnplacedValues } from './unplaced.ts'
+import { checkUnplacedValues } from './unused-numbers.ts'
 
 /** No figure is a reason, so it isn't worth asking for more numbers. */
 export const ASKS_WHY = /\b(?:why|how come)\b(?!.*\b(?:page|alert|fire))/i
