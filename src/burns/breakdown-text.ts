@@ -9,12 +9,12 @@ import { capitalized, listText } from '../format/text.ts'
 import { MOST_VALUES, PROCESS_LABELS } from '../prometheus/breakdown/changes.ts'
 import { SERIES_MARK } from '../prometheus/series.ts'
 import { lengthText } from '../record/describe.ts'
+import { MINUTE_MS } from '../values/time.ts'
 
 const MOST_CHANGE_SENTENCES = 3
 const MOST_NAMED = 2
 /** A label value can have 70 characters, and the table has to fit into one message with its mark. */
 const MOST_ROWS = 12
-const MINUTE_MS = 60_000
 
 const shareOf = ({ bad, total }: Counts): string => percentText(total > 0 ? Math.max(0, bad) / total : 0)
 

@@ -2,6 +2,7 @@
 
 import type { Counts, Minute, Step, TimeSpan } from '../core/services/prometheus.ts'
 import type { Ms } from '../store/schema.ts'
+import { MINUTE_MS } from '../values/time.ts'
 import { overlapOf, sumOf } from './steps.ts'
 
 export interface Burn extends TimeSpan, Counts {
@@ -11,7 +12,6 @@ export interface Burn extends TimeSpan, Counts {
   readonly isResumed: boolean
 }
 
-const MINUTE_MS = 60_000
 const FAST = { bad: 5, rate: 10 }
 /** The rate is a little under 6, so that none which is shown as 6 gets a yes. */
 export const HOLDING = { bad: 5, rate: 5.95 }

@@ -6,14 +6,13 @@
 import { LRUCache } from 'lru-cache'
 import type { Objective, Step, TimeSpan } from '../core/services/prometheus.ts'
 import type { Ms } from '../store/schema.ts'
-import { DAY_MS, HOUR_MS } from '../values/time.ts'
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '../values/time.ts'
 import { type Burn, findBurns, isSlowBurn } from './burns.ts'
 import { type Chunks, FRESH_MS, floorTo, spansOf } from './chunks.ts'
 import { type Indicator, STEP_MS } from './indicator.ts'
 import type { CounterIndicator, Recount } from './recount.ts'
 import { overlapOf, readSteps, settledAt } from './steps.ts'
 
-const MINUTE_MS = 60_000
 /** With its margins, that's 150,000 samples of 2,000 series that are scraped every 15 seconds. */
 const BLOCK_MS = 3 * STEP_MS
 /** The limit is for each day, so that a day has the same figures in every period. */

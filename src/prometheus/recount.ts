@@ -2,12 +2,11 @@
 
 import type { Counts, Minute, TimeSpan } from '../core/services/prometheus.ts'
 import type { Ms } from '../store/schema.ts'
+import { MINUTE_MS } from '../values/time.ts'
 import { type Client, NoData, TooLarge } from './client.ts'
 import { type Counter, countersOf, mostAtFirstOf, scrapeIntervalOf } from './counters.ts'
 import { type Indicator, isBucket, STEP_MS } from './indicator.ts'
 import { MARGIN_MS, readSamples, type Samples } from './samples.ts'
-
-const MINUTE_MS = 60_000
 
 export type CounterIndicator = Extract<Indicator, { total: string }>
 

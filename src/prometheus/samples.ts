@@ -3,11 +3,11 @@
 import type { TimeSpan } from '../core/services/prometheus.ts'
 import { countText } from '../format/numbers.ts'
 import type { Ms } from '../store/schema.ts'
+import { MINUTE_MS } from '../values/time.ts'
 import { inEverySpelling } from './buckets.ts'
 import { type Client, type Series, TooLarge } from './client.ts'
 import { isBucket } from './indicator.ts'
 
-const MINUTE_MS = 60_000
 /** Prometheus advises against scraping less often than every two minutes, so this much has a sample of each series. */
 export const MARGIN_MS = 2 * MINUTE_MS
 /** A longer span is counted first, so that no answer is downloaded only to be too large. */

@@ -11,6 +11,7 @@ import { dateText, dayOf, namesYear, readDay, todayOf, weekdayNear, withYearNear
 import { exact } from './scan/numbers.ts'
 import { isLocal, readZone, seasonOf } from './time-zones.ts'
 
+export const MINUTE_MS = 60_000
 export const HOUR_MS = 3_600_000
 export const DAY_MS = 24 * HOUR_MS
 const EXAMPLE = '/budget 99.9 28d 14:02-14:49 UTC'

@@ -9,10 +9,10 @@ import { noonOf } from '../../record/phases.ts'
 import { EVERYTHING, isFailing, NOTHING, shareRatio } from '../../record/size.ts'
 import type { Figures, Fraction, Phase, Range, Share, TimedPhase, UntimedPhase } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
-import { dateOf, localOf } from '../../values/time.ts'
+import { dateOf, localOf, MINUTE_MS } from '../../values/time.ts'
 import type { Figures as TalkFigures, TalkOutage, TalkPhase } from './reading/items.ts'
 import { isGuessed, isToldByLength } from './reading/seen.ts'
-import { MINUTE_MS, WIDE_END_MS } from './reading/told-phase.ts'
+import { WIDE_END_MS } from './reading/told-phase.ts'
 
 /** A member's words count as stating a value, even if only the model can read them. */
 const isGiven = (phase: TalkPhase, value: 'from' | 'seconds' | 'percent'): boolean =>

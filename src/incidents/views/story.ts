@@ -11,13 +11,11 @@ import { EVERYTHING, isRunning, lengthOf, sizeOf, startOf } from '../../record/s
 import type { Incident, Line, Phase, TimedPhase } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { CAUSES, lineTitle } from '../../values/review/kinds.ts'
-import { HOUR_MS, localOf } from '../../values/time.ts'
+import { HOUR_MS, localOf, MINUTE_MS } from '../../values/time.ts'
 import { clockText } from '../../values/time-text.ts'
 import { type Cost, costText } from '../cost.ts'
 import { timeBeside } from '../instants.ts'
 import { hasExactEnd, hasExactStart, linesOf, type View } from './view.ts'
-
-const MINUTE_MS = 60_000
 
 /** Up to three hours it's in minutes with one decimal, because people compare it with their budget. */
 export function minutesText(length: Ms): string {

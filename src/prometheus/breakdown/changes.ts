@@ -2,13 +2,12 @@
 
 import type { SeriesChange, TimeSpan } from '../../core/services/prometheus.ts'
 import type { Ms } from '../../store/schema.ts'
-import { HOUR_MS } from '../../values/time.ts'
+import { HOUR_MS, MINUTE_MS } from '../../values/time.ts'
 import { inEverySpelling } from '../buckets.ts'
 import { floorTo } from '../chunks.ts'
 import type { Client, Labels, Series } from '../client.ts'
 import { labelText } from '../series.ts'
 
-const MINUTE_MS = 60_000
 /** A value has vanished if it has no sample for this long. */
 const MISSED_MS = 3 * MINUTE_MS
 const LISTED = { beforeMs: 30 * MINUTE_MS, afterMs: 2 * MINUTE_MS, longestMs: 2 * HOUR_MS }

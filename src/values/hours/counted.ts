@@ -5,7 +5,7 @@
 import type { TimeSpan } from '../../core/services/prometheus.ts'
 import type { Ms } from '../../store/schema.ts'
 import { DAYS } from '../day.ts'
-import { DAY_MS, localOf } from '../time.ts'
+import { DAY_MS, localOf, MINUTE_MS } from '../time.ts'
 import { readSpans } from './spans.ts'
 import type { Schedule, Week } from './week.ts'
 
@@ -14,7 +14,6 @@ export interface Scheduled extends TimeSpan {
   readonly schedule?: Schedule | undefined
 }
 
-const MINUTE_MS = 60_000
 const WEEK_MS = 7 * DAY_MS
 /** 1970 began on a Thursday. */
 const FIRST_MONDAY = -3 * DAY_MS

@@ -4,6 +4,7 @@
 // the order allows it. The start is at or before the detection, and the end is after the last line that says it's still broken.
 // Both functions return their candidates, the likeliest first. Anything but exactly one is a doubt.
 
+import { MINUTE_MS } from '../time.ts'
 import { type Cues, END, START } from './cues.ts'
 import type { TimedLine } from './instants.ts'
 import {
@@ -29,7 +30,6 @@ import {
 
 export type CuedLine = TimedLine & Cues
 
-const MINUTE_MS = 60_000
 /** A line that doesn't say so is taken as an edge only if a line that does is this close. */
 const SOON_MS = 30 * MINUTE_MS
 /** What happened so long before the next line is background. */

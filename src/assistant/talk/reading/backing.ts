@@ -12,14 +12,13 @@ import { dayOf, todayOf } from '../../../values/day.ts'
 import { scan } from '../../../values/scan/scan.ts'
 import { sharesIn } from '../../../values/scan/shares.ts'
 import { clockTimesOf, daysInTalk, lowerEndsIn, typedSecondsOf, valuesInTalk } from '../../../values/talk.ts'
-import { DAY_MS, dateOf, lengthText, localOf } from '../../../values/time.ts'
+import { DAY_MS, dateOf, lengthText, localOf, MINUTE_MS } from '../../../values/time.ts'
 import { clockText } from '../../../values/time-text.ts'
 import type { Figures, Said, TalkPhase } from './items.ts'
 import { percentText } from './phases.ts'
 import { seenPhase } from './seen.ts'
 import { lengthOf } from './told-phase.ts'
 
-export const MINUTE_MS = 60_000
 const HALF_DAY = 720
 /** Of a longer message only this much is searched for values. It's a log, whose times are found as they're written. */
 export const LONGEST_SCANNED = 2000

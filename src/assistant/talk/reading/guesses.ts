@@ -3,14 +3,13 @@
 import { compact } from '../../../core/reply.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { saysAllFailed, withoutNames } from '../../../values/outage/extent.ts'
+import { MINUTE_MS } from '../../../values/time.ts'
 import { type Backing, backingOf, LONGEST_SCANNED } from './backing.ts'
 import type { TalkPhase } from './items.ts'
 import { SETTLE_MINUTES } from './phases.ts'
 import { isToldByLength } from './seen.ts'
 import { WIDE_END_MS } from './told-phase.ts'
 import type { Evidence } from './usable-phases.ts'
-
-const MINUTE_MS = 60_000
 
 type Guesses = NonNullable<TalkPhase['guessed']>
 

@@ -6,7 +6,7 @@ import { compact, type Maybe } from '../../../core/reply.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { readImpact } from '../../../values/outage/options.ts'
 import { scan } from '../../../values/scan/scan.ts'
-import { DAY_MS, dateOf, dateTimeText, lengthText } from '../../../values/time.ts'
+import { DAY_MS, dateOf, dateTimeText, lengthText, MINUTE_MS } from '../../../values/time.ts'
 import { zonesMeant } from '../../../values/time-zones.ts'
 import type { TalkPhase } from './items.ts'
 import { CLOSE_ENOUGH_MS, lacksEnd, settledBy, type ToldPhase } from './told-phase.ts'
@@ -19,7 +19,6 @@ export interface WrittenPhase {
   readonly said?: string | undefined
 }
 
-const MINUTE_MS = 60_000
 /** How long a remedy may take to work. */
 export const SETTLE_MINUTES = 10
 

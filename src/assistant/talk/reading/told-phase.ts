@@ -1,7 +1,7 @@
 // A phase as a reading has it, and which of its values people really gave.
 
 import type { Ms } from '../../../store/schema.ts'
-import { HOUR_MS } from '../../../values/time.ts'
+import { HOUR_MS, MINUTE_MS } from '../../../values/time.ts'
 
 /** A phase as people have told it. `earliest`, `lastSign`, `shortest` and `shares` are only there if a value is a range. */
 export interface ToldPhase {
@@ -43,7 +43,6 @@ export interface DatedPhase extends ToldPhase {
 
 /** An outage without an end counts as running for this long after its last sign of trouble. */
 export const RUNNING_MS = 2 * HOUR_MS
-export const MINUTE_MS = 60_000
 /** A time that is known this closely counts as known. */
 export const CLOSE_ENOUGH_MS = 10 * MINUTE_MS
 /** A sign that it's over says little about the end if it comes more than this long after the last sign of trouble. */
