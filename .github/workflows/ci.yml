@@ -1,4 +1,4 @@
-# Runs .ci/run on every change, its tests on Node 24 too, and the long tests on main and for a release.
+# Runs .ci/run on every change, with its tests on Node 24 too, and tries the image. The long tests run on main and for a release.
 name: CI
 
 on:
@@ -28,6 +28,16 @@ jobs:
       - run: .ci/run
       - run: npm run test:long
         if: github.event_name != 'pull_request'
+
+  image:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - run: docker build --tag nines .
+      - run: docker run --rm nines node src/main.ts ask "/budget 99.9 30d 47m" | grep "Over budget"
 
   oldest-node:
     runs-on: ubuntu-24.04
