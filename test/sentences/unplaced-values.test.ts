@@ -22,6 +22,7 @@ test.each([
   ],
   ["I've got my weekend muddled, it was the Sunday.", 'It was on Sun 2 May', '40 minutes, 2 May 10:00 UTC'],
   ['It went on 20 minutes more than I wrote.', 'End 10:40 → 11:00', '1 hour, 3 May 10:00 UTC'],
+  ['that happened on Tuesday by the way', 'It was on Tue 4 May', '40 minutes, 4 May 10:00 UTC'],
   ['Make it nine minutes.', 'End 10:40 → 10:09', '9 minutes, 3 May 10:00 UTC'],
 ])('"%s" changes nothing, and is one press from its figure', async (said, label, figures) => {
   const { team, say } = await openReview(REPORT)
@@ -34,6 +35,7 @@ test.each([
   'nginx log has the first 502 at 09:56, go with that over pingdom',
   "and the pod wasn't deleted until 10:55 so extend to then",
   'shift both times 5 min earlier, I was going by the slack messages',
+  'It actually lasted double that',
   'impact: 60% until 10:20, 95% after that',
 ])('"%s" is kept, but not without a question', async (said) => {
   const { say } = await openReview(REPORT)
@@ -61,6 +63,10 @@ test.each([
   [
     'There was a tail: 5% kept failing until 11:00 from cached DNS.',
     '1 hour in 2 phases, 3 May 10:00 UTC, 20% of requests, then 5%',
+  ],
+  [
+    'No, it was 10:00 to 10:10 at 100%, and 10:10 to 10:50 at 25%',
+    '50 minutes in 2 phases, 3 May 10:00 UTC, 100%, then 25%',
   ],
   ['then it fell over completely until 10:50', '50 minutes in 2 phases, 3 May 10:00 UTC, 20% of requests, then 100%'],
   ['it had been limping before that, 5% errors from 09:50', '50 minutes in 2 phases, 3 May 09:50 UTC, 5%, then 20%'],
@@ -90,10 +96,34 @@ test.each([
   ['On Tuesday checkout was down from 5:30 to 6:20. I mean in the evening.', '50 minutes, 4 May 17:30 UTC'],
   ['Good afternoon! Checkout was down yesterday from 3:00 to 3:20.', '20 minutes, yesterday 03:00 UTC'],
   ['checkout is down for 20 minutes now, maintenance on sunday', 'down since today 16:40 UTC'],
+  ['checkout on Monday: fully down 06:00 to 06:10, then 25% errors until 06:50', '3 May 06:00 UTC, 100%, then 25%'],
+  ['checkout fell over on monday around 10am, was dead for like 20 mins', '20 minutes, 3 May 10:00 UTC'],
   ['the EU region was down 13:00-14:10 today', '70 minutes, today 13:00 UTC, an unknown share'],
   ['Context: checkout was down on Saturday from midnight to 01:40.', '1 May 00:00 UTC'],
 ])('"%s" is on the record as told', async (report, figures) => {
   expect((await openReview(report)).first.text).toContain(figures)
+})
+
+test.each([
+  'impact: checkout is down right now, nobody can pay',
+  'note: checkout is down right now',
+  'timeline: 16:30 checkout is down again',
+  'update: checkout is still down',
+])('after "%s" the gate says no yes', async (said) => {
+  const { team, say } = await openReview('checkout was down yesterday 14:00-14:10')
+  await say(said)
+  expect((await team.say('/slo deploy')).text).not.toMatch(/^Yes/)
+})
+
+test.each(['was not', "wasn't", 'was never'])('"checkout %s down" counts no outage', async (denial) => {
+  const { team } = await openReview(`checkout ${denial} down yesterday from 14:00 to 15:00, false alarm`)
+  expect((await team.say('/slo deploy')).text).toMatch(/^Yes.*nothing spent/)
+})
+
+test("the time that a correction takes back isn't kept as the detection", async () => {
+  const { say } = await openReview(REPORT)
+  const asked = await say('it actually started at 10:10, the 10:00 thing was a different alert')
+  expect(asked.text.trim()).toBe('Should I change #1 on checkout: start 10:00 → 10:10?')
 })
 
 test('a day below a pasted timeline is asked about', async () => {

@@ -23,7 +23,7 @@ import { chanceOfMeaning, surelyMeans } from '../models/review.ts'
 import { CORRECTS, DEPLOYS, LONGER, OURS, PAST, UNSURE, WIDER } from './cues.ts'
 import { clausesOf, type Edge, edgesIn } from './edges.ts'
 import { phaseByEdges } from './first-report.ts'
-import { hasSeveralShares, inParts, phaseMeant, phasesByShares } from './parts.ts'
+import { hasSeveralShares, inParts, phaseMeant, phasesByClauses, phasesByShares } from './parts.ts'
 import { isRelapse, withRelapse } from './relapse.ts'
 import type { Scene } from './scene.ts'
 import { firstDayOf, isDayOfOutage, onDay, toldDay } from './told-day.ts'
@@ -145,9 +145,12 @@ function onlyValue(scene: Scene, known: Figures): NewValues {
 
 function timeValues(scene: Scene, known: Figures): NewValues {
   const { stated, report } = scene
-  const { endBy, startBy } = report.change
+  const { endBy, startBy, factor } = report.change
   const old = statedEdges(known)
   if (startBy !== undefined && old.start !== undefined) return { start: utcText(old.start + startBy * 1000) }
+  const length = lengthOf(sizeOf(known, 'seen', scene.turn.now))
+  if (factor && length > 0 && !hasTime(stated) && plainValues(scene).length === valuesIn(stated).length)
+    return { length: `${(factor * length) / 1000}s` }
   const minutes = replacedMinutes(scene, known)
   if (minutes) return { length: `${minutes}m` }
   const replaced = replacedValue(scene, known)
@@ -255,6 +258,9 @@ export function findCorrection(scene: Scene, known: Figures): Figures | undefine
   const { failed, counts } = known
   // The values in "2 hours of that were planned" are of the part that doesn't count.
   if (plansPart(stated)) return undefined
+  const listed = phasesByClauses(scene, startOf(known))
+  if (listed && unlessRefused(() => checkTimes({ phases: listed, counts }, turn.now) ?? true))
+    return { phases: listed, failed, counts }
   const [first] = known.phases
   // An outage that only has a day has no length that a first time of day could keep.
   const day = first?.kind === 'untimed' && first.length.high === null && dateText(first.day, turn.clock.zone)

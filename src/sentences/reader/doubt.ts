@@ -14,7 +14,8 @@ import { figuresText, incidentName } from '../../record/describe.ts'
 import { isExact, isRunning, startOf } from '../../record/size.ts'
 import type { Figures, Incident } from '../../store/record.ts'
 import { todayOf, weekdayText } from '../../values/day.ts'
-import { hasOtherTopic } from '../../values/outage/vocabulary.ts'
+import { foreignWords, hasOtherTopic } from '../../values/outage/vocabulary.ts'
+import { words } from '../../values/scan/words.ts'
 import { HOUR_MS } from '../../values/time.ts'
 import { cuesOf, START } from '../../values/timeline/cues.ts'
 import { isShare, valuesIn } from '../../values/values.ts'
@@ -55,16 +56,13 @@ function isAtOdds(time: ScannedValue, stated: string, figures: Figures, clock: C
 
 const compares = hasAnyOf('earlier, later, longer, shorter')
 
+const isOfPast = (stated: string): boolean =>
+  PAST.test(stated) || tellsOfTrouble(stated) || words(stated).some((word) => word.endsWith('ed'))
+
 function mayBeOfOutage(value: ScannedValue, stated: string): boolean {
   const clause = clausesOf(stated).find((each) => valuesIn(each).some(({ text }) => text === value.text)) ?? stated
   // "Kim looks into it on Monday" means the next one.
-  if (
-    (value.kind === 'day' || value.kind === 'period') &&
-    hasOtherTopic(clause) &&
-    !PAST.test(stated) &&
-    !tellsOfTrouble(stated)
-  )
-    return false
+  if ((value.kind === 'day' || value.kind === 'period') && hasOtherTopic(clause) && !isOfPast(stated)) return false
   if (isOfOtherThings(stated)) return false
   if (isOfOtherThings(clause)) return valuesIn(stated).length === 1 && isOfFigures(stated)
   return [clause, stated].some((text) => chanceOfMeaning(text, OF_FIGURES) >= WORTH_ASKING)
@@ -76,6 +74,7 @@ export function doubtedValues(stated: string, all: readonly Figures[], { turn }:
   const isDoubted = (value: ScannedValue): boolean => {
     if (CORRECTS.test(stated) || !hasOtherTopic(stated) || mayBeOfOutage(value, stated)) return true
     if (value.kind === 'time') return figures !== undefined && isAtOdds(value, stated, figures, turn.clock)
+    if (value.kind === 'day') return isOfPast(stated) && foreignWords(stated).length <= 2
     if (value.kind === 'length') return compares(stated) && !surelyMeans(stated, 'event', 'fix')
     if (isOfOtherThings(stated)) return false
     if (value.kind === 'number') return true
@@ -112,8 +111,9 @@ const buttonRow = (choices: readonly Choice[], { turn }: Scene): Part =>
 /** "The share was double that" has no value that the scanner knows. */
 function mayChangeInWords(stated: string): boolean {
   const values = valuesIn(stated)
-  if (values.some(({ kind }) => kind !== 'number')) return false
-  if (values.length > 0 && CORRECTS.test(stated)) return !surelyMeans(stated, 'cause', 'fix', 'action')
+  if (values.some(({ kind }) => kind !== 'number' && kind !== 'times')) return false
+  const mayBeFigure = values.length > 0 || chanceOfMeaning(stated, OF_FIGURES) >= WORTH_ASKING
+  if (mayBeFigure && CORRECTS.test(stated)) return !surelyMeans(stated, 'cause', 'fix', 'action')
   return surelyMeans(stated, 'start', 'share')
 }
 
@@ -127,8 +127,8 @@ export function askWhetherItChanges(stated: string, incident: Incident, scene: S
     { label: 'Change', call: changeCall(incident) },
   ]
   const name = incidentName(incident, turn)
-  const words = `Should ${valuesText(values)} change ${name}? So far I have: ${figuresText(incident, turn.clock)}.`
-  return compact([question(words), buttonRow(choices, scene)])
+  const ask = `Should ${valuesText(values)} change ${name}? So far I have: ${figuresText(incident, turn.clock)}.`
+  return compact([question(ask), buttonRow(choices, scene)])
 }
 
 /** For figures that have been read, after those that there were. If a value is missing, the receipt asks already. */

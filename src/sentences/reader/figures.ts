@@ -33,7 +33,7 @@ import { onDay, toldDay } from './told-day.ts'
 import { isNear, statedPercent } from './told-share.ts'
 import { wholeShare } from './unmarked-share.ts'
 import { statedTimes, unplacedValues } from './unplaced.ts'
-import { causeBeside, ledInLine, onlyPromises } from './words.ts'
+import { causeBeside, isHedged, ledInLine, onlyPromises } from './words.ts'
 
 /** A report without times of day is most likely about an outage that its day already has. */
 async function isRetold({ on, figures }: NewOutage, { turn, mayStandFor }: Scene): Promise<boolean> {
@@ -49,14 +49,16 @@ async function isRetold({ on, figures }: NewOutage, { turn, mayStandFor }: Scene
 }
 
 /** Such as "paged at 18:12" in a first report. */
-function detectionIn({ stated, turn }: Scene, near: Ms): FoundLine['values'] | undefined {
+function detectionIn({ stated, turn, incidents }: Scene, near: Ms): FoundLine['values'] | undefined {
   // "Support says it began at 8:20" has a word for noticing too.
   const isDetection = (clause: string): boolean =>
     surelyMeans(clause, 'detected') || (cuesOf(clause).noticed && !surelyMeans(clause, 'start', 'end'))
-  const text = clausesOf(stated).find((clause) => isDetection(clause) && hasTime(clause))
+  const text = clausesOf(stated).find((clause) => isDetection(clause) && hasTime(clause) && !isHedged(clause))
   const [time, other] = valuesIn(text ?? '').filter(isTimed)
   const happenedAt = time && !other && unlessRefused(() => readInstant(time.text, 'time', near, turn.clock))
-  return text && happenedAt ? { kind: 'timeline', text, happenedAt, role: 'detected' } : undefined
+  // In a correction, the other time is the one that was wrong.
+  const isOld = CORRECTS.test(stated) && incidents.flatMap(statedTimes).includes(happenedAt || 0)
+  return text && happenedAt && !isOld ? { kind: 'timeline', text, happenedAt, role: 'detected' } : undefined
 }
 
 /** The cause and the detection that stand beside figures or a question. A guest's words aren't kept without a Yes. */

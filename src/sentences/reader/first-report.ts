@@ -30,11 +30,11 @@ import { blankOut, hasTime, isShare, namesDay, valuesIn } from '../../values/val
 import { chanceOfMeaning, surelyMeans } from '../models/review.ts'
 import { GOES_ON, OURS, OUTAGE, PAST, UNSURE } from './cues.ts'
 import { clausesOf, type Edge, edgesIn, inPartOfDay, isAfterNoon, lastedIn } from './edges.ts'
-import { inParts } from './parts.ts'
+import { inParts, phasesByClauses } from './parts.ts'
 import type { Scene } from './scene.ts'
 import { hasReadDay, isDayOfOutage, namesEarlierDay, onDay, toldDay } from './told-day.ts'
 import { deniedSuccess, saysDown } from './told-share.ts'
-import { isAboutUs, isPresent, tellsOfTrouble } from './trouble.ts'
+import { isAboutUs, isPresent, onlyDenies, tellsOfTrouble } from './trouble.ts'
 import { hitsEverybody } from './unmarked-share.ts'
 
 const namesPart = hasAnyOf('region, zone, az, shard')
@@ -231,7 +231,7 @@ function hasOnlyOutageTimes({ stated, turn }: Scene): boolean {
 
 function mayBeReport(scene: Scene): boolean {
   const { stated, named, asksToLog, turn } = scene
-  if (turn.slos.length === 0 && !isDated(stated)) return false
+  if ((turn.slos.length === 0 && !isDated(stated)) || onlyDenies(stated)) return false
   // "6 hours of downtime a year is how many nines" and "blips under a minute aren't downtime" tell of none.
   if (!asksToLog && !isPlaced(scene.typed) && !isPlainOutage(scene) && surelyMeans(scene.typed, 'sum', 'note', 'term'))
     return false
@@ -239,13 +239,22 @@ function mayBeReport(scene: Scene): boolean {
   return (named.length > 0 && tellsOfTrouble(stated)) || hasOnlyOutageTimes(scene) || soundsLikeReport(scene)
 }
 
+/** Without clear times it gets the phases that its clauses list, or else one with open ranges. */
+function singleOutage(scene: Scene, clear: Figures | undefined): Figures[] {
+  if (clear) return [inParts(scene, clear)]
+  const { stated, turn } = scene
+  const day = toldDay(stated, turn.clock)
+  const listed = phasesByClauses(scene, day ? noonOf(day, turn.clock) : turn.now - 12 * HOUR_MS)
+  if (listed) return [{ phases: listed, failed: null, counts: 'yes' }]
+  const open = openPhase(scene)
+  return open ? [inParts(scene, { phases: [open], failed: null, counts: 'yes' })] : []
+}
+
 export function findOutages(scene: Scene): NewOutage[] {
   const { stated, turn } = scene
   if (!mayBeReport(scene)) return []
   const clear = clearFigures(scene).map((figures) => inToldHalf(onToldDay(figures, scene), scene))
-  const open = clear.length === 0 ? openPhase(scene) : undefined
-  const all: Figures[] = open ? [{ phases: [open], failed: null, counts: 'yes' }] : clear
-  const parted = all.length === 1 ? all.map((figures) => inParts(scene, figures)) : all
+  const parted = clear.length > 1 ? clear : singleOutage(scene, clear[0])
   const possible = parted.filter((figures) => unlessRefused(() => checkTimes(figures, turn.now) ?? true))
   const severity = severityIn(stated)
   const details = severity ? { severity } : {}

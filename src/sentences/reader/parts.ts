@@ -4,19 +4,20 @@ import type { ScannedValue } from '../../core/read/values.ts'
 import { unlessRefused } from '../../core/refusal.ts'
 import { readInstant } from '../../incidents/instants.ts'
 import { type ShareFrom, steppedPhases } from '../../incidents/paste/shares.ts'
-import { exactly, UNKNOWN_SHARE } from '../../record/phases.ts'
+import { exactly, shareOf, timedPhase, UNKNOWN_SHARE } from '../../record/phases.ts'
 import { startOf } from '../../record/size.ts'
-import type { Figures, Phase } from '../../store/record.ts'
+import type { Figures, Phase, TimedPhase } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { EVERYBODY } from '../../values/outage/share.ts'
 import { words } from '../../values/scan/words.ts'
 import { wordSet } from '../../values/scan/words-beside.ts'
-import { hasTime, isShare, valuesIn, withoutDenied } from '../../values/values.ts'
+import { hasTime, isShare, isTimed, valuesIn, withoutDenied } from '../../values/values.ts'
 import { CORRECTS } from './cues.ts'
 import { clausesOf } from './edges.ts'
 import type { Scene } from './scene.ts'
 import { percentOf, saysDown, statedPercent } from './told-share.ts'
 import { hitsEverybody } from './unmarked-share.ts'
+import { instantsOf } from './unplaced.ts'
 
 interface Part {
   readonly percent: number
@@ -103,6 +104,24 @@ export function phasesByShares(scene: Scene, known: Figures): readonly Phase[] |
   }
   if (end === undefined) return steppedPhases([whole], steps)
   return end > scene.turn.now ? undefined : steppedPhases([{ ...whole, end: exactly(end), isRunning: false }], steps)
+}
+
+/** Such as "fully down 06:00-06:10, then 25% until 06:50". Undefined unless each clause with a time has a share, and the first a range. */
+export function phasesByClauses({ stated, turn: { clock, now } }: Scene, near: Ms): TimedPhase[] | undefined {
+  const phases: TimedPhase[] = []
+  for (const clause of clausesOf(withoutDenied(stated)).filter(hasTime)) {
+    const part = partOf(
+      clause,
+      valuesIn(clause).filter((value) => isShare(value) || isTimed(value)),
+    )
+    const lastEnd = phases.at(-1)?.end.low
+    if (!part?.extent || part.extent.kind === 'length' || part.isFrom) return undefined
+    const times = instantsOf(part.extent, lastEnd ?? near, clock)
+    const [from, to] = times.length === 1 ? [lastEnd, ...times] : times
+    if (from === undefined || to === undefined || to <= from || from < (lastEnd ?? from)) return undefined
+    phases.push(timedPhase(from, to, shareOf({ percent: part.percent }), now))
+  }
+  return phases.length > 1 ? phases : undefined
 }
 
 /** An outage with several shares gets phases. Failing that, its share is open, and so is an end that may be only a part's. */

@@ -7,6 +7,7 @@ import { printImpact } from '../../values/outage/print.ts'
 import { hasTime, isShare, valuesIn } from '../../values/values.ts'
 import { chanceOfMeaning, surelyMeans } from '../models/review.ts'
 import type { Scene } from './scene.ts'
+import { onlyDenies } from './trouble.ts'
 
 const MOST_SLOS = 3
 
@@ -28,6 +29,12 @@ export function reportQuestion(scene: Scene): Refusal | undefined {
   // After a sum or a question about a budget, a bare value goes on from that.
   const mayGoOn = question || calculation || (about && !hasTime(stated))
   if (review || asked !== '' || mayGoOn || slos.length === 0) return undefined
+  if (onlyDenies(stated) && slos.length > 0 && hasTime(stated))
+    return new Refusal(
+      'guess',
+      "I've counted nothing for that. If the record has it, say “/slo remove” with its number.",
+      '/slo incidents',
+    )
   if (!mayBePartOfReport(scene)) return undefined
   const said = valuesIn(stated).find(({ kind }) => kind === 'day')
   const day = (said && unlessRefused(() => dayOf(said.text, turn.clock))) || todayOf(turn.clock)

@@ -14,6 +14,7 @@ import { hasOtherTopic } from '../../values/outage/vocabulary.ts'
 import { linesToKeep } from '../../values/review/labels.ts'
 import { words } from '../../values/scan/words.ts'
 import { DAY_MS, isAbsolute } from '../../values/time.ts'
+import { cuesOf } from '../../values/timeline/cues.ts'
 import { sentencesOf } from '../../values/timeline/lines.ts'
 import { hasTime, isShare, isTimed, namesDay, targetsIn, typedTarget, valuesIn } from '../../values/values.ts'
 import { asksAboutPaste } from '../alerts/pasted.ts'
@@ -30,7 +31,7 @@ import { isRelapse } from './relapse.ts'
 import { objectiveIn, openScene, type Scene } from './scene.ts'
 import { splitMessage } from './split.ts'
 import { namesOnlyHoliday } from './told-day.ts'
-import { findTrouble, isBareReport, tellsOfTrouble } from './trouble.ts'
+import { findTrouble, isBareReport, isPresent, tellsOfTrouble } from './trouble.ts'
 import { detectionQuestion, keepCall, onlyPromises } from './words.ts'
 
 export interface Statements {
@@ -204,13 +205,21 @@ export async function readStatements(text: string, context: Context): Promise<St
   const [incident] = scene.incidents
   const lines = incident && scene.asked !== '' && !kept.write ? await linesBeside(scene, incident.startsAt) : []
   const doubt = kept.write?.ask || findings.length > 0 ? [] : doubtBeside(scene, text)
+  // The question has no other reply to stand under.
+  if (doubt.length > 0 && scene.asked === '' && !kept.write && !kept.otherwise)
+    return { findings, write: askWhichValue(scene), rest: '' }
   return { findings: [...findings, ...lines], rest: lines.length > 0 ? scene.asked : rest, ...kept, doubt }
 }
 
-/** For a labelled line, which is kept as it is: the outage, or the other start or end, that it tells of. */
+/** For a labelled line, which is kept as it is: the outage, the other start or end, or the trouble that it tells of. */
 export async function readFiguresInLine(text: string, context: Context): Promise<Finding[]> {
   const scene = hasTime(text) ? await sceneOf(text, context) : undefined
-  return scene ? figuresInLine(scene) : []
+  const found = scene ? await figuresInLine(scene) : []
+  if (found.length > 0) return found
+  // Events are told in the present tense too, so one with a time only counts if it's a relapse.
+  const [line, other] = linesToKeep(text)
+  const isOfNow = line && !other && isPresent(line.text) && ['impact', 'note', 'timeline'].includes(line.kind)
+  return isOfNow && (!hasTime(line.text) || cuesOf(line.text).comesBack) ? readTrouble(line.text, context) : []
 }
 
 /** For what has been kept as it stands: the question about a labelled line's values, or about a day beside a paste's times. */

@@ -3,6 +3,7 @@
 import { clausesIn } from '../../values/outage/clauses.ts'
 import { PLANNED } from '../../values/outage/planned.ts'
 import { words } from '../../values/scan/words.ts'
+import { wordSet } from '../../values/scan/words-beside.ts'
 import { sentencesOf } from '../../values/timeline/lines.ts'
 import { withoutRecordingOffsets } from '../../values/timeline/recording.ts'
 import { hasTime, valuesIn } from '../../values/values.ts'
@@ -30,6 +31,8 @@ export interface Split {
 
 /** Quotes and code are somebody else's words. */
 const QUOTED = /```[\s\S]*?```|^>.*$/gm
+/** In "update: it's still down", the first word is no order. */
+const HEADING = /^\W*update: /i
 
 const logsOutage = (clause: string): boolean => LOGS.test(clause) && hasTime(clause)
 /** "Had a short outage" only leaves out its "we". */
@@ -44,14 +47,19 @@ function liesAhead(clause: string, all: readonly string[]): boolean {
   return FUTURE.test(clause) || (isDatedWork && !PAST.test(clause) && all.some(isNow))
 }
 
+const SUBJECTS = wordSet('it that this there we they you i the our anyone anybody anything')
+
+/** In "we failed over, which didn't help" and "it fell over, was dead for an hour", no question begins. */
+function goesOnTelling(clause: string): boolean {
+  const [first, second = ''] = words(clause)
+  return first === 'which' || (first === 'was' && !SUBJECTS.has(second) && hasTime(clause))
+}
+
 /** What follows a question belongs to it as far as its question mark. */
 function splitSentence(sentence: string): { stated: string[]; asked: string[] } {
   const clauses = clausesIn(sentence).flatMap(({ from, to }) => sentence.slice(from, to).trim().split(BEFORE_QUESTION))
   const isQuestion = /\?\W*$/.test(sentence)
-  // In "we failed over, which didn't help", no question begins.
-  const found = clauses.findIndex(
-    (clause, at) => asks(clause) && (isQuestion || at === 0 || !clause.startsWith('which')),
-  )
+  const found = clauses.findIndex((clause, at) => asks(clause) && (isQuestion || at === 0 || !goesOnTelling(clause)))
   if (found < 0 && !isQuestion) return { stated: clauses, asked: [] }
   // In "we're down another hour, would we breach?", the first clause is imagined too.
   if (WHAT_IF.test(sentence) && hasTime(sentence)) return { stated: [], asked: clauses }
@@ -64,6 +72,7 @@ function splitSentence(sentence: string): { stated: string[]; asked: string[] } 
 export function splitMessage(text: string): Split {
   const sentences = withoutRecordingOffsets(text)
     .replace(QUOTED, '')
+    .replace(HEADING, '')
     .replaceAll('’', "'")
     .split('\n')
     .flatMap(sentencesOf)

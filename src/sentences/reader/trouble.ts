@@ -34,6 +34,14 @@ export const tellsOfTrouble = (stated: string): boolean =>
   OUTAGE.test(stated) ||
   stated.split(/[,.;] | and | but /).some((clause) => cuesOf(clause).start >= START.fault)
 
+const DENIED_TROUBLE = /(?:\bnot|n't|\bnever)(?: been)? (?:down|out|offline|broken|failing)\b/gi
+
+/** Whether all the trouble that it names is denied, as in "it wasn't down from 14:00 to 15:00". */
+export function onlyDenies(stated: string): boolean {
+  const rest = stated.replace(DENIED_TROUBLE, ' ')
+  return rest !== stated && !valuesIn(rest).some(isShare) && cuesOf(rest).start < START.symptom && !DOWN.test(rest)
+}
+
 /** Beside a question about deploying, any trouble may be the team's own. */
 export const isAboutUs = ({ stated, asked, named }: Scene): boolean =>
   named.length > 0 || OURS.test(stated) || DEPLOYS.test(asked)
@@ -98,7 +106,7 @@ const isFeltAtTime = (stated: string): boolean =>
 
 async function isNews(scene: Scene): Promise<boolean> {
   const { stated, review, turn } = scene
-  const isTrouble = tellsOfTrouble(stated.replaceAll('never down', '')) || isUnknownState(scene)
+  const isTrouble = (tellsOfTrouble(stated) && !onlyDenies(stated)) || isUnknownState(scene)
   const isTold = isTrouble && (isAboutUs(scene) || (!review && isFeltAtTime(stated)))
   if (!(isTold || isBareReport(scene))) return !review && (await isTakenForGranted(scene))
   const isGoodNews = isPresent(stated) && cuesOf(stated).end >= END.works

@@ -1,6 +1,7 @@
 // Keeps a statement in a review as it was typed. A lead-in gives its kind, a time of day makes it an event, and any other is unsorted.
 
 import { type Call, sloCall } from '../../core/call.ts'
+import type { ScannedValue } from '../../core/read/values.ts'
 import { confirmation, type Refusal } from '../../core/refusal.ts'
 import { hasAnyOf } from '../../documents/terms.ts'
 import type { LineKind } from '../../store/line-groups.ts'
@@ -13,10 +14,11 @@ import { cuesOf } from '../../values/timeline/cues.ts'
 import { sentencesOf } from '../../values/timeline/lines.ts'
 import { withoutRecordingOffsets } from '../../values/timeline/recording.ts'
 import { stampsIn } from '../../values/timeline/stamps.ts'
-import { hasTime, isShare, valuesIn } from '../../values/values.ts'
+import { hasTime, isShare, namesDay, valuesIn } from '../../values/values.ts'
 import { chanceOfMeaning, surelyMeans, tellsOfStory } from '../models/review.ts'
 import { FUTURE, LEAD_INS, PAST, PROMISES } from './cues.ts'
 import { clausesOf } from './edges.ts'
+import { isPresent } from './trouble.ts'
 
 /** Such as the cause in "it was down because the pool ran dry". */
 export function ledInLine(stated: string): { readonly kind: LineKind; readonly text: string } | undefined {
@@ -33,10 +35,10 @@ export function ledInLine(stated: string): { readonly kind: LineKind; readonly t
 
 /** With one of these, a cause is only suspected, or has been ruled out. The learned weights don't tell those from real ones. */
 const HEDGES = wordSet(
-  "thought think thinks suspect suspected suspicion assumed blamed doubt guess theory probably maybe might perhaps possibly initially first ruled not wasn't wasnt herring unrelated unknown unclear",
+  "thought think thinks suspect suspected suspicion assumed blamed doubt guess theory hypothesis probably maybe might perhaps possibly initially first ruled not wasn't wasnt herring unrelated unknown unclear",
 )
 
-const isHedged = (text: string): boolean => words(text).some((word) => HEDGES.has(word))
+export const isHedged = (text: string): boolean => words(text).some((word) => HEDGES.has(word))
 
 const namesCause = hasAnyOf('cause, because, culprit')
 
@@ -68,7 +70,7 @@ const hasDayAhead = (text: string): boolean => valuesIn(text).some(({ kind }) =>
 const isAction = (text: string): boolean =>
   PROMISES.test(text)
     ? !surelyMeans(text, 'talk')
-    : chanceOfMeaning(text, ['action']) >= (hasDayAhead(text) ? 0.25 : 0.5)
+    : chanceOfMeaning(text, ['action']) >= (hasDayAhead(text) ? 0.25 : 0.6)
 
 /** What was tried in vain has the words of a fix too. One with a time of day goes into the timeline. */
 const isFix = (text: string): boolean =>
@@ -118,6 +120,10 @@ function eventsCall(stated: string): Call | undefined {
   return areEvents && surelyMeans(stated, 'detected', 'event') ? sloCall('note', { text: lines.join('\n') }) : undefined
 }
 
+/** "It's down again since 18:30" is of today, whenever the review's outage was. */
+const eventTime = (time: ScannedValue, stated: string): string =>
+  isPresent(stated) && words(stated).includes('since') && !namesDay(time) ? `today ${time.text}` : time.text
+
 /** Undefined for small talk. */
 export function keepCall(stated: string): Call | undefined {
   const severity = severityIn(stated)
@@ -137,7 +143,7 @@ export function keepCall(stated: string): Call | undefined {
     return sloCall('note', {
       kind: 'timeline',
       text: stated,
-      time: startsWithTime(stated) ? undefined : times[0]?.text,
+      time: startsWithTime(stated) ? undefined : eventTime(times[0] as ScannedValue, stated),
     })
   const saysEnough = count >= FEWEST_KEYWORDS || (count > 0 && tellsOfStory(stated))
   return saysEnough ? sloCall('note', { kind: 'unsorted', text: stated }) : undefined

@@ -149,7 +149,9 @@ function possibleServices({ masked }: Message): string[] {
   })
 }
 
-const HOW_OR_WHEN = words('anyway anyways regardless asap soon early late ahead forward live afterwards everywhere')
+const HOW_OR_WHEN = words(
+  'anyway anyways regardless tmrw asap soon early late ahead forward live afterwards everywhere',
+)
 const SHIPPED = words('code changes fixes hotfixes updates patches migrations deployments stuff something main master')
 const AFTER_SERVICE = words('deploy ship release service now today tonight tomorrow yet again to on at this before')
 
