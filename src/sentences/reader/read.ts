@@ -181,6 +181,23 @@ async function sceneOf(text: string, context: Context): Promise<Scene | undefine
   return mayHaveReview ? openScene(text, split, context).catch(unlessBug) : undefined
 }
 
+/** For a statement that gave no figures: its words, the lines beside its question, and any doubt about its values. */
+async function withoutFigures(
+  scene: Scene,
+  text: string,
+  { findings, write }: Pick<Statements, 'findings' | 'write'>,
+): Promise<Statements> {
+  const rest = scene.review ? respelled(text, scene.turn.context) : text
+  const kept = write ? { write } : wordsOf(scene, text)
+  const [incident] = scene.incidents
+  const lines = incident && scene.asked !== '' && !kept.write ? await linesBeside(scene, incident.startsAt) : []
+  const doubt = kept.write?.ask || findings.length > 0 ? [] : doubtBeside(scene, text)
+  // The question has no other reply to stand under.
+  if (doubt.length > 0 && scene.asked === '' && !kept.write && !kept.otherwise)
+    return { findings, write: askWhichValue(scene), rest: '' }
+  return { findings: [...findings, ...lines], rest: lines.length > 0 ? scene.asked : rest, ...kept, doubt }
+}
+
 export async function readStatements(text: string, context: Context): Promise<Statements> {
   // Somebody else has written what's pasted above "what do I do?".
   if (asksAboutPaste(text)) return { findings: await readTrouble(text, context), rest: text }
@@ -200,15 +217,7 @@ export async function readStatements(text: string, context: Context): Promise<St
   if (findings.length > 0 && isBareReport(scene)) return { findings, rest: '' }
   const unsure = !write && findings.length === 0 && reportQuestion(scene)
   if (unsure) return { findings, write: questionCandidate(unsure), rest: '' }
-  const rest = scene.review ? respelled(text, context) : text
-  const kept = write ? { write } : wordsOf(scene, text)
-  const [incident] = scene.incidents
-  const lines = incident && scene.asked !== '' && !kept.write ? await linesBeside(scene, incident.startsAt) : []
-  const doubt = kept.write?.ask || findings.length > 0 ? [] : doubtBeside(scene, text)
-  // The question has no other reply to stand under.
-  if (doubt.length > 0 && scene.asked === '' && !kept.write && !kept.otherwise)
-    return { findings, write: askWhichValue(scene), rest: '' }
-  return { findings: [...findings, ...lines], rest: lines.length > 0 ? scene.asked : rest, ...kept, doubt }
+  return withoutFigures(scene, text, { findings, write })
 }
 
 /** For a labelled line, which is kept as it is: the outage, the other start or end, or the trouble that it tells of. */
