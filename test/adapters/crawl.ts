@@ -28,6 +28,7 @@ const GOOD_VALUES: Readonly<Record<string, string>> = {
   end: '2027-05-06 16:50',
   share: '40%',
   note: 'The pool ran dry',
+  cause: 'The pool ran dry',
   actions: 'Grow the pool (Tom) by 2027-05-20',
   text: 'action: make the pool larger',
   due: '2027-05-21',

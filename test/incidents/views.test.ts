@@ -51,7 +51,7 @@ test("people's words stay text in the postmortem", async () => {
 test('a text for customers has no line and no budget', async () => {
   const team = await reviewed()
   const { text } = await team.say('/slo write customers', THREAD)
-  expect(text).toContain('for 36 minutes')
+  expect(text).toContain('for some requests. That lasted 36 minutes')
   expect(text).not.toMatch(/certificate|renewal|budget/)
 })
 
