@@ -100,10 +100,8 @@ async function assist(message: string, context: Context, model: Model, asking: A
   const advice = round?.advice.trim().toLowerCase() ?? ''
   const isOnDeploy = round !== undefined && written !== undefined && (advice !== '' || speaksOfDeploying(message))
   const verdict = isOnDeploy ? await verdictFor(message, advice, dialogue.material.reader, work.context) : NO_VERDICT
-  const reply = joinReply(
-    { written, question: await askAbout(work.waiting, dialogue.shownVersions(), work.context), verdict },
-    work,
-  )
+  const question = await askAbout(work.waiting, dialogue.shownVersions(), written?.waitsFor, work.context)
+  const reply = joinReply({ written, question, verdict }, work)
   // What was saved from a message may be all that there's to say.
   if (!reply && asking.recorded) return { reply: NOTHING_TO_ADD, writes: false }
   if (!reply) model.overrule('silent')

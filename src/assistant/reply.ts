@@ -3,7 +3,7 @@
 import { conceptCall } from '../core/call.ts'
 import type { Context } from '../core/context.ts'
 import { caveat, note, type Part, ranked, withParts } from '../core/parts.ts'
-import { partsOfReply } from '../core/replies/layout.ts'
+import { partsOfReply, withoutButtons } from '../core/replies/layout.ts'
 import { markdownReply } from '../core/replies/markdown.ts'
 import { plainBlock } from '../core/replies/plain-text.ts'
 import { code, compact, type Maybe, type Reply, spans } from '../core/reply.ts'
@@ -81,7 +81,11 @@ export interface Pieces {
 /** Undefined if there's nothing to show. */
 export function joinReply({ written, question, verdict }: Pieces, work: Work): Reply | undefined {
   const { context, receipts } = work
-  const answers = compact([written, ...work.shown])
+  const hasSecondYes = written?.waitsFor !== undefined && question !== undefined
+  const answers = compact([
+    hasSecondYes ? withoutButtons(written, ({ label }) => label === 'Yes') : written,
+    ...work.shown,
+  ])
   const receipt = receipts.length > 0 ? joinReceipts(receipts, context) : undefined
   const asked = question && questionReply(question, context)
   const all = compact([...answers, receipt, asked])

@@ -72,7 +72,8 @@ export async function verdictFor(
   }
   // The answer may hold a deploy for a reason of its own, and a "yes" as its last words would seem to overrule that.
   const isOpen = answer === 'yes'
-  const why = ranked('usual', context.button(isOpen ? 'Deploy gate: open' : 'Show the budget', call))
-  const words = isOpen && !(reply instanceof Refusal) ? exclusionsText(reply) : "The budget's deploy gate is closed."
+  const why = ranked('usual', context.button(isOpen ? 'Deploy gate: open' : 'Why is it closed?', call))
+  const closed = answer === 'no' ? 'My deploy gate is closed.' : 'My deploy gate is closed until I know more.'
+  const words = isOpen && !(reply instanceof Refusal) ? exclusionsText(reply) : closed
   return { lead: [], parts: compact([note(words), why, row]), answer }
 }

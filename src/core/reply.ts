@@ -200,6 +200,8 @@ export interface Reply<A extends Answer = Answer> {
   readonly thread?: Thread
   /** The value that it asks for, if people may type that. */
   readonly asksFor?: { readonly call: Call; readonly option: string }
+  /** What its **Yes** does, so that a reply with a second question can have one **Yes** for both. */
+  readonly waitsFor?: Call
   /** What the channels that own the changed incidents are told, if they're others. They never hold a line of a review. */
   readonly notices?: readonly { readonly place: string; readonly blocks: readonly Block[] }[]
 

@@ -90,7 +90,7 @@ test('a figure that the model knew by itself stays in the thread, but backs noth
 test.each([
   ['ship', /^No, hold releases\./],
   ['', /^Hold other releases\./],
-  ['hold', /^Mind the budget\.\n.*gate is closed\./],
+  ['hold', /^Mind the budget\.\n.*gate is closed\b/],
 ])('with a closed gate and the advice "%s", the verdict is there', async (advice, expected) => {
   const team = await openTeamWithModel()
   await team.say('/slo log checkout 14:00-16:00')

@@ -36,6 +36,7 @@ test.each([
   "and the pod wasn't deleted until 10:55 so extend to then",
   'shift both times 5 min earlier, I was going by the slack messages',
   'It actually lasted double that',
+  'Small fix: it was 30% errors, not 20%',
   'impact: 60% until 10:20, 95% after that',
 ])('"%s" is kept, but not without a question', async (said) => {
   const { say } = await openReview(REPORT)
@@ -150,4 +151,6 @@ test("a name in an action's words is offered as its owner", async () => {
   const added = await say('action: the load test before the next sale is with Zainab')
   expect(added.text).toContain('no owner')
   expect((await team.press(added, 'Assign to Zainab')).answer.lines[0].owner).toBe('Zainab')
+  await say('action: add a canary, owner: Noor')
+  expect((await say("When is Noor's item due?")).text).toContain('add a canary')
 })

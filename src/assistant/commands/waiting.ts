@@ -145,23 +145,25 @@ function itemOf({ line, call, words, change }: Planned): Text {
 
 /**
  * Keeps the changes for a Yes. Undefined if there are none.
+ * @param ofDraft the call that keeps a draft above the question, if that waits too
  * @param versions of the documents that they may quote. The store deletes the changes once one of those goes.
  */
 export async function askAbout(
   waiting: Waiting,
   versions: readonly string[],
+  ofDraft: Call | undefined,
   context: Context,
 ): Promise<Question | undefined> {
   const [first] = waiting
   if (!first) return undefined
   const reader = await openReader(context)
-  const calls: Call[] = []
+  const calls: Call[] = compact([ofDraft])
   for (const { call, change } of waiting) calls.push(change ? await keepForYes(change, reader) : call)
   const blocks =
-    waiting.length === 1
+    calls.length === 1
       ? [first.question ? text(first.question) : text('Should I ', ...itemOf(first), '?')]
       : [
-          text('Should I make these changes?'),
+          text(ofDraft ? 'Should I keep it, and make these changes?' : 'Should I make these changes?'),
           list(waiting.map((each) => itemOf({ ...each, words: capitalized(each.words) }))),
         ]
   const no = waiting.some(({ call }) => call.form === 'exclude') ? NO.call : undefined

@@ -76,8 +76,9 @@ async function filtered(
   const lastDay = asked.due === undefined ? undefined : dueDay(asked.due, turn.clock)
   const { about = '' } = asked
   const words = keywords(about)
-  const isAbout = ({ text }: Line): boolean =>
-    words.length > 0 ? hasWords(text, words) : text.toLowerCase().includes(about.toLowerCase())
+  // "Noor's item" names its owner.
+  const isAbout = ({ text, owner }: Line): boolean =>
+    words.length > 0 ? hasWords(`${text} ${owner ?? ''}`, words) : text.toLowerCase().includes(about.toLowerCase())
   const isCovered = (action: Line): boolean =>
     (asked.name === undefined && isLineFromHere(action, turn)) ||
     seenIncidentsOf(action, incidents, turn).some(({ slo }) => slos.some(({ id }) => id === slo))

@@ -118,7 +118,8 @@ export async function keepVersion(
   const summary = 'keep a new version of the postmortem'
   const doubt = await doubtOf(kept, isTrusted, reader)
   if (!doubt) return withParts(await save(edit, summary, view), caveat(remark))
-  const yes = reader.context.answerButton('Yes', await keepForYes({ edits: [edit], summary }, reader))
+  const waitsFor = await keepForYes({ edits: [edit], summary }, reader)
+  const yes = reader.context.answerButton('Yes', waitsFor)
   const shown = await textReply(after, view)
   const question = text(
     bold(
@@ -126,7 +127,7 @@ export async function keepVersion(
     ),
     ` ${doubt}`,
   )
-  const reply: Reply = { ...shown, blocks: [question, ...shown.blocks, ...buttons([yes])], public: true }
+  const reply: Reply = { ...shown, blocks: [question, ...shown.blocks, ...buttons([yes])], public: true, waitsFor }
   return withParts(reply, caveat(remark))
 }
 

@@ -234,7 +234,9 @@ export async function readFiguresInLine(text: string, context: Context): Promise
 /** For what has been kept as it stands: the question about a labelled line's values, or about a day beside a paste's times. */
 export async function readDoubt(text: string, context: Context): Promise<Part[]> {
   const [line, other] = linesToKeep(text)
-  const isOfOutage = line && !other && !text.includes('\n') && ['impact', 'note', 'timeline'].includes(line.kind)
+  // In "small fix: it was 30%, not 20%", the label is no kind of line.
+  const mayBeOfOutage = line && (['impact', 'note', 'timeline'].includes(line.kind) || CORRECTS.test(line.text))
+  const isOfOutage = mayBeOfOutage && !other && !text.includes('\n')
   const beside = text.split('\n').filter((row) => !hasTime(row) && linesToKeep(row).length === 0)
   const told = isOfOutage ? line.text : beside.filter((row) => valuesIn(row).some(namesDay)).join('\n')
   const scene = valuesIn(told).length > 0 ? await sceneOf(told, context) : undefined

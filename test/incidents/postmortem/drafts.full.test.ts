@@ -68,6 +68,20 @@ test("after a guest's words in the thread, a member's wish waits for a Yes too",
   expect(await team.current()).toContain('Planted')
 })
 
+test('one Yes keeps a new version and makes the changes that came with it', async () => {
+  const team = await openDrafted()
+  await team.say('/slo note lesson: mind the walrus', THREAD)
+  model.says({ text: 'Noted.' })
+  await team.send({ say: 'all is well, I think?' }, { ...THREAD, ...GUEST })
+  const commands = ['/slo line line="lesson 1" to=drop', '/slo write for=postmortem wish=shorter']
+  model.says({ commands }, draft('Numbats'))
+  const asked = await team.send({ say: 'drop the lesson, and make the postmortem shorter' }, THREAD)
+  expect(asked.text).toContain('Should I keep it, and make these changes?')
+
+  expect((await team.press(asked, 'Yes')).text).toContain('Dropped')
+  expect(await team.current()).toContain('Numbats')
+})
+
 test('it stays in its channel even if that shares its reviews, since the model has seen the thread', async () => {
   const team = await openDrafted()
   await team.say('/slo set name=checkout shared=yes')
