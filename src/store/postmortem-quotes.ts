@@ -1,6 +1,7 @@
 // Takes a sentence out of a kept postmortem once the line or the document that it quotes has been erased. The log's copies lose it too.
 
 import { hash } from 'node:crypto'
+import { firstIdOf } from './action-progress.ts'
 import { wordsIn } from './line-sources.ts'
 import type { Postmortem } from './record.ts'
 import { recordOf, rewriteEntries } from './record-rows.ts'
@@ -18,9 +19,11 @@ export const sentencesOf = (text: string): string[] => text.match(SENTENCE) ?? [
 export const sentenceKey = (sentence: string): string =>
   hash('sha256', wordsIn(sentence).join(' '), 'base64url').slice(0, 8)
 
-type Quoting = Pick<Postmortem, 'text' | 'quotes'>
+type Quoting = Pick<Postmortem, 'place' | 'text' | 'quotes'>
+type IsGone = (source: string, place: string) => boolean
 
-function without({ text, quotes }: Quoting, gone: ReadonlySet<string>): Quoting {
+function without({ place, text, quotes }: Quoting, isGone: IsGone): Omit<Quoting, 'place'> {
+  const gone = new Set(Object.keys(quotes).filter((source) => isGone(source, place)))
   const keys = new Set(Object.entries(quotes).flatMap(([source, sentences]) => (gone.has(source) ? sentences : [])))
   return {
     text: text.replace(SENTENCE, (sentence) => (keys.has(sentenceKey(sentence)) ? ERASED_SENTENCE : sentence)),
@@ -42,6 +45,16 @@ async function findGone(db: Db, workspace: string, sources: ReadonlySet<string>)
   return gone
 }
 
+/** A line gets a new id with a new kind. Its words are still in its channel then, so that channel's postmortem keeps them. */
+async function loadIsGone(db: Db, workspace: string, sources: ReadonlySet<string>): Promise<IsGone> {
+  const gone = await findGone(db, workspace, sources)
+  if (gone.size === 0) return () => false
+  const lines = recordOf(db).selectFrom('lines').select(['id', 'place']).where('workspace', '=', workspace)
+  const moved = await lines.where('id', 'like', '%~%').where('text', '<>', '').execute()
+  const living = new Set(moved.map((line) => `${line.place} ${firstIdOf(line)}`))
+  return (id, place) => gone.has(id) && !living.has(`${place} ${firstIdOf({ id })}`)
+}
+
 const sourcesIn = (quotes: string | null): string[] => Object.keys(JSON.parse(quotes ?? '{}'))
 
 const loggedSources = (row: string | null): string[] => Object.keys(JSON.parse(row ?? '{}').quotes ?? {})
@@ -49,7 +62,7 @@ const loggedSources = (row: string | null): string[] => Object.keys(JSON.parse(r
 async function eraseIn(db: Db, workspace: string): Promise<void> {
   const record = recordOf(db)
   const kept = record.selectFrom('postmortems').where('workspace', '=', workspace)
-  const rows = await kept.select(['id', 'quotes']).execute()
+  const rows = await kept.select(['id', 'place', 'quotes']).execute()
   const entries = await record
     .selectFrom('changes')
     .selectAll()
@@ -57,20 +70,20 @@ async function eraseIn(db: Db, workspace: string): Promise<void> {
     .execute()
   const ofEntry = ({ before, after }: (typeof entries)[number]): string[] => [before, after].flatMap(loggedSources)
   const sources = new Set([...rows.flatMap(({ quotes }) => sourcesIn(quotes)), ...entries.flatMap(ofEntry)])
-  const gone = await findGone(db, workspace, sources)
-  const isGone = (source: string): boolean => gone.has(source)
-  for (const { id } of rows.filter(({ quotes }) => sourcesIn(quotes).some(isGone))) {
+  const isGone = await loadIsGone(db, workspace, sources)
+  const hasLost = (quoted: readonly string[], place: string): boolean => quoted.some((source) => isGone(source, place))
+  for (const { id, place } of rows.filter((row) => hasLost(sourcesIn(row.quotes), row.place))) {
     const row = await kept.select(['text', 'quotes']).where('id', '=', id).executeTakeFirst()
     if (!row) continue
-    const { text, quotes } = without({ text: row.text, quotes: JSON.parse(row.quotes ?? '{}') }, gone)
+    const { text, quotes } = without({ place, text: row.text, quotes: JSON.parse(row.quotes ?? '{}') }, isGone)
     await record
       .updateTable('postmortems')
       .set({ text, quotes: JSON.stringify(quotes) })
       .where((eb) => eb.and({ workspace, id, text: row.text }))
       .execute()
   }
-  const quoting = entries.filter((entry) => ofEntry(entry).some(isGone))
-  await rewriteEntries(db, quoting, (row) => ({ ...row, ...without(row as Quoting, gone) }))
+  const quoting = entries.filter((entry) => hasLost(ofEntry(entry), entry.place))
+  await rewriteEntries(db, quoting, (row) => ({ ...row, ...without(row as Quoting, isGone) }))
 }
 
 /** @param workspace all of them by default */

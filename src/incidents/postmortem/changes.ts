@@ -4,12 +4,14 @@ import { digestOf } from '../../core/overwrite.ts'
 import { oneLine, shortened } from '../../format/text.ts'
 import { figuresText } from '../../record/describe.ts'
 import { isLineFromHere, type Reader, type SeenReview, sloOf } from '../../record/reader.ts'
+import { firstIdOf } from '../../store/action-progress.ts'
 import type { Incident, Line, Postmortem } from '../../store/record.ts'
 import { FIELDS, lineTitle } from '../../values/review/kinds.ts'
 import { dateTimeText } from '../../values/time.ts'
 import { lineText } from '../lines/json.ts'
 
 const LONGEST_VALUE = 120
+const WORDS_GO = ', so the sentences with its words go within 30 days'
 
 interface Item {
   readonly id: string
@@ -52,7 +54,7 @@ export const basisOf = (seen: SeenReview, reader: Reader): Postmortem['basis'] =
   Object.fromEntries(itemsOf(seen, reader).map(({ id, name, digest }) => [id, [name, digest]]))
 
 /** One sentence for each incident or line that is new, different or gone. */
-export function changesSince({ basis }: Postmortem, seen: SeenReview, reader: Reader): string[] {
+export function changesSince({ basis, quotes }: Postmortem, seen: SeenReview, reader: Reader): string[] {
   const items = itemsOf(seen, reader)
   const changed = items
     .filter(({ id, digest }) => basis[id]?.[1] !== digest)
@@ -60,5 +62,7 @@ export function changesSince({ basis }: Postmortem, seen: SeenReview, reader: Re
       ({ id, name, value }) => `${name} is ${basis[id] ? 'now' : 'new'}: ${shortened(oneLine(value), LONGEST_VALUE)}`,
     )
   const gone = Object.entries(basis).filter(([id]) => !items.some((item) => item.id === id))
-  return [...changed, ...gone.map(([, [name]]) => `${name} has been removed`)]
+  const present = new Set(items.map(firstIdOf))
+  const takesWords = (id: string): boolean => id in quotes && !present.has(firstIdOf({ id }))
+  return [...changed, ...gone.map(([id, [name]]) => `${name} has been removed${takesWords(id) ? WORDS_GO : ''}`)]
 }

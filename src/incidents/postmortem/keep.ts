@@ -102,7 +102,9 @@ const save = async (edit: Edit, summary: string, view: View<Turn>): Promise<Repl
 async function doubtOf({ own, current }: Kept, isTrusted: boolean, reader: Turn): Promise<string | undefined> {
   if (await isGuest(reader.context.asker)) return "That needs a member's Yes."
   if (own && !current) return "It would replace one that I can't show here."
-  return current && !isTrusted ? "I'm asking because some of what went into it wasn't typed by a member." : undefined
+  return current && !isTrusted
+    ? "I'm asking because some of what went into it was pasted, or didn't come from a member."
+    : undefined
 }
 
 /** @param isTrusted nobody but members can have had a say in it */

@@ -13,6 +13,7 @@ import { clean } from '../../format/text.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { standaloneText } from '../views/document.ts'
 import { postmortemCall, type View } from '../views/view.ts'
+import { FULL, inBoxes, joinBoxes } from './boxes.ts'
 import { basisOf } from './changes.ts'
 import { keepVersion, type Version } from './keep.ts'
 import { isFromHere, type Kept, NO_SOURCES } from './kept.ts'
@@ -23,23 +24,9 @@ export const BOXES = ['text', 'text2', 'text3', 'text4', 'text5'] as const
 const PLATFORM_LIMITS = [3000, 4000]
 /** A cut text may have lost some blanks at its ends too. */
 const TRIMMED = 3
-/** It leaves room to type, and for names in place of mentions. */
-const FILLED_TO = 2400
-const FULL = 2900
 const LONGEST = 50_000
 
 const BY_FILE = 'Send it as a Markdown file instead, with the words "use this as the postmortem".'
-
-/** Undefined if it doesn't fit. Boxes end between paragraphs, so joining them gives the same text. */
-function inBoxes(whole: string): string[] | undefined {
-  const boxes: string[] = []
-  for (const paragraph of whole.trim().split('\n\n')) {
-    const longer = `${boxes.at(-1)}\n\n${paragraph}`
-    if (boxes.length > 0 && longer.length <= FILLED_TO) boxes[boxes.length - 1] = longer
-    else boxes.push(paragraph)
-  }
-  return boxes.length <= BOXES.length && boxes.every(({ length }) => length <= FULL) ? boxes : undefined
-}
 
 /** What the form begins with: the current postmortem, or else the one in the team's own words. */
 function startingPoint({ current, seen }: Kept, view: View<Turn>): Version {
@@ -62,7 +49,7 @@ export async function editForm(kept: Kept, view: View<Turn>): Promise<Reply> {
   const { context } = view.reader
   const start = startingPoint(kept, view).text
   const named = await loadMentionReplacer(context.asker, [start])
-  const boxes = inBoxes(named(start))
+  const boxes = inBoxes(named(start), BOXES.length)
   if (!boxes) throw new Refusal('too-long', `This postmortem is too long for a form. ${BY_FILE}`)
   const fields = BOXES.map(
     (name, at): Field => ({
@@ -107,7 +94,7 @@ export async function keepForm(
 ): Promise<Reply> {
   for (const name of BOXES) checkWhole(values[name] ?? '', name)
   const start = startingPoint(kept, view)
-  const typed = compact(BOXES.map((name) => values[name])).join('\n\n')
+  const typed = joinBoxes(compact(BOXES.map((name) => values[name])))
   if (typed === '') throw new Refusal('missing', "The form was empty, so I've changed nothing.", undefined, [], 'text')
   if (kept.current && values.shown !== shownOf(kept, view))
     throw new Refusal(

@@ -28,7 +28,7 @@ const withoutDraft = (reply: Reply, instead: string): Reply => ({
   blocks: [...smallText(`I can't write a draft without a language model, so this is ${instead}.`), ...reply.blocks],
 })
 
-const TYPED_ACT = /^(?:(?:the |final )*post[ -]?mortem)? ?(afresh|again|from scratch|edit)?$/i
+const TYPED_ACT = /^(?:(?:the |final )*post[ -]?mortem)? ?(afresh|from scratch|edit)?$/i
 
 /** Reads "/slo write postmortem afresh" and "/slo write the final postmortem", whose words arrive as a reader or a wish. */
 export function withTypedAct(raw: Raw): Raw {

@@ -22,7 +22,8 @@ test('a pasted text is the postmortem a month later, and Undo goes back one vers
   await team.wait(40 * DAYS)
 
   expect((await team.send({ say: 'send me the final postmortem' })).answer.markdown).toBe(TEXT)
-  expect((await team.say('/slo write postmortem')).answer.markdown).toBe(TEXT)
+  for (const line of ['/slo write postmortem', '/slo write the postmortem again'])
+    expect((await team.say(line)).answer.markdown).toBe(TEXT)
   expect((await team.say('/slo write customers')).text).not.toMatch(/Quokkas|walrus/)
   expect((await team.say('/slo write postmortem afresh')).answer.markdown).toContain('## Summary')
 })
@@ -53,6 +54,17 @@ test('the form spreads a text over boxes that Slack takes, and refuses a box tha
   expect((await send({ text: 'From a stale form.' })).text).toContain('has just changed')
 })
 
+test('a table that is longer than a box goes through the form in one piece', async () => {
+  const team = await openReview()
+  const long = `${TEXT}\n${'| 14:02 | Something happened |\n'.repeat(120)}`
+  await team.paste(long)
+  const { boxes, send } = await team.edit()
+  const [text = '', text2 = ''] = boxes
+
+  await send({ text: text.replace('Quokkas', 'Numbats'), text2 })
+  expect(await team.current()).toBe(long.replace('Quokkas', 'Numbats'))
+})
+
 test('it says what has changed since, until somebody says that it is up to date', async () => {
   const team = await openReview()
   await team.paste(TEXT)
@@ -61,7 +73,7 @@ test('it says what has changed since, until somebody says that it is up to date'
   await (await team.edit()).send({ text: `${TEXT}\nA typo less.` })
   const outdated = await team.say('/slo postmortem', THREAD)
 
-  expect(outdated.text).toMatch(/#1 is now: 53 minutes.*Fix 1 is new: drained it.*ause 1 has been removed/s)
+  expect(outdated.text).toMatch(/#1 is now: 53 minutes.*Fix 1 is new: drained it.*ause 1 has been removed, so the sen/s)
   await team.press(outdated, "It's up to date")
   expect((await team.say('/slo postmortem', THREAD)).text).not.toContain('has changed')
 })
@@ -156,6 +168,17 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     await team.press(latest, 'Undo')
 
     expect([await team.current(), await team.tablesWith('walrus')]).toEqual([expect.stringContaining('led it'), []])
+  })
+
+  test('a line that gets another kind keeps its sentence, until it is dropped', async () => {
+    const team = await openStored()
+    await team.say('/slo line "cause 1" kind=lesson', THREAD)
+    await team.wait(31 * DAYS)
+    expect(await team.current()).toContain('walrus')
+
+    await team.say('/slo line incident=1 line="lesson 1" to=drop')
+    await team.wait(31 * DAYS)
+    expect(await team.tablesWith('walrus')).toEqual([])
   })
 
   test("a dropped line's sentence and the earlier versions go after 30 days, and a deleted person at once", async () => {
