@@ -1,7 +1,7 @@
 // Turns replies into a tool's result, a page at a time. Pure.
 
 import type { CallToolResult } from '@modelcontextprotocol/server'
-import { buttonsOf } from '../../src/core/replies/layout.ts'
+import { buttonsOf, withoutButtons } from '../../src/core/replies/layout.ts'
 import { plainBlock, plainReply, splitText } from '../../src/core/replies/plain-text.ts'
 import type { Reply } from '../../src/core/reply.ts'
 
@@ -27,7 +27,7 @@ function refusalText(reply: Reply): string {
 export function render(reply: Reply, verdict: Reply | undefined, page: number): CallToolResult {
   const { answer } = reply
   const isError = ERRORS.includes(answer.type)
-  const words = verdict?.blocks.filter(({ kind }) => kind !== 'buttons').map(plainBlock) ?? []
+  const words = verdict ? withoutButtons(verdict).blocks.map(plainBlock) : []
   const added = words.length > 0 ? [`Can you deploy? ${words.join('\n\n')}`] : []
   const text = isError ? refusalText(reply) : [plainReply(reply), ...added].join('\n\n')
   const json = JSON.stringify(answer)

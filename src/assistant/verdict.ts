@@ -7,8 +7,8 @@ import { Refusal } from '../core/refusal.ts'
 import { buttonsOf } from '../core/replies/layout.ts'
 import { type Block, bold, compact, type Reply, spans, type Text, text } from '../core/reply.ts'
 import { dispatch } from '../core/run/dispatch.ts'
+import { listText } from '../format/text.ts'
 import type { Reader } from '../record/reader.ts'
-import { excludedText } from '../slos/exclusions.ts'
 import { words } from '../values/scan/words.ts'
 import { mentionsIn } from '../values/slo-names.ts'
 
@@ -44,7 +44,7 @@ interface Row {
 function exclusionsText({ answer }: Reply): string {
   const { slos = [answer as Row] } = answer as { slos?: readonly Row[] }
   const names = slos.flatMap(({ name, excluded = [] }) => excluded.map((number) => `#${number} on ${name}`))
-  return names.length > 0 ? `The deploy gate is only open because it leaves out ${excludedText(names)}.` : ''
+  return names.length > 0 ? `The deploy gate is only open because it doesn't count ${listText(names)}.` : ''
 }
 
 /** It's for the one SLO that the message names, or else for all of the channel's. The model has no say in that. */

@@ -6,7 +6,7 @@ import { Refusal } from '../core/refusal.ts'
 import type { Reply } from '../core/reply.ts'
 import { subcommand } from '../core/subcommand.ts'
 import { listText } from '../format/text.ts'
-import { askFirst, type Draft, saveChange } from '../record/change.ts'
+import { saveChange } from '../record/change.ts'
 import { figuresText, incidentName } from '../record/describe.ts'
 import { checkTimes } from '../record/phases.ts'
 import { openReader, sloOf } from '../record/reader.ts'
@@ -18,7 +18,7 @@ import { sloName } from '../slos/options.ts'
 import type { Incident } from '../store/record.ts'
 import { exactPhases } from './corrected-phases.ts'
 import { revisionReceipt } from './edit.ts'
-import { exclusionEffect, NO } from './exclusion-effect.ts'
+import { askIfResultTurns } from './exclusion-effect.ts'
 import { revise } from './figure-edits.ts'
 import { findIncident, refOf, WHICH, type Which } from './find.ts'
 
@@ -40,16 +40,6 @@ const isDismissal = (
   { incident, reason }: Which & { readonly reason?: string | undefined },
   incidents: readonly Incident[],
 ): boolean => reason === undefined && incidents.every((each) => !each.isLogged && incident === refOf(each))
-
-/** A guest's question goes to a member, who gets the No too. */
-async function askWithNo(draft: Draft, turn: Turn): Promise<Refusal> {
-  const asking = await askFirst(draft, turn).catch((error: unknown) => {
-    if (error instanceof Refusal && error.code === 'confirm') return error
-    throw error
-  })
-  const withNo = asking.offering([...asking.choices, NO], asking.understood)
-  return asking.isForEverybody ? withNo.forEverybody() : withNo
-}
 
 export const exclude = subcommand({
   about: 'Stop counting an outage',
@@ -74,8 +64,7 @@ export const exclude = subcommand({
     )
     const draft = { edits: edits.flat(), summary: `exclude ${named(incidents, turn)}`, reason: args.reason }
     const excluded = editsOf('incident', draft).flatMap(({ after }) => after ?? [])
-    const effect = isDismissal(args, incidents) ? '' : await exclusionEffect(excluded, turn)
-    if (effect) throw await askWithNo({ ...draft, summary: `${draft.summary}, which ${effect}` }, turn)
+    if (!isDismissal(args, incidents)) await askIfResultTurns(draft, excluded, turn)
     return revisionReceipt(await saveChange(draft, turn), turn)
   },
 })

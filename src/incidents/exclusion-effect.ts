@@ -1,7 +1,9 @@
-// Works out whether excluding some outages turns a missed target into a met one, for the question before it.
+// Asks first if excluding some outages, or marking them as planned, turns a missed target into a met one.
 
 import { type Choice, sloCall } from '../core/call.ts'
+import { Refusal } from '../core/refusal.ts'
 import { listText } from '../format/text.ts'
+import { askFirst, type Draft } from '../record/change.ts'
 import type { Reader } from '../record/reader.ts'
 import { startOf } from '../record/size.ts'
 import { type Budget, computeBudget, tryBudgets } from '../slos/budget.ts'
@@ -48,4 +50,17 @@ export async function exclusionEffect(incidents: readonly Incident[], reader: Re
   if (named.length === 0) return ''
   const where = listText(named.map(({ slo, period }) => `${slo.name} ${period.text}`))
   return `${named.some(mayBeOverspent) ? 'may turn' : 'turns'} “missed” into “met” for ${where}`
+}
+
+/** Throws a Refusal that asks, with a No, unless the results stay. A guest's question goes to a member, who gets the No too. */
+export async function askIfResultTurns(draft: Draft, leftOut: readonly Incident[], reader: Reader): Promise<void> {
+  const effect = await exclusionEffect(leftOut, reader)
+  if (!effect) return
+  const summary = `${draft.summary}, which ${effect}`
+  const asking = await askFirst({ ...draft, summary }, reader).catch((error: unknown) => {
+    if (error instanceof Refusal && error.code === 'confirm') return error
+    throw error
+  })
+  const withNo = asking.offering([...asking.choices, NO], asking.understood)
+  throw asking.isForEverybody ? withNo.forEverybody() : withNo
 }

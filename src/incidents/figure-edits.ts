@@ -14,10 +14,12 @@ import { editsOf } from '../record/receipt.ts'
 import { added, changed, deleted, originOf } from '../record/rows.ts'
 import { EVERYTHING, isExact, isRunning, lengthOf, liesWithin, sizeOf, widestOf } from '../record/size.ts'
 import { tooManyText } from '../slos/checks.ts'
+import { isReplanning } from '../slos/replanned.ts'
 import type { Edit, Figures, Incident, Suggestion } from '../store/record.ts'
 import type { SloRow } from '../store/schema.ts'
-import { DAY_MS } from '../values/time.ts'
+import { DAY_MS, HOUR_MS } from '../values/time.ts'
 import { TRAFFIC_EXAMPLE } from '../values/traffic.ts'
+import { askIfResultTurns } from './exclusion-effect.ts'
 
 /** Throws a Refusal if a count of failed events has no traffic to be measured against, or is more than all of it. */
 export function checkFailed(failed: number | null | undefined, slo: SloRow | undefined): void {
@@ -160,9 +162,16 @@ function keepChoice(answering: readonly Edit[]): Choice[] {
   return [{ label: 'Keep it', call: sloCall('answer-suggestion', { suggestion: only.before.id, update: 'no' }) }]
 }
 
-/** Saves a revision. Throws a Refusal that asks first if it makes an incident ten times as long. */
+/** Within an hour of telling, "that one was planned" is a correction, which needs no question. */
+function plannedLate(edits: readonly Edit[], now: number): Incident[] {
+  const replanned = editsOf('incident', { edits: edits.filter(isReplanning) }).flatMap(({ after }) => after ?? [])
+  return replanned.filter(({ toldAt }) => now - toldAt > HOUR_MS)
+}
+
+/** Saves a revision. Throws a Refusal that asks first if it makes an incident ten times as long, or if planning one turns a result. */
 export async function saveRevision(edits: readonly Edit[], reader: Reader): Promise<Change> {
   const draft: Draft = { edits, summary: revisionSummary(edits, reader) }
+  await askIfResultTurns(draft, plannedLate(edits, reader.now), reader)
   const drastic = edits.filter((edit) => isDrastic(edit, reader.now))
   const shown = edits.map((edit) => undercutLength(edit, reader.now)).find(Boolean)
   if (shown)

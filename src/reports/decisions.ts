@@ -10,9 +10,10 @@ import { inOrder, type Reader, seesIncident } from '../record/reader.ts'
 import { isRunning } from '../record/size.ts'
 import { accountOf, type Budget, computeBudget } from '../slos/budget.ts'
 import { maySeeNames } from '../slos/choose.ts'
-import { asCounted, excludedIn } from '../slos/exclusions.ts'
+import { asCounted, type Lowered } from '../slos/exclusions.ts'
 import { spentBy } from '../slos/ledger.ts'
 import { objectiveAt, targetAsRatio } from '../slos/objective.ts'
+import { isReplanning } from '../slos/replanned.ts'
 import type { Edit, Entry, Incident } from '../store/record.ts'
 import type { SloRow } from '../store/schema.ts'
 import { dayText, HOUR_MS } from '../values/time.ts'
@@ -47,7 +48,8 @@ function givenBack(entries: readonly Entry[], budget: Budget, reader: Reader): G
     if (kind !== 'incident' || !before || found.has(before.id) || !seesIncident(before, reader)) continue
     const isEnding = isRunning(before) && after?.counts === 'yes' && !after.isRemoved
     const isListedApart = entry.act === 'exclude' && current.get(before.id)?.counts === 'excluded'
-    if (entry.at - before.toldAt <= HOUR_MS || isEnding || isListedApart) continue
+    const isPrompt = entry.at - before.toldAt <= HOUR_MS && !isReplanning(entry as Edit)
+    if (isPrompt || isEnding || isListedApart) continue
     // A running outage had only lasted until the change.
     const was = costOf(before, 'least', { ...budget, now: entry.at })
     const isLower = (version: Incident | null | undefined): boolean => compare(costOf(version, 'seen', budget), was) < 0
@@ -106,9 +108,11 @@ function effectOf(
   return mayBeMissed(result) ? undefined : effects.find(Boolean)
 }
 
-/** The same for a budget's exclusions alone, which needs no log. */
-export const exclusionsEffect = (budget: Budget): Decisions['effect'] =>
-  excludedIn(budget).length > 0 ? effectOf(budget, budget.target, [], []) : undefined
+/** The same for a budget's exclusions alone, with what was marked as planned afterwards. */
+export function exclusionsEffect({ budget, replanned = [] }: Lowered): Decisions['effect'] {
+  const counted = replanned.map((each) => asCounted(each, budget.now))
+  return effectOf(budget, budget.target, counted, [])
+}
 
 /** @param entries of the SLO's channel, since the period began. Only that channel learns who decided, and why. */
 export function decisionsOn(budget: Budget, entries: readonly Entry[], reader: Reader): Decisions {

@@ -13,6 +13,7 @@ import { sizeOf } from '../record/size.ts'
 import type { Budget } from '../slos/budget.ts'
 import { shareOfBudget } from '../slos/budget-json.ts'
 import { shownLeast } from '../slos/budget-text.ts'
+import type { Lowered } from '../slos/exclusions.ts'
 import { touches } from '../slos/ledger.ts'
 import { notableBurns } from '../slos/measured/trouble.ts'
 import { savedAt } from '../slos/objective.ts'
@@ -165,12 +166,13 @@ export function reportPicture(report: Report, reader: Reader): Block[] {
 
 /** @param budgets each over its own window, the worst first */
 export function weeklyPicture(
-  budgets: readonly Budget[],
+  budgets: readonly Lowered[],
   week: Pick<Pictured, 'period' | 'incidents'>,
   reader: Reader,
 ): Block[] {
-  function standingOf(budget: Budget): Standing {
-    const effect = exclusionsEffect(budget)
+  function standingOf(lowered: Lowered): Standing {
+    const { budget } = lowered
+    const effect = exclusionsEffect(lowered)
     return {
       budget,
       result: resultOf(budget),

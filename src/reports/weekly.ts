@@ -10,11 +10,12 @@ import { figuresText, incidentName } from '../record/describe.ts'
 import { incidentsOn, type Reader } from '../record/reader.ts'
 import { type Budget, mayBeOn, mayTouch, tryBudgets } from '../slos/budget.ts'
 import { balanceSpans } from '../slos/budget-text.ts'
-import { leftOutText } from '../slos/exclusions.ts'
+import { type Lowered, leftOutText } from '../slos/exclusions.ts'
 import { estimateText } from '../slos/figures.ts'
 import { caveatsText } from '../slos/measured/text.ts'
 import { periodAt } from '../slos/objective.ts'
 import { outlookText } from '../slos/outlook.ts'
+import { loadReplanned } from '../slos/replanned.ts'
 import type { Incident } from '../store/record.ts'
 import { exclusionsEffect } from './decisions.ts'
 import { loadOpenActions, type OpenActions, slippingText } from './open-actions.ts'
@@ -37,10 +38,10 @@ function weekText(incidents: readonly Incident[], { clock }: Reader): string {
 }
 
 /** Empty unless the result rests on an exclusion. */
-function exclusionText(budget: Budget): string {
-  const effect = exclusionsEffect(budget)
+function exclusionText(lowered: Lowered): string {
+  const effect = exclusionsEffect(lowered)
   if (!effect) return ''
-  return leftOutText(budget, `${budget.slo.name} ${effect === 'changed' ? 'would' : 'might'} be over budget`)
+  return leftOutText(lowered, `${lowered.budget.slo.name} ${effect === 'changed' ? 'would' : 'might'} be over budget`)
 }
 
 function unconfirmedText(budgets: readonly Budget[], reader: Reader): string {
@@ -48,11 +49,12 @@ function unconfirmedText(budgets: readonly Budget[], reader: Reader): string {
   return names.size > 0 ? `That includes what's still unconfirmed: ${namesText([...names])}.` : ''
 }
 
-function budgetLine(budget: Budget, ofWeek: readonly Incident[], reader: Reader): Text {
+function budgetLine(lowered: Lowered, ofWeek: readonly Incident[], reader: Reader): Text {
+  const { budget } = lowered
   const own = ofWeek.filter((each) => mayBeOn(each, budget.slo))
   const sentences = compact([
     estimateText(budget),
-    exclusionText(budget),
+    exclusionText(lowered),
     weekText(own, reader),
     outlookText(budget, reader.clock).trim(),
     caveatsText(budget, reader.clock),
@@ -78,14 +80,17 @@ async function weeklyBlocks({ reader, slos }: Posting): Promise<Block[]> {
     incidentsOn(reader, slos, week.from, week.to),
     loadOpenActions(reader, slos, { withOwn: true }),
   ])
-  const ofWeek = incidents.filter((each) => isOutage(each) && mayTouch(each, week, now))
+  const replannedIn = await loadReplanned(budgets, reader)
+  const replanned = new Set(budgets.flatMap(replannedIn).map(({ id }) => id))
+  const ofWeek = incidents.filter((each) => (isOutage(each) || replanned.has(each.id)) && mayTouch(each, week, now))
   const worstFirst = budgets.toSorted((a, b) => rankOf(resultOf(a)) - rankOf(resultOf(b)))
-  const lines = worstFirst.map((budget) => budgetLine(budget, ofWeek, reader))
+  const lowered = worstFirst.map((budget) => ({ budget, replanned: replannedIn(budget) }))
+  const lines = lowered.map((each) => budgetLine(each, ofWeek, reader))
   return [
     text(bold('Error budgets this week')),
     list(lines),
     ...compact([unconfirmedText(worstFirst, reader)]).map((line) => text(line)),
-    ...weeklyPicture(worstFirst, { period: week, incidents: ofWeek.filter(({ counts }) => counts === 'yes') }, reader),
+    ...weeklyPicture(lowered, { period: week, incidents: ofWeek.filter(({ counts }) => counts === 'yes') }, reader),
     ...actionBlocks(actions),
     ...smallText(unseenText(slos, reader)),
   ]

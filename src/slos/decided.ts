@@ -3,6 +3,7 @@
 import { compact } from '../core/reply.ts'
 import { mention } from '../format/mentions.ts'
 import { plural } from '../format/numbers.ts'
+import { listText } from '../format/text.ts'
 import type { Turn } from '../record/receipt.ts'
 import type { Entry } from '../store/record.ts'
 import { shortTimeText } from '../values/time-text.ts'
@@ -11,17 +12,19 @@ import { maySeeNames } from './choose.ts'
 import { excludedIn } from './exclusions.ts'
 import { isCurrent } from './outlook.ts'
 import { hasNewTrouble } from './override-cover.ts'
+import { loadReplanned } from './replanned.ts'
 
 const MOST_NAMED = 3
 
 const whoAndWhy = ({ person, reason }: Pick<Entry, 'person' | 'reason'>): string =>
   `${person && ` by ${mention(person)}`}${reason && ` (${reason})`}`
 
-/** Loads the decisions in two queries, and returns what words them for a budget. Only an SLO's own channel learns who decided, and why. */
+/** Loads the decisions in three queries at most, and returns what words them for a budget. Only an SLO's own channel learns who decided, and why. */
 export async function loadDecided(budgets: readonly Budget[], turn: Turn): Promise<(budget: Budget) => string> {
   const { queries, workspace, now, context, clock } = turn
   const ids = budgets.flatMap(excludedIn).map(({ id }) => id)
-  const [overrides, entries] = await Promise.all([
+  const [replannedIn, overrides, entries] = await Promise.all([
+    loadReplanned(budgets, turn),
     context.allowsOverrides ? queries.overrides(workspace, now) : [],
     ids.length > 0 ? queries.find('entry', { workspace, incident: ids, act: 'exclude', isWaiting: false }) : [],
   ])
@@ -35,9 +38,11 @@ export async function loadDecided(budgets: readonly Budget[], turn: Turn): Promi
       excluded.length > MOST_NAMED
         ? [`${plural(excluded.length, 'incident')} were excluded.`]
         : excluded.map(({ id, number }) => `#${number} was excluded${details(latest.get(id))}.`)
+    const replanned = replannedIn(budget).map(({ number }) => `#${number}`)
     const override = isCurrent(budget) && overrides.find(({ id }) => id === budget.slo.id)
     return compact([
       ...exclusions,
+      replanned.length > 0 && `Somebody has marked ${listText(replanned)} as planned afterwards.`,
       override && `There's an override until ${shortTimeText(override.until, clock)}${details(override)}.`,
       override && hasNewTrouble(budget, override) && "It doesn't cover what has come up since.",
     ]).join(' ')

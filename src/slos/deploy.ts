@@ -1,10 +1,11 @@
 // /slo deploy and /slo freeze, and the gate that pipelines ask. All three word the same verdict.
 
 import { z } from 'zod'
-import { OPEN } from '../core/access/rules.ts'
+import { mayChange, OPEN } from '../core/access/rules.ts'
 import { sloCall } from '../core/call.ts'
 import type { Context } from '../core/context.ts'
 import { optional, type ValueKind } from '../core/option.ts'
+import { caveat, note, withParts } from '../core/parts.ts'
 import { describeChannels } from '../core/platform/watching.ts'
 import { Refusal } from '../core/refusal.ts'
 import { plainBlock } from '../core/replies/plain-text.ts'
@@ -18,7 +19,6 @@ import {
   type Maybe,
   type Reply,
   type Span,
-  smallText,
   spans,
   text,
 } from '../core/reply.ts'
@@ -26,7 +26,7 @@ import { subcommand } from '../core/subcommand.ts'
 import { mention } from '../format/mentions.ts'
 import { shareBeside } from '../format/numbers.ts'
 import { div, ratio, sign } from '../math/rational.ts'
-import { openReader, type Reader, seesIncident, withHandledTeams } from '../record/reader.ts'
+import { openReader, type Reader, seesIncident, withHandledTeams, withSharedReviews } from '../record/reader.ts'
 import type { Turn } from '../record/receipt.ts'
 import { lacksShare, mayBeEarlier, questionOn, seenLength } from '../record/seen.ts'
 import { isExact, isRunning, startOf } from '../record/size.ts'
@@ -153,7 +153,7 @@ function policyText(verdicts: readonly Verdict[], { viewer }: Reader): string {
 /** Says so if the asker can't see all that the SLO's own channel counts. It doesn't depend on whether there is any. */
 async function unseenText(slos: readonly SloRow[], reader: Reader): Promise<string> {
   const { context, viewer, workspace } = await withHandledTeams(reader, slos)
-  const others = slos.filter(({ place }) => place !== viewer.place)
+  const others = slos.filter(({ place }) => place !== viewer.place && !viewer.sharing?.has(place))
   const apart = [...new Set(others.map(({ place }) => place))].filter((place) => !viewer.handlesFor?.includes(place))
   const facts = await describeChannels(context.channels, workspace, apart)
   const isPublic = (place: string): boolean => !context.channels || facts.get(place)?.isPrivate === false
@@ -170,10 +170,12 @@ function dismissButtons({ unconfirmed, slo }: Budget, { context, viewer }: Turn)
   return compact([context.button(`Don't count #${only.number}`, sloCall('exclude', { incident: `id:${only.id}` }))])
 }
 
+const mayEnd = ({ slo }: Budget, { viewer }: Reader): boolean => mayChange(viewer, { incidentsOn: slo })
+
 /** Lead to where a "that depends" can be settled. */
 function settleButtons({ ground, budget }: Verdict, turn: Turn): Maybe<Button>[] {
   if (ground.kind === 'held') return holdButtons(ground.hold, turn)
-  if (ground.kind === 'failing') return compact([backButton(ground.incident, turn)])
+  if (ground.kind === 'failing') return mayEnd(budget, turn) ? compact([backButton(ground.incident, turn)]) : []
   const agreeing = ground.kind === 'spent' || ground.kind === 'unsure' ? agreeButtons(budget, turn) : []
   if (agreeing.length > 0) return agreeing
   if (ground.kind === 'spent') return dismissButtons(budget, turn)
@@ -191,7 +193,7 @@ function unsureButtons(budget: Budget, turn: Turn): Maybe<Button>[] {
     sloCall('review', { part: 'card', incident: `id:${open.id}` }),
   )
   const isSuggested = budget.suggestions.length > 0
-  return [show, !isSuggested && (backButton(open, turn) ?? goAheadButton(open, turn))]
+  return [show, !isSuggested && mayEnd(budget, turn) && (backButton(open, turn) ?? goAheadButton(open, turn))]
 }
 
 /** An outage that somebody has just told may be missing. */
@@ -203,7 +205,7 @@ async function refuseUnlessSaving({ store }: Turn): Promise<void> {
 }
 
 async function verdictReply(question: keyof typeof LEADS, name: string | undefined, context: Context): Promise<Reply> {
-  const turn: Turn = await openReader(context)
+  const turn: Turn = await withSharedReviews(await openReader(context))
   await refuseUnlessSaving(turn)
   const slos = slosMeant(name, turn)
   const verdicts = (await loadStandings(turn, slos, context.allowsOverrides)).map(decide)
@@ -240,10 +242,13 @@ async function verdictReply(question: keyof typeof LEADS, name: string | undefin
         }
       : { ...budgetJson(first.budget), ...exclusionsJson(first) }
   const unseen = await unseenText(slos, turn)
-  return {
-    blocks: [...body, ...(policy ? [text(policy)] : []), ...smallText(unseen), ...buttons(row)],
+  // A conversation only shows the first block and the parts, and an answer may turn on these two.
+  const turnsOnPolicy = verdicts.some(({ ground }) => ground.kind === 'words')
+  const reply = {
+    blocks: [...body, ...(policy && !turnsOnPolicy ? [text(policy)] : []), ...buttons(row)],
     answer: Object.assign(json, { verdict: answer }),
   }
+  return withParts<Reply>(reply, caveat(turnsOnPolicy && policy), note(unseen))
 }
 
 const OPTIONS = { name: optional(sloName, 'Which SLO') }
@@ -274,7 +279,7 @@ export const gateAnswer = z.strictObject({
   ...balanceFields.shape,
   remainingRatio: z.number().nullable(),
   minRatio: z.number().nullable(),
-  /** The numbers of the excluded incidents, if the verdict would be worse with them. */
+  /** The numbers of the incidents that were excluded or marked as planned afterwards, if the verdict would be worse with them. */
   excluded: z.array(z.number()).optional(),
 })
 type GateJson = z.infer<typeof gateAnswer>

@@ -39,7 +39,7 @@ import {
 } from './definition.ts'
 import { keepsZone, scheduleColumns } from './hours/change.ts'
 import { SCHEDULE_OPTIONS } from './hours/options.ts'
-import { scheduleText } from './hours/text.ts'
+import { holidaysText, scheduleText } from './hours/text.ts'
 import { firstDay, readFirstDay, scheduledText } from './later-target.ts'
 import { ownSloMeant, sloToDecideOn, storedSlo } from './meant.ts'
 import { periodAt } from './objective.ts'
@@ -82,6 +82,13 @@ function hoursText(slo: SloRow, before: SloRow | undefined, { now, clock }: Read
   return `${counts}, so it has ${problem ? 'no budget' : `a budget of ${aboutText(allowed)}`} ${period.text}.`
 }
 
+/** A new list of holidays replaces the old one, which people may not expect. */
+function droppedHolidaysText(slo: SloRow, before: SloRow | undefined): string {
+  const kept = parseSchedule(slo.schedule)?.holidays ?? []
+  const dropped = parseSchedule(before?.schedule)?.holidays.filter((day) => !kept.includes(day)) ?? []
+  return dropped.length > 0 ? ` That drops ${holidaysText(dropped)}.` : ''
+}
+
 function sourceText({ indicator }: SloRow, before: SloRow | undefined): string {
   if ((before?.indicator ?? null) === (indicator ?? null)) return ''
   return indicator
@@ -118,6 +125,7 @@ export function sloReceipt(change: Change, turn: Turn): Reply {
     unitText(slo, before),
     scheduledText(slo, before),
     hoursText(slo, before, turn),
+    droppedHolidaysText(slo, before),
   ]
   const saved = text(
     before ? 'Changed: ' : 'Saved: ',

@@ -2,12 +2,13 @@
 
 import { sloCall } from '../core/call.ts'
 import { optional, type ValueKind } from '../core/option.ts'
+import { note, withParts } from '../core/parts.ts'
 import { quoted, Refusal } from '../core/refusal.ts'
 import { bold, buttons, compact, list, type Reply, smallText, spans, type Text, text } from '../core/reply.ts'
 import { subcommand } from '../core/subcommand.ts'
 import { listText } from '../format/text.ts'
 import { incidentLine } from '../record/describe.ts'
-import { openReader } from '../record/reader.ts'
+import { openReader, withSharedReviews } from '../record/reader.ts'
 import type { Turn } from '../record/receipt.ts'
 import { isRunning } from '../record/size.ts'
 import type { SloRow } from '../store/schema.ts'
@@ -108,7 +109,7 @@ function oneReply(shown: Shown, name: string, { figure }: Asked, turn: Turn): Re
   const rows = incidents.slice(-MOST_SHOWN).map((each) => spans(incidentLine(each, turn, { withService: false })))
   const notes = sentences(
     incidents.length > MOST_SHOWN && `Those are the latest ${MOST_SHOWN} of ${incidents.length} incidents.`,
-    !isUntracked(budget) && youngRecordText(budget, turn.clock),
+    incidents.length > 0 && youngRecordText(budget, turn.clock),
   )
   return {
     blocks: [
@@ -141,6 +142,17 @@ function overviewReply(all: readonly Shown[], asked: Asked, turn: Turn): Reply {
   }
 }
 
+/** An uptime of 100% may only mean that its record is young. */
+function spotlessText(all: readonly Shown[], { clock }: Turn): string {
+  const young = all
+    .map(({ budget }) => budget)
+    .filter((each) => each.incidents.length === 0 && !isUntracked(each) && youngRecordText(each, clock))
+  const [first] = young
+  if (!first) return ''
+  if (all.length === 1) return youngRecordText(first, clock)
+  return `My record of ${listText(young.map(({ slo }) => slo.name))} is shorter than that, so earlier outages may be missing.`
+}
+
 export const show = subcommand({
   about: "What's left of a budget, or of all, and the uptime",
   assistant: { kind: 'read', usage: '[name=] [period=]' },
@@ -156,7 +168,7 @@ export const show = subcommand({
   },
   example: '/slo',
   async run({ name, period, without, figure, versus }, context): Promise<Reply> {
-    const turn = await openReader(context)
+    const turn = await withSharedReviews(await openReader(context))
     if (without && versus)
       throw new Refusal(
         'which',
@@ -172,6 +184,6 @@ export const show = subcommand({
     const slos = name === undefined && turn.slos.length > 0 ? turn.slos : slosMeant(name, turn)
     const all = await loadShown(slos, asked, turn)
     const reply = name === undefined ? overviewReply(all, asked, turn) : oneReply(all[0] as Shown, name, asked, turn)
-    return withUnreadNote(reply, slos, turn)
+    return withUnreadNote(withParts(reply, note(spotlessText(all, turn))), slos, turn)
   },
 })

@@ -10,6 +10,7 @@ import { asMeasured } from './ledger.ts'
 import { runningBurnOf, type Trouble, troubleOf } from './measured/trouble.ts'
 import { hasNewTrouble } from './override-cover.ts'
 import type { Policy } from './policy-words.ts'
+import { loadReplanned } from './replanned.ts'
 import { loadHolds } from './unread-note.ts'
 
 /** All that a verdict depends on. */
@@ -19,6 +20,8 @@ export interface Standing {
   readonly holds: readonly Hold[]
   readonly override: Override | undefined
   readonly policy: Policy
+  /** The outages that were marked as planned afterwards. They decide nothing, but a verdict names them. */
+  readonly replanned?: readonly Incident[]
 }
 
 /** What decides a verdict. The first that fits does, unless an override covers it. */
@@ -118,6 +121,7 @@ export async function loadStandings(
     allowsOverrides ? queries.overrides(workspace, now) : [],
     queries.policies(workspace, [...new Set(slos.map(({ place }) => place))]),
   ])
+  const replannedIn = await loadReplanned(budgets, reader)
   const holdsOn = ({ id, place }: SloRow): Hold[] =>
     holds.filter(
       (hold) =>
@@ -129,5 +133,6 @@ export async function loadStandings(
     holds: holdsOn(budget.slo),
     override: overrides.find(({ id }) => id === budget.slo.id),
     policy: policies.find(({ place }) => place === budget.slo.place) ?? { text: null, minimum: null },
+    replanned: replannedIn(budget),
   }))
 }

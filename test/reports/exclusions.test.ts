@@ -66,3 +66,23 @@ test('a dismissed false alarm that nobody has ended is only named for a day', as
   expect((await team.gate()).excluded).toBeUndefined()
   expect((await team.say('/slo report')).text).not.toContain('have missed')
 })
+
+test('marking an outage as planned afterwards asks too, and is named like an exclusion', async () => {
+  const team = await teamAfter('/slo log 14:00-16:00')
+  await team.say('/slo log 2027-05-06 18:00-20:00 planned', { thread: 'ahead' })
+  await team.say('/slo weekly fri 09:00', LEADS)
+  await team.wait(61)
+  const asked = await team.say('/slo edit 1 planned=yes')
+  expect([asked.text, asked.buttons.map(({ label }) => label)]).toEqual([
+    expect.stringContaining('“met”'),
+    ['Yes', 'No'],
+  ])
+  await team.press(asked, 'Yes')
+  await team.wait(16 * 60)
+
+  const gate = await team.gate()
+  for (const text of [gate.message, team.posts.findLast(({ place }) => place === 'leads')?.text])
+    expect(text).toContain('leaves out #1, which somebody has marked as planned afterwards')
+  expect(gate).toMatchObject({ allowed: true, excluded: [1] })
+  expect((await team.say('/slo report')).text).toContain('change to #1, checkout would have missed')
+})

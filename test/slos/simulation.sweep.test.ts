@@ -58,7 +58,7 @@ class World {
     const first = await this.chat.send({ command: `/slo ${command}` }, who)
     // The reference keeps an outage that is logged during an unconfirmed one apart from it.
     const isAsked = first.text.startsWith('Is that the unconfirmed')
-    const answer = isAsked ? 'No' : first.text.includes('ten times as long') && 'Yes'
+    const answer = isAsked ? 'No' : /ten times as long|into “met”/.test(first.text) && 'Yes'
     const reply = answer ? await this.chat.press(first.tokenOf(answer), who) : first
     // The dice may pick the value that an outage has already.
     if (reply.text.startsWith("That's how it is already")) return reply

@@ -15,6 +15,7 @@ import { incidentName } from '../../record/describe.ts'
 import { changedFields } from '../../record/permissions.ts'
 import { openReader, type Reader } from '../../record/reader.ts'
 import { keyOf } from '../../record/tables.ts'
+import { isReplanning } from '../../slos/replanned.ts'
 import type { Edit } from '../../store/record.ts'
 
 /** Stops a command at the change that it was about to save. */
@@ -166,6 +167,8 @@ export async function askAbout(
           text(ofDraft ? 'Should I keep it, and make these changes?' : 'Should I make these changes?'),
           list(waiting.map((each) => itemOf({ ...each, words: capitalized(each.words) }))),
         ]
-  const no = waiting.some(({ call }) => call.form === 'exclude') ? NO.call : undefined
+  const no = waiting.some(({ call, change }) => call.form === 'exclude' || change?.edits.some(isReplanning))
+    ? NO.call
+    : undefined
   return { blocks, no, yes: homeCall('several', { calls: printJson(calls), cites: versions.join(' ') }) }
 }

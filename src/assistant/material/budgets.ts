@@ -78,8 +78,9 @@ function verdictText({ ground, budget, answer }: Verdict, { clock }: Reader): st
   }
 }
 
+/** An exclusion bears on any answer about the budget, so it comes before the condition. */
 const deployLine = (verdict: Verdict, reader: Reader): string =>
-  `Only if you're asked whether the budget allows a deploy: ${verdictText(verdict, reader)} ${exclusionCaveat(verdict)}`.trimEnd()
+  `${exclusionCaveat(verdict)} Only if you're asked whether the budget allows a deploy: ${verdictText(verdict, reader)}`.trimStart()
 
 function measuredText(budget: Budget, { clock }: Reader): string {
   const what = `${budget.slo.name}, ${objectiveText(budget)}, whose failures Prometheus measures:`

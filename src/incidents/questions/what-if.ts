@@ -2,6 +2,7 @@
 
 import { type Call, sloCall } from '../../core/call.ts'
 import { Refusal } from '../../core/refusal.ts'
+import { plainBlock } from '../../core/replies/plain-text.ts'
 import { compact, type Reply, text } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { listText } from '../../format/text.ts'
@@ -17,7 +18,7 @@ import {
 } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { EVERYTHING, isRunning, lengthOf, sizeOf, startOf } from '../../record/size.ts'
-import { type Budget, isUntracked } from '../../slos/budget.ts'
+import { type Budget, isUntracked, loadBudget } from '../../slos/budget.ts'
 import { balanceJson } from '../../slos/budget-json.ts'
 import { amountText, balanceSpans, isSettled } from '../../slos/budget-text.ts'
 import { targetToPercent } from '../../slos/definition.ts'
@@ -176,6 +177,16 @@ function differenceText(base: Budget, budget: Budget, { real, extra }: Scenario)
   return sign(more) > 0 ? `That would have cost ${amount} more${where}.` : `That would have saved ${amount}${where}.`
 }
 
+/** What it would mean for the month before, if it began then. Empty otherwise. */
+async function periodBeforeText({ period }: Budget, scenario: Scenario, subject: Subject): Promise<string> {
+  const { slo, turn } = subject
+  const start = Math.min(...compact([scenario.real, scenario.next, ...scenario.extra]).map(startOf))
+  if (period.kind !== 'calendar' || start >= period.from || slo.id === '' || slo.indicator) return ''
+  const base = await loadBudget(turn, slo, periodAt(slo, Temporal.Instant.fromEpochMilliseconds(start)))
+  const before = imaginedBudget(base, scenario, subject, true)
+  return `Before that: ${plainBlock(text(...balanceSpans(before)))}`
+}
+
 const DEPLOY_TEXTS = {
   yes: 'In that case you could deploy.',
   no: "In that case you'd have to hold releases.",
@@ -212,6 +223,7 @@ export const whatIf = subcommand({
     const notes = compact([
       estimateText(budget),
       differenceText(base, budget, scenario),
+      !spending.hasPeriod && (await periodBeforeText(budget, scenario, subject)),
       deploy === 'yes' && (await deployText(budget, subject)),
       youngRecordText({ ...base, period: budget.period }, clock),
     ])

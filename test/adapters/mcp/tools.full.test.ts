@@ -231,3 +231,11 @@ test('no tool asks the language model', async () => {
 
   expect(asked).toBe(0)
 })
+
+test("an SLO's status names the exclusion that has opened its gate", async () => {
+  const { chat, mine, connect } = await openTeam()
+  await chat.say('/slo policy min=10 || /slo log checkout 10:00-12:00')
+  await chat.agree('/slo exclude 2 the CDN')
+
+  expect((await callTool(await connect(mine), 'slo_status')).text).toContain('leaves out the excluded #2')
+})

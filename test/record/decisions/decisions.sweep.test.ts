@@ -201,7 +201,9 @@ test.each([
 ])("%d hours after logging, “%s” gives the report's first line %s", async (hours, line, lead) => {
   const team = await teamAfter(LOGGED, '/slo log checkout Monday 3h planned')
   await team.wait(hours)
-  await team.aside(line)
+  const thread = team.thread()
+  const reply = await thread.say(line)
+  if (line.includes('planned')) await thread.press(reply, 'Yes')
   const report = await team.aside('/slo report')
   expect(firstLine(report)).toMatch(lead)
   expect(report.text).toMatch(/#2 on checkout isn't counted/)
