@@ -9,6 +9,7 @@ import { subcommand } from '../../core/subcommand.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { period } from '../../slos/options.ts'
 import { plainText } from '../../values/literals.ts'
+import { words } from '../../values/scan/words.ts'
 import { WHICH } from '../find.ts'
 import { freeText, oneOf, prose } from '../options.ts'
 import { dropKept, markUpToDate } from '../postmortem/keep.ts'
@@ -28,16 +29,26 @@ const withoutDraft = (reply: Reply, instead: string): Reply => ({
   blocks: [...smallText(`I can't write a draft without a language model, so this is ${instead}.`), ...reply.blocks],
 })
 
-const TYPED_ACT = /^(?:(?:the |final )*post[ -]?mortem)? ?(afresh|from scratch|edit)?$/i
+/** The words that may follow the postmortem's name, with their acts. */
+const TYPED_ACTS = new Map([
+  ['', undefined],
+  ['edit', 'edit'],
+  ['afresh', 'afresh'],
+  ['again', 'afresh'],
+  ['from scratch', 'afresh'],
+])
+const OF_NAME = new Set(['the', 'final', 'postmortem', 'post', 'mortem'])
 
 /** Reads "/slo write postmortem afresh" and "/slo write the final postmortem", whose words arrive as a reader or a wish. */
 export function withTypedAct(raw: Raw): Raw {
   const { for: readers = '', wish = '', ...rest } = raw
   if (raw.act || raw.text || raw.shown) return { for: 'postmortem', ...raw }
-  const typed = POSTMORTEM.test(readers) && TYPED_ACT.exec(`${readers} ${wish}`.trim().replace(/\s+/g, ' '))
-  if (!typed) return raw
-  const word = typed[1]?.toLowerCase()
-  return { ...rest, for: 'postmortem', ...(word && { act: word === 'edit' ? word : 'afresh' }) }
+  const typed = words(`${readers} ${wish}`)
+    .filter((word) => !OF_NAME.has(word))
+    .join(' ')
+  if (!POSTMORTEM.test(readers) || !TYPED_ACTS.has(typed)) return raw
+  const act = TYPED_ACTS.get(typed)
+  return { ...rest, for: 'postmortem', ...(act && { act }) }
 }
 
 async function changePostmortem(act: PostmortemAct, raw: Raw, view: View<Turn>): Promise<Reply> {

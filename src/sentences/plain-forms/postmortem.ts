@@ -1,13 +1,13 @@
 // Recognises a message that asks for the kept postmortem, or brings a new version of it. Neither needs a language model.
 
-import { type Raw, sloCall } from '../core/call.ts'
-import type { Context } from '../core/context.ts'
-import { unlessBug } from '../core/refusal.ts'
-import type { Candidate } from '../core/typed/candidate.ts'
-import { loadKept } from '../incidents/postmortem/kept.ts'
-import { findView } from '../incidents/views/view.ts'
-import { openMessage } from './message.ts'
-import { matchWhole } from './templates/template.ts'
+import { type Raw, sloCall } from '../../core/call.ts'
+import type { Context } from '../../core/context.ts'
+import { unlessBug } from '../../core/refusal.ts'
+import type { Candidate } from '../../core/typed/candidate.ts'
+import { loadKept } from '../../incidents/postmortem/kept.ts'
+import { findView } from '../../incidents/views/view.ts'
+import { openMessage } from '../message.ts'
+import { matchWhole } from '../templates/template.ts'
 
 const WORD = '(postmortem|post mortem|post - mortem)'
 const WHICH_ONE = '(final|latest|current|new|updated|edited|finished|own)'
