@@ -3,7 +3,17 @@
 import { globSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { nowAfter } from '../support/every-kind.ts'
-import { copyOf, linesOf, memberIn, openBotOn, query, STORED, said } from '../support/stored.ts'
+import {
+  copyOf,
+  isBeforeRecord,
+  linesOf,
+  memberIn,
+  openBotOn,
+  query,
+  RELEASES,
+  STORED,
+  said,
+} from '../support/stored.ts'
 
 interface Turn {
   readonly press?: string
@@ -18,9 +28,7 @@ function turnsOf(release: string): Turn[] {
   return [...linesOf<Turn>(`releases/${release}.jsonl`), ...threads.flatMap(({ turns }) => turns)]
 }
 
-const RELEASES = globSync('*.db', { cwd: `${STORED}/releases` }).map((name) => name.replace('.db', ''))
-
-test.each(RELEASES)(
+test.each(RELEASES.filter(isBeforeRecord))(
   'no button of %s is taken for a typo, and its Undo has expired',
   { timeout: 120_000 },
   async (release) => {

@@ -1,19 +1,17 @@
-// The typed lines of each earlier release get the JSON that they got there, on a store that the release wrote.
+// Each release's typed lines, and from 2.0 on its buttons, get the JSON that they got there, on a store that the release wrote.
 
-import { globSync } from 'node:fs'
-import { expect, test } from 'vitest'
-import { copyOf, linesOf, memberIn, openBotOn, STORED } from '../support/stored.ts'
+import { describe, expect, test } from 'vitest'
+import { copyOf, isBeforeRecord, linesOf, memberIn, openBotOn, RELEASES } from '../support/stored.ts'
 
 interface Turn {
   readonly say?: string
+  readonly press?: string
   readonly workspace?: string
   readonly place?: string
   readonly thread?: string
   readonly now: string
   readonly answer: { readonly type: string }
 }
-
-const RELEASES = globSync('*.db', { cwd: `${STORED}/releases` }).map((name) => name.replace('.db', ''))
 
 /** By an answer's type, the fields that may differ: wording, rankings, and what follows the library or the quiz's questions. */
 const MAY_DIFFER: Readonly<Record<string, readonly string[]>> = {
@@ -38,19 +36,42 @@ const ABOUT_INCIDENTS =
 /** A summary's lines and a list's SLOs have another order, and a month before the record began is no longer met. */
 const CHANGED = ['/slo review summary', '/slo', '/slo report last month']
 
-const isCompared = (release: string, say: string): boolean =>
-  !CHANGED.includes(say) && !(WITH_UNCONFIRMED.test(release) && ABOUT_INCIDENTS.test(say))
+function isCompared(release: string, say: string): boolean {
+  if (!isBeforeRecord(release)) return true
+  return !CHANGED.includes(say) && !(WITH_UNCONFIRMED.test(release) && ABOUT_INCIDENTS.test(say))
+}
+
+/** Plays the turns in their order on a fresh copy of the release's store. */
+async function expectSameAnswers(release: string, turns: readonly Turn[]): Promise<void> {
+  const { bot } = await openBotOn(copyOf(`releases/${release}.db`))
+
+  for (const { say = '', press, workspace = 'W1', place = 'C1', now, thread = now, answer } of turns) {
+    const asker = { ...memberIn(workspace, place, thread, now), name: 'Ada', zone: async () => 'Europe/Berlin' }
+    const { reply } = await bot.answer(press ? { press, on: 'public' } : { say }, asker)
+    const fields = Object.entries(answer).filter(([field]) => !MAY_DIFFER[answer.type]?.includes(field))
+
+    if (isCompared(release, say)) expect.soft(reply.answer, press ?? say).toMatchObject(Object.fromEntries(fields))
+  }
+}
 
 test.each(RELEASES)('the typed lines of %s get the same answers', async (release) => {
-  const { bot } = await openBotOn(copyOf(`releases/${release}.db`))
   const turns = linesOf<Turn>(`releases/${release}.jsonl`).filter(({ say }) => say)
   expect(turns.length).toBeGreaterThan(10)
 
-  for (const { say = '', workspace = 'W1', place = 'C1', now, thread = now, answer } of turns) {
-    const asker = { ...memberIn(workspace, place, thread, now), name: 'Ada', zone: async () => 'Europe/Berlin' }
-    const { reply } = await bot.answer({ say }, asker)
-    const fields = Object.entries(answer).filter(([field]) => !MAY_DIFFER[answer.type]?.includes(field))
+  await expectSameAnswers(release, turns)
+})
 
-    if (isCompared(release, say)) expect.soft(reply.answer, say).toMatchObject(Object.fromEntries(fields))
-  }
+// old-messages.full.test.ts presses the buttons of the releases before the record.
+describe.each(RELEASES.filter((release) => !isBeforeRecord(release)))('%s', (release) => {
+  test('has buttons that get the same answers', async () => {
+    const turns = linesOf<Turn>(`releases/${release}.jsonl`).filter(({ press }) => press)
+    expect(turns.length).toBeGreaterThan(10)
+
+    await expectSameAnswers(release, turns)
+  })
+
+  test.each(linesOf<{ name: string; turns: Turn[] }>(`releases/${release}-threads.jsonl`))(
+    'goes on in $name',
+    ({ turns }) => expectSameAnswers(release, turns),
+  )
 })

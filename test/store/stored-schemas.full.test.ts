@@ -3,7 +3,7 @@
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest'
 import { createInstallations } from '../../adapters/slack/oauth/tokens.ts'
 import manifest from '../../package.json' with { type: 'json' }
 import type { Asker } from '../../src/core/asker.ts'
@@ -16,6 +16,7 @@ import { storedSchedules } from '../../src/quiz/queries/schedules.ts'
 import type { StoreConfig } from '../../src/store/config.ts'
 import { createSeal } from '../../src/store/encryption.ts'
 import { SCHEMA_VERSION } from '../../src/store/migrations.ts'
+import { RECORD_TABLES, type RecordTables } from '../../src/store/record-rows.ts'
 import type { Engine, Tables } from '../../src/store/schema.ts'
 import { openStore } from '../../src/store/store.ts'
 import { storedTerms } from '../../src/terms/queries.ts'
@@ -29,7 +30,8 @@ const NAMES = [...new Set(readdirSync(STORED).flatMap((file) => /^(schema-\d+)\.
 /** Made up for these files: the Slack installations in them are encrypted with it. */
 const KEY = Buffer.from('a key that only the tests hold!!')
 
-type Rows = { readonly [Table in keyof Tables]?: readonly Tables[Table][] }
+type AllTables = Tables & RecordTables
+type Rows = { readonly [Table in keyof AllTables]?: readonly AllTables[Table][] }
 
 /** All rows of a store, with the names that the code has for tables and columns. */
 async function rowsOf(config: StoreConfig): Promise<Rows> {
@@ -157,6 +159,7 @@ describe.each(ENGINES)('a store on $name', ({ fresh }) => {
         expect.arrayContaining(all.map((row) => expect.objectContaining(row)))
       for (const table of ['slos', 'policies', 'trackers', 'messages', 'uploads'] as const)
         expect(migrated[table], table).toEqual(inAnyOrder(rows(table)))
+      for (const table of RECORD_TABLES) expect(migrated[table], table).toEqual(inAnyOrder(stored[table] ?? []))
       expect(migrated.documents).toEqual(inAnyOrder(rows('documents').map(({ review: _, ...row }) => row)))
       await expectAll('tokens', ({ hash, at }) => store.tokens.find(hash, at))
       await expectAll('weeklyPosts', ({ workspace, place, kind }) => store.weeklyPosts.get({ workspace, place, kind }))
@@ -243,6 +246,42 @@ describe.each(ENGINES)('a store on $name', ({ fresh }) => {
       for (const { workspace, owner } of rows('installations'))
         expect(await installations.token(workspace)).toBe(`made-up token of ${owner ?? workspace}`)
       await store.close()
+    })
+  })
+
+  describe.each([
+    ['slack:T1', 'U1', 'C70'],
+    ['discord:1001', '2001', '3070'],
+  ])('with the record of %s in schema-30', (workspace, person, place) => {
+    const now = Temporal.Instant.from('2026-11-25T12:15:00Z')
+
+    async function openRecord() {
+      const world = await openBotIn(await restore('schema-30', await fresh()))
+      onTestFinished(() => world.parts.close())
+      return async (line: string, who: Partial<Asker> = {}) =>
+        plainReply((await world.say(line, { workspace, person, place, now, ...who })).reply)
+    }
+
+    test("has a review's kept postmortem and its moved action", async () => {
+      const say = await openRecord()
+
+      expect(await say('/slo postmortem', { conversation: { id: '470' } })).toContain('A migration locked the table')
+      expect(await say('/slo actions')).toMatch(/add a queue alert.*Dana.*4 Dec, first 27 Nov, moved once/)
+    })
+
+    test('keeps the gate open until the override ends, and tells of it in the audit log', async () => {
+      const say = await openRecord()
+
+      expect(await say('/slo deploy tickets')).toMatch(/^Yes.*shipping the fix/s)
+      expect(await say('/slo deploy tickets', { now: now.add({ hours: 2 }) })).toMatch(/^No/)
+      expect(await say('/slo audit')).toContain('shipping the fix')
+    })
+
+    test('counts a suggestion in the worst case, and holds deploys for a sign of trouble', async () => {
+      const say = await openRecord()
+
+      expect(await say('/slo mail', { place: `${place}1` })).toMatch(/worst case.*18 minutes left/)
+      expect(await say('/slo deploy maps', { place: `${place}2` })).toMatch(/^That depends.*told of trouble/)
     })
   })
 

@@ -16,6 +16,7 @@ import { hasPostgres, type PostgresServer, startPostgres } from '../support/post
 import {
   allRows,
   copyOf,
+  isBeforeRecord,
   linesOf,
   memberIn,
   migrated,
@@ -234,7 +235,9 @@ async function beforeTheRecord(name: string) {
   return config
 }
 
-test.each(globSync('**/*.db', { cwd: STORED }))('%s keeps its incidents, lines and audit log', async (name) => {
+const OLD_STORES = globSync('**/*.db', { cwd: STORED }).filter(isBeforeRecord)
+
+test.each(OLD_STORES)('%s keeps its incidents, lines and audit log', async (name) => {
   await expectKept(await beforeTheRecord(name), await migrated(copyOf(name)))
 })
 

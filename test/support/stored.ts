@@ -1,6 +1,6 @@
 // Opens copies of the stores in test/stored, on either engine, and reads their rows.
 
-import { copyFileSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { copyFileSync, globSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
@@ -19,6 +19,16 @@ import { watchFaults } from './faults.ts'
 import type { PostgresServer } from './postgres.ts'
 
 export const STORED = join(import.meta.dirname, '../stored')
+
+export const RELEASES = globSync('*.db', { cwd: `${STORED}/releases` }).map((name) => name.replace('.db', ''))
+
+/** Whether a release, or a file such as `schema-7.sql`, is older than 2.0, whose schema 30 brought the record. */
+export function isBeforeRecord(name: string): boolean {
+  const schema = /^schema-(\d+)/.exec(name)?.[1]
+  if (schema) return Number(schema) < 30
+  const major = /^(?:releases.)?(\d+)\./.exec(name)?.[1]
+  return major === undefined || Number(major) < 2
+}
 
 export type Row = Readonly<Record<string, unknown>>
 
