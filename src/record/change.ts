@@ -9,6 +9,7 @@ import { confirmation, Refusal } from '../core/refusal.ts'
 import type { Edit, Entry, Incident, Purpose } from '../store/record.ts'
 import type { Ms, SloRow } from '../store/schema.ts'
 import { DAY_MS, localOf } from '../values/time.ts'
+import { withHandOver } from './handed-over.ts'
 import { namesakeEdits } from './namesake.ts'
 import { withCheckedSharing } from './passing-on.ts'
 import { changedFields, checkPlace, needsMember, type Surroundings } from './permissions.ts'
@@ -107,7 +108,7 @@ async function onStoredRows(edits: readonly Edit[], reader: Reader): Promise<rea
 
 /** Completes the edits, and drops those that change nothing. */
 async function tidied(given: readonly Edit[], reader: Reader): Promise<Edit[]> {
-  const edits = await withCheckedSharing(await onStoredRows(given, reader), reader)
+  const edits = await withHandOver(await withCheckedSharing(await onStoredRows(given, reader), reader), reader)
   const slos = [...edits.flatMap((edit) => (edit.kind === 'slo' && edit.after ? edit.after : [])), ...reader.slos]
   return edits
     .filter(({ before, after }) =>

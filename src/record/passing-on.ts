@@ -14,14 +14,15 @@ type SharedEdit = Edit<'line'> & { readonly after: { readonly sharedWith: string
 const isSharedWithSource = ({ before, after }: Edit<'line'>): boolean =>
   after !== null && sourcesOf(before ?? after).some(({ place }) => place === after.sharedWith)
 
+export const hasNewWords = ({ before, after }: Edit<'line'>): boolean =>
+  after !== null && (!before || WORDS.some((field) => after[field] !== null && after[field] !== before[field]))
+
 function sharesNewWords(edit: Edit, { viewer }: Reader): edit is SharedEdit {
   if (edit.kind !== 'line' || !edit.after?.sharedWith || edit.after.sharedWith === viewer.place) return false
-  const { before, after } = edit
-  if (after.place !== viewer.place && !isSharedWithSource(edit)) return false
-  return !before || WORDS.some((field) => after[field] !== null && after[field] !== before[field])
+  return (edit.after.place === viewer.place || isSharedWithSource(edit)) && hasNewWords(edit)
 }
 
-async function isPublicNow({ context, viewer }: Reader): Promise<boolean> {
+export async function isPublicNow({ context, viewer }: Reader): Promise<boolean> {
   const facts = await context.asker.channelReader?.describe(viewer.place)
   return facts?.isPrivate === false && !facts.isStale
 }

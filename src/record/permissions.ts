@@ -8,7 +8,7 @@ import type { Edit, Figures, Incident, Line, Rows } from '../store/record.ts'
 import { withDueTarget } from '../store/revisions.ts'
 import { type Ms, type SloRow, TEXT_FIELDS } from '../store/schema.ts'
 import { findName } from '../values/slo-names.ts'
-import { hereOf, isLineFromHere, type Reader, seesIncident, sloOf, teamsOf } from './reader.ts'
+import { hereOf, isOwnLine, type Reader, seesIncident, sloOf, teamsOf } from './reader.ts'
 import { isFailing, liesWithin, sizeOf, widestOf } from './size.ts'
 
 /** The fields that differ between two versions of a row. */
@@ -67,8 +67,7 @@ function checkIncident({ before, after }: Edit<'incident'>, reader: Reader, hasO
 
 /** @param isOnOpenSlo its review has an incident on an open SLO, and the viewer may read it */
 function checkLine({ before, after }: Edit<'line'>, reader: Reader, isReadable: boolean, isOnOpenSlo: boolean): void {
-  const isOwn = (line: Line | null): boolean =>
-    line === null || (teamsOf(line).includes(reader.viewer.place) && isLineFromHere(line, reader))
+  const isOwn = (line: Line | null): boolean => line === null || isOwnLine(line, reader)
   if (isOwn(before) && isOwn(after)) return
   if (before && after) {
     // Joining two incidents takes all their lines along, and shows them to nobody new.
@@ -78,7 +77,8 @@ function checkLine({ before, after }: Edit<'line'>, reader: Reader, isReadable: 
     const asShared = { ...after, sharedWith: after.sharedWith ?? before.sharedWith }
     const isHandOver =
       before.kind === 'action' && changesOnly(before, asShared, ['owner', 'due', 'isDone', 'setBy', 'reading'])
-    if (isHandOver && (isOwner || (isReadable && isOnOpenSlo))) return
+    const isOfTeam = teamsOf(before).includes(reader.viewer.place)
+    if (isHandOver && (isOwner || (isReadable && (isOnOpenSlo || isOfTeam)))) return
   }
   throw notHere('That line', ((before ?? after) as Line).place)
 }

@@ -46,6 +46,15 @@ function isOfPlaces(places: Places): RawBuilder<boolean> {
   return sql`(place in (${sql.join(places)}) or shared_with = ${places[0]} or ${sql.join(ofTeams, sql` or `)})`
 }
 
+/** That a channel has something for a review, without its words. */
+export interface ReviewPart extends Pick<Line, 'review' | 'place'> {
+  readonly kind: Line['kind'] | 'postmortem'
+  readonly hasOpenAction: boolean
+}
+
+const partOf = ({ review, place, kind, isDone }: Stored): ReviewPart =>
+  ({ review, place, kind, hasOpenAction: kind === 'action' && Number(isDone) === 0 }) as ReviewPart
+
 export function recordQueries(db: Db) {
   const select = (kind: TableKind, workspace: string) =>
     untyped(db).selectFrom(TABLES[kind].name).selectAll().where('workspace', '=', workspace)
@@ -67,6 +76,13 @@ export function recordQueries(db: Db) {
       .where('place', '=', place)
       .where(sql<boolean>`is_private = 0`),
   )
+  const linesBeyond = (places: Places, filter: Filter<'line'>) =>
+    select('line', filter.workspace)
+      .clearSelect()
+      .select(['review', 'place', 'kind', 'isDone'])
+      .distinct()
+      .where(matching({ ...filter, isRemoved: false, privateTo: null }))
+      .where(sql<boolean>`kind <> 'unsorted' and ${isOfPlaces(places)} is not true`)
   const suggestions = prepared(db, (workspace: string) => select('suggestion', workspace))
   const holds = prepared(db, (workspace: string, now: Ms) => select('hold', workspace).where('until', '>', now))
   const unreadHolds = createUnreadHolds(db)
@@ -140,6 +156,19 @@ export function recordQueries(db: Db) {
         .unionAll(notes.where(isSearched))
         .execute()) as ReviewText[]
     },
+    /** What other channels have for these reviews, outside their private threads, and haven't passed to these. */
+    async partsBeyond(places: Places, workspace: string, reviews: readonly string[]): Promise<ReviewPart[]> {
+      const filter = { workspace, ...(reviews.length <= MOST_VALUES && { review: reviews }) }
+      const postmortems = select('postmortem', workspace)
+        .clearSelect()
+        .select(['review', 'place', sql<string>`'postmortem'`.as('kind'), sql<number>`0`.as('isDone')])
+        .where(matching({ ...filter, privateTo: null }))
+        .where('place', 'not in', places)
+      return (await linesBeyond(places, filter).unionAll(postmortems).execute()).map(partOf)
+    },
+    /** The same for the open actions of all reviews. */
+    openActionsBeyond: async (places: Places, workspace: string): Promise<ReviewPart[]> =>
+      (await linesBeyond(places, { workspace, kind: 'action', isDone: false }).execute()).map(partOf),
     /** 0 if the workspace has had none. */
     async lastChange(workspace: string): Promise<number> {
       const last = select('entry', workspace).clearSelect().select('sequence').orderBy('sequence', 'desc')

@@ -189,6 +189,14 @@ export async function suggestionsFor(reader: Reader, incidents: readonly Inciden
 export const teamsOf = ({ place, teams }: Pick<Line, 'place' | 'teams'>): string[] =>
   teams ? [place, ...teams.trim().split(' ')] : [place]
 
+/** Whether a member of its channel has handed it to the teams that the outage hit. */
+export const isHandedOver = ({ place, teams }: Pick<Line, 'place' | 'teams'>): boolean =>
+  teams?.includes(` ${place} `) === true
+
+/** Whether the line is this channel's to reword or publish. One that was only shared with it, or handed to it, isn't. */
+export const isOwnLine = (line: Line, reader: Reader): boolean =>
+  (isHandedOver(line) ? [line.place] : teamsOf(line)).includes(reader.viewer.place) && isLineFromHere(line, reader)
+
 /** Whether the line was written where the viewer is, or shared with their channel. */
 export const isLineFromHere = (line: Line, { viewer }: Reader): boolean =>
   mayRead({ ...viewer, sharing: undefined }, line) ||

@@ -27,7 +27,10 @@ export const FILTERS = {
 export type Filter = Args<typeof FILTERS>
 
 export const lacks = (row: Listed, missing: Gap): boolean =>
-  !row.isHidden && isCounted(row) && textsOf(row, GAPS[missing].kinds).length === 0
+  !row.isHidden &&
+  isCounted(row) &&
+  textsOf(row, GAPS[missing].kinds).length === 0 &&
+  !row.elsewhere.some(({ kind }) => GAPS[missing].kinds.some((each) => each === kind))
 
 const explanations = (row: Listed): string[] => compact([...textsOf(row, CAUSES), row.incident.note])
 

@@ -8,6 +8,7 @@ import { byDueDay } from '../incidents/actions/load.ts'
 import { isOverdue, lineText } from '../incidents/lines/json.ts'
 import { isOnRecord, loadIncidentsOf, seenIncidentsOf } from '../incidents/lines/names.ts'
 import { incidentName } from '../record/describe.ts'
+import { actionsElsewhereText } from '../record/elsewhere.ts'
 import { findLines, isLineFromHere, type Reader } from '../record/reader.ts'
 import type { Incident, Line } from '../store/record.ts'
 import type { SloRow } from '../store/schema.ts'
@@ -27,6 +28,8 @@ export interface OpenActions {
   readonly unplanned: readonly ListedAction[]
   /** Those that they came from. */
   readonly incidents: readonly Incident[]
+  /** Tells of those that can't be read here. Empty if there are none. */
+  readonly elsewhere: string
 }
 
 /** Those of the reviews of these SLOs. With `withOwn`, also any other that this channel wrote. */
@@ -36,7 +39,11 @@ export async function loadOpenActions(
   { withOwn }: { readonly withOwn: boolean },
 ): Promise<OpenActions> {
   const all = await findLines(reader, { kind: 'action', isDone: false })
-  const [incidents, history] = await Promise.all([loadIncidentsOf(all, reader), loadHistory(all, reader)])
+  const [incidents, history, elsewhere] = await Promise.all([
+    loadIncidentsOf(all, reader),
+    loadHistory(all, reader),
+    actionsElsewhereText(slos, reader),
+  ])
   const ids = new Set<string | null>(slos.map(({ id }) => id))
   const incidentOf = (action: Line) => seenIncidentsOf(action, incidents, reader).find(({ slo }) => ids.has(slo))
   const open = all.filter(
@@ -60,6 +67,7 @@ export async function loadOpenActions(
     postponed: postponed.map(listed),
     unplanned: unplanned.map(listed),
     incidents: compact(open.map(incidentOf)),
+    elsewhere,
   }
 }
 

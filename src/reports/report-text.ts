@@ -132,7 +132,7 @@ function measuredText(budget: Budget, { clock }: Reader): string {
 
 /** What the report can't know of. */
 export function limitsText(
-  { request: { slos }, standings, measurements, hasHold, hasUnreadTalk, past, figures: { period } }: Report,
+  { request: { slos }, actions, standings, measurements, hasHold, hasUnreadTalk, past, figures: { period } }: Report,
   reader: Reader,
 ): string {
   const young = slos.filter((slo) => !slo.indicator && savedAt(slo) >= period.from + DAY_MS && savedAt(slo) < period.to)
@@ -147,5 +147,6 @@ export function limitsText(
     ...standings.map(({ budget }) => measuredText(budget, reader)),
     burnCountText(measurements),
     unseenText(slos, reader),
+    actions.elsewhere,
   ]).join(' ')
 }

@@ -3,6 +3,7 @@
 import { budgetOf } from '../budgets/math/error-budget.ts'
 import { type Ratio, ratio, ZERO } from '../math/rational.ts'
 import { serviceOf } from '../record/describe.ts'
+import { type Elsewhere, findElsewhere } from '../record/elsewhere.ts'
 import { findIncidents, findLines, hereOf, incidentsOn, inOrder, type Reader, sloOf } from '../record/reader.ts'
 import { cacheRecent } from '../runtime/recent.ts'
 import { incidentCosts, mayTouch } from '../slos/budget.ts'
@@ -25,6 +26,8 @@ export interface Listed {
   readonly lines: readonly Line[]
   /** Its review may have lines that can't be read here, so it isn't known to lack any. */
   readonly isHidden: boolean
+  /** What other public channels have for its review. */
+  readonly elsewhere: readonly Elsewhere[]
 }
 
 /** For more reviews than this, it's cheaper to read all lines than to name each review. */
@@ -67,16 +70,19 @@ export async function loadListed(
   const incidents = inOrder([...new Map([...onSlos, ...others].map((each) => [each.id, each])).values()])
   if (incidents.length === 0) return []
   const ids = [...new Set(incidents.map(({ review }) => review))]
-  const [readable, lines] = await Promise.all([
+  const [readable, elsewhere, lines] = await Promise.all([
     readableAmong(ids, reader),
+    findElsewhere(ids, reader),
     findLines(reader, { ...(kinds && { kind: kinds }), ...(ids.length <= MOST_NAMED_REVIEWS && { review: ids }) }),
   ])
   const linesOf = Map.groupBy(lines, ({ review }) => review)
+  const partsOf = Map.groupBy(elsewhere, ({ review }) => review)
   return incidents.map((incident) => ({
     incident,
     slo: sloOf(incident, reader),
     name: serviceOf(incident, reader),
     lines: linesOf.get(incident.review) ?? [],
+    elsewhere: partsOf.get(incident.review) ?? [],
     isHidden: !readable.has(incident.review),
   }))
 }

@@ -92,6 +92,7 @@ async function weeklyBlocks({ reader, slos }: Posting): Promise<Block[]> {
     ...compact([unconfirmedText(worstFirst, reader)]).map((line) => text(line)),
     ...weeklyPicture(lowered, { period: week, incidents: ofWeek.filter(({ counts }) => counts === 'yes') }, reader),
     ...actionBlocks(actions),
+    ...smallText(actions.elsewhere),
     ...smallText(unseenText(slos, reader)),
   ]
 }

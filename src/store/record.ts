@@ -129,7 +129,10 @@ export interface Line extends InPlace {
   readonly privateTo: string | null
   /** Another channel that may read it. */
   readonly sharedWith: string | null
-  /** If a watch has found it for several teams: the channels of the others, between spaces. It's theirs as much as its place's. */
+  /**
+   * If a watch has found it for several teams: the channels of the others, between spaces. It's theirs as much as its place's.
+   * If a member has handed it to teams, its own place stands before theirs, and only that one may reword it.
+   */
   readonly teams?: string | null | undefined
   readonly kind: LineKind
   /** Counts the review's lines of this kind, and stays if others are dropped. 0 until it's saved. */

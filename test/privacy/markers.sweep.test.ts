@@ -60,7 +60,7 @@ const BY_HAND = [
 ]
 
 /** With these, people agree to more readers. */
-const isConsent = (label: string): boolean => /^Share lines|share with/.test(label)
+const isConsent = (label: string): boolean => /^Share lines|share with/i.test(label)
 const SHARES = /^\/slo (share|set)/
 
 const at = (place: Place, who: Spot['who'] = 'bob'): Spot => ({ place, who })

@@ -10,6 +10,7 @@ import { type Cost, loadCosts } from '../../incidents/cost.ts'
 import { isOverdue } from '../../incidents/lines/json.ts'
 import type { View } from '../../incidents/views/view.ts'
 import { incidentName } from '../../record/describe.ts'
+import { elsewhereText } from '../../record/elsewhere.ts'
 import { type Reader, sloOf, suggestionsFor } from '../../record/reader.ts'
 import { type Listed, loadListed } from '../../reports/rows.ts'
 import { usualSlos } from '../../slos/choose.ts'
@@ -89,7 +90,7 @@ function incidentRow(incident: Incident, title: string | undefined, setting: Set
   return [head, ...compact(details)].join(isBrief ? '; ' : '\n  - ')
 }
 
-function reviewRows({ incidents, lines, unsorted, title, detectedAt }: View, setting: Setting): string[] {
+function reviewRows({ incidents, lines, unsorted, title, detectedAt, elsewhere }: View, setting: Setting): string[] {
   const byKind = [...lines, ...unsorted].toSorted(
     (a, b) => Number(a.kind === 'timeline') - Number(b.kind === 'timeline') || a.kind.localeCompare(b.kind),
   )
@@ -97,12 +98,13 @@ function reviewRows({ incidents, lines, unsorted, title, detectedAt }: View, set
     ...incidents.map((incident) => incidentRow(incident, title, setting)),
     detectedAt !== undefined && `  detected ${stamp(detectedAt, setting.reader.clock.zone)}`,
     ...byKind.map((line) => lineRow(line, setting)),
+    elsewhere.length > 0 && `  (${elsewhereText(elsewhere)})`,
   ])
 }
 
 const isOpenAction = ({ kind, isDone }: Line): boolean => kind === 'action' && !isDone
 
-function otherRow({ incident, lines, isHidden }: Listed, isWhole: boolean, setting: Setting): string {
+function otherRow({ incident, lines, isHidden, elsewhere }: Listed, isWhole: boolean, setting: Setting): string {
   const telling = lines.filter(({ kind }) => OF_OTHER_INCIDENTS.includes(kind))
   const shown = isWhole ? telling : telling.filter(isOpenAction)
   const title = lines.find(({ kind }) => kind === 'title')?.text
@@ -110,7 +112,7 @@ function otherRow({ incident, lines, isHidden }: Listed, isWhole: boolean, setti
     incidentRow(incident, title, setting, true),
     ...shown.map((line) => lineRow(line, setting, MOST.lineLength)),
     shown.length < telling.length && '  (It has more lines.)',
-    isHidden && "  (Its review can't be read here.)",
+    elsewhere.length > 0 ? `  (${elsewhereText(elsewhere)})` : isHidden && "  (Its review can't be read here.)",
   ]).join('\n')
 }
 

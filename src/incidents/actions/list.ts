@@ -9,6 +9,7 @@ import { compact, type Reply, text } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { plural } from '../../format/numbers.ts'
 import { listText } from '../../format/text.ts'
+import { actionsElsewhereText } from '../../record/elsewhere.ts'
 import { isLineFromHere, openReader, type SeenReview, threadReview, withSharedReviews } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { usualSlos } from '../../slos/choose.ts'
@@ -137,10 +138,12 @@ export const listActions = subcommand({
     const unseen = slos
       .filter(({ place }) => place !== turn.viewer.place && !turn.viewer.sharing?.has(place))
       .map(({ name }) => name)
-    const reply =
+    const elsewhere = await actionsElsewhereText(slos, turn, seen?.review.id)
+    const found =
       fits.length > 0
         ? await replyFor({ ...all, actions: seen ? fits : fits.toSorted(byDueDay) }, asked, call, turn)
-        : { blocks: [text(noneText(asked, seen, unseen.length > 0))], answer: answerOf([]) }
+        : { blocks: [text(noneText(asked, seen, unseen.length > 0 || elsewhere !== ''))], answer: answerOf([]) }
+    const reply = elsewhere ? withParts(found, caveat(elsewhere)) : found
     if (unseen.length === 0) return reply
     const why = `I can't show the actions of ${listText(unseen)} here, because those reviews aren't shared with you.`
     const how = (await seesPublished(context.asker)) ? ' A team can share its own with /slo share reviews.' : ''

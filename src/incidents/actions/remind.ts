@@ -4,6 +4,7 @@ import type { LogProblem, Poster, PostOutcome } from '../../core/platform/adapte
 import { type Button, buttons, compact, main, type Reply, type Span, smallText, text } from '../../core/reply.ts'
 import { postButton } from '../../core/schedule/post-button.ts'
 import { personOf } from '../../format/mentions.ts'
+import { receiversOf } from '../../record/handed-over.ts'
 import { recordQueries } from '../../record/queries.ts'
 import type { Incident, Review } from '../../store/record.ts'
 import type { Store } from '../../store/store.ts'
@@ -26,6 +27,8 @@ interface Reminder extends Waiting {
   readonly review: Review
   readonly incidents: readonly Incident[]
   readonly history: History
+  /** The places that have turned reminders off. */
+  readonly muted: readonly string[]
 }
 
 /** No reminder goes out for this long after a change to its review, because people are still at it. */
@@ -81,14 +84,30 @@ async function post({ action, week, review }: Reminder, reply: Reply, poster: Po
   return posted.outcome === 'refused' && conversation !== '' && privateTo === null ? postIn('') : posted
 }
 
+/** If its owner isn't where a shared action was written, the first of its teams that they're in gets the reminder. */
+async function findOwnersTeam(
+  { action, muted }: Reminder,
+  person: string,
+  poster: Poster,
+): Promise<string | undefined> {
+  const { workspace } = action
+  for (const team of receiversOf(action).filter((each) => !muted.includes(each))) {
+    const isInternal = !poster.hasOutsiders || (await poster.hasOutsiders(workspace, team)) === false
+    if (isInternal && (await poster.isIn?.(workspace, team, person))) return team
+  }
+  return undefined
+}
+
 async function remind(reminder: Reminder, { store, poster }: Sender, now: Temporal.Instant): Promise<void> {
   const { action } = reminder
   const person = personOf(action.owner ?? '')
   // A mention may invite somebody into a conversation, so only somebody who's there is pinged.
   const isAway = person !== undefined && (await poster.isIn?.(action.workspace, homeOf(action), person)) === false
+  const team = isAway ? await findOwnersTeam(reminder, person, poster) : undefined
+  const sent = team ? { ...reminder, action: { ...action, place: team } } : reminder
   const queries = store.use(reminderQueries)
   if (!(await queries.claim(reminder))) return
-  const posted = await post(reminder, reminderReply(reminder, isAway, now), poster)
+  const posted = await post(sent, reminderReply(sent, isAway && !team, now), poster)
   if (posted.outcome === 'later') await queries.release(reminder)
 }
 
@@ -110,18 +129,19 @@ async function remindWorkspace(
     return review && morning && morning.epochMilliseconds <= now.epochMilliseconds ? { action, week, review } : []
   })
   if (due.length === 0) return
-  const [incidents, history, muted, busy] = await Promise.all([
+  const [incidents, history, mutedRows, busy] = await Promise.all([
     loadIncidentsOf(actions, { queries, workspace }),
     loadHistory(actions, { queries, workspace }),
     queries.find('muted', { workspace }),
     own.changedSince(workspace, now.epochMilliseconds - QUIET_MS),
   ])
+  const muted = mutedRows.map(({ place }) => place)
   for (const { action, week, review } of due) {
-    const isWanted = isOnRecord(action, incidents) && !muted.some(({ place }) => place === homeOf(action))
+    const isWanted = isOnRecord(action, incidents) && !muted.includes(homeOf(action))
     // Claiming an unwanted one keeps it from arriving late, once reminders are on again.
     if (!isWanted) await own.claim({ action, week })
     if (!isWanted || busy.has(review.id)) continue
-    const reminder = { action, week, review, history, incidents: incidents.get(review.id) ?? [] }
+    const reminder = { action, week, review, history, muted, incidents: incidents.get(review.id) ?? [] }
     await remind(reminder, sender, now).catch((error: unknown) => sender.log('error', 'a reminder failed', error))
   }
 }

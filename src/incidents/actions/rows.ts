@@ -7,7 +7,7 @@ import { type Block, bold, buttons, type Reply, rows, type Span, smallText, span
 import { mention } from '../../format/mentions.ts'
 import { plural } from '../../format/numbers.ts'
 import { capitalized } from '../../format/text.ts'
-import { isLineFromHere } from '../../record/reader.ts'
+import { isLineFromHere, teamsOf } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import type { Line } from '../../store/record.ts'
 import { actionState, isOverdue, lineFields, linesJson } from '../lines/json.ts'
@@ -61,7 +61,8 @@ export function listReply(
   const { context, viewer } = turn
   const shown = pageOf(actions, page)
   const mayFinish = (action: Line): boolean =>
-    (action.place === viewer.place && isLineFromHere(action, turn)) || action.owner === mention(context.asker.person)
+    (teamsOf(action).includes(viewer.place) && isLineFromHere(action, turn)) ||
+    action.owner === mention(context.asker.person)
   const all = shown.map((action) => ({
     text: spans(bold(capitalized(lineName(action, incidents, turn))), `: ${action.text}`),
     note: spans(actionState(action, turn, history), links?.has(action.id) && ' · ', links?.get(action.id)),

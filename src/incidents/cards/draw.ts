@@ -58,6 +58,7 @@ export async function drawCard(
     asker,
     store: async () => store,
     prometheus,
+    channels: poster.channels?.(workspace),
     thread: {},
     zones: { get: async () => undefined },
     button: (label: string, call: Call) => maker.button(label, { act: 'call', call }),

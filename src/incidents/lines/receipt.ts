@@ -26,6 +26,7 @@ import { FIELDS, lineTitle } from '../../values/review/kinds.ts'
 import { type History, loadHistory } from '../actions/history.ts'
 import { reminderCaveats } from '../actions/reminders.ts'
 import { fieldsReceipt } from '../edit.ts'
+import { handOverButton } from './hand-over.ts'
 import { lineFields, linesJson, lineText } from './json.ts'
 import { actionCall, type IncidentsByReview, lineName, lineRef, loadIncidentsOf, seenIncidentsOf } from './names.ts'
 
@@ -106,7 +107,7 @@ function caveatsFor(fresh: readonly Line[], incidents: IncidentsByReview, turn: 
     return seen.length > 0 && seen.every(({ place, toldIn }) => place !== line.place && toldIn !== line.place)
   }
   return compact([
-    fresh.some((line) => line.sharedWith === null && isOfOtherTeam(line)) &&
+    fresh.some((line) => line.sharedWith === null && !line.teams && isOfOtherTeam(line)) &&
       "That's another channel's incident, so what you've added stays here.",
     fresh.some(({ kind, happenedAt }) => kind === 'timeline' && happenedAt === null) &&
       'A timeline line without a time has no place in the order yet.',
@@ -145,7 +146,9 @@ export async function linesReceipt(change: Change, turn: Turn): Promise<Reply> {
     lines: linesJson(kept.length > 0 ? kept : all, history),
   }
   const next = fresh.length === 1 ? fresh.flatMap((line) => nextButtons(line, turn)) : []
-  const reply = withParts(receipt(change, blocks, answer, turn), { ...ranked('first', ...next), isKept: true })
+  const [first] = fresh
+  const share = first && (await handOverButton(fresh, seenIncidentsOf(first, incidents, turn), turn))
+  const reply = withParts(receipt(change, blocks, answer, turn, share), { ...ranked('first', ...next), isKept: true })
   if (!all.every((line) => isLineFromHere(line, turn))) return fromAfar(reply, all, incidents)
   const begun = editsOf('review', change).find(({ before }) => !before)?.after
   return begun ? { ...reply, thread: { ...reply.thread, review: begun.id } } : reply

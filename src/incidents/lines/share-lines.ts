@@ -8,7 +8,7 @@ import { Refusal } from '../../core/refusal.ts'
 import { type Reply, text } from '../../core/reply.ts'
 import { plural } from '../../format/numbers.ts'
 import { askFirst, type Change } from '../../record/change.ts'
-import { isLineFromHere, openReader, type Reader, type SeenReview, sloOf } from '../../record/reader.ts'
+import { isLineFromHere, openReader, type Reader, type SeenReview, sloOf, teamsOf } from '../../record/reader.ts'
 import { editsOf, receipt, type Turn } from '../../record/receipt.ts'
 import { changed } from '../../record/rows.ts'
 import { checkMember, mayLog } from '../../slos/choose.ts'
@@ -27,7 +27,7 @@ interface Offer {
 
 /** Only the channel that wrote a line may share it, and with one other at most. */
 function isShareable(line: Line, { workspace, place }: SloRow, reader: Reader): boolean {
-  if (line.kind === 'unsorted' || line.sharedWith !== null) return false
+  if (line.kind === 'unsorted' || line.sharedWith !== null || teamsOf(line).includes(place)) return false
   return line.place === reader.viewer.place && isLineFromHere(line, reader) && !mayRead({ workspace, place }, line)
 }
 

@@ -1,4 +1,4 @@
-// /slo share: lets the whole workspace read a channel's reviews, or ends that.
+// /slo share: lets the whole workspace read a channel's reviews, or ends that, or shares one review with its teams.
 
 import { z } from 'zod'
 import { sloCall } from '../../core/call.ts'
@@ -19,6 +19,7 @@ import type { Edit } from '../../store/record.ts'
 import type { SharingRow, SloRow } from '../../store/schema.ts'
 import { WHICH } from '../find.ts'
 import { oneOf } from '../options.ts'
+import { handOver } from './hand-over.ts'
 import { shareLines } from './share-lines.ts'
 
 export const sharingAnswer = z.strictObject({ type: z.literal('sharing'), on: z.boolean() })
@@ -99,19 +100,21 @@ export function sharingReceipt(change: Change, turn: Turn): Reply<SharingAnswer>
 }
 
 export const share = subcommand({
-  about: "Let the whole workspace read this channel's reviews, or end that",
+  about: "Share this channel's reviews with the workspace, or one review with the teams that it hit",
+  assistant: { kind: 'ask', usage: 'teams (gives the teams a review held here)' },
   hidden: 'askable',
   changes: true,
-  isForMembers: ({ what, incident }) => what === 'reviews' || incident !== undefined,
+  isForMembers: ({ what, incident }) => what === 'reviews' || what === 'teams' || incident !== undefined,
   options: {
     what: optional(
-      oneOf('switch', ['reviews', 'off'], (given) => (given === 'on' ? 'reviews' : undefined)),
-      'reviews or off. Without it, I say how things stand',
+      oneOf('switch', ['reviews', 'teams', 'off'], (given) => (given === 'on' ? 'reviews' : undefined)),
+      'reviews, teams or off. Without it, I say how things stand',
     ),
   },
   plumbing: { incident: WHICH.incident },
   example: EXAMPLE,
-  async run({ what, incident }, context): Promise<Reply<SharingAnswer>> {
+  async run({ what, incident }, context): Promise<Reply> {
+    if (what === 'teams') return handOver(incident, context)
     if (incident !== undefined) return shareLines(incident, context)
     const turn = await openReader(context)
     if (context.asker.direct || turn.viewer.isPrivate)

@@ -3,8 +3,17 @@
 import { seesPublished } from '../../core/access/checks.ts'
 import { mayChange } from '../../core/access/rules.ts'
 import { hasOtherCompany } from '../../core/access/viewer.ts'
+import { describeChannels, isInternalAndPublic } from '../../core/platform/watching.ts'
 import { readableFolder, readableRows } from '../../documents/readable.ts'
-import { findLines, isLineFromHere, isSharedBy, loadReview, type Reader, type SeenReview } from '../../record/reader.ts'
+import {
+  findLines,
+  isHandedOver,
+  isLineFromHere,
+  isSharedBy,
+  loadReview,
+  type Reader,
+  type SeenReview,
+} from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { digestOf } from '../../store/document-rows.ts'
 import type { Line, Postmortem, Sources } from '../../store/record.ts'
@@ -84,6 +93,15 @@ async function readsSources({ lines, slos, documents, hasSeries }: Sources, read
 const isShared = (row: Postmortem, { incidents }: SeenReview, reader: Reader): boolean =>
   !row.isWorded && isSharedBy(row.place, { ...row, kind: 'note', reading: null }, incidents, reader)
 
+/** It goes along with the lines that its channel has handed over, while that's public. Beyond those teams, only a member's own text does. */
+async function isHandedHere(row: Postmortem, { lines }: SeenReview, reader: Reader): Promise<boolean> {
+  const { context, workspace } = reader
+  const handed = lines.filter((line) => line.place === row.place && isHandedOver(line))
+  if (row.privateTo !== null || !handed.some((line) => !row.isWorded || isLineFromHere(line, reader))) return false
+  const facts = await describeChannels(context.channels, workspace, [row.place])
+  return isInternalAndPublic(facts.get(row.place)) && seesPublished(context.asker)
+}
+
 async function isPublished({ review, text }: Postmortem, { context }: Turn): Promise<boolean> {
   const { rows } = await readableRows(context)
   return rows.some((row) => row.review === review && row.digest === digestOf({ title: row.title, text }))
@@ -92,14 +110,14 @@ async function isPublished({ review, text }: Postmortem, { context }: Turn): Pro
 /** Undefined if the asker may not read it. Once it's published, it rests on nothing that they can't read. */
 async function asReadable(row: Postmortem, seen: SeenReview, reader: Turn): Promise<Postmortem | undefined> {
   if (row.isWorded && reader.context.model?.mayWrite === false) return undefined
-  const isInReach = isFromHere(row, reader) || isShared(row, seen, reader)
+  const isInReach = isFromHere(row, reader) || isShared(row, seen, reader) || (await isHandedHere(row, seen, reader))
   if (isInReach && (await readsSources(row.sources, reader))) return row
   return (await isPublished(row, reader)) ? { ...row, sources: NO_SOURCES } : undefined
 }
 
 /** The latest first. Any channel may see an open SLO's incident, but only its teams' texts count for others. */
-async function loadRows({ review, incidents }: SeenReview, reader: Reader): Promise<Postmortem[]> {
-  const teams = new Set([review.place, ...incidents.map(({ place }) => place)])
+async function loadRows({ review, incidents, lines }: SeenReview, reader: Reader): Promise<Postmortem[]> {
+  const teams = new Set([review.place, ...[...incidents, ...lines.filter(isHandedOver)].map(({ place }) => place)])
   const rows = await reader.queries.find('postmortem', { workspace: reader.workspace, review: review.id })
   return rows
     .filter((row) => isFromHere(row, reader) || (row.privateTo === null && teams.has(row.place)))

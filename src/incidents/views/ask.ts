@@ -20,7 +20,7 @@ import { lineFields, linesJson } from '../lines/json.ts'
 import { freeText, prose } from '../options.ts'
 import { labelledLine } from './review.ts'
 import { notesOf } from './story.ts'
-import { findView, HIDDEN_TEXT, type View } from './view.ts'
+import { findView, unreadText, type View } from './view.ts'
 
 export const quotesAnswer = z.strictObject({ type: z.literal('quotes'), lines: z.array(lineFields) })
 
@@ -52,7 +52,7 @@ async function hasDocument(words: string, context: Context): Promise<boolean> {
 function notFoundText(view: View): string {
   const notes = notesOf(view).join('; ')
   return compact([
-    view.isHidden ? HIDDEN_TEXT : "I can't find that in the review's lines.",
+    unreadText(view) || "I can't find that in the review's lines.",
     notes && `The incident's note is ${quoted(notes, 400)}.`,
   ]).join(' ')
 }

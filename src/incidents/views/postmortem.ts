@@ -25,6 +25,7 @@ import { mention, mentionsIn, replaceMentions } from '../../format/mentions.ts'
 import { plural } from '../../format/numbers.ts'
 import { listText } from '../../format/text.ts'
 import { incidentFields, incidentJson, incidentName, serviceOf } from '../../record/describe.ts'
+import { elsewhereText } from '../../record/elsewhere.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { isExact, startOf } from '../../record/size.ts'
 import type { Incident, Line, Postmortem } from '../../store/record.ts'
@@ -239,7 +240,7 @@ export async function currentReply(view: View<Turn>, { opening, first = [] }: Af
   const shown = await textReply(current, view)
   const blocks = [opening ? text(opening) : text(title, saved), ...changeBlocks(changes), ...shown.blocks]
   const row = [...leading, ...keptButtons(kept, isOwn, changes.length > 0, view)]
-  return withParts(withButtons({ ...shown, blocks }, row), withheld)
+  return withParts(withButtons({ ...shown, blocks }, row), withheld, caveat(elsewhereText(view.elsewhere)))
 }
 
 export const postmortem = subcommand({

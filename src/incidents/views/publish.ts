@@ -12,7 +12,7 @@ import { readableFolder, readableRows, withDocuments } from '../../documents/rea
 import { changeReply, newDocument, REVIEWS_FOLDER, saveDocuments, storedHere } from '../../documents/stored.ts'
 import { withoutMentions } from '../../format/mentions.ts'
 import { maskSecrets } from '../../format/secrets.ts'
-import { openReader, type SeenReview, withSharedReviews } from '../../record/reader.ts'
+import { isOwnLine, openReader, type SeenReview, withSharedReviews } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { startOf } from '../../record/size.ts'
 import type { Postmortem } from '../../store/record.ts'
@@ -24,7 +24,7 @@ import { changesSince } from '../postmortem/changes.ts'
 import { documentId, isFromHere, isOfStore, loadKept, storedLines } from '../postmortem/kept.ts'
 import { standaloneText } from './document.ts'
 import { titleOf } from './story.ts'
-import { isOwnLine, mayChangeReview, pointerTo, postmortemCall, type View, viewOf } from './view.ts'
+import { mayChangeReview, pointerTo, postmortemCall, type View, viewOf } from './view.ts'
 
 /** Mentions stay as they are, so that deleting a person's data reaches the document too. */
 function documentOf(view: View<Turn>, kept: Postmortem | undefined): DocumentRow {

@@ -25,7 +25,7 @@ import { reviewJson } from './json.ts'
 import { breakdownChoice } from './measured.ts'
 import { causeText, customerText, summaryParagraphs } from './story.ts'
 import { timelineOf } from './timeline.ts'
-import { findView, gapsOf, gapsText, HIDDEN_TEXT, linesOf, pointerTo, type View } from './view.ts'
+import { findView, gapsOf, gapsText, linesOf, pointerTo, unreadText, type View } from './view.ts'
 
 type TextPart = Exclude<Part, 'card' | 'times'>
 
@@ -39,12 +39,12 @@ export const labelledLine = (line: Line, { reader, history }: View): Text =>
 
 /** @param none what to say if there are no such lines */
 function listed(lines: readonly Line[], none: string, view: View): Block[] {
-  if (lines.length === 0) return [text(view.isHidden ? HIDDEN_TEXT : none)]
+  if (lines.length === 0) return [text(unreadText(view) || none)]
   return [list(lines.map((line) => labelledLine(line, view)))]
 }
 
 function summaryBlocks(view: View): Block[] {
-  const paragraphs = compact([...summaryParagraphs(view), view.isHidden && HIDDEN_TEXT])
+  const paragraphs = compact([...summaryParagraphs(view), unreadText(view)])
   return [text(paragraphs.join('\n') || gapsText(view))]
 }
 
@@ -55,7 +55,7 @@ function timelineBlocks(view: View): Block[] {
   return compact([
     text(`The timeline, in ${zoneLabel(view.reader.clock.zone)}:`),
     list(rows),
-    view.isHidden && text(HIDDEN_TEXT),
+    unreadText(view) && text(unreadText(view)),
   ])
 }
 
@@ -64,7 +64,7 @@ function causeBlocks(view: View): Block[] {
   // A note that nobody has sorted may be the cause.
   const others = [...linesOf(view, ...SUSPECTS, ...REMEDIES), ...(causes.length === 0 ? view.unsorted : [])]
   if (causes.length > 0) return listed([...causes, ...others], '', view)
-  const none = view.isHidden ? HIDDEN_TEXT : "The cause isn't recorded yet."
+  const none = unreadText(view) || "The cause isn't recorded yet."
   return [text(compact([none, causeText(view)]).join(' ')), ...(others.length > 0 ? listed(others, '', view) : [])]
 }
 

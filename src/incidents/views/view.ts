@@ -4,13 +4,14 @@ import { type Call, sloCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import { type Button, compact } from '../../core/reply.ts'
 import { listText } from '../../format/text.ts'
+import { type Elsewhere, elsewhereText, findElsewhere } from '../../record/elsewhere.ts'
 import {
-  isLineFromHere,
+  isHandedOver,
+  isOwnLine,
   openReader,
   type ReadContext,
   type Reader,
   type SeenReview,
-  teamsOf,
   withSharedReviews,
 } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
@@ -37,6 +38,8 @@ export interface View<R extends Reader = Reader> {
   readonly history: History
   /** It was written where this reader can't read it, so a line that isn't here may still exist. */
   readonly isHidden: boolean
+  /** What other public channels have for it, and this reader can't read. */
+  readonly elsewhere: readonly Elsewhere[]
   /** Its clock has the review's zone. */
   readonly reader: R
 }
@@ -70,7 +73,12 @@ export async function viewOf<R extends Reader>(seen: SeenReview, reader: R): Pro
   const { review, incidents } = seen
   const { clock } = reader
   const lines = seen.lines.filter(({ kind }) => !FIELDS.includes(kind)).sort((a, b) => a.addedAt - b.addedAt)
-  const [costs, history] = await Promise.all([loadCosts(incidents, reader), loadHistory(lines, reader)])
+  const [costs, history, elsewhere] = await Promise.all([
+    loadCosts(incidents, reader),
+    loadHistory(lines, reader),
+    findElsewhere(incidents.length > 0 ? [review.id] : [], reader),
+  ])
+  const givers = seen.lines.filter(isHandedOver).map(({ place }) => place)
   // A cost has its incidents with the times and the share that Prometheus shows for them.
   const measured = new Map(costs.flatMap((cost) => cost.incidents).map((each) => [each.id, each]))
   return {
@@ -82,6 +90,7 @@ export async function viewOf<R extends Reader>(seen: SeenReview, reader: R): Pro
     detectedAt: detectionOf({ ...seen, all: incidents }, reader.viewer.place)?.happenedAt,
     costs,
     history,
+    elsewhere: elsewhere.filter(({ kind, place }) => kind !== 'postmortem' || !givers.includes(place)),
     isHidden: isWrittenElsewhere(seen, reader),
     reader:
       review.zone === clock.zone
@@ -125,8 +134,9 @@ export interface Gap {
 export function gapsOf(view: View): Gap[] {
   if (view.isHidden) return []
   const { incidents } = view
+  const isElsewhere = (kind: LineKind): boolean => view.elsewhere.some((part) => part.kind === kind)
   const lacks = (kind: LineKind, what: string): Gap | false =>
-    linesOf(view, kind).length === 0 && { what, example: `/slo note ${kind}: …` }
+    linesOf(view, kind).length === 0 && !isElsewhere(kind) && { what, example: `/slo note ${kind}: …` }
   const hasStart = incidents.length > 0 && incidents.every(({ phases }) => hasExactStart(phases[0]))
   const hasEnd = incidents.every((each) => !isRunning(each) && hasExactEnd(each.phases.at(-1)))
   const hasShare = incidents.every(({ phases }) => phases.every(({ share }) => share.low === share.high))
@@ -145,16 +155,15 @@ export function gapsOf(view: View): Gap[] {
   ])
 }
 
+/** Empty if the reader has all of the review, as far as they may know. */
+export const unreadText = ({ isHidden, elsewhere }: View): string =>
+  elsewhereText(elsewhere) || (isHidden ? HIDDEN_TEXT : '')
+
 /** Empty if nothing is missing. */
 export function gapsText(view: View): string {
-  if (view.isHidden) return HIDDEN_TEXT
   const gaps = gapsOf(view).map(({ what }) => what)
-  return gaps.length > 0 ? `Still missing: ${listText(gaps)}.` : ''
+  return compact([gaps.length > 0 && `Still missing: ${listText(gaps)}.`, unreadText(view)]).join(' ')
 }
-
-/** Whether the line is this channel's to pass on. One that was only shared with it isn't. */
-export const isOwnLine = (line: Line, reader: Reader): boolean =>
-  teamsOf(line).includes(reader.viewer.place) && isLineFromHere(line, reader)
 
 /** Whether the review began here, has lines from here, or is about an incident of this channel. */
 export function mayChangeReview({ review, incidents, lines }: SeenReview, reader: Reader): boolean {

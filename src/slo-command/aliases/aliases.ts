@@ -116,6 +116,7 @@ const TEAMS: readonly Alias[] = [
   alias([SHARE, ['our', 'all', ''], [...REVIEWS, ...TURN_ON], ['on', '']], () => sloCall('share', { what: 'reviews' })),
   alias([SHARE, [...REVIEWS, ''], TURN_OFF], () => sloCall('share', { what: 'off' })),
   alias([unlessSlo(wordOf(['unshare'])), [...REVIEWS, '']], () => sloCall('share', { what: 'off' })),
+  alias([SHARE, ['with', ''], ['the', 'all', ''], ['teams']], () => sloCall('share', { what: 'teams' })),
   alias([SHARE, [...SHOW, '']], () => sloCall('share')),
   alias([SHARE, SLO], (_, name) => ({
     confirm: sloCall('set', { name, shared: 'yes' }),
