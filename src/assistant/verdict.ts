@@ -38,6 +38,17 @@ function oneLine({ blocks: [first, second], answer }: Reply): Text {
 interface Row {
   readonly name?: string
   readonly excluded?: readonly number[]
+  readonly verdict?: string
+  readonly remainingSeconds?: number | null
+}
+
+/** The budget is only blamed if it's known to be spent. */
+function closedText(reply: Reply | Refusal): string {
+  const answer = (reply instanceof Refusal ? {} : reply.answer) as Row & { slos?: readonly Row[] }
+  if (answer.verdict !== 'no') return 'My deploy gate is closed until I know more.'
+  const { slos = [answer] } = answer
+  const isSpent = slos.some(({ remainingSeconds }) => typeof remainingSeconds === 'number' && remainingSeconds <= 0)
+  return isSpent ? 'My deploy gate is closed, because the budget is spent.' : 'My deploy gate is closed.'
 }
 
 /** The model may keep quiet about an exclusion that has opened the gate. Empty if there's none. */
@@ -73,7 +84,6 @@ export async function verdictFor(
   // The answer may hold a deploy for a reason of its own, and a "yes" as its last words would seem to overrule that.
   const isOpen = answer === 'yes'
   const why = ranked('usual', context.button(isOpen ? 'Deploy gate: open' : 'Why is it closed?', call))
-  const closed = answer === 'no' ? 'My deploy gate is closed.' : 'My deploy gate is closed until I know more.'
-  const words = isOpen && !(reply instanceof Refusal) ? exclusionsText(reply) : closed
+  const words = isOpen && !(reply instanceof Refusal) ? exclusionsText(reply) : closedText(reply)
   return { lead: [], parts: compact([note(words), why, row]), answer }
 }

@@ -116,6 +116,14 @@ test.each([
   expect((await team.say('/slo deploy')).text).not.toMatch(/^Yes/)
 })
 
+test('"it is down again" holds the review\'s SLO while another one is down', async () => {
+  const { team, say } = await openReview('checkout was down today 01:00-01:10')
+  await team.say('/slo set cafe 99.9 30d')
+  await team.say('/slo log cafe since 16:55', { thread: 'X' })
+  await say('it is down again')
+  expect((await team.say('/slo deploy checkout')).text).not.toMatch(/^Yes/)
+})
+
 test.each(['was not', "wasn't", 'was never'])('"checkout %s down" counts no outage', async (denial) => {
   const { team } = await openReview(`checkout ${denial} down yesterday from 14:00 to 15:00, false alarm`)
   expect((await team.say('/slo deploy')).text).toMatch(/^Yes.*nothing spent/)

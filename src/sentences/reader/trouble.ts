@@ -52,11 +52,17 @@ function isOfAnotherDay(stated: string, clock: Clock): boolean {
 }
 
 /** In a review, the past tense is about its outage. The present is too while that goes on. */
-async function isKnown({ stated, named, incidents, turn, mayStandFor }: Scene): Promise<boolean> {
+async function isKnown(scene: Scene): Promise<boolean> {
+  const { stated, named, incidents, turn, mayStandFor } = scene
   const hasAll = named.every(({ id }) => incidents.some(({ slo }) => slo === id || slo === null))
   if (hasAll && incidents.some(mayStandFor) && !(isPresent(stated) && cuesOf(stated).start >= START.symptom))
     return true
-  const current = await incidentsOn(turn, named.length > 0 ? named : turn.slos, turn.now, turn.now)
+  // Another service's outage says nothing of the one that is meant.
+  const ids = slosMeant(scene)
+  const own = turn.slos.filter(({ place }) => place === turn.viewer.place)
+  const meant =
+    ids.includes(null) && own.length > 0 ? own : turn.slos.filter(({ id }) => ids.includes(id) || ids.includes(null))
+  const current = await incidentsOn(turn, meant, turn.now, turn.now)
   const failing = current.filter((each) => each.counts === 'yes' && isFailing(each, turn.now) && mayStandFor(each))
   return failing.length > 0 && named.every(({ id }) => failing.some(({ slo }) => slo === id))
 }
