@@ -175,7 +175,10 @@ test.each<[string, Spot, string]>([
   })
 
   // These forms work with other values than the crawl's.
-  expect(faults.filter((each) => !/^\/slo (?:edit|import|log)\b.*\(send\):/.test(each))).toEqual([])
+  const hasOtherValues = (fault: string): boolean => /^\/slo (?:edit|import|log|tell)\b.*\(send\):/.test(fault)
+  // A member has pressed the public button before it, so that member may take it back.
+  const isMembers = (fault: string): boolean => fault.includes('(send) > Take back: not-yours')
+  expect(faults.filter((each) => !hasOtherValues(each) && !isMembers(each))).toEqual([])
 })
 
 test('the same holds in PostgreSQL', { skip: !hasPostgres }, async () => {

@@ -85,6 +85,17 @@ test('Change only saves the fields that were edited', async () => {
   expect((await team.send(filled(again, { share: '' }))).answer).toMatchObject({ seconds: 600, share: 1 })
 })
 
+test('the form corrects an outage of a service that has no SLO', async () => {
+  const team = await withCheckout()
+  await team.say('/slo tell service=billing when=14:00-14:30')
+  const opened = await call(team, 'log-form', { incident: '1' })
+
+  await team.send(filled(opened, { when: '14:00-14:40' }))
+
+  const [incident] = await findIncidents(await readerOf(team), {})
+  expect(incident).toMatchObject({ service: 'billing', isLogged: false, endsAt: Date.parse('2027-05-06T14:40Z') })
+})
+
 test("a known incident's form adds a cause once, and leaves its note alone", async () => {
   const team = await withCheckout()
   await team.say('/slo log checkout 14:00-14:30 database failover')

@@ -139,8 +139,11 @@ async function changeKnown(sent: Sent, raw: Raw, boxes: Boxes, turn: Turn): Prom
   }
   const seen = (await loadReview(turn, incident.review)) as SeenReview
   const [own, ...others] = (await planEdit(args, incident, seen, call, turn)) as [Edit, ...Edit[]]
+  // A service that has neither an SLO nor a target can be corrected, but not logged.
+  const { service, objective } = incident
+  const lacksSlo = service !== null && objective === null && !edited.has('name') && !findName(service, turn.slos)
   const edits = [
-    ...(incident.isLogged ? [own] : logging(own, sent.name, turn)),
+    ...(incident.isLogged || lacksSlo ? [own] : logging(own, sent.name, turn)),
     ...others,
     ...(await lineEdits(boxes, incident.review, turn)),
   ]
