@@ -24,7 +24,7 @@ describe.skipIf(!hasPrometheus)('a measured period', () => {
     await team.setClock('05-03 12:00')
     const page = await team.page('/slo report')
 
-    expect(page).toContain(`${headline}: checkout`)
+    expect(page).toContain(`| checkout | ${headline} |`)
     expect(page).toMatch(new RegExp(row))
   })
 
