@@ -78,6 +78,7 @@ export async function openTeam(
     bot,
     parts,
     posts,
+    poster,
     askerOf,
     send,
     say: (command: string, who?: Who) => send({ command }, who),

@@ -2,6 +2,7 @@
 
 import { compact } from '../../core/reply.ts'
 import type { FoundLine } from '../../incidents/findings/finding.ts'
+import { isHandedOver } from '../../record/reader.ts'
 import {
   digestOf,
   isAsRead,
@@ -98,11 +99,15 @@ function revisedValues(found: TalkLine, known: Line): Values {
   } as Values
 }
 
+/** Talk in one team's channel mustn't reach the others through a line that they were all handed. */
+const mayRevise = (known: Line, { revisesLines }: Setting): boolean =>
+  revisesLines && isAsRead(known) && !isHandedOver(known)
+
 function changedLine(found: TalkLine, known: Line, setting: Setting): FoundLine[] {
   const { sources } = found
   if (known.isRemoved || !sources.some(setting.isFresh)) return []
   const old = readingOf(known)
-  if (!setting.revisesLines || !isAsRead(known) || isReopened(known)) return compact([closing(found, known)])
+  if (!mayRevise(known, setting) || isReopened(known)) return compact([closing(found, known)])
   const revised = revisedValues(found, known)
   if (found.kind !== known.kind && !found.isDropped) {
     const added = addedLine(withReading(valuesOf(found), sources), sources, { review: known.review }, setting)
@@ -139,7 +144,7 @@ function fieldsOf(outage: TalkOutage, story: Story, setting: Setting): FoundLine
     const values = withReading(field, sources)
     const known = setting.record.lines.findLast(({ review, kind }) => review === story.review && kind === field.kind)
     if (!known) return addedLine(values, sources, story, setting)
-    const isOpen = setting.revisesLines && isAsRead(known) && sources.some(setting.isFresh)
+    const isOpen = mayRevise(known, setting) && sources.some(setting.isFresh)
     if (!isOpen || digestOf(field) === readingOf(known).digest) return []
     return { kind: 'line', known, values: { ...values, ...setting.placeLine(values, sources, story.review) } }
   })

@@ -2,7 +2,7 @@
 
 import { isIncidentChannel } from '../../core/platform/history.ts'
 import type { FoundLine } from '../../incidents/findings/finding.ts'
-import { openReader, type Reader, teamsOf } from '../../record/reader.ts'
+import { isHandedOver, openReader, type Reader, teamsOf } from '../../record/reader.ts'
 import { slosForReading } from '../../slos/choose.ts'
 import { sourcesOf } from '../../store/line-sources.ts'
 import type { Incident, Line, Origin } from '../../store/record.ts'
@@ -171,7 +171,7 @@ export function withTeams(found: Found, setting: Setting, watchers: Watchers): F
   const widened = setting.record.lines.flatMap((known): FoundLine | [] => {
     const teams = [...new Set([...teamsOf(known), ...hitBy(known.review)])].slice(1)
     const isNew = teamsIn(watchers).length > 1 && listed(teams) !== (known.teams ?? null) && !isChanged(known)
-    return isNew ? { kind: 'line', known, values: { ...known, teams: listed(teams) } } : []
+    return isNew && !isHandedOver(known) ? { kind: 'line', known, values: { ...known, teams: listed(teams) } } : []
   })
   return { ...found, findings: [...findings, ...widened] }
 }

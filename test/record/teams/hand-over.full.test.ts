@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest'
 import { buttonsOf } from '../../../src/core/replies/layout.ts'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
+import { openTeamWithModel, running } from '../../support/scripted-model.ts'
 import { GUEST } from '../../support/team.ts'
 import { openCompany } from './company.ts'
 
@@ -118,4 +119,32 @@ test('the postmortem goes along, but not to guests, and only while its channel i
   expect(await current(GUEST.person)).not.toContain('Wombats')
   company.team.facts.reviews = { isPrivate: true }
   expect(await current()).not.toContain('Wombats')
+})
+
+test('the assistant can offer to share it, and only a Yes does', async () => {
+  const team = await openTeamWithModel()
+  const channelReader = { describe: async () => ({ name: 'reviews', isPrivate: false }) } as never
+  const held = { place: 'reviews', thread: 'r', channelReader }
+  await team.say('/slo set checkout 99.9 30d open')
+  await team.say('/slo log checkout 10:00-10:10')
+  await team.say('/slo postmortem checkout', held)
+  await team.say('/slo note action: drain the heron pool', held)
+
+  const offer = await team.ask('make this review visible to the teams', running('/slo share teams'), held)
+  expect((await team.say('/slo actions')).text).not.toContain('heron')
+  await team.press(offer, 'Yes', held)
+
+  expect((await team.say('/slo actions')).text).toContain('heron')
+})
+
+test("an owner who isn't in the review's channel is reminded in their team's", async () => {
+  const { company } = await withReview()
+  const { team } = company
+  Object.assign(team.poster, { isIn: async (_: string, place: string) => place === 'green' })
+  await company.say(HELD, '/slo share teams')
+  await company.say(HELD, '/slo line line="action 1" owner=me due=2027-05-07')
+
+  await team.wait(24 * 60)
+
+  expect(team.posts.filter(({ answer }) => answer.type === 'reminder').map(({ place }) => place)).toEqual(['green'])
 })
