@@ -68,21 +68,22 @@ function mayBeOfOutage(value: ScannedValue, stated: string): boolean {
   return [clause, stated].some((text) => chanceOfMeaning(text, OF_FIGURES) >= WORTH_ASKING)
 }
 
+/** Whether a value's kind and size speak for the outage, although the words around it don't. */
+function fitsOutage(value: ScannedValue, stated: string, figures: Figures, clock: Clock): boolean {
+  if (value.kind === 'time') return isAtOdds(value, stated, figures, clock)
+  if (value.kind === 'day') return isOfPast(stated) && foreignWords(stated).length <= 2
+  if (value.kind === 'length') return compares(stated) && !surelyMeans(stated, 'event', 'fix')
+  if (isOfOtherThings(stated)) return false
+  if (value.kind === 'number') return true
+  return isShare(value) && figures.phases.some(({ share }) => isNear(statedPercent(share), percentOf(value)))
+}
+
 /** The values that may be the outage's, and aren't in any of these figures. */
-export function doubtedValues(stated: string, all: readonly Figures[], { turn }: Scene): ScannedValue[] {
+export function doubtedValues(stated: string, all: readonly Figures[], { turn: { clock } }: Scene): ScannedValue[] {
+  const values = unplacedValues(stated, all, clock)
   const figures = all.at(-1)
-  const isDoubted = (value: ScannedValue): boolean => {
-    if (CORRECTS.test(stated) || !hasOtherTopic(stated) || mayBeOfOutage(value, stated)) return true
-    if (value.kind === 'time') return figures !== undefined && isAtOdds(value, stated, figures, turn.clock)
-    if (value.kind === 'day') return isOfPast(stated) && foreignWords(stated).length <= 2
-    if (value.kind === 'length') return compares(stated) && !surelyMeans(stated, 'event', 'fix')
-    if (isOfOtherThings(stated)) return false
-    if (value.kind === 'number') return true
-    return (
-      isShare(value) && figures?.phases.some(({ share }) => isNear(statedPercent(share), percentOf(value))) === true
-    )
-  }
-  return unplacedValues(stated, all, turn.clock).filter(isDoubted)
+  if (!figures || CORRECTS.test(stated) || !hasOtherTopic(stated)) return values
+  return values.filter((value) => mayBeOfOutage(value, stated) || fitsOutage(value, stated, figures, clock))
 }
 
 function labelOf({ day, figures }: Reading, known: Figures, clock: Clock): string {

@@ -32,18 +32,21 @@ export function instantsOf({ kind, text }: ScannedValue, near: Ms, clock: Clock)
   return unlessRefused(read) ?? []
 }
 
-/** Undefined for a value that no outage has. A length of days or seconds is mostly a setting's. */
+/** A length of days or seconds is mostly a setting's. */
+function isOutOfRange(value: ScannedValue): boolean {
+  if (value.kind === 'length') return value.value < 60 || value.value >= DAY_MS / 1000
+  return isShare(value) && !(value.value > 0 && value.value <= 1)
+}
+
+/** Undefined for a value that no outage has. */
 function meaningOf(value: ScannedValue, stated: string, near: Ms, clock: Clock): Omit<Meaning, 'text'> | undefined {
   const { kind, text } = value
+  if (isOutOfRange(value)) return undefined
+  if (kind === 'length') return { seconds: [value.value] }
   const day = pastDayOf(value, stated, clock)?.toString()
-  if (kind === 'length')
-    return value.value >= 60 && value.value < DAY_MS / 1000 ? { seconds: [value.value] } : undefined
   if (isTimed(value)) return { day, times: instantsOf(value, near, clock) }
   // The rules for outages know more wordings for the share that was fine, so the rest of a share counts too.
-  if (isShare(value))
-    return value.value > 0 && value.value <= 1
-      ? { percents: [failedPercent(value, stated), 100 - percentOf(value)] }
-      : undefined
+  if (isShare(value)) return { percents: [failedPercent(value, stated), 100 - percentOf(value)] }
   // No count begins with a zero, so "05-04" and "0402" are a day or a time that the scanner hasn't understood.
   if (kind === 'number') return /^0\d/.test(text) ? {} : undefined
   // "The 18th" beside "from March" isn't the latest 18th.
