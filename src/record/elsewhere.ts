@@ -59,5 +59,5 @@ export async function actionsElsewhereText(slos: readonly SloRow[], reader: Read
     reader,
   )
   if (told.length === 0) return ''
-  return `There are open actions in ${channelsText(told)} that I can't show here, until a member there types /slo share teams.`
+  return `There are open actions in ${channelsText(told)} that I can't show here, until a member types /slo share teams in their review's thread.`
 }

@@ -122,6 +122,6 @@ export function changeText(entries: readonly Entry[], reader: Reader): string {
   const more = entries.length > MOST_NAMED && `made ${plural(entries.length - MOST_NAMED, 'more change')}`
   const how = undoes ? ' with Undo' : purpose === 'import' ? ' by an import' : ''
   const who = whoText(entries[0] as Entry)
-  const sentence = `${capitalized(timeText(at, reader.clock))}: ${who} ${listText(compact([...named, more]))}${how}.`
+  const sentence = `${capitalized(timeText(at, reader.clock))}: ${who} ${listText(compact([...new Set(named), more]))}${how}.`
   return reason ? `${sentence} Reason: ${withStop(reason)}` : sentence
 }

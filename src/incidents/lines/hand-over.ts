@@ -75,7 +75,7 @@ export async function handOver(incident: string | undefined, context: Context): 
   const places = open.map(({ place }) => place)
   const own = await loadOwnLines(seen.review.id, turn)
   if (own.every(({ isRemoved }) => isRemoved))
-    throw new Refusal('not-here', 'This channel has no lines for that review. Type that where it was held.')
+    throw new Refusal('not-here', "Type that in the review's own thread. The one that I found has no lines here.")
   const edits = own
     .filter((line) => !places.every((place) => receiversOf(line).includes(place)))
     .map((line) => changed('line', line, { teams: handedTo([...receiversOf(line), ...places], line) }))
