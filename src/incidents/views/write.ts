@@ -34,7 +34,7 @@ const TYPED_ACTS = new Map([
   ['', undefined],
   ['edit', 'edit'],
   ['afresh', 'afresh'],
-  ['again', 'afresh'],
+  ['again', undefined],
   ['from scratch', 'afresh'],
 ])
 const OF_NAME = new Set(['the', 'final', 'postmortem', 'post', 'mortem'])
