@@ -14,6 +14,7 @@ import type { Ms } from '../../store/schema.ts'
 import { todayOf } from '../../values/day.ts'
 import { failingServiceIn } from '../../values/outage/failing-service.ts'
 import { isSaidToBeDown, isSaidToFail, neighboursOf } from '../../values/outage/name-place.ts'
+import { PLANNED } from '../../values/outage/planned.ts'
 import { vagueShares } from '../../values/outage/report.ts'
 import { EVERYBODY } from '../../values/outage/share.ts'
 import { foreignWords, hasOtherTopic, mayNameService, withoutValues } from '../../values/outage/vocabulary.ts'
@@ -158,7 +159,8 @@ function soundsLikeReport({ stated, asked, turn, named }: Scene): boolean {
   const isSentence = words(withoutValues(stated)).length > 1 || sloNamesIn(stated, turn.slos).length > 0
   if (!isPlaced(stated) || !isSentence || isPresent(stated) || !surelyMeans(stated, 'outage', 'start', 'end'))
     return false
-  const hasRange = valuesIn(stated).some(({ kind }) => kind === 'range')
+  // Beside a word for planned work, the range may be that work's.
+  const hasRange = valuesIn(stated).some(({ kind }) => kind === 'range') && !PLANNED.test(stated)
   const isOfSlo = named.length > 0 && chanceOfMeaning(stated, ['outage']) >= (hasRange ? LIKELY : BEYOND_DOUBT)
   const { start, end } = edgesIn(stated)
   return (
