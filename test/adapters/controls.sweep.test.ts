@@ -141,8 +141,10 @@ async function pressEverything(office: Office, scenesOf: SceneMaker = scenesIn):
     // The crawl's times are meant in UTC.
     const isInOtherZone = path.at(-1) === 'Europe/Berlin' && code === 'bad-when'
     if (shown.length === 0) faults.push(`${path.join(' > ')}: silence`)
-    if (type === 'refusal' && !isQuestion && !isSentAgain && !isInOtherZone && !NEEDS.includes(code))
-      faults.push(`${path.join(' > ')}: ${code}: ${message}`)
+    // A No is meant to change nothing.
+    const isDeclined = path.at(-1) === 'No' && code === 'later'
+    const isMeant = isQuestion || isSentAgain || isInOtherZone || isDeclined
+    if (type === 'refusal' && !isMeant && !NEEDS.includes(code)) faults.push(`${path.join(' > ')}: ${code}: ${message}`)
     answers.mockClear()
   }
 
