@@ -39,12 +39,17 @@ export interface Post {
 /** Runs before each call of a replica to its store, its platform or its poster. */
 type Step = <T>(work: () => T) => T
 
+/** It only joins two ids, and returns no promise that a step could reject. */
+const isPure = (name: string): boolean => name === 'conversationOf'
+
 function stepping<T extends object>(target: T, step: Step): T {
   function wrap(value: unknown): unknown {
     if (typeof value === 'function') return (...given: unknown[]) => step(() => value(...given))
     return typeof value === 'object' && value ? stepping(value, step) : value
   }
-  return Object.fromEntries(Object.entries(target).map(([name, value]) => [name, wrap(value)])) as T
+  return Object.fromEntries(
+    Object.entries(target).map(([name, value]) => [name, isPure(name) ? value : wrap(value)]),
+  ) as T
 }
 
 interface Options {
