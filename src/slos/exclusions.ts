@@ -19,7 +19,7 @@ function endedAtLastSign(phase: Phase): Phase {
   return { ...phase, isRunning: false, end: { ...phase.end, high: phase.end.low } }
 }
 
-/** Nobody ends a report that they've dismissed. After a day it ends at its last sign, or else every result would rest on it for ever. */
+/** Nobody ends a report that they've dismissed. After a day it ends at its last sign, so that later results no longer rest on it. */
 export function asCounted(incident: Incident, now: Ms): Incident {
   const isLeft = !incident.isLogged && now - incident.toldAt > DAY_MS
   return { ...incident, counts: 'yes', phases: isLeft ? incident.phases.map(endedAtLastSign) : incident.phases }
