@@ -162,10 +162,12 @@ export async function incidentsToCount(reader: Reader, slos: readonly SloRow[], 
   const all = await findOn(reader, slos, from, to)
   const mayCount = (each: Incident): boolean =>
     each.slo === null &&
-    each.service === null &&
     each.audience === 'place' &&
     each.toldIn !== viewer.place &&
-    slos.some((slo) => slo.place === each.toldIn && seesTold({ ...each, audience: 'public' }, slo, viewer))
+    slos.some(
+      (slo) =>
+        slo.place === each.toldIn && isNamedFor(each, slo) && seesTold({ ...each, audience: 'public' }, slo, viewer),
+    )
   const ofTeams = all.filter(mayCount)
   const facts = await describeChannels(context.channels, workspace, [...new Set(ofTeams.map(({ toldIn }) => toldIn))])
   const known = ofTeams
