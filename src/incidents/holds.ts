@@ -24,18 +24,26 @@ export function holdReceipt(change: Change, turn: Turn): Reply {
   const what = sloOf(hold, turn)?.name ?? 'this channel'
   const words = after
     ? `Deploys for ${what} wait for an answer on that, until ${shortTimeText(after.until, turn.clock)}.`
-    : `It was nothing, so that no longer holds up deploys for ${what}.`
+    : `OK, that no longer holds up deploys for ${what}.`
   return receipt(change, [text(words)], { type: 'review-lines', change: 'none', lines: [] }, turn)
 }
 
-async function failingEdits(hold: Hold, slo: SloRow, turn: Turn): Promise<Edit[]> {
-  const phase = failingPhase(Math.min(hold.since, turn.now), turn.clock)
+/** The Hold, and the other signs of the same trouble that haven't lapsed. */
+function withSameTrouble(hold: Hold, all: readonly Hold[], { now }: Turn): Hold[] {
+  const isSame = ({ reason, slo, onlyIn, until }: Hold): boolean =>
+    hold.reason === 'trouble' && reason === 'trouble' && slo === hold.slo && onlyIn === hold.onlyIn && until > now
+  return [hold, ...all.filter((each) => each !== hold && isSame(each))]
+}
+
+async function failingEdits(hold: Hold, signs: readonly Hold[], slo: SloRow, turn: Turn): Promise<Edit[]> {
+  const phase = failingPhase(Math.min(...signs.map(({ since }) => since), turn.now), turn.clock)
   const review = newReview(turn, hold.link)
   const values = { phases: [phase], failed: null, counts: 'yes', review: review.id, slo: slo.id } as const
   const incident = newIncident({ ...values, ...(await originOf(slo, turn)) }, turn)
   // An outage that only counts in one thread can't stand in for a whole channel's Hold.
   const isCovered = incident.audience !== 'thread' || hold.onlyIn !== null
-  return [added('incident', incident), added('review', review), ...(isCovered ? [deleted('hold', hold)] : [])]
+  const lifted = isCovered ? signs.map((each) => deleted('hold', each)) : []
+  return [added('incident', incident), added('review', review), ...lifted]
 }
 
 export const answerHold = subcommand({
@@ -53,17 +61,20 @@ export const answerHold = subcommand({
     const turn = await openReader(context)
     if (until !== undefined) return passUnread(Number(until), turn)
     const { workspace, viewer } = turn
-    const [hold] = await turn.queries.find('hold', { workspace, place: viewer.place, id })
-    if (failing === 'no' && hold) {
-      const draft = { edits: [deleted('hold', hold)], summary: 'say that a sign of trouble was nothing' }
-      return holdReceipt(await saveChange(draft, turn), turn)
-    }
+    const all = await turn.queries.find('hold', { workspace, place: viewer.place })
+    const hold = all.find((each) => each.id === id)
     if (!hold) {
       const message = "That has been answered, or it has lapsed. If something's failing, log it."
       throw new Refusal('not-running', message, '/slo log checkout since 14:02')
     }
+    const signs = withSameTrouble(hold, all, turn)
+    if (failing === 'no') {
+      // Whoever answers may not have seen the later ones.
+      const edits = signs.filter(({ since }) => since <= hold.since).map((each) => deleted('hold', each))
+      return holdReceipt(await saveChange({ edits, summary: 'dismiss a sign of trouble' }, turn), turn)
+    }
     const slo = sloOf(hold, turn) ?? sloMeant(name, turn)
-    const draft = { edits: await failingEdits(hold, slo, turn), summary: `say that ${slo.name} is failing now` }
+    const draft = { edits: await failingEdits(hold, signs, slo, turn), summary: `say that ${slo.name} is failing now` }
     return incidentReceipt(await saveChange(draft, turn), turn)
   },
 })

@@ -84,7 +84,9 @@ export function recordQueries(db: Db) {
       .where(matching({ ...filter, isRemoved: false, privateTo: null }))
       .where(sql<boolean>`kind <> 'unsorted' and ${isOfPlaces(places)} is not true`)
   const suggestions = prepared(db, (workspace: string) => select('suggestion', workspace))
-  const holds = prepared(db, (workspace: string, now: Ms) => select('hold', workspace).where('until', '>', now))
+  const holds = prepared(db, (workspace: string, now: Ms) =>
+    select('hold', workspace).where('until', '>', now).orderBy('since', 'desc'),
+  )
   const unreadHolds = createUnreadHolds(db)
   const overrides = prepared(db, (workspace: string, now: Ms) => select('override', workspace).where('until', '>', now))
   const policies = prepared(db, (workspace: string, ...places: string[]) =>
@@ -129,6 +131,7 @@ export function recordQueries(db: Db) {
     },
     /** A workspace has few, since each waits for an answer. */
     suggestions: async (workspace: string): Promise<Suggestion[]> => decode('suggestion', await suggestions(workspace)),
+    /** The latest first, since its answer also settles the earlier signs of trouble. */
     holds: async (workspace: string, now: Ms): Promise<Hold[]> => decode('hold', await holds(workspace, now)),
     /** One for each team's watched channel with talk that was written by now and hasn't been read. None of them is stored. */
     unreadHolds: (workspace: string, now: Ms): Promise<Hold[]> => unreadHolds(workspace, now),

@@ -1,7 +1,7 @@
 // Plans a change again if somebody else's was saved first, on this replica or another. So neither is lost, and no outage is added twice.
 
 import { Refusal } from '../core/refusal.ts'
-import type { Edit, Entry, Hold, Incident, Line, Suggestion } from '../store/record.ts'
+import type { Edit, Entry, Incident, Line, Suggestion } from '../store/record.ts'
 import type { Reader } from './reader.ts'
 import { mayOverlap } from './size.ts'
 
@@ -25,8 +25,6 @@ export function mayRepeat(edit: Edit, { kind, after: saved }: Entry): boolean {
       return edit.after.incident === (saved as Suggestion).incident
     case 'line':
       return edit.after.review === (saved as Line).review
-    case 'hold':
-      return edit.after.slo === (saved as Hold).slo
     default:
       return false
   }

@@ -174,7 +174,7 @@ const mayEnd = ({ slo }: Budget, { viewer }: Reader): boolean => mayChange(viewe
 
 /** Lead to where a "that depends" can be settled. */
 function settleButtons({ ground, budget }: Verdict, turn: Turn): Maybe<Button>[] {
-  if (ground.kind === 'held') return holdButtons(ground.hold, turn)
+  if (ground.kind === 'held') return holdButtons(ground.hold, turn, budget.incidents)
   if (ground.kind === 'failing') return mayEnd(budget, turn) ? compact([backButton(ground.incident, turn)]) : []
   const agreeing = ground.kind === 'spent' || ground.kind === 'unsure' ? agreeButtons(budget, turn) : []
   if (agreeing.length > 0) return agreeing

@@ -4,17 +4,23 @@ import { type Call, sloCall } from '../core/call.ts'
 import { type Button, compact } from '../core/reply.ts'
 import type { Turn } from '../record/receipt.ts'
 import { isOfWatch } from '../record/unread-holds.ts'
-import type { Hold } from '../store/record.ts'
+import type { Hold, Incident } from '../store/record.ts'
 
 const answerCall = ({ id }: Hold, failing: 'yes' | 'no'): Call => sloCall('answer-hold', { hold: id, failing })
 
+/** An outage that was logged since may be what a sign of trouble was about, but only a person can tell. */
+function dismissLabel({ reason, slo, since }: Hold, incidents: readonly Incident[]): string {
+  const logged = incidents.findLast((each) => each.isLogged && each.slo === slo && each.toldAt > since)
+  return logged && reason === 'trouble' ? `It was #${logged.number}` : 'It was nothing'
+}
+
 /** Only its own channel can answer it. */
-export function holdButtons(hold: Hold, { context, viewer }: Turn): Button[] {
+export function holdButtons(hold: Hold, { context, viewer }: Turn, incidents: readonly Incident[] = []): Button[] {
   if (hold.place !== viewer.place) return []
   if (isOfWatch(hold))
     return compact([context.button('Go ahead', sloCall('answer-hold', { failing: 'no', until: `${hold.since}` }))])
   return compact([
     context.button("It's failing now", answerCall(hold, 'yes')),
-    context.button('It was nothing', answerCall(hold, 'no')),
+    context.button(dismissLabel(hold, incidents), answerCall(hold, 'no')),
   ])
 }

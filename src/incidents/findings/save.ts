@@ -120,18 +120,14 @@ async function lineEdits({ values, known, review: key }: FoundLine, saving: Savi
 
 /** A channel that the platform calls public holds the SLO's own channel, as a report from there would. */
 async function holdEdits({ slo: id, link = null }: Trouble, { turn }: Saving): Promise<Edit[]> {
-  const { workspace, viewer, now, queries } = turn
+  const { workspace, viewer, now } = turn
   const slo = sloOf({ slo: id }, turn)
   const { audience } = await originOf(slo, turn)
   const onlyIn = audience === 'thread' ? (viewer.thread ?? null) : null
   if (audience === 'thread' && onlyIn === null) return []
   const place = audience === 'public' && slo ? slo.place : viewer.place
   const hold = { workspace, place, id: newId(), slo: id, reason: 'trouble', onlyIn, link } as const
-  const earlier = (await queries.holds(workspace, now)).filter(
-    (each) => each.reason === 'trouble' && each.place === place && each.slo === id && each.onlyIn === onlyIn,
-  )
-  // An answer lifts one Hold, so a second one would outlast it.
-  return earlier.length > 0 ? [] : [added('hold', { ...hold, since: now, until: now + HOUR_MS })]
+  return [added('hold', { ...hold, since: now, until: now + HOUR_MS })]
 }
 
 function editsFor(finding: Finding, saving: Saving): Promise<Edit[]> {
