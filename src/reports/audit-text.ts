@@ -11,6 +11,7 @@ import type { Edit, Entry, Incident } from '../store/record.ts'
 import type { SloRow } from '../store/schema.ts'
 import { dayText } from '../values/time.ts'
 import { timeText } from '../values/time-text.ts'
+import type { AuditEntry } from './audit-actions.ts'
 
 const INCIDENT_VERBS: Readonly<Record<string, string>> = {
   report: 'reported',
@@ -83,7 +84,8 @@ function watchText({ act, purpose }: Entry): string {
 }
 
 /** What an entry did, such as "excluded #3 on checkout (47 minutes, yesterday 14:02)". It has no note or line. */
-export function entryText(entry: Entry, reader: Reader): string {
+export function entryText(entry: AuditEntry, reader: Reader): string {
+  if (entry.words) return entry.words
   if (entry.kind === 'watch') return watchText(entry)
   const edit = entry as Edit
   const slo = sloName(entry.slo, reader)
@@ -116,7 +118,7 @@ function whoText({ person, purpose }: Entry): string {
 const MOST_NAMED = 3
 
 /** One line for the entries of one change. */
-export function changeText(entries: readonly Entry[], reader: Reader): string {
+export function changeText(entries: readonly AuditEntry[], reader: Reader): string {
   const { at, reason, undoes, purpose } = entries[0] as Entry
   const named = entries.slice(0, MOST_NAMED).map((entry) => entryText(entry, reader))
   const more = entries.length > MOST_NAMED && `made ${plural(entries.length - MOST_NAMED, 'more change')}`

@@ -1,4 +1,4 @@
-// /slo audit: who did what to this channel's outages, SLOs and policy, when and why.
+// /slo audit: who did what to this channel's outages, actions, SLOs and policy, when and why.
 
 import { z } from 'zod'
 import { sloCall } from '../core/call.ts'
@@ -20,6 +20,7 @@ import { readPeriod } from '../values/asked-period.ts'
 import { count } from '../values/literals.ts'
 import { scan } from '../values/scan/scan.ts'
 import { findName, isCalled } from '../values/slo-names.ts'
+import { type AuditEntry, actionEntries } from './audit-actions.ts'
 import { changeText } from './audit-text.ts'
 import { type AuditQuery, logQueries } from './log-queries.ts'
 
@@ -67,6 +68,12 @@ async function queryFor(name: string | undefined, which: string | undefined, tur
   return { columns: { ...columns, place: viewer.place, number: incident.place === viewer.place ? incident.number : 0 } }
 }
 
+/** At least a page of changes and one more, the latest first. */
+async function loadEntries(query: AuditQuery, turn: Turn): Promise<AuditEntry[]> {
+  const all = await Promise.all([turn.store.use(logQueries).latest(query, PAGE + 1), actionEntries(query, turn)])
+  return all.flat().sort((a, b) => b.sequence - a.sequence || a.nth - b.nth)
+}
+
 /** The log shows no more of something unconfirmed than the viewer could see of it. */
 function isSeen(entry: Entry, { viewer }: Reader): boolean {
   const { kind, before, after } = entry as Edit
@@ -108,7 +115,7 @@ export const audit = subcommand({
   async run({ name, incident, before }, context, raw): Promise<Reply<z.infer<typeof auditAnswer>>> {
     const turn = await openReader(context)
     const query = { ...(await queryFor(name, incident, turn)), before }
-    const found = await turn.store.use(logQueries).latest(query, PAGE + 1)
+    const found = await loadEntries(query, turn)
     const changes = [...Map.groupBy(found, ({ sequence }) => sequence)]
     const page = changes.slice(0, PAGE)
     const shown = page.map(([, all]) => all.filter((entry) => isSeen(entry, turn))).filter(({ length }) => length > 0)

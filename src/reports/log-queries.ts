@@ -6,7 +6,7 @@ import { decode, untyped } from '../record/tables.ts'
 import type { Entry } from '../store/record.ts'
 import type { Db, Ms } from '../store/schema.ts'
 
-/** A review's own lines stay out, since each has readers of its own. */
+/** A review's own lines stay out, since each has readers of its own. audit-actions.ts adds the actions that have moved. */
 const AUDITED: readonly Entry['kind'][] = [
   'incident',
   'suggestion',

@@ -1,4 +1,4 @@
-// What the log keeps of an action for good: each change of its due day or its state, without any words.
+// What the log keeps of an action for good: each change of its due day or its state, and that it was handed over, without any words.
 
 import type { Edit, Line } from './record.ts'
 
@@ -7,8 +7,11 @@ export const PROGRESS = 'progress'
 
 export type Progress = Pick<Line, 'id' | 'due' | 'isDone'>
 
-export const isProgress = ({ before, after }: Edit<'line'>): boolean =>
-  before !== null && after !== null && (before.due !== after.due || before.isDone !== after.isDone)
+export function isProgress({ before, after }: Edit<'line'>): boolean {
+  if (!before || !after) return false
+  const hasOtherOwner = before.owner !== null && before.owner !== after.owner
+  return before.due !== after.due || before.isDone !== after.isDone || hasOtherOwner
+}
 
 /** A line that moves to another review gets a new id, which begins with its first one. */
 export const firstIdOf = ({ id }: Pick<Line, 'id'>): string => id.split('~')[0] ?? id
