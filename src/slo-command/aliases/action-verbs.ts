@@ -33,6 +33,9 @@ const ACTION = ['action', 'actions', 'todo']
 const isIncident = (text: string): boolean => /^[#U]\d{1,9}$/.test(text)
 const OF_INCIDENT = maybe(slot(isIncident))
 const NUMBERS = slot((text) => /^#?\d{1,9}(?:[ ,]+\d{1,9})*$/.test(text.replace(' and ', ' ')))
+/** A blank alone doesn't part them, since a day such as "20 May" begins with a number too. */
+const LISTED_NUMBERS = slot((text) => /^#?\d{1,9}(?:(?:, ?| and )\d{1,9})*$/.test(text))
+const DAY = slot((text) => dueDaysMeant(text, ANY_TIME).length > 0)
 const PERSON = slot(
   (text) =>
     text === 'me' ||
@@ -58,12 +61,13 @@ function actionVerb(
   verb: readonly string[],
   value: Alias['steps'],
   change: (value: string) => Arguments<'slo', 'line'>,
+  which = NUMBERS,
 ): Alias[] {
   return [
-    [ACTION, verb, OF_INCIDENT, NUMBERS],
-    [ACTION, OF_INCIDENT, verb, NUMBERS],
-    [ACTION, OF_INCIDENT, NUMBERS, verb],
-    [verb, ACTION, OF_INCIDENT, NUMBERS],
+    [ACTION, verb, OF_INCIDENT, which],
+    [ACTION, OF_INCIDENT, verb, which],
+    [ACTION, OF_INCIDENT, which, verb],
+    [verb, ACTION, OF_INCIDENT, which],
   ].map((steps) =>
     alias([...steps, ...value], (incident, numbers, text = '') => actionCall(incident, numbers, change(text))),
   )
@@ -192,6 +196,7 @@ export const ACTIONS: readonly Alias[] = [
   ...actionVerb(REMOVE, [], () => ({ to: 'drop' })),
   ...actionVerb(['assign', 'reassign', 'owner'], [['to', ''], PERSON], (owner) => ({ owner })),
   ...actionVerb(['unassign'], [], () => ({ owner: 'none' })),
+  ...actionVerb(['due'], [DAY], (due) => ({ due }), LISTED_NUMBERS),
   ...actionVerb(['due'], [slot((text) => !ACTION.includes(firstWord(text)[0]))], (due) => ({ due })),
   ...actionVerb(
     ['link', 'ticket'],
@@ -202,9 +207,7 @@ export const ACTIONS: readonly Alias[] = [
   alias([ACTION, [...SHOW, ''], SLO], (name) => sloCall('actions', { name })),
   alias([ACTION, SHOW, ['for', ''], PERSON], (owner) => `/slo actions ${owner}`),
   alias([ACTION, [...SHOW, ''], ['assigned', 'owned'], ['to', 'by'], PERSON], (owner) => `/slo actions ${owner}`),
-  alias(['actions', 'due', slot((text) => dueDaysMeant(text, ANY_TIME).length > 0)], (due) =>
-    sloCall('actions', { due }),
-  ),
+  alias(['actions', 'due', DAY], (due) => sloCall('actions', { due })),
   alias([ACTION, SHOW, NUMBER], '/slo actions'),
   alias(['actions', DONE], '/slo actions done'),
   alias([ACTION, OF_INCIDENT, VERB, maybe(NUMBERS), [...HELP, 'all', 'last', '']], () => usageCall('slo', 'action')),

@@ -102,6 +102,7 @@ describe('a verb', () => {
     ['/slo action add a second canary', /action 2: add a second canary/],
     ['/slo action assign 1 to Mia', /action 1: Add a canary \(Mia/],
     ['/slo action due 1 Monday', /action 1.*due Mon 23 Nov/],
+    ['/slo action due 1 30 Nov', /action 1.*due Mon 30 Nov/],
     ['/slo action link 1 OPS-412', /action 1.*OPS-412/],
     ['/slo action delete 1', /Dropped #1, action 1/],
     ['/slo action Delete 2 stale replicas', /action 2: Delete 2 stale replicas/],
