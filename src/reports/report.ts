@@ -180,7 +180,9 @@ async function requestFor(scope: Scope, given: string, reader: Reader<Context>):
   const period = await readPeriod(/^(?:month|quarter|year)$/i.test(given) ? `this ${given}` : given, context, zone)
   const unit = calendarUnit(period, zone)
   const askBack = (question: string): Refusal => new Refusal('bad-window', question, EXAMPLE, LIKELY, 'period')
-  if (unit === undefined || unit === 'week') throw askBack('A report is for a month, a quarter or a year. Which one?')
+  const listing = { label: 'Only list the incidents', call: sloCall('incidents', { ...scope, period: given }) }
+  if (unit === undefined || unit === 'week')
+    throw askBack('A report is for a month, a quarter or a year. Which one?').offering([listing])
   if (period.from > now) throw askBack("That hasn't begun yet. Which period do you mean?")
   return { slos, isNamed: scope.name !== undefined, unit, at: period.from, zone, library: context.library }
 }

@@ -74,9 +74,13 @@ async function findSubject(raw: Raw, kind: DraftKind, reader: Turn): Promise<Vie
   return seen && viewOf(seen, reader)
 }
 
+/** A period that has no report, such as "since 1 May", gets the list of its incidents. */
 async function reportText({ period, name }: Raw, { context }: Turn): Promise<string | undefined> {
   if (!period) return undefined
-  const report = await delegateTo(sloCall('report', { period, name }), context)
+  const report = await delegateTo(sloCall('report', { period, name }), context).catch((error: unknown) => {
+    if (!(error instanceof Refusal && error.code === 'bad-window')) throw error
+    return delegateTo(sloCall('incidents', { period, name }), context)
+  })
   const file = report.blocks.find((block) => block.kind === 'file')
   return `\nTHE PERIOD'S REPORT\n${file?.text ?? unnamedReply(report)}`
 }

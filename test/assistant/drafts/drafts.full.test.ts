@@ -195,6 +195,16 @@ describe('a short text', () => {
     ])
   })
 
+  test('on a period that has no report is written from its incidents', async () => {
+    const chat = await openReview()
+    await chat.say('/slo confirm 1')
+    model.says({ commands: ['/slo write for=managers period="since 10 November"'] }, { text: 'We had one outage.' })
+    const { answer } = await chat.say('three lines for the CTO on the outages since 10 November')
+
+    expect(lastRequest()).toMatch(/1 incident.* since 10 Nov/)
+    expect(answer.text).toBe('We had one outage.')
+  })
+
   test.each(['/slo write for=customers', '/slo write for="enterprise customers"'])(
     'for customers is private until it is shared: %s',
     async (call) => {
