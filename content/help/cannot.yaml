@@ -55,7 +55,7 @@ no-cause:
 
 no-money:
   title: Cost in money
-  answer: I don't know your prices or your revenue, so I can't say what an outage cost. `/calc sla-credit 50m 30d` works out an SLA's credit.
+  answer: I don't know your prices or your revenue, so I can't put a price on an outage, but tell me how long it lasted and I'll give its cost in error budget. `/calc sla-credit 50m 30d` works out an SLA's credit.
   buttons: ["What can I ask?"]
   asked: [how much money did the outage cost us, how much revenue did we lose, can you give the cost in dollars,
     cost of downtime per minute]

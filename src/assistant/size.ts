@@ -2,7 +2,7 @@
 
 import { replaceMentions } from '../format/mentions.ts'
 
-/** The tokens that a context keeps free for the calls that a message is translated into. */
+/** The tokens that a context keeps free for the model's reply. */
 export const REPLY_TOKENS = 1692
 
 /**

@@ -31,7 +31,7 @@ const MOST_ACTIONS = 10
 const isOutage = ({ counts, isLogged }: Incident): boolean => counts === 'yes' || (counts === 'excluded' && isLogged)
 
 function weekText(incidents: readonly Incident[], { clock }: Reader): string {
-  if (incidents.length === 0) return 'No incident was logged in the last 7 days.'
+  if (incidents.length === 0) return 'No outage counted in the last 7 days.'
   const named = incidents.slice(-MOST_NAMED).map((each) => `#${each.number} (${figuresText(each, clock)})`)
   const earlier = incidents.length > MOST_NAMED && plural(incidents.length - MOST_NAMED, 'earlier one')
   return `In the last 7 days: ${namesText(compact([...named, earlier]))}.`

@@ -41,7 +41,7 @@ test("the verdict, the gate, the leads' weekly post and a report's count name it
   ]
   for (const text of texts) {
     expect(text).toContain('leaves out the excluded #1')
-    expect(text).not.toMatch(/quokka|mia|No incident was logged/i)
+    expect(text).not.toMatch(/quokka|mia|No outage counted in the last/i)
   }
   expect(gate).toMatchObject({ allowed: true, excluded: [1] })
 })

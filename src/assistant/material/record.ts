@@ -108,11 +108,12 @@ function otherRow({ incident, lines, isHidden, elsewhere }: Listed, isWhole: boo
   const telling = lines.filter(({ kind }) => OF_OTHER_INCIDENTS.includes(kind))
   const shown = isWhole ? telling : telling.filter(isOpenAction)
   const title = lines.find(({ kind }) => kind === 'title')?.text
+  const unread = lines.length > 0 ? 'Any further lines' : 'Its review'
   return compact([
     incidentRow(incident, title, setting, true),
     ...shown.map((line) => lineRow(line, setting, MOST.lineLength)),
     shown.length < telling.length && '  (It has more lines.)',
-    elsewhere.length > 0 ? `  (${elsewhereText(elsewhere)})` : isHidden && "  (Its review can't be read here.)",
+    elsewhere.length > 0 ? `  (${elsewhereText(elsewhere)})` : isHidden && `  (${unread} can't be read here.)`,
   ]).join('\n')
 }
 
