@@ -106,9 +106,13 @@ async function onStoredRows(edits: readonly Edit[], reader: Reader): Promise<rea
   })
 }
 
+/** New words only reach the other channels that may get them now. */
+const withCheckedReaders = async (edits: readonly Edit[], reader: Reader): Promise<readonly Edit[]> =>
+  withHandOver(await withCheckedSharing(edits, reader), reader)
+
 /** Completes the edits, and drops those that change nothing. */
 async function tidied(given: readonly Edit[], reader: Reader): Promise<Edit[]> {
-  const edits = await withHandOver(await withCheckedSharing(await onStoredRows(given, reader), reader), reader)
+  const edits = await withCheckedReaders(await onStoredRows(given, reader), reader)
   const slos = [...edits.flatMap((edit) => (edit.kind === 'slo' && edit.after ? edit.after : [])), ...reader.slos]
   return edits
     .filter(({ before, after }) =>
@@ -279,7 +283,7 @@ export async function approveChange(id: string, reader: Reader): Promise<Change>
   if (first.madeIn !== hereOf(reader.viewer)) throw expiredButton()
   const terms = { summary: '', reason: first.reason, purpose: first.purpose, undoes: first.undoes, approves: id }
   return commit(
-    entries.map(editOf),
+    await withCheckedReaders(entries.map(editOf), reader),
     terms,
     reader,
     "That has changed since I asked, so I've changed nothing. Ask again.",

@@ -105,6 +105,19 @@ test('new words stay away from a team that another company has joined, and from 
   expect(atRed).not.toContain('quokka')
 })
 
+test('a line that has waited for a Yes goes by how things are at that Yes', async () => {
+  const { company, added } = await withReview()
+  const early = await company.say(HELD, '/slo note action: oil the quokka', GUEST.person)
+  await company.press(added, SHARE)
+  await company.press(early, /^Yes/)
+  const late = await company.say(HELD, '/slo note action: feed the plover', GUEST.person)
+  company.team.facts.green = { isShared: true }
+  await company.press(late, /^Yes/)
+
+  expect(await company.ask('red', '/slo actions')).toMatch(/quokka.*plover/s)
+  expect(await company.ask('green', '/slo actions')).not.toContain('plover')
+})
+
 test('the postmortem goes along, but not to guests, and only while its channel is public', async () => {
   const { company } = await withReview()
   await company.say(HELD, '/slo note cause: a wrong guess')
