@@ -6,7 +6,6 @@ import type { Bot, RecentReview, TeamBudgets } from '../../src/core/bot.ts'
 import { conceptCall, sloCall } from '../../src/core/call.ts'
 import { findSubcommand } from '../../src/core/command.ts'
 import { GREET } from '../../src/core/platform/respond.ts'
-import { plainBlock } from '../../src/core/replies/plain-text.ts'
 import {
   type Block,
   bold,
@@ -39,13 +38,6 @@ async function channelName(client: webApi.WebClient, place: string): Promise<str
   return name ? `#${name}` : 'One of your channels'
 }
 
-/** The channel's name opens the overview's headline, and what follows its rows is small print. */
-const underChannel = (name: string, blocks: readonly Block[]): Block[] =>
-  blocks.flatMap((block, at) => {
-    if (block.kind !== 'text') return [block]
-    return at === 0 ? [text(bold(name), `: ${plainBlock(block)}`)] : smallText(...block.text)
-  })
-
 /** The list of topics would be longer than the rest of the tab. */
 const topicsMenu = (blocks: readonly Block[]): Block[] => [
   ...blocks.slice(0, 1),
@@ -58,7 +50,7 @@ async function budgetBlocks(client: webApi.WebClient, budgets: TeamBudgets | und
   if (!channels[0] && !isPartial)
     return [text('Your channels have no SLO yet. Save one there with ', code('/slo set checkout 99.9 30d'), '.')]
   const named = await Promise.all(
-    channels.map(async ({ place, reply }) => underChannel(await channelName(client, place), reply.blocks)),
+    channels.map(async ({ place, reply }) => [text(bold(await channelName(client, place))), ...reply.blocks]),
   )
   return [
     ...named.flat(),

@@ -44,6 +44,8 @@ export function cardQueue(db: Db) {
         .set({ dueAt: now, revision: sql`revision + 1` })
         .execute()
     },
+    /** Locates the card's message. Null unless it's posted. */
+    refOf: async (key: CardKey): Promise<string | null> => (await cards.find(key))?.ref ?? null,
     /** The id of the review whose card a thread stands under. Such a thread has the card's id, or in the console its reference. */
     async reviewAbove(workspace: string, place: string, room: string): Promise<string | undefined> {
       const isAbove = sql<boolean>`room = '' and (ref = ${room} or ref like ${`%/${room}`})`

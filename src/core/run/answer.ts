@@ -124,10 +124,11 @@ async function finishReply(
   await sendNotices(reply, turn)
   const addressed = await withoutMembersButtons(await address(reply, request, writes, turn), turn)
   const isCard = reply.look === 'card' && addressed.to === 'place' && 'say' in turn.input
-  const outcome: Outcome = isCard ? { ...addressed, isCard } : addressed
+  // A change whose receipt is private still outdates the cards that are posted, but it asks for no new one.
+  const outcome: Outcome = { ...addressed, ...(writes && { writes }), ...(isCard && { isCard }) }
   const review = reply.thread?.review
   // The change is saved, so its receipt has to go out even if this fails.
-  if (review && (outcome.writes || isCard))
+  if (review && (addressed.writes || isCard))
     await wantCard(review, context, { isAgain: isCard }).catch(turn.onStoreProblem)
   const event = { ...callLogFields(context.commands, request.call), outcome: reply.answer.type }
   const isPrivateSum = outcome.to === 'asker' && isCalculation(context.commands, request.call)
