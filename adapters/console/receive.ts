@@ -168,7 +168,7 @@ function readRequest(line: Line, asker: Asker, commands: Commands): JsonLine {
   if (overhear !== undefined) {
     const by = line.app ? { author: line.name ?? 'An app', isApp: true } : { author: mention(asker.person) }
     const overheard = { ...by, text: parseMentions(overhear), at: asker.now.epochMilliseconds }
-    return { overheard: { ...overheard, ...(line.pinned && { isPinned: true }) }, asker, echo: { overhear } }
+    return { overheard, asker, echo: { overhear } }
   }
   if (say !== undefined) return { input: { ...typedInput(parseMentions(say)), ...sent }, asker, echo: { say } }
   if (call !== undefined) {

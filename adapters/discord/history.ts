@@ -69,7 +69,6 @@ export function readThreadMessage(message: Message): ThreadMessage {
     text: readWhole({ content, embeds: author.bot ? embeds : [], components }),
     ...(forwarded && { forwarded }),
     ...(hasPicture(message) && { hasPicture: true }),
-    ...((message.pinned || message.reactions.cache.has('📌')) && { isPinned: true }),
     at: message.createdTimestamp,
     editedAt: message.editedTimestamp ?? undefined,
     link: message.url,

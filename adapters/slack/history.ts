@@ -47,9 +47,6 @@ export interface SlackMessage {
   readonly username?: string
   readonly bot_profile?: { readonly name?: string; readonly team_id?: string }
   readonly edited?: { readonly ts: string }
-  /** The channels in which it's pinned. */
-  readonly pinned_to?: readonly string[]
-  readonly reactions?: readonly { readonly name: string }[]
   /** Of a thread's first message. */
   readonly reply_count?: number
   readonly latest_reply?: string
@@ -59,9 +56,6 @@ export interface SlackMessage {
 export const msOf = (ts: string): number => Math.floor(Number(ts) * 1000)
 
 export const tsOf = (ms: number): string => (ms / 1000).toFixed(6)
-
-const isPinned = ({ pinned_to = [], reactions = [] }: SlackMessage): boolean =>
-  pinned_to.length > 0 || reactions.some(({ name }) => name === 'pushpin')
 
 export interface Reader extends Pick<AllMiddlewareArgs, 'client' | 'context'> {
   /** Whether a person or an app is from another company. */
@@ -120,7 +114,6 @@ export function createMessageDecoder({ client, isOutside }: Reader, link: (ts: s
       text,
       ...(forwarded && { forwarded }),
       ...(hasPicture(message) && { hasPicture: true }),
-      ...(isPinned(message) && { isPinned: true }),
       at: msOf(ts),
       editedAt: edited && msOf(edited.ts),
       link: link(ts),

@@ -84,15 +84,6 @@ describe('on Slack', () => {
     expect([recent?.missing, thread.requests()]).toEqual([undefined, 1])
   })
 
-  test('a message is pinned by a pin or a 📌, and by no other reaction', async () => {
-    const reacted = (...names: string[]) => ({ reactions: names.map((name) => ({ name, count: 1, users: ['U2'] })) })
-    const marks = [{ pinned_to: ['C1'] }, reacted('eyes', 'pushpin'), reacted('eyes'), { pinned_to: [] }]
-    await using thread = await open(talk(4, (at) => 90 - at).map((message, at) => ({ ...message, ...marks[at] })))
-    const recent = await (await thread.ask()).recent?.()
-
-    expect(recent?.messages.filter(({ isPinned }) => isPinned).map(({ text }) => text)).toEqual(['m0', 'm1'])
-  })
-
   test.each([
     ['that goes on', (at: number) => (5000 - at) * 5],
     ['that has been quiet for a day', (at: number) => 24 * 60 * MINUTE + (5000 - at) * 5],
@@ -262,17 +253,6 @@ describe('on Discord', () => {
     const { recent, parent } = thread.last()
 
     expect([textsIn(await recent?.()), (await parent?.())?.text]).toEqual([['alert', 'm0'], 'alert'])
-  })
-
-  test('a message is pinned by a pin or a 📌, and by no other reaction', async () => {
-    const reacted = (...names: string[]) => ({
-      reactions: names.map((name) => ({ emoji: { id: null, name }, count: 1, me: false })),
-    })
-    const marks = [{ pinned: true }, reacted('👀', '📌'), reacted('👀'), {}]
-    await using thread = await open(talk(4).map((message, at) => ({ ...message, ...marks[at] })))
-    const recent = await (await thread.ask()).recent?.()
-
-    expect(recent?.messages.filter(({ isPinned }) => isPinned).map(({ text }) => text)).toEqual(['m0', 'm1'])
   })
 
   test('a press and a form in a thread can read it too', async () => {

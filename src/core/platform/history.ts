@@ -13,8 +13,6 @@ export interface ThreadMessage {
   readonly hasPicture?: true
   /** What else it has that isn't in its text, or only in part. */
   readonly unseen?: 'canvas' | 'file' | undefined
-  /** It's pinned, or somebody has put a 📌 on it. */
-  readonly isPinned?: true
   /** In epoch milliseconds. */
   readonly at: number
   readonly editedAt?: number | undefined
