@@ -1,7 +1,7 @@
 // Without a model, a day, time, length or share that the record doesn't show afterwards gets a question.
 
 import { expect, test } from 'vitest'
-import { openTeam } from '../support/team.ts'
+import { GUEST, openTeam } from '../support/team.ts'
 
 const IN_THREAD = { thread: 'T' }
 
@@ -89,13 +89,17 @@ test("a first report says which day it hasn't used", async () => {
 
 test('a share that a first report leaves open is a button', async () => {
   const { team, first } = await openReview('About 45 min of checkout errors on Tuesday, 15% or so.')
-  expect((await team.press(first, '45 minutes, 4 May, 15% affected')).text).toContain('6.8 spent')
+  expect((await team.press(first, 'It hit 15%')).text).toContain('6.8 spent')
 })
 
 test.each([
   ['Checkout was down last Wednesday, 11:00 to 11:25.', '25 minutes, 28 Apr 11:00 UTC'],
   ['On Tuesday checkout was down from 5:30 to 6:20. I mean in the evening.', '50 minutes, 4 May 17:30 UTC'],
   ['Good afternoon! Checkout was down yesterday from 3:00 to 3:20.', '20 minutes, yesterday 03:00 UTC'],
+  ['Last night was rough. checkout was down from 9:40 to 10:10', 'yesterday 21:40 UTC'],
+  ['checkout was down yesterday from 9:00 to 9:30, we shipped the proper fix in the evening', 'yesterday 09:00 UTC'],
+  ['checkout was down today from 4:00 to 4:30. We have the review this afternoon.', 'today 04:00 UTC'],
+  ["checkout was down yesterday from 10:00 to 10:30 because of last night's migration", 'yesterday 10:00 UTC'],
   ['checkout is down for 20 minutes now, maintenance on sunday', 'down since today 16:40 UTC'],
   ['checkout on Monday: fully down 06:00 to 06:10, then 25% errors until 06:50', '3 May 06:00 UTC, 100%, then 25%'],
   ['checkout fell over on monday around 10am, was dead for like 20 mins', '20 minutes, 3 May 10:00 UTC'],
@@ -127,6 +131,47 @@ test('"it is down again" holds the review\'s SLO while another one is down', asy
 test.each(['was not', "wasn't", 'was never'])('"checkout %s down" counts no outage', async (denial) => {
   const { team } = await openReview(`checkout ${denial} down yesterday from 14:00 to 15:00, false alarm`)
   expect((await team.say('/slo deploy')).text).toMatch(/^Yes.*nothing spent/)
+})
+
+test.each([
+  "checkout isn't down for everyone, only in the EU since 16:00",
+  "checkout wasn't down until 14:00, and it came back at 15:30",
+  "checkout wasn't down all day, only 14:00-15:00",
+])('"%s" only limits an outage, so the gate says no yes', async (report) => {
+  const { team } = await openReview(report)
+  expect((await team.say('/slo deploy')).text).not.toMatch(/^Yes/)
+})
+
+test("good news in the next sentence doesn't turn a share into its rest", async () => {
+  const { first } = await openReview('checkout failed yesterday 10:00-11:30 at 90%. All good now.')
+  expect(first.text).not.toContain("That's without")
+  expect(first.buttons.map(({ label }) => label).join()).not.toContain('10%')
+})
+
+test('a share that happens to be the rest of the known one is still new', async () => {
+  const { say } = await openReview('checkout is failing for 20% of requests since 16:00')
+  expect((await say('it went to 80% at 16:30')).text).toContain('20% of requests, then 80%?')
+})
+
+test('a report for several SLOs says which day it left out too', async () => {
+  const team = await openTeam()
+  await team.say('/slo set checkout 99.9 30d')
+  await team.say('/slo set cafe 99.9 30d')
+  const first = await team.say('We deployed on Tuesday. checkout and cafe were down from 9:40 to 10:10', IN_THREAD)
+  expect(first.text).toContain("That's without “Tuesday”")
+})
+
+test("a guest's line and its other start have a button each", async () => {
+  const { team, say } = await openReview('checkout was down yesterday 14:00-14:10')
+  const asked = await team.say('timeline: 13:00 the outage started', { ...IN_THREAD, ...GUEST })
+  expect((await team.press(asked, 'Yes', GUEST)).text).toContain('timeline 1')
+  await team.press(asked, 'Start 14:00 → 13:00', GUEST)
+  expect((await say('/slo incidents')).text).toContain('70 minutes')
+})
+
+test("a bare number doesn't turn a what-if's seconds into minutes", async () => {
+  const { say } = await openReview('we were down 30 seconds, SLO 99.9 over 30 days')
+  expect((await say('no, it was 45')).text).not.toContain('45 minutes')
 })
 
 test("the time that a correction takes back isn't kept as the detection", async () => {

@@ -1,5 +1,6 @@
 // What a language model's reading or the small reader has found in people's words. save.ts decides what each becomes.
 
+import type { Choice } from '../../core/call.ts'
 import type { Figures, Incident, Line, Origin, Review } from '../../store/record.ts'
 import type { Affected } from '../log/affected.ts'
 
@@ -15,6 +16,8 @@ export interface NewOutage {
   readonly begins?: Partial<Review> | undefined
   /** Where it was told, if that wasn't by the asker and here. */
   readonly origin?: Origin | undefined
+  /** The corrections that its report may have meant. They become buttons once there's an incident for them to name. */
+  readonly readings?: readonly Choice[]
 }
 
 /** Other figures for an incident. `counts` says that it was planned, or is 'excluded' if there was no outage. */

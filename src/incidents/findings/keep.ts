@@ -1,10 +1,15 @@
 // Saves what the small reader has found in a message, and words the receipt.
 
 import { isDeepStrictEqual } from 'node:util'
+import { withArguments } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
+import { type Part, ranked, withParts } from '../../core/parts.ts'
 import { type Reply, text } from '../../core/reply.ts'
+import type { Change } from '../../record/change.ts'
 import { untilSaved } from '../../record/races.ts'
 import { openReader, suggestionsFor, threadReview } from '../../record/reader.ts'
+import { editsOf } from '../../record/receipt.ts'
+import { refOf } from '../find.ts'
 import { findSame, knownReply } from '../log/known.ts'
 import type { Finding } from './finding.ts'
 import { askAbout, findingsReceipt } from './receipt.ts'
@@ -12,10 +17,21 @@ import { saveFindings } from './save.ts'
 
 const KNOWN = "I have that on the record already, so I've changed nothing."
 
+function readingButtons(findings: readonly Finding[], change: Change, context: Context): Part {
+  const [saved, other] = editsOf('incident', change).flatMap(({ after }) => after ?? [])
+  const readings = findings.flatMap((each) => (each.kind === 'outage' ? (each.readings ?? []) : []))
+  if (!saved || other) return ranked('answer')
+  const incident = refOf(saved)
+  return ranked(
+    'answer',
+    ...readings.map(({ label, call }) => context.button(label, withArguments(call, { incident }))),
+  )
+}
+
 export async function keepFindings(findings: readonly Finding[], context: Context): Promise<Reply> {
   const turn = await openReader(context)
   const change = await untilSaved(turn, (reader) => saveFindings(findings, reader, { isReading: false }))
-  if (change) return findingsReceipt(change, turn)
+  if (change) return withParts(await findingsReceipt(change, turn), readingButtons(findings, change, context))
   // Figures that are told twice still wait for their Yes.
   const told = findings.find((finding) => finding.kind === 'figures')
   const waiting = told ? await suggestionsFor(turn, [told.incident]) : []

@@ -26,7 +26,7 @@ export const AFTER_WHAT_IF_FORMS: readonly PlainForm[] = [
       const [before, other] = valuesIn(tried?.raw.another ?? '')
       if (!tried || before?.kind !== 'length' || other) return undefined
       // A bare number only has a clear unit after a length in minutes.
-      if (!length && before.value >= 3600) return undefined
+      if (!length && (before.value < 60 || before.value >= 3600)) return undefined
       return withArguments(tried, { another: length ?? `${number}m` })
     },
   },

@@ -8,13 +8,15 @@ import { compact } from '../../core/reply.ts'
 import { hasAnyOf } from '../../documents/terms.ts'
 import { capitalized, cut, listText } from '../../format/text.ts'
 import { changeCall } from '../../incidents/buttons.ts'
+import { readPhaseList, timesIn } from '../../incidents/corrected-phases.ts'
 import { refOf } from '../../incidents/find.ts'
 import { differenceText } from '../../incidents/suggestions.ts'
-import { figuresText, incidentName } from '../../record/describe.ts'
+import { figuresText, incidentName, phaseText } from '../../record/describe.ts'
 import { isExact, isRunning, startOf } from '../../record/size.ts'
-import type { Figures, Incident } from '../../store/record.ts'
+import type { Figures, Incident, Phase } from '../../store/record.ts'
 import { todayOf, weekdayText } from '../../values/day.ts'
 import { foreignWords, hasOtherTopic } from '../../values/outage/vocabulary.ts'
+import { namesPhase } from '../../values/review/words.ts'
 import { words } from '../../values/scan/words.ts'
 import { HOUR_MS } from '../../values/time.ts'
 import { cuesOf, START } from '../../values/timeline/cues.ts'
@@ -23,7 +25,7 @@ import { chanceOfMeaning, surelyMeans } from '../models/review.ts'
 import { CORRECTS, PAST } from './cues.ts'
 import { clausesOf } from './edges.ts'
 import { allReadings, type Reading } from './readings.ts'
-import type { Scene } from './scene.ts'
+import { incidentMeant, type Scene } from './scene.ts'
 import { isNear, percentOf, statedPercent } from './told-share.ts'
 import { tellsOfTrouble } from './trouble.ts'
 import { wholeShare } from './unmarked-share.ts'
@@ -86,12 +88,23 @@ export function doubtedValues(stated: string, all: readonly Figures[], { turn: {
   return values.filter((value) => mayBeOfOutage(value, stated) || fitsOutage(value, stated, figures, clock))
 }
 
-function labelOf({ day, figures }: Reading, known: Figures, clock: Clock): string {
+/** The figures of several phases don't fit on a button, and wouldn't show where the new one lies. */
+function phaseSetBy({ values: { phase, share }, figures }: Reading, clock: Clock): Phase | undefined {
+  if (phase === undefined) return undefined
+  return namesPhase(phase) ? figures.phases[Number(phase) - 1] : readPhaseList(phase, share, clock)[0]
+}
+
+function labelOf(reading: Reading, known: Figures, clock: Clock): string {
+  const { day, figures, values } = reading
   if (day) return `It was on ${weekdayText(day, todayOf(clock))}`
+  // On a measured SLO, an outage without times gets its burn's along with a share, so the label promises none.
+  if (known.phases[0]?.kind === 'untimed' && !values.phase && timesIn(values) === '') return `It hit ${values.share}`
+  const phase = phaseSetBy(reading, clock)
+  if (phase) return cut(`Phase ${phaseText(phase, clock)}`, LONGEST_LABEL)
   return cut(capitalized(differenceText(figures, known, clock)), LONGEST_LABEL)
 }
 
-/** Without `incident`, they're for the thread's, which is about to be saved. */
+/** Without `incident`, they're for one that is about to be saved. */
 export function readingChoices(stated: string, known: Figures, scene: Scene, incident?: Incident): Choice[] {
   const { turn } = scene
   const told = { stated, values: doubtedValues(stated, [known], scene), whole: wholeShare(stated, known) }
@@ -118,9 +131,26 @@ function mayChangeInWords(stated: string): boolean {
   return surelyMeans(stated, 'start', 'share')
 }
 
-/** For a statement that has changed no figure of the thread's incident. */
-export function askWhetherItChanges(stated: string, incident: Incident, scene: Scene): Part[] {
+/** How far the statement's nearest time of day lies from one of the incident's. */
+function distanceOf(stated: string, incident: Incident, clock: Clock): number {
+  const told = valuesIn(stated)
+    .filter(({ kind }) => kind === 'time' || kind === 'range')
+    .flatMap((value) => instantsOf(value, startOf(incident), clock))
+  return Math.min(...told.flatMap((at) => statedTimes(incident).map((known) => Math.abs(at - known))))
+}
+
+/** If the words point at none of several, it's the one nearest to their times, or else the latest. */
+function likeliestIncident(stated: string, scene: Scene): Incident | undefined {
+  const distance = (each: Incident): number => distanceOf(stated, each, scene.turn.clock)
+  const least = Math.min(...scene.incidents.map(distance))
+  return incidentMeant(scene) ?? scene.incidents.findLast((each) => distance(each) === least)
+}
+
+/** For a statement that has changed no figure of the thread's incidents. */
+export function askWhetherItChanges(stated: string, scene: Scene): Part[] {
   const { turn } = scene
+  const incident = likeliestIncident(stated, scene)
+  if (!incident) return []
   const values = doubtedValues(stated, [incident], scene)
   if (values.length === 0 && !mayChangeInWords(stated)) return []
   const choices = [
@@ -132,14 +162,13 @@ export function askWhetherItChanges(stated: string, incident: Incident, scene: S
   return compact([question(ask), buttonRow(choices, scene)])
 }
 
-/** For figures that have been read, after those that there were. If a value is missing, the receipt asks already. */
+/** For figures that have been read: of each outage, or before and after a correction. If a value is missing, the receipt asks already. */
 export function askWhatIsLeftOut(all: readonly Figures[], scene: Scene): Part[] {
-  const [figures, corrected] = all
+  const [figures, other] = all
   const values = doubtedValues(scene.stated, all, scene)
   if (!figures || values.length === 0) return []
   const without = `That's without ${valuesText(values)}.`
-  if (corrected) return compact([caveat(without)])
-  const row = buttonRow(readingChoices(scene.stated, figures, scene), scene)
-  if (figures.phases.every(isExact)) return compact([question(`${without} Is it right?`), row])
-  return compact([caveat(values.some(({ kind }) => kind === 'day' || kind === 'period') && without), row])
+  if (other) return compact([caveat(without)])
+  if (figures.phases.every(isExact)) return compact([question(`${without} Is it right?`)])
+  return compact([caveat(values.some(({ kind }) => kind === 'day' || kind === 'period') && without)])
 }

@@ -3,12 +3,12 @@
 import type { ScannedValue } from '../../core/read/values.ts'
 import { hasAnyOf } from '../../documents/terms.ts'
 import type { Ms } from '../../store/schema.ts'
-import { hasOtherTopic, withoutValues } from '../../values/outage/vocabulary.ts'
-import { words } from '../../values/scan/words.ts'
+import { foreignWords, hasOtherTopic, withoutValues } from '../../values/outage/vocabulary.ts'
+import { isStop, words } from '../../values/scan/words.ts'
 import { cuesOf, END, START } from '../../values/timeline/cues.ts'
 import { hasTime, valuesIn, withoutDenied } from '../../values/values.ts'
-import { surelyMeans } from '../models/review.ts'
-import { ENDED, GOES_ON, NOT_UNTIL, STARTED } from './cues.ts'
+import { chanceOfMeaning, surelyMeans } from '../models/review.ts'
+import { DEPLOYS, ENDED, GOES_ON, NOT_UNTIL, STARTED } from './cues.ts'
 
 export interface Edge {
   readonly time: ScannedValue
@@ -101,11 +101,25 @@ const FIRST_HOURS = [
 ] as const
 const LAST_AFTERNOON_HOUR = 6
 
-/** Whether "9:40" is 21:40, because "last night" stands somewhere in the statement. */
+const OF_OTHER_EVENTS = ['event', 'cause', 'fix', 'action', 'change'] as const
+
+/** Such as "we deployed yesterday", whose day and hour aren't the outage's. */
+export const isOfOtherEvent = (clause: string): boolean =>
+  DEPLOYS.test(clause) || (hasOtherTopic(clause) && chanceOfMeaning(clause, OF_OTHER_EVENTS) >= 0.5)
+
+/** What leads up to the times sets their scene. After them, only a clause such as "I mean in the evening" does. */
+function aboutTimes(stated: string): string {
+  const clauses = clausesOf(stated).flatMap((clause) => clause.split(' because '))
+  const first = clauses.findIndex(hasTime)
+  const isBare = (clause: string): boolean => foreignWords(clause.toLowerCase()).every(isStop)
+  return clauses.filter((each, at) => hasTime(each) || isBare(each) || (at < first && !isOfOtherEvent(each))).join(', ')
+}
+
+/** Whether "9:40" is 21:40, because "last night" goes with it. */
 export function isAfterNoon(written: string, stated: string): boolean {
   const hour = Number(/^([1-9]|1[01])(?:[:.]\d\d)?$/.exec(written)?.[1])
   const told = stated.replace(/\bgood (?:morning|afternoon|evening)/gi, '')
-  const first = FIRST_HOURS.find(([isNamed]) => isNamed(told))?.[1]
+  const first = FIRST_HOURS.find(([isNamed]) => isNamed(aboutTimes(told)))?.[1]
   if (first === undefined || isEarly(told)) return false
   return hour >= first && (first > 1 || hour <= LAST_AFTERNOON_HOUR)
 }

@@ -15,7 +15,6 @@ import { isExact, isRunning, lengthOf, mayOverlap, sizeOf, startOf } from '../..
 import type { Figures, Incident } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { hasOtherTopic } from '../../values/outage/vocabulary.ts'
-import { pointerIn } from '../../values/pointer.ts'
 import { linesToKeep } from '../../values/review/labels.ts'
 import { HOUR_MS } from '../../values/time.ts'
 import { cuesOf } from '../../values/timeline/cues.ts'
@@ -27,7 +26,7 @@ import { doubtedValues } from './doubt.ts'
 import { clausesOf, edgesIn } from './edges.ts'
 import { findOutages } from './first-report.ts'
 import { wholeReadings } from './readings.ts'
-import type { Scene } from './scene.ts'
+import { incidentMeant, type Scene } from './scene.ts'
 import { splitMessage } from './split.ts'
 import { onDay, toldDay } from './told-day.ts'
 import { isNear, statedPercent } from './told-share.ts'
@@ -111,15 +110,6 @@ async function knownFigures(incident: Incident, { turn }: Scene): Promise<Figure
   return latest && (hasOpenRelapse || !incident.phases.every(isExact)) ? latest : incident
 }
 
-/** Of several, it's the one that the words point at, or else the latest that lacks a value. */
-export function incidentMeant({ incidents, stated }: Scene): Incident | undefined {
-  if (incidents.length === 1) return incidents[0]
-  const { ordinal, incident } = pointerIn(stated)
-  if (ordinal !== undefined) return incidents[ordinal]
-  if (incident !== undefined) return incidents.find(({ number }) => String(number) === incident)
-  return incidents.findLast((each) => isRunning(each) || !each.phases.every(isExact))
-}
-
 /** Whether it's plainly about the outage's own times or share. */
 const isAnswer = ({ stated }: Scene): boolean =>
   !UNSURE.test(stated) && (!hasOtherTopic(stated) || chanceOfMeaning(stated, ['outage', 'start', 'end', 'share']) > 0.7)
@@ -177,7 +167,9 @@ export async function figuresInLine(scene: Scene): Promise<Finding[]> {
   if (!line || other || !['timeline', 'note'].includes(line.kind)) return []
   const { start, end } = edgesIn(line.text)
   const tellsEdge = start?.isNamed || end?.isNamed || (hasTime(line.text) && surelyMeans(line.text, 'start', 'end'))
-  if (!tellsEdge || scene.turn.context.asker.forwarded !== undefined) return []
+  const { asker } = scene.turn.context
+  // A guest's line waits for a Yes of its own, and one button can't answer two questions.
+  if (!tellsEdge || asker.forwarded !== undefined || (await isGuest(asker))) return []
   const found = await corrections({ ...scene, stated: line.text })
   return found.flatMap((each) => (each.kind === 'figures' ? { ...each, settles: false } : []))
 }

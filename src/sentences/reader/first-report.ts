@@ -35,7 +35,7 @@ import { inParts, phasesByClauses } from './parts.ts'
 import type { Scene } from './scene.ts'
 import { hasReadDay, isDayOfOutage, namesEarlierDay, onDay, toldDay } from './told-day.ts'
 import { deniedSuccess, saysDown } from './told-share.ts'
-import { isAboutUs, isPresent, onlyDenies, tellsOfTrouble } from './trouble.ts'
+import { deniesTrouble, isAboutUs, isPresent, tellsOfTrouble } from './trouble.ts'
 import { hitsEverybody } from './unmarked-share.ts'
 
 const namesPart = hasAnyOf('region, zone, az, shard')
@@ -233,7 +233,7 @@ function hasOnlyOutageTimes({ stated, turn }: Scene): boolean {
 
 function mayBeReport(scene: Scene): boolean {
   const { stated, named, asksToLog, turn } = scene
-  if ((turn.slos.length === 0 && !isDated(stated)) || onlyDenies(stated)) return false
+  if ((turn.slos.length === 0 && !isDated(stated)) || deniesTrouble(stated)) return false
   // "6 hours of downtime a year is how many nines" and "blips under a minute aren't downtime" tell of none.
   if (!asksToLog && !isPlaced(scene.typed) && !isPlainOutage(scene) && surelyMeans(scene.typed, 'sum', 'note', 'term'))
     return false

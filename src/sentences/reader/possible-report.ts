@@ -29,7 +29,7 @@ export function reportQuestion(scene: Scene): Refusal | undefined {
   // After a sum or a question about a budget, a bare value goes on from that.
   const mayGoOn = question || calculation || (about && !hasTime(stated))
   if (review || asked !== '' || mayGoOn || slos.length === 0) return undefined
-  if (onlyDenies(stated) && slos.length > 0 && hasTime(stated))
+  if (onlyDenies(stated) && hasTime(stated))
     return new Refusal(
       'guess',
       "I've counted nothing for that. If the record has it, say “/slo remove” with its number.",

@@ -10,6 +10,7 @@ import { changeCall } from '../../incidents/buttons.ts'
 import type { Finding } from '../../incidents/findings/finding.ts'
 import { affectedBy } from '../../incidents/log/affected.ts'
 import { incidentName } from '../../record/describe.ts'
+import type { Figures } from '../../store/record.ts'
 import { hasOtherTopic } from '../../values/outage/vocabulary.ts'
 import { linesToKeep } from '../../values/review/labels.ts'
 import { words } from '../../values/scan/words.ts'
@@ -23,12 +24,12 @@ import { respelled } from '../respell.ts'
 import { findCorrection, plansPart } from './correction.ts'
 import { CORRECTS, WHAT_IF, WIDER } from './cues.ts'
 import { askWhatIsLeftOut, askWhetherItChanges, readingChoices } from './doubt.ts'
-import { figuresIn, figuresInLine, incidentMeant, linesBeside } from './figures.ts'
+import { figuresIn, figuresInLine, linesBeside } from './figures.ts'
 import { findOutages } from './first-report.ts'
 import { hasSeveralShares } from './parts.ts'
 import { reportQuestion } from './possible-report.ts'
 import { isRelapse } from './relapse.ts'
-import { objectiveIn, openScene, type Scene } from './scene.ts'
+import { incidentMeant, objectiveIn, openScene, type Scene } from './scene.ts'
 import { splitMessage } from './split.ts'
 import { namesOnlyHoliday } from './told-day.ts'
 import { findTrouble, isBareReport, isPresent, tellsOfTrouble } from './trouble.ts'
@@ -150,21 +151,34 @@ function withTarget(scene: Scene, text: string): Statements {
 const WHICH_DATE = "I don't know that day's date, so I've kept nothing. Tell me again with the date."
 const DATED_EXAMPLE = '/slo log 26 March 14:00-14:30'
 
-/** Several outages in one message share its values, so only a single one is checked. */
-function doubtAbout(found: readonly Finding[], scene: Scene): Part[] {
-  const [only, other] = found.filter((each) => each.kind === 'outage' || each.kind === 'figures')
-  if (!only || other) return []
-  return askWhatIsLeftOut(only.kind === 'outage' ? [only.figures] : [only.incident, only.figures], scene)
+/** The figures that a statement's values may be in. An outage that hit several SLOs has the same ones for each. */
+function figuresOfAll(found: readonly Finding[]): Figures[] {
+  const all = found.flatMap((each) => {
+    if (each.kind === 'figures') return [each.incident, each.figures]
+    return each.kind === 'outage' ? [each.figures] : []
+  })
+  return [...new Set(all)]
+}
+
+function withFigures(found: readonly Finding[], scene: Scene): Statements {
+  const { stated, asked } = scene
+  const all = figuresOfAll(found)
+  // Among several outages, nothing says whose a left-over value is.
+  const findings = found.map((each) =>
+    each.kind === 'outage' && all.length === 1
+      ? { ...each, readings: readingChoices(stated, each.figures, scene) }
+      : each,
+  )
+  return { findings, rest: onlyTells(asked) ? '' : asked, doubt: askWhatIsLeftOut(all, scene) }
 }
 
 /** An order such as "make it nine minutes" may be a correction too, but a question isn't. */
 function doubtBeside(scene: Scene, text: string): Part[] {
-  const { stated, asked, incidents, turn } = scene
-  const incident = incidentMeant(scene) ?? incidents.at(-1)
+  const { stated, asked, turn } = scene
   const isOrder = asked !== '' && !text.includes('?') && !asksOfReview(text) && !WHAT_IF.test(text)
   const told = isOrder ? `${stated} ${asked}`.trim() : stated
-  if (!incident || told === '' || onlyPromises(text) || turn.context.asker.forwarded !== undefined) return []
-  return askWhetherItChanges(told, incident, scene)
+  if (told === '' || onlyPromises(text) || turn.context.asker.forwarded !== undefined) return []
+  return askWhetherItChanges(told, scene)
 }
 
 /** Undefined if the message can't be about an outage. */
@@ -211,8 +225,7 @@ export async function readStatements(text: string, context: Context): Promise<St
   if (namesOnlyHoliday(scene.stated) && findOutages(scene).length > 0)
     return { findings: [], rest: '', write: questionCandidate(new Refusal('bad-date', WHICH_DATE, DATED_EXAMPLE)) }
   const found = write || scene.stated === '' ? [] : await figuresIn(scene)
-  if (found.length > 0)
-    return { findings: found, rest: onlyTells(scene.asked) ? '' : scene.asked, doubt: doubtAbout(found, scene) }
+  if (found.length > 0) return withFigures(found, scene)
   const findings = await findTrouble(scene)
   if (findings.length > 0 && isBareReport(scene)) return { findings, rest: '' }
   const unsure = !write && findings.length === 0 && reportQuestion(scene)
@@ -240,8 +253,7 @@ export async function readDoubt(text: string, context: Context): Promise<Part[]>
   const beside = text.split('\n').filter((row) => !hasTime(row) && linesToKeep(row).length === 0)
   const told = isOfOutage ? line.text : beside.filter((row) => valuesIn(row).some(namesDay)).join('\n')
   const scene = valuesIn(told).length > 0 ? await sceneOf(told, context) : undefined
-  const incident = scene && (incidentMeant(scene) ?? scene.incidents.at(-1))
-  return scene && incident ? askWhetherItChanges(scene.stated, incident, scene) : []
+  return scene ? askWhetherItChanges(scene.stated, scene) : []
 }
 
 /** Only the trouble that a message tells of, for when the assistant answers it and no reading has found anything. */

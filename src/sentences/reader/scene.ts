@@ -6,9 +6,11 @@ import type { OutageReport } from '../../core/read/message.ts'
 import type { ScannedValue } from '../../core/read/values.ts'
 import { isGuests, openReader, type SeenReview, threadReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
+import { isExact, isRunning } from '../../record/size.ts'
 import type { Incident } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { readReport } from '../../values/outage/report.ts'
+import { pointerIn } from '../../values/pointer.ts'
 import { slosCalled, withPlainNames } from '../../values/slo-names.ts'
 import { sloNamesIn } from '../../values/slo-names-in.ts'
 import { DAY_MS } from '../../values/time.ts'
@@ -43,6 +45,15 @@ export function objectiveIn(stated: string): readonly ScannedValue[] {
     ({ kind, value }) => kind === 'period' || (kind === 'length' && value >= DAY_MS / 1000),
   )
   return targets.length > 0 && window ? [...targets, window] : targets
+}
+
+/** Of several, it's the one that the words point at, or else the latest that lacks a value. */
+export function incidentMeant({ incidents, stated }: Scene): Incident | undefined {
+  if (incidents.length === 1) return incidents[0]
+  const { ordinal, incident } = pointerIn(stated)
+  if (ordinal !== undefined) return incidents[ordinal]
+  if (incident !== undefined) return incidents.find(({ number }) => String(number) === incident)
+  return incidents.findLast((each) => isRunning(each) || !each.phases.every(isExact))
 }
 
 export async function openScene(typed: string, split: Split, context: Context): Promise<Scene> {

@@ -8,14 +8,11 @@ import { noonOf } from '../../record/phases.ts'
 import { startOf } from '../../record/size.ts'
 import type { Figures } from '../../store/record.ts'
 import { dayOf, todayOf } from '../../values/day.ts'
-import { hasOtherTopic } from '../../values/outage/vocabulary.ts'
 import { words } from '../../values/scan/words.ts'
 import { wordSet } from '../../values/scan/words-beside.ts'
 import { localOf } from '../../values/time.ts'
 import { namesDay, valuesIn, withoutDenied } from '../../values/values.ts'
-import { chanceOfMeaning } from '../models/review.ts'
-import { DEPLOYS } from './cues.ts'
-import { clausesOf, edgesIn } from './edges.ts'
+import { clausesOf, edgesIn, isOfOtherEvent } from './edges.ts'
 
 type Day = Temporal.PlainDate
 
@@ -62,15 +59,9 @@ export function toldDay(stated: string, clock: Clock): Day | undefined {
   return day && days.every((each) => each.equals(day)) && todayOf(clock).until(day).days <= 0 ? day : undefined
 }
 
-const OF_OTHER_EVENTS = ['event', 'cause', 'fix', 'action', 'change'] as const
-
 /** Whether its day is the outage's, as in "we had a rough one yesterday", but not in "we deployed yesterday". */
 export const isDayOfOutage = (stated: string): boolean =>
-  clausesOf(stated)
-    .filter((clause) => valuesIn(clause).some(namesDay))
-    .some(
-      (clause) => !DEPLOYS.test(clause) && (!hasOtherTopic(clause) || chanceOfMeaning(clause, OF_OTHER_EVENTS) < 0.5),
-    )
+  clausesOf(stated).some((clause) => valuesIn(clause).some(namesDay) && !isOfOtherEvent(clause))
 
 /** Whether its times have been read with a day of their own. */
 export const hasReadDay = ({ when = '', doubts }: OutageReport): boolean =>

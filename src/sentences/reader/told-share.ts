@@ -17,10 +17,13 @@ const LIKELY = 0.6
 
 export const percentOf = ({ value }: ScannedValue): number => Number(exact(100 * value))
 
+/** Only its own clause can say so, and not the next one in "it hit 90%. All good now". */
+const isOfFine = ({ from, to }: ScannedValue, stated: string): boolean =>
+  sideOf(stated.slice(0, from), clausesOf(stated.slice(to))[0] ?? '') === 'good'
+
 /** The share that failed, also if people give the one that was fine. */
 export function failedPercent(value: ScannedValue, stated: string): number {
-  const isGood = sideOf(stated.slice(0, value.from), stated.slice(value.to)) === 'good'
-  return isGood ? Number(exact(100 - percentOf(value))) : percentOf(value)
+  return isOfFine(value, stated) ? Number(exact(100 - percentOf(value))) : percentOf(value)
 }
 
 export const statedPercent = ({ low }: Share): number => Number(exact(100 * toNumber(shareRatio(low))))
@@ -47,9 +50,9 @@ export function deniedSuccess(stated: string): Pick<OutageChange, 'percent'> {
 export function replacingShare(stated: string, old: number | undefined): number | undefined {
   const text = withoutDenied(stated)
   const shares = valuesIn(text).filter(isShare)
-  const isOfFailed = ({ from, to }: ScannedValue): boolean => sideOf(text.slice(0, from), text.slice(to)) !== 'good'
   const correctsOld = CORRECTS.test(stated) && shares.some((share) => percentOf(share) === old)
-  if (!shares.every(isOfFailed) || !(correctsOld || chanceOfMeaning(stated, ['share']) >= LIKELY)) return undefined
+  if (shares.some((share) => isOfFine(share, text)) || !(correctsOld || chanceOfMeaning(stated, ['share']) >= LIKELY))
+    return undefined
   const [first, second, third] = new Set(
     shares.map(percentOf).filter((percent) => percent !== old && percent > 0 && percent <= 100),
   )

@@ -8,13 +8,15 @@ import { isFailing } from '../../record/size.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { dayOf, todayOf } from '../../values/day.ts'
 import { keywords } from '../../values/keywords.ts'
+import { hasOtherTopic } from '../../values/outage/vocabulary.ts'
 import { words } from '../../values/scan/words.ts'
 import { wordSet } from '../../values/scan/words-beside.ts'
 import { sloNamesIn } from '../../values/slo-names-in.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { cuesOf, END, START } from '../../values/timeline/cues.ts'
-import { blankOut, isShare, isTimed, valuesIn } from '../../values/values.ts'
+import { blankOut, hasTime, isShare, isTimed, valuesIn } from '../../values/values.ts'
 import { DEPLOYS, DOWN, OURS, OUTAGE, PAST, PRESENT, WHAT_IF } from './cues.ts'
+import { clausesOf } from './edges.ts'
 import type { Scene } from './scene.ts'
 
 const isUpToNow = hasAnyOf('since, ago, for the last, for the past')
@@ -37,10 +39,21 @@ export const tellsOfTrouble = (stated: string): boolean =>
 const DENIED_TROUBLE = /(?:\bnot|n't|\bnever)(?: been)? (?:down|out|offline|broken|failing)\b/gi
 
 /** Whether all the trouble that it names is denied, as in "it wasn't down from 14:00 to 15:00". */
-export function onlyDenies(stated: string): boolean {
+export function deniesTrouble(stated: string): boolean {
   const rest = stated.replace(DENIED_TROUBLE, ' ')
   return rest !== stated && !valuesIn(rest).some(isShare) && cuesOf(rest).start < START.symptom && !DOWN.test(rest)
 }
+
+/** "Not down for long" and "not down all day, only 14:00-15:00" limit an outage, and so tell of one. */
+function limitsDenial(clause: string): boolean {
+  const [, after] = clause.split(DENIED_TROUBLE)
+  if (after === undefined) return hasTime(clause) && !hasOtherTopic(clause)
+  const [next] = words(after)
+  if (next === 'for') return !valuesIn(after).some(({ kind }) => kind === 'length')
+  return next === 'until' || next === 'till'
+}
+
+export const onlyDenies = (stated: string): boolean => deniesTrouble(stated) && !clausesOf(stated).some(limitsDenial)
 
 /** Beside a question about deploying, any trouble may be the team's own. */
 export const isAboutUs = ({ stated, asked, named }: Scene): boolean =>

@@ -9,6 +9,7 @@ import { isRunning, lengthOf, sizeOf, startOf } from '../../record/size.ts'
 import type { Figures } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { monthOf } from '../../values/day.ts'
+import { readReport } from '../../values/outage/report.ts'
 import { words } from '../../values/scan/words.ts'
 import { DAY_MS, localOf } from '../../values/time.ts'
 import { type Meaning, type Result, unusedValues } from '../../values/unused.ts'
@@ -38,6 +39,13 @@ function isOutOfRange(value: ScannedValue): boolean {
   return isShare(value) && !(value.value > 0 && value.value <= 1)
 }
 
+/** The rules for outages know more wordings for the share that was fine, so the rest of a share counts if they've read that. */
+function percentsOf(share: ScannedValue, stated: string, clock: Clock): number[] {
+  const { percent = 0 } = readReport(stated, clock).change
+  const isRest = Math.round(percent + percentOf(share)) === 100
+  return [failedPercent(share, stated), ...(isRest ? [percent] : [])]
+}
+
 /** Undefined for a value that no outage has. */
 function meaningOf(value: ScannedValue, stated: string, near: Ms, clock: Clock): Omit<Meaning, 'text'> | undefined {
   const { kind, text } = value
@@ -45,8 +53,7 @@ function meaningOf(value: ScannedValue, stated: string, near: Ms, clock: Clock):
   if (kind === 'length') return { seconds: [value.value] }
   const day = pastDayOf(value, stated, clock)?.toString()
   if (isTimed(value)) return { day, times: instantsOf(value, near, clock) }
-  // The rules for outages know more wordings for the share that was fine, so the rest of a share counts too.
-  if (isShare(value)) return { percents: [failedPercent(value, stated), 100 - percentOf(value)] }
+  if (isShare(value)) return { percents: percentsOf(value, stated, clock) }
   // No count begins with a zero, so "05-04" and "0402" are a day or a time that the scanner hasn't understood.
   if (kind === 'number') return /^0\d/.test(text) ? {} : undefined
   // "The 18th" beside "from March" isn't the latest 18th.
