@@ -161,6 +161,12 @@ test('a report for several SLOs says which day it left out too', async () => {
   expect(first.text).toContain("That's without “Tuesday”")
 })
 
+test("the total of several outages isn't left out", async () => {
+  const { first } = await openReview('checkout was down yesterday, 10:00-10:10 and 14:00-14:20, 30 minutes in total')
+  expect(first.text).toContain('#2')
+  expect(first.text).not.toContain("That's without")
+})
+
 test("a guest's line and its other start have a button each", async () => {
   const { team, say } = await openReview('checkout was down yesterday 14:00-14:10')
   const asked = await team.say('timeline: 13:00 the outage started', { ...IN_THREAD, ...GUEST })

@@ -62,13 +62,14 @@ function meaningOf(value: ScannedValue, stated: string, near: Ms, clock: Clock):
   return day === undefined ? undefined : { day }
 }
 
-/** A correction may name the old values and the difference too. */
+/** A correction may name the old values and the difference too, and a report of several outages their sum. */
 function resultOf(all: readonly Figures[], { now, zone }: Clock): Result {
   const sizes = all.map((figures) => sizeOf(figures, 'seen', now.epochMilliseconds))
   const totals = sizes.map(lengthOf)
   const lengths = [
     ...totals,
     Math.max(...totals) - Math.min(...totals),
+    totals.reduce((sum, each) => sum + each, 0),
     ...sizes.flat().map(({ from, to }) => to - from),
   ]
   const times = all.flatMap(statedTimes)
