@@ -84,8 +84,7 @@ function watchText({ act, purpose }: Entry): string {
 }
 
 /** What an entry did, such as "excluded #3 on checkout (47 minutes, yesterday 14:02)". It has no note or line. */
-export function entryText(entry: AuditEntry, reader: Reader): string {
-  if (entry.words) return entry.words
+export function entryText(entry: Entry, reader: Reader): string {
   if (entry.kind === 'watch') return watchText(entry)
   const edit = entry as Edit
   const slo = sloName(entry.slo, reader)
@@ -120,7 +119,7 @@ const MOST_NAMED = 3
 /** One line for the entries of one change. */
 export function changeText(entries: readonly AuditEntry[], reader: Reader): string {
   const { at, reason, undoes, purpose } = entries[0] as Entry
-  const named = entries.slice(0, MOST_NAMED).map((entry) => entryText(entry, reader))
+  const named = entries.slice(0, MOST_NAMED).map((entry) => entry.words ?? entryText(entry, reader))
   const more = entries.length > MOST_NAMED && `made ${plural(entries.length - MOST_NAMED, 'more change')}`
   const how = undoes ? ' with Undo' : purpose === 'import' ? ' by an import' : ''
   const who = whoText(entries[0] as Entry)
