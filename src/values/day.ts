@@ -105,6 +105,9 @@ const IN_ANY_TENSE: readonly Spelling[] = [
   spelling('today|tonight|now|this (?:morning|afternoon|evening)', ({ today }) => today),
   spelling('tomorrow|tmrw?', ({ today }) => today.add({ days: 1 })),
   spelling('day after tomorrow', ({ today }) => today.add({ days: 2 })),
+  spelling(`next ${WEEKDAY}|${WEEKDAY} (?:of )?next week`, ({ today }, a, b) =>
+    inWeek(today, weekdayNumber(a ?? b), 1),
+  ),
   spelling(String.raw`(\d{4})[-/.](\d\d?)[-/.](\d\d?)`, (when, year, month, day) =>
     resolveDate(when, Number(day), Number(month), year),
   ),
@@ -151,9 +154,6 @@ const AHEAD: readonly Spelling[] = [
   // Whoever says "Friday" on a Friday doesn't mean today.
   spelling(WEEKDAY, ({ today }, name) => onOrAfter(today.add({ days: 1 }), weekdayNumber(name))),
   spelling(`(?:this|eod) ${WEEKDAY}`, ({ today }, name) => onOrAfter(today, weekdayNumber(name))),
-  spelling(`next ${WEEKDAY}|${WEEKDAY} (?:of )?next week`, ({ today }, a, b) =>
-    inWeek(today, weekdayNumber(a ?? b), 1),
-  ),
   spelling(String.raw`(?:in |within |for )?(\w+) (day|week|month)s?`, ({ today }, count, unit) => {
     const length = toDuration(count, unit)
     return length && today.add(length)

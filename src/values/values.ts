@@ -28,7 +28,6 @@ function mergeValues(first: ScannedValue, second: ScannedValue, text: string): S
     (/^(?:\/| (?:out of|of|in) (?:our |the |every )?)$/.test(gap) || isOneIn(first.value, gap, text.slice(second.to)))
   )
     return { ...both, kind: 'part', value: first.value / second.value, ...quotientOf(first, second) }
-  if (first.kind === 'day' && /^ (?:of )?last week$/i.test(gap + second.text)) return { ...first, ...both }
   return undefined
 }
 

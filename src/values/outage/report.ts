@@ -229,7 +229,9 @@ function readPhrases(text: string, placed: readonly PlacedOutage[], isDivided: b
     const words = text.slice(phrase.from, phrase.to)
     const hasOutage = placed.some(isInPhrase)
     if (!isTyped && hasOutage && RECURS.test(words)) doubts.push(phrase)
-    const saysPlanned = isDivided ? undefined : plannedIn(words)
+    // A typed line's note may stand before its times, as in "db upgrade 14:00-15:00 planned".
+    const fromOutage = isTyped ? text.slice(placed.find(isInPhrase)?.from ?? phrase.to, phrase.to) : ''
+    const saysPlanned = isDivided ? undefined : (plannedIn(words) ?? plannedIn(fromOutage))
     if (saysPlanned === undefined) continue
     if (saysPlanned === 'doubt' || (saysPlanned && placed.length > 1 && !hasOutage))
       doubts.push({ ...phrase, from: phrase.from + Math.max(0, words.search(PLANNED)) })

@@ -71,15 +71,16 @@ function zonesAndOthers(text: string): { readonly zones: TextRange[]; readonly o
 
 /** A date with its year in figures: "2026/11/13", "13.11.2026", "11/13/2026", "13-Nov-26". */
 export const FULL_DATE = String.raw`(?:[12]\d{3}[-/.][01]?\d[-/.][0-3]?\d|[0-3]?\d[-/.][0-3]?\d[-/.]20\d\d|[0-3]?\d[/-]${MONTH}[/-](?:20)?\d\d)(?!\d)`
+/** A part of each is another day, so the scanner mustn't see these words. */
+const RELATIVE_DAY = `next ${WEEKDAY}|${WEEKDAY},? (?:of )?(?:last|next) week|(?:the )?day (?:before yesterday|after tomorrow)`
 /** The days that the scanner's `DAY` doesn't find, or not with their weekday. */
-export const OTHER_DAY = String.raw`(?:(?:${WEEKDAY},? )?(?:${FULL_DATE}|(?:\d\d?\/\d\d?(?:\/\d\d)?|[0-3]?\d\.[01]?\d\.)(?=,? (?:at |from )?\d\d?:))|(?:y['’]?day|yest)\b)`
+export const OTHER_DAY = String.raw`(?:(?:${WEEKDAY},? )?(?:${FULL_DATE}|(?:\d\d?\/\d\d?(?:\/\d\d)?|[0-3]?\d\.[01]?\d\.)(?=,? (?:at |from )?\d\d?:))|(?:y['’]?day|yest|${RELATIVE_DAY})\b)`
 export const OTHER_DAYS = new RegExp(
   String.raw`(?<![\w./-])(?!\d{4}-\d\d-\d\d|\d\d?\.\d\d?\.20|\d\d?\/\d\d?[ ,])${OTHER_DAY}`,
   'gi',
 )
 /** `day.ts` reads these, but the scanner finds only a part of each. */
 export const LONGER_DAY = `(?:${[
-  `next ${WEEKDAY}|${WEEKDAY},? (?:of )?(?:last|next) week|(?:the )?day (?:before yesterday|after tomorrow)`,
   String.raw`(?:${WEEKDAY},? )?the (?=\d\w* (?:of )?${MONTH})${DAY}`,
   String.raw`(?<=\b(?:on|the) )\d\d?/\d\d?(?!/| of\b| \w{3,}s\b)`,
   String.raw`${WEEKDAY},? (?:the )?\d\d?(?:st|nd|rd|th)(?! (?:of )?${MONTH})`,
