@@ -34,7 +34,7 @@ const isIncident = (text: string): boolean => /^[#U]\d{1,9}$/.test(text)
 const OF_INCIDENT = maybe(slot(isIncident))
 const NUMBERS = slot((text) => /^#?\d{1,9}(?:[ ,]+\d{1,9})*$/.test(text.replace(' and ', ' ')))
 /** A blank alone doesn't part them, since a day such as "20 May" begins with a number too. */
-const LISTED_NUMBERS = slot((text) => /^#?\d{1,9}(?:(?:, ?| and )\d{1,9})*$/.test(text))
+const LISTED_NUMBERS = slot((text) => /^#?\d{1,9}(?:, ?\d{1,9})*$/.test(text))
 const DAY = slot((text) => dueDaysMeant(text, ANY_TIME).length > 0)
 const PERSON = slot(
   (text) =>
