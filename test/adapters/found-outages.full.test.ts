@@ -51,6 +51,7 @@ describe.each(PLATFORMS)('on %s', (platform) => {
     const send = async (values: Record<string, string>): Promise<string> =>
       textOf(await team.fill((await team.press(card, 'Log…'))[0], values))
 
+    expect(JSON.stringify(await team.press(card, 'Log…'))).not.toMatch(/value":"[^"]*(?:1[0-3]:00|\d%)/)
     expect(await send({ share: '1%' })).toContain('When did it start and end?')
     expect(await send({ when: '11:00-11:10' })).toContain('What share')
     expect(await team.gate()).toBe(409)
