@@ -72,7 +72,7 @@ function zonesAndOthers(text: string): { readonly zones: TextRange[]; readonly o
 /** A date with its year in figures: "2026/11/13", "13.11.2026", "11/13/2026", "13-Nov-26". */
 export const FULL_DATE = String.raw`(?:[12]\d{3}[-/.][01]?\d[-/.][0-3]?\d|[0-3]?\d[-/.][0-3]?\d[-/.]20\d\d|[0-3]?\d[/-]${MONTH}[/-](?:20)?\d\d)(?!\d)`
 /** A part of each is another day, so the scanner mustn't see these words. */
-const RELATIVE_DAY = `next ${WEEKDAY}|${WEEKDAY},? (?:of )?(?:last|next) week|(?:the )?day (?:before yesterday|after tomorrow)`
+const RELATIVE_DAY = `(?:next|coming) ${WEEKDAY}|${WEEKDAY},? (?:of )?(?:last|next) week|(?:the )?day (?:before yesterday|after tomorrow)`
 /** The days that the scanner's `DAY` doesn't find, or not with their weekday. */
 export const OTHER_DAY = String.raw`(?:(?:${WEEKDAY},? )?(?:${FULL_DATE}|(?:\d\d?\/\d\d?(?:\/\d\d)?|[0-3]?\d\.[01]?\d\.)(?=,? (?:at |from )?\d\d?:))|(?:y['’]?day|yest|${RELATIVE_DAY})\b)`
 export const OTHER_DAYS = new RegExp(
