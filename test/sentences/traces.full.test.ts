@@ -29,6 +29,7 @@ test.each([
   'TLS handshakes all started failing at midnight',
   "what's checkout's uptime after it crashed from 9am to 11am?",
   'checkout never came back up, it is still down',
+  'checkout seems flaky',
 ])('checkout may not deploy after: %s', async (lines) => {
   const { team, last } = await after(lines)
 
@@ -38,6 +39,7 @@ test.each([
 
 test.each([
   'checkout was never down',
+  'checkout looks fine',
   `${SEARCH} || it is down again`,
   `${SEARCH} || checkout was fine`,
   `${SEARCH} || checkout wasn't affected`,
@@ -78,4 +80,13 @@ test.each([
   ["search went down yesterday at 21:40 || it's still down", /down since yesterday 21:40/],
 ])('%s', async (lines, expected) => {
   expect((await after(lines)).last.text).toMatch(expected)
+})
+
+test("another service's outage isn't taken for the channel's only SLO", async () => {
+  const team = await openTeam()
+  await team.say('/slo set checkout 99.9 30d')
+  const { text } = await team.send({ say: 'the billing service was down from 14:00 to 16:00' }, { thread: 'T' })
+
+  expect(text).not.toContain('on checkout')
+  expect((await team.gate()).verdict).toBe('depends')
 })

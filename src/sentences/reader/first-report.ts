@@ -12,6 +12,7 @@ import { isRunning as goesOn, startOf } from '../../record/size.ts'
 import type { Figures, Phase, Share, TimedPhase } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { todayOf } from '../../values/day.ts'
+import { isPart } from '../../values/outage/extent.ts'
 import { failingServiceIn } from '../../values/outage/failing-service.ts'
 import { isSaidToBeDown, isSaidToFail, neighboursOf } from '../../values/outage/name-place.ts'
 import { PLANNED } from '../../values/outage/planned.ts'
@@ -213,7 +214,8 @@ function affectedIn(scene: Scene): Affected[] {
   if (known && !namesOtherSubject(stated))
     return [{ slo: known.slo, service: known.service, objective: known.objective }]
   if (!isAboutUs(scene) && !hasTime(stated) && !soundsLikeReport(scene)) return []
-  if (namesOtherSubject(stated)) return [UNNAMED]
+  // The library knows "billing" too, so "the billing service" may or may not be the team's.
+  if (namesOtherSubject(stated) || failingServiceIn(stated, isPart)) return [UNNAMED]
   const own = turn.slos.filter(({ place }) => place === turn.viewer.place)
   return [{ ...UNNAMED, slo: own.length === 1 ? (own[0]?.id ?? null) : null }]
 }

@@ -80,10 +80,14 @@ async function isKnown(scene: Scene): Promise<boolean> {
   return failing.length > 0 && named.every(({ id }) => failing.some(({ slo }) => slo === id))
 }
 
+const LINKING_VERBS = ["'s ", ' is ', ' seems ', ' looks ', ' feels ']
+
 /** "Checkout is borked" says something of an SLO in words that no list has, so Nines asks. */
 function isUnknownState({ stated, asked, review, turn }: Scene): boolean {
   if (asked !== '' || review || valuesIn(stated).length > 0 || !cuesOf(stated).isUnknown) return false
-  return sloNamesIn(stated, turn.slos).some(({ to }) => /^(?:'s| is) /i.test(stated.slice(to)))
+  return sloNamesIn(stated, turn.slos).some(({ to }) =>
+    LINKING_VERBS.some((verb) => stated.slice(to).toLowerCase().startsWith(verb)),
+  )
 }
 
 /** A share at a time of day, with no word for what it's of, is most likely an outage's. */

@@ -66,7 +66,7 @@ const namesPart = (word: string, text: string): boolean =>
 
 const TRAFFIC = wordSet('calls queries connections reads writes pages endpoints')
 
-const isPart = (word: string): boolean => has(word, PARTS) || has(word, TRAFFIC) || COMPONENT.test(word)
+export const isPart = (word: string): boolean => has(word, PARTS) || has(word, TRAFFIC) || COMPONENT.test(word)
 
 /** The name of a service that has no SLO. Where there's only one SLO, a part is a part of that. */
 export function otherServiceIn(text: string, slos: readonly unknown[]): string | undefined {
