@@ -2,10 +2,21 @@
 
 import type { Call } from '../core/call.ts'
 import { quoted, Refusal, unlessRefused } from '../core/refusal.ts'
-import { wordSet } from '../values/scan/words-beside.ts'
+import { foreignWords } from '../values/outage/vocabulary.ts'
+import { isStop } from '../values/scan/words.ts'
+import { valuesIn, withoutDenied } from '../values/values.ts'
 
-/** People put these before a correction. Any other word begins a note. */
-const LEAD_INS = wordSet('it was actually only really sorry')
+/** People put a few of these before a correction. */
+const MOST_LEAD_INS = 6
+
+/** What's left of it after each word before its first value, until one of those has a meaning of its own and so begins a note. */
+function tailsOf(note: string): string[] {
+  const stated = withoutDenied(note)
+  const last = valuesIn(stated)[0]?.from ?? stated.length
+  const starts = [...stated.matchAll(/\S+/g).take(MOST_LEAD_INS + 1)].map(({ index }) => index)
+  const isLeadIn = (lead: string): boolean => foreignWords(lead.toLowerCase()).every(isStop)
+  return starts.filter((at) => at <= last && isLeadIn(stated.slice(0, at))).map((at) => stated.slice(at).trim())
+}
 
 /**
  * The call that sets the note. Throws a Refusal that offers both readings if the words may be a correction.
@@ -13,9 +24,7 @@ const LEAD_INS = wordSet('it was actually only really sorry')
  */
 export function noteUnlessCorrection(noteCall: Call, readChange: (text: string) => Call | undefined): Call {
   const { note = '' } = noteCall.raw
-  const words = note.split(' ')
-  const start = words.findIndex((word) => !LEAD_INS.has(word.toLowerCase().replace(',', '')))
-  const call = start > 0 && unlessRefused(() => readChange(words.slice(start).join(' ')))
+  const [call] = tailsOf(note).flatMap((tail) => unlessRefused(() => readChange(tail)) ?? [])
   if (!call) return noteCall
   throw new Refusal('which', `Is ${quoted(note)} a correction, or its new note?`, '/slo edit last end=14:49').offering([
     { label: 'A correction', call },

@@ -7,6 +7,7 @@ import type { SloRow } from '../store/schema.ts'
 import { clockOf } from '../values/asker-zone.ts'
 import { dateText, daysMeant, todayOf } from '../values/day.ts'
 import { dueDaysMeant } from '../values/due-day.ts'
+import { scanFully } from '../values/scan/full-scan.ts'
 import { scan } from '../values/scan/scan.ts'
 import { words } from '../values/scan/words.ts'
 import { wordSet } from '../values/scan/words-beside.ts'
@@ -16,7 +17,7 @@ const BEGINS = wordSet('from starting beginning effective as of on in')
 
 /** Splits off the day on which a change is to begin, as in "starting 1 March" or "next quarter". */
 export function firstDayIn(text: string): { readonly day: string; readonly rest: string } | undefined {
-  for (const value of scan(text).filter(({ kind }) => kind === 'day' || kind === 'period')) {
+  for (const value of scanFully(text).filter(({ kind }) => kind === 'day' || kind === 'period')) {
     const before = text.slice(0, value.from).trimEnd().split(' ')
     const cueAt = before.findLastIndex((word) => !BEGINS.has(word.toLowerCase())) + 1
     const cue = before.slice(cueAt).join(' ').toLowerCase()

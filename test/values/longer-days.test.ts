@@ -41,3 +41,9 @@ test("a day to come doesn't correct an outage's day", async () => {
   expect(text).not.toContain('5 May')
   expect((await team.say('/slo')).text).not.toContain('suggested')
 })
+
+test('a target can begin on such a day', async () => {
+  const { text } = await (await open()).say('/slo set checkout 99.95 from next monday')
+
+  expect(text).toContain('changes to 99.95% on 10 May')
+})
