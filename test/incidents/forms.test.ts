@@ -3,8 +3,9 @@
 import { expect, test } from 'vitest'
 import { asCall } from '../../src/core/call.ts'
 import { formOf, type Reply } from '../../src/core/reply.ts'
+import { saveFindings } from '../../src/incidents/findings/save.ts'
 import { newId, saveChange } from '../../src/record/change.ts'
-import { exactly, timedPhase } from '../../src/record/phases.ts'
+import { exactly, shareOf, timedPhase, UNKNOWN_SHARE } from '../../src/record/phases.ts'
 import { findIncidents, findLines, openReader, type ReadContext } from '../../src/record/reader.ts'
 import { added, originOf } from '../../src/record/rows.ts'
 import type { Incident } from '../../src/store/record.ts'
@@ -59,6 +60,8 @@ test('a bare /slo log opens a form, which logs once and keeps the owners of its 
 test.each([
   ['name', { name: 'nothing like it' }, {}],
   ['when', { when: 'a while' }, {}],
+  ['when', { when: '14:00-14:30 at ?' }, {}],
+  ['when', { when: '13:00-14:00 20%; 14:00-14:30 ?%' }, {}],
   ['when', {}, { zone: async () => undefined }],
   ['share', { share: 'lots' }, {}],
   ['cause', { cause: 'long '.repeat(210) }, {}],
@@ -69,6 +72,18 @@ test.each([
   expect((await team.bot.answer(input, team.askerOf(who))).wrong?.field).toBe(field)
   expect(await findIncidents(await readerOf(team), {})).toEqual([])
 })
+
+test.each(['log 15:00-15:30 at ?', 'log phases="15:00-15:30 at ?"', 'edit phases="14:00-14:30 ?; 14:30-15:00 10%"'])(
+  'a question mark is no full outage in /slo %s',
+  async (line) => {
+    const team = await withCheckout()
+    await team.say('/slo log checkout 14:00-14:30 20%')
+    const before = await findIncidents(await readerOf(team), {})
+
+    expect((await team.say(`/slo ${line}`)).text).toContain('“?”')
+    expect(await findIncidents(await readerOf(team), {})).toEqual(before)
+  },
+)
 
 test('Change only saves the fields that were edited', async () => {
   const team = await withCheckout()
@@ -83,6 +98,25 @@ test('Change only saves the fields that were edited', async () => {
   expect((await team.send(filled(again, { when: '14:00-14:10' }))).answer).toMatchObject({ seconds: 600, share: 0.4 })
   expect((await team.send(filled(again, { actions: 'add a probe' }))).text).toContain('Added to #1')
   expect((await team.send(filled(again, { share: '' }))).answer).toMatchObject({ seconds: 600, share: 1 })
+})
+
+test("the form's share only fills the phase that lacks one", async () => {
+  const team = await withCheckout()
+  const reader = await readerOf(team)
+  const at = (time: string): number => Date.parse(`2027-05-06T${time}Z`)
+  const phases = [
+    timedPhase(at('13:00'), at('14:00'), shareOf({ percent: 20 }), reader.now),
+    timedPhase(at('14:00'), at('14:30'), UNKNOWN_SHARE, reader.now),
+  ]
+  const on = { slo: reader.slos[0]?.id ?? null, service: null, objective: null }
+  await saveFindings([{ kind: 'outage', on, figures: { phases, failed: null, counts: 'yes' } }], reader, {
+    isReading: false,
+  })
+  const opened = await call(team, 'log-form', { incident: '1' })
+  const longer = filled(opened, { when: shownIn(opened).when?.replace('14:30', '14:40') ?? '' })
+
+  expect((await team.bot.answer(longer, team.askerOf({}))).wrong?.field).toBe('share')
+  expect((await team.send(filled(opened, { share: '50%' }))).text).toContain('20%, then 50%')
 })
 
 test('the form corrects an outage of a service that has no SLO', async () => {

@@ -98,8 +98,12 @@ async function logNew(sent: Sent, raw: Raw, boxes: Boxes, turn: Turn): Promise<R
 /** The values for /slo edit that stand for new times, a new share, or both. */
 function newFigures(sent: Sent, edited: ReadonlySet<string>, incident: Incident, turn: Turn): EditArgs {
   const { when: times = '', share: given } = sent
-  if (given === undefined && hasUnknownShare(incident) && !times.includes('%'))
+  const hasOwnShare = times.split(';').map((phase) => phase.includes('%'))
+  if (given === undefined && hasUnknownShare(incident) && hasOwnShare.includes(false))
     throw new Refusal('bad-share', 'What share of users or requests did it hit? For example 30%.')
+  // The share is then only for the phases that show none.
+  if (hasUnknownShare(incident) && hasOwnShare.includes(true) && !edited.has('when'))
+    return defined({ phases: times, share: given })
   if (!edited.has('when')) return edited.has('share') ? { share: given ?? '100%', phase: 'all' } : {}
   if (times === '') throw badWhen(when.question ?? '')
   checkZone(times, turn.clock)

@@ -10,7 +10,7 @@ import { isShare, namesDay, valuesIn } from '../values.ts'
 import { applyChange } from './change.ts'
 import { placeValues } from './place.ts'
 import { CONTINUES } from './print.ts'
-import { badWhen, MOST_OUTAGES, readReport } from './report.ts'
+import { badWhen, hasUnknown, MOST_OUTAGES, readReport } from './report.ts'
 import { badShare, unclearShare } from './share.ts'
 import { foreignWords } from './vocabulary.ts'
 
@@ -23,6 +23,7 @@ export function readOption(text: string, clock: Clock): OutageReport {
     ...foreignWords(report.note),
   ]
   if (report.problem) throw report.problem
+  if (hasUnknown(text)) throw badWhen("I can't count with “?”. Put a share such as 30%, or a time, in its place.")
   if (unused !== undefined)
     throw badWhen(`I can't tell how ${quoted(unused)} fits in. Tell me a start and an end, or a length.`)
   if (text.trim() !== '' && Object.keys(report.change).length === 0)

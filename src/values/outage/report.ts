@@ -25,6 +25,7 @@ import type { OutageRole } from './roles.ts'
 import { badShare, EVERYBODY, saysFullyDown } from './share.ts'
 import { readTimes } from './times.ts'
 import { minutesBesideHour, unclearPlace, unreadWords } from './unclear-word.ts'
+import { isPlainReport } from './vocabulary.ts'
 
 export const badWhen = (message: string, likely: readonly string[] = []): Refusal =>
   new Refusal('bad-when', message, '/slo log checkout 14:02-14:49', likely, 'when')
@@ -106,6 +107,21 @@ function problemOf(
       return badWhen('How long was it down, exactly?')
   }
   return undefined
+}
+
+/** Whether a "?" stands in place of a value, as in "at ?". Skipping it would mean a full outage. */
+export const hasUnknown = (text: string): boolean => /(?<![\p{L}\d%?)])\?/u.test(text)
+
+/** In a command, "at ?" would become the note, or its start. */
+function askingForShare(report: OutageReport): OutageReport {
+  const [words = '', ...note] = report.note.split(': ')
+  const lacksShare = report.outages.some(({ percent }) => percent === undefined)
+  if (report.problem || !lacksShare || !hasUnknown(words) || !isPlainReport(words)) return report
+  return {
+    ...report,
+    note: note.join(': '),
+    problem: badShare("I can't count with “?”. What share of users did it hit?"),
+  }
 }
 
 /** A reading without one of its times would count planned work, or excuse an outage. So none is offered. */
@@ -213,7 +229,7 @@ export function readReport(
     ...(divided && !problem && ofUnplannedPart(outages, divided.plannedSeconds)),
     ...(problem && { problem }),
   }
-  return askingForUnplanned(report, [...dropped, ...vaguelyPlanned(text)])
+  return askingForUnplanned(isTyped ? askingForShare(report) : report, [...dropped, ...vaguelyPlanned(text)])
 }
 
 /**
