@@ -74,6 +74,17 @@ describe.each(PLATFORMS)('on %s', (platform) => {
     expect(JSON.stringify([team.payloads(), team.model.readings])).not.toContain('hunter2')
   })
 
+  test("logging again after an Undo brings back the thread's lines", async () => {
+    await using team = await openTeam(platform)
+    const { thread, answer } = await askAfterOutage(team, 'team')
+    const summary = async (): Promise<string> => textOf(await team.ask('team', '/slo review summary', thread))
+    await team.press(await team.press(answer, /^Log/), 'Undo')
+    expect(await summary()).not.toContain(CAUSE)
+
+    await team.ask('team', '/slo confirm', thread)
+    expect(await summary()).toContain(CAUSE)
+  })
+
   test("logging on a private channel's open SLO doesn't name that channel", async () => {
     await using team = await openTeam(platform)
     await team.create('zebra')

@@ -7,13 +7,13 @@ import type { Context } from '../../core/context.ts'
 import { isBlank } from '../../core/platform/history.ts'
 import { unlessRefused } from '../../core/refusal.ts'
 import { findingEdits } from '../../incidents/findings/save.ts'
-import { openReader, threadReview } from '../../record/reader.ts'
+import { openReader, type Reader, threadReview } from '../../record/reader.ts'
 import { editsOf } from '../../record/receipt.ts'
 import { slosMeant } from '../../slos/meant.ts'
-import type { Edit } from '../../store/record.ts'
+import type { Edit, Entry } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { askModel, toFindings } from './keep-reading.ts'
-import { isReadings, shownRecord } from './load-record.ts'
+import { isReadings, shownRecord, type TalkRecord } from './load-record.ts'
 import { toSaid } from './reading/read.ts'
 import { loadThreadSetting, openThreadReader, type Rules } from './thread-setting.ts'
 
@@ -37,6 +37,18 @@ export async function readWatched(
 /** Logging changes no figure, so this takes only the words. */
 const ONLY_WORDS: Rules = { isFresh: () => false, isDirect: () => false, keepsWords: () => true }
 
+const isLogged = (row: Entry['before']): boolean => row !== null && 'isLogged' in row && row.isLogged
+
+/** A line that somebody has dropped is never found again, but one that only went with the Undo of a Log is. */
+async function withoutUndone(record: TalkRecord, { queries, workspace }: Reader): Promise<TalkRecord> {
+  const change = record.entries.flatMap(({ change, undoes, before, after }) =>
+    undoes !== null && isLogged(before) && !isLogged(after) ? change : [],
+  )
+  const undone = await queries.find('entry', { workspace, change, kind: 'line' })
+  const ids = new Set(undone.map(({ after }) => after && 'id' in after && after.id))
+  return { ...record, lines: record.lines.filter(({ id, isRemoved }) => !isRemoved || !ids.has(id)) }
+}
+
 /** Until somebody presses Log, an unwatched thread leaves only figures. If the model fails, the outage is logged without lines. */
 async function readThreadLines(context: Context): Promise<Edit<'line'>[]> {
   const { asker, model, overhears, talkReader } = context
@@ -52,7 +64,8 @@ async function readThreadLines(context: Context): Promise<Edit<'line'>[]> {
   const shown = shownRecord((await loadThreadSetting(turn, since, ONLY_WORDS)).record, turn.clock, review)
   const read = await askModel(shown, { earlier: [], fresh }, { model, wantsLines: true }, turn)
   if (!read) return []
-  const { findings } = toFindings(read, await loadThreadSetting(turn, since, ONLY_WORDS), { review })
+  const setting = await loadThreadSetting(turn, since, ONLY_WORDS)
+  const { findings } = toFindings(read, { ...setting, record: await withoutUndone(setting.record, turn) }, { review })
   const lines = findings.filter((each) => each.kind === 'line' && each.review === review)
   return editsOf('line', { edits: await findingEdits(lines, turn, { isReading: true }) })
 }
