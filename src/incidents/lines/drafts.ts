@@ -6,7 +6,7 @@ import { compact } from '../../core/reply.ts'
 import { LEEWAY_MS } from '../../record/phases.ts'
 import type { Reader, SeenReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
-import { isRunning, startOf } from '../../record/size.ts'
+import { isRunning, sizeOf, startOf } from '../../record/size.ts'
 import type { Line } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { actionsIn, owner as ownerKind } from '../../values/actions.ts'
@@ -38,11 +38,22 @@ export const hasActionValues = ({ owner, due, ticket }: LineValues): boolean =>
 export const clockIn = ({ review }: SeenReview, { clock }: Reader): Clock =>
   clock.isAssumed ? { ...clock, zone: review.zone } : clock
 
+/** A time without a day falls on the day that puts it nearest to one of the review's outages. */
+function nearOutage(given: string, seen: SeenReview, reader: Reader): Ms {
+  const clock = clockIn(seen, reader)
+  const readings = seen.incidents.map((incident) => {
+    const at = readInstant(given, 'time', startOf(incident), clock)
+    const gaps = sizeOf(incident, 'seen', reader.now).map(({ from, to }) => Math.max(from - at, at - to, 0))
+    return { at, gap: Math.min(...gaps) }
+  })
+  return readings.sort((a, b) => a.gap - b.gap)[0]?.at ?? readInstant(given, 'time', undefined, clock)
+}
+
 export function readLineTime(given: string, near: Ms | undefined, seen: SeenReview, reader: Reader): Ms {
   if (given.toLowerCase() === 'now') return reader.now
-  const [first] = seen.incidents
   function read(): Ms {
-    const at = readInstant(given, 'time', near ?? (first && startOf(first)), clockIn(seen, reader))
+    const at =
+      near === undefined ? nearOutage(given, seen, reader) : readInstant(given, 'time', near, clockIn(seen, reader))
     // A bare time of day may be a step that's planned for later today.
     if (at > reader.now + LEEWAY_MS && valuesIn(given).some(namesDay))
       throw new Refusal('bad-when', "That's in the future. When did it happen?")
