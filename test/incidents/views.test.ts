@@ -48,6 +48,12 @@ test("people's words stay text in the postmortem", async () => {
   expect(markdown).toContain('- \\# \\<img src=x> !\\[a\\](b) \\| \\*\\*c\\*\\*')
 })
 
+test('a postmortem without a service has no capital inside a sentence', async () => {
+  const { say } = await openTeam()
+  await say('/slo tell target=99.9 when=14:00-14:30', THREAD)
+  expect((await say('/slo postmortem', THREAD)).answer.markdown).toContain('Share of the service that failed')
+})
+
 test('a text for customers has no line and no budget', async () => {
   const team = await reviewed()
   const { text } = await team.say('/slo write customers', THREAD)

@@ -10,7 +10,7 @@ import { countText } from '../../format/numbers.ts'
 import { listText, oneLine } from '../../format/text.ts'
 import { zoneLabel } from '../../format/zone.ts'
 import { equal, type Ratio, toNumber } from '../../math/rational.ts'
-import { incidentName } from '../../record/describe.ts'
+import { incidentName, serviceOf } from '../../record/describe.ts'
 import { startOf } from '../../record/size.ts'
 import { goesByShare, objectiveText } from '../../slos/budget-text.ts'
 import type { LineKind } from '../../store/line-groups.ts'
@@ -25,7 +25,6 @@ import {
   detectionText,
   durationText,
   fullDateText,
-  nameOf,
   notesOf,
   sharesText,
   summaryParagraphs,
@@ -93,7 +92,7 @@ function impactItems(view: View): (string | Text)[] {
     ...linesOf(view, 'impact').map(quote),
     ...incidents.flatMap((each) => [
       `Duration${about(each)}: ${durationText(each, reader.now)}, ${whenText(each, reader.clock.zone)}`,
-      `Share of ${nameOf(each, view)} that failed: ${sharesText(each)}`,
+      `Share of ${serviceOf(each, reader) || 'the service'} that failed: ${sharesText(each)}`,
     ]),
     ...costs.map(objectiveItem),
     ...costSentences(view),
