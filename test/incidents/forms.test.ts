@@ -73,17 +73,19 @@ test.each([
   expect(await findIncidents(await readerOf(team), {})).toEqual([])
 })
 
-test.each(['log 15:00-15:30 at ?', 'log phases="15:00-15:30 at ?"', 'edit phases="14:00-14:30 ?; 14:30-15:00 10%"'])(
-  'a question mark is no full outage in /slo %s',
-  async (line) => {
-    const team = await withCheckout()
-    await team.say('/slo log checkout 14:00-14:30 20%')
-    const before = await findIncidents(await readerOf(team), {})
+test.each([
+  'log 15:00-15:30 at ?',
+  'log 15:00-15:30 share unknown',
+  'log phases="15:00-15:30 at ?"',
+  'edit phases="14:00-14:30 ?; 14:30-15:00 10%"',
+])('a question mark is no full outage in /slo %s', async (line) => {
+  const team = await withCheckout()
+  await team.say('/slo log checkout 14:00-14:30 20%')
+  const before = await findIncidents(await readerOf(team), {})
 
-    expect((await team.say(`/slo ${line}`)).text).toContain('“?”')
-    expect(await findIncidents(await readerOf(team), {})).toEqual(before)
-  },
-)
+  expect((await team.say(`/slo ${line}`)).text).toContain('“?”')
+  expect(await findIncidents(await readerOf(team), {})).toEqual(before)
+})
 
 test('Change only saves the fields that were edited', async () => {
   const team = await withCheckout()

@@ -11,6 +11,7 @@ import { mayBePm } from '../clock-time.ts'
 import { exact } from '../scan/numbers.ts'
 import { matchesOf } from '../scan/patterns.ts'
 import { spokenTimesIn } from '../scan/spellings.ts'
+import { wordsOf } from '../scan/words-beside.ts'
 import { DAY_MS } from '../time.ts'
 import { blankOut, hasTime, isTimed, valuesIn, withoutDenied } from '../values.ts'
 import { isDayOfAny, isEnd, JOINS, type PlacedOutage, type Share, textBetween } from './build.ts'
@@ -112,15 +113,17 @@ function problemOf(
 /** Whether a "?" stands in place of a value, as in "at ?". Skipping it would mean a full outage. */
 export const hasUnknown = (text: string): boolean => /(?<![\p{L}\d%?)])\?/u.test(text)
 
-/** In a command, "at ?" would become the note, or its start. */
+/** In a command, "at ?" or "share unknown" would become the note, or its start. */
 function askingForShare(report: OutageReport): OutageReport {
   const [words = '', ...note] = report.note.split(': ')
   const lacksShare = report.outages.some(({ percent }) => percent === undefined)
-  if (report.problem || !lacksShare || !hasUnknown(words) || !isPlainReport(words)) return report
+  const isSaidUnknown = ['share', 'unknown'].every((word) => wordsOf(words).includes(word))
+  const isUnknown = isSaidUnknown || (hasUnknown(words) && isPlainReport(words))
+  if (report.problem || !lacksShare || !isUnknown) return report
   return {
     ...report,
-    note: note.join(': '),
-    problem: badShare("I can't count with “?”. What share of users did it hit?"),
+    note: isPlainReport(words.replace('unknown', '')) ? note.join(': ') : report.note,
+    problem: badShare("I can't log it without a share. What share of users did it hit?"),
   }
 }
 
