@@ -47,7 +47,7 @@ import {
   readTarget,
   readWhole,
 } from './receive.ts'
-import { choices, type DiscordMessage, render } from './render.ts'
+import { choices, type DiscordMessage } from './render.ts'
 import { mayWrite, respond } from './respond.ts'
 import { nonceOf, send, sendReply } from './send.ts'
 
@@ -242,11 +242,7 @@ export async function answerMessage(
               await withFiles(said, attachments, client),
               await conversations.ofMessage(asker, message.id, isReplyToBot ? repliedTo : undefined),
             ),
-      async toPlace(reply) {
-        const [first, ...more] = await sendReply(reply, (messages) => replyTo(message, messages))
-        if (!first || more.length > 0) return undefined
-        return (edited) => send(render(edited), (each) => first.edit({ ...each, flags: MessageFlags.IsComponentsV2 }))
-      },
+      toPlace: (reply) => sendReply(reply, (messages) => replyTo(message, messages)),
       toAsker: (reply) =>
         sendReply(reply, (messages) =>
           send(messages, (each, part) => author.send({ ...each, ...sentOnce(message, 'asker', part) })),

@@ -12,7 +12,7 @@ import type {
 } from 'discord.js'
 import type { Suggestion } from '../../src/core/option.ts'
 import type { Drawable } from '../../src/core/pictures/chart-png.ts'
-import type { MessageEdit } from '../../src/core/platform/plan-delivery.ts'
+import type { IsSpent } from '../../src/core/platform/plan-delivery.ts'
 import { withLinks } from '../../src/core/replies/links.ts'
 import {
   alignedTable,
@@ -65,8 +65,6 @@ const SECONDARY = 2
 const ACCENT = 0x2f81f7
 /** The id of a question's first component. Those that Discord gives out count from 1, and a message has 40 at most. */
 const QUESTION_ID = 100
-/** The buttons under a list's rows have ids above this. They stay with their rows when the message is edited. */
-const ROW_IDS = 200
 
 export interface DiscordMessage {
   readonly components: APIMessageTopLevelComponent[]
@@ -131,20 +129,20 @@ const buttonOf = ({ label, token, isMain }: Button) =>
     custom_id: token,
   }) as const
 
-const rowOf = (buttons: readonly Button[], id?: number): Part => ({
-  component: { type: ROW, ...(id && { id }), components: buttons.map(buttonOf) },
+const rowOf = (buttons: readonly Button[]): Part => ({
+  component: { type: ROW, components: buttons.map(buttonOf) },
 })
 
 const smallPrint = (text: Text): string[] => pieces(inOneLine(text), '-# ')
 
 /** Only a section can have a button beside it. */
-function rowParts({ text, note, buttons }: ShownRow, nextId: () => number): Part[] {
+function rowParts({ text, note, buttons }: ShownRow): Part[] {
   const parts = linesToDisplays([...pieces(text), ...(note.length > 0 ? smallPrint(note) : [])])
   const [only] = buttons
   const last = parts.at(-1)?.component
   if (only && buttons.length === 1 && last?.type === TEXT)
     return parts.with(-1, { component: { type: SECTION, components: [last], accessory: buttonOf(only) } })
-  return [...parts, ...groupBySize(buttons, LIMITS.buttonsInRow).map((some) => rowOf(some, ROW_IDS + nextId()))]
+  return [...parts, ...groupBySize(buttons, LIMITS.buttonsInRow).map(rowOf)]
 }
 
 function menuOf(label: string, buttons: readonly Button[], id: string): Part {
@@ -166,7 +164,7 @@ const createRenderer = (nextChart: () => number, nextMenu: () => number): Render
   divider: () => [{ component: { type: SEPARATOR } }],
   list: (block) =>
     hasRows(block)
-      ? rowsOf(block).flatMap((row) => rowParts(row, nextMenu))
+      ? rowsOf(block).flatMap(rowParts)
       : linesToDisplays(block.items.flatMap((item, at) => pieces(item, block.ordered ? `${at + 1}. ` : '- '))),
   facts: ({ facts }) =>
     linesToDisplays(facts.flatMap(({ label, value }) => pieces([bold(`${label}:`), plain(' '), ...value]))),
@@ -265,10 +263,10 @@ interface EditedMessage {
   readonly attachments: { readonly id: string; readonly filename: string }[]
 }
 
-/** A message without the buttons that are spent, and with a reply's blocks under its text. Undefined if that can't be sent. */
-export function applyMessageEdit(
+/** A message without the buttons that are spent. Undefined if that can't be sent. */
+export function withoutSpentButtons(
   components: readonly APIMessageTopLevelComponent[],
-  { isSpent, blocks }: MessageEdit,
+  isSpent: IsSpent,
 ): EditedMessage | undefined {
   const unspent = components.flatMap((row): APIMessageTopLevelComponent[] => {
     if (row.type === SECTION)
@@ -281,19 +279,14 @@ export function applyMessageEdit(
     )
     return kept.length > 0 ? [{ ...row, components: kept }] : []
   })
-  const { above = [], below = [] } = Object.groupBy(unspent, ({ type, id = 0 }) =>
-    type === ROW && id <= ROW_IDS ? 'below' : 'above',
-  )
-  const shown = above.map((component) =>
+  const shown = unspent.map((component) =>
     component.type === FILE ? keptFile(component) : EDITABLE.includes(component.type) ? { component } : undefined,
   )
   if (!shown.every((each) => each !== undefined)) return undefined
-  const added = render({ blocks }).flatMap((message) => message.components)
-  const all = [...shown.map(({ component }) => component), ...added, ...below]
-  const parts = all.map((component) => ({ component }))
-  return groupedWithin(parts, [LIMITS.characters, charactersOf], [LIMITS.components, countOf]).length === 1
-    ? { components: all, attachments: shown.flatMap((each) => ('attachment' in each ? each.attachment : [])) }
-    : undefined
+  return {
+    components: shown.map(({ component }) => component),
+    attachments: shown.flatMap((each) => ('attachment' in each ? each.attachment : [])),
+  }
 }
 
 /** The reply as messages that each stay within every limit. Long text is split over several, never cut. */

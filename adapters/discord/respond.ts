@@ -14,13 +14,13 @@ import {
 import type { Asker } from '../../src/core/asker.ts'
 import type { Input } from '../../src/core/input.ts'
 import type { Outcome } from '../../src/core/outcome.ts'
-import { forChat, type MessageEdit, planDelivery } from '../../src/core/platform/plan-delivery.ts'
+import { forChat, type IsSpent, planDelivery } from '../../src/core/platform/plan-delivery.ts'
 import { acknowledgingIfSlow, notice, share } from '../../src/core/platform/respond.ts'
 import { formOf, type Reply } from '../../src/core/reply.ts'
 import { failureOf, isRefused } from './errors.ts'
 import { openerOf, rememberForm, rememberOpener } from './forms.ts'
 import { permissionToPost } from './profiles.ts'
-import { applyMessageEdit, lookOf, render, renderForm } from './render.ts'
+import { lookOf, render, renderForm, withoutSpentButtons } from './render.ts'
 import { retried, send, sendReply } from './send.ts'
 
 /** An interaction has to be answered within 3 seconds. */
@@ -84,25 +84,20 @@ async function respondInPlace(
   const token = 'press' in input ? input.press : on && openerOf(asker, input.fill)
   const form = formOf(outcome.reply)
   if (form && token) rememberOpener(asker, form, token)
-  const { sent, messageEdit } = planDelivery(outcome, {
+  const { sent, isSpent } = planDelivery(outcome, {
     on: isPrivate ? 'private' : on && lookOf(componentsOf(on)),
     token,
   })
-  if (sent && !messageEdit) return respondWith(interaction, asker, { ...outcome, ...sent })
+  if (!isSpent) return respondWith(interaction, asker, { ...outcome, ...sent })
   await defer(interaction, asker)
-  const isAmended = on && messageEdit && (await amend(on, messageEdit))
-  const rest = sent ?? (messageEdit && !isAmended ? { ...outcome, to: 'asker' as const } : undefined)
-  return rest && respondWith(interaction, asker, { ...rest, isLate: true })
+  if (on) await removeButtons(on, isSpent)
+  return respondWith(interaction, asker, { ...sent, isLate: true })
 }
 
-/** Changes the message that a button stands on. Resolves to whether Discord took that. */
-async function amend(interaction: OnMessage, messageEdit: MessageEdit): Promise<boolean> {
-  const message = applyMessageEdit(componentsOf(interaction), messageEdit)
-  if (!message) return false
-  return retried(() => interaction.editReply({ ...message, flags: FOR_ALL, files: [] })).then(
-    () => true,
-    () => false,
-  )
+/** Takes the spent buttons off the pressed message. If Discord refuses that, they stay. */
+async function removeButtons(interaction: OnMessage, isSpent: IsSpent): Promise<void> {
+  const message = withoutSpentButtons(componentsOf(interaction), isSpent)
+  if (message) await retried(() => interaction.editReply({ ...message, flags: FOR_ALL, files: [] })).catch(() => {})
 }
 
 async function respondWith(

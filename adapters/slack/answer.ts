@@ -31,12 +31,12 @@ import {
 } from './receive.ts'
 import { render, renderModal, type SlackMessage } from './render.ts'
 import {
-  editPressedMessage,
   type Origin,
   post,
   postReply,
   postToPlace,
   type Respond,
+  removeButtons,
   respondAs,
   respondWith,
   retried,
@@ -132,17 +132,14 @@ interface Opener {
 const RESPONSE_URL_MS = 30 * 60_000
 const openerKey = ({ place, person }: Sender, submit: string): string => `${place} ${person} ${submit}`
 
-/** Answers a press on a message: sends the reply, edits that message, or both, as planned. */
+/** Answers a press on a message, and takes its spent buttons away. */
 async function answerOnMessage(
   origin: Origin,
   { pressed }: ButtonPress,
-  outcome: Outcome,
-  { sent, messageEdit }: DeliveryPlan,
+  { sent, isSpent }: DeliveryPlan,
 ): Promise<void> {
-  if (sent) await respondWithFiles(origin, sent)
-  const isAmended = messageEdit && pressed && (await editPressedMessage(origin, pressed, messageEdit))
-  // The edit was to be the only answer, and it failed.
-  if (messageEdit && !isAmended && !sent) await respondAs(origin, { ...outcome, to: 'asker' })
+  await respondWithFiles(origin, sent)
+  if (pressed && isSpent) await removeButtons(origin, pressed, isSpent)
 }
 
 const ownCopy = (reply: Reply, { isForOthers }: Outcome): Reply => (isForOthers ? withoutButtons(reply) : reply)
@@ -163,7 +160,7 @@ async function answerInModal(
     await client.views[on === 'modal' ? 'push' : 'open']({ trigger_id: trigger, view: shown }).catch(() =>
       postReply(client, asker.person, reply),
     )
-  if (on === 'modal' && sent?.to === 'place')
+  if (on === 'modal' && sent.to === 'place')
     await postToPlace(client, asker, hasUploads(sent.reply) ? reply : sent.reply)
   await sendPictures()
 }
@@ -189,7 +186,7 @@ export function addListeners(
     if (source?.look === 'question' && replaced.has(key)) return planDelivery(outcome, {})
     const result = planDelivery(outcome, { on: source?.look, token })
     const { sent } = result
-    if (source && sent?.to === 'place' && sent.act === 'replace' && !sent.isQuestion) replaced.set(key, true)
+    if (source && sent.to === 'place' && sent.act === 'replace') replaced.set(key, true)
     return result
   }
 
@@ -220,11 +217,8 @@ export function addListeners(
         },
         async toPlace(whole) {
           const { reply, sendPictures } = await uploadFiles(client, asker, 'place', whole)
-          const [first, ...more] = await postReply(client, asker.place, reply, replyThread)
+          await postReply(client, asker.place, reply, replyThread)
           await sendPictures()
-          // An edit can't take back an upload.
-          const ts = more.length === 0 && !hasUploads(whole) && first?.ts
-          return ts ? (edited) => post(edited, updateIn(client, asker.place, ts)) : undefined
         },
         async toAsker(whole) {
           const { reply, sendPictures } = await uploadFiles(client, asker, 'asker', whole)
@@ -257,7 +251,7 @@ export function addListeners(
         ? planDelivery(outcome, { on: 'private', token: input.press })
         : planPublicDelivery(outcome, asker, source, input.press)
     if (on !== 'message') await answerInModal(origin, press, outcome, placement)
-    else if (!form) await answerOnMessage(origin, press, outcome, placement)
+    else if (!form) await answerOnMessage(origin, press, placement)
     else {
       if (pressed && !source) openers.set(openerKey(asker, form.submit), { origin, pressed, token: input.press })
       await openForm(client, trigger, asker, form, source).catch(() => respondAs(origin, outcome))
@@ -295,18 +289,15 @@ export function addListeners(
     if (wrong && !isLate) return ack({ response_action: 'errors', errors: { [wrong.field]: wrong.message } })
     const form = formOf(reply)
     const opener = openers.get(openerKey(asker, input.fill))
-    const { sent, messageEdit } = planPublicDelivery(outcome, asker, source, opener?.token)
+    const { sent, isSpent } = planPublicDelivery(outcome, asker, source, opener?.token)
     const view = openedIn(asker, form ? renderForm(form) : renderModal(ownCopy(reply, outcome), title), source)
-    const isReplaced = source !== undefined && sent?.act === 'replace' && sent.to === 'place'
-    // The modal closes if the card or the question behind it shows what came of it.
-    if (!isLate)
-      await ((!sent && source) || isReplaced
-        ? ack({ response_action: 'clear' })
-        : ack({ response_action: 'update', view }))
+    const isReplaced = source !== undefined && sent.act === 'replace' && sent.to === 'place'
+    // The modal closes if the question behind it shows what came of it.
+    if (!isLate) await (isReplaced ? ack({ response_action: 'clear' }) : ack({ response_action: 'update', view }))
     // The modal may have been closed in the meantime.
     else await client.views.update({ view_id: body.view.id, view }).catch(() => postReply(client, asker.person, reply))
-    if (opener && messageEdit) await editPressedMessage(opener.origin, opener.pressed, messageEdit)
-    if (sent?.to === 'place') {
+    if (opener && isSpent) await removeButtons(opener.origin, opener.pressed, isSpent)
+    if (sent.to === 'place') {
       const edited = isReplaced ? await post(sent.reply, updateIn(client, asker.place, source.ts)) : undefined
       // If the bot isn't in the channel, the modal is the only confirmation.
       if (edited?.outcome !== 'posted') await postToPlace(client, asker, sent.reply)

@@ -113,9 +113,6 @@ function smallPrint(text: Text): SlackBlock[] {
 /** Action ids of the bot's buttons. render.ts appends their numbers. */
 export const BUTTON_ID = /^nines:/
 
-/** The block id of the buttons under a row, which stay with it when its message is edited. render.ts appends a number. */
-export const ROW_ID = 'row:'
-
 const buttonOf = ({ label, token, isMain }: Button): types.Button => ({
   type: 'button',
   // Numbered in render.ts, over the whole reply: Slack refuses a message with two equal ids.
@@ -143,7 +140,7 @@ function rowBlocks({ text, note, buttons }: ShownRow): SlackBlock[] {
   const [only] = buttons
   const beside = buttons.length === 1 && sectionText(text)
   if (only && beside) return [{ type: 'section', text: beside, accessory: buttonOf(only) }, ...smallPrint(note)]
-  return [...paragraphs(text), ...smallPrint(note), ...actions(buttons).map((row) => ({ ...row, block_id: ROW_ID }))]
+  return [...paragraphs(text), ...smallPrint(note), ...actions(buttons)]
 }
 
 export function createBlockRenderer({

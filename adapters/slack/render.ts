@@ -3,7 +3,7 @@
 // The top-level `text`, which notifications and screen readers use, is markup, so it's escaped.
 
 import type { types } from '@slack/bolt'
-import type { MessageEdit } from '../../src/core/platform/plan-delivery.ts'
+import type { IsSpent } from '../../src/core/platform/plan-delivery.ts'
 import { groupedWithin, plainBlock } from '../../src/core/replies/plain-text.ts'
 import { fitRows, hasRows, linesOf, rowsOf } from '../../src/core/replies/rows.ts'
 import {
@@ -17,7 +17,7 @@ import {
   type Shown,
 } from '../../src/core/reply.ts'
 import { cut } from '../../src/format/text.ts'
-import { createBlockRenderer, type RenderOptions, ROW_ID, type SlackBlock, words } from './blocks.ts'
+import { createBlockRenderer, type RenderOptions, type SlackBlock, words } from './blocks.ts'
 import { LIMITS } from './limits.ts'
 import { escapeMarkup } from './markup.ts'
 
@@ -62,11 +62,7 @@ export function render(reply: Shown, options: RenderOptions = {}): readonly Slac
   function numberButtons(block: SlackBlock): SlackBlock {
     if (block.type === 'section' && block.accessory) return { ...block, accessory: numbered(block.accessory) }
     if (block.type !== 'actions') return block
-    return {
-      ...block,
-      ...(block.block_id && { block_id: `${ROW_ID}${button}` }),
-      elements: block.elements.map(numbered),
-    }
+    return { ...block, elements: block.elements.map(numbered) }
   }
   return messages.map((parts) => {
     const texts = parts.map(({ text }) => text).filter(Boolean)
@@ -110,9 +106,9 @@ function renderWithPlainText(renderer: Renderer<readonly SlackBlock[]>, block: B
   }))
 }
 
-/** Updates a message after a press: removes the buttons that are used up, and adds the reply above the remaining ones. */
-export function applyMessageEdit(message: SlackMessage, { isSpent, blocks: added }: MessageEdit): SlackMessage {
-  const kept = message.blocks.flatMap((block): SlackBlock[] => {
+/** A message without the buttons that are spent. */
+export function withoutSpentButtons(message: SlackMessage, isSpent: IsSpent): SlackMessage {
+  const blocks = message.blocks.flatMap((block): SlackBlock[] => {
     if (block.type === 'section' && block.accessory?.type === 'button') {
       const { accessory: _, ...bare } = block
       return [isSpent(block.accessory.value ?? '') ? bare : block]
@@ -124,14 +120,7 @@ export function applyMessageEdit(message: SlackMessage, { isSpent, blocks: added
     })
     return elements.length > 0 ? [{ ...block, elements }] : []
   })
-  const { above = [], below = [] } = Object.groupBy(kept, (block) =>
-    block.type === 'actions' && !block.block_id?.startsWith(ROW_ID) ? 'below' : 'above',
-  )
-  const [line] = render({ blocks: added })
-  return {
-    text: cut([message.text, line?.text].filter(Boolean).join('\n'), LIMITS.updatedText),
-    blocks: [...above, ...(line?.blocks ?? []), ...below],
-  }
+  return { text: cut(message.text, LIMITS.updatedText), blocks }
 }
 
 /** Collects the text of a Slack block and of everything nested in it, except for buttons. */

@@ -3,7 +3,7 @@
 import type { types, webApi } from '@slack/bolt'
 import type { Outcome } from '../../src/core/outcome.ts'
 import type { LogProblem, PostOutcome } from '../../src/core/platform/adapter.ts'
-import type { MessageEdit } from '../../src/core/platform/plan-delivery.ts'
+import type { IsSpent } from '../../src/core/platform/plan-delivery.ts'
 import { createSender } from '../../src/core/platform/resend.ts'
 import { notice, share } from '../../src/core/platform/respond.ts'
 import type { Reply } from '../../src/core/reply.ts'
@@ -12,7 +12,7 @@ import { cut } from '../../src/format/text.ts'
 import { failureOf, isRefused, ResponseError, reasonOf, retryAfterIn } from './errors.ts'
 import { LIMITS } from './limits.ts'
 import { type Sender, threadOf } from './receive.ts'
-import { applyMessageEdit, render, type SlackMessage, withFallbacks } from './render.ts'
+import { render, type SlackMessage, withFallbacks, withoutSpentButtons } from './render.ts'
 
 /** A message as every method of the SDK takes it. */
 interface MessageArguments {
@@ -188,17 +188,10 @@ export async function respondAs(origin: Origin, { act, to, reply }: Outcome): Pr
   }
 }
 
-/** Edits the message whose button was pressed. Resolves to whether Slack accepted the edit. */
-export async function editPressedMessage(
-  { respond, url }: Origin,
-  message: SlackMessage,
-  messageEdit: MessageEdit,
-): Promise<boolean> {
-  const changed = { ...toArguments(applyMessageEdit(message, messageEdit)), ...NO_UNFURL, replace_original: true }
-  return retried(() => respond(url, changed)).then(
-    () => true,
-    () => false,
-  )
+/** Takes the spent buttons off the pressed message. If Slack refuses that, they stay. */
+export async function removeButtons({ respond, url }: Origin, message: SlackMessage, isSpent: IsSpent): Promise<void> {
+  const changed = { ...toArguments(withoutSpentButtons(message, isSpent)), ...NO_UNFURL, replace_original: true }
+  await retried(() => respond(url, changed)).catch(() => {})
 }
 
 /** Posts or edits the first message of a reply, and says whether it may be tried again. */

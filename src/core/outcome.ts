@@ -25,23 +25,10 @@ export interface Outcome {
   readonly writes?: boolean
   /** Who changed something by a button or a form, which a chat doesn't show by itself. */
   readonly by?: string
-  /** The labels of the buttons that the review's card has too. */
-  readonly onCard?: readonly string[]
-  /** The card shows this change, and the change neither alters the budget spent nor removes anything. */
-  readonly isMinor?: boolean
-  /** The reply asks something, and has nothing else that is worth keeping. */
-  readonly isQuestion?: boolean
   /** The input has undone a change, so the other buttons of the pressed message no longer apply. */
   readonly isUndo?: boolean
-  /** The pressed button stays because it can be used again, like the greeting's button that starts a review. */
-  readonly keepsButton?: boolean
   /** Its buttons are for other people, so the asker's own copy of it goes without them. */
   readonly isForOthers?: true
-  /** The asker said no to a question. */
-  readonly isDropped?: boolean
-  /** `asks` identifies the question that the reply asks, and `answers` the question that the input has answered. */
-  readonly asks?: string | undefined
-  readonly answers?: string | undefined
 }
 
 /** Private replies of these types hold nothing personal, so they can be shown in public. */

@@ -2,8 +2,8 @@
 
 import { describe, expect, test } from 'vitest'
 import { render as renderConsole } from '../../adapters/console/render.ts'
-import { applyMessageEdit as editDiscord, render as renderDiscord } from '../../adapters/discord/render.ts'
-import { applyMessageEdit as editSlack, renderHome, render as renderSlack } from '../../adapters/slack/render.ts'
+import { withoutSpentButtons as editDiscord, render as renderDiscord } from '../../adapters/discord/render.ts'
+import { withoutSpentButtons as editSlack, renderHome, render as renderSlack } from '../../adapters/slack/render.ts'
 import { buttonsOf, layOut, withoutButtons } from '../../src/core/replies/layout.ts'
 import { plainReply } from '../../src/core/replies/plain-text.ts'
 import {
@@ -66,18 +66,18 @@ describe.each([[['Done']], [['Done', 'Later', 'Drop']]])('rows with the buttons 
     expect(JSON.stringify([renderSlack(reply), renderDiscord(reply)])).not.toContain('Pick one')
   })
 
-  test('lose only the pressed button, and the others stay above the line that says so', () => {
+  test('lose only the pressed button', () => {
     const reply = replyOf(rows([rowOf(1, labels), rowOf(2, labels)]), ...OWN)
-    const edit = { isSpent: (token: string) => token === '1:Done.1', blocks: [text('Ticked off.')] }
+    const isSpent = (token: string): boolean => token === '1:Done.1'
     const [slack] = renderSlack(reply)
     const edited = [
-      slack && editSlack(slack, edit).blocks,
-      editDiscord(renderDiscord(reply)[0]?.components ?? [], edit)?.components,
+      slack && editSlack(slack, isSpent).blocks,
+      editDiscord(renderDiscord(reply)[0]?.components ?? [], isSpent)?.components,
     ]
 
     for (const each of edited) {
       expect(tokensIn(each)).toEqual(tokensIn(slack).slice(1))
-      expect(JSON.stringify(each)).toMatch(/Action 1.*Action 2.*1:Done\.2.*Ticked off.*1:add/)
+      expect(JSON.stringify(each)).toMatch(/Action 1.*Action 2.*1:Done\.2.*1:add/)
     }
   })
 })

@@ -8,7 +8,6 @@ import type { Bot } from '../bot.ts'
 import { homeCall } from '../call.ts'
 import type { Input } from '../input.ts'
 import type { Outcome } from '../outcome.ts'
-import { withoutButtons } from '../replies/layout.ts'
 import { plainReply } from '../replies/plain-text.ts'
 import { type Reply, text } from '../reply.ts'
 import { notAllowedToPost } from '../run/delivery.ts'
@@ -40,12 +39,10 @@ export interface ChatMessage {
   readonly editedAfter?: number | undefined
 }
 
-export type EditMessage = (reply: Reply) => Promise<unknown>
-
 interface MessageActions {
   answer(input: Input): Promise<Outcome>
-  /** Posts a reply for everybody. Resolves to a function that edits the post, if the post is a single message. */
-  toPlace(reply: Reply): Promise<EditMessage | undefined>
+  /** Posts a reply for everybody. */
+  toPlace(reply: Reply): Promise<unknown>
   toAsker(reply: Reply): Promise<unknown>
   failureOf(error: unknown): Failure
 }
@@ -56,9 +53,6 @@ export type MessageHandler = (message: ChatMessage, actions: MessageActions) => 
 export function createMessageHandler(claims: Claims): MessageHandler {
   // This cache holds hashes of the latest messages' words, and of their answers.
   const answers = new LRUCache<string, { readonly words: string; readonly hash: string }>({ max: 500 })
-  // For each question, a function that removes its buttons once it's answered in words. After a restart or on another replica the buttons
-  // stay, and still work.
-  const closers = new LRUCache<string, () => Promise<unknown>>({ max: 500 })
 
   /** Whether a delivery is a new message or a new edit. Undefined if it has been handled already. */
   async function claim({ asker, key, editedAfter }: ChatMessage): Promise<'message' | 'edit' | undefined> {
@@ -74,17 +68,10 @@ export function createMessageHandler(claims: Claims): MessageHandler {
       await actions.toAsker(reply)
       return
     }
-    const edit = await actions.toPlace(reply).catch(async (error: unknown) => {
+    await actions.toPlace(reply).catch(async (error: unknown) => {
       if (asker.direct || actions.failureOf(error).outcome !== 'refused') throw error
       await actions.toAsker(notAllowedToPost(outcome.reply))
     })
-    if (edit && outcome.asks) closers.set(outcome.asks, () => edit(withoutButtons(reply)))
-  }
-
-  async function closeQuestion(id = ''): Promise<void> {
-    const close = closers.get(id)
-    closers.delete(id)
-    await close?.().catch(() => {})
   }
 
   return async (message, actions) => {
@@ -111,7 +98,6 @@ export function createMessageHandler(claims: Claims): MessageHandler {
 
     if (isCard && (await updateCards?.())) return
     await send(reply, outcome, message, actions)
-    await closeQuestion(outcome.answers)
     if (!isCard) await updateCards?.()
   }
 }
