@@ -43,7 +43,7 @@ export interface Overheard {
   announce(asker: Asker): FoundChannel | undefined
   readonly channels: ChannelSource
   /** What reads the asker's thread and channel. If nothing was overheard there, catching up asks for a transcript. */
-  readers(asker: Asker, readsChannels?: boolean, isPress?: boolean): Partial<Asker>
+  readers(asker: Asker, readsChannels?: boolean): Partial<Asker>
 }
 
 interface Channel {
@@ -83,12 +83,6 @@ function recentOf(talk: Talk | undefined): Recent {
 
 const keyOf = ({ workspace, place }: InPlace, thread?: string): string => JSON.stringify([workspace, place, thread])
 
-/** As in a chat, a thread's first question stands at the top level, and may be for a review that is going on there. A press may say which. */
-function conversationOf(id: string, join: (review: string) => Promise<void>, isMention: boolean, isPress: boolean) {
-  if (isMention) return { id, inChannel: { join } }
-  return isPress ? { id, inChannel: { join, isInThread: true } } : { id }
-}
-
 export function createOverheard(): Overheard {
   const threads = new LRUCache<string, Talk>({
     maxSize: LIMITS.all,
@@ -100,8 +94,6 @@ export function createOverheard(): Overheard {
 
   /** Nobody is evicted, since that would make them a member. */
   const guests = new Set<string>()
-
-  const joined = new LRUCache<string, string>({ max: LIMITS.channels })
 
   const own = new LRUCache<string, OwnMessage>({ maxSize: LIMITS.allOwn, sizeCalculation: sizeOf })
   /** The keys of each thread's messages in `own`. */
@@ -226,7 +218,7 @@ export function createOverheard(): Overheard {
       guests[isGuest ? 'add' : 'delete'](JSON.stringify([workspace, person]))
     },
 
-    readers(asker, readsChannels = false, isPress = false) {
+    readers(asker, readsChannels = false) {
       if (asker.thread === undefined) return asker.direct ? {} : atTopLevel(asker, readsChannels)
       const key = keyOf(asker, asker.thread)
       const isMention = readsChannels && !asker.direct && !threads.has(key)
@@ -234,14 +226,12 @@ export function createOverheard(): Overheard {
         threads.set(key, { channel: keyOf(asker), messages: [], size: 0, askedAt: asker.now.epochMilliseconds })
       const posts = (ownKeys.get(key) ?? []).flatMap((each) => own.get(each) ?? [])
       const thread = { ...recentOf(threads.get(key)), ...(posts[0] && { own: posts }) }
-      const id = joined.get(key) ?? asker.thread
-      const join = async (review: string): Promise<void> => void joined.set(key, review)
       const readers = {
         recent: async () => thread,
         // A first question reads the channel in place of its thread, even below a post.
         recentInThread: async () => thread,
         ...(!asker.direct && { channelReader: channelReader(asker, isMention) }),
-        conversation: conversationOf(id, join, isMention, isPress),
+        conversation: { id: asker.thread },
       }
       if (!thread.messages[0]) return readers
       return {

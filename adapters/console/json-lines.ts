@@ -57,7 +57,7 @@ async function answerLine(
   const names = (people: readonly string[]) => outbox.poster.names(asker.workspace, people)
   const { reply, to, updateCards } = await bot.answer(line.input, {
     ...asker,
-    ...overheard.readers(asker, bot.readsChannels, 'press' in line.input),
+    ...overheard.readers(asker, bot.readsChannels),
     names,
     isRestricted: (person = asker.person) => overheard.channels.isGuest(asker.workspace, person),
   })

@@ -2,7 +2,6 @@
 //
 // A thread is one conversation, and so are direct messages. A thread has the id of the message it was started from, so it goes on from
 // that. In a channel, each question goes on from the answer that it replies to, or else from the same person's recent question.
-// If that's a review, it joins it. The bot may also join it, or a public thread, to a review that goes on in the channel.
 
 import type { Message } from 'discord.js'
 import { LRUCache } from 'lru-cache'
@@ -38,11 +37,8 @@ export function createConversations(links: ThreadLinks): Conversations {
   const within = (asker: Asker, id: string | undefined): Asker =>
     id === undefined ? asker : { ...asker, conversation: { id } }
   async function ofPlace(asker: Asker): Promise<Asker> {
-    const { direct, channel, place, isPrivateThread } = asker
-    const id = direct ? place : await links.resolve(asker, place)
-    if (direct || isPrivateThread) return within(asker, id)
-    const join = (to: string): Promise<void> => links.link(asker, place, to)
-    return { ...asker, conversation: { id, inChannel: { isInThread: true, repliesTo: `${channel}/${place}`, join } } }
+    const { direct, place } = asker
+    return within(asker, direct ? place : await links.resolve(asker, place))
   }
 
   async function behind(asker: Asker, answer: Message): Promise<string | undefined> {
@@ -57,10 +53,8 @@ export function createConversations(links: ThreadLinks): Conversations {
       const last = recent.get(keyOf(asker))
       const before = answer ? await behind(asker, answer) : last && (await links.resolve(asker, last))
       recent.set(keyOf(asker), id)
-      const join = (to: string): Promise<void> => links.link(asker, id, to)
-      const inChannel = { repliesTo: answer && `${answer.channelId}/${answer.id}`, join }
-      if (before === undefined || before === id) return { ...asker, conversation: { id, inChannel } }
-      return { ...asker, conversation: { id, before, join: () => join(before), inChannel } }
+      if (before === undefined || before === id) return within(asker, id)
+      return { ...asker, conversation: { id, before } }
     },
 
     async ofPress(asker, on, token) {
@@ -68,12 +62,7 @@ export function createConversations(links: ThreadLinks): Conversations {
       const goesOn = isShare(token) || isAnswer(token)
       const id = (await behind(asker, on)) ?? (goesOn ? on.id : undefined)
       if (goesOn) recent.set(keyOf(asker), id)
-      if (id === undefined || !isAnswer(token)) return within(asker, id)
-      // Whatever was made of the question follows it into the review that was picked.
-      const join = async (to: string): Promise<void> => {
-        for (const message of [on.id, id]) await links.link(asker, message, to)
-      }
-      return { ...asker, conversation: { id, inChannel: { join } } }
+      return within(asker, id)
     },
 
     ofCommand: async (asker, target) =>

@@ -8,7 +8,6 @@ import {
   ChannelType,
   type Client,
   type Guild,
-  type GuildMember,
   type GuildTextBasedChannel,
   type Message,
   MessageType,
@@ -244,8 +243,6 @@ export function channelReaderFor(asker: Asker, guild: Guild): ChannelReader | un
   const channel = guild.channels.cache.get(placeOf(asker))
   if (channel?.type !== ChannelType.GuildText && channel?.type !== ChannelType.GuildAnnouncement) return undefined
   const readThread = (id: string) => readEnd(guild.client, id, true)
-  // The SDK sends the requests of one route in turn, so an input only fetches its asker once.
-  let fetched: Promise<GuildMember> | undefined
   return {
     isTopLevel: asker.channel === undefined,
     async describe(place = channel.id) {
@@ -255,14 +252,6 @@ export function channelReaderFor(asker: Asker, guild: Guild): ChannelReader | un
         name: found.name,
         isPrivate: !found.permissionsFor(guild.roles.everyone).has(PermissionFlagsBits.ViewChannel),
       }
-    },
-    async mayWriteIn(place) {
-      fetched ??= guild.members.fetch({ user: asker.person, force: true })
-      const member = await fetched
-      // The SDK's permissions ignore a timeout, which only leaves reading to all but admins and the owner.
-      if (member.isCommunicationDisabled() && !member.permissions.has(PermissionFlagsBits.Administrator)) return false
-      const permissions = guild.channels.cache.get(place)?.permissionsFor(member)
-      return permissions?.has([PermissionFlagsBits.ViewChannel, PermissionFlagsBits.SendMessages]) ?? false
     },
     async readThread(id) {
       const thread = await guild.channels.fetch(id).catch(() => undefined)

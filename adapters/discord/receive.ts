@@ -150,7 +150,7 @@ export function readMessage(
   const text = message.content.replace(ofBot, ' ')
   const forwarded = [...(message.messageSnapshots?.values() ?? [])].map((each) => textOf(each, true))
   const say = [stripAddressing(decode(withMentions(text))), ...forwarded].join('\n').trim()
-  return { say, ...(forwarded.length > 0 && { isPasted: true }) }
+  return { say }
 }
 
 /** The fields of a message that hold text. Monitoring writes in embeds, bots like this one in components. */

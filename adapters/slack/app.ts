@@ -23,7 +23,7 @@ import { addGreetings, addRemovals, keepIfInstalled } from './membership.ts'
 import { createInstall } from './oauth/install.ts'
 import { createWithClient, type WithClient } from './oauth/tokens.ts'
 import { createProfiles, fetchRole, isListedIn } from './profiles.ts'
-import { type Sender, threadOf } from './receive.ts'
+import { threadOf } from './receive.ts'
 import { createRespond, post, updateIn } from './send.ts'
 import { connectBySocket } from './socket.ts'
 import { addWatching } from './watching.ts'
@@ -73,19 +73,10 @@ export function createSlackAdapter(options: SlackOptions): SlackAdapter {
 
   const lookUp = createProfiles()
   const links = createThreadLinks(store)
-  /** Finds the conversation that a Slack thread belongs to. In a channel, `join` can link the thread to another review's. */
-  async function conversationIn(thread: string, sender: Sender): Promise<NonNullable<Sender['conversation']>> {
-    const id = await links.resolve(sender, thread)
-    if (sender.direct) return { id }
-    // A mention in the channel begins a thread.
-    const isInThread = sender.messageId !== thread
-    const join = (to: string): Promise<void> => links.link(sender, thread, to)
-    return { id, inChannel: { isInThread, repliesTo: isInThread ? `${sender.place}/${thread}` : undefined, join } }
-  }
   /** Adds what the payload lacks (the conversation, the files' contents and profile lookups), and asks the bot. */
   const answer: AnswerInput = async (client, input, sender, files) => {
     const thread = threadOf(sender)
-    const linked = thread && { thread, conversation: await conversationIn(thread, sender) }
+    const linked = thread && { thread, conversation: { id: await links.resolve(sender, thread) } }
     const whole = files ? { ...input, files: await downloadFiles(client, files) } : input
     return bot.answer(whole, { ...sender, ...linked, ...lookUp(client, sender) })
   }

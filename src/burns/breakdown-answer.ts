@@ -49,8 +49,6 @@ export const labelName: ValueKind<string> = {
   expects: 'a label such as route',
   example: '/slo breakdown help',
   read: String,
-  // Whoever asks "is it one pod?" rarely names the label.
-  guessable: /^[a-z_]\w{0,39}$/i,
 }
 
 const tellsApart = ({ values }: LabelCounts): boolean => values > 1

@@ -8,19 +8,6 @@ interface Conversation {
   readonly id: string
   /** The id of the previous message's conversation, if it differs. In a chain of replies, each message has its own id. */
   readonly before?: string
-  /** Makes this message a part of the conversation before it, for good. */
-  readonly join?: () => Promise<void>
-  /** Somebody has just said that it isn't about any review that the channel has. */
-  readonly isNewReview?: true
-  /** It's in a channel or in one of its open threads, so it may belong to a review that goes on there. */
-  readonly inChannel?: {
-    /** It's in a thread that was there before, which may be about anything. */
-    readonly isInThread?: boolean
-    /** The reference of the message that it replies to, or that began its thread, if that may be the bot's. */
-    readonly repliesTo?: string | undefined
-    /** Makes it a part of another conversation, for good. */
-    join(conversation: string): Promise<void>
-  }
 }
 
 /**
@@ -88,8 +75,6 @@ export interface Asker extends Standing, InChannel {
   readonly repliedToOwn?: OwnMessage
   /** Fetches the message that it replies to, or that began its thread. Undefined if that's the bot's or for the bot. Rejects if it can't be read. */
   readonly parent?: () => Promise<ThreadMessage | undefined>
-  /** That message, if the question is about it. Its text is empty if it couldn't be read. */
-  readonly above?: { readonly text: string; readonly isApp?: boolean | undefined }
   /** Says what keeps the bot from posting here, and how to fix it. Undefined if nothing is known to. */
   readonly barred?: () => Promise<string | undefined>
   /** Shows that an answer is on its way, until the function that it returns is called. Never throws. */

@@ -10,16 +10,7 @@ import { Refusal } from './refusal.ts'
 
 /** What reached the bot. `command` is a typed command, `say` a message addressed to it, `call` named options. */
 export type Input = (
-  | {
-      readonly say: string
-      readonly edited?: true
-      readonly isPasted?: true
-      /** These words came with a paste, which has just been answered. */
-      readonly followsPaste?: true
-      readonly hasGaps?: true
-      /** The id of the model's failure on this message, if it's read again after Try again. */
-      readonly retries?: string
-    }
+  | { readonly say: string; readonly edited?: true }
   | { readonly command: string }
   | {
       readonly call: ForeignCall

@@ -161,16 +161,11 @@ export interface ButtonPart {
   readonly buttons: readonly Button[]
   /** They're never cut, because nothing else shows what they do. */
   readonly isKept?: true
-  /** If these leave no room for **Show the working**, that goes into a menu. */
-  readonly sparesWorking?: true
   /** They're shown as a drop-down list with this label. */
   readonly menu?: string | undefined
 }
 
-export type Part = (TextPart | ButtonPart) & {
-  /** It was drawn from receipts. Joining replies draws those again, as one. */
-  readonly isReceipt?: true
-}
+export type Part = TextPart | ButtonPart
 
 /** What a subcommand returns. Most replies only have `blocks` and `answer`. */
 export interface Reply<A extends Answer = Answer> {

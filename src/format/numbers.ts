@@ -33,8 +33,6 @@ const LONG = ratio(30 * 86_400)
 export interface Amount {
   readonly count: string
   readonly unit: string
-  /** The count is a phrase such as "less than 0.1", which needs its unit. */
-  readonly isBound?: true
 }
 
 /** A positive duration of less than a second, in the unit that suits it. */
@@ -83,7 +81,7 @@ export const amountsText = (amounts: readonly Amount[]): string =>
 
 /** Joins two durations. If both are one number of the same unit, the unit appears once, as in "12 of 43 minutes". */
 export function pairText(first: readonly Amount[], joint: string, second: readonly Amount[]): string {
-  const [only, other] = [first, second].map(([part, more]) => (more || part?.isBound ? undefined : part))
+  const [only, other] = [first, second].map(([part, more]) => (more ? undefined : part))
   const sharesUnit = only && only.unit === other?.unit
   return `${sharesUnit ? only.count : amountsText(first)} ${joint} ${amountsText(second)}`
 }

@@ -57,7 +57,7 @@ test('a pasted table and a forwarded message are read, and a link preview is not
   const attachments = [{ blocks: [{ type: 'table', rows }] }, { is_share: true, text: 'down 5m' }, { title: '10 tips' }]
   expect(onSlack(' these', { attachments })).toBe('these\nDay\tDown\nMonday\t20 minutes\ndown 5m')
   const messageSnapshots = new Map([['1', { content: 'down 5m', embeds: [], components: [] }]])
-  expect(onDiscord('', { messageSnapshots })).toEqual({ say: 'down 5m', isPasted: true })
+  expect(onDiscord('', { messageSnapshots })).toEqual({ say: 'down 5m' })
 })
 
 test("an alert's blocks are read beside its text, titles first and times by their number", () => {

@@ -97,8 +97,6 @@ export interface ValueKind<C, T> {
   readonly likely?: readonly string[]
   /** It's free text. A language model has to copy it from the message, unless it's a line of a review. */
   readonly prose?: true
-  /** A language model may give a value of this shape that nobody wrote, because it's only looked up and never stored. */
-  readonly guessable?: RegExp
   /** It's one of the `names` of its command, and is completed from them. */
   readonly stored?: true
   suggest?(typed: string, context: { readonly library: Library; readonly asker: Asker }): readonly Suggestion[]

@@ -18,8 +18,6 @@ export interface ThreadMessage {
   readonly editedAt?: number | undefined
   readonly link?: string | undefined
   readonly isApp?: boolean
-  /** It's from the thread of the outage that this one looks back on. */
-  readonly isEarlier?: true
   /** From another company. */
   readonly isOutsider?: boolean
   /** The zone of the times in its text, if its transcript names one. */
@@ -111,7 +109,7 @@ export const mayBeOfIncident = (name: string): boolean =>
 /** A stretch of a channel's top level in epoch milliseconds, or all of it with its public threads. */
 export type ChannelPart = { readonly from: number; readonly to: number } | 'whole'
 
-/** Reads the channel that the asker is in. Only `bot/read/channel-talk.ts` does that, and only if the operator allows it. */
+/** Reads the channel that the asker is in. Only `assistant/talk/channel-talk.ts` does that, and only if the operator allows it. */
 export interface ChannelReader {
   /** The asker is in none of its threads. */
   readonly isTopLevel: boolean
@@ -120,8 +118,6 @@ export interface ChannelReader {
    * @param mayBeStale only its name matters, so a recent answer saves a request
    */
   describe(place?: string, mayBeStale?: boolean): Promise<ChannelFacts | undefined>
-  /** Whether the asker may write in another channel. Without this, being in it is enough. */
-  mayWriteIn?(place: string): Promise<boolean>
   /** Reads the end of another thread, unless that's private or of another channel. Never rejects. */
   readThread?(id: string): Promise<Recent>
   /** Never rejects, and gives up after `ms` with what it has. */

@@ -17,7 +17,7 @@ export interface ThreadLinks {
 }
 
 const TIMEOUT_MS = 400
-/** How long the lack of a link is cached. A link never changes, but another replica may add one by joining the thread to a review. */
+/** How long the lack of a link is cached. A link never changes, but another replica may add one. */
 const UNLINKED_MS = 2000
 
 export function createThreadLinks(store: (() => Promise<Store>) | undefined): ThreadLinks {

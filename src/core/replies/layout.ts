@@ -130,14 +130,6 @@ function mainRow(parts: readonly ButtonPart[], room: number): Button[] {
   return FROM_THE_LEFT.flatMap((rank) => inRow.filter(({ part }) => part.rank === rank)).map(({ button }) => button)
 }
 
-const isWorking = ({ label }: Button): boolean => label === 'Show the working'
-
-/** **Show the working**, if a verdict's buttons have left it no room. */
-function displacedWorking(parts: readonly ButtonPart[], shown: readonly Button[]): Button[] {
-  if (shown.some(isWorking) || !parts.some(({ sparesWorking }) => sparesWorking)) return []
-  return compact([parts.flatMap((part) => part.buttons).find(isWorking)])
-}
-
 function keepButtons(blocks: readonly Block[], isKept: (button: Button) => boolean): Block[] {
   return blocks.flatMap((block) => mapButtons(block, (button) => (isKept(button) ? button : undefined)))
 }
@@ -168,7 +160,6 @@ function arrange(reply: Draft): Block[] {
     ...buttons(shown),
     ...rows.filter((each) => each !== ownRow),
     ...menus.flatMap((part) => menu(part.menu ?? '', part.buttons)),
-    ...menu('More', displacedWorking(row, shown)),
     ...blocksWith('aside', texts),
   ])
 }

@@ -47,7 +47,6 @@ export async function openTeam({ isOpen = false, home = 'shop' } = {}) {
     const channelReader = {
       isTopLevel: false,
       describe: async (other = place) => factsOf(other),
-      mayWriteIn: async (other: string) => !other.includes('locked'),
       read: async () => ({ messages: [] }),
     }
     const who = (): Partial<Asker> => ({
