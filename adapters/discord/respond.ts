@@ -16,7 +16,7 @@ import type { Input } from '../../src/core/input.ts'
 import type { Outcome } from '../../src/core/outcome.ts'
 import { forChat, type IsSpent, planDelivery } from '../../src/core/platform/plan-delivery.ts'
 import { acknowledgingIfSlow, notice, share } from '../../src/core/platform/respond.ts'
-import { formOf, type Reply } from '../../src/core/reply.ts'
+import { formOf, type Reply, spendsItsButton } from '../../src/core/reply.ts'
 import { failureOf, isRefused } from './errors.ts'
 import { openerOf, rememberForm, rememberOpener } from './forms.ts'
 import { permissionToPost } from './profiles.ts'
@@ -83,7 +83,7 @@ async function respondInPlace(
   const isPrivate = on?.message.flags.has(MessageFlags.Ephemeral)
   const token = 'press' in input ? input.press : on && openerOf(asker, input.fill)
   const form = formOf(outcome.reply)
-  if (form && token) rememberOpener(asker, form, token)
+  if (form && token && spendsItsButton(form)) rememberOpener(asker, form, token)
   const { sent, isSpent } = planDelivery(outcome, {
     on: isPrivate ? 'private' : on && lookOf(componentsOf(on)),
     token,

@@ -12,7 +12,7 @@ import { type DeliveryPlan, forChat, planDelivery } from '../../src/core/platfor
 import { acknowledgingIfSlow, createMessageHandler, formError, notice } from '../../src/core/platform/respond.ts'
 import type { ThreadLinks } from '../../src/core/platform/thread-links.ts'
 import { withoutButtons } from '../../src/core/replies/layout.ts'
-import { type BlockOf, formOf, type Reply } from '../../src/core/reply.ts'
+import { type BlockOf, formOf, type Reply, spendsItsButton } from '../../src/core/reply.ts'
 import { BUTTON_ID } from './blocks.ts'
 import type { Channels, Delivery } from './channels.ts'
 import { failureOf } from './errors.ts'
@@ -253,7 +253,8 @@ export function addListeners(
     if (on !== 'message') await answerInModal(origin, press, outcome, placement)
     else if (!form) await answerOnMessage(origin, press, placement)
     else {
-      if (pressed && !source) openers.set(openerKey(asker, form.submit), { origin, pressed, token: input.press })
+      if (pressed && !source && spendsItsButton(form))
+        openers.set(openerKey(asker, form.submit), { origin, pressed, token: input.press })
       await openForm(client, trigger, asker, form, source).catch(() => respondAs(origin, outcome))
     }
     await outcome.updateCards?.()

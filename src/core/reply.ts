@@ -300,3 +300,6 @@ export const menu = (label: string, row: readonly Maybe<Button>[]): Block[] =>
 
 /** The title of the form that promises a review's card. */
 export const START_FORM = 'Start a review'
+
+/** The button that starts a review is for the next person too. */
+export const spendsItsButton = ({ title }: BlockOf<'form'>): boolean => title !== START_FORM

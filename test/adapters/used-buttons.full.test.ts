@@ -25,3 +25,16 @@ test.each([
   const receipts = logged.filter(({ how }) => how === 'posted')
   expect(labelsLeft(await pressLabel(office, receipts, 'Undo'), 'Logged')).toEqual([])
 })
+
+test.each([
+  ['Slack', officeOnSlack],
+  ['Discord', officeOnDiscord],
+] as const)('on %s, the next person can start a review from the same help message', async (_, open) => {
+  const office = await open()
+  for (const line of ['/nines zone UTC', '/slo set checkout 99.9 30d']) await office.say(HERE, line)
+  const [form] = await pressLabel(office, await office.say(HERE, 'help'), 'Start a review')
+  const shown = await office.fill(form as Shown, { service: 'checkout', when: '14:02-14:49' })
+
+  expect(shown.map(({ text }) => text).join()).toContain('47 minutes')
+  expect(shown.filter(({ how, to }) => how === 'replaced' && to === 'place')).toEqual([])
+})
