@@ -98,8 +98,6 @@ export interface ScreenedChange {
 export interface TextFile {
   readonly name: string
   readonly text: string
-  /** It's a part of the message, and wasn't attached. */
-  readonly isPasted?: true
 }
 
 /** The asker's time zone. */

@@ -78,12 +78,12 @@ test.each([
   'log 15:00-15:30 share unknown',
   'log phases="15:00-15:30 at ?"',
   'edit phases="14:00-14:30 ?; 14:30-15:00 10%"',
-])('a question mark is no full outage in /slo %s', async (line) => {
+])('an unknown share is no full outage in /slo %s', async (line) => {
   const team = await withCheckout()
   await team.say('/slo log checkout 14:00-14:30 20%')
   const before = await findIncidents(await readerOf(team), {})
 
-  expect((await team.say(`/slo ${line}`)).text).toContain('“?”')
+  expect((await team.say(`/slo ${line}`)).answer.type).toBe('refusal')
   expect(await findIncidents(await readerOf(team), {})).toEqual(before)
 })
 

@@ -38,8 +38,6 @@ export interface Found {
   readonly searches: readonly (readonly DocumentHit[])[]
   /** The documents that the thread has cited, the latest first. */
   readonly cited?: readonly DocumentHit[]
-  /** The searches' hits are only named, and no other documents are listed. */
-  readonly titlesOnly?: boolean
   /** Nobody will follow a runbook's steps, so only a postmortem is worth its whole length. */
   readonly isDraft?: boolean
 }
@@ -183,9 +181,9 @@ export function openArchive(
     return [head, ...fields.map((each) => indented(each.slice(0, 600)))].join('\n')
   }
 
-  function printHits({ searches, cited = [], titlesOnly, isDraft }: Found, room: number): string[] {
+  function printHits({ searches, cited = [], isDraft }: Found, room: number): string[] {
     const hits = interleaveHits(searches)
-    const strong = titlesOnly ? [] : strongestFirst(hits)
+    const strong = strongestFirst(hits)
     const listed = oneForEach([...strong.slice(0, 2), ...cited, ...strong, ...hits]).slice(0, MOST_HITS + cited.length)
     const isQuotable = (hit: DocumentHit): boolean => strong.includes(hit) || cited.includes(hit)
     const heads = listed.map((hit) => (isQuotable(hit) ? headLine : titleLine)(hit.item))
@@ -212,7 +210,6 @@ export function openArchive(
     linesThatFit(documents.slice(0, Math.max(0, room / LEAST_TITLE)).map(titleLine), room)
 
   function print(found: Found, room: number): string[] {
-    if (found.titlesOnly) return printHits(found, room)
     const dated = all.filter(({ date }) => date)
     // The hits get the first keys.
     for (const { item } of oneForEach(interleaveHits(found.searches)).slice(0, MOST_HITS)) titleLine(item)

@@ -84,10 +84,9 @@ function withoutNotes(thread: LoadedThread, view: View | undefined): LoadedThrea
   return { ...thread, messages: thread.messages.filter(({ text, reply }) => !hasNote(text) && !hasNote(reply)) }
 }
 
-function messageLines({ message, purpose }: Subject, { asker, files }: Context): string[] {
+function messageLines({ message, purpose }: Subject, { asker }: Context): string[] {
   const head = purpose === 'answer' ? `THE LAST MESSAGE, from ${mention(asker.person)}` : 'WHAT WAS ASKED FOR'
-  const pasted = files.filter(({ isPasted }) => isPasted).map(({ text }) => text)
-  const words = [message, ...pasted, asker.hasPicture && "(It has a picture that you can't see.)"]
+  const words = [message, asker.hasPicture && "(It has a picture that you can't see.)"]
   return withTitle(`\n${head}`, compact([maskSecrets(indentLaterLines(compact(words).join('\n')))]))
 }
 

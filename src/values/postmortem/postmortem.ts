@@ -37,14 +37,8 @@ export interface Postmortem {
   readonly passages: readonly Passage[]
   /** The first line of `timeline`, if that's a day which only the rest of the document names. */
   readonly borrowedDay?: string
-  /** Somebody has picked that day from the several that it names. */
-  readonly isDayPicked?: boolean
   /** An ISO day soon after the incident, from which a date without a year is read. Undefined if nothing gives its year. */
   readonly latest?: string | undefined
-  /** The id and version of the stored document that has its whole text. */
-  readonly kept?: string | undefined
-  /** That document reads the same, so a button needn't carry the text. It doesn't if the file had more in its front matter. */
-  readonly isAsKept?: boolean
   /** What a review has no place for: a whole section by its heading, a field by its label, and any other text by itself. */
   readonly skipped: readonly string[]
 }

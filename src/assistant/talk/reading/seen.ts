@@ -57,8 +57,8 @@ function statedShare(phase: ToldPhase): Range | undefined {
 }
 
 /** Any times of such a phase only place its length. */
-export const isToldByLength = ({ seconds, began, isDisputed, to }: ToldPhase): boolean =>
-  seconds !== undefined || Boolean((began ?? isDisputed) && to)
+export const isToldByLength = ({ seconds, began, to }: ToldPhase): boolean =>
+  seconds !== undefined || Boolean(began && to)
 
 function seenByLength(phase: ToldPhase): Pick<SeenPhase, 'length' | 'isPartial'> {
   const { from = 0, to, lastSign } = phase

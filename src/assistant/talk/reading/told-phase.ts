@@ -25,8 +25,6 @@ export interface ToldPhase {
   readonly shares?: readonly [low: number, high: number] | undefined
   /** Its share is a language model's estimate, which nobody has stated. */
   readonly isEstimate?: true | undefined
-  /** Members have given two lengths, which end at `lastSign` and at `to`. */
-  readonly isDisputed?: true | undefined
   /** The values that no message states or was written at. `seconds` is also here if its times are guessed and nobody has stated its length. */
   readonly guessed?: readonly ('from' | 'lastSign' | 'to' | 'shortest' | 'seconds' | 'percent')[] | undefined
   /** The guesses that a member has put into words which only the model can read. They're shown and priced, but no verdict goes by them. */
