@@ -84,6 +84,8 @@ export async function verdictFor(
   // The answer may hold a deploy for a reason of its own, and a "yes" as its last words would seem to overrule that.
   const isOpen = answer === 'yes'
   const why = ranked('usual', context.button(isOpen ? 'Deploy gate: open' : 'Why is it closed?', call))
-  const words = isOpen && !(reply instanceof Refusal) ? exclusionsText(reply) : closedText(reply)
+  // If nobody has spoken of deploying, an answer that holds deploys only needs the button.
+  const closed = speaksOfDeploying(message) ? closedText(reply) : ''
+  const words = isOpen && !(reply instanceof Refusal) ? exclusionsText(reply) : closed
   return { lead: [], parts: compact([note(words), why, row]), answer }
 }

@@ -98,6 +98,15 @@ test.each([
   expect((await team.ask('ok to ship?', [{ text: 'Mind the budget.', advice }])).text).toMatch(expected)
 })
 
+test('a closed gate only adds its button if the answer holds deploys and nobody has asked about one', async () => {
+  const team = await openTeamWithModel()
+  await team.say('/slo log checkout 14:00-16:00')
+  const got = await team.ask('where are we?', [{ text: 'The rollback is done.', advice: 'hold' }])
+
+  expect(got.text).not.toContain('gate is closed')
+  expect((await team.press(got, 'Why is it closed?')).text).toContain('No, hold releases.')
+})
+
 test('an open gate adds no word to an answer that holds a deploy', async () => {
   const team = await openTeamWithModel()
   const got = await team.ask('ok to ship from main?', [{ text: 'Not before the revert.', advice: 'hold' }])

@@ -15,14 +15,14 @@ describe.skipIf(!hasPrometheus)('with a real Prometheus', () => {
   })
   afterAll(() => server?.stop())
 
-  async function connected(metrics: string) {
+  async function connected(metrics: string, job = 'burnt') {
     const team = await openTeamWithModel({
       PROMETHEUS_URL: server.url,
       PROMETHEUS_WORKSPACES: 'acme',
       NINES_MODEL_METRICS: metrics,
     })
     await team.say('/slo set checkout 99 3d')
-    await team.say('/slo connect name:checkout errors:errors_total{job="burnt"} total:requests_total{job="burnt"}')
+    await team.say(`/slo connect name:checkout errors:errors_total{job="${job}"} total:requests_total{job="${job}"}`)
     return team
   }
 
@@ -31,6 +31,18 @@ describe.skipIf(!hasPrometheus)('with a real Prometheus', () => {
 
     expect(got.sent).toMatch(/a burn from Thu 2027-05-06 09:00 to 09:30, 20% failing: 14% of the budget/)
     expect(got.sent).not.toContain('burnt')
+  })
+
+  test('it learns how the last minutes went, or during a burn how many more requests may fail', async () => {
+    const over = await (await connected('0')).ask('are we clean?', [{ text: 'Yes.' }])
+    const team = await connected('0', 'high')
+    const { badEvents } = (await team.say('/slo checkout')).answer
+    const running = await team.ask('how long do we have?', [{ text: 'A while.' }])
+    const left = Number(/What's left is ([\d,]+) more failed requests/.exec(running.sent)?.[1]?.replaceAll(',', ''))
+
+    expect(over.sent).toMatch(/In the latest \d minutes: none of [\d,]+ requests failed/)
+    // 1% of three days at 1,000 requests a minute may fail.
+    expect((left + badEvents) / 43_200).toBeCloseTo(1, 2)
   })
 
   test("a query stays within the SLO's service, and after its labels every change waits", async () => {

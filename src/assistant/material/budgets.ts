@@ -3,16 +3,19 @@
 import type { Context } from '../../core/context.ts'
 import { plainText } from '../../core/replies/plain-text.ts'
 import { compact } from '../../core/reply.ts'
-import { achievedText, percentText, plural } from '../../format/numbers.ts'
+import { achievedText, countText, percentText, plural } from '../../format/numbers.ts'
 import { listText } from '../../format/text.ts'
-import { mul, ratio, sign } from '../../math/rational.ts'
+import { div, mul, ratio, sign, toNumber } from '../../math/rational.ts'
+import { STEP_MS } from '../../prometheus/indicator.ts'
+import { lengthText } from '../../record/describe.ts'
 import type { Reader } from '../../record/reader.ts'
 import { lacksShare, mayBeEarlier, seenLength } from '../../record/seen.ts'
-import { type Budget, uptimeOf } from '../../slos/budget.ts'
+import { type Budget, leftAfter, uptimeOf } from '../../slos/budget.ts'
 import { balanceSpans, isSettled, objectiveText, pendingText } from '../../slos/budget-text.ts'
 import { exclusionCaveat } from '../../slos/exclusions.ts'
-import { troubleText } from '../../slos/measured/text.ts'
-import { notableBurns } from '../../slos/measured/trouble.ts'
+import { countsRequests } from '../../slos/measured/measure.ts'
+import { countsText, troubleText } from '../../slos/measured/text.ts'
+import { notableBurns, runningBurnOf } from '../../slos/measured/trouble.ts'
 import { savedAt, targetAsRatio } from '../../slos/objective.ts'
 import { outlookText } from '../../slos/outlook.ts'
 import { decide, loadStandings, type Verdict } from '../../slos/verdict.ts'
@@ -47,7 +50,7 @@ function balanceText(budget: Budget, { clock }: Reader): string {
   const { slo, period, spent } = budget
   const isYoung = savedAt(slo) > period.from
   const begins =
-    isYoung && `That assumes no outage before ${dayStamp(savedAt(slo), clock.zone)}, when its record begins.`
+    isYoung && `That assumes no other outage before ${dayStamp(savedAt(slo), clock.zone)}, when the SLO was saved.`
   if (!isSettled(budget)) return compact([rangeText(budget), begins]).join(' ')
   if (sign(spent.least) === 0) return compact(['Nothing is spent.', begins]).join(' ')
   const uptime = achievedText(uptimeOf(budget, spent.least), targetAsRatio(budget.target))
@@ -101,6 +104,20 @@ function burnLines(budget: Budget, { clock: { zone } }: Reader): string[] {
   return compact([older > 0 && `- ${plural(older, 'earlier burn')}, not listed here`, ...lines])
 }
 
+/** Answers "are we clean now?" once a burn is over, and gives what a running one's forecast rests on. */
+function latestLine(budget: Budget): string {
+  const { measured, now, spent } = budget
+  const last = measured?.steps.at(-1)
+  if (!measured || !last || now - last.to > STEP_MS || last.total === 0) return ''
+  if (!runningBurnOf(budget)) {
+    const counts = { bad: Math.round(last.bad), total: Math.round(last.total) }
+    return `In the latest ${lengthText(last.to - last.from)}: ${countsText(measured, counts)}.`
+  }
+  const left = leftAfter(budget, spent.seen)
+  if (!countsRequests(measured) || !isSettled(budget) || sign(left) <= 0) return ''
+  return `What's left is ${countText(Math.floor(toNumber(div(left, measured.secondsEach))))} more failed requests.`
+}
+
 function budgetRow({ budget }: Verdict, reader: Reader): string {
   if (budget.slo.indicator) return measuredText(budget, reader)
   const allows = `${budget.slo.name}: ${objectiveText(budget)} allows ${amountOf(budget, budget.allowed)}.`
@@ -133,7 +150,7 @@ export async function budgetRows(
   const verdicts = (slos.length > 0 ? await loadStandings(reader, slos, allowsOverrides) : []).map(decide)
   verdicts.sort((a, b) => WORST_FIRST.indexOf(a.answer) - WORST_FIRST.indexOf(b.answer))
   const details = (each: Verdict): string[] =>
-    isDraft ? [] : [...burnLines(each.budget, reader), deployLine(each, reader)]
+    isDraft ? [] : compact([...burnLines(each.budget, reader), latestLine(each.budget), deployLine(each, reader)])
   const rows = verdicts.map((each) => [budgetRow(each, reader), ...details(each)].join('\n  '))
   return compact([policyLine(verdicts, reader), ...rows, !isDraft && more])
 }
