@@ -7,15 +7,15 @@ import { achievedText, countText, percentText, plural } from '../../format/numbe
 import { listText } from '../../format/text.ts'
 import { div, mul, ratio, sign, toNumber } from '../../math/rational.ts'
 import { STEP_MS } from '../../prometheus/indicator.ts'
-import { lengthText } from '../../record/describe.ts'
+import { sumOf } from '../../prometheus/steps.ts'
 import type { Reader } from '../../record/reader.ts'
 import { lacksShare, mayBeEarlier, seenLength } from '../../record/seen.ts'
 import { type Budget, leftAfter, uptimeOf } from '../../slos/budget.ts'
 import { balanceSpans, isSettled, objectiveText, pendingText } from '../../slos/budget-text.ts'
 import { exclusionCaveat } from '../../slos/exclusions.ts'
 import { countsRequests } from '../../slos/measured/measure.ts'
-import { countsText, troubleText } from '../../slos/measured/text.ts'
-import { notableBurns, runningBurnOf } from '../../slos/measured/trouble.ts'
+import { troubleText } from '../../slos/measured/text.ts'
+import { notableBurns, runningBurnOf, troubleOf } from '../../slos/measured/trouble.ts'
 import { savedAt, targetAsRatio } from '../../slos/objective.ts'
 import { outlookText } from '../../slos/outlook.ts'
 import { decide, loadStandings, type Verdict } from '../../slos/verdict.ts'
@@ -104,18 +104,29 @@ function burnLines(budget: Budget, { clock: { zone } }: Reader): string[] {
   return compact([older > 0 && `- ${plural(older, 'earlier burn')}, not listed here`, ...lines])
 }
 
-/** Answers "are we clean now?" once a burn is over, and gives what a running one's forecast rests on. */
-function latestLine(budget: Budget): string {
-  const { measured, now, spent } = budget
-  const last = measured?.steps.at(-1)
-  if (!measured || !last || now - last.to > STEP_MS || last.total === 0) return ''
-  if (!runningBurnOf(budget)) {
-    const counts = { bad: Math.round(last.bad), total: Math.round(last.total) }
-    return `In the latest ${lengthText(last.to - last.from)}: ${countsText(measured, counts)}.`
-  }
+const LATELY_MS = 3 * STEP_MS
+
+/** Answers "are we clean now?". It has no count, since the last step lacks what hasn't been scraped yet. */
+function latelyLine({ measured, now }: Budget, { clock }: Reader): string {
+  const since = Math.max(now - LATELY_MS, measured?.burns.at(-1)?.to ?? 0)
+  const steps = measured?.steps.filter(({ from }) => from >= since) ?? []
+  const { bad, total } = sumOf(steps)
+  const [first] = steps
+  if (!first || total === 0) return ''
+  return `From ${stamp(first.from, clock.zone)} on: ${percentText(bad / total)} failing.`
+}
+
+/** What a running burn's forecast rests on. */
+function headroomLine(budget: Budget): string {
+  const { measured, spent } = budget
   const left = leftAfter(budget, spent.seen)
-  if (!countsRequests(measured) || !isSettled(budget) || sign(left) <= 0) return ''
+  if (!measured || !countsRequests(measured) || !isSettled(budget) || sign(left) <= 0) return ''
   return `What's left is ${countText(Math.floor(toNumber(div(left, measured.secondsEach))))} more failed requests.`
+}
+
+function rightNowLine(budget: Budget, reader: Reader): string {
+  if (runningBurnOf(budget)) return headroomLine(budget)
+  return troubleOf(budget) ? '' : latelyLine(budget, reader)
 }
 
 function budgetRow({ budget }: Verdict, reader: Reader): string {
@@ -150,7 +161,9 @@ export async function budgetRows(
   const verdicts = (slos.length > 0 ? await loadStandings(reader, slos, allowsOverrides) : []).map(decide)
   verdicts.sort((a, b) => WORST_FIRST.indexOf(a.answer) - WORST_FIRST.indexOf(b.answer))
   const details = (each: Verdict): string[] =>
-    isDraft ? [] : compact([...burnLines(each.budget, reader), latestLine(each.budget), deployLine(each, reader)])
+    isDraft
+      ? []
+      : compact([...burnLines(each.budget, reader), rightNowLine(each.budget, reader), deployLine(each, reader)])
   const rows = verdicts.map((each) => [budgetRow(each, reader), ...details(each)].join('\n  '))
   return compact([policyLine(verdicts, reader), ...rows, !isDraft && more])
 }

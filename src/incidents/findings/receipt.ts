@@ -67,7 +67,8 @@ async function outageReply(change: Change, turn: Turn, isBrief: boolean): Promis
   const noted =
     isNew && only.toldAt === turn.now && note(`I've noted this outage as ${incidentName(only, turn)}, unconfirmed.`)
   const lines = editsOf('line', change).filter(({ after }) => after && !FIELDS.includes(after.kind))
-  const saved = lines.length > 0 && note(`I've kept ${plural(lines.length, 'line')} with it.`)
+  const saved =
+    lines.length > 0 && note(`I've added ${plural(lines.length, 'line')} to the review of ${incidentName(only, turn)}.`)
   // Nothing else in the reply says what Log would log.
   const figures = cut(`Log ${figuresText(only, turn.clock)}`, LONGEST_LABEL)
   const labelled = row.buttons.map((button) => (button.label === 'Log it' ? { ...button, label: figures } : button))
