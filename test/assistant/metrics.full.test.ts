@@ -40,7 +40,7 @@ describe.skipIf(!hasPrometheus)('with a real Prometheus', () => {
     const running = await team.ask('how long do we have?', [{ text: 'A while.' }])
     const left = Number(/What's left is ([\d,]+) more failed requests/.exec(running.sent)?.[1]?.replaceAll(',', ''))
 
-    expect(over.sent).toMatch(/From Thu 2027-05-06 16:\d\d on: 0% failing/)
+    expect(over.sent).toMatch(/In the last 1\d minutes: 0% failing/)
     // 1% of three days at 1,000 requests a minute may fail.
     expect((left + badEvents) / 43_200).toBeCloseTo(1, 2)
   })

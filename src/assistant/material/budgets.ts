@@ -8,6 +8,7 @@ import { listText } from '../../format/text.ts'
 import { div, mul, ratio, sign, toNumber } from '../../math/rational.ts'
 import { STEP_MS } from '../../prometheus/indicator.ts'
 import { sumOf } from '../../prometheus/steps.ts'
+import { lengthText } from '../../record/describe.ts'
 import type { Reader } from '../../record/reader.ts'
 import { lacksShare, mayBeEarlier, seenLength } from '../../record/seen.ts'
 import { type Budget, leftAfter, uptimeOf } from '../../slos/budget.ts'
@@ -107,13 +108,13 @@ function burnLines(budget: Budget, { clock: { zone } }: Reader): string[] {
 const LATELY_MS = 3 * STEP_MS
 
 /** Answers "are we clean now?". It has no count, since the last step lacks what hasn't been scraped yet. */
-function latelyLine({ measured, now }: Budget, { clock }: Reader): string {
+function latelyLine({ measured, now }: Budget): string {
   const since = Math.max(now - LATELY_MS, measured?.burns.at(-1)?.to ?? 0)
   const steps = measured?.steps.filter(({ from }) => from >= since) ?? []
   const { bad, total } = sumOf(steps)
   const [first] = steps
   if (!first || total === 0) return ''
-  return `From ${stamp(first.from, clock.zone)} on: ${percentText(bad / total)} failing.`
+  return `In the last ${lengthText(now - first.from)}: ${percentText(bad / total)} failing.`
 }
 
 /** What a running burn's forecast rests on. */
@@ -124,9 +125,9 @@ function headroomLine(budget: Budget): string {
   return `What's left is ${countText(Math.floor(toNumber(div(left, measured.secondsEach))))} more failed requests.`
 }
 
-function rightNowLine(budget: Budget, reader: Reader): string {
+function rightNowLine(budget: Budget): string {
   if (runningBurnOf(budget)) return headroomLine(budget)
-  return troubleOf(budget) ? '' : latelyLine(budget, reader)
+  return troubleOf(budget) ? '' : latelyLine(budget)
 }
 
 function budgetRow({ budget }: Verdict, reader: Reader): string {
@@ -161,9 +162,7 @@ export async function budgetRows(
   const verdicts = (slos.length > 0 ? await loadStandings(reader, slos, allowsOverrides) : []).map(decide)
   verdicts.sort((a, b) => WORST_FIRST.indexOf(a.answer) - WORST_FIRST.indexOf(b.answer))
   const details = (each: Verdict): string[] =>
-    isDraft
-      ? []
-      : compact([...burnLines(each.budget, reader), rightNowLine(each.budget, reader), deployLine(each, reader)])
+    isDraft ? [] : compact([...burnLines(each.budget, reader), rightNowLine(each.budget), deployLine(each, reader)])
   const rows = verdicts.map((each) => [budgetRow(each, reader), ...details(each)].join('\n  '))
   return compact([policyLine(verdicts, reader), ...rows, !isDraft && more])
 }
