@@ -67,8 +67,10 @@ async function serve({ env }: Database) {
     const fields = { command, text, response_url, channel_id: channel, user_id: people.ada }
     const acknowledged = await byHttp(() => program.port).command(payload('slash-command', fields))
     if (acknowledged.text) return JSON.stringify(acknowledged)
-    await expect.poll(() => slack.sent.length, { timeout: 10_000 }).toBeGreaterThan(before)
-    return JSON.stringify(slack.sent.slice(before))
+    // The bot's lookups of the channel come before its reply.
+    const replies = () => slack.sent.slice(before).filter(({ via }) => via !== 'api')
+    await expect.poll(() => replies().length, { timeout: 10_000 }).toBeGreaterThan(0)
+    return JSON.stringify(replies())
   }
 
   return {
