@@ -93,6 +93,23 @@ describe.skipIf(!hasPrometheus)('with a real Prometheus', () => {
     expect((await later.say('/slo breakdown 1')).text).toContain('no data for that time')
   })
 
+  test("series with far more errors than the SLO has counted aren't broken down", async () => {
+    const parts = remembering({ prometheus: config })
+    await parts.store()
+    const real = limitedTo({})
+    const breakdown: typeof real.breakdown = async (...asked) => {
+      const found = await real.breakdown(...asked)
+      return { ...found, bad: 2 * found.bad }
+    }
+    const bot = await openBot({ ...parts, prometheus: () => ({ ...real, breakdown }) })
+    const { say } = openChannel(bot, { now: NOW, place: 'doubled' })
+    for (const line of [...connectingTo('pod'), LOG]) await say(line)
+
+    const { answer, text } = await say('/slo breakdown 1')
+
+    expect([answer.type, text]).toEqual(['refusal', expect.stringContaining("don't add up to the SLO's errors")])
+  })
+
   test('only an even outage is called even', async () => {
     const [even, twice] = [await team('even'), await team('twice')]
 
