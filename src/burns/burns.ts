@@ -7,7 +7,7 @@ import { Refusal } from '../core/refusal.ts'
 import { type Block, type Button, bold, compact, list, type Reply, smallText, spans, text } from '../core/reply.ts'
 import { subcommand } from '../core/subcommand.ts'
 import { numberText, percentText, plural } from '../format/numbers.ts'
-import { capitalized, cut, listText } from '../format/text.ts'
+import { capitalized, cut, listText, possessive } from '../format/text.ts'
 import { NoData } from '../prometheus/client.ts'
 import { CONNECT_EXAMPLE } from '../prometheus/promql.ts'
 import { incidentLine, lengthText } from '../record/describe.ts'
@@ -86,7 +86,7 @@ function basisText({ window, burns }: Burns, { clock, now }: Turn): string {
   if (burns.length === 0 || !(isEarlier || hasIncident || coveredText(window))) return ''
   const which = isEarlier ? `budget up to ${dateText(window.period.to - 1, clock.zone)}` : 'current budget'
   const ahead = window.period.to > now ? ' and the rest of its period' : ''
-  return `Shares are of ${window.slo.name}'s ${which}${coveredText(window)}${ahead}.`
+  return `Shares are of ${possessive(window.slo.name)} ${which}${coveredText(window)}${ahead}.`
 }
 
 function troubleSentence({ during }: Burns, { clock }: Turn): string {

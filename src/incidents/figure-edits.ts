@@ -5,6 +5,7 @@ import { isGuest } from '../core/access/viewer.ts'
 import { type Choice, sloCall } from '../core/call.ts'
 import { Refusal } from '../core/refusal.ts'
 import { countText } from '../format/numbers.ts'
+import { possessive } from '../format/text.ts'
 import { askFirst, type Change, type Draft, newId, saveChange } from '../record/change.ts'
 import { figuresText, incidentName, lengthText } from '../record/describe.ts'
 import { isNoCheaper } from '../record/permissions.ts'
@@ -26,7 +27,7 @@ export function checkFailed(failed: number | null | undefined, slo: SloRow | und
   if (typeof failed !== 'number' || !slo || slo.indicator) return
   const example = TRAFFIC_EXAMPLE.replace(/name=\S+ target=\S+/, `name="${slo.name}"`)
   if (!slo.traffic) {
-    const question = `To count ${countText(failed)} failed events against ${slo.name}'s budget, I need its usual traffic. Tell me that first, and then send this again.`
+    const question = `To count ${countText(failed)} failed events against ${possessive(slo.name)} budget, I need its usual traffic. Tell me that first, and then send this again.`
     const call = sloCall('set', { name: slo.name })
     throw new Refusal('missing', question, example, [], 'traffic').offering([], { call })
   }

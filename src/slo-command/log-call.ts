@@ -33,7 +33,8 @@ export function logCall(
     name,
     when: problem || !first || isLengthOnly ? report.when : second ? printOutages(outages) : printWhen(first),
     ...(!second && { share: printImpact(values), planned: yesOrNo(values.planned) }),
-    note,
+    // A bare number is in both, until somebody says what its unit is.
+    note: note === report.when ? undefined : note,
   })
   if (problem) throw problem.offering([], { call })
   const isDayOpen = outages.some(({ day }) => day) && outages.some(({ day }) => !day)

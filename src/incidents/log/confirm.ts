@@ -86,7 +86,7 @@ export const confirm = subcommand({
   hidden: 'askable',
   changes: true,
   options: { incident: optional(incidentNumber, '"last", its number or its day'), share: LOG_OPTIONS.share },
-  plumbing: { sharing: optional(yesOrNo, "Whether its SLO's channel gets the review's lines") },
+  plumbing: { name: LOG_OPTIONS.name, sharing: optional(yesOrNo, "Whether its SLO's channel gets the review's lines") },
   example: '/slo confirm 3',
   async run(args, context, raw): Promise<Reply> {
     const turn = await openReader(context)

@@ -2,6 +2,7 @@
 
 import { hasOtherCompany, isGuest } from '../../core/access/viewer.ts'
 import { isInternalAndPublic } from '../../core/platform/watching.ts'
+import { possessive } from '../../format/text.ts'
 import { type Reader, sloOf } from '../../record/reader.ts'
 import { mayLog } from '../../slos/choose.ts'
 import type { Incident } from '../../store/record.ts'
@@ -24,7 +25,10 @@ export async function sharingWith(slo: SloRow, reader: Reader): Promise<Sharing 
   if (!isInternalAndPublic(here) || here?.isStale || !there || there.isShared || there.isStale) return undefined
   if ((await isGuest(asker)) || (await hasOtherCompany(asker, slo.place))) return undefined
   // A private channel's name is only for its members.
-  return { place: slo.place, name: there.isPrivate || !there.name ? `${slo.name}'s channel` : `#${there.name}` }
+  return {
+    place: slo.place,
+    name: there.isPrivate || !there.name ? `${possessive(slo.name)} channel` : `#${there.name}`,
+  }
 }
 
 /** The same for an outage, in the channel where it was told. */

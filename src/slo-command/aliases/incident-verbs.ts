@@ -15,9 +15,10 @@ import {
   WORD,
   wordOf,
 } from '../../core/alias.ts'
-import { sloCall } from '../../core/call.ts'
+import { type Call, sloCall } from '../../core/call.ts'
 import { quoted } from '../../core/refusal.ts'
 import { usageCall } from '../../core/typed/aliases.ts'
+import { outageNumberIn } from '../../values/pointer.ts'
 import { kindOfLabel } from '../../values/review/kinds.ts'
 import { prioritiesIn, severitiesIn } from '../../values/severity.ts'
 import { valuesIn } from '../../values/values.ts'
@@ -38,9 +39,22 @@ const mayStart = (name: string, rest = ''): Guess => ({
   question: `Should I start an incident${name && ` on ${name}`}${rest && ` (${quoted(rest)})`}? It counts against the budget until you end it.`,
 })
 
+const logKnown = (name: string, incident: string, share: string): Call => sloCall('confirm', { name, incident, share })
+
+/** 1.14's "U3" can only be refused, so it needs no question. */
+function mayEnd(incident: string): Call | Guess {
+  const call = sloCall('edit', { incident, end: 'now' })
+  return outageNumberIn(incident)
+    ? call
+    : { confirm: call, question: `Should I end #${incident.replace('#', '')} now?` }
+}
+
 const INCIDENT = ['incident', 'incidents', 'outage']
 const OR_INCIDENT = [...INCIDENT, '']
 const WHICH = slot((text, known) => text === 'last' || NUMBER.fits(text, known))
+/** Without its sign, a number after /slo log is a length. */
+const SIGNED_NUMBER = unlessSlo(slot((text, known) => NUMBER.fits(text, known) && !/^\d/.test(text)))
+const SHARE = slot((text) => /^[\d.]+%$/.test(text))
 const FIELD = wordOf(['severity', 'lead', 'title'])
 const LABEL = slot((text) => kindOfLabel(text) !== undefined)
 /** The channel's only SLO is meant by default. Any other word could be the name of another. */
@@ -77,11 +91,11 @@ export const INCIDENTS: readonly Alias[] = [
     ...mayStart(name, rest),
     choices: { 'List the open ones': '/slo incidents open' },
   })),
+  alias([OR_INCIDENT, 'log', maybe(SLO), SIGNED_NUMBER, maybe(SHARE)], logKnown),
+  alias(['log', maybe(SLO), ['incident', 'outage'], unlessSlo(NUMBER), maybe(SHARE)], logKnown),
   alias([INCIDENT, ['add', 'log'], REST], (rest) => `/slo log ${rest}`),
   alias([['add', 'log'], ['incident', 'outage'], TEXT], (rest) => `/slo log ${rest}`),
-  alias([['incident', ''], ENDED_WORDS, OR_INCIDENT, unlessSlo(NUMBER)], (incident) => ({
-    confirm: sloCall('edit', { incident, end: 'now' }),
-  })),
+  alias([['incident', ''], ENDED_WORDS, OR_INCIDENT, unlessSlo(NUMBER)], mayEnd),
   alias(['incident', [...DONE, 'stop'], REST], (rest) => `/slo end ${rest}`),
   alias([ENDED_WORDS, OR_INCIDENT, REST], (rest) => `/slo end ${rest}`),
   alias([['stop', 'done'], OR_INCIDENT, maybe(SLO)], (name) => ({ confirm: `/slo end ${name}` })),

@@ -6,6 +6,7 @@ import { Refusal } from '../../core/refusal.ts'
 import { delegateTo } from '../../core/replies/delegate.ts'
 import type { Field, Reply } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
+import { possessive } from '../../format/text.ts'
 import { openReader } from '../../record/reader.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
 import { dayAt, weekAt } from '../../values/hours/schedule.ts'
@@ -67,7 +68,7 @@ export const hours = subcommand({
     )
     const about = askedText(given)
       ? `I've filled in ${askedText(given)} for ${slo.name}. Nothing changes until you save the form.`
-      : `${slo.name}'s budget goes by its service hours, less maintenance and holidays.`
+      : `${possessive(slo.name)} budget goes by its service hours, less maintenance and holidays.`
     const save = sloCall('save-hours', { name: slo.name, revision: `${slo.revision}` })
     return {
       blocks: [context.form('Set the hours', about, fields, save, sloCall('hours', { ...raw, name: slo.name }))],

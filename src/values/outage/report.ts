@@ -92,11 +92,13 @@ function problemOf(
   const isAlone = placed.length === 1 && all.every(({ role }) => isTyped || role === 'time' || role === 'day')
   if (unplaced) return badWhen(unplaced.message, isAlone ? unplaced.likely : [])
   const bare = all.find(({ role, value }) => role === 'doubt' && value.kind === 'number' && value.value > 0)?.value
-  if (bare && placed.length === 0)
+  if (bare && placed.length === 0) {
+    const units = bare.value === 1 ? ['minute', 'second'] : ['minutes', 'seconds']
     return badWhen(
-      `Is that ${bare.text} minutes?`,
-      ['minutes', 'seconds'].map((unit) => `${when} ${unit}`),
+      `Is that ${bare.text} ${units[0]}?`,
+      units.map((unit) => `${when} ${unit}`),
     )
+  }
   const shares = all.filter(({ role }) => role === 'hit' || role === 'spared').map(shareOf)
   if (!shares.every(({ percent }) => percent > 0 && percent <= 100)) return badShare()
   for (const { role, value, before } of all) {
