@@ -324,8 +324,12 @@ export function correctedPhases(
   return next === phases ? phases : inSequence(next)
 }
 
-/** The phases at what people saw, as logging needs them. Throws a Refusal that asks for whatever nobody has stated. */
-export function exactPhases(phases: readonly Phase[], now: Ms): Phase[] {
+/**
+ * The phases at what people saw, as logging needs them. Throws a Refusal that asks for whatever nobody has stated.
+ * @param number their incident's, so that the line to try doesn't change the latest one instead
+ */
+export function exactPhases(phases: readonly Phase[], now: Ms, number?: number): Phase[] {
+  const which = number === undefined ? '' : ` #${number}`
   const spells = sizeOf({ phases }, 'seen', now)
   return phases.map((phase, at) => {
     const { low, high, isStated } = phase.share
@@ -333,7 +337,7 @@ export function exactPhases(phases: readonly Phase[], now: Ms): Phase[] {
       throw new Refusal(
         'missing',
         'What share of users or requests did it hit? For example 30%.',
-        '/slo log share=30%',
+        `/slo log${which} share=30%`,
         ['100%'],
         'share',
       )
@@ -343,6 +347,6 @@ export function exactPhases(phases: readonly Phase[], now: Ms): Phase[] {
     const isSeen =
       phase.kind === 'timed' && phase.start.isStated && (phase.isRunning || (phase.end.isStated && to > from))
     if (isSeen) return timedPhase(from, phase.isRunning ? null : to, share, now)
-    throw new Refusal('missing', 'When did it start and end? I need both to log it.', '/slo edit 14:02-14:49')
+    throw new Refusal('missing', 'When did it start and end? I need both to log it.', `/slo edit${which} 14:02-14:49`)
   })
 }

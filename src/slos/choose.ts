@@ -52,9 +52,10 @@ export function chooseSlo(name: string | undefined, slos: readonly SloRow[], off
     const question = `Several channels have an SLO called ${quoted(name ?? '')}. Here I call them ${listText(rivals)}. Which one do you mean?`
     throw new Refusal('which-slo', question, '/slo', rivals, 'name')
   }
-  const asked =
-    name === undefined ? 'Which SLO do you mean?' : `There's no SLO called ${quoted(name)} here. Which one do you mean?`
-  throw new Refusal('which-slo', asked, SET_EXAMPLE, namesNear(name, offered), 'name')
+  const near = namesNear(name, offered)
+  if (name === undefined) throw new Refusal('which-slo', 'Which SLO do you mean?', '/slo', near, 'name')
+  const question = `There's no SLO called ${quoted(name)} here. Which one do you mean?`
+  throw new Refusal('which-slo', question, SET_EXAMPLE, near, 'name')
 }
 
 /** The SLO names to offer as buttons. Those that begin like the typed name come first. */

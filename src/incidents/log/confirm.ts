@@ -59,7 +59,7 @@ async function loggedFigures(incident: Incident, args: LogArgs, turn: Turn): Pro
   })
   const isPlanned = args.planned === undefined ? incident.counts === 'planned' : args.planned === 'yes'
   return {
-    phases: inSequence(exactPhases(phases, turn.now)),
+    phases: inSequence(exactPhases(phases, turn.now, incident.number)),
     counts: isPlanned ? 'planned' : 'yes',
     failed: args.failed ? Number(args.failed) : incident.failed,
   }

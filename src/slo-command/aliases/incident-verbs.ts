@@ -39,7 +39,8 @@ const mayStart = (name: string, rest = ''): Guess => ({
   question: `Should I start an incident${name && ` on ${name}`}${rest && ` (${quoted(rest)})`}? It counts against the budget until you end it.`,
 })
 
-const logKnown = (name: string, incident: string, share: string): Call => sloCall('confirm', { name, incident, share })
+const logKnown = (name: string, incident: string, share: string): Call =>
+  sloCall('confirm', { name, incident, share: share.replace('share=', '') })
 
 /** 1.14's "U3" can only be refused, so it needs no question. */
 function mayEnd(incident: string): Call | Guess {
@@ -54,7 +55,7 @@ const OR_INCIDENT = [...INCIDENT, '']
 const WHICH = slot((text, known) => text === 'last' || NUMBER.fits(text, known))
 /** Without its sign, a number after /slo log is a length. */
 const SIGNED_NUMBER = unlessSlo(slot((text, known) => NUMBER.fits(text, known) && !/^\d/.test(text)))
-const SHARE = slot((text) => /^[\d.]+%$/.test(text))
+const SHARE = slot((text) => /^(?:share=)?[\d.]+%$/.test(text))
 const FIELD = wordOf(['severity', 'lead', 'title'])
 const LABEL = slot((text) => kindOfLabel(text) !== undefined)
 /** The channel's only SLO is meant by default. Any other word could be the name of another. */

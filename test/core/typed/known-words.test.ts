@@ -10,7 +10,7 @@ const OCTOBER = '^/slo log api 2026-10-03 10:00-10:20 note=cold cache'
 test.each([
   ['/slo edit 1 P1', /Severity.*P1/, /Note/],
   ['/slo edit 1 to P2', /Severity.*P2/, /Note/],
-  ['/slo close #1', /Should I change #1 with the end/, /can't/],
+  ['/slo close #1', /Should I end #1 now/, /can't/],
   ['/slo impact this month', /can't tell/, /Added/],
   ['/slo actions done', /only list open/, /for done/],
   ['/slo edit last critical', /Severity.*critical/, /Note/],
