@@ -30,6 +30,7 @@ test.each([
   "what's checkout's uptime after it crashed from 9am to 11am?",
   'checkout never came back up, it is still down',
   'checkout seems flaky',
+  '/slo log checkout today 14:00-14:10 || new conversation || checkout was flaky this morning',
 ])('checkout may not deploy after: %s', async (lines) => {
   const { team, last } = await after(lines)
 

@@ -226,7 +226,7 @@ export async function readStatements(text: string, context: Context): Promise<St
     return { findings: [], rest: '', write: questionCandidate(new Refusal('bad-date', WHICH_DATE, DATED_EXAMPLE)) }
   const found = write || scene.stated === '' ? [] : await figuresIn(scene)
   if (found.length > 0) return withFigures(found, scene)
-  const findings = await findTrouble(scene)
+  const findings = await findTrouble(scene, !scene.review && scene.stated !== '' && findOutages(scene).length > 0)
   if (findings.length > 0 && isBareReport(scene)) return { findings, rest: '' }
   const unsure = !write && findings.length === 0 && reportQuestion(scene)
   if (unsure) return { findings, write: questionCandidate(unsure), rest: '' }

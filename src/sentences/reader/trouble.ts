@@ -127,11 +127,11 @@ async function isTakenForGranted({ asked, named, turn }: Scene): Promise<boolean
 const isFeltAtTime = (stated: string): boolean =>
   cuesOf(stated).start >= START.symptom && valuesIn(stated).some(({ kind }) => kind === 'time' || kind === 'range')
 
-async function isNews(scene: Scene): Promise<boolean> {
+async function isNews(scene: Scene, isReport: boolean): Promise<boolean> {
   const { stated, review, turn } = scene
   const isTrouble = (tellsOfTrouble(stated) && !onlyDenies(stated)) || isUnknownState(scene)
   const isTold = isTrouble && (isAboutUs(scene) || (!review && isFeltAtTime(stated)))
-  if (!(isTold || isBareReport(scene))) return !review && (await isTakenForGranted(scene))
+  if (!(isTold || isReport || isBareReport(scene))) return !review && (await isTakenForGranted(scene))
   const isGoodNews = isPresent(stated) && cuesOf(stated).end >= END.works
   return !isOfAnotherDay(stated, turn.clock) && !isGoodNews && !(await isKnown(scene))
 }
@@ -145,8 +145,9 @@ function slosMeant({ stated, named, incidents, turn }: Scene): (string | null)[]
   return [meant.length === 1 ? (meant[0]?.id ?? null) : null]
 }
 
-export async function findTrouble(scene: Scene): Promise<Trouble[]> {
+/** @param isReport it would have been a new outage if its day had none yet, so it may be another one whatever its words are */
+export async function findTrouble(scene: Scene, isReport = false): Promise<Trouble[]> {
   if (scene.turn.slos.length === 0) return []
-  const slos = (await isNews(scene)) ? slosMeant(scene) : alsoHit(scene).map(({ id }) => id)
+  const slos = (await isNews(scene, isReport)) ? slosMeant(scene) : alsoHit(scene).map(({ id }) => id)
   return slos.map((slo) => ({ kind: 'trouble', slo }))
 }
