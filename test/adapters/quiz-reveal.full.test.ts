@@ -101,7 +101,9 @@ describe.each([
     expect(team.isBelow(reveal, question)).toBe(true)
     expect(reveal.to).toBe('place')
     expect(reveal.text).toMatch(/^The answer to \w+day's question is [A-D]: .+\n.+\n+.*A: 1 · B: 2 · C: 0 · D: 0\.$/)
-    expect(reveal.text).not.toMatch(new RegExp([...team.players, '\\bada\\b', team.colleague.name].join('\\b|'), 'i'))
+    // Whole words only, since the day's question may have "every" in it.
+    const names = [...team.players, 'ada', team.colleague.name]
+    expect(reveal.text).not.toMatch(new RegExp(`\\b(?:${names.join('|')})\\b`, 'i'))
 
     const [{ label = '' } = {}] = reveal.buttons
     const [card] = await team.pressInChannel(reveal, label)
