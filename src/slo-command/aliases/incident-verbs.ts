@@ -55,7 +55,7 @@ const OR_INCIDENT = [...INCIDENT, '']
 const WHICH = slot((text, known) => text === 'last' || NUMBER.fits(text, known))
 /** Without its sign, a number after /slo log is a length. */
 const SIGNED_NUMBER = unlessSlo(slot((text, known) => NUMBER.fits(text, known) && !/^\d/.test(text)))
-const SHARE = slot((text) => /^(?:share=)?[\d.]+%$/.test(text))
+const SHARE = slot((text) => text.endsWith('%') && !text.includes(' '))
 const FIELD = wordOf(['severity', 'lead', 'title'])
 const LABEL = slot((text) => kindOfLabel(text) !== undefined)
 /** The channel's only SLO is meant by default. Any other word could be the name of another. */
