@@ -2,8 +2,6 @@
 
 import { defineConfig } from 'vitest/config'
 import { BaseSequencer, type Reporter, type TestSpecification } from 'vitest/node'
-// The global setup runs in this process, and Node 24 has no Temporal.
-import './src/runtime/temporal.ts'
 
 const named = (endings: string): string[] => [`test/**/*.{${endings}}.test.ts`]
 const ALL = ['test/**/*.test.ts']
@@ -78,12 +76,7 @@ export default defineConfig(({ mode }) => ({
     // With more room for young objects, the workers collect garbage less often. The reader's patterns run too often to interpret them first.
     execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64', '--no-regexp-tier-up'],
     globalSetup: 'test/support/setup.ts',
-    setupFiles: [
-      'src/runtime/temporal.ts',
-      'test/support/seed.ts',
-      'test/support/no-faults.ts',
-      'test/support/compile-cache.ts',
-    ],
+    setupFiles: ['test/support/seed.ts', 'test/support/no-faults.ts', 'test/support/compile-cache.ts'],
     // The files of a worker share what they import: reading the program and opening its library takes longer than most tests.
     isolate: false,
     // Node runs the sources as it does in production. Vite's transform and its wrapped imports cost a sixth more.

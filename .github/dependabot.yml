@@ -12,8 +12,6 @@ updates:
         update-types: [minor, patch]
     # Node's major version moves by hand, together with the Dockerfile.
     ignore:
-      - dependency-name: node
-        update-types: ['version-update:semver-major']
       - dependency-name: '@types/node'
         update-types: ['version-update:semver-major']
   - package-ecosystem: github-actions

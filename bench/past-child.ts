@@ -1,6 +1,5 @@
 // A child of the benchmark: Nines reads one Slack channel's past from the stand-ins at its argument. Its clock skips every wait.
 
-import '../src/runtime/temporal.ts'
 import { webApi } from '@slack/bolt'
 import { operator } from '../adapters/console/receive.ts'
 import { createChannelSource } from '../adapters/slack/channel-source.ts'

@@ -13,8 +13,8 @@ function runStep(name, args, options = {}) {
   console.error(`${name} failed (${reason}). To try again, run "npm run prepare".\n${stderr ?? ''}`)
 }
 
-if (Number.parseInt(process.versions.node, 10) < 24) {
-  console.error(`Nines needs Node 24 or later, and this is Node ${process.versions.node}.`)
+if (Number.parseInt(process.versions.node, 10) < 26) {
+  console.error(`Nines needs Node 26 or later, and this is Node ${process.versions.node}.`)
   // A checkout can still be run by a newer Node, but a package would have no command in it.
   if (isPackage) process.exitCode = 1
 } else if (isPackage) await import('./package.ts')

@@ -2,7 +2,6 @@
 //
 // Run this file to record them again, as recorded-model.ts says.
 
-import '../src/runtime/temporal.ts'
 import { createOverheard } from '../adapters/console/history.ts'
 import { operator } from '../adapters/console/receive.ts'
 import { demoConfig } from '../src/cli/demo-team.ts'

@@ -2,7 +2,6 @@
 //
 // Run this file to record them again, as recorded-model.ts says.
 
-import '../src/runtime/temporal.ts'
 import { operator } from '../adapters/console/receive.ts'
 import { addDemoThread, demoConfig, TALK } from '../src/cli/demo-team.ts'
 import { open } from '../src/cli/open.ts'

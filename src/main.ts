@@ -23,7 +23,6 @@ if (refusal === undefined) {
   // Node keeps what it has read and compiled of the sources, which halves the next start; so this has to run before they are loaded.
   // Where the folder can't be written, as in a read-only container, everything is compiled anew.
   nodeModule.enableCompileCache(`${CACHE}/compiled`)
-  await import('./runtime/temporal.ts')
   const { importSources } = await import('./runtime/import-sources.ts')
   // A package is a bundle already.
   const bundle = import.meta.url.endsWith('.ts') && (await import('./runtime/bundle.ts')).findBundle()

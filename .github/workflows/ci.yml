@@ -1,4 +1,4 @@
-# Runs .ci/run on every change, with its tests on Node 24 too, and tries the image. The long tests run on main and for a release.
+# Runs .ci/run on every change, and tries the image. The long tests run on main and for a release.
 name: CI
 
 on:
@@ -38,22 +38,3 @@ jobs:
           persist-credentials: false
       - run: docker build --tag nines .
       - run: docker run --rm nines node src/main.ts ask "/budget 99.9 30d 47m" | grep "Over budget"
-
-  oldest-node:
-    runs-on: ubuntu-24.04
-    timeout-minutes: 60
-    steps:
-      - uses: actions/checkout@v5
-        with:
-          persist-credentials: false
-      - uses: actions/setup-node@v5
-        with:
-          node-version: 24
-          cache: npm
-      - run: npm ci
-      - name: Take the Node of the `node` package off the path of npm's scripts
-        run: |
-          rm node_modules/.bin/node
-          npm exec --call 'node --version' | grep '^v24\.'
-      # The weights are only ever trained on Node 26.
-      - run: npm run test:full -- --exclude test/repo/weights.full.test.ts

@@ -1,6 +1,5 @@
 // Loads content as a running bot does, in the child process of heap-check.ts. All that counts is whether it runs out of memory.
 
-import '../runtime/temporal.ts'
 import { openQuizFiles } from '../quiz/read-questions.ts'
 import { readLibrary } from '../terms/read-library.ts'
 import type { Trial } from './heap-check.ts'

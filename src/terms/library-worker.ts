@@ -1,6 +1,5 @@
 // Reads, checks and indexes content in a thread of its own.
 
-import '../runtime/temporal.ts'
 import { parentPort, workerData } from 'node:worker_threads'
 import { ContentError, type Fault } from './content/faults.ts'
 import type { ContentFile } from './content/files.ts'

@@ -1,6 +1,5 @@
 // A replica that logs incidents and adds lessons to the first one until it's killed. It prints each reply as a line of JSON.
 
-import '../../src/runtime/temporal.ts'
 import { readEnvironment } from '../../src/cli/config.ts'
 import { open } from '../../src/cli/open.ts'
 import { INSIDER } from '../../src/core/asker.ts'

@@ -28,7 +28,7 @@ const node = (cwd: string, args: readonly string[], env = {}) =>
 
 test('a typed command without documents loads no parser of documents and no SDK', async () => {
   // Past src/main.ts, which may find a bundle.
-  const script = `await import('./src/runtime/temporal.ts'); (await import('./src/cli/subcommands.ts')).main(${JSON.stringify(ASK)})`
+  const script = `(await import('./src/cli/subcommands.ts')).main(${JSON.stringify(ASK)})`
   const { stdout, stderr } = await node(ROOT, ['-e', script], { NODE_COMPILE_CACHE: join(CACHE, 'compiled') })
   const unneeded = /documents\/folder|node_modules\/(?:mammoth|unpdf|hast-|ai\/|@slack|discord)/
 

@@ -1,6 +1,5 @@
 // A program that makes 5,000 calls at once, each from a workspace of its own. It prints the type or refusal code of each answer.
 
-import '../../src/runtime/temporal.ts'
 import { readEnvironment } from '../../src/cli/config.ts'
 import { open } from '../../src/cli/open.ts'
 import { INSIDER } from '../../src/core/asker.ts'
