@@ -14,6 +14,9 @@ updates:
     ignore:
       - dependency-name: '@types/node'
         update-types: ['version-update:semver-major']
+      # Version 1.0.2 is an older, unrelated package that had the same name.
+      - dependency-name: emulate
+        versions: ['1.0.2']
   - package-ecosystem: github-actions
     directory: /
     schedule:

@@ -40,7 +40,7 @@ export function openReviews(channels: ReviewChannels, failed: (what: string, car
 
   async function awaitCard(review: Review, text: string | undefined): Promise<void> {
     const isShown = (): boolean => text === undefined || review.card?.text.includes(text) === true
-    for (const began = performance.now(); !isShown() && performance.now() - began < CARD_MS; ) await pause(50)
+    for (const began = performance.now(); !isShown() && performance.now() - began < CARD_MS;) await pause(50)
     if (!isShown()) failed(`a review's card doesn't show "${text}"`, review.card?.text)
     else if (review.left.length === 0) finished++
     if (!isShown() || review.left.length === 0) open.delete(review)

@@ -100,7 +100,7 @@ async function describePublic(guild: Guild): Promise<Map<string, WatchedChannel>
 /** The public threads that may have talk since then, however old they are. Discord lists the last to be archived first. */
 async function threadsSince({ threads }: Watchable, from: number): Promise<AnyThreadChannel[]> {
   const all = [...(await threads.fetchActive()).threads.values()]
-  for (let before: number | undefined, hasMore = true; hasMore; ) {
+  for (let before: number | undefined, hasMore = true; hasMore;) {
     const page = await threads.fetchArchived({ limit: 100, ...(before && { before }) })
     all.push(...page.threads.values())
     before = page.threads.last()?.archiveTimestamp ?? undefined

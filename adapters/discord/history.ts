@@ -165,7 +165,7 @@ export const idBefore = (at: number): string => String((BigInt(Math.floor(at) - 
 /** Each page has the oldest first, and the latest page comes first. */
 async function* pagesBack({ messages }: GuildTextBasedChannel, until?: number): AsyncGenerator<Message[]> {
   let before = until === undefined ? undefined : idBefore(until + 1)
-  for (let size = PAGE; size === PAGE; ) {
+  for (let size = PAGE; size === PAGE;) {
     const page = oldestFirst((await messages.fetch({ limit: PAGE, cache: false, ...(before && { before }) })).values())
     yield page
     ;[before, size] = [page[0]?.id, page.length]

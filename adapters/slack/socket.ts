@@ -28,10 +28,8 @@ function catchListenerErrors(client: SocketModeReceiver['client'], log: LogProbl
     const listeners = client.listeners(name)
     client.removeAllListeners(name)
     client.on(name, (...args: unknown[]) => {
-      // The SDK fails on this notice, because it has no event in it.
-      const why = () => (String(args[0]).includes('"app_rate_limited"') ? EVENTS_DROPPED : 'an envelope failed')
       for (const listener of listeners)
-        Promise.try(() => listener(...args)).catch((error) => log('error', why(), error))
+        Promise.try(() => listener(...args)).catch((error) => log('error', 'an envelope failed', error))
     })
   }
 }
@@ -41,7 +39,10 @@ function refuseUnreadable(receiver: SocketModeReceiver, log: LogProblem): void {
   const init = receiver.init.bind(receiver)
   receiver.init = (app) => {
     const processEvent = async (event: ReceiverEvent): Promise<void> => {
-      if (isReadable(event.body)) await app.processEvent(event)
+      if (event.body?.type === 'app_rate_limited') {
+        log('error', EVENTS_DROPPED)
+        await event.ack()
+      } else if (isReadable(event.body)) await app.processEvent(event)
       else log('warn', "an envelope was refused because this app doesn't handle its payload")
     }
     init(Object.create(app, { processEvent: { value: processEvent } }) as App)

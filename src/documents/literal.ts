@@ -26,7 +26,7 @@ function longestRun(passage: string, query: Query): string {
   const words = matchesOf(passage, WORD)
   const lower = words.map(([word]) => word.toLowerCase())
   let [longest, length] = ['', LEAST.words]
-  for (let from = 0; from + length <= words.length && length <= MOST_WORDS; ) {
+  for (let from = 0; from + length <= words.length && length <= MOST_WORDS;) {
     if (!line.includes(lower[from] as string) || !line.includes(` ${lower.slice(from, from + length).join(' ')} `)) {
       from++
       continue

@@ -133,7 +133,7 @@ export function parseParagraphs(markdown: string, nesting: Nesting = 'flat'): Pa
   const lines = markdown.split('\n')
   const paragraphs: Paragraph[] = []
   const items: OpenItems = []
-  for (let at = 0; at < lines.length; ) {
+  for (let at = 0; at < lines.length;) {
     // A step that starts with its code keeps its number.
     const [marker] = (FENCE.test(lines[at] as string) && LIST_ITEM.exec(lines[at] as string)) || []
     if (marker) paragraphs.push({ kind: 'prose', text: trackItem(marker, items).trimEnd() })

@@ -28,7 +28,7 @@ function openingOf(text: string, most: number): string {
 export function splitProse(paragraph: Paragraph, most: number): Paragraph[] {
   if (paragraph.kind === 'code') return [paragraph]
   const pieces: Paragraph[] = []
-  for (let rest = paragraph.text; rest !== ''; ) {
+  for (let rest = paragraph.text; rest !== '';) {
     const opening = openingOf(rest, most)
     pieces.push({ kind: paragraph.kind, text: opening.trimEnd().replace(/^ (?! )/, '') })
     rest = rest.slice(opening.length)

@@ -81,7 +81,7 @@ function shareRoom(parts: readonly (readonly Piece[])[], room: number): Piece[] 
   )
   for (const [place, at] of bySize.entries())
     shown[at] = opening(parts[at] ?? [], (room - totalSize(shown.flat())) / (parts.length - place))
-  for (let hasGrown = true; hasGrown; ) {
+  for (let hasGrown = true; hasGrown;) {
     hasGrown = false
     for (const [at, pieces] of shown.entries()) {
       const part = parts[at] ?? []

@@ -42,7 +42,7 @@ function tally(counters: readonly Counter[], span: TimeSpan): { steps: number[];
       const step = stepIndex(to, span)
       if (step >= 0) steps[step] = (steps[step] ?? 0) + count
       const last = Math.min(to, span.to)
-      for (let at = Math.max(from, span.from); at < last; ) {
+      for (let at = Math.max(from, span.from); at < last;) {
         const minute = Math.floor((at - span.from) / MINUTE_MS)
         const until = Math.min(last, span.from + (minute + 1) * MINUTE_MS)
         minutes[minute] = (minutes[minute] ?? 0) + (count * (until - at)) / (to - from)

@@ -8,6 +8,7 @@ import { z } from 'zod'
 import type { CardOwner } from './queries/cards.ts'
 import type { QuizStore } from './store.ts'
 
+// This is FSRS-6. Moving a stored card to FSRS-7, which `DefaultScheduler` uses, takes all its answers, and a card doesn't keep those.
 const scheduler = fsrs({ enable_fuzz: false, enable_short_term: false })
 
 const cardSchema = z.strictObject({
@@ -58,7 +59,7 @@ export function review(before: ReviewCard | undefined, grade: Grade, now: number
 
 /** The chance of a right answer at `now`, 0 to 1: 1 on the day of a review, 0.9 after as many days as the card is stable. */
 export function recall(known: ReviewCard, now: number): number {
-  return scheduler.get_retrievability(toFsrs(known), Math.max(now, known.reviewed), false)
+  return scheduler.retrievability(toFsrs(known), Math.max(now, known.reviewed))
 }
 
 /** How hard it has proved so far, 0 to 1, whenever that was: about 0.6 after a wrong first answer, 0.1 after a right one. */
@@ -115,7 +116,6 @@ const toFsrs = (known: ReviewCard): Card => ({
   due: new Date(known.due),
   stability: known.stability,
   difficulty: known.difficulty,
-  elapsed_days: 0,
   scheduled_days: known.scheduled,
   learning_steps: 0,
   reps: known.reps,

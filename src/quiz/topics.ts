@@ -44,7 +44,7 @@ export const topicNamed = (text: string, library: Services['library']): string |
 function subjectsIn(part: string, library: Services['library']): QuizSubject[] {
   const words = part.split(/\s+/)
   const found: QuizSubject[] = []
-  for (let at = 0; at < words.length; ) {
+  for (let at = 0; at < words.length;) {
     let end = Math.min(words.length, at + NAME_WORDS)
     let subject = subjectNamed(words.slice(at, end).join(' '), library)
     while (!subject && end > at + 1) subject = subjectNamed(words.slice(at, --end).join(' '), library)

@@ -8,8 +8,7 @@ import { HALF_RESTORED } from './migrate.ts'
 import { SCHEMA_VERSION } from './migrations.ts'
 
 type StoreCheck =
-  | { readonly ok: true; readonly says: string }
-  | { readonly ok: false; readonly says: string; readonly fix: string }
+  { readonly ok: true; readonly says: string } | { readonly ok: false; readonly says: string; readonly fix: string }
 
 const TABLE = 'nines_schema'
 

@@ -144,7 +144,7 @@ export function createNames(concepts: readonly Concept[], topics: readonly Entry
       const { root } = looseIndexesOf(names)
       const stems = list.map((word) => (lookAlikes.has(word) ? word : stem(word)))
       const out: Mention[] = []
-      for (let from = 0; from < stems.length; ) {
+      for (let from = 0; from < stems.length;) {
         let node: TrieNode | undefined = root
         let found: Mention | undefined
         for (let to = from; to < stems.length && node; to++) {

@@ -26,7 +26,7 @@ function createFinder(systems: readonly System[], phrasesOf: (system: System) =>
   const byFirstWord = Map.groupBy(phrases, ({ list }) => list[0])
   return (said: readonly string[]): System[] => {
     const found = new Set<System>()
-    for (let at = 0; at < said.length; ) {
+    for (let at = 0; at < said.length;) {
       const phrase = byFirstWord.get(said[at])?.find(({ list }) => list.every((word, nth) => said[at + nth] === word))
       if (phrase) found.add(phrase.system)
       at += phrase?.list.length ?? 1

@@ -1,7 +1,7 @@
 // A line stays where it was written, whichever way its incident meets another place. Each line has a code word, and every payload that
 // reaches Slack, Discord or the model is searched for those of other places.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import '../support/seed.ts'
 import { openPlaces, PLATFORMS, type Places, type Where } from './places.ts'
@@ -106,7 +106,7 @@ describe.each(PLATFORMS)('on %s', (platform) => {
       fc.array(step, { minLength: 16, maxLength: 20 }),
     )
     let modelHasSeenLines = false
-    const property = fc.asyncProperty(story, async ([owner, sharing, steps]) => {
+    const property = fc.property(story, async ([owner, sharing, steps]) => {
       await using places = await openPlaces(platform)
       const at = (nth: number) => places.all[nth % places.all.length] as Where
       const wordOf = (place: Where) => `zebra${place}`

@@ -1,7 +1,7 @@
 // Everything that Nines can say fits every platform, and nothing of it is lost on the way: all content, every example of every
 // command, and replies made to be awkward, through every renderer.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { beforeAll, describe, expect, test } from 'vitest'
 import { render as renderConsole } from '../../adapters/console/render.ts'
 import { LIMITS as DISCORD } from '../../adapters/discord/limits.ts'
@@ -364,9 +364,9 @@ describe('every question', () => {
 })
 
 describe('any reply', () => {
-  test('is split so that it fits, and no word of it is lost', () => {
+  test('is split so that it fits, and no word of it is lost', async () => {
     // Words are compared, so those that a split may cut in two are kept out: a run without spaces, longer than a message.
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(block, { maxLength: 12 }), (blocks) => {
         const made: Reply = { blocks, answer: { type: 'help' } }
         for (const message of renderSlack(made)) expect(message.blocks.length).toBeLessThanOrEqual(SLACK.blocks.message)

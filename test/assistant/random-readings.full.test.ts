@@ -1,6 +1,6 @@
 // In any order of readings and edits, no reading changes what a person has set, brings back what they took away, or logs anything.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { recordQueries } from '../../src/record/queries.ts'
 import { finds } from '../support/readings.ts'
@@ -77,7 +77,7 @@ async function play(steps: readonly Step[]): Promise<void> {
 }
 
 test('any mix of readings and what people do', { timeout: 120_000 }, async () => {
-  await fc.assert(fc.asyncProperty(fc.array(step, { minLength: 4, maxLength: 8 }), play), {
+  await fc.assert(fc.property(fc.array(step, { minLength: 4, maxLength: 8 }), play), {
     numRuns: 15,
     endOnFailure: true,
   })

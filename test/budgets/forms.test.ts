@@ -1,7 +1,7 @@
 // What people know when they ask: a percentage instead of minutes, traffic instead of a total, a time on the clock instead of a length.
 // Each as a typed line and as a saved call, with the answer worked out by hand or published.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Raw } from '../../src/core/call.ts'
 import { plainReply } from '../../src/core/replies/plain-text.ts'
@@ -134,7 +134,7 @@ describe('whatever the numbers are', () => {
 
   test('100% reached spends nothing, and the target itself is just met', async () => {
     await fc.assert(
-      fc.asyncProperty(target, async (goal) => {
+      fc.property(target, async (goal) => {
         const full = { target: goal, attained: '100%' }
         expect((await saved('budget', 'left', full)).answer).toMatchObject({ spentRatio: 0, met: true })
         const just = { target: goal, attained: `${goal}%` }
@@ -150,7 +150,7 @@ describe('whatever the numbers are', () => {
       return ((await saved('budget', 'left', raw)).answer as unknown as { spentSeconds: number }).spentSeconds
     }
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.tuple(fc.integer({ min: 1, max: 40_000 }), fc.integer({ min: 1, max: 40_000 })),
         fc.constantFrom('', '2h'),
         async ([a, b], planned) => {
@@ -168,7 +168,7 @@ describe('whatever the numbers are', () => {
       return ((await saved('calc', 'sla-credit', raw)).answer as unknown as { creditRatio: number }).creditRatio
     }
     await fc.assert(
-      fc.asyncProperty(percent, percent, fc.boolean(), async (a, b, per) => {
+      fc.property(percent, percent, fc.boolean(), async (a, b, per) => {
         const [low, high] = [a, b].toSorted((x, y) => Number(x) - Number(y)) as [string, string]
         expect(await credit(low, per)).toBeGreaterThanOrEqual(await credit(high, per))
       }),
@@ -178,7 +178,7 @@ describe('whatever the numbers are', () => {
 
   test('the burn rate that spends a part in a time spends that part in that time', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.integer({ min: 1, max: 100 }), fc.integer({ min: 1, max: 720 }), async (part, hours) => {
+      fc.property(fc.integer({ min: 1, max: 100 }), fc.integer({ min: 1, max: 720 }), async (part, hours) => {
         const found = (await saved('budget', 'rate', { spends: `${part}%`, lasts: `${hours}h` })).answer
         const { burnRate } = found as unknown as { burnRate: number }
         expect((burnRate * hours) / 720).toBeCloseTo(part / 100, 12)

@@ -1,7 +1,7 @@
 // Laws that the arithmetic keeps whatever the numbers are, asked through the bot as people ask. What is expected is worked out here in
 // whole numbers, so that a rounding on either side shows.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { plainReply } from '../../src/core/replies/plain-text.ts'
 import type { Block, Reply, Text } from '../../src/core/reply.ts'
@@ -49,7 +49,7 @@ const tableOf = ({ blocks }: Reply): Extract<Block, { kind: 'table' }> | undefin
 describe('a target', () => {
   test('of up to fifteen digits is read exactly', async () => {
     await fc.assert(
-      fc.asyncProperty(goal, async ({ text, missing }) => {
+      fc.property(goal, async ({ text, missing }) => {
         const found = await answer(`/availability ${text}`)
         expect(found.unavailability).toBe(Number(missing) / Number(WHOLE))
         const year = (found.downtimeSeconds as Answer).year
@@ -97,7 +97,7 @@ describe('a target', () => {
 
   test('that is higher allows less', async () => {
     await fc.assert(
-      fc.asyncProperty(goal, goal, async (a, b) => {
+      fc.property(goal, goal, async (a, b) => {
         const allowed = async ({ text }: Goal): Promise<number> =>
           number(((await answer(`/availability ${text}`)).downtimeSeconds as Answer).month)
         expect(Math.sign((await allowed(a)) - (await allowed(b)))).toBe(
@@ -112,7 +112,7 @@ describe('a target', () => {
 describe('a budget of time', () => {
   test('is what was spent and what remains', async () => {
     await fc.assert(
-      fc.asyncProperty(goal, days, fc.array(seconds, { maxLength: 5 }), async ({ text, missing }, length, list) => {
+      fc.property(goal, days, fc.array(seconds, { maxLength: 5 }), async ({ text, missing }, length, list) => {
         const spent = list.reduce((sum, each) => sum + each, 0)
         fc.pre(spent <= length * 86_400)
         const outages = list.length > 0 ? ` outages="${list.map((each) => `${each}s`).join(';')}"` : ''
@@ -134,7 +134,7 @@ describe('a budget of time', () => {
 
   test('that is spent to the last second is met, and one more misses it', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.integer({ min: 2, max: 5 }), fc.integer({ min: 1, max: 12 }), async (count, months) => {
+      fc.property(fc.integer({ min: 2, max: 5 }), fc.integer({ min: 1, max: 12 }), async (count, months) => {
         const allowed = (months * 2_592_000) / 10 ** count
         const line = (down: number): string =>
           `/budget target=${nines(count)} window=${months * 30}d outages=${down.toFixed(3)}s`
@@ -148,7 +148,7 @@ describe('a budget of time', () => {
   test('takes an outage by its share, also one as long as the number of an HTTP status', async () => {
     expect(await answer('/budget 99.9 30d 1% for 500s')).toMatchObject({ spentSeconds: 5 })
     await fc.assert(
-      fc.asyncProperty(fc.integer({ min: 1, max: 100 }), seconds, async (percent, length) => {
+      fc.property(fc.integer({ min: 1, max: 100 }), seconds, async (percent, length) => {
         const found = await answer(`/budget 99.9 30d ${percent}% for ${length}s`)
         expect(near(number(found.spentSeconds), (percent * length) / 100)).toBe(true)
       }),
@@ -163,7 +163,7 @@ describe('a budget of time', () => {
       .tuple(fc.integer({ min: 0, max: 1000 }), fc.integer({ min: 1, max: 300 }))
       .map(([from, length]) => ({ from, to: from + length }))
     await fc.assert(
-      fc.asyncProperty(fc.array(range, { minLength: 1, maxLength: 5 }), async (ranges) => {
+      fc.property(fc.array(range, { minLength: 1, maxLength: 5 }), async (ranges) => {
         const hit = new Set(ranges.flatMap(({ from, to }) => Array.from({ length: to - from }, (_, i) => from + i)))
         const texts = ranges.map(({ from, to }) => `2026-11-20 ${at(from)}-${at(to)} UTC`)
         const found = await answer(`/budget target=99.9 window=30d outages="${texts.join(';')}"`)
@@ -177,7 +177,7 @@ describe('a budget of time', () => {
 describe('a budget of requests', () => {
   test('is floored, and bad and remaining requests make it up', async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         goal,
         fc.bigInt({ min: 1n, max: 10n ** 12n }),
         fc.integer({ min: 0, max: 1000 }),
@@ -205,7 +205,7 @@ describe('a missed target', () => {
 
   test('is never shown as met, nor with the digits of the target', async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.integer({ min: 2, max: 9 }),
         fc.bigInt({ min: 1n, max: 10n ** 9n }),
         fc.integer({ min: 0, max: 4 }),
@@ -241,7 +241,7 @@ describe('a missed target', () => {
 describe('a burn rate', () => {
   test('times the time until the budget is gone is what remains of the window', async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         goal,
         fc.integer({ min: 1, max: 1000 }),
         days,
@@ -279,7 +279,7 @@ describe('a composition', () => {
 
   test('in series is at most its weakest part, and their product', async () => {
     await fc.assert(
-      fc.asyncProperty(parts, async (list) => {
+      fc.property(parts, async (list) => {
         const found = await answer(`/availability compose ${list.join(' > ')}`)
         expect(number(found.availability)).toBeLessThanOrEqual(Math.min(...list) / 100)
         const product = list.reduce((made, each) => made * BigInt(Math.round(each * 1000)), 1n)
@@ -292,7 +292,7 @@ describe('a composition', () => {
 
   test('in parallel is at least its strongest part, and fails as all fail', async () => {
     await fc.assert(
-      fc.asyncProperty(parts, async (list) => {
+      fc.property(parts, async (list) => {
         const found = await answer(`/availability compose ${list.join(' || ')}`)
         expect(number(found.availability)).toBeGreaterThanOrEqual(Math.max(...list) / 100)
         const product = list.reduce((made, each) => made * BigInt(100_000 - Math.round(each * 1000)), 1n)
@@ -305,7 +305,7 @@ describe('a composition', () => {
 
   test('of k of n grows with n and shrinks with k', async () => {
     await fc.assert(
-      fc.asyncProperty(part, fc.integer({ min: 1, max: 9 }), fc.integer({ min: 1, max: 9 }), async (each, k, more) => {
+      fc.property(part, fc.integer({ min: 1, max: 9 }), fc.integer({ min: 1, max: 9 }), async (each, k, more) => {
         const of = async (need: number, count: number): Promise<number> =>
           number((await answer(`/availability compose ${need} of ${count} x ${each}`)).availability)
         const [own, wider, stricter] = [await of(k, k + more), await of(k, k + more + 1), await of(k + 1, k + more)]
@@ -330,7 +330,7 @@ describe('a composition', () => {
       ),
     })).tree
     await fc.assert(
-      fc.asyncProperty(tree, async (text) => {
+      fc.property(tree, async (text) => {
         const found = await answer(`/availability compose ${text} > 99.9`)
         expect(await answer(`/availability compose ${found.expression}`)).toEqual(found)
       }),
@@ -340,7 +340,7 @@ describe('a composition', () => {
 
   test('needs as many replicas as it says, and no fewer', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.integer({ min: 2, max: 11 }), part, async (count, each) => {
+      fc.property(fc.integer({ min: 2, max: 11 }), part, async (count, each) => {
         const found = await answer(`/availability redundancy target=${nines(count)} part=${each}`)
         const enough = number(found.count)
         const failing = (copies: number): bigint => BigInt(100_000 - Math.round(each * 1000)) ** BigInt(copies)
@@ -355,7 +355,7 @@ describe('a composition', () => {
 describe('repair', () => {
   test('gives back the MTTR that its availability was made of', async () => {
     await fc.assert(
-      fc.asyncProperty(goal, fc.integer({ min: 1, max: 100_000 }), async ({ text, missing }, hours) => {
+      fc.property(goal, fc.integer({ min: 1, max: 100_000 }), async ({ text, missing }, hours) => {
         const found = await answer(`/availability repair mtbf=${hours}h target=${text}`)
         expect(near(number(found.mttrSeconds), (hours * 3600 * Number(missing)) / Number(WHOLE - missing))).toBe(true)
       }),

@@ -1,6 +1,6 @@
 // Short answers: they fit a phone, show every value that decided them, and their rounding never misleads.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { plainReply } from '../../src/core/replies/plain-text.ts'
 import type { Reply } from '../../src/core/reply.ts'
@@ -63,8 +63,8 @@ describe('rounding', () => {
     )
   const hundredths = fc.oneof(fc.nat(10_000), fc.nat(1_000_000), fc.nat(100_000_000))
 
-  test('adds up as printed, and keeps the verdict', () => {
-    fc.assert(
+  test('adds up as printed, and keeps the verdict', async () => {
+    await fc.assert(
       fc.property(hundredths, hundredths, fc.boolean(), (allowed, other, isClose) => {
         const spent = isClose ? Math.abs(allowed + (other % 6000) - 3000) : other
         const shown = aboutBalance(ratio(spent, 100), ratio(allowed, 100))

@@ -1,6 +1,6 @@
 // A token is the call itself: what goes in comes out, and what was never written by us is refused kindly.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { decodePress, encodePress, LONGEST_TOKEN } from '../../src/core/buttons.ts'
 import { asCall } from '../../src/core/call.ts'
@@ -13,8 +13,8 @@ const value = fc.string({ minLength: 1, maxLength: 30, unit: printableCharacter 
 const call = fc.record({ command: word, form: word, raw: fc.dictionary(word, value, { maxKeys: 3 }) })
 
 describe('a token', () => {
-  test('gives back the call that went in', () => {
-    fc.assert(
+  test('gives back the call that went in', async () => {
+    await fc.assert(
       fc.property(fc.constantFrom('call' as const, 'share' as const), call, (act, made) => {
         const token = encodePress({ act, call: asCall(made) })
         if (token === undefined) return
@@ -24,8 +24,8 @@ describe('a token', () => {
     )
   })
 
-  test('gives back the person that went in', () => {
-    fc.assert(
+  test('gives back the person that went in', async () => {
+    await fc.assert(
       fc.property(fc.string({ maxLength: 30 }), (person) => {
         expect(decodePress(encodePress({ act: 'take-back', person }) ?? '')).toEqual({ act: 'take-back', person })
       }),

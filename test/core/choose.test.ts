@@ -1,6 +1,6 @@
 // One source answers, by a table that anybody can read, and the next best is one press away.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { DONT_KNOW } from '../../src/core/replies/dont-know.ts'
 import { choose } from '../../src/sentences/sources/choose.ts'
@@ -31,13 +31,13 @@ test.each([
   expect(choose(about, offersOf(offers)).lead?.source).toBe(lead)
 })
 
-test("the order in which offers come doesn't matter, and a weak one never leads", () => {
+test("the order in which offers come doesn't matter, and a weak one never leads", async () => {
   const offer = fc.record({
     source: fc.constantFrom('command', 'library', 'documents', 'help'),
     fit: fc.constantFrom('exact', 'good', 'fair', 'weak'),
   })
   const about = fc.constantFrom('nines', 'team', 'general', 'unclear', 'talk')
-  fc.assert(
+  await fc.assert(
     fc.property(about, fc.uniqueArray(offer, { selector: ({ source }) => source }), (topic, offers) => {
       expect(choose(topic, offers.toReversed())).toEqual(choose(topic, offers))
       expect(choose(topic, offers).lead?.fit).not.toBe('weak')

@@ -1,7 +1,7 @@
 // Whatever is typed, pressed or pasted: an answer that is no bug, fits every platform and injects nothing, and soon.
 // The full tests try 120 inputs, the long ones 20,000, and `npm run fuzz` a hundred thousand.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { beforeAll, expect, test } from 'vitest'
 import { readJsonLine } from '../../adapters/console/receive.ts'
 import { render as renderConsole } from '../../adapters/console/render.ts'
@@ -457,7 +457,7 @@ function checkAnswer({ doubts, facts, ...answer }: Reply['answer']): void {
 test(`answers ${RUNS} inputs without a bug, within every limit, injecting nothing`, async () => {
   const seen = new Set<string>()
   await fc.assert(
-    fc.asyncProperty(input, async (each) => {
+    fc.property(input, async (each) => {
       bugs.length = 0
       const { reply } = await bot.answer(each, asker())
 
@@ -476,7 +476,7 @@ test(`answers ${RUNS} inputs without a bug, within every limit, injecting nothin
 
 test('gives the same answer to the same input', async () => {
   await fc.assert(
-    fc.asyncProperty(input, async (each) => {
+    fc.property(input, async (each) => {
       expect(await other.answer(each, asker())).toEqual(await other.answer(each, asker()))
     }),
     { numRuns: IS_DEEP ? 400 : 100 },
@@ -485,7 +485,7 @@ test('gives the same answer to the same input', async () => {
 
 test('answers any input soon', { tags: 'timed' }, async () => {
   await fc.assert(
-    fc.asyncProperty(input, async (each) => {
+    fc.property(input, async (each) => {
       expect(await effort(() => bot.answer(each, asker()))).toBeLessThan(MOST)
     }),
     { numRuns: RUNS },
@@ -593,8 +593,8 @@ test('takes time in proportion to the length of what is asked', { tags: 'timed',
   }
 })
 
-test('reads any line of JSON lines, and says of a bad one what is wrong with it', () => {
-  fc.assert(
+test('reads any line of JSON lines, and says of a bad one what is wrong with it', async () => {
+  await fc.assert(
     fc.property(
       fc.oneof(
         text,

@@ -1,7 +1,7 @@
 // The answer comes first, and nothing that changes it is lost on the way to a short reply.
 
 import { globSync, readFileSync } from 'node:fs'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { render as renderConsole } from '../../adapters/console/render.ts'
 import { render as renderDiscord } from '../../adapters/discord/render.ts'
@@ -30,9 +30,9 @@ const PARTS: Part[] = [
   ranked('spare', button('spare')),
 ]
 
-test('whatever is added, and in whatever order, shortening keeps the answer first and every part', () => {
+test('whatever is added, and in whatever order, shortening keeps the answer first and every part', async () => {
   const shorten = fc.constantFrom(brief, withoutWorking)
-  fc.assert(
+  await fc.assert(
     fc.property(fc.shuffledSubarray(PARTS), shorten, (parts, short) => {
       const reply = layOut(short(withParts(ANSWER, ...parts), budgetCall('left'), button))
       const lines = plainReply(reply).split('\n\n')

@@ -1,6 +1,6 @@
 // What **Copy** gives is read by any Markdown as what it says: a person's text stays text.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { fromMarkdown } from 'mdast-util-from-markdown'
 import { gfmTableFromMarkdown } from 'mdast-util-gfm-table'
 import { gfmTable } from 'micromark-extension-gfm-table'
@@ -44,12 +44,12 @@ describe('a text of a person', () => {
     },
   )
 
-  test('is the same text after any Markdown has read it', () => {
+  test('is the same text after any Markdown has read it', async () => {
     const pieces = fc.constantFrom(
       ...['#', '##', '-', '--', '---', '=', '===', '+', '*', '**', '_', '~~~', '`', '```', '1.', '12)', '>', '|', '\\'],
       ...['[a](b)', '![', '<b>', '&amp;', '&#35;', 'a', 'word', ' ', '   ', '    ', '\t', '\n', '\n\n'],
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(pieces, { maxLength: 12 }), (parts) => {
         const said = parts.join('')
         const tree = read(copied(said))

@@ -1,7 +1,7 @@
 // No title, passage or count of a document reaches a reader, or a request to the model, that may not have it. Each document has a code
 // word, and everybody also presses the buttons that others have been shown.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, expect, test } from 'vitest'
 import { buttonsOf } from '../../src/core/replies/layout.ts'
 import { openModelBot, serveModel } from '../support/model-server.ts'
@@ -62,7 +62,7 @@ const step = fc.record({ writer: fc.nat(WRITERS.length - 1), kind: fc.constantFr
 
 test('everybody gets the documents that they may read, and no others', async () => {
   const pressed = new Set<string>()
-  const property = fc.asyncProperty(fc.array(step, { minLength: 6, maxLength: 8 }), async (steps) => {
+  const property = fc.property(fc.array(step, { minLength: 6, maxLength: 8 }), async (steps) => {
     const { parts } = await openArchive(
       { 'a.md': runbook('zebra000') },
       { workspaces: ['T1'], channels: FOLDER_CHANNELS },

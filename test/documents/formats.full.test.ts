@@ -1,6 +1,6 @@
 // Whatever the format, a command is shown as a reader of the page would copy it, with its labels and the numbers of its steps.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import JSZip from 'jszip'
 import { describe, expect, test } from 'vitest'
 import { plainBlock } from '../../src/core/replies/plain-text.ts'
@@ -306,7 +306,7 @@ describe('a page keeps its meaning', () => {
     ],
   ])('any code comes out of %s as it went in', (path, page) =>
     fc.assert(
-      fc.asyncProperty(commands, async (code) => {
+      fc.property(commands, async (code) => {
         expect(await shown(path, page(code))).toBe(`Try ${code} or ${code} now.\n«${code}»`)
       }),
       { numRuns: 300 },

@@ -1,7 +1,7 @@
 // A secret in a document is neither stored, shown nor sent, and a harmless command stays as it is.
 
 import { createHash } from 'node:crypto'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, expect, test } from 'vitest'
 import { checkDocuments } from '../../src/cli/documents-doctor.ts'
 import { storedDocuments } from '../../src/documents/queries.ts'
@@ -72,9 +72,9 @@ const HARMLESS = [
 
 test.each(HARMLESS)('%j stays', (text) => expect(maskSecrets(text)).toBe(text))
 
-test('masking twice changes nothing more', () => {
+test('masking twice changes nothing more', async () => {
   const lines = fc.constantFrom(...HARMLESS, ...SECRETS.map(([line, secret]) => line.replace('§', secret)))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(lines, { maxLength: 6 }), (some) => {
       const masked = maskSecrets(some.join('\n'))
       expect(maskSecrets(masked)).toBe(masked)

@@ -1,6 +1,6 @@
 // What a reply shows of a document: a whole section with its warnings, a postmortem's parts, or only a list.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { render as renderDiscord } from '../../adapters/discord/render.ts'
 import { render as renderSlack } from '../../adapters/slack/render.ts'
@@ -147,7 +147,7 @@ test('on any page, each block of code is shown as it was written, once, and afte
     box: (text: string) => `!!! note\n\n${prefixed('    ', fenced(text))}`,
     indent: (text: string) => prefixed('    ', text),
   }
-  const property = fc.asyncProperty(
+  const property = fc.property(
     fc.array(part, { minLength: 1, maxLength: 40, size: 'max' }),
     fc.nat(),
     async (parts, pick) => {

@@ -1,6 +1,6 @@
 // All that a table says of an incident goes into its figure, or the reply asks about it or names it.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Bot } from '../../src/core/bot.ts'
 import { openChat } from '../support/channel.ts'
@@ -130,14 +130,14 @@ test('one more date, time or share changes the preview or is named in it', async
   )
   const frames = ['errors at #', 'down at # too', 'it failed at #']
   await fc.assert(
-    fc.asyncProperty(value, fc.constantFrom(...frames), fc.boolean(), async (said, frame, isInNote) => {
+    fc.property(value, fc.constantFrom(...frames), fc.boolean(), async (said, frame, isInNote) => {
       // A date in a note is only text, since the row has its own.
       const [note, extra] = isInNote && !said.includes('-') ? [frame.replace('#', said), ''] : ['a bad deploy', said]
       const { reply } = await upload(`service,start,minutes,note,Extra\napi,2026-11-12 15:00,40,${note},${extra}`)
 
       expect(reply.text).toMatch(extra ? /“Extra”/ : `says “${note}”`)
     }),
-    { includeErrorInReport: true, numRuns: 40 },
+    { numRuns: 40 },
   )
 })
 

@@ -1,6 +1,6 @@
 // An import never loses or shortens downtime, however a table is cut up and whatever its states are called.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { newId } from '../../src/record/change.ts'
 import { openTeam, type Team } from '../support/team.ts'
@@ -83,7 +83,7 @@ describe('a table in pieces', () => {
 
   test('costs what one import costs, in any order and twice', async () => {
     const team = await openTeam()
-    const property = fc.asyncProperty(tables, orders, async (rows, order) => {
+    const property = fc.property(tables, orders, async (rows, order) => {
       const linesOf = (step: number | string): string[] =>
         rows.flatMap(({ line, copies, piece }) => (step === 'whole' || step === piece ? Array(copies).fill(line) : []))
 

@@ -1,6 +1,6 @@
 // Who asks too much is told so, kindly and privately; what is asked beside them goes on; nobody is told too late.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Bot } from '../../src/core/bot.ts'
 import type { Input } from '../../src/core/input.ts'
@@ -95,8 +95,8 @@ describe('a workspace', () => {
 })
 
 describe('a bucket', () => {
-  test('never gives more than its burst and its rate, however time goes', () => {
-    fc.assert(
+  test('never gives more than its burst and its rate, however time goes', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.nat(5000), { maxLength: 200 }), fc.integer({ min: 1, max: 20 }), (steps, burst) => {
         let now = 0
         const buckets = createBuckets({ burst, perMinute: 60 }, () => now)
@@ -183,7 +183,7 @@ test('the longest wait and an answer fit the three seconds that the platforms gi
 
 test('never more is worked on at once than there is room for, and nobody is forgotten', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.integer({ min: 1, max: 5 }), fc.integer({ min: 1, max: 60 }), async (atOnce, calls) => {
+    fc.property(fc.integer({ min: 1, max: 5 }), fc.integer({ min: 1, max: 60 }), async (atOnce, calls) => {
       const gate = createQueue({ atOnce, waiting: calls, waitMs: 600_000 })
       let running = 0
       let most = 0

@@ -1,6 +1,6 @@
 // What a language model's query has to pass before Prometheus gets it: its scope, its cost and its times.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { printTable, readRange } from '../../src/assistant/metrics/table.ts'
 import type { Indicator } from '../../src/core/services/prometheus.ts'
@@ -45,7 +45,7 @@ describe('the scope', () => {
       ),
     }))
     await fc.assert(
-      fc.asyncProperty(query, async (written) => {
+      fc.property(query, async (written) => {
         const selectors = selectorsIn(await parseQuery(await confined(written, SHOP)))
         expect(selectors).toHaveLength(selectorsIn(await parseQuery(written)).length)
         for (const { text } of selectors) expect(text).toContain(`${OF_SHOP}}`)

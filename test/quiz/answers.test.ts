@@ -1,6 +1,6 @@
 // What becomes of an answer: right or wrong, what is said, what is remembered, and what it counts for.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { createRandom } from '../../src/math/random.ts'
 import { checkAnswer } from '../../src/quiz/answer.ts'
@@ -21,8 +21,8 @@ const QUESTION = question('made/series-availability/1', 'availability')
 const NOW = 1_795_000_000_000
 
 describe('the order of the options', () => {
-  test('is the same for one seed, and all four are there', () => {
-    fc.assert(
+  test('is the same for one seed, and all four are there', async () => {
+    await fc.assert(
       fc.property(fc.string(), (seed) => {
         const shown = shuffleOptions(QUESTION, seed)
         expect(shuffleOptions(QUESTION, seed)).toEqual(shown)
@@ -75,8 +75,8 @@ describe('chance from a seed', () => {
     expect(Array.from({ length: 6 }, () => random.below(1000))).toEqual([414, 503, 23, 203, 992, 740])
   })
 
-  test('stays within its bounds, reaches both ends, and leaves what it orders whole', () => {
-    fc.assert(
+  test('stays within its bounds, reaches both ends, and leaves what it orders whole', async () => {
+    await fc.assert(
       fc.property(
         fc.string(),
         fc.integer({ min: -50, max: 50 }),
@@ -148,8 +148,8 @@ describe('what is remembered', () => {
     expect(new Set(due).size).toBe(RATINGS.length)
   })
 
-  test('survives being stored, at any point of any history', () => {
-    fc.assert(
+  test('survives being stored, at any point of any history', async () => {
+    await fc.assert(
       fc.property(grades, (history) => {
         let at = NOW
         let card = review(undefined, 'good', at)
@@ -259,14 +259,14 @@ describe('a board', () => {
     expect(rankPlayers([score('a', 3), score('b', 1), score('c', 0, 1)])).toHaveLength(3)
   })
 
-  test('gives each player one more than there are better ones, in any order of the scores', () => {
+  test('gives each player one more than there are better ones, in any order of the scores', async () => {
     const scores = fc
       .uniqueArray(fc.record({ person: fc.string(), right: fc.nat({ max: 5 }), wrong: fc.nat({ max: 3 }) }), {
         selector: ({ person }) => person,
         minLength: 3,
       })
       .map((list) => list.map(({ person, right, wrong }) => ({ person, right, answered: right + wrong + 1 })))
-    fc.assert(
+    await fc.assert(
       fc.property(scores, (list) => {
         const board = rankPlayers(list) ?? []
         expect(board).toHaveLength(list.length)

@@ -1,6 +1,6 @@
 // What a channel is asked: everything once before anything twice, what goes wrong sooner.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { chooseQuestion, openInRound } from '../../src/quiz/choose-question.ts'
 import { openQuizFiles } from '../../src/quiz/read-questions.ts'
@@ -14,15 +14,15 @@ const ours = await openQuizFiles([CONTENT], library)
 const sizes = fc.dictionary(fc.constantFrom('a', 'b', 'c', 'd', 'e', 'f'), fc.integer({ min: 1, max: 6 }), {
   minKeys: 1,
 })
-const shares = fc.dictionary(fc.constantFrom('a', 'b', 'c', 'd', 'e', 'f'), fc.constantFrom(0, 0.6, 0.8, 1))
+const shares = fc.dictionary(fc.constantFrom<string>('a', 'b', 'c', 'd', 'e', 'f'), fc.constantFrom(0, 0.6, 0.8, 1))
 
 /** Cuts a list into pieces of one length, the last one shorter. */
 const pieces = <T>(list: readonly T[], length: number): T[][] =>
   Array.from({ length: Math.ceil(list.length / length) }, (_, at) => list.slice(at * length, (at + 1) * length))
 
 describe('a question', () => {
-  test('comes again only when all the others have come, whatever the channel gets right', () => {
-    fc.assert(
+  test('comes again only when all the others have come, whatever the channel gets right', async () => {
+    await fc.assert(
       fc.property(sizes, shares, fc.string(), (given, right, seed) => {
         const bank = bankOf(given)
         const asked = days(bank, 60, (topic) => right[topic] ?? 1, [], seed).map(({ id }) => id)
@@ -32,8 +32,8 @@ describe('a question', () => {
     )
   })
 
-  test('does not end one round and begin the next: half of the others lie between', () => {
-    fc.assert(
+  test('does not end one round and begin the next: half of the others lie between', async () => {
+    await fc.assert(
       fc.property(sizes, shares, (given, right) => {
         const bank = bankOf(given)
         const asked = days(bank, 60, (topic) => right[topic] ?? 1).map(({ id }) => id)
@@ -63,8 +63,8 @@ describe('a question', () => {
     expect(chooseQuestion(bankOf({}), { ...place, topics: [] })).toBeUndefined()
   })
 
-  test('is the same for every replica: the order of the history as it was read does not count', () => {
-    fc.assert(
+  test('is the same for every replica: the order of the history as it was read does not count', async () => {
+    await fc.assert(
       fc.property(sizes, fc.nat({ max: 30 }), fc.string(), (given, count, seed) => {
         const bank = bankOf(given)
         const used = days(bank, count).map(({ id }, at) => ({ id, at }))
@@ -87,8 +87,8 @@ describe('a question', () => {
 describe('a round', () => {
   const ids = fc.uniqueArray(fc.constantFrom(...'abcdefgh'), { minLength: 1 })
 
-  test('offers what never came, as long as there is some, whatever was asked out of turn', () => {
-    fc.assert(
+  test('offers what never came, as long as there is some, whatever was asked out of turn', async () => {
+    await fc.assert(
       fc.property(ids, fc.array(fc.constantFrom(...'abcdefghxyz')), (all, used) => {
         const offered = openInRound(all, used)
         expect(offered.length).toBeGreaterThan(0)

@@ -1,6 +1,6 @@
 // What a person practises: first what is due, weakest first, then what is new, then what is left.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { choosePractice, dueCount } from '../../src/quiz/practice.ts'
 import { gradeOfAnswer, isDue, type ReviewCard, readCard, review, wasMissed } from '../../src/quiz/spaced-repetition.ts'
@@ -65,8 +65,8 @@ describe('practice', () => {
     expect(choosePractice(bank, { ...person, topics: ['nothing'], cards: known })).toBeUndefined()
   })
 
-  test('asks what is due, but something new after four repeats, and asks all there is in the end', () => {
-    fc.assert(
+  test('asks what is due, but something new after four repeats, and asks all there is in the end', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.boolean(), { minLength: 60, maxLength: 60 }), fc.string(), (answers, seed) => {
         const known = new Map<string, ReviewCard>()
         let repeats = 0

@@ -1,6 +1,6 @@
 // A schedule never drops a word: what limits it is done, or named as what can't be done. Today is Monday, 16 November 2026.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { zoneLabel } from '../../src/format/zone.ts'
 import { timeOfDayText } from '../../src/values/clock-time.ts'
@@ -172,7 +172,7 @@ test('a schedule that is printed reads back as the same one', async () => {
   })
   const printed = ({ text }: { text: string }) => /One .*?, from [^.]+\./s.exec(text)?.[0] ?? text
   await fc.assert(
-    fc.asyncProperty(schedules, async ({ time, zone, days, topics, level }) => {
+    fc.property(schedules, async ({ time, zone, days, topics, level }) => {
       const first = await channel(`/quiz daily time=${time} zone=${zone} days=${days} topics=${topics.join() || 'all'}`)
       const sentence = printed(await first.say(`/quiz level ${level}`))
       expect(sentence).toContain(`at ${time}`)

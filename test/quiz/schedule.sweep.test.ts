@@ -4,7 +4,7 @@
 // for one of each kind. Far from a change a day has one offset, and one time of it stands for all; the days around the changes are
 // walked at more times, and for the zones by every name.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { instantOn, nextOccurrence, type Occurrence, type Recurrence } from '../../src/core/schedule/recurrence.ts'
 import { isLate } from '../../src/quiz/due.ts'
@@ -126,13 +126,13 @@ describe(`in ${TRIED === KINDS ? 'every zone' : 'zones of many kinds'} from 2020
     }
   })
 
-  test('the next post is after any moment, on a day of the schedule, and none comes before it', () => {
+  test('the next post is after any moment, on a day of the schedule, and none comes before it', async () => {
     const moments = fc.integer({ min: FIRST, max: LAST }).map((ms) => Temporal.Instant.fromEpochMilliseconds(ms))
     const days = fc.uniqueArray(fc.constantFrom(...DAYS), { minLength: 1 })
     const time = fc
       .integer({ min: 0, max: 24 * 60 - 1 })
       .map((minutes) => Temporal.PlainTime.from('00:00').add({ minutes }))
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...ZONES), days, time, moments, (zone, on, clock, now) => {
         const schedule = daily(clock.toString({ smallestUnit: 'minute' }), zone, on)
         const slot = nextOccurrence(schedule, now)

@@ -1,6 +1,6 @@
 // What holds after every step of a random history, with members and guests in two teams. SEED=7 tries other histories.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, inject, test } from 'vitest'
 import { Refusal } from '../../src/core/refusal.ts'
 import { newId, saveChange, undoChange } from '../../src/record/change.ts'
@@ -255,7 +255,7 @@ test('the cases are in order, Undo restores, and only a member or the budget ope
   const team = await openTeam()
 
   await fc.assert(
-    fc.asyncProperty(histories, shapes, (steps, shape) => play(steps, shape, team)),
+    fc.property(histories, shapes, (steps, shape) => play(steps, shape, team)),
     { numRuns: 90 },
   )
 })
@@ -264,7 +264,7 @@ test('the same holds in PostgreSQL', { skip: !hasPostgres }, async () => {
   const team = await openTeam({ DATABASE_URL: await (await fetch(inject('postgres'))).text() })
 
   await fc.assert(
-    fc.asyncProperty(histories, shapes, (steps, shape) => play(steps, shape, team)),
+    fc.property(histories, shapes, (steps, shape) => play(steps, shape, team)),
     { numRuns: 5 },
   )
 })

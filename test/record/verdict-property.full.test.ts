@@ -1,6 +1,6 @@
 // Whatever is pending and wherever it was said, every surface says yes exactly if the worst case leaves some budget.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import '../support/seed.ts'
 import { GUEST, openTeam, type Team } from '../support/team.ts'
@@ -89,7 +89,7 @@ test.each(NAMES)('an outage alone, small and large: %s', async (story) => {
 
 test('any mix of them', { timeout: 120_000 }, async () => {
   const outage = fc.tuple(fc.constantFrom(...NAMES), fc.constantFrom(4, 10, 18, 30, 44), fc.constantFrom(100, 50, 25))
-  await fc.assert(fc.asyncProperty(fc.array(outage, { minLength: 2, maxLength: 5 }), fc.boolean(), check), {
+  await fc.assert(fc.property(fc.array(outage, { minLength: 2, maxLength: 5 }), fc.boolean(), check), {
     numRuns: 15,
   })
 })

@@ -1,6 +1,6 @@
 // What a soak concludes from its samples, and the table of the benchmarks.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { median, quantile, type Row, table } from '../../bench/rows.ts'
 import { byMinute, growthOf, MOST_GROWTH, type Sample, slopeOf } from '../../bench/soak-report.ts'
@@ -70,9 +70,9 @@ describe('memory', () => {
     expect(growthOf([], 'heap')).toBeUndefined()
   })
 
-  test('grows by the same rule at any size', () => {
+  test('grows by the same rule at any size', async () => {
     const sizes = fc.double({ min: 1, max: 1e4, noNaN: true })
-    fc.assert(
+    await fc.assert(
       fc.property(sizes, fc.double({ min: 0.5, max: 2, noNaN: true }), (size, factor) => {
         fc.pre(Math.abs(factor - MOST_GROWTH.heap) > 1e-6)
         const stepped = samples(9, (minute) => (minute > 6 ? size * factor : size))
@@ -144,9 +144,9 @@ describe('the table', () => {
 })
 
 describe('a quantile', () => {
-  test('is one of the values, and as many lie below it as were asked for', () => {
+  test('is one of the values, and as many lie below it as were asked for', async () => {
     const values = fc.array(fc.integer(), { minLength: 1 })
-    fc.assert(
+    await fc.assert(
       fc.property(values, fc.double({ min: 0, max: 1, noNaN: true }), (given, share) => {
         const found = quantile(given, share)
         expect(given).toContain(found)

@@ -1,6 +1,6 @@
 // Questions across incidents, and the report: what they count, what they say about it, and who may read it.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { openChat } from '../support/channel.ts'
 import '../support/seed.ts'
@@ -154,7 +154,7 @@ test.each(Object.entries(MONTHS_BEGIN))(
     const day = (minute: number): string => iso(minute).slice(0, 16).replace('T', ' ')
 
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.uniqueArray(incident, { minLength: 1, maxLength: 7, selector: ({ start }) => start }),
         async (given) => {
           const all = given
@@ -208,7 +208,7 @@ test.each(Object.entries(MONTHS_BEGIN))(
           })
         },
       ),
-      { includeErrorInReport: true, numRuns: 8 },
+      { numRuns: 8 },
     )
   },
 )

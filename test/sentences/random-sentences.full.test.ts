@@ -1,6 +1,6 @@
 // Random sentences without a model, and without a press, change no figure of an incident that exists.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { recordQueries } from '../../src/record/queries.ts'
 import { isExact } from '../../src/record/size.ts'
@@ -32,7 +32,7 @@ const sentence = fc
 test('only a plain form or a Yes changes the figures of an incident that has them all', async () => {
   let suggestions = 0
   await fc.assert(
-    fc.asyncProperty(fc.boolean(), fc.array(sentence, { minLength: 4, maxLength: 8 }), async (isLogged, said) => {
+    fc.property(fc.boolean(), fc.array(sentence, { minLength: 4, maxLength: 8 }), async (isLogged, said) => {
       const team = await openTeam()
       const who = { thread: 'T' }
       for (const name of ['checkout', 'search']) await team.say(`/slo set ${name} 99.9 30d`)

@@ -1,6 +1,6 @@
 // A thread goes on from its last result: an availability is converted, a system is edited, and a quorum stays with its calculator.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { openChat, played } from '../support/channel.ts'
 import '../support/seed.ts'
@@ -191,7 +191,7 @@ test("a system that is built by edits is as available as when it's told at once"
   const edit = fc.tuple(fc.constantFrom(...Object.values(EDITS)), fc.nat(), figure)
   const history = fc.tuple(figure, figure, fc.array(edit, { minLength: 1, maxLength: 6 }), fc.boolean())
   await fc.assert(
-    fc.asyncProperty(history, async ([first, second, edits, hasRegion]) => {
+    fc.property(history, async ([first, second, edits, hasRegion]) => {
       const chat = openChat()
       let chain: readonly Link[] = [
         { name: 'cdn', figure: first },

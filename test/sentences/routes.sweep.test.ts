@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { readChange, readOutages } from '../../src/values/outage/options.ts'
 import { printChange, printOutages } from '../../src/values/outage/print.ts'
@@ -79,7 +79,7 @@ const generated = fc
 
 test('a generated outage', () =>
   fc.assert(
-    fc.asyncProperty(generated, (each) => expectOnEveryRoute(...each)),
+    fc.property(generated, (each) => expectOnEveryRoute(...each)),
     { numRuns: runsOf(120) },
   ))
 
@@ -99,17 +99,17 @@ const values = {
 }
 const LATER = { now: FRIDAY.now.add({ hours: 5000 }), zone: 'Asia/Tokyo' }
 
-test('printed outages read back the same, later and in another zone', () => {
+test('printed outages read back the same, later and in another zone', async () => {
   const from = fc.integer({ min: 1.7e9, max: 1.79e9 }).map((each) => each * 1000)
   const outage = fc.record({ ...values, from }, { requiredKeys: ['seconds'] })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(outage, { minLength: 1, maxLength: 3 }), (outages) => {
       expect(readOutages(printOutages(outages), LATER).map(({ day, zone, ...each }) => each)).toEqual(outages)
     }),
   )
 })
 
-test('a printed change reads back the same', () => {
+test('a printed change reads back the same', async () => {
   const time = fc.integer({ min: 0, max: 1439 }).map(clock)
   const by = fc.integer({ min: -9000, max: 9000 }).filter(Boolean)
   const when = fc.oneof(
@@ -123,7 +123,7 @@ test('a printed change reads back the same', () => {
       factor: fc.constantFrom(0, 0.5, 2),
     }).map(([name, value]) => fc.record({ [name]: value as fc.Arbitrary<unknown> })),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(when, fc.record({ percent: values.percent, planned: fc.boolean() }, { requiredKeys: [] }), (a, b) => {
       expect(readChange(printChange({ ...a, ...b }), LATER)).toEqual({ ...a, ...b })
     }),

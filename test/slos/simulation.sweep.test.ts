@@ -1,6 +1,6 @@
 // Plays seeded random histories of typed commands, and compares every view of a budget or a cost with a plain reference.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { openChat } from '../support/channel.ts'
 import { THOROUGH } from '../support/sweeps.ts'
@@ -258,8 +258,7 @@ const step = fc.tuple(fc.constantFrom('log', 'log', 'log', ...Object.keys(STEPS)
 test('every view agrees with the reference, whatever happened before', {
   timeout: THOROUGH ? 1_800_000 : 120_000,
 }, async () => {
-  await fc.assert(fc.asyncProperty(fc.noShrink(numbers), fc.array(step, { maxLength: 25, size: 'max' }), play), {
-    includeErrorInReport: true,
+  await fc.assert(fc.property(fc.noShrink(numbers), fc.array(step, { maxLength: 25, size: 'max' }), play), {
     numRuns: THOROUGH ? 300 : 10,
   })
 })

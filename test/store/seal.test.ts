@@ -1,7 +1,7 @@
 // What is encrypted opens with its key and in its place, and nowhere else.
 
 import { randomBytes } from 'node:crypto'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { createSeal, readKeys, SealError } from '../../src/store/encryption.ts'
 import { anyCharacter } from '../support/seed.ts'
@@ -9,9 +9,9 @@ import { anyCharacter } from '../support/seed.ts'
 const [OLD, NEW, OTHER] = [Buffer.alloc(32, 1), Buffer.alloc(32, 2), Buffer.alloc(32, 3)]
 
 describe('a sealed text', () => {
-  test('opens in its place as it was, and shows nothing of it', () => {
+  test('opens in its place as it was, and shows nothing of it', async () => {
     const seal = createSeal([NEW])
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string({ unit: anyCharacter }), fc.string(), (text, place) => {
         const sealed = seal.seal(text, place)
         // A lone surrogate has no bytes of its own.

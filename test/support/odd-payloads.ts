@@ -1,6 +1,6 @@
 // Payloads with something odd in one place: what is missing, null, empty or of another type.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 
 export const ODD = [undefined, null, [], [null], [[]], {}, '', 'x', 0, 99, true, { id: null }] as const
 

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { BLIND, FIELD, ids, QUERIES, type Query, score } from '../../scripts/queries.ts'
 import { plainReply } from '../../src/core/replies/plain-text.ts'
@@ -319,8 +319,8 @@ describe('the distance of two words', () => {
     expect(distance('kitten', 'sitting', 2)).toBe(3)
   })
 
-  test('is symmetric, and zero for the same word alone', () => {
-    fc.assert(
+  test('is symmetric, and zero for the same word alone', async () => {
+    await fc.assert(
       fc.property(fc.string({ maxLength: 12 }), fc.string({ maxLength: 12 }), (a, b) => {
         expect(distance(a, b, 12)).toBe(distance(b, a, 12))
         expect(distance(a, b, 12) === 0).toBe(a === b)

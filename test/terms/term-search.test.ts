@@ -1,6 +1,6 @@
 // The library's search adds up remembered scores, which has to give what MiniSearch gives.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import MiniSearch from 'minisearch'
 import { expect, test } from 'vitest'
 import { createTermSearch } from '../../src/terms/term-search.ts'
@@ -10,8 +10,8 @@ const line = fc.array(word).map((words) => words.join(' '))
 const documents = fc.array(fc.record({ name: line, body: line }))
 const queries = fc.array(fc.tuple(fc.uniqueArray(word), fc.nat(2)))
 
-test("finds MiniSearch's own documents and scores, and keeps its order of ties", () => {
-  fc.assert(
+test("finds MiniSearch's own documents and scores, and keeps its order of ties", async () => {
+  await fc.assert(
     fc.property(documents, queries, (texts, asked) => {
       const index = new MiniSearch({ fields: ['name', 'body'], searchOptions: { boost: { name: 2.2 } } })
       index.addAll(texts.map((text, id) => ({ id, ...text })))

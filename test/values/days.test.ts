@@ -1,6 +1,6 @@
 // The words for a day: one that has passed, and one that lies ahead.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { readDate } from '../../src/values/dates.ts'
 import { dayOf, daysMeant, weekdayText } from '../../src/values/day.ts'
@@ -31,9 +31,9 @@ test.each([
 
 const anyDay = fc.integer({ min: 0, max: 1500 }).map((days) => Temporal.PlainDate.from('2025-01-01').add({ days }))
 
-test('a day ahead is the same for a pause and for an action', () => {
+test('a day ahead is the same for a pause and for an action', async () => {
   const words = fc.constantFrom('Friday', 'next Friday', 'this Monday', 'tomorrow', '24 Nov', 'in 2 weeks', 'the 15th')
-  fc.assert(
+  await fc.assert(
     fc.property(anyDay, words, (today, text) => {
       const due = dueDayIn(text, { now: today.toZonedDateTime('UTC').toInstant(), zone: 'UTC' })
       expect(due).toBeDefined()
@@ -42,8 +42,8 @@ test('a day ahead is the same for a pause and for an action', () => {
   )
 })
 
-test('a day that is written with its year reads back in every tense', () => {
-  fc.assert(
+test('a day that is written with its year reads back in every tense', async () => {
+  await fc.assert(
     fc.property(anyDay, anyDay, fc.constantFrom('past', 'future', 'deadline'), (today, day, tense) => {
       const text = weekdayText(day, day.add({ years: 1 }))
       expect(daysMeant(text, today, tense).map(String)).toEqual([String(day)])

@@ -1,6 +1,6 @@
 // An outage has the same length in every command that takes one, and each of them asks about a spelling with two readings.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { budgetCall } from '../../src/core/call.ts'
 import { openChat, played } from '../support/channel.ts'
@@ -89,7 +89,7 @@ const outage = fc
 
 test('every command reads an outage in any spelling as the same length', async () => {
   await fc.assert(
-    fc.asyncProperty(outage, async ({ minutes, text }) => {
+    fc.property(outage, async ({ minutes, text }) => {
       for (const [name, send] of Object.entries(COMMANDS)) {
         const said = await send(openChat(), text)
         expect(minutesIn(said), `${name} ${text}: ${said.text}`).toBe(minutes)

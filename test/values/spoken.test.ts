@@ -1,6 +1,6 @@
 // A value in words means the same in people's talk, a review, a sum and a command.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { ScannedValue } from '../../src/core/read/values.ts'
 import { minutesOf } from '../../src/values/clock-time.ts'
@@ -46,18 +46,18 @@ function expectBoth(text: string, reading: Reading): void {
 }
 
 describe('talk and a message to Nines are read alike', () => {
-  test('time in words', () => {
+  test('time in words', async () => {
     const frame = fc.constantFrom('it broke at T', 'failing since T, sorry', 'it lasted until T')
-    fc.assert(
+    await fc.assert(
       fc.property(hour, fc.constantFrom(...TIMES), frame, ([n, written], [spelling, shift], text) =>
         expectBoth(text.replace('T', spelling.replace('H', written)), ['time', 60 * n + shift]),
       ),
     )
   })
 
-  test('time in figures', () => {
+  test('time in figures', async () => {
     const spelling = fc.constantFrom('H:M', 'H.M', 'HhM', 'H:M hrs')
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: 13, max: 23 }), fc.integer({ min: 10, max: 59 }), spelling, (h, m, text) =>
         expectBoth(`it broke at ${text.replace('H', `${h}`).replace('M', `${m}`)}`, ['time', 60 * h + m]),
       ),

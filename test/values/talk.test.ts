@@ -1,6 +1,6 @@
 // Values as people type them in incident chat.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { ScannedValue } from '../../src/core/read/values.ts'
 import { timeOfDayText } from '../../src/values/clock-time.ts'
@@ -105,9 +105,9 @@ test.each(CASES)('%s', (text, expected) => {
   expect(found.join(', ')).toBe(expected)
 })
 
-test('values are in order, and never overlap', () => {
+test('values are in order, and never overlap', async () => {
   const word = fc.oneof(fc.constantFrom(...CASES.flatMap(([text]) => [text, ...text.split(' ')])), fc.string())
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(word), fc.constantFrom(' ', '', '-'), (words, gap) => {
       const text = words.join(gap)
       let end = 0

@@ -1,7 +1,7 @@
 // An option uses all of its text or refuses it. Tried on every option that any form declares.
 
 import { isDeepStrictEqual } from 'node:util'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Context } from '../../src/core/context.ts'
 import type { ValueKind } from '../../src/core/option.ts'
@@ -101,7 +101,7 @@ test.each(OPTIONS.filter(({ kind }) => !['term', 'calls'].includes(kind.name)))(
   expect(valid.length, 'texts that it reads').toBeGreaterThan(0)
 
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.constantFrom(...valid),
       TAKES_NAMES.test(kind.name) ? FIGURES.filter((more) => !onlySaysWhen(kind, more)) : fc.oneof(FIGURES, WORDS),
       async ([text, value], more) => !isDeepStrictEqual(await read(kind, text + more), value),

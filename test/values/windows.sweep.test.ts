@@ -6,7 +6,7 @@
 
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Asker } from '../../src/core/asker.ts'
 import { plainReply } from '../../src/core/replies/plain-text.ts'
@@ -123,7 +123,7 @@ describe('a rolling window', () => {
   test('is as long as it says, up to ten years, wherever it is asked', async () => {
     const units = { s: 1, m: 60, h: 3600, d: 86_400, w: 604_800, months: 2_592_000, y: 31_536_000 } as const
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.constantFrom(...(Object.keys(units) as (keyof typeof units)[])),
         fc.integer({ min: 1, max: 315_360_000 }),
         fc.constantFrom('Europe/Berlin', 'Pacific/Apia', undefined),

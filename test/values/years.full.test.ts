@@ -1,6 +1,6 @@
 // The turn of the year: days, periods and due days that name their year once, in words, or not at all.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Context } from '../../src/core/context.ts'
 import { mention } from '../../src/format/mentions.ts'
@@ -92,8 +92,8 @@ const aroundNewYear = fc
 const daysAway = fc.oneof(fc.integer({ min: -25, max: 25 }), fc.integer({ min: -800, max: 400 }))
 const zones = fc.constantFrom('UTC', 'Pacific/Auckland', 'America/Los_Angeles')
 
-test('around New Year, every due day that is printed reads back as the same one', () => {
-  fc.assert(
+test('around New Year, every due day that is printed reads back as the same one', async () => {
+  await fc.assert(
     fc.property(aroundNewYear, daysAway, zones, (today, days, zone) => {
       const [clock, due] = [clockOn(`${today}`, zone), `${today.add({ days })}`]
       const printed = dueText(due, clock)
@@ -110,7 +110,7 @@ test('around New Year, every period that is printed reads back as the same one',
   const units = fc.constantFrom('day', 'week', 'month', 'quarter', 'half', 'year')
   const shapes = fc.constantFrom('one', 'range', 'pair', 'since')
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       aroundNewYear,
       daysAway,
       units,

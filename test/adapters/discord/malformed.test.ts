@@ -1,6 +1,6 @@
 // Gateway events that can't be read are logged, and the next one is answered.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { oddly, RUNS } from '../../support/odd-payloads.ts'
 import type { Json } from './check.ts'
@@ -44,7 +44,7 @@ test('anything odd in any place of what the gateway tells is survived, and the n
   expect(problems).not.toEqual([])
 
   await fc.assert(
-    fc.asyncProperty(odd, async ({ t, d }) => {
+    fc.property(odd, async ({ t, d }) => {
       discord.gateway.dispatch(t, d)
     }),
     { numRuns: RUNS },

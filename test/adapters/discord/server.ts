@@ -117,7 +117,7 @@ export async function startDiscord(): Promise<Discord> {
       return messages.effects
     },
     async settle() {
-      for (let quiet = 0; quiet < 3; ) {
+      for (let quiet = 0; quiet < 3;) {
         const before = http.requests.length
         await probe()
         quiet = http.open === 0 && http.requests.length === before ? quiet + 1 : 0

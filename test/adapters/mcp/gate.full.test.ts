@@ -1,6 +1,6 @@
 // The gate only lets a pipeline deploy if the record leaves no doubt.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { readEnvironment } from '../../../src/cli/config.ts'
 import { FRIDAY } from '../../support/channel.ts'
@@ -281,7 +281,7 @@ test('it never opens unless the chat says yes, whether it is asked by a command 
   const seen = new Set<unknown>()
   let channels = 0
   await fc.assert(
-    fc.asyncProperty(fc.shuffledSubarray(EVENTS, { maxLength: 3 }), async (events) => {
+    fc.property(fc.shuffledSubarray(EVENTS, { maxLength: 3 }), async (events) => {
       const here = { place: `C${channels++}` }
       await api.chat.say([SAVED, ...events].join(' || ^'), here)
       const { status, reason } = await api.gate(await api.token(here), 'min=0')

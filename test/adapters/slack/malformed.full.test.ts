@@ -3,7 +3,7 @@
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { createBoltLogger } from '../../../adapters/slack/connection.ts'
 import { createRequestHandler } from '../../../adapters/slack/http.ts'
@@ -116,7 +116,7 @@ describe('over HTTP', () => {
 
   test('any body with something odd in any place is answered, and does not end the process', async () => {
     await fc.assert(
-      fc.asyncProperty(oddBody, async ({ name, body }) => {
+      fc.property(oddBody, async ({ name, body }) => {
         const { status } = await sent(...wire(name, body))
         expect([200, 400]).toContain(status)
       }),
@@ -144,7 +144,7 @@ describe('over a socket', () => {
     expect(running.problems.length).toBeGreaterThan(10)
 
     await fc.assert(
-      fc.asyncProperty(oddBody, ({ name, body }) => tell(kindOf(name), body)),
+      fc.property(oddBody, ({ name, body }) => tell(kindOf(name), body)),
       { numRuns: RUNS },
     )
     await answers(running)

@@ -18,9 +18,7 @@ test('an answer is posted again after service_unavailable, and stays public', as
 
 test.each(['http', 'socket'] as const)('the notice that events are dropped is logged (%s)', async (mode) => {
   const slack = await run(mode)
-  const taken = slack.delivery.event({ type: 'app_rate_limited', team_id: 'T1', minute_rate_limited: 1_518_467_820 })
-  // On a socket, the SDK fails before anything can be acknowledged.
-  if (mode === 'http') await taken
+  await slack.delivery.event({ type: 'app_rate_limited', team_id: 'T1', minute_rate_limited: 1_518_467_820 })
   await expect.poll(() => slack.problems).toEqual([expect.stringContaining('dropping events')])
   await slack.stop()
 })

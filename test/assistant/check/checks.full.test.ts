@@ -1,6 +1,6 @@
 // The checks on the model's own words: its sums, its figures and its Markdown, also for replies that no model would write.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, describe, expect, test } from 'vitest'
 import { supposedShares } from '../../../src/assistant/check/common-figures.ts'
 import { knownFigures } from '../../../src/assistant/check/figures.ts'
@@ -224,7 +224,7 @@ describe('whatever the model writes', async () => {
     ['a postmortem', '/slo write for=postmortem', /A language model wrote this, /],
     ['a short text', '/slo write for=customers', /A language model wrote this, /],
   ])('%s is marked, names its invented figures, and has no foreign link, mention or image', async (_, call, mark) => {
-    const property = fc.asyncProperty(fc.array(piece, { maxLength: 12 }), async (all) => {
+    const property = fc.property(fc.array(piece, { maxLength: 12 }), async (all) => {
       // A number in code isn't checked.
       const mayBeCode = all.some((each) => /^`+$/.test(each))
       const pieces = all.filter((each) => !mayBeCode || !/[789]\d\d/.test(each))

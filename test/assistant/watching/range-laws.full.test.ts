@@ -1,7 +1,7 @@
 // What holds for any ranges that a model gives: the truth lies in the budget's range, an answer never widens that, and all views agree.
 
 import { Client, InMemoryTransport } from '@modelcontextprotocol/client'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { createServers } from '../../../adapters/mcp/app.ts'
 import { type Tool, toolsOf } from '../../../adapters/mcp/tools.ts'
@@ -70,7 +70,7 @@ async function read(team: Team, time: string, all: readonly Outage[], depth: num
 }
 
 test('the truth lies between the least and the most, and narrower ranges never widen them', async () => {
-  const property = fc.asyncProperty(outages, async (all) => {
+  const property = fc.property(outages, async (all) => {
     const team = await openTeam()
     const wide = await read(team, '05-03 10:00', all, 0)
     const narrow = await read(team, '05-03 11:00', all, 1)
@@ -92,7 +92,7 @@ test('chat, the report, MCP and the gate agree', async () => {
     depends: [/^That depends/, "(Probably|Too close|Can't tell)"],
   } as const
   const seen = new Set<string>()
-  const property = fc.asyncProperty(outages, async ([outage]) => {
+  const property = fc.property(outages, async ([outage]) => {
     const team = await openTeam({ orders: ['/slo set checkout 99.9 calendar month', '/slo watch'] })
     // June has 30 days.
     const { gate, least, estimate, most } = await read(team, '06-03 10:00', [outage], 0)

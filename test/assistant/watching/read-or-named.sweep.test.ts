@@ -1,6 +1,6 @@
 // Every watched message ends up read or named as unread, whatever happens to its channel and the model.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import '../../support/seed.ts'
 import { openStore } from '../../../src/store/store.ts'
@@ -141,7 +141,7 @@ test('a watched message is read, or holds the gate for a day and is named in its
   timeout: 280_000,
 }, async () => {
   const totals = { written: 0, unread: 0 }
-  const property = fc.asyncProperty(fc.array(step, { maxLength: 30, size: 'max' }), async (steps) => {
+  const property = fc.property(fc.array(step, { maxLength: 30, size: 'max' }), async (steps) => {
     const world = await openWorld()
     for (const [name, place] of steps) {
       world.team.state.now += 60_000

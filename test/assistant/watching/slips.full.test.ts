@@ -1,6 +1,6 @@
 // A model's slips lose no outage, and what it said is kept. checkout's budget is 43.2 minutes.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { openTeam, textOf } from './team.ts'
 
@@ -150,7 +150,7 @@ test('however the reading of a spent budget is damaged, the gate is closed three
     () => 'Sorry!',
   )
   await fc.assert(
-    fc.asyncProperty(ofPhase, ofOutage, retry, fc.boolean(), async (values, slips, second, hasBlip) => {
+    fc.property(ofPhase, ofOutage, retry, fc.boolean(), async (values, slips, second, hasBlip) => {
       const team = await openTold(Object.assign(withPhase(values), ...slips), SPENT, second)
       if (hasBlip) await tell(team, 13, 'checkout again, 50% from 12:40 to 12:44', reading([BLIP]))
       await expectHeldForDays(team)

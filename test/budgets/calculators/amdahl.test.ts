@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { amdahl, speedLimit, speedUp, workersFor } from '../../../src/budgets/calculators/amdahl.ts'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
@@ -23,8 +23,8 @@ test('all serial never speeds up, all parallel has no limit', () => {
   expect(workersFor(ratio(1), decimal('6.5'))).toBe(7n)
 })
 
-test('the workers found reach the wanted speed-up, and one fewer does not', () => {
-  fc.assert(
+test('the workers found reach the wanted speed-up, and one fewer does not', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 0, max: 1000 }), fc.integer({ min: 100, max: 3000 }), (thousandths, hundredths) => {
       const [p, wanted] = [ratio(thousandths, 1000), ratio(hundredths, 100)]
       const n = workersFor(p, wanted)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { backoff, backoffWaits } from '../../../src/budgets/calculators/backoff.ts'
 import { decimal, least, mul, pow, ratio } from '../../../src/math/rational.ts'
@@ -16,9 +16,9 @@ test('100 ms doubled five times under a cap of 1 s', async () => {
   })
 })
 
-test('each wait is min(cap, base * factor^i)', () => {
+test('each wait is min(cap, base * factor^i)', async () => {
   const some = fc.integer({ min: 1, max: 5000 })
-  fc.assert(
+  await fc.assert(
     fc.property(some, some, fc.integer({ min: 10, max: 40 }), fc.integer({ min: 0, max: 20 }), (b, c, f, retries) => {
       const [base, cap, factor] = [ratio(b, 1000), ratio(c, 10), ratio(f, 10)]
       expect(backoffWaits(base, factor, cap, retries)).toEqual(

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { collision, FORMATS, idsFor } from '../../../src/budgets/calculators/id-collisions.ts'
 
@@ -32,8 +32,8 @@ test('the product and the exponential agree where one takes over from the other'
   }
 })
 
-test('the number for a chance gives that chance back', () => {
-  fc.assert(
+test('the number for a chance gives that chance back', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 40, max: 128 }), fc.double({ min: 1e-3, max: 0.999, noNaN: true }), (bits, p) => {
       expect(collision(idsFor(p, 2 ** bits), 2 ** bits)).toBeCloseTo(p, 3)
     }),

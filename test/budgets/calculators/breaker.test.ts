@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { breaker } from '../../../src/budgets/calculators/breaker.ts'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
@@ -25,7 +25,7 @@ test('an empty window waits for the minimum, never for more than it holds', asyn
 test('a window that is filled call by call opens at the same call', async () => {
   const shares = fc.integer({ min: 1, max: 20 })
   await fc.assert(
-    fc.asyncProperty(shares, shares, fc.integer({ min: 1, max: 10 }), async (f, e, tens) => {
+    fc.property(shares, shares, fc.integer({ min: 1, max: 10 }), async (f, e, tens) => {
       const window = tens * 20
       const ring = Array.from({ length: window }, () => 0)
       let calls: number | null = null

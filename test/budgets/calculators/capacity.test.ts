@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { capacity } from '../../../src/budgets/calculators/capacity.ts'
 import { answerOf } from './answer-of.ts'
@@ -29,7 +29,7 @@ test('one replica cannot lose one, and neither can a full fleet', async () => {
 test('the needed replicas keep the headroom and one fewer would not; a spare survives a loss', async () => {
   const above = fc.integer({ min: 1, max: 1e6 })
   await fc.assert(
-    fc.asyncProperty(above, above, fc.integer({ min: 0, max: 99 }), async (load, each, percent) => {
+    fc.property(above, above, fc.integer({ min: 0, max: 99 }), async (load, each, percent) => {
       const { needed, survivesOne } = await plan(load, each, percent, 1)
       const usable = each * (100 - percent)
       expect(usable * Number(needed)).toBeGreaterThanOrEqual(100 * load)

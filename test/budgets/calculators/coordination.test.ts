@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { coordination, roundTrip, waitFor } from '../../../src/budgets/calculators/coordination.ts'
 import { decimal, ratio } from '../../../src/math/rational.ts'
@@ -26,9 +26,9 @@ test('two copies wait for each other, and without a wait a key has no limit', as
   expect(await answerOf(coordination, { trips: '0ms' })).toMatchObject({ writesPerKey: null })
 })
 
-test('answers that arrive one by one reach the number at the time found', () => {
+test('answers that arrive one by one reach the number at the time found', async () => {
   const trips = fc.array(fc.integer({ min: 0, max: 300 }), { minLength: 1, maxLength: 9 })
-  fc.assert(
+  await fc.assert(
     fc.property(trips, fc.nat(), (list, pick) => {
       const acks = 1 + (pick % (list.length + 1))
       let at = 0

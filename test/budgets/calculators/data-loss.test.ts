@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { dataLoss } from '../../../src/budgets/calculators/data-loss.ts'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
@@ -19,7 +19,7 @@ test('hourly backups that take 10 min and travel for 5 lose 75 min at worst, ove
 test('the longest interval meets the objective with nothing to spare', async () => {
   const some = fc.integer({ min: 0, max: 1000 })
   await fc.assert(
-    fc.asyncProperty(some, some, some, some, async (interval, taking, lag, rpo) => {
+    fc.property(some, some, some, some, async (interval, taking, lag, rpo) => {
       const { met, longestIntervalSeconds: longest } = await loss(interval, taking, lag, rpo)
       expect(met).toBe(interval + taking + lag <= rpo)
       if (longest === null) expect(taking + lag).toBeGreaterThan(rpo)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { connectionDrain } from '../../../src/budgets/calculators/connection-drain.ts'
 import { drain } from '../../../src/budgets/calculators/drain.ts'
@@ -21,7 +21,7 @@ test('a backlog never goes where no more is taken out than comes in', async () =
 test('stepping through the seconds ends where the formula says', async () => {
   const some = fc.integer({ min: 0, max: 200 })
   await fc.assert(
-    fc.asyncProperty(some, some, fc.integer({ min: 1, max: 100 }), async (backlog, arrival, more) => {
+    fc.property(some, some, fc.integer({ min: 1, max: 100 }), async (backlog, arrival, more) => {
       const { seconds } = await drained(backlog, arrival, arrival + more)
       let [left, steps] = [backlog, 0]
       while (left > 0) [left, steps] = [left + arrival - (arrival + more), steps + 1]

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { lossOfAllCopies, YEAR } from '../../../src/budgets/calculators/durability.ts'
 import { decimal, ratio } from '../../../src/math/rational.ts'
@@ -71,7 +71,7 @@ test('the rule of thumb is close where a repair is short', () => {
   }
 })
 
-test('another copy, a better disk and a faster repair each lower the chance', () => {
+test('another copy, a better disk and a faster repair each lower the chance', async () => {
   const some = fc.record({
     replicas: fc.integer({ min: 1, max: 9 }),
     percent: fc.integer({ min: 1, max: 98 }),
@@ -79,7 +79,7 @@ test('another copy, a better disk and a faster repair each lower the chance', ()
   })
   const lossOf = (replicas: number, percent: number, repair: number) =>
     lossOfAllCopies(replicas, ratio(percent, 100), ratio(repair)).meanYears
-  fc.assert(
+  await fc.assert(
     fc.property(some, ({ replicas, percent, repair }) => {
       const here = lossOf(replicas, percent, repair)
       expect(lossOf(replicas + 1, percent, repair)).toBeGreaterThan(here)

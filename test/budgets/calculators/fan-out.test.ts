@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { anySlow, callsFor, leafFor, WIDEST } from '../../../src/budgets/calculators/fan-out.ts'
 import { compare, decimal, ratio, toFixed, toNumber } from '../../../src/math/rational.ts'
@@ -23,8 +23,8 @@ test('the share agrees with a count of every combination of slow and fast calls'
   }
 })
 
-test('the leaf share for a wanted whole leads back to it', () => {
-  fc.assert(
+test('the leaf share for a wanted whole leads back to it', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 999 }), fc.integer({ min: 1, max: 1000 }), (thousandths, n) => {
       const leaf = leafFor(ratio(thousandths, 1000), n)
       expect(1 - (1 - leaf) ** n).toBeCloseTo(thousandths / 1000, 10)
@@ -37,8 +37,8 @@ test('half of the requests are slow from the 69th call on', () => {
   expect(callsFor(p01, ratio(1, 2))).toBe(69)
 })
 
-test('the calls that are found pass the share, and one fewer does not', () => {
-  fc.assert(
+test('the calls that are found pass the share, and one fewer does not', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 500 }), fc.integer({ min: 0, max: 900 }), (slow, overall) => {
       const [p, whole] = [ratio(slow, 1000), ratio(overall, 1000)]
       const n = callsFor(p, whole)

@@ -1,5 +1,5 @@
 import { DatabaseSync } from 'node:sqlite'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { guardSql } from '../../../src/budgets/calculators/guard-sql.ts'
 import { states } from '../../../src/budgets/calculators/state-machine.ts'
@@ -34,9 +34,9 @@ test('in a database the first to move wins, the second changes nothing, and a sk
   expect(now()).toEqual(['paid', 'pending'])
 })
 
-test('states with quotes are moved as they are, and nothing else is', () => {
+test('states with quotes are moved as they are, and nothing else is', async () => {
   const state = fc.string({ minLength: 1 }).filter((one) => !/[\\\p{Cc}]/u.test(one))
-  fc.assert(
+  await fc.assert(
     fc.property(state, state, (from, to) => {
       const [guard] = guardSql('orders', [{ from, to }])
       const { db, now } = orders(from)

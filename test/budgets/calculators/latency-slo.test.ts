@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { latencySlo } from '../../../src/budgets/calculators/latency-slo.ts'
 import { answerOf } from './answer-of.ts'
@@ -30,7 +30,7 @@ test('a sample at the threshold is good', async () => {
 test('the target is met exactly where the allowance is not overspent', async () => {
   const some = fc.integer({ min: 1, max: 20 })
   await fc.assert(
-    fc.asyncProperty(some, some, fc.integer({ min: 50, max: 99 }), async (fast, slow, percent) => {
+    fc.property(some, some, fc.integer({ min: 50, max: 99 }), async (fast, slow, percent) => {
       const { met, allowedSlow } = await judged(fast, slow, `${percent}%`)
       expect(met).toBe(slow <= Number(allowedSlow))
     }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { majority } from '../../../src/budgets/calculators/majority.ts'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
@@ -22,7 +22,7 @@ test('an even split stops both halves', async () => {
 test('at most one group goes on, and it holds more than half of all, the missing ones included', async () => {
   const some = fc.array(fc.integer({ min: 0, max: 10 }), { minLength: 1, maxLength: 8 })
   await fc.assert(
-    fc.asyncProperty(some, fc.integer({ min: 1, max: 10 }), async (sizes, missing) => {
+    fc.property(some, fc.integer({ min: 1, max: 10 }), async (sizes, missing) => {
       const total = sizes.reduce((a, b) => a + b, missing)
       const groups = sizes.map((size) => ({ size, goesOn: size * 2 > total }))
       const winner = groups.findIndex(({ goesOn }) => goesOn)

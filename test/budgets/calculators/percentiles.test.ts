@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { percentileOf, percentiles } from '../../../src/budgets/calculators/percentiles.ts'
 import { compare, decimal, ratio } from '../../../src/math/rational.ts'
@@ -23,9 +23,9 @@ test('the usual five on 1 to 200, and the samples that each needs', async () => 
   })
 })
 
-test('at least the share of samples is at or below a percentile, and it is the maximum only with too few', () => {
+test('at least the share of samples is at or below a percentile, and it is the maximum only with too few', async () => {
   const samples = fc.array(fc.integer({ min: -50, max: 50 }), { minLength: 1, maxLength: 60 })
-  fc.assert(
+  await fc.assert(
     fc.property(samples, fc.integer({ min: 1, max: 99 }), (list, hundredths) => {
       const { value, isMaximum, needs } = percentileOf(sorted(list), ratio(hundredths, 100))
       expect(list.filter((one) => one <= value.n).length * 100).toBeGreaterThanOrEqual(hundredths * list.length)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { quorum } from '../../../src/budgets/calculators/quorum.ts'
 import { majorityOf } from '../../../src/budgets/math/system-edits.ts'
@@ -13,8 +13,8 @@ test('a majority of 3 is 2, of 4 and 5 it is 3', () => {
   expect([1, 2, 3, 4, 5, 7].map(majorityOf)).toEqual([1, 2, 2, 3, 3, 4])
 })
 
-test('a majority is the smallest number of which there are never two', () => {
-  fc.assert(
+test('a majority is the smallest number of which there are never two', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 1000 }), (n) => {
       expect(2 * majorityOf(n)).toBeGreaterThan(n)
       expect(2 * (majorityOf(n) - 1)).toBeLessThanOrEqual(n)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { conflicts, type Requirements } from '../../../src/budgets/calculators/requirement-conflicts.ts'
 import { complement, decimal, mul, ratio } from '../../../src/math/rational.ts'
@@ -101,7 +101,7 @@ test('one copy cannot lose nothing, and two have none to spare', () => {
   expect(kinds({ rpo: hours(1), replicas: 1 })).toEqual([])
 })
 
-test('a conflict is only between what was asked for, and asking for less time off never hides one', () => {
+test('a conflict is only between what was asked for, and asking for less time off never hides one', async () => {
   const share = fc.integer({ min: 0, max: 1000 }).map((n) => ratio(n, 1000))
   const time = fc.integer({ min: 0, max: 100_000 }).map((n) => ratio(n, 10))
   const some = fc.record(
@@ -118,7 +118,7 @@ test('a conflict is only between what was asked for, and asking for less time of
     },
     { requiredKeys: [] },
   )
-  fc.assert(
+  await fc.assert(
     fc.property(some, (wanted) => {
       const found = conflicts(wanted)
       for (const one of found) for (const name of one.between) expect(wanted).toHaveProperty(name)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { expectedCalls, mostCalls } from '../../../src/budgets/calculators/retries.ts'
 import { add, complement, decimal, div, mul, ONE, pow, ratio, toNumber } from '../../../src/math/rational.ts'
@@ -9,14 +9,14 @@ test('3 retries at each of 3 layers are 64 calls at the bottom', () => {
   expect(mostCalls(9, 20)).toBe(100_000_000_000_000_000_000n)
 })
 
-test('layers that retry everything call the bottom as often as counted', () => {
+test('layers that retry everything call the bottom as often as counted', async () => {
   const call = (layers: number, retries: number): number => {
     if (layers === 0) return 1
     let all = 0
     for (let i = 0; i <= retries; i++) all += call(layers - 1, retries)
     return all
   }
-  fc.assert(
+  await fc.assert(
     fc.property(fc.integer({ min: 0, max: 4 }), fc.integer({ min: 1, max: 4 }), (retries, layers) => {
       expect(mostCalls(retries, layers)).toBe(BigInt(call(layers, retries)))
     }),
@@ -32,8 +32,8 @@ test('in an outage every attempt is made', () => {
   expect(expectedCalls(ratio(0), 4)).toEqual({ calls: ONE, failed: ratio(0) })
 })
 
-test('the mean is (1 - p^a) / (1 - p)', () => {
-  fc.assert(
+test('the mean is (1 - p^a) / (1 - p)', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 0, max: 99 }), fc.integer({ min: 1, max: 40 }), (percent, attempts) => {
       const p = ratio(percent, 100)
       const { calls, failed } = expectedCalls(p, attempts)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Transition } from '../../../src/budgets/calculators/options/state-machine.ts'
 import { review } from '../../../src/budgets/calculators/state-machine.ts'
@@ -67,10 +67,10 @@ test('no moves have no states', () => {
   expect(review([])).toMatchObject({ states: [], initial: undefined, terminals: [], trapped: [] })
 })
 
-test('reaching and being trapped agree with walks of every length', () => {
+test('reaching and being trapped agree with walks of every length', async () => {
   const state = fc.constantFrom('a', 'b', 'c', 'd', 'e', '__proto__')
   const list = fc.array(fc.record({ from: state, to: state }), { minLength: 1, maxLength: 12 })
-  fc.assert(
+  await fc.assert(
     fc.property(list, (all) => {
       const found = review(all)
       const walk = (from: string): Set<string> => {

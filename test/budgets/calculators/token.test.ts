@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { token } from '../../../src/budgets/calculators/token-exposure.ts'
 import { answerOf } from './answer-of.ts'
@@ -27,7 +27,7 @@ test('revocation later than expiry changes nothing', async () => {
 
 test('the mean agrees with leaks at every moment of a life', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.integer({ min: 1, max: 500 }), fc.integer({ min: 0, max: 800 }), async (lifetime, detect) => {
+    fc.property(fc.integer({ min: 1, max: 500 }), fc.integer({ min: 0, max: 800 }), async (lifetime, detect) => {
       const parts = 2000
       let total = 0
       for (let i = 0; i < parts; i++) total += Math.min(lifetime * (1 - (i + 0.5) / parts), detect)

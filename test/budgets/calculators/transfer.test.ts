@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { transfer } from '../../../src/budgets/calculators/transfer.ts'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
@@ -33,7 +33,7 @@ test('without a round trip, a window is never said to be harmless', async () => 
 test('the lower of the two limits is the throughput', async () => {
   const some = fc.integer({ min: 1, max: 1e6 })
   await fc.assert(
-    fc.asyncProperty(some, fc.integer({ min: 1, max: 5000 }), some, async (line, ms, bytes) => {
+    fc.property(some, fc.integer({ min: 1, max: 5000 }), some, async (line, ms, bytes) => {
       const { throughput } = await answerOf(transfer, {
         bandwidth: `${line} kbit/s`,
         rtt: `${ms}ms`,

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { speedUp } from '../../../src/budgets/calculators/amdahl.ts'
 import { peakLoad, throughput, usl } from '../../../src/budgets/calculators/universal-scalability.ts'
@@ -23,8 +23,8 @@ test('one node gives gamma', () => {
   expect(throughput({ alpha: 0.3, beta: 0.1, gamma: 250 }, 1)).toBe(250)
 })
 
-test('no whole number of nodes does better than the peak', () => {
-  fc.assert(
+test('no whole number of nodes does better than the peak', async () => {
+  await fc.assert(
     fc.property(law, (one) => {
       const found = peakLoad(one)
       const most = Math.max(...Array.from({ length: 400 }, (_, i) => throughput(one, i + 1)))

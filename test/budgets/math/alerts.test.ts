@@ -1,6 +1,6 @@
 // Which alert fires, when, and until when: the Workbook's figures and what they imply.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { alertPolicy, evaluateAlerts, workbookPairs } from '../../../src/budgets/math/alerts.ts'
 import { shareSpent } from '../../../src/budgets/math/error-budget.ts'
@@ -82,8 +82,8 @@ describe('the policy', () => {
     for (const { long, short } of workbookPairs) expect(long).toEqual(ratio(short.n * 12n, short.d))
   })
 
-  test('fires when exactly its share is spent, in every window', () => {
-    fc.assert(
+  test('fires when exactly its share is spent, in every window', async () => {
+    await fc.assert(
       fc.property(target, window, scaling, (wanted, length, way) => {
         for (const [index, row] of alertPolicy({ target: wanted, window: length, scaling: way }).entries()) {
           expect(equal(row.share, workbookPairs[index]?.share ?? ZERO)).toBe(true)
@@ -135,11 +135,11 @@ describe('an outage', () => {
   })
 
   // A window over errors that began at 0 and ended at `lasts`: its share of errors at one instant.
-  test('fires and clears when its windows, looked at directly, say so', () => {
+  test('fires and clears when its windows, looked at directly, say so', async () => {
     const tick = ratio(1, 1000)
     const errorsIn = (length: number, now: number, lasts: number, errors: number): number =>
       (Math.max(0, Math.min(now, lasts) - Math.max(0, now - length)) * errors) / length
-    fc.assert(
+    await fc.assert(
       fc.property(target, window, scaling, someShare, seconds, (wanted, length, way, errorRatio, lasts) => {
         for (const row of evaluateAlerts({ target: wanted, window: length, scaling: way, errorRatio, lasts })) {
           const [errors, end] = [toNumber(errorRatio), toNumber(lasts)]

@@ -1,6 +1,6 @@
 // Numbers as people give them, for the laws: targets, shares and times as exact ratios.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { complement, type Ratio, ratio } from '../../../src/math/rational.ts'
 
 /** 0 to below 1, the way targets are: any decimal, or one nine after another up to eleven. */

@@ -1,6 +1,6 @@
 // The budget adds up, overspending shows, and a miss is never rounded into a pass.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { costOfOneFailure, eventBudget, requestsToShow, timeBudget } from '../../../src/budgets/math/error-budget.ts'
 import {
@@ -101,8 +101,8 @@ describe('a time budget', () => {
     expect(() => timeBudget({ target: THREE_NINES, window: ZERO, outages: [] })).toThrow(RangeError)
   })
 
-  test('adds up: spent and remaining are the budget, exactly', () => {
-    fc.assert(
+  test('adds up: spent and remaining are the budget, exactly', async () => {
+    await fc.assert(
       fc.property(
         target,
         window,
@@ -172,8 +172,8 @@ describe('an event budget', () => {
     expect(half).toMatchObject({ remaining: 500n, bad: 1000n, spentRatio: ratio(5, 6), met: true })
   })
 
-  test('leaves allowed minus bad, and judges the exact share', () => {
-    fc.assert(
+  test('leaves allowed minus bad, and judges the exact share', async () => {
+    await fc.assert(
       fc.property(target, fc.bigInt(1n, 10n ** 12n), fc.bigInt(0n, 10n ** 12n), (wanted, total, failed) => {
         const bad = failed % (total + 1n)
         const all = eventBudget({ target: wanted, total, bad })

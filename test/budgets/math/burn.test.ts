@@ -1,6 +1,6 @@
 // Burn rates: the Workbook's table, and the laws that tie rate, share and time together.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { burnForShare, burnRate, exhaustion, maximumBurn, shareSpent } from '../../../src/budgets/math/error-budget.ts'
 import { compare, complement, decimal, div, equal, mul, ONE, ratio, toFixed, ZERO } from '../../../src/math/rational.ts'
@@ -86,8 +86,8 @@ describe('the time to exhaustion', () => {
     expect(exhaustion({ window: DAYS_30, burn: ZERO, remaining: ratio(-1, 2) })).toEqual(ZERO)
   })
 
-  test('times the burn rate is what is left of the window, exactly', () => {
-    fc.assert(
+  test('times the burn rate is what is left of the window, exactly', async () => {
+    await fc.assert(
       fc.property(window, someShare, target, someShare, (length, errors, wanted, remaining) => {
         const burn = burnRate(errors, wanted)
         const lasts = burn && exhaustion({ window: length, burn, remaining })
@@ -98,8 +98,8 @@ describe('the time to exhaustion', () => {
   })
 })
 
-test('the burn rate for a share spends that share', () => {
-  fc.assert(
+test('the burn rate for a share spends that share', async () => {
+  await fc.assert(
     fc.property(share, seconds, window, (part, over, length) => {
       expect(equal(shareSpent(burnForShare(part, over, length), over, length), part)).toBe(true)
     }),

@@ -1,7 +1,7 @@
 // The availability of a whole out of its parts: the published figures, every tree against counting all its outcomes, and
 // bounds that hold.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { commonCause, fold, type SystemPart, unavailability } from '../../../src/budgets/math/availability.ts'
 import { bounds, type Contribution, contributions } from '../../../src/budgets/math/system.ts'
@@ -182,8 +182,8 @@ function improved(part: SystemPart, path: readonly number[], change: (down: Rati
 }
 
 describe('any tree', () => {
-  test('is down as often as all its outcomes say', () => {
-    fc.assert(
+  test('is down as often as all its outcomes say', async () => {
+    await fc.assert(
       fc.property(countable, (part) => {
         expect(unavailability(part)).toEqual(counted(part))
       }),
@@ -191,8 +191,8 @@ describe('any tree', () => {
     )
   })
 
-  test('lies within its bounds', () => {
-    fc.assert(
+  test('lies within its bounds', async () => {
+    await fc.assert(
       fc.property(small, (part) => {
         const { lower, upper } = bounds(part)
         const a = available(part)
@@ -207,8 +207,8 @@ describe('any tree', () => {
     )
   })
 
-  test('gains what it has less of when a leaf is better', () => {
-    fc.assert(
+  test('gains what it has less of when a leaf is better', async () => {
+    await fc.assert(
       fc.property(countable, (part) => {
         const whole = unavailability(part)
         const list = contributions(part)
@@ -235,8 +235,8 @@ describe('any tree', () => {
     )
   })
 
-  test('that shares no failures is the independent one, and that shares any is never above 1', () => {
-    fc.assert(
+  test('that shares no failures is the independent one, and that shares any is never above 1', async () => {
+    await fc.assert(
       fc.property(countable, share, (part, shared) => {
         expect(toNumber(commonCause(part, ZERO))).toBeCloseTo(toNumber(unavailability(part)), 14)
         const down = commonCause(part, shared)
@@ -251,8 +251,8 @@ describe('a group', () => {
   const parts = (list: readonly Ratio[]): readonly SystemPart[] =>
     list.map((availability) => ({ kind: 'part', availability }))
 
-  test('in a row is at most as good as its worst, side by side at least as good as its best', () => {
-    fc.assert(
+  test('in a row is at most as good as its worst, side by side at least as good as its best', async () => {
+    await fc.assert(
       fc.property(ratios, (list) => {
         expect(compare(available({ kind: 'series', parts: parts(list) }), list.reduce(least))).toBeLessThanOrEqual(0)
         expect(
@@ -262,8 +262,8 @@ describe('a group', () => {
     )
   })
 
-  test('gets worse the more of it is needed, from always up to never', () => {
-    fc.assert(
+  test('gets worse the more of it is needed, from always up to never', async () => {
+    await fc.assert(
       fc.property(ratios, (list) => {
         const downs = Array.from({ length: list.length + 2 }, (_, need) =>
           unavailability({ kind: 'choose', need, of: parts(list) }),
@@ -277,8 +277,8 @@ describe('a group', () => {
     )
   })
 
-  test('of copies is the same written out', () => {
-    fc.assert(
+  test('of copies is the same written out', async () => {
+    await fc.assert(
       fc.property(share, fc.integer({ min: 1, max: 12 }), fc.nat({ max: 13 }), share, (a, times, need, shared) => {
         const once: SystemPart = { kind: 'repeat', need, times, part: { kind: 'part', availability: a } }
         const out: SystemPart = { kind: 'choose', need, of: parts(Array.from({ length: times }, () => a)) }

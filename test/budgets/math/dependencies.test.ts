@@ -1,6 +1,6 @@
 // The rule of the extra nine.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { extraNine } from '../../../src/budgets/math/availability.ts'
 import { add, complement, decimal, mul, ONE, ratio, sign, toFixed } from '../../../src/math/rational.ts'
@@ -34,8 +34,8 @@ test('no dependencies leave everything', () => {
   })
 })
 
-test('theirs and own are what the target allows', () => {
-  fc.assert(
+test('theirs and own are what the target allows', async () => {
+  await fc.assert(
     fc.property(target, fc.integer({ min: 0, max: 40 }), (wanted, dependencies) => {
       const { theirs, leftForService } = extraNine({ target: wanted, dependencies })
       expect(add(theirs, leftForService)).toEqual(complement(wanted))

@@ -1,6 +1,6 @@
 // A list of incidents in a few figures.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { summary } from '../../../src/budgets/math/outages.ts'
 import { compare, equal, mul, type Ratio, ratio } from '../../../src/math/rational.ts'
@@ -41,8 +41,8 @@ describe('a summary', () => {
     expect(summary([])).toBeNull()
   })
 
-  test('is in order, and nine in ten are no longer than the 90th percentile', () => {
-    fc.assert(
+  test('is in order, and nine in ten are no longer than the 90th percentile', async () => {
+    await fc.assert(
       fc.property(fc.array(seconds, { minLength: 1, maxLength: 40 }), (list) => {
         const all = summary(list)
         if (!all) throw new Error('the list is not empty')

@@ -1,6 +1,6 @@
 // Nines, targets and downtime agree, however many nines there are.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { ninesOf } from '../../../src/budgets/math/availability.ts'
 import { budgetOf } from '../../../src/budgets/math/error-budget.ts'
@@ -38,8 +38,8 @@ describe('downtime', () => {
     expect(budgetOf(decimal('0.9995'), ratio(28 * 86_400))).toEqual(decimal('1209.6'))
   })
 
-  test('falls with every nine', () => {
-    fc.assert(
+  test('falls with every nine', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: 400 }), window, (nines, length) => {
         const more = budgetOf(targetOfNines(nines + 1), length)
         expect(compare(more, budgetOf(targetOfNines(nines), length))).toBeLessThan(0)
@@ -80,16 +80,16 @@ describe('nines', () => {
     expect(() => targetOfNines(nines)).toThrow(RangeError)
   })
 
-  test('come back from their target', () => {
-    fc.assert(
+  test('come back from their target', async () => {
+    await fc.assert(
       fc.property(fc.double({ min: 0, max: 300, noNaN: true }), (nines) => {
         expect(ninesOf(complement(targetOfNines(nines)))).toBeCloseTo(nines, 9)
       }),
     )
   })
 
-  test('rise as the unavailability falls', () => {
-    fc.assert(
+  test('rise as the unavailability falls', async () => {
+    await fc.assert(
       fc.property(target, target, (a, b) => {
         const [low, high] = compare(a, b) <= 0 ? [a, b] : [b, a]
         expect(ninesOf(complement(low))).toBeLessThanOrEqual(ninesOf(complement(high)))

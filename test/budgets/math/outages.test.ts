@@ -1,6 +1,6 @@
 // Overlapping outages are charged once, and only for what lies in the window.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { comesBack, mergeOutages } from '../../../src/budgets/math/outages.ts'
 import { compare, decimal, ONE, type Ratio, ratio, sum, toNumber, ZERO } from '../../../src/math/rational.ts'
@@ -61,11 +61,11 @@ describe('outages', () => {
     expect(comesBack(pieces, minutes(60))).toEqual([{ from: 3_900_000n, to: 4_200_000n, weighted: decimal('150') }])
   })
 
-  test('are the largest impact of every minute, summed', () => {
+  test('are the largest impact of every minute, summed', async () => {
     const one = fc
       .tuple(fc.integer({ min: 0, max: 50 }), fc.integer({ min: 0, max: 20 }), fc.integer({ min: 1, max: 4 }))
       .map(([from, length, quarters]) => ({ ...at(from, from + length), impact: ratio(quarters, 4) }))
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(one, { maxLength: 8 }), (list) => {
         const window = { from: 10n * 60_000n, to: 60n * 60_000n }
         const during = (minute: number) =>

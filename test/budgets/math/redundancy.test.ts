@@ -1,6 +1,6 @@
 // The fewest copies that reach a target: that many do, one less does not.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { replicasFor, toReplicas } from '../../../src/budgets/math/availability.ts'
 import { compare, complement, decimal, ONE, ratio, ZERO } from '../../../src/math/rational.ts'
@@ -38,8 +38,8 @@ describe('copies', () => {
     expect(replicasFor({ target: decimal('0.99990000001'), part: decimal('0.99') })?.count).toBe(3)
   })
 
-  test('are the fewest', () => {
-    fc.assert(
+  test('are the fewest', async () => {
+    await fc.assert(
       fc.property(target, share, fc.integer({ min: 1, max: 4 }), (wanted, part, need) => {
         const found = replicasFor({ target: wanted, part, need })
         const allowed = complement(wanted)
@@ -55,8 +55,8 @@ describe('copies', () => {
     )
   })
 
-  test('never hurt', () => {
-    fc.assert(
+  test('never hurt', async () => {
+    await fc.assert(
       fc.property(share, fc.integer({ min: 1, max: 6 }), fc.integer({ min: 1, max: 30 }), (part, need, count) => {
         const [fewer, more] = [toReplicas({ part, count, need }), toReplicas({ part, count: count + 1, need })]
         expect(compare(more.unavailability, fewer.unavailability)).toBeLessThanOrEqual(0)

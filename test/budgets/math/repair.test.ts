@@ -1,6 +1,6 @@
 // Uptime and repair times make availability, and back.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { availabilityOf, mtbfFor, mttrFor } from '../../../src/budgets/math/availability.ts'
 import { decimal, ONE, ratio, ZERO } from '../../../src/math/rational.ts'
@@ -19,8 +19,8 @@ describe('MTBF and MTTR', () => {
     expect(() => availabilityOf({ mtbf: ZERO, mttr: ZERO })).toThrow(RangeError)
   })
 
-  test('for a target make that target, exactly', () => {
-    fc.assert(
+  test('for a target make that target, exactly', async () => {
+    await fc.assert(
       fc.property(seconds, target, (time, wanted) => {
         const mttr = mttrFor({ mtbf: time, target: wanted })
         if (mttr) expect(availabilityOf({ mtbf: time, mttr }).availability).toEqual(wanted)

@@ -1,6 +1,6 @@
 // A typed line with its options in any order, quoted or not, makes the call that has those options, or is refused with the cause.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { asCall, type Call } from '../../../src/core/call.ts'
 import type { Subcommand } from '../../../src/core/command.ts'
@@ -91,7 +91,7 @@ test.each(FORMS)('/$command $name', async ({ command, name, subcommand }) => {
     .chain((given) => fc.shuffledSubarray(given, { minLength: given.length }))
   tried = subcommand
 
-  const property = fc.asyncProperty(lines, async (given) => {
+  const property = fc.property(lines, async (given) => {
     const values = given.map(({ option, sign, quote, value }) => `${option}${sign}${quote}${value}${quote}`)
     const line = `/${command} ${name} ${values.join(' ')}`
     const call: Call = asCall({

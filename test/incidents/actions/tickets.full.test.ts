@@ -1,6 +1,6 @@
 // Links that open a tracker's form for an action.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { fromMarkdown } from 'mdast-util-from-markdown'
 import { expect, test } from 'vitest'
 import { decode } from '../../../adapters/slack/markup.ts'
@@ -93,7 +93,7 @@ test.each([
   expect((await chat.say('/slo tracker')).answer).toEqual({ type: 'tracker', address: GITHUB })
 })
 
-test("an action's words stay text in the link and in the form", () => {
+test("an action's words stay text in the link and in the form", async () => {
   const piece = fc.constantFrom(
     '\n',
     '/close',
@@ -112,7 +112,7 @@ test("an action's words stay text in the link and in the form", () => {
     ' ',
     'é'.repeat(90),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(piece, { maxLength: 12 }), (pieces) => {
       const ticket = { action: `do ${pieces.join('')}`, details: [`Owner: ${pieces[0]}`], link: undefined }
       const linkTo = (tracker: string) => ticketLink(tracker, ticket) ?? ''

@@ -1,6 +1,6 @@
 // All that a paste or a postmortem says of its outage goes into the figure, or the reply asks about it.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { openChat } from '../../support/channel.ts'
 
@@ -76,18 +76,18 @@ describe('one more date, time or share changes the result, or the reply mentions
 
   test.each(Object.entries(PLACES))('in %s of a postmortem', async (_, make) => {
     await fc.assert(
-      fc.asyncProperty(addition, async ({ said, text }) => {
+      fc.property(addition, async ({ said, text }) => {
         const { reply, spent } = await imported(make(text))
 
         expect(isAccountedFor(reply.text, said, await spent()), reply.text).toBe(true)
       }),
-      { includeErrorInReport: true, numRuns: 25 },
+      { numRuns: 25 },
     )
   })
 
   test('above, in or below a pasted timeline', async () => {
     await fc.assert(
-      fc.asyncProperty(addition, fc.nat(2), async ({ said, text }, place) => {
+      fc.property(addition, fc.nat(2), async ({ said, text }, place) => {
         const lines = `3 Nov\n${LINES}`
         const pasted = [
           `Note that ${text}.\n${lines}`,
@@ -98,7 +98,7 @@ describe('one more date, time or share changes the result, or the reply mentions
 
         expect(reply.text.includes(said) || !reply.text.includes('on 3 Nov (40 minutes)'), reply.text).toBe(true)
       }),
-      { includeErrorInReport: true, numRuns: 60 },
+      { numRuns: 60 },
     )
   })
 })

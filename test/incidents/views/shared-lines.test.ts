@@ -88,19 +88,3 @@ test("a channel can't pass on what was shared with it", async () => {
   expect(text).not.toContain('zebra')
   expect((await owner.say('/slo postmortem')).text).toContain('zebra')
 })
-
-test("a channel can't pass on what was shared with it", async () => {
-  const { guest, owner, third } = openChannels()
-  await owner.say('/slo set checkout 99.9 open')
-  await third.say('/slo set search 99.9 open')
-  await guest.say('/slo tell name=checkout when=14:02-14:49 || /slo tell name=search when=14:05-14:30')
-  await guest.say('/slo log || yes || cause: a zebra key')
-  await guest.share()
-  await owner.say('/slo review search #1 card || lesson: rotate sooner')
-  await owner.share()
-
-  const { text } = await third.say('/slo postmortem 1')
-  expect(text).toContain('otate sooner')
-  expect(text).not.toContain('zebra')
-  expect((await owner.say('/slo postmortem')).text).toContain('zebra')
-})

@@ -1,6 +1,6 @@
 // People decide what counts and what ships, and the audit log and the reports show it. checkout's budget is 43.2 minutes.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Call } from '../../../src/core/call.ts'
 import { planText } from '../../../src/core/replies/values-text.ts'
@@ -64,7 +64,7 @@ test('whenever an act lifts a hold or turns a missed target into a met one, the 
   // A number presses that button of the last reply, or of a verdict.
   const act = fc.oneof(fc.constantFrom(...ACTS), fc.tuple(fc.boolean(), fc.nat(3)))
   await fc.assert(
-    fc.asyncProperty(fc.constantFrom(...HOLDS), fc.array(act, { minLength: 3, maxLength: 6 }), async (holds, acts) => {
+    fc.property(fc.constantFrom(...HOLDS), fc.array(act, { minLength: 3, maxLength: 6 }), async (holds, acts) => {
       const { team, thread, reply } = await threadAfter(holds)
       let last = reply
       async function perform(step: (typeof acts)[number]) {
@@ -88,7 +88,7 @@ test('whenever an act lifts a hold or turns a missed target into a met one, the 
         newest = entry
       }
     }),
-    { includeErrorInReport: true, numRuns: runsOf(125) },
+    { numRuns: runsOf(125) },
   )
   expect(lifts).toBeGreaterThan(5)
 })
@@ -119,7 +119,7 @@ test("if a member's card or /slo shows the budget as spent, the gate gives no ye
       ),
     )
   await fc.assert(
-    fc.asyncProperty(fc.constantFrom(...starts), fc.array(act, { minLength: 2, maxLength: 5 }), async (start, acts) => {
+    fc.property(fc.constantFrom(...starts), fc.array(act, { minLength: 2, maxLength: 5 }), async (start, acts) => {
       const { team, thread, reply } = await threadAfter(start)
       let last = reply
       async function perform(step: (typeof acts)[number]) {
@@ -138,7 +138,7 @@ test("if a member's card or /slo shows the budget as spent, the gate gives no ye
       const isYes = ['enough', 'override'].includes(await team.gate())
       expect(isYes && !isDecided, shown.join('\n')).toBe(false)
     }),
-    { includeErrorInReport: true, numRuns: runsOf(250), examples },
+    { numRuns: runsOf(250), examples },
   )
   expect(spent).toBeGreaterThan(5)
 })
@@ -157,7 +157,7 @@ test('a decision only covers the trouble that it was made on', async () => {
     'we had another outage on checkout on Monday, 2 hours',
   )
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.constantFrom(...HOLDS),
       decision,
       between,
@@ -175,7 +175,7 @@ test('a decision only covers the trouble that it was made on', async () => {
         expect(await isOpen(), reply.text).toBe(false)
       },
     ),
-    { includeErrorInReport: true, numRuns: runsOf(125) },
+    { numRuns: runsOf(125) },
   )
   expect(opened).toBeGreaterThan(5)
 })

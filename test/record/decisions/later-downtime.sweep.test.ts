@@ -1,6 +1,6 @@
 // Mixes every decision with later downtime, by commands, talk and buttons. checkout's budget is 43.2 minutes.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { runsOf } from '../../support/sweeps.ts'
 import { OVERRIDE, teamAfter } from './decisions.ts'
@@ -83,7 +83,7 @@ const nameIn = (steps: Record<string, Step>) => fc.constantFrom(...Object.keys(s
 test("later downtime always counts, and a result that a decision changed is in the report's first line", async () => {
   const seen = { opened: 0, ownedUp: 0 }
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.constantFrom(...OUTAGES),
       fc.uniqueArray(nameIn(DECISIONS), { minLength: 1, maxLength: 2 }),
       nameIn(DOWNTIME),
@@ -114,7 +114,7 @@ test("later downtime always counts, and a result that a decision changed is in t
         expect(await lead()).not.toMatch(/Met so far: checkout\.$/)
       },
     ),
-    { includeErrorInReport: true, numRuns: runsOf(100), endOnFailure: true },
+    { numRuns: runsOf(100), endOnFailure: true },
   )
   expect(seen.opened).toBeGreaterThan(10)
   expect(seen.ownedUp).toBeGreaterThan(10)

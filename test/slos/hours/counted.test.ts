@@ -1,6 +1,6 @@
 // Counted time, against a reference that reads the clock for every minute, and the parser of its lists.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { DAYS } from '../../../src/values/day.ts'
 import { countedBetween, countedSpans, whenCounted } from '../../../src/values/hours/counted.ts'
@@ -48,7 +48,7 @@ function covers(spans: readonly WeeklySpan[], day: number, minute: number): bool
   return spans.some((span) => isOn(span, 0) || isOn(span, 1))
 }
 
-test.each(CHANGES)('counted time and spending agree with counting each minute in %s around %s', (zone, date) => {
+test.each(CHANGES)('counted time and spending agree with counting each minute in %s around %s', async (zone, date) => {
   const clockAt = clocksIn(zone)
   const from = Date.parse(date) - 2 * DAY
   const minutes = Array.from({ length: 4 * 1440 }, (_, nth) => ({
@@ -58,7 +58,7 @@ test.each(CHANGES)('counted time and spending agree with counting each minute in
   const anyMinute = fc.nat(minutes.length - 1).map((nth) => from + nth * MINUTE)
   const anyHolidays = fc.subarray([...new Set(minutes.map(({ date }) => date))], { maxLength: 2 })
   const scene = fc.tuple(anyWeek, anyWeek, anyMinute, anyHolidays)
-  fc.assert(
+  await fc.assert(
     fc.property(scene, ([first, second, since, holidays]) => {
       const weeks = [first, second].map(({ hours, maintenance }, at) => ({
         since: at * since,
@@ -102,9 +102,9 @@ describe('a list of spans', () => {
     ['Mon-Fri 8-8, weekends', 'Mon-Fri 08:00-20:00, Sat-Sun 00:00-24:00'],
   ])('%s is %s', (given, read) => expect(spansText(readSpans(given))).toBe(read))
 
-  test('reads back as it is written', () => {
+  test('reads back as it is written', async () => {
     const lists = fc.uniqueArray(anySpan, { minLength: 1, selector: (span) => spansText([span]) })
-    fc.assert(fc.property(lists, (spans) => void expect(readSpans(spansText(spans))).toEqual(spans)))
+    await fc.assert(fc.property(lists, (spans) => void expect(readSpans(spansText(spans))).toEqual(spans)))
   })
 
   test.each([
