@@ -79,7 +79,8 @@ test.each([
   '"thinking.type.disabled" is not supported for this model. Use "thinking.type.adaptive" and "output_config.effort" to control thinking behavior.',
 ])('the schema stays after %s', async (message) => {
   const isRefused = (sent: Sent) => sent.thinking?.type === 'disabled'
-  const { first, second } = await askTwice('claude-sonnet-5-6', { message }, isRefused)
+  // The SDK only asks a model to stop thinking if it believes that it can.
+  const { first, second } = await askTwice('claude-sonnet-5', { message }, isRefused)
 
   expect(first[1]?.output_config).toMatchObject({ format: { type: 'json_schema' }, effort: 'low' })
   expect(second.map(({ output_config }) => output_config?.format)).toMatchObject([{ type: 'json_schema' }])
