@@ -33,6 +33,8 @@ import { instantsOf, statedTimes, unplacedValues } from './unplaced.ts'
 
 const LONGEST_LABEL = 75
 const MOST_READINGS = 2
+/** A pasted log has hundreds of times, and each would be tried on the outage for two buttons. */
+const MOST_VALUES = 20
 
 const OF_FIGURES = ['outage', 'start', 'end', 'share'] as const
 const OF_OTHER_THINGS = ['event', 'detected', 'cause', 'fix', 'action'] as const
@@ -107,7 +109,8 @@ function labelOf(reading: Reading, known: Figures, clock: Clock): string {
 /** Without `incident`, they're for one that is about to be saved. */
 export function readingChoices(stated: string, known: Figures, scene: Scene, incident?: Incident): Choice[] {
   const { turn } = scene
-  const told = { stated, values: doubtedValues(stated, [known], scene), whole: wholeShare(stated, known) }
+  const values = doubtedValues(stated, [known], scene).slice(0, MOST_VALUES)
+  const told = { stated, values, whole: wholeShare(stated, known) }
   return allReadings(told, known, turn.clock)
     .slice(0, MOST_READINGS)
     .map((reading) => ({

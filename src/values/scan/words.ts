@@ -2,6 +2,7 @@
 
 import { stemmer } from 'stemmer'
 import { distance } from '../../format/distance.ts'
+import { cacheRecent } from '../../runtime/recent.ts'
 
 /** Left out of the index: words that nearly every question holds. What a sentence is compared by (rank-subcommands.ts) keeps most of them. */
 const STOP = new Set(
@@ -31,17 +32,20 @@ export function stem(word: string): string {
 
 const NEEDS_CARE = /[^ -&(-~]|[a-z][A-Z]/
 
-/** Lower-case words: letters and digits of any script, with inner apostrophes dropped and CamelCase taken apart. */
-export function words(text: string): string[] {
-  // The patterns for all scripts are several times slower, and most texts don't need them.
-  if (!NEEDS_CARE.test(text)) return text.toLowerCase().match(/[a-z0-9]+/g) ?? []
-  return (
+const wordsOfAnyScript = cacheRecent(
+  (text): readonly string[] =>
     text
       .replace(/(\p{Ll})(\p{Lu}\p{Ll})/gu, '$1 $2')
       .toLowerCase()
       .replace(/(\p{L})'(?:s|t|re|ve|ll|d|m)?(?!\p{L})/gu, '$1')
-      .match(/[\p{L}\p{N}]+/gu) ?? []
-  )
+      .match(/[\p{L}\p{N}]+/gu) ?? [],
+)
+
+/** Lower-case words: letters and digits of any script, with inner apostrophes dropped and CamelCase taken apart. */
+export function words(text: string): string[] {
+  // The patterns for all scripts are several times slower, and most texts don't need them.
+  if (!NEEDS_CARE.test(text)) return text.toLowerCase().match(/[a-z0-9]+/g) ?? []
+  return [...wordsOfAnyScript(text)]
 }
 
 /** A word as it is judged: its stem, or the word itself where it is one that nearly every question holds. */
