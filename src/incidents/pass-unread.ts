@@ -2,9 +2,9 @@
 
 import { Refusal } from '../core/refusal.ts'
 import { type Reply, text } from '../core/reply.ts'
-import { newId, saveChange } from '../record/change.ts'
+import { saveChange } from '../record/change.ts'
 import { receipt, type Turn } from '../record/receipt.ts'
-import { added, deleted } from '../record/rows.ts'
+import { added, deleted, newId } from '../record/rows.ts'
 import { passedKey } from '../record/unread-holds.ts'
 import { checkDecider } from '../slos/meant.ts'
 import type { Ms } from '../store/schema.ts'

@@ -1,6 +1,5 @@
 // Saves a change to the record, keeps one until a Yes, or takes one back. Each is checked and logged.
 
-import { randomBytes } from 'node:crypto'
 import { isGuest } from '../core/access/viewer.ts'
 import { expiredButton } from '../core/buttons.ts'
 import { type Call, sloCall } from '../core/call.ts'
@@ -15,6 +14,7 @@ import { withCheckedSharing } from './passing-on.ts'
 import { changedFields, checkPlace, needsMember, type Surroundings } from './permissions.ts'
 import { LostRace } from './races.ts'
 import { findLines, hereOf, type Reader, seesOnlyFigures, withSharedReviews } from './reader.ts'
+import { newId } from './rows.ts'
 import { extentOf } from './size.ts'
 import { type Heading, recordWrites } from './writes.ts'
 
@@ -42,9 +42,6 @@ export interface Change {
 export const UNDO_MS = 30 * DAY_MS
 /** How long a guest's report is kept unless it's logged. */
 const REPORT_MS = 30 * DAY_MS
-
-/** Short enough for a button. */
-export const newId = (): string => randomBytes(9).toString('base64url')
 
 export const undoCall = ({ id }: Pick<Change, 'id'>): Call => sloCall('undo', { change: id })
 const approveCall = (id: string): Call => sloCall('approve', { change: id })

@@ -5,9 +5,9 @@ import type { Hold } from '../store/record.ts'
 import type { InPlace, Ms } from '../store/schema.ts'
 import type { OpenStore } from '../store/store.ts'
 import { DAY_MS } from '../values/time.ts'
-import { newId, saveChange } from './change.ts'
+import { saveChange } from './change.ts'
 import { openReader } from './reader.ts'
-import { added } from './rows.ts'
+import { added, newId } from './rows.ts'
 
 export async function holdForDay(
   { workspace, place }: InPlace,

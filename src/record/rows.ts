@@ -1,14 +1,17 @@
 // Builds the new rows of a change, each with its place and its readers.
 
+import { randomBytes } from 'node:crypto'
 import { OPEN } from '../core/access/rules.ts'
 import { isGuest } from '../core/access/viewer.ts'
 import { privateTo } from '../store/audience.ts'
 import type { Edit, Figures, Incident, Line, Origin, Review, RowKind, Rows } from '../store/record.ts'
 import { NO_TEXT_FIELDS, type SloRow } from '../store/schema.ts'
 import { DAY_MS } from '../values/time.ts'
-import { newId } from './change.ts'
 import { hereOf, type Reader } from './reader.ts'
 import { extentOf } from './size.ts'
+
+/** Short enough for a button. */
+export const newId = (): string => randomBytes(9).toString('base64url')
 
 export const added = <K extends RowKind>(kind: K, after: Rows[K]): Edit => ({ kind, before: null, after }) as Edit
 

@@ -2,7 +2,7 @@
 
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { newId } from '../../src/record/change.ts'
+import { newId } from '../../src/record/rows.ts'
 import { openTeam, type Team } from '../support/team.ts'
 
 /** A channel with the SLO api. */

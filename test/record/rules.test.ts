@@ -1,10 +1,10 @@
 // Single cases in which the record could give a false yes, or show too much.
 
 import { expect, test } from 'vitest'
-import { newId, saveChange } from '../../src/record/change.ts'
+import { saveChange } from '../../src/record/change.ts'
 import { shareOf, timedPhase } from '../../src/record/phases.ts'
 import { findIncidents, openReader } from '../../src/record/reader.ts'
-import { added, originOf } from '../../src/record/rows.ts'
+import { added, newId, originOf } from '../../src/record/rows.ts'
 import { GUEST, openTeam, type Team } from '../support/team.ts'
 
 async function withCheckout(more = ''): Promise<Team> {

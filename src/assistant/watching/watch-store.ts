@@ -1,7 +1,7 @@
 // The queries of watching on the record. Talk that will never be read leaves a Hold.
 
-import { newId } from '../../record/change.ts'
 import { holdForDay } from '../../record/day-hold.ts'
+import { newId } from '../../record/rows.ts'
 import { recordWrites } from '../../record/writes.ts'
 import { storedPastReadings } from '../../store/past-readings.ts'
 import type { Db, InPlace, Ms, ReviewCard, SharingRow, WatchRow } from '../../store/schema.ts'

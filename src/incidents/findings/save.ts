@@ -2,10 +2,10 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { isGuest } from '../../core/access/viewer.ts'
-import { type Change, newId, saveChange } from '../../record/change.ts'
+import { type Change, saveChange } from '../../record/change.ts'
 import { changedFields, isNoCheaper } from '../../record/permissions.ts'
 import { loadReview, type Reader, type SeenReview, sloOf, suggestionsFor, threadReview } from '../../record/reader.ts'
-import { added, changed, newIncident, originOf } from '../../record/rows.ts'
+import { added, changed, newId, newIncident, originOf } from '../../record/rows.ts'
 import { isFailing } from '../../record/size.ts'
 import { sizedByPrometheus } from '../../slos/measured/size.ts'
 import type { Edit, Figures, Origin, Review, RowKind } from '../../store/record.ts'

@@ -1,10 +1,9 @@
 // Works out the edits that reword, split, move or drop a line, or that set an action's fields.
 
 import { Refusal } from '../../core/refusal.ts'
-import { newId } from '../../record/change.ts'
 import { changedFields } from '../../record/permissions.ts'
 import { isLineFromHere, type Reader, type SeenReview } from '../../record/reader.ts'
-import { added, changed, newLine } from '../../record/rows.ts'
+import { added, changed, newId, newLine } from '../../record/rows.ts'
 import { nextIdOf } from '../../store/action-progress.ts'
 import { readingOf } from '../../store/line-sources.ts'
 import type { Edit, Line } from '../../store/record.ts'
