@@ -73,6 +73,11 @@ export const OUTAGE_RULES: readonly Rewrite[] = [
   rule(String.raw`(?<![\w.])(\d{1,2}) ?\* ?(?=${LENGTH}\b)`, (_, count) => `${count} x `),
 ]
 
+/** The week of "10m a week" isn't a second outage. */
+export const RATE_RULES: readonly Rewrite[] = [
+  rule(String.raw`(?<=${LENGTH})(?: an? |/)(?=(?:hour|day|night|week|month|quarter|year)\b(?! ago))`, () => ' per '),
+]
+
 const AT_LEAST = '(?:≥|>=|at least|(?:equal to or )?(?:greater|more) than(?: or equal to)?|above|not below)'
 
 /** The rows of a table of credits, as "10% below 99.9". */

@@ -6,7 +6,7 @@
 import { isoDay } from '../../values/day.ts'
 import { onlyQuantity } from '../../values/quantity.ts'
 import { nearestUnit } from '../../values/scan/lengths.ts'
-import { matchesOf } from '../../values/scan/patterns.ts'
+import { compile, matchesOf } from '../../values/scan/patterns.ts'
 import { isStop, stem, words } from '../../values/scan/words.ts'
 import type { Command, Subcommand } from '../command.ts'
 import { quoted, Refusal } from '../refusal.ts'
@@ -160,6 +160,10 @@ function knownOf(subcommand: Subcommand, asked: readonly string[]): Known {
   knownBy.set(subcommand, made)
   return made
 }
+
+/** Whether one of the subcommand's options knows its value by the last of these words, as a yearly rate does by "per year". */
+export const isLabel = (phrase: string, { options }: Subcommand): boolean =>
+  Object.values(options).some(({ kind }) => kind.words && compile(`(?:^| )(?:${kind.words})$`, 'iu').test(phrase))
 
 interface Unread {
   /** In order and each once; none where the line is a sentence. */

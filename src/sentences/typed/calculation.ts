@@ -12,7 +12,7 @@ import type { Candidate } from '../../core/typed/candidate.ts'
 import { readLine } from '../../core/typed/command-line.ts'
 import { doubtsOf } from '../../core/typed/doubtful-order.ts'
 import { type Grammar, headOf } from '../../core/typed/line-head.ts'
-import { OUTAGE_RULES, spellOut } from '../../core/typed/shorthand.ts'
+import { OUTAGE_RULES, RATE_RULES, spellOut } from '../../core/typed/shorthand.ts'
 import { expandAliases, misnames, subcommandNamed } from '../../core/typed/subcommand-names.ts'
 import { toNumber } from '../../math/rational.ts'
 import { plannedIn } from '../../values/outage/planned.ts'
@@ -32,6 +32,7 @@ import { asksForMore, budgetOfLine } from '../sums/budget-line.ts'
 import { isBare, toCandidate } from '../sums/candidate.ts'
 import { askAboutMaintenance, withPlannedPartOff } from '../sums/maintenance.ts'
 import { type Answerable, readQuestion, verdictOn } from '../sums/question.ts'
+import { askAboutQualifiers } from './unused-qualifiers.ts'
 
 /** A typed calculation, with its shorthand spelled out. */
 interface Line {
@@ -54,10 +55,27 @@ export function readTyped(text: string, clock: Clock, grammar: Grammar): Candida
     return readLine(text, commands, prefix)
 
   // The m of "99.9 m-f" would pass for minutes.
-  const afterCommand = text
+  const typed = text
     .slice(start.length)
     .trim()
     .replace(/ m-f\b/i, ' mon-fri')
+  const values = spellOut(typed, RATE_RULES)
+  const read = (each: string): Candidate | undefined => readValues(each, { first, slash }, clock, grammar)
+  const candidate = read(values)
+  if (!candidate || candidate.ask) return candidate
+  const asSentence = (): readonly Answerable[] => wholeReadings(`${first.name} ${values}`, clock)
+  const question = askAboutQualifiers(values, candidate.call, { commands, read, asSentence })
+  if (question && slash) throw question
+  // Without the slash, such a line is left to the reader of sentences.
+  return question ? undefined : candidate
+}
+
+function readValues(
+  afterCommand: string,
+  { first, slash }: { readonly first: Commands[number]; readonly slash: string },
+  clock: Clock,
+  { commands, prefix }: Grammar,
+): Candidate | undefined {
   const budget = slash && first.name === 'budget' && budgetOfLine(afterCommand, clock)
   if (budget) return budget
   const { command, rest } = expandAliases(first, spellOut(afterCommand), commands)
@@ -109,11 +127,8 @@ const onlyCompares = (values: string): boolean =>
   words(blankOut(values, scan(values))).every((word) => COMPARING_WORDS.includes(word) || isStop(word))
 
 /** Throws a Refusal for a line whose numbers would fit a subcommand, though it asks something else. */
-function refuseUnanswerable({ command, values, named, hasSlash }: Line): void {
-  if (command.name === 'availability' && named === undefined && TIME_UP.test(values))
-    throw new Refusal('mixed', 'How long was it down, and in what period?', '/availability 43m in 30d')
-  if (!hasSlash) return
-  if (WHO_OR_WHY.test(values) && quantitiesIn(values).length === 1 && /9\d/.test(values))
+function refuseUnanswerable({ values, hasSlash }: Line): void {
+  if (hasSlash && WHO_OR_WHY.test(values) && quantitiesIn(values).length === 1 && /9\d/.test(values))
     throw new Refusal(
       'not-understood',
       "I can work out numbers, but I can't tell you who or why.",
@@ -227,9 +242,6 @@ const SURER = 0.85
 const MISFITS = ['left-over', 'unknown-option', 'unknown-form']
 /** The reader of plain English knows no brackets or operators. */
 const FORMULA = /[|>^]|\([^)]*\d[^)]*[ ,]\d|\bx\d+ need \d|\d\.\d+ nines/
-/** No option takes the time that something was up, so it would count as downtime or as the window. */
-const TIME_UP =
-  /^(?:up[ =]\d+ ?[hd]|\d+ ?[hd]\w* up(?:time)?\b|uptime[ =]\d+ ?[hd]\w*,? (?:total|down\w*|(?:out )?of)[ =]\d)/i
 /** Nobody types these names loosely, so another subcommand is only offered. */
 const NARROW_SUBCOMMANDS = ['repair', 'dependencies', 'paged']
 const WHO_OR_WHY = /^(?:who|whose|why)\b/i

@@ -9,10 +9,9 @@ import { doubtText } from '../../values/outage/report.ts'
 import { words } from '../../values/scan/words.ts'
 import { wordSet } from '../../values/scan/words-beside.ts'
 import { namesDay, valuesIn } from '../../values/values.ts'
+import { ratesIn, repetitionsIn } from './qualifiers.ts'
 
 const LIMITS = wordSet('from until till starting after before')
-const EVERY = wordSet('every each')
-const RHYTHMS = wordSet('daily nightly weekly monthly')
 
 /** In "exclude 1 from 14:10 the CDN", the time has slipped into the reason, and all of the incident would be excluded. */
 function limitIn(reason: string): string | undefined {
@@ -22,15 +21,14 @@ function limitIn(reason: string): string | undefined {
   return LIMITS.has(cue) && words(reason.slice(0, first.from)).length <= 1 ? first.text : undefined
 }
 
-/** An incident happens once. A note may say anything, though, and so may an SLO's name. */
+/** An incident happens once. An SLO's name may say anything, though, and so may a note, unless it only goes on from the figures. */
 function repetitionIn(line: string, { raw: { note = '', name = '' } }: Call): string | undefined {
+  const [rate] = ratesIn(note)
+  if (rate?.from === 0) return rate.text
   const kept = ` ${words(`${name} ${note}`).join(' ')} `
-  const days = valuesIn(line).flatMap((value) => {
-    const cue = words(line.slice(0, value.from)).at(-1) ?? ''
-    return EVERY.has(cue) && namesDay(value) && words(name).at(-1) !== cue ? `${cue} ${value.text.split(' ')[0]}` : []
-  })
-  const rhythms = words(line).filter((word) => RHYTHMS.has(word))
-  return [...days, ...rhythms].find((said) => !kept.includes(` ${said.toLowerCase()} `))
+  const isKept = (said: string): boolean =>
+    kept.includes(` ${said.toLowerCase()} `) || words(said)[0] === words(name).at(-1)
+  return repetitionsIn(line).find(({ text }) => !isKept(text))?.text
 }
 
 function unusedIn(line: string, call: Call): string | undefined {

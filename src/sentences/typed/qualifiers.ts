@@ -1,0 +1,76 @@
+// Finds the words of a typed line that change a figure though they aren't numbers: "5m per day", "after the first day", "718h up".
+
+import type { TextRange } from '../../core/read/values.ts'
+import { quantitiesIn } from '../../values/quantity.ts'
+import { wordSet } from '../../values/scan/words-beside.ts'
+
+export interface Qualifier extends TextRange {
+  readonly text: string
+}
+
+const REPEATS = wordSet('per every each')
+const LIMITS = wordSet('after before beyond until till up first')
+const EXCEPTS = wordSet('not except excluding without minus')
+const RHYTHMS = wordSet('hourly daily nightly weekly monthly')
+const UP = wordSet('up uptime online')
+/** These may stand between a cue and its unit: "after the first day". */
+const BETWEEN = wordSet('the to on at other single full first second third last')
+const UNITS = wordSet(
+  'hour day night morning evening week weekend weekday month quarter year',
+  'monday tuesday wednesday thursday friday saturday sunday mon tue wed thu fri sat sun',
+)
+
+/** Words, numbers and marks. */
+const tokensIn = (text: string): Qualifier[] =>
+  [...text.matchAll(/[\p{L}\p{N}.%]*[\p{L}\p{N}%]|[^\s=:]/gu)].map(({ 0: token, index }) => ({
+    text: token.toLowerCase(),
+    from: index,
+    to: index + token.length,
+  }))
+
+const isUnit = (word: string): boolean => UNITS.has(word) || (word.endsWith('s') && UNITS.has(word.slice(0, -1)))
+
+/** Each cue with the unit of time that follows it. */
+function cuedUnitsIn(text: string, cues: ReadonlySet<string>): Qualifier[] {
+  const tokens = tokensIn(text)
+  return tokens.flatMap(({ text: word, from }, at) => {
+    const unit = cues.has(word) && tokens.slice(at + 1).find((token) => !BETWEEN.has(token.text))
+    return unit && isUnit(unit.text) ? { from, to: unit.to, text: text.slice(from, unit.to) } : []
+  })
+}
+
+/** "Per day", "every Monday" */
+export const ratesIn = (text: string): Qualifier[] => cuedUnitsIn(text, REPEATS)
+
+/** The same, and "daily". */
+export const repetitionsIn = (text: string): Qualifier[] => [
+  ...ratesIn(text),
+  ...tokensIn(text).filter((token) => RHYTHMS.has(token.text)),
+]
+
+/** "After the first day", "except weekends" */
+export const limitsIn = (text: string): Qualifier[] => cuedUnitsIn(text, LIMITS.union(EXCEPTS))
+
+/** A length that is said not to be downtime. */
+export interface NotDown {
+  readonly length: string
+  /** With its word, as in "718h up" or "not 47m". */
+  readonly text: string
+}
+
+export function notDownIn(text: string): NotDown[] {
+  const tokens = tokensIn(text)
+  const quantities = quantitiesIn(text)
+  const others = quantities.filter(({ kind }) => kind !== 'duration')
+  // In "99.9% uptime 47m" and "47m uptime 99.9", the word belongs to the target.
+  const isBesideOther = (word: TextRange): boolean =>
+    others.some(({ from, to }) => to + 1 === word.from || word.to + 1 === from)
+  const saysUp = (word: Qualifier): boolean => UP.has(word.text) && !(word.text === 'uptime' && isBesideOther(word))
+  return quantities.flatMap(({ kind, from, to, text: length }) => {
+    if (kind !== 'duration') return []
+    const before = tokens.findLast((token) => token.to <= from)
+    if (before && (EXCEPTS.has(before.text) || saysUp(before))) return { length, text: text.slice(before.from, to) }
+    const after = tokens.find((token) => token.from >= to)
+    return after && saysUp(after) ? { length, text: text.slice(from, after.to) } : []
+  })
+}
