@@ -32,7 +32,7 @@ import { OTHER_LENGTH_RULES } from './rules/other-lengths.ts'
 import { STATED_PERIOD } from './rules/periods.ts'
 import { NO_ASSUMED_COPIES } from './rules/redundancy.ts'
 import { ADDRESSED, REPLY_RULES, SILENCE_RULES } from './rules/silence.ts'
-import { MISSED_CHANGE, THREAD_RULES } from './rules/thread.ts'
+import { LOST_SUM, MISSED_CHANGE, THREAD_RULES } from './rules/thread.ts'
 import { BEST_GUESS, FOLLOW_UP, IN_THREAD, QUESTION as TERM_QUESTION } from './terms/concepts.ts'
 import { SYSTEM_FOLLOW_UP, SYSTEM_QUESTION } from './terms/systems.ts'
 import { TEAM_TERMS } from './terms/team-terms.ts'
@@ -81,6 +81,7 @@ const RULES: readonly Rule<Scene>[] = [
   ...OTHER_LENGTH_RULES,
   ...KEPT_ROLES,
   MISSED_CHANGE,
+  LOST_SUM,
   IN_THREAD,
   DURING_MAINTENANCE,
   ...SAVED_SLO_RULES,

@@ -22,8 +22,18 @@ export const THREAD_VERSION = 3
 
 const ROW = z.looseObject({ version: z.literal(THREAD_VERSION) })
 
+/** Schema 30 kept the outages of a thread's last sum, but not its target or window. So a follow-up offers them, and asks. */
+function withUpgradedSum(thread: Thread): Thread {
+  const outages = thread.subject?.told ?? []
+  if (thread.question || thread.calculation || outages.length === 0) return thread
+  return { ...thread, question: { wanted: 'budget', facts: { outages }, unsure: true } }
+}
+
 /** A damaged row or one of an earlier format counts as empty, so that the next message writes over it. */
-const parseRow = (row: string | undefined): Thread | undefined => parseJsonAs(ROW, row ?? '') as Thread | undefined
+function parseRow(row: string | undefined): Thread | undefined {
+  const thread = parseJsonAs(ROW, row ?? '') as Thread | undefined
+  return thread && withUpgradedSum(thread)
+}
 
 /** Never rejects. The thread is empty outside a conversation, and if the store fails. */
 export async function loadThread({ read }: Lookups, asker: Asker): Promise<Thread> {

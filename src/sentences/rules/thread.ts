@@ -1,18 +1,22 @@
 // Rules that keep a thread's numbers right when a message was read by itself, or not at all.
 
-import { HOME, withArguments } from '../../core/call.ts'
+import { budgetCall, HOME, withArguments } from '../../core/call.ts'
+import { Refusal } from '../../core/refusal.ts'
 import { type Candidate, questionCandidate } from '../../core/typed/candidate.ts'
 import { aboutText } from '../../format/numbers.ts'
 import { listText } from '../../format/text.ts'
 import { ratio } from '../../math/rational.ts'
 import { outagesText } from '../../values/outage/print.ts'
+import { blankOut } from '../../values/values.ts'
 import type { Rule } from '../intent.ts'
 import { inDoubt, notUnderstood } from '../intents/ask-back.ts'
 import { withThread } from '../intents/in-thread.ts'
-import { questionBefore } from '../last-sum.ts'
+import { questionBefore, saysAny } from '../last-sum.ts'
 import { MORE } from '../models/labels.ts'
+import { ONLY_GOES_ON } from '../record-questions/query.ts'
 import { offer } from '../sums/ask-back.ts'
 import { unplacedIn } from '../sums/budget-line.ts'
+import { isBare } from '../sums/candidate.ts'
 import { ANEW } from '../sums/follow-up.ts'
 import { weightedSeconds } from '../sums/option-texts.ts'
 import { carriedOver, inWords } from '../sums/paraphrase.ts'
@@ -94,6 +98,27 @@ export const THREAD_RULES: readonly Rule[] = [
     },
   },
 ]
+
+/** The sum may have expired, or gone in the upgrade from 1.x. Without its downtime, the answer would only look right. */
+export const LOST_SUM: Rule = {
+  name: 'a follow-up asks for a sum that its thread has lost',
+  after: ['guess'],
+  catches: 'and for 99.95?',
+  leaves: 'what does 99.95 allow?',
+  apply(candidate, { text, values, targets }, { thread }) {
+    const { call, ask, next: { question } = {} } = candidate
+    const rest = blankOut(text, values)
+    const goesOn = ONLY_GOES_ON.test(rest) && saysAny(rest, ['and', 'about', 'same'])
+    const knowsNothing = !(thread.answered ?? thread.question ?? thread.term ?? thread.review)
+    if (ask || !question || !goesOn || !knowsNothing || targets.length === 0 || !isBare(question.facts))
+      return undefined
+    const message = "I don't have an earlier sum in this thread. How long was it down?"
+    const left = budgetCall('left', { target: call.raw.target, window: call.raw.window })
+    const refusal = new Refusal('missing', message, '/budget 99.9 30d 47m', [], 'outages')
+    const understood = { call: left, question: { ...question, wanted: 'budget', awaits: 'outages' } as const }
+    return questionCandidate(refusal.offering([{ label: 'No downtime', call }], understood))
+  },
+}
 
 export const MISSED_CHANGE: Rule = {
   name: 'a change that no reading found',
