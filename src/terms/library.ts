@@ -5,10 +5,10 @@ import { distance } from '../format/distance.ts'
 import { oneLine } from '../format/text.ts'
 import { cachePerObject, cacheRecent } from '../runtime/recent.ts'
 import type { TermRow } from '../store/schema.ts'
-import { isStop, words } from '../values/scan/words.ts'
+import { isStop, stem, words } from '../values/scan/words.ts'
 import { createAnswerIndex } from './answer-index.ts'
 import { askedName } from './asked-name.ts'
-import { type Concept, type Content, type Entry, nameKey } from './content/entry.ts'
+import { type Concept, type Content, type Entry, nameKey, unmarkedText } from './content/entry.ts'
 import { isName, isNearName, type LookupResult, look, pairOfHit, stripQuestionWords, type Tools } from './lookup.ts'
 import { mentionedIds, namesIn } from './mentions.ts'
 import { createNames, type Names } from './names.ts'
@@ -37,19 +37,36 @@ export function makeSnapshot({ elsewhere, ...content }: Content): Snapshot {
   return { content, saved: buildSearch([...full, ...content.topics, ...content.comparisons, ...strange]) }
 }
 
+/** A short stem says too little: that of "Ines" is "in". */
+const vocabularyKey = (word: string): string => (stem(word).length > 3 ? stem(word) : word)
+
+function lowerCaseStems(concepts: readonly Concept[]): ReadonlySet<string> {
+  const found = new Set<string>()
+  for (const { definition, why, trap, how, check, doNow, prevent, examples, asked, aliases } of concepts) {
+    const prose = [definition, why, trap, ...how, ...check, ...doNow, ...prevent, ...examples].map(unmarkedText)
+    for (const word of [...prose, ...asked, ...aliases].join(' ').match(/\b[a-z]+\b/g) ?? []) found.add(word)
+  }
+  return new Set([...found].map(vocabularyKey))
+}
+
 /** `snapshot.saved` is read once, by the first search. */
 export function openLibrary(snapshot: Snapshot): Library {
   const { content } = snapshot
   const names = createNames(content.concepts, content.topics)
   const full = fullEntries(content)
-  let index: Search | undefined
-  const opened = (): Search => {
+  let index: Omit<Search, 'isOrdinary'> | undefined
+  const opened = (): Omit<Search, 'isOrdinary'> => {
     index ??= openSearch(snapshot.saved, [...full, ...content.topics], createNames(full, content.topics))
     return index
   }
+  let ordinary: ReadonlySet<string> | undefined
   const search: Search = {
     hits: (text) => opened().hits(text),
     knows: (word) => opened().knows(word),
+    isOrdinary(word) {
+      ordinary ??= lowerCaseStems(content.concepts)
+      return ordinary.has(vocabularyKey(word))
+    },
     company: (...given) => opened().company(...given),
   }
   let written: AnswerIndex | undefined

@@ -112,7 +112,7 @@ const MOST_WORDS = 80
 const MOST_MISTYPED = 8
 const LONGEST_MISTYPED = 24
 
-export function openSearch(saved: SavedSearch, entries: readonly Entry[], names: Names): Search {
+export function openSearch(saved: SavedSearch, entries: readonly Entry[], names: Names): Omit<Search, 'isOrdinary'> {
   const { keys } = saved
   const numbers = new Map(keys.map((key, number) => [key, number]))
   const concepts = new Set(entries.filter(({ type }) => type === 'concept').map(({ id }) => id))

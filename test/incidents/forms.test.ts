@@ -50,7 +50,7 @@ test('a bare /slo log opens a form, which logs once and keeps the owners of its 
   expect((await team.say('/slo review missing 1')).text).toMatch(/^Still missing:(?!.*root cause)/s)
   expect(await findLines(await readerOf(team), { kind: 'action' })).toMatchObject([
     { text: 'add a probe', owner: 'Tom' },
-    { text: 'fix the alert', owner: 'Tom', due: '2027-05-10' },
+    { text: 'Tom: fix the alert', owner: 'Tom', due: '2027-05-10' },
     { text: 'rotate the keys', owner: 'Priya' },
     { text: 'write it up', owner: null },
     { text: 'Checkout: add a cache', owner: null },

@@ -46,7 +46,7 @@ test.each([
     'Priya does X|Priya|\nTom splits Y and Z|Tom|\nJun writes Z|Jun|',
   ],
   ['1) add fencing 2) page <mia> sooner', 'add fencing||\npage <mia> sooner||'],
-  ['raj: add fencing by the 15th', 'raj: add fencing|raj|2026-12-15'],
+  ['raj: add fencing by the 15th', 'raj: add fencing|Raj|2026-12-15'],
   [
     'Luc must add a check before the 22 december. Eve will add a limit for end of the month',
     'Luc must add a check before the 22 december|Luc|2026-12-22\nEve will add a limit for end of the month|Eve|2026-11-30',

@@ -70,6 +70,8 @@ export interface Search {
   hits(text: string): Hits
   /** Whether an entry or a field elsewhere says this word, and it carries meaning. */
   knows(word: string): boolean
+  /** Whether the entries write this word in lower case. Unlike `knows`, that leaves out people's names. */
+  isOrdinary(word: string): boolean
   /** The weight of the words, names apart, that a text shares with an entry: how far it is about it. */
   company(text: string, entry: Entry, name: readonly string[]): number
 }

@@ -26,13 +26,14 @@ import { badWhen } from '../../values/outage/report.ts'
 import { findName } from '../../values/slo-names.ts'
 import { isAbsolute } from '../../values/time.ts'
 import { valuesIn } from '../../values/values.ts'
+import { readActions } from '../actions/read.ts'
 import { exactPhases } from '../corrected-phases.ts'
 import { type EditArgs, planEdit, revisionReceipt } from '../edit.ts'
 import { saveRevision } from '../figure-edits.ts'
 import { findIncident, WHICH } from '../find.ts'
 import { log, logOutages } from '../log/log.ts'
 import { prose } from '../options.ts'
-import { actionEdits, actionsText, readActionsBox } from './actions-box.ts'
+import { actionEdits, actionsText } from './actions-box.ts'
 import { causeEdits, readCauseBox } from './cause-box.ts'
 import { sendCall } from './open.ts'
 import { digestOf, editedFields, hasUnknownShare, valuesOf } from './shown.ts'
@@ -173,7 +174,7 @@ export const sendForm = subcommand({
         () => readImpact(share, turn.clock),
         ({ code, message, example, likely }) => new Refusal(code, message, example, likely, 'share'),
       )
-    const actions = readActionsBox(sent.actions ?? '', turn)
+    const actions = readActions(sent.actions ?? '', turn)
     const cause = readCauseBox(sent.cause ?? '')
     const saving =
       sent.incident === undefined

@@ -9,7 +9,7 @@ import type { Turn } from '../../record/receipt.ts'
 import { isRunning, sizeOf, startOf } from '../../record/size.ts'
 import type { Line } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
-import { actionsIn, owner as ownerKind } from '../../values/actions.ts'
+import { type Action, owner as ownerKind } from '../../values/actions.ts'
 import { dueDay } from '../../values/due-day.ts'
 import type { LineKind } from '../../values/review/kinds.ts'
 import { BULLET, type LineToKeep, linesToKeep } from '../../values/review/labels.ts'
@@ -17,6 +17,7 @@ import { withoutStamp } from '../../values/timeline/lines.ts'
 import { roleOf } from '../../values/timeline/roles.ts'
 import { type Stamp, stampsIn } from '../../values/timeline/stamps.ts'
 import { namesDay, valuesIn } from '../../values/values.ts'
+import { readActions } from '../actions/read.ts'
 import { readInstant } from '../instants.ts'
 import { NOTE_EXAMPLE } from '../options.ts'
 
@@ -116,17 +117,18 @@ export function eventOf(given: string, seen: SeenReview, reader: Reader): LineDr
   return { kind: 'timeline', text, happenedAt, role: roleOf(text) }
 }
 
-function actionsOf(line: LineToKeep, values: LineValues, seen: SeenReview, { context, clock }: Turn): LineDraft[] {
-  const inReview = { ...clock, zone: seen.review.zone }
-  // Whoever forwards "I'll do it" hasn't taken it on.
-  const speaker = context.asker.forwarded === undefined ? context.asker.person : ''
-  const isWord = (word: string): boolean => context.library.search.knows(word)
-  const read = values.kind ? [{ text: line.text, owner: null }] : actionsIn(line.text, speaker, inReview, isWord)
-  const ofLabel = { owner: line.owner && ownerKind.read(line.owner, context), due: line.due }
-  return read.map((action) => ({
+/** If the kind was given, the text stays as it stands, unless it has an owner or a day that wasn't. */
+function actionsOf(line: LineToKeep, values: LineValues, seen: SeenReview, turn: Turn): LineDraft[] {
+  const inReview = { ...turn.clock, zone: seen.review.zone }
+  const read = readActions(line.text, turn, seen.review.zone)
+  const addsValue = ({ owner, due }: Action): boolean =>
+    (owner !== null && values.owner === undefined) || (due !== null && values.due === undefined)
+  const isAsItStands =
+    read.length === 0 || (values.kind !== undefined && !line.text.includes('\n') && !read.some(addsValue))
+  const ofLabel = { owner: line.owner && ownerKind.read(line.owner, turn.context), due: line.due }
+  return (isAsItStands ? [{ text: line.text }] : read).map((action) => ({
     kind: 'action',
     ...action,
-    owner: action.owner && (ownerKind.read(action.owner, context) || null),
     isDone: line.done === 1,
     ...actionFields(ofLabel, inReview),
     ...actionFields(values, inReview),

@@ -104,7 +104,7 @@ const newKind: typeof lineKind = {
 
 const NOTE_OPTIONS = {
   text: needed(prose, 'Such as "cause: the disk filled up" or "14:22 rollback started"', 'What should I add?'),
-  kind: optional(newKind, 'What it is. Its text is then kept as it stands'),
+  kind: optional(newKind, 'What it is. Its text then needs no label'),
   time: optional(freeText, 'When it happened, such as 14:22 or "now"'),
   ...fieldOptions(ACTION_FIELDS),
   ...WHICH,

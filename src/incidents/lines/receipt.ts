@@ -21,9 +21,10 @@ import type { Change } from '../../record/change.ts'
 import { isLineFromHere } from '../../record/reader.ts'
 import { editsOf, receipt, type Turn } from '../../record/receipt.ts'
 import type { Edit, Line } from '../../store/record.ts'
-import { possibleOwners } from '../../values/actions.ts'
+import { possibleOwners } from '../../values/action-owner.ts'
 import { FIELDS, lineTitle } from '../../values/review/kinds.ts'
 import { type History, loadHistory } from '../actions/history.ts'
+import { knownWords } from '../actions/read.ts'
 import { reminderCaveats } from '../actions/reminders.ts'
 import { fieldsReceipt } from '../edit.ts'
 import { handOverButton } from './hand-over.ts'
@@ -84,10 +85,9 @@ function editBlocks(edits: readonly LineEdit[], around: Around, turn: Turn): Blo
 }
 
 /** A name in an action's words may be a vendor's or a bystander's, so it's only offered. */
-function ownerButtons(line: Line, { context, slos }: Turn): (Button | undefined)[] {
-  const isWord = (word: string): boolean => context.library.search.knows(word) || slos.some(({ key }) => key === word)
-  return possibleOwners(line.text, isWord).map((owner) =>
-    context.button(`Assign to ${owner}`, sloCall('line', { line: lineRef(line), owner })),
+function ownerButtons(line: Line, turn: Turn): (Button | undefined)[] {
+  return possibleOwners(line.text, knownWords(turn)).map((owner) =>
+    turn.context.button(`Assign to ${owner}`, sloCall('line', { line: lineRef(line), owner })),
   )
 }
 

@@ -18,7 +18,7 @@ import {
 import { type Arguments, type Call, sloCall } from '../../core/call.ts'
 import { firstWord, usageCall } from '../../core/typed/aliases.ts'
 import { hasMention, MENTION } from '../../format/mentions.ts'
-import { beginsWithVerb } from '../../values/actions.ts'
+import { beginsWithVerb } from '../../values/action-owner.ts'
 import { dueDaysMeant, NONE } from '../../values/due-day.ts'
 import { isCommonWord } from '../../values/outage/vocabulary.ts'
 import { readActionName } from '../../values/review/action-name.ts'

@@ -3,7 +3,7 @@
 import { matchesInAnyScript, oneLine } from '../../format/text.ts'
 import { keywords } from '../keywords.ts'
 import { withoutTypos } from '../scan/slips.ts'
-import { BARE_LABELS, KINDS, kindOfLabel, LABEL } from './kinds.ts'
+import { BARE_LABELS, KINDS, kindOfLabel, LABEL, type LineKind } from './kinds.ts'
 import { withLabelScope } from './label-scope.ts'
 import type { LineToKeep } from './line-to-keep.ts'
 
@@ -32,6 +32,10 @@ const WAYS = [
 const IS_CORRECTION = new RegExp(String.raw`\b(?:${CORRECTS}|wrong|^no)\b`, 'i')
 export const saysNothing = (text: string): boolean => matchesInAnyScript(/^(?:|none|n\/a|tbd)\W*$/i, text)
 export const BULLET = /^\s*(?:[-*•◦]|\d{1,2}[.)])\s+(?:\[ ?\] )?/
+
+/** The label on a line of its own above a list: "Action items", "## Lessons". */
+const headingKind = (line: string): LineKind | undefined => kindOfLabel(line.replace(/^[#*_\s]+|[*_:\s]+$/g, ''))
+export const isHeading = (line: string): boolean => line.length < 50 && headingKind(line) !== undefined
 
 const HEAD = /^(?:(?<head>[^:?\d]{2,70})(?<mark>:)|(?<head>[^:,?\d]{2,70}?)(?: [-–—]|,)) (?<text>.+ .+)$/
 const LABEL_IN = new RegExp(String.raw`\b(?:${LABEL})\b`, 'gi')
@@ -142,7 +146,9 @@ export function linesToKeep(message: string): readonly LineToKeep[] {
     .split('\n')
     .filter((each) => each.trim() !== '')) {
     const last = found.at(-1)
-    const labelled = labelledIn(line)
+    const heading =
+      isHeading(line) && !BULLET.test(line) && message.trim().includes('\n') ? headingKind(line) : undefined
+    const labelled = heading ? { kind: heading, text: '' } : labelledIn(line)
     if (labelled) {
       found.push(labelled)
       isList = labelled.text === '' || labelled.kind === 'timeline'
@@ -151,6 +157,8 @@ export function linesToKeep(message: string): readonly LineToKeep[] {
     else found.splice(-1, 1, { ...last, text: `${last.text} ${line.trim()}` })
   }
   return found
-    .filter(({ text }) => !saysNothing(text))
+    .filter(
+      ({ kind, text }) => !saysNothing(text) && !(found.length > 1 && isHeading(text) && headingKind(text) === kind),
+    )
     .map((line) => ({ ...line, text: line.text.replaceAll(BREAK_IN_CODE, '\n') }))
 }

@@ -1,0 +1,33 @@
+// Splits free text into actions with their owners and days, whether it's a sentence, a list or a form's box.
+
+import type { Turn } from '../../record/receipt.ts'
+import type { IsWord } from '../../values/action-owner.ts'
+import { type Action, actionsIn, owner as ownerKind } from '../../values/actions.ts'
+import { BULLET, isHeading, saysNothing } from '../../values/review/labels.ts'
+import { findName } from '../../values/slo-names.ts'
+
+const LABELS = /^(?:actions?|todo|to do|follow-?up): /i
+
+/** The library's words, its systems and the channel's SLOs are nobody's name. */
+export const knownWords =
+  ({ context: { library }, slos }: Pick<Turn, 'context' | 'slos'>): IsWord =>
+  (word) =>
+    library.search.isOrdinary(word) || library.systemsIn(word).length > 0 || findName(word, slos) !== undefined
+
+/**
+ * A heading such as "Action items" is no action. What can't be placed stays in the text, and leaves its field empty.
+ *
+ * @param zone the review's, in which a day is counted
+ */
+export function readActions(text: string, turn: Turn, zone = turn.clock.zone): Action[] {
+  const { context, clock } = turn
+  // Whoever forwards "I'll do it" hasn't taken it on.
+  const speaker = context.asker.forwarded === undefined ? context.asker.person : ''
+  // A block of code stays with its action.
+  const lines = text.includes('```') ? [text] : text.split('\n')
+  return lines
+    .map((line) => line.replace(BULLET, '').trim().replace(LABELS, ''))
+    .filter((line) => !saysNothing(line) && !(lines.length > 1 && isHeading(line)))
+    .flatMap((line) => actionsIn(line, speaker, { ...clock, zone }, knownWords(turn)))
+    .map((action) => ({ ...action, owner: action.owner && (ownerKind.read(action.owner, context) || null) }))
+}

@@ -1,0 +1,97 @@
+// Finds an action's due day, and tells it from a day that the task is about: "move the backup to Friday" has none.
+
+import type { Clock } from '../core/read/values.ts'
+import { type IsWord, LONGEST_ITEM, ownerLast, subjectOf } from './action-owner.ts'
+import { isWorkingWord } from './counted-day.ts'
+import { monthOf, todayOf } from './day.ts'
+import { ALSO_NAMES, dueDayIn, lastDayIn } from './due-day.ts'
+import { wordSet, wordsOf } from './scan/words-beside.ts'
+
+interface Dated {
+  readonly text: string
+  /** 'YYYY-MM-DD' */
+  readonly due: string | null
+}
+
+/** After these a day says what the action is about: "move the backup to Friday", "find out why it failed Saturday". */
+const TOPIC = /\b(?:to|from|of|for|since|after|at|between|and|or|through|except|every|each|last|seen|\w{2,}ed) $/i
+const GAP = /[,;.]?(?: [-–—|])? \(?$/
+/** A date without a year that's further ahead has more likely just passed: "restore the data until 19 Nov". */
+const FURTHEST = { hours: 24 * 270 }
+
+/** A clause on the past, which a month at its end belongs to: "review the spike we saw in March". */
+const LOOKS_BACK =
+  /\b(?:was|were|had|did|saw|went|broke|(?:we|they|it|that|which) (?:got|found|hit|lost|made|\w{2,}ed))\b/i
+
+/** "Get it approved by Jan" says by whom, and in December "look at the spike in December" says when that was. */
+function isOtherMonth(before: string, label: string | undefined, day: string, clock: Clock): boolean {
+  if (label === 'by') return TOPIC.test(before) && ALSO_NAMES.has(wordsOf(day).join(''))
+  return label === 'in' && !/\d/.test(day) && (monthOf(day) === todayOf(clock).month || LOOKS_BACK.test(before))
+}
+
+/** "Cut the TTL by 2 days", "answer within 2 business days" and "keep the logs (30 days)" have no due day. */
+function isLengthInTask(day: string, label = '', isApart = false): boolean {
+  if (/^d/i.test(label) || (isApart && label)) return false
+  const isWorkingDays = isWorkingWord(wordsOf(day).at(-2) ?? '') && label !== 'in'
+  return isWorkingDays || /^(?!next|this)\S+ (?:day|week|month)s?\W*$/i.test(day)
+}
+
+/** The day that an action ends with. */
+export function withoutDue(text: string, clock: Clock, isWord: IsWord): Dated {
+  const none = { text, due: null }
+  const { due, from } = lastDayIn(text, clock) ?? {}
+  if (!due) return none
+  const [before, words] = [text.slice(0, from), text.slice(from)]
+  const without = { text: before.replace(GAP, ''), due }
+  const isApart =
+    /(?:[,;)]| [-–—|]) $|\($/.test(before) ||
+    ownerLast(before.trim(), isWord, false)?.who === before.trim().split(' ').at(-1)
+  const [, label, day = words] = /^(by|due|deadline|within|before|until|in)\b:? ?(.*)$/is.exec(words) ?? []
+  if (isLengthInTask(day, label, isApart)) return none
+  // "Ubuntu 22.04", "24/7" and "raise it by 13.5" have no due day.
+  if (/^\d+[./ ]\d+\W*$/.test(day) && (!label || /^\d+\.\d\W*$/.test(day))) return none
+  if (!isApart && isOtherMonth(before, label, day, clock)) return none
+  if (/^(?:by|due|deadline|within)$/i.test(label ?? '')) return without
+  const isUnlikely = due < todayOf(clock).toString() || due > clock.now.add(FURTHEST).toString()
+  if (!/\d{4}/.test(day) && isUnlikely) return none
+  // "Mon - Fri" and "on Mon, Wed, Fri" are several days.
+  if (isApart) return lastDayIn(without.text, clock) ? none : without
+  if ((TOPIC.test(before) && !/^for (?:the )?end /i.test(before.slice(-4) + words)) || /^(?:on|the)\b/i.test(words))
+    return none
+  // The text stays whole, because "freeze deploys until Friday" also says for how long. A day alone, as in "fix the ceph mon", needs an owner.
+  return label || /^(?:tomorrow|next|this|eo)/i.test(words) || subjectOf(text, isWord) ? { text, due } : none
+}
+
+const DEADLINES = wordSet('by due')
+/** In words: "by the end of next week". */
+const LONGEST_DEADLINE = 6
+/** What follows a deadline may give a reason or a task, but "by Friday or Monday" has two days. */
+const AFTER_DEADLINE = wordSet('so because since to and i we')
+
+/** A deadline that more words follow: "by Friday, Ines adds a check". The text stays whole, unless the deadline opens it. */
+export function deadlineWithin(text: string, clock: Clock, isWord: IsWord): Dated {
+  const all = text.slice(0, LONGEST_ITEM).split(' ')
+  const found = [...all.keys()]
+    .filter((at) => DEADLINES.has(all[at]?.toLowerCase() ?? ''))
+    .flatMap((at) => {
+      const ends = [...all.keys()].slice(at + 2, at + LONGEST_DEADLINE + 1)
+      const isEnd = (end: number): boolean =>
+        /[,;:.)]$/.test(all[end - 1] ?? '') ||
+        AFTER_DEADLINE.has(all[end]?.toLowerCase() ?? '') ||
+        subjectOf(all.slice(end).join(' '), isWord) !== undefined
+      const dayUntil = (end: number): string | null => {
+        const before = all
+          .slice(0, end)
+          .join(' ')
+          .replace(/[,;:.]$/, '')
+        const isWhole = dueDayIn(before.split(' ').slice(at).join(' '), clock) !== undefined
+        return isWhole ? withoutDue(`do ${before}`, clock, isWord).due : null
+      }
+      const end = ends.findLast((each) => isEnd(each) && dayUntil(each))
+      return end === undefined
+        ? []
+        : { text: at === 0 ? text.split(' ').slice(end).join(' ') : text, due: dayUntil(end) }
+    })
+  const [only, other] = found
+  return only && !other ? only : { text, due: null }
+}

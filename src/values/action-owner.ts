@@ -1,0 +1,171 @@
+// Finds who owns an action: the subject of its sentence, or a name that stands apart from its task.
+//
+// A name needs more proof the less its place says. "Mark will add" has an owner, but "add a replica (Redis)" has none.
+
+import { hasMention, MENTION, personOf } from '../format/mentions.ts'
+import { capitalized } from '../format/text.ts'
+import { isDayAndNoName, NONE } from './due-day.ts'
+import { isCommonWord, withoutValues } from './outage/vocabulary.ts'
+import { isStop } from './scan/words.ts'
+import { wordSet, wordsOf } from './scan/words-beside.ts'
+
+/** Whether a word in lower case is known as something other than a name. */
+export type IsWord = (word: string) => boolean
+
+export interface Owned {
+  /** As it was typed, so it may be "me". */
+  readonly who: string
+  readonly task: string
+}
+
+const VERBS =
+  'add alert ask audit automate build change check clean create delete design disable do document draft enable file find finish fix follow handle implement investigate look make migrate move open own patch raise redesign rehearse remove replace review rewrite roll rotate run schedule send set ship split take talk test track tune update upgrade write'
+const VERB = `(?:${VERBS.replaceAll(' ', '|')})`
+const TASK = new RegExp(`^${VERB} `, 'i')
+export const beginsWithVerb = (text: string): boolean => TASK.test(text)
+/** After a name alone these would tell what happens: "Users get errors". */
+const AFTER_TO = 'get|put|give|prepare|configure|contact|confirm|verify|reduce|increase|lower|improve|work|start|stop'
+/** What an action is about, and so isn't its owner, although it stands first with a capital letter. */
+const THINGS =
+  'someone|somebody|everyone|nobody|asap|remember|try|plan|switch|runbook|playbook|dashboard|pager|alarm|alerting|canary|config|load|health|deploy|rollback|failover|backup|pipeline|monitoring|postmortem|service|database|db|ci|api|dns'
+const THING = new RegExp(`^(?:${VERB}|${THINGS})s?\\b`, 'i')
+const NAMES_TOO = wordSet('will may')
+
+/** Pronouns and the like are none either. */
+function isNoName(who: string): boolean {
+  const [first = ''] = wordsOf(who)
+  return THING.test(who) || (isStop(first) && !NAMES_TOO.has(first))
+}
+
+const NAME = String.raw`\p{Lu}[\p{L}'-]+(?: \p{Lu}[\p{L}'-]+)?`
+const HANDLE = String.raw`${MENTION.source}|@[\p{L}\d._-]+`
+/** Whatever this is, it's an owner. */
+const SURE = String.raw`${HANDLE}|[Mm]e|(?:the )?[\p{L}-]+ [Tt]eam`
+const IS_SURE = new RegExp(`^(?:${SURE}|[Ii])$`, 'u')
+const IS_NAME = new RegExp(`^${NAME}$`, 'u')
+
+const isSure = (who: string): boolean => IS_SURE.test(who) && (!hasMention(who) || personOf(who) !== undefined)
+const isCapitalName = (who: string): boolean => IS_NAME.test(who) && !isNoName(who)
+
+/** Whether it can only be a name, however it's typed. Capitals alone, as in "TTL", make none. */
+export function isName(who: string, isWord: IsWord): boolean {
+  const [first = ''] = who.toLowerCase().split(' ')
+  const isKnown = isWord(first) || isStop(first) || isCommonWord(first) || NONE.test(who) || isDayAndNoName(who)
+  return isCapitalName(capitalized(who)) && who !== who.toUpperCase() && !isKnown
+}
+
+/** "@Mia to add fencing", "I'll add fencing". The rest is a whole action without them. */
+const HANDED_TO = new RegExp(
+  `^(?:for )?(?:(?<who>${SURE})(?::|,| -| to| will| should| please| can you)+|(?<who>[Ii])(?:['’]?ll| will| can|['’]?m going to)) (?<rest>.+)$`,
+  'su',
+)
+/** "Priya writes the runbook". Its text stays whole, because the first word may be no name after all. */
+const DOES = new RegExp(
+  `^(?:(?<who>${MENTION.source}) |(?<who>${SURE}|[Ii]|${NAME}) (?:will |must |is go(?:ing to|nna) |can you |to (?:${VERB}|${AFTER_TO}) |${VERB}(?:e?s)? (?!for |on |in |of |to |by )))`,
+  'u',
+)
+/** After a word that can only be a name, these say that it's the owner. */
+const UNDERTAKES = wordSet('to should can could needs has agreed volunteered said wants gonna ll')
+
+/** In "@Mia rotate the keys", the mention is the owner. The text only loses it if the rest is an order. */
+function mentionedFirst(text: string): Owned | undefined {
+  const [who = '', verb = ''] = text.split(' ', 2)
+  const rest = text.slice(who.length + 1)
+  const isOne = who !== 'me' && who.length > 1 && isSure(who) && !['', 'and', '&'].includes(verb)
+  return isOne && !rest.startsWith('@') && !hasMention(verb)
+    ? { who, task: beginsWithVerb(rest) ? rest : text }
+    : undefined
+}
+
+/** "ines: config check" and "ravi is adding an alert". The word stays in the text, because it may name a service. */
+function namedFirst(text: string, isWord: IsWord): Owned | undefined {
+  const [, who = '', mark] = /^(\p{L}+(?: \p{Lu}\p{L}+)?)(:| [-–—]>? )?/u.exec(text) ?? []
+  const [verb = '', next = ''] = wordsOf(text.slice(who.length, who.length + 40).replace(/^['’]/, ''))
+  const isBusy = ['is', 's'].includes(verb) && (next.endsWith('ing') || next === 'on')
+  const undertakes = mark || isBusy || UNDERTAKES.has(verb) || DOES.test(capitalized(text))
+  return undertakes && isName(who, isWord) ? { who, task: text } : undefined
+}
+
+/** The owner that a sentence begins with. */
+export function subjectOf(text: string, isWord: IsWord): Owned | undefined {
+  const { who, rest = text } = HANDED_TO.exec(text)?.groups ?? {}
+  if (who) return isSure(who) ? { who, task: rest } : undefined
+  const doer = DOES.exec(text)?.groups?.who
+  const named = doer && (isSure(doer) || isCapitalName(doer)) ? { who: doer, task: text } : undefined
+  return mentionedFirst(text) ?? named ?? namedFirst(text, isWord)
+}
+
+/** A name with these alone takes the task beside it: "Ben owns it", "that's on me", "I'll do it". */
+const TAKES = wordSet('owner owns own owned assigned has takes take taking took got do does doing handle handles on')
+const AROUND_NAME = new Set([...TAKES, ...wordSet('it that this one s ll m is will can to by for with now')])
+
+/**
+ * The person in words that say nothing else, such as "Sam" or "jo has that".
+ *
+ * @param isDated a due day stands beside it, so these are an action's fields
+ */
+export function ownerApart(part: string, isWord: IsWord, isDated: boolean): string | undefined {
+  const said = part.replace(/['’](?=(?:s|ll|m)\b)|:/g, ' ').split(' ')
+  const isAround = (word: string): boolean => word === '' || AROUND_NAME.has(word.toLowerCase())
+  const from = said.findIndex((word) => !isAround(word))
+  const who = said.slice(from, said.findLastIndex((word) => !isAround(word)) + 1).join(' ')
+  const takes = said.some((word) => TAKES.has(word.toLowerCase()))
+  if (from < 0 || (who !== part && !takes)) return undefined
+  if (isSure(who)) return who
+  const isCapital = isCapitalName(who) && !isDayAndNoName(who)
+  const isProven = isName(who, isWord) ? isCapital || isDated || takes : isCapital && isDated && who === part
+  return isProven ? who : undefined
+}
+
+/** "add fencing (owner: Mia)" names an owner, whatever the name is. */
+const LABELLED_LAST = /[,;.]? \(?(?:owner(?::| is)?|owned by|assigned to) (?<who>[^,;()]{1,40}?)\)?\.?$/i
+const LAST_PART = /(?:[,;.] \(?| (?:[-–—|→]|[-=]>) | \()(?<part>(?:(?! [-–—|→] | [-=]> |\. )[^,;()]){1,50}?)\)?\.?$/
+const ON_SOMEBODY = / is on (?<who>\S+?)\.?$/
+const MENTIONED_LAST = new RegExp(String.raw`(?<=\S \S+) (?<who>${HANDLE})$`, 'u')
+/** After these, a mention is a part of the task: "go through it with @Mia", "then tell @Mia". */
+const TAKES_PERSON = wordSet(
+  'to with for from by of on in into at about and or & , cc via without like as than tell ask ping page inform notify invite remind brief',
+  'call email contact add remove include give show train onboard thank update unblock help meet',
+)
+
+/** Looking at more of an item would take quadratic time on a long text. */
+export const LONGEST_ITEM = 300
+
+/** In "add an alert on expiry @Mia", the mention is the owner. */
+function mentionedLast(text: string, isWord: IsWord): Owned | undefined {
+  const found = text.length > LONGEST_ITEM || subjectOf(text, isWord) ? null : MENTIONED_LAST.exec(text)
+  const [who = '', task = ''] = [found?.groups?.who, text.slice(0, found?.index)]
+  const isOwn = !TAKES_PERSON.has(wordsOf(task).at(-1) ?? '') && !hasMention(task) && !task.includes('@')
+  return isOwn && isSure(who) ? { who, task } : undefined
+}
+
+/** The owner that a text ends with. */
+export function ownerLast(text: string, isWord: IsWord, isDated: boolean): Owned | undefined {
+  const labelled = LABELLED_LAST.exec(text)
+  if (labelled) {
+    const { who = '' } = labelled.groups ?? {}
+    const task = text.slice(0, labelled.index)
+    // "No owner yet" names nobody.
+    return wordsOf(task).at(-1) !== 'no' && (isSure(who) || !(hasMention(who) || isNoName(who)))
+      ? { who, task }
+      : undefined
+  }
+  const last = LAST_PART.exec(text)
+  const apart = last && ownerApart(last.groups?.part ?? '', isWord, isDated)
+  if (apart) return { who: apart, task: text.slice(0, last.index) }
+  const on = ON_SOMEBODY.exec(text)
+  const { who = '' } = on?.groups ?? {}
+  return on && (isSure(who) || isName(who, isWord))
+    ? { who, task: text.slice(0, on.index) }
+    : mentionedLast(text, isWord)
+}
+
+/** The one or two words of an action that look like names. In lower case, only one that stands apart at its start or end does. */
+export function possibleOwners(text: string, isWord: IsWord): string[] {
+  const capitals = withoutValues(text).match(/(?<![\p{L}\d_./-])\p{Lu}\p{Ll}{2,}(?![\p{L}\d_/-])/gu) ?? []
+  const apart = [/^(\p{L}+),/u.exec(text)?.[1], LAST_PART.exec(text)?.groups?.part].map((word) =>
+    capitalized(word ?? ''),
+  )
+  const names = [...new Set([...capitals, ...apart])].filter((word) => !word.includes(' ') && isName(word, isWord))
+  return names.length <= 2 ? names : []
+}
