@@ -7,7 +7,7 @@ import type { Step, TimeSpan } from '../core/services/prometheus.ts'
 import { add, compare, div, mul, type Ratio, ratio, sub, sum, ZERO } from '../math/rational.ts'
 import { countsDuring } from '../prometheus/counts.ts'
 import { lengthOf, type Spell, shareRatio } from '../record/size.ts'
-import type { Incident } from '../store/record.ts'
+import type { Fraction, Incident } from '../store/record.ts'
 import type { Ms } from '../store/schema.ts'
 import type { Period } from '../values/budget-period.ts'
 import { countedBetween, isOnDayOff } from '../values/hours/counted.ts'
@@ -76,39 +76,38 @@ function countedTime(spell: Spell, period: Period): Ms {
   return beginsIn(spell, period) && !isOnDayOff(from, to - from, period.schedule) ? to - from : 0
 }
 
-/** The counted time of the spells that pass, with overlaps taken once. They're in the order of their starts. */
-function timeCovered(spells: readonly Spell[], passes: (at: number) => boolean, period: Period): Ms {
-  let [total, covered] = [0, period.from]
-  for (const [at, spell] of spells.entries()) {
-    if (!passes(at)) continue
-    if (spell.isTimed) {
-      const end = Math.min(spell.to, period.to)
-      total += countedBetween(Math.max(spell.from, covered), end, period.schedule)
-      covered = Math.max(covered, end)
-    } else total += countedTime(spell, period)
+/** The counted time of each share. At each moment only the largest counts, and one without a time of day overlaps nothing. */
+function timeByShare(spells: readonly Spell[], period: Period): Map<Fraction, Ms> {
+  const times = new Map<Fraction, Ms>()
+  const charge = (spell: Spell): unknown =>
+    times.set(spell.share, (times.get(spell.share) ?? 0) + countedTime(spell, period))
+  for (const spell of spells) if (!spell.isTimed) charge(spell)
+  const timed = spells.filter(({ isTimed }) => isTimed)
+  const shares = [...new Set(timed.map(({ share }) => share))].sort((a, b) => compare(shareRatio(b), shareRatio(a)))
+  const rankOf = new Map(shares.map((share, rank) => [share, rank]))
+  const ranked = timed.map(({ from, to, share }) => ({ from, to, share, rank: rankOf.get(share) ?? 0 }))
+  const beginning = Map.groupBy(ranked, ({ from }) => from)
+  const edges = [...new Set(timed.flatMap(({ from, to }) => [from, to]))].sort((a, b) => a - b)
+  let open: typeof ranked = []
+  for (const [at, from] of edges.entries()) {
+    open = [...open, ...(beginning.get(from) ?? [])].filter(({ to }) => to > from)
+    if (open.length === 0) continue
+    const { share } = open.reduce((largest, each) => (each.rank < largest.rank ? each : largest))
+    charge({ from, to: edges[at + 1] as Ms, share, isTimed: true })
   }
-  return total
+  return times
 }
-
-const byStart = (spells: readonly Spell[]): Spell[] => spells.toSorted((a, b) => a.from - b.from)
 
 /** How long anything was down in a period's counted time, at whatever share. */
 export const downtime = (spells: readonly Spell[], period: Period): Ms =>
-  timeCovered(byStart(spells), () => true, period)
+  [...timeByShare(spells, period).values()].reduce((total, time) => total + time, 0)
 
-/** From the largest share down, each is charged for the time that no larger one covers. That takes one fraction for each share. */
-function spentByTime(unsorted: readonly Spell[], period: Period): Ratio {
-  const [only] = unsorted
+/** Exact arithmetic is slow, so it takes one fraction for each share. */
+function spentByTime(spells: readonly Spell[], period: Period): Ratio {
+  const [only] = spells
   // Lists cost thousands of outages one by one.
-  if (only && unsorted.length === 1) return mul(shareRatio(only.share), ratio(countedTime(only, period), 1000))
-  const spells = byStart(unsorted)
-  const shares = [...new Set(spells.map(({ share }) => share))].sort((a, b) => compare(shareRatio(b), shareRatio(a)))
-  const rankOf = new Map(shares.map((share, rank) => [share, rank]))
-  const ranks = spells.map(({ share }) => rankOf.get(share) ?? 0)
-  const times = shares.map((_, rank) => timeCovered(spells, (at) => (ranks[at] ?? 0) <= rank, period))
-  return sum(
-    shares.map((share, rank) => mul(shareRatio(share), ratio((times[rank] ?? 0) - (times[rank - 1] ?? 0), 1000))),
-  )
+  if (only && spells.length === 1) return mul(shareRatio(only.share), ratio(countedTime(only, period), 1000))
+  return sum([...timeByShare(spells, period)].map(([share, time]) => mul(shareRatio(share), ratio(time, 1000))))
 }
 
 export const spentInGaps = (spells: readonly Spell[], gaps: readonly TimeSpan[], period: Period): Ratio =>
