@@ -178,3 +178,14 @@ function burnOf(steps: readonly Step[], run: Run, allowed: number): Omit<Burn, '
     .reduce((sum, step) => sum + requestsIn(step, span), 0)
   return { ...span, bad, total: Math.max(bad, total), isInGap: steps[run.first]?.since !== undefined }
 }
+
+/** Errors are far worse once their rate is this many times as high, or this much higher. */
+const FAR_WORSE = { times: 3, by: 0.5 }
+
+/** The first step after a stretch of time that holds deploys, and fails far more than any step in that stretch. */
+export function findWorsening(steps: readonly Step[], known: TimeSpan, allowed: number): Step | undefined {
+  const rates = steps.filter(({ from, to }) => to > known.from && from < known.to).map(errorRate)
+  const worst = rates.reduce((a, b) => Math.max(a, b), 0)
+  const limit = Math.min(worst * FAR_WORSE.times, worst + FAR_WORSE.by)
+  return steps.find((step) => step.from >= known.to && errorRate(step) > limit && holdsDeploys(step, allowed))
+}

@@ -58,7 +58,7 @@ export const budgetAnswer = z.strictObject({
   availability: orNull,
   /** Like `availability`, but only over the time that has passed. */
   uptime: orNull,
-  /** Null for a period from before the SLO, of which there's no record. So are those two. */
+  /** Null if it's uncertain. It's also null for a period from before the SLO, of which there's no record, and so are those two. */
   met: z.boolean().nullable(),
   hypothetical: z.literal(true).optional(),
   without: z.strictObject({ spentSeconds: z.number(), remainingSeconds: z.number() }).optional(),
@@ -156,6 +156,14 @@ function listedJson(budget: Budget, incidents: readonly Incident[]): z.infer<typ
   })
 }
 
+/** It counts whatever is unconfirmed, and is null if that could go either way. */
+function isMet(budget: Budget): boolean | null {
+  if (isUntracked(budget)) return null
+  const { certain, most: worst } = budget.spent
+  if (sign(leftAfter(budget, certain)) < 0) return false
+  return worst && sign(leftAfter(budget, worst)) >= 0 ? true : null
+}
+
 /** Where a budget's figures come from. */
 export function sourceJson({ slo, measured }: Budget): Pick<BudgetJson, 'source' | 'coveredRatio'> {
   const source = slo.indicator ? 'prometheus' : 'ledger'
@@ -191,7 +199,7 @@ export function budgetJson(budget: Budget, taken: 'logged' | 'seen' = 'logged'):
     remainingRatio: shareOfBudget(budget, left),
     availability: isUntracked(budget) ? null : toNumber(most(ZERO, sub(ONE, div(spent, whole)))),
     uptime: isUntracked(budget) ? null : toNumber(uptimeOf(budget, spent)),
-    met: isUntracked(budget) ? null : sign(left) >= 0,
+    met: isMet(budget),
     incidents: listedJson(
       budget,
       budget.incidents.filter(({ isLogged }) => isLogged || taken === 'seen'),

@@ -12,6 +12,7 @@ import { maySeeNames } from './choose.ts'
 import { excludedIn } from './exclusions.ts'
 import { isCurrent } from './outlook.ts'
 import { hasNewTrouble } from './override-cover.ts'
+import { loadOverrides } from './overrides-in-force.ts'
 import { loadReplanned } from './replanned.ts'
 
 const MOST_NAMED = 3
@@ -21,11 +22,11 @@ const whoAndWhy = ({ person, reason }: Pick<Entry, 'person' | 'reason'>): string
 
 /** Loads the decisions in three queries at most, and returns what words them for a budget. Only an SLO's own channel learns who decided, and why. */
 export async function loadDecided(budgets: readonly Budget[], turn: Turn): Promise<(budget: Budget) => string> {
-  const { queries, workspace, now, context, clock } = turn
+  const { queries, workspace, context, clock } = turn
   const ids = budgets.flatMap(excludedIn).map(({ id }) => id)
   const [replannedIn, overrides, entries] = await Promise.all([
     loadReplanned(budgets, turn),
-    context.allowsOverrides ? queries.overrides(workspace, now) : [],
+    context.allowsOverrides ? loadOverrides(turn) : [],
     ids.length > 0 ? queries.find('entry', { workspace, incident: ids, act: 'exclude', isWaiting: false }) : [],
   ])
   const latest = new Map(entries.toSorted((a, b) => a.sequence - b.sequence).map((each) => [each.incident, each]))

@@ -97,6 +97,11 @@ function groundText({ ground, budget, policy }: Verdict, reader: Reader): string
       return policy.minimum === null ? '' : minimumText(budget, policy.minimum)
     case 'held':
       return `${name} may have an outage that I don't know of, because ${HOLD_TEXTS[ground.hold.reason]}.`
+    case 'unended': {
+      const { counts, number } = ground.incident
+      const what = counts === 'planned' ? 'planned work' : 'excluded outage'
+      return `Nobody has ended the ${what} on ${name} (#${number}) for over a day, so it may still be down.`
+    }
     case 'unsure':
       return `It turns on ${pendingText(budget)}.${earlierStartText(budget, policy.minimum, reader) || missingText(budget)}`
     case 'override': {
@@ -176,6 +181,10 @@ const mayEnd = ({ slo }: Budget, { viewer }: Reader): boolean => mayChange(viewe
 function settleButtons({ ground, budget }: Verdict, turn: Turn): Maybe<Button>[] {
   if (ground.kind === 'held') return holdButtons(ground.hold, turn, budget.incidents)
   if (ground.kind === 'failing') return mayEnd(budget, turn) ? compact([backButton(ground.incident, turn)]) : []
+  if (ground.kind === 'unended') {
+    const end = sloCall('log-form', { incident: `id:${ground.incident.id}`, ends: 'yes' })
+    return mayEnd(budget, turn) ? [turn.context.button("It's over", end)] : []
+  }
   const agreeing = ground.kind === 'spent' || ground.kind === 'unsure' ? agreeButtons(budget, turn) : []
   if (agreeing.length > 0) return agreeing
   if (ground.kind === 'spent') return dismissButtons(budget, turn)
@@ -195,6 +204,9 @@ function unsureButtons(budget: Budget, turn: Turn): Maybe<Button>[] {
   const isSuggested = budget.suggestions.length > 0
   return [show, !isSuggested && mayEnd(budget, turn) && (backButton(open, turn) ?? goAheadButton(open, turn))]
 }
+
+/** Work that really is still going on can't be ended. */
+const mayNeedOverride = ({ answer, ground }: Verdict): boolean => answer === 'no' || ground.kind === 'unended'
 
 /** An outage that somebody has just told may be missing. */
 async function refuseUnlessSaving({ store }: Turn): Promise<void> {
@@ -218,7 +230,7 @@ async function verdictReply(question: keyof typeof LEADS, name: string | undefin
     verdicts.length > 1
       ? [text(lead), list(rows)]
       : [text(lead, ' ', ...verdictSpans(first, turn), correctedNameText(name, first.budget.slo))]
-  const closed = verdicts.find((each) => each.answer === 'no' && maySeeNames(each.budget.slo, context.asker))
+  const closed = verdicts.find((each) => mayNeedOverride(each) && maySeeNames(each.budget.slo, context.asker))
   const policy = policyText(verdicts, turn)
   const row = [
     ...(verdicts.map((each) => settleButtons(each, turn)).find(({ length }) => length > 0) ?? []),

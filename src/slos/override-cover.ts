@@ -1,7 +1,7 @@
 // Works out whether an override still covers a budget. It covers the trouble that was known when it was made, and nothing new. It's all pure.
 
-import { endOf } from '../record/phases.ts'
-import { EVERYTHING, largerShare, lengthOf, liesWithin, type Spell, widestOf } from '../record/size.ts'
+import { endOf, LEEWAY_MS } from '../record/phases.ts'
+import { EVERYTHING, isFailing, largerShare, lengthOf, liesWithin, type Spell, widestOf } from '../record/size.ts'
 import type { Figures, Known, Override } from '../store/record.ts'
 import type { Ms } from '../store/schema.ts'
 import type { Budget } from './budget.ts'
@@ -11,7 +11,7 @@ import { hasTroubleSince, notableBurns, runningBurnOf } from './measured/trouble
 const orNull = (value: number): number | null => (Number.isFinite(value) ? value : null)
 
 /** The most that an outage can be. */
-export function knownOf(incident: string, { phases, failed }: Figures): Known {
+function knownOf(incident: string, { phases, failed }: Figures): Known {
   const spells = phases.map(widestOf)
   return {
     incident,
@@ -44,7 +44,10 @@ function knownBurns(budget: Budget): Known[] {
 /** Each phase is known by itself, so that neither a gap nor another phase's share covers anything. */
 export const knownTrouble = (budget: Budget): Known[] => [
   ...versionsIn(budget).flatMap(([id, figures]) =>
-    figures.phases.map((phase) => knownOf(id, { ...figures, phases: [phase] })),
+    figures.phases.map((phase) => ({
+      ...knownOf(id, { ...figures, phases: [phase] }),
+      ...(!isFailing(figures, budget.now) && { overBy: budget.now }),
+    })),
   ),
   ...knownBurns(budget),
 ]
@@ -55,6 +58,14 @@ function lastStartOf({ phases }: Figures): Ms {
   const afterGap = timed.filter((phase, at) => timed.slice(0, at).every((earlier) => endOf(earlier) < phase.start.high))
   return afterGap.at(-1)?.start.high ?? 0
 }
+
+/** When people last saw it fail. A running outage fails for ever. */
+const lastSignOf = ({ phases }: Figures): Ms =>
+  Math.max(0, ...phases.map((phase) => (phase.kind === 'untimed' ? 0 : phase.isRunning ? Infinity : phase.end.low)))
+
+/** Until when an incident's trouble is covered. */
+const coveredUntil = (own: readonly Known[]): Ms =>
+  own.length === 0 ? Infinity : Math.max(...own.map(({ overBy = Infinity }) => overBy))
 
 /** Whether a correction has left it no longer and no larger. An outage that had no end may go on, but not begin earlier. */
 function isNoWorse(now: Known, then: Known, since: Ms): boolean {
@@ -73,7 +84,7 @@ function hasKnownCount(failed: number | null, own: readonly Known[]): boolean {
 const spellsOf = (known: readonly Known[]): Spell[] =>
   known
     .filter(({ isTimed, from, to, length }) => isTimed && (to === null || length === to - from))
-    .map(({ from, to, share }) => ({ from, to: to ?? Infinity, share, isTimed: true }))
+    .map(({ from, to, overBy, share }) => ({ from, to: to ?? overBy ?? Infinity, share, isTimed: true }))
     .sort((a, b) => a.from - b.from)
 
 /** Whether another outage, a burn, a relapse or more of a known outage has come up since. Another account of a known time is none. */
@@ -83,9 +94,11 @@ export function hasNewTrouble(budget: Budget, { known, since }: Override): boole
   const down = spellsOf(known)
   return versionsIn(budget).some(([id, figures]) => {
     const own = byIncident.get(id) ?? []
-    if (lastStartOf(figures) > since) return true
+    const until = coveredUntil(own)
+    if (lastStartOf(figures) > since || lastSignOf(figures) > until + LEEWAY_MS) return true
     if (budget.traffic && !hasKnownCount(figures.failed, own)) return true
     const now = knownOf(id, figures)
-    return !own.some((then) => isNoWorse(now, then, since)) && !liesWithin(figures.phases.map(widestOf), down)
+    const spells = figures.phases.map(widestOf).map((spell) => ({ ...spell, to: Math.min(spell.to, until) }))
+    return !own.some((then) => isNoWorse(now, then, since)) && !liesWithin(spells, down)
   })
 }

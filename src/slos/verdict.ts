@@ -9,8 +9,10 @@ import { type Budget, isOnAnySlo, leftAfter, staysInMaintenance, tryBudgets } fr
 import { asMeasured } from './ledger.ts'
 import { runningBurnOf, type Trouble, troubleOf } from './measured/trouble.ts'
 import { hasNewTrouble } from './override-cover.ts'
+import { loadOverrides } from './overrides-in-force.ts'
 import type { Policy } from './policy-words.ts'
 import { loadReplanned } from './replanned.ts'
+import { loadUnended, type Unended } from './unended.ts'
 import { loadHolds } from './unread-note.ts'
 
 /** All that a verdict depends on. */
@@ -20,6 +22,7 @@ export interface Standing {
   readonly holds: readonly Hold[]
   readonly override: Override | undefined
   readonly policy: Policy
+  readonly unended?: Unended | undefined
   /** The outages that were marked as planned afterwards. They decide nothing, but a verdict names them. */
   readonly replanned?: readonly Incident[]
 }
@@ -34,6 +37,8 @@ export type Ground =
   /** Even what's certain leaves too little. */
   | { readonly kind: 'spent' }
   | { readonly kind: 'held'; readonly hold: Hold }
+  /** Planned work or an excluded outage has been left running for a day. */
+  | { readonly kind: 'unended'; readonly incident: Incident }
   /** The most leaves too little, or has no bound. */
   | { readonly kind: 'unsure' }
   | { readonly kind: 'override'; readonly override: Override }
@@ -53,6 +58,7 @@ const ANSWERS: Readonly<Record<Ground['kind'], Verdict['answer']>> = {
   silent: 'depends',
   unmeasured: 'depends',
   held: 'depends',
+  unended: 'depends',
   unsure: 'depends',
   words: 'depends',
   override: 'yes',
@@ -81,7 +87,7 @@ function findFailing(budget: Budget, trouble: Trouble | undefined): Incident | u
   )
 }
 
-function groundOf({ budget, holds: [hold], policy: { text, minimum } }: Standing): Ground {
+function groundOf({ budget, holds: [hold], unended, policy: { text, minimum } }: Standing): Ground {
   const trouble = troubleOf(budget)
   const incident = findFailing(budget, trouble)
   if (incident) return { kind: 'failing', incident }
@@ -90,6 +96,7 @@ function groundOf({ budget, holds: [hold], policy: { text, minimum } }: Standing
   if (!leavesEnough(budget, budget.spent.certain, minimum)) return { kind: 'spent' }
   if (trouble) return trouble
   if (hold) return { kind: 'held', hold }
+  if (unended) return { kind: 'unended', incident: unended.incident }
   const mayBeFailing =
     budget.unconfirmed.some((each) => isFailingNow(each, budget)) ||
     budget.suggestions.some((each) => each.counts === 'yes' && isFailing(each, budget.now))
@@ -97,14 +104,19 @@ function groundOf({ budget, holds: [hold], policy: { text, minimum } }: Standing
   return text !== null && minimum === null ? { kind: 'words' } : { kind: 'enough' }
 }
 
+/** An override doesn't cover the doubts that have come up since. */
+function groundUnder(override: Override, { holds, unended }: Standing): Ground {
+  const hold = holds.find(({ since }) => since > override.since)
+  if (hold) return { kind: 'held', hold }
+  if (unended && unended.since > override.since) return { kind: 'unended', incident: unended.incident }
+  return { kind: 'override', override }
+}
+
 /** Pure. */
 export function decide(standing: Standing): Verdict {
-  const { budget, holds, override } = standing
+  const { budget, override } = standing
   let ground = groundOf(standing)
-  if (override && ground.kind !== 'enough' && !hasNewTrouble(budget, override)) {
-    const hold = holds.find(({ since }) => since > override.since)
-    ground = hold ? { kind: 'held', hold } : { kind: 'override', override }
-  }
+  if (override && ground.kind !== 'enough' && !hasNewTrouble(budget, override)) ground = groundUnder(override, standing)
   return { ...standing, ground, answer: ANSWERS[ground.kind] }
 }
 
@@ -114,14 +126,14 @@ export async function loadStandings(
   slos: readonly SloRow[],
   allowsOverrides: boolean,
 ): Promise<Standing[]> {
-  const { queries, workspace, now, viewer } = reader
+  const { queries, workspace, viewer } = reader
   const [budgets, holds, overrides, policies] = await Promise.all([
     tryBudgets(reader, slos),
     loadHolds(reader),
-    allowsOverrides ? queries.overrides(workspace, now) : [],
+    allowsOverrides ? loadOverrides(reader) : [],
     queries.policies(workspace, [...new Set(slos.map(({ place }) => place))]),
   ])
-  const replannedIn = await loadReplanned(budgets, reader)
+  const [replannedIn, unendedIn] = await Promise.all([loadReplanned(budgets, reader), loadUnended(budgets, reader)])
   const holdsOn = ({ id, place }: SloRow): Hold[] =>
     holds.filter(
       (hold) =>
@@ -133,6 +145,7 @@ export async function loadStandings(
     holds: holdsOn(budget.slo),
     override: overrides.find(({ id }) => id === budget.slo.id),
     policy: policies.find(({ place }) => place === budget.slo.place) ?? { text: null, minimum: null },
+    unended: unendedIn(budget),
     replanned: replannedIn(budget),
   }))
 }

@@ -214,6 +214,8 @@ export interface Known {
   readonly share: Fraction
   readonly failed: number | null
   readonly isTimed: boolean
+  /** It had ended or gone quiet by then, so a later sign of trouble is a relapse. */
+  readonly overBy?: Ms
 }
 
 /** A member's decision to open an SLO's gate for a while. It has that SLO's id and channel. */

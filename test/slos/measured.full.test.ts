@@ -223,6 +223,30 @@ describe.skipIf(!hasPrometheus)('with a real Prometheus', () => {
     expect(await team.gate()).toMatchObject({ verdict: 'depends' })
   })
 
+  test.each([
+    [['/slo override checkout 2h reason=launch']],
+    [['/slo log checkout since 16:30', '/slo exclude 1 the CDN']],
+    [['/slo log checkout since 16:30 16%', '/slo exclude 1 the CDN']],
+  ])("a decision on a burn doesn't cover it once it's far worse (%s)", async (lines) => {
+    const team = await connected('worsens')
+    for (const line of lines) await team.say(line)
+    await team.wait(25)
+    expect(await team.gate()).toMatchObject({ verdict: 'yes' })
+    await team.wait(20)
+
+    expect(await team.gate()).toMatchObject({ verdict: 'no' })
+  })
+
+  test("ending an excluded burn doesn't hide the outage that it grew into", async () => {
+    const team = await connected('worsens')
+    await team.say('/slo log checkout since 16:30 16%')
+    await team.say('/slo exclude 1 the CDN')
+    await team.wait(100)
+    await team.say('/slo end checkout')
+
+    expect((await team.say('/slo checkout')).answer.badEvents).toBeGreaterThan(60_000)
+  })
+
   test("excluding a blip doesn't take a long burn of its day out", async () => {
     const team = await connected('full')
     await team.say('/slo tell name=checkout when="5m today"')

@@ -21,6 +21,10 @@ const JOBS = {
     ['09:00', '09:10', 20],
     ['17:20', '18:10', 100],
   ],
+  worsens: [
+    ['16:30', '17:30', 16],
+    ['17:30', '19:00', 100],
+  ],
   vanishes: [['08:20', '09:06']],
   silent: [['16:30', '19:00']],
 } as const satisfies Record<string, readonly (readonly [from: string, to: string, percent?: number])[]>

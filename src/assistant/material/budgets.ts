@@ -71,6 +71,8 @@ function verdictText({ ground, budget, answer }: Verdict, { clock }: Reader): st
       return 'no, too little is left.'
     case 'held':
       return "that depends on a sign of trouble that nobody has answered, or on talk that Nines couldn't read."
+    case 'unended':
+      return `that depends, because nobody has ended the ${ground.incident.counts} #${ground.incident.number} for over a day.`
     case 'unsure':
       return `that depends on the size of ${pendingText(budget)}.`
     case 'override':

@@ -197,7 +197,7 @@ const DEPLOY_TEXTS = {
 async function deployText(budget: Budget, { slo, turn }: Subject): Promise<string> {
   const [standing] = slo.id === '' ? [] : await loadStandings(turn, [slo], false)
   const { holds = [], policy = { text: null, minimum: null } } = standing ?? {}
-  const { answer } = decide({ budget, holds, policy, override: undefined })
+  const { answer } = decide({ budget, holds, policy, unended: standing?.unended, override: undefined })
   const rule = slo.place === turn.viewer.place && (ownText(policy) ?? minimumRule(policy))
   return compact([DEPLOY_TEXTS[answer], rule]).join(' ')
 }

@@ -3,13 +3,21 @@
 import { compact } from '../../core/reply.ts'
 import type { Counts } from '../../core/services/prometheus.ts'
 import { toNumber } from '../../math/rational.ts'
-import { type Burn, errorRate, findBurns, HOLDING, holdsDeploys, isFastBurn } from '../../prometheus/burns.ts'
+import {
+  type Burn,
+  errorRate,
+  findBurns,
+  findWorsening,
+  HOLDING,
+  holdsDeploys,
+  isFastBurn,
+} from '../../prometheus/burns.ts'
 import { findDataGaps } from '../../prometheus/gaps.ts'
 import { STEP_MS } from '../../prometheus/indicator.ts'
 import { sumOf } from '../../prometheus/steps.ts'
 import type { Ms } from '../../store/schema.ts'
 import { maintenanceIn } from '../../values/hours/counted.ts'
-import { DAY_MS } from '../../values/time.ts'
+import { DAY_MS, HOUR_MS } from '../../values/time.ts'
 import type { Budget } from '../budget.ts'
 import { countsRequests, type Measured } from './measure.ts'
 import { withoutWork, workIn } from './work.ts'
@@ -84,7 +92,7 @@ export function burnRateNow(budget: Budget): number {
   return running && budget.measured ? errorRate(running.rate) / budget.measured.allowedRate : 0
 }
 
-/** Whether Prometheus has gone silent or begun to burn since a time. A burn that was going on is new once it turns into a fast one. */
+/** Whether Prometheus has gone silent or begun to burn since a time. A burn that was going on is new once it turns into a fast one, or gets far worse. */
 export function hasTroubleSince(budget: Budget, since: Ms): boolean {
   const { measured, problem } = budget
   if (!measured) return problem !== undefined
@@ -96,6 +104,8 @@ export function hasTroubleSince(budget: Budget, since: Ms): boolean {
     // The last scrape is always a little older than an override that has just been made.
     if (!burn || burn.from > since || burn.to < Math.min(since, budget.now - STEP_MS)) return true
   }
+  // The step in which it was decided is still half healthy if the burn was young, so the next one is known too.
+  if (findWorsening(measured.counted, { from: since - HOUR_MS, to: since + STEP_MS }, measured.allowedRate)) return true
   const steps = measured.counted.filter(({ to }) => to > since - STEP_MS)
   return [holdsDeploys, isFastBurn].some((reaches) => {
     const burning = steps.map((step) => reaches(step, measured.allowedRate))

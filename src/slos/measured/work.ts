@@ -2,7 +2,7 @@
 
 import type { Step, TimeSpan } from '../../core/services/prometheus.ts'
 import { toNumber } from '../../math/rational.ts'
-import { errorRate, findBurns } from '../../prometheus/burns.ts'
+import { errorRate, findBurns, findWorsening } from '../../prometheus/burns.ts'
 import { touches } from '../../prometheus/counts.ts'
 import { shareRatio, sizeOf } from '../../record/size.ts'
 import type { Incident } from '../../store/record.ts'
@@ -23,12 +23,15 @@ interface Work extends TimeSpan {
 
 type Shown = Pick<Evidence, 'steps' | 'allowedRate'>
 
-/** Somebody may have forgotten to end it, so a running incident only covers the time until a new burn. */
+/** Somebody may have forgotten to end it, so a running incident only covers the time until a new burn. An excluded one also ends once it gets far worse. */
 function coveredUntil({ phases, counts }: Incident, { steps, allowedRate }: Shown): Ms {
   const last = phases.at(-1)
   if (last?.kind !== 'timed' || !last.isRunning) return Infinity
   const known = Math.max(last.end.low + LAG_MS, counts === 'planned' ? last.start.high + LONGEST_WORK_MS : 0)
-  return findBurns(steps, allowedRate).find(({ from }) => from > known)?.from ?? Infinity
+  const next = findBurns(steps, allowedRate).find(({ from }) => from > known)
+  const worse =
+    counts === 'excluded' ? findWorsening(steps, { from: last.start.low, to: known }, allowedRate) : undefined
+  return Math.min(next?.from ?? Infinity, worse?.from ?? Infinity)
 }
 
 export function workIn(incidents: readonly Incident[], shown: Shown, now: Ms): Work[] {
@@ -36,14 +39,17 @@ export function workIn(incidents: readonly Incident[], shown: Shown, now: Ms): W
     .filter(({ isLogged, counts }) => isLogged && counts !== 'yes')
     .flatMap((incident) => {
       const until = coveredUntil(incident, shown)
-      return sizeOf(incident, 'seen', now)
+      const spans = sizeOf(incident, 'seen', now)
         .filter(({ isTimed }) => isTimed)
         .map(({ from, to, share }) => ({
           from,
           to: Math.min(to, until),
-          // An exclusion is about the very errors that were measured.
-          rate: incident.counts === 'excluded' ? Infinity : toNumber(shareRatio(share)) + WORK_LEEWAY,
+          rate: toNumber(shareRatio(share)) + WORK_LEEWAY,
         }))
+      if (incident.counts !== 'excluded') return spans
+      // An exclusion is about the very errors that had been measured when its outage was told, whatever their rate.
+      const seen = spans.map(({ from, to }) => ({ from, to: Math.min(to, incident.toldAt), rate: Infinity }))
+      return [...spans, ...seen.filter(({ from, to }) => from < to)]
     })
 }
 
