@@ -1,6 +1,6 @@
 // Prometheus metrics. Label values never come from users, so nobody can create new series by asking.
 
-import { Counter, collectDefaultMetrics, Gauge, Histogram, Registry } from 'prom-client'
+import { Counter, collectDefaultMetrics, Gauge, Histogram, Registry } from '@prometheus-io/client'
 import type { Event, Poster, PostOutcome } from '../core/platform/adapter.ts'
 import type { Ready } from '../store/store.ts'
 
@@ -39,9 +39,9 @@ export function createMetrics(
   const registry = new Registry()
   const registers = [registry]
   collectDefaultMetrics({ register: registry })
-  const counter = (name: string, help: string, ...labelNames: string[]): Counter =>
+  const counter = (name: string, help: string, ...labelNames: string[]): Counter<string> =>
     new Counter({ name, help, labelNames, registers })
-  const gauge = (name: string, help: string, ...labelNames: string[]): Gauge =>
+  const gauge = (name: string, help: string, ...labelNames: string[]): Gauge<string> =>
     new Gauge({ name, help, labelNames, registers })
   const commands = counter('nines_commands_total', 'Calls by command and outcome', 'command', 'outcome')
   const seconds = new Histogram({

@@ -3,13 +3,14 @@
 // ts-fsrs does the arithmetic (Free Spaced Repetition Scheduler, Ye 2022 onwards; default weights). Its steps of minutes for new cards
 // are off, since a daily quiz comes once a day, and so is its fuzz, since replicas must come to the same result.
 
-import { type Card, createEmptyCard, fsrs, Rating } from 'ts-fsrs'
+import { DefaultScheduler, type DefaultSchedulerCardInput, Rating } from 'ts-fsrs'
 import { z } from 'zod'
+import { DAY_MS } from '../values/time.ts'
 import type { CardOwner } from './queries/cards.ts'
 import type { QuizStore } from './store.ts'
 
-// This is FSRS-6. Moving a stored card to FSRS-7, which `DefaultScheduler` uses, takes all its answers, and a card doesn't keep those.
-const scheduler = fsrs({ enable_fuzz: false, enable_short_term: false })
+// Moving a stored card to FSRS-7, the library's default, takes all its answers, and a card doesn't keep those.
+const scheduler = await DefaultScheduler({ version: 'FSRS-6', enableFuzz: false, enableShortTerm: false })
 
 const cardSchema = z.strictObject({
   /** When the next review is due, epoch milliseconds. */
@@ -43,13 +44,14 @@ const GRADES = { again: Rating.Again, hard: Rating.Hard, good: Rating.Good, easy
  */
 export function review(before: ReviewCard | undefined, grade: Grade, now: number): ReviewCard {
   const at = Math.max(now, before?.reviewed ?? now)
-  const { card: after } = scheduler.next(before ? toFsrs(before) : createEmptyCard(at), at, GRADES[grade])
+  const card = before ? toFsrs(before) : scheduler.newCard({ now: new Date(at) })
+  const { card: after } = scheduler.review({ card, grade: GRADES[grade], now: new Date(at) })
   return {
-    due: after.due.getTime(),
+    due: after.dueAt.getTime(),
     reviewed: at,
     stability: after.stability,
     difficulty: after.difficulty,
-    scheduled: after.scheduled_days,
+    scheduled: after.scheduledDays,
     reps: after.reps,
     lapses: after.lapses,
     state: after.state === 0 ? 1 : after.state,
@@ -59,7 +61,8 @@ export function review(before: ReviewCard | undefined, grade: Grade, now: number
 
 /** The chance of a right answer at `now`, 0 to 1: 1 on the day of a review, 0.9 after as many days as the card is stable. */
 export function recall(known: ReviewCard, now: number): number {
-  return scheduler.retrievability(toFsrs(known), Math.max(now, known.reviewed))
+  const wholeDays = Math.floor(Math.max(0, now - known.reviewed) / DAY_MS)
+  return scheduler.model.forgettingCurve(known, wholeDays)
 }
 
 /** How hard it has proved so far, 0 to 1, whenever that was: about 0.6 after a wrong first answer, 0.1 after a right one. */
@@ -112,14 +115,17 @@ export function gradeOfChannel(right: number, answered: number): Grade | undefin
   return share < 0.9 || answered < 3 ? 'good' : 'easy'
 }
 
-const toFsrs = (known: ReviewCard): Card => ({
-  due: new Date(known.due),
+const toFsrs = (known: ReviewCard): DefaultSchedulerCardInput<'FSRS-6'> => ({
+  // The id only seeds the fuzz.
+  cardId: 'card',
+  dueAt: new Date(known.due),
   stability: known.stability,
   difficulty: known.difficulty,
-  scheduled_days: known.scheduled,
-  learning_steps: 0,
+  scheduledDays: known.scheduled,
+  learningStep: 0,
   reps: known.reps,
   lapses: known.lapses,
   state: known.state,
-  last_review: new Date(known.reviewed),
+  scheduleStatus: known.state === 2 ? 'review' : 'learning',
+  lastReviewAt: new Date(known.reviewed),
 })

@@ -122,7 +122,7 @@ export const KEPT_MS = 30 * DAY_MS
 
 export async function loadOld(db: Db, workspace: string) {
   const filter = { workspace }
-  const old = db.withTables<OldTables>()
+  const old = db.$extendTables<OldTables>()
   const isHere = sql<boolean>`workspace = ${workspace}`
   const outages = await old
     .selectFrom('outages')
