@@ -102,12 +102,17 @@ function timeByShare(spells: readonly Spell[], period: Period): Map<Fraction, Ms
 export const downtime = (spells: readonly Spell[], period: Period): Ms =>
   [...timeByShare(spells, period).values()].reduce((total, time) => total + time, 0)
 
-/** Exact arithmetic is slow, so it takes one fraction for each share. */
+/** Exact arithmetic is slow, so it takes one fraction for each denominator of a share. */
 function spentByTime(spells: readonly Spell[], period: Period): Ratio {
   const [only] = spells
   // Lists cost thousands of outages one by one.
   if (only && spells.length === 1) return mul(shareRatio(only.share), ratio(countedTime(only, period), 1000))
-  return sum([...timeByShare(spells, period)].map(([share, time]) => mul(shareRatio(share), ratio(time, 1000))))
+  const numerators = new Map<bigint, bigint>()
+  for (const [share, time] of timeByShare(spells, period)) {
+    const { n, d } = shareRatio(share)
+    numerators.set(d, (numerators.get(d) ?? 0n) + n * BigInt(time))
+  }
+  return sum([...numerators].map(([d, n]) => ratio(n, d * 1000n)))
 }
 
 export const spentInGaps = (spells: readonly Spell[], gaps: readonly TimeSpan[], period: Period): Ratio =>
