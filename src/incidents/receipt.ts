@@ -29,6 +29,7 @@ import { closedGateText } from './closed-gate.ts'
 import { costText, loadCosts } from './cost.ts'
 import { INCIDENT_FIELDS } from './fields.ts'
 import { hasSameFigures } from './log/known.ts'
+import { joinedPostmortemsText } from './postmortem/along.ts'
 import { rivalButtons, WHICH_RIVAL } from './rivals.ts'
 
 export const incidentAnswer = incidentFields.extend({
@@ -275,7 +276,7 @@ export async function incidentReceipt(change: Change, given: Turn): Promise<Repl
   const parts = await Promise.all(
     byService.map(async (all) => ({ edits: all, budget: await loadBudgetOf((all[0] as IncidentEdit).after, turn) })),
   )
-  const others = othersText(change, turn)
+  const others = compact([othersText(change, turn), await joinedPostmortemsText(change, turn)]).join(' ')
   const rivals = await rivalButtons(
     edits.flatMap(({ before, after }) => (before ? [] : after)),
     turn,

@@ -16,6 +16,7 @@ import type { Edit, Incident } from '../store/record.ts'
 import { mayStandFor } from './buttons.ts'
 import { incidentsNamed } from './find.ts'
 import { pickRival } from './pick-rival.ts'
+import { joinedPostmortemsText } from './postmortem/along.ts'
 import { movedAlong } from './remove.ts'
 import { suggestionQuestion } from './suggestions.ts'
 
@@ -35,7 +36,13 @@ export async function sameReceipt(change: Change, turn: Turn): Promise<Reply> {
   const all = await findIncidents(turn, { review: report.review })
   const known = all.find(({ id }) => id === suggestion?.incident) ?? all.find(({ slo }) => slo === report.slo) ?? report
   const words = `#${report.number} is part of ${incidentName(known, turn)} now (${figuresText(known, turn.clock)}).`
-  const reply = receipt(change, [text(words)], { type: 'review-lines', change: 'none', lines: [] }, turn)
+  const texts = await joinedPostmortemsText(change, turn)
+  const reply = receipt(
+    change,
+    [text(words, texts && ` ${texts}`)],
+    { type: 'review-lines', change: 'none', lines: [] },
+    turn,
+  )
   const bound = { ...reply, thread: { ...reply.thread, review: known.review, hasUnsavedReport: true as const } }
   if (!suggestion) return bound
   const asked = suggestionQuestion(suggestion, known, turn)

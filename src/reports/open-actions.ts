@@ -6,7 +6,7 @@ import { listText } from '../format/text.ts'
 import { loadHistory, slipOf } from '../incidents/actions/history.ts'
 import { byDueDay } from '../incidents/actions/load.ts'
 import { isOverdue, lineText } from '../incidents/lines/json.ts'
-import { isOnRecord, loadIncidentsOf, seenIncidentsOf } from '../incidents/lines/names.ts'
+import { loadIncidentsOf, seenIncidentsOf } from '../incidents/lines/names.ts'
 import { incidentName } from '../record/describe.ts'
 import { actionsElsewhereText } from '../record/elsewhere.ts'
 import { findLines, isLineFromHere, type Reader } from '../record/reader.ts'
@@ -46,9 +46,7 @@ export async function loadOpenActions(
   ])
   const ids = new Set<string | null>(slos.map(({ id }) => id))
   const incidentOf = (action: Line) => seenIncidentsOf(action, incidents, reader).find(({ slo }) => ids.has(slo))
-  const open = all.filter(
-    (action) => isOnRecord(action, incidents) && (incidentOf(action) || (withOwn && isLineFromHere(action, reader))),
-  )
+  const open = all.filter((action) => incidentOf(action) || (withOwn && isLineFromHere(action, reader)))
   function stateOf(action: Line): 'overdue' | 'postponed' | 'unplanned' | 'onTime' {
     if (isOverdue(action, reader)) return 'overdue'
     const slip = slipOf(action, history)

@@ -113,7 +113,8 @@ export function nextRevision(
   const before = stored?.removed === 0 ? stored : undefined
   const percent = change.target ?? before?.target
   if (percent === undefined) throw new Refusal('changed-since', `${name} has just been forgotten.`, '/slo')
-  const { traffic, schedule } = { ...before, ...change }
+  // A forgotten SLO keeps its traffic, without which its incidents' counts of failed events would turn into minutes.
+  const { traffic = null, schedule } = { traffic: stored?.traffic, ...before, ...change }
   if (traffic && schedule) {
     const message = `An SLO can't have both a traffic and hours, maintenance or holidays, because I don't know how many events fall into which hours. I've left ${name} as it was.`
     throw new Refusal(
@@ -132,7 +133,7 @@ export function nextRevision(
       window: '30d',
       shared: 0,
       indicator: null,
-      traffic: null,
+      traffic,
       scheduled: null,
       schedule: null,
       ...FIRST_REVISION,

@@ -5,13 +5,13 @@ import { type Raw, sloCall } from '../core/call.ts'
 import { type Args, needed, optional } from '../core/option.ts'
 import type { Clock } from '../core/read/values.ts'
 import { quoted, Refusal } from '../core/refusal.ts'
-import { bold, compact, type Reply, text } from '../core/reply.ts'
+import { bold, type Reply, text } from '../core/reply.ts'
 import { subcommand } from '../core/subcommand.ts'
 import { mention } from '../format/mentions.ts'
-import { aboutText, plural } from '../format/numbers.ts'
+import { aboutText } from '../format/numbers.ts'
 import { listText } from '../format/text.ts'
 import { askFirst, type Change, saveChange } from '../record/change.ts'
-import { findIncidents, findLines, openReader, type Reader } from '../record/reader.ts'
+import { openReader, type Reader } from '../record/reader.ts'
 import { editsOf, receipt, type Turn } from '../record/receipt.ts'
 import { changed } from '../record/rows.ts'
 import type { Edit } from '../store/record.ts'
@@ -110,7 +110,7 @@ export function sloReceipt(change: Change, turn: Turn): Reply {
     const forgotten = text(
       'Forgotten: ',
       bold(slo.name),
-      ` (${promiseText(slo)}). Its incidents come back if you save it again.`,
+      ` (${promiseText(slo)}). Its actions and postmortems stay, and its incidents come back if you save it again.`,
     )
     return receipt(change, [forgotten], buildSloAnswer(slo, 'removed', now), turn)
   }
@@ -120,11 +120,11 @@ export function sloReceipt(change: Change, turn: Turn): Reply {
     return receipt(change, [text(words)], { type: 'decision', act: 'rename', name: slo.name }, turn)
   }
   const details = [
-    sourceText(slo, before),
+    sourceText(slo, stored ?? undefined),
     sharingText(slo, before),
     unitText(slo, before),
     scheduledText(slo, before),
-    hoursText(slo, before, turn),
+    hoursText(slo, stored ?? undefined, turn),
     droppedHolidaysText(slo, before),
   ]
   const saved = text(
@@ -255,19 +255,6 @@ export const rename = subcommand({
   },
 })
 
-const MOST_ACTIONS_NAMED = 3
-
-/** Names the open actions that would go with an SLO. Empty if there are none. */
-async function openActionsText(slo: SloRow, reader: Reader): Promise<string> {
-  const reviews = new Set((await findIncidents(reader, { slo: slo.id })).map(({ review }) => review))
-  const open = (await findLines(reader, { kind: 'action', isDone: false })).filter(({ review }) => reviews.has(review))
-  const named = open.slice(0, MOST_ACTIONS_NAMED).map((action) => quoted(action.text, 80))
-  const more = open.length > named.length && `${open.length - named.length} more`
-  return open.length > 0
-    ? ` ${plural(open.length, 'open action')} would go with it: ${listText(compact([...named, more]))}.`
-    : ''
-}
-
 export const forget = subcommand({
   about: 'Forget an SLO',
   assistant: { kind: 'edit' },
@@ -278,9 +265,7 @@ export const forget = subcommand({
     const turn = await openReader(context)
     const slo = ownSloMeant(name, turn)
     const draft = { edits: [sloEdit(slo.name, { removed: 1 }, turn)], summary: `forget the SLO of ${slo.name}` }
-    const actions = await openActionsText(slo, turn)
-    if (actions || !(name === undefined || isCalled(slo, name)))
-      throw await askFirst(draft, turn, `Should I ${draft.summary}?${actions}`)
+    if (name !== undefined && !isCalled(slo, name)) throw await askFirst(draft, turn)
     return sloReceipt(await saveChange(draft, turn), turn)
   },
 })

@@ -100,18 +100,10 @@ export async function expireRecord(db: Db, now: Ms, limit: number): Promise<numb
   return due.length
 }
 
-/** Whether the incident `i` was removed before then, or its SLO forgotten. */
-const isGone = (before: Ms): RawBuilder<boolean> => sql`((i.is_removed = 1 and not exists (select 1 from changes c
-    where c.workspace = i.workspace and c.place = i.place and c.number = i.number and c.at >= ${before}))
-  or exists (select 1 from slos s where s.workspace = i.workspace and s.id = i.slo and s.removed = 1 and s.since < ${before}))`
-
+/** Erases what was dropped by name. Other lines and postmortems stay, whatever has become of their incident or its SLO. */
 async function eraseRemoved(db: Db, before: Ms): Promise<void> {
-  await sql`update review_incidents as i set note = '' where note <> '' and ${isGone(before)}`.execute(db)
-  await expireLines(
-    db,
-    sql`added_at < ${before} and ${hasIncident(sql`i.is_logged = 1`)} and not ${hasIncident(sql`not ${isGone(before)}`)}`,
-  )
-  await deleteOrphanedPostmortems(db, undefined, sql`not ${isGone(before)}`)
+  await sql`update review_incidents as i set note = '' where note <> '' and is_removed = 1 and not exists (select 1 from changes c
+    where c.workspace = i.workspace and c.place = i.place and c.number = i.number and c.at >= ${before})`.execute(db)
   const canBeUndone = sql<boolean>`exists (select 1 from changes c where c.workspace = lines.workspace and c.place = lines.place
     and c.kind = 'line' and c.at >= ${before} and c.after like '%"id":"' || lines.id || '"%')`
   const erased = await recordOf(db)

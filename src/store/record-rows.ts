@@ -121,18 +121,14 @@ export async function deleteIncidents(
     .execute()
 }
 
-/** Deletes the postmortems whose reviews have no incident that fits, with their texts in the log. */
-export async function deleteOrphanedPostmortems(
-  db: Db,
-  workspace: string | undefined,
-  fits: RawBuilder<boolean> = sql`true`,
-): Promise<void> {
+/** Deletes the postmortems whose reviews have lost all their incidents for good, with their texts in the log. */
+export async function deleteOrphanedPostmortems(db: Db, workspace: string): Promise<void> {
   const record = recordOf(db)
   const deleted = await record
     .deleteFrom('postmortems')
-    .where(workspace === undefined ? sql<boolean>`true` : sql<boolean>`workspace = ${workspace}`)
+    .where('workspace', '=', workspace)
     .where(sql<boolean>`not exists (select 1 from review_incidents i
-      where i.workspace = postmortems.workspace and i.review = postmortems.review and ${fits})`)
+      where i.workspace = postmortems.workspace and i.review = postmortems.review)`)
     .returning(['workspace', 'id'])
     .execute()
   for (const row of deleted)

@@ -171,7 +171,7 @@ export interface Sources {
   readonly hasSeries: boolean
 }
 
-/** A review's postmortem as a model or a member has written it. Its `place` is the channel that wrote it, which keeps one. */
+/** A review's postmortem as a model or a member has written it. Its `place` is the channel that wrote it, which keeps one, or several after a join. */
 export interface Postmortem extends InPlace {
   readonly id: string
   readonly review: string

@@ -181,16 +181,13 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     expect(await storedAfter(0)).not.toMatch(/zebra|giraffe/)
   })
 
-  test.each(['/slo edit 1 a bad deploy', '/slo remove 1', '/slo forget checkout'])(
-    'after %s the old note goes in 30 days',
-    async (line) => {
-      for (const each of [`/slo log 5m ${LONG}`, '/slo set search 99.9 30d', '/slo log search 5m giraffe', line])
-        await say(each)
-      expect(await storedAfter(29)).toContain('zebra')
-      expect(await storedAfter(31)).not.toContain('zebra')
-      expect(await storedAfter(400)).toContain('giraffe')
-    },
-  )
+  test.each(['/slo edit 1 a bad deploy', '/slo remove 1'])('after %s the old note goes in 30 days', async (line) => {
+    for (const each of [`/slo log 5m ${LONG}`, '/slo set search 99.9 30d', '/slo log search 5m giraffe', line])
+      await say(each)
+    expect(await storedAfter(29)).toContain('zebra')
+    expect(await storedAfter(31)).not.toContain('zebra')
+    expect(await storedAfter(400)).toContain('giraffe')
+  })
 
   test('a dropped review line goes in 30 days', async () => {
     await say('/slo log 5m')

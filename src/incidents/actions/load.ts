@@ -8,7 +8,7 @@ import { findLines, isLineFromHere, type Reader, withSharedReviews } from '../..
 import { ifAnswered } from '../../runtime/timeout.ts'
 import type { Line } from '../../store/record.ts'
 import { isSamePerson } from '../../values/actions.ts'
-import { type IncidentsByReview, isOnRecord, loadIncidentsOf } from '../lines/names.ts'
+import { type IncidentsByReview, loadIncidentsOf } from '../lines/names.ts'
 import type { History } from './history.ts'
 import { homeOf } from './reminders.ts'
 
@@ -21,14 +21,14 @@ export interface ShownActions extends Actions {
   readonly history: History
 }
 
-async function onRecord(all: readonly Line[], reader: Reader): Promise<Actions> {
-  const incidents = await loadIncidentsOf(all, reader)
-  return { actions: all.filter((each) => isOnRecord(each, incidents)), incidents }
-}
+const withIncidents = async (actions: readonly Line[], reader: Reader): Promise<Actions> => ({
+  actions,
+  incidents: await loadIncidentsOf(actions, reader),
+})
 
 /** All that the viewer may read, or those of one review. */
 export const loadActions = async (reader: Reader, review?: string): Promise<Actions> =>
-  onRecord(await findLines(reader, { kind: 'action', ...(review !== undefined && { review }) }), reader)
+  withIncidents(await findLines(reader, { kind: 'action', ...(review !== undefined && { review }) }), reader)
 
 /** The earliest first, and those without a day last. */
 export const byDueDay = (a: Line, b: Line): number =>
@@ -82,5 +82,5 @@ export async function loadOwnActions(
   if (!visible) throw new Refusal('not-now', "I can't check which channels you're in right now. Ask again in a minute.")
   const others = owned.filter((each) => !visible.includes(each)).map(({ id }) => id)
   const shared = others.length > 0 ? await findLines(await withSharedReviews(reader), { id: others }) : []
-  return onRecord([...visible, ...shared], reader)
+  return withIncidents([...visible, ...shared], reader)
 }

@@ -11,7 +11,7 @@ import type { Store } from '../../store/store.ts'
 import { todayOf } from '../../values/day.ts'
 import { dueText } from '../../values/due-day.ts'
 import { HOUR_MS } from '../../values/time.ts'
-import { actionCall, isOnRecord, loadIncidentsOf } from '../lines/names.ts'
+import { actionCall, loadIncidentsOf } from '../lines/names.ts'
 import { type History, loadHistory, slipText } from './history.ts'
 import { LAST_WEEK, MORNING, weekMark } from './reminder-days.ts'
 import { reminderQueries, type Waiting } from './reminder-queries.ts'
@@ -137,7 +137,7 @@ async function remindWorkspace(
   ])
   const muted = mutedRows.map(({ place }) => place)
   for (const { action, week, review } of due) {
-    const isWanted = isOnRecord(action, incidents) && !muted.includes(homeOf(action))
+    const isWanted = !muted.includes(homeOf(action))
     // Claiming an unwanted one keeps it from arriving late, once reminders are on again.
     if (!isWanted) await own.claim({ action, week })
     if (!isWanted || busy.has(review.id)) continue

@@ -26,10 +26,6 @@ export async function loadIncidentsOf(
   return Map.groupBy(inOrder(all), ({ review }) => review)
 }
 
-/** Whether its review still has an incident, or never had one. */
-export const isOnRecord = ({ review }: Line, incidents: IncidentsByReview): boolean =>
-  incidents.get(review)?.some(({ isRemoved }) => !isRemoved) ?? true
-
 export const seenIncidentsOf = ({ review }: Line, incidents: IncidentsByReview, reader: Reader): Incident[] =>
   (incidents.get(review) ?? []).filter((each) => !each.isRemoved && seesIncident(each, reader))
 

@@ -15,7 +15,7 @@ import type { Edit, Postmortem, Sources } from '../../store/record.ts'
 import { currentReply, incidentsText, textReply } from '../views/postmortem.ts'
 import { type View, viewOf } from '../views/view.ts'
 import { basisOf } from './changes.ts'
-import { documentId, isOfStore, type Kept, NO_SOURCES, storedLines } from './kept.ts'
+import { documentId, isOfStore, type Kept, loadKept, NO_SOURCES, storedLines } from './kept.ts'
 import { quotesIn } from './quotes.ts'
 
 export interface Version extends Pick<Postmortem, 'text' | 'isWorded' | 'sources'> {
@@ -68,10 +68,11 @@ async function rowOf(version: Version, { seen, own }: Kept, reader: Turn): Promi
 }
 
 /** It names the incident, since a message outside its thread may have meant another. */
-function outcomeText(change: Change, view: View): string {
+async function outcomeText(change: Change, view: View<Turn>): Promise<string> {
   const { before, after } = editOf(change)
   const it = `the postmortem for ${incidentsText(view)}`
   if (change.isUndo) return `I've taken that back, so this is ${it} again.`
+  if (!after && (await loadKept(view)).current) return `I've dropped that text, so this is ${it} now.`
   if (!after) return `I've dropped the kept text, so ${it} comes from the review's lines again.`
   if (before?.text === after.text) return `I've noted that ${it} is up to date.`
   return `I've kept this as ${before ? 'the new version of ' : ''}${it}.`
@@ -82,7 +83,7 @@ const editOf = (change: Change): Edit<'postmortem'> => editsOf('postmortem', cha
 /** Shows the postmortem as it is after a change, with its Undo. */
 async function receiptFor(change: Change, view: View<Turn>): Promise<Reply> {
   const undo = receipt(change, [], { type: 'quiet' }, view.reader)
-  const reply = await currentReply(view, { opening: outcomeText(change, view), first: undo.blocks })
+  const reply = await currentReply(view, { opening: await outcomeText(change, view), first: undo.blocks })
   return { ...reply, public: true, thread: { ...reply.thread, ...undo.thread } }
 }
 
@@ -91,7 +92,11 @@ export const postmortemReceipt: Receipt = async (change, turn) => {
   const reader = await withSharedReviews(turn)
   const seen = await loadReview(reader, (edit.after ?? edit.before)?.review ?? '')
   if (seen?.incidents[0]) return receiptFor(change, await viewOf(seen, reader))
-  const words = text("I've changed that postmortem, but its incident has been removed.")
+  const words = text(
+    edit.after
+      ? "I've kept that postmortem. It has no incident, but /slo postmortems lists it."
+      : "I've dropped that postmortem.",
+  )
   return receipt(change, [words], { type: 'review-lines', change: 'none', lines: [] }, turn)
 }
 

@@ -107,9 +107,12 @@ async function isPublished({ review, text }: Postmortem, { context }: Turn): Pro
   return rows.some((row) => row.review === review && row.digest === digestOf({ title: row.title, text }))
 }
 
+const isTurnedOff = ({ isWorded }: Postmortem, { context }: Turn): boolean =>
+  isWorded && context.model?.mayWrite === false
+
 /** Undefined if the asker may not read it. Once it's published, it rests on nothing that they can't read. */
 async function asReadable(row: Postmortem, seen: SeenReview, reader: Turn): Promise<Postmortem | undefined> {
-  if (row.isWorded && reader.context.model?.mayWrite === false) return undefined
+  if (isTurnedOff(row, reader)) return undefined
   const isInReach = isFromHere(row, reader) || isShared(row, seen, reader) || (await isHandedHere(row, seen, reader))
   if (isInReach && (await readsSources(row.sources, reader))) return row
   return (await isPublished(row, reader)) ? { ...row, sources: NO_SOURCES } : undefined
@@ -122,6 +125,14 @@ async function loadRows({ review, incidents, lines }: SeenReview, reader: Reader
   return rows
     .filter((row) => isFromHere(row, reader) || (row.privateTo === null && teams.has(row.place)))
     .sort((a, b) => b.writtenAt - a.writtenAt)
+}
+
+/** All that were written here and may be read here, the latest first, whatever has become of their incidents. */
+export async function loadOwnPostmortems(reader: Turn): Promise<Postmortem[]> {
+  const rows = await reader.queries.find('postmortem', { workspace: reader.workspace, place: reader.viewer.place })
+  const own = rows.filter((row) => isFromHere(row, reader) && !isTurnedOff(row, reader))
+  const readable = await Promise.all(own.map((row) => readsSources(row.sources, reader)))
+  return own.filter((_, at) => readable[at]).sort((a, b) => b.writtenAt - a.writtenAt)
 }
 
 export async function loadKept({ review, reader }: Pick<View<Turn>, 'review' | 'reader'>): Promise<Kept> {

@@ -146,11 +146,19 @@ export async function postmortemReply(view: View<Turn>): Promise<PostmortemReply
   }
 }
 
+export const MODEL_WROTE_IT = 'A language model wrote this, so somebody has to read it before it goes out.'
+
+/** A kept text with names in place of its mentions. */
+export async function markdownOf({ text: whole }: Postmortem, { context }: Turn): Promise<string> {
+  const names = await namesOf(context.asker, mentionsIn(whole))
+  return replaceMentions(whole, (id) => literal(names.get(id)?.replace(/^@+/, '') ?? 'somebody'))
+}
+
 /** A kept text as its file, with any graph. Its thread keeps no copy, since no deletion would reach that. */
-export async function textReply({ text: whole, isWorded }: Postmortem, view: View<Turn>): Promise<PostmortemReply> {
+export async function textReply(row: Postmortem, view: View<Turn>): Promise<PostmortemReply> {
   const own = await postmortemReply(view)
-  const names = await namesOf(view.reader.context.asker, mentionsIn(whole))
-  const markdown = replaceMentions(whole, (id) => literal(names.get(id)?.replace(/^@+/, '') ?? 'somebody'))
+  const { isWorded } = row
+  const markdown = await markdownOf(row, view.reader)
   const blocks = own.blocks.slice(1).map((block) => (block.kind === 'file' ? { ...block, text: markdown } : block))
   const reply: PostmortemReply = {
     ...own,
@@ -159,10 +167,7 @@ export async function textReply({ text: whole, isWorded }: Postmortem, view: Vie
     again: sloCall('postmortem', pointerTo(view)),
     remembered: '(The postmortem, which is kept with its review.)',
   }
-  return withParts(
-    reply,
-    note(isWorded && 'A language model wrote this, so somebody has to read it before it goes out.'),
-  )
+  return withParts(reply, note(isWorded && MODEL_WROTE_IT))
 }
 
 const MOST_CHANGES = 5

@@ -1,6 +1,7 @@
 // What /slo has for a review's summary, postmortem and searches.
 
 import { postmortemReceipt } from '../../incidents/postmortem/keep.ts'
+import { dropPostmortem, keptAnswer, postmortems } from '../../incidents/postmortem/list.ts'
 import { ask, quotesAnswer } from '../../incidents/views/ask.ts'
 import { reviewAnswer } from '../../incidents/views/json.ts'
 import { postmortem, postmortemAnswer } from '../../incidents/views/postmortem.ts'
@@ -12,7 +13,17 @@ import { write } from '../../incidents/views/write.ts'
 import type { SloPart } from './part.ts'
 
 export const views: SloPart = {
-  subcommands: { review, similar, postmortem, write, ask, prevent, publish },
-  answers: [reviewAnswer, similarAnswer, postmortemAnswer, quotesAnswer],
+  subcommands: {
+    review,
+    similar,
+    postmortem,
+    postmortems,
+    'drop-postmortem': dropPostmortem,
+    write,
+    ask,
+    prevent,
+    publish,
+  },
+  answers: [reviewAnswer, similarAnswer, postmortemAnswer, keptAnswer, quotesAnswer],
   receipts: { postmortem: postmortemReceipt },
 }

@@ -146,9 +146,9 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     'a removed workspace': ({ store }) => store.removeWorkspace('acme'),
     "a person's direct messages": ({ store }) => store.removePerson('acme', 'mia', ['team']),
     'a removed incident': ({ say, wait }) => say('/slo remove 1').then(() => wait(31 * DAYS)),
-    'a forgotten SLO': async ({ say, press, wait }) => {
-      const asked = await say('/slo forget checkout')
-      if (asked.buttons.some(({ label }) => label === 'Yes')) await press(asked, 'Yes')
+    'a forgotten SLO whose text is dropped': async ({ say, press, wait }) => {
+      await say('/slo forget checkout')
+      await press(await press(await say('/slo postmortems'), 'Open'), 'Drop it')
       await wait(31 * DAYS)
     },
   }

@@ -156,8 +156,10 @@ describe('an SLO', () => {
     expect(await (await withReviews()).ask('green', words)).toMatch(/can't move an SLO.*open/s)
   })
 
-  test('that is forgotten names its open actions', async () => {
-    expect(await (await withReviews()).ask('green', '/slo forget search')).toMatch(/1 open action.*quokka/)
+  test('that is forgotten leaves its open actions', async () => {
+    const company = await withReviews()
+    expect(await company.ask('green', '/slo forget search')).toContain('Forgotten')
+    expect(await company.ask('green', '/slo actions all')).toContain('quokka')
   })
 })
 
