@@ -55,9 +55,10 @@ export function createSlackAdapter(options: SlackOptions): SlackAdapter {
   const wiring = { clientOptions, logger, log }
   const scopes = scopesOf(bot.readsThreads, bot.watching !== undefined)
   const install = mode.kind === 'oauth' ? createInstall(mode, wiring, store, scopes) : undefined
+  const respond = createRespond(fetch)
   const connection =
     mode.kind === 'socket'
-      ? connectBySocket(mode.appToken, wiring)
+      ? connectBySocket(mode.appToken, wiring, respond)
       : connectByHttp(mode.signingSecret, wiring, options, install)
   const app = new App({
     ...(config.botToken !== undefined && { token: config.botToken }),
@@ -89,7 +90,7 @@ export function createSlackAdapter(options: SlackOptions): SlackAdapter {
     forgetMessages,
     locate: channels.locate,
     home: channels.home,
-    respond: createRespond(fetch),
+    respond,
     claims,
     links,
   }

@@ -1,16 +1,18 @@
 // Connects to Slack in Socket Mode, and reconnects.
 //
-// The SDK (socket-mode 3.1.0) could reconnect by itself, but that leaves a gap of seconds at each of Slack's routine refreshes, and
-// ends the process if Slack can't be reached at that moment.
+// The SDK (socket-mode 3.2.1) could reconnect by itself, but it ends the process if Slack can't be reached at that moment. With that
+// turned off it closes the socket as soon as Slack announces a routine refresh, so those messages are kept from it.
 
 import { setTimeout as pause } from 'node:timers/promises'
 import { type App, type ReceiverEvent, SocketModeReceiver } from '@slack/bolt'
 import { EnvHttpProxyAgent } from 'undici'
+import { z } from 'zod'
 import type { LogProblem } from '../../src/core/platform/adapter.ts'
 import { ConfigError } from '../../src/runtime/config.ts'
 import { usesProxy } from '../../src/runtime/proxy.ts'
 import { CLOSE_TIMEOUT_MS, type Connection, type Wiring } from './connection.ts'
 import { EVENTS_DROPPED, retryAfterOf, tokenProblem } from './errors.ts'
+import { type Respond, retried } from './send.ts'
 import { isReadable } from './validate.ts'
 
 /** How long Slack may take to say hello on a new socket. */
@@ -20,10 +22,34 @@ const STABLE_MS = 60_000
 const FIRST_RETRY_MS = 500
 const MAX_RETRY_MS = 30_000
 
+type Client = SocketModeReceiver['client']
+type Socket = NonNullable<Client['websocket']>
+
+const refresh = z.object({ type: z.literal('disconnect'), reason: z.enum(['warning', 'refresh_requested']) })
+
+function isRefresh(data: unknown): boolean {
+  if (typeof data !== 'string' || !data.includes('"disconnect"')) return false
+  try {
+    return refresh.safeParse(JSON.parse(data)).success
+  } catch {
+    return false
+  }
+}
+
+/** Calls `onRefresh` in place of the SDK when Slack says that it will soon close a socket. */
+function takeOverRefreshes(client: Client, onRefresh: (socket: Socket) => void): void {
+  const listeners = client.listeners('ws_message')
+  client.removeAllListeners('ws_message')
+  client.on('ws_message', (data: unknown, isBinary: boolean, socket: Socket) => {
+    if (isRefresh(data)) onRefresh(socket)
+    else for (const listener of listeners) listener(data, isBinary, socket)
+  })
+}
+
 /** The SDK doesn't await the listeners of these events, so a payload that they can't read would end the process. */
 const UNAWAITED_EVENTS = ['ws_message', 'slack_event']
 
-function catchListenerErrors(client: SocketModeReceiver['client'], log: LogProblem): void {
+function catchListenerErrors(client: Client, log: LogProblem): void {
   for (const name of UNAWAITED_EVENTS) {
     const listeners = client.listeners(name)
     client.removeAllListeners(name)
@@ -34,49 +60,71 @@ function catchListenerErrors(client: SocketModeReceiver['client'], log: LogProbl
   }
 }
 
-/** Keeps payloads from Bolt that it can't read, or that nothing here listens to. */
-function refuseUnreadable(receiver: SocketModeReceiver, log: LogProblem): void {
+/** The work goes on if no socket is left for its acknowledgement. A command's answer then goes to its response URL. */
+function withFallback({ ack, body }: ReceiverEvent, respond: Respond): ReceiverEvent['ack'] {
+  return (answer) =>
+    ack(answer).catch(async () => {
+      if (answer && body.command) await retried(() => respond(body.response_url, answer))
+    })
+}
+
+/** Hands payloads to Bolt, except those that it can't read or that nothing here listens to. */
+function passOnReadable(receiver: SocketModeReceiver, respond: Respond, log: LogProblem): void {
   const init = receiver.init.bind(receiver)
   receiver.init = (app) => {
     const processEvent = async (event: ReceiverEvent): Promise<void> => {
       if (event.body?.type === 'app_rate_limited') {
         log('error', EVENTS_DROPPED)
         await event.ack()
-      } else if (isReadable(event.body)) await app.processEvent(event)
+      } else if (isReadable(event.body)) await app.processEvent({ ...event, ack: withFallback(event, respond) })
       else log('warn', "an envelope was refused because this app doesn't handle its payload")
     }
     init(Object.create(app, { processEvent: { value: processEvent } }) as App)
   }
 }
 
-export function connectBySocket(appToken: string, { clientOptions, logger, log }: Wiring): Connection {
+export function connectBySocket(
+  appToken: string,
+  { clientOptions, logger, log }: Wiring,
+  respond: Respond,
+): Connection {
   const receiver = new SocketModeReceiver({
     appToken,
     logger,
     autoReconnectEnabled: false,
-    // By default the SDK makes an agent of its own, which goes around the proxy.
-    ...(usesProxy() && { dispatcher: new EnvHttpProxyAgent() }),
+    // By default the SDK makes an agent of its own, which goes around the proxy. A WebSocket needs a connection of its own.
+    ...(usesProxy() && { dispatcher: new EnvHttpProxyAgent({ allowH2: false }) }),
     installerOptions: { clientOptions },
   })
   const { client } = receiver
   catchListenerErrors(client, log)
-  refuseUnreadable(receiver, log)
+  passOnReadable(receiver, respond, log)
   const stopping = new AbortController()
   let wanted = false
   let reconnecting: Promise<void> | undefined
   /** When the open socket was greeted; undefined while none is open. */
   let connectedAt: number | undefined
   let failures = 0
+  /** The socket that Slack is about to close. It's in use until then, while the next one opens. */
+  let expiring: Socket | undefined
 
-  client.on('disconnected', () => {
+  client.on('disconnected', replaceSocket)
+  takeOverRefreshes(client, (socket) => {
+    if (socket !== client.websocket) return
+    expiring = socket
+    replaceSocket()
+  })
+
+  function replaceSocket(): void {
     // A try that fails ends here too, without a socket that could have been stable.
     if (connectedAt !== undefined && performance.now() - connectedAt > STABLE_MS) failures = 0
     connectedAt = undefined
     if (wanted) reconnect()
-  })
+  }
 
   /** Resolves once Slack has said hello. */
   async function connect(): Promise<void> {
+    const previous = client.websocket
     const settled = new AbortController()
     const timeout = pause(HELLO_TIMEOUT_MS, undefined, { signal: settled.signal }).then(() => {
       throw new Error(`Slack didn't say hello within ${HELLO_TIMEOUT_MS / 1000} s`)
@@ -86,7 +134,7 @@ export function connectBySocket(appToken: string, { clientOptions, logger, log }
       connectedAt = performance.now()
     } catch (error) {
       // The second call doesn't wait for the other side, so a late end of this socket is not taken for the end of the next one.
-      for (let tries = 0; tries < 2; tries++) void client.disconnect()
+      if (client.websocket !== previous) for (let tries = 0; tries < 2; tries++) client.websocket?.disconnect()
       // The SDK gives no reason if the socket was closed at once.
       throw error ?? new Error('Slack closed the socket before saying hello')
     } finally {
@@ -97,7 +145,8 @@ export function connectBySocket(appToken: string, { clientOptions, logger, log }
   function reconnect(): void {
     reconnecting ??= retryUntilConnected().finally(() => {
       reconnecting = undefined
-      if (wanted && !client.websocket?.isActive()) reconnect()
+      const isLasting = client.websocket?.isActive() && client.websocket !== expiring
+      if (wanted && !isLasting) reconnect()
     })
   }
 
@@ -123,7 +172,7 @@ export function connectBySocket(appToken: string, { clientOptions, logger, log }
     receiver,
     port: () => 0,
     listen: async () => {},
-    connected: () => wanted && client.websocket?.isActive() === true,
+    connected: () => wanted && [client.websocket, expiring].some((socket) => socket?.isActive()),
 
     async open() {
       try {
@@ -144,6 +193,8 @@ export function connectBySocket(appToken: string, { clientOptions, logger, log }
       // The second call doesn't wait for the other side.
       for (let tries = 0; tries < 2; tries++)
         await Promise.race([client.disconnect(), pause(CLOSE_TIMEOUT_MS, undefined, { ref: false })])
+      // The SDK has only asked the other side to close that one.
+      expiring?.disconnect()
       await reconnecting
       if (client.websocket?.isActive()) await client.disconnect()
       await idle()

@@ -2,7 +2,8 @@
 
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { watchPauses } from '../../support/pauses.ts'
-import { onSlack } from './run-bot.ts'
+import { openBot } from '../../support/world.ts'
+import { onSlack, type Running, run } from './run-bot.ts'
 
 test(
   'a socket that Slack refreshes is followed by another, over which commands are answered',
@@ -76,3 +77,66 @@ test(
     expect(slack.slack.calls('apps.connections.open')).toHaveLength(2)
   }),
 )
+
+/** Runs a bot that only answers once `release` is called. */
+async function withHeldAnswer(): Promise<{ slack: Running; asked: Promise<void>; release(): void }> {
+  const asked = Promise.withResolvers<void>()
+  const released = Promise.withResolvers<void>()
+  const bot = await openBot()
+  const slack = await run('socket', async () => ({
+    ...bot,
+    async answer(input, asker) {
+      asked.resolve()
+      await released.promise
+      return bot.answer(input, asker)
+    },
+  }))
+  onTestFinished(() => slack.stop())
+  return { slack, asked: asked.promise, release: released.resolve }
+}
+
+test("an answer that is on its way at Slack's warning arrives, while the next socket opens", async () => {
+  const { slack, asked, release } = await withHeldAnswer()
+  const opening = slack.slack.api.hold('apps.connections.open')
+  const answered = slack.command('/concept quorum')
+  await asked
+  await slack.slack.socket.warn()
+  await opening.arrived
+  expect(slack.adapter().connected()).toBe(true)
+  release()
+
+  expect(await answered).toMatchObject([{ text: expect.stringContaining('Quorum') }])
+  opening.release()
+  await expect.poll(() => slack.slack.socket.opened()).toBe(2)
+  expect(await slack.command('/concept quorum')).toHaveLength(1)
+  expect(slack.problems).toEqual([])
+  await slack.adapter().stop()
+  await slack.slack.socket.allClosed()
+})
+
+test(
+  "the old socket stays in use if the next one can't be opened after Slack's warning",
+  onSlack('socket', async (slack) => {
+    slack.slack.api.next('apps.connections.open', { status: 429, headers: { 'retry-after': '600' }, body: {} })
+    await slack.slack.socket.warn()
+    await expect.poll(() => slack.problems.join()).toContain('trying again')
+
+    expect(await slack.command('/concept quorum')).toHaveLength(1)
+    expect(slack.slack.socket.opened()).toBe(1)
+  }),
+)
+
+test('an answer whose socket has broken off goes to the response URL', async () => {
+  const { slack, asked, release } = await withHeldAnswer()
+  const opening = slack.slack.api.hold('apps.connections.open')
+  const seen = await slack.after(async () => {
+    void slack.command('/concept quorum')
+    await asked
+    await slack.slack.socket.breakOff()
+    await opening.arrived
+    release()
+  })
+  opening.release()
+
+  expect(seen).toMatchObject([{ to: 'asker', text: expect.stringContaining('Quorum') }])
+})

@@ -15,7 +15,9 @@ export interface SocketSide {
   send(type: 'slash_commands' | 'events_api' | 'interactive', payload: Fields): Promise<Fields>
   /** Sends a text as it stands, which nobody acknowledges. */
   tell(text: string): Promise<void>
-  /** Asks for a fresh socket, as Slack does every hour or so; resolves once the old one is closed. */
+  /** Announces the end of the open socket, as Slack does some seconds ahead. */
+  warn(): Promise<void>
+  /** Asks for a fresh socket and closes the old one, as Slack does every hour or so. */
   refresh(): Promise<void>
   /** The connection breaks off without a word; resolves once it has. */
   breakOff(): Promise<void>
@@ -24,11 +26,15 @@ export interface SocketSide {
 
 const PATH = '/link'
 
+const disconnect = (reason: string): string =>
+  JSON.stringify({ type: 'disconnect', reason, debug_info: { host: 'applink-1' } })
+
 export function serveSockets(server: Server): SocketSide {
   const sockets = new WebSocketServer({ server, path: PATH })
   const waiting = new Map<string, (payload: Fields) => void>()
   let count = 0
   let next = Promise.withResolvers<WebSocket>()
+  let newest: WebSocket | undefined
 
   sockets.on('connection', (socket) => {
     count++
@@ -38,7 +44,7 @@ export function serveSockets(server: Server): SocketSide {
       waiting.delete(id)
     })
     socket.on('close', () => {
-      next = Promise.withResolvers()
+      if (socket === newest) next = Promise.withResolvers()
     })
     socket.send(
       JSON.stringify({
@@ -48,6 +54,9 @@ export function serveSockets(server: Server): SocketSide {
         connection_info: { app_id: 'A123456' },
       }),
     )
+    newest = socket
+    next.resolve(socket)
+    next = Promise.withResolvers()
     next.resolve(socket)
   })
 
@@ -74,12 +83,16 @@ export function serveSockets(server: Server): SocketSide {
       socket.send(text)
     },
 
+    async warn() {
+      const socket = await next.promise
+      socket.send(disconnect('warning'))
+    },
+
     async refresh() {
       const socket = await next.promise
       const closed = new Promise<void>((resolve) => socket.once('close', () => resolve()))
-      socket.send(
-        JSON.stringify({ type: 'disconnect', reason: 'refresh_requested', debug_info: { host: 'applink-1' } }),
-      )
+      socket.send(disconnect('refresh_requested'))
+      socket.close()
       await closed
     },
 
