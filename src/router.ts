@@ -29,6 +29,7 @@ import type { Finding } from './incidents/findings/finding.ts'
 import { keepFindings } from './incidents/findings/keep.ts'
 import { readLabelledLines } from './incidents/lines/labelled.ts'
 import { readPastedTimeline } from './incidents/paste/recognise.ts'
+import { readAboutLine, readNumberedLabel } from './sentences/about-line/read.ts'
 import { quotesStranger } from './sentences/alerts/pasted.ts'
 import { readAlertQuestion } from './sentences/alerts/read.ts'
 import { withOnlyBudget } from './sentences/only-budget.ts'
@@ -58,11 +59,12 @@ const EXACT: readonly Step[] = [
   readImport,
   readAlertQuestion,
   readPastedTimeline,
+  readNumberedLabel,
   readLabelledLines,
   readExact,
 ]
 /** Without a model: the wordings that are listed in the manual, sums that don't touch the record, and plans. */
-const PLAIN_FORMS: readonly Step[] = [readPlainForm, readOwnSum, readPlan]
+const PLAIN_FORMS: readonly Step[] = [readPlainForm, readAboutLine, readOwnSum, readPlan]
 /** Without a model: whatever only asks. */
 const QUESTIONS: readonly Step[] = [readSum, readQuestion]
 

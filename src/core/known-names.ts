@@ -69,7 +69,7 @@ export interface KnownCalls {
     'include': 'incident' | 'name'
     'join': 'incident' | 'name'
     'line': 'line' | 'to' | 'text' | 'time' | 'kind' | 'owner' | 'due' | 'ticket' | 'incident' | 'name'
-    'lines-form': 'incident' | 'page' | 'shown' | 'a' | 'b' | 'c' | 'd' | 'e' | 'f' | 'g' | 'h' | 'i' | 'j'
+    'lines-form': 'incident' | 'line' | 'page' | 'shown' | 'a' | 'b' | 'c' | 'd' | 'e' | 'f' | 'g' | 'h' | 'i' | 'j'
     'list': never
     'log': 'name' | 'when' | 'share' | 'planned' | 'note' | 'phases' | 'severity' | 'lead' | 'failed' | 'once' | 'joins'
     'log-document': 'version' | 'name' | 'when' | 'share'

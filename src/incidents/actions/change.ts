@@ -6,15 +6,18 @@ import { confirmation, quoted, Refusal } from '../../core/refusal.ts'
 import type { Reply } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { maskSecrets } from '../../format/secrets.ts'
+import { listText } from '../../format/text.ts'
 import { openReader, withSharedReviews } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import type { Line } from '../../store/record.ts'
 import { dueDay } from '../../values/due-day.ts'
+import { words } from '../../values/scan/words.ts'
+import { wordSet } from '../../values/scan/words-beside.ts'
 import { ACTION_FIELDS, fieldOptions } from '../fields.ts'
 import { findReview, WHICH, type Which } from '../find.ts'
 import { findLinesNamed, NO_LINE } from '../lines/find.ts'
 import { changeLines } from '../lines/line.ts'
-import { lineRef } from '../lines/names.ts'
+import { actionCall, linesRef } from '../lines/names.ts'
 import { replaced, STATES } from '../lines/revise.ts'
 import { checkRoom, saveLines } from '../lines/save.ts'
 import { freeText, oneOf, prose } from '../options.ts'
@@ -26,6 +29,15 @@ function postponed({ due }: Line, later: string, { clock }: Turn): string {
   const now = Temporal.Instant.compare(dueAt, clock.now) > 0 ? dueAt : clock.now
   return dueDay(`in ${later}`, { ...clock, now }) ?? 'none'
 }
+
+/** People mean either direction by "move it up a week", so they pick the day. */
+const EARLIER = wordSet('up forward earlier')
+
+const askForDay = (action: Line): Refusal =>
+  new Refusal(
+    'guess',
+    `That could be earlier or later, so I've changed nothing. When is ${quoted(action.text)} due?`,
+  ).offering([{ label: 'Pick a day', call: actionCall(action) }])
 
 async function move(actions: readonly Line[], to: Which, call: Call, turn: Turn): Promise<Reply> {
   const seen = await findReview(to, call, turn)
@@ -46,7 +58,7 @@ function changeText({ to, owner, ticket, incident }: Record<string, string | und
   return owner === undefined ? 'change the due day of' : 'change the owner of'
 }
 
-const newActionCall = (words: string): Call => sloCall('note', { text: `action: ${words}` })
+const newActionCall = (task: string): Call => sloCall('note', { text: `action: ${task}` })
 
 export const changeAction = subcommand({
   about: "Finish, assign, postpone or move any of the channel's actions",
@@ -78,8 +90,8 @@ export const changeAction = subcommand({
     if (unsure) {
       const others = asNew ? [{ label: 'Add it as an action', call: newActionCall(asNew) }] : []
       throw confirmation(
-        `Should I ${changeText({ to, owner, ticket, incident })} ${quoted(action.text, 200)}?`,
-        withArguments(call, { line: lineRef(action) }),
+        `Should I ${changeText({ to, owner, ticket, incident })} ${listText(actions.map(({ text }) => quoted(text, 200)))}?`,
+        withArguments(call, { line: linesRef(actions) }),
         others,
       )
     }
@@ -91,6 +103,7 @@ export const changeAction = subcommand({
       )
     // A form's empty field clears its value.
     if (shown) return changeLines(actions, { owner: owner ?? '', due: due ?? 'none', ticket: ticket ?? '' }, turn)
+    if (later && EARLIER.has(words(line).at(-1) ?? '')) throw askForDay(action)
     if (later && actions.length > 1)
       throw new Refusal('which', 'I can only postpone one action at a time.', '/slo actions')
     const change = { state: to, owner, due: later ? postponed(action, later, turn) : due, ticket }

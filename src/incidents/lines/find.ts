@@ -8,7 +8,7 @@ import type { Line } from '../../store/record.ts'
 import { keywords } from '../../values/keywords.ts'
 import { readActionName } from '../../values/review/action-name.ts'
 import { FIELDS } from '../../values/review/kinds.ts'
-import { readLineName } from '../../values/review/line-name.ts'
+import { limitsNumbers, readLineName } from '../../values/review/line-name.ts'
 import { clockText } from '../../values/time-text.ts'
 import { findActions, hasWords, whichLine } from '../actions/find.ts'
 import { loadOwnActions } from '../actions/load.ts'
@@ -22,10 +22,13 @@ export const NO_LINE = 'no-line'
 export const timeOfDayIn = (text: string): string | undefined =>
   /^(?:timeline )?(\d\d?:\d\d)$/i.exec(text)?.[1]?.padStart(5, '0')
 
+/** @param id may be several, with blanks between them */
 async function byId(id: string, turn: Turn): Promise<readonly Line[]> {
-  const readable = await findLines(turn, { id })
+  const ids = id.split(' ')
+  const readable = await findLines(turn, { id: ids })
   const found = readable.length > 0 ? readable : (await loadOwnActions(turn, { id })).actions
-  if (found.length === 0) throw new Refusal('changed-since', "I can't find that line here any more.")
+  if (found.length < ids.length || new Set(found.map(({ review }) => review)).size > 1)
+    throw new Refusal('changed-since', "I can't find that line here any more.")
   return found
 }
 
@@ -46,6 +49,7 @@ function fitIn(seen: SeenReview, phrase: string, turn: Turn): Fit {
   }
   const { kind, numbers, words, which } = readLineName(phrase)
   const ofKind = kind ? seen.lines.filter((line) => line.kind === kind) : all
+  if (limitsNumbers(words) && keywords(words).every(Number)) return { lines: [], isEach: false }
   if (words) {
     // In "fix the probe", the label may be one of the line's own words.
     const literal = all.filter(({ text }) => hasWords(text, keywords(phrase)))

@@ -1,19 +1,21 @@
 // **Edit** on a card: a form with a field for each of the review's lines. Emptying one drops it, and a label changes its kind.
 
-import { type Raw, sloCall } from '../../core/call.ts'
+import { type Call, type Raw, sloCall } from '../../core/call.ts'
 import { optional } from '../../core/option.ts'
 import { digestOf } from '../../core/overwrite.ts'
 import { Refusal } from '../../core/refusal.ts'
 import { type Field, menu, type Reply, text } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { maskSecrets } from '../../format/secrets.ts'
-import { isLineFromHere, openReader, type Reader, type SeenReview } from '../../record/reader.ts'
+import { isLineFromHere, loadReview, openReader, type Reader, type SeenReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import type { Line } from '../../store/record.ts'
 import { FIELDS, lineTitle } from '../../values/review/kinds.ts'
 import { linesToKeep } from '../../values/review/labels.ts'
 import { findReview, WHICH } from '../find.ts'
 import { freeText, NOTE_EXAMPLE, prose } from '../options.ts'
+import { findLinesNamed } from './find.ts'
+import { linesRef } from './names.ts'
 import type { LinesAnswer } from './receipt.ts'
 import { type LineChange, revisedLine } from './revise.ts'
 import { checkRoom, saveLines } from './save.ts'
@@ -33,9 +35,11 @@ const labelOf = ({ kind, number }: Line): string => `${lineTitle(kind)} ${number
 /** Stands for a line as the form showed it, so that a field which was left alone overwrites nobody's later change. */
 const shownOf = (id: string, words: string): string => `${id}.${digestOf([words])}`
 
-function openForm(seen: SeenReview, { incident, page }: Raw, turn: Turn): Reply {
+/** Opens the form with only these lines of a review. */
+export const editCall = (lines: readonly Line[]): Call => sloCall('lines-form', { line: linesRef(lines) })
+
+function openForm(lines: readonly Line[], { incident, line, page }: Raw, turn: Turn): Reply {
   const { context } = turn
-  const lines = editableLines(seen, turn)
   const size = Math.min(NAMES.length, context.asker.mostFields ?? NAMES.length)
   const pages = Array.from({ length: Math.ceil(lines.length / size) }, (_, at) =>
     lines.slice(at * size, (at + 1) * size),
@@ -46,7 +50,7 @@ function openForm(seen: SeenReview, { incident, page }: Raw, turn: Turn): Reply 
   if (!shown) {
     const choices = pages.slice(0, MOST_PAGES).map((own, at) => {
       const ends = new Set([own[0], own.at(-1)].flatMap((line) => (line ? labelOf(line) : [])))
-      return context.button([...ends].join(' to '), sloCall('lines-form', { incident, page: String(at) }))
+      return context.button([...ends].join(' to '), sloCall('lines-form', { incident, line, page: String(at) }))
     })
     return { private: true, blocks: [text('Which lines do you want to edit?'), ...menu('Lines', choices)], answer }
   }
@@ -61,10 +65,11 @@ function openForm(seen: SeenReview, { incident, page }: Raw, turn: Turn): Reply 
   )
   const send = sloCall('lines-form', {
     incident,
+    line,
     shown: shown.map((line) => shownOf(line.id, line.text)).join(' '),
   })
   const about = 'Empty a line to drop it, add a line break to split it, or start it with a label such as "cause:".'
-  const form = context.form('Edit the lines', about, fields, send, sloCall('lines-form', { incident, page }))
+  const form = context.form('Edit the lines', about, fields, send, sloCall('lines-form', { incident, line, page }))
   return { private: true, blocks: [form], answer }
 }
 
@@ -97,13 +102,18 @@ export const linesForm = subcommand({
   changes: true,
   options: {
     incident: WHICH.incident,
+    line: optional(freeText, 'The only lines that it shows'),
     page: optional(freeText, 'Which of its pages'),
     shown: optional(freeText, 'The lines that a sent form showed'),
     ...Object.fromEntries(NAMES.map((name) => [name, optional(prose, "A line's words")])),
   },
-  async run({ incident, page, shown }, context, raw): Promise<Reply> {
+  async run({ incident, line, page, shown }, context, raw): Promise<Reply> {
     const turn = await openReader(context)
-    const seen = await findReview({ incident }, sloCall('lines-form', { incident, page }), turn)
-    return shown === undefined ? openForm(seen, raw, turn) : saveForm(seen, shown, raw, turn)
+    const call = sloCall('lines-form', { incident, page })
+    const only = line === undefined ? undefined : await findLinesNamed(line, {}, call, turn, { isAction: false })
+    const seen = (only && (await loadReview(turn, only[0].review))) ?? (await findReview({ incident }, call, turn))
+    if (shown !== undefined) return saveForm(seen, shown, raw, turn)
+    const lines = editableLines(seen, turn).filter(({ id }) => only?.some((each) => each.id === id) ?? true)
+    return openForm(lines, raw, turn)
   },
 })

@@ -11,6 +11,8 @@ export const BY_ID = 'id:'
 /** The value of `line` for a button. It means the same in any thread. */
 export const lineRef = ({ id }: Pick<Line, 'id'>): string => `${BY_ID}${id}`
 
+export const linesRef = (lines: readonly Line[]): string => `${BY_ID}${lines.map(({ id }) => id).join(' ')}`
+
 export const actionCall = (action: Line, values: Readonly<Record<string, string | undefined>> = {}): Call =>
   sloCall('change-action', defined({ line: lineRef(action), ...values }))
 

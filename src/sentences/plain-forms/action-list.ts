@@ -1,6 +1,8 @@
 // The plain forms for the channel's actions, which name one by its words, its owner or its reference.
 
 import { sloCall } from '../../core/call.ts'
+import { knownWords } from '../../incidents/actions/read.ts'
+import { isName } from '../../values/action-owner.ts'
 import { isTicket } from '../../values/review/ticket.ts'
 import { words } from '../../values/scan/words.ts'
 import { assigned, assignedIfPerson, changingBy, done, doneIfTold, postponed } from './action-changes.ts'
@@ -60,7 +62,7 @@ export const ACTION_FORMS: readonly PlainForm[] = [
   {
     does: 'Closes it too',
     templates: [
-      `{task} (is|'s|has been) [now|all|already] ${DONE} [now|already] [, [you can] close it]`,
+      `{task} (is|are|'s|has been) [now|all|already] ${DONE} [now|already] [, [you can] close it]`,
       "[(I|we) [have|'ve] [just]] (finished|completed) {task} [today|yesterday]",
       "[I'm|I am|we're|we are] done (with|:) {task}",
       '(complete|finish|resolve) {task}',
@@ -117,13 +119,13 @@ export const ACTION_FORMS: readonly PlainForm[] = [
   },
   {
     does: 'Does that for a name in lower case',
-    templates: ['(assign|reassign) {task} to {name}'],
+    templates: ['(assign|reassign|give) {task} to {name}'],
     examples: ['assign canary to priya'],
     after: AFTER,
     read: ({ name: person = '', ...filled }, message, readerContext) =>
-      readerContext.context.library.search.knows(person) || person.includes(' ')
-        ? undefined
-        : changing('order', assigned)({ ...filled, person }, message, readerContext),
+      isName(person, knownWords(readerContext))
+        ? changing('order', assigned)({ ...filled, person }, message, readerContext)
+        : undefined,
   },
   {
     does: 'Does that after a reason, with a Yes',

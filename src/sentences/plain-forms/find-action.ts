@@ -43,8 +43,7 @@ export async function actionNamed(task: string, strength: Strength, scene: Scene
   const { keywords, isLabelled, isByPlace, numbers } = readActionName(task)
   if (pointsAtAction(task)) return isLabelled ? onlyOpenAction(scene) : undefined
   if (isByPlace || hedges(task)) return undefined
-  if (numbers.length > 0 || keywords.length === 0)
-    return isLabelled && numbers.length === 1 ? { line: task } : undefined
+  if (numbers.length > 0 || keywords.length === 0) return isLabelled && numbers.length > 0 ? { line: task } : undefined
   return namedByWords(task, strength, scene)
 }
 

@@ -10,6 +10,7 @@ import { openReader } from '../../record/reader.ts'
 import { dueDayIn } from '../../values/due-day.ts'
 import { clausesIn } from '../../values/outage/clauses.ts'
 import { foreignWords } from '../../values/outage/vocabulary.ts'
+import { readLineName } from '../../values/review/line-name.ts'
 import { words } from '../../values/scan/words.ts'
 import { zoneNamed } from '../../values/time-zones.ts'
 import type { SlotValues } from '../templates/template.ts'
@@ -113,6 +114,18 @@ export const REVIEW_FORMS: readonly PlainForm[] = [
     examples: ['drop the last action'],
     after: WITH_ACTION,
     read: (filled, message) => sloCall('line', { line: actionNamed(filled, message), to: 'drop' }),
+  },
+  {
+    does: 'Drops any lines of the review',
+    templates: ['(drop|delete|remove|get rid of) [the] {label} [{term}]'],
+    examples: ['remove cause 1'],
+    after: WITH_ACTION,
+    read({ label = '', term = '' }, _, { review }) {
+      const { kind, words: others } = readLineName(`${label} ${term}`)
+      const isThere = review?.lines.some((line) => line.kind === kind)
+      const isByNumber = term === '' || (others === '' && /^\d/.test(term))
+      return isThere && isByNumber ? sloCall('line', { line: `${label} ${term}`.trim(), to: 'drop' }) : undefined
+    },
   },
   {
     does: 'Rewords a line',

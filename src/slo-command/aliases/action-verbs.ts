@@ -22,7 +22,9 @@ import { beginsWithVerb } from '../../values/action-owner.ts'
 import { dueDaysMeant, NONE } from '../../values/due-day.ts'
 import { isCommonWord } from '../../values/outage/vocabulary.ts'
 import { readActionName } from '../../values/review/action-name.ts'
+import { kindOfLabel } from '../../values/review/kinds.ts'
 import { namesIncident } from '../../values/review/label-scope.ts'
+import { withRangesListed } from '../../values/review/line-name.ts'
 import { isTicket } from '../../values/review/ticket.ts'
 import { ANY_TIME } from '../../values/time.ts'
 import { ENDED_WORDS } from '../typed-values.ts'
@@ -32,7 +34,11 @@ const ACTION = ['action', 'actions', 'todo']
 /** An action's number only counts within its incident. */
 const isIncident = (text: string): boolean => /^[#U]\d{1,9}$/.test(text)
 const OF_INCIDENT = maybe(slot(isIncident))
-const NUMBERS = slot((text) => /^#?\d{1,9}(?:[ ,]+\d{1,9})*$/.test(text.replace(' and ', ' ')))
+const areNumbers = (text: string): boolean =>
+  /^#?\d{1,9}(?:[ ,]+\d{1,9})*$/.test(withRangesListed(text).replace(' and ', ' '))
+const NUMBERS = slot(areNumbers)
+/** In "due 1 to 3 Dec", that's no range. */
+const NUMBERS_BEFORE_DAY = slot((text) => areNumbers(text) && !text.includes(' to '))
 /** A blank alone doesn't part them, since a day such as "20 May" begins with a number too. */
 const LISTED_NUMBERS = slot((text) => /^#?\d{1,9}(?:, ?\d{1,9})*$/.test(text))
 const DAY = slot((text) => dueDaysMeant(text, ANY_TIME).length > 0)
@@ -52,7 +58,7 @@ const THE_LIST = slot((text) => text.split(' ').every((word) => LIST_WORDS.inclu
 function actionCall(incident: string, numbers: string, values: Arguments<'slo', 'line'>): Call {
   // A list calls the incident "#3", so that alone may mean its action.
   const isMarked = !incident && /^#\d+$/.test(numbers)
-  const line = isMarked ? numbers : `action ${numbers.match(/\d+/g)?.join(', ')}`
+  const line = isMarked ? numbers : `action ${withRangesListed(numbers).match(/\d+/g)?.join(', ')}`
   return sloCall('line', { incident: incident.replace('#', ''), line, ...values })
 }
 
@@ -197,7 +203,12 @@ export const ACTIONS: readonly Alias[] = [
   ...actionVerb(['assign', 'reassign', 'owner'], [['to', ''], PERSON], (owner) => ({ owner })),
   ...actionVerb(['unassign'], [], () => ({ owner: 'none' })),
   ...actionVerb(['due'], [DAY], (due) => ({ due }), LISTED_NUMBERS),
-  ...actionVerb(['due'], [slot((text) => !ACTION.includes(firstWord(text)[0]))], (due) => ({ due })),
+  ...actionVerb(
+    ['due'],
+    [slot((text) => !ACTION.includes(firstWord(text)[0]))],
+    (due) => ({ due }),
+    NUMBERS_BEFORE_DAY,
+  ),
   ...actionVerb(
     ['link', 'ticket'],
     [['to', ''], slot((text) => isTicket(text) || isTicket(text.toUpperCase()))],
@@ -227,12 +238,22 @@ export const ACTIONS: readonly Alias[] = [
   alias([ACTION, OF_INCIDENT, SETS, OWN_TEXT], (which, _, text) => `/slo note ${which} action: ${text}`),
   alias(['actions', SETS, TEXT], (verb, text) => `/slo note action: ${verb} ${text}`),
   alias([ADD, unlessSlo(wordOf(ACTION)), slot((text) => !/^\d/.test(text))], (_, text) => `/slo note action: ${text}`),
-  alias([ACTION, EDIT, NUMBER, TEXT], (number, text) => ({ confirm: actionCall('', number, { text }) })),
+  alias([ACTION, EDIT, NUMBER, TEXT], (number, text) => ({
+    question: `Should I make that the new text of action ${number}?`,
+    confirm: actionCall('', number, { text }),
+  })),
   alias([ACTION, slot((text) => DONE.includes(text)), SMALL_NUMBER, TEXT], (verb, number, rest) => ({
+    question: `Should I close action ${number}?`,
     confirm: actionCall('', number, { to: 'done' }),
     choices: { 'Add it as an action': `/slo note action: ${verb} ${number} ${rest}` },
   })),
-  alias(['done', NUMBER], (number) => ({ confirm: actionCall('', number, { to: 'done' }) })),
+  // The number may be an incident's, so it asks first.
+  alias(['done', NUMBERS], (numbers) =>
+    sloCall('change-action', { line: `action ${numbers}`, to: 'done', unsure: 'yes' }),
+  ),
+  alias([REMOVE, unlessSlo(slot((text) => kindOfLabel(text) !== undefined)), NUMBERS], (label, numbers) =>
+    sloCall('line', { line: `${label} ${numbers}`, to: 'drop' }),
+  ),
   alias([ENDED_WORDS, 'action', TEXT], (line) => sloCall('change-action', { line, to: 'done' })),
   alias(['reopen', 'action', TEXT], (line) => sloCall('change-action', { line, to: 'open' })),
   alias([ACTION, QUESTION], '/slo actions'),

@@ -4,7 +4,7 @@ import { mentionsIn, withoutMentions } from '../../format/mentions.ts'
 import { keywords } from '../keywords.ts'
 import { words } from '../scan/words.ts'
 import { wordSet } from '../scan/words-beside.ts'
-import { ORDINALS } from './line-name.ts'
+import { limitsNumbers, ORDINALS, withRangesListed } from './line-name.ts'
 
 export interface ActionName {
   /** The line's id, which is all that tells the actions of unlogged reviews apart. */
@@ -46,7 +46,7 @@ export function readActionName(phrase: string): ActionName {
     .replaceAll('follow-up', 'followup')
     .trim()
   const [incident, rest] = splitIncident(said)
-  const all = words(rest)
+  const all = words(withRangesListed(rest))
   const own = all.filter((word) => ![LABELS, FILLERS, PLACES].some((set) => set.has(word)) && word !== 'mine')
   const terms = keywords(own.join(' '))
   const name = {
@@ -60,6 +60,8 @@ export function readActionName(phrase: string): ActionName {
   const [only = '', other] = terms
   if (!other && only.startsWith('a') && isNumber(only.slice(1))) return { ...name, id: Number(only.slice(1)) }
   if (/^#\d+$/.test(said)) return { ...name, numbers: [Number(incident)], mayBeIncident: true }
-  const which = terms.every(isNumber) ? { numbers: terms.map(Number) } : { keywords: terms }
+  // As keywords, the words of "all but 2" fit no action.
+  const ofNumbers = limitsNumbers(rest) ? { keywords: all, isByPlace: false } : { numbers: terms.map(Number) }
+  const which = terms.every(isNumber) ? ofNumbers : { keywords: terms }
   return { ...name, ...(incident && { incident: Number(incident) }), ...which }
 }

@@ -81,7 +81,9 @@ function lineFromInstruction(line: string): LineToKeep | undefined {
     .replace(/\s+/g, ' ')
     .replace(/^[^\p{L}\p{N}_]+/u, '')
     .replace(/^(?:also |and |oh )*|[\s,.;:?!-]+$/gi, '')
-  return kind && keywords(text).length > 1 ? { kind, text, isLoose: true } : undefined
+  // "Add Di to action 2" changes that line.
+  const namesLine = place && /^ #?\d+(?![\d:]\d)/.test(rest.slice(place.index + place[0].length))
+  return kind && !namesLine && keywords(text).length > 1 ? { kind, text, isLoose: true } : undefined
 }
 
 function labelledIn(line: string): LineToKeep | undefined {

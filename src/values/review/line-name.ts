@@ -1,11 +1,31 @@
 // Reads the option that names lines of a review: "action 2", "1 and 3", "the last lesson", "the one about fencing".
 
 import { keywords } from '../keywords.ts'
+import { words } from '../scan/words.ts'
+import { wordSet } from '../scan/words-beside.ts'
 import { kindOfLabel, LABEL, LINE_KINDS, type LineKind } from './kinds.ts'
 
 export const ORDINALS = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh', 'eighth', 'ninth', 'tenth']
 const NUMBERS = ['one', 'two', 'three', 'four', 'five']
 const KIND_IN = new RegExp(String.raw`\b(?:${LABEL})\b`, 'i')
+
+const MOST_IN_RANGE = 500
+
+/** Writes "1-3" and "1 to 3" as "1, 2, 3". One that runs backwards becomes 0, which is no line's number. */
+export const withRangesListed = (text: string): string =>
+  text.replace(
+    /(?<![\w:.-])(\d{1,3})(?: ?(?:[-–—]|\.{2,3}|…) ?| (?:to|thru|through) )(\d{1,3})(?![\w:%-])/g,
+    (_, from, to) => {
+      const length = Number(to) - Number(from) + 1
+      return length > 0 && length <= MOST_IN_RANGE
+        ? Array.from({ length }, (_, at) => Number(from) + at).join(', ')
+        : '0'
+    },
+  )
+
+/** These would be lost as filler, although "all but 2" and "up to 3" don't mean that line. */
+const LIMITS = wordSet('all but not until up before after or between other than each every')
+export const limitsNumbers = (text: string): boolean => /\d/.test(text) && words(text).some((word) => LIMITS.has(word))
 
 export interface LineName {
   readonly kind: LineKind | undefined
@@ -21,14 +41,14 @@ export function readLineName(phrase: string): LineName {
   const kind = [...LINE_KINDS, 'unsorted' as const].find((each) => each === stored)
   if (kind) return { kind, numbers: [Number(number)], words: '', which: undefined }
   const label = KIND_IN.exec(phrase)?.[0] ?? ''
-  const rest = phrase
+  const rest = withRangesListed(phrase)
     .replace(label, ' ')
     .replace(/\b(?:line|entry|item|number|list)\b/gi, ' ')
     .replace(/^ +(one|two|three|four|five)$/i, (_, word) => String(NUMBERS.indexOf(word) + 1))
   const ordinal = ORDINALS.findIndex((word, at) =>
     new RegExp(String.raw`\b(?:${word}|${at + 1}${word.slice(-2)})\b`, 'i').test(rest),
   )
-  const hasWords = keywords(rest).some((word) => !/^\d/.test(word) && !ORDINALS.includes(word))
+  const hasWords = limitsNumbers(rest) || keywords(rest).some((word) => !/^\d/.test(word) && !ORDINALS.includes(word))
   return {
     kind: kindOfLabel(label),
     numbers: [...(rest.match(/(?<![\w.])\d{1,3}(?![\w%])/g) ?? []).map(Number), ...(ordinal < 0 ? [] : [ordinal + 1])],
