@@ -63,7 +63,7 @@ function askIfSame(
 
 /** Throws an ImportQuestion if the asker has to say whether a row is a logged incident. */
 export async function compareRows(
-  { incidents, used, unused }: ParsedIncidentTable,
+  { incidents, used, unused, isNinesCsv }: ParsedIncidentTable,
   slos: readonly SloRow[],
   answers: Answers,
   reader: Reader,
@@ -84,6 +84,7 @@ export async function compareRows(
       zone: reader.clock.zone,
       hasShares: answers.noted === 'yes' || used.some(({ role }) => role === 'share'),
       hasPlanned: [...used, ...unused].some(({ role }) => MAY_SAY_PLANNED.includes(role)),
+      isNinesCsv,
       isSame(match) {
         const given = same.get(String(match.logged.number)) ?? same.get('rest')
         return given === null ? undefined : given === 'yes'

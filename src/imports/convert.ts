@@ -8,6 +8,7 @@ import type { Phase as FlatPhase } from './flat-incident.ts'
 import { type FlatIncident, withPhases } from './flat-incident.ts'
 
 const PLANNED = { yes: 0, planned: 1, excluded: 2 } as const
+const COUNTS = ['yes', 'planned', 'excluded'] as const
 
 function flatPhase(phase: Phase): FlatPhase {
   const share = { share: phase.share.high, shareOf: phase.share.of ?? '' } as const
@@ -46,5 +47,5 @@ function recordPhase({ startsAt, endsAt, clocked, share: fraction, shareOf }: Fl
 export const figuresOfRow = (row: Omit<FlatIncident, 'number'>, now: Ms): Figures => ({
   phases: (row.phases ?? [row]).map((phase) => recordPhase(phase, now)),
   failed: row.failed ? Number(row.failed) : null,
-  counts: row.planned ? 'planned' : 'yes',
+  counts: COUNTS[row.planned],
 })

@@ -19,9 +19,10 @@ export const csvCells = (row: FlatIncident, name: string, clock: Clock, named: (
   to: row.clocked === 1 && row.endsAt !== null ? isoText(row.endsAt) : '',
   seconds: row.endsAt === null ? '' : String(incidentLength(row, row.endsAt) / 1000),
   share: toPrecision(meanShare(row, clock.now.epochMilliseconds), 12),
-  planned: row.planned > 0 ? 'yes' : 'no',
+  planned: row.planned === 1 ? 'yes' : 'no',
+  ...(row.planned === 2 && { excluded: 'yes' }),
   note: row.note,
-  ...(row.shareOf === 'requests' && { share_of: row.shareOf }),
+  ...(row.shareOf && { share_of: row.shareOf }),
   ...(row.outage && { part_of: `o${crc32(row.outage).toString(36)}` }),
   phases: row.phases
     ? printPhases(

@@ -18,10 +18,11 @@ export const COLUMNS = [
   'lead',
   'part_of',
   ...DETAILS.filter((name) => name !== 'severity' && name !== 'lead'),
+  'excluded',
 ] as const
 export type Cells = { readonly [Name in (typeof COLUMNS)[number]]?: string }
 
-const ONLY_IF_USED: readonly string[] = ['share_of', 'part_of']
+const ONLY_IF_USED: readonly string[] = ['excluded', 'share_of', 'part_of']
 
 /** The text of a cell without the apostrophe that kept it from being a formula. */
 export const stripFormulaGuard = (text: string): string =>

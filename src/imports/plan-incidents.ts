@@ -66,20 +66,22 @@ export function updateLine({ before, after }: Edit<'incident'>, reader: Reader, 
   return `${incidentName(after as Incident, reader)} ${verb} ${is} (was ${was})`
 }
 
-async function updatesOf({ updates, logged }: Compared, rows: readonly NewIncident[], given: Reader): Promise<Batch> {
+async function updatesOf({ updates, logged }: Compared, table: ParsedIncidentTable, given: Reader): Promise<Batch> {
   // Each revision looks at the suggestions, so they're loaded once for all.
   const suggestions = updates.length > 0 ? await given.queries.suggestions(given.workspace) : []
   const reader = { ...given, queries: { ...given.queries, suggestions: async () => suggestions } }
-  const plannedStarts = new Set(rows.flatMap(({ planned, slo, startsAt }) => (planned ? `${slo} ${startsAt}` : [])))
+  const plannedStarts = new Set(
+    table.incidents.flatMap(({ planned, slo, startsAt }) => (planned ? `${slo} ${startsAt}` : [])),
+  )
   const edits: Edit[] = []
   for (const { updated } of updates) {
     const before = logged.get(updated.number) as Incident
-    const { phases, failed } = figuresOfRow(updated, reader.now)
+    const { phases, failed, counts } = figuresOfRow(updated, reader.now)
     const staysPlanned = before.counts === 'planned' && plannedStarts.has(`${updated.slo} ${updated.startsAt}`)
     const values = {
       phases,
       ...(failed !== before.failed && { failed }),
-      ...(staysPlanned && { counts: before.counts }),
+      ...((staysPlanned || table.isNinesCsv) && { counts }),
     }
     edits.push(...(await revise(before, values, reader)))
   }
@@ -125,7 +127,7 @@ export async function planIncidents(file: string, answers: Answers, reader: Read
   const table = await readIncidents(cells, slos, reader.clock, answers)
   const compared = await compareRows(table, slos, answers, reader)
   const additions = await additionsOf(compared.added, slos[0], reader)
-  const updates = await updatesOf(compared, table.incidents, reader)
+  const updates = await updatesOf(compared, table, reader)
   const remarks = compact([
     columns && `I read ${listText(pickedTexts(cells, columns))}.`,
     ...table.remarks,
@@ -136,7 +138,7 @@ export async function planIncidents(file: string, answers: Answers, reader: Read
     read: table.incidents.length,
     additions,
     updates,
-    isCertain: table.isNinesCsv && !columns && updates.count === 0,
+    isCertain: table.isNinesCsv && !columns && updates.count + compared.outdated.length === 0,
     preview: preview({ ...table, remarks }, compared, additions, updates),
   }
 }

@@ -51,7 +51,7 @@ test('an excluded incident counts again if a row makes it longer', async () => {
   const { importAll, say, csv } = await openImports()
   await importAll(until('10:20'))
   await say('/slo exclude incident=1 reason="a load test"')
-  expect(await csv()).toContain(',1200,1,yes')
+  expect(await csv()).toContain(',1200,1,no,,,,,,yes')
 
   await importAll(until('11:20'))
   expect(await csv()).toContain(',4800,1,no')

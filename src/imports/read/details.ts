@@ -5,7 +5,7 @@ import { cut } from '../../format/text.ts'
 import type { Details, Ms } from '../../store/schema.ts'
 import { saysNothing } from '../../values/review/labels.ts'
 import { readSeverity } from '../../values/severity.ts'
-import { type Column, withRole } from '../../values/table/columns.ts'
+import { type Column, type ColumnRole, withRole } from '../../values/table/columns.ts'
 import { badFile } from '../../values/table/problems.ts'
 import type { Row, Table } from '../../values/table/table.ts'
 import { stripFormulaGuard } from '../csv.ts'
@@ -28,18 +28,18 @@ const ROOT_CAUSE = ['root cause', 'root causes', 'root cause summary', 'root cau
 const UNKNOWN = ['unknown', 'not known', 'undetermined', 'under investigation', 'investigating', 'pending']
 const LONGEST = { lead: 80, cause: 1000 }
 
-/**
- * Marks the column "failed" as a count if Nines wrote the table. In other tables, a column of that name says yes or no.
- */
-export function withOwnCounts(table: Table): Table {
+const OWN_ROLES = new Map<string, ColumnRole>([
+  ['failed', 'failed'],
+  ['excluded', 'ownExcluded'],
+])
+
+/** If Nines wrote the table, "failed" is a count and an "excluded" row is kept. In other tables, both say whether a row is an outage. */
+export function withOwnRoles(table: Table): Table {
   const isNinesExport = ['slo', 'seconds', 'share', 'failed'].every((required) =>
     table.columns.some(({ name }) => name === required),
   )
   if (!isNinesExport) return table
-  return {
-    ...table,
-    columns: table.columns.map((each) => (each.name === 'failed' ? { ...each, role: 'failed' } : each)),
-  }
+  return { ...table, columns: table.columns.map((each) => ({ ...each, role: OWN_ROLES.get(each.name) ?? each.role })) }
 }
 
 function readCount(text: string): string | null {

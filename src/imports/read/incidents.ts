@@ -11,7 +11,7 @@ import { type Answers, badFile, FORMATS, faultAt, mapRows, UnknownLayout } from 
 import { mostFaulty, type Row, refuseWideRows, type Table, TOO_WIDE, trimCell } from '../../values/table/table.ts'
 import { isAboutZone } from '../../values/timeline/stamps.ts'
 import { COLUMNS } from '../csv.ts'
-import { withOwnCounts } from './details.ts'
+import { withOwnRoles } from './details.ts'
 import { SHOWN } from './first-few.ts'
 import { withDurationSettled, withStatusSettled, withWindowSettled } from './health.ts'
 import { type IncidentPart, joinIncidentRows, type NewIncident } from './join.ts'
@@ -46,7 +46,7 @@ export async function readIncidents(
 ): Promise<ParsedIncidentTable> {
   // Each pass over a wide table takes a while, so other people's messages get their turn in between.
   await turn()
-  const withStatus = withStatusSettled(withUnnamed(withOwnCounts(given), slos), answers)
+  const withStatus = withStatusSettled(withUnnamed(withOwnRoles(given), slos), answers)
   const table = asLog(withDurationSettled(withWindowSettled(withStatus, answers), answers))
   await turn()
   const leftOut = new Map<string, Row[]>()

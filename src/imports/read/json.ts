@@ -3,6 +3,7 @@
 import { type Column, hasTimes, recogniseColumn } from '../../values/table/columns.ts'
 import { badFile, MOST_ROWS, tooManyRows } from '../../values/table/problems.ts'
 import { type Table, trimCell } from '../../values/table/table.ts'
+import { withOwnColumns } from './own-json.ts'
 
 type Fields = Readonly<Record<string, unknown>>
 type Cell = readonly [column: string, text: string]
@@ -144,7 +145,7 @@ export function readJson(text: string): Table {
     list.items.map((item) => ({ item, key: list.key })),
   )
   if (items.length > MOST_ROWS) throw tooManyRows()
-  const records = items.map(({ item }) => new Map(flatten(withLastingFix(item))))
+  const records = items.map(({ item }) => new Map(flatten(withLastingFix(withOwnColumns(item)))))
   const names = [...new Set(records.flatMap((record) => [...record.keys()]))]
   if (names.length > MOST_COLUMNS) throw tooManyKeys()
   return {

@@ -1,13 +1,21 @@
 // Compares a file's incidents with the logged ones: which are new, which are known, and which end or add to a logged one.
 //
-// Each logged incident stands for one row at most, and the surest matches are made first. No match ever takes downtime away.
+// Each logged incident stands for one row at most, and the surest matches are made first. Another tool's row never takes downtime away.
+// A row of Nines' own CSV that the record never had has been edited, so it's offered as it stands.
 
 import { unlessRefused } from '../../core/refusal.ts'
 import { compare } from '../../math/rational.ts'
 import type { Ms } from '../../store/schema.ts'
 import { localOf } from '../../values/time.ts'
 import type { LoggedRow, Phase } from '../flat-incident.ts'
-import { haveSamePhases, phasesBetween, shareAsRatio, splitIntoPhases, withPhases } from '../flat-incident.ts'
+import {
+  endOrNever,
+  haveSamePhases,
+  phasesBetween,
+  shareAsRatio,
+  splitIntoPhases,
+  withPhases,
+} from '../flat-incident.ts'
 import { idInNote } from './ids.ts'
 import type { NewIncident } from './join.ts'
 
@@ -26,7 +34,7 @@ export interface Comparison {
   readonly updates: readonly Update[]
   /** The rows that differ from their logged incident, but add nothing to it. */
   readonly outdated: readonly Match[]
-  /** The rows with only a day that resemble a logged incident, and have no answer yet. Until then they're among `added`. */
+  /** The rows that only resemble a logged incident, and have no answer yet. Until then they're among `added`. */
   readonly lookalikes: readonly Match[]
 }
 
@@ -35,6 +43,7 @@ export interface CompareOptions {
   /** Without such columns, a row only counts as full and unplanned by default, so the logged incident knows better. */
   readonly hasShares: boolean
   readonly hasPlanned: boolean
+  readonly isNinesCsv: boolean
   /** Whether a row is the logged incident that it resembles. Undefined if the asker hasn't said. */
   isSame(lookalike: Match): boolean | undefined
 }
@@ -97,6 +106,12 @@ export function compareWithLog(
   const lookalikes = [
     ...matchBy((each) => `${startKey(each)} ${idInNote(each.note) ?? noteOf(each)}`, isLookalike),
     ...matchBy((each) => `${startKey(each)} ${lengthOf(each)}`, isLookalike),
+    ...(options.isNinesCsv
+      ? matchBy(
+          ({ slo }) => slo,
+          (match) => overlaps(match) && mayBeSame(match, options),
+        )
+      : []),
   ]
 
   const added = new Set([...unmatchedRows, ...lookalikes.flatMap((each) => (options.isSame(each) ? [] : each.row))])
@@ -105,9 +120,9 @@ export function compareWithLog(
   for (const match of [...sameStart, ...lookalikes.filter(options.isSame)]) {
     const { row, logged } = match
     // Together they may have more phases than an incident can hold.
-    const updated = unlessRefused(() => merge(match, options))
+    const updated = unlessRefused(() => (options.isNinesCsv ? asEdited(match) : merge(match, options)))
     if (!updated) added.add(row)
-    else if (!haveSamePhases(updated, logged)) updates.push({ logged, updated })
+    else if (!haveSameFigures(updated, logged)) updates.push({ logged, updated })
     else if (haveOtherLengths(match)) outdated.push(match)
   }
   return {
@@ -126,6 +141,18 @@ function mayBeSame({ row, logged }: Match, { hasPlanned }: CompareOptions): bool
   const id = idInNote(row.note)
   const loggedId = idInNote(logged.note)
   return id === undefined || loggedId === undefined || id === loggedId
+}
+
+const overlaps = ({ row, logged }: Match): boolean =>
+  row.clocked === 1 && logged.clocked === 1 && row.startsAt < endOrNever(logged) && logged.startsAt < endOrNever(row)
+
+const haveSameFigures = (a: LoggedRow, b: LoggedRow): boolean => haveSamePhases(a, b) && a.planned === b.planned
+
+/** The logged incident with the row's figures. A row that's still running is older than an incident that has ended. */
+function asEdited({ row, logged }: Match): LoggedRow {
+  if (row.endsAt === null && logged.endsAt !== null) return logged
+  const { planned, failed } = row
+  return withPhases({ ...logged, planned, failed }, phasesOf(row))
 }
 
 /** The logged incident with all that the row adds to it. Can throw a Refusal. */

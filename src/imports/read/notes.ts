@@ -19,11 +19,13 @@ export function totalText(incidents: readonly NewIncident[]): string {
     (sum, each) => sum + (each.endsAt === null ? 0 : incidentLength({ ...each, number: 0 }, 0)),
     0,
   )
-  const planned = incidents.filter((each) => each.planned).length
+  const planned = incidents.filter((each) => each.planned === 1).length
+  const excluded = incidents.filter((each) => each.planned === 2).length
   const running = incidents.filter(({ endsAt }) => endsAt === null).length
   return [
     length && `${lengthText(length)} in all`,
     planned && `${planned} planned`,
+    excluded && `${excluded} excluded`,
     running && `${running} still running`,
   ]
     .filter(Boolean)

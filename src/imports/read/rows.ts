@@ -5,10 +5,12 @@ import { quoted } from '../../core/refusal.ts'
 import { cut } from '../../format/text.ts'
 import { LONGEST_NOTE } from '../../incidents/options.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
+import { IMPACT_COLUMNS, NO_IMPACT, NOT_PRODUCTION } from '../../values/outage/no-outage.ts'
 import { badFile, ImportQuestion } from '../../values/table/problems.ts'
 import type { Row } from '../../values/table/table.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { stripFormulaGuard } from '../csv.ts'
+import type { FlatIncident } from '../flat-incident.ts'
 import { createDetailReader } from './details.ts'
 import { readStates, type States } from './health.ts'
 import { noteWithId } from './ids.ts'
@@ -37,9 +39,6 @@ const DRILLS_AND_NOTICES = [
   'notice',
   'announcement',
 ]
-const IMPACT_COLUMNS = ['impact', 'customer impact', 'user impact']
-const NO_IMPACT = ['none', 'no impact']
-const NOT_PRODUCTION = /^(?:stag(?:e|ing)|stg|dev(?:elopment)?|qa|uat|sandbox|pre-?prod\w*)$/i
 /** For each role of a yes-or-no column, the answer that leaves a row out. */
 const LEFT_OUT_IF = [
   ['counts', false],
@@ -61,6 +60,13 @@ function isPlanned(row: Row, sheet: Sheet): boolean {
     sheet.cells(row, 'planned')[0] ??
     [...sheet.cells(row, 'kind'), ...sheet.cells(row, 'share')].find(({ text }) => PLANNED.test(text))
   return marked ? isYes(marked, sheet) : unplanned !== undefined && !isYes(unplanned, sheet)
+}
+
+/** Only Nines' own rows come back as excluded incidents. In other tables, such a row may be a drill or a duplicate. */
+function readCounts(row: Row, sheet: Sheet): FlatIncident['planned'] {
+  const isWork = isPlanned(row, sheet)
+  if (sheet.cells(row, 'ownExcluded').some((cell) => isYes(cell, sheet))) return 2
+  return isWork ? 1 : 0
 }
 
 const isNoOutageMark = (text: string): boolean =>
@@ -178,9 +184,10 @@ export async function createRowReader(
   /** The row's incident, without its SLO yet, or the reason why it's left out. */
   function readIncident(row: Row, note: string): IncidentPart['incident'] | string {
     const times = { ...readTimes(row), ...((endsInLog || isRunning(row)) && { endsAt: endsInLog?.get(row) ?? null }) }
-    const [share, planned] = [readShare(row), isPlanned(row, sheet)]
+    const share = readShare(row)
+    const planned = readCounts(row, sheet)
     if (typeof share === 'string') return share
-    const notCounted = whyNotCounted(row, times, planned)
+    const notCounted = whyNotCounted(row, times, planned > 0)
     if (notCounted) return notCounted
     // The notes in Nines' own CSV were written beside these figures, so they can't add to them.
     const figures = { ...times, ...share, ...(!isNinesCsv && !endsInLog && checkNotes(row, { ...times, ...share })) }
@@ -190,7 +197,7 @@ export async function createRowReader(
       {
         ...figures,
         slo: '',
-        planned: planned ? 1 : 0,
+        planned,
         note: id ? noteWithId(note, id.text) : note,
         ...readDetails(row),
       },

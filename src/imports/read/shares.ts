@@ -75,7 +75,8 @@ export function createShareReader(sheet: Sheet): (row: Row) => Pick<Phase, 'shar
       if (!(share >= 0 && share <= 1)) throw badFile(`${quoted(text ?? '')} isn't a share between 0% and 100%.`)
       const [of] = sheet.cells(row, 'shareOf')
       if (of) sheet.used.add(of.column)
-      const shareOf = /request|traffic|error/i.test(`${of?.text} ${column.name} ${text}`) ? 'requests' : ''
+      const ofUsers = of?.text === 'users' ? 'users' : ''
+      const shareOf = /request|traffic|error/i.test(`${of?.text} ${column.name} ${text}`) ? 'requests' : ofUsers
       return share === 0 ? 'no downtime' : { share: fractionOf(share), shareOf }
     }
   }

@@ -34,9 +34,10 @@ const NAMES = {
   kind: 'event, event type, status, state, health, result, status code, http status, type, kind, category, mode, environment, env',
   severity: 'severity, sev, severity level, incident severity, priority, schweregrad',
   lead: 'lead, incident lead, incident commander, commander, incident manager',
-  /** Only Nines' own CSV has this column. */
+  /** Only Nines' own CSV has these columns. */
   phases: 'phases',
   failed: '',
+  ownExcluded: '',
   /** A column like this shows that the table lists SLOs and not incidents. */
   target: 'target, target threshold, slo target, objective, goal, thresholds',
   year: 'year, jahr',

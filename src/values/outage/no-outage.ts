@@ -1,0 +1,5 @@
+// The values by which a table's row or a postmortem's field says that no user was hit.
+
+export const IMPACT_COLUMNS = ['impact', 'customer impact', 'user impact']
+export const NO_IMPACT = ['none', 'no impact']
+export const NOT_PRODUCTION = /^(?:stag(?:e|ing)|stg|dev(?:elopment)?|qa|uat|sandbox|pre-?prod\w*)$/i
