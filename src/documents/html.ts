@@ -4,9 +4,9 @@ import { fromHtml } from 'hast-util-from-html'
 import { toMdast } from 'hast-util-to-mdast'
 import { gfmTableToMarkdown } from 'mdast-util-gfm-table'
 import { toMarkdown } from 'mdast-util-to-markdown'
-import { capitalized, oneLine } from '../format/text.ts'
+import { capitalized, oneLine, struckText } from '../format/text.ts'
 import { withFrontMatter } from './front-matter.ts'
-import { inlineCode, isStruck, raisedText, struckText } from './markup.ts'
+import { inlineCode, isStruck, raisedText } from './markup.ts'
 import { BOX_KINDS } from './paragraphs.ts'
 
 type Root = ReturnType<typeof fromHtml>

@@ -1,6 +1,7 @@
 // Takes the markup that no reader sees out of Markdown's prose: HTML tags, template tags, images and the definitions of links.
 
 import type { Paragraph } from '../core/services/documents.ts'
+import { struckText } from '../format/text.ts'
 import { isTableRule, splitAtCode } from './paragraphs.ts'
 
 /** Google Docs puts whole images into the text. */
@@ -74,7 +75,6 @@ export function raisedText(words: string): string {
 export const includedText = (file: string): string =>
   `(A part of this page is in another file${file && `: ${file.split(' ')[0]}`}.)`
 
-export const struckText = (words: string): string => `(struck out: ${words})`
 export const inlineCode = (words: string): string => (words.includes('`') ? `\`\` ${words} \`\`` : `\`${words}\``)
 
 /** What the prose of one page needs to know of the rest. */

@@ -14,10 +14,8 @@ import { privateTo } from '../store/audience.ts'
 import { digestOf, type ListedDocument } from '../store/document-rows.ts'
 import type { DocumentRow } from '../store/schema.ts'
 import { plainText } from '../values/literals.ts'
-import type { Document } from './document.ts'
 import { WORKSPACE_LIMITS } from './queries.ts'
 import { withDocuments } from './readable.ts'
-import { storedDocument } from './stored-indexes.ts'
 
 export const MOST_AT_ONCE = 10
 export const MEGABYTE = 1024 * 1024
@@ -77,12 +75,6 @@ export async function loadVersions(versions: string, context: Context): Promise<
     rows.push(row)
   }
   return rows
-}
-
-/** The text of one version that is stored here. Throws a Refusal if it's gone or has changed. */
-export async function loadDocument(version: string, context: Context): Promise<Document> {
-  const [row] = (await loadVersions(version, context)) as [DocumentRow]
-  return storedDocument(row, row.text)
 }
 
 /** Where a published review is kept. An upload's name has no folder. */

@@ -116,3 +116,6 @@ export const oneLine = (text: string): string => text.replace(/\s+/g, ' ').trim(
 
 /** Such as "checkout's" or "payments'". */
 export const possessive = (name: string): string => (name.endsWith('s') ? `${name}'` : `${name}'s`)
+
+/** How a document shows words that its author has struck out. */
+export const struckText = (words: string): string => `(struck out: ${words})`

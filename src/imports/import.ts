@@ -16,6 +16,7 @@ import type { Turn } from '../record/receipt.ts'
 import { buttonsOrMenu, placeKey } from '../slos/choose.ts'
 import { note } from '../slos/options.ts'
 import { storedUploads } from '../store/uploads.ts'
+import { isPostmortem } from '../values/postmortem/postmortem.ts'
 import { type Answers, DOUBTS, ImportQuestion, UnknownLayout } from '../values/table/problems.ts'
 import { NOTHING } from './answers.ts'
 import { importDocuments } from './documents/import.ts'
@@ -171,6 +172,9 @@ export const importFile = subcommand({
   },
   run({ text: pasted, as, file, ...decided }, context): Promise<Reply> {
     if (file !== undefined) return goOn(file, decided, context)
-    return as === 'documents' ? importDocuments(context) : begin(pasted, context, { isAsked: as !== 'preview' })
+    const hasOnlyDocuments = pasted === undefined && context.files.length > 0 && context.files.every(isPostmortem)
+    return as === 'documents' || hasOnlyDocuments
+      ? importDocuments(context)
+      : begin(pasted, context, { isAsked: as !== 'preview' })
   },
 })

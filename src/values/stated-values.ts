@@ -1,8 +1,8 @@
 // The check for what was left over, whatever was read: lists each date, time, share, count, severity and known name of a text.
 //
 // A reader can't report what it never saw, so this looks at the text again without knowing its layout. Callers take off what went into a
-// value, and ask about the rest if it could change the figure: `english/left-over.ts` for a sentence, `timeline/left-over.ts` for a paste or
-// a document, and `imports/read/left-over.ts` for a table.
+// value, and ask about the rest if it could change the figure: `incidents/postmortem/unused.ts` for a postmortem, and
+// `imports/read/left-over.ts` for a table.
 
 import type { ScannedKind, ScannedValue, TextRange } from '../core/read/values.ts'
 import { type Placement, placeValues } from './outage/place.ts'
@@ -42,6 +42,8 @@ const KINDS: Partial<Record<ScannedKind, MentionKind>> = {
 
 /** A sentence, or 400 characters of an endless one. Each is read by itself, so the time grows no faster than the text. */
 const SENTENCE = /\S.{0,400}?(?:(?<!\b[ap]\.m)[.!?](?=\s)|$)|\S.{0,400}(?=\s)|\S{1,400}/gm
+
+export const sentencesIn = (text: string): string[] => matchesOf(text, SENTENCE).map(([sentence]) => sentence)
 
 function mentionsInSentence(sentence: string, names: readonly SloName[]): Mention[] {
   const named = (kind: MentionKind, { from, to }: TextRange): Mention => ({

@@ -10,10 +10,18 @@ const VAGUE = postmortem('2026-11-03').replace('site down', 'Mia is paged')
 async function openChannel(first = '/slo set api 99.9 30d') {
   const chat = openChat({ zone: async () => 'UTC' })
   await chat.say(first)
+  const send = (text: string, name = 'p.md', id = 'T0') =>
+    chat.send({ say: 'import this', files: [{ name, text }] }, { conversation: { id } })
   return {
     chat,
-    upload: (text: string, name = 'p.md', id = 'T0') =>
-      chat.send({ say: 'import this', files: [{ name, text }] }, { conversation: { id } }),
+    send,
+    /** Presses Yes if there is one. */
+    async upload(text: string, name?: string, id = 'T0') {
+      const reply = await send(text, name, id)
+      if (reply.labels.includes('Yes'))
+        await chat.send({ press: reply.tokenOf('Yes'), on: 'public' }, { conversation: { id } })
+      return reply
+    },
     async starts(): Promise<string[]> {
       const { answer } = await chat.send({ command: '/slo incidents all' }, { conversation: { id: 'aside' } })
       return ((answer.incidents ?? []) as { from: string }[]).map(({ from }) => from.slice(0, 16))
@@ -52,7 +60,7 @@ test.each([
   ['a day over five years ago', postmortem('2019-11-03')],
 ])('a postmortem with %s is only kept', async (_, text) => {
   const { upload, starts } = await openChannel()
-  expect((await upload(text)).labels).toEqual(['Undo', 'Log as incident', 'Publish'])
+  expect((await upload(text)).labels).toEqual(['Log as incident', 'Undo', 'Publish'])
   expect(await starts()).toEqual([])
 })
 
@@ -91,10 +99,13 @@ test.each([
 test('Log as incident logs what the form holds, once, with the lines of the document', async () => {
   const { chat, upload, starts, submit } = await openChannel()
   const token = (await upload(VAGUE)).tokenOf('Log as incident')
+  const earlier = (await chat.press(token)).form?.submit ?? ''
   for (const when of ['08:00-08:40', '3 Nov 08:00-08:40'])
     expect((await submit(token, { when })).text).toContain('with the year')
-  await submit(token, { share: '50%' })
-  await submit(token, { share: '50%' })
+  const when = '2026-11-03 08:00-08:40 UTC'
+  expect((await submit(token, { when })).text).toContain('What share')
+  await submit(token, { when, share: '50%' })
+  await chat.send({ fill: earlier, values: { name: 'api', when, share: '100%' } })
 
   expect([await starts(), await chat.spent('api')]).toEqual([['2026-11-03T08:00'], 20])
   expect((await chat.say('/slo review 1')).answer).toMatchObject({
@@ -106,7 +117,7 @@ test('Log as incident logs what the form holds, once, with the lines of the docu
 test("its form offers no times that are a year from the document's date", async () => {
   const { chat, upload } = await openChannel()
   const { form } = await chat.press((await upload(VAGUE, '2025-11-03.md')).tokenOf('Log as incident'))
-  expect(form?.fields.find(({ name }) => name === 'when')?.value).toBe('2025-11-03')
+  expect(form?.fields.find(({ name }) => name === 'when')?.value).toBeUndefined()
 })
 
 test.each([

@@ -91,11 +91,11 @@ const postmortem = (timeline: string) => ({
   text: `# Postmortem: checkout failed\n\n## Summary\n\nCheckout was down on 2027-05-03.\n\n## Root cause\n\nThe disk filled up.\n\n## Timeline\n\n${timeline}\n`,
 })
 
-test('an uploaded postmortem is only logged at once if it states its times', async () => {
+test('an uploaded postmortem is one Yes away if it states its times, and else takes a form', async () => {
   const [team, other] = [await teamWithSlo(), await teamWithSlo()]
   const vague = postmortem('- 14:05 deploy went out\n- 14:11 pager fired\n- 14:20 resolved')
 
-  await paste(team, 'import this', THREAD, [postmortem(CLEAR)])
+  await team.press(await paste(team, 'import this', THREAD, [postmortem(CLEAR)]), 'Yes', THREAD)
   const kept = await paste(other, 'import this', THREAD, [vague])
 
   expect((await team.gate()).spentSeconds).toBe(36 * 60)

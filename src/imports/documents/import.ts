@@ -1,8 +1,8 @@
-// "Import this" with documents: keeps them whole, and only logs a single postmortem that states its day, start and end.
+// "Import this" with documents: keeps them whole, and asks whether to log a single postmortem's outage.
 
 import { sloCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
-import { caveat, withParts } from '../../core/parts.ts'
+import { withParts } from '../../core/parts.ts'
 import { Refusal, unlessBug } from '../../core/refusal.ts'
 import { type Button, menu, type Reply } from '../../core/reply.ts'
 import { publishButton } from '../../documents/publish.ts'
@@ -10,20 +10,10 @@ import { changeReply, type DocumentChange, mayBeLogged, versionsOf } from '../..
 import { keepUploads } from '../../documents/upload.ts'
 import { cut } from '../../format/text.ts'
 import type { ListedDocument } from '../../store/document-rows.ts'
+import type { DocumentRow } from '../../store/schema.ts'
 import { isPostmortem } from '../../values/postmortem/postmortem.ts'
-import { isShare, valuesIn } from '../../values/values.ts'
 import { isDocumentFile } from './document-file.ts'
-import { logFound, openTurn, readStored } from './log.ts'
-
-/** Undefined if its times, its SLO or its share would be a guess. */
-async function logIfStated(row: ListedDocument, context: Context): Promise<Reply | undefined> {
-  const turn = await openTurn(context)
-  const found = await readStored(versionsOf([row]), turn)
-  const { times, share, named, postmortem } = found
-  const mayBePartial = postmortem.passages.some(({ isSummary, text }) => isSummary && valuesIn(text).some(isShare))
-  if (!times?.isStated || named === undefined || (share === undefined && mayBePartial)) return undefined
-  return logFound(found, { name: named, when: times.when, share }, turn)
-}
+import { offerOutage } from './offer.ts'
 
 const LONGEST_LABEL = 75
 
@@ -47,11 +37,11 @@ export async function importDocuments(context: Context): Promise<Reply> {
       "I haven't kept anything. Send me documents by themselves, and each table in a message of its own.",
     )
   const kept = await keepUploads(context)
-  const postmortems = kept.added.filter(({ path, text }) => isPostmortem({ name: path, text }))
-  const [only] = files.length === 1 ? postmortems : []
+  const isOutage = ({ path, text }: DocumentRow): boolean => isPostmortem({ name: path, text })
+  const [only] = files.length === 1 ? [...kept.added, ...kept.replaced, ...kept.known].filter(isOutage) : []
   // The document is kept, so its receipt goes out whatever becomes of its outage.
-  const logged = only && (await logIfStated(only, context).catch(unlessBug))
-  if (logged) return withParts(logged, caveat(kept.message))
-  const message = postmortems.length > 0 ? `${kept.message} I haven't logged an incident.` : kept.message
+  const offer = only && (await offerOutage(versionsOf([only]), context).catch(unlessBug))
+  if (offer) return withParts(changeReply(kept, context, [publishButton(kept.rows, context)]), ...offer)
+  const message = kept.added.some(isOutage) ? `${kept.message} I haven't logged an incident.` : kept.message
   return keptReply({ ...kept, message }, context)
 }

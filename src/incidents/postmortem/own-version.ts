@@ -3,6 +3,7 @@
 import { sloCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import { digestOf } from '../../core/overwrite.ts'
+import { caveat, withParts } from '../../core/parts.ts'
 import { loadMentionReplacer } from '../../core/people.ts'
 import { Refusal } from '../../core/refusal.ts'
 import { compact, type Field, type Reply, text } from '../../core/reply.ts'
@@ -11,12 +12,17 @@ import { mention, mentionsIn } from '../../format/mentions.ts'
 import { countText } from '../../format/numbers.ts'
 import { clean } from '../../format/text.ts'
 import type { Turn } from '../../record/receipt.ts'
+import { startOf } from '../../record/size.ts'
+import { type Postmortem, readPostmortem } from '../../values/postmortem/postmortem.ts'
+import { localOf } from '../../values/time.ts'
 import { standaloneText } from '../views/document.ts'
 import { postmortemCall, type View } from '../views/view.ts'
 import { FULL, inBoxes, joinBoxes } from './boxes.ts'
 import { basisOf } from './changes.ts'
+import { differenceParts, findDifference } from './difference.ts'
 import { keepVersion, type Version } from './keep.ts'
 import { isFromHere, type Kept, NO_SOURCES } from './kept.ts'
+import { readStatedOutage } from './stated.ts'
 
 /** A form may only have five fields. */
 export const BOXES = ['text', 'text2', 'text3', 'text4', 'text5'] as const
@@ -85,6 +91,17 @@ async function withMentions(typed: string, earlier: string, { asker }: Context):
 
 const wordsOf = (whole: string): string => clean(whole).replace(/\s+/g, ' ').trim()
 
+/** A version that still waits for a Yes has a question of its own, so it only gets the words. */
+function withDifference(reply: Reply, words: string, { incidents, reader }: View<Turn>): Reply {
+  const [first] = incidents
+  if (!first) return reply
+  const day = localOf(startOf(first), reader.clock.zone).toPlainDate().toString()
+  const stated = readStatedOutage(readPostmortem(words, true) as Postmortem, day, reader)
+  const difference = findDifference(stated, incidents, reader)
+  if (!difference) return reply
+  return withParts(reply, ...(reply.waitsFor ? [caveat(difference.words)] : differenceParts(difference)))
+}
+
 const NOTHING: Reply['answer'] = Object.assign({ type: 'review-lines' as const }, { change: 'none', lines: [] })
 
 export async function keepForm(
@@ -109,7 +126,11 @@ export async function keepForm(
     return { private: true, blocks: [text("You've changed nothing.")], answer: NOTHING }
   // Without a basis, all of the review counts as new to it.
   const basis = values.shown === shownOf(kept, view) ? start.basis : {}
-  return keepVersion({ ...start, basis, text: `${words}\n` }, kept, view, { isTrusted: true })
+  return withDifference(
+    await keepVersion({ ...start, basis, text: `${words}\n` }, kept, view, { isTrusted: true }),
+    words,
+    view,
+  )
 }
 
 function fileText({ files }: Context): string {
@@ -132,5 +153,9 @@ export async function keepPasted(pasted: string | undefined, kept: Kept, view: V
       `A postmortem can have 1 to ${countText(LONGEST)} characters, so I've kept nothing.`,
     )
   const version = { text: `${words}\n`, isWorded: false, sources: NO_SOURCES }
-  return keepVersion(version, kept, view, { isTrusted: context.asker.forwarded === undefined })
+  return withDifference(
+    await keepVersion(version, kept, view, { isTrusted: context.asker.forwarded === undefined }),
+    words,
+    view,
+  )
 }

@@ -44,7 +44,8 @@ function extentOf(phrase: string): Extent {
   return has(phrase, SYMPTOMS) ? 'symptom' : undefined
 }
 
-const extentsIn = (text: string): Extent[] => phrasesIn(text).map(({ from, to }) => extentOf(text.slice(from, to)))
+export const extentsIn = (text: string): Extent[] =>
+  phrasesIn(text).map(({ from, to }) => extentOf(text.slice(from, to)))
 
 /** Puts "it" in the place of SLOs' names that sound like a part. If one is called "payments eu" or "cache", that's the whole. */
 export function withoutNames(text: string, names: readonly string[]): string {

@@ -194,6 +194,7 @@ export function readReport(
     ...(isTyped ? [] : [...overlappingOutages(placed), ...(placed[0] && !shares[0] ? vagueShares(text) : [])]),
     ...unreadWords(text, all),
     ...minutesBesideHour(text, all),
+    ...offsetsOfTimes(text),
     ...inEitherHalfOfDay(placed, text),
     ...(isTyped ? plannedDuringOutage(placed, phrases.outages) : []),
     ...phrases.doubts,
@@ -302,6 +303,17 @@ export function overlapInTime(a: Outage, b: Outage): boolean {
 function inEitherHalfOfDay(placed: readonly PlacedOutage[], text: string): TextRange[] {
   if (placed.every(({ outage }) => 1000 * outage.seconds < DAY_MS / 2)) return []
   return spokenTimesIn(text).filter(({ spelled }) => mayBePm(spelled.split(' ')[0] ?? ''))
+}
+
+/** The "+1" of "10:00-10:20 (+1)" may be a day or a zone, and is never a note. */
+function offsetsOfTimes(text: string): TextRange[] {
+  const values = valuesIn(text)
+  return values.flatMap(({ kind, from, to }, at) => {
+    const last = values[at - 1]
+    const gap = last && ['range', 'time'].includes(last.kind) ? text.slice(last.to, from).trimStart() : ''
+    const isOffset = ['(+', '[+'].includes(gap) || (gap === '+' && kind === 'number')
+    return isOffset ? { from: from - 1, to } : []
+  })
 }
 
 /** Two ranges at once are mostly those of two services, unless their shares differ. */

@@ -1,6 +1,6 @@
 // Reads the actions of a postmortem from its lists and tables, with their owners and whether they're done.
 
-import { matchesInAnyScript } from '../../format/text.ts'
+import { matchesInAnyScript, struckText } from '../../format/text.ts'
 import type { LineToKeep } from '../review/labels.ts'
 import { type Item, splitLabel, unescapeMarkdown } from './sections.ts'
 
@@ -52,13 +52,18 @@ const OWNER_IN_FRONT = new RegExp(
   'su',
 )
 
+/** A struck-out action is closed. A stored document marks it in words, and a paste with tildes. */
+function withoutStrike(text: string): string {
+  const [opening = '', closing = ''] = struckText('\n').split('\n')
+  const end = text.lastIndexOf(closing)
+  if (text.startsWith(opening) && end > 0) return text.slice(opening.length, end) + text.slice(end + closing.length)
+  return text.replace(/^~~(.+?)~~/s, '$1')
+}
+
 function actionOf(written: string, isDone: boolean): LineToKeep {
   const isOpen = OPEN_MARK.test(written)
   const marked = written.replace(OPEN_MARK, '')
-  const bare = marked
-    .replace(DONE_MARK, '')
-    .replace(SHOUTED_DONE, '')
-    .replace(/^~~(.+?)~~/s, '$1')
+  const bare = withoutStrike(marked.replace(DONE_MARK, '').replace(SHOUTED_DONE, ''))
   const { who, rest = bare } = OWNER_IN_FRONT.exec(bare)?.groups ?? {}
   const owner = who && !PRIORITY.test(who) ? who : undefined
   // "**Selma**: write" and "Selma - write" are ways to say "Selma: write".
@@ -66,6 +71,12 @@ function actionOf(written: string, isDone: boolean): LineToKeep {
     ? rest
     : bare.replace(/^\*\*(\p{L}+)(?::\*\*|\*\*(?::| [-–—])) |^(\p{Lu}\p{Ll}+) [-–—] /u, '$1$2: ')
   return { kind: 'action', text: unescapeMarkdown(text), owner, done: bare !== marked || (isDone && !isOpen) ? 1 : 0 }
+}
+
+/** Such as "Owner: Ana", which belongs to the action above it. */
+export function isActionField(text: string): boolean {
+  const [label = '', value] = splitLabel(text) ?? []
+  return Boolean(value) && [COLUMNS.owner, COLUMNS.due].some((name) => label.search(name) === 0)
 }
 
 const flatText = ({ text, children }: Item): string => [text, ...children.map(flatText)].join(' – ')

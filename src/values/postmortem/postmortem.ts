@@ -8,10 +8,11 @@ import { type LineToKeep, saysNothing } from '../review/labels.ts'
 import { readSeverity } from '../severity.ts'
 import { readLayout } from '../timeline/layout.ts'
 import { dayIn, stampsIn, zoneIn, zoneNamesIn } from '../timeline/stamps.ts'
-import { listedActions, saysDone, tabledActions } from './actions.ts'
+import { isActionField, listedActions, saysDone, tabledActions } from './actions.ts'
 import {
   BOLD,
   type Item,
+  itemsOf,
   type Section,
   type SectionPart,
   splitFrontMatter,
@@ -20,7 +21,7 @@ import {
   splitSections,
   unescapeMarkdown,
 } from './sections.ts'
-import type { Passage } from './stated-share.ts'
+import { type Passage, summariesOf } from './stated-share.ts'
 import { type KnownSection, latestDay, leadOf, passagesOf, timedSections, timelineText } from './summary.ts'
 
 export interface Postmortem {
@@ -28,6 +29,8 @@ export interface Postmortem {
   readonly source: string
   /** Its section as it stands, below the day and the zone if only the rest of the document has them. */
   readonly timeline: string
+  /** Without a section for it, `timeline` has the sections whose sentences hold times. */
+  readonly hasTimeline: boolean
   readonly lines: readonly LineToKeep[]
   /** From a field such as "Severity: SEV2". Its label is among the skipped, because only a caller that has an incident can keep it. */
   readonly severity?: { readonly label: string; readonly text: string }
@@ -96,10 +99,14 @@ function withKinds(sections: readonly Section[], title: Section | undefined): re
     enclosing = [...enclosing, ...known.slice(-1)].filter((each) => each.level < level)
     const parent = enclosing.at(-1)
     const isTop = section === title || level === 0
+    const isAction =
+      parent?.kind === 'action' && itemsOf(splitParts(section.rows)).some(({ text }) => isActionField(text))
+    const ownKind = isAction ? 'action' : kindOfHeading(heading, parent, level)
     known.push({
       ...section,
       heading: isTop ? '' : heading,
-      kind: isTop ? undefined : kindOfHeading(heading, parent, level),
+      kind: isTop ? undefined : ownKind,
+      isAction,
       headings: isTop ? [] : [heading, ...(parent?.headings ?? [])],
     })
   }
@@ -158,10 +165,21 @@ function textsOf(part: SectionPart): readonly string[] {
   return part.kind === 'table' ? part.rows.slice(1).map((cells) => cells.filter(Boolean).join(' – ')) : []
 }
 
-function readActions(parts: readonly SectionPart[], { headings }: KnownSection): Found[] {
+/** Each paragraph is an action, apart from fields such as "Owner: Ana" below one. */
+function readActionParagraphs(paragraphs: readonly Item[], isDone: boolean): Found[] {
+  const actions: Item[] = []
+  for (const paragraph of paragraphs)
+    (isActionField(paragraph.text) ? (actions.at(-1)?.children ?? actions) : actions).push(paragraph)
+  return actions.flatMap((each) => (isPrompt(each.text, 'action', false) ? each.text : listedActions([each], isDone)))
+}
+
+function readActions(parts: readonly SectionPart[], section: KnownSection): Found[] {
+  const { heading, headings, isAction } = section
+  if (isAction) return listedActions([{ text: heading, children: itemsOf(parts) }], saysDone(headings[1] ?? ''))
   const hasList = parts.some(({ kind }) => kind === 'list' || kind === 'table')
   const isSectionDone = saysDone(headings[0] ?? '')
   let isDone = isSectionDone
+  if (!hasList) return readActionParagraphs(itemsOf(parts), isSectionDone)
   return parts.flatMap((part): Found[] => {
     if (part.kind === 'table') return tabledActions(part.rows, isDone)
     if (part.kind === 'list')
@@ -174,7 +192,6 @@ function readActions(parts: readonly SectionPart[], { headings }: KnownSection):
       ]
     if (part.kind !== 'paragraph') return []
     if (isPrompt(part.text, 'action', false)) return [part.text]
-    if (!hasList) return listedActions([{ text: part.text, children: [] }], isDone)
     // What introduces a list of actions isn't one, but it may say that they're done.
     isDone = saysDone(part.text) || (isSectionDone && !part.text.endsWith(':'))
     return matchesInAnyScript(/^[^.]{1,80}:\W*$/, part.text) ? [] : [part.text]
@@ -298,11 +315,15 @@ export function readPostmortem(text: string, isKnown = false, name = ''): Postmo
     0,
     LONGEST_TEXT,
   )
-  // A page's own date is when it was published, so any other comes first.
-  const day = /\d/.test(dayIn(events) ?? '') ? undefined : dayIn(`${opening}\n${fields.get('date') ?? ''}`)
+  const passages = passagesOf(title, sections)
+  // "Last reviewed" and a page's own date tell when it was written, so the summary's comes first.
+  const dated = [...summariesOf(passages), opening, fields.get('date') ?? ''].join('\n')
+  const day = /\d/.test(dayIn(events) ?? '') ? undefined : dayIn(dated)
   const zone = zoneIn(events) === undefined ? zoneNamesIn(opening)[0] : undefined
   const timeline =
     events && [/\d/.test(day ?? '') && day, zone && `All times are in ${zone}`, events].filter(Boolean).join('\n')
+  const timelines = timed.filter(({ kind }) => kind === 'timeline')
+  const untimed = untimedTexts(timelines, timeline)
   const found: Found[] = [
     ...(title ? [{ kind: 'title' as const, text: title }] : []),
     ...[...fields].flatMap(([key, value]): Found[] =>
@@ -310,22 +331,20 @@ export function readPostmortem(text: string, isKnown = false, name = ''): Postmo
     ),
     // A section that stands in for the timeline isn't left out.
     ...sections.flatMap((each) => readSection(each).filter((found) => typeof found !== 'string' || !isTimed.has(each))),
-    ...untimedTexts(
-      timed.filter(({ kind }) => kind === 'timeline'),
-      timeline,
-    ),
+    ...untimed,
   ]
   const [, label, level = fields.get('severity')] = SEVERITY.exec(opening) ?? []
   const severity = level && unlessRefused(() => readSeverity(level))
   const ofPage = [...fields].map(([key, value]) => `${key.replaceAll('_', ' ')}: ${value}`)
-  const passages = passagesOf(title, sections)
   const lead = leadOf([...ofPage, ...passages.map((each) => each.text)])
   return {
     source: text,
     timeline,
+    hasTimeline: timelines.length > 0,
     latest: latestDay([title, name, fields.get('date') ?? ''], passages),
     passages: [
       ...passages,
+      ...untimed.map((each) => ({ text: each, isSummary: false })),
       ...ofPage
         .filter((each) => labelledLine(each)?.kind === 'impact')
         .map((each) => ({ text: each, isSummary: true })),

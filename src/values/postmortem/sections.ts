@@ -91,6 +91,13 @@ export function splitParts(rows: readonly string[]): readonly SectionPart[] {
   return parsed.parts
 }
 
+/** The paragraphs and the outermost items of these parts. */
+export const itemsOf = (parts: readonly SectionPart[]): Item[] =>
+  parts.flatMap((part) => {
+    if (part.kind === 'list') return part.items
+    return part.kind === 'paragraph' ? { text: part.text, children: [] } : []
+  })
+
 /** The row of dashes under a table's head. */
 const TABLE_RULE = /^[\s:|-]+\|[\s:|-]+$/
 

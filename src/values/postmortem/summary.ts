@@ -4,10 +4,12 @@ import { daysMeant } from '../day.ts'
 import { kindOfLabel, type LineKind } from '../review/kinds.ts'
 import { dayIn, stampsIn } from '../timeline/stamps.ts'
 import { type Section, type SectionPart, splitLabel, splitParts, unescapeMarkdown } from './sections.ts'
-import type { Passage } from './stated-share.ts'
+import { type Passage, summariesOf } from './stated-share.ts'
 
 export interface KnownSection extends Section {
   readonly kind: LineKind | undefined
+  /** Its heading is an action, whose owner or due day stands below it. */
+  readonly isAction: boolean
   /** Its heading and those of the sections that it's part of, innermost first. */
   readonly headings: readonly string[]
 }
@@ -69,7 +71,7 @@ const YEAR = /(?<![\d#]|[A-Z]-)20\d\d(?!\d)/
  * @param labels its title, its file's name and the date of its page
  */
 export function latestDay(labels: readonly string[], passages: readonly Passage[]): string | undefined {
-  const summaries = passages.filter(({ isSummary }) => isSummary).map(({ text }) => text)
+  const summaries = summariesOf(passages)
   const spaced = labels.map((label) => label.replaceAll('_', ' '))
   const dates = [...spaced, ...summaries].map((text) => dayIn(text) ?? '')
   const dated = [...dates, ...spaced].find((text) => YEAR.test(text))

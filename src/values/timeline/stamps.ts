@@ -95,9 +95,12 @@ function isSameMoment(a: Stamp, b: Stamp): boolean {
 }
 
 const DAY_ALONE = new RegExp(DAY, 'gi')
+/** Every date and weekday of a line, as it's written. */
+export const daysIn = (line: string): readonly string[] => line.match(DAY_ALONE) ?? []
+
 /** The day that a heading names. A date says more than a weekday or "today". */
 export function dayIn(line: string): string | undefined {
-  const days = line.match(DAY_ALONE) ?? []
+  const days = daysIn(line)
   return days.find((day) => /\d/.test(day)) ?? days[0]
 }
 

@@ -4,11 +4,13 @@ import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { openChat } from '../../support/channel.ts'
 
+/** Presses Yes if there is one. */
 async function imported(text: string, name = 'postmortem.md', slos = ['api'], say = 'import this') {
   const chat = openChat({ zone: async () => 'UTC' })
   for (const slo of slos) await chat.say(`/slo set ${slo} 99.9 30d`)
   const reply = await chat.send({ say, files: [{ name, text }] })
   const press = async (label: string) => chat.press(reply.tokenOf(label))
+  if (reply.labels.includes('Yes')) await press('Yes')
   return { chat, reply, press, spent: () => chat.spent('api') }
 }
 
@@ -109,7 +111,7 @@ describe.each([
   ['Duration: 2 hours\n\nThe API failed.', '2 hours', false],
   ['\n## Summary\n\nOn 1 November 2026 the API was down.', '1 November 2026', true],
 ])("a summary that the timeline doesn't bear out: %j", (top, named, mayDeploy) => {
-  test('keeps a document from being logged unasked', async () => {
+  test('gets no Yes as a document', async () => {
     const { reply, spent } = await imported(document(top))
 
     expect(reply.labels).toContain('Log as incident')

@@ -1,9 +1,6 @@
 // Finds when a postmortem's outage was, as people would type it. It's all pure.
 
 import type { Clock } from '../../core/read/values.ts'
-import { misfitsIn } from '../../incidents/paste/misfits.ts'
-import { phasesOf } from '../../incidents/paste/phases.ts'
-import { UNKNOWN_SHARE } from '../../incidents/paste/read.ts'
 import type { TimedPhase } from '../../store/record.ts'
 import type { Postmortem } from '../../values/postmortem/postmortem.ts'
 import { DAY_MS, dateTimeText } from '../../values/time.ts'
@@ -11,11 +8,14 @@ import { cuesOf, END, START } from '../../values/timeline/cues.ts'
 import { type Layout, readLayout } from '../../values/timeline/layout.ts'
 import { openQuestions } from '../../values/timeline/questions.ts'
 import { readTimeline, type Timeline, zoneNameOf } from '../../values/timeline/timeline.ts'
+import { phasesOf } from '../paste/phases.ts'
+import { UNKNOWN_SHARE } from '../paste/read.ts'
 
 export interface FoundTimes {
   readonly when: string
+  readonly phases: readonly TimedPhase[]
   readonly timeline: Timeline
-  /** Its lines say in so many words when it began and ended, so nobody has to check that. */
+  /** Its lines say in so many words when it began and ended. */
   readonly isStated: boolean
 }
 
@@ -67,9 +67,6 @@ export function findTimes(postmortem: Postmortem, date: string | undefined, cloc
   if (!noon && !postmortem.timeline.includes(when.slice(0, 4))) return undefined
   // A page's own date may be when it was written, so the outage's day has to stand in its text.
   const hasDay = layout.entries.some(({ stamp, heading }) => (stamp.day ?? heading) !== undefined)
-  const summary = postmortem.passages.flatMap(({ isSummary, text }) => (isSummary ? text : [])).join('\n')
-  const isUndisputed = misfitsIn(summary, phases, { ...setting, zone }).length === 0
-  const isStated =
-    hasDay && isUndisputed && hasOneReading(layout, setting) && phases.every((phase) => isStatedBy(timeline, phase))
-  return { when, timeline, isStated }
+  const isStated = hasDay && hasOneReading(layout, setting) && phases.every((phase) => isStatedBy(timeline, phase))
+  return { when, phases, timeline, isStated }
 }
