@@ -17,7 +17,7 @@ import { readTyped } from '../sentences/typed/calculation.ts'
 import { completeCall } from '../sentences/typed/line.ts'
 import { homePage } from '../slo-command/home.ts'
 import { createOpening } from '../slo-command/parts/migration.ts'
-import { createLostMessages } from '../slos/lost-messages.ts'
+import { createLostMessages, type LostMessages } from '../slos/lost-messages.ts'
 import { STORE_TIMEOUT_MS } from '../store/lazy-store.ts'
 import { withTeamTerms } from '../terms/definitions.ts'
 import { storedTerms } from '../terms/queries.ts'
@@ -27,11 +27,10 @@ export type BotOptions = Omit<
   RunnerOptions,
   'commands' | 'route' | 'complete' | 'remember' | 'meantBy' | 'termCache' | 'readTyped'
 > &
-  Partial<Pick<RunnerOptions, 'commands'>>
+  Partial<Pick<RunnerOptions, 'commands'>> & { readonly lost?: LostMessages }
 
 export function createBot(options: BotOptions): Bot {
-  const { store, prefix, library, commands = ALL_COMMANDS } = options
-  const lost = createLostMessages(store)
+  const { store, prefix, library, commands = ALL_COMMANDS, lost = createLostMessages(store) } = options
   const runner = createRunner({
     ...options,
     commands,
@@ -49,7 +48,7 @@ export function createBot(options: BotOptions): Bot {
   })
   /** If this fails, so does the check of the database that comes before each verdict. */
   const saveHolds = ({ workspace, now }: Asker): Promise<void> =>
-    within(STORE_TIMEOUT_MS, lost.saveHolds(workspace, now)).catch(() => {})
+    within(STORE_TIMEOUT_MS, lost.saveHolds(now, workspace)).catch(() => {})
   const finishUpgrade = createOpening(store, options.channels)
   const catchUp = (asker: Asker): Promise<unknown> => Promise.all([saveHolds(asker), finishUpgrade(asker.workspace)])
   const read: Bot['read'] = (call, asker) => catchUp(asker).then(() => runner.read(call, asker))

@@ -9,6 +9,7 @@ import { WITHOUT_MODEL } from '../core/services/model.ts'
 import { commands } from '../features.ts'
 import { wakeThread, withCardUpdates } from '../incidents/cards/update.ts'
 import { PARTS } from '../slo-command/parts/all.ts'
+import { createLostMessages } from '../slos/lost-messages.ts'
 import { isTemporary } from '../store/errors.ts'
 import type { Fault } from '../terms/content/faults.ts'
 import type { Library } from '../terms/library.ts'
@@ -96,14 +97,18 @@ export async function open(config: Settings, options: OpenOptions = {}): Promise
     typed,
     readExport,
   })
+  const lost = createLostMessages(store, config.store)
+  // It fails for as long as the database does, which the other jobs report.
+  const saveHolds: Job = (now) => lost.saveHolds(now).catch(() => {})
   // What a reading finds gets its card in the same tick.
-  const jobs = [...base.jobs, watcher.tick, watcher.tickPast, ...ofRecord]
+  const jobs = [saveHolds, ...base.jobs, watcher.tick, watcher.tickPast, ...ofRecord]
   const parts = { ...base, jobs, tick: inOrder(jobs) }
   const bot = createBot({
     ...parts,
     library,
     prefix,
     allowsOverrides,
+    lost,
     withModel,
     talkReader: talk,
     channels: options.poster?.channels,

@@ -1,4 +1,4 @@
-// Holds a channel's deploys for a day, because something that may tell of an outage is lost.
+// Holds the deploys of a channel, or of one of its SLOs, for a day, because something that may tell of an outage is lost.
 
 import { nobodyIn } from '../core/asker.ts'
 import type { Hold } from '../store/record.ts'
@@ -10,14 +10,14 @@ import { openReader } from './reader.ts'
 import { added, newId } from './rows.ts'
 
 export async function holdForDay(
-  { workspace, place }: InPlace,
+  { workspace, place, slo = null }: InPlace & Partial<Pick<Hold, 'slo'>>,
   reason: Hold['reason'],
   store: OpenStore,
   now: Ms,
 ): Promise<void> {
   const asker = nobodyIn({ workspace, place }, Temporal.Instant.fromEpochMilliseconds(now))
   const reader = await openReader({ asker, store, thread: {}, zones: { get: async () => 'UTC' } })
-  const hold = { workspace, place, id: newId(), slo: null, reason, onlyIn: null, link: null }
+  const hold = { workspace, place, id: newId(), slo, reason, onlyIn: null, link: null }
   const edits = [added('hold', { ...hold, since: now, until: now + DAY_MS })]
   await saveChange({ edits, summary: 'hold deploys' }, reader)
 }
