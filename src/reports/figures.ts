@@ -7,6 +7,7 @@ import { detectionOf } from '../incidents/detection.ts'
 import { hasExactLength, hasStatedLeast, mayBeEarlier, seenLength } from '../record/seen.ts'
 import { isRunning, lengthOf, mayOverlap, PROMPT_MS, type Spell, sizeOf, startOf } from '../record/size.ts'
 import { downtime } from '../slos/ledger.ts'
+import { hasHadSchedule, withSchedule } from '../slos/objective.ts'
 import type { Incident, Phase, Range } from '../store/record.ts'
 import type { Ms } from '../store/schema.ts'
 import type { Period } from '../values/budget-period.ts'
@@ -138,6 +139,16 @@ export function figuresIn(rows: readonly Listed[], period: Period, now: Ms): Per
   const counted = inPeriod(rows.filter(isCounted), period, now)
   const all = totalsOf(counted, period, now)
   return { ...all, period, logged: counted.every(isLogged) ? all : totalsOf(counted.filter(isLogged), period, now) }
+}
+
+/** The downtime in the SLOs' counted time, added up over the SLOs. Undefined if none of them has a schedule. */
+export function countedDowntime(rows: readonly Listed[], period: Period, now: Ms): Ms | undefined {
+  if (!rows.some(({ slo }) => slo && hasHadSchedule(slo))) return undefined
+  const times = [...Map.groupBy(rows.filter(isCounted), ({ slo }) => slo)].map(([slo, own]) => {
+    const spells = downIn(own, now).flatMap((each) => each.spells)
+    return downtime(spells, slo ? withSchedule(slo, period, now) : period)
+  })
+  return times.reduce((total, time) => total + time, 0)
 }
 
 const inSeconds = (length: Ms | undefined): number | null => (length === undefined ? null : length / 1000)

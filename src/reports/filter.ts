@@ -6,7 +6,9 @@ import { compact } from '../core/reply.ts'
 import { hasMention } from '../format/mentions.ts'
 import { plural } from '../format/numbers.ts'
 import { listText } from '../format/text.ts'
-import { isRunning, lengthOf, sizeOf } from '../record/size.ts'
+import { hasNoEnd } from '../incidents/edit.ts'
+import { isFailing, lengthOf, sizeOf } from '../record/size.ts'
+import type { Ms } from '../store/schema.ts'
 import { isSamePerson, owner } from '../values/actions.ts'
 import { yesOrNo } from '../values/choice.ts'
 import { keywords } from '../values/keywords.ts'
@@ -50,9 +52,9 @@ function mayHaveLength({ incident }: Listed, { admits, now }: LengthBound): bool
   return admits(lengthOf(sizeOf(incident, 'least', now))) || admits(most ? lengthOf(most) : Infinity)
 }
 
-export const passes = (row: Listed, { severity, about, missing, lead, running, length }: Filter): boolean =>
+export const passes = (row: Listed, { severity, about, missing, lead, running, length }: Filter, now: Ms): boolean =>
   (!length || mayHaveLength(row, length)) &&
-  (!running || isRunning(row.incident) === (running === 'yes')) &&
+  (!running || isFailing(row.incident, now) === (running === 'yes')) &&
   (lead === undefined || hasLead(row, lead)) &&
   (!severity || hasSeverity(row, severity)) &&
   (!missing || lacks(row, missing)) &&
@@ -100,11 +102,13 @@ function leadRemarks(all: readonly Listed[], wanted: string): string[] {
 }
 
 /** Sentences on the incidents that the filter couldn't judge. */
-export function unjudgedTexts(all: readonly Listed[], { severity, about, lead }: Filter): string[] {
+export function unjudgedTexts(all: readonly Listed[], { severity, about, lead, running }: Filter, now: Ms): string[] {
+  const quiet = running ? all.filter(({ incident }) => hasNoEnd(incident) && !isFailing(incident, now)) : []
   const unexplained = about ? all.filter((row) => !row.isHidden && explanations(row).length === 0) : []
   return compact([
     ...(severity ? severityRemarks(all, severity) : []),
     ...(lead ? leadRemarks(all, lead) : []),
+    lackingText(quiet, 'known end'),
     lackingText(unexplained, 'cause or note to search'),
   ])
 }

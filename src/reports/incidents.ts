@@ -13,7 +13,7 @@ import { countText } from '../format/numbers.ts'
 import { isLoggable, logButton } from '../incidents/buttons.ts'
 import { refOf } from '../incidents/find.ts'
 import { toNumber } from '../math/rational.ts'
-import { incidentJson, incidentLine } from '../record/describe.ts'
+import { incidentFields, incidentJson, incidentLine } from '../record/describe.ts'
 import { findIncidents, openReader, type Reader, withSharedReviews } from '../record/reader.ts'
 import { leavesAt, listedFields, MOST_LISTED } from '../slos/budget-json.ts'
 import { usualSlos } from '../slos/choose.ts'
@@ -25,7 +25,7 @@ import { isStandout } from './asked-figure.ts'
 import { figuresIn, figuresJson, trendJson } from './figures.ts'
 import { filterText } from './filter.ts'
 import { LIST_OPTIONS, type ListArgs, type Listing, loadListing, MOST_SHOWN } from './listing.ts'
-import { limitsText, summaryBlock } from './listing-text.ts'
+import { limitsText, summaryBlock, unconfirmedIn } from './listing-text.ts'
 import { burnCountText, burnLines } from './measured-rows.ts'
 import { loadPostmortems, postmortemsReply, within, withPostmortems } from './postmortems.ts'
 import { budgetShares, costsIn, isLogged, type Listed, textsOf } from './rows.ts'
@@ -49,6 +49,8 @@ export const listAnswer = figuresAnswer.extend({
   before: figuresAnswer.optional(),
   trend: z.strictObject({ repair: trendAnswer, detect: trendAnswer }).optional(),
   incidents: z.array(listedFields.extend({ spentRatio: z.number().optional() })),
+  /** Those that nobody has logged, if there are any. The figures leave them out. */
+  unconfirmed: z.array(incidentFields).optional(),
 })
 type ListJson = z.infer<typeof listAnswer>
 
@@ -83,9 +85,12 @@ function loggedJson(listing: Listing, { now, clock }: Reader): ListJson['inciden
   })
 }
 
-/** It only has what's logged. */
+/** Its figures are of what's logged. */
 function listJson(listing: Listing, reader: Reader): ListJson {
   const { only, filter, figures, before } = listing
+  const unconfirmed = unconfirmedIn(listing.rows)
+    .slice(-MOST_LISTED)
+    .map(({ incident, name }) => incidentJson(incident, name, reader.now))
   return {
     type: 'incident-list',
     ...(only && { name: only.name }),
@@ -93,6 +98,7 @@ function listJson(listing: Listing, reader: Reader): ListJson {
     ...(filterText(filter) && { filter: filterJson(listing, reader) }),
     ...(before && { before: figuresJson(before), trend: trendJson(figures, before) }),
     incidents: loggedJson(listing, reader),
+    ...(unconfirmed.length > 0 && { unconfirmed }),
   }
 }
 

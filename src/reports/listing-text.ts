@@ -3,14 +3,14 @@
 import { type Block, bold, compact, text } from '../core/reply.ts'
 import { countText, plural } from '../format/numbers.ts'
 import { listText, withStop } from '../format/text.ts'
-import { incidentLine } from '../record/describe.ts'
+import { incidentLine, lengthText } from '../record/describe.ts'
 import type { Reader } from '../record/reader.ts'
 import { isExact } from '../record/size.ts'
 import { correctedNameText } from '../slos/choose.ts'
 import type { Ms } from '../store/schema.ts'
 import { soFarText } from '../values/period-before.ts'
 import { isStandout } from './asked-figure.ts'
-import { figuresIn } from './figures.ts'
+import { countedDowntime, figuresIn } from './figures.ts'
 import { comparedText, countAndDowntimeText, downText, downtimeText, outagesText, spreadText } from './figures-text.ts'
 import { filterText, unjudgedTexts } from './filter.ts'
 import { type ListArgs, type Listing, standoutOf } from './listing.ts'
@@ -18,7 +18,8 @@ import { isCounted, isLogged, type Listed } from './rows.ts'
 import { namesText, unseenText } from './scope.ts'
 import { type ResponseMetric, TIMES } from './spread.ts'
 
-const unconfirmedIn = (rows: readonly Listed[]): Listed[] => rows.filter((row) => !isLogged(row) && isCounted(row))
+export const unconfirmedIn = (rows: readonly Listed[]): Listed[] =>
+  rows.filter((row) => !isLogged(row) && isCounted(row))
 
 /** Such as "3 incidents logged for api in November 2026". An unconfirmed outage is in it, so that it never reads as an all-clear. */
 function headline({ figures, before, filter, only }: Listing, now: Ms): string {
@@ -30,8 +31,16 @@ function headline({ figures, before, filter, only }: Listing, now: Ms): string {
   ]).join(' ')
 }
 
+/** Such as "60 minutes of it in the hours that count". Empty unless an SLO's hours leave some of the total out. */
+function countedText({ rows, figures }: Listing, now: Ms): string {
+  const counted = countedDowntime(rows, figures.period, now)
+  if (counted === undefined || counted >= figures.downtime) return ''
+  return `${counted === 0 ? 'none' : lengthText(counted)} of it in the hours that count`
+}
+
 /** The rest of the headline's sentence, such as ", 47 minutes down in total." */
-function totalsText({ figures, before, filter, rows, all }: Listing, now: Ms): string {
+function totalsText(listing: Listing, now: Ms): string {
+  const { figures, before, filter, rows, all } = listing
   const leftOut = Map.groupBy(
     rows.filter((row) => !isCounted(row)),
     ({ incident }) => incident.counts,
@@ -41,6 +50,7 @@ function totalsText({ figures, before, filter, rows, all }: Listing, now: Ms): s
   const clauses = compact([
     filterText(filter) && `of ${countText(figuresIn(all, figures.period, now).outages.length)}`,
     down && `${down} down in total`,
+    down && countedText(listing, now),
     kinds.length > 0 && `not counting ${listText(kinds)}`,
     before && `against ${countAndDowntimeText(before)}`,
   ])
@@ -98,7 +108,7 @@ export function limitsText({ slos, filter, all, rows, figures, measurements }: L
     vague.length > 0 &&
       rows.length > 1 &&
       `I can't rank ${plural(vague.length, 'unconfirmed outage')} without exact figures.`,
-    ...unjudgedTexts(all.filter(isCounted), filter),
+    ...unjudgedTexts(all.filter(isCounted), filter, reader.now),
     needsReviews
       ? `I can't read all reviews of ${namesText(hidden)} from here, so ask where they were written.`
       : unseenText(slos, reader),

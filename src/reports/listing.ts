@@ -99,7 +99,7 @@ export async function loadListing(args: ListArgs, reader: Reader<Context>): Prom
   // The time to detect only needs these.
   const kinds = args.about || args.missing ? undefined : (['detected', 'timeline'] as const)
   const loaded = await loadInScope(args, { from: (earlier ?? period).from, to: period.to }, reader, { kinds })
-  const passing = loaded.filter((row) => passes(row, args))
+  const passing = loaded.filter((row) => passes(row, args, now))
   const all = inPeriod(loaded, period, now)
   const rows = passing.length < loaded.length ? inPeriod(passing, period, now) : all
   const review = rows.slice(-MOST_SHOWN).map(({ incident }) => incident.review)

@@ -11,7 +11,7 @@ import { mayBeEarlier, seenLength } from '../record/seen.ts'
 import { isExact } from '../record/size.ts'
 import { type Budget, uptimeOf } from '../slos/budget.ts'
 import { MOST_LISTED } from '../slos/budget-json.ts'
-import { amountText, goesByShare } from '../slos/budget-text.ts'
+import { amountText, goesByShare, hasEstimatedEvents } from '../slos/budget-text.ts'
 import { estimateOf, rangeText, uptimeText } from '../slos/figures.ts'
 import { limitText } from '../slos/hours/text.ts'
 import { targetAsRatio } from '../slos/objective.ts'
@@ -67,7 +67,8 @@ const cellText = (budget: Budget, amount: Ratio): string =>
 function usedCell(budget: Budget): string {
   const range = rangeText(budget, 'up', (spent) => cellText(budget, spent))
   const estimate = estimateOf(budget)
-  return estimate ? `an estimated ${cellText(budget, estimate)} (${range})` : range
+  if (estimate) return `an estimated ${cellText(budget, estimate)} (${range})`
+  return hasEstimatedEvents(budget) ? `${range} (estimated)` : range
 }
 
 /** "Met so far" beside an uptime below the target would look like a mistake. */
@@ -120,7 +121,9 @@ function incidentTable({ rows, standings, measurements }: Report, reader: Reader
     const bound = costBound(row.incident, reader.now)
     if (!ledger || row.slo?.indicator || bound === undefined) return 'unknown'
     const cost = ledger.costOf(row)
-    return sign(cost) === 0 && !bound ? 'nothing' : bound + amountText(ledger.budget, cost)
+    if (sign(cost) === 0 && !bound) return 'nothing'
+    const isEstimated = ledger.budget.traffic && row.incident.failed === null
+    return `${bound}${amountText(ledger.budget, cost)}${isEstimated ? ' (estimated)' : ''}`
   }
   const shown = rows.slice(-MOST_LISTED)
   const hasLogged = rows.some(isLogged)

@@ -9,6 +9,7 @@ import type { Ms } from '../store/schema.ts'
 import type { Period } from '../values/budget-period.ts'
 import { isoText } from '../values/time-text.ts'
 import { type Budget, incidentCosts, isUntracked, leftAfter, overWholePeriod, uptimeOf, withData } from './budget.ts'
+import { hasEstimatedEvents } from './budget-text.ts'
 import { countsRequests } from './measured/measure.ts'
 import { countedSeconds, targetAsRatio } from './objective.ts'
 
@@ -95,7 +96,7 @@ export type BudgetsJson = z.infer<typeof budgetsAnswer>
 export const MOST_LISTED = 200
 
 function eventFields(budget: Budget, spent: Ratio): Partial<BalanceJson> {
-  const { traffic, period, allowed, incidents } = budget
+  const { traffic, period, allowed } = budget
   if (!traffic) return {}
   const events = (seconds: Ratio): number => toNumber(mul(seconds, traffic))
   return {
@@ -104,7 +105,7 @@ function eventFields(budget: Budget, spent: Ratio): Partial<BalanceJson> {
     badEvents: events(spent),
     remainingEvents: events(leftAfter(budget, spent)),
     totalEvents: events(ratio(period.to - period.from, 1000)),
-    ...(incidents.some(({ counts, failed }) => counts === 'yes' && failed === null) && { estimated: true }),
+    ...(hasEstimatedEvents(budget) && { estimated: true }),
   }
 }
 

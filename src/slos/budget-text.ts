@@ -46,11 +46,16 @@ export function leftText(budget: Budget, spent: Ratio): string {
   return side > 0 ? `${capitalized(gap)} left` : `Over budget by ${gap}`
 }
 
+/** Whether an SLO that counts events has an incident without a count, whose events come from the usual traffic. */
+export const hasEstimatedEvents = ({ traffic, incidents }: Budget): boolean =>
+  traffic !== undefined && incidents.some(({ counts, failed }) => counts === 'yes' && failed === null)
+
 /** Such as "47 spent, 43 allowed". */
 export function spentText(budget: Budget, spent: Ratio): string {
   if (budget.measured && goesByShare(budget)) return countsText(budget.measured, budget.measured)
   const parts = balanceParts(budget, spent)
-  return `${sign(spent) === 0 ? 'nothing' : parts.spent} spent, ${parts.allowed} allowed`
+  const amount = sign(spent) === 0 ? 'nothing' : `${hasEstimatedEvents(budget) ? 'an estimated ' : ''}${parts.spent}`
+  return `${amount} spent, ${parts.allowed} allowed`
 }
 
 /** Such as "99.9% over 30 days, in service hours". */

@@ -11,6 +11,7 @@ import { scanFully } from '../values/scan/full-scan.ts'
 import { scan } from '../values/scan/scan.ts'
 import { words } from '../values/scan/words.ts'
 import { wordSet } from '../values/scan/words-beside.ts'
+import { localOf } from '../values/time.ts'
 import { SET_EXAMPLE } from './choose.ts'
 
 const BEGINS = wordSet('from starting beginning effective as of on in')
@@ -59,10 +60,10 @@ type Scheduled = Pick<SloRow, 'scheduled' | 'zone'>
 
 function changeText(scheduled: string, zone: string): string {
   const { target, since } = JSON.parse(scheduled)
-  return `to ${target}% on ${dateText(since, zone)}`
+  return `to ${target}% on ${dateText(since, zone)} ${localOf(since, zone).year}`
 }
 
-/** Such as " Its target changes to 99% on 1 Jun." Empty if none is scheduled, or was `before`. */
+/** Such as " Its target changes to 99% on 1 Jun 2027." Empty if none is scheduled, or was `before`. */
 export function scheduledText({ scheduled, zone }: Scheduled, before?: Scheduled): string {
   // An SLO only has one later target.
   const replaced = before?.scheduled && before.scheduled !== scheduled && changeText(before.scheduled, zone)

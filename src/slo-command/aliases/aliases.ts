@@ -48,7 +48,7 @@ export const JOBS = [
   },
   {
     title: 'Review',
-    names: ['review', 'note', 'line', 'catch-up', 'similar', 'postmortem', 'postmortems', 'write'],
+    names: ['review', 'note', 'line', 'catch-up', 'similar', 'postmortem', 'write'],
     example: '/slo postmortem checkout',
   },
   { title: 'Follow up', names: ['action', 'actions', 'reminders'], example: '/slo action add Test the failover' },
