@@ -39,7 +39,7 @@ export interface KnownCalls {
   slo: {
     'actions': 'as' | 'incident' | 'name' | 'overdue' | 'owner' | 'due' | 'page' | 'about' | 'teams'
     'add': 'text' | 'sent' | 'author' | 'link' | 'incident'
-    'answer-hold': 'failing' | 'hold' | 'until' | 'name'
+    'answer-hold': 'failing' | 'hold' | 'until' | 'name' | 'service' | 'start' | 'end' | 'share' | 'phases' | 'severity' | 'incident'
     'answer-suggestion': 'suggestion' | 'update'
     'approve': 'change' | 'answer'
     'ask': 'question' | 'lines' | 'term' | 'incident' | 'name' | 'search'

@@ -93,6 +93,8 @@ export interface Thread {
   readonly question?: Question | undefined
   /** Its last report lay within a known incident and added nothing, so a change that names no incident asks first. */
   readonly hasUnsavedReport?: true | undefined
+  /** The first answer to its last question about trouble, so that "it's back" keeps what was told of that. */
+  readonly openTrouble?: Call | undefined
   /** A language model has read what people wrote in it until this time, in epoch milliseconds. */
   readonly readUntil?: number | undefined
   /** The last call of a calculator, so that a follow-up can change one value. */

@@ -15,7 +15,11 @@ const staysHere = ({ audience, isLogged, isRemoved, counts }: Incident): boolean
   audience === 'place' && !isLogged && !isRemoved && counts === 'yes'
 
 /** The only SLO that the channel's name has, or else that the outage's service has. */
-function namesakeOf({ slo: id, service }: Incident, channel: string, all: readonly SloRow[]): SloRow | undefined {
+function namesakeOf(
+  { slo: id, service }: Pick<Incident, 'slo' | 'service'>,
+  channel: string,
+  all: readonly SloRow[],
+): SloRow | undefined {
   const told = all.find((slo) => slo.id === id)
   const found = [service ?? told?.name ?? '', channel].map((text) => all.filter(({ name }) => namesWhole(text, name)))
   return found.find(({ length }) => length === 1)?.[0]
@@ -61,13 +65,10 @@ function followingEdit(incident: Incident, copy: Incident, isDismissed: boolean)
 const isRestored = ({ id }: Incident, edits: readonly Edit[]): boolean =>
   edits.some(({ kind, before }) => kind === 'incident' && before?.id === id && !staysHere(before))
 
-/** The edits for other channels that follow from these, which aren't saved yet. */
-export async function namesakeEdits(edits: readonly Edit[], reader: Reader): Promise<Edit[]> {
-  const { workspace, viewer, queries, context, clock } = reader
+async function incidentCopies(edits: readonly Edit[], channel: string, reader: Reader): Promise<Edit[]> {
+  const { workspace, viewer, queries, clock } = reader
   const told = edits.flatMap(({ kind, after }) => (kind === 'incident' && after?.toldIn === viewer.place ? after : []))
-  if (told.length === 0 || reader.slos.some(({ place }) => place === viewer.place)) return []
-  const channel = await context.asker.channelReader?.describe()
-  if (channel?.isPrivate !== false || !mayBeOfIncident(channel.name)) return []
+  if (told.length === 0) return []
   const copyIds = told.map(({ id }) => copyId(id))
   const [slos, copies, stored] = await Promise.all([
     queries.find('slo', { workspace, removed: 0 }),
@@ -80,8 +81,32 @@ export async function namesakeEdits(edits: readonly Edit[], reader: Reader): Pro
   return told.flatMap((incident) => {
     const copy = copies.find(({ id }) => id === copyId(incident.id))
     if (copy) return followingEdit(incident, copy, copy.isRemoved && !isRestored(incident, edits))
-    const slo = staysHere(incident) ? namesakeOf(incident, channel.name, slos) : undefined
+    const slo = staysHere(incident) ? namesakeOf(incident, channel, slos) : undefined
     const link = reviews.find(({ id }) => id === incident.review)?.link ?? null
     return slo ? newCopy(incident, slo, { zone: clock.zone, link }).filter(isMissing) : []
   })
+}
+
+/** A sign of trouble holds that channel too, until it's answered in either. */
+async function holdCopies({ before, after }: Edit<'hold'>, channel: string, reader: Reader): Promise<Edit[]> {
+  const { workspace, viewer, queries } = reader
+  const hold = after ?? before
+  if (hold?.reason !== 'trouble' || hold.place !== viewer.place || hold.onlyIn !== null) return []
+  const id = copyId(hold.id)
+  const [copy] = await queries.find('hold', { workspace, id })
+  if (copy) return after ? [] : [{ kind: 'hold', before: copy, after: null }]
+  const slo =
+    after && namesakeOf({ ...hold, service: null }, channel, await queries.find('slo', { workspace, removed: 0 }))
+  return slo ? [{ kind: 'hold', before: null, after: { ...hold, id, place: slo.place, slo: slo.id } }] : []
+}
+
+/** The edits for other channels that follow from these, which aren't saved yet. */
+export async function namesakeEdits(edits: readonly Edit[], reader: Reader): Promise<Edit[]> {
+  const holds = edits.filter((edit) => edit.kind === 'hold')
+  const mayHaveCopies = holds.length > 0 || edits.some(({ kind }) => kind === 'incident')
+  if (!mayHaveCopies || reader.slos.some(({ place }) => place === reader.viewer.place)) return []
+  const channel = await reader.context.asker.channelReader?.describe()
+  if (channel?.isPrivate !== false || !mayBeOfIncident(channel.name)) return []
+  const ofHolds = await Promise.all(holds.map((edit) => holdCopies(edit, channel.name, reader)))
+  return [...(await incidentCopies(edits, channel.name, reader)), ...ofHolds.flat()]
 }

@@ -8,6 +8,7 @@ import type { Edit, Figures, Incident, Line, Rows } from '../store/record.ts'
 import { withDueTarget } from '../store/revisions.ts'
 import { type Ms, type SloRow, TEXT_FIELDS } from '../store/schema.ts'
 import { findName } from '../values/slo-names.ts'
+import { mayAnswerHold } from './hold-origin.ts'
 import { hereOf, isOwnLine, type Reader, seesIncident, sloOf, teamsOf } from './reader.ts'
 import { isFailing, liesWithin, sizeOf, widestOf } from './size.ts'
 
@@ -139,7 +140,7 @@ function checkSuggestion({ before, after }: Edit<'suggestion'>, incidents: reado
 
 function mayChangeSetting({ kind, before, after }: Edit, { viewer }: Reader): boolean {
   // Anybody may hold up another channel's deploys with a report, so they may with a sign of trouble too.
-  if (kind === 'hold' && before === null) return true
+  if (kind === 'hold' && (before === null || mayAnswerHold(before, viewer.place))) return true
   const isDecision = kind === 'override' || kind === 'sharing'
   const isHere = (place: string): boolean =>
     place === viewer.place ? !(isDecision && viewer.isPrivate) : kind === 'muted' && place === viewer.thread

@@ -2,6 +2,7 @@
 
 import { type Call, sloCall } from '../core/call.ts'
 import { type Button, compact } from '../core/reply.ts'
+import { mayAnswerHold } from '../record/hold-origin.ts'
 import type { Turn } from '../record/receipt.ts'
 import { isOfWatch } from '../record/unread-holds.ts'
 import type { Hold, Incident } from '../store/record.ts'
@@ -14,9 +15,9 @@ function dismissLabel({ reason, slo, since }: Hold, incidents: readonly Incident
   return logged && reason === 'trouble' ? `It was #${logged.number}` : 'It was nothing'
 }
 
-/** Only its own channel can answer it. */
+/** Only its own channel can answer it, or the one where it was told. */
 export function holdButtons(hold: Hold, { context, viewer }: Turn, incidents: readonly Incident[] = []): Button[] {
-  if (hold.place !== viewer.place) return []
+  if (!mayAnswerHold(hold, viewer.place)) return []
   if (isOfWatch(hold))
     return compact([context.button('Go ahead', sloCall('answer-hold', { failing: 'no', until: `${hold.since}` }))])
   return compact([

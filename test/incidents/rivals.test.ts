@@ -16,7 +16,6 @@ async function withTwoApis() {
 
 test.each([
   'api was down today 14:00-15:00',
-  'api is completely down since 16:00',
   '/slo tell service=api when=14:00-15:00',
   '/slo tell name=api when=14:00-15:00',
 ])('"%s" holds both until somebody says which', async (say) => {
@@ -27,6 +26,15 @@ test.each([
   await team.press(question, 'api/2 in #red')
   expect(await team.verdicts()).toEqual(['yes', 'no'])
   await team.press(question, 'api/1 in #blue')
+  expect(await team.verdicts()).toEqual(['yes', 'no'])
+})
+
+test('so does a running one, before and after its Yes', async () => {
+  const team = await withTwoApis()
+  await team.send({ say: 'api is completely down since 16:00' }, THIRD)
+  expect(await team.verdicts()).toEqual(['depends', 'depends'])
+
+  await team.press(await team.send({ say: 'yes' }, THIRD), 'api/2 in #red')
   expect(await team.verdicts()).toEqual(['yes', 'no'])
 })
 

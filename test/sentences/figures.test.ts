@@ -30,7 +30,7 @@ test.each([
   [[LOGGED, '2 hours of that were planned'], "I've changed nothing"],
   [[LOGGED, 'it failed again from 12:30 to 12:40'], '2 phases'],
   [[LOGGED, 'a bad migration dropped a column that the old pods still read'], 'cause 1'],
-  [['checkout is throwing errors right now', "ok we're back, errors at zero"], 'end running →'],
+  [['checkout is throwing errors right now', "ok we're back, errors at zero"], 'Should I add this outage'],
   [[NO_SHARE, 'roughly 1 in 10 requests failed'], 'Corrected #1'],
   [[LOGGED, 'can we afford 10 minutes of downtime next week?', 'ok do the postmortem'], 'Postmortem'],
   [[NO_SHARE, '100% until 09:10, then 10%'], '100%, then 10%'],

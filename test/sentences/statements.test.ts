@@ -46,11 +46,12 @@ describe('a first report', () => {
   })
 
   test.each(['checkout has been down for 10 minutes, can we deploy?', "checkout isn't responding"])(
-    '"%s" is still going on',
+    '"%s" is still going on after a Yes',
     async (said) => {
       const team = await open()
 
       await team.tell(said)
+      await team.tell('yes')
 
       expect(await team.verdict()).toBe('no')
     },
@@ -111,13 +112,13 @@ test("a guest's words wait for a Yes", async () => {
 })
 
 describe('a sign of trouble', () => {
-  test('holds deploys for an hour', async () => {
+  test('holds deploys for a day', async () => {
     const team = await open()
 
     await team.tell('checkout is having issues. what is a circuit breaker?')
 
     expect(await team.verdict()).toBe('depends')
-    await team.wait(61)
+    await team.wait(24 * 60 + 1)
     expect(await team.verdict()).toBe('yes')
   })
 

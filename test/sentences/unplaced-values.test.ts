@@ -100,7 +100,6 @@ test.each([
   ['checkout was down yesterday from 9:00 to 9:30, we shipped the proper fix in the evening', 'yesterday 09:00 UTC'],
   ['checkout was down today from 4:00 to 4:30. We have the review this afternoon.', 'today 04:00 UTC'],
   ["checkout was down yesterday from 10:00 to 10:30 because of last night's migration", 'yesterday 10:00 UTC'],
-  ['checkout is down for 20 minutes now, maintenance on sunday', 'down since today 16:40 UTC'],
   ['checkout on Monday: fully down 06:00 to 06:10, then 25% errors until 06:50', '3 May 06:00 UTC, 100%, then 25%'],
   ['checkout fell over on monday around 10am, was dead for like 20 mins', '20 minutes, 3 May 10:00 UTC'],
   ['the EU region was down 13:00-14:10 today', '70 minutes, today 13:00 UTC, an unknown share'],
@@ -148,8 +147,14 @@ test("good news in the next sentence doesn't turn a share into its rest", async 
   expect(first.buttons.map(({ label }) => label).join()).not.toContain('10%')
 })
 
+test('maintenance that is still to come gives a running outage no day', async () => {
+  const { say } = await openReview('checkout is down for 20 minutes now, maintenance on sunday')
+  expect((await say('yes')).text).toContain('down since today 16:40 UTC')
+})
+
 test('a share that happens to be the rest of the known one is still new', async () => {
   const { say } = await openReview('checkout is failing for 20% of requests since 16:00')
+  await say('yes')
   expect((await say('it went to 80% at 16:30')).text).toContain('20% of requests, then 80%?')
 })
 

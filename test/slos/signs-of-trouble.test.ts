@@ -1,4 +1,4 @@
-// Each sign of trouble holds deploys for its own hour, and an answer only settles what was told before its question.
+// Each sign of trouble holds deploys for its own day, and an answer only settles what was told before its question.
 
 import { expect, test } from 'vitest'
 import { openTeam } from '../support/team.ts'
@@ -13,15 +13,15 @@ async function open() {
   }
 }
 
-test('a second sign holds deploys for its own hour', async () => {
+test('a second sign holds deploys for its own day', async () => {
   const team = await open()
   await team.tell('A')
-  await team.wait(58)
+  await team.wait(24 * 60 - 2)
   await team.tell('B')
 
   await team.wait(5)
   expect(await team.verdict()).toBe('depends')
-  await team.wait(56)
+  await team.wait(24 * 60)
   expect(await team.verdict()).toBe('yes')
 })
 

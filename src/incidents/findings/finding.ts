@@ -27,6 +27,8 @@ export interface OtherFigures {
   readonly figures: Figures
   /** A member's own message has these values. */
   readonly isBacked: boolean
+  /** A sentence for before the question, if its figures don't show what a Yes would do. */
+  readonly why?: string | undefined
   /** A member has given them as an answer, so from then on a reading can only suggest others. */
   readonly settles?: boolean
   /** Only an incident that a reading may change takes another SLO, and the details that it lacks. */
@@ -43,6 +45,12 @@ export interface FoundLine {
   readonly review?: string | undefined
 }
 
+/** The outage that the small reader takes a sign of trouble for. Only a press puts it on the record. */
+export interface Reading extends Pick<NewOutage, 'on' | 'figures' | 'details'> {
+  /** The incident whose times it may correct instead. */
+  readonly rival?: { readonly incident: Incident; readonly isLikelier: boolean }
+}
+
 /** A sign of trouble that may be no outage. */
 export interface Trouble {
   readonly kind: 'trouble'
@@ -50,6 +58,7 @@ export interface Trouble {
   readonly slo: string | null
   /** The address of its message. */
   readonly link?: string | null | undefined
+  readonly reading?: Reading | undefined
 }
 
 export type Finding = NewOutage | OtherFigures | FoundLine | Trouble

@@ -3,12 +3,13 @@
 import { isDeepStrictEqual } from 'node:util'
 import { withArguments } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
-import { type Part, ranked, withParts } from '../../core/parts.ts'
+import { type Part, premise, ranked, withParts } from '../../core/parts.ts'
 import { type Reply, text } from '../../core/reply.ts'
 import type { Change } from '../../record/change.ts'
 import { untilSaved } from '../../record/races.ts'
 import { openReader, suggestionsFor, threadReview } from '../../record/reader.ts'
-import { editsOf } from '../../record/receipt.ts'
+import { editsOf, type Turn } from '../../record/receipt.ts'
+import type { Incident } from '../../store/record.ts'
 import { refOf } from '../find.ts'
 import { findSame, knownReply } from '../log/known.ts'
 import type { Finding } from './finding.ts'
@@ -28,17 +29,30 @@ function readingButtons(findings: readonly Finding[], change: Change, context: C
   )
 }
 
+/** After a report about another thread's incident, the next change here asks first, since it may only mean that report. */
+async function withOwnReview(reply: Reply, { review }: Incident, turn: Turn): Promise<Reply> {
+  const own = (await threadReview(turn))?.review.id
+  return own === review
+    ? reply
+    : { ...reply, thread: { ...reply.thread, review: own ?? review, hasUnsavedReport: true } }
+}
+
 export async function keepFindings(findings: readonly Finding[], context: Context): Promise<Reply> {
   const turn = await openReader(context)
   const change = await untilSaved(turn, (reader) => saveFindings(findings, reader, { isReading: false }))
-  if (change) return withParts(await findingsReceipt(change, turn), readingButtons(findings, change, context))
-  // Figures that are told twice still wait for their Yes.
   const told = findings.find((finding) => finding.kind === 'figures')
+  const reading = findings.find((finding) => finding.kind === 'trouble')?.reading
+  if (change) {
+    const receipt = await findingsReceipt(change, turn, { reading })
+    const reply = withParts(receipt, premise(told?.why), readingButtons(findings, change, context))
+    return told ? withOwnReview(reply, told.incident, turn) : reply
+  }
+  // Figures that are told twice still wait for their Yes.
   const waiting = told ? await suggestionsFor(turn, [told.incident]) : []
   const repeated = waiting.find(({ phases }) => isDeepStrictEqual(phases, told?.figures.phases))
   if (told && repeated) return askAbout(repeated, told.incident, turn)
   const outage = findings.find((finding) => finding.kind === 'outage')
-  const same = outage && (await findSame(outage.figures, outage.on, turn))
+  const same = told?.incident ?? (outage && (await findSame(outage.figures, outage.on, turn)))
   if (same) return knownReply(same, await threadReview(turn), turn)
   return {
     blocks: [text(KNOWN)],

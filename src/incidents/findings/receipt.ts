@@ -8,18 +8,19 @@ import { plural } from '../../format/numbers.ts'
 import { cut } from '../../format/text.ts'
 import { type Change, undoCall } from '../../record/change.ts'
 import { figuresText, incidentName } from '../../record/describe.ts'
-import { findIncidents, sloOf } from '../../record/reader.ts'
+import { findIncidents } from '../../record/reader.ts'
 import { editsOf, type Turn } from '../../record/receipt.ts'
 import { isRunning } from '../../record/size.ts'
 import { usualSlos } from '../../slos/choose.ts'
-import { holdButtons } from '../../slos/hold-buttons.ts'
 import type { Incident, Suggestion } from '../../store/record.ts'
 import { FIELDS } from '../../values/review/kinds.ts'
 import { dismissButton, sharingButtons } from '../buttons.ts'
 import { refOf } from '../find.ts'
+import { askAboutHolds } from '../hold-question.ts'
 import { linesReceipt } from '../lines/receipt.ts'
 import { incidentReceipt } from '../receipt.ts'
 import { suggestionQuestion } from '../suggestions.ts'
+import type { Reading } from './finding.ts'
 
 const NO_LINES = { type: 'review-lines', change: 'none', lines: [] } as const
 
@@ -87,21 +88,23 @@ export function askAbout(suggestion: Suggestion, incident: Incident, turn: Turn)
   return withParts<Reply>({ blocks: [], answer: NO_LINES, thread }, question(words), ranked('answer', ...buttons))
 }
 
-function holdReply(change: Change, turn: Turn): Reply | undefined {
+function holdReply(change: Change, reading: Reading | undefined, turn: Turn): Reply | undefined {
   const holds = editsOf('hold', change).flatMap(({ after }) => after ?? [])
-  const [hold] = holds
-  if (!hold) return undefined
-  const names = holds.flatMap((each) => sloOf(each, turn)?.name ?? [])
-  const words = `Is ${names.join(' or ') || 'something'} failing right now? Deploys wait for an answer, for an hour at most.`
-  return withParts<Reply>(
-    { blocks: [], answer: NO_LINES },
-    question(words),
-    ranked('answer', ...holdButtons(hold, turn)),
-  )
+  return holds.length > 0 ? askAboutHolds(holds, reading, turn) : undefined
+}
+
+interface Wording {
+  readonly isBrief?: boolean
+  /** What the change's Holds are taken for. */
+  readonly reading?: Reading | undefined
 }
 
 /** With `isBrief`, an outage only gets its buttons, since it stands under an answer and its card has the figures. */
-export async function findingsReceipt(change: Change, turn: Turn, { isBrief = false } = {}): Promise<Reply> {
+export async function findingsReceipt(
+  change: Change,
+  turn: Turn,
+  { isBrief = false, reading }: Wording = {},
+): Promise<Reply> {
   const hasOutage = editsOf('incident', change).length > 0
   const hasLines = editsOf('line', change).length > 0
   // An outage's receipt counts the lines that came with it.
@@ -109,8 +112,8 @@ export async function findingsReceipt(change: Change, turn: Turn, { isBrief = fa
     await outageReply(change, turn, isBrief),
     !hasOutage && hasLines && (await linesReceipt(change, turn)),
     await suggestionReply(change, turn),
-    holdReply(change, turn),
+    holdReply(change, reading, turn),
   ])
   const reply = withParts<Reply>(first, ...others.flatMap((other) => partsOfReply(other, 'change', 'usual')))
-  return { ...reply, public: true, thread: { ...reply.thread, undo: undoCall(change) } }
+  return { ...reply, public: true, thread: { ...others.at(-1)?.thread, ...reply.thread, undo: undoCall(change) } }
 }

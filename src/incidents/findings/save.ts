@@ -9,13 +9,13 @@ import { added, changed, newId, newIncident, originOf } from '../../record/rows.
 import { isFailing } from '../../record/size.ts'
 import { sizedByPrometheus } from '../../slos/measured/size.ts'
 import type { Edit, Figures, Origin, Review, RowKind } from '../../store/record.ts'
-import { HOUR_MS } from '../../values/time.ts'
 import { countsAfter, revise } from '../figure-edits.ts'
+import { holdEdits } from '../hold-question.ts'
 import { addedLine } from '../lines/save.ts'
 import { onRivals } from '../log/affected.ts'
 import { findSame } from '../log/known.ts'
 import { type Destination, reviewFor } from '../log/review-for.ts'
-import type { Finding, FoundLine, NewOutage, OtherFigures, Trouble } from './finding.ts'
+import type { Finding, FoundLine, NewOutage, OtherFigures } from './finding.ts'
 
 interface Saving {
   readonly turn: Reader
@@ -118,18 +118,6 @@ async function lineEdits({ values, known, review: key }: FoundLine, saving: Savi
   return into ? [addedLine(values, { review: into }, saving.turn)] : []
 }
 
-/** A channel that the platform calls public holds the SLO's own channel, as a report from there would. */
-async function holdEdits({ slo: id, link = null }: Trouble, { turn }: Saving): Promise<Edit[]> {
-  const { workspace, viewer, now } = turn
-  const slo = sloOf({ slo: id }, turn)
-  const { audience } = await originOf(slo, turn)
-  const onlyIn = audience === 'thread' ? (viewer.thread ?? null) : null
-  if (audience === 'thread' && onlyIn === null) return []
-  const place = audience === 'public' && slo ? slo.place : viewer.place
-  const hold = { workspace, place, id: newId(), slo: id, reason: 'trouble', onlyIn, link } as const
-  return [added('hold', { ...hold, since: now, until: now + HOUR_MS })]
-}
-
 function editsFor(finding: Finding, saving: Saving): Promise<Edit[]> {
   switch (finding.kind) {
     case 'outage':
@@ -139,7 +127,7 @@ function editsFor(finding: Finding, saving: Saving): Promise<Edit[]> {
     case 'line':
       return lineEdits(finding, saving)
     case 'trouble':
-      return holdEdits(finding, saving)
+      return holdEdits(finding, saving.turn)
   }
 }
 

@@ -2,9 +2,12 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { Refusal } from '../../core/refusal.ts'
-import { type Reply, text } from '../../core/reply.ts'
+import { buttons, type Reply, text } from '../../core/reply.ts'
 import { figuresText, incidentName } from '../../record/describe.ts'
+import { mayWriteIncident } from '../../record/permissions.ts'
+import { allTimed, endOf, phasesBetween } from '../../record/phases.ts'
 import { incidentsOn, type Reader, type SeenReview, sloOf } from '../../record/reader.ts'
+import type { Turn } from '../../record/receipt.ts'
 import {
   EVERYTHING,
   extentOf,
@@ -19,6 +22,8 @@ import {
 import type { Figures, Incident } from '../../store/record.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
 import { DAY_MS, HOUR_MS } from '../../values/time.ts'
+import { changeCall } from '../buttons.ts'
+import type { OtherFigures } from '../findings/finding.ts'
 
 export const alreadyKnown = (words: string): Refusal => new Refusal('changed-since', words, '/slo incidents')
 
@@ -84,11 +89,35 @@ export async function findSame(
   return known.find((each) => standsFor(each, [slo.place, toldIn]) && swallows(each, figures, reader.now))
 }
 
+function retoldFigures(known: Incident, report: Figures, now: Ms): Figures | undefined {
+  const [told, other] = report.phases
+  const last = known.phases.at(-1)
+  const hasTimes = told?.kind === 'timed' && told.start.isStated && told.end.isStated
+  if (!hasTimes || other || last?.kind !== 'timed' || report.counts !== 'yes') return undefined
+  const ofSeveral = isRunning(known) ? phasesBetween(allTimed(known.phases), -Infinity, endOf(told)) : known.phases
+  const phases =
+    known.phases.length > 1 ? ofSeveral : [{ ...told, share: told.share.isStated ? told.share : last.share }]
+  const figures = { phases, failed: known.failed, counts: known.counts }
+  // Only the same outage again stays planned or excluded.
+  return hasSameFigures(figures, known, now) ? undefined : { ...figures, counts: 'yes' }
+}
+
+/** Suggests what a report that lies within a known incident would make of that. Undefined if it tells nothing new. */
+export function findRetold(incident: Incident, report: Figures, reader: Reader): OtherFigures | undefined {
+  const figures = retoldFigures(incident, report, reader.now)
+  const counting = incident.counts === 'yes' ? '' : ', and a Yes makes that count'
+  const why = `That lies within #${incident.number} (${figuresText(incident, reader.clock)})${counting}.`
+  return figures && { kind: 'figures', incident, figures, isBacked: true, why }
+}
+
 /** The reply to a report that `findSame` has found. The thread's next change asks first, since it may only mean that report. */
-export function knownReply(known: Incident, own: SeenReview | undefined, reader: Reader): Reply {
+export function knownReply(known: Incident, own: SeenReview | undefined, reader: Turn): Reply {
   const message = `That lies within ${incidentName(known, reader)} (${figuresText(known, reader.clock)}), so I've added nothing.`
   return {
-    blocks: [text(message)],
+    blocks: [
+      text(message),
+      ...buttons([mayWriteIncident(known, reader) && reader.context.button('Change', changeCall(known))]),
+    ],
     answer: { type: 'refusal', code: 'known', message, example: '/slo incidents' },
     thread: { hasUnsavedReport: true, ...(!own && { review: known.review }) },
   }

@@ -22,9 +22,9 @@ import { checkFailed } from '../figure-edits.ts'
 import { incidentReceipt } from '../receipt.ts'
 import { type Affected, affectedBy, onRivals, usualAffected } from './affected.ts'
 import { detailsOf, LOG_OPTIONS, readFigures } from './given.ts'
-import { findSame, knownReply } from './known.ts'
+import { findSame } from './known.ts'
 import { reviewFor, takesTold } from './review-for.ts'
-import { tellAgain } from './told-again.ts'
+import { answerRetold, tellAgain } from './told-again.ts'
 
 const isOnlyDay = (text: string): boolean =>
   valuesIn(text)
@@ -75,7 +75,7 @@ async function tellOutages(args: TellArgs, raw: Raw, turn: Turn): Promise<Reply>
   if (again) return again
   const same = await Promise.all(told.map((each) => findSame(each, each, turn)))
   const fresh = told.filter((_, at) => !same[at])
-  if (fresh.length === 0) return knownReply(same[0] as Incident, own, turn)
+  if (fresh.length === 0) return answerRetold(same[0] as Incident, told[0] as Figures, own, turn)
 
   const review = await reviewFor(own, turn)
   const values = { ...detailsOf(args), review: review.id }

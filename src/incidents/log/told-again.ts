@@ -1,4 +1,4 @@
-// Takes a report for the thread's unconfirmed outage that began at the same time: it may give that its end, or only repeat it.
+// Takes a report of an outage that the record has already: it may give that its end, correct it, or only repeat it.
 
 import type { Reply } from '../../core/reply.ts'
 import type { SeenReview } from '../../record/reader.ts'
@@ -7,9 +7,10 @@ import type { Figures, Incident, TimedPhase } from '../../store/record.ts'
 import { readOutages } from '../../values/outage/options.ts'
 import { revisionReceipt } from '../edit.ts'
 import { revise, saveRevision } from '../figure-edits.ts'
+import { keepFindings } from '../findings/keep.ts'
 import type { Affected } from './affected.ts'
 import { detailsOf, type LogArgs } from './given.ts'
-import { knownReply } from './known.ts'
+import { findRetold, knownReply } from './known.ts'
 
 function onlyPhase({ phases, failed, counts }: Figures): TimedPhase | undefined {
   const [phase] = phases
@@ -45,4 +46,15 @@ export async function tellAgain(
   }
   const hasSameEnd = old.end.high === phase.end.high && old.isRunning === phase.isRunning
   return hasSameEnd && !hasShare ? knownReply(known, own, turn) : undefined
+}
+
+/** Other figures become a suggestion. */
+export async function answerRetold(
+  known: Incident,
+  told: Figures,
+  own: SeenReview | undefined,
+  turn: Turn,
+): Promise<Reply> {
+  const retold = findRetold(known, told, turn)
+  return retold ? keepFindings([retold], turn.context) : knownReply(known, own, turn)
 }

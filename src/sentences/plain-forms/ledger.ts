@@ -1,6 +1,6 @@
 // The plain forms for SLOs and incidents.
 
-import { homeCall, sloCall } from '../../core/call.ts'
+import { homeCall, sloCall, withArguments } from '../../core/call.ts'
 import { logCall } from '../../slo-command/log-call.ts'
 import { chooseSlo, requireChannelSlo } from '../../slos/choose.ts'
 import { businessHoursIn } from '../../values/business-hours.ts'
@@ -14,7 +14,7 @@ import { weeklyCall } from '../record-questions/weekly.ts'
 import { hasOwnTarget, threadSlo } from '../thread.ts'
 import { correctShare, correctTimes, countAgain, removeIncident } from './corrections.ts'
 import { LOGGED, type PlainForm, SAVED } from './form.ts'
-import { isOn, runningOn } from './running.ts'
+import { isOn, openTrouble, runningOn } from './running.ts'
 
 export const LEDGER_FORMS: readonly PlainForm[] = [
   {
@@ -95,13 +95,17 @@ export const LEDGER_FORMS: readonly PlainForm[] = [
       "{service} (is|has been|'s) down [since {time}] [: {text}]",
       '{service} down (since|at) {time} [: {text}]',
     ],
-    examples: ['checkout went down at 14:02', 'checkout is down'],
+    examples: ['checkout went down at 14:02', 'checkout is down', 'checkout has been down since 14:02'],
     after: SAVED,
     async read({ service, time = 'now', text }, _, scene) {
       const name = service ?? threadSlo(scene.thread)
       // In a review it's most likely about the outage that is there already.
       const isKnown = scene.review?.incidents.some((each) => isOn(each, service, scene))
       if (scene.slos.length === 0 || isKnown || (await runningOn(name, scene)).length > 0) return undefined
+      // It answers the thread's question whether it's failing.
+      const trouble = scene.thread.openTrouble && text === undefined && (await openTrouble(name, scene))
+      if (trouble && !trouble.raw.share && !trouble.raw.phases)
+        return withArguments(trouble, { share: '100%', ...(time !== 'now' && { start: time }) })
       return sloCall('log', { name, when: `since ${time}`, note: text })
     },
   },

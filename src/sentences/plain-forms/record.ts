@@ -1,6 +1,6 @@
 // The plain forms for an incident while it runs, its phases, its severity and lead, and an action's ticket.
 
-import { budgetCall, type Call, sloCall } from '../../core/call.ts'
+import { budgetCall, type Call, defined, sloCall, withArguments } from '../../core/call.ts'
 import { confirmation } from '../../core/refusal.ts'
 import type { Candidate } from '../../core/typed/candidate.ts'
 import { hasNoEnd } from '../../incidents/edit.ts'
@@ -14,7 +14,7 @@ import { words } from '../../values/scan/words.ts'
 import type { Scene } from '../message.ts'
 import { hasOutage } from '../thread.ts'
 import { LOGGED, type PlainForm, SAVED } from './form.ts'
-import { isOn, justEnded } from './running.ts'
+import { isOn, justEnded, openTrouble, runningOn } from './running.ts'
 
 const ENDED = `${SAVED} || checkout went down at 16:02 || checkout is back`
 
@@ -35,13 +35,25 @@ export const RECORD_FORMS: readonly PlainForm[] = [
   {
     does: 'Starts a review where no SLO is saved',
     templates: [
-      '{name} [is|has been] down since {time} [, still ongoing] (,|.) [our] SLO [is] {target} [over {window}]',
+      '{name} [is|has been] down since {time} [, still ongoing] [(,|.) [our] SLO [is] {target} [over {window}]]',
+      '{name} is down',
     ],
-    examples: ['api is down since 16:02, SLO 99.9 over 30 days'],
-    read: ({ name, time, target, window }, _, { slos, thread, context }) =>
+    examples: ['api is down', 'api is down since 16:02, SLO 99.9 over 30 days'],
+    read: ({ name, time = 'now', target, window }, _, { slos, thread, context }) =>
       slos.length === 0 && context.asker.conversation && !hasOutage(thread.subject)
         ? sloCall('tell', { service: name, when: `since ${time}`, target, window })
         : undefined,
+  },
+  {
+    does: 'Answers the question whether it is failing',
+    templates: ['(it (started|began) at|since) {time} [[,] [for] [about] <users>]', '[for] [about] <users>'],
+    examples: ['since 14:20, 30% of users'],
+    after: `${SAVED} || checkout is throwing errors`,
+    async read({ time: start, share: said }, { text }, scene) {
+      const trouble = await openTrouble(undefined, scene)
+      const share = said && text.slice(text.lastIndexOf(said)).replace(/[.!]+$/, '')
+      return trouble && !trouble.raw.phases ? withArguments(trouble, defined({ start, share })) : undefined
+    },
   },
   {
     does: 'Starts a review with its cause',
@@ -56,9 +68,11 @@ export const RECORD_FORMS: readonly PlainForm[] = [
     templates: ["({name}|it|we) ((is|are|'s|'re|came) back [up]|recovered) [now|again|[at|since] {time}]"],
     examples: ["it's back"],
     after: 'down since 16:02, still ongoing, SLO 99.9 over 30d',
-    read({ name, time }, _, scene) {
+    async read({ name, time }, _, scene) {
       const open = scene.review?.incidents.filter((each) => hasNoEnd(each) && isOn(each, name, scene)) ?? []
       if (open.length > 0) return sloCall('end', { name, when: time })
+      const trouble = (await runningOn(name, scene)).length === 0 && (await openTrouble(name, scene))
+      if (trouble) return withArguments(trouble, { end: time ?? utcText(scene.clock.now.epochMilliseconds) })
       return name || time ? undefined : endedSum(scene)
     },
   },

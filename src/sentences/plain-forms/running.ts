@@ -1,6 +1,8 @@
 // Finds the incident that "it's back" or "it's down again" is about.
 
+import { type Call, sloCall, withArguments } from '../../core/call.ts'
 import { hasNoEnd } from '../../incidents/edit.ts'
+import { mayAnswerHold } from '../../record/hold-origin.ts'
 import { incidentsOn, openReader } from '../../record/reader.ts'
 import { extentOf, isRunning } from '../../record/size.ts'
 import { slosMeant } from '../../slos/meant.ts'
@@ -38,4 +40,26 @@ export async function justEnded(name: string | undefined, scene: Scene): Promise
   const endsAt = last && !all.some(isRunning) ? extentOf(last).endsAt : null
   const isOfOneService = new Set(all.map(({ slo, service }) => slo ?? service)).size === 1
   return endsAt !== null && isOfOneService && scene.clock.now.epochMilliseconds - endsAt < RELAPSE_MS ? last : undefined
+}
+
+/**
+ * The answer that makes an outage of an open question about trouble: the thread's own with all that was told of it, or else a recent one
+ * on the SLO of this name.
+ */
+export async function openTrouble(
+  name: string | undefined,
+  { slos, thread, context }: Scene,
+): Promise<Call | undefined> {
+  const slo = name === undefined ? undefined : findName(name, slos)
+  const own = thread.openTrouble?.raw.end === undefined ? thread.openTrouble : undefined
+  if (!own && !slo) return undefined
+  const { queries, workspace, viewer, now } = await openReader(context)
+  const holds = (await queries.holds(workspace, now)).filter(
+    (each) => each.reason === 'trouble' && mayAnswerHold(each, viewer.place) && (!slo || each.slo === slo.id),
+  )
+  const isOfName = name === undefined || slo !== undefined || nameKey(own?.raw.service ?? '') === nameKey(name)
+  const asked = holds.filter(({ id }) => own?.raw.hold?.split(',').includes(id)).map(({ id }) => id)
+  if (own && isOfName && asked.length > 0) return withArguments(own, { hold: asked.join() })
+  const recent = slo && holds.findLast(({ since, onlyIn }) => onlyIn === null && now - since < RELAPSE_MS)
+  return recent && sloCall('answer-hold', { hold: recent.id, failing: 'yes' })
 }

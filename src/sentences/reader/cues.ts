@@ -24,8 +24,6 @@ export const ORDERS = opening(
   String.raw`(?:${VERBS})(?!'s| (?:it|that) (?:an? |\d)| (?:is|was|were|has|had|went|came|got|keeps|\w+ed|down (?:for|from|since)|errors?|and \w+ (?:both|were|are))\b)`,
   "(?:(?:i|we) )?(?:need|want|would like) (?:an?|the|some|you)|let'?s",
 )
-/** "Log 20 minutes" reports an outage, although it's an order. */
-export const LOGS = opening('(?:log|record)(?! (?:it|this|that|the same))')
 /** A question that begins in the middle of a clause. */
 export const BEFORE_QUESTION =
   / (?=(?:so|and|but) (?:what|how|can|are we|is that|did we) |how (?:much|many|long) |what'?s left)/i

@@ -101,6 +101,7 @@ function labelOf(reading: Reading, known: Figures, clock: Clock): string {
   if (day) return `It was on ${weekdayText(day, todayOf(clock))}`
   // On a measured SLO, an outage without times gets its burn's along with a share, so the label promises none.
   if (known.phases[0]?.kind === 'untimed' && !values.phase && timesIn(values) === '') return `It hit ${values.share}`
+  if (values.phases) return 'It was working then'
   const phase = phaseSetBy(reading, clock)
   if (phase) return cut(`Phase ${phaseText(phase, clock)}`, LONGEST_LABEL)
   return cut(capitalized(differenceText(figures, known, clock)), LONGEST_LABEL)

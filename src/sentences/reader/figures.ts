@@ -7,11 +7,10 @@ import { unlessRefused } from '../../core/refusal.ts'
 import { compact } from '../../core/reply.ts'
 import { withoutMentions } from '../../format/mentions.ts'
 import { onlyFills } from '../../incidents/findings/fills.ts'
-import type { Finding, FoundLine, NewOutage } from '../../incidents/findings/finding.ts'
+import type { Finding, FoundLine } from '../../incidents/findings/finding.ts'
 import { readInstant } from '../../incidents/instants.ts'
-import { nearby } from '../../incidents/log/known.ts'
-import { sloOf, suggestionsFor } from '../../record/reader.ts'
-import { isExact, isRunning, lengthOf, mayOverlap, sizeOf, startOf } from '../../record/size.ts'
+import { suggestionsFor } from '../../record/reader.ts'
+import { isExact, isRunning, mayOverlap, sizeOf, startOf } from '../../record/size.ts'
 import type { Figures, Incident } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { hasOtherTopic } from '../../values/outage/vocabulary.ts'
@@ -25,6 +24,8 @@ import { CORRECTS, OUTAGE, UNSURE } from './cues.ts'
 import { doubtedValues } from './doubt.ts'
 import { clausesOf, edgesIn } from './edges.ts'
 import { findOutages } from './first-report.ts'
+import { findGap, mayBeGap, tellsOfGap } from './gap.ts'
+import { eitherOutage, weighReport } from './new-or-known.ts'
 import { wholeReadings } from './readings.ts'
 import { incidentMeant, type Scene } from './scene.ts'
 import { splitMessage } from './split.ts'
@@ -33,19 +34,6 @@ import { isNear, statedPercent } from './told-share.ts'
 import { wholeShare } from './unmarked-share.ts'
 import { statedTimes, unplacedValues } from './unplaced.ts'
 import { causeBeside, isHedged, ledInLine, onlyPromises } from './words.ts'
-
-/** A report without times of day is most likely about an outage that its day already has. */
-async function isRetold({ on, figures }: NewOutage, { turn, mayStandFor }: Scene): Promise<boolean> {
-  const slo = sloOf(on, turn)
-  const lengthIn = (each: Figures): number => lengthOf(sizeOf(each, 'seen', turn.now))
-  const isUntimed = figures.phases.every(({ kind }) => kind === 'untimed')
-  if (!slo || !(isUntimed || isRunning(figures))) return false
-  const others = (await nearby(slo, [figures], turn)).filter(
-    (each) => each.counts === 'yes' && mayOverlap(each, figures) && mayStandFor(each),
-  )
-  if (!isUntimed) return others.some(isRunning) && !figures.phases.some(isExact)
-  return others.some((each) => lengthIn(figures) === 0 || lengthIn(figures) === lengthIn(each))
-}
 
 /** Such as "paged at 18:12" in a first report. */
 function detectionIn({ stated, turn, incidents }: Scene, near: Ms): FoundLine['values'] | undefined {
@@ -72,11 +60,13 @@ export async function linesBeside(scene: Scene, near: Ms): Promise<Finding[]> {
 }
 
 async function newOutages(scene: Scene): Promise<Finding[]> {
-  const outages: Finding[] = []
-  for (const outage of findOutages(scene)) if (!(await isRetold(outage, scene))) outages.push(outage)
+  const outages = findOutages(scene)
+  const findings: Finding[] = []
+  for (const outage of outages) findings.push(...(await weighReport(outage, scene)))
   const [first] = outages
-  if (first?.kind !== 'outage') return outages
-  return [...outages, ...(await linesBeside(scene, startOf(first.figures)))]
+  if (!first || findings.length === 0) return []
+  const isNew = findings.some(({ kind }) => kind !== 'figures')
+  return isNew ? [...findings, ...(await linesBeside(scene, startOf(first.figures)))] : findings
 }
 
 /** In a later review, a time without a day is on its outage's day, and not today. */
@@ -151,7 +141,11 @@ async function corrections(scene: Scene): Promise<Finding[]> {
   const known = incident && (await knownFigures(incident, scene))
   const figures = known && likeliestFigures(scene, known)
   if (!incident || !figures || isSame(figures, known)) return []
-  const settles = known === incident && isAnswer(scene) && onlyFills(incident, figures)
+  if (mayBeGap(known, figures, scene.stated)) return []
+  const either = eitherOutage(incident, figures, scene)
+  if (either) return [either]
+  const startsRunning = isRunning(figures) && !isRunning(incident)
+  const settles = known === incident && isAnswer(scene) && onlyFills(incident, figures) && !startsRunning
   return [
     { kind: 'figures', incident, figures, isBacked: true, settles },
     ...(await linesBeside(scene, startOf(figures))),
@@ -163,7 +157,7 @@ export async function figuresInLine(scene: Scene): Promise<Finding[]> {
   const [line, other] = linesToKeep(scene.typed)
   const mayBeFirst =
     line && !other && ['impact', 'note', 'timeline'].includes(line.kind) && scene.incidents.length === 0
-  if (mayBeFirst && scene.named.length > 0) return (await figuresIn(scene)).filter(({ kind }) => kind === 'outage')
+  if (mayBeFirst && scene.named.length > 0) return (await figuresIn(scene)).filter(({ kind }) => kind !== 'line')
   if (!line || other || !['timeline', 'note'].includes(line.kind)) return []
   const { start, end } = edgesIn(line.text)
   const tellsEdge = start?.isNamed || end?.isNamed || (hasTime(line.text) && surelyMeans(line.text, 'start', 'end'))
@@ -177,5 +171,6 @@ export async function figuresInLine(scene: Scene): Promise<Finding[]> {
 /** Somebody else may have written a forward, so its figures are never taken. */
 export async function figuresIn(scene: Scene): Promise<Finding[]> {
   if (scene.turn.context.asker.forwarded !== undefined) return []
+  if (tellsOfGap(scene.stated)) return findGap(scene)
   return isAnotherOutage(scene) ? newOutages(scene) : corrections(scene)
 }

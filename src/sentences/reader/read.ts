@@ -4,9 +4,9 @@ import { sloCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import type { Part } from '../../core/parts.ts'
 import { confirmation, Refusal, unlessBug, unlessRefused } from '../../core/refusal.ts'
-import { type Candidate, questionCandidate } from '../../core/typed/candidate.ts'
+import { type Candidate, orQuestionBack, questionCandidate } from '../../core/typed/candidate.ts'
 import { withoutMentions } from '../../format/mentions.ts'
-import { changeCall } from '../../incidents/buttons.ts'
+import { awaitsLogging, changeCall } from '../../incidents/buttons.ts'
 import type { Finding } from '../../incidents/findings/finding.ts'
 import { affectedBy } from '../../incidents/log/affected.ts'
 import { incidentName } from '../../record/describe.ts'
@@ -19,15 +19,19 @@ import { cuesOf } from '../../values/timeline/cues.ts'
 import { sentencesOf } from '../../values/timeline/lines.ts'
 import { hasTime, isShare, isTimed, namesDay, targetsIn, typedTarget, valuesIn } from '../../values/values.ts'
 import { asksAboutPaste } from '../alerts/pasted.ts'
+import { openMessage } from '../message.ts'
 import { asksOfReview, surelyMeans } from '../models/review.ts'
+import { DOWNTIME_AHEAD } from '../record-questions/ahead.ts'
 import { respelled } from '../respell.ts'
 import { findCorrection, plansPart } from './correction.ts'
 import { CORRECTS, WHAT_IF, WIDER } from './cues.ts'
 import { askWhatIsLeftOut, askWhetherItChanges, readingChoices } from './doubt.ts'
 import { figuresIn, figuresInLine, linesBeside } from './figures.ts'
 import { findOutages } from './first-report.ts'
+import { offerWithMore } from './open-trouble.ts'
 import { hasSeveralShares } from './parts.ts'
 import { reportQuestion } from './possible-report.ts'
+import { findRecovery, lengthBeforeRecovery } from './recovery.ts'
 import { isRelapse } from './relapse.ts'
 import { incidentMeant, objectiveIn, openScene, type Scene } from './scene.ts'
 import { splitMessage } from './split.ts'
@@ -155,6 +159,7 @@ const DATED_EXAMPLE = '/slo log 26 March 14:00-14:30'
 function figuresOfAll(found: readonly Finding[]): Figures[] {
   const all = found.flatMap((each) => {
     if (each.kind === 'figures') return [each.incident, each.figures]
+    if (each.kind === 'trouble') return each.reading?.figures ?? []
     return each.kind === 'outage' ? [each.figures] : []
   })
   return [...new Set(all)]
@@ -169,7 +174,8 @@ function withFigures(found: readonly Finding[], scene: Scene): Statements {
       ? { ...each, readings: readingChoices(stated, each.figures, scene) }
       : each,
   )
-  return { findings, rest: onlyTells(asked) ? '' : asked, doubt: askWhatIsLeftOut(all, scene) }
+  const isAskedBack = found.some(({ kind }) => kind === 'trouble')
+  return { findings, rest: onlyTells(asked) ? '' : asked, doubt: isAskedBack ? [] : askWhatIsLeftOut(all, scene) }
 }
 
 /** An order such as "make it nine minutes" may be a correction too, but a question isn't. */
@@ -188,7 +194,7 @@ async function sceneOf(text: string, context: Context): Promise<Scene | undefine
   if (readOnly) return undefined
   // A question about a term doesn't wait for the store.
   if (split.stated === '' && !context.thread.review && context.library.asksMeaning(text)) return undefined
-  const isTrouble = split.asksToLog || tellsOfTrouble(split.stated)
+  const isTrouble = split.asksToLog || tellsOfTrouble(split.stated) || lengthBeforeRecovery(split.stated) !== undefined
   if (isTrouble && targetsIn(text).length === 0) return openScene(text, split, context)
   // Terms and sums have to work while the store is down.
   const mayHaveReview = conversation && (isTrouble || !context.store.isEmpty?.())
@@ -202,7 +208,10 @@ async function withoutFigures(
   { findings, write }: Pick<Statements, 'findings' | 'write'>,
 ): Promise<Statements> {
   const rest = scene.review ? respelled(text, scene.turn.context) : text
-  const kept = write ? { write } : wordsOf(scene, text)
+  const told = write ? { write } : wordsOf(scene, text)
+  // The question about its trouble is the one to answer.
+  const isOnlyNote = !told.write || told.write.call.raw.kind === 'unsorted'
+  const kept: typeof told = findings.length > 0 && isOnlyNote ? {} : told
   const [incident] = scene.incidents
   const lines = incident && scene.asked !== '' && !kept.write ? await linesBeside(scene, incident.startsAt) : []
   const doubt = kept.write?.ask || findings.length > 0 ? [] : doubtBeside(scene, text)
@@ -210,6 +219,19 @@ async function withoutFigures(
   if (doubt.length > 0 && scene.asked === '' && !kept.write && !kept.otherwise)
     return { findings, write: askWhichValue(scene), rest: '' }
   return { findings: [...findings, ...lines], rest: lines.length > 0 ? scene.asked : rest, ...kept, doubt }
+}
+
+/** A request to log an outage ends in a record or in this offer. */
+function offerForm({ named, incidents }: Scene): Candidate {
+  if (incidents.some(awaitsLogging)) return { call: sloCall('log', { name: named[0]?.name }) }
+  const message = "I couldn't tell that outage's times, so I haven't logged it yet."
+  const form = { label: 'Log…', call: sloCall('log-form', { name: named[0]?.name }) }
+  return questionCandidate(new Refusal('not-saved', message).offering([form]))
+}
+
+async function asksAboutPlan(text: string, context: Context): Promise<boolean> {
+  const { message, scene } = await openMessage(text, context)
+  return (await orQuestionBack(() => DOWNTIME_AHEAD.propose(message, scene))) !== undefined
 }
 
 export async function readStatements(text: string, context: Context): Promise<Statements> {
@@ -220,14 +242,30 @@ export async function readStatements(text: string, context: Context): Promise<St
   if (scene.review && !text.includes('?') && linesToKeep(text).length > 0)
     return { findings: await figuresInLine(scene), write: { call: sloCall('note', { text }) }, rest: '' }
   if (targetsIn(scene.review ? scene.stated : text).length > 0) return withTarget(scene, text)
+  // Downtime that is still ahead is no report, but trouble may stand beside it.
+  if (await asksAboutPlan(text, context))
+    return { findings: isPresent(scene.stated) ? await findTrouble(scene) : [], rest: text }
+  return readReport(scene, text)
+}
 
+async function readReport(scene: Scene, text: string): Promise<Statements> {
   const write = zoneQuestion(scene)
+  const offer = !write && (await offerWithMore(scene))
+  if (offer) return { findings: [], write: questionCandidate(offer), rest: '' }
   if (namesOnlyHoliday(scene.stated) && findOutages(scene).length > 0)
     return { findings: [], rest: '', write: questionCandidate(new Refusal('bad-date', WHICH_DATE, DATED_EXAMPLE)) }
   const found = write || scene.stated === '' ? [] : await figuresIn(scene)
   if (found.length > 0) return withFigures(found, scene)
+  return readWithoutOutage(scene, text, write)
+}
+
+async function readWithoutOutage(scene: Scene, text: string, write: Candidate | undefined): Promise<Statements> {
+  if (scene.asksToLog && !write) return { findings: [], write: offerForm(scene), rest: '' }
+  const recovery = await findRecovery(scene)
+  if (recovery.length > 0) return { findings: recovery, rest: scene.asked }
   const findings = await findTrouble(scene, !scene.review && scene.stated !== '' && findOutages(scene).length > 0)
   if (findings.length > 0 && isBareReport(scene)) return { findings, rest: '' }
+  if (findings.some(({ kind }) => kind === 'figures')) return { findings, rest: scene.asked }
   const unsure = !write && findings.length === 0 && reportQuestion(scene)
   if (unsure) return { findings, write: questionCandidate(unsure), rest: '' }
   return withoutFigures(scene, text, { findings, write })
@@ -259,5 +297,7 @@ export async function readDoubt(text: string, context: Context): Promise<Part[]>
 /** Only the trouble that a message tells of, for when the assistant answers it and no reading has found anything. */
 export async function readTrouble(text: string, context: Context): Promise<Finding[]> {
   const scene = await sceneOf(text, context)
-  return scene && tellsOfTrouble(scene.stated) && targetsIn(text).length === 0 ? findTrouble(scene) : []
+  if (!scene || targetsIn(text).length > 0) return []
+  const recovery = await findRecovery(scene)
+  return recovery.length === 0 && tellsOfTrouble(scene.stated) ? findTrouble(scene) : recovery
 }

@@ -13,6 +13,7 @@ import type { Ms } from '../../store/schema.ts'
 import { words } from '../../values/scan/words.ts'
 import { HOUR_MS } from '../../values/time.ts'
 import { isShare } from '../../values/values.ts'
+import { tellsOfGap } from './gap.ts'
 import { pastDayOf } from './told-day.ts'
 import { failedPercent, statedPercent } from './told-share.ts'
 import { instantsOf } from './unplaced.ts'
@@ -73,13 +74,18 @@ function ofTime(time: ScannedValue, length: Ms | undefined, share: string | unde
   return share ? [...phases, ...edges] : [...edges, ...phases.filter(({ phase }) => phase.startsWith('since'))]
 }
 
-function ofRange(range: ScannedValue, share: string | undefined, { known, start, end, clock }: Around): NewValues[] {
+function ofRange(range: ScannedValue, share: string | undefined, around: Around): NewValues[] {
+  const { known, start, end, stated, clock } = around
   const [from, to] = instantsOf(range, startOf(known), clock)
-  if (from === undefined || to === undefined) return []
+  if (from === undefined || to === undefined || tellsOfGap(stated)) return []
   const asWhole = { when: stretch(from, to), share }
   if (start === undefined || end === undefined) return [asWhole]
   const asPhase = { phase: stretch(from, to), share }
-  return share || from >= end || to <= start ? [asPhase, asWhole] : [asWhole]
+  if (share || from >= end || to <= start) return [asPhase, asWhole]
+  const [only, other] = known.phases
+  if (from <= start || to >= end || other || !only?.share.isStated) return [asWhole]
+  const asGap = { phases: `${stretch(start, from)}; ${stretch(to, end)}`, share: `${statedPercent(only.share)}%` }
+  return [asGap, asWhole]
 }
 
 function ofLength(length: Ms, share: string | undefined, { start, end, stated }: Around): NewValues[] {

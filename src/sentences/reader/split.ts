@@ -7,18 +7,8 @@ import { wordSet } from '../../values/scan/words-beside.ts'
 import { sentencesOf } from '../../values/timeline/lines.ts'
 import { withoutRecordingOffsets } from '../../values/timeline/recording.ts'
 import { hasTime, valuesIn } from '../../values/values.ts'
-import {
-  ASKS,
-  BEFORE_QUESTION,
-  FUTURE,
-  LOGS,
-  MEANWHILE,
-  NOT_PRODUCTION,
-  ORDERS,
-  PAST,
-  PRESENT,
-  WHAT_IF,
-} from './cues.ts'
+import { ASKS, BEFORE_QUESTION, FUTURE, MEANWHILE, NOT_PRODUCTION, ORDERS, PAST, PRESENT, WHAT_IF } from './cues.ts'
+import { requestToLog } from './log-request.ts'
 
 export interface Split {
   /** What it says has happened in production. */
@@ -34,11 +24,10 @@ const QUOTED = /```[\s\S]*?```|^>.*$/gm
 /** In "update: it's still down", the first word is no order. */
 const HEADING = /^\W*update: /i
 
-const logsOutage = (clause: string): boolean => LOGS.test(clause) && hasTime(clause)
 /** "Had a short outage" only leaves out its "we". */
 const lacksSubject = (clause: string): boolean => ['had a', 'had an'].includes(words(clause).slice(0, 2).join(' '))
 const asks = (clause: string): boolean =>
-  (ASKS.test(clause) && !lacksSubject(clause)) || WHAT_IF.test(clause) || (ORDERS.test(clause) && !logsOutage(clause))
+  !requestToLog(clause) && ((ASKS.test(clause) && !lacksSubject(clause)) || WHAT_IF.test(clause) || ORDERS.test(clause))
 
 /** In "it's down now, maintenance on Sunday", the work is still to come. */
 function liesAhead(clause: string, all: readonly string[]): boolean {
@@ -57,8 +46,10 @@ function goesOnTelling(clause: string): boolean {
 
 /** What follows a question belongs to it as far as its question mark. */
 function splitSentence(sentence: string): { stated: string[]; asked: string[] } {
-  const clauses = clausesIn(sentence).flatMap(({ from, to }) => sentence.slice(from, to).trim().split(BEFORE_QUESTION))
-  const isQuestion = /\?\W*$/.test(sentence)
+  const typed = clausesIn(sentence).flatMap(({ from, to }) => sentence.slice(from, to).trim().split(BEFORE_QUESTION))
+  // "Could you log 20 minutes?" reports an outage, although it's worded as a question.
+  const clauses = typed.map((clause) => requestToLog(clause) ?? clause)
+  const isQuestion = /\?\W*$/.test(sentence) && (!clauses.some(requestToLog) || clauses.some(asks))
   const found = clauses.findIndex((clause, at) => asks(clause) && (isQuestion || at === 0 || !goesOnTelling(clause)))
   if (found < 0 && !isQuestion) return { stated: clauses, asked: [] }
   // In "we're down another hour, would we breach?", the first clause is imagined too.
@@ -90,6 +81,6 @@ export function splitMessage(text: string): Split {
       .flatMap(({ asked }) => asked)
       .join(' ')
       .trim(),
-    asksToLog: real.flat().some(logsOutage),
+    asksToLog: real.flat().some(requestToLog),
   }
 }

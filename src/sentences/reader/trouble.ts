@@ -2,9 +2,9 @@
 
 import type { Clock } from '../../core/read/values.ts'
 import { hasAnyOf } from '../../documents/terms.ts'
-import type { Trouble } from '../../incidents/findings/finding.ts'
+import type { Finding } from '../../incidents/findings/finding.ts'
 import { incidentsOn } from '../../record/reader.ts'
-import { isFailing } from '../../record/size.ts'
+import type { Incident } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { dayOf, todayOf } from '../../values/day.ts'
 import { keywords } from '../../values/keywords.ts'
@@ -15,8 +15,10 @@ import { sloNamesIn } from '../../values/slo-names-in.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { cuesOf, END, START } from '../../values/timeline/cues.ts'
 import { blankOut, hasTime, isShare, isTimed, valuesIn } from '../../values/values.ts'
+import { surelyMeans } from '../models/review.ts'
 import { DEPLOYS, DOWN, OURS, OUTAGE, PAST, PRESENT, WHAT_IF } from './cues.ts'
 import { clausesOf } from './edges.ts'
+import { failingOn, mayBeWorse } from './running.ts'
 import type { Scene } from './scene.ts'
 
 const isUpToNow = hasAnyOf('since, ago, for the last, for the past')
@@ -64,21 +66,30 @@ function isOfAnotherDay(stated: string, clock: Clock): boolean {
   return days.length > 0 && !isPresent(stated) && days.every(({ text }) => !dayOf(text, clock)?.equals(todayOf(clock)))
 }
 
-/** In a review, the past tense is about its outage. The present is too while that goes on. */
-async function isKnown(scene: Scene): Promise<boolean> {
-  const { stated, named, incidents, turn, mayStandFor } = scene
+/** In a review, the past tense is about its outage. */
+function isOfReview({ stated, named, incidents, mayStandFor }: Scene): boolean {
   const hasAll = named.every(({ id }) => incidents.some(({ slo }) => slo === id || slo === null))
-  if (hasAll && incidents.some(mayStandFor) && !(isPresent(stated) && cuesOf(stated).start >= START.symptom))
-    return true
+  return hasAll && incidents.some(mayStandFor) && !isFailingNow(stated)
+}
+
+const isFailingNow = (stated: string): boolean => isPresent(stated) && cuesOf(stated).start >= START.symptom
+
+/** The incidents that are failing on the SLOs that are meant. Empty if one that it names has none. */
+async function failingMeant(scene: Scene): Promise<Incident[]> {
+  const { named, turn } = scene
   // Another service's outage says nothing of the one that is meant.
   const ids = slosMeant(scene)
   const own = turn.slos.filter(({ place }) => place === turn.viewer.place)
   const meant =
     ids.includes(null) && own.length > 0 ? own : turn.slos.filter(({ id }) => ids.includes(id) || ids.includes(null))
-  const current = await incidentsOn(turn, meant, turn.now, turn.now)
-  const failing = current.filter((each) => each.counts === 'yes' && isFailing(each, turn.now) && mayStandFor(each))
-  return failing.length > 0 && named.every(({ id }) => failing.some(({ slo }) => slo === id))
+  const failing = await failingOn(meant, scene)
+  return named.every(({ id }) => failing.some(({ slo }) => slo === id)) ? failing : []
 }
+
+/** In a review, whatever fails now is the team's, unless the words are those of a line, as in "the cause is a failing disk". */
+const isRelapseInReview = ({ stated, incidents }: Scene): boolean =>
+  incidents.length > 0 &&
+  (cuesOf(stated).comesBack || !surelyMeans(stated, 'cause', 'fix', 'action', 'event', 'detected'))
 
 const LINKING_VERBS = ["'s ", ' is ', ' seems ', ' looks ', ' feels ']
 
@@ -130,10 +141,10 @@ const isFeltAtTime = (stated: string): boolean =>
 async function isNews(scene: Scene, isReport: boolean): Promise<boolean> {
   const { stated, review, turn } = scene
   const isTrouble = (tellsOfTrouble(stated) && !onlyDenies(stated)) || isUnknownState(scene)
-  const isTold = isTrouble && (isAboutUs(scene) || (!review && isFeltAtTime(stated)))
+  const isTold = isTrouble && (isAboutUs(scene) || isRelapseInReview(scene) || (!review && isFeltAtTime(stated)))
   if (!(isTold || isReport || isBareReport(scene))) return !review && (await isTakenForGranted(scene))
   const isGoodNews = isPresent(stated) && cuesOf(stated).end >= END.works
-  return !isOfAnotherDay(stated, turn.clock) && !isGoodNews && !(await isKnown(scene))
+  return !isOfAnotherDay(stated, turn.clock) && !isGoodNews && !isOfReview(scene)
 }
 
 /** Null stands for any of the channel's. In a review, "again" means that review's service. */
@@ -146,8 +157,11 @@ function slosMeant({ stated, named, incidents, turn }: Scene): (string | null)[]
 }
 
 /** @param isReport it would have been a new outage if its day had none yet, so it may be another one whatever its words are */
-export async function findTrouble(scene: Scene, isReport = false): Promise<Trouble[]> {
+export async function findTrouble(scene: Scene, isReport = false): Promise<Finding[]> {
   if (scene.turn.slos.length === 0) return []
-  const slos = (await isNews(scene, isReport)) ? slosMeant(scene) : alsoHit(scene).map(({ id }) => id)
-  return slos.map((slo) => ({ kind: 'trouble', slo }))
+  const signs = (slos: readonly (string | null)[]): Finding[] => slos.map((slo) => ({ kind: 'trouble', slo }))
+  if (!(await isNews(scene, isReport))) return signs(alsoHit(scene).map(({ id }) => id))
+  const failing = await failingMeant(scene)
+  if (failing.length === 0) return signs(slosMeant(scene))
+  return isPresent(scene.stated) ? mayBeWorse(failing, scene) : []
 }

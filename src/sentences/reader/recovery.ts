@@ -1,0 +1,46 @@
+// Reads an all-clear outside a review, such as "[OK] wallet probe recovered after 50 minutes". What recovers has been failing.
+
+import type { Finding } from '../../incidents/findings/finding.ts'
+import { exactly, timedPhase, UNKNOWN_SHARE } from '../../record/phases.ts'
+import { incidentsOn } from '../../record/reader.ts'
+import { PROMPT_MS, startOf } from '../../record/size.ts'
+import type { Incident } from '../../store/record.ts'
+import type { Ms } from '../../store/schema.ts'
+import { stateOfAlert } from '../../values/alert.ts'
+import { words } from '../../values/scan/words.ts'
+import { RECOVERED } from '../../values/timeline/words.ts'
+import { isTimed, valuesIn } from '../../values/values.ts'
+import { failingOn } from './running.ts'
+import type { Scene } from './scene.ts'
+
+/** The length in "recovered after 50 minutes", if that's the statement's only time. */
+export function lengthBeforeRecovery(stated: string): Ms | undefined {
+  const [length, other] = valuesIn(stated).filter((value) => isTimed(value) || value.kind === 'day')
+  if (length?.kind !== 'length' || other) return undefined
+  const before = stated.slice(0, length.from)
+  const isOver = RECOVERED.test(before) || stateOfAlert(before) === 'resolved'
+  return isOver && words(before).slice(-2).includes('after') ? 1000 * length.value : undefined
+}
+
+function suggestEnd(incident: Incident, now: Ms): Finding[] {
+  const last = incident.phases.at(-1)
+  if (last?.kind !== 'timed') return []
+  const phases = incident.phases.with(-1, { ...last, end: exactly(now), isRunning: false })
+  return [{ kind: 'figures', incident, figures: { ...incident, phases }, isBacked: true }]
+}
+
+/** Asks whether it was an outage, or whether it ends the one that is failing. */
+export async function findRecovery(scene: Scene): Promise<Finding[]> {
+  const { stated, named, review, turn } = scene
+  const length = lengthBeforeRecovery(stated)
+  const [slo, other] = named
+  if (length === undefined || review || !slo || other) return []
+  const from = turn.now - length
+  const known = (await failingOn([slo], scene)).at(-1)
+  if (known) return suggestEnd(known, turn.now)
+  const recent = await incidentsOn(turn, [slo], turn.now - PROMPT_MS, turn.now)
+  if (recent.some((each) => each.counts === 'yes' && startOf(each) <= from + PROMPT_MS)) return []
+  const phases = [timedPhase(from, turn.now, UNKNOWN_SHARE, turn.now)]
+  const on = { slo: slo.id, service: null, objective: null }
+  return [{ kind: 'trouble', slo: slo.id, reading: { on, figures: { phases, failed: null, counts: 'yes' } } }]
+}

@@ -1,0 +1,50 @@
+// Compares trouble that is going on with the incidents that are failing already, so that a smaller one never swallows it.
+
+import type { Finding } from '../../incidents/findings/finding.ts'
+import { allTimed, exactly, failingPhase, merged, shareOf } from '../../record/phases.ts'
+import { incidentsOn, suggestionsFor } from '../../record/reader.ts'
+import { EVERYTHING, isFailing, isRunning, liesWithin, widestOf } from '../../record/size.ts'
+import type { Figures, Incident, TimedPhase } from '../../store/record.ts'
+import type { SloRow } from '../../store/schema.ts'
+import { cuesOf } from '../../values/timeline/cues.ts'
+import type { Scene } from './scene.ts'
+import { saysDown } from './told-share.ts'
+
+export async function failingOn(slos: readonly SloRow[], { turn, mayStandFor }: Scene): Promise<Incident[]> {
+  const current = await incidentsOn(turn, slos, turn.now, turn.now)
+  return current.filter((each) => each.counts === 'yes' && isFailing(each, turn.now) && mayStandFor(each))
+}
+
+const covers = (known: Figures, told: TimedPhase): boolean =>
+  isRunning(known) && liesWithin([widestOf(told)], known.phases.map(widestOf))
+
+/**
+ * Suggests what a running report adds to a failing incident: an earlier start, or a larger share. Without a start it counts from now,
+ * and without a share it may be any from the known one up. If it adds nothing, the finding has the incident's own figures.
+ */
+export async function withRunning(incident: Incident, report: TimedPhase, { turn }: Scene): Promise<Finding> {
+  const known = allTimed(incident.phases)
+  const last = known.at(-1) as TimedPhase
+  const atLeast = last.share.high === EVERYTHING ? last.share : { ...last.share, high: EVERYTHING, isStated: false }
+  const start = report.start.isStated ? report.start : exactly(turn.now)
+  const told = { ...report, start, share: report.share.isStated ? report.share : atLeast }
+  const asked = [incident, ...(await suggestionsFor(turn, [incident]))].find((each) => covers(each, told))
+  // Nobody has seen it end, so it has gone on.
+  const untilNow = known.with(-1, { ...last, end: report.end, isRunning: true })
+  const figures = asked ?? { ...incident, phases: merged([...untilNow, told]) }
+  return { kind: 'figures', incident, figures, isBacked: true }
+}
+
+/** For trouble without figures. A review's own talk is of its outage as it's known, unless that says more, or an override covers it. */
+export async function mayBeWorse(failing: readonly Incident[], scene: Scene): Promise<Finding[]> {
+  const { stated, review, turn } = scene
+  const isTotal = saysDown(stated) && !cuesOf(stated).still
+  const overrides = await turn.queries.overrides(turn.workspace, turn.now)
+  const isNews = ({ review: own, slo }: Incident): boolean =>
+    isTotal || own !== review?.review.id || overrides.some(({ id }) => id === slo)
+  const hasWhole = failing.some(({ phases }) => phases.at(-1)?.share.high === EVERYTHING)
+  const incident = failing.findLast(isNews)
+  if (!incident || hasWhole) return []
+  const report = { ...failingPhase(turn.now, turn.clock), ...(isTotal && { share: shareOf({}) }) }
+  return [await withRunning(incident, report, scene)]
+}
