@@ -5,6 +5,7 @@ import type { Context, TextFile } from '../core/context.ts'
 import type { Candidate } from '../core/typed/candidate.ts'
 import { isWebPage } from '../format/decode.ts'
 import { hasQuestionMark } from '../format/text.ts'
+import { readPastedTimeline } from '../incidents/paste/recognise.ts'
 import { isMostlyTimed, isPostmortem } from '../values/postmortem/postmortem.ts'
 import { findHeader } from '../values/table/table.ts'
 import { isDocumentFile } from './documents/document-file.ts'
@@ -23,19 +24,22 @@ const isTable = ({ text }: TextFile): boolean =>
 const isTimeline = (file: TextFile): boolean =>
   !isTable(file) && !isWebPage(file.name) && !isPostmortem(file) && isMostlyTimed(file.text)
 
-function readFiles(text: string, files: readonly TextFile[]): Candidate | undefined {
+function readFiles(text: string, { files, thread }: Pick<Context, 'files' | 'thread'>): Candidate | undefined {
   const isAsked = ASKS_TO_IMPORT.test(text)
   if (files.length === 1 && files.every(isTimeline)) return undefined
   if (files.some(isDocumentFile)) {
-    const isMeant = isAsked || (files.every(isPostmortem) && (text === '' || text.toLowerCase().startsWith('log ')))
+    // In a review's thread, its timeline adds to that review. Anywhere else it would count before anybody has said Yes.
+    const isNewOutage = !thread.review && !hasQuestionMark(text) && readPastedTimeline(text, { files }) !== undefined
+    const isToLog = text === '' || text.toLowerCase().startsWith('log ') || isNewOutage
+    const isMeant = isAsked || (files.every(isPostmortem) && isToLog)
     return isMeant ? { call: sloCall('import', { as: 'documents' }) } : undefined
   }
   return isAsked || (files.some(isTable) && !ASKS_RECOVERY.test(text)) ? importOf(undefined, isAsked) : undefined
 }
 
 /** Ask this before `readPastedTimeline`, since a table's rows have times too. */
-export function readImport(text: string, { files }: Pick<Context, 'files'>): Candidate | undefined {
-  if (files.length > 0) return readFiles(text, files)
+export function readImport(text: string, context: Pick<Context, 'files' | 'thread'>): Candidate | undefined {
+  if (context.files.length > 0) return readFiles(text, context)
   const isAsked = ASKS_TO_IMPORT.test(text)
   if (!text.includes('\n')) return isAsked && ONLY_ASKS.test(text) ? importOf(undefined, true) : undefined
   const paste = isAsked ? text.replace(/^.*?(?:\n|(?=```))/, '') : text

@@ -45,20 +45,23 @@ async function openChannel() {
   return { chat, upload, log, spent: () => chat.spent('api') }
 }
 
-test.each(['import this', '/slo import', 'log this', ''])('an ordinary one waits for one Yes after %j', async (say) => {
-  const { chat, upload, spent } = await openChannel()
+test.each(['import this', '/slo import', 'log this', "here's the write-up", ''])(
+  'an ordinary one waits for one Yes after %j',
+  async (say) => {
+    const { chat, upload, spent } = await openChannel()
 
-  const reply = await upload(ORDINARY, say)
+    const reply = await upload(ORDINARY, say)
 
-  expect(reply.text).toContain('Should I log this on api: 40 minutes, 3 Nov 08:00 UTC, 30% of requests?')
-  for (const source of ['Date: 3 November 2026', '08:00 errors start', '08:40 recovered', '30% of requests failed.'])
-    expect(reply.text).toContain(`“${source}”`)
-  expect(reply.text).toContain("I didn't count “07:55 release 4.2 goes out” and “Last reviewed: 2026-11-12”")
-  expect(await spent()).toBe(0)
-  await chat.press(reply.tokenOf('Yes'))
-  await chat.press(reply.tokenOf('Yes'))
-  expect((await chat.say('/slo incidents all')).answer.incidents).toMatchObject([{ seconds: 2400, share: 0.3 }])
-})
+    expect(reply.text).toContain('Should I log this on api: 40 minutes, 3 Nov 08:00 UTC, 30% of requests?')
+    for (const source of ['Date: 3 November 2026', '08:00 errors start', '08:40 recovered', '30% of requests failed'])
+      expect(reply.text).toContain(`“${source}”`)
+    expect(reply.text).toContain("I didn't count “07:55 release 4.2 goes out” and “Last reviewed: 2026-11-12”")
+    expect(await spent()).toBe(0)
+    await chat.press(reply.tokenOf('Yes'))
+    await chat.press(reply.tokenOf('Yes'))
+    expect((await chat.say('/slo incidents all')).answer.incidents).toMatchObject([{ seconds: 2400, share: 0.3 }])
+  },
+)
 
 test.each([
   ['when', postmortem(FIELDS.replace('11-03', '11-03 to 2026-11-05'))],
@@ -83,6 +86,12 @@ test.each([
   ['share', postmortem(FIELDS, '', 'partial outage of api')],
   ['share', postmortem(FIELDS, '## Summary\nWe had elevated errors.')],
   ['share', postmortem(FIELDS, '', 'api certificate')],
+  ['when', postmortem(FIELDS, '## Summary\napi was down all weekend.')],
+  ['when', postmortem(FIELDS, '## Summary\napi went down three times.')],
+  ['when', ORDINARY.replace('- 08:40', '- Day 3, 08:40')],
+  ['share', postmortem(FIELDS, '## Impact\n10-40% of requests failed.')],
+  ['share', postmortem(FIELDS, '## Impact\nAt least 5% of requests failed.')],
+  ['share', postmortem(FIELDS, '## Impact\nAbout 200 customers were affected.')],
   ['name', postmortem(`${FIELDS}\nEnvironment: staging`)],
   ['name', postmortem(`${FIELDS}\nCustomer impact: none`)],
   ['name', postmortem(FIELDS, '## Summary\nThe mailer was down, while api stayed up.', 'mailer outage')],
@@ -96,6 +105,24 @@ test.each([
   const asked = form?.fields.find(({ name }) => name === field)
   expect([asked?.name, asked?.value, asked?.optional]).toEqual([field, undefined, undefined])
   expect(await spent()).toBe(0)
+})
+
+describe('a pasted one', () => {
+  const SHORT = '## Timeline (UTC)\n\n- 08:00 api went down\n- 08:10 api recovered'
+  const LONG = SHORT.replace('08:10', '10:00')
+
+  test.each([
+    [postmortem('Date: 2026-11-03', SHORT), true],
+    [postmortem('Date: 2026-11-03 to 2026-11-05', SHORT), false],
+    [postmortem('Date: 2026-11-03\n\n## Impact\n2% of users saw errors.', LONG), true],
+    [postmortem('Date: 2026-11-03\n\n## Impact\n2% of users saw errors. From 08:10 nobody could log in.', LONG), false],
+  ])('only allows a deploy if nothing disputes its figures: %j', async (text, mayDeploy) => {
+    const { chat } = await openChannel()
+
+    expect((await chat.say(text)).text).toContain('unconfirmed')
+
+    expect((await chat.say('/slo deploy')).text.startsWith('Yes')).toBe(mayDeploy)
+  })
 })
 
 test('several at once are only kept', async () => {
@@ -142,7 +169,7 @@ describe.each([
 
     const reply = await chat.send(message(postmortem(FIELDS, '## Summary\nThe outage went on for three days.')))
 
-    expect(reply.text).toContain("“The outage went on for three days.”, which doesn't match #1")
+    expect(reply.text).toContain("“The outage went on for three days”, which doesn't match #1")
     expect((await chat.press(reply.tokenOf('Change #1…'))).form).toBeDefined()
   })
 

@@ -31,6 +31,7 @@ import { type Affected, affectedBy } from '../log/affected.ts'
 import { findSame, timesOf } from '../log/known.ts'
 import { reviewFor, takesTold } from '../log/review-for.ts'
 import { freeText, instant, NOTE_EXAMPLE, prose } from '../options.ts'
+import { checkPasted } from '../postmortem/pasted.ts'
 import { incidentReceipt } from '../receipt.ts'
 import { suggestionButtons } from '../suggestions.ts'
 import { eventsOf, newLines } from './lines.ts'
@@ -157,8 +158,9 @@ const keep = subcommand({
     if (!timeline) throw new Refusal('bad-when', "I can't read the times of that timeline.", NOTE_EXAMPLE)
 
     const turn = { ...opened, clock: { ...opened.clock, zone: timeline.zone } }
-    const phases = phasesOf(timeline, shareIn(paste, timeline, turn.clock))
-    const misfits = misfitsIn(paste.summary, phases, turn.clock).slice(0, MOST_MISFITS)
+    const read = phasesOf(timeline, shareIn(paste, timeline, turn.clock))
+    const found = misfitsIn(paste.summary, read, turn.clock).slice(0, MOST_MISFITS)
+    const { phases, misfits } = checkPasted(paste.text, { phases: read, misfits: found }, turn)
     const figures: Figures = { phases: inSequence(phases), failed: null, counts: 'yes' }
     checkTimes(figures, turn.now)
     const home = await findHome(paste, figures, thread, turn)

@@ -9,9 +9,14 @@ import type { StatedOutage, StatedValue } from './stated.ts'
 const MOST_QUOTES = 3
 const LONGEST_QUOTE = 120
 
-export function quotesText(quotes: readonly string[], most = MOST_QUOTES): string {
+export function quotesText(all: readonly string[], most = MOST_QUOTES): string {
+  // A timeline's line may come both with its time and without.
+  const first = all.slice(0, 4 * most)
+  const quotes = all.filter((each) => !first.some((other) => other !== each && other.endsWith(` ${each}`)))
   const rest = quotes.length > most && plural(quotes.length - most, 'more line')
-  return listText(compact([...quotes.slice(0, most).map((each) => quoted(each, LONGEST_QUOTE)), rest]))
+  return listText(
+    compact([...quotes.slice(0, most).map((each) => quoted(each.replace(/\.$/, ''), LONGEST_QUOTE)), rest]),
+  )
 }
 
 /** A sentence for each value that it states, and one for the dates and times that I didn't count. */

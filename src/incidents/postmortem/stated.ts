@@ -9,7 +9,7 @@ import { checkTimes, endOf } from '../../record/phases.ts'
 import { extentsIn } from '../../values/outage/extent.ts'
 import { IMPACT_COLUMNS, NO_IMPACT, NOT_PRODUCTION } from '../../values/outage/no-outage.ts'
 import { printImpact } from '../../values/outage/print.ts'
-import { TROUBLE } from '../../values/outage/roles.ts'
+import { AUDIENCE, TROUBLE } from '../../values/outage/roles.ts'
 import { EVERYBODY, GOOD } from '../../values/outage/share.ts'
 import type { Postmortem } from '../../values/postmortem/postmortem.ts'
 import { splitLabel } from '../../values/postmortem/sections.ts'
@@ -53,6 +53,8 @@ export interface StatedOutage {
   readonly zone: string
   /** What the timeline seems to say, even if that's disputed. */
   readonly times: FoundTimes | undefined
+  /** Sentences with other dates or times, which could change those. */
+  readonly disputing: readonly string[]
   /** Sentences with other dates or times, which tell of no trouble. */
   readonly aside: readonly string[]
   /** All of them, apart from the actions. */
@@ -102,19 +104,27 @@ const ownLines = ({ hasTimeline }: Postmortem, times: FoundTimes | undefined): r
 function timelinePassages(postmortem: Postmortem, times: FoundTimes | undefined): Passage[] {
   if (!postmortem.hasTimeline) return []
   if (!times) return readLayout(postmortem.timeline).entries.map(({ text }) => ({ text, isSummary: false }))
-  return times.timeline.lines.map((line) => ({ text: line.text, isSummary: isAtEdge(line, times) }))
+  const { lines, zone } = times.timeline
+  // A time from inside a row has lost the words before it, such as "Day 3".
+  const recalled = lines.filter((line) => line.isRecalled && isAtEdge(line, times)).map(({ at }) => clockText(at, zone))
+  const rows = postmortem.timeline.split('\n').filter((row) => recalled.some((time) => row.includes(time)))
+  return [
+    ...lines.map((line) => ({ text: line.text, isSummary: isAtEdge(line, times) })),
+    ...rows.map((text) => ({ text, isSummary: true })),
+  ]
 }
+
+const namesEdge = ({ mentions }: Sentence, outage: Outage): boolean =>
+  mentions.some((each) => each.kind === 'time' && isEdge(each, outage))
 
 function timeSources(sentences: readonly Sentence[], lines: readonly TimedLine[], times: FoundTimes, outage: Outage) {
   const summaries = summariesIn(sentences)
   const ofLines = lines.filter((line) => isAtEdge(line, times) && !line.isRecalled).map((line) => withTime(line, times))
-  const timed = sentences.filter(({ mentions }) =>
-    mentions.some((each) => each.kind === 'time' && isEdge(each, outage)),
-  )
+  const timed = sentences.filter((each) => namesEdge(each, outage))
   const dated = [...summaries, ...timed].find(({ text }) =>
     daysIn(text).some((day) => /\d/.test(day) && isOutageDay(day, outage)),
   )
-  const edges = ofLines.length > 0 ? ofLines : textsOf(timed)
+  const edges = ofLines.length >= 2 * times.phases.length ? ofLines : [...ofLines, ...textsOf(timed)]
   return { day: dated?.text, edges }
 }
 
@@ -123,7 +133,7 @@ function statedTimes(
   sentences: readonly Sentence[],
   times: FoundTimes,
   outage: Outage,
-): Pick<StatedOutage, 'when' | 'aside'> {
+): Pick<StatedOutage, 'when' | 'disputing' | 'aside'> {
   const lines = ownLines(postmortem, times)
   // The timeline's reader has looked at these for trouble.
   const outside = lines.filter(({ at }) => !isDuring(at, outage)).map((line) => withTime(line, times))
@@ -134,8 +144,12 @@ function statedTimes(
   const figures = { phases: times.phases, counts: 'yes' } as const
   const mayBeLogged = unlessRefused(() => checkTimes(figures, outage.clock.now.epochMilliseconds) ?? true)
   if (!times.isStated || !hasOwnDay || !mayBeLogged || disputing.length > 0)
-    return { when: { quotes: [...new Set([...disputing, ...edges])] }, aside: [] }
-  return { when: { value: times.when, quotes: [...new Set(compact([day, ...edges]))] }, aside: [...outside, ...aside] }
+    return { when: { quotes: [...new Set([...disputing, ...edges])] }, disputing, aside: [] }
+  return {
+    when: { value: times.when, quotes: [...new Set(compact([day, ...edges]))] },
+    disputing,
+    aside: [...outside, ...aside],
+  }
 }
 
 /** A time or a length inside the outage, beside a share, says that the share only held for a while. */
@@ -160,9 +174,24 @@ function otherExtents(
   return [...later, ...textsOf(others)]
 }
 
+/** "200 customers were affected", "only Android users" */
+const limitsAudience = ({ text, mentions }: Sentence): boolean =>
+  AUDIENCE.test(text) &&
+  !EVERYBODY.test(text) &&
+  (words(text).includes('only') || mentions.some(({ kind, phrase }) => kind === 'count' && AUDIENCE.test(phrase)))
+
+/** "10-40%" and "at least 5%" are only bounds. */
+function isBound({ from }: Mention, { text, mentions }: Sentence): boolean {
+  const isUpperEnd = mentions.some(({ kind, to }) => kind === 'count' && to <= from && from - to <= ' and '.length)
+  return isUpperEnd || ['least', 'than', 'over'].includes(words(text.slice(0, from)).at(-1) ?? '')
+}
+
 /** Without any share, it hit everybody if it says that the service was down, and nowhere that only a part was. */
 function statedWithoutShare(sentences: readonly Sentence[]): StatedValue {
-  const partial = sentences.filter(({ text }) => PARTIAL.test(text) || extentsIn(text).includes('part'))
+  const partial = sentences.filter(
+    (each) =>
+      PARTIAL.test(each.text) || extentsIn(each.text).includes('part') || (each.isSummary && limitsAudience(each)),
+  )
   if (partial.length > 0) return { quotes: textsOf(partial) }
   const summaries = textsOf(summariesIn(sentences))
   const whole = summaries.filter((text) => extentsIn(text).includes('whole'))
@@ -190,6 +219,7 @@ function statedShare(
   const summary = summariesOf(postmortem.passages).join('\n')
   const stated = shares.find(({ mention, sentence }) => summary.includes(sentence.text) && isOutageShare(mention))
   if (!stated || new Set(shares.map(({ mention }) => percentHit(mention))).size > 1) return { quotes }
+  if (isBound(stated.mention, stated.sentence)) return { quotes }
   const others = percentHit(stated.mention) === 100 ? [] : otherExtents(stated.sentence, sentences, postmortem, outage)
   if (others.length > 0) return { quotes: [...new Set([...quotes, ...others])] }
   return { value: printImpact(shareIn(stated.mention, clock)), quotes: [stated.sentence.text] }
@@ -210,7 +240,9 @@ export function readStatedOutage(
     share,
     hasShares: share.quotes.some((text) => EVERYBODY.test(text) || valuesIn(text).some(isShare)),
     zone: times?.timeline.zone ?? zoneIn(postmortem.timeline) ?? clock.zone,
-    ...(times && outage ? statedTimes(postmortem, sentences, times, outage) : { when: { quotes: [] }, aside: [] }),
+    ...(times && outage
+      ? statedTimes(postmortem, sentences, times, outage)
+      : { when: { quotes: [] }, disputing: [], aside: [] }),
     times,
     sentences,
   }

@@ -97,7 +97,7 @@ function isUnusedLength(mention: Mention, { isSummary, isOfSlo }: Sentence, outa
   return mayBeOutages && 1000 * (mention.value?.value ?? 0) > extentOf(outage) && !isWholeLength(mention, outage)
 }
 
-/** The 2 of "2-4 January" and the 1 of "10:20 (+1)" count nothing, so they belong to the date or the time beside them. */
+/** The 4 of "Jan 2-4" and the 1 of "10:20 (+1)" count nothing, so they belong to the date or the time beside them. */
 function hangsOnTime({ from, to }: Mention, { text, mentions }: Sentence): boolean {
   const isBeside = (other: Mention): boolean =>
     other.to <= from ? from - other.to <= ' to '.length : other.from >= to && other.from - to <= ' and '.length
@@ -108,13 +108,22 @@ function hangsOnTime({ from, to }: Mention, { text, mentions }: Sentence): boole
   )
 }
 
+/** "Day 3" and "all weekend" are no dates of the calendar. "In the morning" fits any day. */
+function isOtherDay({ text }: Mention, outage: Outage): boolean {
+  const mayDiffer = /\d/.test(text) || text.includes('week')
+  return mayDiffer && daysIn(text).length === 0 && !isOutageDay(text, outage)
+}
+
 function isUnused(mention: Mention, sentence: Sentence, outage: Outage): boolean {
   const { kind } = mention
   if (kind === 'time') return isUnusedTime(mention, sentence, outage)
   if (kind === 'length') return isUnusedLength(mention, sentence, outage)
   // "2-4 January" only shows its last day.
   if (kind === 'period') return sentence.isSummary && daysIn(mention.text).length === 1
-  return kind === 'count' && sentence.isSummary && hangsOnTime(mention, sentence)
+  if (!sentence.isSummary) return false
+  if (kind === 'date') return isOtherDay(mention, outage)
+  if (mention.value?.kind === 'times') return isOfTrouble(mention) && mention.value.value > outage.phases.length
+  return kind === 'count' && hangsOnTime(mention, sentence)
 }
 
 function hasUnused(sentence: Sentence, outage: Outage): boolean {
