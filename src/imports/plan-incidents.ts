@@ -6,6 +6,7 @@ import { plural } from '../format/numbers.ts'
 import { listText } from '../format/text.ts'
 import { revise } from '../incidents/figure-edits.ts'
 import { figuresText, incidentName } from '../record/describe.ts'
+import { ALL_FIGURES } from '../record/guard.ts'
 import { type Reader, sloOf } from '../record/reader.ts'
 import { editsOf } from '../record/receipt.ts'
 import { added, newIncident, newLine, newReview, originOf } from '../record/rows.ts'
@@ -83,7 +84,7 @@ async function updatesOf({ updates, logged }: Compared, table: ParsedIncidentTab
       ...(failed !== before.failed && { failed }),
       ...((staysPlanned || table.isNinesCsv) && { counts }),
     }
-    edits.push(...(await revise(before, values, reader)))
+    edits.push(...(await revise(before, values, reader, ALL_FIGURES)))
   }
   const lines = editsOf('incident', { edits }).map((edit) => updateLine(edit, reader, 'becomes'))
   return { count: updates.length, edits, lines }

@@ -7,6 +7,7 @@ import { shortened } from '../format/text.ts'
 import { mayWriteIncident } from '../record/permissions.ts'
 import { type ReadContext, type Reader, sloOf } from '../record/reader.ts'
 import type { Turn } from '../record/receipt.ts'
+import { shownRefOf } from '../record/refs.ts'
 import { hasExactLength } from '../record/seen.ts'
 import { isExact, mayOverlap } from '../record/size.ts'
 import { mayLog } from '../slos/choose.ts'
@@ -33,11 +34,11 @@ const hasAllValues = ({ phases, failed }: Incident): boolean => phases.every(fai
 /** An outage that lacks a value can only be logged through the form. */
 export function logButton(incident: Incident, { button }: Maker): Button | undefined {
   if (!hasAllValues(incident)) return button('Log…', changeCall(incident))
-  return button('Log it', sloCall('confirm', { incident: refOf(incident) }))
+  return button('Log it', sloCall('confirm', { incident: shownRefOf(incident) }))
 }
 
 export const dismissButton = (incident: Incident, { button }: Maker): Button | undefined =>
-  button("Don't count it", sloCall('exclude', { incident: refOf(incident) }))
+  button("Don't count it", sloCall('exclude', { incident: shownRefOf(incident) }))
 
 /** **Log it** and **Change**. Both would open the same form if a value is missing, so that gets one. */
 export function settlingButtons(incident: Incident, reader: Reader<ReadContext & Maker>): (Button | undefined)[] {
@@ -58,7 +59,7 @@ export async function sharingButtons(incident: Incident, turn: Turn): Promise<(B
   if (!sharing) return usual
   const label = `Log it and share with ${shortened(sharing.name, LONGEST_CHANNEL)}`
   return [
-    turn.context.button(label, sloCall('confirm', { incident: refOf(incident), sharing: 'yes' })),
+    turn.context.button(label, sloCall('confirm', { incident: shownRefOf(incident), sharing: 'yes' })),
     ...usual.slice(1),
   ]
 }

@@ -282,7 +282,7 @@ export const costFields = z.strictObject({
 export type CostJson = z.infer<typeof costFields>
 
 const isEstimated = ({ budget, incidents }: Cost): boolean =>
-  budget.traffic !== undefined && incidents.some((each) => isCounted(each) && each.failed === null)
+  budget.traffic !== undefined && incidents.some((each) => isCounted(each) && (each.failed === null || each.counted))
 
 export function costJson(cost: Cost): CostJson {
   const { budget, incidents, spent } = cost

@@ -1,7 +1,8 @@
-// /slo edit and /slo end, which correct an incident, logged or not, and set its review's title, detection and zone.
+// /slo edit, which corrects an incident, logged or not, and sets its review's title, detection and zone.
 
 import { z } from 'zod'
 import { type Call, sloCall, withArguments } from '../core/call.ts'
+import type { Overwrite } from '../core/command.ts'
 import { type Args, optional } from '../core/option.ts'
 import type { Clock } from '../core/read/values.ts'
 import { quoted, Refusal } from '../core/refusal.ts'
@@ -10,46 +11,44 @@ import { subcommand } from '../core/subcommand.ts'
 import { zoneLabel } from '../format/zone.ts'
 import type { Change } from '../record/change.ts'
 import { figuresText, incidentName, serviceOf } from '../record/describe.ts'
-import { endOf } from '../record/phases.ts'
 import { untilSaved } from '../record/races.ts'
 import {
   findIncidents,
-  incidentsOn,
   isLineFromHere,
   loadReview,
   openReader,
   type Reader,
   type SeenReview,
   sloOf,
-  threadReview,
 } from '../record/reader.ts'
 import { editsOf, receipt, type Turn } from '../record/receipt.ts'
+import { isOutdated, shownRefOf } from '../record/refs.ts'
 import { added, changed, newLine, originOf } from '../record/rows.ts'
-import { extentOf, isFailing, startOf } from '../record/size.ts'
+import { extentOf, startOf } from '../record/size.ts'
 import { clockForTimes } from '../slos/ask-zone.ts'
 import { requireChannelSlo } from '../slos/choose.ts'
-import { sloMeant, slosMeant } from '../slos/meant.ts'
+import { sloMeant } from '../slos/meant.ts'
 import { hasExactTimes } from '../slos/measured/match.ts'
 import { phasesAsMeasured } from '../slos/measured/size.ts'
 import { note, sloName, when } from '../slos/options.ts'
-import type { Edit, Incident, Line, TimedPhase } from '../store/record.ts'
+import type { Edit, Incident, Line, Named } from '../store/record.ts'
 import { type Ms, TEXT_FIELDS } from '../store/schema.ts'
 import { yesOrNo } from '../values/choice.ts'
 import { readChange } from '../values/outage/options.ts'
-import { badWhen } from '../values/outage/report.ts'
-import { findName, nameKey } from '../values/slo-names.ts'
-import { DAY_MS, readRange, readTimeOption } from '../values/time.ts'
+import { namesPhase } from '../values/review/words.ts'
+import { DAY_MS } from '../values/time.ts'
 import { timeText } from '../values/time-text.ts'
-import { valuesIn } from '../values/values.ts'
 import { correctedPhases, exactPhases, keepingEnd, NEW_VALUES, timesIn } from './corrected-phases.ts'
 import { fieldOptions, givenFields, INCIDENT_FIELDS, REVIEW_FIELDS } from './fields.ts'
 import { revise, saveRevision } from './figure-edits.ts'
-import { findIncident, findReview, NTH, refOf, WHICH, whichIncident } from './find.ts'
-import { readDetection, utcText } from './instants.ts'
+import { findIncident, findReview, NTH, WHICH } from './find.ts'
+import { readDetection } from './instants.ts'
 import { affectedBy } from './log/affected.ts'
 import { wholeNote } from './options.ts'
 import { withNextQuestion } from './paste/next-question.ts'
+import { plannedPartEdits } from './planned-part.ts'
 import { incidentReceipt } from './receipt.ts'
+import { overwriteFor } from './stale-buttons.ts'
 
 const OPTIONS = {
   ...WHICH,
@@ -66,6 +65,8 @@ export type EditArgs = Partial<Args<typeof OPTIONS>>
 
 /** These are about the outage as a whole, so they need no single incident. */
 const OF_REVIEW = ['title', 'zone', 'detected', ...TEXT_FIELDS, 'incident', 'name', 'nth']
+
+const OF_COST = ['when', 'start', 'end', 'length', 'share', 'phases', 'phase', 'failed', 'planned', 'move'] as const
 
 /** The review's own title or detection. Each channel that writes has its own. */
 export const ownLine = (
@@ -155,11 +156,6 @@ function saysPlanned({ planned, when: times }: EditArgs, clock: Clock): boolean 
 }
 
 async function incidentValues(args: EditArgs, incident: Incident, call: Call, turn: Turn): Promise<Partial<Incident>> {
-  const isWhole = args.phase === undefined || args.phase === 'all' || incident.phases.length === 1
-  if (args.planned && !isWhole && (args.planned === 'yes') !== (incident.counts === 'planned'))
-    throw badWhen(
-      "An incident is planned as a whole or not at all, so I've changed nothing. Shorten it, and log the other part by itself.",
-    )
   const planned = saysPlanned(args, turn.clock)
   const mayLieAhead = planned ?? incident.counts === 'planned'
   const values = mayLieAhead ? args : keepingEnd(incident.phases, args, turn.clock)
@@ -171,10 +167,41 @@ async function incidentValues(args: EditArgs, incident: Incident, call: Call, tu
     ...(phases !== incident.phases && { phases: incident.isLogged ? exactPhases(phases, turn.now) : phases }),
     ...(planned && { counts: 'planned' }),
     ...(planned === false && incident.counts === 'planned' && { counts: 'yes' }),
-    ...(args.failed !== undefined && { failed: args.failed ? Number(args.failed) : null }),
+    ...(args.failed !== undefined && { failed: args.failed ? Number(args.failed) : null, counted: null }),
     ...(args.note !== undefined && { note: wholeNote(args.note) }),
     ...(await affectedAfter(args, incident, turn)),
   }
+}
+
+/** What the options ask to change. A button that was made for other figures may only fill in what's unknown. */
+function namedIn(args: EditArgs, incident: Incident, clock: Clock): Named[] {
+  if (isOutdated(args.incident, incident)) return ['unknown']
+  const { when, start, end, length, share, phases, phase } = args
+  const stretch = phase !== undefined && !namesPhase(phase) ? phase : undefined
+  const written = compact([when, length, phases, stretch])
+  // Moving the edge between two phases changes the share of that time.
+  const movesEdge = incident.phases.length > 1 && Boolean(start ?? end)
+  return compact([
+    (start || written.length > 0) && 'start',
+    (end || written.length > 0) && 'end',
+    (share || written.length > 0 || movesEdge) && 'share',
+    args.failed !== undefined && 'failed',
+    saysPlanned(args, clock) && 'counts',
+    (args.move ?? args.service ?? args.target) !== undefined && 'slo',
+  ])
+}
+
+async function incidentEdits(
+  args: EditArgs,
+  incident: Incident,
+  ofOutage: Partial<Incident>,
+  call: Call,
+  turn: Turn,
+): Promise<Edit[]> {
+  const ofPart = await plannedPartEdits(args, incident, turn)
+  if (ofPart) return ofPart
+  const values = { ...(await incidentValues(args, incident, call, turn)), ...ofOutage }
+  return revise(incident, values, turn, namedIn(args, incident, turn.clock))
 }
 
 /** The edits for the values of /slo edit. A form makes them too. `incident` is undefined if the values are only about the review. */
@@ -186,9 +213,7 @@ export async function planEdit(
   turn: Turn,
 ): Promise<Edit[]> {
   const { failed: _, ...ofOutage } = givenFields(INCIDENT_FIELDS, args)
-  const own = incident
-    ? await revise(incident, { ...(await incidentValues(args, incident, call, turn)), ...ofOutage }, turn)
-    : []
+  const own = incident ? await incidentEdits(args, incident, ofOutage, call, turn) : []
   const others = seen.incidents
     .filter(({ id }) => id !== incident?.id)
     .map((each) => changed('incident', each, ofOutage))
@@ -284,6 +309,10 @@ export const edit = subcommand({
   plumbing: { asks: optional(yesOrNo, "Whether the review's next open question follows") },
   fields: ['incident', 'when', 'share', 'planned', 'note'],
   example: '/slo edit last 57m',
+  async overwrites(args, context): Promise<Overwrite | undefined> {
+    const changesCost = OF_COST.some((name) => args[name] !== undefined)
+    return changesCost ? overwriteFor('still change', args, context) : undefined
+  },
   async run({ asks, ...args }, context, { asks: _, ...raw }): Promise<Reply> {
     const given = Object.keys(raw).filter((name) => !['incident', 'name', 'nth'].includes(name))
     if (given.length === 0) throw new Refusal('missing', 'What should I change?', '/slo edit last 57m')
@@ -295,89 +324,9 @@ export const edit = subcommand({
       const seen = incident
         ? ((await loadReview(reader, incident.review)) as SeenReview)
         : await findReview(args, call, reader, { isChange: true })
-      const pinned = incident ? withArguments(call, { incident: refOf(incident), nth: undefined }) : call
+      const pinned = incident ? withArguments(call, { incident: shownRefOf(incident), nth: undefined }) : call
       return revisionReceipt(await saveRevision(await planEdit(args, incident, seen, pinned, reader), reader), reader)
     })
     return asks ? withNextQuestion(reply, await openReader(context)) : reply
-  },
-})
-
-/** Reads when a service was back, from a time or from the outage's length. */
-function readEnd(words: string, incident: Incident, clock: Clock): Ms {
-  const { seconds, day, planned, percent = 100, ...times } = readChange(words, clock)
-  if (planned || percent < 100)
-    throw badWhen("That only takes the time when it was back, so I've changed nothing. /slo edit changes the rest.")
-  const [time] = valuesIn(times.end ?? times.at ?? times.start ?? '')
-  const [start, now] = [startOf(incident), clock.now.epochMilliseconds]
-  // With several phases, a length may be that of the last one or of all.
-  if (!time && seconds !== undefined && incident.phases.length === 1) return start + Math.round(seconds * 1000)
-  if (!time) throw badWhen('At what time was it back?', ['now'])
-  // If it began within the last 12 hours, "2:40" can only mean one time.
-  const near = now - start < DAY_MS / 2 ? now : undefined
-  const end =
-    time.kind === 'range'
-      ? readRange(time.parts ?? {}, clock, { day }).to
-      : readTimeOption(time, 'when', clock, { day, near })
-  const lastStart = (incident.phases.at(-1) as TimedPhase).start.high
-  if (end <= lastStart)
-    throw badWhen(`It was still down ${timeText(lastStart, clock)}. At what time was it back after that?`, ['now'])
-  if (end - start <= DAY_MS || !/^(?:until |since )?[\d:]+ ?(?:[ap]m)?$/i.test(words)) return end
-  const sameDay = end - Math.floor((end - start) / DAY_MS) * DAY_MS
-  throw badWhen(
-    'On which day was it back?',
-    [sameDay, end].map((at) => timeText(at, clock)),
-  )
-}
-
-/** Nobody has said that it's over. */
-export const hasNoEnd = ({ phases }: Incident): boolean =>
-  phases.some((phase) => phase.kind === 'timed' && (endOf(phase) === Infinity || phase.end.high === null))
-
-/** The running incidents of one service: the thread's, or else the channel's. */
-async function findRunning(name: string | undefined, call: Call, turn: Turn): Promise<Incident[]> {
-  const isMeant = (each: Incident): boolean =>
-    hasNoEnd(each) &&
-    (name === undefined || nameKey(serviceOf(each, turn)) === nameKey(findName(name, turn.slos)?.name ?? name))
-  const ofThread = (await threadReview(turn))?.incidents.filter(isMeant) ?? []
-  const slos =
-    ofThread.length > 0 ? [...new Set(ofThread.flatMap((each) => sloOf(each, turn) ?? []))] : slosMeant(name, turn)
-  const onSlos = (await incidentsOn(turn, slos, turn.now, turn.now)).filter(
-    (each) => isMeant(each) && isFailing(each, turn.now),
-  )
-  const all = [...new Map([...ofThread, ...onSlos].map((each) => [each.id, each])).values()]
-  if (all.length === 0)
-    throw new Refusal(
-      'not-running',
-      `I have no running incident ${name === undefined ? 'here' : `on ${name}`}. To log one that's over, tell me its times.`,
-      '/slo log checkout 14:02-14:49',
-    )
-  const services = [...new Set(all.map((each) => serviceOf(each, turn)))]
-  if (services.length === 1) return all
-  if (services.includes('')) throw whichIncident(all, sloCall('edit', { end: call.raw.when ?? 'now' }), turn)
-  throw new Refusal('which-slo', 'Which service is back?', '/slo end checkout', services, 'name')
-}
-
-export const end = subcommand({
-  about: 'End an incident that is running',
-  assistant: { kind: 'edit', usage: 'NAME [when=]' },
-  changes: true,
-  options: {
-    name: optional(sloName, 'Which SLO'),
-    when: optional(when, 'When it was back, such as 14:49; now by default'),
-  },
-  example: '/slo end checkout 14:49',
-  async run({ name, when: words }, context, raw): Promise<Reply> {
-    const call = sloCall('end', raw)
-    const turn = { ...(await openReader(context)), clock: await clockForTimes(words, call, context) }
-    // An outage that got worse may be two running incidents, and "back" ends both.
-    const edits = (await findRunning(name, call, turn)).map((incident) => {
-      const at = words === undefined ? turn.now : readEnd(words, incident, turn.clock)
-      return revise(
-        incident,
-        { phases: correctedPhases(incident.phases, { end: utcText(at), phase: 'last' }, call, turn.clock) },
-        turn,
-      )
-    })
-    return revisionReceipt(await saveRevision((await Promise.all(edits)).flat(), turn), turn)
   },
 })

@@ -1,6 +1,7 @@
 // /slo exclude and /slo include: a decision takes an outage out of the budget, or counts it again.
 
 import { type Call, sloCall } from '../core/call.ts'
+import type { Overwrite } from '../core/command.ts'
 import { optional } from '../core/option.ts'
 import { Refusal } from '../core/refusal.ts'
 import type { Reply } from '../core/reply.ts'
@@ -11,6 +12,7 @@ import { figuresText, incidentName } from '../record/describe.ts'
 import { checkTimes } from '../record/phases.ts'
 import { openReader, sloOf } from '../record/reader.ts'
 import { editsOf, type Turn } from '../record/receipt.ts'
+import { idIn, isOutdated } from '../record/refs.ts'
 import { changed } from '../record/rows.ts'
 import { reasonKind } from '../slos/decision.ts'
 import { phasesAsMeasured } from '../slos/measured/size.ts'
@@ -20,7 +22,8 @@ import { exactPhases } from './corrected-phases.ts'
 import { revisionReceipt } from './edit.ts'
 import { askIfResultTurns } from './exclusion-effect.ts'
 import { revise } from './figure-edits.ts'
-import { findIncident, refOf, WHICH, type Which } from './find.ts'
+import { findIncident, WHICH, type Which } from './find.ts'
+import { overwriteFor } from './stale-buttons.ts'
 
 const INCIDENT = { ...WHICH.incident, about: 'Such as 3, or "3, 4"' }
 const NAME = optional(sloName, 'Which SLO')
@@ -39,7 +42,9 @@ const named = (incidents: readonly Incident[], turn: Turn): string =>
 const isDismissal = (
   { incident, reason }: Which & { readonly reason?: string | undefined },
   incidents: readonly Incident[],
-): boolean => reason === undefined && incidents.every((each) => !each.isLogged && incident === refOf(each))
+): boolean =>
+  reason === undefined &&
+  incidents.every((each) => !each.isLogged && incident !== undefined && idIn(incident) === each.id)
 
 export const exclude = subcommand({
   about: 'Stop counting an outage',
@@ -48,6 +53,7 @@ export const exclude = subcommand({
   changes: true,
   options: { incident: INCIDENT, reason: optional(reasonKind, 'Why'), name: NAME },
   example: '/slo exclude 3 our contract leaves out the CDN',
+  overwrites: (args, context): Promise<Overwrite | undefined> => overwriteFor('exclude', args, context),
   async run(args, context, raw): Promise<Reply> {
     const turn = await openReader(context)
     const incidents = (await findEach(args, sloCall('exclude', raw), turn)).filter(
@@ -59,7 +65,7 @@ export const exclude = subcommand({
         // Leaving errors out of a measured budget takes exact times.
         const logging = sloOf(each, turn)?.indicator &&
           !each.isLogged && { phases: exactPhases(await phasesAsMeasured(each, turn), turn.now), isLogged: true }
-        return revise(each, { counts: 'excluded', ...logging }, turn)
+        return revise(each, { counts: 'excluded', ...logging }, turn, isOutdated(args.incident, each) ? [] : ['counts'])
       }),
     )
     const draft = { edits: edits.flat(), summary: `exclude ${named(incidents, turn)}`, reason: args.reason }

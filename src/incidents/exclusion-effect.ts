@@ -1,9 +1,8 @@
 // Asks first if excluding some outages, or marking them as planned, turns a missed target into a met one.
 
-import { type Choice, sloCall } from '../core/call.ts'
 import { Refusal } from '../core/refusal.ts'
 import { listText } from '../format/text.ts'
-import { askFirst, type Draft } from '../record/change.ts'
+import { askFirst, type Draft, NO } from '../record/change.ts'
 import type { Reader } from '../record/reader.ts'
 import { startOf } from '../record/size.ts'
 import { type Budget, computeBudget, tryBudgets } from '../slos/budget.ts'
@@ -13,8 +12,6 @@ import { periodAt } from '../slos/objective.ts'
 import type { Incident } from '../store/record.ts'
 import type { SloRow } from '../store/schema.ts'
 import type { Period } from '../values/budget-period.ts'
-
-export const NO: Choice = { label: 'No', call: sloCall('approve', { answer: 'no' }) }
 
 /** The period that a report judges an outage in: its SLO's calendar window, or else its month. */
 function periodOfOutage(slo: SloRow, incidents: readonly Incident[]): Period {

@@ -2,21 +2,23 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { isGuest } from '../core/access/viewer.ts'
-import { type Choice, sloCall } from '../core/call.ts'
+import { sloCall } from '../core/call.ts'
 import { Refusal } from '../core/refusal.ts'
 import { countText } from '../format/numbers.ts'
 import { possessive } from '../format/text.ts'
-import { askFirst, type Change, type Draft, saveChange } from '../record/change.ts'
-import { figuresText, incidentName, lengthText } from '../record/describe.ts'
+import { askFirst, askMeanwhile, type Change, type Draft, saveChange } from '../record/change.ts'
+import { countsAfter } from '../record/coverage.ts'
+import { figuresText, lengthText, revisionText } from '../record/describe.ts'
 import { isNoCheaper } from '../record/permissions.ts'
 import { checkTimes } from '../record/phases.ts'
 import { type Reader, sloOf, suggestionsFor } from '../record/reader.ts'
 import { editsOf } from '../record/receipt.ts'
-import { added, changed, deleted, newId, originOf } from '../record/rows.ts'
-import { EVERYTHING, isExact, isRunning, lengthOf, liesWithin, sizeOf, widestOf } from '../record/size.ts'
+import { changed, deleted, naming, originOf, suggesting } from '../record/rows.ts'
+import { isExact, isRunning, lengthOf, sizeOf, widestOf } from '../record/size.ts'
+import { applySuggestion, figuresOnly } from '../record/suggested.ts'
 import { tooManyText } from '../slos/checks.ts'
 import { isReplanning } from '../slos/replanned.ts'
-import type { Edit, Figures, Incident, Suggestion } from '../store/record.ts'
+import type { Edit, Incident, Named, Suggestion } from '../store/record.ts'
 import type { SloRow } from '../store/schema.ts'
 import { DAY_MS, HOUR_MS } from '../values/time.ts'
 import { TRAFFIC_EXAMPLE } from '../values/traffic.ts'
@@ -34,13 +36,6 @@ export function checkFailed(failed: number | null | undefined, slo: SloRow | und
   const problem = tooManyText(String(failed), slo)
   if (problem) throw new Refusal('missing', problem, example)
 }
-
-const timesOf = ({ phases }: Pick<Figures, 'phases'>) =>
-  phases.map((phase) => ({ ...widestOf(phase), share: EVERYTHING }))
-
-/** A plan or an exclusion only covers the times that the incident had. If it gains any, or a phase, all of it counts again. */
-export const countsAfter = (before: Incident, after: Pick<Figures, 'phases'>): Figures['counts'] =>
-  after.phases.length <= before.phases.length && liesWithin(timesOf(after), timesOf(before)) ? before.counts : 'yes'
 
 /** Whether a running outage has got an end, and is otherwise as it was. */
 function onlyEnds(before: Incident, after: Incident): boolean {
@@ -64,22 +59,9 @@ async function belongsElsewhere(before: Incident, after: Incident, reader: Reade
   return sloOf(before, reader)?.place === before.place && new Set(all.map(({ place }) => place)).size > 1
 }
 
-async function suggested({ id: incident, ...before }: Incident, after: Incident, reader: Reader): Promise<Edit> {
-  const origin = await originOf(sloOf(before, reader), reader)
-  const { phases, failed, counts } = after
-  const figures = {
-    phases,
-    failed,
-    counts: after.isRemoved || after.slo !== before.slo ? ('excluded' as const) : counts,
-  }
-  return added('suggestion', {
-    workspace: reader.workspace,
-    place: origin.toldIn,
-    id: newId(),
-    incident,
-    ...figures,
-    ...origin,
-  })
+async function suggested(before: Incident, after: Incident, reader: Reader): Promise<Edit> {
+  const counts = after.isRemoved || after.slo !== before.slo ? 'excluded' : after.counts
+  return suggesting(before, { ...after, counts }, await originOf(sloOf(before, reader), reader))
 }
 
 /** A report is a member's once they state its figures, so one from a guest then counts beyond its thread. */
@@ -90,8 +72,23 @@ async function vouchedFor(incident: Incident, reader: Reader): Promise<Partial<I
   return { toldBy: 'member', audience, expiresAt: null }
 }
 
-/** Whoever states figures has touched the incident, so no reading changes it any more, and it answers the suggestions that they cover. */
-export async function revise(before: Incident, values: Partial<Incident>, reader: Reader): Promise<Edit[]> {
+/** Whether new figures answer a suggestion: they have its values, or others in their place that cost no less. */
+function answers(after: Incident, suggestion: Suggestion, now: number): boolean {
+  const { figures, isConflict } = applySuggestion(suggestion, after, now)
+  const isAbout = isConflict || isDeepStrictEqual(figures, figuresOnly(after))
+  return suggestion.counts === 'yes' && isAbout && isNoCheaper(figures, after, now)
+}
+
+/**
+ * Whoever states figures has touched the incident, so no reading changes it any more, and it answers the suggestions that they cover.
+ * @param named what they've asked to change. Saving asks first if the incident gets cheaper by anything else.
+ */
+export async function revise(
+  before: Incident,
+  values: Partial<Incident>,
+  reader: Reader,
+  named: readonly Named[] = [],
+): Promise<Edit[]> {
   const { phases = before.phases } = values
   const after: Incident = { ...before, counts: countsAfter(before, { phases }), ...values }
   if (values.phases || values.counts === 'yes') checkTimes(after, reader.now)
@@ -101,11 +98,12 @@ export async function revise(before: Incident, values: Partial<Incident>, reader
   const { place } = reader.viewer
   const mayAnswer = ({ toldIn }: Suggestion): boolean => place === before.place || place === toldIn
   const covered = (isByMember ? await suggestionsFor(reader, [before]) : []).filter(
-    (each) => mayAnswer(each) && each.counts === 'yes' && isNoCheaper(each, after, reader.now),
+    (each) => mayAnswer(each) && answers(after, each, reader.now),
   )
   const isTouched = before.toldBy === 'model' && { toldBy: 'member' as const }
   const origin = isByMember ? await vouchedFor(after, reader) : isTouched
-  return [changed('incident', before, { ...after, ...origin }), ...covered.map((each) => deleted('suggestion', each))]
+  const edit = naming(named, changed('incident', before, { ...after, ...origin }))
+  return [edit, ...covered.map((each) => deleted('suggestion', each))]
 }
 
 /** A typo in a day or an hour makes an outage this many times as long. */
@@ -127,40 +125,11 @@ function undercutLength({ kind, before, after }: Edit, now: number): number | un
 
 /** Says what a revision would do, for the question before it. */
 export function revisionSummary(edits: readonly Edit[], reader: Reader): string {
-  const parts = edits.flatMap(({ kind, before, after }) => {
-    if (kind !== 'incident' || !before || !after) return []
-    const name = incidentName(before, reader)
-    if (after.isRemoved) return `remove ${name} (${figuresText(before, reader.clock)})`
-    const moved =
-      after.slo === before.slo && after.service === before.service
-        ? ''
-        : `, as ${incidentName({ ...after, number: 0 }, reader)}`
-    return `change ${name} from ${figuresText(before, reader.clock)} to ${figuresText(after, reader.clock)}${moved}`
+  const parts = editsOf('incident', { edits }).flatMap(({ before, after }) => {
+    if (!after) return []
+    return before ? revisionText(before, after, reader) : `add ${figuresText(after, reader.clock)} by itself`
   })
   return parts.join(', and ') || 'change that review'
-}
-
-/**
- * A longer outage may be no typo, so it's a suggestion while its question is open. One that gains a whole day nearly always has a wrong
- * date, and only asks. Resolves to the edits that answer it.
- */
-async function suggestMeanwhile(drastic: readonly Edit[], { summary }: Draft, reader: Reader): Promise<Edit[]> {
-  if (await isGuest(reader.context.asker)) return []
-  const longer = editsOf('incident', { edits: drastic }).flatMap(({ before, after }) =>
-    before && after?.counts === 'yes' && lengthOf(sizeOf(after, 'seen', reader.now)) < DAY_MS
-      ? suggested(before, { ...after, slo: before.slo }, reader)
-      : [],
-  )
-  if (longer.length === 0) return []
-  const change = await saveChange({ edits: await Promise.all(longer), summary }, reader)
-  return editsOf('suggestion', change).flatMap(({ after }) => (after ? deleted('suggestion', after) : []))
-}
-
-/** Without it, a "no" would leave the suggestion in the worst case. */
-function keepChoice(answering: readonly Edit[]): Choice[] {
-  const [only, other] = editsOf('suggestion', { edits: answering })
-  if (!only?.before || other) return []
-  return [{ label: 'Keep it', call: sloCall('answer-suggestion', { suggestion: only.before.id, update: 'no' }) }]
 }
 
 /** Within an hour of telling, "that one was planned" is a correction, which needs no question. */
@@ -171,7 +140,8 @@ function plannedLate(edits: readonly Edit[], now: number): Incident[] {
 
 /** Saves a revision. Throws a Refusal that asks first if it makes an incident ten times as long, or if planning one turns a result. */
 export async function saveRevision(edits: readonly Edit[], reader: Reader): Promise<Change> {
-  const draft: Draft = { edits, summary: revisionSummary(edits, reader) }
+  const plansPart = editsOf('incident', { edits }).some(({ before, after }) => !before && after?.counts === 'planned')
+  const draft: Draft = { edits, summary: revisionSummary(edits, reader), purpose: plansPart ? 'planned-part' : null }
   await askIfResultTurns(draft, plannedLate(edits, reader.now), reader)
   const drastic = edits.filter((edit) => isDrastic(edit, reader.now))
   const shown = edits.map((edit) => undercutLength(edit, reader.now)).find(Boolean)
@@ -182,9 +152,10 @@ export async function saveRevision(edits: readonly Edit[], reader: Reader): Prom
       `People's messages show trouble for ${lengthText(shown)}. Should I ${draft.summary}?`,
     )
   if (drastic.length === 0) return saveChange(draft, reader)
-  const answering = await suggestMeanwhile(drastic, draft, reader)
-  const meanwhile = answering.length > 0 ? ' Until somebody answers, the worst case counts that.' : ''
-  const question = `That's over ten times as long.${meanwhile} Should I ${draft.summary}?`
-  const asking = await askFirst({ ...draft, edits: [...edits, ...answering] }, reader, question)
-  throw asking.offering([...asking.choices, ...keepChoice(answering)], asking.understood)
+  const lead = "That's over ten times as long."
+  // A longer outage may be no typo, but one that gains a whole day nearly always has a wrong date.
+  const mayBeTrue = drastic.every(({ after }) => lengthOf(sizeOf(after as Incident, 'seen', reader.now)) < DAY_MS)
+  throw await (mayBeTrue
+    ? askMeanwhile(draft, reader, lead)
+    : askFirst(draft, reader, `${lead} Should I ${draft.summary}?`))
 }

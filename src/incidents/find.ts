@@ -17,6 +17,7 @@ import {
   threadReview,
 } from '../record/reader.ts'
 import type { Turn } from '../record/receipt.ts'
+import { BY_ID, idIn, shownRefOf } from '../record/refs.ts'
 import { mayOverlap, startOf } from '../record/size.ts'
 import { usualSlos } from '../slos/choose.ts'
 import { sloMeant } from '../slos/meant.ts'
@@ -45,7 +46,6 @@ export interface Which {
   readonly nth?: number | undefined
 }
 
-const BY_ID = 'id:'
 const EXAMPLE = '/slo incidents'
 const MOST_OFFERED = 5
 /** Enough of the latest incidents to find one that the asker may see. */
@@ -63,7 +63,7 @@ export function whichIncident(
 ): Refusal {
   const choices = incidents.slice(-MOST_OFFERED).map((each) => ({
     label: `${incidentName(each, reader)}, ${figuresText(each, reader.clock)}`.slice(0, 75),
-    call: withArguments(call, { incident: refOf(each), name: undefined, nth: undefined }),
+    call: withArguments(call, { incident: shownRefOf(each), name: undefined, nth: undefined }),
   }))
   return new Refusal('which-outage', question, EXAMPLE).offering(choices)
 }
@@ -122,7 +122,7 @@ export async function incidentsNamed(given: string, name: string | undefined, tu
   if (given.startsWith('review:')) throw expiredButton()
   const number = /^#?(\d{1,9})$/.exec(given)?.[1]
   let found: Incident[]
-  if (given.startsWith(BY_ID)) found = await findIncidents(turn, { id: given.slice(BY_ID.length) })
+  if (given.startsWith(BY_ID)) found = await findIncidents(turn, { id: idIn(given) })
   else if (number) found = await byNumber(Number(number), name, turn)
   else if (given.toLowerCase() === 'last') found = (await latest(name, turn)).slice(0, 1)
   else if (valuesIn(given).some((value) => namesDay(value) || value.kind === 'period'))

@@ -15,12 +15,13 @@ import { changedFields } from '../record/permissions.ts'
 import { findIncidents, isLineFromHere, openReader, type Reader, seesIncident, sloOf } from '../record/reader.ts'
 import { editsOf, receipt, type Turn } from '../record/receipt.ts'
 import { isRunning, mayOverlap } from '../record/size.ts'
+import { applySuggestion } from '../record/suggested.ts'
 import { actOf } from '../record/writes.ts'
 import { type Budget, mayTouch, tryBudget } from '../slos/budget.ts'
 import { balanceFields, balanceJson, budgetJson } from '../slos/budget-json.ts'
 import { balanceSpans } from '../slos/budget-text.ts'
 import { promiseText } from '../slos/definition.ts'
-import type { Edit, Figures, Incident } from '../store/record.ts'
+import type { Edit, Incident, Suggestion } from '../store/record.ts'
 import { TEXT_FIELDS } from '../store/schema.ts'
 import { nameAtHome } from '../values/slo-names.ts'
 import { loadBudgetOf } from './budget-of.ts'
@@ -226,8 +227,10 @@ function othersText(change: Change, reader: Reader): string {
   const lines = editsOf('line', change).filter(({ after }) => after && isLineFromHere(after, reader))
   const dropped = lines.filter(({ before, after }) => after?.isRemoved && !before?.isRemoved).length
   const kept = lines.filter(({ before, after }) => !after?.isRemoved && (!before || before.isRemoved)).length
-  const isTaken = (suggested: Figures): boolean =>
-    editsOf('incident', change).some(({ after }) => after && hasSameFigures(after, suggested, reader.now))
+  const isTaken = (suggested: Suggestion): boolean =>
+    editsOf('incident', change).some(
+      ({ after }) => after && hasSameFigures(after, applySuggestion(suggested, after, reader.now).figures, reader.now),
+    )
   const answered = editsOf('suggestion', change).flatMap(({ before, after }) =>
     before && !after && !isTaken(before) ? figuresText(before, reader.clock) : [],
   )

@@ -1,6 +1,7 @@
 // /slo remove, /slo join, /slo start-over and /slo delete-review, which take incidents or their phases off the record.
 
 import { sloCall } from '../core/call.ts'
+import type { Overwrite } from '../core/command.ts'
 import { optional } from '../core/option.ts'
 import { Refusal } from '../core/refusal.ts'
 import { type Reply, text } from '../core/reply.ts'
@@ -21,6 +22,7 @@ import {
   threadReview,
 } from '../record/reader.ts'
 import { editsOf, receipt, type Turn } from '../record/receipt.ts'
+import { isOutdated } from '../record/refs.ts'
 import { changed } from '../record/rows.ts'
 import type { Edit, Incident } from '../store/record.ts'
 import { exactPhases, phaseIndex } from './corrected-phases.ts'
@@ -29,6 +31,7 @@ import { revise, revisionSummary, saveRevision } from './figure-edits.ts'
 import { candidatesFor, findIncident, incidentsNamed, NTH, WHICH, whichIncident } from './find.ts'
 import { freeText } from './options.ts'
 import { droppedPostmortems, movedPostmortems } from './postmortem/along.ts'
+import { overwriteFor } from './stale-buttons.ts'
 
 /** Drops the lines that were written here. Another channel's stay with that channel. */
 const droppedLines = ({ lines }: SeenReview, reader: Reader): Edit[] =>
@@ -47,20 +50,26 @@ export const remove = subcommand({
     phase: optional(freeText, 'Only this phase of it, from 1'),
   },
   example: '/slo remove last',
+  overwrites: (args, context, { incident }): Promise<Overwrite | undefined> =>
+    overwriteFor('remove', { ...args, incident }, context),
   async run(args, context, raw): Promise<Reply> {
     const turn = await openReader(context)
     const incident = await findIncident({ ...args, incident: raw.incident }, sloCall('remove', raw), turn, {
       isChange: true,
     })
     const { phases } = incident
+    const isAsShown = !isOutdated(args.incident, incident)
     const index = args.phase === undefined ? undefined : phaseIndex(args.phase, phases)
     if (index !== undefined && phases.length > 1)
       return revisionReceipt(
-        await saveRevision(await revise(incident, { phases: phases.toSpliced(index, 1) }, turn), turn),
+        await saveRevision(
+          await revise(incident, { phases: phases.toSpliced(index, 1) }, turn, isAsShown ? ['start', 'end'] : []),
+          turn,
+        ),
         turn,
       )
 
-    const edits = await revise(incident, { isRemoved: true }, turn)
+    const edits = await revise(incident, { isRemoved: true }, turn, isAsShown ? ['removal'] : [])
     const seen = (await loadReview(turn, incident.review)) as SeenReview
     const isLast = seen.incidents.length === 1 && edits[0]?.kind === 'incident'
     const written = isLast ? [...droppedLines(seen, turn), ...(await droppedPostmortems(incident.review, turn))] : []
@@ -198,9 +207,10 @@ export const startOver = subcommand({
     const seen = await threadReview(turn)
     const isOwn = seen?.review.place === turn.viewer.place && seen.review.thread === turn.viewer.thread
     const edits = isOwn && seen.incidents.every(({ isLogged }) => !isLogged) ? await removalOf(seen, turn) : []
+    const otherwise = [{ label: 'Keep it, and move on', call: sloCall('move-on') }]
     if (edits.length > 0)
       return deletionReceipt(
-        await saveChange({ edits, summary: revisionSummary(edits, turn), purpose: 'start-over' }, turn),
+        await saveChange({ edits, summary: revisionSummary(edits, turn), purpose: 'start-over', otherwise }, turn),
         turn,
       )
     const words = `I've started over in this thread.${seen?.incidents.length ? ' Its review stays on the record.' : ''}`

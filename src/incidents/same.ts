@@ -10,7 +10,7 @@ import { figuresText, incidentName } from '../record/describe.ts'
 import { isNoCheaper } from '../record/permissions.ts'
 import { findIncidents, openReader } from '../record/reader.ts'
 import { editsOf, receipt, type Turn } from '../record/receipt.ts'
-import { added, changed, newId } from '../record/rows.ts'
+import { changed, naming, suggesting } from '../record/rows.ts'
 import { incidentNumber } from '../slos/options.ts'
 import type { Edit, Incident } from '../store/record.ts'
 import { mayStandFor } from './buttons.ts'
@@ -21,13 +21,8 @@ import { movedAlong } from './remove.ts'
 import { suggestionQuestion } from './suggestions.ts'
 
 /** The suggestion keeps the report's origin, so it counts wherever the report did. */
-function suggestionEdits(report: Incident, known: Incident, { now }: Turn): Edit[] {
-  if (isNoCheaper(report, known, now)) return []
-  const { workspace, phases, failed, counts, toldIn, thread, audience, toldBy, author, toldAt } = report
-  const origin = { toldIn, thread, audience, toldBy, author, toldAt }
-  const row = { workspace, place: toldIn, id: newId(), incident: known.id }
-  return [added('suggestion', { ...row, phases, failed, counts, ...origin })]
-}
+const suggestionEdits = (report: Incident, known: Incident, { now }: Turn): Edit[] =>
+  isNoCheaper(report, known, now) ? [] : [suggesting(known, report, report)]
 
 /** The first edit removes the report, and leaves it in the known incident's review. */
 export async function sameReceipt(change: Change, turn: Turn): Promise<Reply> {
@@ -65,7 +60,7 @@ export const sameAs = subcommand({
     if (report.isLogged || !mayStandFor(known, report))
       throw new Refusal('changed-since', "One of those has changed since, so I've left them apart.")
     const edits = [
-      changed('incident', report, { isRemoved: true, review: known.review }),
+      naming(['removal'], changed('incident', report, { isRemoved: true, review: known.review })),
       ...suggestionEdits(report, known, turn),
       ...(await movedAlong(known, [report], turn)),
     ]

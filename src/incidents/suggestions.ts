@@ -1,5 +1,6 @@
-// Answers a suggestion: **Update to …** gives the incident its figures, and **Keep it** drops them.
+// Answers a suggestion: **Update to …** gives the incident the values that were said, and **Keep it** drops them.
 
+import { isDeepStrictEqual } from 'node:util'
 import { type Call, sloCall } from '../core/call.ts'
 import type { Context } from '../core/context.ts'
 import { needed } from '../core/option.ts'
@@ -8,8 +9,9 @@ import { Refusal, unlessRefused } from '../core/refusal.ts'
 import { type Button, compact, type Reply } from '../core/reply.ts'
 import { subcommand } from '../core/subcommand.ts'
 import { cut } from '../format/text.ts'
-import { saveChange } from '../record/change.ts'
+import { askFirst, type Change, saveChange } from '../record/change.ts'
 import { figuresText, incidentName, phaseShareText } from '../record/describe.ts'
+import { ALL_FIGURES } from '../record/guard.ts'
 import {
   findIncidents,
   openReader,
@@ -21,20 +23,21 @@ import {
 import type { Turn } from '../record/receipt.ts'
 import { deleted } from '../record/rows.ts'
 import { isExact } from '../record/size.ts'
+import { applySuggestion, figuresOnly } from '../record/suggested.ts'
 import { words } from '../slos/options.ts'
-import type { Edit, Figures, Incident, Phase, Suggestion, TimedPhase } from '../store/record.ts'
+import type { Figures, Incident, Phase, Suggestion, TimedPhase } from '../store/record.ts'
 import { yesOrNo } from '../values/choice.ts'
 import { changeCall } from './buttons.ts'
 import { exactPhases } from './corrected-phases.ts'
 import { revisionReceipt } from './edit.ts'
-import { revise, saveRevision } from './figure-edits.ts'
+import { revise, revisionSummary, saveRevision } from './figure-edits.ts'
 import { timeBeside } from './instants.ts'
 
 const answerCall = ({ id }: Suggestion, update: 'yes' | 'no'): Call =>
   sloCall('answer-suggestion', { suggestion: id, update })
 
 /** Throws a Refusal if the incident is logged, and the suggested figures aren't exact. */
-const phasesFor = ({ phases }: Suggestion, { isLogged }: Incident, now: number): readonly Phase[] =>
+const phasesFor = ({ phases }: Figures, { isLogged }: Incident, now: number): readonly Phase[] =>
   isLogged ? exactPhases(phases, now) : phases
 
 const LONGEST_LABEL = 75
@@ -103,16 +106,26 @@ async function stepsTowards(latest: Suggestion, incident: Incident, turn: Turn):
   return (await suggestionsFor(turn, [incident])).filter(isStep)
 }
 
-async function updateEdits(suggestion: Suggestion, incident: Incident, turn: Turn): Promise<Edit[]> {
-  const { failed, counts } = suggestion
-  const edits = await revise(incident, { phases: phasesFor(suggestion, incident, turn.now), failed, counts }, turn)
-  if (edits[0]?.kind !== 'incident')
+/** Asks again if somebody has changed one of its values since, or if it would make other figures cheaper than its question had. */
+async function update(suggestion: Suggestion, incident: Incident, turn: Turn): Promise<Change> {
+  const { figures, isConflict } = applySuggestion(suggestion, incident, turn.now)
+  const isAsAsked = suggestion.basis && isDeepStrictEqual(suggestion.basis, figuresOnly(incident))
+  const values = { phases: phasesFor(figures, incident, turn.now), failed: figures.failed, counts: figures.counts }
+  const revision = await revise(incident, values, turn, isAsAsked ? ALL_FIGURES : [])
+  if (revision[0]?.kind !== 'incident')
     throw new Refusal('not-here', "Only its SLO's own channel can agree to that.", '/slo').sendingTo(incident.place)
   const answered = [...(await stepsTowards(suggestion, incident, turn)), suggestion]
-  const others = edits.filter(
+  const others = revision.filter(
     (edit) => edit.kind !== 'suggestion' || answered.every(({ id }) => id !== edit.before?.id),
   )
-  return [...others, ...answered.map((each) => deleted('suggestion', each))]
+  const edits = [...others, ...answered.map((each) => deleted('suggestion', each))]
+  if (!isConflict) return saveRevision(edits, turn)
+  const summary = revisionSummary(edits, turn)
+  const asking = await askFirst({ edits, summary }, turn, `That has changed since I asked. Should I ${summary}?`)
+  throw asking.offering(
+    [...asking.choices, { label: 'Keep it', call: answerCall(suggestion, 'no') }],
+    asking.understood,
+  )
 }
 
 export const answerSuggestion = subcommand({
@@ -123,14 +136,13 @@ export const answerSuggestion = subcommand({
     suggestion: needed(words('suggestion', 'the id of a suggestion'), 'Which suggestion'),
     update: needed(yesOrNo, 'Whether the incident gets its figures'),
   },
-  async run({ suggestion: id, update }, context): Promise<Reply> {
+  async run({ suggestion: id, update: answer }, context): Promise<Reply> {
     const turn = await openReader(context)
     const [suggestion] = await turn.queries.find('suggestion', { workspace: turn.workspace, id })
     const [incident] = suggestion ? await findIncidents(turn, { id: suggestion.incident }) : []
     if (!suggestion || !incident || !seesSuggestion(suggestion, incident, turn))
       throw new Refusal('changed-since', 'Somebody has answered that already, or its incident is gone.')
-    if (update === 'yes')
-      return revisionReceipt(await saveRevision(await updateEdits(suggestion, incident, turn), turn), turn)
+    if (answer === 'yes') return revisionReceipt(await update(suggestion, incident, turn), turn)
     const summary = `keep ${incidentName(incident, turn)} as it is, without the suggested ${figuresText(suggestion, turn.clock)}`
     return revisionReceipt(await saveChange({ edits: [deleted('suggestion', suggestion)], summary }, turn), turn)
   },

@@ -1,21 +1,24 @@
 // Saves a change to the record, keeps one until a Yes, or takes one back. Each is checked and logged.
 
+import { isDeepStrictEqual } from 'node:util'
 import { isGuest } from '../core/access/viewer.ts'
 import { expiredButton } from '../core/buttons.ts'
-import { type Call, sloCall } from '../core/call.ts'
+import { type Call, type Choice, sloCall } from '../core/call.ts'
 import { nameOf } from '../core/people.ts'
 import { confirmation, Refusal } from '../core/refusal.ts'
-import type { Edit, Entry, Incident, Purpose } from '../store/record.ts'
-import type { Ms, SloRow } from '../store/schema.ts'
-import { DAY_MS, localOf } from '../values/time.ts'
-import { withHandOver } from './handed-over.ts'
+import { compact } from '../core/reply.ts'
+import type { Edit, Entry, Figures, Incident, Purpose, Suggestion } from '../store/record.ts'
+import type { Ms } from '../store/schema.ts'
+import { DAY_MS } from '../values/time.ts'
+import { onStoredRows, tidied, withCheckedReaders } from './complete.ts'
+import { figuresText, revisionText } from './describe.ts'
+import { findUnnamed } from './guard.ts'
 import { namesakeEdits } from './namesake.ts'
-import { withCheckedSharing } from './passing-on.ts'
-import { changedFields, checkPlace, needsMember, type Surroundings } from './permissions.ts'
+import { checkPlace, isNoCheaper, needsMember, type Surroundings } from './permissions.ts'
 import { LostRace } from './races.ts'
-import { findLines, hereOf, type Reader, seesOnlyFigures, withSharedReviews } from './reader.ts'
-import { newId } from './rows.ts'
-import { extentOf } from './size.ts'
+import { findIncidents, findLines, hereOf, type Reader, sloOf, suggestionsFor, withSharedReviews } from './reader.ts'
+import { deleted, newId, originOf, suggesting } from './rows.ts'
+import { mayOverlap } from './size.ts'
 import { type Heading, recordWrites } from './writes.ts'
 
 export interface Draft {
@@ -27,6 +30,10 @@ export interface Draft {
   readonly reason?: string | undefined
   /** What the whole change is, if its edits don't tell, such as "import". It picks the receipt. */
   readonly purpose?: Purpose | null
+  /** What to ask if it makes an incident cheaper than anybody has asked for. It has to give both figures. */
+  readonly question?: string | undefined
+  /** The answers to that question besides Yes. */
+  readonly otherwise?: readonly Choice[]
 }
 
 /** A change that was saved. */
@@ -40,87 +47,10 @@ export interface Change {
 
 /** After this, the log no longer has a change's words, so it can neither be undone nor approved. */
 export const UNDO_MS = 30 * DAY_MS
-/** How long a guest's report is kept unless it's logged. */
-const REPORT_MS = 30 * DAY_MS
 
 export const undoCall = ({ id }: Pick<Change, 'id'>): Call => sloCall('undo', { change: id })
+export const NO: Choice = { label: 'No', call: sloCall('approve', { answer: 'no' }) }
 const approveCall = (id: string): Call => sloCall('approve', { change: id })
-
-/** The place that numbers an incident, which is the widest one that can see it. */
-function homeOf(incident: Incident, slo: SloRow | undefined, { viewer }: Reader): string {
-  if (slo && (incident.isLogged || incident.audience === 'public')) return slo.place
-  if (incident.place === incident.thread) return incident.place
-  return incident.number === 0 && incident.toldIn === viewer.place ? hereOf(viewer) : incident.toldIn
-}
-
-/** Only a guest's report expires, and whatever had a date before the upgrade. New figures put that off. */
-function expiryOf(incident: Incident, isNew: boolean, hasNewFigures: boolean, now: Ms): Ms | null {
-  if (incident.isLogged) return null
-  const isRenewed = isNew ? incident.toldBy === 'guest' : hasNewFigures && incident.expiresAt !== null
-  return isRenewed ? now + REPORT_MS : incident.expiresAt
-}
-
-const FRIDAY = 5
-
-/** We ask at 09:00 on the next weekday whether to log a report. A direct chat isn't asked, nor about what a job has found. */
-function reminderFor({ isLogged }: Incident, { context: { asker }, clock, now }: Reader): Ms | null {
-  if (isLogged || asker.direct || asker.person === '') return null
-  const today = localOf(now, clock.zone)
-  const days = today.dayOfWeek < FRIDAY ? 1 : today.daysInWeek + 1 - today.dayOfWeek
-  return today.add({ days }).withPlainTime('09:00').epochMilliseconds
-}
-
-/** Sets the fields of an incident that follow from its others. */
-function completed(incident: Incident, before: Incident | null, slos: readonly SloRow[], reader: Reader): Incident {
-  const slo = slos.find(({ id }) => id === incident.slo)
-  const place = incident.slo !== null && !slo ? incident.place : homeOf(incident, slo, reader)
-  const hasNewFigures =
-    before !== null && changedFields(before, incident).some((name) => name === 'phases' || name === 'failed')
-  return {
-    ...incident,
-    ...extentOf(incident),
-    place,
-    number: before?.place === place ? incident.number : 0,
-    isWaived: incident.isWaived && !hasNewFigures && (before ?? incident).slo === incident.slo,
-    remindAt: before ? incident.remindAt : (incident.remindAt ?? reminderFor(incident, reader)),
-    expiresAt: expiryOf(incident, before === null, hasNewFigures, reader.now),
-  }
-}
-
-/** The asker has read some incidents without their words, so what they change in one is applied to its stored row. */
-async function onStoredRows(edits: readonly Edit[], reader: Reader): Promise<readonly Edit[]> {
-  const id = edits.flatMap(({ kind, before }) =>
-    kind === 'incident' && before && seesOnlyFigures(before, reader) ? before.id : [],
-  )
-  if (id.length === 0) return edits
-  const stored = await reader.queries.find('incident', { workspace: reader.workspace, id })
-  return edits.map((edit) => {
-    if (edit.kind !== 'incident' || !edit.before || !edit.after) return edit
-    const { before: read, after } = edit
-    const before = stored.find((each) => each.id === read.id)
-    const values = Object.fromEntries(changedFields(read, after).map((name) => [name, after[name]]))
-    return before ? { kind: 'incident', before, after: { ...before, ...values } } : edit
-  })
-}
-
-/** New words only reach the other channels that may get them now. */
-const withCheckedReaders = async (edits: readonly Edit[], reader: Reader): Promise<readonly Edit[]> =>
-  withHandOver(await withCheckedSharing(edits, reader), reader)
-
-/** Completes the edits, and drops those that change nothing. */
-async function tidied(given: readonly Edit[], reader: Reader): Promise<Edit[]> {
-  const edits = await withCheckedReaders(await onStoredRows(given, reader), reader)
-  const slos = [...edits.flatMap((edit) => (edit.kind === 'slo' && edit.after ? edit.after : [])), ...reader.slos]
-  return edits
-    .filter(({ before, after }) =>
-      before && after ? changedFields<object>(before, after).length > 0 : before !== after,
-    )
-    .map((edit) =>
-      edit.kind === 'incident' && edit.after
-        ? { ...edit, after: completed(edit.after, edit.before, slos, reader) }
-        : edit,
-    )
-}
 
 /** Loads the rows that decide whether an edit may be made here: its review's incidents, a suggestion's incident, and other channels' lines. */
 async function loadSurroundings(edits: readonly Edit[], reader: Reader): Promise<Surroundings> {
@@ -185,13 +115,12 @@ async function checkAllowed(edits: readonly Edit[], reader: Reader): Promise<voi
   checkPlace(edits, reader, await loadSurroundings(edits, reader))
 }
 
-/** The draft's edits, completed, and as the context's screen lets them pass. */
+/** The edits as the context's screen lets them pass. */
 async function screened(draft: Draft, reader: Reader, question?: string): Promise<readonly Edit[]> {
-  const edits = await tidied(draft.edits, reader)
   const { screen } = reader.context
-  if (!screen) return edits
-  await checkAllowed(edits, reader)
-  return screen({ ...draft, edits, question })
+  if (!screen) return draft.edits
+  await checkAllowed(draft.edits, reader)
+  return screen({ ...draft, question })
 }
 
 /** Throws a Refusal unless the asker may make these edits. A guest's edits that need a member are kept for one's Yes. */
@@ -237,14 +166,106 @@ function withThreadLines(draft: Draft, { context: { threadLines = [] } }: Reader
   }
 }
 
-/** Throws a Refusal if the asker may not make the change, or if somebody else has changed one of its rows since it was read. */
-export const saveChange = async (draft: Draft, reader: Reader): Promise<Change> =>
-  commit(
-    await screened(withThreadLines(draft, reader), reader),
-    draft,
-    reader,
-    "Somebody has just changed that, so I haven't. Check it, and try again.",
+const isEditedBy = (edits: readonly Edit[], { id }: Suggestion): boolean =>
+  edits.some(({ kind, before }) => kind === 'suggestion' && before?.id === id)
+
+/** The open suggestions that tell of more trouble, and that these edits would remove with their incidents. */
+async function findLostSuggestions(edits: readonly Edit[], reader: Reader): Promise<Suggestion[]> {
+  const removed = edits.flatMap(({ kind, before, after }) =>
+    kind === 'incident' && before && !before.isRemoved && after?.isRemoved ? before : [],
   )
+  const isWorse = (each: Suggestion): boolean => !isNoCheaper(each, each.basis as Figures, reader.now)
+  return (await suggestionsFor(reader, removed)).filter((each) => isWorse(each) && !isEditedBy(edits, each))
+}
+
+const MOST_NAMED = 5
+
+const firstFew = (parts: readonly string[]): string =>
+  compact([
+    ...parts.slice(0, MOST_NAMED),
+    parts.length > MOST_NAMED && `make ${parts.length - MOST_NAMED} more such changes`,
+  ]).join(', and ')
+
+/** The draft with its edits completed, and what it would take off a cost that nobody has asked for, to follow "That would". */
+async function guarded(draft: Draft, reader: Reader): Promise<Draft & { readonly unasked: string }> {
+  const edits = await tidied(draft.edits, reader)
+  const kept = [...edits, ...draft.edits].flatMap(({ kind, before, after }) =>
+    kind === 'incident' && before && after && !after.isRemoved ? after : [],
+  )
+  const lost = await findLostSuggestions(edits, reader)
+  const unasked = [
+    ...findUnnamed(edits, reader.now, kept).map(({ before, after }) => revisionText(before, after, reader)),
+    ...lost.map((each) => `drop the figures that somebody has suggested since (${figuresText(each, reader.clock)})`),
+  ]
+  const dropped = await onStoredRows(
+    lost.map((each) => deleted('suggestion', each)),
+    reader,
+  )
+  return { ...draft, edits: [...edits, ...dropped], unasked: firstFew(unasked) }
+}
+
+async function waitForYes(draft: Draft, reader: Reader, question: string): Promise<Refusal> {
+  const edits = await screened(draft, reader, question)
+  await check(edits, draft, reader)
+  return confirmation(question, await keepWaiting(edits, draft, reader))
+}
+
+/** Suggests the new figures wherever they tell of more trouble, and resolves to the edits that answer those suggestions. */
+async function suggestMeanwhile({ edits, summary }: Draft, reader: Reader): Promise<readonly Edit[]> {
+  if (reader.context.screen || (await isGuest(reader.context.asker))) return []
+  await checkAllowed(edits, reader)
+  const open: Suggestion[] = []
+  const fresh: Edit[] = []
+  for (const { kind, before, after } of edits) {
+    if (kind !== 'incident' || !before || !after || after.isRemoved || isNoCheaper(after, before, reader.now)) continue
+    const known = (await suggestionsFor(reader, [before])).find(({ phases }) => isDeepStrictEqual(phases, after.phases))
+    if (known) open.push(known)
+    else fresh.push(suggesting(before, after, await originOf(sloOf(before, reader), reader)))
+  }
+  const saved = fresh.length > 0 ? (await commit(fresh, { summary }, reader, JUST_CHANGED)).edits : []
+  const answered = [...open, ...saved.map(({ after }) => after as Suggestion)].filter(
+    (each) => !isEditedBy(edits, each),
+  )
+  return onStoredRows(
+    answered.map((each) => deleted('suggestion', each)),
+    reader,
+  )
+}
+
+/** Like `askFirst`, but until somebody answers, the worst case counts whatever trouble the change would add. */
+export async function askMeanwhile(draft: Draft, reader: Reader, lead = ''): Promise<Refusal> {
+  const { unasked, ...checked } = await guarded(draft, reader)
+  const answering = await suggestMeanwhile(checked, reader)
+  const meanwhile = answering.length > 0 && 'Until somebody answers, the worst case counts that.'
+  const isPlain = draft.summary.includes(unasked)
+  const sentences = draft.question
+    ? [draft.question, meanwhile]
+    : [lead, !isPlain && `That would ${unasked}.`, meanwhile, `Should I ${isPlain ? draft.summary : 'do that'}?`]
+  // The assistant lists several changes by their summaries.
+  const summary = isPlain ? draft.summary : `${draft.summary}, which would ${unasked}`
+  const waiting = { ...checked, summary, edits: [...checked.edits, ...answering] }
+  const asking = await waitForYes(waiting, reader, compact(sentences).join(' '))
+  // A plain No would leave the suggestion in the worst case.
+  const keep = answering.map(({ before }) => ({
+    label: 'Keep it',
+    call: sloCall('answer-suggestion', { suggestion: (before as Suggestion).id, update: 'no' }),
+  }))
+  const others = draft.otherwise ?? (keep.length > 1 ? [] : [keep[0] ?? NO])
+  return asking.offering([...asking.choices, ...others], asking.understood)
+}
+
+const JUST_CHANGED = "Somebody has just changed that, so I haven't. Check it, and try again."
+
+/**
+ * Throws a Refusal if the asker may not make the change, or if somebody else has changed one of its rows since it was read. If it makes
+ * an outage cheaper beyond what its edits name, that Refusal asks first.
+ */
+export async function saveChange(draft: Draft, reader: Reader): Promise<Change> {
+  const whole = withThreadLines(draft, reader)
+  const { unasked, ...checked } = await guarded(whole, reader)
+  if (unasked) throw await askMeanwhile(whole, reader)
+  return commit(await screened(checked, reader), checked, reader, JUST_CHANGED)
+}
 
 /** Returns the Refusal that asks before the change is made. Its Yes makes exactly that change, or none if its rows have changed since. */
 export async function askFirst(
@@ -252,9 +273,8 @@ export async function askFirst(
   reader: Reader,
   question = `Should I ${draft.summary}?`,
 ): Promise<Refusal> {
-  const edits = await screened(draft, reader, question)
-  await check(edits, draft, reader)
-  return confirmation(question, await keepWaiting(edits, draft, reader))
+  const { unasked, ...checked } = await guarded(draft, reader)
+  return waitForYes(checked, reader, question.includes(unasked) ? question : `That would ${unasked}. ${question}`)
 }
 
 /** Keeps a change that a screen has stopped, and resolves to the call that makes it. That call checks who may. */
@@ -272,6 +292,18 @@ async function loadEntries(id: string, { queries, workspace, now }: Reader): Pro
 
 const editOf = ({ kind, before, after }: Entry): Edit => ({ kind, before, after }) as Edit
 
+/** The incidents that have since been taken for a part of one that these edits change. That leaves its row as it was if they lay inside it. */
+async function findJoinedSince({ sequence }: Entry, edits: readonly Edit[], reader: Reader): Promise<Incident[]> {
+  const lowered = findUnnamed(edits, reader.now).map(({ before }) => before)
+  if (lowered.length === 0) return []
+  const { queries, workspace } = reader
+  const place = [...new Set(lowered.map((each) => each.place))]
+  const joins = await queries.find('entry', { workspace, place, purpose: ['join', 'same'], isWaiting: false })
+  const id = joins.flatMap((entry) => (entry.sequence > sequence && entry.kind === 'incident' && entry.incident) || [])
+  const gone = id.length > 0 ? await findIncidents(reader, { id, isRemoved: true }) : []
+  return gone.filter((each) => lowered.some((it) => it.slo === each.slo && mayOverlap(it, each)))
+}
+
 /** Makes a change that has been waiting for a Yes. */
 export async function approveChange(id: string, reader: Reader): Promise<Change> {
   const entries = await loadEntries(id, reader)
@@ -279,12 +311,11 @@ export async function approveChange(id: string, reader: Reader): Promise<Change>
   if (!first.isWaiting) throw new Refusal('changed-since', 'Somebody has agreed to that already.')
   if (first.madeIn !== hereOf(reader.viewer)) throw expiredButton()
   const terms = { summary: '', reason: first.reason, purpose: first.purpose, undoes: first.undoes, approves: id }
-  return commit(
-    await withCheckedReaders(entries.map(editOf), reader),
-    terms,
-    reader,
-    "That has changed since I asked, so I've changed nothing. Ask again.",
-  )
+  const edits = await withCheckedReaders(entries.map(editOf), reader)
+  const ifChanged = "That has changed since I asked, so I've changed nothing. Ask again."
+  const [lost, joined] = await Promise.all([findLostSuggestions(edits, reader), findJoinedSince(first, edits, reader)])
+  if (lost.length + joined.length > 0) throw new Refusal('changed-since', ifChanged)
+  return commit(edits, terms, reader, ifChanged)
 }
 
 /** A numbered row is never deleted, so that its number isn't used again, and a review stays for whatever has joined it. */
@@ -308,5 +339,11 @@ export async function undoChange(id: string, reader: Reader): Promise<Change> {
   // Taking back an Undo makes its change anew, which then has an Undo of its own.
   const undoes = entries[0].undoes === null ? id : null
   const terms = { summary: 'take back that change', undoes, purpose }
-  return commit(edits, terms, reader, "I can't undo that, because it has changed since.")
+  const ifChanged = "I can't undo that, because it has changed since."
+  const [lost, joined] = await Promise.all([
+    findLostSuggestions(edits, reader),
+    findJoinedSince(entries[0], edits, reader),
+  ])
+  if (lost.length + joined.length > 0) throw new Refusal('changed-since', ifChanged)
+  return commit(edits, terms, reader, ifChanged)
 }

@@ -11,7 +11,7 @@ import { dayText, localOf } from '../values/time.ts'
 import { clockText, isoText, timeText } from '../values/time-text.ts'
 import { type Reader, sloOf } from './reader.ts'
 import { hasExactLength, hasStatedLeast, isShareUnknown, mayBeEarlier, seenLength } from './seen.ts'
-import { EVERYTHING, isRunning, lengthOf, type Spell, shareRatio, sizeOf, startOf } from './size.ts'
+import { EVERYTHING, extentOf, isRunning, lengthOf, type Spell, shareRatio, sizeOf, startOf } from './size.ts'
 
 const textFields = Object.fromEntries(TEXT_FIELDS.map((name) => [name, z.string().optional()])) as Record<
   keyof TextFields,
@@ -124,9 +124,20 @@ function durationText(figures: Figures, now: Ms): string {
   return least > 0 && phases.every(hasStatedLeast) ? `at least ${lengthText(least)}` : 'an unknown length'
 }
 
+/** Such as "100 failed events", or "100 failed events until 16:05 and the rest estimated". Empty without a count. */
+export function countedText({ phases, failed, counted }: Figures, clock: Clock): string {
+  if (failed === null) return ''
+  const events = plural(failed, 'failed event')
+  if (!counted) return events
+  const { startsAt, endsAt } = extentOf({ phases })
+  const from = startsAt < counted.from ? ` from ${clockText(counted.from, clock.zone)}` : ''
+  const until = (endsAt ?? Infinity) > counted.to ? ` until ${clockText(counted.to, clock.zone)}` : ''
+  return from || until ? `${events}${from}${until} and the rest estimated` : events
+}
+
 /** Such as "47 minutes, yesterday 14:02, 30% of users". */
 export function figuresText(figures: Figures, clock: Clock): string {
-  const { phases, failed, counts } = figures
+  const { phases, counts } = figures
   const [first] = phases
   const time = (first?.kind === 'timed' ? timeText : dayText)(startOf(figures), clock)
   const start = first?.kind === 'timed' && first.start.low < first.start.high ? `${time} or earlier` : time
@@ -134,12 +145,17 @@ export function figuresText(figures: Figures, clock: Clock): string {
   const times = isRunning(figures)
     ? [`down since ${start}${inPhases}`]
     : [durationText(figures, clock.now.epochMilliseconds) + inPhases, start]
-  return compact([
-    ...times,
-    extentText(figures),
-    failed !== null && plural(failed, 'failed event'),
-    counts !== 'yes' && counts,
-  ]).join(', ')
+  return compact([...times, extentText(figures), countedText(figures, clock), counts !== 'yes' && counts]).join(', ')
+}
+
+/** What a change does to an incident, with both figures, to follow "Should I". */
+export function revisionText(before: Incident, after: Incident, reader: Reader): string {
+  const name = incidentName(before, reader)
+  const was = figuresText(before, reader.clock)
+  if (after.isRemoved) return `remove ${name} (${was})`
+  const isMoved = after.slo !== before.slo || after.service !== before.service
+  const moved = isMoved ? `, as ${incidentName({ ...after, number: 0 }, reader)}` : ''
+  return `change ${name} from ${was} to ${figuresText(after, reader.clock)}${moved}`
 }
 
 /** Such as "19:02–23:20 at 100%" or "since 01:00 at 10%". */

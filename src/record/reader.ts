@@ -18,6 +18,7 @@ import { clockOf } from '../values/asker-zone.ts'
 import { isCalled, readableBy } from '../values/slo-names.ts'
 import { type Filter, type RecordQueries, recordQueries } from './queries.ts'
 import { liesWithin, startOf, widestOf } from './size.ts'
+import { rebased } from './suggested.ts'
 
 export type ReadContext = Pick<
   Context,
@@ -176,15 +177,15 @@ export async function incidentsToCount(reader: Reader, slos: readonly SloRow[], 
   return known.length > 0 ? inOrder([...asSeen(all, reader), ...known]) : asSeen(all, reader)
 }
 
-/** The suggestions for these incidents, the latest last. */
+/** The suggestions for these incidents, the latest last. Each has the figures that its Yes would give the incident now. */
 export async function suggestionsFor(reader: Reader, incidents: readonly Incident[]): Promise<Suggestion[]> {
   const all = incidents.length > 0 ? await reader.queries.suggestions(reader.workspace) : []
   const byId = new Map(all.length > 0 ? incidents.map((each) => [each.id, each]) : [])
-  const isSeen = (suggestion: Suggestion): boolean => {
+  const seen = all.flatMap((suggestion) => {
     const incident = byId.get(suggestion.incident)
-    return incident !== undefined && seesSuggestion(suggestion, incident, reader)
-  }
-  return all.filter(isSeen).sort((a, b) => a.toldAt - b.toldAt)
+    return incident && seesSuggestion(suggestion, incident, reader) ? rebased(suggestion, incident, reader.now) : []
+  })
+  return seen.sort((a, b) => a.toldAt - b.toldAt)
 }
 
 /** The channels that a line belongs to. */

@@ -4,11 +4,12 @@ import { randomBytes } from 'node:crypto'
 import { OPEN } from '../core/access/rules.ts'
 import { isGuest } from '../core/access/viewer.ts'
 import { privateTo } from '../store/audience.ts'
-import type { Edit, Figures, Incident, Line, Origin, Review, RowKind, Rows } from '../store/record.ts'
+import type { Edit, Figures, Incident, Line, Named, Origin, Review, RowKind, Rows } from '../store/record.ts'
 import { NO_TEXT_FIELDS, type SloRow } from '../store/schema.ts'
 import { DAY_MS } from '../values/time.ts'
 import { hereOf, type Reader } from './reader.ts'
 import { extentOf } from './size.ts'
+import { figuresOnly } from './suggested.ts'
 
 /** Short enough for a button. */
 export const newId = (): string => randomBytes(9).toString('base64url')
@@ -19,6 +20,9 @@ export const deleted = <K extends RowKind>(kind: K, before: Rows[K]): Edit => ({
 
 export const changed = <K extends RowKind>(kind: K, before: Rows[K], values: Partial<Rows[K]>): Edit =>
   ({ kind, before, after: { ...before, ...values } }) as Edit
+
+/** An edit of an incident, with the values that somebody has asked to change. */
+export const naming = (named: readonly Named[], edit: Edit): Edit => ({ ...edit, named })
 
 /** A channel that the platform doesn't describe counts as private. */
 async function audienceFor(
@@ -70,6 +74,25 @@ export const newIncident = (given: Given, { workspace, viewer }: Reader): Incide
   ...extentOf(given),
   ...given,
 })
+
+/** The edit that suggests other figures for an incident. */
+export function suggesting(incident: Incident, figures: Figures, origin: Origin): Edit {
+  const { toldIn, thread, audience, toldBy, author, toldAt } = origin
+  return added('suggestion', {
+    workspace: incident.workspace,
+    place: toldIn,
+    id: newId(),
+    incident: incident.id,
+    ...figuresOnly(figures),
+    basis: figuresOnly(incident),
+    toldIn,
+    thread,
+    audience,
+    toldBy,
+    author,
+    toldAt,
+  })
+}
 
 const UNSORTED_MS = 30 * DAY_MS
 

@@ -20,10 +20,10 @@ export const TABLES: Readonly<Record<RowKind | 'entry', Table>> = {
   incident: {
     name: 'reviewIncidents',
     key: ['id'],
-    json: ['phases', 'objective'],
+    json: ['phases', 'objective', 'counted'],
     flags: ['isLogged', 'isRemoved', 'isWaived'],
   },
-  suggestion: { name: 'suggestions', key: ['id'], json: ['phases'] },
+  suggestion: { name: 'suggestions', key: ['id'], json: ['phases', 'counted', 'basis'] },
   line: { name: 'lines', key: ['id'], flags: ['isDone', 'isWorded', 'isRemoved'] },
   postmortem: { name: 'postmortems', key: ['id'], json: ['sources', 'basis', 'quotes'], flags: ['isWorded'] },
   hold: { name: 'holds', key: ['id'] },
@@ -46,7 +46,7 @@ export const untyped = (db: Db): Kysely<Record<string, Stored>> => db as never
 export function encode(kind: TableKind, row: object): Stored {
   const { json = [], flags = [] } = TABLES[kind]
   const stored: Stored = { ...row }
-  for (const name of json) stored[name] = stored[name] === null ? null : JSON.stringify(stored[name])
+  for (const name of json) stored[name] = (stored[name] ?? null) === null ? null : JSON.stringify(stored[name])
   for (const name of flags) stored[name] = stored[name] ? 1 : 0
   return stored
 }

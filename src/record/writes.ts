@@ -57,7 +57,9 @@ function entryOf(edit: Edit, nth: number, sequence: number, heading: Heading): E
   const incident = edit.kind === 'incident' ? (row as Incident) : undefined
   return {
     ...heading,
-    ...edit,
+    kind: edit.kind,
+    before: edit.before,
+    after: edit.after,
     place: row.place,
     nth,
     sequence,

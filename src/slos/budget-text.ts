@@ -48,7 +48,8 @@ export function leftText(budget: Budget, spent: Ratio): string {
 
 /** Whether an SLO that counts events has an incident without a count, whose events come from the usual traffic. */
 export const hasEstimatedEvents = ({ traffic, incidents }: Budget): boolean =>
-  traffic !== undefined && incidents.some(({ counts, failed }) => counts === 'yes' && failed === null)
+  traffic !== undefined &&
+  incidents.some(({ counts, failed, counted }) => counts === 'yes' && (failed === null || counted))
 
 /** Such as "47 spent, 43 allowed". */
 export function spentText(budget: Budget, spent: Ratio): string {

@@ -15,6 +15,7 @@ import {
   sizeOf,
   widestOf,
 } from '../record/size.ts'
+import { outcomesOf } from '../record/suggested.ts'
 import type { Figures, Incident, Suggestion } from '../store/record.ts'
 import type { Ms, SloRow } from '../store/schema.ts'
 import type { Period } from '../values/budget-period.ts'
@@ -62,7 +63,7 @@ export function accountOf(outage: Figures & Sized, taken: 'certain' | 'least' | 
 export function accountOf(outage: Figures & Sized, taken: Case, now: Ms): Account | undefined
 export function accountOf(outage: Figures & Sized, taken: Case, now: Ms): Account | undefined {
   const spells = sizeOf(outage, taken, now)
-  return spells && { spells, failed: outage.failed }
+  return spells && { spells, failed: outage.failed, counted: outage.counted }
 }
 
 /** Nobody has said what it was on. */
@@ -129,9 +130,11 @@ function spentIn({ incidents, suggestions, now, slo }: Basis, unconfirmed: reado
 
   const byIncident = Map.groupBy(suggestions, ({ incident }) => incident)
   const versionsOf = (each: Incident): (Account | undefined)[] =>
-    [each, ...(byIncident.get(each.id) ?? [])]
-      .filter(({ counts }) => counts === 'yes')
-      .map((version) => accountOf(version, staysInMaintenance(version, ledger.period, now) ? 'seen' : 'most', now))
+    outcomesOf(each, byIncident.get(each.id) ?? [], now)
+      ?.filter(({ counts }) => counts === 'yes')
+      .map((version) => accountOf(version, staysInMaintenance(version, ledger.period, now) ? 'seen' : 'most', now)) ?? [
+      undefined,
+    ]
   const waivedOf = (each: Incident): (Account | undefined)[] =>
     each.isWaived && each.counts === 'yes' && !byIncident.has(each.id)
       ? [accountOf(each, 'certain', now)]

@@ -28,6 +28,7 @@ import { shareBeside } from '../format/numbers.ts'
 import { div, ratio, sign } from '../math/rational.ts'
 import { openReader, type Reader, seesIncident, withHandledTeams, withSharedReviews } from '../record/reader.ts'
 import type { Turn } from '../record/receipt.ts'
+import { shownRefOf } from '../record/refs.ts'
 import { lacksShare, mayBeEarlier, questionOn, seenLength } from '../record/seen.ts'
 import { isExact, isRunning, startOf } from '../record/size.ts'
 import { isStoreDown } from '../store/errors.ts'
@@ -172,7 +173,7 @@ const isOpenlyVague = ({ isWaived, phases }: Incident): boolean => !isWaived && 
 function dismissButtons({ unconfirmed, slo }: Budget, { context, viewer }: Turn): Button[] {
   const [only] = unconfirmed
   if (!only || unconfirmed.length > 1 || slo.place !== viewer.place) return []
-  return compact([context.button(`Don't count #${only.number}`, sloCall('exclude', { incident: `id:${only.id}` }))])
+  return compact([context.button(`Don't count #${only.number}`, sloCall('exclude', { incident: shownRefOf(only) }))])
 }
 
 const mayEnd = ({ slo }: Budget, { viewer }: Reader): boolean => mayChange(viewer, { incidentsOn: slo })

@@ -7,7 +7,7 @@ import type { Step, TimeSpan } from '../core/services/prometheus.ts'
 import { add, compare, div, mul, type Ratio, ratio, sub, sum, ZERO } from '../math/rational.ts'
 import { countsDuring } from '../prometheus/counts.ts'
 import { lengthOf, type Spell, shareRatio } from '../record/size.ts'
-import type { Fraction, Incident } from '../store/record.ts'
+import type { Figures, Fraction, Incident } from '../store/record.ts'
 import type { Ms } from '../store/schema.ts'
 import type { Period } from '../values/budget-period.ts'
 import { countedBetween, isOnDayOff } from '../values/hours/counted.ts'
@@ -17,6 +17,7 @@ import { exclusiveEnd } from './objective.ts'
 export interface Account {
   readonly spells: readonly Spell[]
   readonly failed: number | null
+  readonly counted?: Figures['counted']
 }
 
 /** Where spending is counted. */
@@ -124,14 +125,25 @@ function spentByCounters(spells: readonly Spell[], { counted, gaps, secondsEach 
   return add(mul(ratio(Math.max(0, Math.round(bad))), secondsEach), spentInGaps(spells, gaps, period))
 }
 
-/** A count is spread evenly over its outage's time. */
-function failedIn({ spells, failed }: Account, period: Period): Ratio {
+const between = (spells: readonly Spell[], from: Ms, to: Ms): Spell[] =>
+  spells
+    .map((spell) => ({ ...spell, from: Math.max(from, spell.from), to: Math.min(to, spell.to) }))
+    .filter((spell) => spell.from < spell.to)
+
+/** A count is spread evenly over the time that it stands for. If the outage has moved away from that, the count goes along. */
+function failedIn({ spells: all, failed, counted }: Account, period: Period): Ratio {
+  const inside = counted ? between(all, counted.from, counted.to) : []
+  const spells = inside.length > 0 ? inside : all
   const [count, length] = [BigInt(failed ?? 0), lengthOf(spells)]
   if (length === 0) return spells.some((spell) => beginsIn(spell, period)) ? ratio(count) : ZERO
   return ratio(count * BigInt(spells.reduce((total, spell) => total + countedTime(spell, period), 0)), length)
 }
 
-const goesByCount = ({ failed }: Account, { traffic }: Ledger): boolean => traffic !== undefined && failed !== null
+/** The spells that cost their length times their share, because no count stands for them. */
+function uncountedSpells({ spells, failed, counted }: Account, { traffic }: Ledger): readonly Spell[] {
+  if (traffic === undefined || failed === null) return spells
+  return counted ? [...between(spells, -Infinity, counted.from), ...between(spells, counted.to, Infinity)] : []
+}
 
 /** What these accounts spend together. Counts of failed events add up, even if they overlap. */
 export function spentBy(accounts: readonly Account[], ledger: Ledger): Ratio {
@@ -143,7 +155,7 @@ export function spentBy(accounts: readonly Account[], ledger: Ledger): Ratio {
       period,
     )
   const byTime = spentByTime(
-    accounts.flatMap((each) => (goesByCount(each, ledger) ? [] : each.spells)),
+    accounts.flatMap((each) => uncountedSpells(each, ledger)),
     period,
   )
   if (!traffic) return byTime
@@ -153,7 +165,7 @@ export function spentBy(accounts: readonly Account[], ledger: Ledger): Ratio {
 /** What each account adds to those before it, so that the costs add up to their total. Each is worked out when it's asked for. */
 export function costsOf(accounts: readonly Account[], ledger: Ledger): (at: number) => Ratio {
   const timed = accounts.flatMap((account, owner) =>
-    goesByCount(account, ledger) ? [] : account.spells.flatMap((spell) => (spell.isTimed ? { spell, owner } : [])),
+    uncountedSpells(account, ledger).flatMap((spell) => (spell.isTimed ? { spell, owner } : [])),
   )
   const earlier = accounts.map((): Spell[] => [])
   let open: typeof timed = []

@@ -1,11 +1,14 @@
-// Finds the logged outages that somebody has marked as planned afterwards. That gives budget back, as an exclusion does.
+// Finds the outages that somebody has marked as planned afterwards. That gives budget back, as an exclusion does.
 
 import type { Reader } from '../record/reader.ts'
-import type { Edit, Incident } from '../store/record.ts'
+import type { Edit, Entry, Incident } from '../store/record.ts'
 import type { Budget } from './budget.ts'
 
 export const isReplanning = ({ kind, before, after }: Edit): boolean =>
-  kind === 'incident' && before?.isLogged === true && before.counts !== 'planned' && after?.counts === 'planned'
+  kind === 'incident' && before !== null && before.counts !== 'planned' && after?.counts === 'planned'
+
+/** A part that is marked as planned becomes a new incident. */
+const isAfterwards = (entry: Entry): boolean => isReplanning(entry as Edit) || entry.purpose === 'planned-part'
 
 /** Takes one query, or none without a planned incident, and returns what picks them for a budget. */
 export async function loadReplanned(
@@ -15,6 +18,6 @@ export async function loadReplanned(
   const plannedIn = ({ incidents }: Budget): Incident[] => incidents.filter(({ counts }) => counts === 'planned')
   const incident = budgets.flatMap(plannedIn).map(({ id }) => id)
   const entries = incident.length > 0 ? await queries.find('entry', { workspace, incident, isWaiting: false }) : []
-  const ids = new Set(entries.flatMap((entry) => (!entry.undoes && isReplanning(entry as Edit) ? entry.incident : [])))
+  const ids = new Set(entries.flatMap((entry) => (!entry.undoes && isAfterwards(entry) ? entry.incident : [])))
   return (budget) => plannedIn(budget).filter(({ id }) => ids.has(id))
 }

@@ -2,18 +2,16 @@
 
 import { sloCall } from '../core/call.ts'
 import type { Context } from '../core/context.ts'
-import { digestOf } from '../core/overwrite.ts'
 import { type Button, compact } from '../core/reply.ts'
 import { figuresText } from '../record/describe.ts'
 import type { ReadContext, Reader } from '../record/reader.ts'
+import { figuresDigest } from '../record/refs.ts'
 import { isExact, isFailing, isRunning } from '../record/size.ts'
+import { applySuggestion } from '../record/suggested.ts'
 import type { Figures, Incident } from '../store/record.ts'
 import type { Budget } from './budget.ts'
 
 type Maker = Reader<ReadContext & Pick<Context, 'button'>>
-
-/** A button carries it, so that it settles no trouble which came later, and no outage that has grown. */
-export const figuresDigest = ({ phases }: Pick<Figures, 'phases'>): string => digestOf([phases])
 
 const callFor = (as: 'back' | 'waived', incident: Incident) =>
   sloCall('settle', { incident: incident.id, shown: figuresDigest(incident), as })
@@ -31,14 +29,17 @@ export function goAheadButton(incident: Incident, { context, viewer, now }: Make
   return isOpen && place === viewer.place ? context.button('Go ahead', callFor('waived', incident)) : undefined
 }
 
-/** Says what somebody has last suggested, with a space before it. Empty if nobody has. */
-export function suggestedText({ suggestions, incidents }: Budget, { clock }: Reader): string {
+/** Says what people have suggested for the latest incident in question, with a space before it. Empty if nobody has. */
+export function suggestedText({ suggestions, incidents }: Budget, { clock, now }: Reader): string {
   const latest = suggestions.at(-1)
   const incident = incidents.find(({ id }) => id === latest?.incident)
   if (!latest || !incident) return ''
   if (latest.counts !== 'yes')
     return ` Somebody has said that #${incident.number} was ${latest.counts === 'planned' ? 'planned' : 'no outage'}.`
-  return ` I have #${incident.number} as ${figuresText(incident, clock)}, and somebody says ${figuresText(latest, clock)}.`
+  const said = suggestions
+    .filter((each) => each.incident === incident.id && each.counts === 'yes')
+    .reduce<Figures>((figures, each) => applySuggestion(each, figures, now).figures, incident)
+  return ` I have #${incident.number} as ${figuresText(incident, clock)}, and somebody says ${figuresText(said, clock)}.`
 }
 
 /** If somebody has said that an outage shouldn't count, its own channel can agree right there. */

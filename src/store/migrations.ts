@@ -39,6 +39,7 @@ export const STEPS: readonly Step[] = [
   quizRevealTime,
   breakdowns,
   record,
+  basesAndCountedTimes,
 ]
 
 /** The version of the schema that this program reads and writes. */
@@ -742,4 +743,10 @@ async function sloSchedule(db: Db): Promise<void> {
 
 async function quizRevealTime(db: Db): Promise<void> {
   await db.schema.alterTable('schedules').addColumn('revealTime', 'text').execute()
+}
+
+async function basesAndCountedTimes(db: Db): Promise<void> {
+  await db.schema.alterTable('reviewIncidents').addColumn('counted', 'text').execute()
+  await db.schema.alterTable('suggestions').addColumn('counted', 'text').execute()
+  await db.schema.alterTable('suggestions').addColumn('basis', 'text').execute()
 }

@@ -15,7 +15,7 @@ type Encoded<Row> = {
 
 export interface RecordTables {
   readonly reviews: Encoded<Review>
-  readonly reviewIncidents: Encoded<Incident>
+  readonly reviewIncidents: Encoded<Required<Incident>>
   readonly suggestions: Encoded<Required<Suggestion>>
   readonly lines: Encoded<Required<Line>>
   readonly postmortems: Encoded<Postmortem>

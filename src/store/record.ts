@@ -44,12 +44,20 @@ export interface UntimedPhase {
 
 export type Phase = TimedPhase | UntimedPhase
 
+/** The time that a count of failed events was taken over. */
+export interface Counted {
+  readonly from: Ms
+  readonly to: Ms
+}
+
 /** What an outage did to a budget. */
 export interface Figures {
   /** In order, and at least one. */
   readonly phases: readonly Phase[]
   /** How many events failed, if somebody counted. */
   readonly failed: number | null
+  /** Set if the outage has outgrown that count. The rest of it is estimated from the traffic. Saving sets it. */
+  readonly counted?: Counted | null | undefined
   readonly counts: 'yes' | 'planned' | 'excluded'
 }
 
@@ -117,6 +125,8 @@ export interface Incident extends InPlace, Figures, Origin, TextFields {
 export interface Suggestion extends InPlace, Figures, Origin {
   readonly id: string
   readonly incident: string
+  /** The incident's figures when it was made. It only suggests the values that differ from those. Unknown for one from 2.0.0. */
+  readonly basis?: Figures | null | undefined
   /** Only one from before the upgrade has a date. Any other goes once its incident has left the window. */
   readonly expiresAt?: Ms | null
 }
@@ -246,9 +256,23 @@ export interface Rows {
 }
 export type RowKind = keyof Rows
 
+/**
+ * What somebody has asked to change about an incident. It may get cheaper by that without a question.
+ * - `counts`: whether it was planned or is excluded
+ * - `unknown`: whatever nobody has stated yet
+ * - `running`: the end of a phase that is still failing, and whatever nobody has stated of that phase
+ */
+export type Named = 'start' | 'end' | 'share' | 'failed' | 'counts' | 'slo' | 'removal' | 'unknown' | 'running'
+
 /** One row before and after a change. Null stands for no row. */
 export type Edit<K extends RowKind = RowKind> = {
-  readonly [P in K]: { readonly kind: P; readonly before: Rows[P] | null; readonly after: Rows[P] | null }
+  readonly [P in K]: {
+    readonly kind: P
+    readonly before: Rows[P] | null
+    readonly after: Rows[P] | null
+    /** Only for an incident. It isn't logged. */
+    readonly named?: readonly Named[]
+  }
 }[K]
 
 /** What a whole change is. These are stored, so none may be renamed. */
@@ -258,6 +282,7 @@ export type Purpose =
   | 'reading'
   | 'join'
   | 'same'
+  | 'planned-part'
   | 'share-lines'
   | 'start-over'
   | 'delete-review'

@@ -93,7 +93,8 @@ test('Change only saves the fields that were edited', async () => {
   const opened = await call(team, 'log-form', { incident: '1' })
   await team.say('/slo edit 1 end=14:40')
 
-  const { answer } = await team.send(filled(opened, { share: '40%' }))
+  const asked = await team.send(filled(opened, { share: '40%' }))
+  const { answer } = await team.press(asked, 'Yes')
 
   expect(answer).toMatchObject({ seconds: 2400, share: 0.4 })
   const again = await call(team, 'log-form', { incident: '1' })

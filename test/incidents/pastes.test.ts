@@ -183,7 +183,7 @@ test("a thread's times are in the zone that its timeline names, until somebody s
   expect(await review()).toContain('from 04:02 to 04:55 UTC')
   expect(await review()).toContain('detected at 04:10, 8 minutes after it began')
 
-  await team.send({ say: 'start over' }, inBerlin)
+  await team.press(await team.send({ say: 'start over' }, inBerlin), 'Yes', inBerlin)
   await team.say('/slo log checkout 18:00-18:10', inBerlin)
   expect(await review()).toContain('from 18:00 to 18:10 Berlin time')
 })

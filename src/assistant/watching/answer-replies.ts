@@ -6,13 +6,14 @@ import type { Context } from '../../core/context.ts'
 import { type Button, buttons, type Maybe, type Reply, text } from '../../core/reply.ts'
 import { createButtonMaker } from '../../core/run/stored-calls.ts'
 import { dismissButton } from '../../incidents/buttons.ts'
-import { exclusionEffect, NO } from '../../incidents/exclusion-effect.ts'
-import { refOf } from '../../incidents/find.ts'
+import { exclusionEffect } from '../../incidents/exclusion-effect.ts'
 import { suggestionQuestion } from '../../incidents/suggestions.ts'
 import type { Change } from '../../record/change.ts'
+import { NO } from '../../record/change.ts'
 import { figuresText, incidentName } from '../../record/describe.ts'
 import { findIncidents, openReader, type ReadContext, type Reader, sloOf } from '../../record/reader.ts'
 import { editsOf } from '../../record/receipt.ts'
+import { shownRefOf } from '../../record/refs.ts'
 import { backButton, goAheadButton } from '../../slos/vague-buttons.ts'
 import type { Incident } from '../../store/record.ts'
 import type { Findings, ReadReply, Said } from '../talk/reading/items.ts'
@@ -51,7 +52,7 @@ async function decisionAnswer(
   reader: Poster,
 ): Promise<Answer | undefined> {
   const { button } = reader.context
-  const which = { incident: refOf(incident) }
+  const which = { incident: shownRefOf(incident) }
   const name = described(incident, reader)
   if (says === 'include' && incident.counts !== 'yes')
     return { words: `Should I count ${name} again?`, buttons: [button('Yes', sloCall('include', which))] }

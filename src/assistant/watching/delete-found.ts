@@ -5,8 +5,8 @@ import { confirmation } from '../../core/refusal.ts'
 import { type Reply, text } from '../../core/reply.ts'
 import { plural } from '../../format/numbers.ts'
 import { saveChange } from '../../record/change.ts'
-import { findIncidents, findLines, type Reader } from '../../record/reader.ts'
-import { changed } from '../../record/rows.ts'
+import { findIncidents, findLines, type Reader, suggestionsFor } from '../../record/reader.ts'
+import { changed, deleted, naming } from '../../record/rows.ts'
 import { isAsRead } from '../../store/line-sources.ts'
 import type { Incident, Line } from '../../store/record.ts'
 import { isReadings } from '../talk/load-record.ts'
@@ -52,7 +52,11 @@ export async function deleteUntouched({ incidents, lines }: Untouched, call: Cal
     throw confirmation(question, withArguments(call, { count: `${incidents.length}` }))
   }
   // Nobody has said that these weren't outages, so they expire, and a later reading may find them again.
-  const edits = incidents.map((each) => changed('incident', each, { isRemoved: true, expiresAt: reader.now }))
+  const removed = { isRemoved: true, expiresAt: reader.now }
+  const edits = [
+    ...incidents.map((each) => naming(['removal'], changed('incident', each, removed))),
+    ...(await suggestionsFor(reader, incidents)).map((each) => deleted('suggestion', each)),
+  ]
   if (edits.length > 0) await saveChange({ edits, summary: `delete ${outages}` }, reader)
   for (const line of lines) await reader.store.use(erasing).erase(line, reader.now)
   const answer = { type: 'watch', watching: [] } as Reply['answer']

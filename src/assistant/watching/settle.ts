@@ -10,10 +10,10 @@ import { saveChange } from '../../record/change.ts'
 import { incidentName } from '../../record/describe.ts'
 import { findIncidents, openReader } from '../../record/reader.ts'
 import { receipt, type Turn } from '../../record/receipt.ts'
-import { changed } from '../../record/rows.ts'
+import { figuresDigest } from '../../record/refs.ts'
+import { changed, naming } from '../../record/rows.ts'
 import { isFailing } from '../../record/size.ts'
 import { words } from '../../slos/options.ts'
-import { figuresDigest } from '../../slos/vague-buttons.ts'
 import type { Incident } from '../../store/record.ts'
 
 const changedSince = (): Refusal =>
@@ -26,7 +26,7 @@ async function noteBack(incident: Incident, turn: Turn): Promise<Reply> {
   // It stays a reading's, since the press says nothing of its other figures.
   const edit = changed('incident', incident, { phases: incident.phases.with(-1, { ...last, end, isRunning: false }) })
   const summary = `say that ${incidentName(incident, turn)} is over`
-  return incidentReceipt(await saveChange({ edits: [edit], summary }, turn), turn)
+  return incidentReceipt(await saveChange({ edits: [naming(['end'], edit)], summary }, turn), turn)
 }
 
 async function goAhead(incident: Incident, turn: Turn): Promise<Reply> {

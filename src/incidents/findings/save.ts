@@ -3,13 +3,15 @@
 import { isDeepStrictEqual } from 'node:util'
 import { isGuest } from '../../core/access/viewer.ts'
 import { type Change, saveChange } from '../../record/change.ts'
-import { changedFields, isNoCheaper } from '../../record/permissions.ts'
+import { countsAfter } from '../../record/coverage.ts'
+import { findUnnamed } from '../../record/guard.ts'
+import { changedFields } from '../../record/permissions.ts'
 import { loadReview, type Reader, type SeenReview, sloOf, suggestionsFor, threadReview } from '../../record/reader.ts'
-import { added, changed, newId, newIncident, originOf } from '../../record/rows.ts'
-import { isFailing } from '../../record/size.ts'
+import { added, changed, naming, newIncident, originOf, suggesting } from '../../record/rows.ts'
+import { figuresOnly } from '../../record/suggested.ts'
 import { sizedByPrometheus } from '../../slos/measured/size.ts'
 import type { Edit, Figures, Origin, Review, RowKind } from '../../store/record.ts'
-import { countsAfter, revise } from '../figure-edits.ts'
+import { revise } from '../figure-edits.ts'
 import { holdEdits } from '../hold-question.ts'
 import { addedLine } from '../lines/save.ts'
 import { onRivals } from '../log/affected.ts'
@@ -54,8 +56,6 @@ async function outageEdits(found: NewOutage, saving: Saving): Promise<Edit[]> {
   return [added('incident', newIncident({ ...figures, ...on, ...origin, ...details, review }, turn))]
 }
 
-const figuresOnly = ({ phases, failed, counts }: Figures): Figures => ({ phases, failed, counts })
-
 /** Talk that fewer people see, or a guest's, mustn't rewrite what a channel counts. */
 function reachesAll(told: Origin, incident: Origin): boolean {
   if (told.toldBy === 'guest') return false
@@ -64,19 +64,17 @@ function reachesAll(told: Origin, incident: Origin): boolean {
   return told.audience === 'place' || (incident.audience === 'thread' && told.thread === incident.thread)
 }
 
-/** A reading may correct what a reading wrote, but only a member's words make an ended outage cheaper. */
-function mayReplace({ incident, figures, isBacked, origin }: OtherFigures, { turn, isReading }: Saving): boolean {
+/** A reading may correct what a reading wrote. */
+function mayReplace({ incident, origin }: OtherFigures, { isReading }: Saving): boolean {
   if (!isReading || incident.toldBy !== 'model' || incident.isLogged || incident.counts === 'excluded') return false
-  if (origin && !reachesAll(origin, incident)) return false
-  const ended = incident.phases.filter((phase) => !isFailing({ phases: [phase] }, turn.now))
-  return isBacked || ended.length === 0 || isNoCheaper({ ...incident, phases: ended }, figures, turn.now)
+  return !origin || reachesAll(origin, incident)
 }
 
-function replacement({ incident, figures, on, details, origin, settles }: OtherFigures): Edit[] {
-  if (figures.counts === 'excluded') return [changed('incident', incident, { isRemoved: true })]
+/** Only a member's words make an outage cheaper, but any may end one. Nothing backs that it was planned, or was none. */
+function replacement({ incident, figures, isBacked, on, details, origin, settles }: OtherFigures): Edit[] {
   const { severity = null, lead = null } = details ?? {}
   const values = {
-    ...figuresOnly(figures),
+    ...(figures.counts === 'excluded' ? { isRemoved: true } : figures),
     ...on,
     ...(settles && { toldBy: 'member' as const }),
     // Who counts it depends on its SLO.
@@ -84,7 +82,9 @@ function replacement({ incident, figures, on, details, origin, settles }: OtherF
     severity: incident.severity ?? severity,
     lead: incident.lead ?? lead,
   }
-  return changedFields(incident, { ...incident, ...values }).length > 0 ? [changed('incident', incident, values)] : []
+  if (changedFields(incident, { ...incident, ...values }).length === 0) return []
+  const named = isBacked ? (['start', 'end', 'share', 'failed'] as const) : (['running'] as const)
+  return [naming([...named, 'slo'], changed('incident', incident, values))]
 }
 
 /** A member's answer to what Nines has asked in the outage's own thread needs no Yes. */
@@ -96,18 +96,20 @@ async function isTakenAtOnce({ incident, settles }: OtherFigures, { turn, isRead
 async function figuresEdits(found: OtherFigures, saving: Saving): Promise<Edit[]> {
   const { incident } = found
   const { turn } = saving
-  if (await isTakenAtOnce(found, saving)) return revise(incident, { phases: found.figures.phases }, turn)
+  if (await isTakenAtOnce(found, saving)) return revise(incident, { phases: found.figures.phases }, turn, ['unknown'])
   const isUntouched = saving.isReading && incident.toldBy === 'model'
   const slo = isUntouched ? sloOf(incident, turn) : undefined
-  const sized = figuresOnly(await sizedByPrometheus(found.figures, slo, turn, incident.id))
-  if (mayReplace({ ...found, figures: sized }, saving)) return replacement({ ...found, figures: sized })
+  const measured = await sizedByPrometheus(found.figures, slo, turn, incident.id)
+  const sized = figuresOnly({ ...measured, counted: incident.counted })
+  const replacing = mayReplace(found, saving) && replacement({ ...found, figures: sized })
+  // Nobody is there to ask, so what the guard would stop becomes a suggestion.
+  if (replacing && findUnnamed(replacing, turn.now).length === 0) return replacing
   const figures = sized.counts === incident.counts ? { ...sized, counts: countsAfter(incident, sized) } : sized
-  const hasThem = (other: Figures): boolean => isDeepStrictEqual(figuresOnly(other), figures)
+  const hasThem = (other: Figures): boolean =>
+    isDeepStrictEqual(figuresOnly({ ...other, counted: incident.counted }), figures)
   if (hasThem(incident)) return []
   if ((await suggestionsFor(turn, [incident])).some(hasThem)) return []
-  const origin = found.origin ?? (await originOf(sloOf(incident, turn), turn))
-  const row = { workspace: turn.workspace, place: origin.toldIn, id: newId(), incident: incident.id }
-  return [added('suggestion', { ...row, ...figures, ...origin })]
+  return [suggesting(incident, figures, found.origin ?? (await originOf(sloOf(incident, turn), turn)))]
 }
 
 async function lineEdits({ values, known, review: key }: FoundLine, saving: Saving): Promise<Edit[]> {

@@ -5,6 +5,7 @@ import { Refusal } from '../../core/refusal.ts'
 import type { Reply } from '../../core/reply.ts'
 import { figuresText, incidentName } from '../../record/describe.ts'
 import type { Turn } from '../../record/receipt.ts'
+import { shownRefOf } from '../../record/refs.ts'
 import { isRunning } from '../../record/size.ts'
 import type { Incident } from '../../store/record.ts'
 import { incidentsNamed, refOf } from '../find.ts'
@@ -15,7 +16,7 @@ export function endFormReply(incident: Incident, turn: Turn, end?: string): Repl
   const which = { incident: refOf(incident) }
   const field = { name: 'end', label: 'When it was back', placeholder: '14:49, or now', ...(end && { value: end }) }
   const about = `Sending this ends ${incidentName(incident, turn)} (${figuresText(incident, turn.clock)}). ${zoneText(turn.clock)}`
-  const send = sloCall('edit', { ...which, phase: 'last' })
+  const send = sloCall('edit', { incident: shownRefOf(incident), phase: 'last' })
   const form = turn.context.form(
     'End the incident',
     about,

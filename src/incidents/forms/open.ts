@@ -11,13 +11,13 @@ import { zoneLabel } from '../../format/zone.ts'
 import { incidentName, serviceOf } from '../../record/describe.ts'
 import { openReader, threadReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
+import { shownRefOf } from '../../record/refs.ts'
 import { originOf } from '../../record/rows.ts'
 import { mayLog, usualSlos, writableSlo } from '../../slos/choose.ts'
 import { sloMeant } from '../../slos/meant.ts'
 import type { Incident } from '../../store/record.ts'
 import { toLocalTimesText } from '../../values/unpinned.ts'
 import { changeCall } from '../buttons.ts'
-import { refOf } from '../find.ts'
 import { digestOf, hasUnknownShare, type Values, valuesOf } from './shown.ts'
 
 export const formAnswer = z.strictObject({ type: z.literal('review-form') })
@@ -109,7 +109,7 @@ export function changeForm(incident: Incident, turn: Turn): Reply['blocks'][numb
   const values = valuesOf(incident, turn)
   const does = incident.isLogged ? 'corrects' : 'logs'
   const about = `Sending this ${does} ${incidentName(incident, turn)}. ${zoneText(turn.clock)}`
-  const send = sendCall({ incident: refOf(incident), shown: digestOf(values) })
+  const send = sendCall({ incident: shownRefOf(incident), shown: digestOf(values) })
   const title = incident.isLogged ? 'Change the incident' : 'Log the incident'
   return turn.context.form(title, about, fieldsFor(values, incident, turn), send, changeCall(incident))
 }

@@ -130,7 +130,7 @@ function logging(edit: Edit, name: string | undefined, turn: Turn): Edit[] {
     objective: null,
     isLogged: true,
   }
-  return [{ ...edit, after }, ...(saved ? [saved] : [])]
+  return [{ ...edit, after, named: [...(edit.named ?? []), 'unknown'] }, ...(saved ? [saved] : [])]
 }
 
 async function changeKnown(sent: Sent, raw: Raw, boxes: Boxes, turn: Turn): Promise<Reply> {
@@ -138,6 +138,7 @@ async function changeKnown(sent: Sent, raw: Raw, boxes: Boxes, turn: Turn): Prom
   const incident = await findIncident({ incident: sent.incident }, call, turn, { isChange: true })
   const edited = editedFields(sent, sent.shown ?? digestOf(valuesOf(incident, turn)))
   const args: EditArgs = {
+    incident: sent.incident,
     ...newFigures(sent, edited, incident, turn),
     ...(sent.note && { note: sent.note }),
     ...(edited.has('name') && incident.slo !== null && { move: sloMeant(sent.name, turn).name }),

@@ -4,6 +4,7 @@ import { sloCall } from '../../core/call.ts'
 import { optional } from '../../core/option.ts'
 import { Refusal } from '../../core/refusal.ts'
 import type { Reply } from '../../core/reply.ts'
+import { compact } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { listText } from '../../format/text.ts'
 import { type Draft, saveChange } from '../../record/change.ts'
@@ -11,19 +12,21 @@ import { figuresText, incidentName } from '../../record/describe.ts'
 import { inSequence, shareOf } from '../../record/phases.ts'
 import { openReader, sloOf } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
-import { changed } from '../../record/rows.ts'
+import { isOutdated, shownRefOf } from '../../record/refs.ts'
+import { changed, naming } from '../../record/rows.ts'
 import { isShareUnknown } from '../../record/seen.ts'
 import { writableSlo } from '../../slos/choose.ts'
 import { sloMeant } from '../../slos/meant.ts'
 import { phasesAsMeasured } from '../../slos/measured/size.ts'
 import { incidentNumber } from '../../slos/options.ts'
 import { sloEdit } from '../../slos/set.ts'
-import type { Edit, Figures, Incident } from '../../store/record.ts'
+import type { Edit, Figures, Incident, Named } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { yesOrNo } from '../../values/choice.ts'
 import { readImpact } from '../../values/outage/options.ts'
 import { findName, nameKey } from '../../values/slo-names.ts'
 import { exactPhases } from '../corrected-phases.ts'
+import type { Which } from '../find.ts'
 import { candidatesFor, whichIncident } from '../find.ts'
 import { incidentReceipt } from '../receipt.ts'
 import { detailsOf, LOG_OPTIONS, type LogArgs } from './given.ts'
@@ -65,6 +68,13 @@ async function loggedFigures(incident: Incident, args: LogArgs, turn: Turn): Pro
   }
 }
 
+/** Logging narrows an outage to what people saw. That takes no question if its button showed those figures, or Prometheus gives them. */
+function namedIn(args: LogArgs & Which, incident: Incident, turn: Turn): Named[] {
+  if (isOutdated(args.incident, incident)) return []
+  const isShown = args.incident === shownRefOf(incident) || Boolean(sloOf(incident, turn)?.indicator)
+  return compact([args.share && 'share', args.failed && 'failed', args.planned && 'counts', isShown && 'unknown'])
+}
+
 /** The draft that logs unconfirmed incidents, and saves an SLO for each service that only has a target. */
 export async function loggingDraft(incidents: readonly Incident[], args: LogArgs, turn: Turn): Promise<Draft> {
   const newSlos: NewSlos = new Map()
@@ -74,7 +84,7 @@ export async function loggingDraft(incidents: readonly Incident[], args: LogArgs
     const figures = await loggedFigures(incident, args, turn)
     const { id } = sloToLogOn(incident, args.name, newSlos, turn)
     const values = { ...figures, ...detailsOf(args), slo: id, service: null, objective: null, isLogged: true }
-    edits.push(changed('incident', incident, values))
+    edits.push(naming(namedIn(args, incident, turn), changed('incident', incident, values)))
     named.push(`${incidentName(incident, turn)} (${figuresText(figures, turn.clock)})`)
   }
   return { edits: [...edits, ...newSlos.values()], summary: `log ${listText(named)}` }

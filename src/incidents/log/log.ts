@@ -1,21 +1,21 @@
 // /slo log, which logs outages with their times, or else the thread's unconfirmed ones.
 
-import { type Call, type Raw, sloCall } from '../../core/call.ts'
+import { type Raw, sloCall } from '../../core/call.ts'
 import { optional } from '../../core/option.ts'
-import { confirmation, type Refusal } from '../../core/refusal.ts'
 import { delegateTo } from '../../core/replies/delegate.ts'
 import type { Reply } from '../../core/reply.ts'
+import { compact } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { askFirst, type Draft, saveChange } from '../../record/change.ts'
 import { figuresText, incidentName } from '../../record/describe.ts'
 import { untilSaved } from '../../record/races.ts'
-import { openReader, type Reader, type SeenReview, sloOf, threadReview } from '../../record/reader.ts'
+import { openReader, type Reader, type SeenReview, sloOf, suggestionsFor, threadReview } from '../../record/reader.ts'
 import { editsOf, type Turn } from '../../record/receipt.ts'
-import { added, changed, newIncident, originOf } from '../../record/rows.ts'
+import { added, changed, deleted, naming, newIncident, originOf } from '../../record/rows.ts'
 import { isRunning, liesWithin, mayOverlap, widestOf } from '../../record/size.ts'
 import { writableSlo } from '../../slos/choose.ts'
 import { sloMeant } from '../../slos/meant.ts'
-import type { Edit, Figures, Incident } from '../../store/record.ts'
+import type { Edit, Figures, Incident, Named } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { yesOrNo } from '../../values/choice.ts'
 import { findName } from '../../values/slo-names.ts'
@@ -88,19 +88,35 @@ interface Logging {
   readonly args: LogArgs
 }
 
+/** Outside its thread, nobody has said that it's this incident. The same times tell that, but only a day doesn't. */
+function namedFor(same: Incident, own: SeenReview | undefined, { share, when = '', failed }: LogArgs): Named[] {
+  if (same.review !== own?.review.id) return same.phases[0]?.kind === 'timed' ? ['unknown'] : []
+  return compact(['unknown', (share !== undefined || when.includes('%')) && 'share', failed && 'failed'])
+}
+
 async function editsFor({ figures, same }: Match, { slo, own, args }: Logging, turn: Turn): Promise<Edit[]> {
   const values = { ...figures, ...detailsOf(args), isLogged: true }
-  if (same) return [changed('incident', same, values)]
+  if (same) return [naming(namedFor(same, own, args), changed('incident', same, values))]
   const review = await reviewFor(own && takesLogged(own, figures, slo) ? own : undefined, turn)
   const incident = newIncident({ ...values, ...(await originOf(slo, turn)), review: review.id, slo: slo.id }, turn)
   return [added('incident', incident), ...review.edits]
 }
 
-async function askIfSame(known: Incident, draft: Draft, raw: Raw, turn: Turn): Promise<Refusal> {
-  const question = `Is that the unconfirmed ${incidentName(known, turn)} (${figuresText(known, turn.clock)})? Yes logs it with your times.`
-  const { choices } = await askFirst(draft, turn)
+/** What to ask if logging would make an unconfirmed incident cheaper. */
+function sameQuestion(matches: readonly Match[], raw: Raw, turn: Turn): Pick<Draft, 'question' | 'otherwise'> {
+  const questions = matches.flatMap(({ figures, same }) =>
+    same
+      ? `Is that the unconfirmed ${incidentName(same, turn)} (${figuresText(same, turn.clock)})? Yes logs it as ${figuresText(figures, turn.clock)}.`
+      : [],
+  )
   const apart = { label: 'No, log a second one', call: sloCall('log', { ...raw, once: 'yes', joins: 'no' }) }
-  return confirmation(question, choices[0]?.call as Call, [apart])
+  return { question: questions.join(' '), otherwise: [apart] }
+}
+
+/** While that question was open, its figures were a suggestion for the other incident. */
+async function answeredApart(all: readonly Figures[], known: readonly Incident[], turn: Turn): Promise<Edit[]> {
+  const isLoggedNow = (suggestion: Figures): boolean => all.some((each) => hasSameFigures(each, suggestion, turn.now))
+  return (await suggestionsFor(turn, known)).filter(isLoggedNow).map((each) => deleted('suggestion', each))
 }
 
 async function tryLogging(args: LogArgs, raw: Raw, turn: Turn, options: LogOptions): Promise<Reply> {
@@ -115,9 +131,9 @@ async function tryLogging(args: LogArgs, raw: Raw, turn: Turn, options: LogOptio
   const edits = (await Promise.all(matches.map((match) => editsFor(match, { slo, own, args }, turn)))).flat()
   const review = editsOf('incident', { edits }).at(-1)?.after?.review ?? ''
   const summary = `log this on ${slo.name}: ${all.map((each) => figuresText(each, turn.clock)).join('; ')}`
-  const draft = { edits: [...edits, ...((await options.along?.(review)) ?? [])], summary }
-  const unsure = matches.find(({ figures, same }) => same && !covers(figures, same, turn.now))?.same
-  if (unsure) throw await askIfSame(unsure, draft, raw, turn)
+  const answered = options.isApart ? await answeredApart(all, known, turn) : []
+  const along = (await options.along?.(review)) ?? []
+  const draft = { edits: [...edits, ...answered, ...along], summary, ...sameQuestion(matches, raw, turn) }
   return incidentReceipt(await saveChange(draft, turn), turn)
 }
 

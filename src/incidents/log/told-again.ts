@@ -42,7 +42,13 @@ export async function tellAgain(
   const hasShare = namesShare(args, turn)
   if (old.end.high === null && phase.end.high !== null) {
     const phases = [{ ...phase, share: hasShare ? phase.share : old.share }]
-    return revisionReceipt(await saveRevision(await revise(known, { ...detailsOf(args), phases }, turn), turn), turn)
+    return revisionReceipt(
+      await saveRevision(
+        await revise(known, { ...detailsOf(args), phases }, turn, hasShare ? ['end', 'share'] : ['end']),
+        turn,
+      ),
+      turn,
+    )
   }
   const hasSameEnd = old.end.high === phase.end.high && old.isRunning === phase.isRunning
   return hasSameEnd && !hasShare ? knownReply(known, own, turn) : undefined

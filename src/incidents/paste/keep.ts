@@ -15,7 +15,7 @@ import { figuresText, incidentName } from '../../record/describe.ts'
 import { checkTimes, inSequence } from '../../record/phases.ts'
 import { loadReview, openReader, type SeenReview, sloOf, threadReview } from '../../record/reader.ts'
 import { editsOf, type Turn } from '../../record/receipt.ts'
-import { added, newId, newIncident, newReview, originOf } from '../../record/rows.ts'
+import { added, newIncident, newReview, originOf, suggesting } from '../../record/rows.ts'
 import { isExact, liesWithin, mayOverlap, sizeOf, startOf } from '../../record/size.ts'
 import { usualSlos } from '../../slos/choose.ts'
 import type { Edit, Figures, Incident } from '../../store/record.ts'
@@ -77,9 +77,7 @@ async function suggestionEdits(figures: Figures, known: Incident, turn: Turn): P
   const isSharper = phases.every(isExact) && (!known.phases.every(isExact) || known.endsAt === null)
   const isLarger = !liesWithin(sizeOf({ phases }, 'certain', turn.now), sizeOf(known, 'seen', turn.now))
   if (isInside && !isSharper && !isLarger) return []
-  const origin = await originOf(sloOf(known, turn), turn)
-  const ids = { workspace: turn.workspace, place: origin.toldIn, id: newId(), incident: known.id }
-  return [added('suggestion', { ...ids, ...figures, phases, failed: known.failed, ...origin })]
+  return [suggesting(known, { ...figures, phases, failed: known.failed }, await originOf(sloOf(known, turn), turn))]
 }
 
 /** The review that a paste's lines go to. Its outage becomes a suggestion if the record has it already, and else a new incident. */
@@ -104,11 +102,9 @@ async function misfitEdits(misfits: readonly Misfit[], { edits }: Home, turn: Tu
   const incident = editsOf('incident', { edits })[0]?.after
   if (!incident) return []
   const origin = await originOf(sloOf(incident, turn), turn)
-  return misfits.flatMap(({ longer }) => {
-    if (!longer) return []
-    const ids = { workspace: turn.workspace, place: origin.toldIn, id: newId(), incident: incident.id }
-    return added('suggestion', { ...ids, phases: inSequence(longer), failed: null, counts: 'yes', ...origin })
-  })
+  return misfits.flatMap(({ longer }) =>
+    longer ? suggesting(incident, { ...incident, phases: inSequence(longer) }, origin) : [],
+  )
 }
 
 function withMisfits(receipt: Reply, misfits: readonly Misfit[], change: Change, turn: Turn): Reply {

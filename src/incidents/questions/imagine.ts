@@ -148,7 +148,8 @@ export function imagined(asked: WhatIf, real: Incident, story: Story, call: Call
   const phases = imaginedPhases(asked, real, story, call, clock)
   if (phases.length === 0) return undefined
   const count = asked.another ? undefined : givenCount(asked)
-  return { ...real, phases, failed: count ?? scaledCount(real, phases, clock) }
+  if (count === undefined && real.counted) return { ...real, phases }
+  return { ...real, phases, failed: count ?? scaledCount(real, phases, clock), counted: null }
 }
 
 /** Without its times of day it overlaps nothing, so all of it counts. */

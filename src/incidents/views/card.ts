@@ -5,7 +5,7 @@ import { hasOtherCompany } from '../../core/access/viewer.ts'
 import { type Block, bold, compact, list, type Reply, smallText, spans, text } from '../../core/reply.ts'
 import { plural } from '../../format/numbers.ts'
 import { capitalized, oneLine, shortened } from '../../format/text.ts'
-import { incidentName } from '../../record/describe.ts'
+import { countedText, incidentName } from '../../record/describe.ts'
 import { isLineFromHere, type Reader, type SeenReview } from '../../record/reader.ts'
 import { isRunning } from '../../record/size.ts'
 import type { Incident } from '../../store/record.ts'
@@ -46,7 +46,7 @@ export const cardHead = (incident: Incident, reader: Reader): string =>
   `${capitalized(incidentName(incident, reader))}${BETWEEN}`
 
 function incidentText(incident: Incident, { reader }: View): string {
-  const { severity, isLogged, counts, failed } = incident
+  const { severity, isLogged, counts } = incident
   const facts = compact([
     severity,
     !isLogged && 'unconfirmed',
@@ -56,7 +56,7 @@ function incidentText(incident: Incident, { reader }: View): string {
     !isRunning(incident) && durationText(incident, reader.now),
     ...TEXT_FIELDS.map((name) => name !== 'severity' && fieldText(name, incident[name])),
   ])
-  const size = compact([`at ${sharesText(incident)}`, failed !== null && plural(failed, 'failed event')])
+  const size = compact([`at ${sharesText(incident)}`, countedText(incident, reader.clock)])
   return `${cardHead(incident, reader)}${facts.join(BETWEEN)}\n${capitalized(whenText(incident, reader.clock.zone))}, ${size.join(', ')}.${earlierText(incident)}`
 }
 

@@ -5,7 +5,7 @@ import { aboutText, countText, plural } from '../../format/numbers.ts'
 import { capitalized, listText, oneLine, shortened, withStop } from '../../format/text.ts'
 import { zoneLabel } from '../../format/zone.ts'
 import { ratio } from '../../math/rational.ts'
-import { phaseShareText, serviceOf } from '../../record/describe.ts'
+import { countedText, phaseShareText, serviceOf } from '../../record/describe.ts'
 import { mayBeEarlier, seenEnd, seenLength } from '../../record/seen.ts'
 import { EVERYTHING, isRunning, lengthOf, sizeOf, startOf } from '../../record/size.ts'
 import type { Incident, Line, Phase, TimedPhase } from '../../store/record.ts'
@@ -87,12 +87,12 @@ function failedText(incident: Incident): string {
 /** Such as "checkout was failing for 47 minutes on 9 February 2027 from 14:02 to 14:49 UTC (30% of users)." */
 export function outageText(incident: Incident, view: View): string {
   const { clock, now } = view.reader
-  const { phases, failed, counts, isLogged, severity } = incident
+  const { phases, counts, isLogged, severity } = incident
   const details = compact([
     severity,
     !isFull(incident) && `it hit ${sharesText(incident)}`,
     phases.length > 1 && plural(phases.length, 'phase'),
-    failed !== null && plural(failed, 'failed event'),
+    countedText(incident, clock),
     counts !== 'yes' && counts,
     !isLogged && 'unconfirmed',
   ])

@@ -3,7 +3,7 @@
 import { budgetCall, type Call, defined, sloCall, withArguments } from '../../core/call.ts'
 import { confirmation } from '../../core/refusal.ts'
 import type { Candidate } from '../../core/typed/candidate.ts'
-import { hasNoEnd } from '../../incidents/edit.ts'
+import { hasNoEnd } from '../../incidents/end.ts'
 import { refOf } from '../../incidents/find.ts'
 import { utcText } from '../../incidents/instants.ts'
 import { isRunning } from '../../record/size.ts'

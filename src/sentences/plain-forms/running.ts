@@ -1,7 +1,7 @@
 // Finds the incident that "it's back" or "it's down again" is about.
 
 import { type Call, sloCall, withArguments } from '../../core/call.ts'
-import { hasNoEnd } from '../../incidents/edit.ts'
+import { hasNoEnd } from '../../incidents/end.ts'
 import { mayAnswerHold } from '../../record/hold-origin.ts'
 import { incidentsOn, openReader } from '../../record/reader.ts'
 import { extentOf, isRunning } from '../../record/size.ts'

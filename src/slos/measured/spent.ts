@@ -8,6 +8,7 @@ import { add, most, mul, type Ratio, ratio, sum, ZERO } from '../../math/rationa
 import { addUp, inCountedTime } from '../../prometheus/counts.ts'
 import { overlapOf, sumOf } from '../../prometheus/steps.ts'
 import { type Case, type Sized, type Spell, sizeOf, widestOf } from '../../record/size.ts'
+import { outcomesOf } from '../../record/suggested.ts'
 import type { Figures, Incident, Phase, Suggestion } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import type { Period } from '../../values/budget-period.ts'
@@ -77,10 +78,11 @@ function worstSpells(phase: Phase, { id, isLogged }: Incident, spending: Spendin
 export function worstAdded(incidents: readonly Incident[], spending: Spending): Ratio | undefined {
   const { suggestions, period } = spending
   const byIncident = Map.groupBy(suggestions, ({ incident }) => incident)
-  const all = incidents.flatMap((incident) =>
-    [incident, ...(byIncident.get(incident.id) ?? [])]
-      .filter(isCounted)
-      .flatMap(({ phases }) => phases.map((phase) => worstSpells(phase, incident, spending))),
+  const all = incidents.flatMap(
+    (incident) =>
+      outcomesOf(incident, byIncident.get(incident.id) ?? [], spending.now)
+        ?.filter(isCounted)
+        .flatMap(({ phases }) => phases.map((phase) => worstSpells(phase, incident, spending))) ?? [undefined],
   )
   return all.every((each) => each !== undefined)
     ? spentBy([{ spells: all.flat(), failed: null }], { period })

@@ -1,0 +1,44 @@
+// Works out whether a plan, an exclusion or a count of failed events still covers an outage that has changed. It's all pure.
+
+import type { Counted, Figures } from '../store/record.ts'
+import type { Ms } from '../store/schema.ts'
+import { endOf } from './phases.ts'
+import { EVERYTHING, extentOf, isRunning, lengthOf, liesWithin, mayOverlap, sizeOf, widestOf } from './size.ts'
+
+type Phases = Pick<Figures, 'phases'>
+
+const timesOf = ({ phases }: Phases) => phases.map((phase) => ({ ...widestOf(phase), share: EVERYTHING }))
+
+/** A plan or an exclusion only covers the times that the incident had. If it gains any, or a phase, all of it counts again. */
+export const countsAfter = (before: Figures, after: Phases): Figures['counts'] =>
+  after.phases.length <= before.phases.length && liesWithin(timesOf(after), timesOf(before)) ? before.counts : 'yes'
+
+/** How many times it went down. A change of share goes on from the phase before. */
+const onsetsOf = ({ phases }: Phases): number =>
+  phases.filter((phase, at) => {
+    const previous = phases[at - 1]
+    return phase.kind !== 'timed' || previous?.kind !== 'timed' || endOf(previous) < phase.start.high
+  }).length
+
+/** A correction that makes an outage more than this many times as long tells of trouble that nobody has counted. */
+const MOST_STRETCH = 2
+
+function outgrows(before: Figures, after: Figures, now: Ms): boolean {
+  if (isRunning(before) || isRunning(after)) return true
+  const isNewPhase = (phase: Figures['phases'][number]): boolean => !mayOverlap({ phases: [phase] }, before)
+  if (onsetsOf(after) > onsetsOf(before) && after.phases.some(isNewPhase)) return true
+  return lengthOf(sizeOf(after, 'seen', now)) > MOST_STRETCH * lengthOf(before.phases.map(widestOf))
+}
+
+/** The part of an outage that its count stands for after a change. Null if that's all of it. */
+export function countedAfter(before: Figures | null, after: Figures, now: Ms): Counted | null {
+  if (after.failed === null) return null
+  if (!before && after.counted) return after.counted
+  const isRecounted = before?.failed !== after.failed || (before.counted && !after.counted)
+  // A count can't include what is still to fail.
+  if (isRecounted) return isRunning(after) ? { from: extentOf(after).startsAt, to: now } : null
+  if (before.counted || !outgrows(before, after, now)) return before.counted ?? null
+  const { startsAt, endsAt } = extentOf(before)
+  const lastSign = Math.max(...sizeOf({ phases: before.phases }, 'least', now).map(({ to }) => to))
+  return { from: startsAt, to: endsAt ?? lastSign }
+}
