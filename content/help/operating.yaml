@@ -70,7 +70,7 @@ delete-data:
   title: Delete your data
   answer: >-
     `/nines privacy delete` deletes what I store about you, and takes your id off what you set up for the team.
-    Removing the app deletes all of the workspace's data, after seven days by default.
+    Removing the app deletes all of the workspace's data, after 90 days by default.
   buttons: [What you store on me: /nines privacy]
   keywords: [gdpr, uninstall]
   asked: [how do I delete my data, forget everything about me, gdpr request, are you gdpr compliant, how do I uninstall you,

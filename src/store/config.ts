@@ -17,7 +17,8 @@ export type StoreConfig = (
   readonly keepRemovedDays?: number
 }
 
-export const KEEP_REMOVED_DAYS = 7
+/** Long enough for a team to notice. Slack may remove an app by itself, when whoever installed it leaves. */
+export const KEEP_REMOVED_DAYS = 90
 
 /** The same store, for somebody who may only want to read. */
 export const whenWritten = (config: StoreConfig): StoreConfig =>
@@ -57,7 +58,7 @@ export const storeConfig = part(
         "How many days a workspace's data is kept after it removes the app, in case it adds it again. 0 deletes it at once",
       read: z
         .string()
-        .regex(/^\d{1,3}$/, 'must be a number of days, such as 7 or 0')
+        .regex(/^\d{1,3}$/, 'must be a number of days, such as 90 or 0')
         .transform(Number)
         .optional(),
       fallback: String(KEEP_REMOVED_DAYS),

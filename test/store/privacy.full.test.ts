@@ -217,13 +217,13 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     expect(await storedAfter(1.1)).not.toMatch(/zebra|giraffe/)
   })
 
-  test('after the app is removed its tokens go at once, and the rest in seven days', async () => {
+  test('after the app is removed its tokens go at once, and the rest in 90 days', async () => {
     await say('/slo log 5m zebra')
     await store.installations.put('W1', { keyId: 'k', sealed: 'giraffe' }, NOW)
     await store.appRemoved('W1', NOW)
     expect(await storedAfter(0)).not.toContain('giraffe')
-    expect(await storedAfter(6.9)).toContain('zebra')
-    expect(await storedAfter(7.1)).not.toContain('W1')
+    expect(await storedAfter(89.9)).toContain('zebra')
+    expect(await storedAfter(90.1)).not.toContain('W1')
     if (config.engine === 'sqlite')
       for (const file of [config.file, `${config.file}-wal`]) expect(readFileSync(file).includes('zebra')).toBe(false)
   })
