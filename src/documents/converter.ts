@@ -24,7 +24,9 @@ async function pdfToText(buffer: Buffer): Promise<string> {
       throw new Error('not installed')
     }
   }
-  const { text: pages } = await extractText(await getDocumentProxy(new Uint8Array(buffer), { BinaryDataFactory }))
+  const pdf = await getDocumentProxy(new Uint8Array(buffer), { BinaryDataFactory })
+  // PDF.js keeps a file in memory until it's destroyed.
+  const { text: pages } = await extractText(pdf).finally(() => pdf.loadingTask.destroy())
   return withFrontMatter(lacksFont ? { unread: UNREAD_FONT } : {}, pages.join('\n\n'))
 }
 

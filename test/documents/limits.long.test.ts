@@ -1,10 +1,12 @@
 // A folder at its stated size, past the heap, and with files that are slow to read.
 
 import { execFile } from 'node:child_process'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { expect, test } from 'vitest'
 import { writeArchive } from '../../bench/archive.ts'
+import { convert } from '../../src/documents/convert.ts'
 import { folderWith, openArchive } from './archive.ts'
 
 const MAIN = join(import.meta.dirname, '../../src/main.ts')
@@ -57,4 +59,12 @@ test('a file that fills the converter or is too long costs only itself', async (
     'I skipped "huge.html", because it takes too much time or memory to read',
     'I skipped "long.md", because it has over 2 MB of text',
   ])
+})
+
+test("PDFs that together are larger than the converter's memory are all read", async () => {
+  const source = Buffer.concat([readFileSync(join(import.meta.dirname, 'queue.pdf')), Buffer.alloc(5_000_000, '\n')])
+  const texts = new Set<string>()
+  for (let count = 0; count < 200; count++) texts.add(await convert({ format: 'pdf', source }))
+
+  expect([...texts]).toEqual([expect.stringMatching(/queue/i)])
 })
