@@ -10,9 +10,7 @@ import {
   type Guild,
   type GuildMember,
   type NewsChannel,
-  PermissionFlagsBits,
   RESTJSONErrorCodes,
-  type Role,
   Routes,
   SnowflakeUtil,
   type TextChannel,
@@ -22,6 +20,7 @@ import type { ChannelSource, FoundChannel, WatchedChannel } from '../../src/core
 import { cachePerObject } from '../../src/runtime/recent.ts'
 import { isRefused } from './errors.ts'
 import { waitingAtMost } from './gateway.ts'
+import { isPublic, TO_READ } from './public.ts'
 import { readSince } from './watched-talk.ts'
 
 /** Discord's limits are a few requests in a few seconds, so reading several threads in a row has to wait that long. */
@@ -34,10 +33,7 @@ export const isWatchable = (channel: Channel | null | undefined): channel is Wat
   channel?.type === ChannelType.GuildAnnouncement ||
   channel?.type === ChannelType.GuildForum
 
-const mayRead = (channel: Watchable, who: GuildMember | Role): boolean =>
-  channel.permissionsFor(who).has([PermissionFlagsBits.ViewChannel, PermissionFlagsBits.ReadMessageHistory])
-
-export const isPublic = (channel: Watchable): boolean => mayRead(channel, channel.guild.roles.everyone)
+const mayRead = (channel: Watchable, me: GuildMember): boolean => channel.permissionsFor(me).has(TO_READ)
 
 export const asFound = (channel: Watchable, me: GuildMember): FoundChannel => ({
   place: channel.id,

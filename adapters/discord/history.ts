@@ -41,6 +41,7 @@ import { within } from '../../src/runtime/timeout.ts'
 import { failureOf } from './errors.ts'
 import { isPicture } from './files.ts'
 import { withoutWaiting } from './gateway.ts'
+import { isPublic } from './public.ts'
 import { isPreview, readTarget, readWhole } from './receive.ts'
 
 export const PAGE = 100
@@ -248,10 +249,7 @@ export function channelReaderFor(asker: Asker, guild: Guild): ChannelReader | un
     async describe(place = channel.id) {
       const found = guild.channels.cache.get(place)
       if (!found || found.isThread()) return undefined
-      return {
-        name: found.name,
-        isPrivate: !found.permissionsFor(guild.roles.everyone).has(PermissionFlagsBits.ViewChannel),
-      }
+      return { name: found.name, isPrivate: !isPublic(found) }
     },
     async readThread(id) {
       const thread = await guild.channels.fetch(id).catch(() => undefined)

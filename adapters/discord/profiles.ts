@@ -6,6 +6,7 @@ import type { Role } from '../../src/core/platform/adapter.ts'
 import { ifAnswered } from '../../src/runtime/timeout.ts'
 import { failureOf } from './errors.ts'
 import { channelReaderFor, readRecent, readThread } from './history.ts'
+import { isPublic } from './public.ts'
 
 /**
  * @param guild the server, if the bot is a member of it
@@ -68,10 +69,7 @@ export async function namesIn(
     if (id.startsWith('#')) {
       const channel = await guild?.channels.fetch(id.slice(1))
       // The name of a private channel or thread is only for its members.
-      const isOpen =
-        channel?.type !== ChannelType.PrivateThread &&
-        channel?.permissionsFor(channel.guild.roles.everyone).has(VIEW[0])
-      return isOpen ? channel?.name : undefined
+      return channel && isPublic(channel) ? channel.name : undefined
     }
     const member = await guild?.members.fetch(id).catch(() => undefined)
     return (member ?? (await client.users.fetch(id))).displayName

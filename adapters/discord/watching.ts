@@ -12,7 +12,8 @@ import {
 } from 'discord.js'
 import { CLAIMED_MS } from '../../src/core/platform/deduplicate.ts'
 import { isWanted, type TalkEvent, type Watching } from '../../src/core/platform/watching.ts'
-import { asFound, isPublic, isWatchable } from './channel-source.ts'
+import { asFound, isWatchable } from './channel-source.ts'
+import { isPublic } from './public.ts'
 import { isWatchedTalk } from './watched-talk.ts'
 
 type Where = Pick<TalkEvent, 'workspace' | 'place' | 'thread' | 'isWholeThread'>

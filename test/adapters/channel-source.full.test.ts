@@ -277,6 +277,31 @@ describe('only on Discord', () => {
     expect(await adapter.channels?.describe(workspace, CHANNEL)).toBeUndefined()
   })
 
+  test.each([
+    ['the view to a role', { id: snowflake(), type: 0, deny: String(1n << 10n) }],
+    ['the history to a member', { id: EVE.id, type: 1, deny: String(1n << 16n) }],
+    ['the history to @everyone', { id: GUILD, type: 0, deny: String(1n << 16n) }],
+  ])('a channel that denies %s is private, to a watch and to a message', async (_, denial) => {
+    const bot = await openBot()
+    const toMessage: unknown[] = []
+    const answer: Bot['answer'] = async (input, asker) => {
+      toMessage.push((await asker.channelReader?.describe())?.isPrivate)
+      return bot.answer(input, asker)
+    }
+    await using program = await running({ bot: { ...bot, answer } })
+    const allowsBot = { id: BOT.id, type: 1, allow: String((1n << 10n) | (1n << 16n)), deny: '0' }
+    const toWatch: unknown[] = []
+    for (const permission_overwrites of [[allowsBot], [allowsBot, { ...denial, allow: '0' }]]) {
+      const id = snowflake()
+      const [channel] = guild(GUILD, id).channels as [object]
+      await deliver(program, 'CHANNEL_CREATE', { ...channel, permission_overwrites })
+      await deliver(program, 'MESSAGE_CREATE', people.mention('what is a quorum?', EVE, id))
+      toWatch.push((await program.adapter.channels?.describe(workspace, id))?.isPrivate)
+    }
+
+    expect({ toMessage, toWatch }).toEqual({ toMessage: [false, true], toWatch: [false, true] })
+  })
+
   test('talk is noted for what the SDK has not cached, but not in a private thread', async () => {
     const [watching, parts] = [recordingWatching(CHANNEL), remembering()]
     const store = vi.fn(parts.store)

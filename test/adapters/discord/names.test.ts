@@ -6,7 +6,9 @@ import { namesIn } from '../../../adapters/discord/profiles.ts'
 
 const channel = (name: string, type: ChannelType, isOpen: boolean) => ({
   ...{ name, type, guild: { roles: {} } },
-  permissionsFor: () => new PermissionsBitField(isOpen ? ['ViewChannel'] : []),
+  isThread: () => type === ChannelType.PrivateThread,
+  permissionOverwrites: { cache: [] },
+  permissionsFor: () => new PermissionsBitField(isOpen ? ['ViewChannel', 'ReadMessageHistory'] : []),
 })
 
 test("a private channel's name isn't shown, and a made-up id isn't looked up", async () => {
