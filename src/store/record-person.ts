@@ -14,6 +14,7 @@ import {
   rewriteEntries,
 } from './record-rows.ts'
 import { type Db, TEXT_FIELDS } from './schema.ts'
+import { updateRows } from './update-rows.ts'
 
 /** Each table with a column that says who stored a row, and one that says where. */
 export const RECORD_AUTHORS = [
@@ -123,12 +124,11 @@ export async function removeFromRecord(db: Db, workspace: string, person: string
     const naming = NAMING[name].flatMap((column) => [contains(column, person), contains(column, mention(person))])
     const { rows } = await sql<Fields & { id: string; review?: string }>`
       select * from ${sql.table(name)} where workspace = ${workspace} and (${sql.join(naming, sql` or `)})`.execute(db)
-    for (const row of rows)
-      await record
-        .updateTable(name)
-        .set(withoutPerson(row, person))
-        .where((eb) => eb.and({ workspace, id: row.id }))
-        .execute()
+    const without = rows.map((row) => withoutPerson(row, person))
+    const columns = Object.keys(rows[0] ?? {}).filter((column) =>
+      rows.some((row, at) => row[column] !== without[at]?.[column]),
+    )
+    if (columns.length > 0) await updateRows(db, { table: name, key: ['workspace', 'id'], columns }, without)
     await markReviewCards(
       db,
       workspace,

@@ -3,6 +3,7 @@
 import { type Kysely, type RawBuilder, sql } from 'kysely'
 import type { Entry, Hold, Incident, Line, Override, Postmortem, Review, Suggestion } from './record.ts'
 import type { Db } from './schema.ts'
+import { inBatches, updateRows } from './update-rows.ts'
 
 /** Flags are 1 and 0, and lists and objects are JSON. */
 type Encoded<Row> = {
@@ -57,17 +58,16 @@ export async function rewriteEntries(
   entries: readonly RecordTables['changes'][],
   rewrite: (row: Fields, kind: Entry['kind']) => Fields | null,
 ): Promise<void> {
-  for (const { workspace, change, nth, kind, before, after } of entries) {
-    const rewritten = (json: string | null): string | null => {
-      const row = json === null ? null : rewrite(JSON.parse(json), kind)
-      return row && JSON.stringify(row)
-    }
-    await recordOf(db)
-      .updateTable('changes')
-      .set({ before: rewritten(before), after: rewritten(after) })
-      .where((eb) => eb.and({ workspace, change, nth }))
-      .execute()
+  const rewritten = (json: string | null, kind: Entry['kind']): string | null => {
+    const row = json === null ? null : rewrite(JSON.parse(json), kind)
+    return row && JSON.stringify(row)
   }
+  const rows = entries.map((entry) => ({
+    ...entry,
+    before: rewritten(entry.before, entry.kind),
+    after: rewritten(entry.after, entry.kind),
+  }))
+  await updateRows(db, { table: 'changes', key: ['workspace', 'change', 'nth'], columns: ['before', 'after'] }, rows)
 }
 
 /** The log keeps no words of these lines, and so their changes can't be undone. */
@@ -152,10 +152,11 @@ export const IS_EMPTY_REVIEW = sql<boolean>`(
 
 /** The next tick edits these reviews' cards. */
 export async function markReviewCards(db: Db, workspace: string, reviews: readonly string[]): Promise<void> {
-  for (const id of new Set(reviews))
+  for (const ids of inBatches([...new Set(reviews)]))
     await db
       .updateTable('reviewCards')
       .set({ dueAt: 0, revision: sql`revision + 1` })
-      .where((eb) => eb.and({ workspace, id }))
+      .where('workspace', '=', workspace)
+      .where('id', 'in', ids)
       .execute()
 }
