@@ -1,7 +1,7 @@
 // Answers commands, mentions, direct messages, buttons, shortcuts and forms.
 
 import { randomUUID } from 'node:crypto'
-import type { AllMiddlewareArgs, App, SlackCommandMiddlewareArgs, webApi } from '@slack/bolt'
+import type { AllMiddlewareArgs, App, SlackCommandMiddlewareArgs, ViewOutput, webApi } from '@slack/bolt'
 import { LRUCache } from 'lru-cache'
 import type { Bot } from '../../src/core/bot.ts'
 import { isShare } from '../../src/core/buttons.ts'
@@ -9,7 +9,13 @@ import type { Input } from '../../src/core/input.ts'
 import type { Outcome } from '../../src/core/outcome.ts'
 import type { Claims } from '../../src/core/platform/deduplicate.ts'
 import { type DeliveryPlan, forChat, planDelivery } from '../../src/core/platform/plan-delivery.ts'
-import { acknowledgingIfSlow, createMessageHandler, formError, notice } from '../../src/core/platform/respond.ts'
+import {
+  acknowledgingIfSlow,
+  createMessageHandler,
+  formError,
+  notice,
+  typedAsFile,
+} from '../../src/core/platform/respond.ts'
 import type { ThreadLinks } from '../../src/core/platform/thread-links.ts'
 import { withoutButtons } from '../../src/core/replies/layout.ts'
 import { type BlockOf, formOf, type Reply, spendsItsButton } from '../../src/core/reply.ts'
@@ -17,7 +23,7 @@ import { BUTTON_ID } from './blocks.ts'
 import type { Channels, Delivery } from './channels.ts'
 import { failureOf } from './errors.ts'
 import { hasUploads, uploadFiles } from './files.ts'
-import { FORM_VIEW, renderForm } from './forms.ts'
+import { FORM_VIEW, renderForm, renderRefused } from './forms.ts'
 import { type ButtonPress, openedIn, readAction, readShortcut, readSubmission, type Source } from './interactions.ts'
 import { isPerson, linkTo } from './profiles.ts'
 import {
@@ -165,6 +171,23 @@ async function answerInModal(
   await sendPictures()
 }
 
+interface SentForm {
+  readonly input: Extract<Input, { fill: string }>
+  readonly asker: Sender
+  readonly view: ViewOutput
+}
+
+/** Brings a form back after a late refusal. If its modal has been closed, the person gets their text in a direct message. */
+async function showRefused(client: webApi.WebClient, { input, asker, view }: SentForm, problem: string): Promise<void> {
+  try {
+    await client.views.update({ view_id: view.id, view: renderRefused(view, problem) })
+  } catch {
+    const refusal = notice(problem)
+    const whole = { ...refusal, blocks: [...refusal.blocks, ...typedAsFile(input)] }
+    await postReply(client, asker.person, (await uploadFiles(client, asker, 'asker', whole)).reply)
+  }
+}
+
 /** Registers the handlers for messages, buttons, shortcuts and forms. Commands go to `createCommandListener`. */
 export function addListeners(
   app: App,
@@ -288,6 +311,7 @@ export function addListeners(
     const wrong = formError(input, outcome)
     // The form stays as it was filled in.
     if (wrong && !isLate) return ack({ response_action: 'errors', errors: { [wrong.field]: wrong.message } })
+    if (wrong) return showRefused(client, { input, asker, view: body.view }, wrong.message)
     const form = formOf(reply)
     const opener = openers.get(openerKey(asker, input.fill))
     const { sent, isSpent } = planPublicDelivery(outcome, asker, source, opener?.token)

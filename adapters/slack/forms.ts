@@ -1,6 +1,6 @@
 // Renders a form as a modal, with Slack's own pickers, and reads its values back as text.
 
-import type { types } from '@slack/bolt'
+import type { types, ViewOutput } from '@slack/bolt'
 import { z } from 'zod'
 import type { BlockOf, Field } from '../../src/core/reply.ts'
 import { mention, personOf } from '../../src/format/mentions.ts'
@@ -8,6 +8,13 @@ import { optionOf, words } from './blocks.ts'
 import { LIMITS } from './limits.ts'
 
 export const FORM_VIEW = 'nines:form'
+
+const FRAME = {
+  type: 'modal',
+  callback_id: FORM_VIEW,
+  submit: { type: 'plain_text', text: 'Send' },
+  close: { type: 'plain_text', text: 'Cancel' },
+} as const
 
 const UPLOAD: types.InputBlock = {
   type: 'input',
@@ -43,12 +50,9 @@ function elementOf({ picks, options: given = [], value = '', long, placeholder }
 /** Its metadata has the token of the call that it fills in. */
 export function renderForm(form: BlockOf<'form'>, withUpload = false): types.ModalView {
   return {
-    type: 'modal',
-    callback_id: FORM_VIEW,
+    ...FRAME,
     private_metadata: form.submit,
     title: words(form.title, LIMITS.modalTitle),
-    submit: { type: 'plain_text', text: 'Send' },
-    close: { type: 'plain_text', text: 'Cancel' },
     blocks: [
       { type: 'section', text: { type: 'plain_text', text: form.about } },
       ...form.fields.map(
@@ -84,3 +88,38 @@ export const inputText = (it: Partial<z.infer<typeof inputState>>): string =>
       it.selected_option?.value ??
       it.selected_options?.map(({ value }) => value).join(';') ??
       '')
+
+const PROBLEM = 'nines:problem'
+
+/** The element with what was entered as its first value. An upload can't be put back. */
+function withEntered(element: types.InputBlockElement, state: unknown): types.InputBlockElement {
+  const entered = inputState.parse(state ?? {})
+  const values = [entered.selected_option, ...(entered.selected_options ?? [])].map((each) => each?.value)
+  const options = 'options' in element ? (element.options as types.PlainTextOption[]) : []
+  const chosen = options.filter(({ value }) => values.includes(value))
+  const initial = {
+    initial_value: entered.value || undefined,
+    initial_user: entered.selected_user ?? undefined,
+    initial_date: entered.selected_date ?? undefined,
+    initial_option: entered.selected_option ? chosen[0] : undefined,
+    initial_options: entered.selected_options?.length ? chosen : undefined,
+  }
+  return { ...element, ...initial } as types.InputBlockElement
+}
+
+/** A sent form as it was filled in, below what's wrong with it. It's for a refusal that comes after "Working on it…" has replaced the form. */
+export function renderRefused(sent: ViewOutput, problem: string): types.ModalView {
+  const blocks = (sent.blocks as types.KnownBlock[])
+    .filter(({ block_id }) => block_id !== PROBLEM)
+    .map((block) =>
+      block.type === 'input'
+        ? { ...block, element: withEntered(block.element, sent.state.values[block.block_id ?? '']?.value) }
+        : block,
+    )
+  return {
+    ...FRAME,
+    private_metadata: sent.private_metadata,
+    title: sent.title,
+    blocks: [{ type: 'section', block_id: PROBLEM, text: words(problem, LIMITS.sectionText) }, ...blocks],
+  }
+}

@@ -55,6 +55,10 @@ export interface Office extends OpenedBot {
   command?(spot: Spot, line: string): Promise<Shown[]>
   openHome?(): Promise<Shown[]>
   inviteCompany?(place: Place): void
+  /** Slack refuses the next update of a modal, as if that had been closed. */
+  closeModal?(): void
+  archive?(place: Place): Promise<unknown>
+  leave?(place: Place, who: Person): Promise<unknown>
 }
 
 /** It's 17:00 UTC on Thursday 6 May 2027 until the test ends or sets another time. Each reading takes a millisecond. */

@@ -9,7 +9,7 @@ import { homeCall } from '../call.ts'
 import type { Input } from '../input.ts'
 import type { Outcome } from '../outcome.ts'
 import { plainReply } from '../replies/plain-text.ts'
-import { type Reply, text } from '../reply.ts'
+import { type Block, type Reply, text } from '../reply.ts'
 import { notAllowedToPost } from '../run/delivery.ts'
 import type { Failure, LogProblem } from './adapter.ts'
 import { CLAIMED_MS, type Claims } from './deduplicate.ts'
@@ -148,6 +148,15 @@ export function formError({ values }: Extract<Input, { fill: string }>, { reply,
   if (wrong && wrong.field in values) return wrong
   const [field] = Object.keys(values)
   // A refusal with buttons is a question, and its buttons carry what was typed.
-  const isDeadEnd = reply.answer.type === 'refusal' && reply.blocks.every(({ kind }) => kind === 'text')
+  const isDeadEnd = ['refusal', 'bug'].includes(reply.answer.type) && reply.blocks.every(({ kind }) => kind === 'text')
   return isDeadEnd && field !== undefined ? { field, message: plainReply(reply) } : undefined
+}
+
+/** Anything shorter is quicker to type again than to copy from a file. */
+const WORTH_A_FILE = 300
+
+/** Hands back a long text from a refused form, in a way that outlasts the form. */
+export function typedAsFile({ values }: Extract<Input, { fill: string }>): Block[] {
+  const typed = Object.values(values).filter(Boolean).join('\n\n')
+  return typed.length < WORTH_A_FILE ? [] : [{ kind: 'file', name: 'your-text.md', text: typed }]
 }

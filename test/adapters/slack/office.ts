@@ -236,6 +236,9 @@ export async function officeOnSlack(env: NodeJS.ProcessEnv = {}): Promise<Office
     openHome: () => notify({ place: 'home', who: 'bob' }, 'app-home-opened', { channel: channels.bobs }),
     tick: (time) => opened.parts.tick(setClock(time)).then(() => news({ place: 'foreign', who: 'bob' })),
     makePrivate: async (place) => facts.set(channels[place], { is_private: true }),
+    closeModal: () => slack.api.next('views.update', { body: { ok: false, error: 'not_found' } }),
+    archive: (place) => slack.api.act('conversations.archive', { channel: channels[place] ?? '' }),
+    leave: (place, who) => slack.api.act('conversations.kick', { channel: channels[place] ?? '', user: people[who] }),
     inviteCompany: (place) => void facts.set(channels[place], { is_ext_shared: true }),
   }
 }
