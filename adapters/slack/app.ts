@@ -149,6 +149,7 @@ export function createSlackAdapter(options: SlackOptions): SlackAdapter {
 
     names: (workspace, people) => about(workspace, '', ({ names }) => names(people)),
     isIn: (workspace, place, person) => about(workspace, person, ({ isIn }) => isIn(place)),
+    canOpen: (workspace, place, person) => about(workspace, person, ({ canOpen }) => canOpen(place)),
     roleOf: async (workspace, person) => fetchRole(await clientOf(workspace), workspace, person),
     async hasOutsiders(workspace, place) {
       if (!isInChannel({ place, person: '' })) return false

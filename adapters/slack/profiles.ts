@@ -6,8 +6,8 @@ import type { Asker } from '../../src/core/asker.ts'
 import type { Role } from '../../src/core/platform/adapter.ts'
 import { ifAnswered } from '../../src/runtime/timeout.ts'
 import { isOfOtherCompany } from './company.ts'
-import { CHANNEL_ERRORS, reasonOf } from './errors.ts'
-import type { Sender } from './receive.ts'
+import { CHANNEL_ERRORS, isRefused, reasonOf } from './errors.ts'
+import { type Sender, workspaceOf } from './receive.ts'
 
 /** A command must be acknowledged within 3 s, so a slow profile counts as the last known one, or an empty one. */
 const TIMEOUT_MS = 1500
@@ -20,7 +20,7 @@ interface Profile {
   readonly isRestricted?: boolean
 }
 
-type Lookups = Required<Pick<Asker, 'zone' | 'manages' | 'names' | 'barred' | 'isIn' | 'isRestricted'>>
+type Lookups = Required<Pick<Asker, 'zone' | 'manages' | 'names' | 'barred' | 'isIn' | 'canOpen' | 'isRestricted'>>
 
 /** Time zones and names are cached; who is an admin is asked each time, since it may change any day. */
 export function createProfiles(): (
@@ -66,6 +66,10 @@ export function createProfiles(): (
         return new Map(found.flatMap(([each, name]) => (name === undefined ? [] : [[each, name] as const])))
       },
       isIn: (channel, person = sender) => isMember(client, channel, person),
+      async canOpen(channel, person = sender) {
+        const isIn = await isMember(client, channel, person)
+        return isIn === false ? isOpenTo(client, { workspace, place: channel }, person) : isIn
+      },
       async barred() {
         if (place.startsWith('D') && !direct)
           return "I can't post in other people's direct messages. Use a channel, or message me directly."
@@ -117,6 +121,23 @@ async function isMember(client: webApi.WebClient, channel: string, person: strin
     if (reasonOf(error) === 'missing_scope') return undefined
     // Other errors, such as fetch_members_failed, say nothing about the person and may pass.
     if (CHANNEL_ERRORS.has(reasonOf(error))) return false
+    throw error
+  }
+}
+
+/** A workspace's public channels are open to its full members, but not to guests or the people of a sister workspace. */
+async function isOpenTo(
+  client: webApi.WebClient,
+  { workspace, place }: Pick<Sender, 'workspace' | 'place'>,
+  person: string,
+): Promise<boolean> {
+  try {
+    const { channel } = await client.conversations.info({ channel: place })
+    if (channel?.is_private !== false) return false
+    const { user } = await client.users.info({ user: person })
+    return !isGuestUser(user) && !user?.deleted && workspaceOf(user?.team_id ?? '') === workspace
+  } catch (error) {
+    if (isRefused(error)) return false
     throw error
   }
 }

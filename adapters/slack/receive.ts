@@ -8,7 +8,7 @@ import type { ChatMessage } from '../../src/core/platform/respond.ts'
 import { decode, decodeByAuthor, decodeEnclosed, decodeFormatted, hasPicture } from './markup.ts'
 
 /** Who sent a payload, as far as it says; profiles.ts looks up the rest. */
-export type Sender = Omit<Asker, 'zone' | 'manages' | 'names' | 'barred' | 'isIn'>
+export type Sender = Omit<Asker, 'zone' | 'manages' | 'names' | 'barred' | 'isIn' | 'canOpen'>
 
 /** Direct messages outside of threads are one conversation. */
 export const DIRECT = 'direct'

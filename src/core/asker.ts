@@ -50,6 +50,8 @@ export interface Asker extends Standing, InChannel {
   readonly names?: (people: readonly string[]) => Promise<ReadonlyMap<string, string>>
   /** Whether the asker, or another person, can read a channel or a private thread. Undefined if there's no way to know. Rejects if the platform fails. */
   readonly isIn?: (place: string, person?: string) => Promise<boolean | undefined>
+  /** Like `isIn`, but also true of a public channel that they could open without joining it. It's missing where nobody has to join one. */
+  readonly canOpen?: (place: string, person?: string) => Promise<boolean | undefined>
   /**
    * Whether a place that the person has used is their direct messages with the bot. Rejects if the platform fails. It's missing where
    * direct messages are stored apart from the workspace.

@@ -75,9 +75,10 @@ export interface Poster {
    * doesn't deduplicate posts.
    */
   repeatable?(workspace: string): number
-  /** Like `Asker.names` and `Asker.isIn`, for posts that nobody asked for. */
+  /** Like `Asker.names`, `Asker.isIn` and `Asker.canOpen`, for posts that nobody asked for. */
   names?(workspace: string, people: readonly string[]): Promise<ReadonlyMap<string, string>>
   isIn?(workspace: string, place: string, person: string): Promise<boolean | undefined>
+  canOpen?(workspace: string, place: string, person: string): Promise<boolean | undefined>
   /** Whether people of another company can read the place. Undefined if the platform doesn't answer. It's missing where none ever can. */
   hasOutsiders?(workspace: string, place: string): Promise<boolean | undefined>
   /** What somebody is right now, without any cache. Rejects if the platform doesn't say. It's missing where everybody is a manager. */
@@ -99,7 +100,7 @@ export interface Page {
 /** What a platform knows of somebody in a channel, when no message of theirs says it. */
 export type Member = Pick<Asker, 'zone' | 'names' | 'hasOutsiders'>
 
-export interface Adapter extends Pick<Poster, 'names' | 'isIn' | 'hasOutsiders' | 'roleOf'> {
+export interface Adapter extends Pick<Poster, 'names' | 'isIn' | 'canOpen' | 'hasOutsiders' | 'roleOf'> {
   /** Connects. Throws a ConfigError if the platform refuses the credentials, and Unreachable if it doesn't answer. */
   start(): Promise<void>
   /** Stops taking requests, finishes those in flight, and disconnects. */
@@ -123,7 +124,7 @@ export interface Adapter extends Pick<Poster, 'names' | 'isIn' | 'hasOutsiders' 
 
 export type Route = Pick<
   Adapter,
-  'post' | 'edit' | 'repeatableMs' | 'names' | 'isIn' | 'hasOutsiders' | 'roleOf' | 'channels'
+  'post' | 'edit' | 'repeatableMs' | 'names' | 'isIn' | 'canOpen' | 'hasOutsiders' | 'roleOf' | 'channels'
 >
 
 /** The result for a workspace whose adapter isn't running. */
@@ -159,6 +160,7 @@ export function createPoster(routes: Readonly<Record<string, Route>>, log?: LogP
       (await routeOf(workspace)?.edit(reference, await named(workspace, reply), workspace)) ?? ABSENT,
     names,
     isIn: async (workspace, place, person) => routeOf(workspace)?.isIn?.(workspace, place, person),
+    canOpen: async (workspace, place, person) => routeOf(workspace)?.canOpen?.(workspace, place, person),
     async hasOutsiders(workspace, place) {
       const route = routeOf(workspace)
       return route?.hasOutsiders ? route.hasOutsiders(workspace, place).catch(() => undefined) : false

@@ -1,6 +1,7 @@
 // Loads the actions that a list or a name may mean: a channel's, or a person's own from all channels.
 
 import { seesWorkspace } from '../../core/access/checks.ts'
+import type { Asker } from '../../core/asker.ts'
 import { nameOf, namesOf } from '../../core/people.ts'
 import { Refusal } from '../../core/refusal.ts'
 import { mention, personOf } from '../../format/mentions.ts'
@@ -55,11 +56,11 @@ async function ownNames({ context: { asker } }: Reader): Promise<string[]> {
 }
 
 /** Keeps those whose channel or private thread the asker is in. If the platform can't tell, only whoever wrote one sees it. */
-async function inOwnChannels(actions: readonly Line[], reader: Reader): Promise<Line[]> {
+async function inOwnChannels(actions: readonly Line[], lookUp: Asker['isIn'], reader: Reader): Promise<Line[]> {
   const { asker } = reader.context
   const elsewhere = seesWorkspace(asker) ? actions.filter((each) => !isLineFromHere(each, reader)) : []
   const homes = [...new Set(elsewhere.map(homeOf))]
-  const isIn = new Map(await Promise.all(homes.map(async (home) => [home, await asker.isIn?.(home)] as const)))
+  const isIn = new Map(await Promise.all(homes.map(async (home) => [home, await lookUp?.(home)] as const)))
   const isReadable = (action: Line): boolean =>
     isIn.has(homeOf(action)) && (isIn.get(homeOf(action)) ?? action.setBy === asker.person)
   return actions.filter((each) => isLineFromHere(each, reader) || isReadable(each))
@@ -78,7 +79,9 @@ export async function loadOwnActions(
     owner: await ownNames(reader),
     ...filter,
   })
-  const visible = await ifAnswered(inOwnChannels(owned, reader))
+  const { isIn, canOpen = isIn } = reader.context.asker
+  // A reminder's buttons name their action, and it also goes to an owner who hasn't joined a public channel.
+  const visible = await ifAnswered(inOwnChannels(owned, 'id' in filter ? canOpen : isIn, reader))
   if (!visible) throw new Refusal('not-now', "I can't check which channels you're in right now. Ask again in a minute.")
   const others = owned.filter((each) => !visible.includes(each)).map(({ id }) => id)
   const shared = others.length > 0 ? await findLines(await withSharedReviews(reader), { id: others }) : []

@@ -3,8 +3,7 @@
 import type { LogProblem, Poster, PostOutcome } from '../../core/platform/adapter.ts'
 import { type Button, buttons, compact, main, type Reply, type Span, smallText, text } from '../../core/reply.ts'
 import { postButton } from '../../core/schedule/post-button.ts'
-import { personOf } from '../../format/mentions.ts'
-import { receiversOf } from '../../record/handed-over.ts'
+import { mention, personOf } from '../../format/mentions.ts'
 import { recordQueries } from '../../record/queries.ts'
 import type { Incident, Review } from '../../store/record.ts'
 import type { Store } from '../../store/store.ts'
@@ -15,6 +14,7 @@ import { actionCall, loadIncidentsOf } from '../lines/names.ts'
 import { type History, loadHistory, slipText } from './history.ts'
 import { LAST_WEEK, MORNING, weekMark } from './reminder-days.ts'
 import { reminderQueries, type Waiting } from './reminder-queries.ts'
+import { type Target, targetsOf } from './reminder-targets.ts'
 import { homeOf } from './reminders.ts'
 
 interface Sender {
@@ -45,22 +45,33 @@ function reminderButtons({ action, week }: Reminder): Button[] {
   ])
 }
 
-function reminderReply(reminder: Reminder, isAway: boolean, now: Temporal.Instant): Reply {
+function passOnText({ reaches }: Target, canPing: boolean): string | undefined {
+  if (reaches === 'author')
+    return "I can't post in that channel or reach them. You wrote this action, so please pass it on."
+  if (reaches === 'others') return "They can't read this, so somebody has to tell them."
+  return canPing ? undefined : "I only have a name and can't ping anybody, so somebody has to pass this on."
+}
+
+function reminderReply(reminder: Reminder, target: Target, now: Temporal.Instant): Reply {
   const { action, week, review, incidents, history } = reminder
   const owner = action.owner ?? ''
   const due = action.due ?? ''
   const clock = { now, zone: review.zone }
   const person = personOf(owner)
-  const who: Span = { kind: 'person', name: owner, ...(person !== undefined && !isAway && { pings: person }) }
-  const incident = incidents.find(
-    ({ place, isRemoved }) => !isRemoved && [action.place, action.privateTo].includes(place),
-  )
-  const name = `action ${action.number}${incident ? ` of #${incident.number}` : ''}`
+  const who: Span = {
+    kind: 'person',
+    name: owner,
+    ...(person !== undefined && target.reaches === 'owner' && { pings: person }),
+  }
+  const isDirect = target.place.startsWith('@')
+  const numberedIn = [isDirect ? action.place : target.place, action.privateTo]
+  const incident = incidents.find(({ place, isRemoved }) => !isRemoved && numberedIn.includes(place))
+  const channel = isDirect ? ` in ${mention(`#${action.place}`)}` : ''
+  const name = `action ${action.number}${incident ? ` of #${incident.number}` : ''}${channel}`
   const when = due === todayOf(clock).toString() ? 'is due today' : `was due on ${dueText(due, clock)}`
   const slip = slipText(action, history)
   const notes = compact([
-    isAway && "They can't read this, so somebody has to tell them.",
-    person === undefined && "I only have a name and can't ping anybody, so somebody has to pass this on.",
+    passOnText(target, person !== undefined),
     week === LAST_WEEK && 'This is my last reminder, unless it gets a new date.',
   ])
   return {
@@ -68,14 +79,18 @@ function reminderReply(reminder: Reminder, isAway: boolean, now: Temporal.Instan
     blocks: [
       text(who, `, ${name} ${when}${slip && ` (${slip})`}: ${action.text}`),
       ...smallText(notes.join(' ')),
-      ...buttons(reminderButtons(reminder)),
+      // From direct messages, only its owner can change an action.
+      ...(target.reaches === 'author' ? [] : buttons(reminderButtons(reminder))),
     ],
     answer: { type: 'reminder' },
   }
 }
 
-async function post({ action, week, review }: Reminder, reply: Reply, poster: Poster): Promise<PostOutcome> {
-  const { workspace, place, privateTo, id, due } = action
+async function post(reminder: Reminder, target: Target, poster: Poster, now: Temporal.Instant): Promise<PostOutcome> {
+  const { action, week, review } = reminder
+  const { workspace, privateTo, id, due } = action
+  const { place } = target
+  const reply = reminderReply(reminder, target, now)
   const conversation = privateTo ?? (review.place === place && !review.isPrivate ? review.thread : null) ?? ''
   const postIn = (thread: string): Promise<PostOutcome> =>
     poster.post(workspace, place, reply, `reminder-${id}-${due}${weekMark(week)}`, { thread, conversation })
@@ -84,31 +99,18 @@ async function post({ action, week, review }: Reminder, reply: Reply, poster: Po
   return posted.outcome === 'refused' && conversation !== '' && privateTo === null ? postIn('') : posted
 }
 
-/** If its owner isn't where a shared action was written, the first of its teams that they're in gets the reminder. */
-async function findOwnersTeam(
-  { action, muted }: Reminder,
-  person: string,
-  poster: Poster,
-): Promise<string | undefined> {
-  const { workspace } = action
-  for (const team of receiversOf(action).filter((each) => !muted.includes(each))) {
-    const isInternal = !poster.hasOutsiders || (await poster.hasOutsiders(workspace, team)) === false
-    if (isInternal && (await poster.isIn?.(workspace, team, person))) return team
-  }
-  return undefined
-}
-
+/** Each try has its own claim, so the reminder is still waiting if the platform fails while the next target is looked up. */
 async function remind(reminder: Reminder, { store, poster }: Sender, now: Temporal.Instant): Promise<void> {
-  const { action } = reminder
-  const person = personOf(action.owner ?? '')
-  // A mention may invite somebody into a conversation, so only somebody who's there is pinged.
-  const isAway = person !== undefined && (await poster.isIn?.(action.workspace, homeOf(action), person)) === false
-  const team = isAway ? await findOwnersTeam(reminder, person, poster) : undefined
-  const sent = team ? { ...reminder, action: { ...action, place: team } } : reminder
   const queries = store.use(reminderQueries)
-  if (!(await queries.claim(reminder))) return
-  const posted = await post(sent, reminderReply(sent, isAway && !team, now), poster)
-  if (posted.outcome === 'later') await queries.release(reminder)
+  for await (const target of targetsOf(reminder.action, reminder.muted, poster)) {
+    if (!(await queries.claim(reminder))) return
+    const { outcome } = await post(reminder, target, poster, now)
+    if (outcome === 'posted' || outcome === 'unknown') return
+    await queries.release(reminder)
+    if (outcome === 'later') return
+  }
+  // Every target has refused it, and would do so again.
+  await queries.claim(reminder)
 }
 
 async function remindWorkspace(

@@ -40,8 +40,8 @@ async function whyNoReminder(
   if (!owner) return `I can't remind anybody of action ${number} until it has an owner.`
   const person = personOf(owner)
   if (person === undefined || person === asker.person) return undefined
-  const isIn = await ifAnswered(asker.isIn?.(homeOf(action), person))
-  return isIn === false ? `${owner} can't read this, so my reminder won't reach them.` : undefined
+  const canRead = await ifAnswered((asker.canOpen ?? asker.isIn)?.(homeOf(action), person))
+  return canRead === false ? `${owner} can't read this, so my reminder won't reach them.` : undefined
 }
 
 /** Says which of these lines are open actions that won't get a reminder, and why. */
