@@ -47,6 +47,7 @@ import {
   readUnknown,
 } from './sentences/steps.ts'
 import { readTypedLine } from './sentences/typed/line.ts'
+import { withUnreadThread } from './sentences/unread-thread.ts'
 
 /** Reads a message into a call. It may throw a Refusal, which is then the question back. */
 type Step = (text: string, context: Context) => Candidate | undefined | Promise<Candidate | undefined>
@@ -135,7 +136,7 @@ async function withModel(
   return withReceipt(answered, hold, turn)
 }
 
-export async function route(typed: string, turn: AnswerTurn): Promise<Answered> {
+async function firstAnswer(typed: string, turn: AnswerTurn): Promise<Answered> {
   const request = (await readShortAnswer(typed, turn)) ?? (await readTypedLine(typed, turn))
   if (request) return answerRequest(request, turn)
   // A sentence may follow /nines.
@@ -146,3 +147,6 @@ export async function route(typed: string, turn: AnswerTurn): Promise<Answered> 
     reading ? withModel(text, next, reading) : withoutModel(text, next),
   )
 }
+
+export const route = async (typed: string, turn: AnswerTurn): Promise<Answered> =>
+  withUnreadThread(await firstAnswer(typed, turn), turn.context)
