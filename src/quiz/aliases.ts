@@ -94,6 +94,7 @@ export const ALIASES: readonly Alias[] = [
     confirm: quizCall('change', { topics }),
     choices: { 'Only practise it': quizCall('practice', { topics }) },
   })),
+  alias([SET, 'topics', slot((text) => text.includes(','))], (topics) => ({ confirm: quizCall('change', { topics }) })),
   alias([['set', ''], TIME], (time) => ({ confirm: quizCall('change', { time }) })),
   alias([OR_DAILY, TURN_ON], '/quiz resume'),
   alias(['daily', wordOf(['pause', 'resume', 'skip'])], (name) => `/quiz ${name}`),

@@ -156,17 +156,19 @@ export const isWholeSentence = (rest: string): boolean => words(rest).length > 2
 export const nearestSubcommand = (command: Command, word: string): string | undefined =>
   typedNames(command).includes(word) ? undefined : typedNames(command).find((name) => isSlip(word, name))
 
+/** More subcommands than these are left to the command's help, which sorts them by job. */
+const MOST_NAMED = 20
+
 /** What is said of words that belong to no subcommand and name none: "/quiz frobnicate". */
 export function unknownSubcommand(command: Command, rest: string): Refusal {
   const [word = ''] = /^\S+/.exec(rest.trim()) ?? []
   const near = nearestSubcommand(command, word)
   const unknown = `I don't know ${quoted(typedNames(command).includes(word) ? rest : word)}.`
-  if (!near)
-    return new GuessedName(
-      'unknown-form',
-      `${unknown} You can use ${typedNames(command).join(', ')}.`,
-      `/${command.name} help`,
-    )
+  if (!near) {
+    const names = typedNames(command)
+    const choices = names.length > MOST_NAMED ? '' : ` You can use ${names.join(', ')}.`
+    return new GuessedName('unknown-form', `${unknown}${choices}`, `/${command.name} help`)
+  }
   const example = command.subcommands[near]?.example ?? `/${command.name} ${near} help`
   return new Refusal('unknown-form', `${unknown} Did you mean ${near}?`, example)
 }

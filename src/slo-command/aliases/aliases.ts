@@ -192,6 +192,7 @@ const SLOS: readonly Alias[] = [
     (name, view, rest) => `/slo ${view} ${name} ${rest}`,
   ),
   alias([SLO, wordOf(['log', 'end']), REST], (name, verb, rest) => ({ confirm: `/slo ${verb} ${name} ${rest}` })),
+  alias([unlessSlo(wordOf(['gate'])), ['for', ''], maybe(WORD)], (_, name) => sloCall('deploy', { name })),
   alias([SLO, 'help'], () => usageCall('slo')),
   alias([SHOW, ['all', 'slos']], '/slo'),
   alias([['ls', 'all']], '/slo list'),
