@@ -110,6 +110,14 @@ async function latest(name: string | undefined, reader: Reader): Promise<Inciden
   return all.flatMap((each) => asSeen([each], reader)).filter((each) => isOn(each, name, reader))
 }
 
+/** The one that began last. A command's "last" is the one that was told last, which may be an old outage. */
+export async function latestToHappen(name: string | undefined, reader: Reader): Promise<Incident | undefined> {
+  const told = await latest(name, reader)
+  if (told.length === 0) return undefined
+  const later = await incidentsOn(reader, slosFor(name, reader), Math.max(...told.map(startOf)), reader.now)
+  return inOrder([...told, ...later]).at(-1)
+}
+
 /** The incidents that a value of `incident` may mean. Throws a Refusal if there are none. */
 export async function incidentsNamed(given: string, name: string | undefined, turn: Turn): Promise<Incident[]> {
   if (outageNumberIn(given) !== undefined)

@@ -24,7 +24,7 @@ import { isoText } from '../values/time-text.ts'
 import { isStandout } from './asked-figure.ts'
 import { figuresIn, figuresJson, trendJson } from './figures.ts'
 import { filterText } from './filter.ts'
-import { LIST_OPTIONS, type ListArgs, type Listing, loadListing, MOST_SHOWN } from './listing.ts'
+import { LIST_OPTIONS, type ListArgs, type Listing, loadListing, MOST_SHOWN, standoutOf } from './listing.ts'
 import { limitsText, summaryBlock, unconfirmedIn } from './listing-text.ts'
 import { burnCountText, burnLines } from './measured-rows.ts'
 import { loadPostmortems, postmortemsReply, within, withPostmortems } from './postmortems.ts'
@@ -136,6 +136,8 @@ const PERIODS = { 'This month': 'this month', 'Last 30 days': '30d', 'This year'
 
 function listReply(listing: Listing, args: ListArgs, raw: Raw, reader: Reader<Context>): Reply {
   const { context } = reader
+  // After "what was our longest incident?", "it" is that one.
+  const standout = isStandout(args.figure) && standoutOf(args.figure, listing, reader.now)
   const otherPeriods = Object.entries(PERIODS)
     .filter(([, period]) => period !== listing.periodName)
     .map(([label, period]) => context.button(label, sloCall('incidents', { ...raw, period })))
@@ -148,7 +150,11 @@ function listReply(listing: Listing, args: ListArgs, raw: Raw, reader: Reader<Co
     ],
     parts: compact([note(limitsText(listing, reader))]),
     answer: listJson(listing, reader),
-    thread: { listed: listing.rows.slice(-MOST_SHOWN).map(({ incident }) => ({ incident: refOf(incident) })) },
+    thread: {
+      listed: (standout ? [standout] : listing.rows.slice(-MOST_SHOWN)).map(({ incident }) => ({
+        incident: refOf(incident),
+      })),
+    },
   }
 }
 

@@ -9,10 +9,14 @@ import { type Candidate, ignoredCaveat } from '../core/typed/candidate.ts'
 import { holds } from './yes-or-no/holds.ts'
 import { claimAsked } from './yes-or-no/question.ts'
 
-/** Only a sum of the message's own numbers gets one. A saved SLO's answers word their own verdicts, with whatever is unconfirmed. */
+/**
+ * Only a sum of the message's own numbers gets one, and a what-if that surely misses its SLO. A saved SLO's other answers word their
+ * own verdicts, with whatever is unconfirmed.
+ */
 function yesOrNo({ answer }: Reply, read: Candidate, message: Message, meetsGoal?: boolean): string | undefined {
   const { call, next } = read
-  if (call.command === 'slo' || call.raw.check || next?.question?.isSaved) return undefined
+  const isMissed = call.form === 'what-if' && 'met' in answer && answer.met === false && !('without' in answer)
+  if ((call.command === 'slo' && !isMissed) || call.raw.check || next?.question?.isSaved) return undefined
   const claim = claimAsked(message)
   const isYes = claim && holds(claim, answer, read, meetsGoal)
   if (isYes === undefined) return undefined

@@ -4,12 +4,14 @@ import { homeCall, isDeclined } from '../core/call.ts'
 import { findSubcommand, isCalculation } from '../core/command.ts'
 import type { Context } from '../core/context.ts'
 import type { Message } from '../core/read/message.ts'
+import type { ScannedValue } from '../core/read/values.ts'
 import { storeIsDown } from '../core/refusal.ts'
 import type { Candidate } from '../core/typed/candidate.ts'
 import { cachePerObject } from '../runtime/recent.ts'
 import { missingOf } from '../values/take-values.ts'
 import { valuesIn } from '../values/values.ts'
 import { answerFor } from './answer.ts'
+import { standsAlone } from './last-sum.ts'
 import { type OpenMessage, openMessage, type Scene } from './message.ts'
 import { withNotes } from './notes.ts'
 import { matchForms } from './plain-forms/form.ts'
@@ -48,12 +50,20 @@ export const readPlainForm: Step = async (text, context) => {
   return read && finished(read, message, scene)
 }
 
+/** "A host was down 4 hours in a month, what's its uptime?" tells of no outage that a saved SLO could have had. */
+const isUndatedSum = (message: Message): boolean =>
+  standsAlone(message) && message.names.length === 0 && message.values.some(isLengthOfPeriod)
+
+const isLengthOfPeriod = ({ kind, text }: ScannedValue): boolean =>
+  kind === 'length' && ['a month', 'a quarter', 'a year'].includes(text.toLowerCase())
+
 /** A sum that has nothing to do with the record, although it tells of an outage: it has its own target, or there's no SLO to count on. */
 export const readOwnSum: Step = async (text, context) => {
   const opened = await openMessage(text, context)
   const { message, scene } = opened
   const goesOn = hasOwnTarget(message, scene.thread) || (scene.slos.length === 0 && scene.thread.question !== undefined)
-  if (scene.review || !(goesOn || (scene.slos.length === 0 && message.asks))) return undefined
+  const isApart = message.asks && (scene.slos.length === 0 || isUndatedSum(message))
+  if (scene.review || !(goesOn || isApart)) return undefined
   const read = await readingOf(opened)
   const isWhole = !read.ask && missingValues(read, context).length === 0
   return isSum(read, context) && (goesOn || isWhole) ? finished(read, message, scene) : undefined

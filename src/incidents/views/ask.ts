@@ -41,7 +41,16 @@ function bestLines(question: string, view: View): Line[] {
   const asked = new Set(keywords(question))
   const counts = lines.map((line) => asked.intersection(new Set(keywords(`${lineTitle(line.kind)} ${line.text}`))).size)
   const most = Math.max(1, ...counts)
-  return lines.filter((_, at) => counts[at] === most)
+  const best = lines.filter((_, at) => counts[at] === most)
+  return best.length === 0 && question === 'fix' ? lastStep(view) : best
+}
+
+/** Without a fix, the timeline's last step before the recovery comes closest. */
+function lastStep({ lines }: View): Line[] {
+  const steps = lines.filter(({ kind, happenedAt }) => kind === 'timeline' && happenedAt !== null)
+  const inOrder = steps.toSorted((a, b) => (a.happenedAt ?? 0) - (b.happenedAt ?? 0))
+  const step = inOrder[inOrder.findLastIndex(({ role }) => role === 'end') - 1]
+  return step && !step.role ? [step] : []
 }
 
 async function hasDocument(words: string, context: Context): Promise<boolean> {

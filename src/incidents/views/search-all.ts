@@ -25,7 +25,7 @@ import { type Alert, readAlert } from '../../values/alert-names.ts'
 import { onDayText } from '../../values/time-text.ts'
 import { refOf } from '../find.ts'
 import { findNaming, findSimilar } from './search.ts'
-import { similarAnswer, similarJson, similarRow } from './similar.ts'
+import { asListed, similarAnswer, similarJson, similarRow } from './similar.ts'
 
 export const searchAnswer = z.strictObject({
   type: z.literal('documents'),
@@ -93,7 +93,7 @@ async function withIncidents(reply: Reply, words: string, corpus: Corpus, contex
   const answer = Object.assign({ incidents: close.map((each) => similarJson(each, reader)) }, reply.answer)
   const hasDocuments = (searchAnswer.safeParse(reply.answer).data?.documents.length ?? 0) > 0
   if (hasDocuments) return { ...reply, blocks: [...reply.blocks, ...listed], answer }
-  return { blocks: [...listed, ...smallText(notSearchedText(corpus))], answer }
+  return { blocks: [...listed, ...smallText(notSearchedText(corpus))], answer, thread: asListed(close) }
 }
 
 export const search = subcommand({

@@ -7,6 +7,7 @@ import { optional } from '../../core/option.ts'
 import { quoted, Refusal } from '../../core/refusal.ts'
 import { buttons, compact, type Reply, type Row, rows, smallText, spans, text } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
+import type { Thread } from '../../core/thread.ts'
 import { documentsField, documentToJson, sourceText } from '../../documents/document.ts'
 import { parseQuery, tellingLines } from '../../documents/query.ts'
 import { loadCorpus, notSearchedText } from '../../documents/readable.ts'
@@ -99,6 +100,11 @@ export const similarRow = (similar: Similar, reader: Reader, { button }: Context
   ],
 })
 
+/** So that "how did we fix it?" can go on from them. */
+export const asListed = (found: readonly Similar[]): Thread => ({
+  listed: found.map(({ incident }) => ({ incident: refOf(incident) })),
+})
+
 export const similarJson = ({ incident, text: matched, isClose, openActions }: Similar, reader: Reader) => ({
   ...incidentJson(incident, serviceOf(incident, reader), reader.now),
   matched,
@@ -128,6 +134,7 @@ function foundReply(found: Found, scope: Scope, turn: Turn): Reply<z.infer<typeo
         documents: documents.map(({ item, passages }) => documentToJson(item, passages[0].text)),
       }),
     },
+    thread: asListed(incidents),
   }
 }
 

@@ -153,10 +153,12 @@ export const notesOf = ({ incidents }: Pick<View, 'incidents'>): string[] => [
   ...new Set(incidents.flatMap(({ note }) => note || [])),
 ]
 
-/** The cause, or else what was noted when it was logged. Empty if there's neither. */
+/** The cause, or else what was noted when it was logged or in its timeline. Empty if there's neither. */
 export function causeText(view: View): string {
   const notes = notesOf(view).join('; ')
-  return labelledText(linesOf(view, ...CAUSES)) || (notes && `Noted at the time: ${withStop(notes)}`)
+  const found = linesOf(view, 'timeline').find(({ role }) => role === 'cause')?.text
+  const noted = compact([notes, found && shortened(oneLine(found), 300)]).join('; ')
+  return labelledText(linesOf(view, ...CAUSES)) || (noted && `Noted at the time: ${withStop(noted)}`)
 }
 
 /** Empty without actions. */

@@ -1,7 +1,8 @@
 // The plain forms for looking around the saved SLOs: which there are, what spent a budget, its chart, and the policy.
 
 import { homeCall, sloCall } from '../../core/call.ts'
-import type { Candidate } from '../../core/typed/candidate.ts'
+import { confirmation } from '../../core/refusal.ts'
+import { type Candidate, questionCandidate } from '../../core/typed/candidate.ts'
 import { words } from '../../values/scan/words.ts'
 import { findName } from '../../values/slo-names.ts'
 import type { Scene } from '../message.ts'
@@ -19,6 +20,14 @@ function budgetInFull(service: string | undefined, scene: Scene): Candidate | un
 }
 
 export const BUDGET_FORMS: readonly PlainForm[] = [
+  {
+    does: 'Renames an SLO, after a Yes',
+    templates: ['rename [the] {service} [slo] (to|as) {term}'],
+    examples: ['rename checkout to payments'],
+    after: SAVED,
+    read: ({ service: name, term: to }) =>
+      questionCandidate(confirmation(`Should I rename ${name} to ${to}?`, sloCall('rename', { name, to }))),
+  },
   {
     does: 'Lists the budgets',
     templates: ['status [?]', '(which|what) (services|SLOs) <exist> [?]', '<show> (services|SLOs|budgets)'],

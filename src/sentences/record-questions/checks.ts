@@ -13,6 +13,7 @@ import { askedHours } from './asked-hours.ts'
 import { changesCount, conditionIn, WHAT_COUNTS } from './conditions.ts'
 import { splitPeriods } from './history.ts'
 import { otherSubjectIn } from './other-subject.ts'
+import { withoutTriedSum } from './tried-sum.ts'
 
 const withReading = (read: Candidate, reading: string): Candidate => ({
   ...read,
@@ -46,7 +47,7 @@ function withOwnSubject(read: Candidate, message: Message, scene: Scene): Candid
 }
 
 export function withChecks(read: Candidate, message: Message, scene: Scene): Candidate {
-  return [withWholePeriod, withOwnSubject, withConditions].reduce(
+  return [withWholePeriod, withOwnSubject, withConditions, withoutTriedSum].reduce(
     (last, check) => (last.ask || last.call.command !== 'slo' ? last : check(last, message, scene)),
     read,
   )

@@ -2,10 +2,10 @@
 
 import { type Call, sloCall, withArguments } from '../../core/call.ts'
 import type { Message } from '../../core/read/message.ts'
-import type { Candidate } from '../../core/typed/candidate.ts'
+import { Refusal } from '../../core/refusal.ts'
+import { type Candidate, questionCandidate } from '../../core/typed/candidate.ts'
 import { hasAnyOf } from '../../documents/terms.ts'
-import { isCommonWord } from '../../values/outage/vocabulary.ts'
-import { isStop, words } from '../../values/scan/words.ts'
+import { words } from '../../values/scan/words.ts'
 import { wordSet } from '../../values/scan/words-beside.ts'
 import { typedTarget } from '../../values/values.ts'
 import { LONGEST_SENTENCE } from '../analyse.ts'
@@ -29,9 +29,12 @@ import { deployCall } from './ledger-question.ts'
 import { incidentMeant, windowAsked } from './meant-incident.ts'
 import { ONLY_GOES_ON, parseQuery } from './query.ts'
 import { measure, REVIEW_CALLS } from './review-calls.ts'
+import { subjectIn } from './searched-words.ts'
 import { ASKS_ADVICE, ASKS_WHEN, SERVICE_RETURNS, turnedForFreeze } from './topic.ts'
 
 const isOfMany = hasAnyOf('incidents, outages, our slos, services')
+/** In the present tense, that's the mean of all incidents. */
+const asksForMean = hasAnyOf('s our mttr, is our mttr, s our mttd, is our mttd')
 const isOfLikeness = hasAnyOf(
   'similar, like, same, such, related, comparable, before, kind, sort, type, because, cause, caused',
 )
@@ -130,16 +133,6 @@ function withValues(call: Call, rest: string, message: Message, scene: Scene): C
   return withArguments(call, { period, target: targets.map(typedTarget)[0] })
 }
 
-const OF_SEARCH = wordSet(
-  'happened similar recurring repeat past record ever like time last keep happening seen anything already theservice problem issue other year',
-)
-
-/** What a question about the past looks for. Without that, the search goes by the review's cause. */
-const subjectIn = (question: string): string =>
-  words(question.split(/[.!] /).findLast((sentence) => sentence.includes('?')) ?? question)
-    .filter((word) => !isStop(word) && !OF_SEARCH.has(word) && !isCommonWord(word))
-    .join(' ')
-
 /** "Have we had other incidents this month?" names no likeness, so it isn't a search for similar ones. */
 function asksForAll({ masked, period }: Message): boolean {
   const isCount = period !== undefined || masked.toLowerCase().includes('how many')
@@ -150,6 +143,7 @@ function mayAsk(message: Message, { context, slos, review }: Scene): boolean {
   const { text, mood } = message
   if (text.length > LONGEST_SENTENCE || (slos.length === 0 && !review)) return false
   if (isOfMany(text) && !(review && !asksForAll(message) && surelyMeans(message.masked, 'similar'))) return false
+  if (slos.length > 0 && asksForMean(text)) return false
   if (asksToSave(message) && !asksOfReview(message.masked)) return false
   if (mood === 'hypothetical' && words(text).includes('if') && !surelyMeans(message.masked, 'deploy', 'paged'))
     return false
@@ -160,21 +154,32 @@ function mayAsk(message: Message, { context, slos, review }: Scene): boolean {
   return (isRequest(message) || isFragment(message) || asksOfReview(message.masked)) && !asksMeaning
 }
 
+const pointsBack = hasAnyOf('did that, did this, did it')
+
+/** "What did that cost?" in a thread of which Nines knows nothing is about an outage that it hasn't been told of. */
+function askWhichOutage({ masked, values }: Message, { thread }: Scene): Candidate | undefined {
+  if (thread.answered || values.length > 0 || !pointsBack(masked) || askOf(masked) !== 'cost') return undefined
+  const refusal = new Refusal('no-outage', 'Which outage do you mean? Tell me when it was.', '/slo log 14:02-14:49')
+  const latest = { label: 'The latest incident', call: sloCall('measure', { what: 'cost', incident: 'last' }) }
+  return { ...questionCandidate(refusal.offering([latest])), isCertain: true }
+}
+
 export const INCIDENT_QUESTION: Intent<Scene> = {
   name: 'a question about one incident',
   stage: 'follow-up',
   catches: '/slo set api 99.9 || /slo log 5m || how long did it last?',
   leaves: '/slo set api 99.9 || how long did it last?',
   async propose(message, scene) {
-    const meant = mayAsk(message, scene) && (await incidentMeant(message, scene))
-    if (!meant) return undefined
+    if (!mayAsk(message, scene)) return undefined
+    const meant = await incidentMeant(message, scene)
+    if (!meant) return askWhichOutage(message, scene)
     const { which, reading } = meant
     const { rest, also } = firstOfTwo(meant.rest, scene)
     if ((!also && releaseAsked(message)) || askOf(rest) === 'deploy') {
       const call = releaseCall(message, scene)
       return call && { call, ...(also && { also }), isCertain: true }
     }
-    const isBare = which.incident !== undefined && words(rest).length <= 4 && words(rest).at(-1) === 'it'
+    const isBare = which.incident !== undefined && words(rest).length <= 5 && words(rest).at(-1) === 'it'
     const found =
       recoveryTimeCall(message) ?? callFor(rest, message, scene) ?? (isBare ? REVIEW_CALLS.summary[0] : undefined)
     const call = found && withValues(found, rest, message, scene)

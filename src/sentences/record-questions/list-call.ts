@@ -5,11 +5,15 @@ import { NAME } from '../../core/read/message.ts'
 import { words } from '../../values/scan/words.ts'
 import { incidentsCall } from './history.ts'
 import type { Query } from './query.ts'
+import { subjectIn } from './searched-words.ts'
 
 export function listCall({ message, readerContext, text, named, name, period, followed }: Query): Call | Promise<Call> {
   const { about } = readerContext.thread
   const lastList = about?.form === 'incidents' ? about : undefined
   const ever = /\b(?:ever|all time|on record)\b|\bwhen\b.*\blast\b/i.test(text) ? 'all' : undefined
+  const isSearch = period === undefined && words(text).at(-1) === 'before' && message.names.length === 0
+  const searched = isSearch && readerContext.slos.length > 0 && subjectIn(text)
+  if (searched) return sloCall('similar', { text: searched })
   // A question that has its own subject doesn't go on from the last list.
   const isWhole = words(text).some((word) => ['our', 'we', NAME].includes(word))
   return incidentsCall(message, readerContext, {

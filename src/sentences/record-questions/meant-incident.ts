@@ -2,7 +2,7 @@
 
 import type { Arguments } from '../../core/call.ts'
 import type { Message } from '../../core/read/message.ts'
-import { refOf } from '../../incidents/find.ts'
+import { latestToHappen, refOf } from '../../incidents/find.ts'
 import { findSimilar } from '../../incidents/views/search.ts'
 import { incidentName } from '../../record/describe.ts'
 import { openReader, withSharedReviews } from '../../record/reader.ts'
@@ -55,12 +55,16 @@ async function describedBy(naming: string, rest: string, { context, review }: Sc
   return { which: { incident: refOf(first) }, rest, reading: `That's about ${incidentName(first, reader)}.` }
 }
 
+/** The answers besides a list that may show incidents. */
+const SEARCHES = ['similar-incidents', 'documents']
+
 /** Undefined if the message points at no incident, and the thread has none. */
 export async function incidentMeant({ masked, names }: Message, scene: Scene): Promise<Meant | undefined> {
   const { review, thread } = scene
   const { incident, ordinal, rest } = listPointerIn(masked)
   const name = names.length === 1 ? names[0] : undefined
-  if (incident) return { which: { incident, name }, rest }
+  const latest = incident === 'last' && (await latestToHappen(name, await openReader(scene.context)))
+  if (incident) return { which: latest ? { incident: refOf(latest) } : { incident, name }, rest }
   const listed = thread.answered === 'incident-list' || !review ? (thread.listed ?? []) : []
   const shown = listed.flatMap((item) => item.incident ?? [])
   if (ordinal !== undefined) {
@@ -69,7 +73,8 @@ export async function incidentMeant({ masked, names }: Message, scene: Scene): P
   }
   const naming = namingWords(masked)
   if (naming.length > 0 && ordinal === undefined) return describedBy(naming.join(' '), masked, scene)
-  if (shown.length === 1 && thread.answered === 'incident-list') return { which: { incident: shown[0] }, rest }
+  const wasListed = thread.answered === 'incident-list' || (!review && SEARCHES.includes(thread.answered ?? ''))
+  if (shown.length === 1 && wasListed) return { which: { incident: shown[0] }, rest }
   return review && { which: { name }, rest: masked }
 }
 

@@ -15,12 +15,14 @@ import { LONGEST_SENTENCE } from '../analyse.ts'
 import { ANOTHER, OF_BUDGET } from '../cues.ts'
 import type { Rule } from '../intent.ts'
 import { isOurs } from '../intents/budget-question.ts'
-import { standsAlone } from '../last-sum.ts'
+import { saysAny, standsAlone } from '../last-sum.ts'
 import type { Scene } from '../message.ts'
 import { hasOwnTarget, threadSlo } from '../thread.ts'
 import { calculationOn, withRecord } from './from-record.ts'
 import { APART_FROM_LEDGER } from './own-numbers.ts'
+import { offerToCount } from './tried-sum.ts'
 
+const asksWhatIsLeft = hasAnyOf('left, remain, remains, remaining')
 const isAboutUs = hasAnyOf('we, us, our, left, remain, remains, remaining')
 
 interface Saved {
@@ -40,14 +42,21 @@ function savedFor(message: Message, { thread, slos }: Scene): Saved | undefined 
 /** A message's outages on top of what the record has. Unless they're only imagined, a button counts them. */
 export function withOutages(name: string | undefined, outages: string, { mood, period }: Message): Candidate {
   const call = sloCall('what-if', { name, another: outages, period })
-  if (mood === 'hypothetical') return { call }
-  const count = sloCall('tell', { name, when: outages })
-  return { call, also: { question: "I haven't counted that outage.", label: 'Count it', call: count } }
+  return mood === 'hypothetical' ? { call } : { call, also: offerToCount(name, outages) }
+}
+
+/** "What would 99.99 allow per year?" only asks about that target, though. */
+function triesOwnTarget({ masked, mood, period }: Message): boolean {
+  const supposes = mood === 'hypothetical' && period === undefined && (isAboutUs(masked) || saysAny(masked, ['if']))
+  return supposes || asksWhatIsLeft(masked)
 }
 
 /** A sum that has its own target only goes to the record if that's the SLO's, or the SLO is named. */
-function withOwnTarget(read: Candidate, facts: Facts, { slo }: Saved, message: Message): Candidate | undefined {
+function withOwnTarget(read: Candidate, facts: Facts, { slo, name }: Saved, message: Message): Candidate | undefined {
   const { target, window, outages } = facts
+  // "How much would be left at 99.8?" has no downtime but the record's.
+  if (!outages && target && triesOwnTarget(message))
+    return { call: sloCall('what-if', { name, target: `${target}`, period: message.period }) }
   const period = window === (slo && windowAsTyped(slo)) ? undefined : window
   const isSame = slo && Number(slo.target) === target && period === undefined
   if (!slo || !(isSame || message.names.length > 0)) return outages && { ...read, ...APART_FROM_LEDGER }
@@ -79,7 +88,8 @@ const FROM_LEDGER: Rule<Scene> = {
     const { outages, target, window, ...others } = facts
     const hasOtherValues = Object.keys(next?.question ? others : call.raw).length > 0
     if (!saved || hasOtherValues || !['left', 'observed', 'table'].includes(call.form)) return undefined
-    if (message.targets.length > 0) return withOwnTarget(read, facts, saved, message)
+    const saysTarget = message.targets.length > 0 || (target !== undefined && message.text.includes(`${target}`))
+    if (saysTarget) return withOwnTarget(read, facts, saved, message)
     // "Down 3 hours in August, what's the uptime?" brings all that it needs.
     if (standsAlone(message) && message.names.length === 0) return { ...read, ...APART_FROM_LEDGER }
     // In a review, a length that no word adds may be its incident's, or a part of that.

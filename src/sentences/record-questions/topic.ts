@@ -8,6 +8,7 @@ import { calendarWindowsIn } from '../../values/calendar.ts'
 import { foreignWords, isCommonWord } from '../../values/outage/vocabulary.ts'
 import { isStop, words } from '../../values/scan/words.ts'
 import { findName } from '../../values/slo-names.ts'
+import { asksForSteps } from '../alerts/questions.ts'
 import { OF_BUDGET } from '../cues.ts'
 import type { Rule } from '../intent.ts'
 import { chanceOf } from '../models/ledger.ts'
@@ -144,6 +145,8 @@ function onlySoundsLike(topic: Topic, { readerContext, text, hasNumbers }: Query
   // The real budget doesn't answer a what-if that no intent could read.
   if (isReviewed && topic === 'left' && /\b(?:if(?! (?:nothing|no more|you))|suppose|without the)\b/i.test(text))
     return true
+  // "Search is slow, what should I check?" only has an SLO's name in common with a budget.
+  if (topic === 'left' && asksForSteps(text) && !OF_BUDGET.test(text.replaceAll(NAME, ''))) return true
   // "Which other certificates expire this year?" doesn't ask for a list of incidents.
   if (isReviewed && topic === 'list' && hasRareWords(text) && !OF_LEDGER.test(text)) return true
   // "What is this?" has no word that could point to the ledger.

@@ -5,6 +5,8 @@ import type { Message } from '../../core/read/message.ts'
 import type { ScannedValue } from '../../core/read/values.ts'
 import { Refusal } from '../../core/refusal.ts'
 import { hasAnyOf } from '../../documents/terms.ts'
+import { latestToHappen, refOf } from '../../incidents/find.ts'
+import { openReader } from '../../record/reader.ts'
 import { printOutages } from '../../values/outage/print.ts'
 import { blankOut, isShare, typedTarget } from '../../values/values.ts'
 import { LONGEST_SENTENCE } from '../analyse.ts'
@@ -16,6 +18,7 @@ import { hasOwnTarget, threadSlo } from '../thread.ts'
 import { releaseAsked } from '../yes-or-no/question.ts'
 import { incidentMeant, windowAsked } from './meant-incident.ts'
 import { ONLY_GOES_ON } from './query.ts'
+import { followUpOnTriedSum } from './tried-sum.ts'
 
 type Tried = Arguments<'slo', 'what-if'>
 
@@ -24,6 +27,8 @@ const isFurther = hasAnyOf('another, again, one more, a second, further, additio
 const isSooner = hasAnyOf('sooner, earlier, faster, quicker, shorter, less')
 const isLater = hasAnyOf('later, longer, slower, more')
 const isOfEnd = hasAnyOf('ended, over, recovered, fixed, resolved, back up, until, restored')
+/** "Rolled back" is a step, and "been back" the end. */
+const isBack = hasAnyOf('been back, was back, were back, come back, came back')
 const hitsAll = hasAnyOf(
   'everybody, everyone, all users, all customers, all requests, all traffic, full outage, total outage',
 )
@@ -47,7 +52,7 @@ function withValue(value: ScannedValue, said: string): Tried | undefined {
   if (value.kind === 'length') return withLength(value, said)
   if (value.kind !== 'time') return undefined
   if (means(said, 'if-detected')) return { detected: value.text }
-  return isOfEnd(said) ? { end: value.text } : { step: said, at: value.text }
+  return isOfEnd(said) || isBack(said) ? { end: value.text } : { step: said, at: value.text }
 }
 
 /** How the thread's incident is imagined. Undefined unless every value has its part. */
@@ -78,8 +83,14 @@ function followUp(message: Message, { thread: { about, answered } }: Scene): Tri
   if (!about || !goesOn || masked !== message.text) return undefined
   const last = about.form === 'what-if' ? about.raw : { name: about.raw.name, period: about.raw.period }
   if (targets[0]) return { ...last, target: typedTarget(targets[0]) }
-  const isLength = about.raw.another && report.outages.length > 0 && !message.period
+  const isLength = about.raw.another?.includes(';') === false && report.outages.length > 0 && !message.period
   return isLength ? { ...last, another: printOutages(report.outages) } : undefined
+}
+
+/** Outside a review, another end can only be that of the latest incident, which the answer names. */
+async function otherEnd(tried: Tried | undefined, name: string | undefined, scene: Scene): Promise<Tried | undefined> {
+  const latest = tried?.end && (await latestToHappen(name, await openReader(scene.context)))
+  return latest ? { ...tried, incident: refOf(latest) } : undefined
 }
 
 async function triedIn(message: Message, scene: Scene): Promise<Tried | undefined> {
@@ -94,9 +105,9 @@ async function triedIn(message: Message, scene: Scene): Promise<Tried | undefine
   const further = furtherOutage(message)
   const target = targets.map(typedTarget)[0]
   const another = further && { ...further, name, period, target }
-  const isAboutMore = (isFurther(masked) && own.length > 0) || !meant
   // Without an incident, an outage with a target of its own is a sum.
-  if (isAboutMore) return targets.length > 0 && !meant ? undefined : another
+  if (!meant) return targets.length > 0 ? undefined : (another ?? otherEnd(changeIn(own, masked), name, scene))
+  if (isFurther(masked) && own.length > 0) return another
   const change = changeIn(own, meant.rest)
   const isOnlyTarget = own.length === 0 && targets.length > 0
   if (change || isOnlyTarget) return { ...change, ...meant.which, target, period }
@@ -125,8 +136,11 @@ export const WHAT_IF: Intent<Scene> = {
     if (hasOwnTarget(message, thread) && !review) return undefined
     const opensWhatIf = masked.toLowerCase().includes('what if') || (review && surelyMeans(masked, ...WHAT_IFS))
     const isAsked = opensWhatIf || asksToSuppose(message, scene)
-    const tried = followUp(message, scene) ?? (isAsked ? await triedIn(message, scene) : undefined)
     const deploy = releaseAsked(message) === 'deploy' ? 'yes' : undefined
+    const changed = followUp(message, scene)
+    const onSum = !changed && !deploy && (await followUpOnTriedSum(message, scene))
+    if (onSum) return onSum
+    const tried = changed ?? (isAsked ? await triedIn(message, scene) : undefined)
     if (tried) return { call: sloCall('what-if', { deploy, ...tried }), isCertain: true }
     if (review && opensWhatIf) throw new Refusal('left-over', UNCLEAR, '/slo what-if length=20m')
     return undefined
