@@ -154,6 +154,12 @@ function mayAsk(message: Message, { context, slos, review }: Scene): boolean {
   return (isRequest(message) || isFragment(message) || asksOfReview(message.masked)) && !asksMeaning
 }
 
+/** "Show it" and "tell me more about it" ask for nothing but the incident. */
+function onlyPoints(question: string): boolean {
+  const said = words(question)
+  return said.at(-1) === 'it' && said.length <= (said.at(-2) === 'about' ? 5 : 4)
+}
+
 const pointsBack = hasAnyOf('did that, did this, did it')
 
 /** "What did that cost?" in a thread of which Nines knows nothing is about an outage that it hasn't been told of. */
@@ -179,7 +185,7 @@ export const INCIDENT_QUESTION: Intent<Scene> = {
       const call = releaseCall(message, scene)
       return call && { call, ...(also && { also }), isCertain: true }
     }
-    const isBare = which.incident !== undefined && words(rest).length <= 5 && words(rest).at(-1) === 'it'
+    const isBare = which.incident !== undefined && onlyPoints(rest)
     const found =
       recoveryTimeCall(message) ?? callFor(rest, message, scene) ?? (isBare ? REVIEW_CALLS.summary[0] : undefined)
     const call = found && withValues(found, rest, message, scene)
