@@ -92,6 +92,7 @@ export interface KnownCalls {
     'review': 'part' | 'incident' | 'name'
     'same': 'as' | 'incident'
     'save-hours': 'name' | 'revision' | 'hours' | 'maintenance' | 'holidays' | 'zone' | 'from'
+    'second-cause': 'text' | 'old' | 'replaces'
     'send-form': 'name' | 'when' | 'share' | 'planned' | 'note' | 'phases' | 'severity' | 'lead' | 'failed' | 'cause' | 'actions' | 'incident' | 'shown' | 'joins'
     'set': 'name' | 'target' | 'window' | 'shared' | 'traffic' | 'from' | 'hours' | 'maintenance' | 'holidays' | 'zone' | 'reason' | 'new'
     'settle': 'incident' | 'shown' | 'as'
@@ -99,6 +100,7 @@ export interface KnownCalls {
     'show': 'name' | 'period' | 'without' | 'figure' | 'versus'
     'similar': 'text' | 'period' | 'cause'
     'since-last': 'name'
+    'sort-notes': 'incident' | 'notes' | 'plain' | 'a' | 'b' | 'c' | 'd' | 'e' | 'f' | 'g' | 'h' | 'i' | 'j'
     'start-over': never
     'start-review': never
     'tell': 'when' | 'phases' | 'share' | 'name' | 'service' | 'target' | 'window' | 'severity' | 'lead' | 'failed'

@@ -9,7 +9,7 @@ import { TROUBLE } from '../values/outage/roles.ts'
 import { words } from '../values/scan/words.ts'
 import { wordSet } from '../values/scan/words-beside.ts'
 import type { Scene } from './message.ts'
-import { asksOfReview, tellsOfStory } from './models/review.ts'
+import { asksOfReview, surelyMeans, tellsOfStory } from './models/review.ts'
 import { hasOwnTarget } from './thread.ts'
 
 const POLITE = wordSet(
@@ -53,6 +53,8 @@ export function isForSmallReader(read: Candidate, message: Message, scene: Scene
   if (call.raw.another && read.also?.call.form === 'tell') return true
   if (isRequest(message) || (read.ask?.code === 'confirm' && !tellsOfOutage(message))) return false
   const namesPart = isFragment(message) && !tellsOfStory(message.masked)
+  // "ELI5 thundering herd" asks for a term without any word that says so.
+  if (review && call.command === 'concept' && surelyMeans(message.masked, 'term')) return false
   if (review) return !(namesPart || asksOfReview(message.masked)) || call.command === 'concept'
   return tellsOfOutage(message) && isFirstReport(call, message, scene)
 }

@@ -40,5 +40,5 @@ export function readUnheard(text: string, message: Message, scene: Scene): Candi
   const isTalk = chanceOfMeaning(message.masked, ['talk']) >= (isOrder ? SURELY_TALK : MAY_BE_TALK)
   if (isTalk || matchWhole(CLOSING, message, scene)) return undefined
   if (!review || context.asker.readOnly || isOrder) return { call: homeCall('unable') }
-  return keywords(message.text).length > 1 ? { call: sloCall('note', { kind: 'unsorted', text }) } : askToKeep(text)
+  return askToKeep(text)
 }

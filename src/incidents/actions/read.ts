@@ -14,15 +14,16 @@ export const knownWords =
   (word) =>
     library.search.isOrdinary(word) || library.systemsIn(word).length > 0 || findName(word, slos) !== undefined
 
+/** Whoever forwards "I'll do it" hasn't taken it on. */
+const speakerOf = ({ context: { asker } }: Turn): string => (asker.forwarded === undefined ? asker.person : '')
+
 /**
  * A heading such as "Action items" is no action. What can't be placed stays in the text, and leaves its field empty.
  *
  * @param zone the review's, in which a day is counted
  */
-export function readActions(text: string, turn: Turn, zone = turn.clock.zone): Action[] {
+export function readActions(text: string, turn: Turn, zone = turn.clock.zone, speaker = speakerOf(turn)): Action[] {
   const { context, clock } = turn
-  // Whoever forwards "I'll do it" hasn't taken it on.
-  const speaker = context.asker.forwarded === undefined ? context.asker.person : ''
   // A block of code stays with its action.
   const lines = text.includes('```') ? [text] : text.split('\n')
   return lines

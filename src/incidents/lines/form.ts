@@ -20,7 +20,7 @@ import type { LinesAnswer } from './receipt.ts'
 import { type LineChange, revisedLine } from './revise.ts'
 import { checkRoom, saveLines } from './save.ts'
 
-const NAMES = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h', 'i', 'j'] as const
+export const FIELD_NAMES = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h', 'i', 'j'] as const
 /** A menu has no room for more pages. /slo line reaches any line. */
 const MOST_PAGES = 25
 
@@ -40,7 +40,7 @@ export const editCall = (lines: readonly Line[]): Call => sloCall('lines-form', 
 
 function openForm(lines: readonly Line[], { incident, line, page }: Raw, turn: Turn): Reply {
   const { context } = turn
-  const size = Math.min(NAMES.length, context.asker.mostFields ?? NAMES.length)
+  const size = Math.min(FIELD_NAMES.length, context.asker.mostFields ?? FIELD_NAMES.length)
   const pages = Array.from({ length: Math.ceil(lines.length / size) }, (_, at) =>
     lines.slice(at * size, (at + 1) * size),
   )
@@ -56,7 +56,7 @@ function openForm(lines: readonly Line[], { incident, line, page }: Raw, turn: T
   }
   const fields = shown.map(
     (line, at): Field => ({
-      name: NAMES[at] ?? '',
+      name: FIELD_NAMES[at] ?? '',
       label: labelOf(line),
       value: line.text,
       long: true,
@@ -83,7 +83,7 @@ async function saveForm(seen: SeenReview, shown: string, raw: Raw, turn: Turn): 
   const lines = editableLines(seen, turn)
   const edits = shown.split(' ').flatMap((was, at) => {
     const [id = ''] = was.split('.')
-    const words = maskSecrets(raw[NAMES[at] ?? '']?.trim() ?? '')
+    const words = maskSecrets(raw[FIELD_NAMES[at] ?? '']?.trim() ?? '')
     if (shownOf(id, words) === was) return []
     const line = lines.find((each) => shownOf(each.id, each.text) === was)
     if (!line)
@@ -105,7 +105,7 @@ export const linesForm = subcommand({
     line: optional(freeText, 'The only lines that it shows'),
     page: optional(freeText, 'Which of its pages'),
     shown: optional(freeText, 'The lines that a sent form showed'),
-    ...Object.fromEntries(NAMES.map((name) => [name, optional(prose, "A line's words")])),
+    ...Object.fromEntries(FIELD_NAMES.map((name) => [name, optional(prose, "A line's words")])),
   },
   async run({ incident, line, page, shown }, context, raw): Promise<Reply> {
     const turn = await openReader(context)

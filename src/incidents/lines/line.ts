@@ -2,6 +2,7 @@
 
 import { type Call, sloCall, withArguments } from '../../core/call.ts'
 import { needed, optional } from '../../core/option.ts'
+import { withParts } from '../../core/parts.ts'
 import { quoted, Refusal } from '../../core/refusal.ts'
 import { type Reply, text } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
@@ -21,6 +22,7 @@ import { lineRef } from './names.ts'
 import type { LinesAnswer } from './receipt.ts'
 import { type LineChange, revisedLine, STATES } from './revise.ts'
 import { checkRoom, saveLines } from './save.ts'
+import { askAboutSecondCause } from './second-cause.ts'
 
 const EXAMPLE = '/slo action done 1'
 /** With fewer words than this, "action 1 to …" may name an owner or a day. */
@@ -57,7 +59,7 @@ export async function changeLines(lines: readonly [Line, ...Line[]], change: Lin
   const seen = (await loadReview(turn, lines[0].review)) as SeenReview
   const edits = lines.flatMap((line) => revisedLine(line, change, seen, turn))
   checkRoom(edits, seen)
-  if (edits.length > 0) return saveLines(edits, turn)
+  if (edits.length > 0) return withParts(await saveLines(edits, turn), ...askAboutSecondCause(edits, seen, turn))
   const answer: LinesAnswer = { type: 'review-lines', change: 'none', lines: lines.map(lineJson) }
   const blocks = [text("That's how it is already, so I've changed nothing.")]
   return { blocks, answer, ...(!isLineFromHere(lines[0], turn) && { private: true }) }

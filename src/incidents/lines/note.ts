@@ -3,7 +3,8 @@
 import { type Call, sloCall, withArguments } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import { type Args, needed, optional } from '../../core/option.ts'
-import { Refusal } from '../../core/refusal.ts'
+import { withParts } from '../../core/parts.ts'
+import { confirmation, quoted, Refusal } from '../../core/refusal.ts'
 import { type Reply, text } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { maskSecrets } from '../../format/secrets.ts'
@@ -16,12 +17,13 @@ import { pointerIn } from '../../values/pointer.ts'
 import type { LineToKeep } from '../../values/review/labels.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { ACTION_FIELDS, fieldOptions } from '../fields.ts'
-import { findReview, WHICH, type Which } from '../find.ts'
+import { findReview, refOf, WHICH, type Which } from '../find.ts'
 import { freeText, lineKind, NOTE_EXAMPLE, prose } from '../options.ts'
 import { checkValuesFit, draftsOf, hasActionValues, type LineDraft, sortedLines } from './drafts.ts'
 import { lineJson } from './json.ts'
 import type { LinesAnswer } from './receipt.ts'
 import { addedLine, checkRoom, saveLines } from './save.ts'
+import { askAboutSecondCause } from './second-cause.ts'
 
 /** A thread's new action doesn't go to an incident that's older than this, unless it names it. */
 const RECENT_MS = 14 * DAY_MS
@@ -96,6 +98,28 @@ function alreadyThere(lines: readonly Line[]): Reply<LinesAnswer> {
   return { blocks: [text("The review has that already, so I've added nothing.")], answer }
 }
 
+/** The options of /slo edit that people use as labels, with what a question calls them. */
+const FIELD_LABELS: ReadonlyMap<string, string> = new Map([
+  ['detected', 'the time of detection'],
+  ['start', 'the start'],
+  ['end', 'the end'],
+  ['share', 'the share'],
+  ['severity', 'the severity'],
+  ['lead', 'the lead'],
+])
+
+/** Throws a question for "detected: 16:04", which as a note would leave the incident as it is. */
+function checkIsNoField(words: string, { incidents }: SeenReview, call: Call): void {
+  const [, label = '', value = ''] = /^(\w+): (.{1,40})$/.exec(words) ?? []
+  const field = label.toLowerCase()
+  const [first, second] = incidents
+  if (!first || !FIELD_LABELS.has(field)) return
+  const edit = sloCall('edit', { incident: second ? undefined : refOf(first), [field]: value })
+  throw confirmation(`Should I set ${FIELD_LABELS.get(field)} to ${quoted(value)}?`, edit, [
+    { label: 'Keep it as a note', call: withArguments(call, { kind: 'note' }) },
+  ])
+}
+
 /** Only a new line can be unsorted, since that hides it from everybody outside its thread. */
 const newKind: typeof lineKind = {
   ...lineKind,
@@ -133,6 +157,7 @@ async function keepNote(
   const which = { incident: args.incident ?? incidentInLabel(lines), name: args.name }
   const call = withArguments(given, { text: words })
   const { seen, edits: ofReview, hasThreadReview } = await findDestination(which, lines, call, turn)
+  if (!args.kind && lead.kind === 'note') checkIsNoField(words, seen, call)
   const drafts = lines.flatMap((line) => draftsOf(line, args, seen, turn).map((draft) => ({ line, draft })))
   const fresh = drafts.filter(({ draft }) => !seen.lines.some((line) => isSameLine(line, draft)))
   if (fresh.length === 0)
@@ -140,7 +165,7 @@ async function keepNote(
   const origin = { author: source.author ?? null, link: source.link ?? (await context.asker.link?.()) ?? null }
   const edits = fresh.map(({ line, draft }) => editFor({ ...draft, ...origin }, line, seen, turn))
   checkRoom(edits, seen)
-  const reply = await saveLines([...edits, ...ofReview], turn)
+  const reply = withParts(await saveLines([...edits, ...ofReview], turn), ...askAboutSecondCause(edits, seen, turn))
   return hasThreadReview ? reply : { ...reply, thread: { ...reply.thread, review: seen.review.id } }
 }
 

@@ -3,11 +3,13 @@
 import { Refusal } from '../../core/refusal.ts'
 import { changedFields } from '../../record/permissions.ts'
 import { isLineFromHere, type Reader, type SeenReview } from '../../record/reader.ts'
+import type { Turn } from '../../record/receipt.ts'
 import { added, changed, newId, newLine } from '../../record/rows.ts'
 import { nextIdOf } from '../../store/action-progress.ts'
 import { readingOf } from '../../store/line-sources.ts'
 import type { Edit, Line } from '../../store/record.ts'
 import { roleOf } from '../../values/timeline/roles.ts'
+import { readActions } from '../actions/read.ts'
 import {
   actionFields,
   checkValuesFit,
@@ -42,6 +44,13 @@ export function replaced(line: Line, values: Partial<Line>, reader: Reader): Edi
 
 const NO_ACTION = { owner: null, due: null, ticket: null, isDone: false } as const
 
+/** A note that becomes an action keeps its words, and gets the owner and the day that they name. */
+function asAction(words: string, { author, setBy }: Line, { review }: SeenReview, turn: Turn): Partial<Line> {
+  // "I" is whoever wrote the note, and not whoever sorts it.
+  const [only, other] = readActions(words, turn, review.zone, author === null ? setBy : '')
+  return { happenedAt: null, ...(only && !other && { owner: only.owner, due: only.due }) }
+}
+
 function wordsFor(kind: Line['kind'], text: string, seen: SeenReview, reader: Reader): LineDraft {
   return { ...(kind === 'timeline' ? eventOf(text, seen, reader) : { kind, text }), isWorded: false }
 }
@@ -51,13 +60,13 @@ function valuesFor(
   change: LineChange,
   text: string | undefined,
   seen: SeenReview,
-  reader: Reader,
+  reader: Turn,
 ): Partial<Line> {
   const { kind = line.kind, state, time } = change
   const isNewKind = kind !== line.kind
   return {
     ...(isNewKind && { kind, role: kind === 'timeline' ? roleOf(line.text) : null }),
-    ...(isNewKind && (kind === 'action' ? { happenedAt: null } : NO_ACTION)),
+    ...(isNewKind && (kind === 'action' ? asAction(text ?? line.text, line, seen, reader) : NO_ACTION)),
     ...(text !== undefined && text !== line.text && wordsFor(kind, text, seen, reader)),
     ...(time !== undefined && { happenedAt: readLineTime(time, line.happenedAt ?? undefined, seen, reader) }),
     ...(state !== undefined && { isDone: state === 'done' }),
@@ -67,7 +76,7 @@ function valuesFor(
 }
 
 /** Empty if the line is like that already. */
-export function revisedLine(line: Line, change: LineChange, seen: SeenReview, reader: Reader): Edit[] {
+export function revisedLine(line: Line, change: LineChange, seen: SeenReview, reader: Turn): Edit[] {
   if (change.state === 'drop') return [dropped(line)]
   const kind = change.kind ?? line.kind
   checkValuesFit(kind, change)

@@ -2,7 +2,7 @@
 
 import { z } from 'zod'
 import { sloCall } from '../../core/call.ts'
-import { caveat, note, withParts } from '../../core/parts.ts'
+import { caveat, note, type Part, withParts } from '../../core/parts.ts'
 import { loadMentionReplacer, namesOf } from '../../core/people.ts'
 import { Refusal } from '../../core/refusal.ts'
 import { MOST_BUTTONS } from '../../core/replies/layout.ts'
@@ -33,6 +33,7 @@ import type { Ms } from '../../store/schema.ts'
 import { localOf } from '../../values/time.ts'
 import { costFields, costJson } from '../cost.ts'
 import { WHICH } from '../find.ts'
+import { linesRef } from '../lines/names.ts'
 import { failingSpells, firstPage } from '../paging.ts'
 import { changesSince } from '../postmortem/changes.ts'
 import { isFromHere, type Kept, loadKept } from '../postmortem/kept.ts'
@@ -215,6 +216,23 @@ export async function ownWordsReply(view: View<Turn>): Promise<Reply> {
   ])
 }
 
+/** A button holds the ids of so many. Any others are offered again afterwards. */
+const MOST_SORTED = 50
+
+/** Says that there are unsorted notes, with the buttons that bring them in. */
+function sortOffer(view: View<Turn>): { words: Part | undefined; row: (Button | undefined)[] } {
+  const { unsorted, reader } = view
+  if (unsorted.length === 0 || reader.context.asker.readOnly) return { words: undefined, row: [] }
+  const asNotes = sloCall('sort-notes', { notes: linesRef(unsorted.slice(0, MOST_SORTED)), plain: 'yes' })
+  return {
+    words: caveat(`It leaves out ${plural(unsorted.length, 'unsorted note')} from this thread.`),
+    row: [
+      reader.context.button('Sort the notes', sloCall('sort-notes', pointerTo(view))),
+      reader.context.button('Add them as they are', asNotes),
+    ],
+  }
+}
+
 const WITHHELD =
   "There's a later version that I can't show here, because it rests on something that not everybody here may read."
 
@@ -229,14 +247,15 @@ export async function currentReply(view: View<Turn>, { opening, first = [] }: Af
   const { reader } = view
   const kept = await loadKept(view)
   const { current } = kept
-  const leading = first.flatMap(buttonsIn)
+  const sorting = sortOffer(view)
+  const leading = [...first.flatMap(buttonsIn), ...sorting.row]
   const withheld = caveat(kept.isWithheld && WITHHELD)
   if (!current) {
     const own = await postmortemReply(view)
     const blocks = opening ? [text(opening), ...own.blocks.slice(1)] : own.blocks
     const draft = reader.context.model?.mayWrite && reader.context.button('Draft it', postmortemCall(view))
     const row = [...leading, publishButton(kept.seen, reader), draft, kept.mayKeep && actButton('Edit', 'edit', view)]
-    return withParts(withButtons({ ...own, blocks }, row), withheld)
+    return withParts(withButtons({ ...own, blocks }, row), withheld, sorting.words)
   }
   const isOwn = isFromHere(current, reader)
   const changes = isOwn ? changesSince(current, kept.seen, reader) : []
@@ -245,7 +264,12 @@ export async function currentReply(view: View<Turn>, { opening, first = [] }: Af
   const shown = await textReply(current, view)
   const blocks = [opening ? text(opening) : text(title, saved), ...changeBlocks(changes), ...shown.blocks]
   const row = [...leading, ...keptButtons(kept, isOwn, changes.length > 0, view)]
-  return withParts(withButtons({ ...shown, blocks }, row), withheld, caveat(elsewhereText(view.elsewhere)))
+  return withParts(
+    withButtons({ ...shown, blocks }, row),
+    withheld,
+    sorting.words,
+    caveat(elsewhereText(view.elsewhere)),
+  )
 }
 
 export const postmortem = subcommand({

@@ -3,6 +3,7 @@
 import { type Choice, sloCall } from '../../core/call.ts'
 import { confirmation, quoted, Refusal } from '../../core/refusal.ts'
 import { compact } from '../../core/reply.ts'
+import { mention } from '../../format/mentions.ts'
 import { listText, shortened } from '../../format/text.ts'
 import { hasWords } from '../../incidents/actions/find.ts'
 import { editCall } from '../../incidents/lines/form.ts'
@@ -61,7 +62,10 @@ function changeText({ owner, due, to }: Change, actions: readonly Line[], { cloc
 
 const changeCall = (actions: readonly Line[], change: Change) => sloCall('line', { line: linesRef(actions), ...change })
 
-const asNote = (text: string): Choice => ({ label: 'Keep it as a note', call: sloCall('note', { kind: 'note', text }) })
+export const asNote = (text: string): Choice => ({
+  label: 'Keep it as a note',
+  call: sloCall('note', { kind: 'note', text }),
+})
 
 function offerForm(actions: readonly Line[], { text }: Heard): Refusal {
   const [only, other] = actions
@@ -168,4 +172,20 @@ export function askAboutUnnumbered(heard: Heard): Refusal | undefined {
   const clauses = clausesSaid(text, heard)
   if (text.includes('?') && !clauses.some(({ hasCue }) => hasCue)) return undefined
   return byOwner(clauses, heard) ?? byWords(clauses, heard) ?? byPointing(clauses, heard)
+}
+
+/** "Priya is taking over from me" names no action, so it may be about the incident, or about all of the speaker's. */
+export function askAboutLead(heard: Heard): Refusal | undefined {
+  const { text, speaker, actions } = heard
+  if (!words(text).includes('over') || text.includes('?')) return undefined
+  const clause = clausesSaid(text, heard).find(({ hasCue, isDenied, rest }) => hasCue && !isDenied && rest.length === 0)
+  const [person, other] = clause?.people ?? []
+  if (!person || other) return undefined
+  const own = actions.filter(({ owner, isDone }) => !isDone && owner === mention(speaker) && owner !== person)
+  const handOver = own.length > 0 && { label: 'Hand over my actions', call: changeCall(own, { owner: person }) }
+  return confirmation(
+    `Should I make ${person} the lead?`,
+    sloCall('edit', { lead: person }),
+    compact([handOver, asNote(text)]),
+  )
 }

@@ -1,16 +1,19 @@
 // The router's step for a message about a line that the review has. No sum, term or new note may take such a message.
 
+import { viewerOf } from '../../core/access/viewer.ts'
 import { sloCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import { type Candidate, questionCandidate } from '../../core/typed/candidate.ts'
 import { knownWords } from '../../incidents/actions/read.ts'
 import { readLabelledLines } from '../../incidents/lines/labelled.ts'
+import { FIELDS } from '../../values/review/kinds.ts'
 import { words } from '../../values/scan/words.ts'
 import { wordSet } from '../../values/scan/words-beside.ts'
 import { LONGEST_SENTENCE } from '../analyse.ts'
 import { openMessage } from '../message.ts'
-import { tellsOfTrouble } from '../reader/trouble.ts'
-import { askAboutNumbered, askAboutUnnumbered, type Heard, NUMBERED, namedByNumber } from './action.ts'
+import { isPresent, tellsOfTrouble } from '../reader/trouble.ts'
+import { askAboutLead, askAboutNumbered, askAboutUnnumbered, type Heard, NUMBERED, namedByNumber } from './action.ts'
+import { askAboutCause, askAboutRetraction } from './retraction.ts'
 
 const QUESTION_WORDS = wordSet('what whats who whos whose when why how where which is are was has have did does any')
 
@@ -18,7 +21,6 @@ function readAboutAction(heard: Heard): Candidate | undefined {
   const { named, rest = '' } = namedByNumber(heard) ?? {}
   const onlyAsks = heard.text.includes('?') && QUESTION_WORDS.has(words(heard.text)[0] ?? '')
   if (onlyAsks) return named && { call: sloCall('review', { part: 'actions' }) }
-  // The small reader has to hear of trouble, whatever else the message says.
   const ask = named && !tellsOfTrouble(rest) ? askAboutNumbered(named, rest, heard) : askAboutUnnumbered(heard)
   return ask && questionCandidate(ask)
 }
@@ -28,12 +30,25 @@ export async function readAboutLine(text: string, context: Context): Promise<Can
   if (asker.readOnly || asker.forwarded !== undefined || text.length > LONGEST_SENTENCE || text.includes('\n'))
     return undefined
   const { scene } = await openMessage(text, context)
-  const lines = scene.review?.lines ?? []
-  const actions = lines.filter(({ kind }) => kind === 'action')
-  const latest = lines.toSorted((a, b) => a.addedAt - b.addedAt).at(-1)
-  const justAdded = thread.answered === 'review-lines' && latest?.kind === 'action' ? latest : undefined
-  const listener = { speaker: asker.person, clock: scene.clock, isWord: knownWords(scene) }
-  return actions.length > 0 ? readAboutAction({ ...listener, text, actions, justAdded }) : undefined
+  if (!scene.review) return undefined
+  const { place: here } = viewerOf(asker)
+  const lines = scene.review.lines.filter(({ kind }) => !FIELDS.includes(kind))
+  const latestFirst = lines.filter(({ place }) => place === here).sort((a, b) => b.addedAt - a.addedAt)
+  const [latest] = latestFirst
+  const heard: Heard = {
+    text,
+    speaker: asker.person,
+    clock: scene.clock,
+    isWord: knownWords(scene),
+    actions: lines.filter(({ kind }) => kind === 'action'),
+    justAdded: thread.answered === 'review-lines' && latest?.kind === 'action' ? latest : undefined,
+  }
+  const ofAction = heard.actions.length > 0 ? readAboutAction(heard) : undefined
+  // The small reader has to hear of trouble, whatever else the message says.
+  if (ofAction || (tellsOfTrouble(text) && isPresent(text))) return ofAction
+  const causes = latestFirst.filter(({ kind }) => kind === 'cause').reverse()
+  const ask = askAboutCause(text, causes) ?? askAboutRetraction(text, latestFirst) ?? askAboutLead(heard)
+  return ask && questionCandidate(ask)
 }
 
 /** "Action 2: owner Ines" looks like a labelled line, but the review may have that action. */

@@ -30,7 +30,7 @@ export interface Listener {
 }
 
 const CUES = wordSet(
-  'own owns owner owned take takes taking assign assigned reassign give hand handle handles pick picks belongs instead mine',
+  'own owns owner owned take takes taking assign assigned reassign give hand handing handle handles pick picks belongs instead mine',
   'due deadline postpone postponed push pushed move moved slips',
 )
 /** These say nothing beside a cue. */

@@ -11,8 +11,10 @@ import { addForm } from '../../incidents/lines/from-message.ts'
 import { line } from '../../incidents/lines/line.ts'
 import { note } from '../../incidents/lines/note.ts'
 import { linesAnswer, linesReceipt } from '../../incidents/lines/receipt.ts'
+import { secondCause } from '../../incidents/lines/second-cause.ts'
 import { share, sharingAnswer, sharingReceipt } from '../../incidents/lines/share.ts'
 import { sharedLinesReceipt } from '../../incidents/lines/share-lines.ts'
+import { sortNotes } from '../../incidents/lines/sort.ts'
 import type { SloPart } from './part.ts'
 
 export const lines: SloPart = {
@@ -21,6 +23,8 @@ export const lines: SloPart = {
     add: addForm,
     line,
     'lines-form': linesForm,
+    'second-cause': secondCause,
+    'sort-notes': sortNotes,
     actions: listActions,
     'my-actions': myActions,
     'change-action': changeAction,

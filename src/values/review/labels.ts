@@ -11,7 +11,7 @@ export type { LineToKeep } from './line-to-keep.ts'
 
 const KEEP =
   'add(?:ing)?|put|capture|record|log|note|keep|save|write|jot|stick|create|make|take|track|include|mark|file|pop|set|raise'
-const CORRECTS = 'correction|corrected|actually|real|actual|revised|updated|scratch that'
+const CORRECTS = 'correction|corrected|actually|real|actual|revised|updated'
 /** Words that may stand before a label without saying anything else. */
 const LEAD = `(?:(?:${KEEP}|${CORRECTS}|ok|okay|oh|so|and|also|right|well|btw|fyi|please|pls|plz|kindly|can|could|would|you|we|let'?s|just|down|an?|the|our|my|one|more|another|new|last|final|first|second|third|other|extra|quick|small|big|biggest|key|likely|probable|suspected|confirmed|this|that|these|it|as|to|for|in|on|under|thing|something|here'?s|is|i|have|got|need)[,.:!]? ){0,9}?`
 /** A remark may come first: "Good point. Action: …" */

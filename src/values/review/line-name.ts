@@ -7,21 +7,23 @@ import { kindOfLabel, LABEL, LINE_KINDS, type LineKind } from './kinds.ts'
 
 export const ORDINALS = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh', 'eighth', 'ninth', 'tenth']
 const NUMBERS = ['one', 'two', 'three', 'four', 'five']
+const WHICH = new Map<string, LineName['which']>(
+  Object.entries({ all: 'all', both: 'all', last: 'last', that: 'last', this: 'last' } as const),
+)
 const KIND_IN = new RegExp(String.raw`\b(?:${LABEL})\b`, 'i')
 
 const MOST_IN_RANGE = 500
 
+const RANGE = /(?<![\w:.-])(\d{1,3})(?: ?(?:[-–—]|\.{2,3}|…) ?| (t[a-z]+) )(\d{1,3})(?![\w:%-])/g
+const RANGE_WORDS = wordSet('to thru through')
+
 /** Writes "1-3" and "1 to 3" as "1, 2, 3". One that runs backwards becomes 0, which is no line's number. */
 export const withRangesListed = (text: string): string =>
-  text.replace(
-    /(?<![\w:.-])(\d{1,3})(?: ?(?:[-–—]|\.{2,3}|…) ?| (?:to|thru|through) )(\d{1,3})(?![\w:%-])/g,
-    (_, from, to) => {
-      const length = Number(to) - Number(from) + 1
-      return length > 0 && length <= MOST_IN_RANGE
-        ? Array.from({ length }, (_, at) => Number(from) + at).join(', ')
-        : '0'
-    },
-  )
+  text.replace(RANGE, (whole, from: string, joint: string | undefined, to: string) => {
+    if (joint !== undefined && !RANGE_WORDS.has(joint)) return whole
+    const length = Number(to) - Number(from) + 1
+    return length > 0 && length <= MOST_IN_RANGE ? Array.from({ length }, (_, at) => Number(from) + at).join(', ') : '0'
+  })
 
 /** These would be lost as filler, although "all but 2" and "up to 3" don't mean that line. */
 const LIMITS = wordSet('all but not until up before after or between other than each every')
@@ -44,7 +46,7 @@ export function readLineName(phrase: string): LineName {
   const rest = withRangesListed(phrase)
     .replace(label, ' ')
     .replace(/\b(?:line|entry|item|number|list)\b/gi, ' ')
-    .replace(/^ +(one|two|three|four|five)$/i, (_, word) => String(NUMBERS.indexOf(word) + 1))
+    .replace(/^ +(\w+)$/, (whole, word) => (NUMBERS.includes(word) ? String(NUMBERS.indexOf(word) + 1) : whole))
   const ordinal = ORDINALS.findIndex((word, at) =>
     new RegExp(String.raw`\b(?:${word}|${at + 1}${word.slice(-2)})\b`, 'i').test(rest),
   )
@@ -53,6 +55,8 @@ export function readLineName(phrase: string): LineName {
     kind: kindOfLabel(label),
     numbers: [...(rest.match(/(?<![\w.])\d{1,3}(?![\w%])/g) ?? []).map(Number), ...(ordinal < 0 ? [] : [ordinal + 1])],
     words: hasWords ? rest : '',
-    which: /\b(?:all|both)\b/i.test(rest) ? 'all' : /\b(?:last|that|this)\b/i.test(rest) ? 'last' : undefined,
+    which: words(rest)
+      .map((word) => WHICH.get(word))
+      .find(Boolean),
   }
 }

@@ -1,0 +1,114 @@
+// A retraction, a handover or a figure gets a question in place of a note, and small talk and questions are never kept.
+
+import { expect, test } from 'vitest'
+import { openTeam } from '../../support/team.ts'
+
+const THREAD = { thread: 'review' }
+const DEPLOY = 'cause: the morning deploy'
+
+async function withCause() {
+  const team = await openTeam()
+  await team.say('/slo set portal 99.9')
+  await team.say('/slo log portal yesterday 10:00-10:20', THREAD)
+  await team.say(DEPLOY, THREAD)
+  async function lines(): Promise<string[]> {
+    const { answer } = await team.say('/slo review notes 1', THREAD)
+    return answer.lines.map(({ kind, text }: Record<string, string>) => `${kind}: ${text}`)
+  }
+  return { team, lines, say: (text: string) => team.say(text, THREAD) }
+}
+
+test.each([
+  ["scratch that, it wasn't the deploy. the cert had expired", 'the cert had expired'],
+  ['the cause was the expired certificate, and not the deploy. Could you correct that?', 'the expired certificate'],
+  ["the deploy wasn't the cause, it was a full disk", 'a full disk'],
+  ['please update the root cause to a full disk', 'a full disk'],
+])('"%s" keeps nothing until Replace is pressed', async (said, cause) => {
+  const { team, say, lines } = await withCause()
+  const asked = await say(said)
+  expect(await lines()).toEqual([DEPLOY])
+
+  await team.press(asked, 'Replace')
+  expect(await lines()).toEqual([`cause: ${cause}`])
+})
+
+test('a second cause is kept, and Replace only drops the one that its question showed', async () => {
+  const { team, say, lines } = await withCause()
+  const second = await say('cause: a full disk')
+  await team.press(await say('cause: a slow query'), 'Both')
+  expect(await lines()).toHaveLength(3)
+
+  await team.press(second, 'Replace')
+  expect(await lines()).toEqual(['cause: a full disk', 'cause: a slow query'])
+})
+
+test.each([
+  ["it wasn't the deploy after all", ['ruled-out: the morning deploy']],
+  ['ignore what I said about the deploy', []],
+])('"%s" asks before it takes the cause back', async (said, after) => {
+  const { team, say, lines } = await withCause()
+  const asked = await say(said)
+  expect(await lines()).toEqual([DEPLOY])
+
+  await team.press(asked, 'Yes')
+  expect(await lines()).toEqual(after)
+})
+
+test.each(["the deploy wasn't reviewed by anyone", 'we did not deploy anything since'])(
+  '"%s" says nothing against the cause',
+  async (said) => expect((await (await withCause()).say(said)).text).not.toContain('ruled out'),
+)
+
+test.each(['the cause is wrong', 'can you fix the cause?'])('"%s" gets the form of the cause', async (said) => {
+  const { team, say } = await withCause()
+  const form = await team.press(await say(said), 'Edit its words')
+
+  expect(JSON.stringify(form.reply.blocks)).toContain('the morning deploy')
+})
+
+test.each(['remove cause 1', 'delete the cause', '/slo remove cause 1'])('"%s" drops it', async (said) => {
+  const { say, lines } = await withCause()
+  await say(said)
+
+  expect(await lines()).toEqual([])
+})
+
+test.each([
+  ['/slo note detected: 10:04', /Detected yesterday 10:04/],
+  ['Priya is taking over from me', /Lead: Priya/],
+])('"%s" asks, and its Yes sets the field', async (said, receipt) => {
+  const { team, say, lines } = await withCause()
+  const asked = await say(said)
+
+  expect((await team.press(asked, 'Yes')).text).toMatch(receipt)
+  expect((await lines()).filter((line) => line.includes('note:') || line.includes('unsorted:'))).toEqual([])
+})
+
+test('a term that is asked for without a question mark is explained', async () => {
+  const { say, lines } = await withCause()
+
+  expect((await say('eli5 thundering herd')).text).toMatch(/^Thundering herd/)
+  expect(await lines()).toEqual([DEPLOY])
+})
+
+test('a postmortem says that it leaves out unsorted notes, and one press brings them in', async () => {
+  const { team, say } = await withCause()
+  await say('the status page was never updated')
+  const without = await say('/slo postmortem')
+  expect(without.text).toContain('It leaves out 1 unsorted note')
+  expect(without.answer.markdown).not.toContain('status page was never')
+
+  const sorted = await team.press(without, 'Add them as they are')
+  expect(sorted.answer.markdown).toContain('status page was never')
+  expect(sorted.text).not.toContain('leaves out')
+})
+
+test("a note that somebody else makes an action keeps its writer's owner and day", async () => {
+  const { team, say } = await withCause()
+  const noted = await say('/slo note note: I will ring the vendor by Friday')
+  const { text, answer } = await team.press(noted, 'Action', { person: 'raj', name: 'Raj' })
+
+  expect(answer.lines[0]).toMatchObject({ kind: 'action', due: '2027-05-07' })
+  expect(text).not.toContain('no owner')
+  expect((await say('my actions')).text).toContain('ring the vendor')
+})
