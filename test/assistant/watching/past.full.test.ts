@@ -153,6 +153,25 @@ test('one press closes the old actions, one removes all, and it can be read agai
   expect(await team.record()).toMatch(/^2 unconfirmed incidents .*50 minutes down.*2 (open )?actions/s)
 })
 
+test('reading the past again reopens no action that somebody has closed', async () => {
+  const team = await openNewTeam()
+  await team.order('85d')
+  await team.finish()
+  await team.press(team.posts[0]?.reply, 'Close 1 action older than 30 days')
+  const open = {
+    kind: 'action',
+    was: 'automate the renewal',
+    text: 'automate the renewal',
+    state: 'open',
+    from: FEBRUARY,
+  }
+  team.model.reads(finds({ lines: [open] }))
+  await team.order('90d', '05-01 12:00')
+  await team.finish()
+
+  expect(await team.ask('/slo actions')).toMatch(/^(?!.*renewal).*add an alert/s)
+})
+
 test("the summary asks for the size that decides today's budget", async () => {
   const team = await openNewTeam()
   team.write('04-22 12:00', 'checkout had errors 09:00-11:00')

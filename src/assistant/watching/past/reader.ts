@@ -33,7 +33,9 @@ function asPast(finding: Finding, record: TalkRecord, reading: PastReadingRow): 
   if (finding.kind === 'figures') return isFromPast(finding.incident, record.entries, reading) ? [finding] : []
   if (finding.kind !== 'line') return [finding]
   const { known, values, review } = finding
-  if (known) return readingOf(known).past ? [finding] : []
+  // Whoever closed an action knew more than the talk from before that.
+  const reopens = known?.isDone && values.isDone === false
+  if (known) return readingOf(known).past && !reopens ? [finding] : []
   const isAdded = record.incidents.some((each) => each.review === review && !isFromPast(each, record.entries, reading))
   const marked = { ...readingOf({ reading: values.reading ?? null }), past: isAdded ? 'added' : 'found' }
   return [
