@@ -2,8 +2,12 @@
 
 import { SHOW } from '../core/alias.ts'
 import { type Call, sloCall } from '../core/call.ts'
+import { Refusal } from '../core/refusal.ts'
+import { MOST_BUTTONS } from '../core/replies/layout.ts'
 import { firstWord } from '../core/typed/aliases.ts'
 import { noPlaceFor } from '../core/typed/named-options.ts'
+import { isOfNumberList, listedNumbers } from '../values/number-list.ts'
+import { withRangesListed } from '../values/review/line-name.ts'
 import { scan } from '../values/scan/scan.ts'
 import { valuesIn } from '../values/values.ts'
 import { leadingName, type Readers, takeWord, type Words, whichIncident } from './typed-values.ts'
@@ -19,16 +23,34 @@ const NUMBERS = /^(?:last|[#u]?\d{1,9}(?:(?:,? and |, ?| (?=[#u]))[#u]?\d{1,9})*
 
 const asReason = (text: string): string => text.replace(/^[\s:,-]*(?:because )?/, '').replace(/^"(.*)"$/, '$1')
 
+const beginsWithLength = (text: string): boolean => scan(text).some(({ from, kind }) => from === 0 && kind === 'length')
+
+/** Writes "1-3 the CDN" as "1, 2, 3 the CDN", and "1 2" as "1, 2". A range in the reason stays as it is. */
+function withLeadingNumbersListed(text: string): string {
+  const all = text.split(' ')
+  const end = all.findIndex((word) => !isOfNumberList(word))
+  if (end < 0) return listedNumbers(text)?.join(', ') ?? text
+  const leading = all.slice(0, end).join(' ').replaceAll('#', '')
+  const listed = withRangesListed(leading)
+  const rest = all.slice(end).join(' ')
+  // "1-2 hours" is a length.
+  return listed === leading || beginsWithLength(`2 ${rest}`) ? text : `${listed} ${rest}`
+}
+
 function readOutages(words: Words): {
   readonly name: string | undefined
   readonly incident: string
   readonly rest: string
 } {
-  const [name, text] = splitName(words)
-  const day = valuesIn(text).find(({ from, kind }) => from === 0 && kind === 'day')?.text
+  const [name, typed] = splitName(words)
+  const day = valuesIn(typed).find(({ from, kind }) => from === 0 && kind === 'day')?.text
   // "1 hour of maintenance" doesn't begin with #1.
-  const isLength = scan(text).some(({ from, kind }) => from === 0 && kind === 'length')
+  const isLength = beginsWithLength(typed)
+  const text = day || isLength ? typed : withLeadingNumbersListed(typed)
   const numbers = day ?? ((!isLength && NUMBERS.exec(text)?.[0]) || '')
+  // Times that stand in place of a number would pass for one, or for the reason, and some incident would be taken whole.
+  const times = valuesIn(text).find(({ from, kind }) => from === 0 && (kind === 'time' || kind === 'range'))
+  if (times && times.to > numbers.length) throw noPlaceFor(times.text, '/slo exclude 3 our contract leaves out the CDN')
   const incident = day ?? numbers.replace(' and ', ' ').split(/[ ,]+/).join(',')
   return { name, incident, rest: text.slice(numbers.length).trim() }
 }
@@ -57,7 +79,26 @@ function readOverride(words: Words): Call {
   return sloCall('override', { name, reason: asReason(text) })
 }
 
+/** Each takes its review along, so each gets its own receipt and Undo. */
+function refuseSeveralRemovals(name: string | undefined, given = ''): void {
+  const numbers = listedNumbers(given) ?? []
+  if (numbers.length < 2) return
+  const message = "I remove one incident at a time, so I've changed nothing. Which one comes first?"
+  const choices = numbers.map((incident) => ({
+    label: `Remove #${incident}`,
+    call: sloCall('remove', { name, incident }),
+  }))
+  throw new Refusal('several', message, '/slo remove 3').offering(choices.slice(0, MOST_BUTTONS))
+}
+
 export const DECISION_READERS: Readers = {
+  remove(words) {
+    const { name, incident } = whichIncident(words)
+    refuseSeveralRemovals(name, incident)
+    // "/slo remove checkout" may mean the SLO itself. Passing the name as the incident makes the subcommand ask, and not remove the last
+    // incident.
+    return sloCall('remove', incident || words.given.incident ? { name, incident } : { incident: name })
+  },
   exclude(words) {
     const { rest, ...which } = readOutages(words)
     return sloCall('exclude', { ...which, reason: asReason(rest) })

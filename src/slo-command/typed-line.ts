@@ -14,6 +14,7 @@ import { clean } from '../format/text.ts'
 import { ACTION_FIELDS } from '../incidents/fields.ts'
 import { isPart } from '../incidents/parts.ts'
 import { namesFigure } from '../values/asked-figure.ts'
+import { listedNumbers } from '../values/number-list.ts'
 import { outageNumberIn } from '../values/pointer.ts'
 import { kindOfLabel } from '../values/review/kinds.ts'
 import { linesToKeep } from '../values/review/labels.ts'
@@ -89,8 +90,13 @@ const READERS: Readers = {
     const [rest = '', by] = ` ${words.text}`.split(/ by (?=\S+$)/i)
     return sloCall('breakdown', { ...incidentOrPeriod({ ...words, text: rest.trim() }), by })
   },
+  // Only the list of incidents takes a name or a period, and it has the dated documents too.
+  postmortems: (words) => (words.text && LEDGER_READERS.incidents?.(words)) || sloCall('postmortems'),
   similar: ({ text }) => sloCall('similar', { text }),
-  join: (words) => sloCall('join', whichIncident(words)),
+  join(words) {
+    const { name, incident = '' } = whichIncident(words)
+    return sloCall('join', { name, incident: listedNumbers(incident)?.join(', ') ?? incident })
+  },
   review(words) {
     const { part = [], other = [] } = Object.groupBy(words.text.split(/\s+/), (each) =>
       isPart(each) ? 'part' : 'other',

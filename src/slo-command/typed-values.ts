@@ -86,12 +86,6 @@ export const LEDGER_READERS: Readers = {
     return readValues(values, words.clock, (report) => logCall(name, report, words.clock, words.describe))
   }),
   edit: withSeverity(readEdit),
-  remove(words) {
-    const { name, incident } = whichIncident(words)
-    // "/slo remove checkout" may mean the SLO itself. Passing the name as the incident makes the subcommand ask, and not remove the last
-    // incident.
-    return sloCall('remove', incident || words.given.incident ? { name, incident } : { incident: name })
-  },
   postmortem: (words) => sloCall('postmortem', whichIncident(words)),
   policy({ text }) {
     // As the policy's words, "min 25" would wipe out both them and the minimum.
