@@ -89,8 +89,8 @@ export async function revise(
   reader: Reader,
   named: readonly Named[] = [],
 ): Promise<Edit[]> {
-  const { phases = before.phases } = values
-  const after: Incident = { ...before, counts: countsAfter(before, { phases }), ...values }
+  const { phases = before.phases, failed = before.failed } = values
+  const after: Incident = { ...before, counts: countsAfter(before, { phases, failed }), ...values }
   if (values.phases || values.counts === 'yes') checkTimes(after, reader.now)
   if (values.failed !== undefined || values.slo !== undefined) checkFailed(after.failed, sloOf(after, reader))
   if (await belongsElsewhere(before, after, reader)) return [await suggested(before, after, reader)]

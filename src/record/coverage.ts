@@ -3,15 +3,16 @@
 import type { Counted, Figures } from '../store/record.ts'
 import type { Ms } from '../store/schema.ts'
 import { endOf } from './phases.ts'
-import { EVERYTHING, extentOf, isRunning, lengthOf, liesWithin, mayOverlap, sizeOf, widestOf } from './size.ts'
+import { extentOf, isRunning, lengthOf, liesWithin, mayOverlap, sizeOf, widestOf } from './size.ts'
 
 type Phases = Pick<Figures, 'phases'>
 
-const timesOf = ({ phases }: Phases) => phases.map((phase) => ({ ...widestOf(phase), share: EVERYTHING }))
-
-/** A plan or an exclusion only covers the times that the incident had. If it gains any, or a phase, all of it counts again. */
-export const countsAfter = (before: Figures, after: Phases): Figures['counts'] =>
-  after.phases.length <= before.phases.length && liesWithin(timesOf(after), timesOf(before)) ? before.counts : 'yes'
+/** A plan or an exclusion only covers what the incident had. If it gains time, a phase, a share or failed events, all of it counts again. */
+export function countsAfter(before: Figures, after: Pick<Figures, 'phases' | 'failed'>): Figures['counts'] {
+  const hasMoreFailed = before.failed !== null && (after.failed ?? 0) > before.failed
+  const isWithin = liesWithin(after.phases.map(widestOf), before.phases.map(widestOf))
+  return isWithin && !hasMoreFailed && after.phases.length <= before.phases.length ? before.counts : 'yes'
+}
 
 /** How many times it went down. A change of share goes on from the phase before. */
 const onsetsOf = ({ phases }: Phases): number =>

@@ -88,7 +88,9 @@ export function applySuggestion(said: Suggestion, incident: Figures, now: Ms): A
   const phases = merged ?? said.phases
   const failed = merge(basis.failed, said.failed, incident.failed)
   const counts =
-    said.counts === basis.counts ? countsAfter(incident, { phases }) : merge(basis.counts, said.counts, incident.counts)
+    said.counts === basis.counts
+      ? countsAfter(incident, { phases, failed })
+      : merge(basis.counts, said.counts, incident.counts)
   const figures = { ...figuresOnly(incident), phases, failed, counts }
   return {
     figures: { ...figures, counted: countedAfter(incident, figures, now) },

@@ -60,6 +60,31 @@ test.each(['/slo override checkout 2h the migration', '/slo edit 1 end="2027-05-
   },
 )
 
+test.each([
+  ['/slo exclude 1 the CDN', 'share=100%', false],
+  ['/slo exclude 1 the CDN', 'share=0.5%', true],
+  ['/slo edit 1 planned=yes', 'share=100%', false],
+  ['/slo edit 1 planned=yes', 'share=100% planned=yes', true],
+])('“%s” on a small share covers “%s”: %s', async (decision, values, allowed) => {
+  const team = await teamAfter('/slo log checkout 10:00-12:00 1%', decision, `/slo edit 1 ${values}`)
+
+  expect(await team.gate()).toMatchObject({ allowed })
+})
+
+test('a suggestion that an excluded outage was larger is in the worst case', async () => {
+  const team = await teamAfter('/slo log checkout 10:00-12:00 1%', '/slo exclude 1 the CDN')
+  await team.send({ say: 'it was actually 100% of users' }, THREAD)
+
+  expect(await team.gate()).toMatchObject({ verdict: 'depends' })
+})
+
+test("an exclusion doesn't cover a higher count", async () => {
+  const counted = ['/slo set checkout traffic="1M a day"', '/slo log checkout 10:00-12:00 failed=100']
+  const team = await teamAfter(...counted, '/slo exclude 1 the CDN', '/slo edit 1 failed=80000')
+
+  expect(await team.gate()).toMatchObject({ allowed: false })
+})
+
 test('nobody has to end a report that was dismissed', async () => {
   const team = await teamAfter('/slo tell name=checkout when="since 16:50"', '/slo exclude 1 a false alarm')
   await team.wait(25 * HOURS)
