@@ -5,6 +5,7 @@ import type { Ms, SloRow } from '../store/schema.ts'
 import { DAY_MS, localOf } from '../values/time.ts'
 import { countedAfter } from './coverage.ts'
 import { withHandOver } from './handed-over.ts'
+import { withMaskedSecrets } from './masked.ts'
 import { withCheckedSharing } from './passing-on.ts'
 import { changedFields } from './permissions.ts'
 import { hereOf, type Reader, seesOnlyFigures } from './reader.ts'
@@ -84,7 +85,8 @@ export const withCheckedReaders = async (edits: readonly Edit[], reader: Reader)
 
 /** Completes the edits, and drops those that change nothing. */
 export async function tidied(given: readonly Edit[], reader: Reader): Promise<Edit[]> {
-  const edits = await withCheckedReaders(await onStoredRows(given, reader), reader)
+  const masked = (await onStoredRows(given, reader)).map(withMaskedSecrets)
+  const edits = await withCheckedReaders(masked, reader)
   const slos = [...edits.flatMap((edit) => (edit.kind === 'slo' && edit.after ? edit.after : [])), ...reader.slos]
   return edits
     .filter(({ before, after }) =>
