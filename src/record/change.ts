@@ -7,7 +7,6 @@ import { type Call, type Choice, sloCall } from '../core/call.ts'
 import { nameOf } from '../core/people.ts'
 import { confirmation, Refusal } from '../core/refusal.ts'
 import { compact } from '../core/reply.ts'
-import { maskSecrets } from '../format/secrets.ts'
 import type { Edit, Entry, Figures, Incident, Purpose, Suggestion } from '../store/record.ts'
 import type { Ms } from '../store/schema.ts'
 import { DAY_MS } from '../values/time.ts'
@@ -93,7 +92,7 @@ function headingOf(
     at: now,
     person: context.asker.person,
     madeIn: hereOf(viewer),
-    reason: maskSecrets(reason),
+    reason,
     undoes,
     purpose,
   }
