@@ -95,7 +95,9 @@ function questionOn(name: string, reading: Reading | undefined, turn: Turn): Que
     return { words: `Is ${name} failing right now?`, answers: [outage, NOTHING] }
   if (!reading.rival) return { words: `Did ${name} have an outage?`, answers: [outage, NOTHING] }
   const { incident, isLikelier } = reading.rival
-  const values = { ...outage.values, incident: refOf(incident) }
+  // A share that was only carried over mustn't undo a later correction of it.
+  const share = outage.values.share === statedValues(incident).share ? undefined : outage.values.share
+  const values = defined({ ...outage.values, share, incident: refOf(incident) })
   if (!isLikelier) {
     const correction = { label: `No, it corrects #${incident.number}`, values }
     return { words: `Was that another outage of ${name}?`, answers: [outage, correction, NOTHING] }

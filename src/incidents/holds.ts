@@ -134,7 +134,8 @@ async function saveCorrection(holds: readonly Hold[], answer: Answer, turn: Turn
   const [incident] = (await incidentsNamed(ref, undefined, turn)) as [Incident]
   const call = sloCall('edit', { incident: ref, start, end, share })
   const phases = correctedPhases(incident.phases, { start, end, share }, call, turn.clock)
-  const edits = [...(await revise(incident, { phases }, turn)), ...lifting(holds)]
+  const named = (['start', 'end', 'share'] as const).filter((value) => answer[value] !== undefined)
+  const edits = [...(await revise(incident, { phases }, turn, named)), ...lifting(holds)]
   return revisionReceipt(await saveRevision(edits, turn), turn)
 }
 

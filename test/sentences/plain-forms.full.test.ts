@@ -7,6 +7,7 @@ import { openTeam, type Team } from '../support/team.ts'
 /** The examples whose answer is a refusal or a question back, with its code. */
 const REFUSED: Readonly<Record<string, string>> = {
   'delete this review': 'confirm',
+  "that didn't affect checkout": 'confirm',
   'rename checkout to payments': 'confirm',
   'U1 is still going': 'no-incident',
   'join the outages': 'missing',

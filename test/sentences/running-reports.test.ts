@@ -26,6 +26,7 @@ describe('what may be a running outage', () => {
     'the checkout unit tests are failing on my PR',
     "checkout's broken, customers can't pay",
     'checkout has been down for 10 minutes',
+    'payments are failing for everybody',
     'checkout 10% errors since 16:00, everybody since 16:30',
   ])('records nothing, and holds deploys for a day: %s', async (said) => {
     const team = await open()
@@ -111,6 +112,21 @@ describe('what may be a running outage', () => {
     expect(await team.verdict()).toBe('yes')
   })
 
+  test.each([
+    ["it's happening again", 'depends'],
+    ['seeing timeouts', 'depends'],
+    ['checkout is borked', 'depends'],
+    ['it was down again for 40 minutes', 'depends'],
+    ["we can't reproduce it", 'yes'],
+    ['the pool was exhausted and requests were timing out', 'yes'],
+  ])('is told from talk about an outage that is over: %s', async (said, verdict) => {
+    const team = await open('checkout was down today 16:00-16:20')
+
+    await team.tell(said)
+
+    expect(await team.verdict()).toBe(verdict)
+  })
+
   test('is over if the same message says so', async () => {
     const team = await open()
 
@@ -139,6 +155,7 @@ describe('a report', () => {
 
   test.each([
     ['since 14:00', 'checkout was down 14:00-14:20', '20 minutes'],
+    ['since 14:03', 'checkout was down 14:00-14:20', '20 minutes'],
     ['14:00-15:00', 'from 14:00 to 15:00, 10% of checkout requests failed', '10% of requests'],
     ['14:00-15:00', '/slo tell when=14:00-14:40', '40 minutes'],
   ])('within #1 (%s) offers to correct it: %s', async (known, said, figures) => {
@@ -193,6 +210,16 @@ describe('times apart from the known ones', () => {
     expect(await team.list()).toContain(total)
     expect(await team.verdict()).not.toBe('depends')
   })
+
+  test('leave a share alone that has been corrected since', async () => {
+    const team = await open('/slo log checkout 09:00-09:30 10%')
+    const asked = await team.tell('sorry I meant 12:00-13:25')
+    await team.tell('/slo edit 1 share=100%')
+
+    await team.pressFirst(asked)
+
+    expect(await team.verdict()).toBe('no')
+  })
 })
 
 describe('a request to log an outage', () => {
@@ -236,4 +263,33 @@ test('downtime that somebody needs on Sunday is no outage of last Sunday', async
 
   expect(got.text).toContain('what-if')
   expect(await team.list()).toContain('No incidents')
+})
+
+describe('a pasted timeline', () => {
+  const TIMELINE = '14:02 checkout is down\n14:10 paged\n14:59 recovered'
+
+  test.each([
+    ['It was nothing', 'yes'],
+    ['Count it', 'no'],
+  ])('of a drill counts only if somebody says so: %s', async (label, verdict) => {
+    const team = await open()
+    const asked = await team.tell(`game day drill:\n${TIMELINE}`)
+    expect(await team.verdict()).toBe('depends')
+
+    await team.press(asked, label)
+
+    expect(await team.verdict()).toBe(verdict)
+  })
+
+  test.each([
+    [0, '1 incident'],
+    [1, '2 incidents'],
+  ])("with the times of an earlier day's outage asks whether it's that one: button %i", async (at, count) => {
+    const team = await open('/slo log checkout yesterday 14:02-14:59')
+    const asked = await team.tell(TIMELINE, ELSEWHERE)
+
+    await team.press(asked, asked.buttons[at]?.label ?? '')
+
+    expect(await team.list()).toContain(count)
+  })
 })

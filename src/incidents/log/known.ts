@@ -17,6 +17,7 @@ import {
   mayOverlap,
   type Spell,
   sizeOf,
+  startOf,
   widestOf,
 } from '../../record/size.ts'
 import type { Figures, Incident } from '../../store/record.ts'
@@ -87,6 +88,28 @@ export async function findSame(
   if (!slo) return undefined
   const known = await nearby(slo, [figures], reader)
   return known.find((each) => standsFor(each, [slo.place, toldIn]) && swallows(each, figures, reader.now))
+}
+
+/** People remember a start this far off. */
+const SAME_START_MS = 15 * 60_000
+
+/** For a person's report, which may also end a running incident that began at about the same time. */
+export async function findMeant(
+  figures: Figures,
+  on: Pick<Incident, 'slo'>,
+  reader: Reader,
+): Promise<Incident | undefined> {
+  const slo = sloOf(on, reader)
+  const same = await findSame(figures, on, reader)
+  if (same || !slo) return same
+  const mayEnd = (known: Incident): boolean => {
+    const isOneRun = isRunning(known) && known.phases.length === 1 && known.counts === 'yes'
+    const isNear = Math.abs(startOf(known) - startOf(figures)) <= SAME_START_MS
+    return isOneRun && isNear && figures.failed === null && retoldFigures(known, figures, reader.now) !== undefined
+  }
+  return (await nearby(slo, [figures], reader)).find(
+    (each) => standsFor(each, [slo.place, reader.viewer.place]) && mayEnd(each),
+  )
 }
 
 function retoldFigures(known: Incident, report: Figures, now: Ms): Figures | undefined {

@@ -22,7 +22,7 @@ import { checkFailed } from '../figure-edits.ts'
 import { incidentReceipt } from '../receipt.ts'
 import { type Affected, affectedBy, onRivals, usualAffected } from './affected.ts'
 import { detailsOf, LOG_OPTIONS, readFigures } from './given.ts'
-import { findSame } from './known.ts'
+import { findMeant, findSame } from './known.ts'
 import { reviewFor, takesTold } from './review-for.ts'
 import { answerRetold, tellAgain } from './told-again.ts'
 
@@ -73,7 +73,8 @@ async function tellOutages(args: TellArgs, raw: Raw, turn: Turn): Promise<Reply>
   const told = affected.flatMap((on) => all.map((figures) => ({ ...figures, ...on })))
   const again = told.length === 1 && own && (await tellAgain(told[0] as Figures & Affected, args, own, turn))
   if (again) return again
-  const same = await Promise.all(told.map((each) => findSame(each, each, turn)))
+  const find = told.length === 1 ? findMeant : findSame
+  const same = await Promise.all(told.map((each) => find(each, each, turn)))
   const fresh = told.filter((_, at) => !same[at])
   if (fresh.length === 0) return answerRetold(same[0] as Incident, told[0] as Figures, own, turn)
 

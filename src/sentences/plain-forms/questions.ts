@@ -1,11 +1,13 @@
 // The plain forms for the questions about a review that the manual shows. Other wordings are left to the tagger.
 
 import { type Call, sloCall } from '../../core/call.ts'
+import { confirmation } from '../../core/refusal.ts'
 import { refOf } from '../../incidents/find.ts'
 import { nameKey } from '../../values/slo-names.ts'
 import { isReview, threadSlo } from '../thread.ts'
 import { ANNOUNCEMENT, reviewOfDay } from './announcement.ts'
 import { LOGGED, type PlainForm, SAVED } from './form.ts'
+import { isOn } from './running.ts'
 
 const AFTER = `${LOGGED} || timeline: 14:10 paged || action: add fencing`
 
@@ -194,6 +196,22 @@ export const QUESTION_FORMS: readonly PlainForm[] = [
       const which = { incident: refOf(incident) }
       // What's logged has happened, so it stays on the record.
       return incident.isLogged ? sloCall('exclude', { ...which, reason: text }) : sloCall('remove', which)
+    },
+  },
+  {
+    does: 'Offers that for an outage that was none',
+    templates: [
+      '(it|this|that) was [only|just] a (drill|test|false alarm) [[,] not (a real|an) (outage|incident)]',
+      "(it|this|that) (didn't|did not) (affect|hit) (us|{service})",
+    ],
+    examples: ["that didn't affect checkout"],
+    after: `${SAVED} || /slo tell when=14:02-14:49`,
+    read({ service }, { text }, scene) {
+      const [incident, other] = scene.review?.incidents ?? []
+      if (incident?.counts !== 'yes' || other || (incident.slo !== null && !isOn(incident, service, scene)))
+        return undefined
+      const call = sloCall('exclude', { incident: refOf(incident), reason: text })
+      return { call, ask: confirmation(`Should I stop counting #${incident.number}?`, call) }
     },
   },
   {

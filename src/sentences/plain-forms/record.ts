@@ -45,7 +45,7 @@ export const RECORD_FORMS: readonly PlainForm[] = [
         : undefined,
   },
   {
-    does: 'Answers the question whether it is failing',
+    does: "Answers the question whether it's failing",
     templates: ['(it (started|began) at|since) {time} [[,] [for] [about] <users>]', '[for] [about] <users>'],
     examples: ['since 14:20, 30% of users'],
     after: `${SAVED} || checkout is throwing errors`,
@@ -53,6 +53,16 @@ export const RECORD_FORMS: readonly PlainForm[] = [
       const trouble = await openTrouble(undefined, scene)
       const share = said && text.slice(text.lastIndexOf(said)).replace(/[.!]+$/, '')
       return trouble && !trouble.raw.phases ? withArguments(trouble, defined({ start, share })) : undefined
+    },
+  },
+  {
+    does: 'Says that it was nothing',
+    templates: ['[<sorry>] [(it|that) was [only|just] a] false alarm'],
+    examples: ['false alarm'],
+    after: `${SAVED} || checkout is throwing errors`,
+    async read(_, __, scene) {
+      const trouble = await openTrouble(undefined, scene)
+      return trouble && sloCall('answer-hold', { hold: trouble.raw.hold, failing: 'no' })
     },
   },
   {

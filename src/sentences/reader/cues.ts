@@ -34,7 +34,6 @@ export const WHAT_IF = any(
   "if|suppos(?:e|ing)|assum(?:e|ing)|imagine|hypothetical\\w*|^say|let'?s say|would(?:'ve)?|^had it|in case",
 )
 export const FUTURE = any("will|\\p{L}+'ll|going to|plan(?:ning)? to|tomorrow|next week")
-export const NOT_PRODUCTION = any('staging|sandbox|drill|game ?day|test env\\w*')
 /** Somebody has a feeling about it, which is neither a report nor an all-clear. */
 export const UNSURE = any('maybe|might|perhaps|possibly')
 export const DEPLOYS = any('deploy\\w*|ship\\w*|releas\\w+|push\\w*|roll(?:ing)? ?out|green light|go ahead')
@@ -50,8 +49,8 @@ export const DOWN = any(
 )
 /** An outage in so many words, whatever share it hit. */
 export const OUTAGE = any(
-  "(?:had|have|having|has|was|is|\\p{L}+'s) (?:an?|another) (?:\\S+ ){0,3}?(?:outage|incident)|outage (?:is )?ongoing",
-  "(?:is|are|was|were|been|\\p{L}+'(?:s|re)) (?:\\w+ )?(?:failing|erroring|timing out)|(?:\\p{L}+n't|not) (?:responding|working|loading)",
+  "(?:had|have|having|has|was|is|\\p{L}+'s) (?:an?|another) (?:\\S+ ){0,3}?(?:outage|incident)",
+  '(?:was|were) (?:\\w+ )?(?:failing|erroring|timing out)',
 )
 export const PRESENT = any(
   "is|are|isn't|aren't|(?!\\p{L}*day)\\p{L}+'(?:s|re)|(?:has|have|\\p{L}+'ve) been|keeps?|still|again|now|ongoing|counting|can'?t|won'?t|have an?",

@@ -81,6 +81,16 @@ function isAnotherOutage(scene: Scene): boolean {
   if (incidents.length === 0 || asksToLog) return true
   if (!incidents.some(scene.mayStandFor) && findOutages(scene).length > 0) return true
   const values = valuesIn(stated)
+  // "It was down again for 10 minutes" gives the known outage no new length.
+  const isFurther = cuesOf(stated).comesBack && !CORRECTS.test(stated) && !incidents.some(isRunning)
+  if (
+    isFurther &&
+    values
+      .filter(isTimed)
+      .map(({ kind }) => kind)
+      .join() === 'length'
+  )
+    return true
   const isPlaced =
     values.some(namesDay) ||
     (values.some(({ kind }) => kind === 'range') && incidents.some(({ startsAt }) => turn.now - startsAt < LATER_MS))

@@ -18,13 +18,12 @@ import { isSaidToBeDown, isSaidToFail, neighboursOf } from '../../values/outage/
 import { PLANNED } from '../../values/outage/planned.ts'
 import { vagueShares } from '../../values/outage/report.ts'
 import { EVERYBODY } from '../../values/outage/share.ts'
-import { foreignWords, hasOtherTopic, mayNameService, withoutValues } from '../../values/outage/vocabulary.ts'
+import { hasOtherTopic, mayNameService, withoutValues } from '../../values/outage/vocabulary.ts'
 import { isStop, words } from '../../values/scan/words.ts'
 import { severityIn } from '../../values/severity.ts'
 import { withPlainNames } from '../../values/slo-names.ts'
 import { sloNamesIn } from '../../values/slo-names-in.ts'
 import { HOUR_MS, localOf, readTimeOption } from '../../values/time.ts'
-import { cuesOf, START } from '../../values/timeline/cues.ts'
 import { sentencesOf } from '../../values/timeline/lines.ts'
 import { stampsIn } from '../../values/timeline/stamps.ts'
 import { SYMPTOM } from '../../values/timeline/words.ts'
@@ -128,15 +127,7 @@ export function phaseByEdges(
   return { kind: 'timed', start, end: exactly(to), isRunning: false, share }
 }
 
-/** With more words than that, a word such as "error" may belong to something else. */
-const MOST_OTHER_WORDS = 2
 const LIKELY = 0.7
-
-/** "Checkout keeps crashing" has a symptom and little else, and the learned weights take it for a report. */
-const isFailureOnly = (unnamed: string, stated: string): boolean =>
-  cuesOf(stated).start >= START.symptom &&
-  foreignWords(unnamed).length <= MOST_OTHER_WORDS &&
-  chanceOfMeaning(stated, ['outage', 'start', 'share']) >= LIKELY
 
 /** Whether it says so in so many words, of the team or of an SLO by its name. */
 function isPlainOutage({ stated, turn }: Scene): boolean {
@@ -144,8 +135,7 @@ function isPlainOutage({ stated, turn }: Scene): boolean {
   const isOfSlo = aroundNames.some(
     (around) => (isSaidToBeDown(around) || isSaidToFail(around)) && !around.after.includes('into'),
   )
-  const isFelt = aroundNames.length > 0 && isFailureOnly(blankOut(stated, sloNamesIn(stated, turn.slos)), stated)
-  return !UNSURE.test(stated) && (isOfSlo || isFelt || saysDown(stated) || OUTAGE.test(stated))
+  return !UNSURE.test(stated) && (isOfSlo || saysDown(stated) || OUTAGE.test(stated))
 }
 
 const isPlaced = (stated: string): boolean =>
@@ -177,7 +167,9 @@ function openPhase(scene: Scene): Phase | undefined {
   const isReport = soundsLikeReport(scene)
   if (byEdges && (isReport || isAboutUs(scene) || (byEdges.start.isStated && byEdges.end.isStated))) return byEdges
   const isFeltOnDay = isAboutUs(scene) && !isPresent(stated) && toldDay(stated, turn.clock) && SYMPTOM.test(stated)
-  if (!isPlainOutage(scene) && !isFeltOnDay && !isReport) return undefined
+  // A running outage is only offered, so any trouble will do.
+  const isFeltNow = turn.slos.length > 0 && isAboutUs(scene) && isGoingOn(stated, turn.clock) && tellsOfTrouble(stated)
+  if (!isPlainOutage(scene) && !isFeltOnDay && !isFeltNow && !isReport) return undefined
   // "It just went down" has no end.
   if (isGoingOn(stated, turn.clock) || (!PAST.test(stated) && valuesIn(stated).length === 0))
     return { ...failingPhase(turn.now, turn.clock), share }

@@ -3,7 +3,7 @@
 import { hasAnyOf } from '../../documents/terms.ts'
 import type { Finding, NewOutage, Trouble } from '../../incidents/findings/finding.ts'
 import { onRivals } from '../../incidents/log/affected.ts'
-import { findRetold, findSame, nearby } from '../../incidents/log/known.ts'
+import { findMeant, findRetold, nearby } from '../../incidents/log/known.ts'
 import { failingPhase } from '../../record/phases.ts'
 import { sloOf } from '../../record/reader.ts'
 import { isExact, isRunning, lengthOf, mayOverlap, sizeOf } from '../../record/size.ts'
@@ -80,7 +80,7 @@ export async function weighReport(told: NewOutage, scene: Scene): Promise<Findin
   const outage = withAllClear(stillRunning(onNamedService(told, scene), scene), scene)
   if (isRunning(outage.figures)) return askAboutRunning(outage, scene)
   if (await isRetold(outage, scene)) return []
-  const incident = await findSame(outage.figures, outage.on, scene.turn)
+  const incident = await findMeant(outage.figures, outage.on, scene.turn)
   const isOfFailure = saysDown(scene.stated) || valuesIn(scene.stated).some(isShare)
   if (!incident || (!isOfFailure && mayBeGap(incident, outage.figures, scene.stated))) return [outage]
   return [findRetold(incident, outage.figures, scene.turn) ?? outage]

@@ -59,7 +59,7 @@ function edgesAt(at: Ms, { start, end }: Around): NewValues[] {
 }
 
 function ofTime(time: ScannedValue, length: Ms | undefined, share: string | undefined, around: Around): NewValues[] {
-  const { known, end, stated, clock } = around
+  const { known, start, end, stated, clock } = around
   const [at] = instantsOf(time, startOf(known), clock)
   if (at === undefined) return []
   const isUntil = words(stated.slice(0, time.from))
@@ -67,7 +67,13 @@ function ofTime(time: ScannedValue, length: Ms | undefined, share: string | unde
     .some((word) => word === 'until' || word === 'till')
   if (length !== undefined) {
     const times = isUntil ? stretch(at - length, at) : stretch(at, at + length)
-    return [end !== undefined && at >= end ? { phase: times, share } : { when: times, share }]
+    const isApart = (end !== undefined && at >= end) || (start !== undefined && at + length <= start)
+    return isApart
+      ? [
+          { phase: times, share },
+          { when: times, share },
+        ]
+      : [{ when: times, share }]
   }
   const edges = edgesAt(at, around).map((edge) => ({ ...edge, share }))
   const phases = phasesAt(at, isUntil, around).map((phase) => ({ phase, share }))

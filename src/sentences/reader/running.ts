@@ -37,14 +37,17 @@ export async function withRunning(incident: Incident, report: TimedPhase, { turn
 
 /** For trouble without figures. A review's own talk is of its outage as it's known, unless that says more, or an override covers it. */
 export async function mayBeWorse(failing: readonly Incident[], scene: Scene): Promise<Finding[]> {
-  const { stated, review, turn } = scene
+  const { stated, asked, review, turn } = scene
   const isTotal = saysDown(stated) && !cuesOf(stated).still
   const overrides = await turn.queries.overrides(turn.workspace, turn.now)
   const isNews = ({ review: own, slo }: Incident): boolean =>
     isTotal || own !== review?.review.id || overrides.some(({ id }) => id === slo)
   const hasWhole = failing.some(({ phases }) => phases.at(-1)?.share.high === EVERYTHING)
   const incident = failing.findLast(isNews)
-  if (!incident || hasWhole) return []
+  // Outside a review nothing else would answer it, unless there's a language model.
+  const needsReply = !review && asked === '' && !turn.context.model
+  if (!incident || (hasWhole && !needsReply)) return []
+  if (hasWhole) return [{ kind: 'figures', incident, figures: incident, isBacked: true }]
   const report = { ...failingPhase(turn.now, turn.clock), ...(isTotal && { share: shareOf({}) }) }
   return [await withRunning(incident, report, scene)]
 }

@@ -1,13 +1,14 @@
 // Splits a message into what it states and what it asks, since only a statement may leave anything on the record.
 
 import { clausesIn } from '../../values/outage/clauses.ts'
+import { REHEARSAL } from '../../values/outage/no-outage.ts'
 import { PLANNED } from '../../values/outage/planned.ts'
 import { words } from '../../values/scan/words.ts'
 import { wordSet } from '../../values/scan/words-beside.ts'
 import { sentencesOf } from '../../values/timeline/lines.ts'
 import { withoutRecordingOffsets } from '../../values/timeline/recording.ts'
 import { hasTime, valuesIn } from '../../values/values.ts'
-import { ASKS, BEFORE_QUESTION, FUTURE, MEANWHILE, NOT_PRODUCTION, ORDERS, PAST, PRESENT, WHAT_IF } from './cues.ts'
+import { ASKS, BEFORE_QUESTION, FUTURE, MEANWHILE, ORDERS, PAST, PRESENT, WHAT_IF } from './cues.ts'
 import { requestToLog } from './log-request.ts'
 
 export interface Split {
@@ -72,7 +73,7 @@ export function splitMessage(text: string): Split {
     imagined >= 0 && at >= imagined ? { stated: [], asked: [sentence] } : splitSentence(sentence),
   )
   const real = parts.map(({ stated }, at) =>
-    NOT_PRODUCTION.test(sentences[at] ?? '') ? [] : stated.filter((clause) => !liesAhead(clause, stated)),
+    REHEARSAL.test(sentences[at] ?? '') ? [] : stated.filter((clause) => !liesAhead(clause, stated)),
   )
   const lines = real.map((clauses) => clauses.join(' ').trim()).filter(Boolean)
   return {

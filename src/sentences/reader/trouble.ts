@@ -15,7 +15,7 @@ import { sloNamesIn } from '../../values/slo-names-in.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { cuesOf, END, START } from '../../values/timeline/cues.ts'
 import { blankOut, hasTime, isShare, isTimed, valuesIn } from '../../values/values.ts'
-import { surelyMeans } from '../models/review.ts'
+import { chanceOfMeaning } from '../models/review.ts'
 import { DEPLOYS, DOWN, OURS, OUTAGE, PAST, PRESENT, WHAT_IF } from './cues.ts'
 import { clausesOf } from './edges.ts'
 import { failingOn, mayBeWorse } from './running.ts'
@@ -66,13 +66,35 @@ function isOfAnotherDay(stated: string, clock: Clock): boolean {
   return days.length > 0 && !isPresent(stated) && days.every(({ text }) => !dayOf(text, clock)?.equals(todayOf(clock)))
 }
 
-/** In a review, the past tense is about its outage. */
-function isOfReview({ stated, named, incidents, mayStandFor }: Scene): boolean {
-  const hasAll = named.every(({ id }) => incidents.some(({ slo }) => slo === id || slo === null))
-  return hasAll && incidents.some(mayStandFor) && !isFailingNow(stated)
+const chanceOfOutage = (stated: string): number => chanceOfMeaning(stated, ['outage', 'start', 'share'])
+
+/** "Seeing timeouts" and "the db just crashed" have no present tense either. */
+function isOfNow(stated: string): boolean {
+  const said = words(stated)
+  const isUnderWay = said.some((word) => word.endsWith('ing')) && !said.some((word) => word.endsWith('ed'))
+  return isPresent(stated) || (!PAST.test(stated) && !hasTime(stated) && (isUnderWay || said.includes('just')))
 }
 
-const isFailingNow = (stated: string): boolean => isPresent(stated) && cuesOf(stated).start >= START.symptom
+/** In a review, the past tense is about its outage, and "we can't reproduce it" is about the work on that. */
+function isRelapse(scene: Scene): boolean {
+  const { stated, named } = scene
+  const { start, comesBack } = cuesOf(stated)
+  if (!isOfNow(stated) || onlyDenies(stated)) return false
+  if (comesBack || isUnknownState(scene) || (start >= START.symptom && (named.length > 0 || DOWN.test(stated))))
+    return true
+  return (tellsOfTrouble(stated) || words(stated).includes('again')) && chanceOfOutage(stated) >= 0.5
+}
+
+function isOfReview({ named, incidents, mayStandFor }: Scene): boolean {
+  const hasAll = named.every(({ id }) => incidents.some(({ slo }) => slo === id || slo === null))
+  return hasAll && incidents.some(mayStandFor)
+}
+
+/** "Payments are failing" names no SLO, but may be the channel's. A language model has judged that already. */
+function soundsLikeOutage({ stated, turn: { slos, viewer, context } }: Scene): boolean {
+  const mayBeOurs = !context.model && !context.thread.question && slos.some(({ place }) => place === viewer.place)
+  return mayBeOurs && !PAST.test(stated) && !hasTime(stated) && chanceOfOutage(stated) >= 0.7
+}
 
 /** The incidents that are failing on the SLOs that are meant. Empty if one that it names has none. */
 async function failingMeant(scene: Scene): Promise<Incident[]> {
@@ -86,16 +108,13 @@ async function failingMeant(scene: Scene): Promise<Incident[]> {
   return named.every(({ id }) => failing.some(({ slo }) => slo === id)) ? failing : []
 }
 
-/** In a review, whatever fails now is the team's, unless the words are those of a line, as in "the cause is a failing disk". */
-const isRelapseInReview = ({ stated, incidents }: Scene): boolean =>
-  incidents.length > 0 &&
-  (cuesOf(stated).comesBack || !surelyMeans(stated, 'cause', 'fix', 'action', 'event', 'detected'))
-
 const LINKING_VERBS = ["'s ", ' is ', ' seems ', ' looks ', ' feels ']
 
 /** "Checkout is borked" says something of an SLO in words that no list has, so Nines asks. */
 function isUnknownState({ stated, asked, review, turn }: Scene): boolean {
-  if (asked !== '' || review || valuesIn(stated).length > 0 || !cuesOf(stated).isUnknown) return false
+  if (asked !== '' || valuesIn(stated).length > 0 || !cuesOf(stated).isUnknown) return false
+  // A review has much else to say of its service.
+  if (review && chanceOfOutage(stated) < 0.2) return false
   return sloNamesIn(stated, turn.slos).some(({ to }) =>
     LINKING_VERBS.some((verb) => stated.slice(to).toLowerCase().startsWith(verb)),
   )
@@ -140,11 +159,12 @@ const isFeltAtTime = (stated: string): boolean =>
 
 async function isNews(scene: Scene, isReport: boolean): Promise<boolean> {
   const { stated, review, turn } = scene
-  const isTrouble = (tellsOfTrouble(stated) && !onlyDenies(stated)) || isUnknownState(scene)
-  const isTold = isTrouble && (isAboutUs(scene) || isRelapseInReview(scene) || (!review && isFeltAtTime(stated)))
-  if (!(isTold || isReport || isBareReport(scene))) return !review && (await isTakenForGranted(scene))
   const isGoodNews = isPresent(stated) && cuesOf(stated).end >= END.works
-  return !isOfAnotherDay(stated, turn.clock) && !isGoodNews && !isOfReview(scene)
+  if (isOfReview(scene)) return isRelapse(scene) && !isGoodNews
+  const isTrouble = (tellsOfTrouble(stated) && !onlyDenies(stated)) || isUnknownState(scene)
+  const isTold = isTrouble && (isAboutUs(scene) || soundsLikeOutage(scene) || (!review && isFeltAtTime(stated)))
+  if (!(isTold || isReport || isBareReport(scene))) return !review && (await isTakenForGranted(scene))
+  return !isOfAnotherDay(stated, turn.clock) && !isGoodNews
 }
 
 /** Null stands for any of the channel's. In a review, "again" means that review's service. */
@@ -163,5 +183,5 @@ export async function findTrouble(scene: Scene, isReport = false): Promise<Findi
   if (!(await isNews(scene, isReport))) return signs(alsoHit(scene).map(({ id }) => id))
   const failing = await failingMeant(scene)
   if (failing.length === 0) return signs(slosMeant(scene))
-  return isPresent(scene.stated) ? mayBeWorse(failing, scene) : []
+  return isOfNow(scene.stated) ? mayBeWorse(failing, scene) : []
 }
