@@ -7,6 +7,7 @@ import { withTalkRead } from './assistant/talk/step.ts'
 import { isWrite } from './core/command.ts'
 import type { Context } from './core/context.ts'
 import { type Part, withParts } from './core/parts.ts'
+import { delegateTo } from './core/replies/delegate.ts'
 import { layOut } from './core/replies/layout.ts'
 import { plainReply } from './core/replies/plain-text.ts'
 import type { Reply } from './core/reply.ts'
@@ -32,6 +33,10 @@ import { readPastedTimeline } from './incidents/paste/recognise.ts'
 import { readAboutLine, readNumberedLabel } from './sentences/about-line/read.ts'
 import { quotesStranger } from './sentences/alerts/pasted.ts'
 import { readAlertQuestion } from './sentences/alerts/read.ts'
+import { readBeginning } from './sentences/interview/begin.ts'
+import { hasChoices } from './sentences/interview/next.ts'
+import { type Answer, readAnswer } from './sentences/interview/read.ts'
+import { completeReport } from './sentences/interview/report.ts'
 import { withOnlyBudget } from './sentences/only-budget.ts'
 import { asReport } from './sentences/plain-forms/announcement.ts'
 import { readPostmortemRequest } from './sentences/plain-forms/postmortem.ts'
@@ -102,8 +107,28 @@ async function answerExact(exact: Candidate, text: string, turn: AnswerTurn): Pr
   return withDoubt(answered, await readDoubt(text, { ...context, thread: { ...context.thread, ...answered.changes } }))
 }
 
+/** An answer to a review's question is saved first, so that the rest of its message can count on it. */
+async function answerInterview(answer: Answer, text: string, turn: AnswerTurn): Promise<Answered> {
+  const { call, rest } = answer
+  if (rest === '') return answerCall(answer, turn)
+  const receipt = await writeFor(text, (context) => delegateTo(call, context), turn)
+  const after = afterReceipt(turn, receipt)
+  const answered = await withoutInterview(rest, undefined, after).catch((error) => answerError(error, after))
+  // A remark that nothing understands mustn't make the answer look refused.
+  const isOnlyReceipt =
+    !rest.includes('?') && answered.event.outcome === 'refusal' && !hasChoices(answered.outcome.reply)
+  return isOnlyReceipt ? answerReply(receipt, turn, { writes: true }) : withReceipt(answered, receipt, turn)
+}
+
 async function withoutModel(text: string, turn: AnswerTurn): Promise<Answered> {
+  const answer = await readAnswer(text, turn.context)
+  return answer?.hasValue ? answerInterview(answer, text, turn) : withoutInterview(text, answer, turn)
+}
+
+/** @param answer what it would be to the open question, if it's no plain form */
+async function withoutInterview(text: string, answer: Answer | undefined, turn: AnswerTurn): Promise<Answered> {
   const form = await readBy(PLAIN_FORMS, text, turn.context)
+  if (answer && !form) return answerInterview(answer, text, turn)
   const byForm = form && (await answerCall(withOnlyBudget(form, text, turn.context), turn))
   // Nobody may answer "Which SLO?", so a report is kept without one.
   const lacksSlo = form?.call.form === 'tell' && byForm?.event.code === 'which-slo'
@@ -111,7 +136,13 @@ async function withoutModel(text: string, turn: AnswerTurn): Promise<Answered> {
   // What a message states is saved first, so that the answer to its question counts it.
   const told = await readStatements(await asReport(text, turn.context), turn.context)
   if (byForm && told.findings.length === 0) return byForm
-  return withDoubt(await answerStatements(told, text, turn), told.doubt)
+  const isReport = told.findings.some((each) => each.kind !== 'trouble' || each.reading)
+  const needsMore = told.write && !['confirm', 'guess'].includes(told.write.ask?.code ?? '')
+  const beginning =
+    isReport || needsMore ? undefined : await readBeginning(text, told.findings.length > 0, turn.context)
+  if (beginning) return answerInterview(beginning, text, turn)
+  const whole = await completeReport(told, text, turn.context)
+  return withDoubt(await answerStatements(whole, text, turn), whole.doubt)
 }
 
 async function answerStatements(told: Statements, text: string, turn: AnswerTurn): Promise<Answered> {

@@ -12,6 +12,7 @@ import { createTermCache } from '../core/services/term-cache.ts'
 import { commands as ALL_COMMANDS } from '../features.ts'
 import { route } from '../router.ts'
 import { within } from '../runtime/timeout.ts'
+import { leadReview } from '../sentences/interview/lead.ts'
 import { remember } from '../sentences/remember.ts'
 import { readTyped } from '../sentences/typed/calculation.ts'
 import { completeCall } from '../sentences/typed/line.ts'
@@ -25,7 +26,7 @@ import { isFromMemory } from './skips-queue.ts'
 
 export type BotOptions = Omit<
   RunnerOptions,
-  'commands' | 'route' | 'complete' | 'remember' | 'meantBy' | 'termCache' | 'readTyped'
+  'commands' | 'route' | 'lead' | 'complete' | 'remember' | 'meantBy' | 'termCache' | 'readTyped'
 > &
   Partial<Pick<RunnerOptions, 'commands'>> & { readonly lost?: LostMessages }
 
@@ -35,6 +36,7 @@ export function createBot(options: BotOptions): Bot {
     ...options,
     commands,
     route,
+    lead: leadReview,
     keep: keepExchange,
     isLengthy: asksToCatchUp,
     complete: completeCall,

@@ -80,11 +80,36 @@ export interface Shown {
   readonly waitsUntil: number
 }
 
+/** What an outage has without anybody having said it: its day, its half of the day, or that it hit everybody. */
+export type Assumed = Partial<Readonly<Record<'day' | 'half' | 'share', string | undefined>>>
+
+/** How far Nines has come in asking about a review. What's missing isn't stored, since the record shows that. */
+export interface Interview {
+  /** The keys of the open question, of the one that was answered before it, and of those that were skipped. */
+  readonly asked?: string | undefined
+  readonly answered?: string | undefined
+  readonly skipped?: readonly string[] | undefined
+  /** How many messages in a row have ignored the open question, and how many things were missing when it was asked. */
+  readonly ignored?: number | undefined
+  readonly missing?: number | undefined
+  /** Nothing counts as an answer after this time, in epoch milliseconds. */
+  readonly until?: number | undefined
+  /** Each is asked about for as long as the outage has this value. */
+  readonly assumed?: Assumed | undefined
+  /** The name of the SLO that people have named, until there's an outage on it. */
+  readonly slo?: string | undefined
+}
+
+export type PartOfDay = 'morning' | 'afternoon' | 'evening' | 'night'
+
 /** Stored as JSON, so a field keeps its name. In an update, `undefined` clears a field. */
 export interface Thread {
   readonly subject?: Subject | undefined
   /** The id of the review that it last worked on. Empty once somebody has started over. */
   readonly review?: string | undefined
+  readonly interview?: Interview | undefined
+  /** The last day gone by that people have named, as 'YYYY-MM-DD', and its part. Times without a day may be that one's. */
+  readonly namedDay?: { readonly day?: string | undefined; readonly part?: PartOfDay | undefined } | undefined
   /** The first message of a chain of replies, under which its messages are kept for a language model. */
   readonly firstConversation?: string | undefined
   /** The last reply that had buttons or asked for a value. */

@@ -43,9 +43,9 @@ import { fieldOptions, givenFields, INCIDENT_FIELDS, REVIEW_FIELDS } from './fie
 import { revise, saveRevision } from './figure-edits.ts'
 import { findIncident, findReview, NTH, WHICH } from './find.ts'
 import { readDetection } from './instants.ts'
+import { withOpenFigure } from './interview/ask.ts'
 import { affectedBy } from './log/affected.ts'
 import { wholeNote } from './options.ts'
-import { withNextQuestion } from './paste/next-question.ts'
 import { plannedPartEdits } from './planned-part.ts'
 import { incidentReceipt } from './receipt.ts'
 import { overwriteFor } from './stale-buttons.ts'
@@ -327,6 +327,6 @@ export const edit = subcommand({
       const pinned = incident ? withArguments(call, { incident: shownRefOf(incident), nth: undefined }) : call
       return revisionReceipt(await saveRevision(await planEdit(args, incident, seen, pinned, reader), reader), reader)
     })
-    return asks ? withNextQuestion(reply, await openReader(context)) : reply
+    return asks ? withOpenFigure(reply, await openReader(context)) : reply
   },
 })

@@ -3,6 +3,7 @@
 import { z } from 'zod'
 import type { Answer } from '../core/answer.ts'
 import { sloCall } from '../core/call.ts'
+import { question, ranked, withParts } from '../core/parts.ts'
 import { quoted } from '../core/refusal.ts'
 import { MOST_BUTTONS } from '../core/replies/layout.ts'
 import { type Button, buttons, compact, type Maybe, type Reply, type Span, spans, text } from '../core/reply.ts'
@@ -290,13 +291,17 @@ export async function incidentReceipt(change: Change, given: Turn): Promise<Repl
     ...paragraphs.flatMap((each, at) => spans(at > 0 && '\n', ...each)),
     others && `\n${others}`,
     readersText(edits, turn),
-    rivals.length > 0 && `\n${WHICH_RIVAL}`,
   )
 
   const kept = edits.findLast(({ after }) => !after.isRemoved)?.after
-  const row = rivals.length > 0 ? rivals : compact(await usualButtons(parts, kept, change, turn))
+  const row = rivals.length > 0 ? [] : compact(await usualButtons(parts, kept, change, turn))
   const answer = await answerFor(change, parts[0] as Part, turn)
-  const reply = receipt(change, [words], answer, turn, ...row.slice(0, MOST_BUTTONS - 1))
+  const saved = receipt(change, [words], answer, turn, ...row.slice(0, MOST_BUTTONS - 1))
+  const reply = withParts(
+    saved,
+    question(rivals.length > 0 && WHICH_RIVAL),
+    ranked('answer', ...rivals.slice(0, MOST_BUTTONS - 1)),
+  )
   const notices = (await Promise.all(parts.map((part) => noticeFor(part, change, turn)))).flat()
   return {
     ...reply,

@@ -42,10 +42,11 @@ test("a clear timeline becomes an unconfirmed outage with its lines, and pasting
 test('a timeline without a clear end gives no yes, until its questions are answered', async () => {
   const team = await teamWithSlo()
 
-  const first = await paste(
+  const pasted = await paste(
     team,
     '10:05 errors started\n10:11 pager fired\n10:20 Ben looks at the logs\n10:30 rolled back',
   )
+  const first = await team.press(pasted, 'Today')
 
   expect(first.text).toContain('When was it over?')
   expect((await team.gate()).verdict).not.toBe('yes')

@@ -19,7 +19,7 @@ async function lastReply(said: readonly string[], who = {}) {
 
 test.each([
   [['we had a bad one yesterday, checkout was down from 11am for 40 minutes'], 'yesterday 11:00'],
-  [['we deployed yesterday, checkout was down 9:00-9:30'], 'without “yesterday”. Is it right?'],
+  [['we deployed yesterday, checkout was down 9:00-9:30'], 'Which day was that?'],
   [['checkout was down on good friday 14:00 to 14:30'], "I've kept nothing"],
   [['search was down for 10 minutes today'], 'Does it count against an SLO here?'],
   [['6 hours of downtime per year is how many nines'], '99.9315% available'],
@@ -55,7 +55,7 @@ test.each([
     'note 1: Hana',
   ],
   [[LOGGED, 'it was more like 12%', '12%'], 'share 35% → 12%'],
-  [[OVERNIGHT], 'without “Sunday night”'],
+  [[OVERNIGHT], 'Which day was that?'],
   [['got paged last night. checkout hard down 02:05 to 02:31'], 'today 02:05'],
   [['got paged last night. checkout hard down 22:05 to 22:31'], 'yesterday 22:05'],
   [[NO_SHARE, 'so fully down until 09:10, then 20% failing until 09:30'], '100%, then 20%'],

@@ -70,7 +70,7 @@ test.each(['no quiz Monday', 'skip the quiz this Monday', 'skip the quiz on Mond
     expect((await openChat().say(`/quiz daily 09:00 weekdays || ^${message}`)).text).toMatch(/Mon,? 23 Nov/),
 )
 
-const REVIEWED = `${SAVED}api was down today 14:02-14:30, all users || `
+const REVIEWED = `${SAVED}api was down today 14:02-14:30, all users || skip || skip || skip || skip || `
 
 test.each([
   'we lost about 40 seconds of writes because the replica was behind',

@@ -27,7 +27,7 @@ describe('a first report', () => {
     const got = await team.tell('errors started at 09:12, we restarted the pods at 09:30, and it recovered at 09:41')
 
     expect(times(await team.review())).toEqual(['09:12-09:41'])
-    expect(got.text).toContain('What share of requests failed?')
+    expect((await team.press(got, 'Today')).text).toContain('What share of requests failed?')
   })
 
   test('without values holds deploys for days, until one Yes takes all the answers', async () => {

@@ -55,9 +55,9 @@ test.each([
   'rolled back at 10:15',
   'We spent 20 minutes chasing a DDoS that did not exist.',
   'Bianca is drafting the merchant notice for Friday.',
-])('"%s" is about something else, and gets no question', async (said) => {
+])('"%s" is about something else, and gets no question on the figures', async (said) => {
   const { say } = await openReview(REPORT)
-  expect((await say(said)).text).not.toContain('?')
+  expect((await say(said)).text).not.toMatch(/Should .* change/)
 })
 
 test.each([
@@ -81,15 +81,15 @@ test('a correction uses the day beside its time', async () => {
   expect((await say('This was yesterday, starting at 3pm.')).text).toContain('20 minutes, yesterday 15:00 UTC')
 })
 
-test("a first report says which day it hasn't used", async () => {
+test("a first report asks about a day that it hasn't used", async () => {
   const { team, first } = await openReview('A week ago today checkout refused all orders from 08:30.')
-  expect(first.text).toContain("That's without “7 days ago”")
-  expect((await team.press(first, 'It was on Thu 29 Apr')).text).toContain('29 Apr 08:30')
+  expect(first.text).toContain('Which day was that?')
+  expect((await team.press(first, 'Thu 29 Apr')).text).toContain('29 Apr 08:30')
 })
 
-test('a share that a first report leaves open is a button', async () => {
-  const { team, first } = await openReview('About 45 min of checkout errors on Tuesday, 15% or so.')
-  expect((await team.press(first, 'It hit 15%')).text).toContain('6.8 spent')
+test('a first report takes a share from a clause of its own', async () => {
+  const { first } = await openReview('About 45 min of checkout errors on Tuesday, 15% or so.')
+  expect(first.text).toContain('6.8 spent')
 })
 
 test.each([
@@ -158,12 +158,12 @@ test('a share that happens to be the rest of the known one is still new', async 
   expect((await say('it went to 80% at 16:30')).text).toContain('20% of requests, then 80%?')
 })
 
-test('a report for several SLOs says which day it left out too', async () => {
+test('a report for several SLOs asks about its day too', async () => {
   const team = await openTeam()
   await team.say('/slo set checkout 99.9 30d')
   await team.say('/slo set cafe 99.9 30d')
   const first = await team.say('We deployed on Tuesday. checkout and cafe were down from 9:40 to 10:10', IN_THREAD)
-  expect(first.text).toContain("That's without “Tuesday”")
+  expect(first.text).toContain('Which day was that?')
 })
 
 test("the total of several outages isn't left out", async () => {

@@ -43,6 +43,8 @@ export interface AnswerTurn extends Turn {
   onStoreProblem(error: Error): void
   /** Answers a message, whose text has been cleaned and still has its mentions. It may throw a Refusal. */
   route(text: string, turn: AnswerTurn): Promise<Answered>
+  /** Adds the next question of a review that Nines leads, to the answer to any input. */
+  lead(answered: Answered, turn: AnswerTurn): Promise<Answered>
   /** Fills in what a menu's or a button's call lacks, such as the target of a saved SLO. */
   complete(request: Request, context: Context): Promise<Request>
   /** What a thread needs of an answer to understand a follow-up. */

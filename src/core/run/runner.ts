@@ -37,7 +37,7 @@ import { createWorked } from './worked-examples.ts'
 export interface RunnerOptions
   extends Omit<Services, 'library'>,
     Pick<Context, 'termCache' | 'readTyped' | 'allowsOverrides' | 'talkReader'>,
-    Pick<AnswerTurn, 'meantBy' | 'route' | 'complete' | 'remember'> {
+    Pick<AnswerTurn, 'meantBy' | 'route' | 'lead' | 'complete' | 'remember'> {
   readonly commands: Commands
   /** Returns the current library, which may be reloaded while the bot runs. */
   readonly library: () => Services['library']
@@ -67,6 +67,7 @@ export function createRunner(options: RunnerOptions): Omit<Bot, 'fromMemory'> {
     readTyped,
     meantBy,
     route,
+    lead,
     complete,
     remember,
     prefix,
@@ -113,7 +114,7 @@ export function createRunner(options: RunnerOptions): Omit<Bot, 'fromMemory'> {
       ...controlsFor(asker, commands, buttons),
     }
     const tell = (reply: Reply, place = asker.place): void => options.tell(asker.workspace, place, reply)
-    return { input, context, buttons, lookups, prefix, meantBy, route, complete, remember, tell, onStoreProblem }
+    return { input, context, buttons, lookups, prefix, meantBy, route, lead, complete, remember, tell, onStoreProblem }
   }
 
   /** Lays out the reply, and stores its long buttons and the thread. */
@@ -144,7 +145,7 @@ export function createRunner(options: RunnerOptions): Omit<Bot, 'fromMemory'> {
       const turn = { ...(await openTurn(input, readingOnce(asker), model)), isWhole }
       const answered = await answerTurn(turn)
       // A program presses no buttons, and isn't part of any thread's talk.
-      const outcome = isWhole ? answered.outcome : await finishTurn(answered, turn)
+      const outcome = isWhole ? answered.outcome : await finishTurn(await lead(answered, turn), turn)
       const reply = await withNames(outcome.reply, (people) => namesOf(asker, people))
       onEvent({ ...answered.event, ms: performance.now() - began })
       if (!asker.readOnly && isUnsaved(commands, answered.event)) options.onUnsaved?.(asker, answered.event.command)

@@ -38,6 +38,9 @@ const YES = keysOf('yes, y, yep, yeah, yup, sure, ok, okay, do it, yes do it, go
 const NO = keysOf("no, n, nope, no thanks, don't, cancel, never mind")
 const YES_KEY = labelKey('Yes')
 
+export const isYes = (text: string): boolean => YES.has(labelKey(text))
+export const isNo = (text: string): boolean => NO.has(labelKey(text))
+
 /** The labels that a message may stand for. An "ok" agrees to a change, but doesn't say that anything is failing. */
 function labelsMeant(key: string): string[] {
   if (key === YES_KEY) return [key, ...keysOf("It's failing now, Import")]

@@ -3,7 +3,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { withArguments } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
-import { type Part, premise, ranked, withParts } from '../../core/parts.ts'
+import { caveat, type Part, premise, ranked, withParts } from '../../core/parts.ts'
 import { type Reply, text } from '../../core/reply.ts'
 import type { Change } from '../../record/change.ts'
 import { untilSaved } from '../../record/races.ts'
@@ -11,6 +11,7 @@ import { openReader, suggestionsFor, threadReview } from '../../record/reader.ts
 import { editsOf, type Turn } from '../../record/receipt.ts'
 import type { Incident } from '../../store/record.ts'
 import { refOf } from '../find.ts'
+import { linesText } from '../interview/answer.ts'
 import { findSame, knownReply } from '../log/known.ts'
 import type { Finding } from './finding.ts'
 import { askAbout, findingsReceipt } from './receipt.ts'
@@ -37,6 +38,12 @@ async function withOwnReview(reply: Reply, { review }: Incident, turn: Turn): Pr
     : { ...reply, thread: { ...reply.thread, review: own ?? review, hasUnsavedReport: true } }
 }
 
+/** An outage's receipt only counts the lines that came with it. */
+function linesCaveat(change: Change, turn: Turn): Part | undefined {
+  const lines = editsOf('line', change).flatMap(({ before, after }) => (!before && after) || [])
+  return caveat(editsOf('incident', change).length > 0 && linesText(lines, turn))
+}
+
 export async function keepFindings(findings: readonly Finding[], context: Context): Promise<Reply> {
   const turn = await openReader(context)
   const change = await untilSaved(turn, (reader) => saveFindings(findings, reader, { isReading: false }))
@@ -44,7 +51,12 @@ export async function keepFindings(findings: readonly Finding[], context: Contex
   const reading = findings.find((finding) => finding.kind === 'trouble')?.reading
   if (change) {
     const receipt = await findingsReceipt(change, turn, { reading })
-    const reply = withParts(receipt, premise(told?.why), readingButtons(findings, change, context))
+    const reply = withParts(
+      receipt,
+      premise(told?.why),
+      linesCaveat(change, turn),
+      readingButtons(findings, change, context),
+    )
     return told ? withOwnReview(reply, told.incident, turn) : reply
   }
   // Figures that are told twice still wait for their Yes.

@@ -1,6 +1,5 @@
 // Words what findings have become, with the buttons that settle each: a new outage, a suggestion, a Hold and lines.
 
-import { type Call, sloCall } from '../../core/call.ts'
 import { note, question, ranked, withParts } from '../../core/parts.ts'
 import { buttonsOf, partsOfReply, withoutButtons } from '../../core/replies/layout.ts'
 import { type Button, compact, type Maybe, type Reply } from '../../core/reply.ts'
@@ -10,13 +9,11 @@ import { type Change, undoCall } from '../../record/change.ts'
 import { figuresText, incidentName } from '../../record/describe.ts'
 import { findIncidents } from '../../record/reader.ts'
 import { editsOf, type Turn } from '../../record/receipt.ts'
-import { isRunning } from '../../record/size.ts'
-import { usualSlos } from '../../slos/choose.ts'
 import type { Incident, Suggestion } from '../../store/record.ts'
 import { FIELDS } from '../../values/review/kinds.ts'
 import { dismissButton, sharingButtons } from '../buttons.ts'
-import { refOf } from '../find.ts'
 import { askAboutHolds } from '../hold-question.ts'
+import { withOpenFigure } from '../interview/ask.ts'
 import { linesReceipt } from '../lines/receipt.ts'
 import { incidentReceipt } from '../receipt.ts'
 import { suggestionQuestion } from '../suggestions.ts'
@@ -31,26 +28,6 @@ const outageButtons = async (incident: Incident, turn: Turn): Promise<Maybe<Butt
   incident.counts === 'yes' && dismissButton(incident, turn.context),
 ]
 
-/** The first value that nobody has given. */
-function missingText({ phases, failed }: Incident): Maybe<string> {
-  const [first] = phases
-  const last = phases.at(-1)
-  if (first?.kind === 'untimed' && first.length.high === null) return 'From when to when was it?'
-  if (first?.kind === 'timed' && !first.start.isStated) return 'When did it start?'
-  if (last?.kind === 'timed' && !isRunning({ phases }) && !last.end.isStated) return 'When was it over?'
-  return failed === null && phases.some(({ share }) => !share.isStated) && 'What share of requests failed?'
-}
-
-const MOST_SLOS = 3
-
-/** For an outage of which nobody has said what it hit. */
-function sloButtons(incident: Incident, { slos, viewer, context }: Turn): Maybe<Button>[] {
-  if ((incident.slo ?? incident.service ?? incident.objective) !== null) return []
-  const own = usualSlos(slos, viewer.place)
-  const pick = (move: string): Call => sloCall('edit', { move, incident: refOf(incident), asks: 'yes' })
-  return own.length > MOST_SLOS ? [] : own.map(({ name }) => context.button(name, pick(name)))
-}
-
 async function outageReply(change: Change, turn: Turn, isBrief: boolean): Promise<Reply | undefined> {
   const kept = editsOf('incident', change).flatMap(({ after }) => after ?? [])
   if (kept.length === 0) return undefined
@@ -59,10 +36,7 @@ async function outageReply(change: Change, turn: Turn, isBrief: boolean): Promis
   if (!only || kept.length > 1 || only.isRemoved) return reply
   const row = ranked('first', ...(await outageButtons(only, turn)))
   const bare = withoutButtons(reply, ({ label }) => !label.startsWith('Same as'))
-  const choices = isBrief ? [] : sloButtons(only, turn)
-  if (choices.length > 0)
-    return withParts(bare, question('Does it count against an SLO here?'), ranked('answer', ...choices), row)
-  if (!isBrief || only.isLogged) return withParts(bare, question(missingText(only)), row)
+  if (!isBrief || only.isLogged) return withOpenFigure(withParts(bare, row), turn)
   const isNew = editsOf('incident', change).some(({ before }) => !before)
   // One that people only told each other isn't what the asker wants to know.
   const noted =

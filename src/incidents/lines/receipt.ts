@@ -128,8 +128,10 @@ function fromAfar(reply: Reply, lines: readonly Line[], incidents: IncidentsByRe
 }
 
 export async function linesReceipt(change: Change, turn: Turn): Promise<Reply> {
-  const edits = editsOf('line', change)
-  if (edits.every((edit) => FIELDS.includes(lineOf(edit).kind))) return fieldsReceipt(change, turn)
+  const written = editsOf('line', change)
+  if (written.every((edit) => FIELDS.includes(lineOf(edit).kind))) return fieldsReceipt(change, turn)
+  // A time of detection has no words to show.
+  const edits = written.filter((edit) => lineOf(edit).kind !== 'detected')
   const kept = edits.filter((edit) => !isDropped(edit)).map(lineOf)
   const fresh = edits.filter(({ before }) => !before).map(lineOf)
   const all = edits.map(lineOf)

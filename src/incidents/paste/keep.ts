@@ -12,7 +12,7 @@ import { listText } from '../../format/text.ts'
 import { zoneName } from '../../format/zone.ts'
 import { askFirst, type Change, saveChange } from '../../record/change.ts'
 import { figuresText, incidentName } from '../../record/describe.ts'
-import { checkTimes, inSequence } from '../../record/phases.ts'
+import { checkTimes, inSequence, noonOf } from '../../record/phases.ts'
 import { loadReview, openReader, type SeenReview, sloOf, threadReview } from '../../record/reader.ts'
 import { editsOf, type Turn } from '../../record/receipt.ts'
 import { added, newIncident, newReview, originOf, suggesting } from '../../record/rows.ts'
@@ -24,6 +24,9 @@ import { findName } from '../../values/slo-names.ts'
 import { sloNamesIn } from '../../values/slo-names-in.ts'
 import { readTimeline, zoneNameOf } from '../../values/timeline/timeline.ts'
 import { targetsIn } from '../../values/values.ts'
+import { revise } from '../figure-edits.ts'
+import { withOpenFigure } from '../interview/ask.ts'
+import { hasEnd, hasStart } from '../interview/phases.ts'
 import { draftsOf } from '../lines/drafts.ts'
 import { linesReceipt } from '../lines/receipt.ts'
 import { checkRoom } from '../lines/save.ts'
@@ -36,7 +39,6 @@ import { incidentReceipt } from '../receipt.ts'
 import { suggestionButtons } from '../suggestions.ts'
 import { eventsOf, newLines } from './lines.ts'
 import { type Misfit, misfitsIn } from './misfits.ts'
-import { withNextQuestion } from './next-question.ts'
 import { settleTimes } from './open-times.ts'
 import { phasesOf } from './phases.ts'
 import { type Paste, readPaste, shareIn } from './read.ts'
@@ -80,12 +82,26 @@ async function suggestionEdits(figures: Figures, known: Incident, turn: Turn): P
   return [suggesting(known, { ...figures, phases, failed: known.failed }, await originOf(sloOf(known, turn), turn))]
 }
 
+/** The thread has only named its day, so a timeline is the answer to when it was. */
+const awaitsTimes = (known: Incident, { review }: SeenReview): boolean =>
+  known.review === review.id &&
+  known.toldBy === 'member' &&
+  !hasStart(known) &&
+  !hasEnd(known) &&
+  known.phases[0]?.kind === 'untimed'
+
 /** The review that a paste's lines go to. Its outage becomes a suggestion if the record has it already, and else a new incident. */
 async function findHome(paste: Paste, figures: Figures, thread: SeenReview | undefined, turn: Turn): Promise<Home> {
   const own = thread && takesTold(thread, figures) ? thread : undefined
   const affected = affectedIn(paste, own, turn)
   const isMeant = (each: Incident): boolean => [each.slo, null].includes(affected.slo) && mayOverlap(each, figures)
   const known = own?.incidents.find(isMeant) ?? (await findSame(figures, affected, turn))
+  if (own && known && awaitsTimes(known, own)) {
+    const phases = figures.phases.map((phase) =>
+      phase.share.isStated ? phase : { ...phase, share: known.phases[0]?.share ?? phase.share },
+    )
+    return { seen: own, edits: await revise(known, { phases }, turn, ['unknown']) }
+  }
   if (known) {
     const seen = (await loadReview(turn, known.review)) as SeenReview
     return { seen, known, edits: await suggestionEdits(figures, known, turn) }
@@ -117,7 +133,7 @@ function withMisfits(receipt: Reply, misfits: readonly Misfit[], change: Change,
 }
 
 async function pasteReceipt(change: Change, { known }: Home, turn: Turn): Promise<Reply> {
-  if (!known) return withNextQuestion(await incidentReceipt(change, turn), turn)
+  if (!known) return withOpenFigure(await incidentReceipt(change, turn), turn)
   const reply = await linesReceipt(change, turn)
   const bound = { ...reply, thread: { ...reply.thread, review: known.review, hasUnsavedReport: true as const } }
   const suggestion = editsOf('suggestion', change)[0]?.after
@@ -148,7 +164,9 @@ const keep = subcommand({
     const paste = readPaste(maskSecrets(text))
     // A direct chat's last review may be weeks old, so it doesn't date the next paste.
     const [first] = context.asker.direct ? [] : (thread?.incidents ?? [])
-    const setting = { ...opened.clock, near: first && startOf(first), secondPassFrom: later }
+    const named = context.thread.namedDay?.day
+    const near = first ? startOf(first) : named && noonOf(Temporal.PlainDate.from(named), opened.clock)
+    const setting = { ...opened.clock, near: near || undefined, secondPassFrom: later }
     const lifted = await settleTimes(paste, setting, { ...raw, text: paste.text }, opened)
     const timeline = readTimeline(paste.layout, setting)
     if (!timeline) throw new Refusal('bad-when', "I can't read the times of that timeline.", NOTE_EXAMPLE)

@@ -53,7 +53,8 @@ export const UNKNOWN_SHARE: Share = { low: NOTHING, high: EVERYTHING, isStated: 
 /** A timed line's share may only hold for that moment, so it's offered and never taken. */
 export function shareIn({ text, summary }: Paste, { lines }: Roles, clock: Clock): Share {
   const all = sharesIn(text.split('\n'))
-  const [stated] = sharesIn(summary.split('\n'))
+  const untimed = text.split('\n').filter((row) => stampsIn(row).length === 0)
+  const [stated] = sharesIn([...summary.split('\n'), ...untimed])
   if (stated && all.length === 1) return shareOf(readImpact(stated, clock))
   const mayBePartial = PARTIAL.test(text) || lines.some((line) => valuesIn(line.text).some(isShare))
   const start = lines.find(({ role }) => role === 'start') ?? lines.find(({ role }) => role === 'detected')

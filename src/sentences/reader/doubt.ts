@@ -83,7 +83,11 @@ function fitsOutage(value: ScannedValue, stated: string, figures: Figures, clock
 }
 
 /** The values that may be the outage's, and aren't in any of these figures. */
-export function doubtedValues(stated: string, all: readonly Figures[], { turn: { clock } }: Scene): ScannedValue[] {
+export function doubtedValues(
+  stated: string,
+  all: readonly Figures[],
+  { turn: { clock } }: Pick<Scene, 'turn'>,
+): ScannedValue[] {
   const values = unplacedValues(stated, all, clock)
   const figures = all.at(-1)
   if (!figures || CORRECTS.test(stated) || !hasOtherTopic(stated)) return values
@@ -127,7 +131,7 @@ const buttonRow = (choices: readonly Choice[], { turn }: Scene): Part =>
   ranked('answer', ...choices.map(({ label, call }) => turn.context.button(label, call)))
 
 /** "The share was double that" has no value that the scanner knows. */
-function mayChangeInWords(stated: string): boolean {
+export function mayChangeInWords(stated: string): boolean {
   const values = valuesIn(stated)
   if (values.some(({ kind }) => kind !== 'number' && kind !== 'times')) return false
   const mayBeFigure = values.length > 0 || chanceOfMeaning(stated, OF_FIGURES) >= WORTH_ASKING

@@ -72,10 +72,16 @@ const isAction = (text: string): boolean =>
     ? !surelyMeans(text, 'talk')
     : chanceOfMeaning(text, ['action']) >= (hasDayAhead(text) ? 0.25 : 0.6)
 
+/** Whether it says that something didn't help. */
+export const wasInVain = hasAnyOf(
+  `worse, slower, sadly, unfortunately, in vain, no luck, no effect, no change, no difference, no dice, did nothing, didn t help, didnt help,
+  did not help, didn t work, didnt work, did not work, didn t do, didn t fix, didnt fix`,
+)
+
 /** What was tried in vain has the words of a fix too. One with a time of day goes into the timeline. */
 const isFix = (text: string): boolean =>
   chanceOfMeaning(text, ['fix']) >= 0.7 &&
-  !(isHedged(text) || cuesOf(text).still || hasDayAhead(text) || FUTURE.test(text)) &&
+  !(isHedged(text) || wasInVain(text) || cuesOf(text).still || hasDayAhead(text) || FUTURE.test(text)) &&
   !valuesIn(text).some(({ kind }) => kind === 'time' || kind === 'range') &&
   !words(text).some((word) => word === 'no' || word === 'nothing' || /n'?t$/.test(word))
 

@@ -5,7 +5,8 @@ import type { Message } from '../../core/read/message.ts'
 import type { Clock, TextRange } from '../../core/read/values.ts'
 import { Refusal } from '../../core/refusal.ts'
 import { questionCandidate } from '../../core/typed/candidate.ts'
-import { dayOf, todayOf, weekdayText } from '../../values/day.ts'
+import { minutesOf } from '../../values/clock-time.ts'
+import { dayOf, MONTH_IN, todayOf, weekdayText } from '../../values/day.ts'
 import { dueDaysMeant } from '../../values/due-day.ts'
 import { PLANNED, plannedIn } from '../../values/outage/planned.ts'
 import { TROUBLE } from '../../values/outage/roles.ts'
@@ -30,6 +31,7 @@ const ALLOWED = wordSet('ok okay fine')
 const PAST = wordSet('was were had did went been last ago yesterday took lasted happened since log logged record')
 const OF_PLANS = wordSet('has window work there at from in this our')
 const HALF_YEAR_DAYS = 182
+const COMING_DAYS = 60
 const DEADLINES = wordSet('by until till before')
 const BREAKS = [', ', '. ', '; ', ': ', '? ', ' - ', ' — ', ' and ', ' but ', ' so ']
 
@@ -88,17 +90,33 @@ function daysAhead(message: Message, length: TextRange, clock: Clock): string[] 
   const meant = days.flatMap((each) => dueDaysMeant(each.day, clock)[0] ?? [])
   const isLater = meant.length === days.length && meant.every((each) => isAfterToday(each, clock))
   const isPlanned = isPlan(message, Math.max(day.to, length.to)) && meant.every((each) => isSoon(each, clock))
-  return isLater && (saysItself || isPlanned || isAnnounced(message, length, clause)) ? meant.map(String) : []
+  // In early May, "20 May" is hardly last year's.
+  const isComing = MONTH_IN.test(day.day) && meant.every((each) => todayOf(clock).until(each).days <= COMING_DAYS)
+  return isLater && (saysItself || isComing || isPlanned || isAnnounced(message, length, clause))
+    ? meant.map(String)
+    : []
 }
 
 const LATER_TODAY = ['tonight', 'this evening', 'later today']
 
+const OF_TODAY = wordSet('today tonight goes')
+
+/** "Down today 18:00-18:30" at 17:00. Without such a word, the times may be yesterday's. */
+function isStillToCome({ text, values }: Message, clock: Clock): boolean {
+  const said = words(text)
+  const { time, fromTime = time } = values.find(({ kind }) => kind === 'time' || kind === 'range')?.parts ?? {}
+  const { hour, minute } = clock.now.toZonedDateTimeISO(clock.zone)
+  const isDowntime = said.some((word) => DOWNTIME.has(word)) && !said.some((word) => PAST.has(word))
+  return isDowntime && said.some((word) => OF_TODAY.has(word)) && minutesOf(fromTime ?? '') > 60 * hour + minute
+}
+
 /** Whether the downtime is announced for the rest of today. With "another" or "still", it may have begun. */
-function isLaterToday(message: Message, length: TextRange): boolean {
+function isLaterToday(message: Message, length: TextRange, clock: Clock): boolean {
   const { text, asks, values } = message
   const clause = clauseAround(text, length)
   const said = words(text)
   if (!asks && (said.includes('another') || said.includes('still'))) return false
+  if (isStillToCome(message, clock)) return true
   const phrases = LATER_TODAY.map((phrase) => {
     const from = text.toLowerCase().indexOf(phrase)
     return { from, to: from + phrase.length }
@@ -146,7 +164,7 @@ export const DOWNTIME_AHEAD: Intent = {
     const figures = values.filter((each) => each.kind !== 'day' && each.kind !== 'time' && !isShare(each))
     const [length, other] = figures.filter(({ kind }) => kind !== 'period')
     if (!isForUs || (length?.kind !== 'length' && length?.kind !== 'range')) return undefined
-    const [on, otherDay] = isLaterToday(message, length)
+    const [on, otherDay] = isLaterToday(message, length, clock)
       ? [todayOf(clock).toString()]
       : daysAhead(message, length, clock)
     const edges = on || values.some(({ kind }) => kind === 'day') ? [] : edgesAhead(message, length, clock)

@@ -6,6 +6,8 @@ import { logForm } from '../../incidents/forms/log-form.ts'
 import { formAnswer, startReview } from '../../incidents/forms/open.ts'
 import { sendForm } from '../../incidents/forms/send.ts'
 import { answerHold, holdReceipt } from '../../incidents/holds.ts'
+import { answerReview } from '../../incidents/interview/answer.ts'
+import { interview } from '../../incidents/interview/ask.ts'
 import { sameAs, sameReceipt } from '../../incidents/same.ts'
 import { answerSuggestion } from '../../incidents/suggestions.ts'
 import { hours, saveHours } from '../../slos/hours/form.ts'
@@ -16,6 +18,8 @@ export const forms: SloPart = {
     hours,
     'save-hours': saveHours,
     'start-review': startReview,
+    interview,
+    'answer-review': answerReview,
     'log-form': logForm,
     same: sameAs,
     'send-form': sendForm,

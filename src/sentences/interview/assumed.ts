@@ -1,0 +1,103 @@
+// Tells what a report has left unsaid although the record needs a value: its day, am or pm, and whether everybody was hit.
+
+import type { Clock } from '../../core/read/values.ts'
+import type { Assumed, PartOfDay, Thread } from '../../core/thread.ts'
+import { hasAnyOf } from '../../documents/terms.ts'
+import { EVERYTHING, isRunning, startOf } from '../../record/size.ts'
+import type { Figures } from '../../store/record.ts'
+import type { Ms } from '../../store/schema.ts'
+import { mayBePm } from '../../values/clock-time.ts'
+import { EVERYBODY } from '../../values/outage/share.ts'
+import { hasOtherTopic } from '../../values/outage/vocabulary.ts'
+import { words } from '../../values/scan/words.ts'
+import { HOUR_MS, localOf } from '../../values/time.ts'
+import { hasTime, isShare, namesDay, valuesIn } from '../../values/values.ts'
+import { surelyMeans } from '../models/review.ts'
+import { FUTURE } from '../reader/cues.ts'
+import { clausesOf, isOfOtherEvent } from '../reader/edges.ts'
+import { toldDay } from '../reader/told-day.ts'
+import { isPresent, tellsOfTrouble } from '../reader/trouble.ts'
+import { hitsEverybody } from '../reader/unmarked-share.ts'
+import { unplacedValues } from '../reader/unplaced.ts'
+
+const PARTS = new Map<string, PartOfDay>([
+  ['morning', 'morning'],
+  ['lunch', 'afternoon'],
+  ['lunchtime', 'afternoon'],
+  ['afternoon', 'afternoon'],
+  ['evening', 'evening'],
+  ['tonight', 'evening'],
+  ['night', 'night'],
+])
+
+/** In "we shipped the fix in the evening", the part of the day isn't the outage's. */
+const isOfOutage = (clause: string): boolean =>
+  !hasOtherTopic(clause) ||
+  hasTime(clause) ||
+  tellsOfTrouble(clause) ||
+  (surelyMeans(clause, 'outage', 'start') && !isPresent(clause))
+
+export function partOfDayIn(text: string): PartOfDay | undefined {
+  const partsIn = (clause: string): PartOfDay[] => {
+    const said = words(clause)
+    const isGreeting = said.includes('good') || (said[0] === 'morning' && clause !== text)
+    return isGreeting ? [] : said.flatMap((word) => PARTS.get(word) ?? [])
+  }
+  const clauses = clausesOf(text).flatMap((clause) => clause.split(' because '))
+  return clauses.filter((clause) => partsIn(clause).length > 0 && isOfOutage(clause)).flatMap(partsIn)[0]
+}
+
+/** Undefined unless the text names a day that has begun, or a part of the day. Of several days, it's the first. */
+export function namedDayIn(text: string, clock: Clock): Thread['namedDay'] {
+  if (FUTURE.test(text)) return undefined
+  const [first] = valuesIn(text).filter(({ kind }) => kind === 'day')
+  const day = (toldDay(text, clock) ?? toldDay(first?.text ?? '', clock))?.toString()
+  const part = partOfDayIn(text)
+  return (day ?? part) ? { day, part } : undefined
+}
+
+/** Nobody means yesterday by times that were only just now. */
+const RECENT_MS = 2 * HOUR_MS
+
+export const isJustNow = (at: Ms, { now }: Clock): boolean => now.epochMilliseconds - at < RECENT_MS
+
+export function isRecent(outage: Pick<Figures, 'phases'>, clock: Clock): boolean {
+  const last = outage.phases.at(-1)
+  return isRunning(outage) || (last?.kind === 'timed' && isJustNow(last.end.low, clock))
+}
+
+/** People write 2:10 for the afternoon too. From 8:00 on, they hardly mean the evening without saying so. */
+export function mayBeAfternoon(written: string | undefined, outage: Pick<Figures, 'phases'>, clock: Clock): boolean {
+  const start = startOf(outage)
+  const { hour } = localOf(start, clock.zone)
+  return mayBePm(written ?? '') && hour >= 1 && hour < 8 && !isRecent(outage, clock)
+}
+
+const saysJustNow = hasAnyOf('just, another')
+const saysAll = hasAnyOf('at all, completely, totally, fully, entirely, hard, nobody, no one, nothing, everything')
+
+const unusedDaysIn = (text: string, outage: Figures, clock: Clock): number =>
+  unplacedValues(text, [outage], clock).filter(({ kind }) => kind === 'day').length
+
+/** Whether it names the outage's day, and no other for it, as in "Monday, or was it Tuesday". A deploy or an action may have its own. */
+function statesDay(text: string, outage: Figures, clock: Clock): boolean {
+  const isOfOthers = (clause: string): boolean =>
+    isOfOtherEvent(clause) || FUTURE.test(clause) || words(clause).includes('by')
+  const hasRival = clausesOf(text).some((clause) => !isOfOthers(clause) && unusedDaysIn(clause, outage, clock) > 0)
+  return valuesIn(text).filter(namesDay).length > unusedDaysIn(text, outage, clock) && !hasRival
+}
+
+/** For an outage that this text has just reported. */
+export function assumedIn(text: string, outage: Figures, thread: Thread, clock: Clock): (keyof Assumed)[] {
+  const values = valuesIn(text)
+  const { time, fromTime = time } = values.find(({ kind }) => kind === 'time' || kind === 'range')?.parts ?? {}
+  const isToday = !thread.namedDay?.day && (isRecent(outage, clock) || (!fromTime && saysJustNow(text)))
+  const hasPart = (partOfDayIn(text) ?? thread.namedDay?.part) !== undefined
+  const hasShare = values.some(isShare) || EVERYBODY.test(text) || hitsEverybody(text) || saysAll(text)
+  const assumed = {
+    day: !isRunning(outage) && (values.some(namesDay) ? !statesDay(text, outage, clock) : !isToday),
+    half: !hasPart && mayBeAfternoon(fromTime, outage, clock),
+    share: !hasShare && outage.phases.every(({ share }) => share.low === EVERYTHING),
+  }
+  return (['day', 'half', 'share'] as const).filter((what) => assumed[what])
+}

@@ -1,0 +1,112 @@
+// Splits a message into its questions and the clauses of its statements, each of which may answer something else.
+
+import { hasAnyOf } from '../../documents/terms.ts'
+import { keywords } from '../../values/keywords.ts'
+import { hasOtherTopic } from '../../values/outage/vocabulary.ts'
+import { BULLET } from '../../values/review/labels.ts'
+import { words } from '../../values/scan/words.ts'
+import { wordSet } from '../../values/scan/words-beside.ts'
+import { sentencesOf } from '../../values/timeline/lines.ts'
+import { valuesIn } from '../../values/values.ts'
+import { asksOfReview, chanceOfMeaning, surelyMeans } from '../models/review.ts'
+import { ASKS, WHAT_IF } from '../reader/cues.ts'
+import { splitMessage } from '../reader/split.ts'
+import { isHedged } from '../reader/words.ts'
+
+export interface Clause {
+  /** With the comma or the word that joins it to the one before, so that clauses add up to what was typed. */
+  readonly typed: string
+  readonly text: string
+  /** Counts the message's sentences. */
+  readonly sentence: number
+}
+
+export const saysUnknown = hasAnyOf(
+  `don t know, dont know, do not know, dunno, idk, no idea, no clue, not sure, unsure, nobody knows, who knows, don t remember, dont remember,
+  can t remember, cant remember, don t recall, skip, tbd, n a, not yet, can t say, cant say, hard to say, still investigating`,
+)
+
+export const takesBack = hasAnyOf(
+  'actually, sorry, wait, oops, meant, correction, make that, make it, my bad, scratch that',
+)
+
+const JOINTS = wordSet('and but then so because')
+const DASHES = ['-', '–', '—']
+
+/** Where its clauses begin. Nothing parts "an hour and a half", "2 and 3" or "14:00 - 14:30". */
+function clauseStarts(stated: string): number[] {
+  const all = [...stated.matchAll(/\S+/g)]
+  const lengths = valuesIn(stated).filter(({ kind }) => kind === 'length')
+  const isNumber = (at: number): boolean => /^\d/.test(all[at]?.[0] ?? '')
+  const begins = ({ 0: word, index }: RegExpExecArray, at: number): boolean => {
+    const before = all[at - 1]?.[0] ?? ''
+    if (lengths.some(({ from, to }) => from < index && index < to) || JOINTS.has(before.toLowerCase())) return false
+    if (DASHES.includes(before)) return !(isNumber(at) && isNumber(at - 2))
+    return (
+      /[,;]$/.test(before) ||
+      (JOINTS.has(word.toLowerCase()) && !(word === 'and' && isNumber(at + 1) && isNumber(at - 1)))
+    )
+  }
+  return all.filter((word, at) => at === 0 || begins(word, at)).map(({ index }) => index)
+}
+
+function clausesIn(stated: string, sentence: number): Clause[] {
+  return clauseStarts(stated).map((from, at, starts) => {
+    const typed = stated.slice(from, starts[at + 1]).trim()
+    const said = typed.split(' ')
+    const first = said.findIndex((word) => !JOINTS.has(word.toLowerCase()))
+    return {
+      typed,
+      text: said
+        .slice(Math.max(first, 0))
+        .join(' ')
+        .replace(/[\s,;.!?–—-]+$/, ''),
+      sentence,
+    }
+  })
+}
+
+/** The words of neighbouring clauses, without what joined them to others. */
+export function textOf(clauses: readonly Clause[]): string {
+  const [first, ...rest] = clauses
+  const opening = first ? first.typed.slice(first.typed.indexOf(first.text)) : ''
+  return [opening, ...rest.map(({ typed }) => typed)].join(' ').replace(/[\s,;.–—-]+$/, '')
+}
+
+/** "Tuesday?" and "maybe 30%?" are answers, whatever their marks. */
+function isUnsureAnswer(sentence: string): boolean {
+  const isBare = valuesIn(sentence).length > 0 && (!hasOtherTopic(sentence) || keywords(sentence).length <= 3)
+  const isOfReview = asksOfReview(sentence) && !isHedged(sentence) && words(sentence).length > 2
+  return isBare && !ASKS.test(sentence) && !WHAT_IF.test(sentence) && !isOfReview
+}
+
+const isForNines = (text: string): boolean =>
+  asksOfReview(text) || surelyMeans(text, 'term', 'sum', 'ledger', 'elsewhere', 'postmortem', 'summary')
+
+/** Where a sentence begins to ask Nines something. "Add an alert" and "Kim, can you add one?" are actions. */
+function questionStart(sentence: string): number {
+  const { asked } = splitMessage(sentence)
+  const hasMark = sentence.includes('?')
+  if (!hasMark && saysUnknown(asked)) return sentence.length
+  if (isUnsureAnswer(sentence) && (hasMark || asked === '')) return sentence.length
+  const isRequest = asked === '' ? asksOfReview(sentence) : hasMark || isForNines(asked) || ASKS.test(asked)
+  const isTold =
+    chanceOfMeaning(asked, ['action']) > 0.6 || (!hasMark && !isForNines(asked) && words(asked).includes('t'))
+  if (!isRequest || (asked !== '' && isTold)) return sentence.length
+  return Math.max(0, sentence.indexOf(asked.split(' ', 2).join(' ')))
+}
+
+export function splitAnswer(text: string): { readonly clauses: Clause[]; readonly questions: string[] } {
+  const sentences = text
+    .replaceAll('’', "'")
+    .split('\n')
+    .flatMap((line) => sentencesOf(line.replace(BULLET, '').trim()))
+  const parts = sentences.map((sentence) => {
+    const at = questionStart(sentence)
+    return { stated: sentence.slice(0, at).trim(), asked: sentence.slice(at) }
+  })
+  return {
+    clauses: parts.flatMap(({ stated }, at) => clausesIn(stated, at)).filter((clause) => clause.text !== ''),
+    questions: parts.flatMap(({ asked }) => asked || []),
+  }
+}

@@ -1,0 +1,105 @@
+// Leads a review without a language model. After each input it decides whether an interview begins, goes on or is over.
+
+import { unlessBug } from '../../core/refusal.ts'
+import type { Answered, AnswerTurn } from '../../core/run/answer.ts'
+import type { Assumed, Interview, Thread } from '../../core/thread.ts'
+import { leadsReviews } from '../../incidents/interview/ask.ts'
+import { assumable } from '../../incidents/interview/phases.ts'
+import { countedIncidents } from '../../incidents/interview/questions.ts'
+import { loadReview, openReader, threadReview } from '../../record/reader.ts'
+import type { Turn } from '../../record/receipt.ts'
+import { EVERYTHING, startOf } from '../../record/size.ts'
+import type { Incident } from '../../store/record.ts'
+import { clockOf } from '../../values/asker-zone.ts'
+import { DAY_MS } from '../../values/time.ts'
+import { namesDay, valuesIn } from '../../values/values.ts'
+import { splitMessage } from '../reader/split.ts'
+import { assumedIn, isRecent, namedDayIn, partOfDayIn } from './assumed.ts'
+import { withNextQuestion } from './next.ts'
+import { ongoingInterview } from './setting.ts'
+
+/** Undefined for a button, a form or a menu. */
+function messageOf({ input }: AnswerTurn): string | undefined {
+  if ('say' in input) return input.say
+  return 'command' in input ? input.command : undefined
+}
+
+/** A program may send these, so they begin no interview. */
+const isCommand = (turn: AnswerTurn): boolean => 'call' in turn.input || messageOf(turn)?.trimStart()[0] === '/'
+
+const changing = (answered: Answered, changes: Thread): Answered => ({
+  ...answered,
+  changes: { ...answered.changes, ...changes },
+})
+
+/** What a new outage has without anybody having said it. An order to log one means everybody, as the command does. */
+function assumedOf(incident: Incident, turn: AnswerTurn, { clock }: Turn): Assumed {
+  const { thread } = turn.context
+  const message = messageOf(turn)
+  const values = assumable(incident, clock)
+  if (message === undefined) {
+    const lacksDay = thread.namedDay?.day !== values.day && !isRecent(incident, clock)
+    return 'press' in turn.input ? { share: EVERYTHING, ...(lacksDay && { day: values.day }) } : {}
+  }
+  const assumed = assumedIn(message, incident, thread, clock).filter(
+    (what) => what !== 'share' || !splitMessage(message).asksToLog,
+  )
+  return Object.fromEntries(assumed.map((what) => [what, values[what]]))
+}
+
+/** An older outage that's logged in passing doesn't take over the thread of a review. */
+async function isInPassing({ outcome, changes }: Answered, { context }: AnswerTurn): Promise<boolean> {
+  const { thread, asker } = context
+  const other = changes?.review
+  if (!outcome.writes || !thread.review || !other || other === thread.review || asker.direct) return false
+  const reader = await openReader(context)
+  const [own, logged] = await Promise.all([loadReview(reader, thread.review), loadReview(reader, other)])
+  const [first] = own?.incidents ?? []
+  if (!own || !first || (!thread.interview && own.lines.length === 0)) return false
+  const isOlder = (each: Incident): boolean => each.toldAt === reader.now && startOf(each) < startOf(first) - DAY_MS / 2
+  return logged?.incidents.some(isOlder) === true
+}
+
+/** Until a thread has an outage, it remembers the day that people have named. */
+async function withNamedDay(answered: Answered, turn: AnswerTurn): Promise<Answered> {
+  const { thread, asker } = turn.context
+  const message = isCommand(turn) || thread.review || asker.direct ? '' : (messageOf(turn) ?? '')
+  if (!valuesIn(message).some(namesDay) && !partOfDayIn(message)) return answered
+  const named = namedDayIn(message, await clockOf(turn.context))
+  return named ? changing(answered, { namedDay: { day: thread.namedDay?.day, ...named } }) : answered
+}
+
+/** Undefined if there's none, or if the thread has gone on to another review. */
+function interviewAfter({ changes = {} }: Answered, { context }: AnswerTurn): Interview | undefined {
+  const { review } = context.thread
+  const hasLeft = review && changes.review !== undefined && changes.review !== review
+  return changes.interview ?? (hasLeft || changes.review === '' ? undefined : ongoingInterview(context))
+}
+
+async function lead(answered: Answered, turn: AnswerTurn): Promise<Answered> {
+  const { thread } = turn.context
+  const { changes = {}, outcome } = answered
+  const ended = thread.interview ? changing(answered, { interview: undefined }) : answered
+  const going = interviewAfter(answered, turn)
+  const mayBegin = outcome.writes && changes.review && !changes.interview && !isCommand(turn) && !outcome.isUndo
+  if (!going && !mayBegin) return ended
+
+  const reader = await openReader({ ...turn.context, thread: { ...thread, ...changes } })
+  const seen = await threadReview(reader)
+  const incidents = countedIncidents(seen)
+  const fresh = mayBegin ? incidents.findLast(({ toldAt }) => toldAt === reader.now) : undefined
+  const isTakenBack = incidents.length === 0 && !changes.interview && seen && !seen.lines.length
+  if (isTakenBack || !(going ?? fresh)) return ended
+  const interview = { ...going, until: reader.now + DAY_MS, ...(fresh && { assumed: assumedOf(fresh, turn, reader) }) }
+  return withNextQuestion({ answered, interview, seen, turn: reader, isMessage: messageOf(turn) !== undefined })
+}
+
+/** A reply never fails for the question that would have followed it. */
+export async function leadReview(answered: Answered, turn: AnswerTurn): Promise<Answered> {
+  if (turn.lookups.failure || 'edited' in turn.input) return answered
+  if (await isInPassing(answered, turn).catch(unlessBug))
+    return changing(answered, { review: turn.context.thread.review })
+  if (!leadsReviews(turn.context)) return answered
+  const led = withNamedDay(answered, turn).then((named) => lead(named, turn))
+  return (await led.catch(unlessBug)) ?? answered
+}

@@ -1,0 +1,193 @@
+// Sorts the words of an answer into the cause, the fix and actions. They answer the open question, unless they're plainly something else.
+
+import { hasAnyOf } from '../../documents/terms.ts'
+import { knownWords } from '../../incidents/actions/read.ts'
+import { beginsWithVerb, subjectOf } from '../../values/action-owner.ts'
+import { actionsIn } from '../../values/actions.ts'
+import { keywords } from '../../values/keywords.ts'
+import { withoutValues } from '../../values/outage/vocabulary.ts'
+import { words } from '../../values/scan/words.ts'
+import { cuesOf, END } from '../../values/timeline/cues.ts'
+import { hasTime, isShare, valuesIn } from '../../values/values.ts'
+import { chanceOfMeaning, type Meaning, surelyMeans } from '../models/review.ts'
+import { CORRECTS, FUTURE, PAST, PROMISES } from '../reader/cues.ts'
+import { tellsOfTrouble } from '../reader/trouble.ts'
+import { isHedged, ledInLine, wasInVain } from '../reader/words.ts'
+import { type Clause, saysUnknown, textOf } from './clauses.ts'
+import { assignmentIn } from './owner.ts'
+import type { Setting } from './setting.ts'
+
+export type Kind = 'cause' | 'fix' | 'tried' | 'action' | 'talk' | 'other'
+
+export interface Piece {
+  readonly kind: Kind
+  readonly text: string
+  readonly clauses: readonly Clause[]
+  /** Only the open question says what it is. */
+  readonly isByQuestion?: boolean
+}
+
+const LIKELY = 0.6
+
+const isRemedy = (text: string): boolean => cuesOf(text).end >= END.fix
+const isFalseLead = hasAnyOf('at first, initially, thought, suspected, red herring, ruled out, was fine, wasn t, wasnt')
+const namesCause = hasAnyOf('cause, caused, culprit, turned out, turns out, due to')
+const takesOn = hasAnyOf(
+  'todo, to do, action, actions, follow up, follow ups, put me down, should, need to, needs to, gonna',
+)
+
+export function isPromise(text: string): boolean {
+  const chance = chanceOfMeaning(text, ['action'])
+  if (PROMISES.test(text) || FUTURE.test(text) || takesOn(text)) return chance >= 0.25 && keywords(text).length > 1
+  return chance >= LIKELY && !PAST.test(text) && keywords(text).length > 1
+}
+
+/** What the words say of themselves, if they do. */
+function ownKind(text: string): Kind | undefined {
+  if (isPromise(text)) return 'action'
+  if (keywords(text).length <= 3 && surelyMeans(text, 'talk')) return 'talk'
+  const led = ledInLine(text)?.kind
+  if (led === 'cause' || led === 'fix') return led
+  const isFix = chanceOfMeaning(text, ['fix']) >= (isRemedy(text) ? 0.5 : 0.7)
+  if (wasInVain(text) && (isFix || surelyMeans(text, 'event', 'fix'))) return 'tried'
+  if (isFix && !namesCause(text)) return 'fix'
+  const isCause = chanceOfMeaning(text, ['cause']) >= (namesCause(text) ? 0.1 : LIKELY)
+  return isCause && (namesCause(text) || !(isHedged(text) || hasTime(text))) ? 'cause' : undefined
+}
+
+const isOfOutage = (text: string): boolean => surelyMeans(text, 'outage', 'start', 'end', 'share', 'detected')
+const isRemark = (text: string): boolean => chanceOfMeaning(text, ['note']) >= 0.9 && !isHedged(text)
+
+/** A few words say little of themselves, but a whole sentence has to fit the question at least a bit. */
+const mayBe = (text: string, ...meanings: Meaning[]): boolean =>
+  keywords(text).length <= 3 || chanceOfMeaning(text, meanings) >= 0.05
+
+function answersActions(text: string, own: Kind | undefined): boolean {
+  const isOfPast = PAST.test(text) || (own !== undefined && words(text).some((word) => word.endsWith('ed')))
+  const isOther = isOfPast || isRemark(text) || isOfOutage(text) || CORRECTS.test(text) || namesCause(text)
+  return beginsWithVerb(text) || (!isOther && mayBe(text, 'action'))
+}
+
+/** The learned weights often take a cause for its fix and the other way round, so the question decides between those. */
+function answersCause(text: string, own: Kind | undefined): boolean {
+  // Most sentences with a time tell of some step on the way.
+  if (!own && hasTime(text) && (isRemedy(text) || chanceOfMeaning(text, ['cause', 'event']) < 0.5)) return false
+  if (own) return own === 'cause' || (own === 'fix' && chanceOfMeaning(text, ['fix']) < (isRemedy(text) ? 0.8 : 0.95))
+  return !(isOfOutage(text) || isRemark(text) || isFalseLead(text)) && mayBe(text, 'cause', 'fix', 'event', 'note')
+}
+
+function answersFix(text: string, own: Kind | undefined): boolean {
+  if (own === 'action' || wasInVain(text)) return false
+  if (own === 'fix' || (isRemedy(text) && mayBe(text, 'fix', 'event', 'end'))) return true
+  if (own === 'cause') return !namesCause(text) && !surelyMeans(text, 'cause')
+  const isOther = isRemark(text) || isHedged(text) || surelyMeans(text, 'outage', 'start', 'share', 'detected')
+  return !isOther && mayBe(text, 'fix', 'cause', 'event', 'end')
+}
+
+/** Undefined if it's plainly something else. */
+function kindAsked(text: string, own: Kind | undefined, { asked }: Setting): Kind | undefined {
+  if (own === 'talk' || keywords(withoutValues(text)).length === 0 || surelyMeans(text, 'talk', 'change'))
+    return undefined
+  if (asked === 'actions' && answersActions(text, own)) return 'action'
+  if (asked === 'cause' && answersCause(text, own)) return 'cause'
+  if (asked === 'fix' && wasInVain(text)) return 'tried'
+  return asked === 'fix' && answersFix(text, own) ? 'fix' : undefined
+}
+
+/** In "add an alert, and Tom will write a runbook", each task is an action with an owner and a day of its own. */
+function beginsAction({ text, typed }: Clause, before: readonly Clause[], { turn }: Setting): boolean {
+  const isTask = keywords(text).length > 1 && !assignmentIn(text, turn)
+  const hasSubject = subjectOf(text, knownWords(turn)) !== undefined
+  const lead = textOf(before)
+  const isListed = typed.startsWith('and ') && before.at(-1)?.typed.endsWith(',')
+  return (
+    isTask && keywords(lead).length > 1 && (hasSubject || isListed || (beginsWithVerb(text) && beginsWithVerb(lead)))
+  )
+}
+
+const givesFigure = (text: string): boolean => (hasTime(text) || valuesIn(text).some(isShare)) && isOfOutage(text)
+
+/** A clause begins a piece of its own if it surely is of another kind than what stands before it. */
+function beginsPiece(clause: Clause, last: readonly Clause[], used: readonly Clause[], setting: Setting): boolean {
+  const lead = textOf(last)
+  const before = ownKind(lead)
+  if (before === 'action' || (setting.asked === 'actions' && answersActions(lead, before) && !saysUnknown(lead)))
+    return beginsAction(clause, last, setting)
+  const isApart = (each: Clause): boolean => used.includes(each) || saysUnknown(each.text) || givesFigure(each.text)
+  if (isApart(clause) || last.some(isApart)) return true
+  const own = ownKind(clause.text)
+  if (clause.typed.startsWith('because') && !before) return tellsOfTrouble(lead) && isOfOutage(lead)
+  if (own === 'action') return !beginsWithVerb(lead) && !assignmentIn(lead, setting.turn)
+  if (before === 'tried') return own === 'fix' || clause.typed.startsWith('then')
+  const isOther = before === undefined ? setting.asked === 'cause' || isOfOutage(lead) : before !== 'fix'
+  if (own === 'fix')
+    return isOther && isRemedy(clause.text) && surelyMeans(clause.text, 'fix') && keywords(lead).length > 0
+  return own === 'cause' && (isFalseLead(lead) || before === 'talk' || isOfOutage(lead))
+}
+
+function groupsOf(sentence: readonly Clause[], used: readonly Clause[], setting: Setting): Clause[][] {
+  const groups: Clause[][] = []
+  for (const clause of sentence) {
+    const last = groups.at(-1)
+    if (last && !beginsPiece(clause, last, used, setting)) last.push(clause)
+    else groups.push([clause])
+  }
+  return groups
+}
+
+/** "Sadly that made it worse" takes back the fix before it, and "Tom, by Friday" belongs to the action before it. */
+function joined(last: Piece | undefined, next: Piece, { turn }: Setting): Piece | undefined {
+  const clauses = [...(last?.clauses ?? []), ...next.clauses]
+  if (last?.kind === 'fix' && wasInVain(next.text) && !isRemedy(next.text))
+    return { kind: 'tried', text: `${last.text}. ${next.text}`, clauses }
+  if (last?.kind !== 'action' || beginsWithVerb(next.text)) return undefined
+  const { owner, due } = assignmentIn(next.text, turn) ?? {}
+  const known = actionsIn(last.text, turn.context.asker.person, turn.clock).at(-1)
+  if (!(owner ?? due) || (owner && known?.owner) || (due && known?.due)) return undefined
+  const task = known?.due && owner ? `${known.text}, owner: ${owner}, due ${known.due}` : undefined
+  return {
+    ...last,
+    clauses,
+    text: task ?? `${last.text}${owner ? `, owner: ${owner}` : ''}${due ? `, due ${due}` : ''}`,
+  }
+}
+
+function pieceOf(
+  clauses: readonly Clause[],
+  last: Piece | undefined,
+  used: readonly Clause[],
+  setting: Setting,
+): Piece {
+  const text = textOf(clauses)
+  const followsTrouble = last !== undefined && tellsOfTrouble(last.text)
+  const isBecause = clauses[0]?.typed.startsWith('because') && followsTrouble && !isHedged(text)
+  const own = isBecause ? 'cause' : ownKind(text)
+  const hasFigure = clauses.some((clause) => used.includes(clause))
+  if (hasFigure && own !== 'cause' && own !== 'fix') return { kind: 'talk', text, clauses }
+  if (saysUnknown(text) && clauses.length === 1 && !own && valuesIn(text).length === 0)
+    return { kind: 'talk', text, clauses }
+  // Beside a figure, a word or two only lead up to that.
+  const isFiller = used.length > 0 && keywords(text).length < 2
+  const asked = hasFigure || isFiller ? undefined : kindAsked(text, own, setting)
+  const led = ledInLine(text)
+  const kind = asked ?? own ?? 'other'
+  return {
+    kind,
+    text: led?.kind === kind ? led.text : text.replace(isBecause ? /^of / : '', ''),
+    clauses,
+    isByQuestion: kind !== own,
+  }
+}
+
+/** @param used the clauses that have given a figure */
+export function piecesIn(clauses: readonly Clause[], used: readonly Clause[], setting: Setting): Piece[] {
+  const sentences = Map.groupBy(clauses, ({ sentence }) => sentence).values()
+  const pieces: Piece[] = []
+  for (const group of sentences.flatMap((sentence) => groupsOf(sentence, used, setting))) {
+    const piece = pieceOf(group, pieces.at(-1), used, setting)
+    const both = joined(pieces.at(-1), piece, setting)
+    if (both) pieces.splice(-1, 1, both)
+    else pieces.push(piece)
+  }
+  return pieces
+}

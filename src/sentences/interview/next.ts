@@ -1,0 +1,153 @@
+// Adds a review's next question to a reply, stops if people ignore it twice, and ends with the record.
+
+import { sloCall } from '../../core/call.ts'
+import { note, type Part, question, ranked, withParts } from '../../core/parts.ts'
+import { quoted } from '../../core/refusal.ts'
+import { HELP_BUTTONS } from '../../core/replies/help-buttons.ts'
+import { buttonsOf, isUndo } from '../../core/replies/layout.ts'
+import { type Button, buttons, compact, formOf, hasFile, type Reply, text } from '../../core/reply.ts'
+import type { Answered } from '../../core/run/answer.ts'
+import type { Interview } from '../../core/thread.ts'
+import { sharingButtons } from '../../incidents/buttons.ts'
+import { questionButtons, recordText, restButton } from '../../incidents/interview/ask.ts'
+import { countedIncidents, missingOf, type Question, unskipped } from '../../incidents/interview/questions.ts'
+import { lineRef } from '../../incidents/lines/names.ts'
+import { suggestionQuestion } from '../../incidents/suggestions.ts'
+import { type SeenReview, suggestionsFor } from '../../record/reader.ts'
+import type { Turn } from '../../record/receipt.ts'
+import { isRunning } from '../../record/size.ts'
+import { chanceOfMeaning } from '../models/review.ts'
+import { isHedged, wasInVain } from '../reader/words.ts'
+
+/** A reply, and the review as its input has left it. */
+export interface Leading {
+  readonly answered: Answered
+  readonly interview: Interview
+  readonly seen: SeenReview | undefined
+  readonly turn: Turn
+  /** The input was a message, and neither a button nor a form. */
+  readonly isMessage: boolean
+}
+
+/** What is added to the reply, and what changes of the interview. */
+interface Step extends Interview {
+  readonly parts?: readonly (Part | undefined)[]
+}
+
+const MOST_IGNORED = 2
+
+export const hasChoices = (reply: Reply): boolean =>
+  buttonsOf(reply).some(({ label }) => !Object.hasOwn(HELP_BUTTONS, label))
+
+/** People get one question at a time. */
+function asksAlready({ outcome: { reply }, awaits }: Answered): boolean {
+  const isQuestion = (part: Part): boolean =>
+    'role' in part ? part.role === 'question' && part.blocks.length > 0 : part.rank === 'answer'
+  return (
+    awaits !== undefined ||
+    (reply.answer.type === 'refusal' && hasChoices(reply)) ||
+    (reply.parts ?? []).some(isQuestion)
+  )
+}
+
+/** Small talk gets no reply, and a document stands alone. */
+const WITHOUT_ROOM = ['quiet', 'bug', 'review', 'postmortem']
+
+const hasRoom = (reply: Reply): boolean =>
+  !formOf(reply) && !hasFile(reply) && !WITHOUT_ROOM.includes(reply.answer.type)
+
+/** A receipt keeps the buttons that log its outage or take it back. */
+function keptButtons(reply: Reply): Button[] {
+  const all = buttonsOf(reply)
+  const kept = ['Log it', 'Same as', ...(all.some(isUndo) ? [] : ["Don't count it"])]
+  return all.filter(({ label }) => kept.some((each) => label.startsWith(each)))
+}
+
+/** Under the answer to a question of theirs, it stands apart and leaves that its buttons. */
+function questionParts(words: string, row: readonly Button[], { outcome, changes }: Answered): (Part | undefined)[] {
+  const { reply, writes } = outcome
+  const hasAnswer = reply.parts?.some((part) => 'role' in part && part.role === 'change')
+  if (hasAnswer || !(writes || changes?.interview)) return [{ role: 'aside', blocks: [text(words), ...buttons(row)] }]
+  return [question(words), ranked('answer', ...row), { ...ranked('first', ...keptButtons(reply)), isKept: true }]
+}
+
+const WORTH_OFFERING = 0.3
+const KINDS = { cause: 'cause', fix: 'fix', actions: 'action' } as const
+
+/** A note of the thread's that may be the answer. Each is offered once, so its key joins the skipped ones. */
+function offerFor({ topic }: Question, { seen, interview: { skipped = [] } }: Leading) {
+  const kind = Object.entries(KINDS).find(([each]) => each === topic)?.[1]
+  if (!kind || !seen) return undefined
+  const [best] = seen.lines
+    .filter((line) => ['unsorted', 'note', 'timeline'].includes(line.kind) && !skipped.includes(`${kind} ${line.id}`))
+    .filter((line) => !isHedged(line.text) && !wasInVain(line.text))
+    .map((line) => ({ line, chance: chanceOfMeaning(line.text, [kind]) }))
+    .filter(({ chance }) => chance >= WORTH_OFFERING)
+    .toSorted((a, b) => b.chance - a.chance)
+  if (!best) return undefined
+  const { line } = best
+  // An event stays in the timeline too.
+  const call =
+    line.kind === 'timeline'
+      ? sloCall('note', { kind, text: line.text })
+      : sloCall('line', { line: lineRef(line), kind })
+  return { key: `${kind} ${line.id}`, words: `Is it ${quoted(line.text, 150)}?`, choice: { label: 'Yes', call } }
+}
+
+function asking(next: Question, leading: Leading): Step {
+  const { answered, interview, turn } = leading
+  const offer = offerFor(next, leading)
+  const words = compact([next.words, offer?.words]).join(' ')
+  const row = questionButtons(offer ? { ...next, choices: [offer.choice] } : next, turn.context)
+  const skipped = compact([...(interview.skipped ?? []), offer?.key])
+  return { parts: questionParts(words, row, answered), asked: next.key, skipped }
+}
+
+/** A correction that nobody has answered would be missing from the record, so it's asked once more before that's shown. */
+async function closing({ answered, interview: { skipped = [], missing }, seen, turn }: Leading): Promise<Step> {
+  const incidents = countedIncidents(seen)
+  const last = incidents.at(-1)
+  if (!seen || !last || missing === 0) return { missing: 0 }
+  const suggestion = (await suggestionsFor(turn, incidents)).findLast(({ thread }) => thread === turn.viewer.thread)
+  const incident = incidents.find(({ id }) => id === suggestion?.incident)
+  if (suggestion && incident && !skipped.includes(suggestion.id)) {
+    const { words, buttons: row } = suggestionQuestion(suggestion, incident, turn)
+    return { parts: questionParts(words, row, answered), skipped: [...skipped, suggestion.id] }
+  }
+  const row = { ...ranked('first', ...(await sharingButtons(last, turn))), isKept: true as const }
+  return { parts: [question(recordText(seen, turn)), row], missing: 0 }
+}
+
+function stopping(next: Question, { answered, turn: { context } }: Leading): Step {
+  const row = [context.answerButton('Go on', sloCall('interview')), restButton(next, context)]
+  const parts = [note("I'll stop asking about the review."), ranked('spare', ...row)]
+  return { parts: hasRoom(answered.outcome.reply) ? parts : [], asked: undefined }
+}
+
+/** Whoever answers another of the questions, or corrects an answer, hasn't ignored them. */
+function isIgnored(open: readonly Question[], { answered, interview, isMessage }: Leading): boolean {
+  const isStillOpen = interview.asked !== undefined && open[0]?.key === interview.asked
+  return isMessage && isStillOpen && open.length >= (interview.missing ?? 0) && !answered.changes?.interview
+}
+
+async function nextStep(open: readonly Question[], leading: Leading): Promise<Step> {
+  const { answered, interview, seen, isMessage } = leading
+  const [next] = open
+  if (isMessage && (interview.ignored ?? 0) >= MOST_IGNORED) return {}
+  if (countedIncidents(seen).some(isRunning)) return { asked: undefined }
+  if (asksAlready(answered)) return {}
+  const ignored = isIgnored(open, leading) ? (interview.ignored ?? 0) + 1 : 0
+  if (next && ignored >= MOST_IGNORED) return { ...stopping(next, leading), ignored }
+  if (!hasRoom(answered.outcome.reply)) return { ignored }
+  return { ...(next ? { ...asking(next, leading), missing: open.length } : await closing(leading)), ignored }
+}
+
+export async function withNextQuestion(leading: Leading): Promise<Answered> {
+  const { answered, interview: before, seen, turn } = leading
+  const open = unskipped(missingOf(seen, before, turn), before)
+  const isAnswered = before.asked !== undefined && !open.some(({ key }) => key === before.asked)
+  const { parts = [], ...step } = await nextStep(open, leading)
+  const interview = { ...before, ...(isAnswered && { asked: undefined, answered: before.asked }), ...step }
+  const outcome = { ...answered.outcome, reply: withParts(answered.outcome.reply, ...parts) }
+  return { ...answered, outcome, changes: { ...answered.changes, interview } }
+}

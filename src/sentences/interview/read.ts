@@ -1,0 +1,246 @@
+// Reads a message as the answer to a review's open question, or as the wish to begin one. Each becomes the call that a button would make.
+
+import { type Call, defined, sloCall } from '../../core/call.ts'
+import type { Context } from '../../core/context.ts'
+import { confirmation, unlessBug, unlessRefused } from '../../core/refusal.ts'
+import { isNo, isYes } from '../../core/run/short-answer.ts'
+import type { Interview } from '../../core/thread.ts'
+import { type Candidate, questionCandidate } from '../../core/typed/candidate.ts'
+import { hasAnyOf } from '../../documents/terms.ts'
+import { detectionOf } from '../../incidents/detection.ts'
+import { utcText } from '../../incidents/instants.ts'
+import { leadsReviews } from '../../incidents/interview/ask.ts'
+import { assumable, hasEnd, hasStart } from '../../incidents/interview/phases.ts'
+import { countedIncidents, missingOf, type Question, type Topic } from '../../incidents/interview/questions.ts'
+import { lineRef } from '../../incidents/lines/names.ts'
+import { incidentName } from '../../record/describe.ts'
+import { isGuests, openReader, type SeenReview, threadReview } from '../../record/reader.ts'
+import type { Turn } from '../../record/receipt.ts'
+import { shownRefOf } from '../../record/refs.ts'
+import { isRunning } from '../../record/size.ts'
+import type { Incident } from '../../store/record.ts'
+import type { Ms, SloRow } from '../../store/schema.ts'
+import { clockOf } from '../../values/asker-zone.ts'
+import { todayOf } from '../../values/day.ts'
+import { keywords } from '../../values/keywords.ts'
+import { REHEARSAL } from '../../values/outage/no-outage.ts'
+import { hasOtherTopic } from '../../values/outage/vocabulary.ts'
+import { words } from '../../values/scan/words.ts'
+import { wordSet } from '../../values/scan/words-beside.ts'
+import { slosCalled, withPlainNames } from '../../values/slo-names.ts'
+import { sloNamesIn } from '../../values/slo-names-in.ts'
+import { dateOf, readTime } from '../../values/time.ts'
+import { clockText } from '../../values/time-text.ts'
+import { cuesOf, START } from '../../values/timeline/cues.ts'
+import { sentencesOf } from '../../values/timeline/lines.ts'
+import { hasTime, namesDay, valuesIn } from '../../values/values.ts'
+import { chanceOfMeaning, surelyMeans } from '../models/review.ts'
+import { CORRECTS, DOWN, OURS, OUTAGE, WHAT_IF } from '../reader/cues.ts'
+import { isRelapse } from '../reader/relapse.ts'
+import { splitMessage } from '../reader/split.ts'
+import { isPresent, tellsOfTrouble } from '../reader/trouble.ts'
+import { statedTimes } from '../reader/unplaced.ts'
+import { isJustNow } from './assumed.ts'
+import { saysUnknown, splitAnswer, textOf } from './clauses.ts'
+import { isPromise } from './lines.ts'
+import { assignmentIn } from './owner.ts'
+import { ongoingInterview, type Setting } from './setting.ts'
+import { figureOptions, sortMessage } from './sort.ts'
+
+export interface Answer extends Pick<Candidate, 'call' | 'ask'> {
+  /** What is left to answer. */
+  readonly rest: string
+  /** It gives a value, so a plain form mustn't take it for another outage's. */
+  readonly hasValue: boolean
+}
+
+interface Open extends Setting {
+  readonly seen: SeenReview | undefined
+  readonly missing: readonly Question[]
+  readonly question: Question | undefined
+  readonly incident: Incident | undefined
+}
+
+export async function openSetting(interview: Interview, context: Context): Promise<Open> {
+  const turn = await openReader(context)
+  const seen = await threadReview(turn)
+  const missing = missingOf(seen, interview, turn)
+  const question = missing.find(({ key }) => key === interview.asked)
+  const incident = question?.incident ?? missing[0]?.incident ?? countedIncidents(seen).at(-1)
+  const hasLine = (topic: Topic): boolean => seen?.lines.some(({ kind }) => kind === topic) === true
+  const lacks = (...topics: Topic[]): boolean =>
+    incident ? missing.some(({ topic }) => topics.includes(topic)) : !topics.every(hasLine)
+  const { answered } = interview
+  const part = context.thread.namedDay?.part
+  return { turn, seen, missing, question, incident, outage: incident, asked: question?.topic, answered, part, lacks }
+}
+
+export const slosIn = (text: string, { slos }: Turn): SloRow[] =>
+  sloNamesIn(text, withPlainNames(slos)).flatMap(({ from, to }) => slosCalled(text.slice(from, to), slos))
+
+const namesAnother = hasAnyOf('again, another, a second')
+
+/** New trouble, another outage and an order to log one are never an answer. */
+function isOtherMatter(text: string, { turn, incident }: Open): boolean {
+  const told = sentencesOf(text).filter((sentence) => !isPromise(sentence) && !WHAT_IF.test(sentence))
+  const isOurs = (sentence: string): boolean => OURS.test(sentence) || slosIn(sentence, turn).length > 0
+  const isFailing = (sentence: string): boolean => {
+    const { stated } = splitMessage(sentence)
+    const isFelt = DOWN.test(stated) || OUTAGE.test(stated) || cuesOf(stated).start >= START.symptom
+    const isPastTense = words(stated).some((word) => word.endsWith('ed') || word === 'couldn')
+    return isFelt && isPresent(stated) && !isPastTense && (isOurs(stated) || namesAnother(stated))
+  }
+  const isFurther = (sentence: string): boolean =>
+    isRelapse(sentence) ||
+    (cuesOf(sentence).comesBack && hasTime(sentence)) ||
+    (namesAnother(sentence) && surelyMeans(sentence, 'outage'))
+  const named = slosIn(text, turn)
+  const isOfOtherSlo =
+    incident?.slo && named.length > 0 && named.every(({ id }) => id !== incident.slo) && hasTime(text)
+  return (
+    Boolean(isOfOtherSlo) ||
+    splitMessage(text).asksToLog ||
+    told.some((sentence) => isFailing(sentence) || isFurther(sentence))
+  )
+}
+
+/** Right after an action or its day, "actually Tuesday" is about that. */
+function readAssignment(text: string, { question, answered = '', missing, seen, turn }: Open): Answer | undefined {
+  const actions = seen?.lines.filter(({ kind }) => kind === 'action') ?? []
+  const last = actions.find(({ id }) => answered.endsWith(id)) ?? (answered === 'actions' ? actions.at(-1) : undefined)
+  const action = CORRECTS.test(text) && last && words(text).length > 2 ? last : question?.action
+  const { clauses, questions } = splitAnswer(text)
+  const known = clauses.filter((clause) => !saysUnknown(clause.text))
+  const ofFirst = known.filter(({ sentence }) => sentence === 0)
+  const own = [known, ofFirst, ofFirst.slice(0, 2), ofFirst.slice(0, 1)].find((each) =>
+    assignmentIn(textOf(each), turn),
+  )
+  const found = action && own && assignmentIn(textOf(own), turn)
+  if (!action || !own || !found) return undefined
+  const others = known.slice(own.length)
+  // "Tom, add an alert" is another action, and "sorry, it was Tuesday" a correction.
+  if (others[0]?.sentence === 0 && !found.due) return undefined
+  const lacking = missing.flatMap((each) =>
+    each.action && (!found.owner || !each.action.owner) ? each.action.number : [],
+  )
+  const line = found.isForAll && lacking.length > 1 ? `action ${lacking.join(', ')}` : lineRef(action)
+  const rest = [textOf(others), ...questions].join(' ').trim()
+  return { call: sloCall('line', { line, owner: found.owner, due: found.due }), rest, hasValue: true }
+}
+
+const NOTHING = wordSet('no none nothing nope nobody never')
+const isEnough = hasAnyOf('that s all, thats all, that s it, thats it')
+
+/** "None" and "no date yet" leave a question open too. */
+function declines(text: string, { asked }: Open): boolean {
+  const [first = ''] = words(text)
+  const takesNothing = asked === 'actions' || asked === 'owner' || asked === 'due' || asked === 'detected'
+  const isShort = keywords(text).length <= 3 && valuesIn(text).length === 0
+  return isShort && (isEnough(text) || (takesNothing && NOTHING.has(first)))
+}
+
+const asksForTime = hasAnyOf('hang on, hold on, one sec, a sec, one moment, let me, lemme, checking, brb')
+
+const isLookingItUp = (text: string): boolean =>
+  asksForTime(text) && words(text).length <= 7 && valuesIn(text).length === 0
+
+/** A yes confirms what the outage has for now. */
+function readYes(text: string, { question, incident, turn }: Open): Call | undefined {
+  const [first = ''] = words(text)
+  if (!incident || !isYes(first) || valuesIn(text).length > 0 || text.includes('?')) return undefined
+  const isEverybody = question?.topic === 'share' && incident.phases.every(({ share }) => share.isStated)
+  const values = { incident: shownRefOf(incident), share: isEverybody ? '100%' : undefined }
+  if (question?.topic === 'day')
+    return sloCall('answer-review', { ...values, day: assumable(incident, turn.clock).day })
+  return isEverybody && keywords(text).length <= 2 ? sloCall('answer-review', values) : undefined
+}
+
+/** An answer such as "most of them" or "after lunch", which is on the subject but has no value. */
+function isVague(text: string, { asked, turn }: Open): boolean {
+  const isShort = keywords(text).length <= 3 && !surelyMeans(text, 'talk', 'cause', 'fix', 'action', 'term')
+  if (text.includes('?') || CORRECTS.test(text.replace(/^no\b/, '')) || splitMessage(text).asked !== '') return false
+  const values = valuesIn(text)
+  if (asked === 'day') return values.some(({ kind }) => kind === 'period') || isNo(text)
+  if (values.some(({ kind }) => kind !== 'number' && kind !== 'percent') || slosIn(text, turn).length > 0) return false
+  if (asked === 'share') return isNo(text) || chanceOfMeaning(text, ['share']) >= 0.4
+  if (asked === 'detected') return values.length === 0 && surelyMeans(text, 'detected')
+  return (
+    isShort &&
+    values.length === 0 &&
+    (asked === 'times' || asked === 'start' || asked === 'end') &&
+    !hasOtherTopic(text)
+  )
+}
+
+/** It replaces the answer that was just given, or else the nearest time. One of the outage's own asks first, like every correction. */
+function correctionTo(at: Ms, incident: Incident, { seen, answered, turn }: Open): Candidate {
+  const times = statedTimes(incident)
+  const lines = seen?.lines ?? []
+  const detected = detectionOf({ incidents: [incident], all: [incident], lines })?.happenedAt
+  const known = Object.entries({
+    start: hasStart(incident) ? times[0] : undefined,
+    end: hasEnd(incident) && !isRunning(incident) ? times.at(-1) : undefined,
+    detected,
+  }).flatMap(([name, was]) => (was === undefined ? [] : { name, was }))
+  const [nearest] = known.toSorted((a, b) => Math.abs(a.was - at) - Math.abs(b.was - at))
+  const { name = 'start', was = at } = known.find((each) => each.name === answered) ?? nearest ?? {}
+  const call = sloCall('answer-review', { incident: shownRefOf(incident), [name]: utcText(at) })
+  if (name === 'detected') return { call }
+  const change = `${name} ${clockText(was, turn.clock.zone)} → ${clockText(at, turn.clock.zone)}`
+  return questionCandidate(confirmation(`Should I change ${incidentName(incident, turn)}: ${change}?`, call))
+}
+
+export function readSorted(text: string, open: Open): Answer | undefined {
+  const { question, incident, turn } = open
+  const { figures, lines, rest, isUnknown } = sortMessage(text, open)
+  if (incident && figures.corrected)
+    return { ...correctionTo(figures.corrected, incident, open), rest: '', hasValue: true }
+  const [slo, other] = incident?.slo ? [] : new Set(slosIn(text, turn))
+  const values = defined({ ...figureOptions(figures), name: incident && !other ? slo?.name : undefined })
+  const hasValue = Object.keys(values).length > 0 && (incident !== undefined || figures.day !== undefined)
+  const hasLine = Boolean(lines.cause || lines.fix || lines.tried || lines.actions)
+  const skip = isUnknown && !rest.startsWith(text.slice(0, 8)) ? question?.key : undefined
+  if (!hasValue && !hasLine) return skip ? { call: sloCall('interview', { skip }), rest, hasValue } : undefined
+  const onlyDetects = !hasLine && Object.keys(values).every((name) => name === 'detected' || name === 'noticed')
+  const which = { incident: incident && shownRefOf(incident), name: other ? undefined : slo?.name, skip }
+  const figured = hasValue ? { ...values, assumed: figures.assumed.join(' ') } : {}
+  return {
+    call: sloCall('answer-review', { ...which, ...figured, ...lines }),
+    rest,
+    hasValue: hasValue && !onlyDetects,
+  }
+}
+
+/** "It went down at 13:02" starts no outage today if the thread has named another day, or if it isn't 13:02 yet. */
+async function mayBeOfOtherDay(text: string, context: Context): Promise<boolean> {
+  const { review, namedDay } = context.thread
+  const [time, other] = valuesIn(text)
+  if (review || time?.kind !== 'time' || other || namesDay(time) || !tellsOfTrouble(text) || isPresent(text))
+    return false
+  const clock = await clockOf(context)
+  const today = todayOf(clock).toString()
+  const at = clock.isAssumed ? undefined : unlessRefused(() => readTime(time.parts ?? {}, clock))
+  const isOfYesterday = at !== undefined && dateOf(at, clock.zone).toString() !== today && !isJustNow(at, clock)
+  return isOfYesterday || (namedDay?.day ?? today) !== today
+}
+
+/** Undefined if it answers nothing. Somebody else may have written a forward, so that never does. */
+export async function readAnswer(text: string, context: Context): Promise<Answer | undefined> {
+  const interview = ongoingInterview(context)
+  const isOfOthers = context.asker.forwarded !== undefined || (REHEARSAL.test(text) && !interview?.asked)
+  if (!leadsReviews(context) || isOfOthers || !(interview ?? (await mayBeOfOtherDay(text, context)))) return undefined
+  const open = await openSetting(interview ?? {}, context).catch(unlessBug)
+  // What a member repeats after a guest has to count beyond the thread.
+  const mayRepeat = open?.incident && isGuests(open.incident) && tellsOfTrouble(text)
+  if (!open || mayRepeat || isOtherMatter(text, open)) return undefined
+  const { question } = open
+  if (question && declines(text, open))
+    return { call: sloCall('interview', { skip: question.key }), rest: '', hasValue: true }
+  if (question && isLookingItUp(text))
+    return { call: sloCall('interview', { unclear: 'later' }), rest: '', hasValue: false }
+  const answer = readAssignment(text, open) ?? readSorted(text, open)
+  const confirmed = answer?.hasValue ? undefined : readYes(text, open)
+  if (confirmed) return { call: confirmed, rest: '', hasValue: true }
+  if (answer || !isVague(text, open)) return answer
+  return { call: sloCall('interview', { unclear: question?.topic }), rest: '', hasValue: false }
+}

@@ -1,0 +1,24 @@
+// What a message in an interview is read against: the open question, and what the review lacks.
+
+import type { Context } from '../../core/context.ts'
+import type { Interview, PartOfDay } from '../../core/thread.ts'
+import type { Topic } from '../../incidents/interview/questions.ts'
+import type { Turn } from '../../record/receipt.ts'
+import type { Figures } from '../../store/record.ts'
+
+export interface Setting {
+  readonly turn: Turn
+  /** Undefined if no question is open. A statement then only counts for what its own words say. */
+  readonly asked: Topic | undefined
+  /** The question before it, whose answer a bare correction is about. */
+  readonly answered: string | undefined
+  readonly outage: Figures | undefined
+  /** The part of the day that the thread has named. */
+  readonly part: PartOfDay | undefined
+  /** Whether the review lacks any of these, or only assumes it. */
+  lacks(...topics: Topic[]): boolean
+}
+
+/** People have moved on if they've written nothing for a day. */
+export const ongoingInterview = ({ thread: { interview }, asker }: Context): Interview | undefined =>
+  asker.now.epochMilliseconds > (interview?.until ?? Infinity) ? undefined : interview

@@ -1,0 +1,249 @@
+// Reads an outage's start, end, length and detection out of an answer. A time that says nothing of itself is the one that was asked for.
+
+import type { ScannedValue } from '../../core/read/values.ts'
+import { unlessRefused } from '../../core/refusal.ts'
+import type { PartOfDay } from '../../core/thread.ts'
+import { hasAnyOf } from '../../documents/terms.ts'
+import { hasStart } from '../../incidents/interview/phases.ts'
+import { startOf } from '../../record/size.ts'
+import type { Ms } from '../../store/schema.ts'
+import { mayBePm, minutesOf, startBefore } from '../../values/clock-time.ts'
+import { keywords } from '../../values/keywords.ts'
+import { hasOtherTopic, withoutValues } from '../../values/outage/vocabulary.ts'
+import { words } from '../../values/scan/words.ts'
+import { wordSet } from '../../values/scan/words-beside.ts'
+import { DAY_MS, HOUR_MS, readTime, readTimeAfter } from '../../values/time.ts'
+import { cuesOf, END, START } from '../../values/timeline/cues.ts'
+import { isTimed, valuesIn, withoutDenied } from '../../values/values.ts'
+import { chanceOfMeaning, surelyMeans } from '../models/review.ts'
+import { ENDED, STARTED } from '../reader/cues.ts'
+import { edgesIn } from '../reader/edges.ts'
+import { type Clause, takesBack, textOf } from './clauses.ts'
+import type { Setting } from './setting.ts'
+
+type Parts = NonNullable<ScannedValue['parts']>
+export type Moment = 'start' | 'end' | 'detected'
+/** An `event` is some other step. A `bare` time has no words that say what it is, and a `corrected` one only says that it replaces one. */
+type Role = Moment | 'event' | 'bare' | 'corrected'
+
+interface Timed {
+  readonly clause: Clause
+  readonly role: Role
+  /** A time of day, or else how long after the time before it, or after the start. */
+  readonly parts?: Parts | undefined
+  readonly offset?: Ms
+}
+
+export interface ToldTimes extends Partial<Record<Moment | 'length' | 'corrected', Ms>> {
+  /** The clauses that they're from. */
+  readonly used: readonly Clause[]
+  /** The words that told of the detection, if they say how it came. */
+  readonly noticed?: string | undefined
+  /** Its start as it was written, which may not say am or pm. */
+  readonly written?: string | undefined
+}
+
+const BEFORE_TIMES = wordSet('at by around about from to til till until since like maybe roughly was')
+
+/** Whoever is asked for a time may write "2ish", "9.15", "1405", "2 to 3" or "fine again by 2". */
+function withClockTimes(text: string): string {
+  const others = valuesIn(text).filter(({ kind }) => kind !== 'number')
+  const isBare = !hasOtherTopic(text.replace(/\d\w*/g, ''))
+  return text.replace(
+    /(?<![\w.:/])([01]?\d|2[0-3])(?:[.h]?([0-5]\d))?(?:-?[a-z]{3}(?<=sh))?(?![\w:%/]|\.\d)/g,
+    (written, hour: string, minute: string | undefined, at: number) => {
+      const isTaken = others.some(({ from, to }) => from <= at && at < to)
+      const [next = ''] = words(text.slice(at + written.length))
+      const isPlaced = BEFORE_TIMES.has(words(text.slice(0, at)).at(-1) ?? '') && !hasOtherTopic(next)
+      return !isTaken && (isBare || isPlaced) ? `${hour}:${minute ?? '00'}` : written
+    },
+  )
+}
+
+const LIKELY = 0.6
+
+function roleOf(text: string): Role {
+  const { start, end } = edgesIn(text)
+  const cues = cuesOf(text)
+  const isTerse = words(withoutValues(text)).length <= 2
+  const isNoticed = cues.noticed || (!isTerse && surelyMeans(text, 'detected'))
+  if (isNoticed && (surelyMeans(text, 'detected') || !(start?.isNamed ?? end?.isNamed))) return 'detected'
+  if (start ?? end) return start ? 'start' : 'end'
+  if (STARTED.test(text)) return 'start'
+  if (ENDED.test(text) || cues.end >= END.works) return 'end'
+  if (!hasOtherTopic(text) && (isTerse || takesBack(text)))
+    return ['until', 'till', 'til', 'to'].includes(words(text)[0] ?? '') ? 'end' : 'bare'
+  const learned = (['start', 'end'] as const).find((edge) => chanceOfMeaning(text, [edge]) >= LIKELY)
+  if (learned && !isTerse) return learned
+  if (cues.start >= START.symptom) return 'start'
+  return chanceOfMeaning(text, ['event', 'fix', 'cause', 'action']) >= LIKELY ? 'event' : 'bare'
+}
+
+const isLater = hasAnyOf('later, after, afterwards, in, into, within')
+const isEarlier = hasAnyOf('before, earlier')
+const isAtOnce = hasAnyOf('immediately, instantly, right away, straight away, at once, as soon as, same time')
+
+/** In "5 minutes after the deploy", nothing says when that was. */
+function offsetIn(text: string, length: ScannedValue): Ms | undefined {
+  const after = text.slice(length.to)
+  const near = `${words(text.slice(0, length.from)).at(-1)} ${words(after)[0]}`
+  const countsFromOther = ['after', 'before'].includes(words(after)[0] ?? '') && words(after).includes('the')
+  if (countsFromOther && !words(after).some((word) => word.startsWith('start'))) return undefined
+  if (isEarlier(near)) return -1000 * length.value
+  return isLater(near) ? 1000 * length.value : undefined
+}
+
+function timesOfClause(clause: Clause, { asked, outage }: Setting): Timed[] {
+  const asksTime = ['times', 'start', 'end', 'detected'].includes(asked ?? '') || (asked === 'day' && !outage)
+  const kept = withoutDenied(clause.text)
+  const text = asksTime ? withClockTimes(kept) : kept
+  const values = valuesIn(text).filter(isTimed)
+  if (values.length === 0)
+    return asked === 'detected' && isAtOnce(text) ? [{ clause, role: 'detected', offset: 0 }] : []
+  return values.flatMap((value, at): Timed[] => {
+    const { kind, parts = {} } = value
+    const own = text.slice(values[at - 1]?.to ?? 0, at === values.length - 1 ? undefined : value.to)
+    if (kind === 'time') return [{ clause, role: roleOf(own), parts }]
+    if (kind === 'length') {
+      const offset = offsetIn(text, value) ?? (asked === 'detected' ? 1000 * value.value : undefined)
+      return offset === undefined ? [] : [{ clause, role: roleOf(own), offset }]
+    }
+    const { fromTime = '', toTime, fromZone, toZone, fromDay, toDay } = parts
+    if (!asksTime && surelyMeans(own, 'event', 'fix', 'cause', 'action', 'detected')) return []
+    return [
+      { clause, role: 'start', parts: { time: startBefore(fromTime, toTime), zone: fromZone ?? toZone, day: fromDay } },
+      { clause, role: 'end', parts: { time: toTime, zone: toZone ?? fromZone, day: fromDay && toDay } },
+    ]
+  })
+}
+
+/** In "we got paged, around 1:30", another clause says what a sentence's only time is. */
+function inSentence(timed: Timed, all: readonly Timed[], clauses: readonly Clause[]): Timed {
+  const { sentence } = timed.clause
+  const own = clauses.filter((clause) => clause.sentence === sentence)
+  const isOnly = all.every((each) => each === timed || each.clause.sentence !== sentence)
+  if (timed.role !== 'bare' || !isOnly || own.length === 1) return timed
+  const role = roleOf(textOf(own))
+  return role === 'event' ? timed : { ...timed, role }
+}
+
+/** Gives the times that say nothing of themselves to what was asked. A single time is the answer, even if it's some step's. */
+function withAsked(all: readonly Timed[], { asked, lacks }: Setting): Timed[] {
+  const wanted: Moment[] = asked === 'times' || (asked === 'day' && lacks('times')) ? ['start', 'end'] : []
+  if (asked === 'start' || asked === 'end' || asked === 'detected') wanted.push(asked)
+  if (asked === 'start' && lacks('end')) wanted.push('end')
+  const open = wanted.filter((moment) => !all.some(({ role }) => role === moment))
+  const isOnly = all.length === 1 && asked !== 'times' && asked !== 'day'
+  return all.map((each) => {
+    // "We saw errors at 14:10" only tells of the start if nobody asked when they saw it.
+    const isSighting = asked === 'detected' && each.role === 'start' && !STARTED.test(each.clause.text)
+    const isFree = each.role === 'bare' || (isOnly && (each.role === 'event' || isSighting))
+    const role = isFree ? open.shift() : undefined
+    return role ? { ...each, role } : each
+  })
+}
+
+/** "Actually 14:10" corrects a time that the record has, and doesn't answer the open question. */
+function onlyCorrects(all: readonly Timed[], clauses: readonly Clause[], { outage }: Setting): boolean {
+  const [only, other] = all
+  const text = textOf(clauses)
+  const lead = text.slice(0, text.search(/\d/))
+  const isTimed = outage?.phases[0]?.kind === 'timed'
+  return (
+    isTimed &&
+    only?.role === 'bare' &&
+    only.parts !== undefined &&
+    !other &&
+    (takesBack(lead) || withoutDenied(text) !== text)
+  )
+}
+
+const asCorrected = (timed: Timed): Timed => ({ ...timed, role: 'corrected' })
+
+/** The hours that a part of the day adds to a time without am or pm. The small hours of a night are on the next day. */
+export function hoursInPart(written: string, part: PartOfDay | undefined): number {
+  const hour = minutesOf(written) / 60
+  if (part === 'night' && hour < 7) return 24
+  const isLate = part === 'afternoon' ? hour < 8 : part === 'evening' || part === 'night'
+  return isLate && mayBePm(written) && hour < 12 ? 12 : 0
+}
+
+/** The reading of a time of day that's nearest to another time. */
+function nearest(parts: Parts, near: Ms, { turn: { clock } }: Setting): Ms {
+  const { time = '' } = parts
+  const readings = (mayBePm(time) ? [`${time}am`, `${time}pm`] : [time]).map((each) =>
+    readTime({ ...parts, time: each }, clock, { near }),
+  )
+  return readings.reduce((best, each) => (Math.abs(each - near) < Math.abs(best - near) ? each : best))
+}
+
+/** What a message's next time is read against. */
+interface Reading {
+  readonly day: string
+  readonly isNewDay: boolean
+  readonly start: Ms | undefined
+  readonly previous: Ms | undefined
+}
+
+function instantOf({ role, parts, offset = 0 }: Timed, reading: Reading, setting: Setting): Ms | undefined {
+  const { day, isNewDay, start, previous } = reading
+  const { outage, part, turn } = setting
+  if (!parts) {
+    const from = role === 'detected' ? start : (previous ?? start)
+    return from === undefined ? undefined : from + offset
+  }
+  if (parts.ago ?? parts.day ?? parts.onDay) return readTime(parts, turn.clock)
+  if (role === 'end' && start !== undefined) return readTimeAfter(start, parts, turn.clock)
+  const known = outage?.phases[0]?.kind === 'timed' && !isNewDay ? startOf(outage) : undefined
+  const near = previous ?? known
+  if (near !== undefined) return nearest(parts, near, setting)
+  return readTime(parts, turn.clock, { day }) + hoursInPart(parts.time ?? '', part) * HOUR_MS
+}
+
+function instantsOf(all: readonly Timed[], day: string, isNewDay: boolean, setting: Setting): ToldTimes {
+  const { outage } = setting
+  const knownStart = outage && hasStart(outage) && !isNewDay ? startOf(outage) : undefined
+  const found: Partial<Record<Moment | 'corrected', Ms>> = {}
+  const used: Clause[] = []
+  let previous: Ms | undefined
+  for (const timed of all) {
+    const { role, clause } = timed
+    const at = instantOf(timed, { day, isNewDay, start: found.start ?? knownStart, previous }, setting)
+    previous = at ?? previous
+    // The time to detect counts from the start, so until there's one, a detection is an event like any other.
+    const isEarly = role === 'detected' && knownStart === undefined && !all.some((each) => each.role === 'start')
+    if (at === undefined || isEarly || role === 'event' || role === 'bare' || found[role] !== undefined) continue
+    found[role] = at
+    used.push(clause)
+  }
+  const written = all.find(({ parts }) => parts)?.parts
+  const { text = '' } = all.find(({ role }) => role === 'detected')?.clause ?? {}
+  const noticed = keywords(withoutValues(text)).length > 1 && hasOtherTopic(text) ? text : undefined
+  return { ...found, used, noticed, written: written?.day || written?.ago ? undefined : written?.time }
+}
+
+/** Such as "it lasted 40 minutes", but not "the rollback took 40 minutes". */
+function lengthIn(clauses: readonly Clause[], { asked }: Setting): Pick<ToldTimes, 'length' | 'used'> {
+  const [found, other] = clauses.flatMap((clause) => {
+    const [value, second] = valuesIn(withoutDenied(clause.text)).filter(({ kind }) => kind === 'length')
+    if (!value || second || 1000 * value.value >= 2 * DAY_MS || offsetIn(clause.text, value) !== undefined) return []
+    const isOfOutage = !hasOtherTopic(clause.text) || chanceOfMeaning(clause.text, ['outage', 'end']) >= LIKELY
+    return isOfOutage && asked !== 'detected' && asked !== 'share' ? { length: 1000 * value.value, used: [clause] } : []
+  })
+  return found && !other ? found : { used: [] }
+}
+
+/**
+ * @param day the outage's, as 'YYYY-MM-DD'
+ * @param isNewDay the record has it on another day, or has no outage yet
+ */
+export function timesIn(clauses: readonly Clause[], day: string, isNewDay: boolean, setting: Setting): ToldTimes {
+  const all = clauses
+    .flatMap((clause) => timesOfClause(clause, setting))
+    .map((each, _, found) => inSentence(each, found, clauses))
+  const timed = onlyCorrects(all, clauses, setting) ? all.map(asCorrected) : withAsked(all, setting)
+  const moments = unlessRefused(() => instantsOf(timed, day, isNewDay, setting)) ?? { used: [] }
+  const hasBoth = moments.start !== undefined && moments.end !== undefined
+  const lasted = setting.lacks('times', 'start', 'end') && !hasBoth ? lengthIn(clauses, setting) : { used: [] }
+  return { ...moments, ...lasted, used: [...moments.used, ...lasted.used] }
+}
