@@ -13,7 +13,7 @@ import { LONGEST_SENTENCE } from '../analyse.ts'
 import { openMessage } from '../message.ts'
 import { isPresent, tellsOfTrouble } from '../reader/trouble.ts'
 import { askAboutLead, askAboutNumbered, askAboutUnnumbered, type Heard, NUMBERED, namedByNumber } from './action.ts'
-import { askAboutCause, askAboutRetraction } from './retraction.ts'
+import { askAboutCause, askAboutRetraction, askAboutWord } from './retraction.ts'
 
 const QUESTION_WORDS = wordSet('what whats who whos whose when why how where which is are was has have did does any')
 
@@ -35,19 +35,21 @@ export async function readAboutLine(text: string, context: Context): Promise<Can
   const lines = scene.review.lines.filter(({ kind }) => !FIELDS.includes(kind))
   const latestFirst = lines.filter(({ place }) => place === here).sort((a, b) => b.addedAt - a.addedAt)
   const [latest] = latestFirst
+  // A question about it may have come since.
+  const isOnLines = thread.answered === 'review-lines' || thread.answered === 'refusal'
   const heard: Heard = {
     text,
     speaker: asker.person,
     clock: scene.clock,
     isWord: knownWords(scene),
     actions: lines.filter(({ kind }) => kind === 'action'),
-    justAdded: thread.answered === 'review-lines' && latest?.kind === 'action' ? latest : undefined,
+    justAdded: isOnLines && latest?.kind === 'action' ? latest : undefined,
   }
   const ofAction = heard.actions.length > 0 ? readAboutAction(heard) : undefined
   // The small reader has to hear of trouble, whatever else the message says.
   if (ofAction || (tellsOfTrouble(text) && isPresent(text))) return ofAction
   const causes = latestFirst.filter(({ kind }) => kind === 'cause').reverse()
-  const ask = askAboutCause(text, causes) ?? askAboutRetraction(text, latestFirst) ?? askAboutLead(heard)
+  const ask = askAboutCause(text, causes) ?? askAboutWord(text, latestFirst) ?? askAboutRetraction(text, latestFirst) ?? askAboutLead(heard)
   return ask && questionCandidate(ask)
 }
 

@@ -125,3 +125,19 @@ export function askAboutRetraction(text: string, latestFirst: readonly Line[]): 
     asNote(text),
   ])
 }
+
+/** "That change was Thursday not Friday" corrects one word of a line that it shares another with, and not the outage's day. */
+export function askAboutWord(text: string, latestFirst: readonly Line[]): Refusal | undefined {
+  const tokens = text.split(' ').map((token) => token.replace(/[,.!]$/, ''))
+  const at = tokens.indexOf('not')
+  const right = tokens[at - 1] ?? ''
+  const wrong = (tokens[at + 1] ?? '').toLowerCase()
+  if (at < 1 || isStop(right.toLowerCase()) || isStop(wrong) || hasFigures(text)) return undefined
+  const isWrong = (token: string): boolean => words(token).join() === wrong
+  const subject = tokens.slice(0, at - 1).join(' ')
+  const line = latestFirst.find((each) => each.text.split(' ').filter(isWrong).length === 1 && shares(subject, each))
+  if (!line) return undefined
+  const corrected = line.text.split(' ').map((token) => (isWrong(token) ? token.toLowerCase().replace(wrong, () => right) : token)).join(' ')
+  const call = sloCall('line', { line: linesRef([line]), text: corrected })
+  return confirmation(`Should I change ${KINDS[line.kind].phrase} to ${quoted(corrected, 200)}?`, call, [editChoice([line]), asNote(text)])
+}

@@ -45,6 +45,7 @@ test('a second cause is kept, and Replace only drops the one that its question s
 test.each([
   ["it wasn't the deploy after all", ['ruled-out: the morning deploy']],
   ['ignore what I said about the deploy', []],
+  ['that deploy was evening not morning', ['cause: the evening deploy']],
 ])('"%s" asks before it takes the cause back', async (said, after) => {
   const { team, say, lines } = await withCause()
   const asked = await say(said)
