@@ -23,8 +23,8 @@ import { type Listener, type Said, saidIn } from './said.ts'
 export interface Heard extends Listener {
   readonly text: string
   readonly actions: readonly Line[]
-  /** The action that Nines' last reply added. */
-  readonly justAdded: Line | undefined
+  /** The actions that the thread has just added. */
+  readonly justAdded: readonly Line[]
 }
 
 interface Change {
@@ -158,9 +158,10 @@ function byPointing(clauses: readonly Said[], heard: Heard): Refusal | undefined
   const change = clauses.every(({ rest }) => rest.length === 0) ? changeIn(clauses, []) : undefined
   if (!change || change.to) return undefined
   const lacksIt = ({ owner, due }: Line): boolean => (change.owner ? owner : due) === null
-  const fillsGap = justAdded !== undefined && lacksIt(justAdded) && !surelyMeans(text, 'talk')
+  const fillsGap = justAdded.some(lacksIt) && !surelyMeans(text, 'talk')
   if (!fillsGap && !clauses.some(({ hasCue }) => hasCue)) return undefined
-  const meant = justAdded ? [justAdded] : actions.filter(({ isDone }) => !isDone)
+  const open = justAdded.length > 0 ? justAdded : actions.filter(({ isDone }) => !isDone)
+  const meant = open.some(lacksIt) ? open.filter(lacksIt) : open
   if (meant.length === 0) return undefined
   return meant.length > 1 ? askWhich(meant, change) : askToChange(meant, change, heard, asNote(text))
 }
@@ -170,7 +171,8 @@ export function askAboutUnnumbered(heard: Heard): Refusal | undefined {
   const { text } = heard
   if (tellsOfTrouble(text) || PAST.test(text)) return undefined
   const clauses = clausesSaid(text, heard)
-  if (text.includes('?') && !clauses.some(({ hasCue }) => hasCue)) return undefined
+  const mayOnlyMention = text.includes('?') || words(text).includes('thanks')
+  if (mayOnlyMention && !clauses.some(({ hasCue }) => hasCue)) return undefined
   return byOwner(clauses, heard) ?? byWords(clauses, heard) ?? byPointing(clauses, heard)
 }
 

@@ -43,13 +43,17 @@ export async function readAboutLine(text: string, context: Context): Promise<Can
     clock: scene.clock,
     isWord: knownWords(scene),
     actions: lines.filter(({ kind }) => kind === 'action'),
-    justAdded: isOnLines && latest?.kind === 'action' ? latest : undefined,
+    justAdded: lines.filter(({ kind, addedAt }) => isOnLines && kind === 'action' && addedAt === latest?.addedAt),
   }
   const ofAction = heard.actions.length > 0 ? readAboutAction(heard) : undefined
   // The small reader has to hear of trouble, whatever else the message says.
   if (ofAction || (tellsOfTrouble(text) && isPresent(text))) return ofAction
   const causes = latestFirst.filter(({ kind }) => kind === 'cause').reverse()
-  const ask = askAboutCause(text, causes) ?? askAboutWord(text, latestFirst) ?? askAboutRetraction(text, latestFirst) ?? askAboutLead(heard)
+  const ask =
+    askAboutCause(text, causes) ??
+    askAboutWord(text, latestFirst) ??
+    askAboutRetraction(text, latestFirst) ??
+    askAboutLead(heard)
   return ask && questionCandidate(ask)
 }
 

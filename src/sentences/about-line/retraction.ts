@@ -23,7 +23,6 @@ const RETRACTS = [
   'disregard',
   'forget what',
   'take that back',
-  'was wrong',
 ]
 const retracts = (text: string): boolean =>
   RETRACTS.some((phrase) => ` ${words(text).join(' ')} `.includes(` ${phrase} `))
@@ -137,7 +136,13 @@ export function askAboutWord(text: string, latestFirst: readonly Line[]): Refusa
   const subject = tokens.slice(0, at - 1).join(' ')
   const line = latestFirst.find((each) => each.text.split(' ').filter(isWrong).length === 1 && shares(subject, each))
   if (!line) return undefined
-  const corrected = line.text.split(' ').map((token) => (isWrong(token) ? token.toLowerCase().replace(wrong, () => right) : token)).join(' ')
+  const corrected = line.text
+    .split(' ')
+    .map((token) => (isWrong(token) ? token.toLowerCase().replace(wrong, () => right) : token))
+    .join(' ')
   const call = sloCall('line', { line: linesRef([line]), text: corrected })
-  return confirmation(`Should I change ${KINDS[line.kind].phrase} to ${quoted(corrected, 200)}?`, call, [editChoice([line]), asNote(text)])
+  return confirmation(`Should I change ${KINDS[line.kind].phrase} to ${quoted(corrected, 200)}?`, call, [
+    editChoice([line]),
+    asNote(text),
+  ])
 }

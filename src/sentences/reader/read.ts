@@ -10,6 +10,7 @@ import { awaitsLogging, changeCall } from '../../incidents/buttons.ts'
 import type { Finding } from '../../incidents/findings/finding.ts'
 import { affectedBy } from '../../incidents/log/affected.ts'
 import { incidentName } from '../../record/describe.ts'
+import { isRunning } from '../../record/size.ts'
 import type { Figures } from '../../store/record.ts'
 import { hasOtherTopic } from '../../values/outage/vocabulary.ts'
 import { linesToKeep } from '../../values/review/labels.ts'
@@ -34,6 +35,7 @@ import { reportQuestion } from './possible-report.ts'
 import { findRecovery, lengthBeforeRecovery } from './recovery.ts'
 import { isRelapse } from './relapse.ts'
 import { incidentMeant, objectiveIn, openScene, type Scene } from './scene.ts'
+import { isTalkOfDay, tellsNothing } from './small-talk.ts'
 import { splitMessage } from './split.ts'
 import { namesOnlyHoliday } from './told-day.ts'
 import { findTrouble, isBareReport, isPresent, tellsOfTrouble } from './trouble.ts'
@@ -118,7 +120,7 @@ function wordsOf(scene: Scene, text: string): Pick<Statements, 'write' | 'otherw
   const detected = incidents.length > 0 && detectionQuestion(stated)
   if (detected) return { write: questionCandidate(detected) }
   const call = review && !asksOfReview(text) && keepCall(text)
-  if (!call) return mayCorrect ? { otherwise: askWhichValue(scene) } : {}
+  if (!call || tellsNothing(call, text)) return mayCorrect ? { otherwise: askWhichValue(scene) } : {}
   const isTold = !text.includes('?') && surelyMeans(text, 'event', 'cause', 'fix', 'note')
   return call.raw.kind === 'unsorted' && !isTold ? { otherwise: { call } } : { write: { call } }
 }
@@ -241,6 +243,7 @@ export async function readStatements(text: string, context: Context): Promise<St
   if (!scene) return { findings: [], rest: text }
   if (scene.review && !text.includes('?') && linesToKeep(text).length > 0)
     return { findings: await figuresInLine(scene), write: { call: sloCall('note', { text }) }, rest: '' }
+  if (scene.review && !scene.incidents.some(isRunning) && isTalkOfDay(text)) return { findings: [], rest: text }
   if (targetsIn(scene.review ? scene.stated : text).length > 0) return withTarget(scene, text)
   // Downtime that is still ahead is no report, but trouble may stand beside it.
   if (await asksAboutPlan(text, context))

@@ -113,3 +113,15 @@ test("a note that somebody else makes an action keeps its writer's owner and day
   expect(text).not.toContain('no owner')
   expect((await say('my actions')).text).toContain('ring the vendor')
 })
+
+test.each([
+  'gotta head out now, bye all',
+  'grabbing a coffee, back in a few',
+  'see you friday',
+  'tldr on circuit breakers',
+])('"%s" is not kept, and suggests no other figures', async (said) => {
+  const { say, lines } = await withCause()
+
+  expect((await say(said)).text).not.toContain('Should I change')
+  expect(await lines()).toEqual([DEPLOY])
+})

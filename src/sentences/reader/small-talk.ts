@@ -1,0 +1,40 @@
+// Tells small talk and questions from what a review should keep. What's unclear isn't kept, and Nines asks about it later.
+
+import type { Call } from '../../core/call.ts'
+import { keywords } from '../../values/keywords.ts'
+import { words } from '../../values/scan/words.ts'
+import { valuesIn } from '../../values/values.ts'
+import { chanceOfMeaning, type Meaning, surelyMeans } from '../models/review.ts'
+import { PAST } from './cues.ts'
+import { tellsOfTrouble } from './trouble.ts'
+
+const OF_OUTAGE: readonly Meaning[] = [
+  'outage',
+  'start',
+  'end',
+  'detected',
+  'event',
+  'share',
+  'cause',
+  'fix',
+  'action',
+  'note',
+]
+const LIKELY = 0.5
+/** With so many keywords, a message says something, unless it's likely talk. */
+const MANY_KEYWORDS = 8
+
+/** @param call the one that would keep the text */
+export function tellsNothing({ raw }: Call, text: string): boolean {
+  if (raw.kind === 'timeline') return surelyMeans(text, 'talk')
+  const isLong = keywords(text).length >= MANY_KEYWORDS && chanceOfMeaning(text, ['talk']) < LIKELY
+  return raw.kind === 'unsorted' && !isLong && chanceOfMeaning(text, OF_OUTAGE) < LIKELY
+}
+
+/** In "see you Friday", the day isn't the outage's. */
+export function isTalkOfDay(text: string): boolean {
+  const values = valuesIn(text)
+  const hasOnlyDays = values.length > 0 && values.every(({ kind }) => kind === 'day')
+  const looksBack = PAST.test(text) || words(text).some((word) => word.endsWith('ed'))
+  return hasOnlyDays && !looksBack && surelyMeans(text, 'talk') && !tellsOfTrouble(text)
+}
