@@ -4,7 +4,6 @@ import { homeCall, isDeclined } from '../core/call.ts'
 import { findSubcommand, isCalculation } from '../core/command.ts'
 import type { Context } from '../core/context.ts'
 import type { Message } from '../core/read/message.ts'
-import type { ScannedValue } from '../core/read/values.ts'
 import { storeIsDown } from '../core/refusal.ts'
 import type { Candidate } from '../core/typed/candidate.ts'
 import { cachePerObject } from '../runtime/recent.ts'
@@ -51,11 +50,14 @@ export const readPlainForm: Step = async (text, context) => {
 }
 
 /** "A host was down 4 hours in a month, what's its uptime?" tells of no outage that a saved SLO could have had. */
-const isUndatedSum = (message: Message): boolean =>
-  standsAlone(message) && message.names.length === 0 && message.values.some(isLengthOfPeriod)
+function isUndatedSum(message: Message): boolean {
+  const { values, names, text } = message
+  const [downtime, period, other] = values
+  if (!downtime || !period || other || names.length > 0 || !standsAlone(message)) return false
+  return UNDATED_PERIODS.includes(text.slice(downtime.to, period.to).trim())
+}
 
-const isLengthOfPeriod = ({ kind, text }: ScannedValue): boolean =>
-  kind === 'length' && ['a month', 'a quarter', 'a year'].includes(text.toLowerCase())
+const UNDATED_PERIODS = ['in a month', 'in a quarter', 'in a year']
 
 /** A sum that has nothing to do with the record, although it tells of an outage: it has its own target, or there's no SLO to count on. */
 export const readOwnSum: Step = async (text, context) => {

@@ -46,7 +46,7 @@ describe('a message in a thread', () => {
     await bot.answer({ say: DOWN }, asker({ conversation }))
     for (const more of [{ conversation: { id: 'other' } }, { place: 'C2' }, { workspace: 'W2' }]) {
       const { reply } = await bot.answer({ say: 'and for 99.95?' }, asker({ conversation, ...more }))
-      expect(reply.answer).toMatchObject({ type: 'error-budget', spentSeconds: 0 })
+      expect(reply.answer).toMatchObject({ type: 'refusal', asks: ['outages'] })
     }
   })
 
@@ -56,8 +56,8 @@ describe('a message in a thread', () => {
     await bot.answer({ say: DOWN }, asker({ conversation }))
     const later = asker({ conversation, now: now.add({ hours: 31 * 24 }) })
     expect((await bot.answer({ say: 'and for 99.95?' }, later)).reply.answer).toMatchObject({
-      type: 'error-budget',
-      spentSeconds: 0,
+      type: 'refusal',
+      asks: ['outages'],
     })
   })
 })

@@ -22,10 +22,10 @@ function budgetInFull(service: string | undefined, scene: Scene): Candidate | un
 export const BUDGET_FORMS: readonly PlainForm[] = [
   {
     does: 'Renames an SLO, after a Yes',
-    templates: ['rename [the] {service} [slo] (to|as) {term}'],
+    templates: ['rename [the] {service} [slo] (to|as) {name}'],
     examples: ['rename checkout to payments'],
     after: SAVED,
-    read: ({ service: name, term: to }) =>
+    read: ({ service: name, name: to }) =>
       questionCandidate(confirmation(`Should I rename ${name} to ${to}?`, sloCall('rename', { name, to }))),
   },
   {

@@ -46,16 +46,18 @@ export function withOutages(name: string | undefined, outages: string, { mood, p
 }
 
 /** "What would 99.99 allow per year?" only asks about that target, though. */
-function triesOwnTarget({ masked, mood, period }: Message): boolean {
+function triesOwnTarget({ masked, mood, period }: Message, slo: SloRow | undefined): boolean {
+  // With "no downtime", the message has its own.
+  if (saysAny(masked, ['no', 'not', 'zero'])) return false
   const supposes = mood === 'hypothetical' && period === undefined && (isAboutUs(masked) || saysAny(masked, ['if']))
-  return supposes || asksWhatIsLeft(masked)
+  return (supposes && slo !== undefined) || asksWhatIsLeft(masked)
 }
 
 /** A sum that has its own target only goes to the record if that's the SLO's, or the SLO is named. */
 function withOwnTarget(read: Candidate, facts: Facts, { slo, name }: Saved, message: Message): Candidate | undefined {
   const { target, window, outages } = facts
   // "How much would be left at 99.8?" has no downtime but the record's.
-  if (!outages && target && triesOwnTarget(message))
+  if (!outages && target && triesOwnTarget(message, slo))
     return { call: sloCall('what-if', { name, target: `${target}`, period: message.period }) }
   const period = window === (slo && windowAsTyped(slo)) ? undefined : window
   const isSame = slo && Number(slo.target) === target && period === undefined
