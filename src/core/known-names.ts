@@ -72,6 +72,7 @@ export interface KnownCalls {
     'join': 'incident' | 'name'
     'line': 'line' | 'to' | 'text' | 'time' | 'kind' | 'owner' | 'due' | 'ticket' | 'incident' | 'name'
     'lines-form': 'incident' | 'line' | 'page' | 'shown' | 'a' | 'b' | 'c' | 'd' | 'e' | 'f' | 'g' | 'h' | 'i' | 'j'
+    'lines-without-incident': 'page'
     'list': never
     'log': 'name' | 'when' | 'share' | 'planned' | 'note' | 'phases' | 'severity' | 'lead' | 'failed' | 'once' | 'joins'
     'log-document': 'version' | 'name' | 'when' | 'share'

@@ -1,7 +1,16 @@
 // Works out whether an override still covers a budget. It covers the trouble that was known when it was made, and nothing new. It's all pure.
 
 import { endOf, LEEWAY_MS } from '../record/phases.ts'
-import { EVERYTHING, isFailing, largerShare, lengthOf, liesWithin, type Spell, widestOf } from '../record/size.ts'
+import {
+  EVERYTHING,
+  isFailing,
+  isRunning,
+  largerShare,
+  lengthOf,
+  liesWithin,
+  type Spell,
+  widestOf,
+} from '../record/size.ts'
 import type { Figures, Known, Override } from '../store/record.ts'
 import type { Ms } from '../store/schema.ts'
 import type { Budget } from './budget.ts'
@@ -61,7 +70,7 @@ function lastStartOf({ phases }: Figures): Ms {
 
 /** When people last saw it fail. A running outage fails for ever. */
 const lastSignOf = ({ phases }: Figures): Ms =>
-  Math.max(0, ...phases.map((phase) => (phase.kind === 'untimed' ? 0 : phase.isRunning ? Infinity : phase.end.low)))
+  isRunning({ phases }) ? Infinity : Math.max(0, ...phases.map((phase) => (phase.kind === 'timed' ? phase.end.low : 0)))
 
 /** Until when an incident's trouble is covered. */
 const coveredUntil = (own: readonly Known[]): Ms =>

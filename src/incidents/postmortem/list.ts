@@ -18,6 +18,7 @@ import { words } from '../../slos/options.ts'
 import type { Incident, Postmortem } from '../../store/record.ts'
 import { count } from '../../values/literals.ts'
 import { isoText } from '../../values/time-text.ts'
+import { loadWithoutIncident } from '../lines/without-incident.ts'
 import { MODEL_WROTE_IT, markdownOf } from '../views/postmortem.ts'
 import { fullDateText } from '../views/story.ts'
 import { postmortemReceipt } from './keep.ts'
@@ -82,10 +83,12 @@ function rowOf(row: Postmortem, incidents: readonly Incident[], turn: Turn): Row
 async function listReply(page: number, turn: Turn): Promise<KeptReply> {
   const all = await loadOwnPostmortems(turn)
   const shown = all.slice((page - 1) * PAGE_SIZE, page * PAGE_SIZE)
+  const hasStrayLines = (await loadWithoutIncident(turn)).length > 0
+  const lines = hasStrayLines && turn.context.button('Lines without an incident', sloCall('lines-without-incident'))
   const answer = { type: 'kept-postmortems' as const, postmortems: shown.map(jsonOf) }
   if (shown.length === 0) {
     const words = "I have no kept postmortem to show here. /slo postmortem makes one from a review's lines."
-    return { blocks: [text(words)], answer }
+    return { blocks: [text(words), ...buttons([lines])], answer }
   }
   const incidents = await findIncidents(turn, { review: shown.map(({ review }) => review) })
   const hasMore = all.length > page * PAGE_SIZE
@@ -93,7 +96,10 @@ async function listReply(page: number, turn: Turn): Promise<KeptReply> {
     blocks: [
       text(bold(`This channel keeps ${plural(all.length, 'postmortem')}.`)),
       rows(shown.map((row) => rowOf(row, incidents, turn))),
-      ...buttons([hasMore && turn.context.button('Older ones', sloCall('postmortems', { page: `${page + 1}` }))]),
+      ...buttons([
+        hasMore && turn.context.button('Older ones', sloCall('postmortems', { page: `${page + 1}` })),
+        lines,
+      ]),
     ],
     answer,
   }

@@ -1,5 +1,6 @@
 // What /slo has for a review's summary, postmortem and searches.
 
+import { linesWithoutIncident } from '../../incidents/lines/without-incident.ts'
 import { postmortemReceipt } from '../../incidents/postmortem/keep.ts'
 import { dropPostmortem, keptAnswer, postmortems } from '../../incidents/postmortem/list.ts'
 import { ask, quotesAnswer } from '../../incidents/views/ask.ts'
@@ -19,6 +20,7 @@ export const views: SloPart = {
     postmortem,
     postmortems,
     'drop-postmortem': dropPostmortem,
+    'lines-without-incident': linesWithoutIncident,
     write,
     ask,
     prevent,
