@@ -17,7 +17,7 @@ export type StoreConfig = (
   readonly keepRemovedDays?: number
 }
 
-/** Long enough for a team to notice. Slack may remove an app by itself, when whoever installed it leaves. */
+/** Long enough for a team to notice. A platform may remove an app by itself, when whoever installed it leaves. */
 export const KEEP_REMOVED_DAYS = 90
 
 /** The same store, for somebody who may only want to read. */

@@ -36,7 +36,7 @@ async function* ownersOtherPlaces(
 export async function* targetsOf(action: Line, muted: readonly string[], poster: Poster): AsyncGenerator<Target, void> {
   const { workspace, place, setBy } = action
   const owner = personOf(action.owner ?? '')
-  // On Discord a mention may invite somebody into a thread, and Slack doesn't notify somebody who hasn't joined the channel.
+  // A mention of somebody who isn't there either invites them into the thread, or doesn't notify them.
   const isAway = owner !== undefined && (await poster.isIn?.(workspace, homeOf(action), owner)) === false
   if (!isAway) yield { place, reaches: 'owner' }
   if (owner !== undefined) yield* ownersOtherPlaces(action, owner, muted, poster)

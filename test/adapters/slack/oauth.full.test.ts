@@ -128,7 +128,7 @@ describe.each(ENGINES)('many workspaces on $name', ({ fresh }) => {
     await replica.event('app-mention', { team: 'T1' }, { type: 'app_uninstalled' })
 
     expect((await installed()).map(({ workspace }) => workspace)).toEqual(['slack:T2'])
-    await replica.store.deleteExpired(inDays(8))
+    await replica.store.deleteExpired(inDays(91))
     expect(await replica.store.use(storedSchedules).get('slack:T1', 'C1')).toBeUndefined()
     expect(await replica.store.use(storedSchedules).get('slack:T2', 'C1')).toBeDefined()
     expect(await say(replica, 'slack:T1')).toMatchObject({ reason: 'not_installed' })
@@ -144,13 +144,13 @@ describe.each(ENGINES)('many workspaces on $name', ({ fresh }) => {
       await ask(replica, who)
       await replica.store.use(storedSchedules).put(schedule({ workspace: 'slack:T1' }))
       await replica.event('app-mention', who, { type: 'app_uninstalled' })
-      await replica.store.deleteExpired(inDays(6))
+      await replica.store.deleteExpired(inDays(89))
       expect(
-        await replica.store.use(storedSchedules).takeDue(inDays(6), 9, () => ({ nextAt: null, posts: [] })),
+        await replica.store.use(storedSchedules).takeDue(inDays(89), 9, () => ({ nextAt: null, posts: [] })),
       ).toEqual([])
 
       await replica.install(who.org ?? who.team)
-      await replica.store.deleteExpired(inDays(8))
+      await replica.store.deleteExpired(inDays(91))
       expect(await replica.store.use(storedSchedules).get('slack:T1', 'C1')).toBeDefined()
       expect(await say(replica, 'slack:T1')).toMatchObject({ outcome: 'posted' })
     },
@@ -166,7 +166,7 @@ describe.each(ENGINES)('many workspaces on $name', ({ fresh }) => {
     await replica.event('app-mention', { team: 'T1', org: 'E1' }, { type: 'app_uninstalled' })
 
     expect((await installed()).map(({ workspace }) => workspace)).toEqual(['slack:T9'])
-    await replica.store.deleteExpired(inDays(8))
+    await replica.store.deleteExpired(inDays(91))
     expect(await direct(config, 'select workspace from schedules')).toEqual([])
   })
 
@@ -182,7 +182,7 @@ describe.each(ENGINES)('many workspaces on $name', ({ fresh }) => {
     await replica.event('app-mention', { team: 'T2', org: 'E1' }, revoked)
 
     expect((await installed()).map(({ workspace }) => workspace)).toEqual(['slack:E1', 'slack:T2', 'slack:T9'])
-    await replica.store.deleteExpired(inDays(8))
+    await replica.store.deleteExpired(inDays(91))
     expect(await direct(config, 'select workspace from schedules order by workspace')).toEqual([
       { workspace: 'slack:T2' },
       // It has installed the app for itself.
