@@ -16,6 +16,7 @@ import { yesOrNo } from '../../values/choice.ts'
 import { pointerIn } from '../../values/pointer.ts'
 import type { LineToKeep } from '../../values/review/labels.ts'
 import { DAY_MS } from '../../values/time.ts'
+import { askWhatActionsLack } from '../actions/lacking.ts'
 import { ACTION_FIELDS, fieldOptions } from '../fields.ts'
 import { findReview, refOf, WHICH, type Which } from '../find.ts'
 import { freeText, lineKind, NOTE_EXAMPLE, prose } from '../options.ts'
@@ -165,7 +166,11 @@ async function keepNote(
   const origin = { author: source.author ?? null, link: source.link ?? (await context.asker.link?.()) ?? null }
   const edits = fresh.map(({ line, draft }) => editFor({ ...draft, ...origin }, line, seen, turn))
   checkRoom(edits, seen)
-  const reply = withParts(await saveLines([...edits, ...ofReview], turn), ...askAboutSecondCause(edits, seen, turn))
+  const ofCause = askAboutSecondCause(edits, seen, turn)
+  const reply = withParts(
+    await saveLines([...edits, ...ofReview], turn),
+    ...(ofCause.length > 0 ? ofCause : [askWhatActionsLack(edits, turn)]),
+  )
   return hasThreadReview ? reply : { ...reply, thread: { ...reply.thread, review: seen.review.id } }
 }
 

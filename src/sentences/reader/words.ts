@@ -155,7 +155,7 @@ export function keepCall(stated: string): Call | undefined {
   return saysEnough ? sloCall('note', { kind: 'unsorted', text: stated }) : undefined
 }
 
-const countsFromStart = hasAnyOf('later, after, in, into, took')
+const countsFromStart = hasAnyOf('later, after, before, in, into, took')
 
 /** "The page came 3 minutes later" has no time for the timeline, so Nines asks what it's counted from. */
 export function detectionQuestion(stated: string): Refusal | undefined {

@@ -57,3 +57,13 @@ test('an action that is asked for in a sentence keeps its day', async () => {
     'rotate the keys|Ana|2027-05-07',
   ])
 })
+
+test('an action that lacks its owner and its day is asked for them, and the answer sets both', async () => {
+  const team = await openTeam()
+  await team.say('/slo set portal 99.9')
+  await team.say('/slo log portal yesterday 10:00-10:20', THREAD)
+  expect((await team.say('action: add a probe', THREAD)).text).toContain('Who takes it, and by when?')
+
+  const { answer } = await team.press(await team.say('ines, by friday', THREAD), 'Yes')
+  expect(answer.lines).toMatchObject([{ owner: 'Ines', due: '2027-05-07' }])
+})

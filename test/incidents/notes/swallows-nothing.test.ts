@@ -76,6 +76,7 @@ test.each(['remove cause 1', 'delete the cause', '/slo remove cause 1'])('"%s" d
 
 test.each([
   ['/slo note detected: 10:04', /Detected yesterday 10:04/],
+  ['it was five minutes before anybody spotted it, word came from sales', /Detected yesterday 10:05/],
   ['Priya is taking over from me', /Lead: Priya/],
 ])('"%s" asks, and its Yes sets the field', async (said, receipt) => {
   const { team, say, lines } = await withCause()
