@@ -137,7 +137,7 @@ async function withoutInterview(text: string, answer: Answer | undefined, turn: 
   const told = await readStatements(await asReport(text, turn.context), turn.context)
   if (byForm && told.findings.length === 0) return byForm
   const isReport = told.findings.some((each) => each.kind !== 'trouble' || each.reading)
-  const needsMore = told.write && !['confirm', 'guess'].includes(told.write.ask?.code ?? '')
+  const needsMore = told.write && !['confirm', 'guess', 'not-saved'].includes(told.write.ask?.code ?? '')
   const beginning =
     isReport || needsMore ? undefined : await readBeginning(text, told.findings.length > 0, turn.context)
   if (beginning) return answerInterview(beginning, text, turn)

@@ -2,37 +2,43 @@
 
 import { sloCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
-import { unlessBug } from '../../core/refusal.ts'
+import { confirmation, unlessBug } from '../../core/refusal.ts'
+import { questionCandidate } from '../../core/typed/candidate.ts'
 import { hasAnyOf } from '../../documents/terms.ts'
 import { leadsReviews } from '../../incidents/interview/ask.ts'
+import { incidentsOn } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
+import { usualSlos } from '../../slos/choose.ts'
 import { todayOf } from '../../values/day.ts'
 import { REHEARSAL } from '../../values/outage/no-outage.ts'
 import { words } from '../../values/scan/words.ts'
 import { wordSet } from '../../values/scan/words-beside.ts'
+import { DAY_MS } from '../../values/time.ts'
 import { sentencesOf } from '../../values/timeline/lines.ts'
-import { hasTime, targetsIn, valuesIn } from '../../values/values.ts'
-import { chanceOfMeaning } from '../models/review.ts'
+import { hasTime, namesDay, targetsIn, valuesIn } from '../../values/values.ts'
+import { chanceOfMeaning, surelyMeans } from '../models/review.ts'
 import { FUTURE, OURS, PAST, WHAT_IF } from '../reader/cues.ts'
+import { splitMessage } from '../reader/split.ts'
 import { toldDay } from '../reader/told-day.ts'
 import { isPresent, onlyDenies, tellsOfTrouble } from '../reader/trouble.ts'
-import { type Answer, openSetting, readSorted, slosIn } from './read.ts'
+import { type Answer, type Open, openSetting, readSorted, slosIn } from './read.ts'
 
 const namesReview = hasAnyOf(
   'retro, retrospective, postmortem, post mortem, debrief, rca, after action, incident review, incident report',
 )
-/** These only mean a review beside an outage or an SLO. */
+/** These only mean a review beside an outage. */
 const mayNameReview = hasAnyOf(
-  'review, reviewing, write up, writeup, go through, go over, look at, talk about, document',
+  `review, reviewing, write up, writeup, writing up, go through, go over, walk through, look at, talk about, talk through, document, record, log what,
+  make report, a report, report an`,
 )
-const namesOutage = hasAnyOf('incident, outage, trouble, downtime, what happened')
+const namesOutage = hasAnyOf('incident, outage, trouble, downtime, what happened, what went wrong')
 const intends = hasAnyOf(
-  `let s, lets, time to, time for, need to, need a, want to, wanna, have to, like to, supposed to, asked to, gotta, can we, could we, shall we,
-  help me, help us, help with, doing, starting, reviewing, here to, here for, ready to`,
+  `let s, lets, time to, time for, need, want to, wanna, have to, must, should, like to, supposed to, asked to, gotta, can we, could we,
+  shall we, can you, help, doing, starting, reviewing, writing, here to, here for, ready, got a, time, kick off`,
 )
 /** Whoever says one of these means a document, or the term. */
 const onlyReads = hasAnyOf(
-  'find, read, see, show, search, import, upload, publish, learn, know, understand, explain, template',
+  'find, read, see, show, search, import, upload, publish, learn, know, understand, explain, template, send, link',
 )
 const ASKING = wordSet('what when how why who which where did was were is has have do does any show list')
 
@@ -45,27 +51,51 @@ const chanceOfReport = (sentence: string): number => chanceOfMeaning(sentence, [
 function wishesReview(sentence: string, turn: Turn): boolean {
   const isOfOutage = namesOutage(sentence) || (slosIn(sentence, turn).length > 0 && toldDay(sentence, turn.clock))
   const isNamed = namesReview(sentence) || (mayNameReview(sentence) && isOfOutage)
-  return Boolean(isNamed) && !onlyReads(sentence) && (intends(sentence) || chanceOfReport(sentence) >= 0.8)
+  const isOfTerm = surelyMeans(sentence, 'term') || onlyReads(sentence)
+  return Boolean(isNamed) && !isOfTerm && (intends(sentence) || chanceOfReport(sentence) >= 0.8)
 }
 
-/** An outage of the team's that's over, as in "we had an outage". */
-function mentionsOutage(sentence: string, turn: Turn): boolean {
-  const isNamed = slosIn(sentence, turn).length > 0
-  const hasDay = toldDay(sentence, turn.clock) !== undefined
-  const isPast = (PAST.test(sentence) || hasDay) && !isPresent(sentence) && !FUTURE.test(sentence)
-  const isOfOurs = (isNamed || OURS.test(sentence)) && tellsOfTrouble(sentence)
-  return isPast && (namesOutage(sentence) || isOfOurs) && chanceOfReport(sentence) >= (isNamed && hasDay ? 0.3 : 0.8)
+/** How sure it is that a sentence tells of an outage of the team's that's over. */
+function mentionOf(sentence: string, turn: Turn): 'sure' | 'maybe' | undefined {
+  const { stated, asked } = splitMessage(sentence)
+  const isNamed = slosIn(stated, turn).length > 0
+  const hasDay = toldDay(stated, turn.clock) !== undefined
+  const isPast = (PAST.test(stated) || hasDay) && !isPresent(stated) && !FUTURE.test(sentence)
+  if (!isPast || stated === '') return undefined
+  const isTrouble = namesOutage(stated) || ((isNamed || OURS.test(stated)) && tellsOfTrouble(stated))
+  const chance = chanceOfReport(stated)
+  const isPlaced = isNamed && hasDay
+  if (isTrouble ? chance >= (isPlaced ? 0.3 : 0.8) : isPlaced && hasTime(stated) && chance >= 0.8) return 'sure'
+  const tellsStory = chanceOfMeaning(stated, ['outage', 'start', 'end', 'share', 'cause']) >= 0.6
+  return isNamed && tellsStory && asked === '' ? 'maybe' : undefined
 }
 
 function mayBegin(text: string, context: Context): boolean {
   const isOwn = context.asker.forwarded === undefined && targetsIn(text).length === 0 && !REHEARSAL.test(text)
+  const mayTell = namesOutage(text) || PAST.test(text) || valuesIn(text).some(namesDay)
   // After a sum, an outage is mostly one more of its numbers.
-  const mayMention = !context.thread.question && (namesOutage(text) || tellsOfTrouble(text))
+  const mayMention = mayTell && !context.thread.question && !context.store.isEmpty?.()
   return leadsReviews(context) && isOwn && (namesReview(text) || mayMention)
 }
 
+const LATELY_MS = 14 * DAY_MS
+
+const hasRecentOutage = async (turn: Turn): Promise<boolean> =>
+  (await incidentsOn(turn, usualSlos(turn.slos, turn.viewer.place), turn.now - LATELY_MS, turn.now)).length > 0
+
+/** The call that puts it on the record, with all else that the message answers. Without a day, it counts for today until somebody says. */
+function reportIn(text: string, name: string | undefined, open: Open): Answer {
+  const { clock } = open.turn
+  const told = readSorted(text, open)
+  if (told?.hasValue) return told
+  const day = toldDay(text, clock)
+  const lines = told?.call.form === 'answer-review' ? told.call.raw : {}
+  const values = { ...lines, name, day: (day ?? todayOf(clock)).toString(), assumed: day ? undefined : 'day' }
+  return { call: sloCall('answer-review', values), rest: told?.rest ?? '', hasValue: false }
+}
+
 /**
- * For a message that has reported no outage. In a thread that has one, it takes up the questions again.
+ * For a message that has reported no outage. In a thread that has one, the wish to review it takes up the questions again.
  * @param isTrouble it would hold deploys, so its outage has to be on the record at once
  */
 export async function readBeginning(text: string, isTrouble: boolean, context: Context): Promise<Answer | undefined> {
@@ -74,17 +104,17 @@ export async function readBeginning(text: string, isTrouble: boolean, context: C
   const { turn, incident } = open
   const sentences = sentencesOf(text).filter(mayBeOwn)
   const isWish = sentences.some((sentence) => wishesReview(sentence, turn))
-  const isMention = turn.slos.length > 0 && sentences.some((sentence) => mentionsOutage(sentence, turn))
   const name = slosIn(text, turn)[0]?.name
   const asking: Answer = { call: sloCall('interview', { name }), rest: '', hasValue: false }
   if (incident) return isWish && !isTrouble && valuesIn(text).length === 0 ? asking : undefined
-  if (!(isWish || isMention) || (isTrouble && sentences.some((each) => isPresent(each) && tellsOfTrouble(each))))
-    return undefined
-  const told = readSorted(text, open)
-  if (told?.hasValue) return { ...told, rest: '' }
-  if (hasTime(text) && !isWish) return undefined
-  const day = toldDay(text, turn.clock)
-  if (!day && !isTrouble) return asking
-  const values = day ? { day: day.toString() } : { day: todayOf(turn.clock).toString(), assumed: 'day' }
-  return { ...asking, call: sloCall('answer-review', { name, ...values }) }
+  const mentions = turn.slos.length > 0 ? sentences.map((sentence) => mentionOf(sentence, turn)) : []
+  const isFailing = isTrouble && sentences.some((each) => isPresent(each) && tellsOfTrouble(each))
+  if (isFailing || !(isWish || mentions.some(Boolean))) return undefined
+  const report = reportIn(text, name, open)
+  const hasOwnDay = report.hasValue || !report.call.raw.assumed
+  if (isWish) return hasOwnDay || (isTrouble && !(await hasRecentOutage(turn))) ? { ...report, rest: '' } : asking
+  if (hasTime(text) && !report.hasValue) return undefined
+  if (mentions.includes('sure')) return hasOwnDay || isTrouble ? report : asking
+  const ask = confirmation(`I haven't saved anything. Was that an outage of ${name}?`, report.call)
+  return isTrouble ? undefined : { ...questionCandidate(ask), rest: '', hasValue: false }
 }

@@ -83,17 +83,20 @@ function isUnsureAnswer(sentence: string): boolean {
 const isForNines = (text: string): boolean =>
   asksOfReview(text) || surelyMeans(text, 'term', 'sum', 'ledger', 'elsewhere', 'postmortem', 'summary')
 
-/** Where a sentence begins to ask Nines something. "Add an alert" and "Kim, can you add one?" are actions. */
+const QUESTION_WORDS = wordSet('what whats how hows why who whos when where which')
+
+/** "Add an alert" and "Kim, can you add one?" are actions, and "should be done by Friday" only leaves out its subject. */
+function asksNines(sentence: string, asked: string): boolean {
+  if (asked === '') return asksOfReview(sentence) && !isUnsureAnswer(sentence)
+  if (chanceOfMeaning(asked, ['action']) > 0.6) return false
+  if (sentence.includes('?')) return !isUnsureAnswer(sentence)
+  return !saysUnknown(asked) && (isForNines(asked) || QUESTION_WORDS.has(words(asked)[0] ?? ''))
+}
+
+/** Where a sentence begins to ask Nines something, or else its length. */
 function questionStart(sentence: string): number {
   const { asked } = splitMessage(sentence)
-  const hasMark = sentence.includes('?')
-  if (!hasMark && saysUnknown(asked)) return sentence.length
-  if (isUnsureAnswer(sentence) && (hasMark || asked === '')) return sentence.length
-  const isRequest = asked === '' ? asksOfReview(sentence) : hasMark || isForNines(asked) || ASKS.test(asked)
-  const isTold =
-    chanceOfMeaning(asked, ['action']) > 0.6 || (!hasMark && !isForNines(asked) && words(asked).includes('t'))
-  if (!isRequest || (asked !== '' && isTold)) return sentence.length
-  return Math.max(0, sentence.indexOf(asked.split(' ', 2).join(' ')))
+  return asksNines(sentence, asked) ? Math.max(0, sentence.indexOf(asked.split(' ', 2).join(' '))) : sentence.length
 }
 
 export function splitAnswer(text: string): { readonly clauses: Clause[]; readonly questions: string[] } {

@@ -39,7 +39,7 @@ export interface AnsweredFigures extends Partial<Record<Moment | 'length', Ms | 
 }
 
 const isOfAll = hasAnyOf(
-  'all, every, everything, everyone, everybody, nobody, no one, full, fully, total, totally, complete, completely, whole',
+  'all, every, everything, everyone, everybody, nobody, no one, full, fully, total, totally, complete, completely, whole, hard down',
 )
 const isLimited = hasAnyOf('not, t, almost, nearly, except, only, some, most, who, with, on, in, using, from')
 
@@ -47,14 +47,14 @@ const hasTimeOfDay = ({ text }: Clause): boolean =>
   valuesIn(text).some(({ kind }) => kind === 'time' || kind === 'range')
 
 /** Whoever is asked for a share may write "30", "a quarter" or "all of them". */
-function askedShare(text: string): number | undefined {
-  const [value, other] = valuesIn(text.replace(/(?<=\d)-?\p{L}+/u, ''))
+function askedShare(typed: string): number | undefined {
+  const text = typed.replaceAll('ish', '')
+  const [value, other] = valuesIn(text)
   const isOfShare = !hasOtherTopic(text) || chanceOfMeaning(text, ['share', 'outage']) >= 0.5
   if (!value) return isOfAll(text) && !isLimited(text) && isOfShare ? 100 : undefined
-  if (other) return undefined
   const isPercent = value.kind === 'number' && value.value >= 1 && value.value <= 100
   const isCount = hasOtherTopic(text.slice(value.to)) || words(text.slice(value.to))[0]?.endsWith('s')
-  return isPercent && !isCount ? value.value : undefined
+  return isPercent && !isCount && !other ? value.value : undefined
 }
 
 function shareOfClause({ text: whole }: Clause, { asked }: Setting): string | undefined {

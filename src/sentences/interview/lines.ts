@@ -2,11 +2,13 @@
 
 import { hasAnyOf } from '../../documents/terms.ts'
 import { knownWords } from '../../incidents/actions/read.ts'
+import { isRunning } from '../../record/size.ts'
 import { beginsWithVerb, subjectOf } from '../../values/action-owner.ts'
 import { actionsIn } from '../../values/actions.ts'
 import { keywords } from '../../values/keywords.ts'
 import { withoutValues } from '../../values/outage/vocabulary.ts'
 import { words } from '../../values/scan/words.ts'
+import { wordSet } from '../../values/scan/words-beside.ts'
 import { cuesOf, END } from '../../values/timeline/cues.ts'
 import { hasTime, isShare, valuesIn } from '../../values/values.ts'
 import { chanceOfMeaning, type Meaning, surelyMeans } from '../models/review.ts'
@@ -30,7 +32,9 @@ export interface Piece {
 const LIKELY = 0.6
 
 const isRemedy = (text: string): boolean => cuesOf(text).end >= END.fix
-const isFalseLead = hasAnyOf('at first, initially, thought, suspected, red herring, ruled out, was fine, wasn t, wasnt')
+const isFalseLead = hasAnyOf(
+  'at first, initially, thought, suspected, red herring, ruled out, was fine, it wasn t, it wasnt, not the',
+)
 const namesCause = hasAnyOf('cause, caused, culprit, turned out, turns out, due to')
 const takesOn = hasAnyOf(
   'todo, to do, action, actions, follow up, follow ups, put me down, should, need to, needs to, gonna',
@@ -73,7 +77,11 @@ function answersCause(text: string, own: Kind | undefined): boolean {
   // Most sentences with a time tell of some step on the way.
   if (!own && hasTime(text) && (isRemedy(text) || chanceOfMeaning(text, ['cause', 'event']) < 0.5)) return false
   if (own) return own === 'cause' || (own === 'fix' && chanceOfMeaning(text, ['fix']) < (isRemedy(text) ? 0.8 : 0.95))
-  return !(isOfOutage(text) || isRemark(text) || isFalseLead(text)) && mayBe(text, 'cause', 'fix', 'event', 'note')
+  const isDirect = ['it was', 'because'].some((opening) => text.toLowerCase().startsWith(opening))
+  return (
+    !(isOfOutage(text) || (isRemark(text) && !isDirect) || isFalseLead(text)) &&
+    mayBe(text, 'cause', 'fix', 'event', 'note')
+  )
 }
 
 function answersFix(text: string, own: Kind | undefined): boolean {
@@ -96,10 +104,10 @@ function kindAsked(text: string, own: Kind | undefined, { asked }: Setting): Kin
 
 /** In "add an alert, and Tom will write a runbook", each task is an action with an owner and a day of its own. */
 function beginsAction({ text, typed }: Clause, before: readonly Clause[], { turn }: Setting): boolean {
-  const isTask = keywords(text).length > 1 && !assignmentIn(text, turn)
+  const isTask = keywords(text).length > (before.at(-1)?.typed.endsWith(';') ? 0 : 1) && !assignmentIn(text, turn)
   const hasSubject = subjectOf(text, knownWords(turn)) !== undefined
   const lead = textOf(before)
-  const isListed = typed.startsWith('and ') && before.at(-1)?.typed.endsWith(',')
+  const isListed = before.at(-1)?.typed.endsWith(typed.startsWith('and ') ? ',' : ';')
   return (
     isTask && keywords(lead).length > 1 && (hasSubject || isListed || (beginsWithVerb(text) && beginsWithVerb(lead)))
   )
@@ -107,18 +115,23 @@ function beginsAction({ text, typed }: Clause, before: readonly Clause[], { turn
 
 const givesFigure = (text: string): boolean => (hasTime(text) || valuesIn(text).some(isShare)) && isOfOutage(text)
 
+/** Only the small reader ends a running outage, since that has to ask. */
+export const isAllClear = (text: string, { outage }: Setting): boolean =>
+  outage !== undefined && isRunning(outage) && (cuesOf(text).end >= END.works || chanceOfMeaning(text, ['end']) > 0.5)
+
 /** A clause begins a piece of its own if it surely is of another kind than what stands before it. */
 function beginsPiece(clause: Clause, last: readonly Clause[], used: readonly Clause[], setting: Setting): boolean {
   const lead = textOf(last)
   const before = ownKind(lead)
   if (before === 'action' || (setting.asked === 'actions' && answersActions(lead, before) && !saysUnknown(lead)))
     return beginsAction(clause, last, setting)
-  const isApart = (each: Clause): boolean => used.includes(each) || saysUnknown(each.text) || givesFigure(each.text)
+  const isApart = (each: Clause): boolean =>
+    used.includes(each) || saysUnknown(each.text) || givesFigure(each.text) || isAllClear(each.text, setting)
   if (isApart(clause) || last.some(isApart)) return true
   const own = ownKind(clause.text)
   if (clause.typed.startsWith('because') && !before) return tellsOfTrouble(lead) && isOfOutage(lead)
   if (own === 'action') return !beginsWithVerb(lead) && !assignmentIn(lead, setting.turn)
-  if (before === 'tried') return own === 'fix' || clause.typed.startsWith('then')
+  if (before === 'tried' || wasInVain(lead)) return own === 'fix' || clause.typed.startsWith('then')
   const isOther = before === undefined ? setting.asked === 'cause' || isOfOutage(lead) : before !== 'fix'
   if (own === 'fix')
     return isOther && isRemedy(clause.text) && surelyMeans(clause.text, 'fix') && keywords(lead).length > 0
@@ -152,6 +165,17 @@ function joined(last: Piece | undefined, next: Piece, { turn }: Setting): Piece 
   }
 }
 
+const ADDS = wordSet(
+  'also oh and plus so ok okay yeah yes well then in addition additionally finally lastly first second',
+)
+
+/** In "in addition, Sarah should update it", the owner has to come first. */
+function withoutLeadIn(clauses: readonly Clause[]): string {
+  const said = textOf(clauses).split(' ')
+  const first = said.findIndex((word) => !words(word).every((each) => ADDS.has(each)))
+  return said.slice(Math.max(first, 0)).join(' ')
+}
+
 function pieceOf(
   clauses: readonly Clause[],
   last: Piece | undefined,
@@ -163,6 +187,7 @@ function pieceOf(
   const isBecause = clauses[0]?.typed.startsWith('because') && followsTrouble && !isHedged(text)
   const own = isBecause ? 'cause' : ownKind(text)
   const hasFigure = clauses.some((clause) => used.includes(clause))
+  if (isAllClear(text, setting)) return { kind: 'other', text, clauses }
   if (hasFigure && own !== 'cause' && own !== 'fix') return { kind: 'talk', text, clauses }
   if (saysUnknown(text) && clauses.length === 1 && !own && valuesIn(text).length === 0)
     return { kind: 'talk', text, clauses }
@@ -171,6 +196,7 @@ function pieceOf(
   const asked = hasFigure || isFiller ? undefined : kindAsked(text, own, setting)
   const led = ledInLine(text)
   const kind = asked ?? own ?? 'other'
+  if (kind === 'action') return { kind, text: withoutLeadIn(clauses), clauses, isByQuestion: kind !== own }
   return {
     kind,
     text: led?.kind === kind ? led.text : text.replace(isBecause ? /^of / : '', ''),

@@ -1,6 +1,6 @@
 // Adds a review's next question to a reply, stops if people ignore it twice, and ends with the record.
 
-import { sloCall } from '../../core/call.ts'
+import { type Call, sloCall } from '../../core/call.ts'
 import { note, type Part, question, ranked, withParts } from '../../core/parts.ts'
 import { quoted } from '../../core/refusal.ts'
 import { HELP_BUTTONS } from '../../core/replies/help-buttons.ts'
@@ -16,6 +16,8 @@ import { suggestionQuestion } from '../../incidents/suggestions.ts'
 import { type SeenReview, suggestionsFor } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { isRunning } from '../../record/size.ts'
+import type { LineKind } from '../../store/line-groups.ts'
+import type { Line } from '../../store/record.ts'
 import { chanceOfMeaning } from '../models/review.ts'
 import { isHedged, wasInVain } from '../reader/words.ts'
 
@@ -71,36 +73,45 @@ function questionParts(words: string, row: readonly Button[], { outcome, changes
   return [question(words), ranked('answer', ...row), { ...ranked('first', ...keptButtons(reply)), isKept: true }]
 }
 
-const WORTH_OFFERING = 0.3
+const WORTH_A_YES = 0.3
 const KINDS = { cause: 'cause', fix: 'fix', actions: 'action' } as const
+const MOST_OFFERED = 2
+const LONGEST_LABEL = 60
 
-/** A note of the thread's that may be the answer. Each is offered once, so its key joins the skipped ones. */
-function offerFor({ topic }: Question, { seen, interview: { skipped = [] } }: Leading) {
-  const kind = Object.entries(KINDS).find(([each]) => each === topic)?.[1]
-  if (!kind || !seen) return undefined
-  const [best] = seen.lines
-    .filter((line) => ['unsorted', 'note', 'timeline'].includes(line.kind) && !skipped.includes(`${kind} ${line.id}`))
-    .filter((line) => !isHedged(line.text) && !wasInVain(line.text))
-    .map((line) => ({ line, chance: chanceOfMeaning(line.text, [kind]) }))
-    .filter(({ chance }) => chance >= WORTH_OFFERING)
-    .toSorted((a, b) => b.chance - a.chance)
-  if (!best) return undefined
-  const { line } = best
-  // An event stays in the timeline too.
-  const call =
-    line.kind === 'timeline'
-      ? sloCall('note', { kind, text: line.text })
-      : sloCall('line', { line: lineRef(line), kind })
-  return { key: `${kind} ${line.id}`, words: `Is it ${quoted(line.text, 150)}?`, choice: { label: 'Yes', call } }
+/** An event stays in the timeline too. */
+const sortingCall = (line: Line, kind: LineKind): Call =>
+  line.kind === 'timeline' ? sloCall('note', { kind, text: line.text }) : sloCall('line', { line: lineRef(line), kind })
+
+/** Offers the thread's notes as the answer. A likely one gets a Yes, and only once, so its key joins the skipped ones. */
+function withOffers(
+  next: Question,
+  { seen, interview: { skipped = [] } }: Leading,
+): Question & { readonly offered?: string } {
+  const kind = Object.entries(KINDS).find(([topic]) => topic === next.topic)?.[1]
+  if (!kind || !seen) return next
+  const notes = seen.lines.filter(
+    (line) => ['unsorted', 'note', 'timeline'].includes(line.kind) && !wasInVain(line.text),
+  )
+  const chanceOf = (line: Line): number => (isHedged(line.text) ? 0 : chanceOfMeaning(line.text, [kind]))
+  const [best] = notes
+    .filter(({ id }) => !skipped.includes(`${kind} ${id}`))
+    .toSorted((a, b) => chanceOf(b) - chanceOf(a))
+  if (best && chanceOf(best) >= WORTH_A_YES) {
+    const choices = [{ label: 'Yes', call: sortingCall(best, kind) }]
+    return { ...next, words: `${next.words} Is it ${quoted(best.text, 150)}?`, choices, offered: `${kind} ${best.id}` }
+  }
+  const unsorted = notes.filter((line) => line.kind === 'unsorted' && !skipped.some((key) => key.endsWith(line.id)))
+  const choices = unsorted
+    .slice(-MOST_OFFERED)
+    .map((line) => ({ label: quoted(line.text, LONGEST_LABEL), call: sortingCall(line, kind) }))
+  return { ...next, choices }
 }
 
 function asking(next: Question, leading: Leading): Step {
   const { answered, interview, turn } = leading
-  const offer = offerFor(next, leading)
-  const words = compact([next.words, offer?.words]).join(' ')
-  const row = questionButtons(offer ? { ...next, choices: [offer.choice] } : next, turn.context)
-  const skipped = compact([...(interview.skipped ?? []), offer?.key])
-  return { parts: questionParts(words, row, answered), asked: next.key, skipped }
+  const asked = withOffers(next, leading)
+  const parts = questionParts(asked.words, questionButtons(asked, turn.context), answered)
+  return { parts, asked: next.key, skipped: compact([...(interview.skipped ?? []), asked.offered]) }
 }
 
 /** A correction that nobody has answered would be missing from the record, so it's asked once more before that's shown. */

@@ -54,7 +54,7 @@ export interface Answer extends Pick<Candidate, 'call' | 'ask'> {
   readonly hasValue: boolean
 }
 
-interface Open extends Setting {
+export interface Open extends Setting {
   readonly seen: SeenReview | undefined
   readonly missing: readonly Question[]
   readonly question: Question | undefined
@@ -119,12 +119,12 @@ function readAssignment(text: string, { question, answered = '', missing, seen, 
   if (!action || !own || !found) return undefined
   const others = known.slice(own.length)
   // "Tom, add an alert" is another action, and "sorry, it was Tuesday" a correction.
-  if (others[0]?.sentence === 0 && !found.due) return undefined
+  if (others[0]?.sentence === 0 && !found.due && words(others[0].text)[0] !== 'not') return undefined
   const lacking = missing.flatMap((each) =>
     each.action && (!found.owner || !each.action.owner) ? each.action.number : [],
   )
   const line = found.isForAll && lacking.length > 1 ? `action ${lacking.join(', ')}` : lineRef(action)
-  const rest = [textOf(others), ...questions].join(' ').trim()
+  const rest = [words(textOf(others))[0] === 'not' ? '' : textOf(others), ...questions].join(' ').trim()
   return { call: sloCall('line', { line, owner: found.owner, due: found.due }), rest, hasValue: true }
 }
 
@@ -162,7 +162,7 @@ function isVague(text: string, { asked, turn }: Open): boolean {
   const values = valuesIn(text)
   if (asked === 'day') return values.some(({ kind }) => kind === 'period') || isNo(text)
   if (values.some(({ kind }) => kind !== 'number' && kind !== 'percent') || slosIn(text, turn).length > 0) return false
-  if (asked === 'share') return isNo(text) || chanceOfMeaning(text, ['share']) >= 0.4
+  if (asked === 'share') return isNo(text) || (values.length > 0 && isShort) || chanceOfMeaning(text, ['share']) >= 0.4
   if (asked === 'detected') return values.length === 0 && surelyMeans(text, 'detected')
   return (
     isShort &&

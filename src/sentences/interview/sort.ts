@@ -12,7 +12,7 @@ import { doubtedValues, mayChangeInWords } from '../reader/doubt.ts'
 import { isHedged } from '../reader/words.ts'
 import { type Clause, saysUnknown, splitAnswer, takesBack, textOf } from './clauses.ts'
 import { type AnsweredFigures, figuresIn } from './figures.ts'
-import { isPromise, type Kind, type Piece, piecesIn } from './lines.ts'
+import { isAllClear, isPromise, type Kind, type Piece, piecesIn } from './lines.ts'
 import type { Setting } from './setting.ts'
 
 export interface Sorted {
@@ -38,6 +38,9 @@ function beforePromises(clauses: readonly Clause[], { asked }: Setting): Clause[
   })
 }
 
+/** "The disk hit 100%" has a share, but none of the outage's. */
+const namesCulprit = (text: string): boolean => chanceOfMeaning(text, ['cause', 'fix']) >= 0.5
+
 /** Whether the small reader would ask about it, because it may change the outage's figures. */
 const mayCorrect = (text: string, { outage, turn }: Setting): boolean =>
   outage !== undefined && (doubtedValues(text, [outage], { turn }).length > 0 || mayChangeInWords(text))
@@ -47,10 +50,13 @@ interface Beside {
   readonly asks: boolean
   readonly isUnknown: boolean
   readonly corrects: boolean
+  /** It takes back the cause, as in "it wasn't the deploy, it was a config change". */
+  readonly retracts: boolean
 }
 
-function isAnswer({ kind, text, isByQuestion }: Piece, { asks, isUnknown, corrects }: Beside): boolean {
+function isAnswer({ kind, text, isByQuestion }: Piece, { asks, isUnknown, corrects, retracts }: Beside): boolean {
   if (kind === 'talk' || kind === 'other' || kind === 'tried') return true
+  if (retracts && kind !== 'action') return false
   // Most statements before a question only lead up to that.
   if (asks && chanceOfMeaning(text, [kind]) < (kind === 'action' ? 0.6 : 0.2)) return false
   // After "no idea", only a guess is still an answer.
@@ -58,8 +64,10 @@ function isAnswer({ kind, text, isByQuestion }: Piece, { asks, isUnknown, correc
 }
 
 /** A second cause may replace the first, and a value may correct a figure. The small reader asks about those. */
-const isForOthers = ({ kind, text }: Piece, { lacks }: Setting): boolean =>
-  kind === 'cause' || kind === 'fix' ? !lacks(kind) : kind === 'other' && (hasValue(text) || CORRECTS.test(text))
+function isForOthers({ kind, text }: Piece, setting: Setting): boolean {
+  if (kind === 'cause' || kind === 'fix') return !setting.lacks(kind)
+  return kind === 'other' && (hasValue(text) || CORRECTS.test(text) || takesBack(text) || isAllClear(text, setting))
+}
 
 /** Small talk isn't kept, and nor are the words that only report the outage. */
 const isWorthKeeping = (text: string): boolean =>
@@ -72,11 +80,14 @@ export function sortMessage(text: string, setting: Setting): Sorted {
   const { clauses, questions } = splitAnswer(text)
   const figures = figuresIn(beforePromises(clauses, setting), setting)
   const isUnknown = clauses.slice(0, 2).some((clause) => clause.sentence === 0 && saysUnknown(clause.text))
-  const isDoubted = (clause: Clause): boolean => !figures.used.includes(clause) && mayCorrect(clause.text, setting)
+  const isDoubted = (clause: Clause): boolean =>
+    !figures.used.includes(clause) && !namesCulprit(clause.text) && mayCorrect(clause.text, setting)
   const corrects =
     (takesBack(clauses[0]?.text ?? '') && (hasValue(text) || isHedged(text))) ||
     beforePromises(clauses, setting).some(isDoubted)
-  const beside = { asks: questions.length > 0, isUnknown, corrects }
+  const retracts =
+    !setting.lacks('cause') && clauses.slice(0, 2).some((clause) => takesBack(clause.text)) && isHedged(text)
+  const beside = { asks: questions.length > 0, isUnknown, corrects, retracts }
   const all = piecesIn(clauses, figures.used, setting)
     .filter((piece) => !piece.text.endsWith(':'))
     .map((piece): Piece => (isAnswer(piece, beside) ? piece : { ...piece, kind: 'other' }))

@@ -69,6 +69,7 @@ function roleOf(text: string): Role {
   const isNoticed = cues.noticed || (!isTerse && surelyMeans(text, 'detected'))
   if (isNoticed && (surelyMeans(text, 'detected') || !(start?.isNamed ?? end?.isNamed))) return 'detected'
   if (start ?? end) return start ? 'start' : 'end'
+  if (['until', 'till', 'til'].includes(words(text)[0] ?? '')) return 'end'
   if (STARTED.test(text)) return 'start'
   if (ENDED.test(text) || cues.end >= END.works) return 'end'
   if (!hasOtherTopic(text) && (isTerse || takesBack(text)))
@@ -93,6 +94,12 @@ function offsetIn(text: string, length: ScannedValue): Ms | undefined {
   return isLater(near) ? 1000 * length.value : undefined
 }
 
+/** In "5 minutes after it started", the start is only what the time counts from. */
+const withoutAnchor = (text: string): string => {
+  const [before = '', after] = text.split(' after ')
+  return after !== undefined && STARTED.test(after) ? before : text
+}
+
 function timesOfClause(clause: Clause, { asked, outage }: Setting): Timed[] {
   const asksTime = ['times', 'start', 'end', 'detected'].includes(asked ?? '') || (asked === 'day' && !outage)
   const kept = withoutDenied(clause.text)
@@ -106,7 +113,7 @@ function timesOfClause(clause: Clause, { asked, outage }: Setting): Timed[] {
     if (kind === 'time') return [{ clause, role: roleOf(own), parts }]
     if (kind === 'length') {
       const offset = offsetIn(text, value) ?? (asked === 'detected' ? 1000 * value.value : undefined)
-      return offset === undefined ? [] : [{ clause, role: roleOf(own), offset }]
+      return offset === undefined ? [] : [{ clause, role: roleOf(withoutAnchor(own)), offset }]
     }
     const { fromTime = '', toTime, fromZone, toZone, fromDay, toDay } = parts
     if (!asksTime && surelyMeans(own, 'event', 'fix', 'cause', 'action', 'detected')) return []

@@ -3,6 +3,7 @@
 import { homeCall, sloCall } from '../../core/call.ts'
 import { answerCall, passagesCall } from '../../core/replies/calls.ts'
 import { findHelp, MATCH } from '../../help/answers.ts'
+import { leadsReviews } from '../../incidents/interview/ask.ts'
 import { isStop, words } from '../../values/scan/words.ts'
 import { isReview } from '../thread.ts'
 import type { PlainForm } from './form.ts'
@@ -40,8 +41,10 @@ export const FIRST_STEP_FORMS: readonly PlainForm[] = [
     ],
     examples: ['I want to review an incident', 'new incident'],
     // In a review, "do a postmortem" asks for the document.
-    read: (_, { text }, { thread }) =>
-      thread.subject && text.toLowerCase().includes('postmortem') ? undefined : sloCall('start-review'),
+    read(_, { text }, { thread, review, context }) {
+      if (thread.subject && text.toLowerCase().includes('postmortem')) return undefined
+      return sloCall(leadsReviews(context) && !review ? 'interview' : 'start-review')
+    },
   },
   {
     does: 'Shows help on one thing',
