@@ -136,10 +136,7 @@ async function withoutInterview(text: string, answer: Answer | undefined, turn: 
   // What a message states is saved first, so that the answer to its question counts it.
   const told = await readStatements(await asReport(text, turn.context), turn.context)
   if (byForm && told.findings.length === 0) return byForm
-  const isReport = told.findings.some((each) => each.kind !== 'trouble' || each.reading)
-  const needsMore = told.write && !['confirm', 'guess', 'not-saved'].includes(told.write.ask?.code ?? '')
-  const beginning =
-    isReport || needsMore ? undefined : await readBeginning(text, told.findings.length > 0, turn.context)
+  const beginning = await readBeginning(text, told, turn.context)
   if (beginning) return answerInterview(beginning, text, turn)
   const whole = await completeReport(told, text, turn.context)
   return withDoubt(await answerStatements(whole, text, turn), whole.doubt)

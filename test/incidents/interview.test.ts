@@ -110,6 +110,26 @@ describe('the questions', () => {
     expect((await team.press(stopped, 'Go on')).text).toContain('What fixed it?')
   })
 
+  test.each([
+    'can we do a postmortem',
+    'I need to do an incident review',
+    'we had an outage',
+    "I've been asked to put together the review of Friday's wallet outage",
+  ])('begin after "%s"', async (words) => {
+    const team = await openThread()
+
+    expect(labels(await team.tell(words))).toContain('Skip')
+  })
+
+  test.each(['what is a postmortem?', 'wallet deploy went fine yesterday', 'I need to review the PR for wallet'])(
+    'don\'t begin after "%s"',
+    async (words) => {
+      const team = await openThread()
+
+      expect(labels(await team.tell(words))).not.toContain('Skip')
+    },
+  )
+
   test("don't follow a typed command", async () => {
     const team = await openThread()
 
@@ -165,6 +185,20 @@ describe('an answer', () => {
 
     expect(asked.text).toContain('start 14:05 → 14:10?')
     expect((await team.press(asked, 'Yes')).text).toContain('When was it over?')
+  })
+
+  test("that takes back the cause isn't the fix", async () => {
+    const team = await openThread()
+    await team.tellAll(OUTAGE, 'a bad deploy', "hmm actually it wasn't the deploy, it was a config change")
+
+    expect((await team.record()).fixes).toEqual([])
+  })
+
+  test("with a count isn't a time of day", async () => {
+    const team = await openThread()
+    await team.tellAll(OUTAGE, 'dns', 'rolled back', 'support has about 2,300 tickets')
+
+    expect((await team.record()).outage.detected).toBeUndefined()
   })
 
   test('without a number is asked for one', async () => {
@@ -248,6 +282,7 @@ describe('a day', () => {
 describe('a first report', () => {
   test('uses every time that it has, and asks for am or pm', async () => {
     const team = await openThread()
+    await team.wait(4 * 60)
     await team.tell('the push went out at 4:10, wallet broke five minutes after that and was back at 5')
     await team.press(await team.tell('yesterday'), '16:15')
 

@@ -12,7 +12,7 @@ describe.each([
 ])('in %s', (_, where) => {
   test.each([
     ['start a review', { type: 'review-form' }],
-    ['I want to review an incident', { type: 'review-form' }],
+    ['I want to review an incident || yesterday', { type: 'timeline' }],
     ['how do I start a postmortem?', { type: 'review-form' }],
     ['new incident', { type: 'review-form' }],
     ['quiz me', { type: 'quiz-question' }],

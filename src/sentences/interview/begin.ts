@@ -1,6 +1,6 @@
 // Reads the wish to review an outage, and the mention of one that the small reader has found no figures for.
 
-import { sloCall } from '../../core/call.ts'
+import { sloCall, withArguments } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import { confirmation, unlessBug } from '../../core/refusal.ts'
 import { questionCandidate } from '../../core/typed/candidate.ts'
@@ -18,8 +18,9 @@ import { sentencesOf } from '../../values/timeline/lines.ts'
 import { hasTime, namesDay, targetsIn, valuesIn } from '../../values/values.ts'
 import { chanceOfMeaning, surelyMeans } from '../models/review.ts'
 import { FUTURE, OURS, PAST, WHAT_IF } from '../reader/cues.ts'
+import { asksAboutPlan, type Statements } from '../reader/read.ts'
 import { splitMessage } from '../reader/split.ts'
-import { toldDay } from '../reader/told-day.ts'
+import { namesEarlierDay, toldDay } from '../reader/told-day.ts'
 import { isPresent, onlyDenies, tellsOfTrouble } from '../reader/trouble.ts'
 import { type Answer, type Open, openSetting, readSorted, slosIn } from './read.ts'
 
@@ -94,25 +95,44 @@ function reportIn(text: string, name: string | undefined, open: Open): Answer {
   return { call: sloCall('answer-review', values), rest: told?.rest ?? '', hasValue: false }
 }
 
-/**
- * For a message that has reported no outage. In a thread that has one, the wish to review it takes up the questions again.
- * @param isTrouble it would hold deploys, so its outage has to be on the record at once
- */
-export async function readBeginning(text: string, isTrouble: boolean, context: Context): Promise<Answer | undefined> {
-  const open = mayBegin(text, context) ? await openSetting({}, context).catch(unlessBug) : undefined
-  if (!open) return undefined
+/** Whether the small reader has found an outage, or needs a date or a time zone for one. */
+function isSettled({ findings, write }: Statements): boolean {
+  const isUnsure = ['confirm', 'guess', 'not-saved'].includes(write?.ask?.code ?? '')
+  return findings.some(({ kind }) => kind !== 'trouble') || (write !== undefined && !isUnsure)
+}
+
+/** Trouble that may be going on keeps its question, unless it's only the outage of an earlier day that people want to review. */
+function mayBeFailing(sentences: readonly string[], { findings }: Statements, turn: Turn): boolean {
+  const others = sentences.filter((each) => !(wishesReview(each, turn) && namesEarlierDay(each, turn.clock)))
+  const hasReading = findings.some((each) => each.kind === 'trouble' && each.reading)
+  return findings.length > 0 && others.some((each) => tellsOfTrouble(each) && (hasReading || isPresent(each)))
+}
+
+/** The words of the wish itself are no action. */
+function wishedFor(report: Answer, wishes: readonly string[]): Answer {
+  const { actions = '' } = report.call.raw
+  const others = actions.split('\n').filter((action) => !wishes.some((wish) => wish.includes(action.slice(0, 20))))
+  return { ...report, call: withArguments(report.call, { actions: others.join('\n') }), rest: '' }
+}
+
+/** In a thread that has an outage, the wish to review it takes up the questions again. */
+export async function readBeginning(text: string, told: Statements, context: Context): Promise<Answer | undefined> {
+  const open = !isSettled(told) && mayBegin(text, context) ? await openSetting({}, context).catch(unlessBug) : undefined
+  if (!open || (await asksAboutPlan(text, context))) return undefined
+  // It would hold deploys, so its outage has to be on the record at once.
+  const isTrouble = told.findings.length > 0
   const { turn, incident } = open
   const sentences = sentencesOf(text).filter(mayBeOwn)
-  const isWish = sentences.some((sentence) => wishesReview(sentence, turn))
+  const wishes = sentences.filter((sentence) => wishesReview(sentence, turn))
+  const isWish = wishes.length > 0
   const name = slosIn(text, turn)[0]?.name
   const asking: Answer = { call: sloCall('interview', { name }), rest: '', hasValue: false }
   if (incident) return isWish && !isTrouble && valuesIn(text).length === 0 ? asking : undefined
   const mentions = turn.slos.length > 0 ? sentences.map((sentence) => mentionOf(sentence, turn)) : []
-  const isFailing = isTrouble && sentences.some((each) => isPresent(each) && tellsOfTrouble(each))
-  if (isFailing || !(isWish || mentions.some(Boolean))) return undefined
+  if (mayBeFailing(sentences, told, turn) || !(isWish || mentions.some(Boolean))) return undefined
   const report = reportIn(text, name, open)
   const hasOwnDay = report.hasValue || !report.call.raw.assumed
-  if (isWish) return hasOwnDay || (isTrouble && !(await hasRecentOutage(turn))) ? { ...report, rest: '' } : asking
+  if (isWish) return hasOwnDay || (isTrouble && !(await hasRecentOutage(turn))) ? wishedFor(report, wishes) : asking
   if (hasTime(text) && !report.hasValue) return undefined
   if (mentions.includes('sure')) return hasOwnDay || isTrouble ? report : asking
   const ask = confirmation(`I haven't saved anything. Was that an outage of ${name}?`, report.call)

@@ -52,6 +52,9 @@ function askedShare(typed: string): number | undefined {
   const [value, other] = valuesIn(text)
   const isOfShare = !hasOtherTopic(text) || chanceOfMeaning(text, ['share', 'outage']) >= 0.5
   if (!value) return isOfAll(text) && !isLimited(text) && isOfShare ? 100 : undefined
+  const isOutOf = other?.kind === 'number' && text.slice(value.to, other.from).includes(' out of ')
+  if (isOutOf && value.kind === 'number' && value.value <= other.value)
+    return Number(((100 * value.value) / other.value).toPrecision(4))
   const isPercent = value.kind === 'number' && value.value >= 1 && value.value <= 100
   const isCount = hasOtherTopic(text.slice(value.to)) || words(text.slice(value.to))[0]?.endsWith('s')
   return isPercent && !isCount && !other ? value.value : undefined

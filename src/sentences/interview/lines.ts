@@ -185,6 +185,10 @@ function pieceOf(
   const text = textOf(clauses)
   const followsTrouble = last !== undefined && tellsOfTrouble(last.text)
   const isBecause = clauses[0]?.typed.startsWith('because') && followsTrouble && !isHedged(text)
+  // In "we heard late, because the page got lost", it's the cause of something else.
+  const isOtherReason =
+    clauses[0]?.typed.startsWith('because') && last !== undefined && surelyMeans(last.text, 'detected')
+  if (isOtherReason) return { kind: 'other', text, clauses }
   const own = isBecause ? 'cause' : ownKind(text)
   const hasFigure = clauses.some((clause) => used.includes(clause))
   if (isAllClear(text, setting)) return { kind: 'other', text, clauses }
@@ -210,7 +214,9 @@ export function piecesIn(clauses: readonly Clause[], used: readonly Clause[], se
   const sentences = Map.groupBy(clauses, ({ sentence }) => sentence).values()
   const pieces: Piece[] = []
   for (const group of sentences.flatMap((sentence) => groupsOf(sentence, used, setting))) {
-    const piece = pieceOf(group, pieces.at(-1), used, setting)
+    // Once one sentence has answered the question, a fix in the next one is no part of that.
+    const isAnswered = pieces.some(({ kind }) => kind === setting.asked) && ownKind(textOf(group)) === 'fix'
+    const piece = pieceOf(group, pieces.at(-1), used, isAnswered ? { ...setting, asked: undefined } : setting)
     const both = joined(pieces.at(-1), piece, setting)
     if (both) pieces.splice(-1, 1, both)
     else pieces.push(piece)

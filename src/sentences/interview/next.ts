@@ -100,7 +100,12 @@ function withOffers(
     const choices = [{ label: 'Yes', call: sortingCall(best, kind) }]
     return { ...next, words: `${next.words} Is it ${quoted(best.text, 150)}?`, choices, offered: `${kind} ${best.id}` }
   }
-  const unsorted = notes.filter((line) => line.kind === 'unsorted' && !skipped.some((key) => key.endsWith(line.id)))
+  // A guess at the cause reads like any other note.
+  const mayBe = ({ text: words }: Line): boolean =>
+    chanceOfMeaning(words, kind === 'cause' ? [kind, 'note'] : [kind]) >= 0.1
+  const unsorted = notes.filter(
+    (line) => line.kind === 'unsorted' && !skipped.some((key) => key.endsWith(line.id)) && mayBe(line),
+  )
   const choices = unsorted
     .slice(-MOST_OFFERED)
     .map((line) => ({ label: quoted(line.text, LONGEST_LABEL), call: sortingCall(line, kind) }))

@@ -36,6 +36,7 @@ import { sentencesOf } from '../../values/timeline/lines.ts'
 import { hasTime, namesDay, valuesIn } from '../../values/values.ts'
 import { chanceOfMeaning, surelyMeans } from '../models/review.ts'
 import { CORRECTS, DOWN, OURS, OUTAGE, WHAT_IF } from '../reader/cues.ts'
+import { clausesOf } from '../reader/edges.ts'
 import { isRelapse } from '../reader/relapse.ts'
 import { splitMessage } from '../reader/split.ts'
 import { isPresent, tellsOfTrouble } from '../reader/trouble.ts'
@@ -90,10 +91,12 @@ function isOtherMatter(text: string, { turn, incident }: Open): boolean {
     const isPastTense = words(stated).some((word) => word.endsWith('ed') || word === 'couldn')
     return isFelt && isPresent(stated) && !isPastTense && (isOurs(stated) || namesAnother(stated))
   }
-  const isFurther = (sentence: string): boolean =>
-    isRelapse(sentence) ||
-    (cuesOf(sentence).comesBack && hasTime(sentence)) ||
-    (namesAnother(sentence) && surelyMeans(sentence, 'outage'))
+  const isFurther = (sentence: string): boolean => {
+    const comesBack = clausesOf(sentence).some(
+      (clause) => namesAnother(clause) && surelyMeans(clause, 'outage', 'start'),
+    )
+    return isRelapse(sentence) || comesBack || (cuesOf(sentence).comesBack && hasTime(sentence))
+  }
   const named = slosIn(text, turn)
   const isOfOtherSlo =
     incident?.slo && named.length > 0 && named.every(({ id }) => id !== incident.slo) && hasTime(text)

@@ -5,6 +5,7 @@ import { utcText } from '../../incidents/instants.ts'
 import type { Ms } from '../../store/schema.ts'
 import { beginsWithVerb } from '../../values/action-owner.ts'
 import { keywords } from '../../values/keywords.ts'
+import { words } from '../../values/scan/words.ts'
 import { isShare, isTimed, namesDay, targetsIn, valuesIn } from '../../values/values.ts'
 import { chanceOfMeaning } from '../models/review.ts'
 import { CORRECTS } from '../reader/cues.ts'
@@ -44,6 +45,8 @@ const namesCulprit = (text: string): boolean => chanceOfMeaning(text, ['cause', 
 /** Whether the small reader would ask about it, because it may change the outage's figures. */
 const mayCorrect = (text: string, { outage, turn }: Setting): boolean =>
   outage !== undefined && (doubtedValues(text, [outage], { turn }).length > 0 || mayChangeInWords(text))
+
+const isDenial = (text: string): boolean => isHedged(text) || words(text).includes('t')
 
 /** What else a message does, which makes its statements less likely to be answers. */
 interface Beside {
@@ -86,7 +89,7 @@ export function sortMessage(text: string, setting: Setting): Sorted {
     (takesBack(clauses[0]?.text ?? '') && (hasValue(text) || isHedged(text))) ||
     beforePromises(clauses, setting).some(isDoubted)
   const retracts =
-    !setting.lacks('cause') && clauses.slice(0, 2).some((clause) => takesBack(clause.text)) && isHedged(text)
+    !setting.lacks('cause') && clauses.slice(0, 2).some((clause) => takesBack(clause.text)) && isDenial(text)
   const beside = { asks: questions.length > 0, isUnknown, corrects, retracts }
   const all = piecesIn(clauses, figures.used, setting)
     .filter((piece) => !piece.text.endsWith(':'))

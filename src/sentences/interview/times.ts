@@ -18,6 +18,7 @@ import { isTimed, valuesIn, withoutDenied } from '../../values/values.ts'
 import { chanceOfMeaning, surelyMeans } from '../models/review.ts'
 import { ENDED, STARTED } from '../reader/cues.ts'
 import { edgesIn } from '../reader/edges.ts'
+import { isJustNow } from './assumed.ts'
 import { type Clause, takesBack, textOf } from './clauses.ts'
 import type { Setting } from './setting.ts'
 
@@ -50,7 +51,7 @@ function withClockTimes(text: string): string {
   const others = valuesIn(text).filter(({ kind }) => kind !== 'number')
   const isBare = !hasOtherTopic(text.replace(/\d\w*/g, ''))
   return text.replace(
-    /(?<![\w.:/])([01]?\d|2[0-3])(?:[.h]?([0-5]\d))?(?:-?[a-z]{3}(?<=sh))?(?![\w:%/]|\.\d)/g,
+    /(?<![\w.:/,])([01]?\d|2[0-3])(?:[.h]?([0-5]\d))?(?:-?[a-z]{3}(?<=sh))?(?![\w:%/]|[.,]\d)/g,
     (written, hour: string, minute: string | undefined, at: number) => {
       const isTaken = others.some(({ from, to }) => from <= at && at < to)
       const [next = ''] = words(text.slice(at + written.length))
@@ -204,7 +205,11 @@ function instantOf({ role, parts, offset = 0 }: Timed, reading: Reading, setting
   const known = outage?.phases[0]?.kind === 'timed' && !isNewDay ? startOf(outage) : undefined
   const near = previous ?? known
   if (near !== undefined) return nearest(parts, near, setting)
-  return readTime(parts, turn.clock, { day }) + hoursInPart(parts.time ?? '', part) * HOUR_MS
+  const at = readTime(parts, turn.clock, { day })
+  // At 20:09, "8:02" was only just now.
+  const isJustPm =
+    !part && mayBePm(parts.time ?? '') && at + 12 * HOUR_MS <= turn.now && isJustNow(at + 12 * HOUR_MS, turn.clock)
+  return at + (isJustPm ? 12 : hoursInPart(parts.time ?? '', part)) * HOUR_MS
 }
 
 function instantsOf(all: readonly Timed[], day: string, isNewDay: boolean, setting: Setting): ToldTimes {

@@ -33,7 +33,7 @@ export const FIRST_STEP_FORMS: readonly PlainForm[] = [
     },
   },
   {
-    does: 'Opens the form that starts a review',
+    does: 'Starts a review, with its first question or a form',
     templates: [
       "[(I|we) (want|need|would like) to|(I'd|we'd) like to|let's|help (me|us)|how (do|can) (I|we)] " +
         '((start|begin|open|do|run) [a|an] [new] [incident] (review|postmortem)|review (an|a new) (incident|outage)) [?]',
@@ -43,7 +43,8 @@ export const FIRST_STEP_FORMS: readonly PlainForm[] = [
     // In a review, "do a postmortem" asks for the document.
     read(_, { text }, { thread, review, context }) {
       if (thread.subject && text.toLowerCase().includes('postmortem')) return undefined
-      return sloCall(leadsReviews(context) && !review ? 'interview' : 'start-review')
+      const isWish = ['i', 'we', 'let', 'help'].includes(words(text)[0] ?? '')
+      return sloCall(isWish && leadsReviews(context) && !review ? 'interview' : 'start-review')
     },
   },
   {

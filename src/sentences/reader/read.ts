@@ -231,7 +231,7 @@ function offerForm({ named, incidents }: Scene): Candidate {
   return questionCandidate(new Refusal('not-saved', message).offering([form]))
 }
 
-async function asksAboutPlan(text: string, context: Context): Promise<boolean> {
+export async function asksAboutPlan(text: string, context: Context): Promise<boolean> {
   const { message, scene } = await openMessage(text, context)
   return (await orQuestionBack(() => DOWNTIME_AHEAD.propose(message, scene))) !== undefined
 }
