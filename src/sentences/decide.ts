@@ -1,6 +1,11 @@
 // Guesses the call for free words: the intents are heard in order, and the rules check the one that won.
 
+import { decodePress } from '../core/buttons.ts'
+import type { Call } from '../core/call.ts'
 import type { Message } from '../core/read/message.ts'
+import { unlessRefused } from '../core/refusal.ts'
+import { labelKey } from '../core/run/short-answer.ts'
+import type { Thread } from '../core/thread.ts'
 import { type Candidate, orQuestionBack } from '../core/typed/candidate.ts'
 import { type Intent, type Rule, STAGES } from './intent.ts'
 import { OVERLAP } from './intents/ask-back.ts'
@@ -37,9 +42,16 @@ import { BEST_GUESS, FOLLOW_UP, IN_THREAD, QUESTION as TERM_QUESTION } from './t
 import { SYSTEM_FOLLOW_UP, SYSTEM_QUESTION } from './terms/systems.ts'
 import { TEAM_TERMS } from './terms/team-terms.ts'
 
-/** A schedule that lacks a value waits for it as the thread's open question. */
+/** The call behind the last reply's Yes, unless it was too long for its button. */
+function offeredCall({ lastReply }: Thread): Call | undefined {
+  const token = lastReply?.tokens[labelKey('Yes')]
+  const press = token && unlessRefused(() => decodePress(token))
+  return press && 'call' in press ? press.call : undefined
+}
+
+/** A schedule is the thread's open question while it lacks a value or a Yes. */
 const QUIZ = quizRequests(({ thread }) => {
-  const { call } = thread.lastReply?.awaits ?? {}
+  const call = thread.lastReply?.awaits?.call ?? offeredCall(thread)
   return call && isScheduleChange(call) ? call.raw : undefined
 })
 
