@@ -105,11 +105,12 @@ export const LOST_SUM: Rule = {
   after: ['guess'],
   catches: 'and for 99.95?',
   leaves: 'what does 99.95 allow?',
-  apply(candidate, { text, values, targets }, { thread }) {
+  apply(candidate, { text, values, targets }, { thread, context }) {
     const { call, ask, next: { question } = {} } = candidate
     const rest = blankOut(text, values)
     const goesOn = ONLY_GOES_ON.test(rest) && saysAny(rest, ['and', 'about', 'same'])
-    const knowsNothing = !(thread.answered ?? thread.question ?? thread.term ?? thread.review)
+    const knowsNothing =
+      context.asker.conversation && !(thread.answered ?? thread.question ?? thread.term ?? thread.review)
     if (ask || !question || !goesOn || !knowsNothing || targets.length === 0 || !isBare(question.facts))
       return undefined
     const message = "I don't have an earlier sum in this thread. How long was it down?"

@@ -85,16 +85,20 @@ function readValues(
   const line = { command, values, named, hasSlash: slash !== '', isCalculator, clock, commands }
   refuseUnanswerable(line)
   const comparison = !isCalculator && onlyCompares(values) && comparisonIn(values)
-  if (comparison) return { call: comparison }
+  return comparison ? { call: comparison } : readByOptions(line, afterCommand, prefix)
+}
 
+/** @param afterCommand the line's values before their shorthand was spelled out */
+function readByOptions(line: Line, afterCommand: string, prefix: string): Candidate | undefined {
+  const { command, values, named, hasSlash, clock, commands } = line
   let typed: Candidate | undefined
   try {
-    typed = readLine(`${slash}${command.name} ${values}`, commands, prefix)
+    typed = readLine(`${hasSlash ? '/' : ''}${command.name} ${values}`, commands, prefix)
   } catch (error) {
     if (!(error instanceof Refusal) || !MISFITS.includes(error.code) || misnames(values, command, named)) throw error
     return withMaintenanceChecked(readRefusedLine(line, error), line)
   }
-  if (typed && dropsPeriod(typed.call, line)) return slash ? overOwnPeriod(typed, line) : undefined
+  if (typed && dropsPeriod(typed.call, line)) return hasSlash ? overOwnPeriod(typed, line) : undefined
   const divided = typed && withPlannedPartOff(typed.call, afterCommand, clock)
   if (divided) return { call: divided }
   return typed && withMaintenanceChecked(checkAgainstWords(typed, line), line)
