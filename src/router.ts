@@ -30,7 +30,7 @@ import type { Finding } from './incidents/findings/finding.ts'
 import { keepFindings } from './incidents/findings/keep.ts'
 import { readLabelledLines } from './incidents/lines/labelled.ts'
 import { readPastedTimeline } from './incidents/paste/recognise.ts'
-import { readAboutLine, readNumberedLabel } from './sentences/about-line/read.ts'
+import { namesLine, readAboutLine, readNumberedLabel } from './sentences/about-line/read.ts'
 import { quotesStranger } from './sentences/alerts/pasted.ts'
 import { readAlertQuestion } from './sentences/alerts/read.ts'
 import { readBeginning } from './sentences/interview/begin.ts'
@@ -41,6 +41,7 @@ import { withOnlyBudget } from './sentences/only-budget.ts'
 import { asReport } from './sentences/plain-forms/announcement.ts'
 import { readPostmortemRequest } from './sentences/plain-forms/postmortem.ts'
 import { readDoubt, readFiguresInLine, readStatements, readTrouble, type Statements } from './sentences/reader/read.ts'
+import { takesLeave } from './sentences/reader/small-talk.ts'
 import { tellsOfTrouble } from './sentences/reader/trouble.ts'
 import {
   readExact,
@@ -120,8 +121,17 @@ async function answerInterview(answer: Answer, text: string, turn: AnswerTurn): 
   return isOnlyReceipt ? answerReply(receipt, turn, { writes: true }) : withReceipt(answered, receipt, turn)
 }
 
+/** A farewell or a message about one of the review's lines answers no question, whatever values it has. */
+async function answerIn(text: string, context: Context): Promise<Answer | undefined> {
+  const answer = takesLeave(text) ? undefined : await readAnswer(text, context)
+  if (!answer || (await namesLine(text, context))) return undefined
+  // In "I'm out next week, Priya takes the runbook", the first words only look like an owner and a day.
+  const isPartOfHandover = answer.call.form === 'line' && answer.rest !== '' && (await readAboutLine(text, context))
+  return isPartOfHandover ? undefined : answer
+}
+
 async function withoutModel(text: string, turn: AnswerTurn): Promise<Answered> {
-  const answer = await readAnswer(text, turn.context)
+  const answer = await answerIn(text, turn.context)
   return answer?.hasValue ? answerInterview(answer, text, turn) : withoutInterview(text, answer, turn)
 }
 

@@ -10,6 +10,7 @@ import { words } from '../values/scan/words.ts'
 import { wordSet } from '../values/scan/words-beside.ts'
 import type { Scene } from './message.ts'
 import { chanceOfMeaning } from './models/review.ts'
+import { takesLeave, tellsNothing } from './reader/small-talk.ts'
 import { splitMessage } from './reader/split.ts'
 import { CLOSING } from './rules/silence.ts'
 import { matchWhole } from './templates/template.ts'
@@ -38,7 +39,8 @@ export function readUnheard(text: string, message: Message, scene: Scene): Candi
   if (!(review || isAfterActions) || keywords(message.text).length === 0) return undefined
   const isOrder = splitMessage(message.text).asked !== ''
   const isTalk = chanceOfMeaning(message.masked, ['talk']) >= (isOrder ? SURELY_TALK : MAY_BE_TALK)
-  if (isTalk || matchWhole(CLOSING, message, scene)) return undefined
+  if (isTalk || takesLeave(message.text) || matchWhole(CLOSING, message, scene)) return undefined
   if (!review || context.asker.readOnly || isOrder) return { call: homeCall('unable') }
-  return askToKeep(text)
+  const call = sloCall('note', { kind: 'unsorted', text })
+  return keywords(message.text).length > 1 && !tellsNothing(call, message.text) ? { call } : askToKeep(text)
 }

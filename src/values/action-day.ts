@@ -36,30 +36,51 @@ function isLengthInTask(day: string, label = '', isApart = false): boolean {
   return isWorkingDays || /^(?!next|this)\S+ (?:day|week|month)s?\W*$/i.test(day)
 }
 
+/** An action's last words, which can be read as a day. */
+interface Ending {
+  readonly before: string
+  readonly words: string
+  /** Such as "by". */
+  readonly label: string | undefined
+  readonly day: string
+  /** A mark or the owner stands between it and the task. */
+  readonly isApart: boolean
+}
+
+function endingAt(from: number, text: string, isWord: IsWord): Ending {
+  const before = text.slice(0, from)
+  const words = text.slice(from)
+  const followsOwner = ownerLast(before.trim(), isWord, false)?.who === before.trim().split(' ').at(-1)
+  const [, label, day = words] = /^(by|due|deadline|within|before|until|in)\b:? ?(.*)$/is.exec(words) ?? []
+  return { before, words, label, day, isApart: followsOwner || /(?:[,;)]| [-–—|]) $|\($/.test(before) }
+}
+
+function isNoDay({ before, label, day, isApart }: Ending, clock: Clock): boolean {
+  // "Ubuntu 22.04", "24/7" and "raise it by 13.5" have no due day.
+  const isNumber = /^\d+[./ ]\d+\W*$/.test(day) && (!label || /^\d+\.\d\W*$/.test(day))
+  return isNumber || isLengthInTask(day, label, isApart) || (!isApart && isOtherMonth(before, label, day, clock))
+}
+
+const isTopic = ({ before, words }: Ending): boolean =>
+  (TOPIC.test(before) && !/^for (?:the )?end /i.test(before.slice(-4) + words)) || /^(?:on|the)\b/i.test(words)
+
 /** The day that an action ends with. */
 export function withoutDue(text: string, clock: Clock, isWord: IsWord): Dated {
   const none = { text, due: null }
-  const { due, from } = lastDayIn(text, clock) ?? {}
+  const { due, from = 0 } = lastDayIn(text, clock) ?? {}
   if (!due) return none
-  const [before, words] = [text.slice(0, from), text.slice(from)]
+  const ending = endingAt(from, text, isWord)
+  const { before, words, label, day } = ending
   const without = { text: before.replace(GAP, ''), due }
-  const isApart =
-    /(?:[,;)]| [-–—|]) $|\($/.test(before) ||
-    ownerLast(before.trim(), isWord, false)?.who === before.trim().split(' ').at(-1)
-  const [, label, day = words] = /^(by|due|deadline|within|before|until|in)\b:? ?(.*)$/is.exec(words) ?? []
-  if (isLengthInTask(day, label, isApart)) return none
-  // "Ubuntu 22.04", "24/7" and "raise it by 13.5" have no due day.
-  if (/^\d+[./ ]\d+\W*$/.test(day) && (!label || /^\d+\.\d\W*$/.test(day))) return none
-  if (!isApart && isOtherMonth(before, label, day, clock)) return none
+  if (isNoDay(ending, clock)) return none
   if (/^(?:by|due|deadline|within)$/i.test(label ?? '')) return without
   const isUnlikely = due < todayOf(clock).toString() || due > clock.now.add(FURTHEST).toString()
   if (!/\d{4}/.test(day) && isUnlikely) return none
   // "Mon - Fri" and "on Mon, Wed, Fri" are several days.
-  if (isApart) return lastDayIn(without.text, clock) ? none : without
-  if ((TOPIC.test(before) && !/^for (?:the )?end /i.test(before.slice(-4) + words)) || /^(?:on|the)\b/i.test(words))
-    return none
+  if (ending.isApart) return lastDayIn(without.text, clock) ? none : without
   // The text stays whole, because "freeze deploys until Friday" also says for how long. A day alone, as in "fix the ceph mon", needs an owner.
-  return label || /^(?:tomorrow|next|this|eo)/i.test(words) || subjectOf(text, isWord) ? { text, due } : none
+  const isDeadline = label || /^(?:tomorrow|next|this|eo)/i.test(words) || subjectOf(text, isWord)
+  return isDeadline && !isTopic(ending) ? { text, due } : none
 }
 
 const DEADLINES = wordSet('by due')

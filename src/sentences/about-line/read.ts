@@ -6,7 +6,7 @@ import type { Context } from '../../core/context.ts'
 import { type Candidate, questionCandidate } from '../../core/typed/candidate.ts'
 import { knownWords } from '../../incidents/actions/read.ts'
 import { readLabelledLines } from '../../incidents/lines/labelled.ts'
-import { FIELDS } from '../../values/review/kinds.ts'
+import { FIELDS, kindOfLabel } from '../../values/review/kinds.ts'
 import { words } from '../../values/scan/words.ts'
 import { wordSet } from '../../values/scan/words-beside.ts'
 import { LONGEST_SENTENCE } from '../analyse.ts'
@@ -62,4 +62,15 @@ export async function readNumberedLabel(text: string, context: Context): Promise
   const [label = ''] = text.split(':', 1)
   const isNumbered = NUMBERED.test(label) && readLabelledLines(text) !== undefined
   return isNumbered ? readAboutLine(text, context) : undefined
+}
+
+/** Whether it calls one of the review's lines by its kind and number, as in "remove cause 1". That number is no figure. */
+export async function namesLine(text: string, context: Context): Promise<boolean> {
+  const names = [...text.matchAll(/(\p{L}+) #?(\d{1,3})(?![\d%]|[:.]\d)/gu)].filter(([, label = '']) =>
+    kindOfLabel(label),
+  )
+  const { review } = names.length > 0 ? (await openMessage(text, context)).scene : {}
+  return names.some(([, label = '', number]) =>
+    review?.lines.some((line) => line.kind === kindOfLabel(label) && line.number === Number(number)),
+  )
 }

@@ -33,13 +33,15 @@ const CHANGES = wordSet('wrong incorrect correct change update edit fix reword r
 /** These belong to the retraction, and not to what was the cause instead. */
 const OF_RETRACTION = new Set(
   keywords(
-    'scratch ignore disregard forget wrong sorry correction correct update change fix root cause culprit turns turned red herring unrelated ruled nope earlier',
+    'scratch ignore disregard forget wrong sorry correction correct update change fix root cause culprit turns turned red herring unrelated ruled nope earlier hmm oh oops wait',
   ),
 )
 
 /** Each part keeps the mark or the word before it. */
 const partsOf = (text: string): string[] =>
   text.split(/(?<=[,;.!?:]) |(?= [-–—] | (?:and|but) | not the )/).map((part) => part.trim())
+
+const saysSomething = (part: string): boolean => keywords(part).some((word) => !OF_RETRACTION.has(word))
 
 const shares = (text: string, line: Line): boolean => keywords(text).some((word) => keywords(line.text).includes(word))
 
@@ -51,7 +53,7 @@ function denies(part: string, cause: Line): boolean {
   const before = said.slice(0, at).join(' ')
   const denied = said.slice(at + 1).find((word) => !isStop(word) && word !== 'root' && word !== 'caused')
   const isOfCause = denied === undefined || OF_CAUSE.has(denied)
-  const hasNoSubject = keywords(before).every((word) => OF_RETRACTION.has(word)) && !words(before).includes('we')
+  const hasNoSubject = !saysSomething(before) && !words(before).includes('we')
   return isOfCause ? shares(before, cause) : hasNoSubject && shares(denied, cause)
 }
 
@@ -59,7 +61,6 @@ const OPENINGS = ['- ', 'but ', 'it was ']
 
 /** What's left without the retraction and any request, such as "the cert had expired". */
 function otherCause(parts: readonly string[], causes: readonly Line[]): string {
-  const saysSomething = (part: string): boolean => keywords(part).some((word) => !OF_RETRACTION.has(word))
   const told = parts.filter(
     (part) => saysSomething(part) && !part.endsWith('?') && !causes.some((cause) => denies(part, cause)),
   )

@@ -15,7 +15,7 @@ export const ASKS = opening(
   String.raw`${AUXILIARY} (?!down|back|up|out|over|about|only|actually|been|not|\d|an? (?:\w+ )?(?:outage|incident))\S+`,
 )
 const VERBS = [
-  'show|give|tell|list|write|draft|summari[sz]e|explain|define|find|search|look|pull|send|post|remind|export|help',
+  'show|give|tell|list|write|draft|summari[sz]e|explain|eli5|define|find|search|look|pull|send|post|remind|export|help',
   'compare|calculate|check|make|create|add|put|set|save|log|record|remember|mark|close|assign|move|change|update|remove|delete|drop',
   'forget|undo|page|open|quiz|teach|turn|keep|strike',
 ].join('|')

@@ -126,3 +126,37 @@ test.each([
   expect((await say(said)).text).not.toContain('Should I change')
   expect(await lines()).toEqual([DEPLOY])
 })
+
+async function interviewed(...answers: readonly string[]) {
+  const team = await openTeam()
+  await team.say('/slo set portal 99.9')
+  for (const said of ['portal was down yesterday 10:00-10:20', ...answers]) await team.say(said, THREAD)
+  return { team, say: (text: string) => team.say(text, THREAD) }
+}
+
+test.each([
+  ['cause: a bad deploy', 'remove cause 1'],
+  ['action: add a probe', 'action 1 is half done'],
+])('while the share is asked for, "%s" and then "%s" gives none', async (line, said) => {
+  const { say } = await interviewed(line, said)
+
+  expect((await say('/slo incidents')).text).not.toContain('% affected')
+  expect((await say('/slo')).text).toContain('20 spent')
+})
+
+test.each(['gotta head out now, bye all', 'eli5 thundering herd'])(
+  '"%s" is not the cause that was asked for',
+  async (said) => {
+    const { say } = await interviewed('yes', said)
+
+    expect((await say('/slo review notes 1')).answer.lines).toEqual([])
+  },
+)
+
+test('a handover is not the day that was asked for', async () => {
+  const { team, say } = await interviewed('yes', 'a bad deploy', 'rolled back', '10:05', 'Tom to write the runbook')
+  const { answer } = await team.press(await say("I'm out next week, Priya is taking the runbook instead"), 'Yes')
+
+  expect(answer.lines[0].owner).toBe('Priya')
+  expect(answer.lines[0].due).toBeUndefined()
+})
