@@ -38,9 +38,14 @@ export function matchOutage(
   return kept.findLast((each) => areSameOutage(outageOf(each, record, clock), found) && mayReplace(each))
 }
 
-/** What is left of a phase after a removed outage that ended then. Its times were wrong, so that only counts if it goes on for far longer. */
-function partAfter(phase: Phase, endedAt: Ms): Phase[] {
-  if (phase.kind === 'untimed' || phase.end.low - endedAt <= Math.max(0, endedAt - phase.start.high)) return []
+/**
+ * What is left of a phase after a removed outage that ended then. Its times were wrong, so that only counts if it goes on for far longer,
+ * or if it has no end and people have seen it fail since the removal.
+ */
+function partAfter(phase: Phase, endedAt: Ms, removedAt: Ms): Phase[] {
+  if (phase.kind === 'untimed') return []
+  const failsAgain = phase.end.high === null && phase.end.low > removedAt
+  if (!failsAgain && phase.end.low - endedAt <= Math.max(0, endedAt - phase.start.high)) return []
   return [phase.start.high < endedAt ? { ...phase, start: exactly(endedAt) } : phase]
 }
 
@@ -59,10 +64,10 @@ export function withoutRemoved(
   )
   const phases = figures.phases.flatMap((phase, nth) => {
     const part = { ...found, phases: found.phases.slice(nth, nth + 1) }
-    const ends = removed
-      .filter((each) => areSameOutage(outageOf(each, record, clock), part))
-      .map((each) => Math.min(each.endsAt ?? Infinity, changedAt(each, record)))
-    return ends.length > 0 ? partAfter(phase, Math.max(...ends)) : phase
+    const same = removed.filter((each) => areSameOutage(outageOf(each, record, clock), part))
+    const ends = same.map((each) => Math.min(each.endsAt ?? Infinity, changedAt(each, record)))
+    const removedAt = Math.max(...same.map((each) => changedAt(each, record)))
+    return same.length > 0 ? partAfter(phase, Math.max(...ends), removedAt) : phase
   })
   return phases.length > 0 ? { ...figures, phases } : undefined
 }

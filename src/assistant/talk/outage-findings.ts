@@ -11,6 +11,7 @@ import { isOnAnySlo } from '../../slos/budget.ts'
 import { readWindow } from '../../slos/definition.ts'
 import type { Figures, Incident, Phase, Range } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
+import { PLANNED } from '../../values/outage/planned.ts'
 import { rivalsFor } from '../../values/slo-names.ts'
 import { toFigures, withRepeatsKept } from './figures.ts'
 import { changedAt, isReadings, outageOf } from './load-record.ts'
@@ -62,8 +63,9 @@ function slosHit(found: TalkOutage, setting: Setting): readonly (SloRow | undefi
 }
 
 function newOutages(found: TalkOutage, figures: Figures, story: Story, setting: Setting): NewOutage[] {
+  const isPlanGuessed = figures.counts === 'planned' && !tellersOf(found).some(({ text }) => PLANNED.test(text))
   return slosHit(found, setting).flatMap((slo) => {
-    const common = { on: affectedBy(found, slo), figures, details: detailsOf(found, setting), ...story }
+    const common = { on: affectedBy(found, slo), figures, isPlanGuessed, details: detailsOf(found, setting), ...story }
     return setting.originsOf(slo, tellersOf(found)).map((origin) => ({ kind: 'outage' as const, ...common, origin }))
   })
 }

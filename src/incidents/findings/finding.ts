@@ -16,6 +16,8 @@ export interface NewOutage {
   readonly begins?: Partial<Review> | undefined
   /** Where it was told, if that wasn't by the asker and here. */
   readonly origin?: Origin | undefined
+  /** Only the model calls it planned, so it counts until a member agrees. */
+  readonly isPlanGuessed?: boolean
   /** The corrections that its report may have meant. They become buttons once there's an incident for them to name. */
   readonly readings?: readonly Choice[]
 }

@@ -2,6 +2,7 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { isGuest } from '../../core/access/viewer.ts'
+import { compact } from '../../core/reply.ts'
 import { type Change, saveChange } from '../../record/change.ts'
 import { countsAfter } from '../../record/coverage.ts'
 import { findUnnamed } from '../../record/guard.ts'
@@ -53,7 +54,9 @@ async function outageEdits(found: NewOutage, saving: Saving): Promise<Edit[]> {
   const told = found.origin ?? (await originOf(sloOf(on, turn), turn))
   const origin = isReading && told.toldBy === 'member' ? { ...told, toldBy: 'model' as const } : told
   const { id: review } = await destinationOf(found.review, saving, found.begins)
-  return [added('incident', newIncident({ ...figures, ...on, ...origin, ...details, review }, turn))]
+  const counts = found.isPlanGuessed ? 'yes' : figures.counts
+  const incident = newIncident({ ...figures, counts, ...on, ...origin, ...details, review }, turn)
+  return compact([added('incident', incident), found.isPlanGuessed && suggesting(incident, figures, origin)])
 }
 
 /** Talk that fewer people see, or a guest's, mustn't rewrite what a channel counts. */

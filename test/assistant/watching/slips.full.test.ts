@@ -181,7 +181,7 @@ test.each([RIGHT, phase('08:00..09:10', '11:10')])(
   'planned work gets a card, and an objection stands: %j',
   async (times) => {
     const planned = { state: 'planned', phases: [times] }
-    const team = await openTold(planned)
+    const team = await openTold(planned, `${SPENT}, for the maintenance`)
     expect(textOf(team.card)).toContain("It's planned")
     expect((await team.gate()).allowed).toBe(true)
     await team.press(team.card?.reply, "It wasn't planned")
@@ -189,6 +189,24 @@ test.each([RIGHT, phase('08:00..09:10', '11:10')])(
     await expectHeldForDays(team)
   },
 )
+
+test('an outage that only the model calls planned counts until a member agrees', async () => {
+  const team = await openTold({ state: 'planned' })
+  expect((await team.gate()).allowed).toBe(false)
+
+  await team.press(await team.send('/slo deploy'), "Yes, don't count #1")
+  expect((await team.gate()).allowed).toBe(true)
+})
+
+test('an outage that people have removed counts again if it goes on failing', async () => {
+  const running = withPhase({ end: 'running' })
+  const team = await openTold(running, 'checkout loses 50% of requests since 09:10')
+  await team.send('/slo remove 1')
+  expect((await team.gate()).allowed).toBe(true)
+
+  await tell(team, 13, 'no really, checkout is still failing', reading([{ ...running, id: 'o2' }]))
+  expect((await team.gate()).allowed).toBe(false)
+})
 
 describe('what the model said is kept', () => {
   test('a length with a vague start', async () => {
