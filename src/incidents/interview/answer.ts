@@ -24,8 +24,9 @@ import {
   threadReview,
 } from '../../record/reader.ts'
 import { editsOf, type Turn } from '../../record/receipt.ts'
+import { isOutdated } from '../../record/refs.ts'
 import { added, changed, newIncident, originOf } from '../../record/rows.ts'
-import { mayOverlap, startOf } from '../../record/size.ts'
+import { largerShare, mayOverlap, startOf } from '../../record/size.ts'
 import { usualSlos } from '../../slos/choose.ts'
 import type { Edit, Figures, Incident, Line, Named } from '../../store/record.ts'
 import { lineTitle } from '../../values/review/kinds.ts'
@@ -41,6 +42,7 @@ import { besideField } from '../forms/send.ts'
 import type { LineDraft } from '../lines/drafts.ts'
 import { addedLine, checkRoom, LONGEST_LINE, saveLines } from '../lines/save.ts'
 import { type Affected, affectedBy } from '../log/affected.ts'
+import { covers } from '../log/known.ts'
 import { reviewFor } from '../log/review-for.ts'
 import { NOTE_EXAMPLE } from '../options.ts'
 import { NOTHING_SAVED, withOpenFigure } from './ask.ts'
@@ -70,8 +72,9 @@ export function draftsIn({ cause, fix, tried, unsorted, actions }: Answers, turn
     .map((draft) => ({ ...draft, text: maskSecrets(draft.text) }))
 }
 
-/** Another day moves both of its edges. */
-function namedIn({ day, half, start, end, length, share }: Told): Named[] {
+/** Another day moves both of its edges. A button or a form that was made for other figures may only fill in what's unknown. */
+function namedIn({ day, half, start, end, length, share }: Told, { incident }: Answers, known: Incident): Named[] {
+  if (isOutdated(incident, known)) return ['unknown']
   const moves = (day ?? half) !== undefined
   const hasEnd = (end ?? length) !== undefined
   return compact<Named>([
@@ -86,18 +89,21 @@ function namedIn({ day, half, start, end, length, share }: Told): Named[] {
 async function planKnown(
   known: Incident,
   seen: SeenReview,
-  { name }: Answers,
+  answers: Answers,
   told: Told,
   turn: Turn,
 ): Promise<Planned> {
+  const { name } = answers
   const phases = inSequence(answeredPhases(known, told, turn.clock))
+  // A guest's report counts beyond its thread once a member has stated its figures, even the same ones.
+  const vouches = isGuests(known) && (told.day ?? told.share) !== undefined && !(await isGuest(turn.context.asker))
   const values = {
-    ...(!isDeepStrictEqual(phases, known.phases) && { phases }),
+    ...((vouches || !isDeepStrictEqual(phases, known.phases)) && { phases }),
     ...(name && known.slo === null && affectedBy({ name }, known, turn)),
   }
   if (Object.keys(values).length === 0) return { seen, incident: known, edits: [] }
   const same = seen.incidents.filter((each) => isDeepStrictEqual(each.phases, known.phases))
-  const revised = await Promise.all(same.map((each) => revise(each, values, turn, namedIn(told))))
+  const revised = await Promise.all(same.map((each) => revise(each, values, turn, namedIn(told, answers, known))))
   const move = moveTo(told, known, turn.clock)
   const lines = seen.lines.map((line) => {
     const isOfIt = line.happenedAt !== null && Math.abs(line.happenedAt - startOf(known)) < DAY_MS / 2
@@ -115,14 +121,22 @@ function affectedFor({ name }: Answers, turn: Turn): Affected {
   return affectedBy({ name: meant }, undefined, turn)
 }
 
-/** The outage that the record has at that time already. People who name a day mean to review that one. */
+/** Whether people have stated no time and no share beyond those of the incident. */
+function addsNothing(figures: Figures, recorded: Incident, now: number): boolean {
+  const largest = recorded.phases.map(({ share }) => share.high).reduce(largerShare)
+  const isNoLarger = figures.phases.every(({ share }) => largerShare(largest, share.low) === largest)
+  return isNoLarger && covers(recorded, figures, now)
+}
+
+/** The outage that the record has at that time already. People who name a day mean to review that one, unless they tell of more. */
 async function findRecorded(figures: Figures, on: Affected, turn: Turn): Promise<Incident | undefined> {
   const slo = sloOf(on, turn)
   const slos = slo ? [slo] : usualSlos(turn.slos, turn.viewer.place)
   const near = await incidentsOn(turn, slos, startOf(figures) - DAY_MS, startOf(figures) + DAY_MS)
   const dayOf = (each: Figures): string => dateOf(startOf(each), turn.clock.zone).toString()
   const isUntimed = figures.phases[0]?.kind === 'untimed'
-  return countedIncidents({ incidents: near.filter((each) => !isGuests(each)) }).findLast((each) =>
+  const fitting = near.filter((each) => !isGuests(each) && addsNothing(figures, each, turn.now))
+  return countedIncidents({ incidents: fitting }).findLast((each) =>
     isUntimed ? dayOf(each) === dayOf(figures) : mayOverlap(each, figures),
   )
 }

@@ -46,7 +46,7 @@ export const timesOf = (figures: Figures, now: Ms): Spell[] =>
   sizeOf(figures, 'seen', now).map((spell) => ({ ...spell, share: EVERYTHING }))
 
 /** Whether the logged times take in all that people saw of an unconfirmed outage. A length does if it's that day's only outage and no shorter. */
-export function covers(logged: Figures, known: Incident, now: Ms): boolean {
+export function covers(logged: Figures, known: Figures, now: Ms): boolean {
   const ours = timesOf(logged, now)
   const theirs = timesOf(known, now)
   if (theirs.every(({ isTimed }) => isTimed)) return liesWithin(theirs, ours)
