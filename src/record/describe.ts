@@ -129,6 +129,7 @@ export function countedText({ phases, failed, counted }: Figures, clock: Clock):
   if (failed === null) return ''
   const events = plural(failed, 'failed event')
   if (!counted) return events
+  if (counted.from === counted.to) return `${events} and the rest estimated`
   const { startsAt, endsAt } = extentOf({ phases })
   const from = startsAt < counted.from ? ` from ${clockText(counted.from, clock.zone)}` : ''
   const until = (endsAt ?? Infinity) > counted.to ? ` until ${clockText(counted.to, clock.zone)}` : ''

@@ -14,6 +14,6 @@ export const shownRefOf = (incident: Incident): string => `${BY_ID}${incident.id
 
 export const idIn = (ref: string): string => ref.split(':')[1] ?? ''
 
-/** Whether a value of `incident` comes from a button that was made for other figures than the incident has now. */
+/** Whether a value of `incident` comes from a button that wasn't made for the figures that the incident has now. */
 export const isOutdated = (given: string | undefined, incident: Incident): boolean =>
-  given?.startsWith(`${BY_ID}${incident.id}:`) === true && given !== shownRefOf(incident)
+  given?.startsWith(`${BY_ID}${incident.id}`) === true && given !== shownRefOf(incident)

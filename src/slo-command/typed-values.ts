@@ -25,7 +25,7 @@ import { readDays } from '../values/schedule.ts'
 import { bareSeverity, prioritiesIn, readSeverity, SEVERITY_LABELS, severitiesIn } from '../values/severity.ts'
 import { findName, nameKey, type SloName } from '../values/slo-names.ts'
 import { hasTime, namesDay, valuesIn } from '../values/values.ts'
-import { type DescribeOutages, editValues, logCall, onlyOnce } from './log-call.ts'
+import { checkOneSlo, type DescribeOutages, editValues, logCall, onlyOnce } from './log-call.ts'
 import { noteUnlessCorrection } from './note-or-correction.ts'
 
 export interface Words extends UnnamedWords {
@@ -83,7 +83,9 @@ export const LEDGER_READERS: Readers = {
   set: readSet,
   log: withSeverity((words) => {
     const [name, values] = nameFirst(words)
-    return readValues(values, words.clock, (report) => logCall(name, report, words.clock, words.describe))
+    const call = readValues(values, words.clock, (report) => logCall(name, report, words.clock, words.describe))
+    checkOneSlo(call, values, words.slos)
+    return call
   }),
   edit: withSeverity(readEdit),
   postmortem: (words) => sloCall('postmortem', whichIncident(words)),

@@ -156,6 +156,16 @@ test("a late **Don't count it** asks if the outage has grown", async () => {
   expect(await verdict(team)).toBe('no')
 })
 
+test("a late reading of a message asks before it undoes a colleague's correction", async () => {
+  const team = await withCheckout()
+  await team.say('/slo log checkout 16:00-16:10', A)
+  const doubt = await team.send({ say: 'I meant 15:50' }, A)
+  await team.say('/slo edit 1 start=15:00', BOB)
+
+  expect((await team.press(doubt, 'Start 16:00 → 15:50')).text).toContain('from 70 minutes')
+  expect(await verdict(team)).toBe('no')
+})
+
 test('a late Yes for "the last incident" asks again if that is another one by now', async () => {
   const team = await withCheckout()
   await team.say('/slo log checkout 10:00-10:05')
@@ -201,11 +211,42 @@ describe('a count of failed events', () => {
     expect(await spent(team)).toBe(10)
   })
 
+  test("doesn't cover a far larger share, until somebody counts again", async () => {
+    const team = await counted('10:00-12:00 10%')
+    await team.say('/slo edit 1 share=20%')
+    expect(await spent(team)).toBe(10)
+
+    expect((await team.say('/slo edit 1 share=100%')).text).toContain('100 failed events and the rest estimated')
+    expect(await verdict(team)).toBe('no')
+    await team.say('/slo edit 1 failed=100')
+    expect(await spent(team)).toBe(10)
+  })
+
   test("doesn't cover what fails after it was taken", async () => {
     const team = await counted('since 16:55')
     await team.wait(120)
     await team.say('/slo end checkout')
 
     expect(await verdict(team)).toBe('no')
+  })
+})
+
+describe("a typed log's note swallows", () => {
+  test.for(['20m ongoing', '20m so far', '16:50-16:55, still down'])('no word that it goes on: %s', async (when) => {
+    const team = await withCheckout()
+    await team.press(await team.say(`/slo log checkout ${when}`), 'Yes')
+
+    expect((await team.say('/slo deploy checkout')).text).toContain('still down')
+  })
+
+  test.for([' and search 10:00-14:00', ', search since 10:00'])('no second SLO: %s', async (rest) => {
+    const team = await withCheckout()
+    await team.say('/slo set search 99.9 30d')
+    const asked = await team.say(`/slo log checkout${rest}`)
+    await team.press(asked, 'Log it on checkout')
+    await team.press(asked, 'Log it on search')
+
+    expect(await verdict(team)).toBe('no')
+    expect((await team.gate('search')).allowed).toBe(false)
   })
 })

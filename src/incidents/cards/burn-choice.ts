@@ -4,10 +4,10 @@ import { sloCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import { type Block, buttons, text } from '../../core/reply.ts'
 import type { ReadContext, Reader } from '../../record/reader.ts'
+import { shownRefOf } from '../../record/refs.ts'
 import { burnOptions } from '../../slos/measured/match.ts'
 import { timeText } from '../../values/time-text.ts'
 import type { Cost } from '../cost.ts'
-import { refOf } from '../find.ts'
 
 const MOST_OFFERED = 4
 
@@ -20,7 +20,10 @@ export function burnChoice(
   const choices = fitting
     .slice(-MOST_OFFERED)
     .map((burn) =>
-      context.button(timeText(burn.from, clock), sloCall('edit', { incident: refOf(incident), ...burnOptions(burn) })),
+      context.button(
+        timeText(burn.from, clock),
+        sloCall('edit', { incident: shownRefOf(incident), ...burnOptions(burn) }),
+      ),
     )
   return [text(`Prometheus has ${fitting.length} burns that fit. When did this one begin?`), ...buttons(choices)]
 }

@@ -9,8 +9,8 @@ import type { Change } from '../../record/change.ts'
 import { untilSaved } from '../../record/races.ts'
 import { openReader, suggestionsFor, threadReview } from '../../record/reader.ts'
 import { editsOf, type Turn } from '../../record/receipt.ts'
+import { shownRefOf } from '../../record/refs.ts'
 import type { Incident } from '../../store/record.ts'
-import { refOf } from '../find.ts'
 import { linesText } from '../interview/answer.ts'
 import { findSame, knownReply } from '../log/known.ts'
 import type { Finding } from './finding.ts'
@@ -23,7 +23,7 @@ function readingButtons(findings: readonly Finding[], change: Change, context: C
   const [saved, other] = editsOf('incident', change).flatMap(({ after }) => after ?? [])
   const readings = findings.flatMap((each) => (each.kind === 'outage' ? (each.readings ?? []) : []))
   if (!saved || other) return ranked('answer')
-  const incident = refOf(saved)
+  const incident = shownRefOf(saved)
   return ranked(
     'answer',
     ...readings.map(({ label, call }) => context.button(label, withArguments(call, { incident }))),

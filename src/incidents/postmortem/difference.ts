@@ -7,11 +7,11 @@ import { type Button, compact, type Maybe } from '../../core/reply.ts'
 import { figuresText, incidentName, serviceOf } from '../../record/describe.ts'
 import { endOf, LEEWAY_MS, shareOf } from '../../record/phases.ts'
 import type { Turn } from '../../record/receipt.ts'
+import { shownRefOf } from '../../record/refs.ts'
 import { isExact, isRunning } from '../../record/size.ts'
 import type { Figures, Incident, Phase, Share, TimedPhase } from '../../store/record.ts'
 import { readImpact } from '../../values/outage/options.ts'
 import { changeCall } from '../buttons.ts'
-import { refOf } from '../find.ts'
 import { quotesText } from './sources.ts'
 import type { StatedOutage } from './stated.ts'
 import { unusedTimes } from './unused.ts'
@@ -52,7 +52,7 @@ function otherShare({ share, hasShares }: StatedOutage, { phases }: Incident, tu
 function editCall(stated: StatedOutage, incident: Incident, differs: Differing): Call | undefined {
   const isSimple = incident.phases.length === 1 && (!differs.phases || differs.phases.length === 1)
   const values = { when: differs.phases && stated.when.value, share: differs.share && stated.share.value }
-  return isSimple ? sloCall('edit', { incident: refOf(incident), ...values }) : undefined
+  return isSimple ? sloCall('edit', { incident: shownRefOf(incident), ...values }) : undefined
 }
 
 interface Differing {

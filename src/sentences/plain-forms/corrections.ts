@@ -2,7 +2,7 @@
 
 import { type Call, sloCall } from '../../core/call.ts'
 import type { Message } from '../../core/read/message.ts'
-import { refOf } from '../../incidents/find.ts'
+import { shownRefOf } from '../../record/refs.ts'
 import { EVERYTHING, lengthOf, sizeOf } from '../../record/size.ts'
 import { pointerIn } from '../../values/pointer.ts'
 import { words } from '../../values/scan/words.ts'
@@ -21,7 +21,7 @@ function whichIn({ text }: Message, { review, thread, slos }: Scene): { incident
   const isAfterSum = thread.about?.form === 'what-if' || thread.question !== undefined || thread.calculation
   if (!review?.incidents.length || isAfterSum) return undefined
   const picked = ordinal === undefined ? undefined : review.incidents[ordinal]
-  if (picked) return { incident: refOf(picked) }
+  if (picked) return { incident: shownRefOf(picked) }
   return ordinal === undefined ? {} : undefined
 }
 
@@ -80,6 +80,6 @@ export const removeIncident: PlainForm['read'] = ({ number, length }, { values }
   const fitting = length
     ? own.filter((each) => lengthOf(sizeOf(each, 'seen', now)) === 1000 * (values[0]?.value ?? 0))
     : own.toSorted((a, b) => b.toldAt - a.toldAt).slice(0, 1)
-  if (fitting.length === 1) return sloCall('remove', { incident: fitting.map(refOf).join() })
+  if (fitting.length === 1) return sloCall('remove', { incident: fitting.map(shownRefOf).join() })
   return !length && slos.length > 0 && !thread.question ? sloCall('remove', { incident: 'last' }) : undefined
 }

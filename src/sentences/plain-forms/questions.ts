@@ -2,7 +2,7 @@
 
 import { type Call, sloCall } from '../../core/call.ts'
 import { confirmation } from '../../core/refusal.ts'
-import { refOf } from '../../incidents/find.ts'
+import { shownRefOf } from '../../record/refs.ts'
 import { nameKey } from '../../values/slo-names.ts'
 import { isReview, threadSlo } from '../thread.ts'
 import { ANNOUNCEMENT, reviewOfDay } from './announcement.ts'
@@ -193,7 +193,7 @@ export const QUESTION_FORMS: readonly PlainForm[] = [
     read(_, { text }, { review }) {
       const [incident, other] = review?.incidents ?? []
       if (!incident || other) return undefined
-      const which = { incident: refOf(incident) }
+      const which = { incident: shownRefOf(incident) }
       // What's logged has happened, so it stays on the record.
       return incident.isLogged ? sloCall('exclude', { ...which, reason: text }) : sloCall('remove', which)
     },
@@ -210,7 +210,7 @@ export const QUESTION_FORMS: readonly PlainForm[] = [
       const [incident, other] = scene.review?.incidents ?? []
       if (incident?.counts !== 'yes' || other || (incident.slo !== null && !isOn(incident, service, scene)))
         return undefined
-      const call = sloCall('exclude', { incident: refOf(incident), reason: text })
+      const call = sloCall('exclude', { incident: shownRefOf(incident), reason: text })
       return { call, ask: confirmation(`Should I stop counting #${incident.number}?`, call) }
     },
   },

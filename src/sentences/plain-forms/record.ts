@@ -4,8 +4,8 @@ import { budgetCall, type Call, defined, sloCall, withArguments } from '../../co
 import { confirmation } from '../../core/refusal.ts'
 import type { Candidate } from '../../core/typed/candidate.ts'
 import { hasNoEnd } from '../../incidents/end.ts'
-import { refOf } from '../../incidents/find.ts'
 import { utcText } from '../../incidents/instants.ts'
+import { shownRefOf } from '../../record/refs.ts'
 import { isRunning } from '../../record/size.ts'
 import { outagesText } from '../../values/outage/print.ts'
 import { isOutageNumber, pointerIn } from '../../values/pointer.ts'
@@ -101,7 +101,7 @@ export const RECORD_FORMS: readonly PlainForm[] = [
         words(text).includes('again') && !(ended && hasNoEnd(ended))
           ? { phase: `since ${time ?? now}` }
           : { end: 'running' }
-      return ended && sloCall('edit', { incident: refOf(ended), ...values })
+      return ended && sloCall('edit', { incident: shownRefOf(ended), ...values })
     },
   },
   {

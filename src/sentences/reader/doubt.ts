@@ -9,9 +9,9 @@ import { hasAnyOf } from '../../documents/terms.ts'
 import { capitalized, cut, listText } from '../../format/text.ts'
 import { changeCall } from '../../incidents/buttons.ts'
 import { readPhaseList, timesIn } from '../../incidents/corrected-phases.ts'
-import { refOf } from '../../incidents/find.ts'
 import { differenceText } from '../../incidents/suggestions.ts'
 import { figuresText, incidentName, phaseText } from '../../record/describe.ts'
+import { shownRefOf } from '../../record/refs.ts'
 import { isExact, isRunning, startOf } from '../../record/size.ts'
 import type { Figures, Incident, Phase } from '../../store/record.ts'
 import { todayOf, weekdayText } from '../../values/day.ts'
@@ -120,7 +120,7 @@ export function readingChoices(stated: string, known: Figures, scene: Scene, inc
     .slice(0, MOST_READINGS)
     .map((reading) => ({
       label: labelOf(reading, known, turn.clock),
-      call: sloCall('edit', defined({ ...reading.values, incident: incident && refOf(incident) })),
+      call: sloCall('edit', defined({ ...reading.values, incident: incident && shownRefOf(incident) })),
     }))
 }
 

@@ -1,7 +1,8 @@
 // The few words that a review's options take in place of a time or a number, and the question for a go-ahead.
 
 /** As an incident's end: it has none yet. */
-export const meansRunning = (text: string): boolean => /^(?:running|ongoing|still (?:down|running|going))$/i.test(text)
+export const meansRunning = (text: string): boolean =>
+  /^(?:running|ongoing|so far|(?:and )?counting|still (?:down|failing|running|going))$/i.test(text)
 
 /** As a line's time: that of its message. */
 export const meansNow = (text: string): boolean => /^(?:just |right )?now\W*$/i.test(text)
