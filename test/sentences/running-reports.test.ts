@@ -211,6 +211,12 @@ describe('times apart from the known ones', () => {
     expect(await team.verdict()).not.toBe('depends')
   })
 
+  test('are offered both ways while the share is unknown too', async () => {
+    const team = await open('checkout had errors today 09:00-09:30')
+
+    expect((await team.tell('and again 12:00-12:25')).text).toContain('another outage')
+  })
+
   test('leave a share alone that has been corrected since', async () => {
     const team = await open('/slo log checkout 09:00-09:30 10%')
     const asked = await team.tell('sorry I meant 12:00-13:25')
@@ -291,5 +297,43 @@ describe('a pasted timeline', () => {
     await team.press(asked, asked.buttons[at]?.label ?? '')
 
     expect(await team.list()).toContain(count)
+  })
+})
+
+describe("a review's open question", () => {
+  test("doesn't take a relapse for the share", async () => {
+    const team = await open('checkout had errors today 10:00-10:20')
+
+    await team.tell('failing again, for 20% of users')
+
+    expect(await team.verdict()).toBe('depends')
+  })
+
+  test("doesn't take a time when it worked for the outage's", async () => {
+    const team = await open('checkout had an outage today')
+
+    await team.tell('it was working from 11:00 to 11:20')
+
+    expect(await team.verdict()).toBe('depends')
+    expect(await team.list()).not.toContain('20 minutes')
+  })
+
+  test.each(['nothing worked from 11:00 to 11:20', 'the correct times are 11:00 to 11:20'])(
+    'takes "%s" for its times',
+    async (said) => {
+      const team = await open('checkout had an outage today')
+
+      await team.tell(said)
+
+      expect(await team.list()).toContain('20 minutes')
+    },
+  )
+
+  test("doesn't take another day's outage for this one", async () => {
+    const team = await open('checkout was down for 30 minutes on Monday')
+
+    await team.tell('checkout was down for 30 minutes on Tuesday')
+
+    expect(await team.verdict()).toBe('no')
   })
 })

@@ -37,8 +37,10 @@ import { hasTime, namesDay, valuesIn } from '../../values/values.ts'
 import { chanceOfMeaning, surelyMeans } from '../models/review.ts'
 import { CORRECTS, DOWN, OURS, OUTAGE, WHAT_IF } from '../reader/cues.ts'
 import { clausesOf } from '../reader/edges.ts'
+import { tellsOfGap } from '../reader/gap.ts'
 import { isRelapse } from '../reader/relapse.ts'
 import { splitMessage } from '../reader/split.ts'
+import { firstDayOf, toldDay } from '../reader/told-day.ts'
 import { isPresent, tellsOfTrouble } from '../reader/trouble.ts'
 import { statedTimes } from '../reader/unplaced.ts'
 import { isJustNow } from './assumed.ts'
@@ -81,15 +83,24 @@ export const slosIn = (text: string, { slos }: Turn): SloRow[] =>
 
 const namesAnother = hasAnyOf('again, another, a second')
 
-/** New trouble, another outage and an order to log one are never an answer. */
-function isOtherMatter(text: string, { turn, incident }: Open): boolean {
+/** Once the outage's day is settled, a whole report with another day is of another outage. */
+function reportsOtherDay(sentence: string, { turn, incident, missing }: Open): boolean {
+  const day = toldDay(sentence, turn.clock)
+  if (!day || !incident || missing.some(({ topic }) => topic === 'day') || CORRECTS.test(sentence)) return false
+  return DOWN.test(sentence) && hasTime(sentence) && !day.equals(firstDayOf(incident, turn.clock))
+}
+
+/** New trouble, another outage, a time when it worked and an order to log one are never an answer. */
+function isOtherMatter(text: string, open: Open): boolean {
+  const { turn, incident } = open
   const told = sentencesOf(text).filter((sentence) => !isPromise(sentence) && !WHAT_IF.test(sentence))
   const isOurs = (sentence: string): boolean => OURS.test(sentence) || slosIn(sentence, turn).length > 0
   const isFailing = (sentence: string): boolean => {
     const { stated } = splitMessage(sentence)
     const isFelt = DOWN.test(stated) || OUTAGE.test(stated) || cuesOf(stated).start >= START.symptom
     const isPastTense = words(stated).some((word) => word.endsWith('ed') || word === 'couldn')
-    return isFelt && isPresent(stated) && !isPastTense && (isOurs(stated) || namesAnother(stated))
+    const isNews = (isFelt && isOurs(stated)) || (tellsOfTrouble(stated) && namesAnother(stated))
+    return isNews && isPresent(stated) && !isPastTense
   }
   const isFurther = (sentence: string): boolean => {
     const comesBack = clausesOf(sentence).some(
@@ -103,7 +114,8 @@ function isOtherMatter(text: string, { turn, incident }: Open): boolean {
   return (
     Boolean(isOfOtherSlo) ||
     splitMessage(text).asksToLog ||
-    told.some((sentence) => isFailing(sentence) || isFurther(sentence))
+    tellsOfGap(text) ||
+    told.some((sentence) => isFailing(sentence) || isFurther(sentence) || reportsOtherDay(sentence, open))
   )
 }
 

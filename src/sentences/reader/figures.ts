@@ -75,22 +75,20 @@ const LATER_MS = 12 * HOUR_MS
 const lacksTimes = ({ phases }: Figures): boolean =>
   phases.some((phase) => phase.kind === 'untimed' && phase.length.high === null)
 
+/** "It was down again for 10 minutes" and "failing again, for 20%" give the known outage no new length or share. */
+function isFurtherOutage({ stated, incidents }: Scene): boolean {
+  const comesBack = cuesOf(stated).comesBack && !CORRECTS.test(stated)
+  const hasTimeOfDay = valuesIn(stated).some(({ kind }) => kind === 'time' || kind === 'range')
+  return comesBack && !hasTimeOfDay && !incidents.some(isRunning)
+}
+
 /** In a review, only whole times that lie apart from the known ones make another outage. */
 function isAnotherOutage(scene: Scene): boolean {
   const { incidents, stated, turn, asksToLog } = scene
   if (incidents.length === 0 || asksToLog) return true
   if (!incidents.some(scene.mayStandFor) && findOutages(scene).length > 0) return true
   const values = valuesIn(stated)
-  // "It was down again for 10 minutes" gives the known outage no new length.
-  const isFurther = cuesOf(stated).comesBack && !CORRECTS.test(stated) && !incidents.some(isRunning)
-  if (
-    isFurther &&
-    values
-      .filter(isTimed)
-      .map(({ kind }) => kind)
-      .join() === 'length'
-  )
-    return true
+  if (isFurtherOutage(scene)) return true
   const isPlaced =
     values.some(namesDay) ||
     (values.some(({ kind }) => kind === 'range') && incidents.some(({ startsAt }) => turn.now - startsAt < LATER_MS))

@@ -9,16 +9,23 @@ import { usualSlos } from '../../slos/choose.ts'
 import type { Figures, Incident } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { hasOtherTopic } from '../../values/outage/vocabulary.ts'
-import { isStop, words } from '../../values/scan/words.ts'
+import { words } from '../../values/scan/words.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { cuesOf, END, START } from '../../values/timeline/cues.ts'
-import { DENIED } from '../../values/timeline/words.ts'
+import { DENIED, NONE_WELL } from '../../values/timeline/words.ts'
 import { isShare, isTimed, valuesIn, withoutDenied } from '../../values/values.ts'
 import { CORRECTS } from './cues.ts'
 import { clausesOf } from './edges.ts'
 import type { Scene } from './scene.ts'
 import { deniesTrouble } from './trouble.ts'
 import { instantsOf } from './unplaced.ts'
+
+/** "No impact" and "nobody was affected" do, but "no orders" and "nothing worked" tell of one. */
+function deniesFailure(denial: string): boolean {
+  const [first, ...rest] = words(denial)
+  if (NONE_WELL.test(denial)) return false
+  return (first === 'no' && rest[0] !== 'one') || cuesOf(rest.join(' ')).start >= START.symptom
+}
 
 /** Whether its only time is a range, and the clause of that says that things worked, or denies trouble. */
 export function tellsOfGap(stated: string): boolean {
@@ -27,11 +34,10 @@ export function tellsOfGap(stated: string): boolean {
   if (range?.kind !== 'range' || other || values.some(isShare)) return false
   const marked = `${stated.slice(0, range.from)}\0${stated.slice(range.to)}`
   const own = clausesOf(marked).find((each) => each.includes('\0')) ?? ''
-  // A bare "again" is good news in a timeline, but with a range it's another outage.
-  const clause = own.replace('\0', '').replace('again', '').trim()
+  // These are good news in a timeline. With a range, they tell of another outage or of this one's times.
+  const clause = own.replace('\0', '').replace('again', '').replace('correct', '').trim()
   const { start, end } = cuesOf(clause)
-  // "No it was 11:00-11:20" denies nothing.
-  const isDenied = clause.match(DENIED)?.some((denial) => !isStop(words(denial)[1] ?? '')) && start < START.fault
+  const isDenied = start < START.fault && clause.match(DENIED)?.some(deniesFailure)
   return end >= END.works || isDenied || deniesTrouble(clause)
 }
 

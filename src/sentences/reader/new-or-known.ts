@@ -6,7 +6,7 @@ import { onRivals } from '../../incidents/log/affected.ts'
 import { findMeant, findRetold, nearby } from '../../incidents/log/known.ts'
 import { failingPhase } from '../../record/phases.ts'
 import { sloOf } from '../../record/reader.ts'
-import { isExact, isRunning, lengthOf, mayOverlap, sizeOf } from '../../record/size.ts'
+import { isRunning, lengthOf, mayOverlap, sizeOf } from '../../record/size.ts'
 import type { Figures, Incident } from '../../store/record.ts'
 import { isCommonWord } from '../../values/outage/vocabulary.ts'
 import { isStop, words } from '../../values/scan/words.ts'
@@ -90,10 +90,8 @@ const goesOnListing = hasAnyOf('and, again, then, plus')
 
 /** Times that lie wholly apart from an incident's may correct it, or be a second outage. Both are offered. */
 export function eitherOutage(incident: Incident, figures: Figures, { stated }: Scene): Trouble | undefined {
-  const isOneSpan = (each: Figures): boolean =>
-    each.phases.length === 1 &&
-    !isRunning(each) &&
-    each.phases.every((phase) => phase.kind === 'timed' && isExact(phase))
+  const isOneSpan = ({ phases: [phase, other] }: Figures): boolean =>
+    !other && phase?.kind === 'timed' && phase.start.isStated && phase.end.isStated
   const hasRange = valuesIn(stated).some(({ kind }) => kind === 'range')
   if (!hasRange || !isOneSpan(incident) || !isOneSpan(figures) || mayOverlap(incident, figures)) return undefined
   const isLikelier = CORRECTS.test(stated) || !goesOnListing(blankOut(stated, valuesIn(stated)))
