@@ -3,6 +3,7 @@
 import { allTimed, checkTimes, endOf, phasesBetween } from '../record/phases.ts'
 import type { Turn } from '../record/receipt.ts'
 import { added, newId, newIncident } from '../record/rows.ts'
+import { hasExactLength } from '../record/seen.ts'
 import type { Edit, Incident, TimedPhase } from '../store/record.ts'
 import { badWhen } from '../values/outage/report.ts'
 import { namesPhase } from '../values/review/words.ts'
@@ -34,6 +35,7 @@ export async function plannedPartEdits(values: Values, incident: Incident, turn:
   if (!isOtherState || phase === undefined || phase === 'all') return undefined
   if (namesPhase(phase) && incident.phases.length === 1) return undefined
   const phases = allTimed(incident.phases)
+  if (!phases.every(hasExactLength)) throw badWhen('Tell me when all of it started and ended first.')
   const part = partOf(phase, phases, turn)
   const rest = part.reduce(without, [...phases])
   if (rest.length === 0) return undefined

@@ -240,7 +240,7 @@ export async function askMeanwhile(draft: Draft, reader: Reader, lead = ''): Pro
   const isPlain = draft.summary.includes(unasked)
   const sentences = draft.question
     ? [draft.question, meanwhile]
-    : [lead, !isPlain && `That would ${unasked}.`, meanwhile, `Should I ${isPlain ? draft.summary : 'do that'}?`]
+    : [lead, !isPlain && `That would ${unasked}.`, meanwhile, `Should I ${draft.summary}?`]
   // The assistant lists several changes by their summaries.
   const summary = isPlain ? draft.summary : `${draft.summary}, which would ${unasked}`
   const waiting = { ...checked, summary, edits: [...checked.edits, ...answering] }

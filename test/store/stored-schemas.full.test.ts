@@ -286,6 +286,22 @@ describe.each(ENGINES)('a store on $name', ({ fresh }) => {
   })
 
   test.each([
+    ['slack:T1', 'U1', 'C80'],
+    ['discord:1001', '2001', '3080'],
+  ])('knows what a count and a suggestion of %s were made for, in schema-31', async (workspace, person, place) => {
+    const world = await openBotIn(await restore('schema-31', await fresh()))
+    onTestFinished(() => world.parts.close())
+    const who = { workspace, person, place, now: Temporal.Instant.from('2026-11-25T12:15:00Z') }
+    await world.say('/slo edit 2 length=20m', who)
+
+    // 10 seconds' worth were counted, the relapse took 600, and the other outage 120 or else 1,200.
+    expect((await world.say('/slo ingest', who)).reply.answer).toMatchObject({
+      spentSeconds: 730,
+      unconfirmed: { worstRemainingSeconds: 2592 - 1810 },
+    })
+  })
+
+  test.each([
     ['slack:T1', 'C60'],
     ['discord:1001', '3060'],
   ])("shows %s another channel's outages in schema-20, months later", async (workspace, place) => {

@@ -71,8 +71,15 @@ async function loggedFigures(incident: Incident, args: LogArgs, turn: Turn): Pro
 /** Logging narrows an outage to what people saw. That takes no question if its button showed those figures, or Prometheus gives them. */
 function namedIn(args: LogArgs & Which, incident: Incident, turn: Turn): Named[] {
   if (isOutdated(args.incident, incident)) return []
-  const isShown = args.incident === shownRefOf(incident) || Boolean(sloOf(incident, turn)?.indicator)
-  return compact([args.share && 'share', args.failed && 'failed', args.planned && 'counts', isShown && 'unknown'])
+  const isShown = args.incident === shownRefOf(incident)
+  const measured = sloOf(incident, turn)?.indicator ? (['start', 'end', 'share'] as const) : []
+  return compact([
+    args.share && 'share',
+    args.failed && 'failed',
+    args.planned && 'counts',
+    isShown && 'unknown',
+    ...measured,
+  ])
 }
 
 /** The draft that logs unconfirmed incidents, and saves an SLO for each service that only has a target. */
