@@ -21,7 +21,7 @@ import { namesOnlyHoliday, toldDay } from '../reader/told-day.ts'
 import { deniedSuccess, failedPercent } from '../reader/told-share.ts'
 import { hitsEverybody } from '../reader/unmarked-share.ts'
 import { isRecent, mayBeAfternoon, partOfDayIn } from './assumed.ts'
-import type { Clause } from './clauses.ts'
+import { type Clause, takesBack } from './clauses.ts'
 import type { Setting } from './setting.ts'
 import { type Moment, type ToldTimes, timesIn } from './times.ts'
 
@@ -109,7 +109,7 @@ function shareIn(
   return other || hasUnread || isOfPhase ? { used: [] } : { share, used: found.map(({ clause }) => clause) }
 }
 
-/** Once the outage has its times, only "it was Tuesday" moves it, or a correction right after the day was given. */
+/** Once the outage has its times, only "it was Tuesday" moves it, or a bare correction that can't be of a due day. */
 function dayIn(clauses: readonly Clause[], setting: Setting): Pick<AnsweredFigures, 'day' | 'used'> {
   const { asked, answered = '', outage, lacks, turn } = setting
   const whole = clauses.map(({ typed }) => typed).join(' ')
@@ -119,7 +119,10 @@ function dayIn(clauses: readonly Clause[], setting: Setting): Pick<AnsweredFigur
     asked === 'day' || !hasOtherTopic(withoutDenied(text)) || !isOfOtherEvent(text)
   const used = clauses.filter(({ text }) => valuesIn(text).some(namesDay) && !isAhead(text) && isOfDay(text))
   const isBare = used.every(({ text }) => !hasOtherTopic(withoutDenied(text)))
-  const followsDay = CORRECTS.test(whole) && ['day', 'times', 'start', 'end', 'half'].includes(answered)
+  const mayBeDue = [asked ?? '', answered].some((key) =>
+    ['actions', 'owner', 'due'].some((topic) => key.startsWith(topic)),
+  )
+  const followsDay = (CORRECTS.test(whole) || takesBack(whole)) && !mayBeDue && !hasOtherTopic(withoutDenied(whole))
   const isCorrected = isBare ? PAST.test(whole) || followsDay : PAST.test(whole) && CORRECTS.test(whole)
   const isOfReport = !hasOtherTopic(withoutDenied(whole)) || chanceOfMeaning(whole, ['outage', 'start', 'end']) >= 0.5
   const isWanted = asked === 'day' || (lacks('day', 'times') && (isOfReport || !outage))

@@ -44,10 +44,22 @@ function withoutDue(text: string, { clock }: Turn): { readonly due?: string; rea
   return { rest: all.join(' ') }
 }
 
+/** In "Lee, not Kim" and "not Friday, Monday", one of the two no longer holds. */
+const withoutOld = (text: string): string =>
+  text
+    .split(', ')
+    .flatMap((clause) =>
+      clause.toLowerCase().startsWith('not ')
+        ? []
+        : [' not ', ' instead of '].reduce((kept, mark) => kept.split(mark)[0] ?? '', clause),
+    )
+    .join(', ')
+
 const MOST_WORDS = 16
 
 /** Undefined if it says anything else. A word counts as a name if it's no word that Nines knows, or if it has a capital. */
-export function assignmentIn(text: string, turn: Turn): Assignment | undefined {
+export function assignmentIn(typed: string, turn: Turn): Assignment | undefined {
+  const text = withoutOld(typed)
   if (words(text).length > MOST_WORDS || PAST.test(text)) return undefined
   const { due, rest } = withoutDue(text, turn)
   const [mention, second] = rest.match(MENTION) ?? []

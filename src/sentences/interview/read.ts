@@ -134,13 +134,26 @@ function readAssignment(text: string, { question, answered = '', missing, seen, 
   if (!action || !own || !found) return undefined
   const others = known.slice(own.length)
   // "Tom, add an alert" is another action, and "sorry, it was Tuesday" a correction.
-  if (others[0]?.sentence === 0 && !found.due && words(others[0].text)[0] !== 'not') return undefined
+  if (others[0]?.sentence === 0 && !found.due) return undefined
   const lacking = missing.flatMap((each) =>
     each.action && (!found.owner || !each.action.owner) ? each.action.number : [],
   )
   const line = found.isForAll && lacking.length > 1 ? `action ${lacking.join(', ')}` : lineRef(action)
-  const rest = [words(textOf(others))[0] === 'not' ? '' : textOf(others), ...questions].join(' ').trim()
+  const rest = [textOf(others), ...questions].join(' ').trim()
   return { call: sloCall('line', { line, owner: found.owner, due: found.due }), rest, hasValue: true }
+}
+
+const isDenial = (text: string): boolean => words(text).some((word) => word === 't' || word === 'not')
+
+/** "Actually it wasn't the deploy, it was a config change" is a second cause, which asks whether it replaces the first. */
+function readOtherCause(text: string, { seen }: Open): Answer | undefined {
+  const { clauses, questions } = splitAnswer(text)
+  const known = new Set(seen?.lines.flatMap((line) => (line.kind === 'cause' ? keywords(line.text) : [])))
+  const denied = clauses.findIndex((each) => isDenial(each.text) && keywords(each.text).some((word) => known.has(word)))
+  const cause = textOf(clauses.slice(denied + 1))
+  const isCause = cause.toLowerCase().startsWith('it was ') && valuesIn(cause).length === 0
+  if (denied < 0 || !isCause || questions.length > 0) return undefined
+  return { call: sloCall('note', { kind: 'cause', text: cause }), rest: '', hasValue: false }
 }
 
 const NOTHING = wordSet('no none nothing nope nobody never')
@@ -253,7 +266,7 @@ export async function readAnswer(text: string, context: Context): Promise<Answer
     return { call: sloCall('interview', { skip: question.key }), rest: '', hasValue: true }
   if (question && isLookingItUp(text))
     return { call: sloCall('interview', { unclear: 'later' }), rest: '', hasValue: false }
-  const answer = readAssignment(text, open) ?? readSorted(text, open)
+  const answer = readAssignment(text, open) ?? readOtherCause(text, open) ?? readSorted(text, open)
   const confirmed = answer?.hasValue ? undefined : readYes(text, open)
   if (confirmed) return { call: confirmed, rest: '', hasValue: true }
   if (answer || !isVague(text, open)) return answer
