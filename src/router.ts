@@ -140,6 +140,8 @@ async function withoutInterview(text: string, answer: Answer | undefined, turn: 
   const form = await readBy(PLAIN_FORMS, text, turn.context)
   if (answer && !form) return answerInterview(answer, text, turn)
   const byForm = form && (await answerCall(withOnlyBudget(form, text, turn.context), turn))
+  // "We should test release builds" only looks like a question about an SLO.
+  if (answer?.call.raw.actions && byForm?.event.code === 'which-slo') return answerInterview(answer, text, turn)
   // Nobody may answer "Which SLO?", so a report is kept without one.
   const lacksSlo = form?.call.form === 'tell' && byForm?.event.code === 'which-slo'
   if (byForm && !lacksSlo) return byForm

@@ -160,6 +160,23 @@ describe('an answer', () => {
     expect(await team.record()).toMatchObject({ causes: [], actions: [{ owner: 'Tom', due: '2027-05-07' }] })
   })
 
+  test.each(['eli5 thundering herd', 'gotta head out now, bye all', 'hmm', 'hi Nines'])(
+    '"%s" is no cause',
+    async (words) => {
+      const team = await openThread()
+      await team.tellAll(OUTAGE, words)
+
+      expect((await team.record()).causes).toEqual([])
+    },
+  )
+
+  test('"stop asking" ends the questions', async () => {
+    const team = await openThread()
+
+    expect((await team.tellAll(OUTAGE, 'stop asking')).text).toBe("OK, I'll stop asking.")
+    expect(labels(await team.tell('the disk filled up'))).not.toContain('Skip')
+  })
+
   test('never swallows new trouble', async () => {
     const team = await openThread()
     await team.tellAll(OUTAGE, 'wallet is down again for everybody')
@@ -199,6 +216,31 @@ describe('an answer', () => {
     await team.tellAll(OUTAGE, 'dns', 'rolled back', 'support has about 2,300 tickets')
 
     expect((await team.record()).outage.detected).toBeUndefined()
+  })
+
+  test('may hand out several actions at once', async () => {
+    const team = await openThread()
+    await team.tellAll(
+      OUTAGE,
+      'dns',
+      'rolled back',
+      '14:05',
+      'canary deploys, better smoke tests, and a rollback runbook',
+    )
+    await team.tell("Tom takes the canary, Ana the smoke tests and I'll do the runbook, all by Friday")
+
+    expect((await team.record()).actions).toMatchObject([
+      { owner: 'Tom', due: '2027-05-07' },
+      { owner: 'Ana', due: '2027-05-07' },
+      { owner: expect.stringContaining('ia'), due: '2027-05-07' },
+    ])
+  })
+
+  test('that names the old owner too gives it to the new one', async () => {
+    const team = await openThread()
+    await team.tellAll(OUTAGE, 'dns', 'rolled back', '14:05', 'Kim will add a check', 'Friday', 'actually Lee, not Kim')
+
+    expect((await team.record()).actions).toMatchObject([{ owner: 'Lee', due: '2027-05-07' }])
   })
 
   test('without a number is asked for one', async () => {

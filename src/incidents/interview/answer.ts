@@ -29,6 +29,7 @@ import { added, changed, newIncident, originOf } from '../../record/rows.ts'
 import { largerShare, mayOverlap, startOf } from '../../record/size.ts'
 import { usualSlos } from '../../slos/choose.ts'
 import type { Edit, Figures, Incident, Line, Named } from '../../store/record.ts'
+import { owner as ownerKind } from '../../values/actions.ts'
 import { lineTitle } from '../../values/review/kinds.ts'
 import { saysNothing } from '../../values/review/labels.ts'
 import { DAY_MS, dateOf } from '../../values/time.ts'
@@ -40,6 +41,7 @@ import { findIncident } from '../find.ts'
 import { actionsText } from '../forms/actions-box.ts'
 import { besideField } from '../forms/send.ts'
 import type { LineDraft } from '../lines/drafts.ts'
+import { revisedLine } from '../lines/revise.ts'
 import { addedLine, checkRoom, LONGEST_LINE, saveLines } from '../lines/save.ts'
 import { type Affected, affectedBy } from '../log/affected.ts'
 import { covers } from '../log/known.ts'
@@ -48,7 +50,7 @@ import { NOTE_EXAMPLE } from '../options.ts'
 import { NOTHING_SAVED, withOpenFigure } from './ask.ts'
 import { answeredPhases, assumable, moveTo, phaseOnDay } from './phases.ts'
 import { countedIncidents } from './questions.ts'
-import { ANSWERS, type Answers, readTold, type Told } from './told.ts'
+import { ANSWERS, type Answers, readAssigned, readTold, type Told } from './told.ts'
 
 /** A review as a change would leave it, with that change's edits. */
 interface Planned {
@@ -159,6 +161,16 @@ async function planFirst(own: SeenReview | undefined, answers: Answers, told: To
   return { seen, incident, edits: [added('incident', incident), ...edits] }
 }
 
+function assignmentEdits(answers: Answers, seen: SeenReview, turn: Turn): Edit[] {
+  const byAction = Map.groupBy(readAssigned(answers), ({ id }) => id)
+  return seen.lines.flatMap((line) => {
+    const all = byAction.get(line.id)
+    const who = all?.findLast(({ owner }) => owner)?.owner
+    const change = { owner: who && ownerKind.read(who, turn.context), due: all?.findLast(({ due }) => due)?.due }
+    return all ? revisedLine(line, change, seen, turn) : []
+  })
+}
+
 async function plan(answers: Answers, call: Call, turn: Turn): Promise<Planned> {
   const named = answers.incident && (await findIncident(answers, call, turn, { isChange: true }))
   const own = named ? await loadReview(turn, named.review) : await threadReview(turn)
@@ -175,7 +187,11 @@ async function plan(answers: Answers, call: Call, turn: Turn): Promise<Planned> 
     .filter((draft) => !seen.lines.some(({ kind, text }) => kind === draft.kind && text === draft.text))
     .map((draft) => addedLine(draft, seen, turn))
   checkRoom(lines, seen)
-  return { seen, incident, edits: [...lines, ...editsOf('line', { edits: detection }), ...edits] }
+  return {
+    seen,
+    incident,
+    edits: [...lines, ...assignmentEdits(answers, seen, turn), ...editsOf('line', { edits: detection }), ...edits],
+  }
 }
 
 /** A receipt for figures only counts the lines that came with them, and people have to see what each became. */

@@ -25,6 +25,9 @@ import { countedIncidents, isOnFigures, missingOf, type Question } from './quest
 export const leadsReviews = ({ model, asker }: Context): boolean =>
   !model && asker.conversation !== undefined && !asker.readOnly
 
+/** After this many messages in a row that ignore a question, Nines stops asking. */
+export const MOST_IGNORED = 2
+
 export const NOTHING_SAVED = { type: 'review-lines', change: 'none', lines: [] } as const
 
 export const restButton = ({ action }: Pick<Question, 'action'>, { button }: Context): Button | undefined =>
@@ -91,10 +94,11 @@ export const interview = subcommand({
   options: {
     skip: optional(freeText, 'The question to leave open'),
     unclear: optional(freeText, 'The topic of a question whose answer had no value, or "later"'),
+    stop: optional(yesOrNo, 'Whether to ask no more'),
     form: optional(yesOrNo, 'Whether one form asks for all the rest'),
     name: optional(freeText, 'The SLO that people have named'),
   },
-  run({ skip, unclear, name, form }, context): Reply | Promise<Reply> {
+  run({ skip, unclear, name, form, stop }, context): Reply | Promise<Reply> {
     if (form) return restForm(context)
     const before = context.thread.interview ?? {}
     const saying = (words: string, next: Interview): Reply => ({
@@ -102,6 +106,7 @@ export const interview = subcommand({
       answer: NOTHING_SAVED,
       thread: { interview: next },
     })
+    if (stop) return saying("OK, I'll stop asking.", { ...before, asked: undefined, ignored: MOST_IGNORED })
     if (unclear) return saying(NEEDED[unclear] ?? NEEDS_TIME, before)
     if (skip)
       return saying("OK, I'll leave that open.", { ...before, ignored: 0, skipped: [...(before.skipped ?? []), skip] })

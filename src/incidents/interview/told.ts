@@ -1,5 +1,7 @@
 // Declares the values that answer a review's questions, and parses those of the outage's figures.
 
+import { z } from 'zod'
+import { parseJsonAs } from '../../core/call.ts'
 import { type Args, optional } from '../../core/option.ts'
 import type { Clock, ScannedValue } from '../../core/read/values.ts'
 import { amendingRefusal, Refusal } from '../../core/refusal.ts'
@@ -34,11 +36,17 @@ export const ANSWERS = {
   tried: optional(prose, "What didn't help"),
   unsorted: optional(prose, 'Whatever else was said, one on each line'),
   actions: optional(prose, 'Its actions, one on each line'),
+  assigned: optional(prose, 'The owners and days of actions that it has, as JSON'),
   assumed: optional(freeText, 'What nobody has said of it, such as "day half"'),
   skip: optional(freeText, 'The question to leave open, unless these answer it'),
   filled: optional(yesOrNo, 'Whether the values come from the form'),
 }
 export type Answers = Partial<Args<typeof ANSWERS>>
+
+const ASSIGNED = z.array(z.object({ id: z.string(), owner: z.string().optional(), due: z.string().optional() }))
+export type Assigned = z.infer<typeof ASSIGNED>[number]
+
+export const readAssigned = ({ assigned = '[]' }: Answers): Assigned[] => parseJsonAs(ASSIGNED, assigned) ?? []
 
 export interface Told extends ToldFigures {
   /** As it was written, since its day depends on the outage's. */

@@ -30,6 +30,18 @@ export const takesBack = hasAnyOf(
   'actually, sorry, wait, oops, meant, correction, make that, make it, my bad, scratch that',
 )
 
+export const isDenial = hasAnyOf('not, t, wasnt, didnt, isnt')
+
+const addressesSomebody = hasAnyOf('you, your, hi, hello, hey, bye, please, help, this, nines, meaning')
+
+/** A few words that tell nothing of an outage may still be an answer, as "human error" is. Those that speak to somebody are none. */
+export function isChat(text: string): boolean {
+  const tellsStory = chanceOfMeaning(text, ['cause', 'fix', 'action', 'event', 'note']) >= 0.25
+  const isTalk =
+    addressesSomebody(text) || chanceOfMeaning(text, ['talk']) >= 0.3 || chanceOfMeaning(text, ['term']) >= 0.95
+  return !tellsStory && isTalk
+}
+
 const JOINTS = wordSet('and but then so because')
 const DASHES = ['-', '–', '—']
 

@@ -1,5 +1,6 @@
 // Sorts the words of an answer into the cause, the fix and actions. They answer the open question, unless they're plainly something else.
 
+import { compact } from '../../core/reply.ts'
 import { hasAnyOf } from '../../documents/terms.ts'
 import { knownWords } from '../../incidents/actions/read.ts'
 import { isRunning } from '../../record/size.ts'
@@ -15,7 +16,7 @@ import { chanceOfMeaning, type Meaning, surelyMeans } from '../models/review.ts'
 import { CORRECTS, FUTURE, PAST, PROMISES } from '../reader/cues.ts'
 import { tellsOfTrouble } from '../reader/trouble.ts'
 import { isHedged, ledInLine, wasInVain } from '../reader/words.ts'
-import { type Clause, saysUnknown, textOf } from './clauses.ts'
+import { type Clause, isChat, saysUnknown, textOf } from './clauses.ts'
 import { assignmentIn } from './owner.ts'
 import type { Setting } from './setting.ts'
 
@@ -42,7 +43,8 @@ const takesOn = hasAnyOf(
 
 export function isPromise(text: string): boolean {
   const chance = chanceOfMeaning(text, ['action'])
-  if (PROMISES.test(text) || FUTURE.test(text) || takesOn(text)) return chance >= 0.25 && keywords(text).length > 1
+  if (PROMISES.test(text) && !isHedged(text)) return chance >= 0.1 && keywords(text).length > 1
+  if (FUTURE.test(text) || takesOn(text)) return chance >= 0.25 && keywords(text).length > 1
   return chance >= LIKELY && !PAST.test(text) && keywords(text).length > 1
 }
 
@@ -96,6 +98,7 @@ function answersFix(text: string, own: Kind | undefined): boolean {
 function kindAsked(text: string, own: Kind | undefined, { asked }: Setting): Kind | undefined {
   if (own === 'talk' || keywords(withoutValues(text)).length === 0 || surelyMeans(text, 'talk', 'change'))
     return undefined
+  if (!own && isChat(text)) return undefined
   if (asked === 'actions' && answersActions(text, own)) return 'action'
   if (asked === 'cause' && answersCause(text, own)) return 'cause'
   if (asked === 'fix' && wasInVain(text)) return 'tried'
@@ -104,6 +107,7 @@ function kindAsked(text: string, own: Kind | undefined, { asked }: Setting): Kin
 
 /** In "add an alert, and Tom will write a runbook", each task is an action with an owner and a day of its own. */
 function beginsAction({ text, typed }: Clause, before: readonly Clause[], { turn }: Setting): boolean {
+  if (assignmentIn(text, turn)?.isForAll) return true
   const isTask = keywords(text).length > (before.at(-1)?.typed.endsWith(';') ? 0 : 1) && !assignmentIn(text, turn)
   const hasSubject = subjectOf(text, knownWords(turn)) !== undefined
   const lead = textOf(before)
@@ -138,7 +142,20 @@ function beginsPiece(clause: Clause, last: readonly Clause[], used: readonly Cla
   return own === 'cause' && (isFalseLead(lead) || before === 'talk' || isOfOutage(lead))
 }
 
+/** "A canary, better tests, and a runbook" lists three actions. */
+function isListOfTasks(sentence: readonly Clause[], { asked, turn }: Setting): boolean {
+  const isItem = ({ text }: Clause): boolean =>
+    keywords(text).length > 0 && !assignmentIn(text, turn) && !subjectOf(text, knownWords(turn))
+  return (
+    asked === 'actions' &&
+    sentence.length > 2 &&
+    sentence.at(-1)?.typed.startsWith('and ') === true &&
+    sentence.every(isItem)
+  )
+}
+
 function groupsOf(sentence: readonly Clause[], used: readonly Clause[], setting: Setting): Clause[][] {
+  if (isListOfTasks(sentence, setting)) return sentence.map((clause) => [clause])
   const groups: Clause[][] = []
   for (const clause of sentence) {
     const last = groups.at(-1)
@@ -165,6 +182,7 @@ function joined(last: Piece | undefined, next: Piece, { turn }: Setting): Piece 
   }
 }
 
+const OWN_TASK = ['i need to ', 'i have to ', 'i should ', 'put me down for ', 'remind me to ']
 const ADDS = wordSet(
   'also oh and plus so ok okay yeah yes well then in addition additionally finally lastly first second',
 )
@@ -173,7 +191,10 @@ const ADDS = wordSet(
 function withoutLeadIn(clauses: readonly Clause[]): string {
   const said = textOf(clauses).split(' ')
   const first = said.findIndex((word) => !words(word).every((each) => ADDS.has(each)))
-  return said.slice(Math.max(first, 0)).join(' ')
+  const task = said.slice(Math.max(first, 0)).join(' ')
+  // Whoever says what they have to do has taken it on.
+  const opening = OWN_TASK.find((each) => task.toLowerCase().startsWith(each))
+  return opening ? `I'll ${task.slice(opening.length)}` : task
 }
 
 function pieceOf(
@@ -209,6 +230,15 @@ function pieceOf(
   }
 }
 
+/** "Both by Friday" goes for each action before it. */
+function forAll(pieces: readonly Piece[], next: Piece, setting: Setting): Piece[] | undefined {
+  const { owner, due, isForAll } = assignmentIn(next.text, setting.turn) ?? {}
+  const each = { ...next, text: compact([owner, due]).join(', ') }
+  return isForAll
+    ? pieces.map((piece) => (piece.kind === 'action' && joined(piece, each, setting)) || piece)
+    : undefined
+}
+
 /** @param used the clauses that have given a figure */
 export function piecesIn(clauses: readonly Clause[], used: readonly Clause[], setting: Setting): Piece[] {
   const sentences = Map.groupBy(clauses, ({ sentence }) => sentence).values()
@@ -217,6 +247,11 @@ export function piecesIn(clauses: readonly Clause[], used: readonly Clause[], se
     // Once one sentence has answered the question, a fix in the next one is no part of that.
     const isAnswered = pieces.some(({ kind }) => kind === setting.asked) && ownKind(textOf(group)) === 'fix'
     const piece = pieceOf(group, pieces.at(-1), used, isAnswered ? { ...setting, asked: undefined } : setting)
+    const shared = pieces.at(-1)?.kind === 'action' ? forAll(pieces, piece, setting) : undefined
+    if (shared) {
+      pieces.splice(0, pieces.length, ...shared)
+      continue
+    }
     const both = joined(pieces.at(-1), piece, setting)
     if (both) pieces.splice(-1, 1, both)
     else pieces.push(piece)

@@ -9,7 +9,7 @@ import { type Button, buttons, compact, formOf, hasFile, type Reply, text } from
 import type { Answered } from '../../core/run/answer.ts'
 import type { Interview } from '../../core/thread.ts'
 import { sharingButtons } from '../../incidents/buttons.ts'
-import { questionButtons, recordText, restButton } from '../../incidents/interview/ask.ts'
+import { MOST_IGNORED, questionButtons, recordText, restButton } from '../../incidents/interview/ask.ts'
 import { countedIncidents, missingOf, type Question, unskipped } from '../../incidents/interview/questions.ts'
 import { lineRef } from '../../incidents/lines/names.ts'
 import { suggestionQuestion } from '../../incidents/suggestions.ts'
@@ -35,8 +35,6 @@ export interface Leading {
 interface Step extends Interview {
   readonly parts?: readonly (Part | undefined)[]
 }
-
-const MOST_IGNORED = 2
 
 export const hasChoices = (reply: Reply): boolean =>
   buttonsOf(reply).some(({ label }) => !Object.hasOwn(HELP_BUTTONS, label))
@@ -142,8 +140,12 @@ function stopping(next: Question, { answered, turn: { context } }: Leading): Ste
 
 /** Whoever answers another of the questions, or corrects an answer, hasn't ignored them. */
 function isIgnored(open: readonly Question[], { answered, interview, isMessage }: Leading): boolean {
+  const isAssigning =
+    open[0]?.action !== undefined && answered.outcome.reply.answer.type === 'review-lines' && answered.outcome.writes
   const isStillOpen = interview.asked !== undefined && open[0]?.key === interview.asked
-  return isMessage && isStillOpen && open.length >= (interview.missing ?? 0) && !answered.changes?.interview
+  return (
+    isMessage && isStillOpen && open.length >= (interview.missing ?? 0) && !answered.changes?.interview && !isAssigning
+  )
 }
 
 async function nextStep(open: readonly Question[], leading: Leading): Promise<Step> {

@@ -1,5 +1,6 @@
 // Reads the answer to "Who takes it, and by when?", such as "Tom, by Friday", "me" or "end of the month".
 
+import { hasAnyOf } from '../../documents/terms.ts'
 import { MENTION } from '../../format/mentions.ts'
 import { capitalized } from '../../format/text.ts'
 import { knownWords } from '../../incidents/actions/read.ts'
@@ -21,6 +22,8 @@ export interface Assignment {
 }
 
 const SPEAKER = wordSet('i me my mine myself')
+const onlyOpines = hasAnyOf('i think, i guess, i d say, i reckon, i hope')
+const greets = hasAnyOf('hi, hello, hey, bye, out')
 const FOR_ALL = wordSet('both all each everything')
 /** What people say around a name and a day. */
 const AROUND = wordSet(
@@ -60,7 +63,7 @@ const MOST_WORDS = 16
 /** Undefined if it says anything else. A word counts as a name if it's no word that Nines knows, or if it has a capital. */
 export function assignmentIn(typed: string, turn: Turn): Assignment | undefined {
   const text = withoutOld(typed)
-  if (words(text).length > MOST_WORDS || PAST.test(text)) return undefined
+  if (words(text).length > MOST_WORDS || PAST.test(text) || greets(text)) return undefined
   const { due, rest } = withoutDue(text, turn)
   const [mention, second] = rest.match(MENTION) ?? []
   const unnamed = rest.replace(mention ?? '', ' ')
@@ -72,7 +75,7 @@ export function assignmentIn(typed: string, turn: Turn): Assignment | undefined 
   const isClear = mention ? named.length === 0 : named.length <= (isTeam ? 3 : 2) && (isTeam || named.every(mayBeName))
   if (second || !isClear || valuesIn(unnamed).length > 0) return undefined
   const said = words(unnamed)
-  const isSpeaker = said.some((word, at) => SPEAKER.has(word) && !['guess', 'think', 'd'].includes(said[at + 1] ?? ''))
+  const isSpeaker = said.some((word) => SPEAKER.has(word)) && !onlyOpines(unnamed)
   const owner =
     mention ??
     ((isTeam ? named : named.map(capitalized)).join(' ').replace(/'s$/, '') || (isSpeaker ? 'me' : undefined))

@@ -1,6 +1,6 @@
 // Reads a message as the answer to a review's open question, or as the wish to begin one. Each becomes the call that a button would make.
 
-import { type Call, defined, sloCall } from '../../core/call.ts'
+import { type Call, defined, printJson, sloCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import { confirmation, unlessBug, unlessRefused } from '../../core/refusal.ts'
 import { isNo, isYes } from '../../core/run/short-answer.ts'
@@ -43,8 +43,9 @@ import { splitMessage } from '../reader/split.ts'
 import { firstDayOf, toldDay } from '../reader/told-day.ts'
 import { isPresent, tellsOfTrouble } from '../reader/trouble.ts'
 import { statedTimes } from '../reader/unplaced.ts'
+import { assignmentsIn } from './assignments.ts'
 import { isJustNow } from './assumed.ts'
-import { saysUnknown, splitAnswer, textOf } from './clauses.ts'
+import { isDenial, saysUnknown, splitAnswer, textOf } from './clauses.ts'
 import { isPromise } from './lines.ts'
 import { assignmentIn } from './owner.ts'
 import { ongoingInterview, type Setting } from './setting.ts'
@@ -126,6 +127,13 @@ function readAssignment(text: string, { question, answered = '', missing, seen, 
   const action = CORRECTS.test(text) && last && words(text).length > 2 ? last : question?.action
   const { clauses, questions } = splitAnswer(text)
   const known = clauses.filter((clause) => !saysUnknown(clause.text))
+  const several = question?.action ? assignmentsIn(known, actions, question.action, turn) : []
+  if (several.length > 0)
+    return {
+      call: sloCall('answer-review', { assigned: printJson(several) }),
+      rest: questions.join(' '),
+      hasValue: true,
+    }
   const ofFirst = known.filter(({ sentence }) => sentence === 0)
   const own = [known, ofFirst, ofFirst.slice(0, 2), ofFirst.slice(0, 1)].find((each) =>
     assignmentIn(textOf(each), turn),
@@ -134,7 +142,7 @@ function readAssignment(text: string, { question, answered = '', missing, seen, 
   if (!action || !own || !found) return undefined
   const others = known.slice(own.length)
   // "Tom, add an alert" is another action, and "sorry, it was Tuesday" a correction.
-  if (others[0]?.sentence === 0 && !found.due) return undefined
+  if (others[0]?.sentence === 0 && !(found.due && others[0].typed.startsWith('and '))) return undefined
   const lacking = missing.flatMap((each) =>
     each.action && (!found.owner || !each.action.owner) ? each.action.number : [],
   )
@@ -142,8 +150,6 @@ function readAssignment(text: string, { question, answered = '', missing, seen, 
   const rest = [textOf(others), ...questions].join(' ').trim()
   return { call: sloCall('line', { line, owner: found.owner, due: found.due }), rest, hasValue: true }
 }
-
-const isDenial = (text: string): boolean => words(text).some((word) => word === 't' || word === 'not')
 
 /** "Actually it wasn't the deploy, it was a config change" is a second cause, which asks whether it replaces the first. */
 function readOtherCause(text: string, { seen }: Open): Answer | undefined {
@@ -167,10 +173,17 @@ function declines(text: string, { asked }: Open): boolean {
   return isShort && (isEnough(text) || (takesNothing && NOTHING.has(first)))
 }
 
-const asksForTime = hasAnyOf('hang on, hold on, one sec, a sec, one moment, let me, lemme, checking, brb')
+const asksForTime = hasAnyOf(
+  'hang on, hold on, good question, one sec, a sec, one moment, let me, lemme, checking, brb',
+)
 
 const isLookingItUp = (text: string): boolean =>
   asksForTime(text) && words(text).length <= 7 && valuesIn(text).length === 0
+
+const OF_STOPPING = wordSet('please stop asking questions me now the these just enough ok')
+
+const asksToStop = (text: string): boolean =>
+  words(text).includes('stop') && words(text).every((word) => OF_STOPPING.has(word))
 
 /** A yes confirms what the outage has for now. */
 function readYes(text: string, { question, incident, turn }: Open): Call | undefined {
@@ -262,6 +275,7 @@ export async function readAnswer(text: string, context: Context): Promise<Answer
   const mayRepeat = open?.incident && isGuests(open.incident) && tellsOfTrouble(text)
   if (!open || mayRepeat || isOtherMatter(text, open)) return undefined
   const { question } = open
+  if (question && asksToStop(text)) return { call: sloCall('interview', { stop: 'yes' }), rest: '', hasValue: true }
   if (question && declines(text, open))
     return { call: sloCall('interview', { skip: question.key }), rest: '', hasValue: true }
   if (question && isLookingItUp(text))

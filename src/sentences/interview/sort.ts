@@ -5,13 +5,12 @@ import { utcText } from '../../incidents/instants.ts'
 import type { Ms } from '../../store/schema.ts'
 import { beginsWithVerb } from '../../values/action-owner.ts'
 import { keywords } from '../../values/keywords.ts'
-import { words } from '../../values/scan/words.ts'
 import { isShare, isTimed, namesDay, targetsIn, valuesIn } from '../../values/values.ts'
 import { chanceOfMeaning } from '../models/review.ts'
 import { CORRECTS } from '../reader/cues.ts'
 import { doubtedValues, mayChangeInWords } from '../reader/doubt.ts'
 import { isHedged } from '../reader/words.ts'
-import { type Clause, saysUnknown, splitAnswer, takesBack, textOf } from './clauses.ts'
+import { type Clause, isDenial, saysUnknown, splitAnswer, takesBack, textOf } from './clauses.ts'
 import { type AnsweredFigures, figuresIn } from './figures.ts'
 import { isAllClear, isPromise, type Kind, type Piece, piecesIn } from './lines.ts'
 import type { Setting } from './setting.ts'
@@ -45,8 +44,6 @@ const namesCulprit = (text: string): boolean => chanceOfMeaning(text, ['cause', 
 /** Whether the small reader would ask about it, because it may change the outage's figures. */
 const mayCorrect = (text: string, { outage, turn }: Setting): boolean =>
   outage !== undefined && (doubtedValues(text, [outage], { turn }).length > 0 || mayChangeInWords(text))
-
-const isDenial = (text: string): boolean => isHedged(text) || words(text).includes('t')
 
 /** What else a message does, which makes its statements less likely to be answers. */
 interface Beside {

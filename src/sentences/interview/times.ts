@@ -12,7 +12,7 @@ import { keywords } from '../../values/keywords.ts'
 import { hasOtherTopic, withoutValues } from '../../values/outage/vocabulary.ts'
 import { words } from '../../values/scan/words.ts'
 import { wordSet } from '../../values/scan/words-beside.ts'
-import { DAY_MS, HOUR_MS, readTime, readTimeAfter } from '../../values/time.ts'
+import { DAY_MS, HOUR_MS, localOf, readTime, readTimeAfter } from '../../values/time.ts'
 import { cuesOf, END, START } from '../../values/timeline/cues.ts'
 import { isTimed, valuesIn, withoutDenied } from '../../values/values.ts'
 import { chanceOfMeaning, surelyMeans } from '../models/review.ts'
@@ -95,16 +95,22 @@ function offsetIn(text: string, length: ScannedValue): Ms | undefined {
   return isLater(near) ? 1000 * length.value : undefined
 }
 
+/** "Ten past" is in the hour of the start. */
+function withHour(text: string, outage: Setting['outage'], { clock }: Setting['turn']): string {
+  const lacksHour = outage && hasStart(outage) && words(text).at(-1) === 'past'
+  return lacksHour ? `${text} ${localOf(startOf(outage), clock.zone).hour % 12 || 12}` : text
+}
+
 /** In "5 minutes after it started", the start is only what the time counts from. */
 const withoutAnchor = (text: string): string => {
   const [before = '', after] = text.split(' after ')
   return after !== undefined && STARTED.test(after) ? before : text
 }
 
-function timesOfClause(clause: Clause, { asked, outage }: Setting): Timed[] {
+function timesOfClause(clause: Clause, { asked, outage, turn }: Setting): Timed[] {
   const asksTime = ['times', 'start', 'end', 'detected'].includes(asked ?? '') || (asked === 'day' && !outage)
   const kept = withoutDenied(clause.text)
-  const text = asksTime ? withClockTimes(kept) : kept
+  const text = asksTime ? withClockTimes(withHour(kept, outage, turn)) : kept
   const values = valuesIn(text).filter(isTimed)
   if (values.length === 0)
     return asked === 'detected' && isAtOnce(text) ? [{ clause, role: 'detected', offset: 0 }] : []

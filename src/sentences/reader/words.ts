@@ -83,7 +83,7 @@ const isFix = (text: string): boolean =>
   chanceOfMeaning(text, ['fix']) >= 0.7 &&
   !(isHedged(text) || wasInVain(text) || cuesOf(text).still || hasDayAhead(text) || FUTURE.test(text)) &&
   !valuesIn(text).some(({ kind }) => kind === 'time' || kind === 'range') &&
-  !words(text).some((word) => word === 'no' || word === 'nothing' || word === 't' || /n'?t$/.test(word))
+  !words(text).some((word) => word === 'no' || word === 'nothing' || /n'?t$/.test(word))
 
 const givesFigure = (clause: string): boolean =>
   (hasTime(clause) || valuesIn(clause).some(isShare)) && surelyMeans(clause, 'outage', 'start', 'end', 'share')
