@@ -52,16 +52,14 @@ export function settlingButtons(incident: Incident, reader: Reader<ReadContext &
 
 const LONGEST_CHANNEL = 40
 
-/** The same for a reply, whose **Log it** shares the review's lines with the SLO's channel if it may. */
+/** The same for a reply, whose **Log it** logs the outage on all the channel's SLOs that it hit, or shares the review's lines with another's. */
 export async function sharingButtons(incident: Incident, turn: Turn): Promise<(Button | undefined)[]> {
   const usual = settlingButtons(incident, turn)
-  const sharing = isLoggable(incident, turn) && hasAllValues(incident) && (await sharingFor(incident, turn))
-  if (!sharing) return usual
-  const label = `Log it and share with ${shortened(sharing.name, LONGEST_CHANNEL)}`
-  return [
-    turn.context.button(label, sloCall('confirm', { incident: shownRefOf(incident), sharing: 'yes' })),
-    ...usual.slice(1),
-  ]
+  if (!isLoggable(incident, turn) || !hasAllValues(incident)) return usual
+  const sharing = await sharingFor(incident, turn)
+  const label = sharing ? `Log it and share with ${shortened(sharing.name, LONGEST_CHANNEL)}` : 'Log it'
+  const how = sharing ? { sharing: 'yes' } : { whole: 'yes' }
+  return [turn.context.button(label, sloCall('confirm', { incident: shownRefOf(incident), ...how })), ...usual.slice(1)]
 }
 
 /** Whether a known incident counts wherever a report does, so that nothing is lost if the report is taken for it. */

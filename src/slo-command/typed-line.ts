@@ -1,7 +1,7 @@
 // Reads what follows /slo on a typed line: picks the subcommand, and says how each subcommand of a review reads the values that have no name.
 
 import type { Opening } from '../core/alias.ts'
-import { asCall, type Call, type SubcommandName, sloCall } from '../core/call.ts'
+import { asCall, type Call, type SubcommandName, sloCall, withArguments } from '../core/call.ts'
 import { type Command, isAskable, type Subcommand } from '../core/command.ts'
 import type { Clock } from '../core/read/values.ts'
 import { quoted, Refusal } from '../core/refusal.ts'
@@ -233,6 +233,13 @@ function isOption(
 const isNoAction = (text: string): boolean =>
   linesToKeep(text).some(({ kind, isLoose }) => kind !== 'action' && !isLoose)
 
+/** Nines calls an incident "#2 on search", so people type it that way too. Undefined if the text doesn't begin like that. */
+function withoutItsSlo(text: string, slos: readonly SloName[]): { text: string; slo: string } | undefined {
+  const { incident, rest } = /^(?<incident>#?\d+) on (?<rest>.+)/is.exec(text)?.groups ?? {}
+  const slo = rest && leadingName(rest, slos)?.text
+  return rest && slo ? { text: `${incident}${rest.slice(slo.length)}`, slo } : undefined
+}
+
 /** Whether a line without a subcommand has a word such as "uptime", which the reader of sentences knows. */
 const asksForFigure = (line: string, slos: readonly SloName[]): boolean =>
   labelsIn(line).length === 0 && words(blankOut(line, mentionsIn(line, slos))).some(namesFigure)
@@ -277,7 +284,11 @@ export function readSloLine(
       leadingName: (text) => leadingName(text, slos),
       readUnnamed(words) {
         if (!reader && words.text !== '') throw noPlaceFor(words.text, subcommand.example)
-        return reader?.({ ...words, slos, clock, describe }) ?? asCall({ command: 'slo', form: name, raw: {} })
+        const takesName = subcommand.options.incident && subcommand.options.name && !TAKE_TEXT.includes(name)
+        const { text, slo } = (takesName && withoutItsSlo(words.text, slos)) || { text: words.text, slo: undefined }
+        const call =
+          reader?.({ ...words, text, slos, clock, describe }) ?? asCall({ command: 'slo', form: name, raw: {} })
+        return slo ? withArguments(call, { name: slo }) : call
       },
     })
   } catch (error) {

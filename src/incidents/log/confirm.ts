@@ -10,11 +10,13 @@ import { listText } from '../../format/text.ts'
 import { type Draft, saveChange } from '../../record/change.ts'
 import { figuresText, incidentName } from '../../record/describe.ts'
 import { inSequence, shareOf } from '../../record/phases.ts'
-import { openReader, sloOf } from '../../record/reader.ts'
+import { findIncidents, openReader, sloOf } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { isOutdated, shownRefOf } from '../../record/refs.ts'
 import { changed, naming } from '../../record/rows.ts'
 import { isShareUnknown } from '../../record/seen.ts'
+import { isExact, mayOverlap } from '../../record/size.ts'
+import { isOnAnySlo } from '../../slos/budget.ts'
 import { writableSlo } from '../../slos/choose.ts'
 import { sloMeant } from '../../slos/meant.ts'
 import { phasesAsMeasured } from '../../slos/measured/size.ts'
@@ -25,6 +27,7 @@ import type { SloRow } from '../../store/schema.ts'
 import { yesOrNo } from '../../values/choice.ts'
 import { readImpact } from '../../values/outage/options.ts'
 import { findName, nameKey } from '../../values/slo-names.ts'
+import { isLoggable } from '../buttons.ts'
 import { exactPhases } from '../corrected-phases.ts'
 import type { Which } from '../find.ts'
 import { candidatesFor, whichIncident } from '../find.ts'
@@ -97,23 +100,48 @@ export async function loggingDraft(incidents: readonly Incident[], args: LogArgs
   return { edits: [...edits, ...newSlos.values()], summary: `log ${listText(named)}` }
 }
 
+/** For an outage without an SLO, a name says where to log it. */
+const findMeant = (which: Which, turn: Turn): Promise<readonly Incident[]> =>
+  candidatesFor(which, true, turn).catch(async (error: unknown) => {
+    const all =
+      error instanceof Refusal && which.name ? await candidatesFor({ ...which, name: undefined }, true, turn) : []
+    if (all.length > 0 && all.every(isOnAnySlo)) return all
+    throw error
+  })
+
+/** What the same outage did to the channel's other SLOs, as far as that can be logged as it stands. */
+async function onOtherSlos(incident: Incident, turn: Turn): Promise<Incident[]> {
+  const ofReview = await findIncidents(turn, { review: incident.review, place: incident.place })
+  const isSameOutage = (each: Incident): boolean =>
+    each.slo !== null && each.slo !== incident.slo && mayOverlap(each, incident)
+  return ofReview.filter((each) => isSameOutage(each) && isLoggable(each, turn) && each.phases.every(isExact))
+}
+
 export const confirm = subcommand({
   about: 'Log or confirm an outage',
   assistant: { kind: 'edit', usage: 'N (logs it, if the asker declares an incident or wants it logged)' },
   hidden: 'askable',
   changes: true,
-  options: { incident: optional(incidentNumber, '"last", its number or its day'), share: LOG_OPTIONS.share },
-  plumbing: { name: LOG_OPTIONS.name, sharing: optional(yesOrNo, "Whether its SLO's channel gets the review's lines") },
+  options: {
+    incident: optional(incidentNumber, '"last", its number or its day'),
+    share: LOG_OPTIONS.share,
+    name: LOG_OPTIONS.name,
+  },
+  plumbing: {
+    sharing: optional(yesOrNo, "Whether its SLO's channel gets the review's lines"),
+    whole: optional(yesOrNo, 'Whether the same outage is logged on its other SLOs too'),
+  },
   example: '/slo confirm 3',
   async run(args, context, raw): Promise<Reply> {
     const turn = await openReader(context)
-    const found = await candidatesFor(args, true, turn)
+    const found = await findMeant(args, turn)
     const unconfirmed = found.filter(({ isLogged }) => !isLogged)
     if (unconfirmed.length === 0)
       throw alreadyKnown(`${listText(found.map((each) => incidentName(each, turn)))} is logged already.`)
     if (new Set(unconfirmed.map(({ review }) => review)).size > 1)
       throw whichIncident(unconfirmed, sloCall('confirm', raw), turn)
-    const draft = await loggingDraft(unconfirmed, args, turn)
+    const others = args.whole ? await onOtherSlos(unconfirmed[0] as Incident, turn) : []
+    const draft = await loggingDraft([...others, ...unconfirmed], args, turn)
     if (args.sharing) return logAndShare(unconfirmed[0] as Incident, draft, turn)
     return incidentReceipt(await saveChange(draft, turn), turn)
   },
