@@ -71,8 +71,11 @@ function shareOfClause({ text: whole }: Clause, { asked }: Setting): string | un
     surelyMeans(text, 'cause', 'fix', 'action')
   )
     return undefined
-  const isOfShare = chanceOfMeaning(text, ['share', 'outage', 'start']) >= 0.5
-  if (share && (asked === 'share' || isOfShare || !hasOtherTopic(text))) {
+  const chance = chanceOfMeaning(text, ['share', 'outage', 'start'])
+  const isOfShare = chance >= 0.5
+  // "Memory was at 85%" is no answer, even if the share was just asked for.
+  const mayAnswer = chance >= 0.15 && (asked === 'share' || !hasOtherTopic(text))
+  if (share && (mayAnswer || isOfShare)) {
     const percent = deniedSuccess(text).percent ?? failedPercent(share, text)
     const of = (['users', 'requests'] as const).find((each) => words(text).includes(each))
     return percent > 0 && percent <= 100 ? printImpact({ percent, ...(of && { of }) }) : undefined

@@ -16,7 +16,7 @@ const OF = `[(for|of|on|from) ((incident [#]|#) {number}|{day} ['s] ${OUTAGE}|[t
 const IT = `(the|our|my) [${WHICH_ONE}] [(version|draft) of the] ${WORD} [draft] ${OF}`
 const CLOSING = '[<closing>] [?|:]'
 
-const ASKS = `<opening> ((<give>|(send|show|give) [me|us]|write [up]|post|where (is|'s)) ${IT}|[the] ${WHICH_ONE} ${WORD} ${OF}) ${CLOSING}`
+const ASKS = `<opening> ((<give>|(can|could) we (have|get|see)|(send|show|give) [me|us]|write [up]|post|where (is|'s)) ${IT} [now]|[the] ${WHICH_ONE} ${WORD} ${OF}) ${CLOSING}`
 const ASKS_AFRESH = `<opening> (write|rewrite|redo|draft) ${IT} (afresh|from scratch) ${CLOSING}`
 const ASKS_TO_EDIT = `<opening> [<wish>] edit ${IT} ${CLOSING}`
 /** A bare "here's the postmortem" may bring one to take lines from. */

@@ -74,7 +74,7 @@ const isAction = (text: string): boolean =>
 
 /** Whether it says that something didn't help. */
 export const wasInVain = hasAnyOf(
-  `worse, slower, sadly, unfortunately, in vain, no luck, no effect, no change, no difference, no dice, did nothing, didn t help, didnt help,
+  `worse, slower, sadly, unfortunately, in vain, no luck, no joy, no effect, no change, no difference, no dice, did nothing, didn t help, didnt help,
   did not help, didn t work, didnt work, did not work, didn t do, didn t fix, didnt fix`,
 )
 

@@ -137,6 +137,8 @@ async function interviewed(...answers: readonly string[]) {
 test.each([
   ['cause: a bad deploy', 'remove cause 1'],
   ['action: add a probe', 'action 1 is half done'],
+  ['cause: a bad deploy', 'traffic was up 30% that day'],
+  ['cause: a bad deploy', 'memory was at 85% on every node'],
 ])('while the share is asked for, "%s" and then "%s" gives none', async (line, said) => {
   const { say } = await interviewed(line, said)
 
@@ -159,4 +161,16 @@ test('a handover is not the day that was asked for', async () => {
 
   expect(answer.lines[0].owner).toBe('Priya')
   expect(answer.lines[0].due).toBeUndefined()
+})
+
+test('a remedy that failed is not the fix', async () => {
+  const { say } = await interviewed('we raised the pool size first. no joy, it filled right up again')
+
+  expect((await say('/slo review cause 1')).text).toMatch(/^(?!.*Fix).*raised the pool size/s)
+})
+
+test('whoever asks for the postmortem in the middle of the questions gets it', async () => {
+  const { say } = await interviewed()
+
+  expect((await say('could we get the postmortem now')).answer.type).toBe('postmortem')
 })
