@@ -125,9 +125,9 @@ async function answerInterview(answer: Answer, text: string, turn: AnswerTurn): 
 async function answerIn(text: string, context: Context): Promise<Answer | undefined> {
   const answer = takesLeave(text) ? undefined : await readAnswer(text, context)
   if (!answer || (await namesLine(text, context))) return undefined
-  // In "I'm out next week, Priya takes the runbook", the first words only look like an owner and a day.
-  const isPartOfHandover = answer.call.form === 'line' && answer.rest !== '' && (await readAboutLine(text, context))
-  return isPartOfHandover ? undefined : answer
+  // "I'm out next week, Priya takes the runbook" only seems to give a day, and so does "that change was Thursday not Friday".
+  const mayMislead = answer.call.form === 'line' ? answer.rest !== '' : text.includes(' not ')
+  return mayMislead && (await readAboutLine(text, context)) ? undefined : answer
 }
 
 async function withoutModel(text: string, turn: AnswerTurn): Promise<Answered> {

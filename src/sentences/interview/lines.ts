@@ -197,6 +197,15 @@ function withoutLeadIn(clauses: readonly Clause[]): string {
   return opening ? `I'll ${task.slice(opening.length)}` : task
 }
 
+/** In "we heard late, because the page got lost" and "first alarm at 07:44, the pods were being killed", that's not the outage's cause. */
+function belongsToDetection(clauses: readonly Clause[], last: Piece, { asked }: Setting): boolean {
+  const [first] = clauses
+  const text = textOf(clauses)
+  const isSameSentence = first?.sentence === last.clauses[0]?.sentence
+  const isSymptom = isSameSentence && asked !== 'cause' && ownKind(text) === 'cause' && !namesCause(text)
+  return (isSymptom || first?.typed.startsWith('because') === true) && surelyMeans(last.text, 'detected')
+}
+
 function pieceOf(
   clauses: readonly Clause[],
   last: Piece | undefined,
@@ -206,10 +215,7 @@ function pieceOf(
   const text = textOf(clauses)
   const followsTrouble = last !== undefined && tellsOfTrouble(last.text)
   const isBecause = clauses[0]?.typed.startsWith('because') && followsTrouble && !isHedged(text)
-  // In "we heard late, because the page got lost", it's the cause of something else.
-  const isOtherReason =
-    clauses[0]?.typed.startsWith('because') && last !== undefined && surelyMeans(last.text, 'detected')
-  if (isOtherReason) return { kind: 'other', text, clauses }
+  if (last && belongsToDetection(clauses, last, setting)) return { kind: 'other', text, clauses }
   const own = isBecause ? 'cause' : ownKind(text)
   const hasFigure = clauses.some((clause) => used.includes(clause))
   if (isAllClear(text, setting)) return { kind: 'other', text, clauses }

@@ -174,3 +174,15 @@ test('whoever asks for the postmortem in the middle of the questions gets it', a
 
   expect((await say('could we get the postmortem now')).answer.type).toBe('postmortem')
 })
+
+test("a day that corrects the cause's words doesn't move the outage", async () => {
+  const { say } = await interviewed('cause: the schema change we made on friday')
+
+  expect((await say('that change was thursday not friday')).text).toContain('change we made on thursday')
+})
+
+test('what the first alarm showed is not the cause', async () => {
+  const { say } = await interviewed()
+
+  expect((await say('first alarm at 10:04, the resize pods were getting oom killed')).text).not.toContain('cause 1')
+})
