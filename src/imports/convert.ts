@@ -23,7 +23,17 @@ function flatPhase(phase: Phase): FlatPhase {
 }
 
 /** Only for a logged incident, since its ranges have no width. */
-export function flatten({ number, slo, note, severity, lead, failed, counts, phases }: Incident): FlatIncident {
+export function flatten({
+  number,
+  slo,
+  note,
+  severity,
+  lead,
+  failed,
+  counted,
+  counts,
+  phases,
+}: Incident): FlatIncident {
   const all = phases.map(flatPhase)
   const flat: FlatIncident = {
     ...(all[0] as FlatPhase),
@@ -33,6 +43,7 @@ export function flatten({ number, slo, note, severity, lead, failed, counts, pha
     severity,
     lead,
     failed: failed === null ? null : String(failed),
+    ...(counted && { counted }),
     planned: PLANNED[counts],
   }
   return all.length > 1 ? withPhases(flat, all) : flat
@@ -47,5 +58,6 @@ function recordPhase({ startsAt, endsAt, clocked, share: fraction, shareOf }: Fl
 export const figuresOfRow = (row: Omit<FlatIncident, 'number'>, now: Ms): Figures => ({
   phases: (row.phases ?? [row]).map((phase) => recordPhase(phase, now)),
   failed: row.failed ? Number(row.failed) : null,
+  counted: row.counted ?? null,
   counts: COUNTS[row.planned],
 })

@@ -6,6 +6,7 @@ import type { Context } from '../core/context.ts'
 import type { Clock } from '../core/read/values.ts'
 import { type Block, buttons, text } from '../core/reply.ts'
 import { toPrecision } from '../math/rational.ts'
+import { countedInText } from '../record/describe.ts'
 import { DETAILS } from '../store/schema.ts'
 import { printPhases } from '../values/outage/phases.ts'
 import { isoText } from '../values/time-text.ts'
@@ -23,6 +24,7 @@ export const csvCells = (row: FlatIncident, name: string, clock: Clock, named: (
   ...(row.planned === 2 && { excluded: 'yes' }),
   note: row.note,
   ...(row.shareOf && { share_of: row.shareOf }),
+  ...(row.counted && { counted_in: countedInText(row.counted) }),
   ...(row.outage && { part_of: `o${crc32(row.outage).toString(36)}` }),
   phases: row.phases
     ? printPhases(

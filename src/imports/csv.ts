@@ -19,10 +19,11 @@ export const COLUMNS = [
   'part_of',
   ...DETAILS.filter((name) => name !== 'severity' && name !== 'lead'),
   'excluded',
+  'counted_in',
 ] as const
 export type Cells = { readonly [Name in (typeof COLUMNS)[number]]?: string }
 
-const ONLY_IF_USED: readonly string[] = ['excluded', 'share_of', 'part_of']
+const ONLY_IF_USED: readonly string[] = ['excluded', 'share_of', 'part_of', 'counted_in']
 
 /** The text of a cell without the apostrophe that kept it from being a formula. */
 export const stripFormulaGuard = (text: string): string =>

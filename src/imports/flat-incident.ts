@@ -4,6 +4,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type { Outage } from '../core/read/outage.ts'
 import type { Clock } from '../core/read/values.ts'
 import { compare, mul, type Ratio, ratio, sum } from '../math/rational.ts'
+import type { Counted } from '../store/record.ts'
 import type { Details, Flag, Ms } from '../store/schema.ts'
 import { todayOf } from '../values/day.ts'
 import { badWhen, MOST_PHASES } from '../values/outage/report.ts'
@@ -33,6 +34,8 @@ export interface FlatIncident extends Phase, Details {
   readonly phases?: readonly Phase[] | null | undefined
   /** The same for all incidents of one outage that hit several services. */
   readonly outage?: string | null | undefined
+  /** Only if its count of failed events doesn't stand for all of it. */
+  readonly counted?: Counted | null | undefined
   /** 1 for planned work, and 2 if it's excluded for another reason. Neither spends anything. */
   readonly planned: Flag | 2
   readonly note: string

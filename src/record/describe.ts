@@ -5,7 +5,7 @@ import type { Clock } from '../core/read/values.ts'
 import { compact } from '../core/reply.ts'
 import { aboutText, plural, shareText } from '../format/numbers.ts'
 import { mul, ratio, sum, toNumber } from '../math/rational.ts'
-import type { Figures, Incident, Phase, Share } from '../store/record.ts'
+import type { Counted, Figures, Incident, Phase, Share } from '../store/record.ts'
 import { type Ms, TEXT_FIELDS, type TextFields } from '../store/schema.ts'
 import { dayText, localOf } from '../values/time.ts'
 import { clockText, isoText, timeText } from '../values/time-text.ts'
@@ -35,6 +35,8 @@ export const incidentFields = z.strictObject({
   phases: z.array(z.strictObject({ from: z.string(), to: z.string().optional(), share: z.number() })).optional(),
   ...textFields,
   failed: z.number().optional(),
+  /** The time that `failed` stands for, if the rest is estimated. */
+  countedIn: z.string().optional(),
 })
 export type IncidentJson = z.infer<typeof incidentFields>
 
@@ -54,6 +56,9 @@ function meanShare(spells: readonly Spell[]): number {
   if (spells.length === 1 || length === 0) return toNumber(shareRatio(spells[0]?.share ?? EVERYTHING))
   return toNumber(sum(spells.map(({ from, to, share }) => mul(shareRatio(share), ratio(to - from, length)))))
 }
+
+/** An ISO 8601 interval. */
+export const countedInText = ({ from, to }: Counted): string => `${isoText(from)}/${isoText(to)}`
 
 export function incidentJson(incident: Incident, name: string, now: Ms): IncidentJson {
   const { number, counts, note, failed, isLogged } = incident
@@ -85,6 +90,7 @@ export function incidentJson(incident: Incident, name: string, now: Ms): Inciden
     ...(first && { phases }),
     ...Object.fromEntries(TEXT_FIELDS.filter((name) => incident[name] !== null).map((name) => [name, incident[name]])),
     ...(failed !== null && { failed }),
+    ...(incident.counted && { countedIn: countedInText(incident.counted) }),
   }
 }
 

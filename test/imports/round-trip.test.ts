@@ -19,6 +19,7 @@ const TIMED = [
   'log api 2 Nov 10:00-10:30 planned',
   'log name=api phases="3 Nov 10:00-10:20 50%; 3 Nov 11:00-11:10"',
   'exclude 3 the CDN',
+  'edit 1 phase="1 Nov 12:00-12:30"',
 ]
 
 test('every field of an incident comes back from its CSV', async () => {

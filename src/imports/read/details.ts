@@ -2,6 +2,7 @@
 
 import { quoted, unlessRefused } from '../../core/refusal.ts'
 import { cut } from '../../format/text.ts'
+import type { Counted } from '../../store/record.ts'
 import type { Details, Ms } from '../../store/schema.ts'
 import { saysNothing } from '../../values/review/labels.ts'
 import { readSeverity } from '../../values/severity.ts'
@@ -47,7 +48,14 @@ function readCount(text: string): string | null {
   return (text && String(Number(text))) || null
 }
 
-export function createDetailReader(sheet: Sheet): (row: Row) => Findings & Details {
+function readCounted(text: string): Counted {
+  const [from = Number.NaN, to = Number.NaN] = text.split('/').map((each) => Date.parse(each))
+  if (!(from <= to))
+    throw badFile(`I need two times with a slash between them under “counted_in”, not ${quoted(text)}.`)
+  return { from, to }
+}
+
+export function createDetailReader(sheet: Sheet): (row: Row) => Findings & Details & { readonly counted?: Counted } {
   const { columns } = sheet
   const impact = columns.find(
     (each) =>
@@ -58,6 +66,7 @@ export function createDetailReader(sheet: Sheet): (row: Row) => Findings & Detai
   const severity = named && !(impact && named.words === 'priority') ? named : impact
   const cause = columns.find(({ words = '' }) => ROOT_CAUSE.includes(words))
   const partOf = columns.find(({ name }) => name === 'part_of')
+  const countedIn = columns.find(({ name }) => name === 'counted_in')
 
   function read(row: Row, column: Column | undefined): string {
     const text = column ? stripFormulaGuard(cellText(row, column)).replace(/\s+/g, ' ') : ''
@@ -75,6 +84,7 @@ export function createDetailReader(sheet: Sheet): (row: Row) => Findings & Detai
       failed: readCount(read(row, withRole(columns, 'failed')[0])),
       lead: cut(read(row, lead), LONGEST.lead) || null,
       ...(read(row, partOf) && { outage: cut(read(row, partOf), 40) }),
+      ...(read(row, countedIn) && { counted: readCounted(read(row, countedIn)) }),
       ...(read(row, cause) && { cause: cut(read(row, cause), LONGEST.cause) }),
     }
   }

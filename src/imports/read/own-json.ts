@@ -34,6 +34,7 @@ export function withOwnColumns(item: Readonly<Record<string, unknown>>): Readonl
     severity: data.severity ?? '',
     lead: data.lead ?? '',
     failed: data.failed ?? '',
+    counted_in: data.countedIn ?? '',
     ...(excluded && { excluded: 'yes' }),
     // An import logs its rows, so this one is left out.
     ...(unconfirmed && { counts: 'no' }),
