@@ -283,6 +283,7 @@ export type Purpose =
   | 'join'
   | 'same'
   | 'planned-part'
+  | 'last-sign'
   | 'share-lines'
   | 'start-over'
   | 'delete-review'

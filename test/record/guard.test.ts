@@ -186,6 +186,32 @@ test("an Undo doesn't remove an outage that another has been joined with", async
   expect(await verdict(team)).toBe('no')
 })
 
+describe.for(['a', 'b'])('after a report in thread %s that an outage goes on', (thread) => {
+  async function goesOn(team: Team): Promise<void> {
+    await team.wait(5)
+    await team.send({ say: 'checkout is still down' }, { ...BOB, thread })
+  }
+
+  test("an Undo doesn't remove it", async () => {
+    const team = await withCheckout()
+    const logged = await team.say('/slo log checkout since 16:50', A)
+    await goesOn(team)
+
+    expect((await team.press(logged, 'Undo')).text).toContain('has changed since')
+    expect(await verdict(team)).toBe('no')
+  })
+
+  test('an earlier Yes to its end asks again', async () => {
+    const team = await withCheckout()
+    await team.say('/slo log checkout since 16:50', A)
+    const asked = await team.send({ say: 'I think it ended at 16:55' }, A)
+    await goesOn(team)
+
+    expect((await team.press(asked, 'Yes')).text).toContain('has changed since')
+    expect(await verdict(team)).toBe('no')
+  })
+})
+
 describe('a count of failed events', () => {
   const spent = async (team: Team): Promise<number> => (await team.say('/slo checkout')).answer.spentSeconds
   async function counted(when: string): Promise<Team> {

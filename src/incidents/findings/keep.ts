@@ -65,7 +65,8 @@ export async function keepFindings(findings: readonly Finding[], context: Contex
   if (told && repeated) return askAbout(repeated, told.incident, turn)
   const outage = findings.find((finding) => finding.kind === 'outage')
   const same = told?.incident ?? (outage && (await findSame(outage.figures, outage.on, turn)))
-  if (same) return knownReply(same, await threadReview(turn), turn)
+  const report = told ?? outage
+  if (same && report) return knownReply(same, report.figures, await threadReview(turn), turn)
   return {
     blocks: [text(KNOWN)],
     answer: { type: 'refusal', code: 'known', message: KNOWN, example: '/slo incidents' },

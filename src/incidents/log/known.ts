@@ -25,6 +25,7 @@ import type { Ms, SloRow } from '../../store/schema.ts'
 import { DAY_MS, HOUR_MS } from '../../values/time.ts'
 import { changeCall } from '../buttons.ts'
 import type { OtherFigures } from '../findings/finding.ts'
+import { keepLastSign } from './last-sign.ts'
 
 export const alreadyKnown = (words: string): Refusal => new Refusal('changed-since', words, '/slo incidents')
 
@@ -134,7 +135,14 @@ export function findRetold(incident: Incident, report: Figures, reader: Reader):
 }
 
 /** The reply to a report that `findSame` has found. The thread's next change asks first, since it may only mean that report. */
-export function knownReply(known: Incident, own: SeenReview | undefined, reader: Turn): Reply {
+export async function knownReply(
+  known: Incident,
+  report: Figures,
+  own: SeenReview | undefined,
+  reader: Turn,
+): Promise<Reply> {
+  await keepLastSign(known, report, reader)
+  const isOwnAgain = isRunning(report) && own?.review.id === known.review
   const message = `That lies within ${incidentName(known, reader)} (${figuresText(known, reader.clock)}), so I've added nothing.`
   return {
     blocks: [
@@ -142,6 +150,6 @@ export function knownReply(known: Incident, own: SeenReview | undefined, reader:
       ...buttons([mayWriteIncident(known, reader) && reader.context.button('Change', changeCall(known))]),
     ],
     answer: { type: 'refusal', code: 'known', message, example: '/slo incidents' },
-    thread: { hasUnsavedReport: true, ...(!own && { review: known.review }) },
+    thread: { ...(!isOwnAgain && { hasUnsavedReport: true }), ...(!own && { review: known.review }) },
   }
 }

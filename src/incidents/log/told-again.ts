@@ -51,7 +51,7 @@ export async function tellAgain(
     )
   }
   const hasSameEnd = old.end.high === phase.end.high && old.isRunning === phase.isRunning
-  return hasSameEnd && !hasShare ? knownReply(known, own, turn) : undefined
+  return hasSameEnd && !hasShare ? knownReply(known, told, own, turn) : undefined
 }
 
 /** Other figures become a suggestion. */
@@ -62,5 +62,5 @@ export async function answerRetold(
   turn: Turn,
 ): Promise<Reply> {
   const retold = findRetold(known, told, turn)
-  return retold ? keepFindings([retold], turn.context) : knownReply(known, own, turn)
+  return retold ? keepFindings([retold], turn.context) : knownReply(known, told, own, turn)
 }

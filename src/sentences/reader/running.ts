@@ -6,7 +6,10 @@ import { incidentsOn, suggestionsFor } from '../../record/reader.ts'
 import { EVERYTHING, isFailing, isRunning, liesWithin, widestOf } from '../../record/size.ts'
 import type { Figures, Incident, TimedPhase } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
+import { hasOtherTopic } from '../../values/outage/vocabulary.ts'
+import { sloNamesIn } from '../../values/slo-names-in.ts'
 import { cuesOf } from '../../values/timeline/cues.ts'
+import { blankOut } from '../../values/values.ts'
 import type { Scene } from './scene.ts'
 import { saysDown } from './told-share.ts'
 
@@ -35,6 +38,15 @@ export async function withRunning(incident: Incident, report: TimedPhase, { turn
   return { kind: 'figures', incident, figures, isBacked: true }
 }
 
+const unchanged = (incident: Incident): Finding => ({ kind: 'figures', incident, figures: incident, isBacked: true })
+
+/** A bare "still down" has no words to keep, and corrects nothing. */
+const onlySaysStill = ({ stated, asked, named, turn }: Scene): boolean =>
+  asked === '' &&
+  !turn.context.model &&
+  Boolean(cuesOf(stated).still) &&
+  !hasOtherTopic(blankOut(stated, sloNamesIn(stated, named)))
+
 /** For trouble without figures. A review's own talk is of its outage as it's known, unless that says more, or an override covers it. */
 export async function mayBeWorse(failing: readonly Incident[], scene: Scene): Promise<Finding[]> {
   const { stated, asked, review, turn } = scene
@@ -46,8 +58,10 @@ export async function mayBeWorse(failing: readonly Incident[], scene: Scene): Pr
   const incident = failing.findLast(isNews)
   // Outside a review nothing else would answer it, unless there's a language model.
   const needsReply = !review && asked === '' && !turn.context.model
+  const [own] = failing
+  if (own && (!incident || hasWhole) && onlySaysStill(scene) && isRunning(own)) return [unchanged(own)]
   if (!incident || (hasWhole && !needsReply)) return []
-  if (hasWhole) return [{ kind: 'figures', incident, figures: incident, isBacked: true }]
+  if (hasWhole) return [unchanged(incident)]
   const report = { ...failingPhase(turn.now, turn.clock), ...(isTotal && { share: shareOf({}) }) }
   return [await withRunning(incident, report, scene)]
 }
