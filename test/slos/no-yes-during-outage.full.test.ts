@@ -46,7 +46,7 @@ const tell = (when: string, share = '100%'): string => `/slo tell name=checkout 
 
 describe.each([
   ...milder('16:00-16:55'),
-  ...milder('16:40-16:55'),
+  ...milder('16:30-16:55'),
   '/slo log checkout today 16:00-16:55 planned=yes',
   '/slo log checkout today 16:00-16:55 || /slo exclude reason=drill',
   '/slo log checkout today 16:19-16:55',
@@ -91,7 +91,9 @@ test.each([
   ['today 13:00-16:00 planned=yes', tell('today 13:30-15:30'), true],
 ])('after /slo log checkout %s, only a larger share is more than that work: %s', async (work, report, isAllowed) => {
   const team = await withCheckout(`/slo log checkout ${work}`)
-  await team.say(report, { thread: 'second' })
+  const told = await team.say(report, { thread: 'second' })
+  // A report that lies within the work may correct it.
+  if (isAllowed) await team.press(told, 'Keep it')
 
   expect(await mayDeploy(team)).toBe(isAllowed)
 })
