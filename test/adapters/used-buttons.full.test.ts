@@ -17,10 +17,10 @@ test.each([
 ] as const)('on %s, a change takes its own button away, and Undo takes them all', async (_, open) => {
   const office = await open()
   for (const line of ['/nines zone UTC', '/slo set checkout 99.9 30d']) await office.say(HERE, line)
-  const told = await office.say(HERE, 'checkout was down 14:02-14:49')
+  const told = await office.say(HERE, 'checkout was down yesterday 14:02-14:49 for everybody')
 
   const logged = await pressLabel(office, told, 'Log it')
-  expect(labelsLeft(logged, 'is unconfirmed')).toEqual(['Undo', 'Change'])
+  expect(labelsLeft(logged, 'is unconfirmed')).toEqual(['Skip', 'Fill in the rest', "Don't count it"])
 
   const receipts = logged.filter(({ how }) => how === 'posted')
   expect(labelsLeft(await pressLabel(office, receipts, 'Undo'), 'Logged')).toEqual([])

@@ -177,6 +177,16 @@ describe('an answer', () => {
     expect(labels(await team.tell('the disk filled up'))).not.toContain('Skip')
   })
 
+  test.each([
+    ['wallet had a problem yesterday', '14:00 or 14:10', 'From when to when'],
+    ['wallet had errors yesterday 14:00-14:30', '30 or 40%', 'What share'],
+    ['wallet had errors yesterday 14:00-14:30', '30-40%', 'What share'],
+  ])('with two values for one is asked again: %s, %s', async (first, words, question) => {
+    const team = await openThread()
+
+    expect((await team.tellAll(first, words)).text).toContain(question)
+  })
+
   test('never swallows new trouble', async () => {
     const team = await openThread()
     await team.tellAll(OUTAGE, 'wallet is down again for everybody')
@@ -280,6 +290,13 @@ describe('a day', () => {
     expect(labels(asked).slice(0, 2)).toEqual(['Today', 'Yesterday'])
     expect((await team.press(asked, 'Yesterday')).text).toContain('What caused it?')
     expect((await team.record()).outage).toMatchObject({ from: '2027-05-05T09:00:00Z' })
+  })
+
+  test('that was skipped is marked in the record', async () => {
+    const team = await openThread()
+    const last = await team.tellAll('wallet was down 09:00-09:30 for everybody', ...Array(5).fill('skip'))
+
+    expect(last.text).toContain('Nobody has confirmed its day.')
   })
 
   test("isn't asked for if the outage has only just ended", async () => {

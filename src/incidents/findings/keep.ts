@@ -22,12 +22,10 @@ const KNOWN = "I have that on the record already, so I've changed nothing."
 function readingButtons(findings: readonly Finding[], change: Change, context: Context): Part {
   const [saved, other] = editsOf('incident', change).flatMap(({ after }) => after ?? [])
   const readings = findings.flatMap((each) => (each.kind === 'outage' ? (each.readings ?? []) : []))
-  if (!saved || other) return ranked('answer')
+  if (!saved || other) return ranked('first')
   const incident = shownRefOf(saved)
-  return ranked(
-    'answer',
-    ...readings.map(({ label, call }) => context.button(label, withArguments(call, { incident }))),
-  )
+  const row = readings.map(({ label, call }) => context.button(label, withArguments(call, { incident })))
+  return { ...ranked('first', ...row), isKept: true }
 }
 
 /** After a report about another thread's incident, the next change here asks first, since it may only mean that report. */

@@ -19,7 +19,8 @@ import { lineText } from '../lines/json.ts'
 import { actionCall } from '../lines/names.ts'
 import { freeText } from '../options.ts'
 import { restForm } from './form.ts'
-import { countedIncidents, isOnFigures, missingOf, type Question } from './questions.ts'
+import { hasShare } from './phases.ts'
+import { countedIncidents, isOnFigures, missingOf, type Question, type Topic } from './questions.ts'
 
 /** With a model, the assistant leads. Outside a conversation, nothing remembers what was asked. */
 export const leadsReviews = ({ model, asker }: Context): boolean =>
@@ -54,11 +55,16 @@ export async function withOpenFigure(reply: Reply, turn: Turn): Promise<Reply> {
   return withParts(reply, question(asked.words), ranked('answer', ...row))
 }
 
+const ASSUMED: Partial<Record<Topic, string>> = {
+  day: 'its day',
+  half: 'whether it was am or pm',
+  share: 'that it hit everybody',
+}
 const LONGEST_LINE = 150
 const MOST_LINES = 8
 
 /** The whole record in a few lines, for people to check. */
-export function recordText(seen: SeenReview, turn: Turn): string {
+export function recordText(seen: SeenReview, interview: Interview, turn: Turn): string {
   const { incidents } = seen
   const lines = seen.lines.filter((line) => isLineFromHere(line, turn))
   function labelled(label: string, kind: LineKind): string {
@@ -69,10 +75,14 @@ export function recordText(seen: SeenReview, turn: Turn): string {
     const more = all.length > MOST_LINES && `${all.length - MOST_LINES} more`
     return `${label}: ${compact([...all.slice(0, MOST_LINES), more]).join('; ') || 'not given'}`
   }
+  const assumed = missingOf(seen, interview, turn).flatMap(({ topic, incident }) =>
+    topic === 'share' && incident && !hasShare(incident) ? [] : (ASSUMED[topic] ?? []),
+  )
   const detected = detectionOf({ incidents, all: incidents, lines }, turn.viewer.place)
   return [
     "That's all my questions. Tell me if anything here is wrong or missing.",
     ...incidents.map((each) => `Outage ${incidentName(each, turn)}: ${figuresText(each, turn.clock)}`),
+    ...assumed.map((what) => `Nobody has confirmed ${what}.`),
     `Noticed: ${detected ? shortTimeText(detected.happenedAt, turn.clock) : 'not given'}`,
     labelled('Cause', 'cause'),
     labelled('Fix', 'fix'),
@@ -80,7 +90,9 @@ export function recordText(seen: SeenReview, turn: Turn): string {
   ].join('\n')
 }
 
-const NEEDS_TIME = 'I need a time of day for that, such as 14:10. A rough one will do.'
+const _WITHOUT_DAY = "OK. I can't count an outage without its day, so tell me once you know it."
+const WITHOUT_DAY = "OK. I can't count an outage without its day, so tell me once you know it."
+const NEEDS_TIME = 'I need one time of day for that, such as 14:10. A rough one will do.'
 const NEEDED: Readonly<Record<string, string>> = {
   day: 'I need the day itself, such as Tuesday or 4 May.',
   later: 'Take your time.',
@@ -108,6 +120,7 @@ export const interview = subcommand({
     })
     if (stop) return saying("OK, I'll stop asking.", { ...before, asked: undefined, ignored: MOST_IGNORED })
     if (unclear) return saying(NEEDED[unclear] ?? NEEDS_TIME, before)
+    if (skip === 'day' && !context.thread.review) return saying(WITHOUT_DAY, { ...before, skipped: [skip] })
     if (skip)
       return saying("OK, I'll leave that open.", { ...before, ignored: 0, skipped: [...(before.skipped ?? []), skip] })
     return saying("OK, let's go through it.", { assumed: before.assumed, slo: name ?? before.slo })

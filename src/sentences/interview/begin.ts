@@ -115,26 +115,52 @@ function wishedFor(report: Answer, wishes: readonly string[]): Answer {
   return { ...report, call: withArguments(report.call, { actions: others.join('\n') }), rest: '' }
 }
 
-/** In a thread that has an outage, the wish to review it takes up the questions again. */
-export async function readBeginning(text: string, told: Statements, context: Context): Promise<Answer | undefined> {
-  const open = !isSettled(told) && mayBegin(text, context) ? await openSetting({}, context).catch(unlessBug) : undefined
-  if (!open || (await asksAboutPlan(text, context))) return undefined
-  // It would hold deploys, so its outage has to be on the record at once.
-  const isTrouble = told.findings.length > 0
-  const { turn, incident } = open
-  const sentences = sentencesOf(text).filter(mayBeOwn)
-  const wishes = sentences.filter((sentence) => wishesReview(sentence, turn))
-  const isWish = wishes.length > 0
-  const name = slosIn(text, turn)[0]?.name
-  const asking: Answer = { call: sloCall('interview', { name }), rest: '', hasValue: false }
-  if (incident) return isWish && !isTrouble && valuesIn(text).length === 0 ? asking : undefined
-  const mentions = turn.slos.length > 0 ? sentences.map((sentence) => mentionOf(sentence, turn)) : []
-  if (mayBeFailing(sentences, told, turn) || !(isWish || mentions.some(Boolean))) return undefined
+/** A message that may begin the questions. */
+interface Opening {
+  readonly text: string
+  readonly name: string | undefined
+  /** It would hold deploys, so its outage has to be on the record at once. */
+  readonly isTrouble: boolean
+  readonly open: Open
+}
+
+const firstQuestion = ({ name }: Opening): Answer => ({
+  call: sloCall('interview', { name }),
+  rest: '',
+  hasValue: false,
+})
+
+const hasOwnDay = (report: Answer): boolean => report.hasValue || !report.call.raw.assumed
+
+/** Without a day, it may be about an outage that the record has. */
+async function afterWish(opening: Opening, wishes: readonly string[]): Promise<Answer> {
+  const { text, name, isTrouble, open } = opening
   const report = reportIn(text, name, open)
-  const hasOwnDay = report.hasValue || !report.call.raw.assumed
-  if (isWish) return hasOwnDay || (isTrouble && !(await hasRecentOutage(turn))) ? wishedFor(report, wishes) : asking
+  const isNew = hasOwnDay(report) || (isTrouble && !(await hasRecentOutage(open.turn)))
+  return isNew ? wishedFor(report, wishes) : firstQuestion(opening)
+}
+
+function afterMention(opening: Opening, sentences: readonly string[]): Answer | undefined {
+  const { text, name, isTrouble, open } = opening
+  const mentions = open.turn.slos.length > 0 ? sentences.flatMap((each) => mentionOf(each, open.turn) ?? []) : []
+  if (mentions.length === 0) return undefined
+  const report = reportIn(text, name, open)
   if (hasTime(text) && !report.hasValue) return undefined
-  if (mentions.includes('sure')) return hasOwnDay || isTrouble ? report : asking
+  if (mentions.includes('sure')) return hasOwnDay(report) || isTrouble ? report : firstQuestion(opening)
   const ask = confirmation(`I haven't saved anything. Was that an outage of ${name}?`, report.call)
   return isTrouble ? undefined : { ...questionCandidate(ask), rest: '', hasValue: false }
+}
+
+/** In a thread that has an outage, the wish to review it takes up the questions again. */
+export async function readBeginning(text: string, told: Statements, context: Context): Promise<Answer | undefined> {
+  if (isSettled(told) || !mayBegin(text, context)) return undefined
+  const open = await openSetting({}, context).catch(unlessBug)
+  if (!open || (await asksAboutPlan(text, context))) return undefined
+  const opening = { text, name: slosIn(text, open.turn)[0]?.name, isTrouble: told.findings.length > 0, open }
+  const sentences = sentencesOf(text).filter(mayBeOwn)
+  const wishes = sentences.filter((sentence) => wishesReview(sentence, open.turn))
+  const goesOn = wishes.length > 0 && !opening.isTrouble && valuesIn(text).length === 0
+  if (open.incident) return goesOn ? firstQuestion(opening) : undefined
+  if (mayBeFailing(sentences, told, open.turn)) return undefined
+  return wishes.length > 0 ? afterWish(opening, wishes) : afterMention(opening, sentences)
 }

@@ -60,32 +60,34 @@ function askedShare(typed: string): number | undefined {
   return isPercent && !isCount && !other ? value.value : undefined
 }
 
-function shareOfClause({ text: whole }: Clause, { asked }: Setting): string | undefined {
-  const text = withoutDenied(whole)
-  const [share, other] = valuesIn(text).filter(isShare)
-  // "10% were still locked out" is only about a part of the outage.
-  if (
-    other ||
-    words(text).includes('still') ||
-    targetsIn(text).length > 0 ||
-    surelyMeans(text, 'cause', 'fix', 'action')
-  )
-    return undefined
-  const chance = chanceOfMeaning(text, ['share', 'outage', 'start'])
-  const isOfShare = chance >= 0.5
-  // "Memory was at 85%" is no answer, even if the share was just asked for.
-  const mayAnswer = chance >= 0.15 && (asked === 'share' || !hasOtherTopic(text))
-  if (share && (mayAnswer || isOfShare)) {
-    const percent = deniedSuccess(text).percent ?? failedPercent(share, text)
-    const of = (['users', 'requests'] as const).find((each) => words(text).includes(each))
-    return percent > 0 && percent <= 100 ? printImpact({ percent, ...(of && { of }) }) : undefined
-  }
-  // By itself, the scanner takes "a quarter" for three months.
+/** For a clause without a share that the scanner knows, which takes a bare "a quarter" for three months. */
+function shareInWords(text: string, { asked }: Setting): string | undefined {
   if (valuesIn(text)[0]?.text === 'a quarter' && (asked === 'share' || !hasOtherTopic(text))) return '25%'
   const percent = asked === 'share' ? askedShare(text) : undefined
   if (percent) return `${percent}%`
-  const isEverybody = hitsEverybody(text) || (EVERYBODY.test(text) && isOfShare && !isLimited(text))
-  return !share && isEverybody ? '100%' : undefined
+  return hitsEverybody(text) || (EVERYBODY.test(text) && mayBeShare(text) && !isLimited(text)) ? '100%' : undefined
+}
+
+const mayBeShare = (text: string, least = 0.5): boolean => chanceOfMeaning(text, ['share', 'outage', 'start']) >= least
+
+/** "10% were still locked out" is only about a part of the outage, and "the disk hit 100%" about something else. */
+const isOfOther = (text: string): boolean =>
+  words(text).includes('still') || targetsIn(text).length > 0 || surelyMeans(text, 'cause', 'fix', 'action')
+
+function shareOfClause(clause: Clause, setting: Setting): string | undefined {
+  const text = withoutDenied(clause.text)
+  const [share, other] = valuesIn(text).filter(isShare)
+  // In "30 or 40%", the first number is a share too.
+  const isOneOfTwo =
+    share && valuesIn(text).some(({ kind, to }) => kind === 'number' && to < share.from && share.from - to <= 4)
+  if (other || isOneOfTwo || isOfOther(text)) return undefined
+  if (!share) return shareInWords(text, setting)
+  // "Memory was at 85%" is no answer, even if the share was just asked for.
+  const isExpected = setting.asked === 'share' || !hasOtherTopic(text)
+  if (!mayBeShare(text, isExpected ? 0.15 : 0.5)) return undefined
+  const percent = deniedSuccess(text).percent ?? failedPercent(share, text)
+  const of = (['users', 'requests'] as const).find((each) => words(text).includes(each))
+  return percent > 0 && percent <= 100 ? printImpact({ percent, ...(of && { of }) }) : undefined
 }
 
 /** A number wins over "all", as in "all EU users, so about 30%". */

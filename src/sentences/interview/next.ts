@@ -53,8 +53,11 @@ function asksAlready({ outcome: { reply }, awaits }: Answered): boolean {
 /** Small talk gets no reply, and a document stands alone. */
 const WITHOUT_ROOM = ['quiet', 'bug', 'review', 'postmortem']
 
-const hasRoom = (reply: Reply): boolean =>
-  !formOf(reply) && !hasFile(reply) && !WITHOUT_ROOM.includes(reply.answer.type)
+function hasRoom(reply: Reply): boolean {
+  // Only one person would see the question.
+  const isPersonal = reply.private && reply.answer.type !== 'refusal'
+  return !isPersonal && !formOf(reply) && !hasFile(reply) && !WITHOUT_ROOM.includes(reply.answer.type)
+}
 
 /** A receipt keeps the buttons that log its outage or take it back. */
 function keptButtons(reply: Reply): Button[] {
@@ -68,7 +71,7 @@ function questionParts(words: string, row: readonly Button[], { outcome, changes
   const { reply, writes } = outcome
   const hasAnswer = reply.parts?.some((part) => 'role' in part && part.role === 'change')
   if (hasAnswer || !(writes || changes?.interview)) return [{ role: 'aside', blocks: [text(words), ...buttons(row)] }]
-  return [question(words), ranked('answer', ...row), { ...ranked('first', ...keptButtons(reply)), isKept: true }]
+  return [question(words), ranked('answer', ...row, ...keptButtons(reply))]
 }
 
 const WORTH_A_YES = 0.3
@@ -118,7 +121,8 @@ function asking(next: Question, leading: Leading): Step {
 }
 
 /** A correction that nobody has answered would be missing from the record, so it's asked once more before that's shown. */
-async function closing({ answered, interview: { skipped = [], missing }, seen, turn }: Leading): Promise<Step> {
+async function closing({ answered, interview, seen, turn }: Leading): Promise<Step> {
+  const { skipped = [], missing } = interview
   const incidents = countedIncidents(seen)
   const last = incidents.at(-1)
   if (!seen || !last || missing === 0) return { missing: 0 }
@@ -129,7 +133,7 @@ async function closing({ answered, interview: { skipped = [], missing }, seen, t
     return { parts: questionParts(words, row, answered), skipped: [...skipped, suggestion.id] }
   }
   const row = { ...ranked('first', ...(await sharingButtons(last, turn))), isKept: true as const }
-  return { parts: [question(recordText(seen, turn)), row], missing: 0 }
+  return { parts: [question(recordText(seen, interview, turn)), row], missing: 0 }
 }
 
 function stopping(next: Question, { answered, turn: { context } }: Leading): Step {

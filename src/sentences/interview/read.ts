@@ -202,6 +202,8 @@ function isVague(text: string, { asked, turn }: Open): boolean {
   if (text.includes('?') || CORRECTS.test(text.replace(/^no\b/, '')) || splitMessage(text).asked !== '') return false
   const values = valuesIn(text)
   if (asked === 'day') return values.some(({ kind }) => kind === 'period') || isNo(text)
+  const asksTime = asked === 'times' || asked === 'start' || asked === 'end' || asked === 'detected'
+  if (asksTime && words(text).includes('or') && values.length > 1) return !hasOtherTopic(text.replace(' or ', ' '))
   if (values.some(({ kind }) => kind !== 'number' && kind !== 'percent') || slosIn(text, turn).length > 0) return false
   if (asked === 'share') return isNo(text) || (values.length > 0 && isShort) || chanceOfMeaning(text, ['share']) >= 0.4
   if (asked === 'detected') return values.length === 0 && surelyMeans(text, 'detected')
@@ -265,6 +267,25 @@ async function mayBeOfOtherDay(text: string, context: Context): Promise<boolean>
   return isOfYesterday || (namedDay?.day ?? today) !== today
 }
 
+/** A message that doesn't answer the question, but says what should become of it. */
+function readAboutQuestion(text: string, open: Open): Answer | undefined {
+  const { question } = open
+  if (!question) return undefined
+  if (asksToStop(text)) return { call: sloCall('interview', { stop: 'yes' }), rest: '', hasValue: true }
+  if (declines(text, open)) return { call: sloCall('interview', { skip: question.key }), rest: '', hasValue: true }
+  return isLookingItUp(text)
+    ? { call: sloCall('interview', { unclear: 'later' }), rest: '', hasValue: false }
+    : undefined
+}
+
+function readReply(text: string, open: Open): Answer | undefined {
+  const answer = readAssignment(text, open) ?? readOtherCause(text, open) ?? readSorted(text, open)
+  const confirmed = answer?.hasValue ? undefined : readYes(text, open)
+  if (confirmed) return { call: confirmed, rest: '', hasValue: true }
+  if (answer || !isVague(text, open)) return answer
+  return { call: sloCall('interview', { unclear: open.asked }), rest: '', hasValue: false }
+}
+
 /** Undefined if it answers nothing. Somebody else may have written a forward, so that never does. */
 export async function readAnswer(text: string, context: Context): Promise<Answer | undefined> {
   const interview = ongoingInterview(context)
@@ -274,15 +295,5 @@ export async function readAnswer(text: string, context: Context): Promise<Answer
   // What a member repeats after a guest has to count beyond the thread.
   const mayRepeat = open?.incident && isGuests(open.incident) && tellsOfTrouble(text)
   if (!open || mayRepeat || isOtherMatter(text, open)) return undefined
-  const { question } = open
-  if (question && asksToStop(text)) return { call: sloCall('interview', { stop: 'yes' }), rest: '', hasValue: true }
-  if (question && declines(text, open))
-    return { call: sloCall('interview', { skip: question.key }), rest: '', hasValue: true }
-  if (question && isLookingItUp(text))
-    return { call: sloCall('interview', { unclear: 'later' }), rest: '', hasValue: false }
-  const answer = readAssignment(text, open) ?? readOtherCause(text, open) ?? readSorted(text, open)
-  const confirmed = answer?.hasValue ? undefined : readYes(text, open)
-  if (confirmed) return { call: confirmed, rest: '', hasValue: true }
-  if (answer || !isVague(text, open)) return answer
-  return { call: sloCall('interview', { unclear: question?.topic }), rest: '', hasValue: false }
+  return readAboutQuestion(text, open) ?? readReply(text, open)
 }

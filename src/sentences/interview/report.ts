@@ -1,5 +1,6 @@
 // Completes the first report of an outage with all else that its message answers, and leaves open whatever it has left unclear.
 
+import { isDeepStrictEqual } from 'node:util'
 import { isGuest } from '../../core/access/viewer.ts'
 import type { Context } from '../../core/context.ts'
 import { unlessRefused } from '../../core/refusal.ts'
@@ -117,6 +118,11 @@ export async function completeReport(told: Statements, text: string, context: Co
   const isAsRead = !hasMoved && startOf(placed) === startOf(first.figures)
   const kept = known.filter(({ values }) => isAsRead || !values.happenedAt)
   const lines = (await isGuest(context.asker)) ? [] : linesOf(sorted, kept, turn)
-  const findings: Finding[] = [...outages.map((each) => ({ ...each, figures, readings: [] })), ...lines]
+  // Its other readings are of the figures that it was found with.
+  const isAsFound = isDeepStrictEqual(figures, first.figures)
+  const findings: Finding[] = [
+    ...outages.map((each) => ({ ...each, figures, ...(!isAsFound && { readings: [] }) })),
+    ...lines,
+  ]
   return { ...told, findings, doubt: undefined }
 }

@@ -63,22 +63,37 @@ function withClockTimes(text: string): string {
 
 const LIKELY = 0.6
 
-function roleOf(text: string): Role {
+/** What the cue words say, if they do. */
+function cuedRole(text: string): Role | undefined {
   const { start, end } = edgesIn(text)
-  const cues = cuesOf(text)
-  const isTerse = words(withoutValues(text)).length <= 2
-  const isNoticed = cues.noticed || (!isTerse && surelyMeans(text, 'detected'))
-  if (isNoticed && (surelyMeans(text, 'detected') || !(start?.isNamed ?? end?.isNamed))) return 'detected'
-  if (start ?? end) return start ? 'start' : 'end'
-  if (['until', 'till', 'til'].includes(words(text)[0] ?? '')) return 'end'
+  if (start) return 'start'
+  if (end || ['until', 'till', 'til'].includes(words(text)[0] ?? '')) return 'end'
   if (STARTED.test(text)) return 'start'
-  if (ENDED.test(text) || cues.end >= END.works) return 'end'
-  if (!hasOtherTopic(text) && (isTerse || takesBack(text)))
-    return ['until', 'till', 'til', 'to'].includes(words(text)[0] ?? '') ? 'end' : 'bare'
-  const learned = (['start', 'end'] as const).find((edge) => chanceOfMeaning(text, [edge]) >= LIKELY)
-  if (learned && !isTerse) return learned
-  if (cues.start >= START.symptom) return 'start'
+  return ENDED.test(text) || cuesOf(text).end >= END.works ? 'end' : undefined
+}
+
+const isTerse = (text: string): boolean => words(withoutValues(text)).length <= 2
+
+function isDetection(text: string): boolean {
+  const { start, end } = edgesIn(text)
+  const { noticed } = cuesOf(text)
+  if (surelyMeans(text, 'detected')) return noticed || !isTerse(text)
+  return noticed && !(start?.isNamed ?? end?.isNamed)
+}
+
+function learnedRole(text: string): Role {
+  const edge = (['start', 'end'] as const).find((each) => chanceOfMeaning(text, [each]) >= LIKELY)
+  if (edge && !isTerse(text)) return edge
+  if (cuesOf(text).start >= START.symptom) return 'start'
   return chanceOfMeaning(text, ['event', 'fix', 'cause', 'action']) >= LIKELY ? 'event' : 'bare'
+}
+
+function roleOf(text: string): Role {
+  const cued = isDetection(text) ? 'detected' : cuedRole(text)
+  if (cued) return cued
+  const saysNoMore = !hasOtherTopic(text) && (isTerse(text) || takesBack(text))
+  if (!saysNoMore) return learnedRole(text)
+  return words(text)[0] === 'to' ? 'end' : 'bare'
 }
 
 const isLater = hasAnyOf('later, after, afterwards, in, into, within')
@@ -107,27 +122,33 @@ const withoutAnchor = (text: string): string => {
   return after !== undefined && STARTED.test(after) ? before : text
 }
 
+function edgesOfRange(clause: Clause, { fromTime = '', toTime, fromZone, toZone, fromDay, toDay }: Parts): Timed[] {
+  return [
+    { clause, role: 'start', parts: { time: startBefore(fromTime, toTime), zone: fromZone ?? toZone, day: fromDay } },
+    { clause, role: 'end', parts: { time: toTime, zone: toZone ?? fromZone, day: fromDay && toDay } },
+  ]
+}
+
+/** "14:00 or 14:10" is neither a start nor an end. */
+const hasAlternatives = (text: string, values: readonly ScannedValue[]): boolean =>
+  values.some(({ to }, at) => at < values.length - 1 && words(text.slice(to, values[at + 1]?.from)).includes('or'))
+
 function timesOfClause(clause: Clause, { asked, outage, turn }: Setting): Timed[] {
   const asksTime = ['times', 'start', 'end', 'detected'].includes(asked ?? '') || (asked === 'day' && !outage)
   const kept = withoutDenied(clause.text)
   const text = asksTime ? withClockTimes(withHour(kept, outage, turn)) : kept
   const values = valuesIn(text).filter(isTimed)
-  if (values.length === 0)
-    return asked === 'detected' && isAtOnce(text) ? [{ clause, role: 'detected', offset: 0 }] : []
+  if (asked === 'detected' && values.length === 0 && isAtOnce(text)) return [{ clause, role: 'detected', offset: 0 }]
+  if (hasAlternatives(text, values)) return []
+  const usualOffset = (length: ScannedValue): Ms | undefined => (asked === 'detected' ? 1000 * length.value : undefined)
   return values.flatMap((value, at): Timed[] => {
     const { kind, parts = {} } = value
-    const own = text.slice(values[at - 1]?.to ?? 0, at === values.length - 1 ? undefined : value.to)
+    const own = text.slice(values[at - 1]?.to ?? 0, values[at + 1] && value.to)
     if (kind === 'time') return [{ clause, role: roleOf(own), parts }]
-    if (kind === 'length') {
-      const offset = offsetIn(text, value) ?? (asked === 'detected' ? 1000 * value.value : undefined)
-      return offset === undefined ? [] : [{ clause, role: roleOf(withoutAnchor(own)), offset }]
-    }
-    const { fromTime = '', toTime, fromZone, toZone, fromDay, toDay } = parts
-    if (!asksTime && surelyMeans(own, 'event', 'fix', 'cause', 'action', 'detected')) return []
-    return [
-      { clause, role: 'start', parts: { time: startBefore(fromTime, toTime), zone: fromZone ?? toZone, day: fromDay } },
-      { clause, role: 'end', parts: { time: toTime, zone: toZone ?? fromZone, day: fromDay && toDay } },
-    ]
+    const isOfOther = !asksTime && surelyMeans(own, 'event', 'fix', 'cause', 'action', 'detected')
+    if (kind === 'range') return isOfOther ? [] : edgesOfRange(clause, parts)
+    const offset = offsetIn(text, value) ?? usualOffset(value)
+    return offset === undefined ? [] : [{ clause, role: roleOf(withoutAnchor(own)), offset }]
   })
 }
 
@@ -191,6 +212,15 @@ function nearest(parts: Parts, near: Ms, { turn: { clock } }: Setting): Ms {
   return readings.reduce((best, each) => (Math.abs(each - near) < Math.abs(best - near) ? each : best))
 }
 
+/** At 20:09, "8:02" was only just now. */
+function onDay(parts: Parts, day: string, { part, turn: { clock, now } }: Setting): Ms {
+  const { time = '' } = parts
+  const at = readTime(parts, clock, { day })
+  const later = at + 12 * HOUR_MS
+  const isJustPm = !part && mayBePm(time) && later <= now && isJustNow(later, clock)
+  return isJustPm ? later : at + hoursInPart(time, part) * HOUR_MS
+}
+
 /** What a message's next time is read against. */
 interface Reading {
   readonly day: string
@@ -201,7 +231,7 @@ interface Reading {
 
 function instantOf({ role, parts, offset = 0 }: Timed, reading: Reading, setting: Setting): Ms | undefined {
   const { day, isNewDay, start, previous } = reading
-  const { outage, part, turn } = setting
+  const { outage, turn } = setting
   if (!parts) {
     const from = role === 'detected' ? start : (previous ?? start)
     return from === undefined ? undefined : from + offset
@@ -211,11 +241,7 @@ function instantOf({ role, parts, offset = 0 }: Timed, reading: Reading, setting
   const known = outage?.phases[0]?.kind === 'timed' && !isNewDay ? startOf(outage) : undefined
   const near = previous ?? known
   if (near !== undefined) return nearest(parts, near, setting)
-  const at = readTime(parts, turn.clock, { day })
-  // At 20:09, "8:02" was only just now.
-  const isJustPm =
-    !part && mayBePm(parts.time ?? '') && at + 12 * HOUR_MS <= turn.now && isJustNow(at + 12 * HOUR_MS, turn.clock)
-  return at + (isJustPm ? 12 : hoursInPart(parts.time ?? '', part)) * HOUR_MS
+  return onDay(parts, day, setting)
 }
 
 function instantsOf(all: readonly Timed[], day: string, isNewDay: boolean, setting: Setting): ToldTimes {
