@@ -10,7 +10,7 @@ function questionOn({ owner, due }: Line): string {
 }
 
 /** An interview asks by itself, and so does a model. A typed command expects no conversation. */
-export function askWhatActionsLack(edits: readonly Edit[], { context }: Turn): Part | undefined {
+export function askForOwnerOrDay(edits: readonly Edit[], { context }: Turn): Part | undefined {
   const { isInWords, model, thread, asker } = context
   if (!isInWords || model || thread.interview || !asker.conversation) return undefined
   const actions = editsOf('line', { edits }).flatMap(({ before, after }) =>

@@ -16,7 +16,7 @@ import { yesOrNo } from '../../values/choice.ts'
 import { pointerIn } from '../../values/pointer.ts'
 import type { LineToKeep } from '../../values/review/labels.ts'
 import { DAY_MS } from '../../values/time.ts'
-import { askWhatActionsLack } from '../actions/lacking.ts'
+import { askForOwnerOrDay } from '../actions/lacking.ts'
 import { ACTION_FIELDS, fieldOptions } from '../fields.ts'
 import { findReview, refOf, WHICH, type Which } from '../find.ts'
 import { freeText, lineKind, NOTE_EXAMPLE, prose } from '../options.ts'
@@ -169,7 +169,7 @@ async function keepNote(
   const ofCause = askAboutSecondCause(edits, seen, turn)
   const reply = withParts(
     await saveLines([...edits, ...ofReview], turn),
-    ...(ofCause.length > 0 ? ofCause : [askWhatActionsLack(edits, turn)]),
+    ...(ofCause.length > 0 ? ofCause : [askForOwnerOrDay(edits, turn)]),
   )
   return hasThreadReview ? reply : { ...reply, thread: { ...reply.thread, review: seen.review.id } }
 }
