@@ -93,7 +93,7 @@ test.each([
   const team = await withCheckout(`/slo log checkout ${work}`)
   const told = await team.say(report, { thread: 'second' })
   // A report that lies within the work may correct it.
-  if (isAllowed) await team.press(told, 'Keep it')
+  if (isAllowed && told.text.includes('lies within')) await team.press(told, 'Keep it')
 
   expect(await mayDeploy(team)).toBe(isAllowed)
 })
