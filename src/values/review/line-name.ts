@@ -10,6 +10,7 @@ const NUMBERS = ['one', 'two', 'three', 'four', 'five']
 const WHICH = new Map<string, LineName['which']>(
   Object.entries({ all: 'all', both: 'all', last: 'last', that: 'last', this: 'last' } as const),
 )
+const FILLERS = wordSet('line entry item number list')
 const KIND_IN = new RegExp(String.raw`\b(?:${LABEL})\b`, 'i')
 
 const MOST_IN_RANGE = 500
@@ -45,7 +46,7 @@ export function readLineName(phrase: string): LineName {
   const label = KIND_IN.exec(phrase)?.[0] ?? ''
   const rest = withRangesListed(phrase)
     .replace(label, ' ')
-    .replace(/\b(?:line|entry|item|number|list)\b/gi, ' ')
+    .replace(/\w+/g, (word) => (FILLERS.has(word.toLowerCase()) ? ' ' : word))
     .replace(/^ +(\w+)$/, (whole, word) => (NUMBERS.includes(word) ? String(NUMBERS.indexOf(word) + 1) : whole))
   const ordinal = ORDINALS.findIndex((word, at) =>
     new RegExp(String.raw`\b(?:${word}|${at + 1}${word.slice(-2)})\b`, 'i').test(rest),
