@@ -40,6 +40,7 @@ import { completeReport } from './sentences/interview/report.ts'
 import { withOnlyBudget } from './sentences/only-budget.ts'
 import { asReport } from './sentences/plain-forms/announcement.ts'
 import { readPostmortemRequest } from './sentences/plain-forms/postmortem.ts'
+import { saysNotOver } from './sentences/reader/not-over.ts'
 import { readDoubt, readFiguresInLine, readStatements, readTrouble, type Statements } from './sentences/reader/read.ts'
 import { takesLeave } from './sentences/reader/small-talk.ts'
 import { tellsOfTrouble } from './sentences/reader/trouble.ts'
@@ -125,6 +126,7 @@ async function answerInterview(answer: Answer, text: string, turn: AnswerTurn): 
 async function answerIn(text: string, context: Context): Promise<Answer | undefined> {
   const answer = takesLeave(text) ? undefined : await readAnswer(text, context)
   if (!answer || (await namesLine(text, context))) return undefined
+  if (answer.call.form === 'answer-review' && !answer.hasValue && saysNotOver(text)) return undefined
   // "I'm out next week, Priya takes the runbook" only seems to give a day, and so does "that change was Thursday not Friday".
   const mayMislead = answer.call.form === 'line' ? answer.rest !== '' : text.includes(' not ')
   return mayMislead && (await readAboutLine(text, context)) ? undefined : answer

@@ -41,3 +41,45 @@ test("a guest's report counts for the channel once a member has confirmed it", a
 
   expect(await team.isOpen()).toBe(false)
 })
+
+test.for([
+  'wallet was down overnight',
+  'wallet was down for at least 20 minutes today',
+  'wallet was down 16:00-16:10 and is down again',
+  'sev1 on wallet',
+  'declaring an incident for wallet',
+])('“%s” keeps the gate closed', async (report) => {
+  const team = await openThread()
+  await team.tell(report)
+
+  expect(await team.isOpen()).toBe(false)
+})
+
+test.for([
+  ["bad deploy, and it's still failing", false],
+  ["it's back down", false],
+  ['it never recovered', false],
+  ["we haven't fixed it yet", false],
+  ['the cert was not renewed', true],
+  ["it's working again", true],
+] as const)('after a short outage, “%s” leaves the gate open: %s', async ([words, isOpen]) => {
+  const team = await openThread()
+  await team.press(await team.tell('wallet was down today 16:00-16:10'), 'All failed')
+  await team.tell(words)
+
+  expect(await team.isOpen()).toBe(isOpen)
+})
+
+test.for([
+  ['at least 5%', false],
+  ['5% or more', false],
+  ['at first 5%, then all', false],
+  ['only 5% could pay', false],
+  ["5% couldn't pay", true],
+] as const)('“%s” is the share of the whole outage: %s', async ([answer, isTaken]) => {
+  const team = await openThread()
+  await team.tell('wallet was down today 10:00-14:00')
+  await team.tell(answer)
+
+  expect(await team.isOpen()).toBe(isTaken)
+})

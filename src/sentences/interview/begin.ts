@@ -21,6 +21,7 @@ import { FUTURE, OURS, PAST, WHAT_IF } from '../reader/cues.ts'
 import { asksAboutPlan, type Statements } from '../reader/read.ts'
 import { splitMessage } from '../reader/split.ts'
 import { namesEarlierDay, toldDay } from '../reader/told-day.ts'
+import { saysDown } from '../reader/told-share.ts'
 import { isPresent, onlyDenies, tellsOfTrouble } from '../reader/trouble.ts'
 import { type Answer, type Open, openSetting, readSorted, slosIn } from './read.ts'
 
@@ -146,7 +147,9 @@ function afterMention(opening: Opening, sentences: readonly string[]): Answer | 
   if (mentions.length === 0) return undefined
   const report = reportIn(text, name, open)
   if (hasTime(text) && !report.hasValue) return undefined
-  if (mentions.includes('sure')) return hasOwnDay(report) || isTrouble ? report : firstQuestion(opening)
+  // "Wallet was down overnight" has to count while its day is open.
+  const mustCount = isTrouble || (name !== undefined && saysDown(text))
+  if (mentions.includes('sure')) return hasOwnDay(report) || mustCount ? report : firstQuestion(opening)
   const ask = confirmation(`I haven't saved anything. Was that an outage of ${name}?`, report.call)
   return isTrouble ? undefined : { ...questionCandidate(ask), rest: '', hasValue: false }
 }

@@ -16,6 +16,7 @@ import { isShare, namesDay, targetsIn, valuesIn, withoutDenied } from '../../val
 import { chanceOfMeaning, surelyMeans } from '../models/review.ts'
 import { CORRECTS, FUTURE, PAST } from '../reader/cues.ts'
 import { isOfOtherEvent } from '../reader/edges.ts'
+import { isLowerBound } from '../reader/lower-bound.ts'
 import { hasSeveralShares } from '../reader/parts.ts'
 import { namesOnlyHoliday, toldDay } from '../reader/told-day.ts'
 import { deniedSuccess, failedPercent } from '../reader/told-share.ts'
@@ -74,6 +75,17 @@ const mayBeShare = (text: string, least = 0.5): boolean => chanceOfMeaning(text,
 const isOfOther = (text: string): boolean =>
   words(text).includes('still') || targetsIn(text).length > 0 || surelyMeans(text, 'cause', 'fix', 'action')
 
+const namesWhatWorked = hasAnyOf('could, availability, uptime')
+
+/** "Only 5% could pay" is no share that failed, but "5% couldn't" is. */
+const mayBeOfWhatWorked = (text: string): boolean =>
+  namesWhatWorked(text) && !words(text).some((word) => word === 'not' || word === 'nobody')
+
+/** "At first 5%, then all" has one number, which is only that of a part. */
+const isOfStage = hasAnyOf(
+  'at first, initially, all but, to everybody, to everyone, then all, then everybody, then everyone',
+)
+
 function shareOfClause(clause: Clause, setting: Setting): string | undefined {
   const text = withoutDenied(clause.text)
   const [share, other] = valuesIn(text).filter(isShare)
@@ -82,6 +94,7 @@ function shareOfClause(clause: Clause, setting: Setting): string | undefined {
     share && valuesIn(text).some(({ kind, to }) => kind === 'number' && to < share.from && share.from - to <= 4)
   if (other || isOneOfTwo || isOfOther(text)) return undefined
   if (!share) return shareInWords(text, setting)
+  if (isLowerBound(share, text) || mayBeOfWhatWorked(text)) return undefined
   // "Memory was at 85%" is no answer, even if the share was just asked for.
   const isExpected = setting.asked === 'share' || !hasOtherTopic(text)
   if (!mayBeShare(text, isExpected ? 0.15 : 0.5)) return undefined
@@ -97,7 +110,7 @@ function shareIn(
   setting: Setting,
 ): Pick<AnsweredFigures, 'share' | 'used'> {
   const whole = clauses.map(({ typed }) => typed).join(' ')
-  if (!setting.lacks('share') || hasSeveralShares(whole)) return { used: [] }
+  if (!setting.lacks('share') || hasSeveralShares(whole) || isOfStage(whole)) return { used: [] }
   const found = clauses.flatMap((clause) => {
     const share = shareOfClause(clause, setting)
     return share ? { share, clause } : []

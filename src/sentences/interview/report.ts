@@ -123,6 +123,7 @@ export async function completeReport(told: Statements, text: string, context: Co
   const findings: Finding[] = [
     ...outages.map((each) => ({ ...each, figures, ...(!isAsFound && { readings: [] }) })),
     ...lines,
+    ...told.findings.filter(({ kind }) => kind === 'trouble'),
   ]
   return { ...told, findings, doubt: undefined }
 }

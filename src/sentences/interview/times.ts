@@ -18,6 +18,7 @@ import { isTimed, valuesIn, withoutDenied } from '../../values/values.ts'
 import { chanceOfMeaning, surelyMeans } from '../models/review.ts'
 import { ENDED, STARTED } from '../reader/cues.ts'
 import { edgesIn } from '../reader/edges.ts'
+import { isLowerBound } from '../reader/lower-bound.ts'
 import { isJustNow } from './assumed.ts'
 import { type Clause, takesBack, textOf } from './clauses.ts'
 import type { Setting } from './setting.ts'
@@ -272,7 +273,10 @@ function lengthIn(clauses: readonly Clause[], { asked }: Setting): Pick<ToldTime
     const [value, second] = valuesIn(withoutDenied(clause.text)).filter(({ kind }) => kind === 'length')
     if (!value || second || 1000 * value.value >= 2 * DAY_MS || offsetIn(clause.text, value) !== undefined) return []
     const isOfOutage = !hasOtherTopic(clause.text) || chanceOfMeaning(clause.text, ['outage', 'end']) >= LIKELY
-    return isOfOutage && asked !== 'detected' && asked !== 'share' ? { length: 1000 * value.value, used: [clause] } : []
+    const isExact = !isLowerBound(value, withoutDenied(clause.text))
+    return isOfOutage && isExact && asked !== 'detected' && asked !== 'share'
+      ? { length: 1000 * value.value, used: [clause] }
+      : []
   })
   return found && !other ? found : { used: [] }
 }

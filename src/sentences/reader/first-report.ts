@@ -31,6 +31,7 @@ import { blankOut, hasTime, isShare, namesDay, valuesIn } from '../../values/val
 import { chanceOfMeaning, surelyMeans } from '../models/review.ts'
 import { GOES_ON, OURS, OUTAGE, PAST, UNSURE } from './cues.ts'
 import { clausesOf, type Edge, edgesIn, inPartOfDay, isAfterNoon, lastedIn } from './edges.ts'
+import { isLowerBound } from './lower-bound.ts'
 import { inParts, phasesByClauses } from './parts.ts'
 import type { Scene } from './scene.ts'
 import { hasReadDay, isDayOfOutage, namesEarlierDay, onDay, toldDay } from './told-day.ts'
@@ -76,6 +77,16 @@ function clearFigures(scene: Scene): Figures[] {
   const all = unlessRefused(() => figuresOf(outages, turn.clock)) ?? []
   if (hasOwnShares) return all
   return all.map((figures) => ({ ...figures, phases: figures.phases.map((phase) => ({ ...phase, share })) }))
+}
+
+/** "At least 20 minutes" has no most. */
+function withOpenLength(figures: Figures, { stated }: Scene): Figures {
+  const bounds = valuesIn(stated).filter((value) => value.kind === 'length' && isLowerBound(value, stated))
+  const opened = (phase: Phase): Phase =>
+    phase.kind === 'untimed' && bounds.some(({ value }) => 1000 * value === phase.length.low)
+      ? { ...phase, length: { ...phase.length, high: null } }
+      : phase
+  return { ...figures, phases: figures.phases.map(opened) }
 }
 
 /** A day that stands apart from the times goes for them too, if it's the outage's. */
@@ -249,7 +260,9 @@ function singleOutage(scene: Scene, clear: Figures | undefined): Figures[] {
 export function findOutages(scene: Scene): NewOutage[] {
   const { stated, turn } = scene
   if (!mayBeReport(scene)) return []
-  const clear = clearFigures(scene).map((figures) => inToldHalf(onToldDay(figures, scene), scene))
+  const clear = clearFigures(scene).map((figures) =>
+    inToldHalf(onToldDay(withOpenLength(figures, scene), scene), scene),
+  )
   const parted = clear.length > 1 ? clear : singleOutage(scene, clear[0])
   const possible = parted.filter((figures) => unlessRefused(() => checkTimes(figures, turn.now) ?? true))
   const severity = severityIn(stated)

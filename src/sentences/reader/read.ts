@@ -38,7 +38,7 @@ import { incidentMeant, objectiveIn, openScene, type Scene } from './scene.ts'
 import { isTalkOfDay, tellsNothing } from './small-talk.ts'
 import { splitMessage } from './split.ts'
 import { namesOnlyHoliday } from './told-day.ts'
-import { findTrouble, isBareReport, isPresent, tellsOfTrouble } from './trouble.ts'
+import { findTrouble, isBareReport, isPresent, tellsOfTrouble, troubleBeside } from './trouble.ts'
 import { detectionQuestion, keepCall, onlyPromises } from './words.ts'
 
 export interface Statements {
@@ -258,7 +258,7 @@ async function readReport(scene: Scene, text: string): Promise<Statements> {
   if (namesOnlyHoliday(scene.stated) && findOutages(scene).length > 0)
     return { findings: [], rest: '', write: questionCandidate(new Refusal('bad-date', WHICH_DATE, DATED_EXAMPLE)) }
   const found = write || scene.stated === '' ? [] : await figuresIn(scene)
-  if (found.length > 0) return withFigures(found, scene)
+  if (found.length > 0) return withFigures([...found, ...troubleBeside(found, scene)], scene)
   return readWithoutOutage(scene, text, write)
 }
 

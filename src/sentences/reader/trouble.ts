@@ -4,6 +4,7 @@ import type { Clock } from '../../core/read/values.ts'
 import { hasAnyOf } from '../../documents/terms.ts'
 import type { Finding } from '../../incidents/findings/finding.ts'
 import { incidentsOn } from '../../record/reader.ts'
+import { isFailing } from '../../record/size.ts'
 import type { Incident } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { dayOf, todayOf } from '../../values/day.ts'
@@ -11,6 +12,7 @@ import { keywords } from '../../values/keywords.ts'
 import { hasOtherTopic } from '../../values/outage/vocabulary.ts'
 import { words } from '../../values/scan/words.ts'
 import { wordSet } from '../../values/scan/words-beside.ts'
+import { severitiesIn } from '../../values/severity.ts'
 import { sloNamesIn } from '../../values/slo-names-in.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { cuesOf, END, START } from '../../values/timeline/cues.ts'
@@ -18,6 +20,7 @@ import { blankOut, hasTime, isShare, isTimed, valuesIn } from '../../values/valu
 import { chanceOfMeaning } from '../models/review.ts'
 import { DEPLOYS, DOWN, OURS, OUTAGE, PAST, PRESENT, WHAT_IF } from './cues.ts'
 import { clausesOf } from './edges.ts'
+import { saysNotOver } from './not-over.ts'
 import { failingOn, mayBeWorse } from './running.ts'
 import type { Scene } from './scene.ts'
 
@@ -157,10 +160,17 @@ async function isTakenForGranted({ asked, named, turn }: Scene): Promise<boolean
 const isFeltAtTime = (stated: string): boolean =>
   cuesOf(stated).start >= START.symptom && valuesIn(stated).some(({ kind }) => kind === 'time' || kind === 'range')
 
+/** "Sev1 on checkout" names no symptom. */
+function declaresIncident({ stated, asked, named, review }: Scene): boolean {
+  const isDeclared = severitiesIn(stated).length > 0 || words(stated).some((word) => word.startsWith('declar'))
+  return isDeclared && !review && asked === '' && named.length > 0 && !PAST.test(stated)
+}
+
 async function isNews(scene: Scene, isReport: boolean): Promise<boolean> {
   const { stated, review, turn } = scene
   const isGoodNews = isPresent(stated) && cuesOf(stated).end >= END.works
-  if (isOfReview(scene)) return isRelapse(scene) && !isGoodNews
+  if (isOfReview(scene)) return saysNotOver(stated) || (isRelapse(scene) && !isGoodNews)
+  if (declaresIncident(scene)) return true
   const isTrouble = (tellsOfTrouble(stated) && !onlyDenies(stated)) || isUnknownState(scene)
   const isTold = isTrouble && (isAboutUs(scene) || soundsLikeOutage(scene) || (!review && isFeltAtTime(stated)))
   if (!(isTold || isReport || isBareReport(scene))) return !review && (await isTakenForGranted(scene))
@@ -174,6 +184,15 @@ function slosMeant({ stated, named, incidents, turn }: Scene): (string | null)[]
   const own = turn.slos.filter(({ place }) => place === turn.viewer.place)
   const meant = own.length > 0 ? own : turn.slos
   return [meant.length === 1 ? (meant[0]?.id ?? null) : null]
+}
+
+/** "It was down 16:00-16:10 and is down again" tells of more than its figures. */
+export function troubleBeside(found: readonly Finding[], scene: Scene): Finding[] {
+  const areOver = found.every(
+    (each) => each.kind === 'line' || (each.kind !== 'trouble' && !isFailing(each.figures, scene.turn.now)),
+  )
+  const isMore = areOver && scene.turn.slos.length > 0 && saysNotOver(scene.stated)
+  return isMore ? slosMeant(scene).map((slo) => ({ kind: 'trouble', slo })) : []
 }
 
 /** @param isReport it would have been a new outage if its day had none yet, so it may be another one whatever its words are */

@@ -1,0 +1,15 @@
+// Tells whether people only give the least that a length or a share was. Taken as exact, that could open the gate.
+
+import type { ScannedValue } from '../../core/read/values.ts'
+import { words } from '../../values/scan/words.ts'
+
+const BEFORE = [' at least', ' more than', ' longer than', ' over', ' upwards of']
+const AFTER = ['or more ', 'or longer ', 'at least ']
+
+export function isLowerBound({ from, to }: ScannedValue, text: string): boolean {
+  const before = ` ${words(text.slice(0, from)).join(' ')}`
+  const after = `${words(text.slice(to)).join(' ')} `
+  // In "just over 20 minutes" and "it was over 20 minutes later", the figure is as good as exact.
+  if (before.endsWith(' just over') || before.endsWith(' no more than') || after.startsWith('later ')) return false
+  return BEFORE.some((each) => before.endsWith(each)) || AFTER.some((each) => after.startsWith(each))
+}
