@@ -91,7 +91,9 @@ async function lead(answered: Answered, turn: AnswerTurn): Promise<Answered> {
   const isTakenBack = incidents.length === 0 && !changes.interview && seen && !seen.lines.length
   if (isTakenBack || !(going ?? fresh)) return ended
   const interview = { ...going, until: reader.now + DAY_MS, ...(fresh && { assumed: assumedOf(fresh, turn, reader) }) }
-  return withNextQuestion({ answered, interview, seen, turn: reader, isMessage: messageOf(turn) !== undefined })
+  const message = messageOf(turn)
+  const asksToLog = message !== undefined && splitMessage(message).asksToLog
+  return withNextQuestion({ answered, interview, seen, turn: reader, isMessage: message !== undefined, asksToLog })
 }
 
 /** A reply never fails for the question that would have followed it. */

@@ -29,6 +29,7 @@ export interface Leading {
   readonly turn: Turn
   /** The input was a message, and neither a button nor a form. */
   readonly isMessage: boolean
+  readonly asksToLog: boolean
 }
 
 /** What is added to the reply, and what changes of the interview. */
@@ -67,11 +68,15 @@ function keptButtons(reply: Reply): Button[] {
 }
 
 /** Under the answer to a question of theirs, it stands apart and leaves that its buttons. */
-function questionParts(words: string, row: readonly Button[], { outcome, changes }: Answered): (Part | undefined)[] {
+function questionParts(words: string, row: readonly Button[], { answered, asksToLog }: Leading): (Part | undefined)[] {
+  const { outcome, changes } = answered
   const { reply, writes } = outcome
   const hasAnswer = reply.parts?.some((part) => 'role' in part && part.role === 'change')
   if (hasAnswer || !(writes || changes?.interview)) return [{ role: 'aside', blocks: [text(words), ...buttons(row)] }]
-  return [question(words), ranked('answer', ...row, ...keptButtons(reply))]
+  const kept = keptButtons(reply)
+  // Whoever has asked to log it is one press from that.
+  const leading = kept.filter(({ label }) => asksToLog && label.startsWith('Log it'))
+  return [question(words), ranked('answer', ...new Set([...leading, ...row, ...kept]))]
 }
 
 const WORTH_A_YES = 0.3
@@ -114,14 +119,15 @@ function withOffers(
 }
 
 function asking(next: Question, leading: Leading): Step {
-  const { answered, interview, turn } = leading
+  const { interview, turn } = leading
   const asked = withOffers(next, leading)
-  const parts = questionParts(asked.words, questionButtons(asked, turn.context), answered)
+  const parts = questionParts(asked.words, questionButtons(asked, turn.context), leading)
   return { parts, asked: next.key, skipped: compact([...(interview.skipped ?? []), asked.offered]) }
 }
 
 /** A correction that nobody has answered would be missing from the record, so it's asked once more before that's shown. */
-async function closing({ answered, interview, seen, turn }: Leading): Promise<Step> {
+async function closing(leading: Leading): Promise<Step> {
+  const { interview, seen, turn } = leading
   const { skipped = [], missing } = interview
   const incidents = countedIncidents(seen)
   const last = incidents.at(-1)
@@ -130,7 +136,7 @@ async function closing({ answered, interview, seen, turn }: Leading): Promise<St
   const incident = incidents.find(({ id }) => id === suggestion?.incident)
   if (suggestion && incident && !skipped.includes(suggestion.id)) {
     const { words, buttons: row } = suggestionQuestion(suggestion, incident, turn)
-    return { parts: questionParts(words, row, answered), skipped: [...skipped, suggestion.id] }
+    return { parts: questionParts(words, row, leading), skipped: [...skipped, suggestion.id] }
   }
   const row = { ...ranked('first', ...(await sharingButtons(last, turn))), isKept: true as const }
   return { parts: [question(recordText(seen, interview, turn)), row], missing: 0 }
