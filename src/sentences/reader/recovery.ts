@@ -5,11 +5,14 @@ import { exactly, timedPhase, UNKNOWN_SHARE } from '../../record/phases.ts'
 import { incidentsOn } from '../../record/reader.ts'
 import { PROMPT_MS, startOf } from '../../record/size.ts'
 import type { Incident } from '../../store/record.ts'
-import type { Ms } from '../../store/schema.ts'
+import type { Ms, SloRow } from '../../store/schema.ts'
 import { stateOfAlert } from '../../values/alert.ts'
 import { words } from '../../values/scan/words.ts'
+import { DAY_MS } from '../../values/time.ts'
 import { RECOVERED } from '../../values/timeline/words.ts'
 import { isTimed, valuesIn } from '../../values/values.ts'
+import { findCorrection } from './correction.ts'
+import { edgesIn } from './edges.ts'
 import { failingOn } from './running.ts'
 import type { Scene } from './scene.ts'
 
@@ -29,12 +32,29 @@ function suggestEnd(incident: Incident, now: Ms): Finding[] {
   return [{ kind: 'figures', incident, figures: { ...incident, phases }, isBacked: true }]
 }
 
+const lacksEnd = ({ phases, counts }: Incident): boolean => {
+  const last = phases.at(-1)
+  return counts === 'yes' && last?.kind === 'timed' && !last.end.isStated
+}
+
+/** "Checkout came back yesterday at 18:05" is about the last outage that has no end. */
+async function findEnd(scene: Scene, slo: SloRow): Promise<Finding[]> {
+  const { stated, turn, mayStandFor } = scene
+  const { start, end } = edgesIn(stated)
+  if (start || !end?.isNamed || turn.context.asker.forwarded !== undefined) return []
+  const recent = await incidentsOn(turn, [slo], turn.now - 2 * DAY_MS, turn.now)
+  const incident = recent.findLast((each) => lacksEnd(each) && mayStandFor(each))
+  const figures = incident && findCorrection(scene, incident)
+  return incident && figures ? [{ kind: 'figures', incident, figures, isBacked: true }] : []
+}
+
 /** Asks whether it was an outage, or whether it ends the one that is failing. */
 export async function findRecovery(scene: Scene): Promise<Finding[]> {
   const { stated, named, review, turn } = scene
   const length = lengthBeforeRecovery(stated)
   const [slo, other] = named
-  if (length === undefined || review || !slo || other) return []
+  if (review || !slo || other) return []
+  if (length === undefined) return findEnd(scene, slo)
   const from = turn.now - length
   const known = (await failingOn([slo], scene)).at(-1)
   if (known) return suggestEnd(known, turn.now)
