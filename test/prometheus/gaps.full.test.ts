@@ -21,7 +21,7 @@ describe.skipIf(!hasPrometheus)('with a gap in the data', () => {
     ['vanishes', '/slo tell when="45m today" share=100%', false],
     ['vanishes', '/slo tell when=08:20-09:06 share=100%', false],
     ['dies', '/slo tell when=09:00-09:55 share=100%', false],
-    ['vanishes', '/slo tell when="45m 2027-05-01" share=100%', true],
+    ['vanishes', '/slo tell when="45m 2027-05-01" share=100%', false],
   ])('on %s, a deploy after %s is allowed: %s', async (job, told, allowed) => {
     const team = await atOne(job)
     await team.say(told)

@@ -1,13 +1,13 @@
 // Works out what a connected SLO has spent in each case. It's all pure.
 //
 // Each moment has one source. Where there's data the counters decide, and in a gap an incident counts as an estimate. Only the worst case
-// also has the logged outages that Prometheus doesn't show, since a CDN can fail in front of a healthy service.
+// also has the logged or fully stated outages that Prometheus doesn't show, since a CDN can fail in front of a healthy service.
 
 import type { TimeSpan } from '../../core/services/prometheus.ts'
 import { add, most, mul, type Ratio, ratio, sum, ZERO } from '../../math/rational.ts'
 import { addUp, inCountedTime } from '../../prometheus/counts.ts'
 import { overlapOf, sumOf } from '../../prometheus/steps.ts'
-import { type Case, type Sized, type Spell, sizeOf, widestOf } from '../../record/size.ts'
+import { type Case, isExact, isRunning, type Sized, type Spell, sizeOf, widestOf } from '../../record/size.ts'
 import { outcomesOf } from '../../record/suggested.ts'
 import type { Figures, Incident, Phase, Suggestion } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
@@ -64,12 +64,17 @@ function partInGaps(phase: Phase, gaps: readonly TimeSpan[]): Spell {
   return { ...spell, to: Math.min(spell.to, spell.from + room) }
 }
 
+/** A member has stated all its figures, so it only lacks a press to be logged. */
+const isFullyStated = ({ toldBy, slo, phases }: Incident): boolean =>
+  toldBy === 'member' && slo !== null && !isRunning({ phases }) && phases.every(isExact)
+
 /** The most that a phase adds to what was measured. Undefined if that has no bound. */
-function worstSpells(phase: Phase, { id, isLogged }: Incident, spending: Spending): Spell[] | undefined {
+function worstSpells(phase: Phase, incident: Incident, spending: Spending): Spell[] | undefined {
+  const { id, isLogged } = incident
   const { measured, now } = spending
   const spells = sizeOf({ phases: [phase], isLogged }, 'most', now)
   if (measured.imagined?.ids.has(id)) return partsIn(spells ?? [], measured.gaps)
-  if (isLogged && !isShown(phase, spending)) return spells
+  if ((isLogged || isFullyStated(incident)) && !isShown(phase, spending)) return spells
   if (phase.kind === 'untimed') return [partInGaps(phase, measured.gaps)]
   return partsIn(spells ?? [{ ...widestOf(phase), to: now }], measured.gaps)
 }
