@@ -102,7 +102,8 @@ async function answerExact(exact: Candidate, text: string, turn: AnswerTurn): Pr
   const isPasted = context.asker.forwarded === undefined && quotesStranger(text, context.asker)
   const read = isPasted ? await confirmingWrite(exact, context) : exact
   const writes = isWrite(context.commands, read.call) && read === exact
-  const figures = writes && read.call.form === 'note' ? await readFiguresInLine(text, context) : []
+  const addsLines = read.call.form === 'note' || (read.call.form === 'timeline' && Boolean(context.thread.review))
+  const figures = writes && addsLines ? await readFiguresInLine(text, context) : []
   const receipt = writes ? await keep(figures, text, turn) : await holdFor(text, turn)
   const answered = await withReceipt(await answerCall(read, afterReceipt(turn, receipt)), receipt, turn)
   if (!writes || receipt || !['timeline', 'note'].includes(read.call.form)) return answered

@@ -59,6 +59,7 @@ test.for([
   ["bad deploy, and it's still failing", false],
   ["it's back down", false],
   ['it never recovered', false],
+  ['16:00 wallet down\n16:10 recovered\n16:30 down again', false],
   ["we haven't fixed it yet", false],
   ['the cert was not renewed', true],
   ["it's working again", true],

@@ -10,6 +10,7 @@ import { subcommand } from '../../core/subcommand.ts'
 import { maskSecrets } from '../../format/secrets.ts'
 import { isLineFromHere, openReader, type SeenReview, threadReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
+import { shownRefOf } from '../../record/refs.ts'
 import { added, changed, newReview } from '../../record/rows.ts'
 import type { Edit, Line } from '../../store/record.ts'
 import { yesOrNo } from '../../values/choice.ts'
@@ -18,7 +19,7 @@ import type { LineToKeep } from '../../values/review/labels.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { askForOwnerOrDay } from '../actions/lacking.ts'
 import { ACTION_FIELDS, fieldOptions } from '../fields.ts'
-import { findReview, refOf, WHICH, type Which } from '../find.ts'
+import { findReview, WHICH, type Which } from '../find.ts'
 import { freeText, lineKind, NOTE_EXAMPLE, prose } from '../options.ts'
 import { checkValuesFit, draftsOf, hasActionValues, type LineDraft, sortedLines } from './drafts.ts'
 import { lineJson } from './json.ts'
@@ -115,7 +116,7 @@ function checkIsNoField(words: string, { incidents }: SeenReview, call: Call): v
   const field = label.toLowerCase()
   const [first, second] = incidents
   if (!first || !FIELD_LABELS.has(field)) return
-  const edit = sloCall('edit', { incident: second ? undefined : refOf(first), [field]: value })
+  const edit = sloCall('edit', { incident: second ? undefined : shownRefOf(first), [field]: value })
   throw confirmation(`Should I set ${FIELD_LABELS.get(field)} to ${quoted(value)}?`, edit, [
     { label: 'Keep it as a note', call: withArguments(call, { kind: 'note' }) },
   ])

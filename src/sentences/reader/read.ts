@@ -280,9 +280,12 @@ export async function readFiguresInLine(text: string, context: Context): Promise
   const found = scene ? await figuresInLine(scene) : []
   if (found.length > 0) return found
   // Events are told in the present tense too, so one with a time only counts if it's a relapse.
-  const [line, other] = linesToKeep(text)
-  const isOfNow = line && !other && isPresent(line.text) && ['impact', 'note', 'timeline'].includes(line.kind)
-  return isOfNow && (!hasTime(line.text) || cuesOf(line.text).comesBack) ? readTrouble(line.text, context) : []
+  const lines = linesToKeep(text)
+  // A pasted timeline has no labels.
+  const line = lines.at(-1) ?? { kind: 'timeline', text: text.trim().split('\n').at(-1) ?? '' }
+  if (!isPresent(line.text) || !['impact', 'note', 'timeline'].includes(line.kind)) return []
+  const isAlone = lines.length === 1 && !hasTime(line.text)
+  return isAlone || cuesOf(line.text).comesBack ? readTrouble(line.text, context) : []
 }
 
 /** For what has been kept as it stands: the question about a labelled line's values, or about a day beside a paste's times. */
