@@ -7,6 +7,7 @@ import { withTalkRead } from './assistant/talk/step.ts'
 import { isWrite } from './core/command.ts'
 import type { Context } from './core/context.ts'
 import { type Part, withParts } from './core/parts.ts'
+import { unlessBug } from './core/refusal.ts'
 import { delegateTo } from './core/replies/delegate.ts'
 import { layOut } from './core/replies/layout.ts'
 import { plainReply } from './core/replies/plain-text.ts'
@@ -40,6 +41,7 @@ import { completeReport } from './sentences/interview/report.ts'
 import { withOnlyBudget } from './sentences/only-budget.ts'
 import { asReport } from './sentences/plain-forms/announcement.ts'
 import { readPostmortemRequest } from './sentences/plain-forms/postmortem.ts'
+import { type Doubt, keepDoubt } from './sentences/reader/keep-doubt.ts'
 import { saysNotOver } from './sentences/reader/not-over.ts'
 import { readDoubt, readFiguresInLine, readStatements, readTrouble, type Statements } from './sentences/reader/read.ts'
 import { takesLeave } from './sentences/reader/small-talk.ts'
@@ -92,7 +94,14 @@ const keep = async (findings: readonly Finding[], text: string, turn: AnswerTurn
 const holdFor = async (text: string, turn: AnswerTurn): Promise<Reply | undefined> =>
   keep(await readTrouble(text, turn.context), text, turn)
 
-const withDoubt = ({ outcome, ...answered }: Answered, doubt: readonly Part[] = []): Answered => ({
+/** Resolves to its question. That is asked even if the doubt can't be saved. */
+async function askAbout(doubt: Doubt | undefined, text: string, turn: AnswerTurn): Promise<Part[]> {
+  if (!doubt) return []
+  const kept = await writeFor(text, (context) => keepDoubt(doubt, context), turn).catch(unlessBug)
+  return [...(doubt.parts ?? []), ...(kept?.parts ?? [])]
+}
+
+const withDoubt = ({ outcome, ...answered }: Answered, doubt: readonly Part[]): Answered => ({
   ...answered,
   outcome: { ...outcome, reply: withParts(outcome.reply, ...doubt) },
 })
@@ -107,7 +116,8 @@ async function answerExact(exact: Candidate, text: string, turn: AnswerTurn): Pr
   const receipt = writes ? await keep(figures, text, turn) : await holdFor(text, turn)
   const answered = await withReceipt(await answerCall(read, afterReceipt(turn, receipt)), receipt, turn)
   if (!writes || receipt || !['timeline', 'note'].includes(read.call.form)) return answered
-  return withDoubt(answered, await readDoubt(text, { ...context, thread: { ...context.thread, ...answered.changes } }))
+  const after = { ...turn, context: { ...context, thread: { ...context.thread, ...answered.changes } } }
+  return withDoubt(answered, await askAbout(await readDoubt(text, after.context), text, after))
 }
 
 /** An answer to a review's question is saved first, so that the rest of its message can count on it. */
@@ -153,18 +163,21 @@ async function withoutInterview(text: string, answer: Answer | undefined, turn: 
   if (byForm && told.findings.length === 0) return byForm
   const beginning = await readBeginning(text, told, turn.context)
   if (beginning) return answerInterview(beginning, text, turn)
-  const whole = await completeReport(told, text, turn.context)
-  return withDoubt(await answerStatements(whole, text, turn), whole.doubt)
+  return answerStatements(await completeReport(told, text, turn.context), text, turn)
 }
 
 async function answerStatements(told: Statements, text: string, turn: AnswerTurn): Promise<Answered> {
   const { findings, write, rest, otherwise } = told
   const receipt = await keep(findings, text, turn)
   const after = afterReceipt(turn, receipt)
-  const read = write ?? (rest === '' ? undefined : await readBy(QUESTIONS, rest, after.context)) ?? otherwise
-  if (read) return withReceipt(await answerCall(withOnlyBudget(read, rest, after.context), after), receipt, turn)
-  if (receipt) return answerReply(receipt, turn, { writes: true })
-  return answerCall(await readUnknown(text, turn.context), turn)
+  const asked = write || rest === '' ? undefined : await readBy(QUESTIONS, rest, after.context)
+  const stated = asked ? undefined : (write ?? otherwise)
+  const doubt = await askAbout(told.doubt ?? stated?.doubt, text, after)
+  const read = asked ?? stated
+  const answered = read && (await answerCall(withOnlyBudget(read, rest, after.context), after))
+  if (answered) return withDoubt(await withReceipt(answered, receipt, turn), doubt)
+  if (receipt) return withDoubt(await answerReply(receipt, turn, { writes: true }), doubt)
+  return withDoubt(await answerCall(await readUnknown(text, turn.context), turn), doubt)
 }
 
 async function withModel(

@@ -5,6 +5,7 @@ import { aboutPart, aboutShare, countText, plural } from '../format/numbers.ts'
 import { uncapitalized } from '../format/text.ts'
 import { ceil, div, equal, floor, most, mul, type Ratio, sign, sub, sum, toNumber, ZERO } from '../math/rational.ts'
 import type { Burn } from '../prometheus/burns.ts'
+import { doubtText, isDoubt } from '../record/doubts.ts'
 import { incidentsOn, inOrder, type Reader, suggestionsFor } from '../record/reader.ts'
 import { isExact, isRunning, sizeOf, startOf } from '../record/size.ts'
 import { accountOf, type Budget, computeBudget, incidentCosts, leftAfter, mayBeOn } from '../slos/budget.ts'
@@ -370,8 +371,14 @@ function sourceText({ budget: { measured, series, now }, incidents, fitting = []
   return ` ${sightText(sightOf(counted, { ...measured, steps }, now), measured, { isExact: hasCounts })}`
 }
 
-/** Such as "It took 42% of the budget (18 of 43 minutes), with 25 minutes left after it." A range is worded as a range. */
-export function costText(cost: Cost): string {
-  const isDisputed = cost.budget.suggestions.some(({ incident }) => cost.incidents.some(({ id }) => id === incident))
-  return `${sizeText(cost)}${sourceText(cost)}${isDisputed ? ' Other figures have been suggested for it, so that may change.' : ''}`
+/** Says what may still change a cost, with a space before it. */
+function disputeText({ budget, incidents }: Cost): string {
+  const own = budget.suggestions.filter(({ incident }) => incidents.some(({ id }) => id === incident))
+  if (own.length === 0) return ''
+  return own.every(isDoubt)
+    ? ` That's without ${doubtText(own)}, so it may change.`
+    : ' Other figures have been suggested for it, so that may change.'
 }
+
+/** Such as "It took 42% of the budget (18 of 43 minutes), with 25 minutes left after it." A range is worded as a range. */
+export const costText = (cost: Cost): string => `${sizeText(cost)}${sourceText(cost)}${disputeText(cost)}`

@@ -11,6 +11,7 @@ import { subcommand } from '../core/subcommand.ts'
 import { zoneLabel } from '../format/zone.ts'
 import type { Change } from '../record/change.ts'
 import { figuresText, incidentName, serviceOf } from '../record/describe.ts'
+import { isDoubt } from '../record/doubts.ts'
 import { untilSaved } from '../record/races.ts'
 import {
   findIncidents,
@@ -31,7 +32,7 @@ import { sloMeant } from '../slos/meant.ts'
 import { hasExactTimes } from '../slos/measured/match.ts'
 import { phasesAsMeasured } from '../slos/measured/size.ts'
 import { note, sloName, when } from '../slos/options.ts'
-import type { Edit, Incident, Line, Named } from '../store/record.ts'
+import type { Edit, Figures, Incident, Line, Named } from '../store/record.ts'
 import { type Ms, TEXT_FIELDS } from '../store/schema.ts'
 import { yesOrNo } from '../values/choice.ts'
 import { readChange } from '../values/outage/options.ts'
@@ -255,6 +256,15 @@ export function fieldsReceipt(change: Change, turn: Turn): Reply {
   )
 }
 
+function suggestionText(figures: Figures, was: 'made' | 'dropped', name: string, { clock }: Turn): string {
+  if (isDoubt(figures))
+    return was === 'made' ? `The figures of ${name} are in question again.` : `${name} stays as it is.`
+  const words = figuresText(figures, clock)
+  return was === 'made'
+    ? `I've suggested that for ${name}: ${words}. It stays as it is until its own channel agrees.`
+    : `${name} stays as it is, without the suggested ${words}.`
+}
+
 /** Words suggestions that were made or answered, without a change to their incident. */
 export async function suggestionReceipt(change: Change, turn: Turn): Promise<Reply> {
   const edits = editsOf('suggestion', change)
@@ -265,18 +275,18 @@ export async function suggestionReceipt(change: Change, turn: Turn): Promise<Rep
     const figures = (after ?? before) as NonNullable<typeof after>
     const incident = incidents.find(({ id }) => id === figures.incident)
     if (!incident) return []
-    const [name, words] = [incidentName(incident, turn), figuresText(figures, turn.clock)]
-    const own = after
-      ? `I've suggested that for ${name}: ${words}. It stays as it is until its own channel agrees.`
-      : `${name} stays as it is, without the suggested ${words}.`
-    const isForHome = after?.audience === 'public' && incident.place !== turn.viewer.place
+    const name = incidentName(incident, turn)
+    const own = suggestionText(figures, after ? 'made' : 'dropped', name, turn)
+    const isForHome = after?.audience === 'public' && !isDoubt(after) && incident.place !== turn.viewer.place
     return {
       own,
       notices: isForHome
         ? [
             {
               place: incident.place,
-              blocks: [text(`Another channel suggests this for #${incident.number}: ${words}.`)],
+              blocks: [
+                text(`Another channel suggests this for #${incident.number}: ${figuresText(figures, turn.clock)}.`),
+              ],
             },
           ]
         : [],

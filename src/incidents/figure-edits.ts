@@ -9,6 +9,7 @@ import { possessive } from '../format/text.ts'
 import { askFirst, askMeanwhile, type Change, type Draft, saveChange } from '../record/change.ts'
 import { countsAfter } from '../record/coverage.ts'
 import { figuresText, lengthText, revisionText } from '../record/describe.ts'
+import { isDoubt } from '../record/doubts.ts'
 import { isNoCheaper } from '../record/permissions.ts'
 import { checkTimes } from '../record/phases.ts'
 import { type Reader, sloOf, suggestionsFor } from '../record/reader.ts'
@@ -75,6 +76,8 @@ async function vouchedFor(incident: Incident, reader: Reader): Promise<Partial<I
 /** Whether new figures answer a suggestion: they have its values, or others in their place that cost no less. */
 function answers(after: Incident, suggestion: Suggestion, now: number): boolean {
   const { figures, isConflict } = applySuggestion(suggestion, after, now)
+  // A doubt has no figures of its own, so any new ones for what it's about will do.
+  if (isDoubt(suggestion)) return isConflict || suggestion.phases.length !== after.phases.length
   const isAbout = isConflict || isDeepStrictEqual(figures, figuresOnly(after))
   return suggestion.counts === 'yes' && isAbout && isNoCheaper(figures, after, now)
 }

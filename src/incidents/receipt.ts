@@ -12,6 +12,7 @@ import { plural } from '../format/numbers.ts'
 import { capitalized, listText } from '../format/text.ts'
 import { type Change, undoCall } from '../record/change.ts'
 import { figuresText, incidentFields, incidentJson, incidentName, serviceOf } from '../record/describe.ts'
+import { isDoubt } from '../record/doubts.ts'
 import { changedFields } from '../record/permissions.ts'
 import { findIncidents, isLineFromHere, openReader, type Reader, seesIncident, sloOf } from '../record/reader.ts'
 import { editsOf, receipt, type Turn } from '../record/receipt.ts'
@@ -233,7 +234,7 @@ function othersText(change: Change, reader: Reader): string {
       ({ after }) => after && hasSameFigures(after, applySuggestion(suggested, after, reader.now).figures, reader.now),
     )
   const answered = editsOf('suggestion', change).flatMap(({ before, after }) =>
-    before && !after && !isTaken(before) ? figuresText(before, reader.clock) : [],
+    before && !after && !isDoubt(before) && !isTaken(before) ? figuresText(before, reader.clock) : [],
   )
   return compact([
     slos.length > 0 && `I've saved ${listText(slos)}.`,

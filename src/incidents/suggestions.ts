@@ -11,6 +11,7 @@ import { subcommand } from '../core/subcommand.ts'
 import { cut } from '../format/text.ts'
 import { askFirst, type Change, saveChange } from '../record/change.ts'
 import { figuresText, incidentName, phaseShareText } from '../record/describe.ts'
+import { doubtText, isDoubt } from '../record/doubts.ts'
 import { ALL_FIGURES } from '../record/guard.ts'
 import {
   findIncidents,
@@ -36,6 +37,9 @@ import { timeBeside } from './instants.ts'
 const answerCall = ({ id }: Suggestion, update: 'yes' | 'no'): Call =>
   sloCall('answer-suggestion', { suggestion: id, update })
 
+export const keepButton = (suggestion: Suggestion, context: Pick<Context, 'button'>): Button | undefined =>
+  context.button('Keep it', answerCall(suggestion, 'no'))
+
 /** Throws a Refusal if the incident is logged, and the suggested figures aren't exact. */
 const phasesFor = ({ phases }: Figures, { isLogged }: Incident, now: number): readonly Phase[] =>
   isLogged ? exactPhases(phases, now) : phases
@@ -50,10 +54,10 @@ export function suggestionButtons(
 ): Button[] {
   const label = cut(`Update to ${figuresText(suggestion, clock)}`, LONGEST_LABEL)
   return compact([
-    unlessRefused(() => phasesFor(suggestion, incident, now))
+    !isDoubt(suggestion) && unlessRefused(() => phasesFor(suggestion, incident, now))
       ? context.button(label, answerCall(suggestion, 'yes'))
       : context.button('Update…', changeCall(incident)),
-    context.button('Keep it', answerCall(suggestion, 'no')),
+    keepButton(suggestion, context),
   ])
 }
 
@@ -88,7 +92,11 @@ export function suggestionQuestion(
 ): { words: string; buttons: Button[] } {
   const { context, now } = turn
   const name = incidentName(incident, turn)
-  const keep = context.button('Keep it', answerCall(suggestion, 'no'))
+  const keep = keepButton(suggestion, context)
+  if (isDoubt(suggestion)) {
+    const words = `Should ${doubtText([suggestion])} change ${name}? So far I have: ${figuresText(incident, turn.clock)}.`
+    return { words, buttons: suggestionButtons(suggestion, incident, turn) }
+  }
   const isOpen = suggestion.phases.some((phase) => !isExact(phase)) && incident.phases.every(isExact)
   if (isOpen || !unlessRefused(() => phasesFor(suggestion, incident, now))) {
     const words = `What are the right figures for ${name}? Until I know, it may have cost more than ${figuresText(incident, turn.clock)}.`
@@ -103,7 +111,7 @@ async function stepsTowards(latest: Suggestion, incident: Incident, turn: Turn):
   if (incident.phases.every(isExact)) return []
   const isStep = ({ toldIn, thread, toldAt, toldBy }: Suggestion): boolean =>
     toldBy === 'member' && toldIn === latest.toldIn && thread === latest.thread && toldAt < latest.toldAt
-  return (await suggestionsFor(turn, [incident])).filter(isStep)
+  return (await suggestionsFor(turn, [incident])).filter((each) => isStep(each) && !isDoubt(each))
 }
 
 /** Asks again if somebody has changed one of its values since, or if it would make other figures cheaper than its question had. */
@@ -143,7 +151,7 @@ export const answerSuggestion = subcommand({
     if (!suggestion || !incident || !seesSuggestion(suggestion, incident, turn))
       throw new Refusal('changed-since', 'Somebody has answered that already, or its incident is gone.')
     if (answer === 'yes') return revisionReceipt(await update(suggestion, incident, turn), turn)
-    const summary = `keep ${incidentName(incident, turn)} as it is, without the suggested ${figuresText(suggestion, turn.clock)}`
+    const summary = `keep ${incidentName(incident, turn)} as it is, without ${isDoubt(suggestion) ? doubtText([suggestion]) : `the suggested ${figuresText(suggestion, turn.clock)}`}`
     return revisionReceipt(await saveChange({ edits: [deleted('suggestion', suggestion)], summary }, turn), turn)
   },
 })

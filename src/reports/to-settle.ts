@@ -3,6 +3,7 @@
 import { type Block, compact, list, spans, text } from '../core/reply.ts'
 import { capitalized } from '../format/text.ts'
 import { figuresText, incidentName } from '../record/describe.ts'
+import { doubtText, isDoubt } from '../record/doubts.ts'
 import type { Reader } from '../record/reader.ts'
 import { questionOn } from '../record/seen.ts'
 import type { Budget } from '../slos/budget.ts'
@@ -18,7 +19,10 @@ function questionsOn({ incidents, unconfirmed, suggestions }: Budget, reader: Re
     words && `${capitalized(incidentName(incident, reader))} (${figuresText(incident, reader.clock)}): ${words}`
   const suggested = suggestions.map((suggestion) => {
     const incident = incidents.find(({ id }) => id === suggestion.incident)
-    return incident && about(incident, `Was it ${figuresText(suggestion, reader.clock)}?`)
+    const ask = isDoubt(suggestion)
+      ? `Should ${doubtText([suggestion])} change it?`
+      : `Was it ${figuresText(suggestion, reader.clock)}?`
+    return incident && about(incident, ask)
   })
   return compact([...unconfirmed.map((each) => about(each, questionOn(each))), ...suggested])
 }

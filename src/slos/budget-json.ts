@@ -3,7 +3,9 @@
 import { z } from 'zod'
 import { div, most, mul, ONE, type Ratio, ratio, sign, sub, toNumber, ZERO } from '../math/rational.ts'
 import { incidentFields, incidentJson } from '../record/describe.ts'
-import { isRunning, sizeOf } from '../record/size.ts'
+import { doubtText, isDoubt } from '../record/doubts.ts'
+import { questionOn } from '../record/seen.ts'
+import { isExact, isRunning, sizeOf } from '../record/size.ts'
 import type { Incident } from '../store/record.ts'
 import type { Ms } from '../store/schema.ts'
 import type { Period } from '../values/budget-period.ts'
@@ -29,6 +31,8 @@ export const balanceFields = z.strictObject({
       worstRemainingSeconds: orNull,
     })
     .optional(),
+  /** The open questions that may still change an outage's figures. */
+  doubts: z.array(z.strictObject({ incident: z.number(), text: z.string() })).optional(),
   basis: z.literal('events').optional(),
   budgetEvents: z.number().optional(),
   badEvents: z.number().optional(),
@@ -109,11 +113,24 @@ function eventFields(budget: Budget, spent: Ratio): Partial<BalanceJson> {
   }
 }
 
+/** An unconfirmed outage has none if its figures are exact, and nobody has said otherwise. */
+function doubtsJson({ incidents, unconfirmed, suggestions }: Budget): NonNullable<BalanceJson['doubts']> {
+  const vague = unconfirmed.filter(({ phases }) => !phases.every(isExact))
+  const lacking = vague.map((each) => ({ incident: each.number, text: questionOn(each) ?? 'What are its figures?' }))
+  const numbers = new Map(incidents.map(({ id, number }) => [id, number]))
+  const disputed = suggestions.map((each) => ({
+    incident: numbers.get(each.incident) ?? 0,
+    text: `Should ${isDoubt(each) ? doubtText([each]) : 'the suggested figures'} change it?`,
+  }))
+  return [...lacking, ...disputed].slice(-MOST_LISTED)
+}
+
 export function balanceJson(budget: Budget, spent = budget.spent.logged): BalanceJson {
   if (budget.problem) return { budgetSeconds: null, spentSeconds: null, remainingSeconds: null }
   const { least, seen, estimate, most: worst } = budget.spent
   const left = (after: Ratio): number => toNumber(leftAfter(budget, after))
   const count = budget.unconfirmed.length + budget.suggestions.length + budget.unseen.length
+  const doubts = count > 0 ? doubtsJson(budget) : []
   return {
     budgetSeconds: toNumber(budget.allowed),
     spentSeconds: toNumber(spent),
@@ -128,6 +145,7 @@ export function balanceJson(budget: Budget, spent = budget.spent.logged): Balanc
         worstRemainingSeconds: worst ? left(worst) : null,
       },
     }),
+    ...(doubts.length > 0 && { doubts }),
   }
 }
 

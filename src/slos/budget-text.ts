@@ -4,6 +4,7 @@ import { bold, compact, type Span, spans } from '../core/reply.ts'
 import { aboutBalance, aboutShare, aboutText, countText, plural } from '../format/numbers.ts'
 import { capitalized, listText, uncapitalized } from '../format/text.ts'
 import { abs, add, ceil, div, equal, floor, mul, type Ratio, ratio, sign, sub, ZERO } from '../math/rational.ts'
+import { doubtText, isDoubt } from '../record/doubts.ts'
 import { lacksShare } from '../record/seen.ts'
 import { EVERYTHING } from '../record/size.ts'
 import { type Budget, leftAfter } from './budget.ts'
@@ -77,12 +78,19 @@ interface Wording {
   readonly isBrief?: boolean
 }
 
+/** Such as "my open question about “4:05” on #1". Empty if there's no doubt. */
+function doubtsText({ suggestions, incidents }: Pick<Budget, 'suggestions' | 'incidents'>): string {
+  const doubts = suggestions.filter(isDoubt)
+  const numbers = incidents.flatMap(({ id, number }) => (doubts.some(({ incident }) => incident === id) ? number : []))
+  return doubts.length > 0 ? `my open question about ${doubtText(doubts)} on ${numbersText(numbers, 'incident')}` : ''
+}
+
 /** Such as "the unconfirmed #3 and other figures for #1". Empty if all is logged. */
 export function pendingText(
   { unconfirmed, suggestions, incidents, unseen }: Budget,
   { isBrief = false }: Wording = {},
 ): string {
-  const suggested = incidents.filter(({ id }) => suggestions.some(({ incident }) => incident === id))
+  const suggested = incidents.filter(({ id }) => suggestions.some((each) => each.incident === id && !isDoubt(each)))
   const own = numbersText(
     unconfirmed.map(({ number }) => number),
     isBrief ? 'outage' : 'unconfirmed outage',
@@ -95,6 +103,7 @@ export function pendingText(
           suggested.map(({ number }) => number),
           'incident',
         )}`,
+      doubtsText({ suggestions, incidents }),
       unseen.length > 0 &&
         `${numbersText(
           unseen.map(({ number }) => number),
@@ -163,10 +172,12 @@ export function balanceSpans(budget: Budget, wording: Wording = {}): readonly Sp
   )
   const counted = (isGuessed || !wording.isBrief) && pendingText({ ...budget, suggestions: [], unseen: [] }, wording)
   const pending = counted && ` That counts ${counted}${isGuessed ? ', if everything failed' : ''}.`
+  const open = pendingText({ ...budget, unconfirmed: [], unseen: [] })
   return spans(
     bold(leftText(budget, spent)),
     `: ${spentText(budget, spent)} (${objectiveText(budget)}).`,
     source ?? pending,
+    open && ` It may change with ${open}.`,
     lapsed && ` ${lapsed}`,
   )
 }

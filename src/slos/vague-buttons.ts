@@ -4,6 +4,7 @@ import { sloCall } from '../core/call.ts'
 import type { Context } from '../core/context.ts'
 import { type Button, compact } from '../core/reply.ts'
 import { figuresText } from '../record/describe.ts'
+import { isDoubt } from '../record/doubts.ts'
 import type { ReadContext, Reader } from '../record/reader.ts'
 import { figuresDigest } from '../record/refs.ts'
 import { isExact, isFailing, isRunning } from '../record/size.ts'
@@ -31,13 +32,13 @@ export function goAheadButton(incident: Incident, { context, viewer, now }: Make
 
 /** Says what people have suggested for the latest incident in question, with a space before it. Empty if nobody has. */
 export function suggestedText({ suggestions, incidents }: Budget, { clock, now }: Reader): string {
-  const latest = suggestions.at(-1)
+  const latest = suggestions.findLast((each) => !isDoubt(each))
   const incident = incidents.find(({ id }) => id === latest?.incident)
   if (!latest || !incident) return ''
   if (latest.counts !== 'yes')
     return ` Somebody has said that #${incident.number} was ${latest.counts === 'planned' ? 'planned' : 'no outage'}.`
   const said = suggestions
-    .filter((each) => each.incident === incident.id && each.counts === 'yes')
+    .filter((each) => each.incident === incident.id && each.counts === 'yes' && !isDoubt(each))
     .reduce<Figures>((figures, each) => applySuggestion(each, figures, now).figures, incident)
   return ` I have #${incident.number} as ${figuresText(incident, clock)}, and somebody says ${figuresText(said, clock)}.`
 }

@@ -9,6 +9,8 @@ export interface Range<Low, High = Low> {
   readonly high: High
   /** People stated it. Otherwise it's a guess, which never becomes a length or an all-clear. */
   readonly isStated: boolean
+  /** Only in a suggestion: the values, as they were typed, that may change this one in a way that nobody has told yet. */
+  readonly doubt?: readonly string[]
 }
 
 /** A part of all users or requests, as a fraction such as '3/10'. */

@@ -4,6 +4,7 @@ import { sloCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import { type Block, type Button, buttons, link, type Maybe, menu, smallText, text } from '../../core/reply.ts'
 import { figuresText, incidentName } from '../../record/describe.ts'
+import { isDoubt } from '../../record/doubts.ts'
 import { mayWriteIncident } from '../../record/permissions.ts'
 import { type ReadContext, type Reader, type SeenReview, suggestionsFor } from '../../record/reader.ts'
 import { backButton } from '../../slos/vague-buttons.ts'
@@ -13,7 +14,7 @@ import type { Cost } from '../cost.ts'
 import { refOf } from '../find.ts'
 import { editableLines } from '../lines/form.ts'
 import { shareChoice } from '../lines/share-lines.ts'
-import { suggestionButtons } from '../suggestions.ts'
+import { suggestionButtons, suggestionQuestion } from '../suggestions.ts'
 import { breakdownChoice } from '../views/measured.ts'
 import { pointerTo, publishButton } from '../views/view.ts'
 import { burnChoice } from './burn-choice.ts'
@@ -77,6 +78,8 @@ export async function cardControls(seen: SeenReview, costs: readonly Cost[], rea
   const latest = (await suggestionsFor(reader, seen.incidents)).at(-1)
   const incident = seen.incidents.find(({ id }) => id === latest?.incident)
   if (!latest || !incident) return [...burnChoice(costs, reader), ...usualControls(seen, reader)]
-  const words = `Somebody suggests this for ${incidentName(incident, reader)}: ${figuresText(latest, reader.clock)}.`
+  const words = isDoubt(latest)
+    ? suggestionQuestion(latest, incident, reader).words
+    : `Somebody suggests this for ${incidentName(incident, reader)}: ${figuresText(latest, reader.clock)}.`
   return [text(words), ...buttons(suggestionButtons(latest, incident, reader))]
 }

@@ -36,6 +36,7 @@ import { sentencesOf } from '../../values/timeline/lines.ts'
 import { hasTime, namesDay, valuesIn } from '../../values/values.ts'
 import { chanceOfMeaning, surelyMeans } from '../models/review.ts'
 import { CORRECTS, DOWN, OURS, OUTAGE, WHAT_IF } from '../reader/cues.ts'
+import { namesAnother } from '../reader/doubt.ts'
 import { clausesOf } from '../reader/edges.ts'
 import { tellsOfGap } from '../reader/gap.ts'
 import { isRelapse } from '../reader/relapse.ts'
@@ -81,8 +82,6 @@ export async function openSetting(interview: Interview, context: Context): Promi
 
 export const slosIn = (text: string, { slos }: Turn): SloRow[] =>
   sloNamesIn(text, withPlainNames(slos)).flatMap(({ from, to }) => slosCalled(text.slice(from, to), slos))
-
-const namesAnother = hasAnyOf('again, another, a second')
 
 /** Once the outage's day is settled, a whole report with another day is of another outage. */
 function reportsOtherDay(sentence: string, { turn, incident, missing }: Open): boolean {

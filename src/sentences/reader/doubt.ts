@@ -22,8 +22,9 @@ import { HOUR_MS } from '../../values/time.ts'
 import { cuesOf, START } from '../../values/timeline/cues.ts'
 import { isShare, valuesIn } from '../../values/values.ts'
 import { chanceOfMeaning, surelyMeans } from '../models/review.ts'
-import { CORRECTS, PAST } from './cues.ts'
+import { CORRECTS, OUTAGE, PAST, WHAT_IF } from './cues.ts'
 import { clausesOf } from './edges.ts'
+import type { Doubt } from './keep-doubt.ts'
 import { allReadings, type Reading } from './readings.ts'
 import { incidentMeant, type Scene } from './scene.ts'
 import { isNear, percentOf, statedPercent } from './told-share.ts'
@@ -130,8 +131,11 @@ const valuesText = (values: readonly ScannedValue[]): string =>
 const buttonRow = (choices: readonly Choice[], { turn }: Scene): Part =>
   ranked('answer', ...choices.map(({ label, call }) => turn.context.button(label, call)))
 
-/** "The share was double that" has no value that the scanner knows. */
+export const namesAnother = hasAnyOf('again, another, a second')
+
+/** "The share was double that" and "we had another outage" have no value that the scanner knows. */
 export function mayChangeInWords(stated: string): boolean {
+  if (OUTAGE.test(stated) && namesAnother(stated) && !WHAT_IF.test(stated)) return true
   const values = valuesIn(stated)
   if (values.some(({ kind }) => kind !== 'number' && kind !== 'times')) return false
   const mayBeFigure = values.length > 0 || chanceOfMeaning(stated, OF_FIGURES) >= WORTH_ASKING
@@ -154,29 +158,43 @@ function likeliestIncident(stated: string, scene: Scene): Incident | undefined {
   return incidentMeant(scene) ?? scene.incidents.findLast((each) => distance(each) === least)
 }
 
+/** For a statement that surely is about the figures, whatever its values are. */
+export function doubtOf(scene: Scene): Doubt | undefined {
+  const { stated, turn } = scene
+  const incident = likeliestIncident(stated, scene)
+  return incident && { stated, values: unplacedValues(stated, [incident], turn.clock), incident: incident.id }
+}
+
 /** For a statement that has changed no figure of the thread's incidents. */
-export function askWhetherItChanges(stated: string, scene: Scene): Part[] {
+export function askWhetherItChanges(stated: string, scene: Scene): Doubt | undefined {
   const { turn } = scene
   const incident = likeliestIncident(stated, scene)
-  if (!incident) return []
+  if (!incident) return undefined
   const values = doubtedValues(stated, [incident], scene)
-  if (values.length === 0 && !mayChangeInWords(stated)) return []
+  if (values.length === 0 && !mayChangeInWords(stated)) return undefined
   const choices = [
     ...readingChoices(stated, incident, scene, incident),
     { label: 'Change', call: changeCall(incident) },
   ]
   const name = incidentName(incident, turn)
   const ask = `Should ${valuesText(values)} change ${name}? So far I have: ${figuresText(incident, turn.clock)}.`
-  return compact([question(ask), buttonRow(choices, scene)])
+  return { stated, values, incident: incident.id, parts: compact([question(ask), buttonRow(choices, scene)]) }
 }
 
-/** For figures that have been read: of each outage, or before and after a correction. If a value is missing, the receipt asks already. */
-export function askWhatIsLeftOut(all: readonly Figures[], scene: Scene): Part[] {
-  const [figures, other] = all
-  const values = doubtedValues(scene.stated, all, scene)
-  if (!figures || values.length === 0) return []
+function leftOutPart(values: readonly ScannedValue[], [figures, other]: readonly Figures[]): Part | undefined {
   const without = `That's without ${valuesText(values)}.`
-  if (other) return compact([caveat(without)])
-  if (figures.phases.every(isExact)) return compact([question(`${without} Is it right?`)])
-  return compact([caveat(values.some(({ kind }) => kind === 'day' || kind === 'period') && without)])
+  if (other) return caveat(without)
+  if (figures?.phases.every(isExact)) return question(`${without} Is it right?`)
+  return caveat(values.some(({ kind }) => kind === 'day' || kind === 'period') && without)
+}
+
+/**
+ * For figures that have been read: of each outage, or before and after a correction. If a value is missing, the receipt asks already.
+ * @param incident the one that they correct
+ */
+export function askWhatIsLeftOut(all: readonly Figures[], scene: Scene, incident?: Incident): Doubt | undefined {
+  const { stated } = scene
+  const values = doubtedValues(stated, all, scene)
+  const part = all.length > 0 && values.length > 0 && leftOutPart(values, all)
+  return part ? { stated, values, incident: incident?.id, read: incident && all.at(-1), parts: [part] } : undefined
 }

@@ -9,6 +9,7 @@ import { withoutMentions } from '../../format/mentions.ts'
 import { onlyFills } from '../../incidents/findings/fills.ts'
 import type { Finding, FoundLine } from '../../incidents/findings/finding.ts'
 import { readInstant } from '../../incidents/instants.ts'
+import { isDoubt } from '../../record/doubts.ts'
 import { suggestionsFor } from '../../record/reader.ts'
 import { isExact, isRunning, mayOverlap, sizeOf, startOf } from '../../record/size.ts'
 import type { Figures, Incident } from '../../store/record.ts'
@@ -103,7 +104,9 @@ function isAnotherOutage(scene: Scene): boolean {
 
 /** While an incident has open values, each answer adds to the ones before it, so that one Yes takes them all. */
 async function knownFigures(incident: Incident, { turn }: Scene): Promise<Figures> {
-  const latest = (await suggestionsFor(turn, [incident])).findLast(({ thread }) => thread === turn.viewer.thread)
+  const latest = (await suggestionsFor(turn, [incident])).findLast(
+    (each) => each.thread === turn.viewer.thread && !isDoubt(each),
+  )
   const hasOpenRelapse = latest && latest.phases.length > incident.phases.length && !latest.phases.every(isExact)
   return latest && (hasOpenRelapse || !incident.phases.every(isExact)) ? latest : incident
 }

@@ -2,7 +2,6 @@
 
 import { sloCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
-import type { Part } from '../../core/parts.ts'
 import { confirmation, Refusal, unlessBug, unlessRefused } from '../../core/refusal.ts'
 import { type Candidate, orQuestionBack, questionCandidate } from '../../core/typed/candidate.ts'
 import { withoutMentions } from '../../format/mentions.ts'
@@ -26,9 +25,10 @@ import { DOWNTIME_AHEAD } from '../record-questions/ahead.ts'
 import { respelled } from '../respell.ts'
 import { findCorrection, plansPart } from './correction.ts'
 import { CORRECTS, WHAT_IF, WIDER } from './cues.ts'
-import { askWhatIsLeftOut, askWhetherItChanges, readingChoices } from './doubt.ts'
+import { askWhatIsLeftOut, askWhetherItChanges, doubtOf, readingChoices } from './doubt.ts'
 import { figuresIn, figuresInLine, linesBeside } from './figures.ts'
 import { findOutages } from './first-report.ts'
+import type { Doubt } from './keep-doubt.ts'
 import { offerWithMore } from './open-trouble.ts'
 import { hasSeveralShares } from './parts.ts'
 import { reportQuestion } from './possible-report.ts'
@@ -41,16 +41,19 @@ import { namesOnlyHoliday } from './told-day.ts'
 import { findTrouble, isBareReport, isPresent, tellsOfTrouble, troubleBeside } from './trouble.ts'
 import { detectionQuestion, keepCall, onlyPromises } from './words.ts'
 
+/** A call, or a question back that leaves an incident's figures in doubt. */
+type Write = Candidate & { readonly doubt?: Doubt | undefined }
+
 export interface Statements {
   readonly findings: readonly Finding[]
   /** The call that keeps its words, or a question back. */
-  readonly write?: Candidate | undefined
+  readonly write?: Write | undefined
   /** What is left to answer. It's the whole message if the reader has taken no value from it. */
   readonly rest: string
   /** What becomes of it if it turns out to ask nothing that Nines knows. */
-  readonly otherwise?: Candidate | undefined
-  /** A question about the values that nothing has used, for below the reply. */
-  readonly doubt?: readonly Part[] | undefined
+  readonly otherwise?: Write | undefined
+  /** The values that nothing has used. */
+  readonly doubt?: Doubt | undefined
 }
 
 /** Whether it has a value that an outage may have. A length of days is mostly a setting's. */
@@ -62,7 +65,7 @@ const hasFigure = (stated: string): boolean =>
       (value.kind === 'number' && CORRECTS.test(stated) && (tellsOfTrouble(stated) || !hasOtherTopic(stated))),
   )
 
-function askWhichValue(scene: Scene): Candidate {
+function askWhichValue(scene: Scene): Write {
   const { incidents, stated, turn } = scene
   const meant = incidentMeant(scene)
   const readings = meant ? readingChoices(stated, meant, scene, meant) : []
@@ -72,7 +75,10 @@ function askWhichValue(scene: Scene): Candidate {
   }))
   const ask = readings.length > 0 ? 'What should it be?' : 'Do you want to put it into the form?'
   const message = `I can't tell what that corrects, so I've changed nothing. ${ask}`
-  return questionCandidate(new Refusal('guess', message).offering([...readings, ...forms]))
+  return {
+    ...questionCandidate(new Refusal('guess', message).offering([...readings, ...forms])),
+    doubt: doubtOf(scene),
+  }
 }
 
 /** Such as "those times are CET". */
@@ -177,15 +183,17 @@ function withFigures(found: readonly Finding[], scene: Scene): Statements {
       : each,
   )
   const isAskedBack = found.some(({ kind }) => kind === 'trouble')
-  return { findings, rest: onlyTells(asked) ? '' : asked, doubt: isAskedBack ? [] : askWhatIsLeftOut(all, scene) }
+  const corrected = found.find((each) => each.kind === 'figures')?.incident
+  const doubt = isAskedBack ? undefined : askWhatIsLeftOut(all, scene, corrected)
+  return { findings, rest: onlyTells(asked) ? '' : asked, doubt }
 }
 
 /** An order such as "make it nine minutes" may be a correction too, but a question isn't. */
-function doubtBeside(scene: Scene, text: string): Part[] {
+function doubtBeside(scene: Scene, text: string): Doubt | undefined {
   const { stated, asked, turn } = scene
   const isOrder = asked !== '' && !text.includes('?') && !asksOfReview(text) && !WHAT_IF.test(text)
   const told = isOrder ? `${stated} ${asked}`.trim() : stated
-  if (told === '' || onlyPromises(text) || turn.context.asker.forwarded !== undefined) return []
+  if (told === '' || onlyPromises(text) || turn.context.asker.forwarded !== undefined) return undefined
   return askWhetherItChanges(told, scene)
 }
 
@@ -216,9 +224,9 @@ async function withoutFigures(
   const kept: typeof told = findings.length > 0 && isOnlyNote ? {} : told
   const [incident] = scene.incidents
   const lines = incident && scene.asked !== '' && !kept.write ? await linesBeside(scene, incident.startsAt) : []
-  const doubt = kept.write?.ask || findings.length > 0 ? [] : doubtBeside(scene, text)
+  const doubt = kept.write?.ask || findings.length > 0 ? undefined : doubtBeside(scene, text)
   // The question has no other reply to stand under.
-  if (doubt.length > 0 && scene.asked === '' && !kept.write && !kept.otherwise)
+  if (doubt && scene.asked === '' && !kept.write && !kept.otherwise)
     return { findings, write: askWhichValue(scene), rest: '' }
   return { findings: [...findings, ...lines], rest: lines.length > 0 ? scene.asked : rest, ...kept, doubt }
 }
@@ -289,7 +297,7 @@ export async function readFiguresInLine(text: string, context: Context): Promise
 }
 
 /** For what has been kept as it stands: the question about a labelled line's values, or about a day beside a paste's times. */
-export async function readDoubt(text: string, context: Context): Promise<Part[]> {
+export async function readDoubt(text: string, context: Context): Promise<Doubt | undefined> {
   const [line, other] = linesToKeep(text)
   // In "small fix: it was 30%, not 20%", the label is no kind of line.
   const mayBeOfOutage = line && (['impact', 'note', 'timeline'].includes(line.kind) || CORRECTS.test(line.text))
@@ -297,7 +305,7 @@ export async function readDoubt(text: string, context: Context): Promise<Part[]>
   const beside = text.split('\n').filter((row) => !hasTime(row) && linesToKeep(row).length === 0)
   const told = isOfOutage ? line.text : beside.filter((row) => valuesIn(row).some(namesDay)).join('\n')
   const scene = valuesIn(told).length > 0 ? await sceneOf(told, context) : undefined
-  return scene ? askWhetherItChanges(scene.stated, scene) : []
+  return scene ? askWhetherItChanges(scene.stated, scene) : undefined
 }
 
 /** Only the trouble that a message tells of, for when the assistant answers it and no reading has found anything. */

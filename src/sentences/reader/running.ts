@@ -1,6 +1,7 @@
 // Compares trouble that is going on with the incidents that are failing already, so that a smaller one never swallows it.
 
 import type { Finding } from '../../incidents/findings/finding.ts'
+import { isDoubt } from '../../record/doubts.ts'
 import { allTimed, exactly, failingPhase, merged, shareOf } from '../../record/phases.ts'
 import { incidentsOn, suggestionsFor } from '../../record/reader.ts'
 import { EVERYTHING, isFailing, isRunning, liesWithin, widestOf } from '../../record/size.ts'
@@ -31,7 +32,9 @@ export async function withRunning(incident: Incident, report: TimedPhase, { turn
   const atLeast = last.share.high === EVERYTHING ? last.share : { ...last.share, high: EVERYTHING, isStated: false }
   const start = report.start.isStated ? report.start : exactly(turn.now)
   const told = { ...report, start, share: report.share.isStated ? report.share : atLeast }
-  const asked = [incident, ...(await suggestionsFor(turn, [incident]))].find((each) => covers(each, told))
+  const asked = [incident, ...(await suggestionsFor(turn, [incident]))].find(
+    (each) => !isDoubt(each) && covers(each, told),
+  )
   // Nobody has seen it end, so it has gone on.
   const untilNow = known.with(-1, { ...last, end: report.end, isRunning: true })
   const figures = asked ?? { ...incident, phases: merged([...untilNow, told]) }

@@ -1,0 +1,78 @@
+// No cost is given as certain while Nines has asked back about a figure, and nobody has answered.
+
+import { expect, test } from 'vitest'
+import { openTeam } from '../support/team.ts'
+
+const IN_THREAD = { thread: 'T' }
+
+async function openReview() {
+  const team = await openTeam()
+  await team.say('/slo set checkout 99.9 30d')
+  const say = (text: string) => team.say(text, IN_THREAD)
+  await say('/slo log checkout Monday 10:00-10:10')
+  return { team, say, deploy: async () => (await team.say('/slo deploy')).answer }
+}
+
+test.each([
+  'make that 100 minutes',
+  'duration: 2 hours',
+  'note: it was really down for 2 hours',
+  'I meant 08:00',
+  'there was another one at 06:00 for an hour',
+  'there was a second outage',
+])('"%s" holds deploys in the whole channel until somebody answers', async (said) => {
+  const { team, say, deploy } = await openReview()
+  const asked = await say(said)
+  expect(await deploy()).toMatchObject({ verdict: 'depends', spentSeconds: 600, doubts: [{ incident: 1 }] })
+  await team.press(asked, 'Keep it')
+  expect(await deploy()).toMatchObject({ verdict: 'yes', spentSeconds: 600 })
+  expect(await deploy()).not.toHaveProperty('doubts')
+})
+
+test('a cost quotes the value, and a doubt that fits the budget holds no deploy', async () => {
+  const { say, deploy } = await openReview()
+  await say('nginx log has the first 502 at 09:56, go with that over pingdom')
+  expect((await say('what did it cost?')).text).toContain("That's without “09:56”, so it may change.")
+  expect(await deploy()).toMatchObject({ verdict: 'yes', unconfirmed: { worstRemainingSeconds: 2592 - 14 * 60 } })
+})
+
+test('a correction only answers the doubt about the same figure', async () => {
+  const { say, deploy } = await openReview()
+  await say('I meant 08:00')
+  await say('/slo edit 1 end=10:12')
+  expect(await deploy()).toMatchObject({ verdict: 'depends' })
+  await say('/slo edit 1 start=09:58')
+  expect(await deploy()).toMatchObject({ verdict: 'yes', spentSeconds: 840 })
+  expect(await deploy()).not.toHaveProperty('doubts')
+})
+
+test("the card asks about a doubt, and doesn't offer its worst case as the figures", async () => {
+  const { say } = await openReview()
+  await say('I meant 08:00')
+  const card = await say('/slo review card')
+  expect(card.text).toContain('Should “08:00” change #1 on checkout?')
+  expect(card.buttons.map(({ label }) => label)).toEqual(['Update…', 'Keep it', 'Share'])
+})
+
+test.each(['the rollback took 5 minutes', 'we got 200 tickets', 'Mia will raise the timeout to 2 minutes'])(
+  '"%s" leaves the cost certain',
+  async (said) => {
+    const { say, deploy } = await openReview()
+    await say(said)
+    expect(await deploy()).not.toHaveProperty('unconfirmed')
+  },
+)
+
+test('an outage that lacks a value says so in its JSON', async () => {
+  const { team } = await openReview()
+  await team.say('checkout had errors on Tuesday 14:00-14:10', { thread: 'other' })
+  expect((await team.say('/slo deploy')).answer).toMatchObject({
+    doubts: [{ incident: 2, text: 'What share failed?' }],
+  })
+})
+
+test('a balance names a suggestion that would only lower it', async () => {
+  const { team, say } = await openReview()
+  expect((await say('the failure share was 35% rather than 100')).text).toContain('Should I change')
+  expect((await team.say('/slo deploy')).text).toContain('It may change with the suggested figures for #1.')
+})
