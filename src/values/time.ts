@@ -114,7 +114,7 @@ function nearestTime(written: string, where: Zone, clock: Clock, { near, isForLe
   const now = clock.now.epochMilliseconds
   const around = near ?? now
   const time = onDay(localOf(around, zone).toPlainDate(), written)
-  const [best] = [0, -24, 24, ...(mayBePm(written) && time.hour < (near === undefined ? 10 : 12) ? [12] : [])]
+  const [best] = [0, -24, 24, ...(mayBePm(written) && time.hour < 10 ? [12] : [])]
     .map((hours) => ({ hours, at: approximateTime({ time: time.add({ hours }), zone }) }))
     // A few minutes ahead is a slip, and not yesterday.
     .filter(
