@@ -82,7 +82,7 @@ export interface KnownCalls {
     'move-on': never
     'my-actions': 'page'
     'note': 'text' | 'kind' | 'time' | 'owner' | 'due' | 'ticket' | 'incident' | 'name' | 'author' | 'link' | 'filled'
-    'override': 'name' | 'length' | 'reason' | 'draft'
+    'override': 'name' | 'length' | 'reason' | 'draft' | 'opened'
     'policy': 'text' | 'min'
     'postmortem': 'incident' | 'name'
     'postmortems': 'page' | 'version'

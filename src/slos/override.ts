@@ -1,8 +1,8 @@
 // /slo override: a member opens the gate for a while, with a reason. It changes no figure.
 
-import { sloCall } from '../core/call.ts'
+import { type Call, sloCall } from '../core/call.ts'
 import { optional } from '../core/option.ts'
-import { Refusal } from '../core/refusal.ts'
+import { confirmation, Refusal } from '../core/refusal.ts'
 import { type Reply, text } from '../core/reply.ts'
 import { subcommand } from '../core/subcommand.ts'
 import { mention } from '../format/mentions.ts'
@@ -21,6 +21,7 @@ import { reasonKind } from './decision.ts'
 import { checkDecider, slosMeant, sloToDecideOn } from './meant.ts'
 import { sloName, words } from './options.ts'
 import { knownTrouble } from './override-cover.ts'
+import { loadHolds } from './unread-note.ts'
 
 const EXAMPLE = '/slo override checkout 2h shipping the fix'
 export const LONGEST_OVERRIDE_MS = 7 * DAY_MS
@@ -81,14 +82,28 @@ async function beginOverride(slo: SloRow, lengthMs: Ms, reason: string, turn: Tu
   )
 }
 
-function formReply({ name }: SloRow, length: string, reason: string, { context }: Turn): Reply {
+/** A form may be sent long after it was opened. Throws a Refusal that asks first if an outage or a sign of one has been told since. */
+async function checkNoNews(slo: SloRow, opened: Ms, call: Call, turn: Turn): Promise<void> {
+  const [{ incidents, suggestions }, holds] = await Promise.all([tryBudget(turn, slo), loadHolds(turn)])
+  const isToldSince = [...incidents, ...suggestions].some(({ counts, toldAt }) => counts === 'yes' && toldAt > opened)
+  const isHeldSince = holds.some(
+    (hold) => hold.since > opened && hold.place === slo.place && (hold.slo ?? slo.id) === slo.id,
+  )
+  if (isToldSince || isHeldSince)
+    throw confirmation(
+      `People have told me of more trouble on ${slo.name} since you opened that form. Should I open the gate anyway?`,
+      call,
+    )
+}
+
+function formReply({ name }: SloRow, length: string, reason: string, { context, now }: Turn): Reply {
   const fields = [
     { name: 'reason', label: 'Why does it have to ship?', value: reason, placeholder: 'Shipping the fix' },
     { name: 'length', label: 'For how long?', value: length },
   ]
   const about = `An override lets ${name} deploy whatever its budget says. It needs a reason, which this channel and its reports will show with your name.`
   const reopen = sloCall('override', { name, length, draft: reason })
-  const form = context.form('Override the gate', about, fields, sloCall('override', { name }), reopen)
+  const form = context.form('Override the gate', about, fields, sloCall('override', { name, opened: `${now}` }), reopen)
   return { private: true, blocks: [form], answer: { type: 'review-form' } }
 }
 
@@ -108,13 +123,17 @@ export const override = subcommand({
     length: optional(words('length', 'a length such as 2h, or off'), '1h by default, or off'),
     reason: optional(reasonKind, 'Why'),
   },
-  plumbing: { draft: optional(reasonKind, 'Words that may be the reason, which the form shows') },
+  plumbing: {
+    draft: optional(reasonKind, 'Words that may be the reason, which the form shows'),
+    opened: optional(words('time', 'a time'), 'When its form was opened'),
+  },
   example: EXAMPLE,
-  async run({ name, length = '1h', reason, draft = '' }, context): Promise<Reply> {
+  async run({ name, length = '1h', reason, draft = '', opened }, context): Promise<Reply> {
     const turn = await openReader(context)
     if (length.toLowerCase() === 'off') return endOverride(name, turn)
     const slo = await sloToOverride(name, turn)
     const lengthMs = readLength(length)
+    if (reason && opened) await checkNoNews(slo, Number(opened), sloCall('override', { name, length, reason }), turn)
     return reason ? beginOverride(slo, lengthMs, reason, turn) : formReply(slo, length, draft, turn)
   },
 })

@@ -101,3 +101,18 @@ test.each([
 
   expect((await team.say('/slo checkout')).answer.met).toBe(met)
 })
+
+test.each([
+  ['/slo log checkout since 16:55', false],
+  ['/slo edit 1 severity=SEV1', true],
+])("an override's form that is sent after “%s” opens the gate at once: %s", async (line, allowed) => {
+  const team = await teamAfter('/slo log checkout 10:00-12:00')
+  const { reply } = await team.press(await team.say('/slo deploy'), 'Override…')
+  const fill = reply.blocks.find((block) => block.kind === 'form')?.submit ?? ''
+  await team.say(line)
+  const sent = await team.send({ fill, values: { reason: 'shipping the docs', length: '1h' } })
+
+  expect(await team.gate()).toMatchObject({ allowed })
+  if (!allowed) await team.press(sent, 'Yes')
+  expect(await team.gate()).toMatchObject({ allowed: true })
+})
