@@ -1,4 +1,4 @@
-// What people say around the end of an outage, without a language model: a late all-clear, and words that take one back.
+// Without a language model: a late all-clear, words that take one back, and reports that are too vague to count.
 
 import { expect, test } from 'vitest'
 import { openTeam } from '../support/team.ts'
@@ -19,4 +19,50 @@ test('an all-clear in another thread offers to end the outage at its time', asyn
   expect(await team.isOpen()).toBe(false)
 
   expect((await team.press(offer, 'Yes')).text).toContain('Ended #1 on wallet: 10 minutes')
+})
+
+async function afterAllClear() {
+  const team = await openThread()
+  await team.tell('wallet is down since 16:50')
+  await team.press(await team.tell('wallet is back'), 'All failed')
+  return team
+}
+
+test.for([
+  ['spoke too soon', false],
+  ['ugh, false dawn', false],
+  ['here we go again', false],
+  ["it didn't hold", false],
+  ['thanks again', true],
+  ['looks stable', true],
+  ['human error', true],
+  ['no idea', true],
+] as const)('right after an all-clear, “%s” leaves the gate open: %s', async ([words, isOpen]) => {
+  const team = await afterAllClear()
+  await team.tell(words)
+
+  expect(await team.isOpen()).toBe(isOpen)
+})
+
+test('words that nothing places hold no deploy in the review of an earlier outage', async () => {
+  const team = await openThread()
+  await team.tell('wallet was down today 10:00-10:10')
+  await team.tell('spoke too soon')
+
+  expect(await team.isOpen()).toBe(true)
+})
+
+test.for([
+  ['wallet had problems last week', false],
+  ['we were down for hours last week', false],
+  ['wallet was down twice for 30 minutes today', false],
+  ['is wallet down? customers are complaining', false],
+  ['wallet was down twice today, 30 minutes in total', true],
+  ['wallet had no problems last week', true],
+  ['is wallet down?', true],
+] as const)('“%s” leaves the gate open: %s', async ([words, isOpen]) => {
+  const team = await openThread()
+  await team.tell(words)
+
+  expect(await team.isOpen()).toBe(isOpen)
 })

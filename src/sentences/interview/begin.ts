@@ -11,6 +11,7 @@ import type { Turn } from '../../record/receipt.ts'
 import { usualSlos } from '../../slos/choose.ts'
 import { todayOf } from '../../values/day.ts'
 import { REHEARSAL } from '../../values/outage/no-outage.ts'
+import { PLANNED } from '../../values/outage/planned.ts'
 import { words } from '../../values/scan/words.ts'
 import { wordSet } from '../../values/scan/words-beside.ts'
 import { DAY_MS } from '../../values/time.ts'
@@ -70,6 +71,16 @@ function mentionOf(sentence: string, turn: Turn): 'sure' | 'maybe' | undefined {
   if (isTrouble ? chance >= (isPlaced ? 0.3 : 0.8) : isPlaced && hasTime(stated) && chance >= 0.8) return 'sure'
   const tellsStory = chanceOfMeaning(stated, ['outage', 'start', 'end', 'share', 'cause']) >= 0.6
   return isNamed && tellsStory && asked === '' ? 'maybe' : undefined
+}
+
+/** "Checkout had problems last week" names no day, but lies in nearly every window. */
+function tellsOfLastDays(text: string, { open: { turn }, name }: Opening): boolean {
+  const [when, other] = valuesIn(text)
+  const { stated, asked } = splitMessage(text)
+  if (!when?.text.includes('week') || when.kind === 'length' || other || asked !== '') return false
+  const isOurs = name !== undefined || (OURS.test(stated) && saysDown(stated))
+  const isPast = PAST.test(stated) && !isPresent(stated) && !onlyDenies(stated) && !PLANNED.test(stated)
+  return turn.slos.length > 0 && isOurs && isPast && tellsOfTrouble(stated) && chanceOfReport(stated) >= 0.3
 }
 
 function mayBegin(text: string, context: Context): boolean {
@@ -143,6 +154,7 @@ async function afterWish(opening: Opening, wishes: readonly string[]): Promise<A
 
 function afterMention(opening: Opening, sentences: readonly string[]): Answer | undefined {
   const { text, name, isTrouble, open } = opening
+  if (tellsOfLastDays(text, opening)) return reportIn(text, name, open)
   const mentions = open.turn.slos.length > 0 ? sentences.flatMap((each) => mentionOf(each, open.turn) ?? []) : []
   if (mentions.length === 0) return undefined
   const report = reportIn(text, name, open)

@@ -40,6 +40,7 @@ import { namesAnother } from '../reader/doubt.ts'
 import { clausesOf } from '../reader/edges.ts'
 import { tellsOfGap } from '../reader/gap.ts'
 import { isRelapse } from '../reader/relapse.ts'
+import { doubtedEnds } from '../reader/second-thought.ts'
 import { splitMessage } from '../reader/split.ts'
 import { firstDayOf, toldDay } from '../reader/told-day.ts'
 import { isPresent, tellsOfTrouble } from '../reader/trouble.ts'
@@ -294,5 +295,9 @@ export async function readAnswer(text: string, context: Context): Promise<Answer
   // What a member repeats after a guest has to count beyond the thread.
   const mayRepeat = open?.incident && isGuests(open.incident) && tellsOfTrouble(text)
   if (!open || mayRepeat || isOtherMatter(text, open)) return undefined
-  return readAboutQuestion(text, open) ?? readReply(text, open)
+  const aboutQuestion = readAboutQuestion(text, open)
+  if (aboutQuestion) return aboutQuestion
+  const reply = readReply(text, open)
+  const isPlain = reply?.hasValue || reply?.call.raw.skip !== undefined
+  return !isPlain && doubtedEnds(text, countedIncidents(open.seen), open.turn).length > 0 ? undefined : reply
 }

@@ -1,12 +1,18 @@
 // Tells whether people only give the least that a length or a share was. Taken as exact, that could open the gate.
 
 import type { ScannedValue } from '../../core/read/values.ts'
+import { hasAnyOf } from '../../documents/terms.ts'
 import { words } from '../../values/scan/words.ts'
 
 const BEFORE = [' at least', ' more than', ' longer than', ' over', ' upwards of']
 const AFTER = ['or more ', 'or longer ', 'at least ']
 
-export function isLowerBound({ from, to }: ScannedValue, text: string): boolean {
+/** "Down twice for 30 minutes" may mean each time, or in all. */
+const isRepeated = hasAnyOf('twice, three times, several times, a few times')
+const saysWhich = hasAnyOf('each, total, in all, altogether, together, combined')
+
+export function isLowerBound({ from, to, kind }: ScannedValue, text: string): boolean {
+  if (kind === 'length' && isRepeated(text) && !saysWhich(text)) return true
   const before = ` ${words(text.slice(0, from)).join(' ')}`
   const after = `${words(text.slice(to)).join(' ')} `
   // In "just over 20 minutes" and "it was over 20 minutes later", the figure is as good as exact.

@@ -15,6 +15,7 @@ import { findCorrection } from './correction.ts'
 import { edgesIn } from './edges.ts'
 import { failingOn } from './running.ts'
 import type { Scene } from './scene.ts'
+import { doubtedEnds } from './second-thought.ts'
 
 /** The length in "recovered after 50 minutes", if that's the statement's only time. */
 export function lengthBeforeRecovery(stated: string): Ms | undefined {
@@ -48,12 +49,13 @@ async function findEnd(scene: Scene, slo: SloRow): Promise<Finding[]> {
   return incident && figures ? [{ kind: 'figures', incident, figures, isBacked: true }] : []
 }
 
-/** Asks whether it was an outage, or whether it ends the one that is failing. */
+/** Asks whether it was an outage, or whether it ends the one that is failing. In a review, it may take an all-clear back. */
 export async function findRecovery(scene: Scene): Promise<Finding[]> {
   const { stated, named, review, turn } = scene
   const length = lengthBeforeRecovery(stated)
   const [slo, other] = named
-  if (review || !slo || other) return []
+  if (review) return doubtedEnds(scene.typed, scene.incidents, turn).map((each) => ({ kind: 'trouble', slo: each.slo }))
+  if (!slo || other) return []
   if (length === undefined) return findEnd(scene, slo)
   const from = turn.now - length
   const known = (await failingOn([slo], scene)).at(-1)

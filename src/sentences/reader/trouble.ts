@@ -166,11 +166,17 @@ function declaresIncident({ stated, asked, named, review }: Scene): boolean {
   return isDeclared && !review && asked === '' && named.length > 0 && !PAST.test(stated)
 }
 
+/** In "is checkout down? customers are complaining", only the question has a word for trouble. */
+function hasReasonToAsk({ stated, asked, named, review }: Scene): boolean {
+  const asksIfDown = named.length > 0 && words(asked)[0] === 'is' && DOWN.test(asked)
+  return asksIfDown && !review && OURS.test(stated) && cuesOf(stated).end < END.works && !PAST.test(stated)
+}
+
 async function isNews(scene: Scene, isReport: boolean): Promise<boolean> {
   const { stated, review, turn } = scene
   const isGoodNews = isPresent(stated) && cuesOf(stated).end >= END.works
   if (isOfReview(scene)) return saysNotOver(stated) || (isRelapse(scene) && !isGoodNews)
-  if (declaresIncident(scene)) return true
+  if (declaresIncident(scene) || hasReasonToAsk(scene)) return true
   const isTrouble = (tellsOfTrouble(stated) && !onlyDenies(stated)) || isUnknownState(scene)
   const isTold = isTrouble && (isAboutUs(scene) || soundsLikeOutage(scene) || (!review && isFeltAtTime(stated)))
   if (!(isTold || isReport || isBareReport(scene))) return !review && (await isTakenForGranted(scene))
