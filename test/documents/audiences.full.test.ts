@@ -83,7 +83,7 @@ test('everybody gets the documents that they may read, and no others', async () 
         await send({ say: `title: The ${word} outage` }, home)
         const published = await confirm(tokenOf(await send({ say: '/slo postmortem' }, home), 'Publish'), home)
         // The channel would find the review itself too, and this is about its published copy.
-        await send({ call: { command: 'slo', form: 'start-over', raw: {} } }, home)
+        await press(tokenOf(await send({ call: { command: 'slo', form: 'start-over', raw: {} } }, home), 'Yes'), home)
         return { word, home, isPublished: true, remove: tokenOf(published, 'Remove') }
       }
       const kept = await send({ say: 'import this', files: [{ name: `${word}.md`, text: runbook(word) }] }, home)
