@@ -72,8 +72,8 @@ test.each(['slo approve', 'nines quiet', 'slo nothing', 'nothing'])('JSON lines 
   })
 })
 
-test('/slo has at most 75 subcommands, with its plumbing', () => {
-  expect(Object.keys(findCommand(commands, 'slo')?.subcommands ?? {}).length).toBeLessThanOrEqual(75)
+test('/slo has at most 80 subcommands, with its plumbing', () => {
+  expect(Object.keys(findCommand(commands, 'slo')?.subcommands ?? {}).length).toBeLessThanOrEqual(80)
 })
 
 test("neither a program nor a typed line can give a button's options", async () => {

@@ -124,7 +124,7 @@ describe('words that used to be dropped', () => {
 test('words for planned work that an outage leaves out get one doubt', async () => {
   const { reply } = await played(`${SAVED} || ^api is down for planned maintenance since 14:00`)
 
-  expect(reply.text.match(/planned|maintenance/g)).toEqual(['planned'])
+  expect([reply.text, ...reply.labels].join().match(/planned|maintenance/g)).toEqual(['planned'])
 })
 
 describe('the words after /slo edit', () => {

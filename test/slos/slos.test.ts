@@ -102,7 +102,9 @@ describe('an incident', () => {
 
   test('can be undone until somebody changes it', async () => {
     const [, reply] = await talk([SAVED, LOGGED])
-    const [undo] = reply?.blocks.flatMap((block) => (block.kind === 'buttons' ? block.buttons : [])) ?? []
+    const undo = reply?.blocks
+      .flatMap((block) => (block.kind === 'buttons' ? block.buttons : []))
+      .find(({ label }) => label === 'Undo')
     const place = `C-slo-${channels}`
     const press = async (person: string) =>
       (await bot.answer({ press: undo?.token ?? '', on: 'public' }, asker({ place, person }))).reply.answer

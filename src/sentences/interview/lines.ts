@@ -8,6 +8,7 @@ import { beginsWithVerb, subjectOf } from '../../values/action-owner.ts'
 import { actionsIn } from '../../values/actions.ts'
 import { keywords } from '../../values/keywords.ts'
 import { withoutValues } from '../../values/outage/vocabulary.ts'
+import { linesToKeep } from '../../values/review/labels.ts'
 import { words } from '../../values/scan/words.ts'
 import { wordSet } from '../../values/scan/words-beside.ts'
 import { cuesOf, END } from '../../values/timeline/cues.ts'
@@ -225,7 +226,7 @@ function pieceOf(
   // Beside a figure, a word or two only lead up to that.
   const isFiller = used.length > 0 && keywords(text).length < 2
   const asked = hasFigure || isFiller ? undefined : kindAsked(text, own, setting)
-  const led = ledInLine(text)
+  const led = ledInLine(text) ?? linesToKeep(text)[0]
   const kind = asked ?? own ?? 'other'
   if (kind === 'action') return { kind, text: withoutLeadIn(clauses), clauses, isByQuestion: kind !== own }
   return {

@@ -74,7 +74,10 @@ function settingFor(outage: Figures, text: string, turn: Turn): Setting {
 /** A length beside times of day may be anything's, as in "it broke five minutes after the push at 4:10". */
 function withoutLoneLength(figures: Figures, text: string, { clock }: Turn): Figures {
   const [phase] = figures.phases
-  if (phase?.kind !== 'untimed' || !hasTimeOfDay(text)) return figures
+  const saysHowLong = valuesIn(text).some(
+    ({ kind, from }) => kind === 'length' && text.slice(0, from).endsWith(' for '),
+  )
+  if (phase?.kind !== 'untimed' || !hasTimeOfDay(text) || saysHowLong) return figures
   return { ...figures, phases: [{ ...phaseOnDay(dateOf(phase.day, clock.zone), clock), share: phase.share }] }
 }
 
