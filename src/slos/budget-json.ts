@@ -32,7 +32,7 @@ export const balanceFields = z.strictObject({
     })
     .optional(),
   /** The open questions that may still change an outage's figures. */
-  doubts: z.array(z.strictObject({ incident: z.number(), text: z.string() })).optional(),
+  doubts: z.array(z.strictObject({ incident: z.number().optional(), text: z.string() })).optional(),
   basis: z.literal('events').optional(),
   budgetEvents: z.number().optional(),
   badEvents: z.number().optional(),

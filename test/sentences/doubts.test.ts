@@ -54,14 +54,17 @@ test("the card asks about a doubt, and doesn't offer its worst case as the figur
   expect(card.buttons.map(({ label }) => label)).toEqual(['Update…', 'Keep it', 'Share'])
 })
 
-test.each(['the rollback took 5 minutes', 'we got 200 tickets', 'Mia will raise the timeout to 2 minutes'])(
-  '"%s" leaves the cost certain',
-  async (said) => {
-    const { say, deploy } = await openReview()
-    await say(said)
-    expect(await deploy()).not.toHaveProperty('unconfirmed')
-  },
-)
+test.each([
+  'the rollback took 5 minutes',
+  'we got 200 tickets',
+  'no dramas',
+  'No, the cache was fine.',
+  'Mia will raise the timeout to 2 minutes',
+])('"%s" leaves the cost certain', async (said) => {
+  const { say, deploy } = await openReview()
+  await say(said)
+  expect(await deploy()).not.toHaveProperty('unconfirmed')
+})
 
 test('an outage that lacks a value says so in its JSON', async () => {
   const { team } = await openReview()
@@ -75,4 +78,27 @@ test('a balance names a suggestion that would only lower it', async () => {
   const { team, say } = await openReview()
   expect((await say('the failure share was 35% rather than 100')).text).toContain('Should I change')
   expect((await team.say('/slo deploy')).text).toContain('It may change with the suggested figures for #1.')
+})
+
+test('a budget says that it leaves out trouble that nobody has answered for', async () => {
+  const { team } = await openReview()
+  await team.say('checkout is throwing errors', { thread: 'other' })
+  const shown = await team.say('/slo show checkout')
+  expect(shown.text).toContain("nobody has said whether it was an outage. I haven't counted it.")
+  expect(shown.answer).toHaveProperty('doubts')
+})
+
+test('the share of now leaves the earlier one as it was, even if nobody has said that the outage is running', async () => {
+  const team = await openTeam()
+  await team.say('/slo set checkout 99.9 30d')
+  await team.say('checkout failed for 80% of users today', IN_THREAD)
+  await team.say('it began at 16:30', IN_THREAD)
+  expect((await team.say('we are at 25% errors now', IN_THREAD)).text).toContain('80% of users, then 25%')
+})
+
+test('a question on the budget counts the outage of a review that has no target yet', async () => {
+  const team = await openTeam()
+  await team.say('yesterday our site was down 09:00-10:00 for 50% of users', IN_THREAD)
+  const asked = await team.say('We promise 99.5% of uptime in 30 days. How much budget do we have left?', IN_THREAD)
+  expect(asked.answer).toMatchObject({ spentSeconds: 1800 })
 })

@@ -6,7 +6,7 @@ import { hasAnyOf } from '../../documents/terms.ts'
 import { correctedPhases, type NewValues } from '../../incidents/corrected-phases.ts'
 import { readInstant, utcText } from '../../incidents/instants.ts'
 import { checkTimes, endOf } from '../../record/phases.ts'
-import { EVERYTHING, isExact, isRunning, lengthOf, sizeOf, startOf } from '../../record/size.ts'
+import { EVERYTHING, isExact, isFailing, isRunning, lengthOf, sizeOf, startOf } from '../../record/size.ts'
 import type { Figures, Phase } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { dateText } from '../../values/day.ts'
@@ -203,6 +203,18 @@ const namesAnother = hasAnyOf('a second, another, too, also')
 const isFurther = (stated: string): boolean =>
   cuesOf(stated).relapse || (namesAnother(stated) && !CORRECTS.test(stated))
 
+/** "Now it's at 70%" leaves the share until now as it was. */
+function isShareOfNow({ stated, turn }: Scene, known: Figures): boolean {
+  const isOfNow = words(stated).includes('now') && !hasTime(stated) && !CORRECTS.test(stated)
+  return isOfNow && isFailing(known, turn.now) && known.phases.every((phase) => phase.share.isStated)
+}
+
+/** Whoever gives the share of now also says that an outage without an end has gone on. */
+const goingOn = (phases: readonly Phase[]): Phase[] =>
+  phases.map((phase, at) =>
+    phase.kind === 'timed' && at === phases.length - 1 ? { ...phase, isRunning: true } : phase,
+  )
+
 function newValues(scene: Scene, known: Figures): NewValues {
   if (endsNow(scene, known)) return { end: utcText(scene.turn.now) }
   const share = shareValue(scene, known)
@@ -214,10 +226,7 @@ function newValues(scene: Scene, known: Figures): NewValues {
   if (times.when && isFurther(scene.stated)) return { phase: times.when, share }
   const said = words(scene.stated)
   const isCorrection = CORRECTS.test(scene.stated)
-  // "Now it's at 70%" leaves the share until now as it was.
-  const hasShare = known.phases.every((phase) => phase.share.isStated)
-  if (share && hasShare && isRunning(known) && said.includes('now') && !hasTime(scene.stated) && !isCorrection)
-    return { phase: `since ${utcText(scene.turn.now)}`, share }
+  if (share && isShareOfNow(scene, known)) return { phase: `since ${utcText(scene.turn.now)}`, share }
   if (share && times.length && known.phases[0]?.kind === 'timed' && said.includes('first'))
     return firstPart(scene, known, share)
   const isWhole = known.phases.every(isExact)
@@ -274,9 +283,10 @@ export function findCorrection(scene: Scene, known: Figures): Figures | undefine
   const moved = onOtherDay(scene, known)
   const values = newValues(scene, known)
   const hasValues = Object.values(values).some((value) => value !== undefined)
+  const old = values.phase && isShareOfNow(scene, known) ? goingOn(known.phases) : (moved ?? known).phases
   return unlessRefused(() => {
     const phases = hasValues
-      ? correctedPhases((moved ?? known).phases, values, sloCall('edit'), turn.clock)
+      ? correctedPhases(old, values, sloCall('edit'), turn.clock)
       : (moved?.phases ?? withoutBound(known.phases, stated))
     if (phases) checkTimes({ phases, counts }, turn.now)
     return phases && { phases, failed, counts }

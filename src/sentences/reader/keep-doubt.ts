@@ -14,7 +14,10 @@ import { editsOf } from '../../record/receipt.ts'
 import { originOf, suggesting } from '../../record/rows.ts'
 import { sizeOf, startOf } from '../../record/size.ts'
 import type { Edit, Figures } from '../../store/record.ts'
+import { words } from '../../values/scan/words.ts'
 import { isShare } from '../../values/values.ts'
+import { chanceOfMeaning, surelyMeans } from '../models/review.ts'
+import { WIDER } from './cues.ts'
 import { tellsOfTrouble } from './trouble.ts'
 import { instantsOf } from './unplaced.ts'
 
@@ -33,7 +36,14 @@ export interface Doubt {
 const LONGEST_VALUE = 30
 const SILENT: Reply = { blocks: [], answer: { type: 'quiet' } }
 
+/** "No dramas" only opens like a correction. It may get a question, but mustn't hold deploys. */
+function isOfFigures({ stated, values }: Doubt): boolean {
+  if (values.length > 0 || WIDER.test(stated)) return true
+  return words(stated).length > 1 && chanceOfMeaning(stated, ['outage', 'start', 'end', 'share']) > 0.5
+}
+
 function doubtedIn({ stated, values, read }: Doubt, incident: Figures, clock: Clock): Doubted {
+  if (values.length === 0 && surelyMeans(stated, 'share')) return { values: [], hasShare: true }
   const figures = read ?? incident
   const now = clock.now.epochMilliseconds
   const start = startOf(figures)
@@ -65,6 +75,7 @@ function doubtedIn({ stated, values, read }: Doubt, incident: Figures, clock: Cl
 
 /** Its receipt only has the button that drops it again. Throws a Refusal if the asker may not save it. */
 export async function keepDoubt(doubt: Doubt, context: Context): Promise<Reply> {
+  if (!isOfFigures(doubt)) return SILENT
   const turn = await openReader(context)
   const incidents = ((await threadReview(turn))?.incidents ?? []).filter(
     ({ id, toldAt, counts }) => counts === 'yes' && (doubt.incident ? id === doubt.incident : toldAt === turn.now),

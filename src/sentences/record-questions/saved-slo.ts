@@ -132,4 +132,20 @@ const SAVED_TARGET: Rule<Scene> = {
   },
 }
 
-export const SAVED_SLO_RULES: readonly Rule<Scene>[] = [FROM_LEDGER, SAVED_TARGET]
+const OWN_COST: Rule<Scene> = {
+  name: 'a question on our own budget never becomes a sum without downtime',
+  after: ['follow-up', 'guess'],
+  catches: '/slo set api 99.9 || what does 99.9 allow in 30 days? || how far over budget are we?',
+  leaves: '/slo set api 99.9 || what does 99.99 allow in 30 days? || how far over budget are we?',
+  apply({ call }, { masked, values }, { review, slos }) {
+    const { target = '', outages } = call.raw
+    if (call.command !== 'budget' || call.form !== 'left' || outages || !isAboutUs(masked)) return undefined
+    const lacksTarget = review?.incidents.some(({ slo, objective }) => slo === null && objective === null)
+    if (lacksTarget && target) return { call: sloCall('what-if', { target }) }
+    const [slo, other] = slos
+    const isSaved = slo && !other && Number(slo.target) === Number.parseFloat(target)
+    return isSaved && values.length === 0 ? { call: sloCall('show', { name: slo.name }) } : undefined
+  },
+}
+
+export const SAVED_SLO_RULES: readonly Rule<Scene>[] = [OWN_COST, FROM_LEDGER, SAVED_TARGET]
