@@ -58,6 +58,7 @@ test.each([
   'the rollback took 5 minutes',
   'we got 200 tickets',
   'no dramas',
+  'timeline: 10:05 started rolling back',
   'No, the cache was fine.',
   'Mia will raise the timeout to 2 minutes',
 ])('"%s" leaves the cost certain', async (said) => {
@@ -101,4 +102,15 @@ test('a question on the budget counts the outage of a review that has no target 
   await team.say('yesterday our site was down 09:00-10:00 for 50% of users', IN_THREAD)
   const asked = await team.say('We promise 99.5% of uptime in 30 days. How much budget do we have left?', IN_THREAD)
   expect(asked.answer).toMatchObject({ spentSeconds: 1800 })
+})
+
+test.each([
+  ['I have to correct that, the begin was already at 09:55, not 10:00', 'Corrected #1'],
+  ['I have to correct that, the begin was only at 10:05, not 10:00', 'Should I change #1'],
+  ['I have to correct that, the begin was already at 08:00, not 10:00', 'Should I change #1'],
+])('only a correction that adds a little to an unconfirmed outage needs no Yes: %s', async (said, reply) => {
+  const team = await openTeam()
+  await team.say('/slo set checkout 99.9 30d')
+  await team.say('checkout failed for 20% of requests on Monday 10:00-10:40', IN_THREAD)
+  expect((await team.say(said, IN_THREAD)).text).toContain(reply)
 })

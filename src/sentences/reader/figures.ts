@@ -10,8 +10,9 @@ import { onlyFills } from '../../incidents/findings/fills.ts'
 import type { Finding, FoundLine } from '../../incidents/findings/finding.ts'
 import { readInstant } from '../../incidents/instants.ts'
 import { isDoubt } from '../../record/doubts.ts'
+import { isNoCheaper } from '../../record/permissions.ts'
 import { suggestionsFor } from '../../record/reader.ts'
-import { isExact, isRunning, mayOverlap, sizeOf, startOf } from '../../record/size.ts'
+import { isExact, isRunning, lengthOf, mayOverlap, sizeOf, startOf } from '../../record/size.ts'
 import type { Figures, Incident } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { hasOtherTopic } from '../../values/outage/vocabulary.ts'
@@ -146,6 +147,15 @@ const isSame = (a: Figures, b: Figures): boolean => {
   return isDeepStrictEqual(bare(a), bare(b))
 }
 
+/** Whether it says that it corrects a time or the share, and only adds a little. Taking that at once can't open the gate. */
+function onlyAdds(scene: Scene, old: Figures, next: Figures): boolean {
+  const { stated, turn } = scene
+  const isWhole = CORRECTS.test(stated) && doubtedValues(stated, [old, next], scene).length === 0
+  const areExact = [old, next].every((each) => each.phases.length === 1 && !isRunning(each) && statedTimes(each)[1])
+  const isSmall = lengthOf(sizeOf(next, 'seen', turn.now)) < 2 * lengthOf(sizeOf(old, 'seen', turn.now))
+  return isWhole && areExact && isSmall && !UNSURE.test(stated) && isNoCheaper(old, next, turn.now)
+}
+
 async function corrections(scene: Scene): Promise<Finding[]> {
   if (onlyPromises(scene.typed)) return []
   const incident = incidentMeant(scene)
@@ -156,7 +166,8 @@ async function corrections(scene: Scene): Promise<Finding[]> {
   const either = eitherOutage(incident, figures, scene)
   if (either) return [either]
   const startsRunning = isRunning(figures) && !isRunning(incident)
-  const settles = known === incident && isAnswer(scene) && onlyFills(incident, figures) && !startsRunning
+  const fills = isAnswer(scene) && onlyFills(incident, figures) && !startsRunning
+  const settles = known === incident && (fills || onlyAdds(scene, incident, figures))
   return [
     { kind: 'figures', incident, figures, isBacked: true, settles },
     ...(await linesBeside(scene, startOf(figures))),

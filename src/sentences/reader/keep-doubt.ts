@@ -29,6 +29,8 @@ export interface Doubt {
   readonly incident?: string | undefined
   /** What the rest of the statement has made of the incident, or has suggested. */
   readonly read?: Figures | undefined
+  /** Its writer has called it an event, and it tells of no trouble. */
+  readonly isEvent?: boolean
   /** The question about it, for below the reply. */
   readonly parts?: readonly Part[]
 }
@@ -37,7 +39,8 @@ const LONGEST_VALUE = 30
 const SILENT: Reply = { blocks: [], answer: { type: 'quiet' } }
 
 /** "No dramas" only opens like a correction. It may get a question, but mustn't hold deploys. */
-function isOfFigures({ stated, values }: Doubt): boolean {
+function isOfFigures({ stated, values, isEvent }: Doubt): boolean {
+  if (isEvent) return false
   if (values.length > 0 || WIDER.test(stated)) return true
   return words(stated).length > 1 && chanceOfMeaning(stated, ['outage', 'start', 'end', 'share']) > 0.5
 }

@@ -305,7 +305,9 @@ export async function readDoubt(text: string, context: Context): Promise<Doubt |
   const beside = text.split('\n').filter((row) => !hasTime(row) && linesToKeep(row).length === 0)
   const told = isOfOutage ? line.text : beside.filter((row) => valuesIn(row).some(namesDay)).join('\n')
   const scene = valuesIn(told).length > 0 ? await sceneOf(told, context) : undefined
-  return scene ? askWhetherItChanges(scene.stated, scene) : undefined
+  const doubt = scene && askWhetherItChanges(scene.stated, scene)
+  const isEvent = line?.kind === 'timeline' && !tellsOfTrouble(told) && !valuesIn(told).some(isShare)
+  return doubt && { ...doubt, isEvent }
 }
 
 /** Only the trouble that a message tells of, for when the assistant answers it and no reading has found anything. */
