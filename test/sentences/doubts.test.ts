@@ -58,6 +58,8 @@ test.each([
   'the rollback took 5 minutes',
   'we got 200 tickets',
   'no dramas',
+  'cpu was at 85%',
+  'actually the rollback took 45 minutes',
   'timeline: 10:05 started rolling back',
   'No, the cache was fine.',
   'Mia will raise the timeout to 2 minutes',

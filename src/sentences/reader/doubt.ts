@@ -12,7 +12,7 @@ import { readPhaseList, timesIn } from '../../incidents/corrected-phases.ts'
 import { differenceText } from '../../incidents/suggestions.ts'
 import { figuresText, incidentName, phaseText } from '../../record/describe.ts'
 import { shownRefOf } from '../../record/refs.ts'
-import { isExact, isRunning, startOf } from '../../record/size.ts'
+import { EVERYTHING, isExact, isRunning, startOf } from '../../record/size.ts'
 import type { Figures, Incident, Phase } from '../../store/record.ts'
 import { todayOf, weekdayText } from '../../values/day.ts'
 import { foreignWords, hasOtherTopic } from '../../values/outage/vocabulary.ts'
@@ -22,7 +22,7 @@ import { HOUR_MS } from '../../values/time.ts'
 import { cuesOf, START } from '../../values/timeline/cues.ts'
 import { isShare, valuesIn } from '../../values/values.ts'
 import { chanceOfMeaning, surelyMeans } from '../models/review.ts'
-import { CORRECTS, OUTAGE, PAST, WHAT_IF } from './cues.ts'
+import { CORRECTS, OUTAGE, PAST, WHAT_IF, WIDER } from './cues.ts'
 import { clausesOf } from './edges.ts'
 import type { Doubt } from './keep-doubt.ts'
 import { allReadings, type Reading } from './readings.ts'
@@ -158,11 +158,23 @@ function likeliestIncident(stated: string, scene: Scene): Incident | undefined {
   return incidentMeant(scene) ?? scene.incidents.findLast((each) => distance(each) === least)
 }
 
-/** For a statement that surely is about the figures, whatever its values are. */
+/** "No dramas" and "actually the standup was 25 minutes" only open like corrections, and mustn't hold deploys. */
+function doubtAbout(incident: Incident, stated: string, values: readonly ScannedValue[], clock: Clock): Doubt {
+  const hasHitAll = incident.phases.every(({ share }) => share.low === EVERYTHING)
+  const fits = (value: ScannedValue): boolean =>
+    mayBeOfOutage(value, stated) || (fitsOutage(value, stated, incident, clock) && !(isShare(value) && hasHitAll))
+  const isLikely =
+    values.length > 0
+      ? !hasOtherTopic(stated) || values.some(fits)
+      : WIDER.test(stated) || (words(stated).length > 1 && isOfFigures(stated))
+  return { stated, values, incident: incident.id, isLikely }
+}
+
+/** For a statement that seems to correct something, whatever its values are. */
 export function doubtOf(scene: Scene): Doubt | undefined {
   const { stated, turn } = scene
   const incident = likeliestIncident(stated, scene)
-  return incident && { stated, values: unplacedValues(stated, [incident], turn.clock), incident: incident.id }
+  return incident && doubtAbout(incident, stated, unplacedValues(stated, [incident], turn.clock), turn.clock)
 }
 
 /** For a statement that has changed no figure of the thread's incidents. */
@@ -178,7 +190,10 @@ export function askWhetherItChanges(stated: string, scene: Scene): Doubt | undef
   ]
   const name = incidentName(incident, turn)
   const ask = `Should ${valuesText(values)} change ${name}? So far I have: ${figuresText(incident, turn.clock)}.`
-  return { stated, values, incident: incident.id, parts: compact([question(ask), buttonRow(choices, scene)]) }
+  return {
+    ...doubtAbout(incident, stated, values, turn.clock),
+    parts: compact([question(ask), buttonRow(choices, scene)]),
+  }
 }
 
 function leftOutPart(values: readonly ScannedValue[], [figures, other]: readonly Figures[]): Part | undefined {
@@ -196,5 +211,7 @@ export function askWhatIsLeftOut(all: readonly Figures[], scene: Scene, incident
   const { stated } = scene
   const values = doubtedValues(stated, all, scene)
   const part = all.length > 0 && values.length > 0 && leftOutPart(values, all)
-  return part ? { stated, values, incident: incident?.id, read: incident && all.at(-1), parts: [part] } : undefined
+  return part
+    ? { stated, values, incident: incident?.id, read: incident && all.at(-1), parts: [part], isLikely: true }
+    : undefined
 }

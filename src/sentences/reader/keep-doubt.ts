@@ -14,10 +14,8 @@ import { editsOf } from '../../record/receipt.ts'
 import { originOf, suggesting } from '../../record/rows.ts'
 import { sizeOf, startOf } from '../../record/size.ts'
 import type { Edit, Figures } from '../../store/record.ts'
-import { words } from '../../values/scan/words.ts'
 import { isShare } from '../../values/values.ts'
-import { chanceOfMeaning, surelyMeans } from '../models/review.ts'
-import { WIDER } from './cues.ts'
+import { surelyMeans } from '../models/review.ts'
 import { tellsOfTrouble } from './trouble.ts'
 import { instantsOf } from './unplaced.ts'
 
@@ -29,21 +27,14 @@ export interface Doubt {
   readonly incident?: string | undefined
   /** What the rest of the statement has made of the incident, or has suggested. */
   readonly read?: Figures | undefined
-  /** Its writer has called it an event, and it tells of no trouble. */
-  readonly isEvent?: boolean
+  /** Otherwise it's worth a question, but not a place on the record. */
+  readonly isLikely: boolean
   /** The question about it, for below the reply. */
   readonly parts?: readonly Part[]
 }
 
 const LONGEST_VALUE = 30
 const SILENT: Reply = { blocks: [], answer: { type: 'quiet' } }
-
-/** "No dramas" only opens like a correction. It may get a question, but mustn't hold deploys. */
-function isOfFigures({ stated, values, isEvent }: Doubt): boolean {
-  if (isEvent) return false
-  if (values.length > 0 || WIDER.test(stated)) return true
-  return words(stated).length > 1 && chanceOfMeaning(stated, ['outage', 'start', 'end', 'share']) > 0.5
-}
 
 function doubtedIn({ stated, values, read }: Doubt, incident: Figures, clock: Clock): Doubted {
   if (values.length === 0 && surelyMeans(stated, 'share')) return { values: [], hasShare: true }
@@ -78,7 +69,7 @@ function doubtedIn({ stated, values, read }: Doubt, incident: Figures, clock: Cl
 
 /** Its receipt only has the button that drops it again. Throws a Refusal if the asker may not save it. */
 export async function keepDoubt(doubt: Doubt, context: Context): Promise<Reply> {
-  if (!isOfFigures(doubt)) return SILENT
+  if (!doubt.isLikely) return SILENT
   const turn = await openReader(context)
   const incidents = ((await threadReview(turn))?.incidents ?? []).filter(
     ({ id, toldAt, counts }) => counts === 'yes' && (doubt.incident ? id === doubt.incident : toldAt === turn.now),

@@ -307,7 +307,7 @@ export async function readDoubt(text: string, context: Context): Promise<Doubt |
   const scene = valuesIn(told).length > 0 ? await sceneOf(told, context) : undefined
   const doubt = scene && askWhetherItChanges(scene.stated, scene)
   const isEvent = line?.kind === 'timeline' && !tellsOfTrouble(told) && !valuesIn(told).some(isShare)
-  return doubt && { ...doubt, isEvent }
+  return doubt && { ...doubt, isLikely: doubt.isLikely && !isEvent }
 }
 
 /** Only the trouble that a message tells of, for when the assistant answers it and no reading has found anything. */
