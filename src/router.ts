@@ -35,7 +35,8 @@ import { namesLine, readAboutLine, readNumberedLabel } from './sentences/about-l
 import { quotesStranger } from './sentences/alerts/pasted.ts'
 import { readAlertQuestion } from './sentences/alerts/read.ts'
 import { readBeginning } from './sentences/interview/begin.ts'
-import { hasChoices } from './sentences/interview/next.ts'
+import { mayBeRhetorical } from './sentences/interview/clauses.ts'
+import { hasChoices, quotesNothing } from './sentences/interview/next.ts'
 import { type Answer, readAnswer } from './sentences/interview/read.ts'
 import { completeReport } from './sentences/interview/report.ts'
 import { withOnlyBudget } from './sentences/only-budget.ts'
@@ -128,8 +129,9 @@ async function answerInterview(answer: Answer, text: string, turn: AnswerTurn): 
   const after = afterReceipt(turn, receipt)
   const answered = await withoutInterview(rest, undefined, after).catch((error) => answerError(error, after))
   // A remark that nothing understands mustn't make the answer look refused.
-  const isOnlyReceipt =
-    !rest.includes('?') && answered.event.outcome === 'refusal' && !hasChoices(answered.outcome.reply)
+  const { reply } = answered.outcome
+  const isRemark = !rest.includes('?') && answered.event.outcome === 'refusal' && !hasChoices(reply)
+  const isOnlyReceipt = isRemark || (quotesNothing(reply) && mayBeRhetorical(rest))
   return isOnlyReceipt ? answerReply(receipt, turn, { writes: true }) : withReceipt(answered, receipt, turn)
 }
 

@@ -1,6 +1,7 @@
 // Finds an action's due day, and tells it from a day that the task is about: "move the backup to Friday" has none.
 
 import type { Clock } from '../core/read/values.ts'
+import { capitalized } from '../format/text.ts'
 import { type IsWord, LONGEST_ITEM, ownerLast, subjectOf } from './action-owner.ts'
 import { isWorkingWord } from './counted-day.ts'
 import { monthOf, todayOf } from './day.ts'
@@ -64,9 +65,19 @@ function isNoDay({ before, label, day, isApart }: Ending, clock: Clock): boolean
 const isTopic = ({ before, words }: Ending): boolean =>
   (TOPIC.test(before) && !/^for (?:the )?end /i.test(before.slice(-4) + words)) || /^(?:on|the)\b/i.test(words)
 
+const SAME_AS_BY = ['by no later than ', 'no later than ', 'not later than ', 'on or before ']
+
+/** Says a deadline with "by", however it was worded. */
+export const withBy = (text: string): string =>
+  SAME_AS_BY.reduce((plain, words) => plain.replace(words, 'by ').replace(capitalized(words), 'By '), text).replace(
+    ' at the latest',
+    '',
+  )
+
 /** The day that an action ends with. */
-export function withoutDue(text: string, clock: Clock, isWord: IsWord): Dated {
-  const none = { text, due: null }
+export function withoutDue(typed: string, clock: Clock, isWord: IsWord): Dated {
+  const none = { text: typed, due: null }
+  const text = withBy(typed)
   const { due, from = 0 } = lastDayIn(text, clock) ?? {}
   if (!due) return none
   const ending = endingAt(from, text, isWord)
@@ -80,7 +91,7 @@ export function withoutDue(text: string, clock: Clock, isWord: IsWord): Dated {
   if (ending.isApart) return lastDayIn(without.text, clock) ? none : without
   // The text stays whole, because "freeze deploys until Friday" also says for how long. A day alone, as in "fix the ceph mon", needs an owner.
   const isDeadline = label || /^(?:tomorrow|next|this|eo)/i.test(words) || subjectOf(text, isWord)
-  return isDeadline && !isTopic(ending) ? { text, due } : none
+  return isDeadline && !isTopic(ending) ? { text: typed, due } : none
 }
 
 const DEADLINES = wordSet('by due')

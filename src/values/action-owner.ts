@@ -81,16 +81,28 @@ function mentionedFirst(text: string): Owned | undefined {
 function namedFirst(text: string, isWord: IsWord): Owned | undefined {
   const [, who = '', mark] = /^(\p{L}+(?: \p{Lu}\p{L}+)?)(:| [-–—]>? )?/u.exec(text) ?? []
   const [verb = '', next = ''] = wordsOf(text.slice(who.length, who.length + 40).replace(/^['’]/, ''))
-  const isBusy = ['is', 's'].includes(verb) && (next.endsWith('ing') || next === 'on')
+  const isBusy = ['is', 's'].includes(verb) && (next.endsWith('ing') || ['on', 'to'].includes(next))
   const undertakes = mark || isBusy || UNDERTAKES.has(verb) || DOES.test(capitalized(text))
   return undertakes && isName(who, isWord) ? { who, task: text } : undefined
 }
 
+/** Not "is to", because "Goal is to halve it" has no owner. That takes a word that can only be a name. */
+const SAME_AS_WILL = ["'s going to ", "'s gonna ", "'m gonna ", ' am going to ', ' am to ', ' shall ']
+
+/** Says the promise after a sentence's first word with "will", however it was worded. */
+function withWill(text: string): string {
+  const at = text.search(/[ '’]/)
+  const after = text.slice(at).replace(/^’/, "'")
+  const promise = SAME_AS_WILL.find((words) => after.startsWith(words))
+  return promise ? `${text.slice(0, at)} will ${after.slice(promise.length)}` : text
+}
+
 /** The owner that a sentence begins with. */
 export function subjectOf(text: string, isWord: IsWord): Owned | undefined {
-  const { who, rest = text } = HANDED_TO.exec(text)?.groups ?? {}
+  const plain = withWill(text)
+  const { who, rest = text } = HANDED_TO.exec(plain)?.groups ?? {}
   if (who) return isSure(who) ? { who, task: rest } : undefined
-  const doer = DOES.exec(text)?.groups?.who
+  const doer = DOES.exec(plain)?.groups?.who
   const named = doer && (isSure(doer) || isCapitalName(doer)) ? { who: doer, task: text } : undefined
   return mentionedFirst(text) ?? named ?? namedFirst(text, isWord)
 }
@@ -139,6 +151,15 @@ function mentionedLast(text: string, isWord: IsWord): Owned | undefined {
   return isOwn && isSure(who) ? { who, task } : undefined
 }
 
+/** A colon mostly leads to a detail, so a name after one needs a due day too: "move the zone: Ines, 3 May". */
+function afterColon(text: string, isWord: IsWord, isDated: boolean): Owned | undefined {
+  const at = text.lastIndexOf(': ')
+  const task = text.slice(0, at)
+  const who = text.slice(at + 2)
+  const isOwner = isSure(who) || (isDated && isName(who, isWord))
+  return at > 0 && task.includes(' ') && isOwner && !subjectOf(text, isWord) ? { who, task } : undefined
+}
+
 /** The owner that a text ends with. */
 export function ownerLast(text: string, isWord: IsWord, isDated: boolean): Owned | undefined {
   const labelled = LABELLED_LAST.exec(text)
@@ -157,7 +178,7 @@ export function ownerLast(text: string, isWord: IsWord, isDated: boolean): Owned
   const { who = '' } = on?.groups ?? {}
   return on && (isSure(who) || isName(who, isWord))
     ? { who, task: text.slice(0, on.index) }
-    : mentionedLast(text, isWord)
+    : (afterColon(text, isWord, isDated) ?? mentionedLast(text, isWord))
 }
 
 /** The one or two words of an action that look like names. In lower case, only one that stands apart at its start or end does. */

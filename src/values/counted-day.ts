@@ -40,7 +40,8 @@ function shiftedDays([first = '', ...others]: readonly string[], today: Day): re
   const count = first === 'a' ? 1 : numberOf(first)
   if (!Number.isInteger(count) || count > LARGEST_COUNT) return []
   if (joint === '') return isWorking ? [addWorkingDays(today, count)] : []
-  const sign = DIRECTIONS.get(joint)
+  // "A week on Monday" is a week after it.
+  const sign = joint === 'on' && units === 'weeks' ? 1 : DIRECTIONS.get(joint)
   if (sign === undefined) return []
   // A week before March is counted from its start, and a week after it from its end.
   return daysMeant(base.join(' '), today, sign < 0 ? 'future' : 'deadline').map((day) =>

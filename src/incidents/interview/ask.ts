@@ -90,11 +90,11 @@ export function recordText(seen: SeenReview, interview: Interview, turn: Turn): 
   ].join('\n')
 }
 
-const _WITHOUT_DAY = "OK. I can't count an outage without its day, so tell me once you know it."
 const WITHOUT_DAY = "OK. I can't count an outage without its day, so tell me once you know it."
 const NEEDS_TIME = 'I need one time of day for that, such as 14:10. A rough one will do.'
 const NEEDED: Readonly<Record<string, string>> = {
   day: 'I need the day itself, such as Tuesday or 4 May.',
+  due: 'I need one day for that, such as Friday or 27 Nov.',
   later: 'Take your time.',
   share: 'I need one number for that, such as 30%. A rough one will do.',
 }

@@ -1,4 +1,4 @@
-// Finds the likely answers to the questions on an outage's figures, for their buttons. Most come from the review's own lines.
+// Finds the likely answers to a review's questions, for their buttons. Most come from the review's own lines.
 
 import { type Arguments, type Choice, sloCall } from '../../core/call.ts'
 import { compact } from '../../core/reply.ts'
@@ -8,7 +8,9 @@ import { shownRefOf } from '../../record/refs.ts'
 import { isExact, sizeOf, startOf } from '../../record/size.ts'
 import { usualSlos } from '../../slos/choose.ts'
 import type { Incident, Line, Phase } from '../../store/record.ts'
+import { possibleOwners } from '../../values/action-owner.ts'
 import { todayOf, weekdayText } from '../../values/day.ts'
+import { dueText, lastDayIn } from '../../values/due-day.ts'
 import { GOOD } from '../../values/outage/share.ts'
 import { exact } from '../../values/scan/numbers.ts'
 import { DAY_MS, dateOf } from '../../values/time.ts'
@@ -17,7 +19,9 @@ import { cuesOf, START } from '../../values/timeline/cues.ts'
 import type { TimedLine } from '../../values/timeline/instants.ts'
 import { lineLabel } from '../../values/timeline/timeline.ts'
 import { isShare, valuesIn } from '../../values/values.ts'
+import { knownWords } from '../actions/read.ts'
 import { utcText } from '../instants.ts'
+import { lineRef } from '../lines/names.ts'
 import { sharesIn } from '../paste/read.ts'
 import { type ShareFrom, steppedPhases } from '../paste/shares.ts'
 import { moveTo } from './phases.ts'
@@ -141,6 +145,21 @@ export const sloChoices = ({ incident, turn: { slos, viewer } }: Subject): Choic
   usualSlos(slos, viewer.place)
     .slice(0, MOST_SLOS)
     .map(({ name }) => edit(name, incident, { move: name }))
+
+/** The names and the day in an action's own words, if they weren't clear enough to save. */
+export function actionChoices(action: Line, turn: Turn): Choice[] {
+  const { clock } = turn
+  const line = lineRef(action)
+  if (action.owner === null)
+    return possibleOwners(action.text, knownWords(turn)).map((owner) => ({
+      label: owner,
+      call: sloCall('line', { line, owner }),
+    }))
+  const { due } = lastDayIn(action.text, clock) ?? {}
+  return due && due >= todayOf(clock).toString()
+    ? [{ label: dueText(due, clock), call: sloCall('line', { line, due }) }]
+    : []
+}
 
 /** The first events of the outage, since one of them may be how people learned of it. */
 export const detectionChoices = ({ incident, lines, zone }: Subject): Choice[] =>

@@ -13,6 +13,7 @@ import type { Incident, Line } from '../../store/record.ts'
 import { dayText } from '../../values/time.ts'
 import { detectionOf } from '../detection.ts'
 import {
+  actionChoices,
   dayChoices,
   detectionChoices,
   endChoices,
@@ -114,13 +115,13 @@ const ROWS: readonly Row[] = [
 export const isOnFigures = ({ topic }: Pick<Question, 'topic'>): boolean => FIGURES.some((each) => each === topic)
 
 /** An action that lacks both gets one question for both. */
-function questionsOn(action: Line): Question[] {
+function questionsOn(action: Line, turn: Turn): Question[] {
   const task = quoted(action.text)
   const question = (topic: Topic, words: string): Question => ({
     topic,
     key: `${topic} ${action.id}`,
     words,
-    choices: [],
+    choices: actionChoices(action, turn),
     action,
   })
   if (action.owner === null) return [question('owner', `Who takes ${task}${action.due ? '' : ', and by when'}?`)]
@@ -147,7 +148,10 @@ export function missingOf(seen: SeenReview | undefined, { assumed }: Interview, 
     return words ? [{ topic, key: topic, words, choices: choices?.(asking) ?? [], incident }] : []
   }
   const ofOutage = ROWS.flatMap((row) => incidents.flatMap((incident) => questionFor(row, incident)).slice(-1))
-  return [...ofOutage, ...lines.filter(({ kind, isDone }) => kind === 'action' && !isDone).flatMap(questionsOn)]
+  return [
+    ...ofOutage,
+    ...lines.filter(({ kind, isDone }) => kind === 'action' && !isDone).flatMap((action) => questionsOn(action, turn)),
+  ]
 }
 
 export const unskipped = (missing: readonly Question[], { skipped = [] }: Interview): Question[] =>

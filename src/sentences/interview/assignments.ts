@@ -1,12 +1,13 @@
 // Reads an answer that gives several of a review's actions their owners or days: "Tom takes the canary, Ana the tests, both by Friday".
 
+import { compact } from '../../core/reply.ts'
 import type { Assigned } from '../../incidents/interview/told.ts'
 import type { Turn } from '../../record/receipt.ts'
 import type { Line } from '../../store/record.ts'
 import { keywords } from '../../values/keywords.ts'
 import { words } from '../../values/scan/words.ts'
 import type { Clause } from './clauses.ts'
-import { assignmentIn } from './owner.ts'
+import { assignmentIn, withoutDue } from './owner.ts'
 
 const ORDINALS = ['first', 'second', 'third']
 
@@ -43,8 +44,11 @@ export function assignmentsIn(
   let meant: readonly Line[] = [asked]
   let namesAny = false
   for (const { text } of clauses) {
-    const { named, rest } = splitClause(text, actions)
-    const { owner, due, isForAll = false } = assignmentIn(rest, turn) ?? {}
+    // The words of a day name no action, even if one has them too.
+    const dated = withoutDue(text, turn)
+    if (dated.isPartial) return []
+    const { named, rest } = splitClause(dated.due ? dated.rest : text, actions)
+    const { owner, due, isForAll = false } = assignmentIn(compact([rest, dated.due]).join(' '), turn) ?? {}
     if (named.length > 1 || (owner ?? due) === undefined) return []
     namesAny ||= named.length > 0
     if (named.length > 0) meant = named

@@ -19,6 +19,7 @@ import { toldDay } from '../reader/told-day.ts'
 import { isPresent, tellsOfTrouble } from '../reader/trouble.ts'
 import { hitsEverybody } from '../reader/unmarked-share.ts'
 import { unplacedValues } from '../reader/unplaced.ts'
+import { deniesAll } from './not-all.ts'
 
 const PARTS = new Map<string, PartOfDay>([
   ['morning', 'morning'],
@@ -75,6 +76,7 @@ export function mayBeAfternoon(written: string | undefined, outage: Pick<Figures
 
 const saysJustNow = hasAnyOf('just, another')
 const saysAll = hasAnyOf('at all, completely, totally, fully, entirely, hard, nobody, no one, nothing, everything')
+const namesAll = (text: string): boolean => EVERYBODY.test(text) || hitsEverybody(text) || saysAll(text)
 
 const unusedDaysIn = (text: string, outage: Figures, clock: Clock): number =>
   unplacedValues(text, [outage], clock).filter(({ kind }) => kind === 'day').length
@@ -93,7 +95,7 @@ export function assumedIn(text: string, outage: Figures, thread: Thread, clock: 
   const { time, fromTime = time } = values.find(({ kind }) => kind === 'time' || kind === 'range')?.parts ?? {}
   const isToday = !thread.namedDay?.day && (isRecent(outage, clock) || (!fromTime && saysJustNow(text)))
   const hasPart = (partOfDayIn(text) ?? thread.namedDay?.part) !== undefined
-  const hasShare = values.some(isShare) || EVERYBODY.test(text) || hitsEverybody(text) || saysAll(text)
+  const hasShare = values.some(isShare) || (namesAll(text) && !deniesAll(text))
   const assumed = {
     day: !isRunning(outage) && (values.some(namesDay) ? !statesDay(text, outage, clock) : !isToday),
     half: !hasPart && mayBeAfternoon(fromTime, outage, clock),

@@ -62,6 +62,12 @@ function clauseStarts(stated: string): number[] {
   return all.filter((word, at) => at === 0 || begins(word, at)).map(({ index }) => index)
 }
 
+/** The last dot of "p.m." belongs to its time. */
+function withoutMarks(text: string, marks: RegExp): string {
+  const bare = text.replace(marks, '')
+  return bare.toLowerCase().endsWith('.m') ? `${bare}.` : bare
+}
+
 function clausesIn(stated: string, sentence: number): Clause[] {
   return clauseStarts(stated).map((from, at, starts) => {
     const typed = stated.slice(from, starts[at + 1]).trim()
@@ -69,10 +75,7 @@ function clausesIn(stated: string, sentence: number): Clause[] {
     const first = said.findIndex((word) => !JOINTS.has(word.toLowerCase()))
     return {
       typed,
-      text: said
-        .slice(Math.max(first, 0))
-        .join(' ')
-        .replace(/[\s,;.!?–—-]+$/, ''),
+      text: withoutMarks(said.slice(Math.max(first, 0)).join(' '), /[\s,;.!?–—-]+$/),
       sentence,
     }
   })
@@ -82,7 +85,7 @@ function clausesIn(stated: string, sentence: number): Clause[] {
 export function textOf(clauses: readonly Clause[]): string {
   const [first, ...rest] = clauses
   const opening = first ? first.typed.slice(first.typed.indexOf(first.text)) : ''
-  return [opening, ...rest.map(({ typed }) => typed)].join(' ').replace(/[\s,;.–—-]+$/, '')
+  return withoutMarks([opening, ...rest.map(({ typed }) => typed)].join(' '), /[\s,;.–—-]+$/)
 }
 
 /** "Tuesday?" and "maybe 30%?" are answers, whatever their marks. */
@@ -95,13 +98,19 @@ function isUnsureAnswer(sentence: string): boolean {
 const isForNines = (text: string): boolean =>
   asksOfReview(text) || surelyMeans(text, 'term', 'sum', 'ledger', 'elsewhere', 'postmortem', 'summary')
 
+const onlyWonders = hasAnyOf('you, would, knew')
+
+/** "Right?" and "who would have thought?" expect no answer. */
+export const mayBeRhetorical = (asked: string): boolean =>
+  !ASKS.test(asked) || onlyWonders(asked) || surelyMeans(asked, 'talk')
+
 const QUESTION_WORDS = wordSet('what whats how hows why who whos when where which')
 
 /** "Add an alert" and "Kim, can you add one?" are actions, and "should be done by Friday" only leaves out its subject. */
 function asksNines(sentence: string, asked: string): boolean {
   if (asked === '') return asksOfReview(sentence) && !isUnsureAnswer(sentence)
   if (chanceOfMeaning(asked, ['action']) > 0.6) return false
-  if (sentence.includes('?')) return !isUnsureAnswer(sentence)
+  if (sentence.includes('?')) return !isUnsureAnswer(sentence) && !(isHedged(asked) && isUnsureAnswer(asked))
   return !saysUnknown(asked) && (isForNines(asked) || QUESTION_WORDS.has(words(asked)[0] ?? ''))
 }
 

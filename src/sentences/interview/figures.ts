@@ -23,6 +23,7 @@ import { deniedSuccess, failedPercent } from '../reader/told-share.ts'
 import { hitsEverybody } from '../reader/unmarked-share.ts'
 import { isRecent, mayBeAfternoon, partOfDayIn } from './assumed.ts'
 import { type Clause, takesBack } from './clauses.ts'
+import { mayBeLessThanAll } from './not-all.ts'
 import type { Setting } from './setting.ts'
 import { type Moment, type ToldTimes, timesIn } from './times.ts'
 
@@ -107,6 +108,7 @@ function shareOfClause(clause: Clause, setting: Setting): string | undefined {
 function shareIn(
   clauses: readonly Clause[],
   timed: readonly Clause[],
+  message: string,
   setting: Setting,
 ): Pick<AnsweredFigures, 'share' | 'used'> {
   const whole = clauses.map(({ typed }) => typed).join(' ')
@@ -116,6 +118,7 @@ function shareIn(
     return share ? { share, clause } : []
   })
   const parts = found.filter(({ clause }) => valuesIn(clause.text).length > 0)
+  if (parts.length === 0 && found.length > 0 && mayBeLessThanAll(message)) return { used: [] }
   const [share, other] = new Set((parts.length > 0 ? parts : found).map((each) => each.share))
   const hasShare = (clause: Clause): boolean => valuesIn(withoutDenied(clause.text)).some(isShare)
   const unread = clauses.filter((clause) => hasShare(clause) && !found.some((each) => each.clause === clause))
@@ -207,13 +210,14 @@ function timesFor(
   }
 }
 
-export function figuresIn(clauses: readonly Clause[], given: Setting): AnsweredFigures {
+/** @param message all of it, with its questions */
+export function figuresIn(clauses: readonly Clause[], message: string, given: Setting): AnsweredFigures {
   const { outage, turn } = given
   const setting = { ...given, part: partOfDayIn(clauses.map(({ typed }) => typed).join(' ')) ?? given.part }
   const dated = dayIn(clauses, setting)
   const half = halfIn(clauses, setting)
   const { written, ...times } = timesFor(clauses, { day: dated.day, half }, setting)
-  const shared = shareIn(clauses, times.used, setting)
+  const shared = shareIn(clauses, times.used, message, setting)
   const first = times.start ?? times.end
   const isFirstTime = first !== undefined && outage?.phases[0]?.kind !== 'timed'
   const day = isFirstTime ? dateOf(first, turn.clock.zone) : dated.day

@@ -40,6 +40,9 @@ interface Step extends Interview {
 export const hasChoices = (reply: Reply): boolean =>
   buttonsOf(reply).some(({ label }) => !Object.hasOwn(HELP_BUTTONS, label))
 
+export const quotesNothing = ({ answer }: Reply): boolean =>
+  answer.type === 'quotes' && 'lines' in answer && Array.isArray(answer.lines) && answer.lines.length === 0
+
 /** People get one question at a time. */
 function asksAlready({ outcome: { reply }, awaits }: Answered): boolean {
   const isQuestion = (part: Part): boolean =>

@@ -5,8 +5,11 @@ import { MENTION } from '../../format/mentions.ts'
 import { capitalized } from '../../format/text.ts'
 import { knownWords } from '../../incidents/actions/read.ts'
 import type { Turn } from '../../record/receipt.ts'
-import { isName } from '../../values/action-owner.ts'
+import type { Line } from '../../store/record.ts'
+import { withBy } from '../../values/action-day.ts'
+import { isName, subjectOf } from '../../values/action-owner.ts'
 import { dueDayIn } from '../../values/due-day.ts'
+import { keywords } from '../../values/keywords.ts'
 import { isStop, words } from '../../values/scan/words.ts'
 import { wordSet } from '../../values/scan/words-beside.ts'
 import { valuesIn } from '../../values/values.ts'
@@ -24,6 +27,7 @@ export interface Assignment {
 const SPEAKER = wordSet('i me my mine myself')
 const onlyOpines = hasAnyOf('i think, i guess, i d say, i reckon, i hope')
 const greets = hasAnyOf('hi, hello, hey, bye, out')
+const refuses = hasAnyOf('can t, cannot, won t, shouldn t')
 const FOR_ALL = wordSet('both all each everything')
 /** What people say around a name and a day. */
 const AROUND = wordSet(
@@ -33,16 +37,28 @@ const AROUND = wordSet(
 )
 const LONGEST_DAY = 6
 
+/** Beside a day, these make it another one: "the Friday after next", "a week on Monday", "Monday or so". */
+const SHIFTS = wordSet('after before from next following last past or early late mid week weeks fortnight')
+
+interface Dated {
+  readonly due?: string
+  readonly rest: string
+  /** Its words are only a part of a longer phrase. */
+  readonly isPartial?: boolean
+}
+
 /** The longest run of words that is a day, and the text without it. */
-function withoutDue(text: string, { clock }: Turn): { readonly due?: string; readonly rest: string } {
-  const all = text
+export function withoutDue(text: string, { clock }: Turn): Dated {
+  const all = withBy(text)
     .replace(/[,;!?()]|\.(?= |$)/g, ' ')
     .trim()
     .split(/\s+/)
   for (let count = Math.min(LONGEST_DAY, all.length); count > 0; count--)
     for (let from = all.length - count; from >= 0; from--) {
       const due = dueDayIn(all.slice(from, from + count).join(' '), clock)
-      if (due) return { due, rest: all.toSpliced(from, count).join(' ') }
+      if (!due) continue
+      const isPartial = [all[from - 1], all[from + count]].some((word = '') => SHIFTS.has(word.toLowerCase()))
+      return { due, rest: all.toSpliced(from, count).join(' '), isPartial }
     }
   return { rest: all.join(' ') }
 }
@@ -60,26 +76,61 @@ const withoutOld = (text: string): string =>
 
 const MOST_WORDS = 16
 
-/** Undefined if it says anything else. A word counts as a name if it's no word that Nines knows, or if it has a capital. */
-export function assignmentIn(typed: string, turn: Turn): Assignment | undefined {
-  const text = withoutOld(typed)
-  if (words(text).length > MOST_WORDS || PAST.test(text) || greets(text)) return undefined
-  const { due, rest } = withoutDue(text, turn)
-  const [mention, second] = rest.match(MENTION) ?? []
-  const unnamed = rest.replace(mention ?? '', ' ')
-  const isFiller = (word: string): boolean => [AROUND, SPEAKER, FOR_ALL].some((set) => set.has(word)) || isStop(word)
-  const named = unnamed.split(/[ :]/).filter((word) => !words(word).every(isFiller))
-  const isTeam = ['team', 'squad'].includes(named.at(-1)?.toLowerCase() ?? '')
+const isFiller = (word: string): boolean => [AROUND, SPEAKER, FOR_ALL].some((set) => set.has(word)) || isStop(word)
+
+const isTeam = (named: readonly string[]): boolean => ['team', 'squad'].includes(named.at(-1)?.toLowerCase() ?? '')
+
+/** A word counts as a name if it's no word that Nines knows, or if it has a capital. */
+function isOneName(named: readonly string[], turn: Turn): boolean {
   const mayBeName = (word: string): boolean =>
     /^(?:@|\p{Lu})/u.test(word) || isName(word.replace(/'s$/, ''), knownWords(turn))
-  const isClear = mention ? named.length === 0 : named.length <= (isTeam ? 3 : 2) && (isTeam || named.every(mayBeName))
-  if (second || !isClear || valuesIn(unnamed).length > 0) return undefined
-  const said = words(unnamed)
-  const isSpeaker = said.some((word) => SPEAKER.has(word)) && !onlyOpines(unnamed)
-  const owner =
-    mention ??
-    ((isTeam ? named : named.map(capitalized)).join(' ').replace(/'s$/, '') || (isSpeaker ? 'me' : undefined))
-  const isChat =
-    !due && named.length > 0 && !isTeam && chanceOfMeaning(text, ['talk']) > 0.85 && text === text.toLowerCase()
-  return (owner ?? due) && !isChat ? { owner, due, isForAll: said.some((word) => FOR_ALL.has(word)) } : undefined
+  return isTeam(named) ? named.length <= 3 : named.length <= 2 && named.every(mayBeName)
+}
+
+/** The name, or else the speaker if they speak of themselves. */
+function ownerNamed(named: readonly string[], text: string): string | undefined {
+  const name = (isTeam(named) ? named : named.map(capitalized)).join(' ').replace(/'s$/, '')
+  const isSpeaker = words(text).some((word) => SPEAKER.has(word)) && !onlyOpines(text)
+  return name || (isSpeaker ? 'me' : undefined)
+}
+
+const soundsLikeChat = (text: string, named: readonly string[]): boolean =>
+  named.length > 0 && !isTeam(named) && chanceOfMeaning(text, ['talk']) > 0.85 && text === text.toLowerCase()
+
+/** Undefined if it says anything else, or if only a part of its day can be read. */
+export function assignmentIn(typed: string, turn: Turn): Assignment | undefined {
+  const text = withoutOld(withBy(typed))
+  if (words(text).length > MOST_WORDS || PAST.test(text) || greets(text) || refuses(text)) return undefined
+  const { due, rest, isPartial } = withoutDue(text, turn)
+  const [mention, second] = rest.match(MENTION) ?? []
+  const unnamed = rest.replace(mention ?? '', ' ')
+  const named = unnamed.split(/[ :]/).filter((word) => !words(word).every(isFiller))
+  const isClear = mention ? named.length === 0 : isOneName(named, turn)
+  if (second || isPartial || !isClear || valuesIn(unnamed).length > 0) return undefined
+  const owner = mention ?? ownerNamed(named, unnamed)
+  if (!due && (!owner || soundsLikeChat(text, named))) return undefined
+  return { owner, due, isForAll: words(unnamed).some((word) => FOR_ALL.has(word)) }
+}
+
+const refersBack = hasAnyOf('it, that, this')
+const backsOut = hasAnyOf('not, t, never, away, off, out, leave, holiday, vacation, busy, ask, know, who')
+/** Beyond these it has a task of its own. */
+const MOST_OWN_WORDS = 2
+
+/**
+ * For a sentence in which somebody takes on the action that was asked about, in whatever words: "Ines will see to it".
+ * It points back at that action or repeats its words, and names no other task.
+ */
+export function undertakingIn(text: string, action: Line, turn: Turn): Assignment | undefined {
+  const { due, rest, isPartial } = withoutDue(text, turn)
+  const { who } = subjectOf(rest, knownWords(turn)) ?? {}
+  if (!who || isPartial || backsOut(text) || PAST.test(text) || valuesIn(rest).length > 0) return undefined
+  const said = words(rest.replace(who, ' '))
+  const known = keywords(action.text)
+  const own = keywords(said.filter((word) => !isFiller(word)).join(' ')).filter((word) => !known.includes(word))
+  const isOfIt = own.length === 0 || (own.length <= MOST_OWN_WORDS && refersBack(said.slice(-2).join(' ')))
+  // In "I'll write a runbook for it", the article begins another task.
+  const hasOwnObject = own.length > 0 && said.some((word) => word === 'a' || word === 'an')
+  if (!isOfIt || hasOwnObject) return undefined
+  return { owner: SPEAKER.has(who.toLowerCase()) ? 'me' : capitalized(who), due, isForAll: false }
 }

@@ -1,6 +1,6 @@
 // Reads a message as the answer to a review's open question, or as the wish to begin one. Each becomes the call that a button would make.
 
-import { type Call, defined, printJson, sloCall } from '../../core/call.ts'
+import { type Call, defined, sloCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import { confirmation, unlessBug, unlessRefused } from '../../core/refusal.ts'
 import { isNo, isYes } from '../../core/run/short-answer.ts'
@@ -12,7 +12,6 @@ import { utcText } from '../../incidents/instants.ts'
 import { leadsReviews } from '../../incidents/interview/ask.ts'
 import { assumable, hasEnd, hasStart } from '../../incidents/interview/phases.ts'
 import { countedIncidents, missingOf, type Question, type Topic } from '../../incidents/interview/questions.ts'
-import { lineRef } from '../../incidents/lines/names.ts'
 import { incidentName } from '../../record/describe.ts'
 import { isGuests, openReader, type SeenReview, threadReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
@@ -45,11 +44,11 @@ import { splitMessage } from '../reader/split.ts'
 import { firstDayOf, toldDay } from '../reader/told-day.ts'
 import { isPresent, tellsOfTrouble } from '../reader/trouble.ts'
 import { statedTimes } from '../reader/unplaced.ts'
-import { assignmentsIn } from './assignments.ts'
+import { readAssignment, readPartialDue } from './assign.ts'
 import { isJustNow } from './assumed.ts'
-import { isDenial, saysUnknown, splitAnswer, textOf } from './clauses.ts'
+import { isDenial, splitAnswer, textOf } from './clauses.ts'
 import { isPromise } from './lines.ts'
-import { assignmentIn } from './owner.ts'
+import { deniesAll, mayBeLessThanAll } from './not-all.ts'
 import { ongoingInterview, type Setting } from './setting.ts'
 import { figureOptions, sortMessage } from './sort.ts'
 
@@ -120,37 +119,6 @@ function isOtherMatter(text: string, open: Open): boolean {
   )
 }
 
-/** Right after an action or its day, "actually Tuesday" is about that. */
-function readAssignment(text: string, { question, answered = '', missing, seen, turn }: Open): Answer | undefined {
-  const actions = seen?.lines.filter(({ kind }) => kind === 'action') ?? []
-  const last = actions.find(({ id }) => answered.endsWith(id)) ?? (answered === 'actions' ? actions.at(-1) : undefined)
-  const action = CORRECTS.test(text) && last && words(text).length > 2 ? last : question?.action
-  const { clauses, questions } = splitAnswer(text)
-  const known = clauses.filter((clause) => !saysUnknown(clause.text))
-  const several = question?.action ? assignmentsIn(known, actions, question.action, turn) : []
-  if (several.length > 0)
-    return {
-      call: sloCall('answer-review', { assigned: printJson(several) }),
-      rest: questions.join(' '),
-      hasValue: true,
-    }
-  const ofFirst = known.filter(({ sentence }) => sentence === 0)
-  const own = [known, ofFirst, ofFirst.slice(0, 2), ofFirst.slice(0, 1)].find((each) =>
-    assignmentIn(textOf(each), turn),
-  )
-  const found = action && own && assignmentIn(textOf(own), turn)
-  if (!action || !own || !found) return undefined
-  const others = known.slice(own.length)
-  // "Tom, add an alert" is another action, and "sorry, it was Tuesday" a correction.
-  if (others[0]?.sentence === 0 && !(found.due && others[0].typed.startsWith('and '))) return undefined
-  const lacking = missing.flatMap((each) =>
-    each.action && (!found.owner || !each.action.owner) ? each.action.number : [],
-  )
-  const line = found.isForAll && lacking.length > 1 ? `action ${lacking.join(', ')}` : lineRef(action)
-  const rest = [textOf(others), ...questions].join(' ').trim()
-  return { call: sloCall('line', { line, owner: found.owner, due: found.due }), rest, hasValue: true }
-}
-
 /** "Actually it wasn't the deploy, it was a config change" is a second cause, which asks whether it replaces the first. */
 function readOtherCause(text: string, { seen }: Open): Answer | undefined {
   const { clauses, questions } = splitAnswer(text)
@@ -169,8 +137,8 @@ const isEnough = hasAnyOf('that s all, thats all, that s it, thats it')
 function declines(text: string, { asked }: Open): boolean {
   const [first = ''] = words(text)
   const takesNothing = asked === 'actions' || asked === 'owner' || asked === 'due' || asked === 'detected'
-  const isShort = keywords(text).length <= 3 && valuesIn(text).length === 0
-  return isShort && (isEnough(text) || (takesNothing && NOTHING.has(first)))
+  const isBrief = keywords(text).length <= 3 && valuesIn(text).length === 0
+  return isBrief && (isEnough(text) || (takesNothing && NOTHING.has(first)))
 }
 
 const asksForTime = hasAnyOf(
@@ -193,26 +161,39 @@ function readYes(text: string, { question, incident, turn }: Open): Call | undef
   const values = { incident: shownRefOf(incident), share: isEverybody ? '100%' : undefined }
   if (question?.topic === 'day')
     return sloCall('answer-review', { ...values, day: assumable(incident, turn.clock).day })
-  return isEverybody && keywords(text).length <= 2 ? sloCall('answer-review', values) : undefined
+  const isPlainYes = keywords(text).length <= 2 && !mayBeLessThanAll(text)
+  return isEverybody && isPlainYes ? sloCall('answer-review', values) : undefined
+}
+
+const isShort = (text: string): boolean =>
+  keywords(text).length <= 3 && !surelyMeans(text, 'talk', 'cause', 'fix', 'action', 'term')
+
+const hasOtherValue = (text: string, { turn }: Open): boolean =>
+  valuesIn(text).some(({ kind }) => kind !== 'number' && kind !== 'percent') || slosIn(text, turn).length > 0
+
+function isVagueShare(text: string, open: Open): boolean {
+  if (hasOtherValue(text, open)) return false
+  const isOfShare =
+    chanceOfMeaning(text, ['share']) >= 0.4 ||
+    deniesAll(text) ||
+    (isYes(words(text)[0] ?? '') && mayBeLessThanAll(text))
+  return isNo(text) || (valuesIn(text).length > 0 && isShort(text)) || isOfShare
+}
+
+function isVagueTime(text: string, open: Open): boolean {
+  const values = valuesIn(text)
+  if (words(text).includes('or') && values.length > 1) return !hasOtherTopic(text.replace(' or ', ' '))
+  if (values.length > 0 || hasOtherValue(text, open)) return false
+  return open.asked === 'detected' ? surelyMeans(text, 'detected') : isShort(text) && !hasOtherTopic(text)
 }
 
 /** An answer such as "most of them" or "after lunch", which is on the subject but has no value. */
-function isVague(text: string, { asked, turn }: Open): boolean {
-  const isShort = keywords(text).length <= 3 && !surelyMeans(text, 'talk', 'cause', 'fix', 'action', 'term')
+function isVague(text: string, open: Open): boolean {
+  const { asked = '' } = open
   if (text.includes('?') || CORRECTS.test(text.replace(/^no\b/, '')) || splitMessage(text).asked !== '') return false
-  const values = valuesIn(text)
-  if (asked === 'day') return values.some(({ kind }) => kind === 'period') || isNo(text)
-  const asksTime = asked === 'times' || asked === 'start' || asked === 'end' || asked === 'detected'
-  if (asksTime && words(text).includes('or') && values.length > 1) return !hasOtherTopic(text.replace(' or ', ' '))
-  if (values.some(({ kind }) => kind !== 'number' && kind !== 'percent') || slosIn(text, turn).length > 0) return false
-  if (asked === 'share') return isNo(text) || (values.length > 0 && isShort) || chanceOfMeaning(text, ['share']) >= 0.4
-  if (asked === 'detected') return values.length === 0 && surelyMeans(text, 'detected')
-  return (
-    isShort &&
-    values.length === 0 &&
-    (asked === 'times' || asked === 'start' || asked === 'end') &&
-    !hasOtherTopic(text)
-  )
+  if (asked === 'day') return valuesIn(text).some(({ kind }) => kind === 'period') || isNo(text)
+  if (asked === 'share') return isVagueShare(text, open)
+  return ['times', 'start', 'end', 'detected'].includes(asked) && isVagueTime(text, open)
 }
 
 /** It replaces the answer that was just given, or else the nearest time. One of the outage's own asks first, like every correction. */
@@ -279,7 +260,8 @@ function readAboutQuestion(text: string, open: Open): Answer | undefined {
 }
 
 function readReply(text: string, open: Open): Answer | undefined {
-  const answer = readAssignment(text, open) ?? readOtherCause(text, open) ?? readSorted(text, open)
+  const answer =
+    readAssignment(text, open) ?? readPartialDue(text, open) ?? readOtherCause(text, open) ?? readSorted(text, open)
   const confirmed = answer?.hasValue ? undefined : readYes(text, open)
   if (confirmed) return { call: confirmed, rest: '', hasValue: true }
   if (answer || !isVague(text, open)) return answer

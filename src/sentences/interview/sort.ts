@@ -13,6 +13,7 @@ import { isHedged } from '../reader/words.ts'
 import { type Clause, isDenial, saysUnknown, splitAnswer, takesBack, textOf } from './clauses.ts'
 import { type AnsweredFigures, figuresIn } from './figures.ts'
 import { isAllClear, isPromise, type Kind, type Piece, piecesIn } from './lines.ts'
+import { assignmentIn } from './owner.ts'
 import type { Setting } from './setting.ts'
 
 export interface Sorted {
@@ -29,13 +30,18 @@ const FEWEST_KEYWORDS = 3
 const hasValue = (text: string): boolean =>
   valuesIn(text).some((value) => isTimed(value) || isShare(value) || namesDay(value)) || targetsIn(text).length > 0
 
-/** The days and numbers of an action aren't the outage's. */
-function beforePromises(clauses: readonly Clause[], { asked }: Setting): Clause[] {
+/** The days and numbers of an action aren't the outage's, even in sentences of their own: "Add an alert. Tom. Friday." */
+function beforePromises(clauses: readonly Clause[], { asked, turn }: Setting): Clause[] {
   const isTask = (text: string): boolean => isPromise(text) || (asked === 'actions' && beginsWithVerb(text))
-  return [...Map.groupBy(clauses, ({ sentence }) => sentence).values()].flatMap((sentence) => {
+  const kept: Clause[] = []
+  let followsTask = false
+  for (const sentence of Map.groupBy(clauses, (clause) => clause.sentence).values()) {
+    if (followsTask && assignmentIn(textOf(sentence), turn)) continue
     const first = sentence.findIndex(({ text }) => isTask(text))
-    return first < 0 ? sentence : sentence.slice(0, first)
-  })
+    followsTask = first >= 0
+    kept.push(...(followsTask ? sentence.slice(0, first) : sentence))
+  }
+  return kept
 }
 
 /** "The disk hit 100%" has a share, but none of the outage's. */
@@ -78,7 +84,7 @@ const isWorthKeeping = (text: string): boolean =>
 
 export function sortMessage(text: string, setting: Setting): Sorted {
   const { clauses, questions } = splitAnswer(text)
-  const figures = figuresIn(beforePromises(clauses, setting), setting)
+  const figures = figuresIn(beforePromises(clauses, setting), text, setting)
   const isUnknown = clauses.slice(0, 2).some((clause) => clause.sentence === 0 && saysUnknown(clause.text))
   const isDoubted = (clause: Clause): boolean =>
     !figures.used.includes(clause) && !namesCulprit(clause.text) && mayCorrect(clause.text, setting)

@@ -267,10 +267,21 @@ function instantsOf(all: readonly Timed[], day: string, isNewDay: boolean, setti
   return { ...found, used, noticed, written: written?.day || written?.ago ? undefined : written?.time }
 }
 
+const IDIOMS = ['a day', 'a minute', 'a second']
+const BEFORE_LENGTHS = wordSet('for lasted about around roughly maybe like down')
+
+/** "What a day" and "wait a minute" measure nothing. */
+function isIdiom({ text, from }: ScannedValue, clause: string): boolean {
+  const before = words(clause.slice(0, from)).at(-1)
+  return IDIOMS.includes(text.toLowerCase()) && before !== undefined && !BEFORE_LENGTHS.has(before)
+}
+
 /** Such as "it lasted 40 minutes", but not "the rollback took 40 minutes". */
 function lengthIn(clauses: readonly Clause[], { asked }: Setting): Pick<ToldTimes, 'length' | 'used'> {
   const [found, other] = clauses.flatMap((clause) => {
-    const [value, second] = valuesIn(withoutDenied(clause.text)).filter(({ kind }) => kind === 'length')
+    const [value, second] = valuesIn(withoutDenied(clause.text)).filter(
+      (each) => each.kind === 'length' && !isIdiom(each, clause.text),
+    )
     if (!value || second || 1000 * value.value >= 2 * DAY_MS || offsetIn(clause.text, value) !== undefined) return []
     const isOfOutage = !hasOtherTopic(clause.text) || chanceOfMeaning(clause.text, ['outage', 'end']) >= LIKELY
     const isExact = !isLowerBound(value, withoutDenied(clause.text))
