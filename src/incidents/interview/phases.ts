@@ -66,16 +66,25 @@ function withEdges(phase: TimedPhase, start: Ms | undefined, end: Ms | undefined
   }
 }
 
+type Times = Pick<ToldFigures, 'start' | 'end' | 'length'>
+
+function statedTimes(phase: Phase): Times {
+  if (phase.kind !== 'timed') return { length: phase.length.low === phase.length.high ? phase.length.low : undefined }
+  const { start, end } = phase
+  return { start: start.isStated ? start.high : undefined, end: end.isStated ? end.low : undefined }
+}
+
 /** Two of its start, its end and its length give the third. */
+function completedTimes(known: Times, told: Times): Times {
+  const { start = known.start, end = known.end, length = known.length } = told
+  if (length === undefined) return { start, end }
+  if (start !== undefined) return { start, end: told.end ?? start + length, length }
+  return { start: end === undefined ? undefined : end - length, end, length }
+}
+
 function withTimes(phase: Phase, told: ToldFigures, { zone }: Clock): Phase {
-  const isTimed = phase.kind === 'timed'
-  const knownLength = !isTimed && phase.length.low === phase.length.high ? phase.length.low : undefined
-  const length = told.length ?? knownLength
-  let start = told.start ?? (isTimed && phase.start.isStated ? phase.start.high : undefined)
-  let end = told.end ?? (isTimed && phase.end.isStated ? phase.end.low : undefined)
-  if (length !== undefined && start !== undefined) end = told.end ?? start + length
-  else if (length !== undefined && end !== undefined) start = end - length
-  if (isTimed) return withEdges(phase, start, end)
+  const { start, end, length } = completedTimes(statedTimes(phase), told)
+  if (phase.kind === 'timed') return withEdges(phase, start, end)
   const edge = start ?? end
   if (edge === undefined) return length === undefined ? phase : { ...phase, length: exactly(length) }
   const open: TimedPhase = {

@@ -58,6 +58,14 @@ function wishesReview(sentence: string, turn: Turn): boolean {
   return Boolean(isNamed) && !isOfTerm && (intends(sentence) || chanceOfReport(sentence) >= 0.8)
 }
 
+/** The more it says of where and when, the less it has to sound like a report. */
+function isSureMention(stated: string, isNamed: boolean, hasDay: boolean): boolean {
+  const isTrouble = namesOutage(stated) || ((isNamed || OURS.test(stated)) && tellsOfTrouble(stated))
+  const chance = chanceOfReport(stated)
+  const isPlaced = isNamed && hasDay
+  return isTrouble ? chance >= (isPlaced ? 0.3 : 0.8) : isPlaced && hasTime(stated) && chance >= 0.8
+}
+
 /** How sure it is that a sentence tells of an outage of the team's that's over. */
 function mentionOf(sentence: string, turn: Turn): 'sure' | 'maybe' | undefined {
   const { stated, asked } = splitMessage(sentence)
@@ -65,10 +73,7 @@ function mentionOf(sentence: string, turn: Turn): 'sure' | 'maybe' | undefined {
   const hasDay = toldDay(stated, turn.clock) !== undefined
   const isPast = (PAST.test(stated) || hasDay) && !isPresent(stated) && !FUTURE.test(sentence)
   if (!isPast || stated === '') return undefined
-  const isTrouble = namesOutage(stated) || ((isNamed || OURS.test(stated)) && tellsOfTrouble(stated))
-  const chance = chanceOfReport(stated)
-  const isPlaced = isNamed && hasDay
-  if (isTrouble ? chance >= (isPlaced ? 0.3 : 0.8) : isPlaced && hasTime(stated) && chance >= 0.8) return 'sure'
+  if (isSureMention(stated, isNamed, hasDay)) return 'sure'
   const tellsStory = chanceOfMeaning(stated, ['outage', 'start', 'end', 'share', 'cause']) >= 0.6
   return isNamed && tellsStory && asked === '' ? 'maybe' : undefined
 }

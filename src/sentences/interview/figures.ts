@@ -131,20 +131,25 @@ function shareIn(
 }
 
 /** Once the outage has its times, only "it was Tuesday" moves it, or a bare correction that can't be of a due day. */
+function correctsDay(whole: string, dated: readonly Clause[], { asked, answered = '' }: Setting): boolean {
+  const isBare = dated.every(({ text }) => !hasOtherTopic(withoutDenied(text)))
+  if (!isBare) return PAST.test(whole) && CORRECTS.test(whole)
+  const mayBeDue = [asked ?? '', answered].some((key) =>
+    ['actions', 'owner', 'due'].some((topic) => key.startsWith(topic)),
+  )
+  const followsDay = (CORRECTS.test(whole) || takesBack(whole)) && !mayBeDue && !hasOtherTopic(withoutDenied(whole))
+  return PAST.test(whole) || followsDay
+}
+
 function dayIn(clauses: readonly Clause[], setting: Setting): Pick<AnsweredFigures, 'day' | 'used'> {
-  const { asked, answered = '', outage, lacks, turn } = setting
+  const { asked, outage, lacks, turn } = setting
   const whole = clauses.map(({ typed }) => typed).join(' ')
   const isAhead = (text: string): boolean =>
     FUTURE.test(text) || (FUTURE.test(whole) && !PAST.test(whole)) || words(text).includes('due')
   const isOfDay = (text: string): boolean =>
     asked === 'day' || !hasOtherTopic(withoutDenied(text)) || !isOfOtherEvent(text)
   const used = clauses.filter(({ text }) => valuesIn(text).some(namesDay) && !isAhead(text) && isOfDay(text))
-  const isBare = used.every(({ text }) => !hasOtherTopic(withoutDenied(text)))
-  const mayBeDue = [asked ?? '', answered].some((key) =>
-    ['actions', 'owner', 'due'].some((topic) => key.startsWith(topic)),
-  )
-  const followsDay = (CORRECTS.test(whole) || takesBack(whole)) && !mayBeDue && !hasOtherTopic(withoutDenied(whole))
-  const isCorrected = isBare ? PAST.test(whole) || followsDay : PAST.test(whole) && CORRECTS.test(whole)
+  const isCorrected = correctsDay(whole, used, setting)
   const isOfReport = !hasOtherTopic(withoutDenied(whole)) || chanceOfMeaning(whole, ['outage', 'start', 'end']) >= 0.5
   const isWanted = asked === 'day' || (lacks('day', 'times') && (isOfReport || !outage))
   if (!(isWanted || isCorrected) || (outage && isRunning(outage)) || namesOnlyHoliday(whole)) return { used: [] }

@@ -49,6 +49,11 @@ export function isPromise(text: string): boolean {
   return chance >= LIKELY && !PAST.test(text) && keywords(text).length > 1
 }
 
+function soundsLikeCause(text: string): boolean {
+  const chance = chanceOfMeaning(text, ['cause'])
+  return namesCause(text) ? chance >= 0.1 : chance >= LIKELY && !isHedged(text) && !hasTime(text)
+}
+
 /** What the words say of themselves, if they do. */
 function ownKind(text: string): Kind | undefined {
   if (isPromise(text)) return 'action'
@@ -58,8 +63,7 @@ function ownKind(text: string): Kind | undefined {
   const isFix = chanceOfMeaning(text, ['fix']) >= (isRemedy(text) ? 0.5 : 0.7)
   if (wasInVain(text) && (isFix || surelyMeans(text, 'event', 'fix'))) return 'tried'
   if (isFix && !namesCause(text)) return 'fix'
-  const isCause = chanceOfMeaning(text, ['cause']) >= (namesCause(text) ? 0.1 : LIKELY)
-  return isCause && (namesCause(text) || !(isHedged(text) || hasTime(text))) ? 'cause' : undefined
+  return soundsLikeCause(text) ? 'cause' : undefined
 }
 
 const isOfOutage = (text: string): boolean => surelyMeans(text, 'outage', 'start', 'end', 'share', 'detected')
@@ -124,7 +128,25 @@ const givesFigure = (text: string): boolean => (hasTime(text) || valuesIn(text).
 export const isAllClear = (text: string, { outage }: Setting): boolean =>
   outage !== undefined && isRunning(outage) && (cuesOf(text).end >= END.works || chanceOfMeaning(text, ['end']) > 0.5)
 
-/** A clause begins a piece of its own if it surely is of another kind than what stands before it. */
+/** Whether a fix begins here, after words on the cause or the outage. */
+function beginsFix({ text }: Clause, lead: string, { asked }: Setting): boolean {
+  const before = ownKind(lead)
+  const isOther = before === undefined ? asked === 'cause' || isOfOutage(lead) : before !== 'fix'
+  return isOther && isRemedy(text) && surelyMeans(text, 'fix') && keywords(lead).length > 0
+}
+
+/** Whether a clause surely is of another kind than the words before it. */
+function changesKind(clause: Clause, lead: string, setting: Setting): boolean {
+  const before = ownKind(lead)
+  const own = ownKind(clause.text)
+  if (clause.typed.startsWith('because') && !before) return tellsOfTrouble(lead) && isOfOutage(lead)
+  if (own === 'action') return !beginsWithVerb(lead) && !assignmentIn(lead, setting.turn)
+  if (before === 'tried' || wasInVain(lead)) return own === 'fix' || clause.typed.startsWith('then')
+  if (own === 'fix') return beginsFix(clause, lead, setting)
+  return own === 'cause' && (isFalseLead(lead) || before === 'talk' || isOfOutage(lead))
+}
+
+/** A task, a figure and a clause of another kind each begin a piece of their own. */
 function beginsPiece(clause: Clause, last: readonly Clause[], used: readonly Clause[], setting: Setting): boolean {
   const lead = textOf(last)
   const before = ownKind(lead)
@@ -132,15 +154,7 @@ function beginsPiece(clause: Clause, last: readonly Clause[], used: readonly Cla
     return beginsAction(clause, last, setting)
   const isApart = (each: Clause): boolean =>
     used.includes(each) || saysUnknown(each.text) || givesFigure(each.text) || isAllClear(each.text, setting)
-  if (isApart(clause) || last.some(isApart)) return true
-  const own = ownKind(clause.text)
-  if (clause.typed.startsWith('because') && !before) return tellsOfTrouble(lead) && isOfOutage(lead)
-  if (own === 'action') return !beginsWithVerb(lead) && !assignmentIn(lead, setting.turn)
-  if (before === 'tried' || wasInVain(lead)) return own === 'fix' || clause.typed.startsWith('then')
-  const isOther = before === undefined ? setting.asked === 'cause' || isOfOutage(lead) : before !== 'fix'
-  if (own === 'fix')
-    return isOther && isRemedy(clause.text) && surelyMeans(clause.text, 'fix') && keywords(lead).length > 0
-  return own === 'cause' && (isFalseLead(lead) || before === 'talk' || isOfOutage(lead))
+  return isApart(clause) || last.some(isApart) || changesKind(clause, lead, setting)
 }
 
 /** "A canary, better tests, and a runbook" lists three actions. */
@@ -166,21 +180,23 @@ function groupsOf(sentence: readonly Clause[], used: readonly Clause[], setting:
   return groups
 }
 
+/** The action's text with the owner or the day that the next words give. Undefined if they give none, or one that it has. */
+function withAssignment(action: string, next: string, { turn }: Setting): string | undefined {
+  const { owner, due } = assignmentIn(next, turn) ?? {}
+  const known = actionsIn(action, turn.context.asker.person, turn.clock).at(-1)
+  if (!(owner ?? due) || (owner && known?.owner) || (due && known?.due)) return undefined
+  if (known?.due && owner) return `${known.text}, owner: ${owner}, due ${known.due}`
+  return compact([action, owner && `owner: ${owner}`, due && `due ${due}`]).join(', ')
+}
+
 /** "Sadly that made it worse" takes back the fix before it, and "Tom, by Friday" belongs to the action before it. */
-function joined(last: Piece | undefined, next: Piece, { turn }: Setting): Piece | undefined {
+function joined(last: Piece | undefined, next: Piece, setting: Setting): Piece | undefined {
   const clauses = [...(last?.clauses ?? []), ...next.clauses]
   if (last?.kind === 'fix' && wasInVain(next.text) && !isRemedy(next.text))
     return { kind: 'tried', text: `${last.text}. ${next.text}`, clauses }
   if (last?.kind !== 'action' || beginsWithVerb(next.text)) return undefined
-  const { owner, due } = assignmentIn(next.text, turn) ?? {}
-  const known = actionsIn(last.text, turn.context.asker.person, turn.clock).at(-1)
-  if (!(owner ?? due) || (owner && known?.owner) || (due && known?.due)) return undefined
-  const task = known?.due && owner ? `${known.text}, owner: ${owner}, due ${known.due}` : undefined
-  return {
-    ...last,
-    clauses,
-    text: task ?? `${last.text}${owner ? `, owner: ${owner}` : ''}${due ? `, due ${due}` : ''}`,
-  }
+  const text = withAssignment(last.text, next.text, setting)
+  return text ? { ...last, clauses, text } : undefined
 }
 
 const OWN_TASK = ['i need to ', 'i have to ', 'i should ', 'put me down for ', 'remind me to ']
@@ -207,6 +223,15 @@ function belongsToDetection(clauses: readonly Clause[], last: Piece, { asked }: 
   return (isSymptom || first?.typed.startsWith('because') === true) && surelyMeans(last.text, 'detected')
 }
 
+/** A line's words, without those that only lead up to it. */
+function wordsFor(kind: Kind, clauses: readonly Clause[], isBecause: boolean): string {
+  if (kind === 'action') return withoutLeadIn(clauses)
+  const text = textOf(clauses)
+  const led = ledInLine(text) ?? linesToKeep(text)[0]
+  if (led?.kind === kind) return led.text
+  return isBecause ? text.replace(/^of /, '') : text
+}
+
 function pieceOf(
   clauses: readonly Clause[],
   last: Piece | undefined,
@@ -215,7 +240,7 @@ function pieceOf(
 ): Piece {
   const text = textOf(clauses)
   const followsTrouble = last !== undefined && tellsOfTrouble(last.text)
-  const isBecause = clauses[0]?.typed.startsWith('because') && followsTrouble && !isHedged(text)
+  const isBecause = clauses[0]?.typed.startsWith('because') === true && followsTrouble && !isHedged(text)
   if (last && belongsToDetection(clauses, last, setting)) return { kind: 'other', text, clauses }
   const own = isBecause ? 'cause' : ownKind(text)
   const hasFigure = clauses.some((clause) => used.includes(clause))
@@ -226,15 +251,8 @@ function pieceOf(
   // Beside a figure, a word or two only lead up to that.
   const isFiller = used.length > 0 && keywords(text).length < 2
   const asked = hasFigure || isFiller ? undefined : kindAsked(text, own, setting)
-  const led = ledInLine(text) ?? linesToKeep(text)[0]
   const kind = asked ?? own ?? 'other'
-  if (kind === 'action') return { kind, text: withoutLeadIn(clauses), clauses, isByQuestion: kind !== own }
-  return {
-    kind,
-    text: led?.kind === kind ? led.text : text.replace(isBecause ? /^of / : '', ''),
-    clauses,
-    isByQuestion: kind !== own,
-  }
+  return { kind, text: wordsFor(kind, clauses, isBecause), clauses, isByQuestion: kind !== own }
 }
 
 /** "Both by Friday" goes for each action before it. */

@@ -214,19 +214,28 @@ function correctionTo(at: Ms, incident: Incident, { seen, answered, turn }: Open
   return questionCandidate(confirmation(`Should I change ${incidentName(incident, turn)}: ${change}?`, call))
 }
 
+const isOnlyDetection = (values: object): boolean =>
+  Object.keys(values).every((name) => name === 'detected' || name === 'noticed')
+
+/** The one SLO that a message names, unless the outage has its own. */
+function namedSlo(text: string, { incident, turn }: Open): string | undefined {
+  const [slo, other] = incident?.slo ? [] : new Set(slosIn(text, turn))
+  return other ? undefined : slo?.name
+}
+
 export function readSorted(text: string, open: Open): Answer | undefined {
-  const { question, incident, turn } = open
+  const { question, incident } = open
   const { figures, lines, rest, isUnknown } = sortMessage(text, open)
   if (incident && figures.corrected)
     return { ...correctionTo(figures.corrected, incident, open), rest: '', hasValue: true }
-  const [slo, other] = incident?.slo ? [] : new Set(slosIn(text, turn))
-  const values = defined({ ...figureOptions(figures), name: incident && !other ? slo?.name : undefined })
+  const name = namedSlo(text, open)
+  const values = defined({ ...figureOptions(figures), name: incident && name })
   const hasValue = Object.keys(values).length > 0 && (incident !== undefined || figures.day !== undefined)
-  const hasLine = Boolean(lines.cause || lines.fix || lines.tried || lines.actions)
+  const hasLine = [lines.cause, lines.fix, lines.tried, lines.actions].some(Boolean)
   const skip = isUnknown && !rest.startsWith(text.slice(0, 8)) ? question?.key : undefined
   if (!hasValue && !hasLine) return skip ? { call: sloCall('interview', { skip }), rest, hasValue } : undefined
-  const onlyDetects = !hasLine && Object.keys(values).every((name) => name === 'detected' || name === 'noticed')
-  const which = { incident: incident && shownRefOf(incident), name: other ? undefined : slo?.name, skip }
+  const onlyDetects = !hasLine && isOnlyDetection(values)
+  const which = { incident: incident && shownRefOf(incident), name, skip }
   const figured = hasValue ? { ...values, assumed: figures.assumed.join(' ') } : {}
   return {
     call: sloCall('answer-review', { ...which, ...figured, ...lines }),
