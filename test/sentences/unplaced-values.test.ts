@@ -218,3 +218,8 @@ test("a name in an action's words is offered as its owner", async () => {
   await say('action: add a canary, owner: Noor')
   expect((await say("When is Noor's item due?")).text).toContain('add a canary')
 })
+
+test('a time without am or pm goes by the outage that it corrects', async () => {
+  const { say } = await openReview('checkout was down on Monday 22:10-23:20')
+  expect((await say('the errors only stopped at 11:28')).text).toContain('end 23:20 → 23:28')
+})

@@ -3,19 +3,21 @@
 import { isGuest } from '../../core/access/viewer.ts'
 import type { Context } from '../../core/context.ts'
 import type { OutageReport } from '../../core/read/message.ts'
-import type { ScannedValue } from '../../core/read/values.ts'
+import type { Clock, ScannedValue } from '../../core/read/values.ts'
 import { isGuests, openReader, type SeenReview, threadReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { isExact, isRunning } from '../../record/size.ts'
 import type { Incident } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
+import { mayBePm } from '../../values/clock-time.ts'
 import { readReport } from '../../values/outage/report.ts'
 import { pointerIn } from '../../values/pointer.ts'
 import { slosCalled, withPlainNames } from '../../values/slo-names.ts'
 import { sloNamesIn } from '../../values/slo-names-in.ts'
-import { DAY_MS } from '../../values/time.ts'
+import { DAY_MS, HOUR_MS } from '../../values/time.ts'
 import { targetsIn, valuesIn } from '../../values/values.ts'
 import type { Split } from './split.ts'
+import { instantsOf, statedTimes } from './unplaced.ts'
 
 export interface Scene extends Split {
   /** The whole message with its typos, since lines are kept in its words. */
@@ -56,6 +58,25 @@ export function incidentMeant({ incidents, stated }: Scene): Incident | undefine
   return incidents.findLast((each) => isRunning(each) || !each.phases.every(isExact))
 }
 
+/** A pasted log has hundreds. */
+const MOST_TIMES = 20
+const NEAR_MS = 2 * HOUR_MS
+
+/** Beside an outage that ended at 23:40, "11:46" is in the evening too. */
+function withEvenings(stated: string, incidents: readonly Incident[], clock: Clock): string {
+  const known = incidents.flatMap(statedTimes)
+  const isNear = (value: ScannedValue): boolean =>
+    known.some((time) => instantsOf(value, time, clock).some((at) => Math.abs(at - time) <= NEAR_MS))
+  const isOfEvening = (value: ScannedValue): boolean =>
+    value.kind === 'time' &&
+    value.text === value.parts?.time &&
+    mayBePm(value.text) &&
+    !isNear(value) &&
+    isNear({ ...value, text: `${value.text}pm` })
+  const times = known.length > 0 ? valuesIn(stated).slice(0, MOST_TIMES).filter(isOfEvening) : []
+  return times.reduceRight((text, { to }) => `${text.slice(0, to)}pm${text.slice(to)}`, stated)
+}
+
 export async function openScene(typed: string, split: Split, context: Context): Promise<Scene> {
   const turn = await openReader(context)
   const seen = await threadReview(turn)
@@ -65,11 +86,12 @@ export async function openScene(typed: string, split: Split, context: Context): 
   const incidents = (review?.incidents ?? []).filter(
     (each) => own.length === 0 || own.some(({ id }) => id === each.slo),
   )
-  const report = readReport(split.stated, turn.clock, [
-    ...sloNamesIn(split.stated, withPlainNames(turn.slos)),
-    ...objectiveIn(split.stated),
+  const stated = withEvenings(split.stated, incidents, turn.clock)
+  const report = readReport(stated, turn.clock, [
+    ...sloNamesIn(stated, withPlainNames(turn.slos)),
+    ...objectiveIn(stated),
   ])
   const isByGuest = review?.incidents.some(isGuests) === true && (await isGuest(context.asker))
   const mayStandFor = (known: Incident): boolean => isByGuest || !isGuests(known)
-  return { ...split, typed, turn, review, named, incidents, report, mayStandFor }
+  return { ...split, stated, typed, turn, review, named, incidents, report, mayStandFor }
 }
