@@ -23,6 +23,7 @@ import {
   withReceipt,
   writeFor,
 } from './core/run/answer.ts'
+import type { Request } from './core/run/request.ts'
 import { readShortAnswer } from './core/run/short-answer.ts'
 import { confirmingWrite } from './core/run/typed-command.ts'
 import { type Candidate, orQuestionBack } from './core/typed/candidate.ts'
@@ -44,7 +45,14 @@ import { asReport } from './sentences/plain-forms/announcement.ts'
 import { readPostmortemRequest } from './sentences/plain-forms/postmortem.ts'
 import { type Doubt, keepDoubt } from './sentences/reader/keep-doubt.ts'
 import { saysNotOver } from './sentences/reader/not-over.ts'
-import { readDoubt, readFiguresInLine, readStatements, readTrouble, type Statements } from './sentences/reader/read.ts'
+import {
+  readDoubt,
+  readFiguresInLine,
+  readRelapse,
+  readStatements,
+  readTrouble,
+  type Statements,
+} from './sentences/reader/read.ts'
 import { takesLeave } from './sentences/reader/small-talk.ts'
 import { tellsOfTrouble } from './sentences/reader/trouble.ts'
 import {
@@ -194,9 +202,19 @@ async function withModel(
   return withReceipt(answered, hold, turn)
 }
 
+/** "/slo note still down" is kept like any note, but mustn't leave the gate open. */
+async function answerTyped(request: Request, typed: string, turn: AnswerTurn): Promise<Answered> {
+  const isNote = request.act === 'call' && request.call.form === 'note' && !request.ask
+  const { text = '', kind = 'note' } = isNote ? request.call.raw : {}
+  const signs = kind === 'note' && text !== '' ? await readRelapse(text, turn.context) : []
+  if (signs.length === 0) return answerRequest(request, turn)
+  const hold = await keep(signs, typed, turn)
+  return withReceipt(await answerRequest(request, afterReceipt(turn, hold)), hold, turn)
+}
+
 async function firstAnswer(typed: string, turn: AnswerTurn): Promise<Answered> {
   const request = (await readShortAnswer(typed, turn)) ?? (await readTypedLine(typed, turn))
-  if (request) return answerRequest(request, turn)
+  if (request) return answerTyped(request, typed, turn)
   // A sentence may follow /nines.
   const text = typed.replace(/^\/\S+\s+/, '')
   const exact = await readBy(EXACT, text, turn.context)

@@ -66,3 +66,30 @@ test.for([
 
   expect(await team.isOpen()).toBe(isOpen)
 })
+
+test.for([
+  ['/slo note still down', false],
+  ["fix: we rolled back but it's still broken", false],
+  ["cause: bad deploy, and it's still failing", false],
+  ['/slo note the runbook is out of date', true],
+  ['cause: the cache is too small', true],
+] as const)('“%s” is kept, and leaves the gate open: %s', async ([line, isOpen]) => {
+  const team = await afterAllClear()
+
+  expect((await team.tell(line)).text).toContain('Added #1')
+  expect(await team.isOpen()).toBe(isOpen)
+})
+
+test.for(['ok cool', 'was that one planned'])('“%s” is no cause', async (words) => {
+  const team = await afterAllClear()
+
+  expect((await team.tell(words)).text).not.toContain('cause 1')
+})
+
+test.for(['twice for 30 minutes', 'twice, 30 minutes each'])("“%s” isn't the whole length", async (answer) => {
+  const team = await openThread()
+  await team.tell('we had an outage yesterday')
+  await team.tell(answer)
+
+  expect(await team.isOpen()).toBe(false)
+})

@@ -34,11 +34,16 @@ export const isDenial = hasAnyOf('not, t, wasnt, didnt, isnt')
 
 const addressesSomebody = hasAnyOf('you, your, hi, hello, hey, bye, please, help, this, nines, meaning')
 
+const NODS = wordSet('ok okay cool nice great good perfect sorry about that')
+
 /** A few words that tell nothing of an outage may still be an answer, as "human error" is. Those that speak to somebody are none. */
 export function isChat(text: string): boolean {
   const tellsStory = chanceOfMeaning(text, ['cause', 'fix', 'action', 'event', 'note']) >= 0.25
   const isTalk =
-    addressesSomebody(text) || chanceOfMeaning(text, ['talk']) >= 0.3 || chanceOfMeaning(text, ['term']) >= 0.95
+    words(text).every((word) => NODS.has(word)) ||
+    addressesSomebody(text) ||
+    chanceOfMeaning(text, ['talk']) >= 0.3 ||
+    chanceOfMeaning(text, ['term']) >= 0.95
   return !tellsStory && isTalk
 }
 
@@ -106,12 +111,21 @@ export const mayBeRhetorical = (asked: string): boolean =>
 
 const QUESTION_WORDS = wordSet('what whats how hows why who whos when where which')
 
+const LINKING = wordSet('is was were did')
+const POINTING = wordSet('it that this we there')
+
+/** "Was that planned" needs no question mark, whereas "was a bad deploy" only leaves out its subject. */
+function opensQuestion(asked: string): boolean {
+  const [first = '', second = ''] = words(asked)
+  return QUESTION_WORDS.has(first) || (LINKING.has(first) && POINTING.has(second))
+}
+
 /** "Add an alert" and "Kim, can you add one?" are actions, and "should be done by Friday" only leaves out its subject. */
 function asksNines(sentence: string, asked: string): boolean {
   if (asked === '') return asksOfReview(sentence) && !isUnsureAnswer(sentence)
   if (chanceOfMeaning(asked, ['action']) > 0.6) return false
   if (sentence.includes('?')) return !isUnsureAnswer(sentence) && !(isHedged(asked) && isUnsureAnswer(asked))
-  return !saysUnknown(asked) && (isForNines(asked) || QUESTION_WORDS.has(words(asked)[0] ?? ''))
+  return !saysUnknown(asked) && (isForNines(asked) || opensQuestion(asked))
 }
 
 /** Where a sentence begins to ask Nines something, or else its length. */

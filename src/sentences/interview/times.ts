@@ -18,7 +18,7 @@ import { isTimed, valuesIn, withoutDenied } from '../../values/values.ts'
 import { chanceOfMeaning, surelyMeans } from '../models/review.ts'
 import { ENDED, STARTED } from '../reader/cues.ts'
 import { edgesIn } from '../reader/edges.ts'
-import { isLowerBound } from '../reader/lower-bound.ts'
+import { isLowerBound, mayBeOfEach } from '../reader/lower-bound.ts'
 import { isJustNow } from './assumed.ts'
 import { type Clause, takesBack, textOf } from './clauses.ts'
 import type { Setting } from './setting.ts'
@@ -284,7 +284,7 @@ function lengthIn(clauses: readonly Clause[], { asked }: Setting): Pick<ToldTime
     )
     if (!value || second || 1000 * value.value >= 2 * DAY_MS || offsetIn(clause.text, value) !== undefined) return []
     const isOfOutage = !hasOtherTopic(clause.text) || chanceOfMeaning(clause.text, ['outage', 'end']) >= LIKELY
-    const isExact = !isLowerBound(value, withoutDenied(clause.text))
+    const isExact = !isLowerBound(value, withoutDenied(clause.text)) && !mayBeOfEach(textOf(clauses))
     return isOfOutage && isExact && asked !== 'detected' && asked !== 'share'
       ? { length: 1000 * value.value, used: [clause] }
       : []

@@ -23,6 +23,7 @@ import { chanceOfMeaning, surelyMeans } from '../models/review.ts'
 import { CORRECTS, DEPLOYS, LONGER, OURS, PAST, UNSURE, WIDER } from './cues.ts'
 import { clausesOf, type Edge, edgesIn } from './edges.ts'
 import { phaseByEdges } from './first-report.ts'
+import { mayBeOfEach } from './lower-bound.ts'
 import { hasSeveralShares, inParts, phaseMeant, phasesByClauses, phasesByShares } from './parts.ts'
 import { isRelapse, withRelapse } from './relapse.ts'
 import type { Scene } from './scene.ts'
@@ -138,7 +139,7 @@ function onlyValue(scene: Scene, known: Figures): NewValues {
   const ranges = candidates.filter(({ kind }) => kind === 'range')
   const [value, other] = ranges.length > 0 ? ranges : plain.filter(isTimed)
   if (!value || other || (value.kind === 'length' && value.value > (2 * DAY_MS) / 1000)) return {}
-  if (value.kind === 'length') return { length: value.text }
+  if (value.kind === 'length') return mayBeOfEach(stated) ? {} : { length: value.text }
   if (value.kind === 'range') return { when: valuesIn(stated).some(namesDay) ? report.when : value.text }
   return edgeFor(value.text, scene, known)
 }

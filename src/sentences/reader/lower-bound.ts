@@ -7,12 +7,15 @@ import { words } from '../../values/scan/words.ts'
 const BEFORE = [' at least', ' more than', ' longer than', ' over', ' upwards of']
 const AFTER = ['or more ', 'or longer ', 'at least ']
 
-/** "Down twice for 30 minutes" may mean each time, or in all. */
 const isRepeated = hasAnyOf('twice, three times, several times, a few times')
-const saysWhich = hasAnyOf('each, total, in all, altogether, together, combined')
+const isSummed = hasAnyOf('total, in all, altogether, together, combined')
+
+/** The length in "down twice for 30 minutes" may be that of each time. */
+export const mayBeOfEach = (text: string): boolean => isRepeated(text) && !isSummed(text)
 
 export function isLowerBound({ from, to, kind }: ScannedValue, text: string): boolean {
-  if (kind === 'length' && isRepeated(text) && !saysWhich(text)) return true
+  // With "each", a report has an outage for each time.
+  if (kind === 'length' && mayBeOfEach(text) && !words(text).includes('each')) return true
   const before = ` ${words(text.slice(0, from)).join(' ')}`
   const after = `${words(text.slice(to)).join(' ')} `
   // In "just over 20 minutes" and "it was over 20 minutes later", the figure is as good as exact.

@@ -29,6 +29,7 @@ import { askWhatIsLeftOut, askWhetherItChanges, doubtOf, readingChoices } from '
 import { figuresIn, figuresInLine, linesBeside } from './figures.ts'
 import { findOutages } from './first-report.ts'
 import type { Doubt } from './keep-doubt.ts'
+import { saysNotOver } from './not-over.ts'
 import { offerWithMore } from './open-trouble.ts'
 import { hasSeveralShares } from './parts.ts'
 import { reportQuestion } from './possible-report.ts'
@@ -282,6 +283,13 @@ async function readWithoutOutage(scene: Scene, text: string, write: Candidate | 
   return withoutFigures(scene, text, { findings, write })
 }
 
+/** For words that are kept as they are: a sign of trouble, if they say that the thread's outage isn't over. */
+export async function readRelapse(text: string, context: Context): Promise<Finding[]> {
+  const scene = isPresent(text) && !hasTime(text) ? await sceneOf(text, context) : undefined
+  const found = scene && scene.incidents.length > 0 ? await findTrouble(scene) : []
+  return found.filter(({ kind }) => kind === 'trouble')
+}
+
 /** For a labelled line, which is kept as it is: the outage, the other start or end, or the trouble that it tells of. */
 export async function readFiguresInLine(text: string, context: Context): Promise<Finding[]> {
   const scene = hasTime(text) ? await sceneOf(text, context) : undefined
@@ -291,6 +299,7 @@ export async function readFiguresInLine(text: string, context: Context): Promise
   const lines = linesToKeep(text)
   // A pasted timeline has no labels.
   const line = lines.at(-1) ?? { kind: 'timeline', text: text.trim().split('\n').at(-1) ?? '' }
+  if (['cause', 'fix', 'tried'].includes(line.kind) && saysNotOver(line.text)) return readRelapse(line.text, context)
   if (!isPresent(line.text) || !['impact', 'note', 'timeline'].includes(line.kind)) return []
   const isAlone = lines.length === 1 && !hasTime(line.text)
   return isAlone || cuesOf(line.text).comesBack ? readTrouble(line.text, context) : []
