@@ -11,6 +11,7 @@ import type { Figures, Fraction, Incident } from '../store/record.ts'
 import type { Ms } from '../store/schema.ts'
 import type { Period } from '../values/budget-period.ts'
 import { countedBetween, isOnDayOff } from '../values/hours/counted.ts'
+import { DAY_MS } from '../values/time.ts'
 import { exclusiveEnd } from './objective.ts'
 
 /** One outage at one size. */
@@ -66,15 +67,24 @@ export interface Spent extends Record<'logged' | 'certain' | 'least' | 'seen', R
 
 const beginsIn = ({ from }: Spell, period: Period): boolean => from >= period.from && from < exclusiveEnd(period)
 
-/** One without a time of day only belongs to the period in which it begins. */
+/** How much of a spell without a time of day must lie in a later period, even if it began at midnight. Its `from` is its day's noon. */
+const overflowInto = ({ from, to }: Spell, period: Period): Ms =>
+  from < period.from && to - from > DAY_MS && Number.isFinite(to)
+    ? Math.max(0, Math.min(to - DAY_MS / 2, period.to) - period.from)
+    : 0
+
+/** One without a time of day belongs to the period in which it begins, and to any that it can't have ended before. */
 export const touches = (spell: Spell, period: Period): boolean =>
-  beginsIn(spell, period) || (spell.isTimed && spell.from < period.from && spell.to > period.from)
+  beginsIn(spell, period) ||
+  (spell.isTimed ? spell.from < period.from && spell.to > period.from : overflowInto(spell, period) > 0)
 
 /** How much of a spell counts. One without a time of day counts whole, unless none of its day does. */
 function countedTime(spell: Spell, period: Period): Ms {
   const { from, to, isTimed } = spell
   if (isTimed) return countedBetween(Math.max(from, period.from), Math.min(to, period.to), period.schedule)
-  return beginsIn(spell, period) && !isOnDayOff(from, to - from, period.schedule) ? to - from : 0
+  if (!beginsIn(spell, period))
+    return countedBetween(period.from, period.from + overflowInto(spell, period), period.schedule)
+  return isOnDayOff(from, to - from, period.schedule) ? 0 : to - from
 }
 
 /** The counted time of each share. At each moment only the largest counts, and one without a time of day overlaps nothing. */

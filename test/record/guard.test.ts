@@ -276,3 +276,11 @@ describe("a typed log's note swallows", () => {
     expect((await team.gate('search')).allowed).toBe(false)
   })
 })
+
+test("an outage of days without a time of day counts in the month that it can't have ended before", async () => {
+  const team = await openTeam()
+  await team.say('/slo set checkout 99.9 calendar month')
+  await team.say('/slo log name=checkout when="2027-04-30 48h"')
+
+  expect((await team.say('/slo deploy checkout')).answer).toMatchObject({ verdict: 'no', spentSeconds: 86_400 })
+})
