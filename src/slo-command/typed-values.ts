@@ -7,6 +7,7 @@ import type { OutageReport } from '../core/read/message.ts'
 import type { Clock } from '../core/read/values.ts'
 import { amendingRefusal, quoted, Refusal, unlessRefused } from '../core/refusal.ts'
 import { noPlaceFor, type UnnamedWords } from '../core/typed/named-options.ts'
+import { isLowerBound } from '../incidents/lower-bound.ts'
 import { firstDayIn } from '../slos/later-target.ts'
 import { incidentNumber } from '../slos/options.ts'
 import { businessHoursIn } from '../values/business-hours.ts'
@@ -85,6 +86,7 @@ export const LEDGER_READERS: Readers = {
     const [name, values] = nameFirst(words)
     const call = readValues(values, words.clock, (report) => logCall(name, report, words.clock, words.describe))
     checkOneSlo(call, values, words.slos)
+    checkExactLength(values)
     return call
   }),
   edit: withSeverity(readEdit),
@@ -271,6 +273,14 @@ function readEdit({ text, given, isTail, slos, clock }: Words): Call {
   const isNote = incident !== '' || isTail || given.incident !== undefined
   if (!isNote) return sloCall('edit', { name: sloName, incident: rest })
   return noteUnlessCorrection(sloCall('edit', { ...which, note: words }), readChange)
+}
+
+/** A logged incident has exact figures, and its least length would pass for one. */
+function checkExactLength(typed: string): void {
+  const [first] = valuesIn(typed)
+  if (first?.kind !== 'length' || !isLowerBound(first, typed.slice(0, first.to))) return
+  const question = "I can only log an exact length, so I haven't logged that. From when to when was it?"
+  throw new Refusal('bad-when', question, '/slo log checkout 14:02-14:49')
 }
 
 /** The call for words that are only a severity or a verb. Throws a Refusal that asks before it ends or removes the incident. */

@@ -277,6 +277,13 @@ describe("a typed log's note swallows", () => {
   })
 })
 
+test("a least length isn't logged as the length", async () => {
+  const team = await withCheckout()
+
+  expect((await team.say('/slo log checkout at least 20m')).text).toContain("I haven't logged that")
+  expect(await incidents(team)).toEqual([])
+})
+
 test("an outage of days without a time of day counts in the month that it can't have ended before", async () => {
   const team = await openTeam()
   await team.say('/slo set checkout 99.9 calendar month')

@@ -48,7 +48,9 @@ async function expectSameAnswers(release: string, turns: readonly Turn[]): Promi
   for (const { say = '', press, workspace = 'W1', place = 'C1', now, thread = now, answer } of turns) {
     const asker = { ...memberIn(workspace, place, thread, now), name: 'Ada', zone: async () => 'Europe/Berlin' }
     const { reply } = await bot.answer(press ? { press, on: 'public' } : { say }, asker)
-    const fields = Object.entries(answer).filter(([field]) => !MAY_DIFFER[answer.type]?.includes(field))
+    // 2.0.0 said that a target was met while an unconfirmed outage could miss it.
+    const mayDiffer = [...(MAY_DIFFER[answer.type] ?? []), ...('unconfirmed' in answer ? ['met'] : [])]
+    const fields = Object.entries(answer).filter(([field]) => !mayDiffer.includes(field))
 
     if (isCompared(release, say)) expect.soft(reply.answer, press ?? say).toMatchObject(Object.fromEntries(fields))
   }

@@ -2,6 +2,7 @@
 
 import { hasAnyOf } from '../../documents/terms.ts'
 import { answeredPhases, assumable, hasEnd, hasStart, phaseOnDay } from '../../incidents/interview/phases.ts'
+import { isLowerBound } from '../../incidents/lower-bound.ts'
 import { endOf } from '../../record/phases.ts'
 import { isRunning, startOf } from '../../record/size.ts'
 import type { Figures } from '../../store/record.ts'
@@ -16,7 +17,6 @@ import { isShare, namesDay, targetsIn, valuesIn, withoutDenied } from '../../val
 import { chanceOfMeaning, surelyMeans } from '../models/review.ts'
 import { CORRECTS, FUTURE, PAST } from '../reader/cues.ts'
 import { isOfOtherEvent } from '../reader/edges.ts'
-import { isLowerBound } from '../reader/lower-bound.ts'
 import { hasSeveralShares } from '../reader/parts.ts'
 import { namesOnlyHoliday, toldDay } from '../reader/told-day.ts'
 import { deniedSuccess, failedPercent } from '../reader/told-share.ts'

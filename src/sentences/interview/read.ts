@@ -110,7 +110,10 @@ function isOtherMatter(text: string, open: Open): boolean {
   }
   const named = slosIn(text, turn)
   const isOfOtherSlo =
-    incident?.slo && named.length > 0 && named.every(({ id }) => id !== incident.slo) && hasTime(text)
+    incident?.slo &&
+    named.length > 0 &&
+    named.every(({ id }) => id !== incident.slo) &&
+    (hasTime(text) || DOWN.test(text))
   return (
     Boolean(isOfOtherSlo) ||
     splitMessage(text).asksToLog ||
@@ -248,8 +251,8 @@ export function readSorted(text: string, open: Open): Answer | undefined {
 async function mayBeOfOtherDay(text: string, context: Context): Promise<boolean> {
   const { review, namedDay } = context.thread
   const [time, other] = valuesIn(text)
-  if (review || time?.kind !== 'time' || other || namesDay(time) || !tellsOfTrouble(text) || isPresent(text))
-    return false
+  if (review || time?.kind !== 'time' || other || namesDay(time) || isPresent(text)) return false
+  if (!tellsOfTrouble(splitMessage(text).stated)) return false
   const clock = await clockOf(context)
   const today = todayOf(clock).toString()
   const at = clock.isAssumed ? undefined : unlessRefused(() => readTime(time.parts ?? {}, clock))

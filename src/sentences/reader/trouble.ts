@@ -96,7 +96,9 @@ function isOfReview({ named, incidents, mayStandFor }: Scene): boolean {
 /** "Payments are failing" names no SLO, but may be the channel's. A language model has judged that already. */
 function soundsLikeOutage({ stated, turn: { slos, viewer, context } }: Scene): boolean {
   const mayBeOurs = !context.model && !context.thread.question && slos.some(({ place }) => place === viewer.place)
-  return mayBeOurs && !PAST.test(stated) && !hasTime(stated) && chanceOfOutage(stated) >= 0.7
+  // In a timeline, "start" marks an outage's. By itself it asks for help.
+  const saysMore = words(stated).length > 1 || DOWN.test(stated) || OUTAGE.test(stated)
+  return mayBeOurs && saysMore && !PAST.test(stated) && !hasTime(stated) && chanceOfOutage(stated) >= 0.7
 }
 
 /** The incidents that are failing on the SLOs that are meant. Empty if one that it names has none. */

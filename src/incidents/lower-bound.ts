@@ -1,8 +1,8 @@
 // Tells whether people only give the least that a length or a share was. Taken as exact, that could open the gate.
 
-import type { ScannedValue } from '../../core/read/values.ts'
-import { hasAnyOf } from '../../documents/terms.ts'
-import { words } from '../../values/scan/words.ts'
+import type { ScannedValue } from '../core/read/values.ts'
+import { hasAnyOf } from '../documents/terms.ts'
+import { words } from '../values/scan/words.ts'
 
 const BEFORE = [' at least', ' more than', ' longer than', ' over', ' upwards of']
 const AFTER = ['or more ', 'or longer ', 'at least ']
