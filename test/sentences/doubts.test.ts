@@ -58,6 +58,8 @@ test.each([
   'the rollback took 5 minutes',
   'we got 200 tickets',
   'no dramas',
+  'actually 100% of users were affected',
+  'my release is at 18:00, can it go out?',
   'cpu was at 85%',
   'actually the rollback took 45 minutes',
   'timeline: 10:05 started rolling back',

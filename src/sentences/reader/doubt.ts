@@ -3,7 +3,7 @@
 import { type Choice, defined, sloCall } from '../../core/call.ts'
 import { caveat, type Part, question, ranked } from '../../core/parts.ts'
 import type { Clock, ScannedValue } from '../../core/read/values.ts'
-import { quoted } from '../../core/refusal.ts'
+import { quoted, unlessRefused } from '../../core/refusal.ts'
 import { compact } from '../../core/reply.ts'
 import { hasAnyOf } from '../../documents/terms.ts'
 import { capitalized, cut, listText } from '../../format/text.ts'
@@ -18,11 +18,11 @@ import { todayOf, weekdayText } from '../../values/day.ts'
 import { foreignWords, hasOtherTopic } from '../../values/outage/vocabulary.ts'
 import { namesPhase } from '../../values/review/words.ts'
 import { words } from '../../values/scan/words.ts'
-import { HOUR_MS } from '../../values/time.ts'
+import { HOUR_MS, readTime } from '../../values/time.ts'
 import { cuesOf, START } from '../../values/timeline/cues.ts'
-import { isShare, valuesIn } from '../../values/values.ts'
+import { hasTime, isShare, valuesIn } from '../../values/values.ts'
 import { chanceOfMeaning, surelyMeans } from '../models/review.ts'
-import { CORRECTS, OUTAGE, PAST, WHAT_IF, WIDER } from './cues.ts'
+import { CORRECTS, OUTAGE, PAST, PRESENT, WHAT_IF, WIDER } from './cues.ts'
 import { clausesOf } from './edges.ts'
 import type { Doubt } from './keep-doubt.ts'
 import { allReadings, type Reading } from './readings.ts'
@@ -158,15 +158,25 @@ function likeliestIncident(stated: string, scene: Scene): Incident | undefined {
   return incidentMeant(scene) ?? scene.incidents.findLast((each) => distance(each) === least)
 }
 
+function isLaterToday(time: string, clock: Clock): boolean {
+  const today = todayOf(clock).toString()
+  const at = unlessRefused(() => readTime({ time, day: today }, clock))
+  return at === undefined || at > clock.now.epochMilliseconds
+}
+
 /** "No dramas" and "actually the standup was 25 minutes" only open like corrections, and mustn't hold deploys. */
 function doubtAbout(incident: Incident, stated: string, values: readonly ScannedValue[], clock: Clock): Doubt {
   const hasHitAll = incident.phases.every(({ share }) => share.low === EVERYTHING)
   const fits = (value: ScannedValue): boolean =>
     mayBeOfOutage(value, stated) || (fitsOutage(value, stated, incident, clock) && !(isShare(value) && hasHitAll))
+  // "My release is at 18:00" isn't about yesterday evening.
+  const isAhead = ({ kind, text }: ScannedValue): boolean =>
+    kind === 'time' && PRESENT.test(stated) && !isOfPast(stated) && isLaterToday(text, clock)
+  const onlyRepeats = hasTime(stated) || valuesIn(stated).some(isShare)
   const isLikely =
     values.length > 0
-      ? !hasOtherTopic(stated) || values.some(fits)
-      : WIDER.test(stated) || (words(stated).length > 1 && isOfFigures(stated))
+      ? values.some((value) => !isAhead(value) && (!hasOtherTopic(stated) || fits(value)))
+      : WIDER.test(stated) || (!onlyRepeats && words(stated).length > 1 && isOfFigures(stated))
   return { stated, values, incident: incident.id, isLikely }
 }
 
