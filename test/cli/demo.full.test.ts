@@ -22,7 +22,9 @@ async function openDemo(time = '2027-01-01T12:00[UTC]') {
   onTestFinished(parts.close)
   await parts.store()
   const { bot, greeting } = await beginDemo(empty.bot, asker)
-  const ask = async (say: string): Promise<string> => plainReply((await bot.answer({ say }, asker)).reply)
+  let seconds = 0
+  const ask = async (say: string): Promise<string> =>
+    plainReply((await bot.answer({ say }, { ...asker, now: asker.now.add({ seconds: ++seconds }) })).reply)
   return { bot, greeting, asker, ask }
 }
 

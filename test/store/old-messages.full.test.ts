@@ -52,7 +52,7 @@ test("a button that would have checked for newer figures doesn't overwrite them"
   const press = '1!slo.edit?incident=1&name=wallet&share=1%25&PUWZjE'
   const { reply } = await bot.answer({ press, on: 'public' }, memberIn('W1', 'wallet', 'it', NOW))
 
-  expect(said(reply).text).toContain('This button has expired')
+  expect(said(reply).text).toContain('That has changed since I showed this button')
 })
 
 test('a thread goes on with its review, whose card is edited and not posted again', async () => {

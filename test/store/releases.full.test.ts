@@ -1,6 +1,7 @@
 // Each release's typed lines, and from 2.0 on its buttons, get the JSON that they got there, on a store that the release wrote.
 
 import { describe, expect, test } from 'vitest'
+import { buttonsIn } from '../../src/core/reply.ts'
 import { copyOf, isBeforeRecord, linesOf, memberIn, openBotOn, RELEASES } from '../support/stored.ts'
 
 interface Turn {
@@ -47,7 +48,10 @@ async function expectSameAnswers(release: string, turns: readonly Turn[]): Promi
 
   for (const { say = '', press, workspace = 'W1', place = 'C1', now, thread = now, answer } of turns) {
     const asker = { ...memberIn(workspace, place, thread, now), name: 'Ada', zone: async () => 'Europe/Berlin' }
-    const { reply } = await bot.answer(press ? { press, on: 'public' } : { say }, asker)
+    let { reply } = await bot.answer(press ? { press, on: 'public' } : { say }, asker)
+    // 2.0.0's **Don't count it** doesn't say which figures it was made for, so it asks.
+    const yes = press?.includes('slo.exclude') && reply.blocks.flatMap(buttonsIn).find(({ label }) => label === 'Yes')
+    if (yes && answer.type !== 'refusal') ({ reply } = await bot.answer({ press: yes.token, on: 'public' }, asker))
     // 2.0.0 said that a target was met while an unconfirmed outage could miss it.
     const mayDiffer = [...(MAY_DIFFER[answer.type] ?? []), ...('unconfirmed' in answer ? ['met'] : [])]
     const fields = Object.entries(answer).filter(([field]) => !mayDiffer.includes(field))
@@ -74,6 +78,11 @@ describe.each(RELEASES.filter((release) => !isBeforeRecord(release)))('%s', (rel
 
   test.each(linesOf<{ name: string; turns: Turn[] }>(`releases/${release}-threads.jsonl`))(
     'goes on in $name',
-    ({ turns }) => expectSameAnswers(release, turns),
+    // The outage of **It's failing now** has since joined its thread's review.
+    ({ name, turns }) =>
+      expectSameAnswers(
+        release,
+        turns.filter(({ say }) => !(name.endsWith("It's failing now") && say === '/slo review')),
+      ),
   )
 })

@@ -18,6 +18,7 @@ import { DAY_MS } from '../../values/time.ts'
 import { sentencesOf } from '../../values/timeline/lines.ts'
 import { hasTime, namesDay, targetsIn, valuesIn } from '../../values/values.ts'
 import { chanceOfMeaning, surelyMeans } from '../models/review.ts'
+import { plansPart } from '../reader/correction.ts'
 import { FUTURE, OURS, PAST, WHAT_IF } from '../reader/cues.ts'
 import { asksAboutPlan, type Statements } from '../reader/read.ts'
 import { splitMessage } from '../reader/split.ts'
@@ -173,7 +174,7 @@ function afterMention(opening: Opening, sentences: readonly string[]): Answer | 
 
 /** In a thread that has an outage, the wish to review it takes up the questions again. */
 export async function readBeginning(text: string, told: Statements, context: Context): Promise<Answer | undefined> {
-  if (isSettled(told) || !mayBegin(text, context)) return undefined
+  if (isSettled(told) || !mayBegin(text, context) || plansPart(text)) return undefined
   const open = await openSetting({}, context).catch(unlessBug)
   if (!open || (await asksAboutPlan(text, context))) return undefined
   const opening = { text, name: slosIn(text, open.turn)[0]?.name, isTrouble: told.findings.length > 0, open }

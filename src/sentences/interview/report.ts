@@ -15,6 +15,7 @@ import type { Turn } from '../../record/receipt.ts'
 import { isRunning, startOf } from '../../record/size.ts'
 import type { Figures, Phase } from '../../store/record.ts'
 import { readImpact } from '../../values/outage/options.ts'
+import { PLANNED } from '../../values/outage/planned.ts'
 import { dateOf, localOf } from '../../values/time.ts'
 import { isShare, namesDay, valuesIn } from '../../values/values.ts'
 import { surelyMeans } from '../models/review.ts'
@@ -98,6 +99,8 @@ export async function completeReport(told: Statements, text: string, context: Co
   const outages = told.findings.filter((each): each is NewOutage => each.kind === 'outage')
   const [first] = outages
   if (!first || !leadsReviews(context) || outages.some(({ figures }) => figures !== first.figures)) return told
+  // Its values are then of the planned part too, which the small reader has taken off.
+  if (PLANNED.test(text)) return told
   const turn = await openReader(context)
   const placed = onNamedDay(withoutLoneLength(first.figures, text, turn), text, turn)
   const sorted = sortMessage(text, settingFor(placed, text, turn))
