@@ -110,6 +110,7 @@ test('a question on the budget counts the outage of a review that has no target 
 
 test.each([
   ['I have to correct that, the begin was already at 09:55, not 10:00', 'Corrected #1'],
+  ['actually the begin was at 09:55, the pager went off late', 'Should I change #1'],
   ['I have to correct that, the begin was only at 10:05, not 10:00', 'Should I change #1'],
   ['I have to correct that, the begin was already at 08:00, not 10:00', 'Should I change #1'],
 ])('only a correction that adds a little to an unconfirmed outage needs no Yes: %s', async (said, reply) => {

@@ -153,7 +153,11 @@ function onlyAdds(scene: Scene, old: Figures, next: Figures): boolean {
   const isWhole = CORRECTS.test(stated) && doubtedValues(stated, [old, next], scene).length === 0
   const areExact = [old, next].every((each) => each.phases.length === 1 && !isRunning(each) && statedTimes(each)[1])
   const isSmall = lengthOf(sizeOf(next, 'seen', turn.now)) < 2 * lengthOf(sizeOf(old, 'seen', turn.now))
-  return isWhole && areExact && isSmall && !UNSURE.test(stated) && isNoCheaper(old, next, turn.now)
+  // Beside an alert or a fix, the time may be that one's.
+  const tellsMore = clausesOf(stated).some((clause) =>
+    surelyMeans(clause, 'event', 'detected', 'cause', 'fix', 'action'),
+  )
+  return isWhole && !tellsMore && areExact && isSmall && !UNSURE.test(stated) && isNoCheaper(old, next, turn.now)
 }
 
 async function corrections(scene: Scene): Promise<Finding[]> {
