@@ -144,13 +144,8 @@ export async function incidentsNamed(given: string, name: string | undefined, tu
   if (found.length > 0) return found
   if (given.startsWith(BY_ID)) throw new Refusal('changed-since', 'That incident has been removed since.')
   if (name !== undefined && turn.slos.length > 0) sloMeant(name, turn)
-  throw noIncident(
-    number
-      ? `#${number}${name === undefined ? '' : ` on ${name}`}`
-      : given.toLowerCase() === 'last'
-        ? 'yet'
-        : `for ${quoted(given)}`,
-  )
+  if (number) throw noIncident(name === undefined ? `#${number}` : `#${number} on ${name}`)
+  throw noIncident(given.toLowerCase() === 'last' ? 'yet' : `for ${quoted(given)}`)
 }
 
 /** The latest incident, or several if it's somebody else's and the asker has just told one too. */
