@@ -119,3 +119,23 @@ test.each([
   await team.say('checkout failed for 20% of requests on Monday 10:00-10:40', IN_THREAD)
   expect((await team.say(said, IN_THREAD)).text).toContain(reply)
 })
+
+test("a target beside an outage's day offers a review, where a sum would drop that day", async () => {
+  const team = await openTeam()
+  const say = 'We had trouble with search on Monday. Its SLO is 99.5% over 30 days.'
+  const asked = await team.send({ say }, { thread: 'a' })
+
+  expect((await team.press(asked, 'Yes')).text).toMatch(/unconfirmed: an unknown length, 3 May.*99\.5% over 30 days/s)
+})
+
+test("an answer's times are in the zone that it names before them", async () => {
+  const team = await openTeam()
+  const inBerlin = { thread: 'a', zone: async () => 'Europe/Berlin' }
+  await team.say('/slo set checkout 99.9 30d')
+  await team.send({ say: "we need to review Monday's checkout outage" }, inBerlin)
+  await team.send({ say: 'our graphs are in UTC: it began at 13:02 and was over at 13:40' }, inBerlin)
+
+  expect((await team.say('/slo review', inBerlin)).answer.incidents).toMatchObject([
+    { from: '2027-05-03T13:02:00Z', to: '2027-05-03T13:40:00Z' },
+  ])
+})

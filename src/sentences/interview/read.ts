@@ -22,6 +22,7 @@ import type { Ms, SloRow } from '../../store/schema.ts'
 import { clockOf } from '../../values/asker-zone.ts'
 import { todayOf } from '../../values/day.ts'
 import { keywords } from '../../values/keywords.ts'
+import { leadingZone } from '../../values/loose-zones.ts'
 import { REHEARSAL } from '../../values/outage/no-outage.ts'
 import { hasOtherTopic } from '../../values/outage/vocabulary.ts'
 import { words } from '../../values/scan/words.ts'
@@ -30,6 +31,7 @@ import { slosCalled, withPlainNames } from '../../values/slo-names.ts'
 import { sloNamesIn } from '../../values/slo-names-in.ts'
 import { dateOf, readTime } from '../../values/time.ts'
 import { clockText } from '../../values/time-text.ts'
+import { withIanaName, zoneFor } from '../../values/time-zones.ts'
 import { cuesOf, START } from '../../values/timeline/cues.ts'
 import { sentencesOf } from '../../values/timeline/lines.ts'
 import { hasTime, namesDay, valuesIn } from '../../values/values.ts'
@@ -260,6 +262,18 @@ async function mayBeOfOtherDay(text: string, context: Context): Promise<boolean>
   return isOfYesterday || (namedDay?.day ?? today) !== today
 }
 
+/** In "the graphs are in UTC: from 15:02 to 15:47", the zone stands apart from its times. */
+function inNamedZone(text: string, open: Open): Open {
+  const named = text
+    .split(' in ')
+    .slice(1)
+    .map((rest) => leadingZone(` ${rest}`)?.name)
+    .find(Boolean)
+  const { turn } = open
+  const zone = named && hasTime(text) && unlessRefused(() => withIanaName(zoneFor(named, turn.clock.zone)))
+  return zone ? { ...open, turn: { ...turn, clock: { ...turn.clock, zone } } } : open
+}
+
 /** A message that doesn't answer the question, but says what should become of it. */
 function readAboutQuestion(text: string, open: Open): Answer | undefined {
   const { question } = open
@@ -291,7 +305,7 @@ export async function readAnswer(text: string, context: Context): Promise<Answer
   if (!open || mayRepeat || isOtherMatter(text, open)) return undefined
   const aboutQuestion = readAboutQuestion(text, open)
   if (aboutQuestion) return aboutQuestion
-  const reply = readReply(text, open)
+  const reply = readReply(text, inNamedZone(text, open))
   const isPlain = reply?.hasValue || reply?.call.raw.skip !== undefined
   return !isPlain && doubtedEnds(text, countedIncidents(open.seen), open.turn).length > 0 ? undefined : reply
 }

@@ -20,7 +20,7 @@ const ASKS = [
 export const WHAT_IFS = ['if', 'if-ended', 'if-lasted', 'if-detected', 'if-repeated', 'if-another'] as const
 /** Requests for which other readers exist. */
 const OTHERS = ['term', 'sum', 'ledger', 'change', 'elsewhere'] as const
-const TELLS = [
+export const TELLS = [
   'outage',
   'start',
   'end',

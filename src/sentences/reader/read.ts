@@ -3,24 +3,27 @@
 import { sloCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import { confirmation, Refusal, unlessBug, unlessRefused } from '../../core/refusal.ts'
+import { compact } from '../../core/reply.ts'
 import { type Candidate, orQuestionBack, questionCandidate } from '../../core/typed/candidate.ts'
 import { withoutMentions } from '../../format/mentions.ts'
 import { awaitsLogging, changeCall } from '../../incidents/buttons.ts'
 import type { Finding } from '../../incidents/findings/finding.ts'
+import type { Naming } from '../../incidents/log/affected.ts'
 import { affectedBy } from '../../incidents/log/affected.ts'
 import { incidentName } from '../../record/describe.ts'
 import { isRunning } from '../../record/size.ts'
 import type { Figures } from '../../store/record.ts'
+import { todayOf } from '../../values/day.ts'
 import { hasOtherTopic } from '../../values/outage/vocabulary.ts'
 import { linesToKeep } from '../../values/review/labels.ts'
 import { words } from '../../values/scan/words.ts'
 import { DAY_MS, isAbsolute } from '../../values/time.ts'
 import { cuesOf } from '../../values/timeline/cues.ts'
 import { sentencesOf } from '../../values/timeline/lines.ts'
-import { hasTime, isShare, isTimed, namesDay, targetsIn, typedTarget, valuesIn } from '../../values/values.ts'
+import { blankOut, hasTime, isShare, isTimed, namesDay, targetsIn, typedTarget, valuesIn } from '../../values/values.ts'
 import { asksAboutPaste } from '../alerts/pasted.ts'
 import { openMessage } from '../message.ts'
-import { asksOfReview, surelyMeans } from '../models/review.ts'
+import { asksOfReview, chanceOfMeaning, surelyMeans } from '../models/review.ts'
 import { DOWNTIME_AHEAD } from '../record-questions/ahead.ts'
 import { respelled } from '../respell.ts'
 import { findCorrection, plansPart } from './correction.ts'
@@ -38,7 +41,7 @@ import { isRelapse } from './relapse.ts'
 import { incidentMeant, objectiveIn, openScene, type Scene } from './scene.ts'
 import { isTalkOfDay, tellsNothing } from './small-talk.ts'
 import { splitMessage } from './split.ts'
-import { namesOnlyHoliday } from './told-day.ts'
+import { namesOnlyHoliday, toldDay } from './told-day.ts'
 import { findTrouble, isBareReport, isPresent, tellsOfTrouble, troubleBeside } from './trouble.ts'
 import { detectionQuestion, keepCall, onlyPromises } from './words.ts'
 
@@ -141,6 +144,26 @@ function zoneQuestion({ stated, report, named, turn, review }: Scene): Candidate
   return { call: sloCall('tell', { name: named[0]?.name, when: report.when, share }) }
 }
 
+/** The sentence of a message that tells of an outage by nothing but its day. */
+function sentenceWithOnlyDay(stated: string): string | undefined {
+  const isOfOutage = (sentence: string): boolean =>
+    valuesIn(sentence)
+      .map(({ kind }) => kind)
+      .join() === 'day' && chanceOfMeaning(sentence, ['outage', 'start']) >= 0.9
+  return sentencesOf(stated).find(isOfOutage)
+}
+
+/** A sum would drop that day, and all that people go on to tell. */
+function askAboutDay({ stated, turn: { clock } }: Scene, naming: Naming): Statements | undefined {
+  const sentence = sentenceWithOnlyDay(stated)
+  const day = sentence === undefined ? undefined : toldDay(sentence, clock)
+  if (!day || Temporal.PlainDate.compare(day, todayOf(clock)) > 0) return undefined
+  const hasFigures = valuesIn(blankOut(stated, compact(objectiveIn(stated)))).some(isTimed)
+  const call = sloCall('tell', { ...naming, when: day.toString() })
+  const ask = confirmation("I haven't saved anything. Should I begin a review of that outage?", call)
+  return hasFigures ? undefined : { findings: [], write: questionCandidate(ask), rest: '' }
+}
+
 /** Without a saved SLO, a review goes by the target that people name. Any other message with a target is a sum. */
 function withTarget(scene: Scene, text: string): Statements {
   const { stated, asked, incidents, turn } = scene
@@ -153,7 +176,8 @@ function withTarget(scene: Scene, text: string): Statements {
   if (incidents.some(({ slo }) => slo === null))
     return { findings: [], write: { call: sloCall('tell', naming) }, rest: '' }
   const isDated = values.some(namesDay) && values.some(({ kind }) => kind === 'range')
-  if (!isDated || asked !== '' || turn.slos.length > 0 || !turn.context.asker.conversation) return asSum
+  if (asked !== '' || turn.slos.length > 0 || !turn.context.asker.conversation) return asSum
+  if (!isDated) return askAboutDay(scene, naming) ?? asSum
   const findings = findOutages(scene).flatMap((outage) => {
     const on = unlessRefused(() => affectedBy(naming, outage.on, turn))
     return on ? { ...outage, on } : []
@@ -208,7 +232,8 @@ async function sceneOf(text: string, context: Context): Promise<Scene | undefine
   const isTrouble = split.asksToLog || tellsOfTrouble(split.stated) || lengthBeforeRecovery(split.stated) !== undefined
   if (isTrouble && targetsIn(text).length === 0) return openScene(text, split, context)
   // Terms and sums have to work while the store is down.
-  const mayHaveReview = conversation && (isTrouble || !context.store.isEmpty?.())
+  const mayBeginOne = targetsIn(text).length > 0 && sentenceWithOnlyDay(split.stated) !== undefined
+  const mayHaveReview = conversation && (isTrouble || mayBeginOne || !context.store.isEmpty?.())
   return mayHaveReview ? openScene(text, split, context).catch(unlessBug) : undefined
 }
 

@@ -5,22 +5,11 @@ import { keywords } from '../../values/keywords.ts'
 import { words } from '../../values/scan/words.ts'
 import { wordSet } from '../../values/scan/words-beside.ts'
 import { valuesIn } from '../../values/values.ts'
-import { chanceOfMeaning, type Meaning, surelyMeans } from '../models/review.ts'
+import { chanceOfMeaning, surelyMeans, TELLS } from '../models/review.ts'
 import { PAST } from './cues.ts'
 import { tellsOfTrouble } from './trouble.ts'
 
-const OF_OUTAGE: readonly Meaning[] = [
-  'outage',
-  'start',
-  'end',
-  'detected',
-  'event',
-  'share',
-  'cause',
-  'fix',
-  'action',
-  'note',
-]
+const OF_OUTAGE = TELLS.filter((meaning) => meaning !== 'talk')
 const LIKELY = 0.5
 /** With so many keywords, or in the past tense, a message says something, unless it's likely talk. */
 const MANY_KEYWORDS = 8
