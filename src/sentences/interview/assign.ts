@@ -13,7 +13,7 @@ import { CORRECTS, PAST } from '../reader/cues.ts'
 import { assignmentsIn } from './assignments.ts'
 import { type Clause, saysUnknown, splitAnswer, takesBack, textOf } from './clauses.ts'
 import { type Assignment, assignmentIn, undertakingIn, withoutDue } from './owner.ts'
-import type { Answer, Open } from './read.ts'
+import type { Answer, Open } from './setting.ts'
 
 const actionsOf = ({ seen }: Open): Line[] => seen?.lines.filter(({ kind }) => kind === 'action') ?? []
 

@@ -25,7 +25,8 @@ import { splitMessage } from '../reader/split.ts'
 import { namesEarlierDay, toldDay } from '../reader/told-day.ts'
 import { saysDown } from '../reader/told-share.ts'
 import { isPresent, onlyDenies, tellsOfTrouble } from '../reader/trouble.ts'
-import { type Answer, type Open, openSetting, readSorted, slosIn } from './read.ts'
+import { openSetting, readSorted, slosIn } from './read.ts'
+import type { Answer, Open } from './setting.ts'
 
 const namesReview = hasAnyOf(
   'retro, retrospective, postmortem, post mortem, debrief, rca, after action, incident review, incident report',

@@ -11,9 +11,9 @@ import { detectionOf } from '../../incidents/detection.ts'
 import { utcText } from '../../incidents/instants.ts'
 import { leadsReviews } from '../../incidents/interview/ask.ts'
 import { assumable, hasEnd, hasStart } from '../../incidents/interview/phases.ts'
-import { countedIncidents, missingOf, type Question, type Topic } from '../../incidents/interview/questions.ts'
+import { countedIncidents, missingOf, type Topic } from '../../incidents/interview/questions.ts'
 import { incidentName } from '../../record/describe.ts'
-import { isGuests, openReader, type SeenReview, threadReview } from '../../record/reader.ts'
+import { isGuests, openReader, threadReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { shownRefOf } from '../../record/refs.ts'
 import { isRunning } from '../../record/size.ts'
@@ -51,22 +51,9 @@ import { isJustNow } from './assumed.ts'
 import { isDenial, splitAnswer, textOf } from './clauses.ts'
 import { isPromise } from './lines.ts'
 import { deniesAll, mayBeLessThanAll } from './not-all.ts'
-import { ongoingInterview, type Setting } from './setting.ts'
+import type { Answer, Open } from './setting.ts'
+import { ongoingInterview } from './setting.ts'
 import { figureOptions, sortMessage } from './sort.ts'
-
-export interface Answer extends Pick<Candidate, 'call' | 'ask'> {
-  /** What is left to answer. */
-  readonly rest: string
-  /** It gives a value, so a plain form mustn't take it for another outage's. */
-  readonly hasValue: boolean
-}
-
-export interface Open extends Setting {
-  readonly seen: SeenReview | undefined
-  readonly missing: readonly Question[]
-  readonly question: Question | undefined
-  readonly incident: Incident | undefined
-}
 
 export async function openSetting(interview: Interview, context: Context): Promise<Open> {
   const turn = await openReader(context)

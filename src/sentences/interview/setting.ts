@@ -2,9 +2,11 @@
 
 import type { Context } from '../../core/context.ts'
 import type { Interview, PartOfDay } from '../../core/thread.ts'
-import type { Topic } from '../../incidents/interview/questions.ts'
+import type { Candidate } from '../../core/typed/candidate.ts'
+import type { Question, Topic } from '../../incidents/interview/questions.ts'
+import type { SeenReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
-import type { Figures } from '../../store/record.ts'
+import type { Figures, Incident } from '../../store/record.ts'
 
 export interface Setting {
   readonly turn: Turn
@@ -17,6 +19,20 @@ export interface Setting {
   readonly part: PartOfDay | undefined
   /** Whether the review lacks any of these, or only assumes it. */
   lacks(...topics: Topic[]): boolean
+}
+
+export interface Answer extends Pick<Candidate, 'call' | 'ask'> {
+  /** What is left to answer. */
+  readonly rest: string
+  /** It gives a value, so a plain form mustn't take it for another outage's. */
+  readonly hasValue: boolean
+}
+
+export interface Open extends Setting {
+  readonly seen: SeenReview | undefined
+  readonly missing: readonly Question[]
+  readonly question: Question | undefined
+  readonly incident: Incident | undefined
 }
 
 /** People have moved on if they've written nothing for a day. */
