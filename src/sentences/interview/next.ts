@@ -75,7 +75,10 @@ function questionParts(words: string, row: readonly Button[], { answered, asksTo
   const { outcome, changes } = answered
   const { reply, writes } = outcome
   const hasAnswer = reply.parts?.some((part) => 'role' in part && part.role === 'change')
-  if (hasAnswer || !(writes || changes?.interview)) return [{ role: 'aside', blocks: [text(words), ...buttons(row)] }]
+  // A change to something else, such as publishing, has its own way back.
+  const isReceipt = writes && (changes?.review || buttonsOf(reply).some(isUndo))
+  if (hasAnswer || !(isReceipt || changes?.interview))
+    return [{ role: 'aside', blocks: [text(words), ...buttons(row)] }]
   const kept = keptButtons(reply)
   // Whoever has asked to log it is one press from that.
   const leading = kept.filter(({ label }) => asksToLog && label.startsWith('Log it'))

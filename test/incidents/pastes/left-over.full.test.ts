@@ -106,11 +106,11 @@ describe('one more date, time or share changes the result, or the reply mentions
 })
 
 describe.each([
-  ['\nThe API was down from 07:50 to 08:40.', '07:50 to 08:40', false],
-  ['\nThe API failed again between 12:00 and 12:05.', '12:00 and 12:05', false],
-  ['Duration: 2 hours\n\nThe API failed.', '2 hours', false],
-  ['\n## Summary\n\nOn 1 November 2026 the API was down.', '1 November 2026', true],
-])("a summary that the timeline doesn't bear out: %j", (top, named, mayDeploy) => {
+  ['\nThe API was down from 07:50 to 08:40.', '07:50 to 08:40'],
+  ['\nThe API failed again between 12:00 and 12:05.', '12:00 and 12:05'],
+  ['Duration: 2 hours\n\nThe API failed.', '2 hours'],
+  ['\n## Summary\n\nOn 1 November 2026 the API was down.', '1 November 2026'],
+])("a summary that the timeline doesn't bear out: %j", (top, named) => {
   test('gets no Yes as a document', async () => {
     const { reply, spent } = await imported(document(top))
 
@@ -123,7 +123,7 @@ describe.each([
     await chat.say('/slo set api 99.9 30d')
 
     expect((await chat.say(document(top))).text).toContain(`it also says “${named}”`)
-    expect((await chat.say('/slo deploy')).text.startsWith('Yes')).toBe(mayDeploy)
+    expect((await chat.say('/slo deploy')).text).toMatch(/^(No|That depends)/)
   })
 })
 
