@@ -100,7 +100,9 @@ export async function revise(
   const isByMember = values.phases !== undefined && !(await isGuest(reader.context.asker))
   const { place } = reader.viewer
   const mayAnswer = ({ toldIn }: Suggestion): boolean => place === before.place || place === toldIn
-  const covered = (isByMember ? await suggestionsFor(reader, [before]) : []).filter(
+  // A guest's lower figures wait for a member anyway, whose Yes then answers for them.
+  const getsMember = isByMember || (values.phases !== undefined && !isNoCheaper(before, after, reader.now))
+  const covered = (getsMember ? await suggestionsFor(reader, [before]) : []).filter(
     (each) => mayAnswer(each) && answers(after, each, reader.now),
   )
   const isTouched = before.toldBy === 'model' && { toldBy: 'member' as const }
