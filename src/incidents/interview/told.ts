@@ -79,7 +79,8 @@ export function readTold(answers: Answers, knownDay: string | undefined, clock: 
   const { when, day, half, start, end, length, share, detected } = answers
   const instant = (given: string | undefined): Ms | undefined =>
     given === undefined ? undefined : readInstant(given, 'when', undefined, clock)
-  const seconds = valuesIn(length ?? '')[0]?.value
+  const seconds = valuesIn(length ?? '').find(({ kind }) => kind === 'length')?.value
+  if (length && seconds === undefined) throw badWhen('How long did it last? For example 47m.')
   const times: Told =
     when === undefined
       ? {
