@@ -36,7 +36,8 @@ function readEnd(words: string, incident: Incident, clock: Clock): Ms {
   if (planned || percent < 100)
     throw badWhen("That only takes the time when it was back, so I've changed nothing. /slo edit changes the rest.")
   const [time] = valuesIn(times.end ?? times.at ?? times.start ?? '')
-  const [start, now] = [startOf(incident), clock.now.epochMilliseconds]
+  const start = startOf(incident)
+  const now = clock.now.epochMilliseconds
   // With several phases, a length may be that of the last one or of all.
   if (!time && seconds !== undefined && incident.phases.length === 1) return start + Math.round(seconds * 1000)
   if (!time) throw badWhen('At what time was it back?', ['now'])

@@ -68,7 +68,7 @@ function lastStartOf({ phases }: Figures): Ms {
   return afterGap.at(-1)?.start.high ?? 0
 }
 
-/** When people last saw it fail. A running outage fails for ever. */
+/** When people last saw it fail. Infinity while it's running. */
 const lastSignOf = ({ phases }: Figures): Ms =>
   isRunning({ phases }) ? Infinity : Math.max(0, ...phases.map((phase) => (phase.kind === 'timed' ? phase.end.low : 0)))
 

@@ -146,7 +146,8 @@ export const LONGEST_ITEM = 300
 /** In "add an alert on expiry @Mia", the mention is the owner. */
 function mentionedLast(text: string, isWord: IsWord): Owned | undefined {
   const found = text.length > LONGEST_ITEM || subjectOf(text, isWord) ? null : MENTIONED_LAST.exec(text)
-  const [who = '', task = ''] = [found?.groups?.who, text.slice(0, found?.index)]
+  const who = found?.groups?.who ?? ''
+  const task = text.slice(0, found?.index)
   const isOwn = !TAKES_PERSON.has(wordsOf(task).at(-1) ?? '') && !hasMention(task) && !task.includes('@')
   return isOwn && isSure(who) ? { who, task } : undefined
 }

@@ -37,7 +37,8 @@ function edgesOf(phases: readonly TimedPhase[]): number[] {
 }
 
 function haveSameTimes(stated: readonly TimedPhase[], known: readonly Phase[]): boolean {
-  const [ours, theirs] = [edgesOf(stated), edgesOf(known.filter(isTimed))]
+  const ours = edgesOf(stated)
+  const theirs = edgesOf(known.filter(isTimed))
   return ours.length === theirs.length && ours.every((at, nth) => Math.abs(at - (theirs[nth] ?? 0)) < LEEWAY_MS)
 }
 

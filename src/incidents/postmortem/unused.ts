@@ -52,7 +52,8 @@ export const isDuring = (at: Ms, { phases }: Outage): boolean =>
 /** A date without its year, or a weekday, is read from the outage's own days. */
 export function isOutageDay(text: string, outage: Outage): boolean {
   const days = daysOf(outage)
-  const [first, last] = [days[0], days.at(-1)] as [Temporal.PlainDate, Temporal.PlainDate]
+  const first = days[0] as Temporal.PlainDate
+  const last = days.at(-1) as Temporal.PlainDate
   const isInside = (day: Temporal.PlainDate): boolean => first.until(day).days >= 0 && day.until(last).days >= 0
   return [last, last.add({ days: 1 })].some((today) => daysMeant(text, today).some(isInside))
 }
