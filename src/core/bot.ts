@@ -5,7 +5,7 @@ import type { ForeignCall } from './call.ts'
 import type { Commands } from './command.ts'
 import type { Input } from './input.ts'
 import type { Outcome } from './outcome.ts'
-import type { Watching } from './platform/watching.ts'
+import type { PlaceFacts, Watching } from './platform/watching.ts'
 import type { Reply } from './reply.ts'
 import type { Autocomplete } from './run/autocomplete.ts'
 
@@ -32,6 +32,8 @@ export interface Bot extends Autocomplete {
     ids: readonly string[],
     deletedAt?: Temporal.Instant,
   ): Promise<void>
+  /** An event has said who can read a channel now. Never rejects. */
+  notePlace?(where: Pick<Asker, 'workspace' | 'place'>, facts: PlaceFacts, now: Temporal.Instant): Promise<void>
   /** The reviews that were changed last, of those that the asker can read. */
   recentReviews?(asker: Asker): Promise<readonly RecentReview[]>
   /** The budgets of the channels that the asker is in. */

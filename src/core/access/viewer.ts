@@ -19,6 +19,8 @@ export interface Standing {
   readonly isOutsider: boolean
   /** Whether people of another company can read the place, or else that channel. True if that's unknown. */
   readonly hasOutsiders: (otherChannel?: string) => Promise<boolean>
+  /** Whether a guest of the workspace is in the place's channel. Rejects if that's unknown. It's missing where there are no guests. */
+  readonly hasGuests?: () => Promise<boolean>
   /** Whether the asker, or another person, is only a guest of the workspace. True if that's unknown. */
   readonly isRestricted: (person?: string) => Promise<boolean>
   /** No adapter sets this. See `readingShared`. */

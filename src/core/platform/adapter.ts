@@ -81,6 +81,8 @@ export interface Poster {
   canOpen?(workspace: string, place: string, person: string): Promise<boolean | undefined>
   /** Whether people of another company can read the place. Undefined if the platform doesn't answer. It's missing where none ever can. */
   hasOutsiders?(workspace: string, place: string): Promise<boolean | undefined>
+  /** Like `Asker.hasGuests`. */
+  hasGuests?(workspace: string, place: string): Promise<boolean>
   /** What somebody is right now, without any cache. Rejects if the platform doesn't say. It's missing where everybody is a manager. */
   roleOf?(workspace: string, person: string): Promise<Role>
   /** Undefined if the workspace's adapter isn't running, or can't read channels. */
@@ -98,9 +100,9 @@ export interface Page {
 }
 
 /** What a platform knows of somebody in a channel, when no message of theirs says it. */
-export type Member = Pick<Asker, 'zone' | 'names' | 'hasOutsiders'>
+export type Member = Pick<Asker, 'zone' | 'names' | 'hasOutsiders' | 'hasGuests'>
 
-export interface Adapter extends Pick<Poster, 'names' | 'isIn' | 'canOpen' | 'hasOutsiders' | 'roleOf'> {
+export interface Adapter extends Pick<Poster, 'names' | 'isIn' | 'canOpen' | 'hasOutsiders' | 'hasGuests' | 'roleOf'> {
   /** Connects. Throws a ConfigError if the platform refuses the credentials, and Unreachable if it doesn't answer. */
   start(): Promise<void>
   /** Stops taking requests, finishes those in flight, and disconnects. */
@@ -124,7 +126,7 @@ export interface Adapter extends Pick<Poster, 'names' | 'isIn' | 'canOpen' | 'ha
 
 export type Route = Pick<
   Adapter,
-  'post' | 'edit' | 'repeatableMs' | 'names' | 'isIn' | 'canOpen' | 'hasOutsiders' | 'roleOf' | 'channels'
+  'post' | 'edit' | 'repeatableMs' | 'names' | 'isIn' | 'canOpen' | 'hasOutsiders' | 'hasGuests' | 'roleOf' | 'channels'
 >
 
 /** The result for a workspace whose adapter isn't running. */
@@ -165,6 +167,7 @@ export function createPoster(routes: Readonly<Record<string, Route>>, log?: LogP
       const route = routeOf(workspace)
       return route?.hasOutsiders ? route.hasOutsiders(workspace, place).catch(() => undefined) : false
     },
+    hasGuests: async (workspace, place) => routeOf(workspace)?.hasGuests?.(workspace, place) ?? false,
     roleOf: async (workspace, person) => routeOf(workspace)?.roleOf?.(workspace, person) ?? 'manager',
     repeatable: (workspace) => routeOf(workspace)?.repeatableMs ?? 0,
     channels: (workspace) => routeOf(workspace)?.channels,

@@ -17,6 +17,13 @@ export interface WatchedChannel extends ChannelFacts {
   readonly isArchived?: true
 }
 
+/** What a platform says of a channel. One that is `missing` is gone, is hidden from the bot, or is no channel. */
+export interface PlaceFacts {
+  readonly visibility: 'public' | 'private' | 'missing'
+  /** Empty if it's missing. */
+  readonly name: string
+}
+
 export interface ThreadActivity {
   /** Empty for the top level. */
   readonly thread: string
@@ -36,6 +43,11 @@ export interface ChannelHistory extends History {
  * failure must never look like an empty channel. Times are in epoch milliseconds.
  */
 export interface ChannelSource {
+  /**
+   * Says who can read these channels now, never from a cache, and whether or not the bot is a member. A channel is public if every full
+   * member can read its history. One that the platform didn't answer about is left out. Many channels take few requests.
+   */
+  locate?(workspace: string, places: readonly string[]): Promise<ReadonlyMap<string, PlaceFacts>>
   /**
    * Describes a channel as it is now, never from a cache. Undefined if it's gone, if it's a direct chat or a thread, or if
    * the bot can't read its history and it isn't shared. It's private if some members of the workspace can't read it.
