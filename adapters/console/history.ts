@@ -14,6 +14,7 @@ import {
 import type { ChannelSource, FoundChannel } from '../../src/core/platform/watching.ts'
 import type { InPlace } from '../../src/store/schema.ts'
 import { DAY_MS } from '../../src/values/time.ts'
+import { createPlaces, type Places } from './places.ts'
 
 /**
  * In characters. Past a limit the oldest messages go, except a thread's first, and the threads that were used longest ago. A question gets
@@ -36,10 +37,8 @@ export interface Overheard {
   /** Notes what the bot has posted in a thread. */
   addOwn(where: InPlace, thread: string, ref: string, message: OwnMessage): void
   editOwn(workspace: string, ref: string, text: string): void
-  name(asker: Asker, name: string): void
-  /** It holds for what they've said or ordered earlier too, as a change of role does on Slack. */
-  setGuest(asker: Asker, isGuest: boolean): void
-  /** The asker's channel, if it's new or has been renamed since the last call. */
+  readonly places: Places
+  /** The asker's channel, if it's public, and is new or has been renamed since the last call. */
   announce(asker: Asker): FoundChannel | undefined
   readonly channels: ChannelSource
   /** What reads the asker's thread and channel. If nothing was overheard there, catching up asks for a transcript. */
@@ -47,7 +46,6 @@ export interface Overheard {
 }
 
 interface Channel {
-  name?: string
   announced?: InPlace & FoundChannel
   /** The threads that have talk. */
   readonly threads: Set<string>
@@ -92,8 +90,7 @@ export function createOverheard(): Overheard {
   })
   const channels = new LRUCache<string, Channel>({ max: LIMITS.channels, memoMethod: () => ({ threads: new Set() }) })
 
-  /** Nobody is evicted, since that would make them a member. */
-  const guests = new Set<string>()
+  const places = createPlaces()
 
   const own = new LRUCache<string, OwnMessage>({ maxSize: LIMITS.allOwn, sizeCalculation: sizeOf })
   /** The keys of each thread's messages in `own`. */
@@ -115,8 +112,8 @@ export function createOverheard(): Overheard {
       isTopLevel,
       async describe(place = asker.place) {
         // A place that no line has used as a channel may be somebody's direct chat.
-        const channel = channels.get(keyOf({ ...asker, place }))
-        return channel && { name: channel.name ?? '', isPrivate: false }
+        const { name = '', isDirect, isPrivate = false } = places.of({ ...asker, place })
+        return isDirect === false ? { name, isPrivate } : undefined
       },
       readThread: async (id) => talkIn(id),
       read: (part, ms) =>
@@ -138,16 +135,25 @@ export function createOverheard(): Overheard {
     return { ...reader, conversation: { id: `top level/${channel.askedAt}` } }
   }
 
-  const nameOf = (where: InPlace): string => channels.get(keyOf(where))?.name ?? where.place
+  const nameOf = (where: InPlace): string => places.of(where).name ?? where.place
   const messagesIn = (where: InPlace, thread: string): readonly ThreadMessage[] =>
     threads.get(keyOf(where, thread || undefined))?.messages.toSorted((a, b) => a.at - b.at) ?? []
 
-  // Every place counts as a public channel, because a watch in the store outlasts the lines that named it.
   const source: ChannelSource = {
-    describe: async (workspace, place) => ({ name: nameOf({ workspace, place }), isPrivate: false }),
+    async locate(workspace, ids) {
+      const located = ids.map((place) => [place, places.locate({ workspace, place })] as const)
+      return new Map(located.flatMap(([place, facts]) => (facts ? [[place, facts]] : [])))
+    },
+    // A place that no line has named counts as a public channel, because a watch in the store outlasts the lines that named it.
+    async describe(workspace, place, withGuests) {
+      const { name = place, isDirect, isPrivate = false } = places.of({ workspace, place })
+      if (isDirect) return undefined
+      return { name, isPrivate, ...(withGuests && { hasGuests: places.hasGuests({ workspace, place }) }) }
+    },
     async lookUp(workspace, given) {
       const place = /^<?#?([^\s#<>]+)>?$/.exec(given.trim())?.[1]
-      return place === undefined ? undefined : { place, name: nameOf({ workspace, place }), isIn: true }
+      if (place === undefined || (await source.describe(workspace, place))?.isPrivate !== false) return undefined
+      return { place, name: nameOf({ workspace, place }), isIn: true }
     },
     find: async (workspace, prefix) =>
       [...channels.values()].flatMap(({ announced: each }) =>
@@ -164,17 +170,22 @@ export function createOverheard(): Overheard {
         const lastAt = messagesIn({ workspace, place }, thread).at(-1)?.at ?? -1
         return lastAt >= from ? { thread, lastAt } : []
       }),
-    isGuest: async (workspace, person) => guests.has(JSON.stringify([workspace, person])),
+    isGuest: async (workspace, person) => places.isGuest(workspace, person),
     conversationOf: (_, thread) => thread,
     threadBelow: (reference) => reference,
   }
 
   return {
+    places,
     channels: source,
 
     announce({ workspace, place }) {
       const channel = channels.memo(keyOf({ workspace, place }))
-      const found = { place, name: channel.name ?? place, isIn: true }
+      if (places.locate({ workspace, place })?.visibility !== 'public') {
+        delete channel.announced
+        return undefined
+      }
+      const found = { place, name: nameOf({ workspace, place }), isIn: true }
       if (channel.announced?.name === found.name) return undefined
       channel.announced = { workspace, ...found }
       return found
@@ -208,14 +219,6 @@ export function createOverheard(): Overheard {
       const key = JSON.stringify([workspace, ref])
       const before = own.get(key)
       if (before) own.set(key, { ...before, text })
-    },
-
-    name(asker, name) {
-      channels.memo(keyOf(asker)).name = name
-    },
-
-    setGuest({ workspace, person }, isGuest) {
-      guests[isGuest ? 'add' : 'delete'](JSON.stringify([workspace, person]))
     },
 
     readers(asker, readsChannels = false) {

@@ -4,7 +4,6 @@ import { randomUUID } from 'node:crypto'
 import { createInterface } from 'node:readline'
 import type { Readable, Writable } from 'node:stream'
 import type { Bot } from '../../src/core/bot.ts'
-import type { Watching } from '../../src/core/platform/watching.ts'
 import { plainReply, unnamedReply } from '../../src/core/replies/plain-text.ts'
 import type { Reply } from '../../src/core/reply.ts'
 import { replaceMentions } from '../../src/format/mentions.ts'
@@ -49,16 +48,16 @@ async function answerLine(
   const { asker, echo } = line
   if (asker.name !== NAMELESS) outbox.met(asker.person, asker.name)
   const { overheard } = outbox
-  overheard.setGuest(asker, line.isGuest === true)
-  if (line.placeName) overheard.name(asker, line.placeName)
+  overheard.places.setGuest(asker, line.isGuest === true)
   if ('overheard' in line) overheard.add(asker, line.overheard)
-  if (bot.watching) await tellWatching(bot.watching, line, overheard)
+  await sendEvents(bot, line, overheard)
   if ('overheard' in line) return { ...echo, ms: ms() }
   const names = (people: readonly string[]) => outbox.poster.names(asker.workspace, people)
   const { reply, to, updateCards } = await bot.answer(line.input, {
     ...asker,
     ...overheard.readers(asker, bot.readsChannels),
     names,
+    hasGuests: async () => overheard.places.hasGuests(asker),
     isRestricted: (person = asker.person) => overheard.channels.isGuest(asker.workspace, person),
   })
   const took = ms()
@@ -72,6 +71,7 @@ async function answerLine(
   return {
     ...echo,
     ...toJson({ reply }),
+    to,
     ms: took,
     ...(posts.length > 0 && { posts: posts.map(toJson) }),
     ...(edits.length > 0 && { edits: edits.map(toJson) }),
@@ -79,14 +79,18 @@ async function answerLine(
 }
 
 /** Sends the events that a platform would send for this line. */
-async function tellWatching(watching: Watching, line: Extract<JsonLine, { asker: unknown }>, overheard: Overheard) {
-  const { workspace, place, thread = '', now, direct, isDirect } = line.asker
+async function sendEvents(bot: Bot, line: Extract<JsonLine, { asker: unknown }>, overheard: Overheard): Promise<void> {
+  const { asker, ofPlace } = line
+  const { workspace, place, thread = '', now } = asker
+  const { places } = overheard
   // Lines are direct by default, but people overhear each other in a channel.
-  if ('overheard' in line ? await isDirect?.(place) : direct) return
-  const channel = overheard.announce(line.asker)
-  if (channel) await watching.noteChannel(workspace, channel, now)
-  if ('overheard' in line && watching.isWatched(workspace, place))
-    await watching.noteTalk({ workspace, place, thread, at: line.overheard.at, change: 'new' }, now)
+  const usually = 'overheard' in line ? (places.of(asker).isDirect ?? false) : undefined
+  const facts = places.note(asker, { ...ofPlace, isDirect: ofPlace?.isDirect ?? usually })
+  if (facts) await bot.notePlace?.({ workspace, place }, facts, now)
+  const channel = overheard.announce(asker)
+  if (channel) await bot.watching?.noteChannel(workspace, channel, now)
+  if ('overheard' in line && !places.of(asker).isDirect && bot.watching?.isWatched(workspace, place))
+    await bot.watching.noteTalk({ workspace, place, thread, at: line.overheard.at, change: 'new' }, now)
 }
 
 function toJson<T extends { readonly reply: Reply }>({ reply, ...more }: T) {

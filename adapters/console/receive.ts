@@ -10,6 +10,7 @@ import { decodeFile } from '../../src/core/platform/download.ts'
 import type { ThreadMessage } from '../../src/core/platform/history.ts'
 import { mention } from '../../src/format/mentions.ts'
 import { zoneNamed } from '../../src/values/time-zones.ts'
+import type { SaidOfPlace } from './places.ts'
 
 /** `<@mia>` mentions the person whose id is mia. */
 const parseMentions = (text: string): string => text.replace(/<@([^\s<>]+)>/g, (_, id) => mention(id))
@@ -52,6 +53,7 @@ const message = z
     thread: z.string().min(1),
     workspace: z.string().min(1),
     direct: z.boolean(),
+    private: z.boolean(),
     manager: z.boolean(),
     guest: z.boolean(),
     now: instant,
@@ -87,7 +89,7 @@ export const typedInput = (text: string): Input =>
 interface FromAsker {
   readonly asker: Asker
   readonly echo: Readonly<Record<string, unknown>>
-  readonly placeName?: string
+  readonly ofPlace?: SaidOfPlace
   readonly isGuest?: true
 }
 
@@ -122,11 +124,16 @@ export function readJsonLine(line: string, now: Temporal.Instant, commands: Comm
   const mismatch = findMismatch(parsed.data)
   if (mismatch) return failure('bad-line', mismatch)
   const at = parsed.data.now ?? now
-  const { tick, placeName, guest } = parsed.data
+  const { tick, placeName, guest, private: isPrivate } = parsed.data
   if (tick) return { tick: at }
   const request = readRequest(parsed.data, createAsker(parsed.data, at), commands)
-  return 'asker' in request ? { ...request, ...(placeName && { placeName }), ...(guest && { isGuest: true }) } : request
+  const ofPlace = { name: placeName, isDirect: markedDirect(parsed.data), isPrivate }
+  return 'asker' in request ? { ...request, ofPlace, ...(guest && { isGuest: true }) } : request
 }
+
+/** Undefined if the line doesn't say. Only a channel can be private or public. */
+const markedDirect = (line: Line): boolean | undefined =>
+  line.direct ?? (line.private === undefined ? undefined : false)
 
 /** Why the keys of a line don't go together, if they don't. */
 function findMismatch(line: Line): string | undefined {
@@ -153,7 +160,7 @@ function createAsker(line: Line, now: Temporal.Instant): Asker {
     person,
     place,
     name: line.name ?? usual.name,
-    direct: line.direct ?? usual.direct,
+    direct: markedDirect(line) ?? usual.direct,
     ...INSIDER,
     manager: line.manager ?? !line.guest,
     isDirect: async (id) => directPlaces.has(directKey(id)),

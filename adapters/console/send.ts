@@ -49,6 +49,7 @@ export function createOutbox(): Outbox {
     poster: {
       names: (_, people) => names(people),
       isIn: async () => true,
+      hasGuests: async (workspace, place) => overheard.places.hasGuests({ workspace, place }),
       roleOf: async (workspace, person) =>
         (await overheard.channels.isGuest(workspace, person)) ? 'other' : 'manager',
       channels: () => overheard.channels,
