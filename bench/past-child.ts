@@ -3,6 +3,7 @@
 import { webApi } from '@slack/bolt'
 import { operator } from '../adapters/console/receive.ts'
 import { createChannelSource } from '../adapters/slack/channel-source.ts'
+import { createGuests } from '../adapters/slack/guests.ts'
 import { createReadLimits } from '../adapters/slack/read-limit.ts'
 import { readEnvironment } from '../src/cli/config.ts'
 import { demoConfig } from '../src/cli/demo-team.ts'
@@ -34,7 +35,8 @@ const poster: Poster = { post: send, edit: send, channels: () => source }
 const { bot, parts } = await open({ core, model, store: demoConfig().store }, { poster })
 const client = new webApi.WebClient('xoxb-bench', { slackApiUrl: `${url}/slack/` })
 const limits = createReadLimits(undefined, () => elapsed)
-const source = createChannelSource(async () => client, limits, createSharedClaims(parts.store, console.error))
+const claims = createSharedClaims(parts.store, console.error)
+const source = createChannelSource(async () => client, limits, claims, createGuests(new AbortController().signal))
 
 const pastReadings = (await parts.store()).use(storedPastReadings)
 const asker = {

@@ -216,6 +216,8 @@ function answerOf(
   if (method === 'users.info')
     return { ok: true, user: { id: user, name: user, tz: 'Europe/Berlin', profile: { display_name: user } } }
   if (method === 'conversations.info') return { ok: true, channel: { id: channel, is_member: true } }
+  if (method === 'conversations.members' || method === 'users.list') return { ok: true, members: [] }
+  if (method === 'conversations.list' || method === 'users.conversations') return { ok: true, channels: [] }
   if (method.startsWith('chat.')) return { ok: true, channel, ts, message_ts: stamp() }
   if (method === 'auth.test') return { ok: true, user_id: BOT, bot_id: 'B0NINES', team_id: 'T0' }
   if (method === 'files.getUploadURLExternal') return { ok: true, upload_url: `${base}/upload`, file_id: `F${ts}` }

@@ -11,18 +11,21 @@ import { ConfigError } from '../../src/runtime/config.ts'
 import { type AnswerInput, addListeners, createCommandListener } from './answer.ts'
 import { createChannelSource } from './channel-source.ts'
 import { createChannels, isInChannel, isShared } from './channels.ts'
+import { isGuestUser } from './company.ts'
 import type { SlackConfig } from './config.ts'
 import { createBoltLogger } from './connection.ts'
 import { isRefused, reasonOf, tokenProblem } from './errors.ts'
 import { createFetch } from './fetch.ts'
 import { downloadFiles, postWithPictures } from './files.ts'
+import { addJoins, createGuests, listMembers } from './guests.ts'
 import { createHomePublisher } from './home.ts'
 import { connectByHttp } from './http.ts'
+import { addPlaceChanges, isChannelId } from './locate.ts'
 import { scopesOf } from './manifest.ts'
 import { addGreetings, addRemovals, keepIfInstalled } from './membership.ts'
 import { createInstall } from './oauth/install.ts'
 import { createWithClient, type WithClient } from './oauth/tokens.ts'
-import { createProfiles, fetchRole, isListedIn } from './profiles.ts'
+import { createProfiles, fetchRole } from './profiles.ts'
 import { threadOf } from './receive.ts'
 import { createRespond, post, updateIn } from './send.ts'
 import { connectBySocket } from './socket.ts'
@@ -72,7 +75,9 @@ export function createSlackAdapter(options: SlackOptions): SlackAdapter {
   })
   app.error(async (error) => log('error', 'a listener failed', error))
 
-  const lookUp = createProfiles()
+  const stopping = new AbortController()
+  const guests = createGuests(stopping.signal)
+  const lookUp = createProfiles(guests)
   const links = createThreadLinks(store)
   /** Adds what the payload lacks (the conversation, the files' contents and profile lookups), and asks the bot. */
   const answer: AnswerInput = async (client, input, sender, files) => {
@@ -95,10 +100,11 @@ export function createSlackAdapter(options: SlackOptions): SlackAdapter {
     links,
   }
   const onCommand = createCommandListener(listening)
-  const stopping = new AbortController()
   const inFlight = createInFlight()
   // Commands are answered here because Bolt would first ask every listener whether it wants them.
   app.use((args) => inFlight.run(() => ('command' in args ? onCommand(args) : args.next())))
+  addJoins(app, guests)
+  addPlaceChanges(app, bot, channels.home)
   addWatching(app, bot.watching, channels.home, claims)
   addListeners(app, listening)
   addGreetings(app, answer, claims, publishHome)
@@ -124,7 +130,7 @@ export function createSlackAdapter(options: SlackOptions): SlackAdapter {
     port: () => connection.port(),
     idle: () => inFlight.idle(),
     connected: () => connection.connected(),
-    channels: createChannelSource(clientOf, channels.limitOf, claims),
+    channels: createChannelSource(clientOf, channels.limitOf, claims, guests),
 
     async start() {
       // First, so that the health pages are up while the database is away.
@@ -159,17 +165,24 @@ export function createSlackAdapter(options: SlackOptions): SlackAdapter {
         (error: unknown) => isRefused(error) || undefined,
       )
     },
+    hasGuests: async (workspace, place) =>
+      isChannelId(place) && guests.areIn(await clientOf(workspace), workspace, place),
     member: (workspace, place, person) =>
       about(workspace, person, async ({ zone, names }, client) => {
         // A no ends the person's tokens for good, and `isIn` also gives one if the bot can't see the channel.
-        const [{ channel }, { user }, isMember] = await Promise.all([
+        const [{ channel }, { user }, members] = await Promise.all([
           client.conversations.info({ channel: place }),
           client.users.info({ user: person }),
-          isListedIn(client, place, person),
+          listMembers(client, place),
         ])
         if (!channel || !user) throw new Error("Slack didn't say who is in the channel")
-        if (!isMember || user.deleted || user.is_restricted || user.is_ultra_restricted) return undefined
-        return { zone, names, hasOutsiders: async () => isShared(channel) }
+        if (!members.includes(person) || user.deleted || isGuestUser(user, workspace)) return undefined
+        return {
+          zone,
+          names,
+          hasOutsiders: async () => isShared(channel),
+          hasGuests: () => guests.areIn(client, workspace, place),
+        }
       }),
 
     async post(place, reply, _, workspace, within) {

@@ -1,7 +1,7 @@
-// Tells whether a message's author is from another company. A channel keeps such messages after it has stopped being shared.
+// Tells whether somebody is a guest, or from another company. A channel keeps a company's messages after it has stopped being shared.
 
 import type { webApi } from '@slack/bolt'
-import { workspaceOf } from './receive.ts'
+import { teamOf, workspaceOf } from './receive.ts'
 
 export type SlackUser = NonNullable<webApi.UsersInfoResponse['user']>
 
@@ -16,6 +16,15 @@ interface Company {
   readonly workspace: string
   /** In Enterprise Grid, all the organisation's workspaces are one company. */
   readonly enterpriseId: string | undefined
+}
+
+/** Somebody whom Slack doesn't know counts as a guest, and so do the people of a sister workspace in Enterprise Grid. */
+export function isGuestUser(user: SlackUser | undefined, workspace: string): boolean {
+  if (!user || user.is_restricted || user.is_ultra_restricted || user.is_stranger) return true
+  if (!user.enterprise_user) return false
+  // `team_id` only names one of their workspaces.
+  const { teams } = user.enterprise_user
+  return !(teams?.length ? teams : [user.team_id]).includes(teamOf(workspace))
 }
 
 /** @param fetchUser only called if the message doesn't settle it. Without a profile, any other workspace is another company. */

@@ -5,8 +5,9 @@ import { LRUCache } from 'lru-cache'
 import type { Asker } from '../../src/core/asker.ts'
 import type { Role } from '../../src/core/platform/adapter.ts'
 import { ifAnswered } from '../../src/runtime/timeout.ts'
-import { isOfOtherCompany } from './company.ts'
+import { isGuestUser, isOfOtherCompany } from './company.ts'
 import { CHANNEL_ERRORS, isRefused, reasonOf } from './errors.ts'
+import { type Guests, listMembers } from './guests.ts'
 import { type Sender, workspaceOf } from './receive.ts'
 
 /** A command must be acknowledged within 3 s, so a slow profile counts as the last known one, or an empty one. */
@@ -20,13 +21,14 @@ interface Profile {
   readonly isRestricted?: boolean
 }
 
-type Lookups = Required<Pick<Asker, 'zone' | 'manages' | 'names' | 'barred' | 'isIn' | 'canOpen' | 'isRestricted'>>
+type Lookups = Required<
+  Pick<Asker, 'zone' | 'manages' | 'names' | 'barred' | 'isIn' | 'canOpen' | 'isRestricted' | 'hasGuests'>
+>
 
 /** Time zones and names are cached; who is an admin is asked each time, since it may change any day. */
-export function createProfiles(): (
-  client: webApi.WebClient,
-  sender: Pick<Sender, 'workspace' | 'person' | 'place' | 'direct'>,
-) => Lookups {
+export function createProfiles(
+  guests: Guests,
+): (client: webApi.WebClient, sender: Pick<Sender, 'workspace' | 'person' | 'place' | 'direct'>) => Lookups {
   // A person's id is unique within their workspace only, so the key has both.
   const cache = new LRUCache<string, Profile>({ max: 5000, ttl: CACHED_MS, allowStale: true, noDeleteOnStaleGet: true })
 
@@ -38,7 +40,7 @@ export function createProfiles(): (
       cache.set(keyOf(person), {
         zone: user?.tz,
         name,
-        isRestricted: isGuestUser(user),
+        isRestricted: isGuestUser(user, workspace),
       })
       return user
     }
@@ -57,6 +59,7 @@ export function createProfiles(): (
     return {
       zone: async () => (await profileOf(sender))?.zone,
       isRestricted: async (person = sender) => (await profileOf(person))?.isRestricted ?? true,
+      hasGuests: async () => !direct && guests.areIn(client, workspace, place),
       async manages() {
         const user = await inTime(fetchUser(sender))
         return user?.is_admin === true || user?.is_owner === true
@@ -79,12 +82,9 @@ export function createProfiles(): (
   }
 }
 
-export const isGuestUser = (user?: { is_restricted?: boolean; is_ultra_restricted?: boolean }): boolean =>
-  Boolean(!user || user.is_restricted || user.is_ultra_restricted)
-
 export async function fetchRole(client: webApi.WebClient, workspace: string, person: string): Promise<Role> {
   const [{ user }, { enterprise_id }] = await Promise.all([client.users.info({ user: person }), client.auth.test()])
-  if (!user || user.deleted || isGuestUser(user)) return 'other'
+  if (!user || user.deleted || isGuestUser(user, workspace)) return 'other'
   const company = { workspace, enterpriseId: enterprise_id }
   if (await isOfOtherCompany({ person, team: undefined }, company, async () => user)) return 'other'
   return user.is_admin || user.is_owner ? 'manager' : 'member'
@@ -105,18 +105,11 @@ async function isOutside(client: webApi.WebClient, channel: string): Promise<boo
   }
 }
 
-/** Rejects unless Slack lists the channel's members. */
-export async function isListedIn(client: webApi.WebClient, channel: string, person: string): Promise<boolean> {
-  for await (const page of client.paginate('conversations.members', { channel, limit: 1000 }))
-    if ((page as webApi.ConversationsMembersResponse).members?.includes(person)) return true
-  return false
-}
-
 /** Undefined for direct messages and group messages, whose members the app's scopes don't show. */
 async function isMember(client: webApi.WebClient, channel: string, person: string): Promise<boolean | undefined> {
   if (!/^[CG]/.test(channel)) return undefined
   try {
-    return await isListedIn(client, channel, person)
+    return (await listMembers(client, channel)).includes(person)
   } catch (error) {
     if (reasonOf(error) === 'missing_scope') return undefined
     // Other errors, such as fetch_members_failed, say nothing about the person and may pass.
@@ -135,7 +128,8 @@ async function isOpenTo(
     const { channel } = await client.conversations.info({ channel: place })
     if (channel?.is_private !== false) return false
     const { user } = await client.users.info({ user: person })
-    return !isGuestUser(user) && !user?.deleted && workspaceOf(user?.team_id ?? '') === workspace
+    const isOwn = user?.enterprise_user !== undefined || workspaceOf(user?.team_id ?? '') === workspace
+    return isOwn && !isGuestUser(user, workspace) && !user?.deleted
   } catch (error) {
     if (isRefused(error)) return false
     throw error

@@ -18,6 +18,7 @@ export const threadOf = ({ conversation }: Sender): string | undefined =>
   conversation?.id === DIRECT ? undefined : conversation?.id
 
 export const workspaceOf = (team: string): string => `slack:${team}`
+export const teamOf = (workspace: string): string => workspace.replace(workspaceOf(''), '')
 
 const assumeSo = async (): Promise<boolean> => true
 /** Until channels.ts and profiles.ts have looked them up, strangers may be asking or reading along. */
@@ -133,6 +134,8 @@ export const eventTeam = z
   .transform(
     ({ team_id, context_team_id, authorizations }) => context_team_id ?? authorizations?.[0]?.team_id ?? team_id,
   )
+
+export const eventWorkspace = (body: unknown): string => workspaceOf(eventTeam.safeParse(body).data ?? '')
 
 interface ReceivedMessage extends ChatMessage, WithFiles {
   readonly asker: Sender

@@ -8,8 +8,9 @@ import { isWanted, type TalkEvent, type Watching } from '../../src/core/platform
 import { asFound, fetchChannel, joinKey } from './channel-source.ts'
 import type { Channels, Delivery } from './channels.ts'
 import { msOf } from './history.ts'
+import { CONVERSIONS } from './locate.ts'
 import { decodeByAuthor } from './markup.ts'
-import { eventTeam, readDeletion, workspaceOf } from './receive.ts'
+import { eventWorkspace, readDeletion } from './receive.ts'
 import { isWatchedTalk } from './watched-talk.ts'
 
 const message = z.looseObject({
@@ -33,8 +34,6 @@ const talkPlace = ({ event }: Body): string | undefined =>
   event?.type === 'message' && (event.channel_type === 'channel' || event.channel_type === 'group')
     ? String(event.channel)
     : undefined
-
-const eventWorkspace = (body: unknown): string => workspaceOf(eventTeam.safeParse(body).data ?? '')
 
 const ownWords = (each: Message): string => decodeByAuthor(each, each.bot_id !== undefined).text
 
@@ -67,6 +66,7 @@ export function addWatching(app: App, watching: Watching | undefined, home: Chan
     // In Enterprise Grid, the channel may be stored under another of the organisation's workspaces.
     const goesOn =
       !place ||
+      CONVERSIONS.includes(body.event.subtype) ||
       readDeletion(body.event, body) ||
       (watching && (body.enterprise_id || isWanted(watching, eventWorkspace(body), place, isNew)))
     return goesOn ? processEvent(received) : received.ack()

@@ -132,25 +132,16 @@ async function onSlack(bot: Bot, store: () => Promise<Store>, { name, isPrivate 
       : message
   }
   const failures = new Map<string, Failure | Promise<void>>()
-  const states = new Map<string | null, ChannelState>()
+  const undescribed = new Set<unknown>()
   const { answer } = api
   const errors = new Map<string, string | undefined>()
   api.answer = async (method, token, form) => {
     if (errors.get(method)) return { body: { ok: false, error: errors.get(method) } }
-    const state = method === 'conversations.info' && states.get(new URLSearchParams(form).get('channel'))
-    if (state) {
-      const { channel } = (await answer(method, token, form)).body as { channel: Fields }
-      const info = SLACK_INFO[state]
-      return { body: info ? { ok: true, channel: { ...channel, ...info } } : { ok: false, error: 'internal_error' } }
-    }
-    // The emulator lacks this method.
+    if (method === 'conversations.info' && undescribed.has(new URLSearchParams(form).get('channel')))
+      return { body: { ok: false, error: 'internal_error' } }
     if (method === 'users.conversations') {
-      const { channels } = await api.act<{ channels: (Fields & { id: string })[] }>('conversations.list', {})
-      const own = channels.flatMap((each) => {
-        const info = SLACK_INFO[states.get(each.id) ?? 'public']
-        return each.is_member && info ? { ...each, is_member: undefined, ...info } : []
-      })
-      return { body: { ok: true, channels: own.filter((each: Fields) => !each.is_private) } }
+      const { body } = await answer(method, token, form)
+      return { body: { ...body, channels: (body.channels as Fields[]).filter(({ id }) => !undescribed.has(id)) } }
     }
     if (method === 'conversations.members') return { body: { ok: true, members: Object.values(api.people) } }
     if (!['conversations.history', 'conversations.replies'].includes(method)) return answer(method, token, form)
@@ -280,7 +271,10 @@ async function onSlack(bot: Bot, store: () => Promise<Store>, { name, isPrivate 
       failures.set(`${ids[channel]}${thread}`, how === 'slow' ? promise : how)
       return resolve
     },
-    turn: async (channel, state) => states.set(ids[channel], state),
+    async turn(channel, state) {
+      undescribed[state === 'unknown' ? 'add' : 'delete'](ids[channel])
+      api.setChannel(ids[channel], SLACK_INFO[state] ?? {})
+    },
     reads: () => calls('conversations.history').length + calls('conversations.replies').length,
     after: program.after,
     whereIs: (on) => on && (on.thread ?? channelOf(ids, (on.handle as Handle | undefined)?.origin.channel)),

@@ -45,8 +45,8 @@ test('the workspaces of an organisation share what one of them has stored, and n
     response_url: slack.slack.responseUrl({ person: '' }),
     actions: [{ action_id: 'nines:0', value: logged?.buttons.find(({ label }) => label === 'Undo')?.token }],
   })
-  // Only a member may give budget back, and only their profile shows that they belong to the organisation.
-  const user = { name: 'ada', enterprise_user: { enterprise_id: 'E1' } }
+  // Only a member may give budget back, and only their profile shows that they belong to this workspace too.
+  const user = { name: 'ada', enterprise_user: { enterprise_id: 'E1', teams: ['T3', 'T0001'] } }
   slack.slack.api.next('users.info', { body: { ok: true, user } })
   await slack.after(async () => void (await slack.delivery.interaction(undo)))
   expect(await command('/slo')).toContain('43 minutes')

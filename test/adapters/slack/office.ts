@@ -16,8 +16,6 @@ import { BOT, BOT_TOKEN, type Fields, type WebApi } from './web-api.ts'
 interface Directory {
   readonly people: Readonly<Record<Person, string>>
   readonly channels: Readonly<Partial<Record<Place, string>>>
-  /** What Slack says of a channel, in place of what the emulator does. */
-  readonly facts: Map<unknown, Fields>
 }
 
 const OTHER_COMPANY = 'T0009'
@@ -40,26 +38,13 @@ async function setUpDirectory(api: WebApi): Promise<Directory> {
     await api.act('conversations.invite', { channel, users })
     channels[name] = channel
   }
-  return { people, channels, facts: new Map([[channels.connect, { is_ext_shared: true }]]) }
-}
-
-/** The emulator knows neither guests nor other companies. */
-function addDirectory(api: WebApi, { people, facts }: Directory): void {
-  const { answer } = api
-  api.answer = async (method, token, form) => {
-    const asked = new URLSearchParams(form)
-    const { body, ...rest } = await answer(method, token, form)
-    if (method === 'conversations.info' && body.ok)
-      return { body: { ...body, channel: { ...(body.channel as Fields), ...facts.get(asked.get('channel')) } } }
-    if (method !== 'users.info') return { body, ...rest }
-    const who = keyWith(people, asked.get('user'))
-    const standing = {
+  for (const [who, id] of Object.entries(people))
+    api.setUser(id, {
       tz: 'UTC',
       is_restricted: who === 'guest',
       ...(who === 'outsider' && { team_id: OTHER_COMPANY }),
-    }
-    return { body: { ...body, user: { ...(body.user as Fields), ...standing } } }
-  }
+    })
+  return { people, channels }
 }
 
 function initialOf(element: Fields): string {
@@ -127,8 +112,13 @@ export async function officeOnSlack(env: NodeJS.ProcessEnv = {}): Promise<Office
   const slack = await startSlack()
   onTestFinished(slack.close)
   const directory = await setUpDirectory(slack.api)
-  addDirectory(slack.api, directory)
-  const { people, channels, facts } = directory
+  const { people, channels } = directory
+  const shared = new Set<Place>()
+  function inviteCompany(place: Place): void {
+    shared.add(place)
+    slack.api.setChannel(channels[place] ?? '', { is_ext_shared: true })
+  }
+  inviteCompany('connect')
   const mode = { kind: 'http', signingSecret: SIGNING_SECRET } as const
   const config = { apiUrl: slack.apiUrl, botToken: BOT_TOKEN, mode }
   const opened = await startBot('slack', env, (options) =>
@@ -173,7 +163,7 @@ export async function officeOnSlack(env: NodeJS.ProcessEnv = {}): Promise<Office
     const channel = channels[spot.place]
     const event = { user: people[spot.who], team: companyOf(spot), channel, ...fields }
     const teams = { team_id: teamOf(spot), context_team_id: teamOf(spot) }
-    const is_ext_shared_channel = facts.get(channel)?.is_ext_shared === true
+    const is_ext_shared_channel = shared.has(spot.place)
     await delivery.event(payload(name, { event_id: `Ev${stamp()}`, ...teams, is_ext_shared_channel, event }))
     return news(spot)
   }
@@ -235,10 +225,10 @@ export async function officeOnSlack(env: NodeJS.ProcessEnv = {}): Promise<Office
       }),
     openHome: () => notify({ place: 'home', who: 'bob' }, 'app-home-opened', { channel: channels.bobs }),
     tick: (time) => opened.parts.tick(setClock(time)).then(() => news({ place: 'foreign', who: 'bob' })),
-    makePrivate: async (place) => facts.set(channels[place], { is_private: true }),
+    makePrivate: async (place) => slack.api.setChannel(channels[place] ?? '', { is_private: true }),
     closeModal: () => slack.api.next('views.update', { body: { ok: false, error: 'not_found' } }),
     archive: (place) => slack.api.act('conversations.archive', { channel: channels[place] ?? '' }),
     leave: (place, who) => slack.api.act('conversations.kick', { channel: channels[place] ?? '', user: people[who] }),
-    inviteCompany: (place) => void facts.set(channels[place], { is_ext_shared: true }),
+    inviteCompany,
   }
 }

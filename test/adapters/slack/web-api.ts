@@ -38,6 +38,10 @@ export interface WebApi {
   act<T>(method: string, fields: Readonly<Record<string, string>>): Promise<T>
   /** What people wrote in a thread, after what the bot posted there. */
   readonly history: Fields[]
+  /** From now on Slack says this of a person, in every method. */
+  setUser(id: string, fields: Fields): void
+  /** The same for a channel. */
+  setChannel(id: string, fields: Fields): void
   /** A trigger that opens one view within 3 s. */
   trigger(person: string, view?: string): Promise<string>
   /** The next call of this method is answered so. */
@@ -121,6 +125,29 @@ export async function startWebApi(socketUrl: () => string): Promise<WebApi> {
     return { body: { ok: true, messages: [first, ...rest.slice(Number(cursor), next)], response_metadata } }
   }
 
+  const changes = new Map<unknown, Fields>()
+  const asUser = (user: Fields): Fields => ({ ...user, tz: ZONE, team_id: 'T0001', ...changes.get(user.id) })
+  const asChannel = (channel: Fields): Fields => ({ ...channel, ...changes.get(channel.id) })
+
+  /** The emulator lacks users.conversations, and can't convert a channel. */
+  async function listChannels(method: string, form: string): Promise<Answer> {
+    const asked = new URLSearchParams(form)
+    const types = asked.get('types') ?? 'public_channel'
+    asked.set('types', 'public_channel,private_channel')
+    const { body } = await forward('conversations.list', BOT_TOKEN, asked.toString())
+    const all = (body.channels as Fields[]).map(asChannel)
+    const wanted = all.filter(({ is_private }) => types.includes(is_private ? 'private' : 'public'))
+    const own = wanted.filter(({ is_member }) => is_member).map((each) => ({ ...each, is_member: undefined }))
+    return { body: { ...body, channels: method === 'users.conversations' ? own : wanted } }
+  }
+
+  function withChanges(method: string, body: Fields): Fields {
+    if (method === 'users.info') return { ...body, user: asUser({ ...(body.user as Fields) }) }
+    if (!body.ok) return body
+    if (method === 'users.list') return { ...body, members: (body.members as Fields[]).map(asUser) }
+    return method === 'conversations.info' ? { ...body, channel: asChannel(body.channel as Fields) } : body
+  }
+
   const { members } = await ask<{ members: { id: string; name: string }[] }>('users.list')
   const idOf = (name: string): string => members.find((each) => each.name === name)?.id ?? ''
   const people = { ada: idOf('ada'), bob: idOf('bob') }
@@ -133,6 +160,8 @@ export async function startWebApi(socketUrl: () => string): Promise<WebApi> {
     direct: opened.channel.id,
     act: ask,
     history,
+    setUser: (id, fields) => void changes.set(id, fields),
+    setChannel: (id, fields) => void changes.set(id, fields),
 
     async answer(method, token, form) {
       const gate = gates.get(method)
@@ -145,13 +174,10 @@ export async function startWebApi(socketUrl: () => string): Promise<WebApi> {
       if (method === 'apps.connections.open') return { body: { ok: true, url: socketUrl() } }
       if (method === 'assistant.threads.setStatus') return { body: { ok: true } }
       if (method === 'conversations.replies') return replies(form)
+      if (method === 'conversations.list' || method === 'users.conversations') return listChannels(method, form)
       if (isRefused(new URLSearchParams(form).get('blocks') ?? '')) return failed('invalid_blocks')
       const { status = 200, body } = await forward(method, token, form)
-      return {
-        status,
-        body:
-          method === 'users.info' ? { ...body, user: { ...(body.user as object), tz: ZONE, team_id: 'T0001' } } : body,
-      }
+      return { status, body: withChanges(method, body) }
     },
 
     async trigger(person, view) {
