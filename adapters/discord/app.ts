@@ -19,10 +19,11 @@ import { answerInteraction, answerMessage, isFreshEdit } from './answer.ts'
 import { createChannelSource } from './channel-source.ts'
 import type { DiscordConfig } from './config.ts'
 import { createConversations } from './conversations.ts'
-import { connect, createClient } from './gateway.ts'
+import { connect, createClient, isCurrent } from './gateway.ts'
 import { forgetChannel, forgetDeleted, forgetServer, greetServer, keepServers, wakeThread } from './membership.ts'
 import { checkThreads } from './private-threads.ts'
 import { canRead, fetchRole, namesIn } from './profiles.ts'
+import { notePlace, noteRole } from './public.ts'
 import { isPersonal } from './receive.ts'
 import { bufferedRequest, createPosts } from './send.ts'
 import { noteChannel, noteDeleted, noteDeletedThread, noteMessage } from './watching.ts'
@@ -59,7 +60,9 @@ export function createDiscordAdapter(options: DiscordOptions): DiscordAdapter {
   async function guildOf(workspace: string): Promise<Guild | null> {
     client.rest.setToken(config.token)
     const guild = workspace.replace('discord:', '')
-    return isPersonal(workspace) ? null : client.guilds.fetch({ guild, force: !client.isReady() })
+    return isPersonal(workspace)
+      ? null
+      : client.guilds.fetch({ guild, force: !isCurrent(client.guilds.cache.get(guild)) })
   }
 
   const inFlight = createInFlight()
@@ -89,6 +92,9 @@ export function createDiscordAdapter(options: DiscordOptions): DiscordAdapter {
   on(Events.MessageCreate, 'a message', onMessage)
   on(Events.MessageUpdate, 'a message', async (_, message) => (isFreshEdit(message) ? onMessage(message) : undefined))
   on(Events.GuildCreate, 'a greeting', (guild) => greetServer(guild, bot, claims))
+  on(Events.ChannelCreate, 'noting who reads a channel', (channel) => notePlace(bot, channel))
+  on(Events.ChannelUpdate, 'noting who reads a channel', (_, channel) => notePlace(bot, channel))
+  on(Events.GuildRoleUpdate, 'noting who reads a channel', (before, role) => noteRole(bot, before, role))
   const { watching } = bot
   if (watching) {
     on(Events.MessageCreate, 'noting talk', (message) => noteMessage(watching, message, 'new'))

@@ -1,4 +1,4 @@
-// Reads a server's channels for `/slo watch`. It only uses the REST API, because a replica that stands by has no gateway.
+// Says who can read a server's channels, and reads them for `/slo watch`. The REST API is enough for that, because a replica that stands by has no gateway.
 
 import {
   type AnyThreadChannel,
@@ -16,11 +16,11 @@ import {
   type TextChannel,
 } from 'discord.js'
 import { lookUpChannel } from '../../src/core/platform/channel-source.ts'
-import type { ChannelSource, FoundChannel, WatchedChannel } from '../../src/core/platform/watching.ts'
+import type { ChannelSource, FoundChannel, PlaceFacts, WatchedChannel } from '../../src/core/platform/watching.ts'
 import { cachePerObject } from '../../src/runtime/recent.ts'
 import { isRefused } from './errors.ts'
-import { waitingAtMost } from './gateway.ts'
-import { isPublic, TO_READ } from './public.ts'
+import { isCurrent, waitingAtMost } from './gateway.ts'
+import { factsOf, isPublic, TO_READ } from './public.ts'
 import { readSince } from './watched-talk.ts'
 
 /** Discord's limits are a few requests in a few seconds, so reading several threads in a row has to wait that long. */
@@ -45,7 +45,7 @@ const inFlight = cachePerObject((_: Guild) => new Map<string, Promise<unknown>>(
 
 /**
  * Joins the same request if it's still under way. An assistant calls several tools at once, and separate requests would wait for
- * Discord's rate limit, until each answer gives up on them and leaves out the shared reviews.
+ * Discord's rate limit, until each answer gives up on them.
  */
 function fetchOnce<T>(guild: Guild, key: string, request: () => Promise<T>): Promise<T> {
   const requests = inFlight(guild)
@@ -80,8 +80,22 @@ async function fetchReadable(guild: Guild, id: string): Promise<Watchable | unde
   return channel && mayRead(channel, me) ? channel : undefined
 }
 
+/** Discord leaves out the channels that the bot can't view. */
+const fetchAll = (guild: Guild) => fetchOnce(guild, 'all', () => guild.channels.fetch())
+
+/**
+ * One channel comes from the gateway's copy if it can, since an answer waits for it. Several are asked for, because a late response may
+ * have overwritten what an event has put into that copy, and nothing else would repair it.
+ */
+async function locateIn(guild: Guild | undefined, places: readonly string[]): Promise<Map<string, PlaceFacts>> {
+  const [first = '', ...others] = places
+  const isAtHand = others.length === 0 && isCurrent(guild) && guild?.channels.cache.has(first)
+  const channels = guild && (isAtHand ? guild.channels.cache : await fetchAll(guild))
+  return new Map(places.map((place) => [place, factsOf(channels?.get(place))]))
+}
+
 async function findIn(guild: Guild, prefix: string): Promise<FoundChannel[]> {
-  const [channels, me] = await Promise.all([guild.channels.fetch(), fetchMe(guild)])
+  const [channels, me] = await Promise.all([fetchAll(guild), fetchMe(guild)])
   return [...channels.values()]
     .filter(isWatchable)
     .filter((channel) => isPublic(channel) && channel.name.toLowerCase().startsWith(prefix.toLowerCase()))
@@ -114,7 +128,11 @@ export function createChannelSource(
   client: Client,
   guildOf: (workspace: string) => Promise<Guild | null>,
 ): ChannelSource {
-  const inGuild = <T>(workspace: string, work: (guild: Guild) => Promise<T>, otherwise: () => T): Promise<T> =>
+  const inGuild = <T>(
+    workspace: string,
+    work: (guild: Guild) => Promise<T>,
+    otherwise: () => T | Promise<T>,
+  ): Promise<T> =>
     waitingAtMost(LONGEST_WAIT_MS, async () => {
       const guild = await guildOf(workspace)
       if (!guild) return otherwise()
@@ -126,6 +144,12 @@ export function createChannelSource(
   return {
     isGuest: async () => false,
     conversationOf: (_, thread) => thread,
+    locate: (workspace, places) =>
+      inGuild(
+        workspace,
+        (guild) => locateIn(guild, places),
+        () => locateIn(undefined, places),
+      ),
     find: (workspace, prefix) =>
       inGuild(
         workspace,

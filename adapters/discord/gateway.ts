@@ -10,9 +10,11 @@ import {
   Events,
   GatewayCloseCodes,
   GatewayIntentBits,
+  type Guild,
   Partials,
   type RESTOptions,
   Routes,
+  Status,
 } from 'discord.js'
 import { type LogProblem, Unreachable } from '../../src/core/platform/adapter.ts'
 import { ConfigError } from '../../src/runtime/config.ts'
@@ -24,6 +26,10 @@ const longestWait = new AsyncLocalStorage<number>()
 /** The requests of this work fail at a longer rate limit. The SDK waits it out otherwise, and has no such option for one request. */
 export const waitingAtMost = <T>(ms: number, work: () => T): T => longestWait.run(ms, work)
 export const withoutWaiting = <T>(work: () => T): T => waitingAtMost(-Infinity, work)
+
+/** Whether the gateway is keeping the SDK's copy of a server up to date. The client stays "ready" while it reconnects. */
+export const isCurrent = (guild: Guild | undefined): boolean =>
+  guild?.available === true && guild.client.isReady() && guild.shard?.status === Status.Ready
 
 export function createClient(
   { apiUrl }: DiscordConfig,

@@ -41,7 +41,7 @@ import { within } from '../../src/runtime/timeout.ts'
 import { failureOf } from './errors.ts'
 import { isPicture } from './files.ts'
 import { withoutWaiting } from './gateway.ts'
-import { isPublic } from './public.ts'
+import { factsOf } from './public.ts'
 import { isPreview, readTarget, readWhole } from './receive.ts'
 
 export const PAGE = 100
@@ -247,9 +247,8 @@ export function channelReaderFor(asker: Asker, guild: Guild): ChannelReader | un
   return {
     isTopLevel: asker.channel === undefined,
     async describe(place = channel.id) {
-      const found = guild.channels.cache.get(place)
-      if (!found || found.isThread()) return undefined
-      return { name: found.name, isPrivate: !isPublic(found) }
+      const { visibility, name } = factsOf(guild.channels.cache.get(place))
+      return visibility === 'missing' ? undefined : { name, isPrivate: visibility === 'private' }
     },
     async readThread(id) {
       const thread = await guild.channels.fetch(id).catch(() => undefined)

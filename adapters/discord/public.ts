@@ -1,15 +1,52 @@
-// Decides whether everybody in a server can read a channel.
+// Decides whether everybody in a server can read a channel, and tells the bot when that may have changed.
 
-import { ChannelType, type GuildBasedChannel, PermissionFlagsBits } from 'discord.js'
+import {
+  type Channel,
+  ChannelFlags,
+  ChannelType,
+  type GuildBasedChannel,
+  PermissionFlagsBits,
+  type Role,
+} from 'discord.js'
+import type { Bot } from '../../src/core/bot.ts'
+import type { PlaceFacts } from '../../src/core/platform/watching.ts'
 
 export const TO_READ = [PermissionFlagsBits.ViewChannel, PermissionFlagsBits.ReadMessageHistory]
 
+/** The gateway sends a channel that the bot can't view with a made-up name and overwrite. */
+const isHidden = ({ flags }: GuildBasedChannel): boolean => flags.has(ChannelFlags.ChannelObfuscated)
+
 /** It is if @everyone may read it, and no role or member is denied that. A denial for the bot hides it from no person. */
 export function isPublic(channel: GuildBasedChannel): boolean {
+  if (isHidden(channel)) return false
   if (channel.isThread())
     return channel.type !== ChannelType.PrivateThread && channel.parent !== null && isPublic(channel.parent)
+  // Only those who may connect to a voice channel can read its chat.
+  const needed = channel.isVoiceBased() ? [...TO_READ, PermissionFlagsBits.Connect] : TO_READ
   const keepsSomebodyOut = channel.permissionOverwrites.cache.some(
-    ({ id, deny }) => id !== channel.client.user?.id && deny.any(TO_READ),
+    ({ id, deny }) => id !== channel.client.user?.id && deny.any(needed),
   )
-  return !keepsSomebodyOut && channel.permissionsFor(channel.guild.roles.everyone).has(TO_READ)
+  return !keepsSomebodyOut && channel.permissionsFor(channel.guild.roles.everyone).has(needed)
+}
+
+/** A thread isn't a place of its own, and nobody writes in a category. */
+const isPlace = (channel: Channel): channel is GuildBasedChannel =>
+  !channel.isDMBased() && !channel.isThread() && channel.type !== ChannelType.GuildCategory
+
+export function factsOf(channel: Channel | null | undefined): PlaceFacts {
+  if (!channel || !isPlace(channel) || isHidden(channel)) return { visibility: 'missing', name: '' }
+  return { visibility: isPublic(channel) ? 'public' : 'private', name: channel.name }
+}
+
+/** A category's permissions are copied to the channels that are synced with it, and each of those gets an event of its own. */
+export async function notePlace(bot: Bot, channel: Channel): Promise<void> {
+  if (!isPlace(channel)) return
+  const where = { workspace: `discord:${channel.guildId}`, place: channel.id }
+  await bot.notePlace?.(where, factsOf(channel), Temporal.Now.instant())
+}
+
+/** No channel gets an event when the permissions of @everyone change. Those of other roles can only add readers. */
+export async function noteRole(bot: Bot, before: Role, { id, guild, permissions }: Role): Promise<void> {
+  if (id !== guild.roles.everyone.id || permissions.equals(before.permissions)) return
+  for (const channel of guild.channels.cache.values()) await notePlace(bot, channel)
 }

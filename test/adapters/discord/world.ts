@@ -212,6 +212,9 @@ export function written(author: Person, content: string, channelId: string, more
 
 const LAST_APP_PERMISSIONS = String(TALK)
 
+/** An interaction doesn't say who can read its channel. */
+const partial = ({ permission_overwrites: _, ...rest }: Json): Json => rest
+
 /** What every interaction carries; `data` and `type` say which it is. */
 export function interaction(type: number, data: Json, by: Person, more: Json = {}, place = CHANNEL): Json {
   const direct = place === directId(by)
@@ -223,7 +226,7 @@ export function interaction(type: number, data: Json, by: Person, more: Json = {
     version: 1,
     data,
     channel_id: place,
-    channel: direct ? directChannel(by) : (THREADS[place] ?? channel(place, 'general')),
+    channel: direct ? directChannel(by) : (THREADS[place] ?? partial(channel(place, 'general'))),
     ...(direct
       ? { user: user(by), context: 1, authorizing_integration_owners: { '0': '0' } }
       : {
