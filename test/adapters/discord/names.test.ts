@@ -1,11 +1,12 @@
 // What a mention is called on Discord.
 
-import { ChannelType, type Client, type Guild, PermissionsBitField } from 'discord.js'
+import { ChannelFlagsBitField, ChannelType, type Client, type Guild, PermissionsBitField } from 'discord.js'
 import { expect, test, vi } from 'vitest'
 import { namesIn } from '../../../adapters/discord/profiles.ts'
 
 const channel = (name: string, type: ChannelType, isOpen: boolean) => ({
-  ...{ name, type, guild: { roles: {} } },
+  ...{ name, type, guild: { roles: {} }, flags: new ChannelFlagsBitField() },
+  isVoiceBased: () => false,
   isThread: () => type === ChannelType.PrivateThread,
   permissionOverwrites: { cache: [] },
   permissionsFor: () => new PermissionsBitField(isOpen ? ['ViewChannel', 'ReadMessageHistory'] : []),
