@@ -169,12 +169,18 @@ function isListOfTasks(sentence: readonly Clause[], { asked, turn }: Setting): b
   )
 }
 
+/** Each clause is compared with those before it, so reading them all would take quadratic time in a sentence of hundreds. */
+const MOST_IN_LEAD = 8
+
+const leadOf = (group: readonly Clause[]): readonly Clause[] =>
+  group.length > MOST_IN_LEAD ? [...group.slice(0, MOST_IN_LEAD - 1), ...group.slice(-1)] : group
+
 function groupsOf(sentence: readonly Clause[], used: readonly Clause[], setting: Setting): Clause[][] {
   if (isListOfTasks(sentence, setting)) return sentence.map((clause) => [clause])
   const groups: Clause[][] = []
   for (const clause of sentence) {
     const last = groups.at(-1)
-    if (last && !beginsPiece(clause, last, used, setting)) last.push(clause)
+    if (last && !beginsPiece(clause, leadOf(last), used, setting)) last.push(clause)
     else groups.push([clause])
   }
   return groups

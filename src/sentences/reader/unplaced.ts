@@ -6,6 +6,7 @@ import { readPhaseList } from '../../incidents/corrected-phases.ts'
 import { readInstant } from '../../incidents/instants.ts'
 import { endOf } from '../../record/phases.ts'
 import { isRunning, lengthOf, sizeOf, startOf } from '../../record/size.ts'
+import { cachePerObject } from '../../runtime/recent.ts'
 import type { Figures } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { monthOf } from '../../values/day.ts'
@@ -24,13 +25,16 @@ export const statedTimes = ({ phases }: Figures): Ms[] =>
     return [...(phase.start.isStated ? [phase.start.high] : []), ...(phase.end.isStated ? [endOf(phase)] : [])]
   })
 
+/** Several questions about one message ask for the same instants, and a pasted log has hundreds. */
+const knownInstants = cachePerObject((_: Clock) => new Map<string, readonly Ms[]>())
+
 /** The instants of a time of day or a range, on the day that puts them nearest to `near`. */
-export function instantsOf({ kind, text }: ScannedValue, near: Ms, clock: Clock): Ms[] {
+export function instantsOf({ kind, text }: ScannedValue, near: Ms, clock: Clock): readonly Ms[] {
   const read = (): Ms[] =>
     kind === 'time'
       ? [readInstant(text, 'when', near, clock)]
       : statedTimes({ phases: readPhaseList(text, undefined, clock, near, near), failed: null, counts: 'yes' })
-  return unlessRefused(read) ?? []
+  return knownInstants(clock).getOrInsertComputed(`${kind} ${near} ${text}`, () => unlessRefused(read) ?? [])
 }
 
 /** A length of days or seconds is mostly a setting's. */
