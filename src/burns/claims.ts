@@ -1,13 +1,13 @@
 // Decides who may see label values, by which SLO of a workspace measured their series first.
 
 import { isOfCompany, seesSeries } from '../core/access/checks.ts'
-import { asSoleReader, readingShared } from '../core/access/viewer.ts'
+import { asSoleReader, type Viewer } from '../core/access/viewer.ts'
 import type { Context } from '../core/context.ts'
 import { Refusal } from '../core/refusal.ts'
 import { compact } from '../core/reply.ts'
 import type { Claim } from '../core/services/prometheus.ts'
 import { parseIndicator } from '../prometheus/indicator.ts'
-import { type Reader, withSharedReviews } from '../record/reader.ts'
+import type { Reader } from '../record/reader.ts'
 import type { Ms, SloRow } from '../store/schema.ts'
 
 function selectorsOf(slo: SloRow): string[] {
@@ -45,19 +45,17 @@ export function claimsOf(all: readonly SloRow[], place: string, isOpen: (slo: Sl
 
 /** What a breakdown is read with. */
 export interface SeriesSource extends Pick<Context, 'asker' | 'store' | 'prometheus'> {
+  readonly viewer: Viewer
   claims(): Promise<readonly Claim[]>
 }
 
-/** It has the reviews that its reader shares in. The caller has to check `seesSeries` for its own SLO. */
-export function seriesSource(reader: Reader): SeriesSource {
-  const { context, viewer, workspace, queries } = reader
-  async function isOpen(slo: SloRow): Promise<boolean> {
-    // The caller has checked who reads along, and may answer the asker alone.
-    if (await seesSeries(asSoleReader(context.asker), slo)) return true
-    return seesSeries(readingShared(context.asker, (await withSharedReviews(reader)).viewer.sharing), slo)
-  }
+/** The caller has to check `seesSeries` for its own SLO. */
+export function seriesSource({ context, viewer, workspace, queries }: Reader): SeriesSource {
+  // The caller has checked who reads along, and may answer the asker alone.
+  const isOpen = (slo: SloRow): Promise<boolean> => seesSeries(asSoleReader(context.asker), viewer, slo)
   return {
-    asker: readingShared(context.asker, viewer.sharing),
+    asker: context.asker,
+    viewer,
     store: context.store,
     prometheus: context.prometheus,
     claims: async () => claimsOf(await queries.find('slo', { workspace }), viewer.place, isOpen),
@@ -65,8 +63,8 @@ export function seriesSource(reader: Reader): SeriesSource {
 }
 
 /** Throws a Refusal unless the asker may have the SLO's label values, if only alone. */
-export async function checkMaySee(slo: SloRow, { asker }: Pick<Context, 'asker'>): Promise<void> {
-  if (await seesSeries(asker.canWhisper === false ? asker : asSoleReader(asker), slo)) return
+export async function checkMaySee(slo: SloRow, { asker, viewer }: SeriesSource): Promise<void> {
+  if (await seesSeries(asker.canWhisper === false ? asker : asSoleReader(asker), viewer, slo)) return
   const why = (await isOfCompany(asker))
     ? `I can't show the series of ${slo.name} here. Ask in its own channel.`
     : 'Only full members of this workspace can see where an outage failed.'

@@ -183,7 +183,8 @@ export async function tryBreakdown(
   source: SeriesSource,
   waitMs?: number,
 ): Promise<SloBreakdown | undefined> {
-  if (parseIndicator(slo)?.total === undefined || !(await seesSeries(source.asker, slo))) return undefined
+  if (parseIndicator(slo)?.total === undefined || !(await seesSeries(source.asker, source.viewer, slo)))
+    return undefined
   return loadBreakdown(slo, asked, source, waitMs).catch((error: unknown) => {
     if (error instanceof NoData) return undefined
     throw error

@@ -2,6 +2,7 @@
 
 import { randomUUID } from 'node:crypto'
 import { openTalk } from '../assistant/watching/open.ts'
+import { sweepPlaces } from '../core/access/places.ts'
 import type { Bot } from '../core/bot.ts'
 import type { Event } from '../core/platform/adapter.ts'
 import { createNotation } from '../core/run/notation.ts'
@@ -11,6 +12,7 @@ import { wakeThread, withCardUpdates } from '../incidents/cards/update.ts'
 import { PARTS } from '../slo-command/parts/all.ts'
 import { createLostMessages } from '../slos/lost-messages.ts'
 import { isTemporary } from '../store/errors.ts'
+import { placeStates } from '../store/place-states.ts'
 import type { Fault } from '../terms/content/faults.ts'
 import type { Library } from '../terms/library.ts'
 import type { ReadOptions } from '../terms/read-library.ts'
@@ -100,8 +102,16 @@ export async function open(config: Settings, options: OpenOptions = {}): Promise
   const lost = createLostMessages(store, config.store)
   // It fails for as long as the database does, which the other jobs report.
   const saveHolds: Job = (now) => lost.saveHolds(now).catch(() => {})
+  const sweep: Job = async (now) =>
+    sweepPlaces(await store(), (workspace) => poster.channels?.(workspace), now.epochMilliseconds).catch(
+      jobFailed(log, 'checking who can read each channel'),
+    )
+  const notePlace: Bot['notePlace'] = (where, facts, now) =>
+    store()
+      .then((opened) => opened.use(placeStates).note(where, facts, now.epochMilliseconds))
+      .catch(jobFailed(log, 'noting who can read a channel'))
   // What a reading finds gets its card in the same tick.
-  const jobs = [saveHolds, ...base.jobs, watcher.tick, watcher.tickPast, ...ofRecord]
+  const jobs = [saveHolds, sweep, ...base.jobs, watcher.tick, watcher.tickPast, ...ofRecord]
   const parts = { ...base, jobs, tick: inOrder(jobs) }
   const bot = createBot({
     ...parts,
@@ -120,7 +130,7 @@ export async function open(config: Settings, options: OpenOptions = {}): Promise
   await watcher.refresh().catch(jobFailed(log, 'loading the watches'))
   const watching = watcher.isOn ? watcher : undefined
   return {
-    bot: { ...bot, answer, watching, wakeThread: wakeThread(openSender) },
+    bot: { ...bot, answer, watching, notePlace, wakeThread: wakeThread(openSender) },
     parts,
     library,
     leftOut,

@@ -49,7 +49,7 @@ export interface KnownCalls {
     'burns': 'name' | 'period'
     'catch-up': 'after' | 'upload' | 'pasted'
     'change-action': 'line' | 'to' | 'owner' | 'due' | 'ticket' | 'later' | 'incident' | 'name' | 'unsure' | 'or' | 'shown'
-    'confirm': 'incident' | 'share' | 'name' | 'sharing' | 'whole'
+    'confirm': 'incident' | 'share' | 'name' | 'whole'
     'connect': 'name' | 'errors' | 'good' | 'total' | 'up' | 'from'
     'delete-review': never
     'deploy': 'name'

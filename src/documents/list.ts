@@ -1,7 +1,7 @@
 // /nines documents: lists what may be read here, a page at a time, and shows what can be done with each.
 
 import { z } from 'zod'
-import { mayRead } from '../core/access/rules.ts'
+import { isFromHere } from '../core/access/rules.ts'
 import { viewerOf } from '../core/access/viewer.ts'
 import { homeCall, sloCall } from '../core/call.ts'
 import type { Context } from '../core/context.ts'
@@ -44,7 +44,7 @@ function menusFor(entries: readonly Entry[], context: Context): Block[] {
   const stored = entries.flatMap((entry) =>
     entry.row ? { ...entry.row, label: label(entry), version: versionsOf([entry.row]) } : [],
   )
-  const fromHere = stored.filter((row) => mayRead(viewerOf(asker), row))
+  const fromHere = stored.filter((row) => isFromHere(viewerOf(asker), row))
   const unpublished = fromHere.filter(({ isPublished }) => !isPublished && !asker.isAlone)
   const unlogged = fromHere.filter(mayBeLogged)
   return [

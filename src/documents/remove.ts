@@ -1,6 +1,6 @@
 // Deletes a stored document. It asks first and has no Undo, so that a pasted password is gone at once.
 
-import { mayChange } from '../core/access/rules.ts'
+import { isFromHere } from '../core/access/rules.ts'
 import { viewerOf } from '../core/access/viewer.ts'
 import { homeCall } from '../core/call.ts'
 import { needed, optional } from '../core/option.ts'
@@ -24,7 +24,7 @@ export const removeDocument = subcommand({
     const row = await withDocuments(context, (documents) => documents.find(audience, id))
     if (!row) throw changedSince()
     if (row.isPublished) await refuseGuest(context)
-    if (!mayChange(viewerOf(asker), { document: row }))
+    if (!isFromHere(viewerOf(asker), row))
       await checkOwner(asker, row.setBy, 'stored that in another channel', '/nines documents')
     const title = titlesText([row])
     const version = digestOf([row.digest, row.isPublished])

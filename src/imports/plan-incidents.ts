@@ -51,7 +51,7 @@ function outageEdits(rows: readonly NewIncident[], origin: Origin, reader: Reade
 }
 
 async function additionsOf(rows: readonly NewIncident[], slo: SloRow | undefined, reader: Reader): Promise<Batch> {
-  const origin = await originOf(slo, reader)
+  const origin = originOf(slo, reader)
   const outages = Map.groupBy(rows, (row) => row.outage || row)
   return {
     count: rows.length,

@@ -3,7 +3,6 @@
 import { type Call, sloCall } from '../core/call.ts'
 import type { Context } from '../core/context.ts'
 import type { Button } from '../core/reply.ts'
-import { shortened } from '../format/text.ts'
 import { mayWriteIncident } from '../record/permissions.ts'
 import { type ReadContext, type Reader, sloOf } from '../record/reader.ts'
 import type { Turn } from '../record/receipt.ts'
@@ -13,7 +12,6 @@ import { isExact, mayOverlap } from '../record/size.ts'
 import { mayLog } from '../slos/choose.ts'
 import type { Incident } from '../store/record.ts'
 import { refOf } from './find.ts'
-import { sharingFor } from './log/sharing.ts'
 
 type Maker = Pick<Context, 'button'>
 
@@ -50,16 +48,14 @@ export function settlingButtons(incident: Incident, reader: Reader<ReadContext &
   return hasAllValues(incident) ? [logButton(incident, maker), change] : [logButton(incident, maker)]
 }
 
-const LONGEST_CHANNEL = 40
-
-/** The same for a reply, whose **Log it** logs the outage on all the channel's SLOs that it hit, or shares the review's lines with another's. */
-export async function sharingButtons(incident: Incident, turn: Turn): Promise<(Button | undefined)[]> {
+/** The same for a reply, whose **Log it** logs the outage on all the channel's SLOs that it hit. */
+export function replyButtons(incident: Incident, turn: Turn): (Button | undefined)[] {
   const usual = settlingButtons(incident, turn)
   if (!isLoggable(incident, turn) || !hasAllValues(incident)) return usual
-  const sharing = await sharingFor(incident, turn)
-  const label = sharing ? `Log it and share with ${shortened(sharing.name, LONGEST_CHANNEL)}` : 'Log it'
-  const how = sharing ? { sharing: 'yes' } : { whole: 'yes' }
-  return [turn.context.button(label, sloCall('confirm', { incident: shownRefOf(incident), ...how })), ...usual.slice(1)]
+  return [
+    turn.context.button('Log it', sloCall('confirm', { incident: shownRefOf(incident), whole: 'yes' })),
+    ...usual.slice(1),
+  ]
 }
 
 /** Whether a known incident counts wherever a report does, so that nothing is lost if the report is taken for it. */

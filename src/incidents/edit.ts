@@ -1,6 +1,7 @@
 // /slo edit, which corrects an incident, logged or not, and sets its review's title, detection and zone.
 
 import { z } from 'zod'
+import { isFromHere } from '../core/access/rules.ts'
 import { type Call, sloCall, withArguments } from '../core/call.ts'
 import type { Overwrite } from '../core/command.ts'
 import { type Args, optional } from '../core/option.ts'
@@ -13,15 +14,7 @@ import type { Change } from '../record/change.ts'
 import { figuresText, incidentName, serviceOf } from '../record/describe.ts'
 import { isDoubt } from '../record/doubts.ts'
 import { untilSaved } from '../record/races.ts'
-import {
-  findIncidents,
-  isLineFromHere,
-  loadReview,
-  openReader,
-  type Reader,
-  type SeenReview,
-  sloOf,
-} from '../record/reader.ts'
+import { findIncidents, loadReview, openReader, type Reader, type SeenReview, sloOf } from '../record/reader.ts'
 import { editsOf, receipt, type Turn } from '../record/receipt.ts'
 import { isOutdated, shownRefOf } from '../record/refs.ts'
 import { added, changed, newLine, originOf } from '../record/rows.ts'
@@ -75,7 +68,7 @@ export const ownLine = (
   { lines }: Pick<SeenReview, 'lines'>,
   reader: Reader,
 ): Line | undefined =>
-  lines.find((line) => line.kind === kind && line.place === reader.viewer.place && isLineFromHere(line, reader))
+  lines.find((line) => line.kind === kind && line.place === reader.viewer.place && isFromHere(reader.viewer, line))
 
 /** Sets the title or the detection, or drops it for null. */
 function fieldEdits(
@@ -142,7 +135,7 @@ async function affectedAfter(args: EditArgs, incident: Incident, turn: Turn): Pr
       requireChannelSlo(sloOf(each, turn) ?? sloMeant(args.move, turn), turn.context.asker)
   if (affected.slo === incident.slo) return affected
   const mayBeSeenWider = !incident.isLogged && incident.audience !== 'thread' && incident.toldIn === turn.viewer.place
-  const { audience } = mayBeSeenWider ? await originOf(sloOf(affected, turn), turn) : incident
+  const { audience } = mayBeSeenWider ? originOf(sloOf(affected, turn), turn) : incident
   return {
     ...affected,
     audience: audience === 'thread' ? incident.audience : audience,

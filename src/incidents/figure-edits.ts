@@ -62,14 +62,14 @@ async function belongsElsewhere(before: Incident, after: Incident, reader: Reade
 
 async function suggested(before: Incident, after: Incident, reader: Reader): Promise<Edit> {
   const counts = after.isRemoved || after.slo !== before.slo ? 'excluded' : after.counts
-  return suggesting(before, { ...after, counts }, await originOf(sloOf(before, reader), reader))
+  return suggesting(before, { ...after, counts }, originOf(sloOf(before, reader), reader))
 }
 
 /** A report is a member's once they state its figures, so one from a guest then counts beyond its thread. */
 async function vouchedFor(incident: Incident, reader: Reader): Promise<Partial<Incident>> {
   if (incident.toldBy !== 'guest') return { toldBy: 'member' }
   if (incident.isLogged || incident.toldIn !== reader.viewer.place) return {}
-  const { audience } = await originOf(sloOf(incident, reader), reader)
+  const { audience } = originOf(sloOf(incident, reader), reader)
   return { toldBy: 'member', audience, expiresAt: null }
 }
 

@@ -6,11 +6,10 @@ import type { Reply } from '../core/reply.ts'
 import { cut } from '../format/text.ts'
 import { toNumber } from '../math/rational.ts'
 import { figuresText, incidentName } from '../record/describe.ts'
-import { holdIdFor } from '../record/hold-origin.ts'
 import { endOf } from '../record/phases.ts'
 import { type Reader, sloOf } from '../record/reader.ts'
 import type { Turn } from '../record/receipt.ts'
-import { added, originOf } from '../record/rows.ts'
+import { added, newId, originOf } from '../record/rows.ts'
 import { isRunning, shareRatio } from '../record/size.ts'
 import type { Edit, Figures, Hold, Share, TimedPhase } from '../store/record.ts'
 import { printImpact } from '../values/outage/print.ts'
@@ -23,14 +22,15 @@ import { utcText } from './instants.ts'
 export async function holdEdits({ slo: id, link = null }: Trouble, turn: Reader): Promise<Edit[]> {
   const { workspace, viewer, now } = turn
   const slo = sloOf({ slo: id }, turn)
-  const { audience } = await originOf(slo, turn)
+  const { audience } = originOf(slo, turn)
   const onlyIn = audience === 'thread' ? (viewer.thread ?? null) : null
   if (audience === 'thread' && onlyIn === null) return []
   const place = audience === 'public' && slo ? slo.place : viewer.place
   const hold = {
     workspace,
     place,
-    id: holdIdFor(place, viewer.place),
+    id: newId(),
+    toldIn: place === viewer.place ? null : viewer.place,
     slo: id,
     reason: 'trouble',
     onlyIn,

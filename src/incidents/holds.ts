@@ -8,7 +8,7 @@ import { type Reply, text } from '../core/reply.ts'
 import { subcommand } from '../core/subcommand.ts'
 import { type Change, saveChange } from '../record/change.ts'
 import { figuresText } from '../record/describe.ts'
-import { mayAnswerHold } from '../record/hold-origin.ts'
+import { mayAnswerHold } from '../record/permissions.ts'
 import {
   allTimed,
   checkTimes,
@@ -118,7 +118,7 @@ async function saveOutage(holds: readonly Hold[], answer: Answer, turn: Turn): P
   const values = { ...figures, review: review.id, severity: answer.severity ?? null }
   const incidents: Incident[] = []
   for (const on of holds.map((hold) => affectedOf(hold, answer, turn)))
-    incidents.push(newIncident({ ...values, ...on, ...(await originOf(sloOf(on, turn), turn)) }, turn))
+    incidents.push(newIncident({ ...values, ...on, ...originOf(sloOf(on, turn), turn) }, turn))
   // An outage that only counts in one thread can't stand in for a whole channel's Hold, and a guest lifts none.
   const isCovered = ({ onlyIn }: Hold): boolean => onlyIn !== null || incidents[0]?.audience !== 'thread'
   const lifted = (await isGuest(turn.context.asker)) ? [] : signs.filter(isCovered)

@@ -1,6 +1,7 @@
 // Words a change to incidents: what it was, and what's left of each budget that it touched.
 
 import { z } from 'zod'
+import { isFromHere } from '../core/access/rules.ts'
 import type { Answer } from '../core/answer.ts'
 import { sloCall } from '../core/call.ts'
 import { question, ranked, withParts } from '../core/parts.ts'
@@ -14,7 +15,7 @@ import { type Change, undoCall } from '../record/change.ts'
 import { figuresText, incidentFields, incidentJson, incidentName, serviceOf } from '../record/describe.ts'
 import { isDoubt } from '../record/doubts.ts'
 import { changedFields } from '../record/permissions.ts'
-import { findIncidents, isLineFromHere, openReader, type Reader, seesIncident, sloOf } from '../record/reader.ts'
+import { findIncidents, openReader, type Reader, seesIncident, sloOf } from '../record/reader.ts'
 import { editsOf, receipt, type Turn } from '../record/receipt.ts'
 import { isRunning, mayOverlap } from '../record/size.ts'
 import { applySuggestion } from '../record/suggested.ts'
@@ -27,7 +28,7 @@ import type { Edit, Incident, Suggestion } from '../store/record.ts'
 import { TEXT_FIELDS } from '../store/schema.ts'
 import { nameAtHome } from '../values/slo-names.ts'
 import { loadBudgetOf } from './budget-of.ts'
-import { sameButton, sharingButtons } from './buttons.ts'
+import { replyButtons, sameButton } from './buttons.ts'
 import { closedGateText } from './closed-gate.ts'
 import { costText, loadCosts } from './cost.ts'
 import { INCIDENT_FIELDS } from './fields.ts'
@@ -226,7 +227,7 @@ function othersText(change: Change, reader: Reader): string {
   const slos = editsOf('slo', change).flatMap(({ after }) =>
     after?.removed === 0 ? `${after.name} as ${promiseText(after)}` : [],
   )
-  const lines = editsOf('line', change).filter(({ after }) => after && isLineFromHere(after, reader))
+  const lines = editsOf('line', change).filter(({ after }) => after && isFromHere(reader.viewer, after))
   const dropped = lines.filter(({ before, after }) => after?.isRemoved && !before?.isRemoved).length
   const kept = lines.filter(({ before, after }) => !after?.isRemoved && (!before || before.isRemoved)).length
   const isTaken = (suggested: Suggestion): boolean =>
@@ -265,7 +266,7 @@ async function usualButtons(
   const isNew = editsOf('incident', change).some(({ before, after }) => !before && after === kept)
   return [
     kept && isNew && sameButton(kept, budget?.incidents ?? [], context),
-    ...(kept && !change.isUndo ? await sharingButtons(kept, turn) : []),
+    ...(kept && !change.isUndo ? replyButtons(kept, turn) : []),
     parts.length === 1 &&
       !!budget?.slo.id &&
       context.button('Show the working', sloCall('show', { name: budget.slo.name })),

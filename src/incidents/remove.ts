@@ -1,5 +1,6 @@
 // /slo remove, /slo join, /slo start-over and /slo delete-review, which take incidents or their phases off the record.
 
+import { isFromHere } from '../core/access/rules.ts'
 import { sloCall } from '../core/call.ts'
 import type { Overwrite } from '../core/command.ts'
 import { optional } from '../core/option.ts'
@@ -13,7 +14,6 @@ import { incidentName, serviceOf } from '../record/describe.ts'
 import { merged } from '../record/phases.ts'
 import {
   inOrder,
-  isLineFromHere,
   loadReview,
   openReader,
   type Reader,
@@ -36,7 +36,7 @@ import { overwriteFor } from './stale-buttons.ts'
 /** Drops the lines that were written here. Another channel's stay with that channel. */
 const droppedLines = ({ lines }: SeenReview, reader: Reader): Edit[] =>
   lines
-    .filter((line) => line.place === reader.viewer.place && isLineFromHere(line, reader))
+    .filter((line) => line.place === reader.viewer.place && isFromHere(reader.viewer, line))
     .map((line) => changed('line', line, { isRemoved: true }))
 
 export const remove = subcommand({

@@ -10,13 +10,12 @@ import { compact } from '../core/reply.ts'
 import type { Edit, Entry, Figures, Incident, Purpose, Suggestion } from '../store/record.ts'
 import type { Ms } from '../store/schema.ts'
 import { DAY_MS } from '../values/time.ts'
-import { onStoredRows, tidied, withCheckedReaders } from './complete.ts'
+import { onStoredRows, tidied } from './complete.ts'
 import { figuresText, revisionText } from './describe.ts'
 import { findUnnamed } from './guard.ts'
-import { namesakeEdits } from './namesake.ts'
-import { checkPlace, isNoCheaper, needsMember, type Surroundings } from './permissions.ts'
+import { checkPlace, isNoCheaper, needsMember } from './permissions.ts'
 import { LostRace } from './races.ts'
-import { findIncidents, findLines, hereOf, type Reader, sloOf, suggestionsFor, withSharedReviews } from './reader.ts'
+import { findIncidents, hereOf, type Reader, sloOf, suggestionsFor, withReadableNote } from './reader.ts'
 import { deleted, newId, originOf, suggesting } from './rows.ts'
 import { mayOverlap } from './size.ts'
 import { type Heading, recordWrites } from './writes.ts'
@@ -52,28 +51,25 @@ export const undoCall = ({ id }: Pick<Change, 'id'>): Call => sloCall('undo', { 
 export const NO: Choice = { label: 'No', call: sloCall('approve', { answer: 'no' }) }
 const approveCall = (id: string): Call => sloCall('approve', { change: id })
 
-/** Loads the rows that decide whether an edit may be made here: its review's incidents, a suggestion's incident, and other channels' lines. */
-async function loadSurroundings(edits: readonly Edit[], reader: Reader): Promise<Surroundings> {
+/** Loads the incidents that decide whether an edit may be made here: those of its review, and a suggestion's. */
+async function loadSurroundings(edits: readonly Edit[], reader: Reader): Promise<Incident[]> {
   const { queries, workspace, viewer } = reader
   const reviews = new Set<string>()
   const suggested = new Set<string>()
-  const foreignLines = new Set<string>()
   for (const { kind, before, after } of edits) {
     if (kind === 'suggestion') suggested.add((before ?? after)?.incident ?? '')
     if (kind === 'review' && before) reviews.add(before.id)
     if ((kind === 'incident' || kind === 'line') && before && before.place !== viewer.place) reviews.add(before.review)
-    if (kind === 'line' && before && before.place !== viewer.place) foreignLines.add(before.id)
   }
-  const [ofReviews, ofSuggestions, lines] = await Promise.all([
+  const [ofReviews, ofSuggestions] = await Promise.all([
     reviews.size > 0 ? queries.find('incident', { workspace, review: [...reviews], isRemoved: false }) : [],
     suggested.size > 0 ? queries.find('incident', { workspace, id: [...suggested] }) : [],
-    foreignLines.size > 0 ? findLines(await withSharedReviews(reader), { id: [...foreignLines] }) : [],
   ])
   // A suggestion may be for an incident that comes with it.
   const arriving = edits.flatMap(({ kind, before, after }) =>
     kind === 'incident' && !before && after && suggested.has(after.id) ? after : [],
   )
-  return { incidents: [...ofReviews, ...ofSuggestions, ...arriving], readable: new Set(lines.map(({ id }) => id)) }
+  return [...ofReviews, ...ofSuggestions, ...arriving]
 }
 
 type Terms = Omit<Draft, 'edits'> & { readonly undoes?: string | null; readonly approves?: string }
@@ -138,18 +134,27 @@ const takesUsedName = ({ kind, after }: Edit, { storedSlos }: Reader): boolean =
   kind === 'slo' &&
   storedSlos.some(({ id, place, key }) => id !== after?.id && place === after?.place && key === after.key)
 
+/** A receipt doesn't get a note that its reader couldn't have asked for. */
+function asShown(edit: Edit, reader: Reader): Edit {
+  if (edit.kind !== 'incident') return edit
+  const { before, after } = edit
+  return {
+    ...edit,
+    before: before && withReadableNote(before, reader),
+    after: after && withReadableNote(after, reader),
+  }
+}
+
 async function commit(edits: readonly Edit[], terms: Terms, reader: Reader, ifChanged: string): Promise<Change> {
   if (edits.some((edit) => takesUsedName(edit, reader))) throw new Refusal('changed-since', ifChanged)
   await check(edits, terms, reader)
   const heading = headingOf(terms, false, reader)
-  const unsigned = { ...headingOf({ summary: '', purpose: 'reading' }, false, reader), person: '' }
-  const following = { heading: unsigned, edits: await namesakeEdits(edits, reader) }
-  const conditions = { approves: terms.approves !== undefined, lastSeen: reader.lastSeen, following }
+  const conditions = { approves: terms.approves !== undefined, lastSeen: reader.lastSeen }
   const saved = await reader.store.use(recordWrites).write(heading, edits, conditions)
   if (!saved) throw new LostRace(ifChanged)
   return {
     id: heading.change,
-    edits: saved,
+    edits: saved.map((edit) => asShown(edit, reader)),
     reason: heading.reason,
     purpose: heading.purpose,
     isUndo: heading.undoes !== null,
@@ -220,7 +225,7 @@ async function suggestMeanwhile({ edits, summary }: Draft, reader: Reader): Prom
     if (kind !== 'incident' || !before || !after || after.isRemoved || isNoCheaper(after, before, reader.now)) continue
     const known = (await suggestionsFor(reader, [before])).find(({ phases }) => isDeepStrictEqual(phases, after.phases))
     if (known) open.push(known)
-    else fresh.push(suggesting(before, after, await originOf(sloOf(before, reader), reader)))
+    else fresh.push(suggesting(before, after, originOf(sloOf(before, reader), reader)))
   }
   const saved = fresh.length > 0 ? (await commit(fresh, { summary }, reader, JUST_CHANGED)).edits : []
   const answered = [...open, ...saved.map(({ after }) => after as Suggestion)].filter(
@@ -311,7 +316,7 @@ export async function approveChange(id: string, reader: Reader): Promise<Change>
   if (!first.isWaiting) throw new Refusal('changed-since', 'Somebody has agreed to that already.')
   if (first.madeIn !== hereOf(reader.viewer)) throw expiredButton()
   const terms = { summary: '', reason: first.reason, purpose: first.purpose, undoes: first.undoes, approves: id }
-  const edits = await withCheckedReaders(entries.map(editOf), reader)
+  const edits = entries.map(editOf)
   const ifChanged = "That has changed since I asked, so I've changed nothing. Ask again."
   const [lost, joined] = await Promise.all([findLostSuggestions(edits, reader), findJoinedSince(first, edits, reader)])
   if (lost.length + joined.length > 0) throw new Refusal('changed-since', ifChanged)

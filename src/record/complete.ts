@@ -1,20 +1,19 @@
 // Completes a change's edits before they're checked: the fields that follow from others, and the rows as they're stored.
 
+import { Refusal } from '../core/refusal.ts'
 import type { Edit, Figures, Incident } from '../store/record.ts'
 import type { Ms, SloRow } from '../store/schema.ts'
 import { DAY_MS, localOf } from '../values/time.ts'
 import { countedAfter } from './coverage.ts'
-import { withHandOver } from './handed-over.ts'
 import { withMaskedSecrets } from './masked.ts'
-import { withCheckedSharing } from './passing-on.ts'
 import { changedFields } from './permissions.ts'
-import { hereOf, type Reader, seesOnlyFigures } from './reader.ts'
+import { hereOf, hidesNote, type Reader } from './reader.ts'
 import { extentOf } from './size.ts'
 
 /** How long a guest's report is kept unless it's logged. */
 const REPORT_MS = 30 * DAY_MS
 
-/** The place that numbers an incident, which is the widest one that can see it. */
+/** The place that an incident goes with if that's deleted, which is the widest one that counts it. */
 function homeOf(incident: Incident, slo: SloRow | undefined, { viewer }: Reader): string {
   if (slo && (incident.isLogged || incident.audience === 'public')) return slo.place
   if (incident.place === incident.thread) return incident.place
@@ -38,6 +37,18 @@ function reminderFor({ isLogged }: Incident, { context: { asker }, clock, now }:
   return today.add({ days }).withPlainTime('09:00').epochMilliseconds
 }
 
+/** A new note stays where it's written, and a corrected one keeps its readers, as a line does. */
+function notedInOf({ note, notedIn = null, number }: Incident, before: Incident | null, reader: Reader): string | null {
+  if (before && note !== before.note && hidesNote(before, reader))
+    throw new Refusal(
+      'not-here',
+      `#${number} has a note that I can't show here, so I haven't replaced it.`,
+      '/slo note',
+    )
+  if (note === '') return null
+  return before?.note ? notedIn : hereOf(reader.viewer)
+}
+
 /** Sets the fields of an incident that follow from its others. */
 function completed(incident: Incident, before: Incident | null, slos: readonly SloRow[], reader: Reader): Incident {
   const slo = slos.find(({ id }) => id === incident.slo)
@@ -49,18 +60,18 @@ function completed(incident: Incident, before: Incident | null, slos: readonly S
     ...extentOf(incident),
     counted: countedAfter(before, incident, reader.now),
     place,
-    number: before?.place === place ? incident.number : 0,
+    notedIn: notedInOf(incident, before, reader),
     isWaived: incident.isWaived && !hasNewFigures && (before ?? incident).slo === incident.slo,
     remindAt: before ? incident.remindAt : (incident.remindAt ?? reminderFor(incident, reader)),
     expiresAt: expiryOf(incident, before === null, hasNewFigures, reader.now),
   }
 }
 
-/** The asker has read some incidents without their words, and suggestions with today's figures. So their edits go to the stored rows. */
+/** The asker has read some incidents without their notes, and suggestions with today's figures. So their edits go to the stored rows. */
 export async function onStoredRows(edits: readonly Edit[], reader: Reader): Promise<readonly Edit[]> {
   const { queries, workspace } = reader
   const incidentIds = edits.flatMap(({ kind, before }) =>
-    kind === 'incident' && before && seesOnlyFigures(before, reader) ? before.id : [],
+    kind === 'incident' && before && before.notedIn && before.note === '' ? before.id : [],
   )
   const suggestionIds = edits.flatMap(({ kind, before }) => (kind === 'suggestion' && before ? before.id : []))
   if (incidentIds.length + suggestionIds.length === 0) return edits
@@ -79,14 +90,9 @@ export async function onStoredRows(edits: readonly Edit[], reader: Reader): Prom
   })
 }
 
-/** New words only reach the other channels that may get them now. */
-export const withCheckedReaders = async (edits: readonly Edit[], reader: Reader): Promise<readonly Edit[]> =>
-  withHandOver(await withCheckedSharing(edits, reader), reader)
-
 /** Completes the edits, and drops those that change nothing. */
 export async function tidied(given: readonly Edit[], reader: Reader): Promise<Edit[]> {
-  const masked = (await onStoredRows(given, reader)).map(withMaskedSecrets)
-  const edits = await withCheckedReaders(masked, reader)
+  const edits = (await onStoredRows(given, reader)).map(withMaskedSecrets)
   const slos = [...edits.flatMap((edit) => (edit.kind === 'slo' && edit.after ? edit.after : [])), ...reader.slos]
   return edits
     .filter(({ before, after }) =>

@@ -23,12 +23,10 @@ async function inPublicChannels(parts: readonly ReviewPart[], { context, workspa
   })
 }
 
-const placesOf = ({ viewer }: Reader) => [viewer.place, ...(viewer.sharing?.keys() ?? [])] as const
-
 /** The kinds of lines, and the postmortems, that other channels have for these reviews. */
 export async function findElsewhere(reviews: readonly string[], reader: Reader): Promise<Elsewhere[]> {
   if (reviews.length === 0) return []
-  return inPublicChannels(await reader.queries.partsBeyond(placesOf(reader), reader.workspace, reviews), reader)
+  return inPublicChannels(await reader.queries.partsBeyond(reader.viewer, reviews), reader)
 }
 
 const channelsText = (parts: readonly Elsewhere[]): string =>
@@ -46,7 +44,7 @@ export function elsewhereText(parts: readonly Elsewhere[]): string {
  * @param only the id of the one review that a list is about
  */
 export async function actionsElsewhereText(slos: readonly SloRow[], reader: Reader, only?: string): Promise<string> {
-  const all = await reader.queries.openActionsBeyond(placesOf(reader), reader.workspace)
+  const all = await reader.queries.openActionsBeyond(reader.viewer)
   // A reply says anyway that it can't see the reviews of a team that doesn't share them.
   const parts = all.filter(
     ({ place, review }) => (only ?? review) === review && !slos.some((slo) => slo.place === place),
@@ -59,5 +57,5 @@ export async function actionsElsewhereText(slos: readonly SloRow[], reader: Read
     reader,
   )
   if (told.length === 0) return ''
-  return `There are open actions in ${channelsText(told)} that I can't show here, until a member types /slo share teams in their review's thread.`
+  return `There are open actions in ${channelsText(told)} that I can't show here.`
 }

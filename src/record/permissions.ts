@@ -1,15 +1,14 @@
 // Decides who may make an edit: where it has to be made, and whether a guest's waits for a member. It's all pure.
 
 import { isDeepStrictEqual } from 'node:util'
-import { mayChange, OPEN } from '../core/access/rules.ts'
+import { isFromHere, mayRead, takesIncidents } from '../core/access/rules.ts'
 import { Refusal } from '../core/refusal.ts'
 import { personOf } from '../format/mentions.ts'
-import type { Edit, Figures, Incident, Line, Rows } from '../store/record.ts'
+import type { Edit, Figures, Hold, Incident, Line, Rows } from '../store/record.ts'
 import { withDueTarget } from '../store/revisions.ts'
 import { type Ms, type SloRow, TEXT_FIELDS } from '../store/schema.ts'
 import { findName } from '../values/slo-names.ts'
-import { mayAnswerHold } from './hold-origin.ts'
-import { hereOf, isOwnLine, type Reader, seesIncident, sloOf, teamsOf } from './reader.ts'
+import { hereOf, type Reader, seesIncident, sloOf } from './reader.ts'
 import { isFailing, liesWithin, sizeOf, widestOf } from './size.ts'
 
 /** The fields that differ between two versions of a row. */
@@ -41,12 +40,17 @@ export function mayWriteIncident(incident: Incident, reader: Reader): boolean {
   const { viewer } = reader
   const slo = sloOf(incident, reader)
   if (!seesIncident(incident, reader)) return false
-  if (incident.isLogged) return slo !== undefined && mayChange(viewer, { incidentsOn: slo })
-  if (viewer.place === incident.place) return true
+  if (slo && takesIncidents(viewer, slo)) return true
+  if (incident.isLogged) return false
   // Once a report counts in the SLO's channel, it's only the teller's to change while that SLO is open.
-  const isWithTeam = slo !== undefined && slo.place === incident.place
-  return viewer.place === incident.toldIn && (!isWithTeam || mayChange(viewer, { incidentsOn: slo }))
+  return slo
+    ? incident.place === hereOf(viewer)
+    : incident.toldIn === viewer.place || mayRead(viewer, { place: incident.toldIn })
 }
+
+/** A member may change any line that they can read, and a guest those of their own channel. */
+export const mayWriteLine = (line: Line, { viewer }: Reader): boolean =>
+  viewer.role === 'member' ? mayRead(viewer, line) : line.place === viewer.place && isFromHere(viewer, line)
 
 /** These are about the outage as a whole, so whoever changes one of its incidents changes them on all. */
 const OF_OUTAGE = [...TEXT_FIELDS, 'review'] as const
@@ -66,20 +70,13 @@ function checkIncident({ before, after }: Edit<'incident'>, reader: Reader, hasO
   throw new Refusal('not-here', 'The whole channel has to see that, so do it outside this private thread.')
 }
 
-/** @param isOnOpenSlo its review has an incident on an open SLO, and the viewer may read it */
-function checkLine({ before, after }: Edit<'line'>, reader: Reader, isReadable: boolean, isOnOpenSlo: boolean): void {
-  const isOwn = (line: Line | null): boolean => line === null || isOwnLine(line, reader)
-  if (isOwn(before) && isOwn(after)) return
+function checkLine({ before, after }: Edit<'line'>, reader: Reader): void {
+  if ([before, after].every((line) => line === null || mayWriteLine(line, reader))) return
   if (before && after) {
     // Joining two incidents takes all their lines along, and shows them to nobody new.
     if (changesOnly(before, after, ['review', 'number'])) return
-    const isOwner = personOf(before.owner ?? '') === reader.context.asker.person
-    // A new owner's name may end the line's sharing with the channel that it was read from.
-    const asShared = { ...after, sharedWith: after.sharedWith ?? before.sharedWith }
-    const isHandOver =
-      before.kind === 'action' && changesOnly(before, asShared, ['owner', 'due', 'isDone', 'setBy', 'reading'])
-    const isOfTeam = teamsOf(before).includes(reader.viewer.place)
-    if (isHandOver && (isOwner || (isReadable && (isOnOpenSlo || isOfTeam)))) return
+    const isOwner = before.kind === 'action' && personOf(before.owner ?? '') === reader.context.asker.person
+    if (isOwner && changesOnly(before, after, ['owner', 'due', 'isDone', 'setBy', 'reading'])) return
   }
   throw notHere('That line', ((before ?? after) as Line).place)
 }
@@ -87,8 +84,7 @@ function checkLine({ before, after }: Edit<'line'>, reader: Reader, isReadable: 
 /** Joining two incidents takes a postmortem along, and shows it to nobody new. */
 function checkPostmortem({ before, after }: Edit<'postmortem'>, { viewer }: Reader): void {
   if (before && after && changesOnly(before, after, ['review'])) return
-  for (const line of [before, after])
-    if (line && !mayChange(viewer, { line })) throw notHere('That postmortem', line.place)
+  for (const row of [before, after]) if (row && !mayRead(viewer, row)) throw notHere('That postmortem', row.place)
 }
 
 /** A guest's report only counts in its own thread, so without one nobody would ever see it. */
@@ -103,16 +99,11 @@ function checkCountsSomewhere({ kind, before, after }: Edit): void {
     )
 }
 
-/** What the checks have to know beyond the edits. */
-export interface Surroundings {
-  /** All incidents of the reviews and suggestions that the edits touch. */
-  readonly incidents: readonly Incident[]
-  /** The ids of the edited lines that the viewer may read. */
-  readonly readable: ReadonlySet<string>
-}
-
-/** Throws a Refusal unless each edit may be made where the viewer is. */
-export function checkPlace(edits: readonly Edit[], reader: Reader, { incidents, readable }: Surroundings): void {
+/**
+ * Throws a Refusal unless each edit may be made where the viewer is.
+ * @param incidents all those of the reviews and suggestions that the edits touch
+ */
+export function checkPlace(edits: readonly Edit[], reader: Reader, incidents: readonly Incident[]): void {
   const byReview = Map.groupBy(incidents, ({ review }) => review)
   for (const edit of edits) {
     checkCountsSomewhere(edit)
@@ -120,10 +111,8 @@ export function checkPlace(edits: readonly Edit[], reader: Reader, { incidents, 
     const siblings = byReview.get('review' in row ? row.review : 'id' in row ? row.id : '') ?? []
     const hasOwn = (): boolean => siblings.some((each) => mayWriteIncident(each, reader))
     if (edit.kind === 'incident') checkIncident(edit, reader, siblings.length > 1 && hasOwn())
-    else if (edit.kind === 'line') {
-      const isOnOpenSlo = siblings.some((each) => sloOf(each, reader)?.shared === OPEN)
-      checkLine(edit, reader, readable.has((row as Line).id), isOnOpenSlo)
-    } else if (edit.kind === 'suggestion') checkSuggestion(edit, incidents, reader)
+    else if (edit.kind === 'line') checkLine(edit, reader)
+    else if (edit.kind === 'suggestion') checkSuggestion(edit, incidents, reader)
     else if (edit.kind === 'postmortem') checkPostmortem(edit, reader)
     else if (!mayChangeSetting(edit, reader) && !(edit.kind === 'review' && hasOwn())) throw notHere('That', row.place)
   }
@@ -137,6 +126,9 @@ function checkSuggestion({ before, after }: Edit<'suggestion'>, incidents: reado
   if (before && reader.viewer.place !== incident.place && reader.viewer.place !== before.toldIn)
     throw notHere('That suggestion', incident.place)
 }
+
+/** Whoever has raised a Hold in another channel may answer it there. */
+export const mayAnswerHold = ({ place, toldIn }: Hold, from: string): boolean => place === from || toldIn === from
 
 function mayChangeSetting({ kind, before, after }: Edit, { viewer }: Reader): boolean {
   // Anybody may hold up another channel's deploys with a report, so they may with a sign of trouble too.

@@ -1,6 +1,7 @@
 // The queries that read the record. They know nothing of who may see a row, so features read through reader.ts.
 
 import { type RawBuilder, sql } from 'kysely'
+import { type Audience, openPlacesOf, readableIn } from '../store/audience.ts'
 import { prepared } from '../store/prepared.ts'
 import type { Entry, Hold, Incident, Line, Override, Suggestion } from '../store/record.ts'
 import type { Db, InPlace, Ms, PolicyRow, SloRow } from '../store/schema.ts'
@@ -38,13 +39,7 @@ export async function findRows<K extends TableKind>(db: Db, kind: K, filter: Fil
   return decode(kind, await untyped(db).selectFrom(TABLES[kind].name).selectAll().where(matching(filter)).execute())
 }
 
-type Places = readonly [string, ...string[]]
 type ReviewText = Pick<Line, 'review' | 'text'>
-
-function isOfPlaces(places: Places): RawBuilder<boolean> {
-  const ofTeams = places.map((place) => sql`teams like ${`% ${place} %`}`)
-  return sql`(place in (${sql.join(places)}) or shared_with = ${places[0]} or ${sql.join(ofTeams, sql` or `)})`
-}
 
 /** That a channel has something for a review, without its words. */
 export interface ReviewPart extends Pick<Line, 'review' | 'place'> {
@@ -59,7 +54,10 @@ export function recordQueries(db: Db) {
   const select = (kind: TableKind, workspace: string) =>
     untyped(db).selectFrom(TABLES[kind].name).selectAll().where('workspace', '=', workspace)
   const slos = prepared(db, (workspace: string, place: string) =>
-    select('slo', workspace).where(sql<boolean>`(place = ${place} or shared >= 1)`).orderBy('key').orderBy('place'),
+    select('slo', workspace)
+      .where(sql<boolean>`(place = ${place} or shared >= 1 or (shared = 0 and place in ${openPlacesOf(workspace)}))`)
+      .orderBy('key')
+      .orderBy('place'),
   )
   const isOn = (workspace: string, place: string, ids: readonly string[]): RawBuilder<boolean> =>
     sql`(slo in (${sql.join(ids)}) or (slo is null and (told_in = ${place}
@@ -76,13 +74,13 @@ export function recordQueries(db: Db) {
       .where('place', '=', place)
       .where(sql<boolean>`is_private = 0`),
   )
-  const linesBeyond = (places: Places, filter: Filter<'line'>) =>
+  const linesBeyond = (audience: Audience, filter: Filter<'line'>) =>
     select('line', filter.workspace)
       .clearSelect()
       .select(['review', 'place', 'kind', 'isDone'])
       .distinct()
       .where(matching({ ...filter, isRemoved: false, privateTo: null }))
-      .where(sql<boolean>`kind <> 'unsorted' and ${isOfPlaces(places)} is not true`)
+      .where(sql<boolean>`kind <> 'unsorted' and ${readableIn(audience)} is not true`)
   const suggestions = prepared(db, (workspace: string) => select('suggestion', workspace))
   const holds = prepared(db, (workspace: string, now: Ms) =>
     select('hold', workspace).where('until', '>', now).orderBy('since', 'desc'),
@@ -95,8 +93,8 @@ export function recordQueries(db: Db) {
 
   return {
     find: <K extends TableKind>(kind: K, filter: Filter<K>): Promise<RowOf<K>[]> => findRows(db, kind, filter),
-    /** Those of a channel, and those that others share. Forgotten ones too. */
-    slos: async (workspace: string, place: string): Promise<SloRow[]> => decode('slo', await slos(workspace, place)),
+    /** Those of a channel, and those of others that are open or shared. Forgotten ones too. */
+    slos: async ({ workspace, place }: InPlace): Promise<SloRow[]> => decode('slo', await slos(workspace, place)),
     /** Those that may lie in a stretch of time, on at least one of these SLOs. */
     incidentsOn: async (
       { workspace, place }: InPlace,
@@ -121,14 +119,6 @@ export function recordQueries(db: Db) {
     /** The ids of the reviews that began in a channel, outside its private threads. */
     reviewsOf: async (workspace: string, place: string): Promise<string[]> =>
       (await reviewIds(workspace, place)).map(({ id }) => id as string),
-    /** The channels of the teams that watch this one. */
-    async watchersOf(workspace: string, source: string): Promise<string[]> {
-      const watches = db
-        .selectFrom('watches')
-        .select('place')
-        .where(matching({ workspace, source, state: 'on' }))
-      return (await watches.execute()).map(({ place }) => place)
-    },
     /** A workspace has few, since each waits for an answer. */
     suggestions: async (workspace: string): Promise<Suggestion[]> => decode('suggestion', await suggestions(workspace)),
     /** The latest first, since its answer also settles the earlier signs of trouble. */
@@ -139,39 +129,42 @@ export function recordQueries(db: Db) {
       decode('override', await overrides(workspace, now)),
     policies: async (workspace: string, places: readonly string[]): Promise<PolicyRow[]> =>
       decode('policy', await policies(workspace, ...places)),
-    /** Those that these channels wrote, or that were shared with the first. */
-    async lines(places: Places, filter: Filter<'line'>): Promise<Line[]> {
+    /** Those that may be read there, and open channels' unsorted notes, which `mayRead` leaves out. */
+    async lines(audience: Audience, filter: Filter<'line'>): Promise<Line[]> {
       const rows: Stored[] = await select('line', filter.workspace)
         .where(matching(filter))
-        .where(isOfPlaces(places))
+        .where(readableIn(audience))
         .execute()
       return decode('line', rows)
     },
     /** Only the words of those lines, and the notes of the incidents on these SLOs or on none. Whole rows take far longer to load. */
-    async texts(places: Places, filter: Filter<'line'>, slos: readonly string[]): Promise<ReviewText[]> {
+    async texts(audience: Audience, filter: Filter<'line'>, slos: readonly string[]): Promise<ReviewText[]> {
       const { workspace } = filter
       const lines = select('line', workspace).clearSelect().select(['review', 'text'])
       const notes = select('incident', workspace).clearSelect().select(['review', 'note as text'])
-      const isSearched = sql<boolean>`note <> '' and (${matching({ slo: slos })} or (slo is null and told_in = ${places[0]}))`
+      const isSearched = sql<boolean>`note <> '' and (${matching({ slo: slos })} or (slo is null and told_in = ${audience.place}))`
       return (await lines
         .where(matching(filter))
-        .where(isOfPlaces(places))
+        .where(readableIn(audience))
         .unionAll(notes.where(isSearched))
         .execute()) as ReviewText[]
     },
-    /** What other channels have for these reviews, outside their private threads, and haven't passed to these. */
-    async partsBeyond(places: Places, workspace: string, reviews: readonly string[]): Promise<ReviewPart[]> {
+    /** What closed channels have for these reviews, outside their private threads. */
+    async partsBeyond(audience: Audience, reviews: readonly string[]): Promise<ReviewPart[]> {
+      const { workspace } = audience
       const filter = { workspace, ...(reviews.length <= MOST_VALUES && { review: reviews }) }
       const postmortems = select('postmortem', workspace)
         .clearSelect()
         .select(['review', 'place', sql<string>`'postmortem'`.as('kind'), sql<number>`0`.as('isDone')])
         .where(matching({ ...filter, privateTo: null }))
-        .where('place', 'not in', places)
-      return (await linesBeyond(places, filter).unionAll(postmortems).execute()).map(partOf)
+        .where(sql<boolean>`${readableIn(audience)} is not true`)
+      return (await linesBeyond(audience, filter).unionAll(postmortems).execute()).map(partOf)
     },
     /** The same for the open actions of all reviews. */
-    openActionsBeyond: async (places: Places, workspace: string): Promise<ReviewPart[]> =>
-      (await linesBeyond(places, { workspace, kind: 'action', isDone: false }).execute()).map(partOf),
+    openActionsBeyond: async (audience: Audience): Promise<ReviewPart[]> =>
+      (await linesBeyond(audience, { workspace: audience.workspace, kind: 'action', isDone: false }).execute()).map(
+        partOf,
+      ),
     /** 0 if the workspace has had none. */
     async lastChange(workspace: string): Promise<number> {
       const last = select('entry', workspace).clearSelect().select('sequence').orderBy('sequence', 'desc')

@@ -2,7 +2,7 @@
 
 import { randomBytes } from 'node:crypto'
 import { OPEN } from '../core/access/rules.ts'
-import { isGuest } from '../core/access/viewer.ts'
+import type { Viewer } from '../core/access/viewer.ts'
 import { privateTo } from '../store/audience.ts'
 import type { Edit, Figures, Incident, Line, Named, Origin, Review, RowKind, Rows } from '../store/record.ts'
 import { NO_TEXT_FIELDS, type SloRow } from '../store/schema.ts'
@@ -24,25 +24,26 @@ export const changed = <K extends RowKind>(kind: K, before: Rows[K], values: Par
 /** An edit of an incident, with the values that somebody has asked to change. */
 export const naming = (named: readonly Named[], edit: Edit): Edit => ({ ...edit, named })
 
-/** A channel that the platform doesn't describe counts as private. */
-async function audienceFor(
-  slo: SloRow | undefined,
-  { context: { asker }, viewer }: Reader,
-): Promise<Origin['audience']> {
-  const mayCountElsewhere = slo && !asker.direct && (slo.place === viewer.place || slo.shared === OPEN)
-  return mayCountElsewhere && (await asker.channelReader?.describe())?.isPrivate === false ? 'public' : 'place'
+const isPublicOrOpen = ({ here, open, place }: Viewer): boolean => here?.visibility === 'public' || open.has(place)
+
+/** An outage counts for everybody if it's told in its SLO's own channel, or in a public one while that SLO is open. */
+export function audienceFor(slo: SloRow | undefined, toldBy: Origin['toldBy'], reader: Reader): Origin['audience'] {
+  const { viewer, context } = reader
+  if (viewer.isPrivate || (toldBy === 'guest' && !context.asker.direct && !isPublicOrOpen(viewer))) return 'thread'
+  if (slo?.place === viewer.place) return 'public'
+  if (slo?.shared !== OPEN) return 'place'
+  if (viewer.here?.visibility === 'unknown') return 'unknown'
+  return isPublicOrOpen(viewer) ? 'public' : 'place'
 }
 
 /** The origin of whatever the asker tells about an SLO now. */
-export async function originOf(slo: SloRow | undefined, reader: Reader): Promise<Origin> {
+export function originOf(slo: SloRow | undefined, reader: Reader): Origin {
   const { context, viewer, now } = reader
-  const toldBy = (await isGuest(context.asker)) ? 'guest' : 'member'
-  const isOwnThread = viewer.isPrivate || (toldBy === 'guest' && !context.asker.direct)
-  const audience = isOwnThread ? 'thread' : await audienceFor(slo, reader)
+  const toldBy = viewer.role === 'member' ? 'member' : 'guest'
   return {
     toldIn: viewer.place,
     thread: viewer.thread ?? null,
-    audience,
+    audience: audienceFor(slo, toldBy, reader),
     toldBy,
     author: context.asker.person,
     toldAt: now,
@@ -51,7 +52,7 @@ export async function originOf(slo: SloRow | undefined, reader: Reader): Promise
 
 export function newReview({ workspace, viewer, clock }: Reader, link: string | null = null): Review {
   const { place, thread = null, isPrivate = false } = viewer
-  return { workspace, place, id: newId(), thread, isPrivate, zone: clock.zone, link, sharedWith: null }
+  return { workspace, place, id: newId(), thread, isPrivate, zone: clock.zone, link }
 }
 
 type Given = Figures & Origin & Pick<Incident, 'review' | 'slo'> & Partial<Incident>

@@ -31,7 +31,7 @@ export const TABLES: Readonly<Record<RowKind | 'entry', Table>> = {
   slo: { name: 'slos', key: ['id'] },
   policy: { name: 'policies', key: ['place'] },
   tracker: { name: 'trackers', key: ['place'] },
-  sharing: { name: 'sharing', key: ['place', 'source'] },
+  sharing: { name: 'sharing', key: ['place'] },
   muted: { name: 'muted', key: ['place'] },
   entry: { name: 'changes', key: ['change', 'nth'], json: ['before', 'after'], flags: ['isWaiting'] },
 }

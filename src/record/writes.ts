@@ -39,6 +39,12 @@ function actOfIncident({ before, after }: Edit<'incident'>): string {
   return before ? 'edit' : 'report'
 }
 
+function actOfSharing({ before, after }: Edit<'sharing'>): string {
+  const state = after?.state ?? null
+  if (state === (before?.state ?? null)) return 'guests'
+  return state === 'opened' || (state === null && before?.state === 'closed') ? 'share' : 'unshare'
+}
+
 /** What the audit log calls an edit. */
 export function actOf(edit: Edit): string {
   const { kind, before, after } = edit
@@ -46,7 +52,7 @@ export function actOf(edit: Edit): string {
   if (kind === 'line' && isProgress(edit)) return PROGRESS
   if (kind === 'slo') return after?.removed ? 'forget' : before && before.name !== after?.name ? 'rename' : 'set'
   if (kind === 'override') return after ? 'override' : 'end-override'
-  if (kind === 'sharing') return after ? 'share' : 'unshare'
+  if (kind === 'sharing') return actOfSharing(edit)
   if (kind === 'hold') return after ? 'hold' : 'go-ahead'
   if (kind === 'suggestion') return after ? 'suggest' : 'settle'
   return kind
@@ -121,7 +127,7 @@ async function highest(db: Db, kind: TableKind, column: string, filter: object):
 const nextSequence = async (db: Db, workspace: string): Promise<number> =>
   (await highest(db, 'entry', 'sequence', { workspace })) + 1
 
-/** Gives new incidents and lines their numbers. The log remembers those of incidents that have moved, so none is used twice. */
+/** Gives new incidents and lines their numbers. The log remembers those of incidents that have expired, so none is used twice. */
 async function numbered(db: Db, workspace: string, edits: readonly Edit[]): Promise<Edit[]> {
   const last = new Map<string, number>()
   const newReviews = new Set(edits.flatMap((it) => (it.kind === 'review' && !it.before ? (it.after?.id ?? []) : [])))
@@ -132,10 +138,12 @@ async function numbered(db: Db, workspace: string, edits: readonly Edit[]): Prom
   const all: Edit[] = []
   for (const edit of edits) {
     if (edit.kind === 'incident' && edit.after?.number === 0) {
-      const filter = { workspace, place: edit.after.place }
       const load = async (): Promise<number> =>
-        Math.max(await highest(db, 'incident', 'number', filter), await highest(db, 'entry', 'number', filter))
-      all.push({ ...edit, after: { ...edit.after, number: await next(filter.place, load) } })
+        Math.max(
+          await highest(db, 'incident', 'number', { workspace }),
+          await highest(db, 'entry', 'number', { workspace }),
+        )
+      all.push({ ...edit, after: { ...edit.after, number: await next('incident', load) } })
     } else if (edit.kind === 'line' && edit.after?.number === 0) {
       const { review, kind } = edit.after
       const load = async (): Promise<number> =>
@@ -161,15 +169,13 @@ interface Conditions {
   /** The change has been waiting, and only one Yes may apply it. */
   readonly approves?: boolean
   readonly lastSeen?: number | undefined
-  /** A second change that follows from it. Neither is saved without the other. */
-  readonly following?: { readonly heading: Heading; readonly edits: readonly Edit[] }
 }
 
 async function write(
   db: Db,
   heading: Heading,
   given: readonly Edit[],
-  { approves, lastSeen, following }: Conditions,
+  { approves, lastSeen }: Conditions,
 ): Promise<Edit[]> {
   const { workspace, change, isWaiting } = heading
   if (lastSeen !== undefined) await checkNoRepeat(db, workspace, given, lastSeen)
@@ -190,7 +196,6 @@ async function write(
     'entry',
     edits.map((edit, nth) => entryOf(edit, nth, sequence, heading)),
   )
-  if (following?.edits.length) await write(db, following.heading, following.edits, {})
   return edits
 }
 

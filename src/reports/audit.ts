@@ -1,6 +1,7 @@
 // /slo audit: who did what to this channel's outages, actions, SLOs and policy, when and why.
 
 import { z } from 'zod'
+import { isFromHere } from '../core/access/rules.ts'
 import { sloCall } from '../core/call.ts'
 import { optional } from '../core/option.ts'
 import { Refusal } from '../core/refusal.ts'
@@ -10,7 +11,6 @@ import { findIncident } from '../incidents/find.ts'
 import { openReader, type Reader } from '../record/reader.ts'
 import type { Turn } from '../record/receipt.ts'
 import { MOST_LISTED } from '../slos/budget-json.ts'
-import { maySeeNames } from '../slos/choose.ts'
 import { sloMeant } from '../slos/meant.ts'
 import { exclusiveEnd } from '../slos/objective.ts'
 import { incidentNumber, sloName } from '../slos/options.ts'
@@ -51,7 +51,7 @@ async function queryFor(name: string | undefined, which: string | undefined, tur
   const { workspace, viewer, context, clock } = turn
   const slo = name === undefined ? undefined : sloNamed(name, turn)
   const { place } = slo ?? viewer
-  if (!maySeeNames({ place }, context.asker)) {
+  if (!isFromHere(viewer, { place })) {
     const refusal = new Refusal('not-here', `Who decided what stays in ${OWN_CHANNEL}, so ask me there.`, EXAMPLE)
     throw refusal.sendingTo(place, OWN_CHANNEL)
   }

@@ -1,6 +1,7 @@
 // Finds the decisions and late changes that bear on a period's budget, and whether they changed its result.
 
 import { budgetOf } from '../budgets/math/error-budget.ts'
+import { mayRead } from '../core/access/rules.ts'
 import { compact } from '../core/reply.ts'
 import { mention } from '../format/mentions.ts'
 import { capitalized, withStop } from '../format/text.ts'
@@ -9,7 +10,6 @@ import { figuresText } from '../record/describe.ts'
 import { inOrder, type Reader, seesIncident } from '../record/reader.ts'
 import { isRunning } from '../record/size.ts'
 import { accountOf, type Budget, computeBudget } from '../slos/budget.ts'
-import { maySeeNames } from '../slos/choose.ts'
 import { asCounted, type Lowered } from '../slos/exclusions.ts'
 import { spentBy } from '../slos/ledger.ts'
 import { objectiveAt, targetAsRatio } from '../slos/objective.ts'
@@ -117,7 +117,7 @@ export function exclusionsEffect({ budget, replanned = [] }: Lowered): Decisions
 /** @param entries of the SLO's channel, since the period began. Only that channel learns who decided, and why. */
 export function decisionsOn(budget: Budget, entries: readonly Entry[], reader: Reader): Decisions {
   const { slo, period, incidents, target } = budget
-  const hasNames = maySeeNames(slo, reader.context.asker)
+  const hasNames = mayRead(reader.viewer, slo)
   function lineOf(entry: Entry): string {
     const who = hasNames && entry.person ? mention(entry.person) : 'Somebody'
     const why = hasNames && entry.reason ? ` Reason: ${withStop(entry.reason)}` : ''

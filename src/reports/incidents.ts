@@ -2,7 +2,6 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { z } from 'zod'
-import { isForModel } from '../core/access/viewer.ts'
 import { type Raw, sloCall } from '../core/call.ts'
 import type { Context } from '../core/context.ts'
 import { note } from '../core/parts.ts'
@@ -14,7 +13,7 @@ import { isLoggable, logButton } from '../incidents/buttons.ts'
 import { refOf } from '../incidents/find.ts'
 import { toNumber } from '../math/rational.ts'
 import { incidentFields, incidentJson, incidentLine } from '../record/describe.ts'
-import { findIncidents, openReader, type Reader, withSharedReviews } from '../record/reader.ts'
+import { findIncidents, openReader, type Reader } from '../record/reader.ts'
 import { leavesAt, listedFields, MOST_LISTED } from '../slos/budget-json.ts'
 import { usualSlos } from '../slos/choose.ts'
 import { periodAt } from '../slos/objective.ts'
@@ -170,12 +169,10 @@ export const incidents = subcommand({
   options: LIST_OPTIONS,
   example: '/slo incidents this month',
   async run(args, context, raw): Promise<Reply> {
-    const reader = await withSharedReviews(await openReader(context))
+    const reader = await openReader(context)
     const noted = (reply: Reply): Promise<Reply> =>
       withUnreadNote(reply, usualSlos(reader.slos, reader.viewer.place), reader)
-    // A document only reaches a model through the archive.
-    if (!isOnlyByPeriod(args) || isForModel(context.asker))
-      return noted(listReply(await loadListing(args, reader), args, raw, reader))
+    if (!isOnlyByPeriod(args)) return noted(listReply(await loadListing(args, reader), args, raw, reader))
     const hasRecord =
       reader.slos.length > 0 || (await findIncidents(reader, { toldIn: reader.viewer.place })).length > 0
     const ofDocuments = hasRecord ? undefined : await postmortemsReply(args.period ?? 'all', context)

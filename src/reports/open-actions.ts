@@ -1,5 +1,6 @@
 // Loads the open actions that a report or a post tells of.
 
+import { isFromHere } from '../core/access/rules.ts'
 import { compact } from '../core/reply.ts'
 import { plural } from '../format/numbers.ts'
 import { listText } from '../format/text.ts'
@@ -9,7 +10,7 @@ import { isOverdue, lineText } from '../incidents/lines/json.ts'
 import { loadIncidentsOf, seenIncidentsOf } from '../incidents/lines/names.ts'
 import { incidentName } from '../record/describe.ts'
 import { actionsElsewhereText } from '../record/elsewhere.ts'
-import { findLines, isLineFromHere, type Reader } from '../record/reader.ts'
+import { findLines, type Reader } from '../record/reader.ts'
 import type { Incident, Line } from '../store/record.ts'
 import type { SloRow } from '../store/schema.ts'
 
@@ -46,7 +47,7 @@ export async function loadOpenActions(
   ])
   const ids = new Set<string | null>(slos.map(({ id }) => id))
   const incidentOf = (action: Line) => seenIncidentsOf(action, incidents, reader).find(({ slo }) => ids.has(slo))
-  const open = all.filter((action) => incidentOf(action) || (withOwn && isLineFromHere(action, reader)))
+  const open = all.filter((action) => incidentOf(action) || (withOwn && isFromHere(reader.viewer, action)))
   function stateOf(action: Line): 'overdue' | 'postponed' | 'unplanned' | 'onTime' {
     if (isOverdue(action, reader)) return 'overdue'
     const slip = slipOf(action, history)

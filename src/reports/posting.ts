@@ -3,7 +3,7 @@
 import { hasOtherCompany } from '../core/access/viewer.ts'
 import type { Context } from '../core/context.ts'
 import type { ScheduledPost } from '../core/schedule/send-posts.ts'
-import { openReader, type Reader, withSharedReviews } from '../record/reader.ts'
+import { openReader, type Reader } from '../record/reader.ts'
 import { usualSlos } from '../slos/choose.ts'
 import type { SloRow } from '../store/schema.ts'
 
@@ -30,7 +30,7 @@ export async function openPosting(
   if (slos.length === 0) return 'there was no SLO here'
   if (slos.some((slo) => slo.place !== place) && (await hasOtherCompany(author.asker)))
     return "I only had other channels' SLOs, and another company may be reading along"
-  return { reader: await withSharedReviews(reader), slos }
+  return { reader: reader, slos }
 }
 
 /** Warns whoever schedules a post that it has no SLO to tell of. Empty if it has. */

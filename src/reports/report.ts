@@ -12,7 +12,7 @@ import { subcommand } from '../core/subcommand.ts'
 import { lineFields, linesJson } from '../incidents/lines/json.ts'
 import { TEAMS } from '../incidents/options.ts'
 import { toNumber } from '../math/rational.ts'
-import { openReader, type Reader, withSharedReviews } from '../record/reader.ts'
+import { openReader, type Reader } from '../record/reader.ts'
 import { balanceFields, balanceJson, sourceJson } from '../slos/budget-json.ts'
 import { correctedNameText } from '../slos/choose.ts'
 import { excludedIn } from '../slos/exclusions.ts'
@@ -201,7 +201,7 @@ export const report = subcommand({
   },
   example: EXAMPLE,
   async run({ period = 'this month', ...scope }, context): Promise<Reply<ReportJson>> {
-    const reader = await withSharedReviews(await openReader(context))
+    const reader = await openReader(context)
     const request = await requestFor(scope, period, reader)
     const reply = await reportReply(request, scope, reader, context.button)
     const [first] = request.slos

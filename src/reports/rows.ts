@@ -1,10 +1,11 @@
 // Loads the incidents of a list or a report, each with its SLO, its review's lines and its cost.
 
 import { budgetOf } from '../budgets/math/error-budget.ts'
+import { mayRead } from '../core/access/rules.ts'
 import { type Ratio, ratio, ZERO } from '../math/rational.ts'
 import { serviceOf } from '../record/describe.ts'
 import { type Elsewhere, findElsewhere } from '../record/elsewhere.ts'
-import { findIncidents, findLines, hereOf, incidentsOn, inOrder, type Reader, sloOf } from '../record/reader.ts'
+import { findIncidents, findLines, incidentsOn, inOrder, type Reader, sloOf } from '../record/reader.ts'
 import { cacheRecent } from '../runtime/recent.ts'
 import { incidentCosts, mayTouch } from '../slos/budget.ts'
 import { shareOfBudget } from '../slos/budget-json.ts'
@@ -33,11 +34,8 @@ export interface Listed {
 /** For more reviews than this, it's cheaper to read all lines than to name each review. */
 const MOST_NAMED_REVIEWS = 2000
 
-function isReadable(review: Review, { viewer }: Reader): boolean {
-  if (review.isPrivate) return review.thread === hereOf(viewer)
-  if (!viewer.isPrivate && [review.place, review.sharedWith].includes(viewer.place)) return true
-  return viewer.sharing?.get(review.place)?.withheld.length === 0
-}
+const isReadable = ({ place, isPrivate, thread }: Review, { viewer }: Reader): boolean =>
+  mayRead(viewer, { place, privateTo: isPrivate ? thread : null })
 
 /** Those of these reviews whose lines can all be read here. Most are the channel's own, which needn't be loaded. */
 async function readableAmong(ids: readonly string[], reader: Reader): Promise<ReadonlySet<string>> {

@@ -1,5 +1,6 @@
 // Finds the SLOs that a list or a report covers, and says whose reviews it can't read.
 
+import { mayRead } from '../core/access/rules.ts'
 import { listText } from '../format/text.ts'
 import type { Reader } from '../record/reader.ts'
 import { slosMeant } from '../slos/meant.ts'
@@ -25,7 +26,7 @@ export function namesText(names: readonly string[]): string {
 
 /** Empty if the reviews of all these SLOs can be read here. */
 export function unseenText(slos: readonly SloRow[], { viewer }: Reader): string {
-  const unseen = slos.filter(({ place }) => place !== viewer.place && !viewer.sharing?.has(place))
+  const unseen = slos.filter(({ place }) => !mayRead(viewer, { place }))
   if (unseen.length === 0) return ''
   return `I can't see the reviews of ${namesText(unseen.map(({ name }) => name))} from here.`
 }

@@ -1,7 +1,6 @@
 // /slo since-last: how many days it has been since the last incident.
 
 import { z } from 'zod'
-import { isForModel } from '../core/access/viewer.ts'
 import { optional } from '../core/option.ts'
 import { bold, buttons, type Reply, text } from '../core/reply.ts'
 import { subcommand } from '../core/subcommand.ts'
@@ -64,8 +63,7 @@ export const sinceLast = subcommand({
   async run(args, context): Promise<SinceLast> {
     const reader = await openReader(context)
     const { now } = reader
-    // A document only reaches a model through the archive.
-    const written = args.name === undefined && !isForModel(context.asker) ? await latestPostmortem(reader) : undefined
+    const written = args.name === undefined ? await latestPostmortem(reader) : undefined
     const rows = await loadInScope(args, { from: 0, to: now }, reader, { mayBeEmpty: written !== undefined })
     const all = rows.filter(isCounted).map(({ incident }) => incident)
     const last = all.findLast(isRunning) ?? all.sort((a, b) => endSeen(a, now) - endSeen(b, now)).at(-1)

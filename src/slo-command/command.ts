@@ -1,7 +1,7 @@
 // Puts /slo together from the subcommands of SLOs, incidents and reports.
 
 import { z } from 'zod'
-import { placeOf } from '../core/asker.ts'
+import { loadViewer } from '../core/access/viewer.ts'
 import { type Command, command } from '../core/command.ts'
 import { withStore } from '../core/with-store.ts'
 import { edit, fieldsAnswer } from '../incidents/edit.ts'
@@ -72,9 +72,11 @@ export const slo: Command = command({
     ...Object.fromEntries(PARTS.flatMap(({ subcommands }) => Object.entries(subcommands))),
   },
   async names(context) {
-    const { asker } = context
-    const rows = await withStore(context, (store) => store.use(recordQueries).slos(asker.workspace, placeOf(asker)))
-    return readableBy(asker, rows).flatMap((each) => [each.name, ...formerKeysOf(each)])
+    const slos = await withStore(context, async (store) => {
+      const viewer = await loadViewer(context)
+      return readableBy(viewer, await store.use(recordQueries).slos(viewer), context.asker.now.epochMilliseconds)
+    })
+    return slos.flatMap((each) => [each.name, ...formerKeysOf(each)])
   },
   isAboutOutside,
   asked: {},

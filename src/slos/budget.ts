@@ -3,7 +3,7 @@
 import { budgetOf } from '../budgets/math/error-budget.ts'
 import { div, most, ONE, type Ratio, ratio, sub, sum, ZERO } from '../math/rational.ts'
 import { NoData } from '../prometheus/client.ts'
-import { incidentsToCount, isNamedFor, type Reader, suggestionsFor, withHandledTeams } from '../record/reader.ts'
+import { incidentsOn, isNamedFor, type Reader, suggestionsFor } from '../record/reader.ts'
 import {
   type Case,
   extentOf,
@@ -249,13 +249,12 @@ export async function tryBudgets(
 ): Promise<Budget[]> {
   const periods = slos.map(periodOf)
   const [from, to] = [Math.min(...periods.map((it) => it.from)), Math.max(...periods.map((it) => it.to))]
-  const counting = await withHandledTeams(reader, slos)
   // An incident from just before a period may reach into it, by a suggestion or for want of an all-clear.
   const [all, series] = await Promise.all([
-    incidentsToCount(counting, slos, from - DAY_MS, to),
+    incidentsOn(reader, slos, from - DAY_MS, to),
     Promise.all(slos.map((slo, at) => loadSeries(slo, periods[at] as Period, reader, waitMs))),
   ])
-  const suggestions = await suggestionsFor(counting, all)
+  const suggestions = await suggestionsFor(reader, all)
   return slos.map((slo, at) => {
     const incidents = all.filter((each) => mayBeOn(each, slo) && isToldNear(each, slo, reader))
     return computeBudget({

@@ -1,7 +1,7 @@
 // Picks the SLO that a name means, and checks that the asker may change it.
 
 import { isMember } from '../core/access/checks.ts'
-import { mayChange, maySee } from '../core/access/rules.ts'
+import { takesIncidents } from '../core/access/rules.ts'
 import { viewerOf } from '../core/access/viewer.ts'
 import { type Asker, placeOf } from '../core/asker.ts'
 import type { Context } from '../core/context.ts'
@@ -67,7 +67,7 @@ function namesNear(name: string | undefined, slos: readonly SloRow[]): readonly 
 
 /** Returns the SLO if it belongs to the asker's channel, and throws a Refusal otherwise. */
 export function requireChannelSlo(slo: SloRow, asker: Asker): SloRow {
-  if (mayChange(viewerOf(asker), { slo })) return slo
+  if (slo.place === placeOf(asker)) return slo
   throw new Refusal(
     'not-here',
     `${slo.name} belongs to another channel, which shares it with this one. Change it there.`,
@@ -75,7 +75,7 @@ export function requireChannelSlo(slo: SloRow, asker: Asker): SloRow {
   ).sendingTo(slo.place)
 }
 
-export const mayLog = (slo: SloRow, asker: Asker): boolean => mayChange(viewerOf(asker), { incidentsOn: slo })
+export const mayLog = (slo: SloRow, asker: Asker): boolean => takesIncidents(viewerOf(asker), slo)
 
 /** Returns the SLO if the asker's channel may log and change its incidents, and throws a Refusal otherwise. */
 export function writableSlo(slo: SloRow, asker: Asker): SloRow {
@@ -90,10 +90,6 @@ export function writableSlo(slo: SloRow, asker: Asker): SloRow {
 export async function checkMember({ asker }: Context): Promise<void> {
   if (!(await isMember(asker))) throw new Refusal('not-yours', 'Only a member of this workspace can do that.')
 }
-
-/** The names and reasons of decisions stay in their channel. A private thread may have members who can't read that. */
-export const maySeeNames = ({ place }: Pick<InPlace, 'place'>, asker: Asker): boolean =>
-  maySee(viewerOf(asker), { decisionsOf: place }) === 'review'
 
 export const SET_EXAMPLE = '/slo set checkout 99.9 30d'
 

@@ -1,5 +1,6 @@
 // Names the exclusions and the overrides that bear on some budgets.
 
+import { mayRead } from '../core/access/rules.ts'
 import { compact } from '../core/reply.ts'
 import { mention } from '../format/mentions.ts'
 import { plural } from '../format/numbers.ts'
@@ -8,7 +9,6 @@ import type { Turn } from '../record/receipt.ts'
 import type { Entry } from '../store/record.ts'
 import { shortTimeText } from '../values/time-text.ts'
 import type { Budget } from './budget.ts'
-import { maySeeNames } from './choose.ts'
 import { excludedIn } from './exclusions.ts'
 import { isCurrent } from './outlook.ts'
 import { hasNewTrouble } from './override-cover.ts'
@@ -20,7 +20,7 @@ const MOST_NAMED = 3
 const whoAndWhy = ({ person, reason }: Pick<Entry, 'person' | 'reason'>): string =>
   `${person && ` by ${mention(person)}`}${reason && ` (${reason})`}`
 
-/** Loads the decisions in three queries at most, and returns what words them for a budget. Only an SLO's own channel learns who decided, and why. */
+/** Loads the decisions in three queries at most, and returns what words them for a budget. Who decided, and why, belongs to the SLO's channel. */
 export async function loadDecided(budgets: readonly Budget[], turn: Turn): Promise<(budget: Budget) => string> {
   const { queries, workspace, context, clock } = turn
   const ids = budgets.flatMap(excludedIn).map(({ id }) => id)
@@ -33,7 +33,7 @@ export async function loadDecided(budgets: readonly Budget[], turn: Turn): Promi
 
   return (budget) => {
     const details = (decision: Pick<Entry, 'person' | 'reason'> | undefined): string =>
-      decision && maySeeNames(budget.slo, context.asker) ? whoAndWhy(decision) : ''
+      decision && mayRead(turn.viewer, budget.slo) ? whoAndWhy(decision) : ''
     const excluded = excludedIn(budget)
     const exclusions =
       excluded.length > MOST_NAMED

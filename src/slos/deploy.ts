@@ -1,12 +1,11 @@
 // /slo deploy and /slo freeze, and the gate that pipelines ask. All three word the same verdict.
 
 import { z } from 'zod'
-import { mayChange, OPEN } from '../core/access/rules.ts'
+import { isFromHere, mayRead, takesIncidents } from '../core/access/rules.ts'
 import { sloCall } from '../core/call.ts'
 import type { Context } from '../core/context.ts'
 import { optional, type ValueKind } from '../core/option.ts'
-import { caveat, note, withParts } from '../core/parts.ts'
-import { describeChannels } from '../core/platform/watching.ts'
+import { caveat, withParts } from '../core/parts.ts'
 import { Refusal } from '../core/refusal.ts'
 import { plainBlock } from '../core/replies/plain-text.ts'
 import {
@@ -26,20 +25,19 @@ import { subcommand } from '../core/subcommand.ts'
 import { mention } from '../format/mentions.ts'
 import { shareBeside } from '../format/numbers.ts'
 import { div, ratio, sign } from '../math/rational.ts'
-import { openReader, type Reader, seesIncident, withHandledTeams, withSharedReviews } from '../record/reader.ts'
+import { openReader, type Reader, seesIncident } from '../record/reader.ts'
 import type { Turn } from '../record/receipt.ts'
 import { shownRefOf } from '../record/refs.ts'
 import { lacksShare, mayBeEarlier, questionOn, seenLength } from '../record/seen.ts'
 import { isExact, isRunning, startOf } from '../record/size.ts'
 import { isStoreDown } from '../store/errors.ts'
 import type { Hold, Incident } from '../store/record.ts'
-import type { SloRow } from '../store/schema.ts'
 import { count } from '../values/literals.ts'
 import { clockText, shortTimeText } from '../values/time-text.ts'
 import { type Budget, leftAfter, withData } from './budget.ts'
 import { balanceFields, balanceJson, budgetJson, budgetRowJson, shareOfBudget } from './budget-json.ts'
 import { balanceSpans, goesByShare, isSettled, pendingText } from './budget-text.ts'
-import { correctedNameText, maySeeNames } from './choose.ts'
+import { correctedNameText } from './choose.ts'
 import { exclusionCaveat, exclusionsJson } from './exclusions.ts'
 import { holdButtons } from './hold-buttons.ts'
 import { sloMeant, slosMeant } from './meant.ts'
@@ -107,7 +105,7 @@ function groundText({ ground, budget, policy }: Verdict, reader: Reader): string
       return `It turns on ${pendingText(budget)}.${earlierStartText(budget, policy.minimum, reader) || missingText(budget)}`
     case 'override': {
       const { person, reason, until } = ground.override
-      const isNamed = maySeeNames(budget.slo, reader.context.asker) && person !== ''
+      const isNamed = mayRead(reader.viewer, budget.slo) && person !== ''
       const who = isNamed ? `${mention(person)} has` : 'A member has'
       return `${who} opened the gate until ${shortTimeText(until, reader.clock)}${isNamed && reason ? ` (${reason})` : ''}.`
     }
@@ -156,17 +154,6 @@ function policyText(verdicts: readonly Verdict[], { viewer }: Reader): string {
   ]).join(' ')
 }
 
-/** Says so if the asker can't see all that the SLO's own channel counts. It doesn't depend on whether there is any. */
-async function unseenText(slos: readonly SloRow[], reader: Reader): Promise<string> {
-  const { context, viewer, workspace } = await withHandledTeams(reader, slos)
-  const others = slos.filter(({ place }) => place !== viewer.place && !viewer.sharing?.has(place))
-  const apart = [...new Set(others.map(({ place }) => place))].filter((place) => !viewer.handlesFor?.includes(place))
-  const facts = await describeChannels(context.channels, workspace, apart)
-  const isPublic = (place: string): boolean => !context.channels || facts.get(place)?.isPrivate === false
-  const isPartial = viewer.isPrivate || others.some(({ shared }) => shared !== OPEN) || !apart.every(isPublic)
-  return isPartial ? "I can't see from here whether the team's channel has unconfirmed outages." : ''
-}
-
 const isOpenlyVague = ({ isWaived, phases }: Incident): boolean => !isWaived && !phases.every(isExact)
 
 /** A No may only rest on one report, such as a drill's. */
@@ -176,7 +163,7 @@ function dismissButtons({ unconfirmed, slo }: Budget, { context, viewer }: Turn)
   return compact([context.button(`Don't count #${only.number}`, sloCall('exclude', { incident: shownRefOf(only) }))])
 }
 
-const mayEnd = ({ slo }: Budget, { viewer }: Reader): boolean => mayChange(viewer, { incidentsOn: slo })
+const mayEnd = ({ slo }: Budget, { viewer }: Reader): boolean => takesIncidents(viewer, slo)
 
 /** Lead to where a "that depends" can be settled. */
 function settleButtons({ ground, budget }: Verdict, turn: Turn): Maybe<Button>[] {
@@ -218,7 +205,7 @@ async function refuseUnlessSaving({ store }: Turn): Promise<void> {
 }
 
 async function verdictReply(question: keyof typeof LEADS, name: string | undefined, context: Context): Promise<Reply> {
-  const turn: Turn = await withSharedReviews(await openReader(context))
+  const turn: Turn = await openReader(context)
   await refuseUnlessSaving(turn)
   const slos = slosMeant(name, turn)
   const verdicts = (await loadStandings(turn, slos, context.allowsOverrides)).map(decide)
@@ -231,7 +218,7 @@ async function verdictReply(question: keyof typeof LEADS, name: string | undefin
     verdicts.length > 1
       ? [text(lead), list(rows)]
       : [text(lead, ' ', ...verdictSpans(first, turn), correctedNameText(name, first.budget.slo))]
-  const closed = verdicts.find((each) => mayNeedOverride(each) && maySeeNames(each.budget.slo, context.asker))
+  const closed = verdicts.find((each) => mayNeedOverride(each) && isFromHere(turn.viewer, each.budget.slo))
   const policy = policyText(verdicts, turn)
   const row = [
     ...(verdicts.map((each) => settleButtons(each, turn)).find(({ length }) => length > 0) ?? []),
@@ -254,14 +241,13 @@ async function verdictReply(question: keyof typeof LEADS, name: string | undefin
           })),
         }
       : { ...budgetJson(first.budget), ...exclusionsJson(first) }
-  const unseen = await unseenText(slos, turn)
   // A conversation only shows the first block and the parts, and an answer may turn on these two.
   const turnsOnPolicy = verdicts.some(({ ground }) => ground.kind === 'words')
   const reply = {
     blocks: [...body, ...(policy && !turnsOnPolicy ? [text(policy)] : []), ...buttons(row)],
     answer: Object.assign(json, { verdict: answer }),
   }
-  return withParts<Reply>(reply, caveat(turnsOnPolicy && policy), note(unseen))
+  return withParts<Reply>(reply, caveat(turnsOnPolicy && policy))
 }
 
 const OPTIONS = { name: optional(sloName, 'Which SLO') }

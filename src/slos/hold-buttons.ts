@@ -2,7 +2,7 @@
 
 import { type Call, sloCall } from '../core/call.ts'
 import { type Button, compact } from '../core/reply.ts'
-import { mayAnswerHold } from '../record/hold-origin.ts'
+import { mayAnswerHold } from '../record/permissions.ts'
 import type { Turn } from '../record/receipt.ts'
 import { isOfWatch } from '../record/unread-holds.ts'
 import type { Hold, Incident } from '../store/record.ts'

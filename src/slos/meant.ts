@@ -1,7 +1,6 @@
 // Finds the SLOs that a command is about.
 
 import { isOfCompany } from '../core/access/checks.ts'
-import { mayChange } from '../core/access/rules.ts'
 import { Refusal } from '../core/refusal.ts'
 import type { Reader } from '../record/reader.ts'
 import type { SloRow } from '../store/schema.ts'
@@ -18,7 +17,7 @@ export const sloMeant = (name: string | undefined, reader: Reader): SloRow =>
 
 /** The same for a change that only the SLO's own channel may make, so it never offers another channel's. */
 export function ownSloMeant(name: string | undefined, { slos, viewer, context }: Reader): SloRow {
-  const own = slos.filter((slo) => mayChange(viewer, { slo }))
+  const own = slos.filter((slo) => slo.place === viewer.place)
   if (own.length === 0 && slos.length > 1 && (name === undefined || !findName(name, slos)))
     throw new Refusal('not-here', "There's no SLO that belongs here. Change a shared one in its own channel.", '/slo')
   const candidates = name === undefined ? usualSlos(slos, viewer.place) : slos

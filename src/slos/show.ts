@@ -8,7 +8,7 @@ import { bold, buttons, compact, list, type Reply, smallText, spans, type Text, 
 import { subcommand } from '../core/subcommand.ts'
 import { listText } from '../format/text.ts'
 import { incidentLine } from '../record/describe.ts'
-import { openReader, withSharedReviews } from '../record/reader.ts'
+import { openReader } from '../record/reader.ts'
 import type { Turn } from '../record/receipt.ts'
 import { isRunning } from '../record/size.ts'
 import type { SloRow } from '../store/schema.ts'
@@ -168,7 +168,7 @@ export const show = subcommand({
   },
   example: '/slo',
   async run({ name, period, without, figure, versus }, context): Promise<Reply> {
-    const turn = await withSharedReviews(await openReader(context))
+    const turn = await openReader(context)
     if (without && versus)
       throw new Refusal(
         'which',

@@ -1,6 +1,9 @@
-// Where an answer will be shown, and the documents that may be read there, by the rules of src/core/access/rules.ts in SQL.
+// Where an answer will be shown, and `mayRead` of src/core/access/rules.ts in SQL.
 
 import { type RawBuilder, sql } from 'kysely'
+
+/** Stands for the whole workspace where a channel's id would: in a shared row's `sharedWith`, and as the place of its policy. */
+export const WORKSPACE = '*'
 
 /** Where an answer will be shown. */
 export interface Audience {
@@ -10,28 +13,37 @@ export interface Audience {
   /** The id of the conversation, if there is one. */
   readonly thread?: string | undefined
   readonly isPrivate?: boolean | undefined
-  /** Only an answer that just reads has this. */
-  readonly sharing?: Sharing | undefined
+  /** It may have what's written in open channels, and what's shared. Otherwise it only has what was written right there. */
+  readonly readsWorkspace?: boolean | undefined
 }
-
-/** The other channels whose reviews may be read, each with what it shares. */
-export type Sharing = ReadonlyMap<string, SharedReviews>
-
-export interface SharedReviews {
-  /** The keys of its unconfirmed reviews on shared SLOs. */
-  readonly unconfirmed: ReadonlySet<string>
-  /** The channels that it has watched whose lines it can't pass on. */
-  readonly withheld: readonly string[]
-  /** If it's set, only the reviews of the incidents with these numbers (at least one) are read. */
-  readonly only?: readonly number[]
-}
-
-/** Whether all that a team shares is read, and not just its reviews of outages that also hit the reader's team. */
-export const readsAllOf = (team: string, sharing: Sharing | undefined): boolean =>
-  sharing?.has(team) === true && !sharing.get(team)?.only
 
 /** The `privateTo` of whatever is written there. */
 export const privateTo = ({ thread, isPrivate }: Audience): string | null => (isPrivate && thread) || null
+
+/** For a row of `places` that is joined with its row of `sharing`. A channel that the platform hasn't described is closed. */
+export const IS_OPEN = sql<boolean>`((visibility = 'public' and coalesce(state, '') <> 'closed')
+  or (visibility = 'private' and coalesce(state, '') = 'opened'))`
+
+/** A subquery for the ids of a workspace's open channels. */
+export const openPlacesOf = (workspace: string): RawBuilder<string> =>
+  sql`(select place from places left join sharing using (workspace, place) where workspace = ${workspace} and ${IS_OPEN})`
+
+/**
+ * The rows that may be read there, of a table with `place` and `privateTo`.
+ * @param sharedWith the column or expression that says whom a row is shared with
+ */
+export function readableIn(
+  audience: Audience,
+  sharedWith: RawBuilder<unknown> = sql`shared_with`,
+): RawBuilder<boolean> {
+  const { workspace, place, thread = '', isPrivate, readsWorkspace } = audience
+  const isFromHere = isPrivate
+    ? sql<boolean>`(place = ${place} and private_to = ${thread})`
+    : sql<boolean>`((place = ${place} and coalesce(private_to, ${thread}) = ${thread}) or ${sharedWith} = ${place})`
+  if (!readsWorkspace) return isFromHere
+  const open = openPlacesOf(workspace)
+  return sql`(${isFromHere} or ${sharedWith} = ${WORKSPACE} or (private_to is null and place in ${open}) or ${sharedWith} in ${open})`
+}
 
 export interface DocumentAudience extends Audience {
   /** Only the workspace's own members read along, so they may see what other channels have published. */

@@ -52,7 +52,7 @@ const INDEXES = [
   ['postmortems', 'review'],
 ] as const
 
-function withColumns(
+export function withColumns(
   empty: CreateTableBuilder<string, string>,
   columns: Columns,
   { ms }: Types,

@@ -1,6 +1,7 @@
 // The migrations, for both engines. Never change a released step. Add a new one instead.
 
 import { type CreateTableBuilder, type RawBuilder, sql } from 'kysely'
+import { company } from './migrate-company.ts'
 import { oneRowForEachOutage } from './migrate-outages.ts'
 import { record } from './migrate-record.ts'
 import { sloIds } from './migrate-slo-ids.ts'
@@ -40,6 +41,7 @@ export const STEPS: readonly Step[] = [
   breakdowns,
   record,
   basesAndCountedTimes,
+  company,
 ]
 
 /** The version of the schema that this program reads and writes. */

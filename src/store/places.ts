@@ -10,6 +10,7 @@ import { table } from './table.ts'
 export const PLACE_TABLES = [
   'schedules',
   'weeklyPosts',
+  'places',
   'sharing',
   'watches',
   'watchCursors',
@@ -76,7 +77,7 @@ export function storedPlaces(db: Db, engine: Engine) {
     /** The channel has a new id. All or nothing. */
     move: (workspace: string, place: string, to: string): Promise<void> =>
       db.transaction().execute(async (step) => {
-        await table(step, 'homes').remove({ workspace, place: to })
+        for (const name of ['homes', 'places'] as const) await table(step, name).remove({ workspace, place: to })
         for (const name of [...PLACE_TABLES, 'posts', 'answers'] as const)
           await table(step, name).update({ workspace, place }, { place: to })
         await table(step, 'documents').update({ workspace, incidentPlace: place }, { incidentPlace: to })

@@ -2,24 +2,21 @@
 
 import { type RawBuilder, sql } from 'kysely'
 import {
-  contains,
   deleteIncidents,
   deleteLines,
   deleteOrphanedPostmortems,
-  entryContains,
   hasIncident,
   IS_EMPTY_REVIEW,
   markReviewCards,
   RECORD_TABLES,
   recordOf,
-  rewriteEntries,
-  teamsColumn,
 } from './record-rows.ts'
 import type { Db } from './schema.ts'
 
 /** The columns that name a channel, besides `place`. */
 const NAMING = [
-  ['reviews', 'sharedWith'],
+  ['reviewIncidents', 'notedIn'],
+  ['holds', 'toldIn'],
   ['lines', 'sharedWith'],
   ['reviewIncidents', 'toldIn'],
   ['suggestions', 'toldIn'],
@@ -32,26 +29,6 @@ const wasToldIn = (place: string): RawBuilder<boolean> =>
 /** What a watch has read in a channel for a team is that team's, and has nobody's words. */
 const isOfWatch = (place: string): RawBuilder<boolean> =>
   sql`(place <> ${place} and audience = 'public' and author = '')`
-
-/** Takes a channel out of the lines that it has along with other teams. */
-async function leaveToOtherTeams(db: Db, workspace: string, place: string): Promise<void> {
-  const record = recordOf(db)
-  const lines = await record
-    .selectFrom('lines')
-    .select(['id', 'place', 'teams'])
-    .where('workspace', '=', workspace)
-    .where('teams', 'is not', null)
-    .where((eb) => eb('place', '=', place).or(contains('teams', ` ${place} `)))
-    .execute()
-  for (const { id, place: first, teams } of lines) {
-    const [home = place, ...others] = [first, ...`${teams}`.trim().split(' ')].filter((each) => each !== place)
-    await record
-      .updateTable('lines')
-      .set({ place: home, teams: teamsColumn(others) })
-      .where((eb) => eb.and({ workspace, id }))
-      .execute()
-  }
-}
 
 /** Deletes all but incidents and lines. A review that another channel still has a part of only loses its link. */
 async function removeRest(db: Db, workspace: string, place: string): Promise<void> {
@@ -75,7 +52,6 @@ async function removeRest(db: Db, workspace: string, place: string): Promise<voi
  * @param isUnchecked it's a thread that may turn out to have been public, so its lines stay
  */
 export async function removeRecordOf(db: Db, workspace: string, place: string, isUnchecked: boolean): Promise<void> {
-  await leaveToOtherTeams(db, workspace, place)
   const isOnlyOnItsIncidents = sql`${hasIncident(sql`i.place = ${place} and i.is_logged = 1`)}
     and not ${hasIncident(sql`i.place <> ${place}`)}`
   const isPrivate = isUnchecked ? sql`false` : sql`private_to = ${place}`
@@ -124,24 +100,12 @@ export async function removeRecordOfDirectChat(
   }
 }
 
-async function moveTeams(db: Db, workspace: string, place: string, to: string): Promise<void> {
-  const found = ` ${place} `
-  const by = ` ${to} `
-  await sql`update lines set teams = replace(teams, ${found}, ${by})
-    where workspace = ${workspace} and ${contains('teams', found)}`.execute(db)
-  const entries = recordOf(db).selectFrom('changes').selectAll().where('workspace', '=', workspace)
-  await rewriteEntries(db, await entries.where('kind', '=', 'line').where(entryContains(found)).execute(), (row) =>
-    typeof row.teams === 'string' ? { ...row, teams: row.teams.replace(found, by) } : row,
-  )
-}
-
 /** The log's rows move too, or Undo would find them changed. Call it in a transaction. */
 export async function moveRecord(db: Db, workspace: string, place: string, to: string): Promise<void> {
   for (const [name, column] of [...RECORD_TABLES.map((each) => [each, 'place'] as const), ...NAMING])
     await sql`update ${sql.table(name)} set ${sql.ref(column)} = ${to}
       where workspace = ${workspace} and ${sql.ref(column)} = ${place}`.execute(db)
-  await moveTeams(db, workspace, place, to)
-  for (const field of ['place', 'toldIn', 'sharedWith']) {
+  for (const field of ['place', 'toldIn', 'notedIn', 'sharedWith']) {
     const [found, by] = [place, to].map((each) => `"${field}":${JSON.stringify(each)}`)
     const moved = (column: string): RawBuilder<string> => sql`replace(${sql.ref(column)}, ${found}, ${by})`
     await recordOf(db)

@@ -45,10 +45,6 @@ export type Fields = Readonly<Record<string, unknown>>
 export const contains = (column: string, text: string): RawBuilder<boolean> =>
   sql`replace(${sql.ref(column)}, ${text}, '') <> ${sql.ref(column)}`
 
-/** The `teams` of a line. The spaces let a query find a whole id. */
-export const teamsColumn = (places: readonly string[]): string | null =>
-  places.length > 0 ? ` ${places.join(' ')} ` : null
-
 export const entryContains = (text: string): RawBuilder<boolean> =>
   sql`(${contains('before', text)} or ${contains('after', text)})`
 

@@ -69,11 +69,12 @@ export interface Origin {
   /** The conversation, or the private thread. */
   readonly thread: string | null
   /**
-   * - `thread`: it's a guest's, or from a private thread, and only counts there
+   * - `thread`: it's from a private thread, or a guest's from a private channel, and only counts there
    * - `place`: it only counts in its channel or direct chat
-   * - `public`: its SLO's channel counts it too, and all channels see it while that SLO is open
+   * - `public`: it counts for everybody who sees its SLO
+   * - `unknown`: the platform hasn't said yet which of those two it is
    */
-  readonly audience: 'thread' | 'place' | 'public'
+  readonly audience: 'thread' | 'place' | 'public' | 'unknown'
   /** `model` if a reading wrote it, and nobody has touched it since. */
   readonly toldBy: 'member' | 'guest' | 'model'
   /** The person who told it. Empty for a reading, and once their data is deleted. */
@@ -92,24 +93,24 @@ export interface Review extends InPlace {
   readonly zone: string
   /** The address of its first message. */
   readonly link: string | null
-  /** The channel that gets its lines as they're written. */
-  readonly sharedWith: string | null
 }
 
 /** What a review is measured against while it has no saved SLO. The fields are those of an SLO. */
 export type Objective = Pick<SloRow, 'target' | 'window' | 'traffic'>
 
-/** What an outage did to one SLO or service. Its `place` is the channel, direct chat or private thread that numbers it. */
+/** What an outage did to one SLO or service. Its `place` is its SLO's channel once it counts there, and until then where it was told. */
 export interface Incident extends InPlace, Figures, Origin, TextFields {
   readonly id: string
   readonly review: string
-  /** 0 until it's saved. */
+  /** Counts the workspace's incidents, and is 0 until it's saved. Before 3.0, each channel counted its own. */
   readonly number: number
   /** The id of its SLO. With neither that nor a `service`, it may be on any SLO that its channel can see. */
   readonly slo: string | null
   readonly service: string | null
   readonly objective: Objective | null
   readonly note: string
+  /** The channel or private thread that wrote its note. Null if whoever sees the figures may read that. Saving sets it. */
+  readonly notedIn?: string | null | undefined
   /** A logged incident has an SLO, and exact figures. */
   readonly isLogged: boolean
   readonly isRemoved: boolean
@@ -139,13 +140,8 @@ export interface Line extends InPlace {
   readonly review: string
   /** The private thread that wrote it, or the thread of an unsorted note. Nobody else may read it. */
   readonly privateTo: string | null
-  /** Another channel that may read it. */
+  /** WORKSPACE once it's shared. Before 3.0, it could be shared with one channel. */
   readonly sharedWith: string | null
-  /**
-   * If a watch has found it for several teams: the channels of the others, between spaces. It's theirs as much as its place's.
-   * If a member has handed it to teams, its own place stands before theirs, and only that one may reword it.
-   */
-  readonly teams?: string | null | undefined
   readonly kind: LineKind
   /** Counts the review's lines of this kind, and stays if others are dropped. 0 until it's saved. */
   readonly number: number
@@ -173,7 +169,7 @@ export interface Line extends InPlace {
   readonly remindedOf: string | null
 }
 
-/** What went into a postmortem. Whoever gets it has to be allowed to read all of that. */
+/** What went into a postmortem. Its words go if one of those is erased. */
 export interface Sources {
   readonly lines: readonly string[]
   readonly slos: readonly string[]
@@ -189,6 +185,8 @@ export interface Postmortem extends InPlace {
   readonly review: string
   /** The private thread that wrote it. */
   readonly privateTo: string | null
+  /** WORKSPACE once it's shared. */
+  readonly sharedWith?: string | null | undefined
   /** Markdown, with its mentions. */
   readonly text: string
   /** A language model wrote some of it, and had its channel's thread for that. */
@@ -211,6 +209,8 @@ export interface Hold extends InPlace {
   readonly reason: 'unread' | 'trouble' | 'unsaved'
   /** Set if it only holds in this conversation. */
   readonly onlyIn: string | null
+  /** The channel where it was raised, if that's another one. It can be answered there too. */
+  readonly toldIn?: string | null | undefined
   readonly link: string | null
   readonly since: Ms
   readonly until: Ms

@@ -181,8 +181,8 @@ export interface SloRow extends InPlace, RevisedRow {
   /** '30d' is rolling; 'month' and the like are of the calendar in `zone`. */
   readonly window: string
   readonly zone: string
-  /** 1 if other channels of the workspace may read it, 2 if they may log incidents on it too. */
-  readonly shared: Flag | 2
+  /** 0 if it follows its channel, -1 if it's private, 1 if other channels may read it, and 2 if they may log incidents on it too. */
+  readonly shared: -1 | Flag | 2
   /** JSON of what measures it in Prometheus; null if it isn't connected. */
   readonly indicator?: string | null | undefined
   /** Such as '2000000 a day'. With it, the budget is in events. */
@@ -254,6 +254,8 @@ export interface PolicyRow extends InPlace {
   /** The percentage of each budget that has to be left for a deploy. Without it, the words are only quoted. */
   readonly minimum: number | null
   readonly setBy: string
+  /** The channel that has set it, if it's the workspace's. */
+  readonly setIn?: string | null | undefined
 }
 
 export interface TrackerRow extends InPlace {
@@ -389,12 +391,24 @@ export interface WatchRow extends InPlace {
   readonly orderedAt?: Ms | null | undefined
 }
 
-/** A channel that shares its reviews with the workspace, or one in which its watch has found lines. */
+/** What the platform last said of a channel. Direct chats and private threads have no row. */
+export interface PlaceRow extends InPlace {
+  readonly name: string
+  /** `missing` if the platform can't find it, and `unknown` if it has never answered. */
+  readonly visibility: 'public' | 'private' | 'missing' | 'unknown'
+  readonly checkedAt: Ms
+  /** It had no SLO when its watch began, so it's an incident channel whatever its name. */
+  readonly isForIncidents: Flag
+  /** It hasn't been told yet that it has stayed closed in the upgrade to 3.0, or that it has closed by turning private. */
+  readonly owedNotice: 'upgrade' | 'closed' | null
+}
+
+/** What a channel's members have chosen about who reads what. */
 export interface SharingRow extends InPlace {
-  /** The watched channel. Empty for the team's own row. */
-  readonly source: string
-  /** It has had a notice that the workspace can read what was found there, or it's archived. */
-  readonly isTold: Flag
+  /** Null if it's open while it's public. Only a private channel is `opened`. */
+  readonly state: 'closed' | 'opened' | null
+  /** Answers that have more than its own may be posted although guests read along. */
+  readonly answersGuests: Flag
 }
 
 /** A time in which a team's watch of a channel or a pattern was stopped. What people wrote in it is never read. */
@@ -523,6 +537,7 @@ export interface Tables {
   readonly tokens: TokenRow
   readonly trackers: TrackerRow
   readonly watches: WatchRow
+  readonly places: PlaceRow
   readonly sharing: SharingRow
   readonly watchCursors: CursorRow
   readonly watchStops: WatchStopRow

@@ -1,12 +1,12 @@
 // Finds the SLO that a name means: without case and accents, and with one slip in a longer name if only one SLO is that near.
 
-import { maySee } from '../core/access/rules.ts'
-import { viewerOf } from '../core/access/viewer.ts'
-import { type Asker, placeOf } from '../core/asker.ts'
+import { seesSlo, sharingOf } from '../core/access/rules.ts'
+import { type Viewer, viewerOf } from '../core/access/viewer.ts'
+import type { Asker } from '../core/asker.ts'
 import { distance } from '../format/distance.ts'
 import { cacheRecent } from '../runtime/recent.ts'
 import { withDueTarget } from '../store/revisions.ts'
-import type { SloRow } from '../store/schema.ts'
+import type { Ms, SloRow } from '../store/schema.ts'
 import { matchesOf } from './scan/patterns.ts'
 
 /** Names of five letters and more may have a letter wrong, missing, added or swapped. */
@@ -73,11 +73,12 @@ export const withPlainNames = (slos: readonly SloRow[]): SloName[] => [
   ...slos.flatMap(({ plainKey: key }) => (key ? { key, name: key } : [])),
 ]
 
-/** Another company's user in a shared channel reads only that channel's own. */
-export const readableBy = (asker: Asker, rows: readonly SloRow[]): readonly SloRow[] =>
-  readable(rows, placeOf(asker))
-    .filter((slo) => maySee(viewerOf(asker), { slo }) !== 'nothing')
-    .map((slo) => withDueTarget(slo, asker.now.epochMilliseconds))
+/** The stored SLOs that the viewer sees, with the names that they have there, and with the sharing and the target that apply now. */
+export function readableBy(viewer: Viewer, rows: readonly SloRow[], now: Ms): readonly SloRow[] {
+  const seen = rows.filter((slo) => slo.removed === 0 && seesSlo(viewer, slo))
+  const current = seen.map((slo) => withDueTarget({ ...slo, shared: sharingOf(slo, viewer.open) }, now))
+  return withDistinctNames(current, viewer.place)
+}
 
 /** Who reads the incidents of these SLOs outside the asker's place, as the start of a sentence. Undefined if nobody does. */
 export function otherReaders(slos: readonly SloRow[], asker: Asker): string | undefined {
@@ -98,12 +99,12 @@ const numbered = (slo: SloRow, number: number): SloRow => ({
 })
 
 /**
- * A channel's own SLOs, and those that others share. Each name means one SLO. The channel's own keeps its name, and others with that
+ * Puts a channel's own SLOs first. Each name means one SLO. The channel's own keeps its name, and others with that
  * name get a number, as in "api/2". If two others have the same name, both get one.
  */
-export function readable(rows: readonly SloRow[], place: string): readonly SloRow[] {
-  const own = rows.filter((row) => row.place === place && row.removed === 0)
-  const shared = rows.filter((row) => row.place !== place && row.removed === 0 && row.shared > 0)
+function withDistinctNames(slos: readonly SloRow[], place: string): readonly SloRow[] {
+  const own = slos.filter((slo) => slo.place === place)
+  const shared = slos.filter((slo) => slo.place !== place)
   const byKey = Map.groupBy([...own, ...shared], ({ key }) => key)
   function withOwnName(slo: SloRow): SloRow {
     const namesakes = byKey.get(slo.key) ?? []

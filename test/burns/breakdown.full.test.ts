@@ -2,6 +2,7 @@
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { loadBreakdown } from '../../src/burns/load-breakdown.ts'
+import { loadViewer } from '../../src/core/access/viewer.ts'
 import type { OutageGraph } from '../../src/core/pictures/outage-graph.ts'
 import type { Reply } from '../../src/core/reply.ts'
 import type { Prometheus } from '../../src/core/services/prometheus.ts'
@@ -93,8 +94,9 @@ describe.skipIf(!hasPrometheus)('with a real Prometheus', () => {
       store: team.parts.store,
       prometheus: () => forgetful,
       claims: async () => [],
+      viewer: await loadViewer({ asker: team.askerOf({}), store: team.parts.store }),
     }
-    const [slo] = await (await team.parts.store()).use(recordQueries).slos('acme', 'team')
+    const [slo] = await (await team.parts.store()).use(recordQueries).slos({ workspace: 'acme', place: 'team' })
     const span = { from: Date.parse(answer.from), to: Date.parse(answer.to), isOutage: true }
 
     expect((await loadBreakdown(slo as SloRow, span, source)).finding).toMatchObject({ slice: answer.where[0].labels })

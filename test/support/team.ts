@@ -36,13 +36,24 @@ export async function openTeam(
   let now = Date.parse('2027-05-06T17:00Z')
   const posts: (ReturnType<typeof seen> & { place: string })[] = []
   const describe = async (_workspace: string, id: string) => ({ id, name: id, isPrivate: false })
+  /** A channel is public unless `channels.describe` says otherwise. */
+  async function locate(workspace: string, places: readonly string[]) {
+    const all = await Promise.all(
+      places.map(async (place) => {
+        const channel = await (channels.describe ?? describe)(workspace, place)
+        const visibility = channel ? (channel.isPrivate ? 'private' : 'public') : 'missing'
+        return [place, { visibility, name: channel?.name ?? '' }] as const
+      }),
+    )
+    return new Map(all)
+  }
   const poster = {
     post: async (_workspace: string, place: string, reply: Reply) => ({
       outcome: 'posted',
       reference: `${posts.push({ place, ...seen(reply) })}`,
     }),
     edit: async (_workspace: string, reference: string) => ({ outcome: 'posted', reference }),
-    channels: () => ({ describe, ...channels }),
+    channels: () => ({ describe, locate, ...channels }),
   } as unknown as Poster
   const config = readEnvironment(env)
   const store = env.DATABASE_URL || env.DATA_DIR ? config.store : IN_MEMORY

@@ -1,6 +1,5 @@
 // Runs the assistant's commands as the asker could: it looks things up, makes harmless changes at once, and keeps all others for a Yes.
 
-import { asModel } from '../../core/access/viewer.ts'
 import type { Call } from '../../core/call.ts'
 import { findSubcommand, type Subcommand } from '../../core/command.ts'
 import type { Context, ScreenedChange } from '../../core/context.ts'
@@ -64,8 +63,9 @@ async function show(call: Call, work: Work): Promise<Result> {
 }
 
 async function lookUp({ line, call }: Write, { timeless }: Subcommand, { work, dialogue }: Running): Promise<Result> {
-  const asker = { ...asModel(work.context.asker), readOnly: 'This only looks something up.' }
-  const reply = await dispatch(call, { ...work.context, asker }, undefined, PATIENCE_MS)
+  const asker = { ...work.context.asker, readOnly: 'This only looks something up.' }
+  // A document only reaches the model through the archive, which knows what an answer rests on.
+  const reply = await dispatch(call, { ...work.context, asker, documents: undefined }, undefined, PATIENCE_MS)
   const text = unnamedReply(reply)
   const hasLabels = hasSeries(text)
   // A document only reaches the model through the archive, which knows what an answer rests on.

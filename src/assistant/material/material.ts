@@ -1,6 +1,6 @@
 // Gathers what the language model writes from, and fits it into its context. It only has what everybody who sees the reply may read.
 
-import { asAnyReader, asModel, isGuest } from '../../core/access/viewer.ts'
+import { asAnyReader, isGuest } from '../../core/access/viewer.ts'
 import type { Context } from '../../core/context.ts'
 import { compact } from '../../core/reply.ts'
 import { type Corpus, loadCorpus } from '../../documents/readable.ts'
@@ -9,7 +9,7 @@ import { maskSecrets } from '../../format/secrets.ts'
 import { zoneLabel } from '../../format/zone.ts'
 import { cardHead } from '../../incidents/views/card.ts'
 import { linesOf, type View } from '../../incidents/views/view.ts'
-import { openReader, withSharedReviews } from '../../record/reader.ts'
+import { openReader } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import type { Measured } from '../check/origins.ts'
 import { type Documents, openDocuments } from '../documents/lookups.ts'
@@ -69,13 +69,12 @@ export interface Material {
 
 /** The context of the least trusted of those who read along. */
 export async function forAllReaders(context: Context): Promise<Context> {
-  const asker = await asAnyReader(context.asker)
+  const asker = await asAnyReader(context)
   return asker === context.asker ? context : { ...context, asker, library: context.library.withTerms(NO_TERMS) }
 }
 
 /** The record as a language model may read it for all those readers. */
-export const openModelReader = (context: Context): Promise<Turn> =>
-  openReader({ ...context, asker: asModel(context.asker) }).then(withSharedReviews)
+export const openModelReader = (context: Context): Promise<Turn> => openReader(context)
 
 /** A draft is meant to leave the thread, and unsorted notes aren't. The messages that have their words go too. */
 function withoutNotes(thread: LoadedThread, view: View | undefined): LoadedThread {

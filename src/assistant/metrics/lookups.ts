@@ -4,7 +4,6 @@ import { seriesSource } from '../../burns/claims.ts'
 import { tryBreakdown } from '../../burns/load-breakdown.ts'
 import { findMeasuredOutage } from '../../burns/outage.ts'
 import { seesSeries } from '../../core/access/checks.ts'
-import { readingShared } from '../../core/access/viewer.ts'
 import { unlessRefused } from '../../core/refusal.ts'
 import type { View } from '../../incidents/views/view.ts'
 import { sign } from '../../math/rational.ts'
@@ -27,7 +26,7 @@ export async function slosWithSeries(slos: readonly SloRow[], { context, viewer 
   const { model, asker, prometheus } = context
   if (!model?.mayWrite || model.metrics === '0' || !unlessRefused(() => prometheus?.(asker.workspace))) return []
   const measured = slos.filter(({ indicator }) => indicator)
-  const areSeen = await Promise.all(measured.map((slo) => seesSeries(readingShared(asker, viewer.sharing), slo)))
+  const areSeen = await Promise.all(measured.map((slo) => seesSeries(asker, viewer, slo)))
   return measured.filter((_, at) => areSeen[at]).slice(0, MOST_MEASURED)
 }
 

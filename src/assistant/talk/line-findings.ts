@@ -2,7 +2,6 @@
 
 import { compact } from '../../core/reply.ts'
 import type { FoundLine } from '../../incidents/findings/finding.ts'
-import { isHandedOver } from '../../record/reader.ts'
 import {
   digestOf,
   isAsRead,
@@ -99,9 +98,7 @@ function revisedValues(found: TalkLine, known: Line): Values {
   } as Values
 }
 
-/** Talk in one team's channel mustn't reach the others through a line that they were all handed. */
-const mayRevise = (known: Line, { revisesLines }: Setting): boolean =>
-  revisesLines && isAsRead(known) && !isHandedOver(known)
+const mayRevise = (known: Line, { revisesLines }: Setting): boolean => revisesLines && isAsRead(known)
 
 function changedLine(found: TalkLine, known: Line, setting: Setting): FoundLine[] {
   const { sources } = found

@@ -18,7 +18,7 @@ import type { Setting } from './setting.ts'
 
 /** A reading rests on its messages and not on who has asked. The model only gets what everybody there may read. */
 export const openThreadReader = async (context: Context): Promise<Turn> =>
-  openReader({ ...context, asker: asWriter(await asAnyReader(context.asker)) })
+  openReader({ ...context, asker: asWriter(await asAnyReader(context)) })
 
 export type Rules = Pick<Setting, 'isFresh' | 'isDirect' | 'keepsWords'>
 

@@ -27,12 +27,11 @@ export function ifTalkUnchanged(reply: string, talk: readonly ThreadMessage[]): 
 
 const RESTS_ON_SHARED = 'Rests on shared reviews: '
 
-/** Stands for which teams' reviews a reader gets, and on which SLOs. Empty if there are none. */
-function sharingDigest({ viewer: { sharing }, slos }: Reader): string {
-  if (!sharing?.size) return ''
-  const teams = [...sharing].map(([place, { withheld }]) => [place, ...withheld.toSorted()].join())
-  const ids = slos.flatMap(({ id, place }) => (sharing.has(place) ? id : []))
-  return hash('sha256', [...teams, ...ids].toSorted().join(' '), 'base64url').slice(0, 12)
+/** Stands for the other channels and SLOs that a reader gets. Empty if there are none. */
+function sharingDigest({ viewer, slos }: Reader): string {
+  const places = viewer.readsWorkspace ? [...viewer.open].filter((place) => place !== viewer.place) : []
+  const all = [...places, ...slos.flatMap(({ id, place }) => (place === viewer.place ? [] : id))]
+  return all.length > 0 ? hash('sha256', all.toSorted().join(' '), 'base64url').slice(0, 12) : ''
 }
 
 /** Ties a model's words to what other teams have shared, since they may repeat any of that. */

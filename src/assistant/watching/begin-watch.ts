@@ -4,7 +4,7 @@ import { code, type Span } from '../../core/reply.ts'
 import { mention } from '../../format/mentions.ts'
 import type { WatchRow } from '../../store/schema.ts'
 import { startCheck } from './check-watch.ts'
-import { loadSharingRows, QUIET_DAYS, type Team, tell } from './team.ts'
+import { QUIET_DAYS, type Team, tell } from './team.ts'
 
 const LEASE_MS = 60_000
 
@@ -13,19 +13,12 @@ export async function audienceText(source: string, team: Team): Promise<string> 
   const { workspace, place, channels, context } = team
   const home = await channels.describe(workspace, place, true)
   const homeName = home?.isPrivate === false ? `#${home.name}` : 'a private channel'
-  const isShared = (await loadSharingRows(team)).length > 0
+  const isShared = home?.isPrivate === false
   const audience = source === place ? 'this channel' : homeName
   return [
     `I send members' and apps' messages to a language model (${context.model?.name}) to find outages, causes and actions. `,
     `What it finds goes to ${audience}${home?.hasGuests ? ', which has guests' : ''}.${isShared ? ' The whole workspace can read it too.' : ''} Any member can stop that here with `,
   ].join('')
-}
-
-/** Call it once a notice with `audienceText` stands. Sharing then checks that channel before it passes on any of its lines. */
-export async function noteAudienceTold(source: string, team: Team): Promise<void> {
-  const { workspace, place, store } = team
-  if (source !== place && (await loadSharingRows(team)).length > 0)
-    await store.sharing.addSource({ workspace, place, source, isTold: 1 })
 }
 
 async function noticeText({ source, setBy, pattern }: WatchRow, team: Team): Promise<(string | Span)[]> {
@@ -58,7 +51,6 @@ export async function begin(watch: WatchRow, team: Team): Promise<boolean> {
     const outcome = isBarred ? 'refused' : await postNotice(watch, team)
     if (outcome === 'refused') await store.watches.end(watch, 'idle')
     if (outcome !== 'posted') return false
-    await noteAudienceTold(watch.source, team)
     await store.watchGaps.resume(watch, now)
     // The first search for lost events finds the last day of a pattern's channel.
     return await store.watches.change(watch, { state: 'on', sweptAt: watch.pattern ? 0 : now })

@@ -5,7 +5,6 @@ import { quoted } from '../../core/refusal.ts'
 import { buttons, type Reply, text } from '../../core/reply.ts'
 import { createButtonMaker } from '../../core/run/stored-calls.ts'
 import { actionCall } from '../../incidents/lines/names.ts'
-import { teamsOf } from '../../record/reader.ts'
 import { dateText } from '../../values/day.ts'
 import type { Findings } from '../talk/reading/items.ts'
 import type { Watchers } from './fetch.ts'
@@ -22,7 +21,7 @@ export async function askAboutPostponed({ lines }: Findings, setting: WatchSetti
     const message = sources.findLast((each) => each.ownWords && setting.isFresh(each))
     const due = action?.due
     if (!known?.due || known.isDone || !message || !due || action.done || due <= known.due) continue
-    const isReadThere = [...teamsOf(known), known.sharedWith].includes(watch.source)
+    const isReadThere = [known.place, known.sharedWith].includes(watch.source)
     const place = isReadThere ? watch.source : known.place
     const maker = createButtonMaker((_, query) => query(store), nobodyIn({ workspace, place }, clock.now))
     const question = `Should I move ${quoted(known.text, 200)} from ${dayText(known.due)} to ${dayText(due)}?`

@@ -1,6 +1,5 @@
 // Has the model read one request's worth of a watched channel, saves the findings, and asks for their cards.
 
-import { code } from '../../core/reply.ts'
 import type { Model } from '../../core/services/model.ts'
 import type { Finding } from '../../incidents/findings/finding.ts'
 import { recordQueries } from '../../record/queries.ts'
@@ -10,32 +9,17 @@ import { askModel, type Messages, saveReading, toFindings } from '../talk/keep-r
 import { shownRecord } from '../talk/load-record.ts'
 import type { Findings, Said } from '../talk/reading/items.ts'
 import { answerReplies, type CardReply } from './answer-replies.ts'
-import { audienceText } from './begin-watch.ts'
 import { wantCards } from './cards.ts'
 import { startCheck } from './check-watch.ts'
 import { Overtaken } from './checked-model.ts'
-import type { Watched, Watchers } from './fetch.ts'
+import type { Watchers } from './fetch.ts'
 import { askAboutPostponed } from './postponed.ts'
-import { isReading, loadSharingRows, tell } from './team.ts'
+import { isReading } from './team.ts'
 import { conversationOf, loadWatchSetting, teamsIn, withTeams } from './watch-setting.ts'
 import { watchWrites } from './watch-store.ts'
 
 const REMARK =
   "Nobody has asked: you read all that is written in the team's channels. Other teams may write there too, so leave out the outages of services that have no SLO above. A message that reports trouble for a service's users is enough for an outage, even without an end or a share. Trouble with one machine or job is none, unless something shows that users felt it."
-
-/** A team may have begun to share its reviews since its notice. Until the channel knows of that, its lines stay with the team. */
-async function tellOfSharing({ team, watch: { workspace, place, source } }: Watched): Promise<void> {
-  const rows = source === place ? [] : await loadSharingRows(team)
-  if (rows.length === 0 || rows.some((row) => row.source === source && row.isTold)) return
-  const words = [await audienceText(source, team), code(team.context.typed('/slo watch off'))]
-  const sent = await tell(
-    team.watcher.poster,
-    { workspace, place: source },
-    `watch-shared-${place}-${team.now}`,
-    ...words,
-  )
-  await team.store.sharing.addSource({ workspace, place, source, isTold: sent.outcome === 'posted' ? 1 : 0 })
-}
 
 async function loadAbout({ fresh }: Messages, watchers: Watchers): Promise<Required<Omit<About, 'until'>>> {
   const [{ team, watch }] = watchers
@@ -104,7 +88,6 @@ export async function askAbout(
 }
 
 async function save(read: Findings, messages: Messages, { reviews, replies = [] }: About, watchers: Watchers) {
-  for (const each of watchers) await tellOfSharing(each)
   const { change, setting } = await saveReading(await openReader(watchers[0].team.context), async () => {
     const setting = await loadWatchSetting(watchers, messages, reviews)
     const own = reviews.length === 1 ? { review: reviews[0] } : undefined

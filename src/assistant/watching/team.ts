@@ -6,7 +6,7 @@ import type { ChannelSource } from '../../core/platform/watching.ts'
 import { type Span, text } from '../../core/reply.ts'
 import type { Model } from '../../core/services/model.ts'
 import type { storedPastReadings } from '../../store/past-readings.ts'
-import type { CursorRow, InPlace, Ms, SharingRow, SloRow, WatchRow } from '../../store/schema.ts'
+import type { CursorRow, InPlace, Ms, SloRow, WatchRow } from '../../store/schema.ts'
 import type { Store } from '../../store/store.ts'
 import { ACTIVE_STATES, type gapQueries, type WatchGap, type watchQueries } from '../../store/watches.ts'
 import type { Said } from '../talk/reading/items.ts'
@@ -24,10 +24,6 @@ export interface WatchStore extends Pick<Store, 'leases' | 'claims'> {
   }
   readonly watchGaps: ReturnType<typeof gapQueries> & { add(gap: WatchGap, watch: WatchRow): Promise<void> }
   readonly pastReadings: ReturnType<typeof storedPastReadings>
-  readonly sharing: {
-    ofWorkspace(workspace: string): Promise<readonly SharingRow[]>
-    addSource(row: SharingRow): Promise<unknown>
-  }
 }
 
 /** What watching works with in a team's channel. */
@@ -52,10 +48,6 @@ export const keyOf = ({ workspace, place }: InPlace): string => `${workspace} ${
 
 export const ownSlos = async ({ slos, place }: Team): Promise<SloRow[]> =>
   (await slos()).filter((slo) => slo.place === place)
-
-/** Empty unless the team shares its reviews. */
-export const loadSharingRows = async ({ store, workspace, place }: Team): Promise<SharingRow[]> =>
-  (await store.sharing.ofWorkspace(workspace)).filter((row) => row.place === place)
 
 export const isPattern = ({ source }: Pick<WatchRow, 'source'>): boolean => source.endsWith('*')
 export const isReading = (row: WatchRow): boolean => row.state === 'on' && !isPattern(row)

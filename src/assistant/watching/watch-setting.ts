@@ -2,7 +2,7 @@
 
 import { isIncidentChannel } from '../../core/platform/history.ts'
 import type { FoundLine } from '../../incidents/findings/finding.ts'
-import { isHandedOver, openReader, type Reader, teamsOf } from '../../record/reader.ts'
+import { openReader, type Reader } from '../../record/reader.ts'
 import { slosForReading } from '../../slos/choose.ts'
 import { sourcesOf } from '../../store/line-sources.ts'
 import type { Incident, Line, Origin } from '../../store/record.ts'
@@ -146,8 +146,6 @@ function teamsByReview({ findings }: Found, { record }: Setting): Map<string | u
   return new Map([...groups].map(([review, all]) => [review, [...new Set(all.map(({ team }) => team))]]))
 }
 
-const listed = (teams: readonly string[]): string | null => (teams.length > 0 ? ` ${teams.join(' ')} ` : null)
-
 /** A line belongs to each watching team that its outage has hit, also if that only turns out later. */
 export function withTeams(found: Found, setting: Setting, watchers: Watchers): Found {
   const byReview = teamsByReview(found, setting)
@@ -156,22 +154,16 @@ export function withTeams(found: Found, setting: Setting, watchers: Watchers): F
       .map(({ place }) => place)
       .filter((place) => byReview.get(review)?.includes(place))
   function placed(line: FoundLine): FoundLine[] {
-    const [place, ...others] = hitBy(line.review)
+    const [place] = hitBy(line.review)
     if (place === undefined) return []
     const { sharedWith = null } = line.values
     return [
       {
         ...line,
-        values: { ...line.values, place, teams: listed(others), sharedWith: sharedWith === place ? null : sharedWith },
+        values: { ...line.values, place, sharedWith: sharedWith === place ? null : sharedWith },
       },
     ]
   }
   const findings = found.findings.flatMap((each) => (each.kind === 'line' && !each.known ? placed(each) : each))
-  const isChanged = (line: Line): boolean => findings.some((each) => each.kind === 'line' && each.known === line)
-  const widened = setting.record.lines.flatMap((known): FoundLine | [] => {
-    const teams = [...new Set([...teamsOf(known), ...hitBy(known.review)])].slice(1)
-    const isNew = teamsIn(watchers).length > 1 && listed(teams) !== (known.teams ?? null) && !isChanged(known)
-    return isNew && !isHandedOver(known) ? { kind: 'line', known, values: { ...known, teams: listed(teams) } } : []
-  })
-  return { ...found, findings: [...findings, ...widened] }
+  return { ...found, findings }
 }

@@ -4,7 +4,7 @@ import { holdForDay } from '../../record/day-hold.ts'
 import { newId } from '../../record/rows.ts'
 import { recordWrites } from '../../record/writes.ts'
 import { storedPastReadings } from '../../store/past-readings.ts'
-import type { Db, InPlace, Ms, ReviewCard, SharingRow, WatchRow } from '../../store/schema.ts'
+import type { Db, InPlace, Ms, ReviewCard, WatchRow } from '../../store/schema.ts'
 import type { Store } from '../../store/store.ts'
 import { allOrNothing, table } from '../../store/table.ts'
 import {
@@ -19,7 +19,6 @@ import {
 import type { WatchStore } from './team.ts'
 
 export function watchWrites(db: Db) {
-  const sharing = table(db, 'sharing', 'place', 'source')
   return {
     put: (row: WatchRow): Promise<unknown> => table(db, 'watches', 'place', 'source').put(row),
     end: ((watch, next, gapOf) =>
@@ -33,8 +32,6 @@ export function watchWrites(db: Db) {
     moveCursor: (move: CursorMove): Promise<boolean> => allOrNothing(db, (step) => moveCursor(step, move)),
     cardsAtTopLevel: ({ workspace, place }: InPlace): Promise<ReviewCard[]> =>
       table(db, 'reviewCards').select({ workspace, place, room: '' }).execute(),
-    sharingOf: (workspace: string): Promise<SharingRow[]> => sharing.select({ workspace }).execute(),
-    addSource: (row: SharingRow): Promise<unknown> => sharing.put(row),
   }
 }
 
@@ -53,7 +50,6 @@ export function openWatchStore(store: Store, now: Ms, actor?: { person: string; 
     leases: store.leases,
     claims: store.claims,
     pastReadings: store.use(storedPastReadings),
-    sharing: { ofWorkspace: writes.sharingOf, addSource: writes.addSource },
     watches: {
       ...watches,
       async put(watch) {

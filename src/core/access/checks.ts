@@ -1,37 +1,32 @@
-// The questions that features often have about an asker. Each asks the platform only what its rule needs.
+// The questions that features often have about an asker, apart from any row. Each asks the platform only what its rule needs.
 
 import { cachePerObject } from '../../runtime/recent.ts'
 import type { SloRow } from '../../store/schema.ts'
-import { mayChange, maySee } from './rules.ts'
-import { loadViewer, type Standing, viewerOf } from './viewer.ts'
+import { mayRead } from './rules.ts'
+import { hasOtherCompany, roleOf, type Standing, type Viewer } from './viewer.ts'
 
 /** Whether they may see anything from outside their channel. People of another company may not. */
-export const seesWorkspace = (asker: Standing): boolean => maySee(viewerOf(asker), 'workspace') !== 'nothing'
+export const seesWorkspace = ({ isOutsider }: Standing): boolean => !isOutsider
 
 /** Whether they may see what their channel's other threads have. In a private thread they may not. */
-export const seesChannel = (asker: Standing): boolean =>
-  maySee(viewerOf(asker), { outage: { listedIn: viewerOf(asker).place, slo: undefined } }) !== 'nothing'
-
-/** Whether they may read what was published to the workspace. An answer needs that several times. */
-export const seesPublished = cachePerObject(
-  async (asker: Standing): Promise<boolean> =>
-    maySee(await loadViewer(asker, 'role', 'readers'), 'published') !== 'nothing',
-)
-
-/** Whether they may have an SLO's label values, and so may everybody who reads along. */
-export const seesSeries = async (asker: Standing, slo: Pick<SloRow, 'place' | 'shared'>): Promise<boolean> =>
-  maySee(await loadViewer(asker, 'role', 'readers'), { seriesOf: slo }) !== 'nothing'
-
-/** Whether their own channel's watches may be named there. */
-export async function seesWatches(asker: Standing): Promise<boolean> {
-  const viewer = await loadViewer(asker, 'readers')
-  return maySee(viewer, { watchesOf: viewer.place }) === 'review'
-}
-
-/** Whether they're a full member who may write there. */
-export const isMember = async (asker: Standing): Promise<boolean> =>
-  viewerOf(asker).mayWrite && mayChange(await loadViewer(asker, 'role'), 'workspace')
+export const seesChannel = ({ isPrivateThread }: Standing): boolean => !isPrivateThread
 
 /** Whether they're a full member, whether or not they may write there. */
-export const isOfCompany = async (asker: Standing): Promise<boolean> =>
-  (await loadViewer(asker, 'role')).role === 'member'
+export const isOfCompany = async (asker: Standing): Promise<boolean> => (await roleOf(asker)) === 'member'
+
+/** Whether they're a full member who may write there. */
+export const isMember = async (asker: Standing): Promise<boolean> => !asker.readOnly && isOfCompany(asker)
+
+/** Whether they may read what was published to the workspace. An answer needs that several times. */
+export const seesPublished = cachePerObject(async (asker: Standing): Promise<boolean> => {
+  const [isInside, isWatched] = await Promise.all([isOfCompany(asker), hasOtherCompany(asker)])
+  return isInside && !isWatched && !asker.isConfined
+})
+
+/** Whether they may have an SLO's label values. Even in its own channel, that takes a member, and no other company that reads along. */
+export const seesSeries = async (asker: Standing, viewer: Viewer, { place }: Pick<SloRow, 'place'>): Promise<boolean> =>
+  viewer.role === 'member' && mayRead(viewer, { place }) && !(await hasOtherCompany(asker))
+
+/** Whether their own channel's watches may be named there. */
+export const seesWatches = async (asker: Standing): Promise<boolean> =>
+  seesChannel(asker) && seesWorkspace(asker) && !(await hasOtherCompany(asker))

@@ -1,8 +1,12 @@
 // Who asks and who reads along. Only this file reads what an adapter says about that, and rules.ts decides what follows from it.
 //
-// Some of it takes a request to the platform, so a viewer starts with those parts unknown. The rules take an unknown for a stranger.
+// If the platform doesn't say who somebody is or who reads along, they count as strangers.
 
-import type { Audience, Sharing } from '../../store/audience.ts'
+import type { Audience } from '../../store/audience.ts'
+import { type PlaceState, placeStates } from '../../store/place-states.ts'
+import type { OpenStore } from '../../store/store.ts'
+import type { ChannelSource } from '../platform/watching.ts'
+import { loadPlace } from './places.ts'
 
 /** What an adapter says of an asker and their place. */
 export interface Standing {
@@ -23,38 +27,38 @@ export interface Standing {
   readonly hasGuests?: () => Promise<boolean>
   /** Whether the asker, or another person, is only a guest of the workspace. True if that's unknown. */
   readonly isRestricted: (person?: string) => Promise<boolean>
-  /** No adapter sets this. See `readingShared`. */
-  readonly sharing?: Sharing | undefined
-  /** No adapter sets this either. See `asModel`. */
-  readonly isModel?: true
+  /** No adapter sets this. See `asAnyReader`. */
+  readonly isConfined?: true | undefined
+  /** No adapter sets this either. The runner gives each input its own. */
+  readonly reach?: Reach | undefined
+}
+
+/** How far the work on one input has read. */
+export interface Reach {
+  /** It has read something that isn't from its own channel. */
+  isBeyondPlace: boolean
 }
 
 export interface Viewer extends Audience {
-  /** `unknown` is somebody of this company whom the platform hasn't been asked about. */
-  readonly role: 'member' | 'guest' | 'outsider' | 'unknown'
-  /** Who can read the answer. Guests of its channel count as the company's. */
-  readonly readers: 'company' | 'other-companies' | 'unknown'
-  readonly mayWrite: boolean
-  /** The answer goes to a language model. */
-  readonly isModel?: true
-  /** The teams that handle their incidents in this channel. */
-  readonly handlesFor?: readonly string[]
+  readonly role: 'member' | 'guest' | 'outsider'
+  readonly readsWorkspace: boolean
+  /** The workspace's open channels. */
+  readonly open: ReadonlySet<string>
+  /** Undefined in a direct chat. */
+  readonly here: PlaceState | undefined
+  readonly reach?: Reach | undefined
 }
 
-/** What is known without asking the platform. */
-export function viewerOf(asker: Standing): Viewer {
-  const { workspace, place, channel = place, conversation, isPrivateThread, isOutsider, readOnly } = asker
-  return {
-    workspace,
-    place: channel,
-    thread: isPrivateThread ? place : conversation?.id,
-    isPrivate: isPrivateThread,
-    sharing: asker.sharing,
-    role: isOutsider ? 'outsider' : 'unknown',
-    readers: isOutsider ? 'other-companies' : 'unknown',
-    mayWrite: !readOnly,
-    ...(asker.isModel && { isModel: true }),
-  }
+/** What a viewer is loaded from. A context has all of it. */
+export interface Visit<A extends Standing = Standing> {
+  readonly asker: A & { readonly now: Temporal.Instant; readonly direct: boolean }
+  readonly store: OpenStore
+  readonly channels?: ChannelSource | undefined
+}
+
+/** Where the asker is. It reads nothing beyond that. */
+export function viewerOf({ workspace, place, channel = place, conversation, isPrivateThread }: Standing): Audience {
+  return { workspace, place: channel, thread: isPrivateThread ? place : conversation?.id, isPrivate: isPrivateThread }
 }
 
 /** Whether the asker, or another person, isn't a full member. Somebody whom the platform can't tell about isn't one. */
@@ -65,35 +69,46 @@ export const isGuest = (asker: Standing, person?: string): Promise<boolean> =>
 export const hasOtherCompany = (asker: Standing, channel?: string): Promise<boolean> =>
   asker.hasOutsiders(channel).catch(() => true)
 
-/** The viewer, with the parts that are named looked up. */
-export async function loadViewer(asker: Standing, ...parts: readonly ('role' | 'readers')[]): Promise<Viewer> {
-  const viewer = viewerOf(asker)
-  if (viewer.role === 'outsider') return viewer
-  const [role, readers] = await Promise.all([
-    parts.includes('role') ? isGuest(asker).then((is) => (is ? 'guest' : 'member')) : viewer.role,
-    parts.includes('readers')
-      ? hasOtherCompany(asker).then((has) => (has ? 'other-companies' : 'company'))
-      : viewer.readers,
-  ] as const)
-  return { ...viewer, role, readers }
+export async function roleOf(asker: Standing): Promise<Viewer['role']> {
+  if (asker.isOutsider) return 'outsider'
+  return (await isGuest(asker)) ? 'guest' : 'member'
 }
 
-/** The asker as the least trusted of those who read along. It's the same object unless another company does. */
-export async function asAnyReader<A extends Standing>(asker: A): Promise<A> {
-  return asker.isOutsider || !(await hasOtherCompany(asker)) ? asker : { ...asker, isOutsider: true }
+export async function loadViewer(visit: Visit): Promise<Viewer> {
+  const { asker } = visit
+  const where = viewerOf(asker)
+  const store = await visit.store()
+  const [role, here] = await Promise.all([roleOf(asker), loadPlace(where, visit, store)])
+  const open = await store.use(placeStates).open(where.workspace)
+  return { ...where, role, readsWorkspace: role === 'member' && !asker.isConfined, open, here, reach: asker.reach }
 }
 
-/** The asker of a reply that a language model gets, which never learns who has made a decision, or why. */
-export const asModel = <A extends Standing>(asker: A): A => ({ ...asker, isModel: true })
+/** Who reads along that may only have the channel's own. Guests don't count where a member has said to always answer. */
+export async function strangersIn({ asker, store }: Visit): Promise<'guests' | 'other-companies' | undefined> {
+  if (asker.isOutsider || (await hasOtherCompany(asker))) return 'other-companies'
+  const hasGuests = await asker.hasGuests?.().catch(() => 'unknown' as const)
+  if (hasGuests === 'unknown') return 'other-companies'
+  if (!hasGuests) return undefined
+  const here = await store()
+    .then((opened) => opened.use(placeStates).find(viewerOf(asker)))
+    .catch(() => undefined)
+  return here?.answersGuests ? undefined : 'guests'
+}
 
-export const isForModel = (asker: Standing): boolean => asker.isModel === true
+/** The asker as the least trusted of those who read along. It's the same object among members. */
+export async function asAnyReader<A extends Standing>(visit: Visit<A>): Promise<A> {
+  const { asker } = visit
+  const strangers = asker.isOutsider ? undefined : await strangersIn(visit)
+  if (strangers === undefined) return asker
+  return strangers === 'guests' ? { ...asker, isConfined: true } : { ...asker, isOutsider: true }
+}
 
 /** The asker of a reply that only they get. */
-export const asSoleReader = <A extends Standing>(asker: A): A => ({ ...asker, hasOutsiders: async () => false })
-
-/** The asker with these channels' shared reviews, or without any. Only an answer that changes nothing may have them. */
-export const readingShared = <A extends Standing>(asker: A, sharing: Sharing | undefined): A =>
-  sharing === asker.sharing ? asker : { ...asker, sharing }
+export const asSoleReader = <A extends Standing>(asker: A): A => ({
+  ...asker,
+  hasOutsiders: async () => false,
+  hasGuests: async () => false,
+})
 
 /** The asker in the channel or the private thread where something was written. */
 export function asAskerIn<A extends Standing>(

@@ -142,7 +142,10 @@ export function createRunner(options: RunnerOptions): Omit<Bot, 'fromMemory'> {
   async function answer(input: Input, asker: Asker, model: Model | undefined, isWhole = false): Promise<Outcome> {
     const began = performance.now()
     try {
-      const turn = { ...(await openTurn(input, readingOnce(asker), model)), isWhole }
+      const turn = {
+        ...(await openTurn(input, { ...readingOnce(asker), reach: { isBeyondPlace: false } }, model)),
+        isWhole,
+      }
       const answered = await answerTurn(turn)
       // A program presses no buttons, and isn't part of any thread's talk.
       const outcome = isWhole ? answered.outcome : await finishTurn(await lead(answered, turn), turn)

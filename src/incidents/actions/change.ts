@@ -7,7 +7,7 @@ import type { Reply } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { maskSecrets } from '../../format/secrets.ts'
 import { listText } from '../../format/text.ts'
-import { openReader, withSharedReviews } from '../../record/reader.ts'
+import { openReader } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import type { Line } from '../../store/record.ts'
 import { dueDay } from '../../values/due-day.ts'
@@ -76,7 +76,7 @@ export const changeAction = subcommand({
     shown: optional(freeText, 'A digest of the values that its form showed'),
   },
   async run({ line, to, owner, due, ticket, later, incident, name, unsure, or, shown }, context, raw): Promise<Reply> {
-    const turn = await withSharedReviews(await openReader(context))
+    const turn = await openReader(context)
     const call = withArguments(sloCall('change-action', raw), { or: undefined, unsure: undefined })
     const asNew = or && maskSecrets(or)
     const actions = await findLinesNamed(line, {}, call, turn, { isAction: true }).catch((error: unknown) => {

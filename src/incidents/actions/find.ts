@@ -1,10 +1,11 @@
 // Finds the actions that a name means anywhere in a channel: "action 2", "#3, action 1", "the canary action" or "Mia's".
 
+import { isFromHere } from '../../core/access/rules.ts'
 import { type Call, withArguments } from '../../core/call.ts'
 import { Refusal } from '../../core/refusal.ts'
 import { mention } from '../../format/mentions.ts'
 import { shortened } from '../../format/text.ts'
-import { isLineFromHere, threadReview } from '../../record/reader.ts'
+import { threadReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import type { Line } from '../../store/record.ts'
 import { keywords } from '../../values/keywords.ts'
@@ -49,7 +50,7 @@ async function fitting(name: ActionName, { actions, incidents }: Actions, turn: 
 
 /** Leaves out what the asker hardly means: other teams' actions, and earlier ones that are done. The latest come first. */
 function likeliest(fits: readonly Line[], call: Call, turn: Turn): readonly Line[] {
-  const own = fits.filter((each) => isLineFromHere(each, turn))
+  const own = fits.filter((each) => isFromHere(turn.viewer, each))
   const all = (own.length > 0 ? own : fits).toSorted((a, b) => b.addedAt - a.addedAt)
   const wantsDone = call.raw.to === 'open'
   const inState = all.filter(({ isDone }) => isDone === wantsDone)

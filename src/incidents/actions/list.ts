@@ -1,6 +1,7 @@
 // /slo actions lists or exports a channel's actions, and /slo my-actions the asker's own.
 
 import { seesPublished } from '../../core/access/checks.ts'
+import { isFromHere, mayRead } from '../../core/access/rules.ts'
 import { type Call, sloCall } from '../../core/call.ts'
 import { type Args, optional } from '../../core/option.ts'
 import { caveat, withParts } from '../../core/parts.ts'
@@ -10,7 +11,7 @@ import { subcommand } from '../../core/subcommand.ts'
 import { plural } from '../../format/numbers.ts'
 import { listText } from '../../format/text.ts'
 import { actionsElsewhereText } from '../../record/elsewhere.ts'
-import { isLineFromHere, openReader, type SeenReview, threadReview, withSharedReviews } from '../../record/reader.ts'
+import { openReader, type SeenReview, threadReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { usualSlos } from '../../slos/choose.ts'
 import { sloMeant } from '../../slos/meant.ts'
@@ -81,7 +82,7 @@ async function filtered(
   const isAbout = ({ text, owner }: Line): boolean =>
     words.length > 0 ? hasWords(`${text} ${owner ?? ''}`, words) : text.toLowerCase().includes(about.toLowerCase())
   const isCovered = (action: Line): boolean =>
-    (asked.name === undefined && isLineFromHere(action, turn)) ||
+    (asked.name === undefined && isFromHere(turn.viewer, action)) ||
     seenIncidentsOf(action, incidents, turn).some(({ slo }) => slos.some(({ id }) => id === slo))
   const isDue = (action: Line): boolean =>
     lastDay === undefined || (lastDay === null ? action.due === null : action.due !== null && action.due <= lastDay)
@@ -129,15 +130,13 @@ export const listActions = subcommand({
   options: OPTIONS,
   example: '/slo actions csv',
   async run(asked, context, raw): Promise<Reply<ActionsAnswer>> {
-    const turn = await withSharedReviews(await openReader(context))
+    const turn = await openReader(context)
     const call = sloCall('actions', raw)
     const seen = await reviewMeant(asked, call, turn)
     const slos = slosCovered(asked, seen, turn)
     const all = await loadActions(turn, seen?.review.id)
     const fits = await filtered(all, asked, slos, turn)
-    const unseen = slos
-      .filter(({ place }) => place !== turn.viewer.place && !turn.viewer.sharing?.has(place))
-      .map(({ name }) => name)
+    const unseen = slos.filter(({ place }) => !mayRead(turn.viewer, { place })).map(({ name }) => name)
     const elsewhere = await actionsElsewhereText(slos, turn, seen?.review.id)
     const found =
       fits.length > 0

@@ -1,11 +1,12 @@
 // Loads the actions that a list or a name may mean: a channel's, or a person's own from all channels.
 
 import { seesWorkspace } from '../../core/access/checks.ts'
+import { isFromHere } from '../../core/access/rules.ts'
 import type { Asker } from '../../core/asker.ts'
 import { nameOf, namesOf } from '../../core/people.ts'
 import { Refusal } from '../../core/refusal.ts'
 import { mention, personOf } from '../../format/mentions.ts'
-import { findLines, isLineFromHere, type Reader, withSharedReviews } from '../../record/reader.ts'
+import { findLines, type Reader } from '../../record/reader.ts'
 import { ifAnswered } from '../../runtime/timeout.ts'
 import type { Line } from '../../store/record.ts'
 import { isSamePerson } from '../../values/actions.ts'
@@ -58,12 +59,12 @@ async function ownNames({ context: { asker } }: Reader): Promise<string[]> {
 /** Keeps those whose channel or private thread the asker is in. If the platform can't tell, only whoever wrote one sees it. */
 async function inOwnChannels(actions: readonly Line[], lookUp: Asker['isIn'], reader: Reader): Promise<Line[]> {
   const { asker } = reader.context
-  const elsewhere = seesWorkspace(asker) ? actions.filter((each) => !isLineFromHere(each, reader)) : []
+  const elsewhere = seesWorkspace(asker) ? actions.filter((each) => !isFromHere(reader.viewer, each)) : []
   const homes = [...new Set(elsewhere.map(homeOf))]
   const isIn = new Map(await Promise.all(homes.map(async (home) => [home, await lookUp?.(home)] as const)))
   const isReadable = (action: Line): boolean =>
     isIn.has(homeOf(action)) && (isIn.get(homeOf(action)) ?? action.setBy === asker.person)
-  return actions.filter((each) => isLineFromHere(each, reader) || isReadable(each))
+  return actions.filter((each) => isFromHere(reader.viewer, each) || isReadable(each))
 }
 
 /** The asker's actions in the channels that they're in, and in shared reviews. Only a private reply may show them. */
@@ -84,6 +85,6 @@ export async function loadOwnActions(
   const visible = await ifAnswered(inOwnChannels(owned, 'id' in filter ? canOpen : isIn, reader))
   if (!visible) throw new Refusal('not-now', "I can't check which channels you're in right now. Ask again in a minute.")
   const others = owned.filter((each) => !visible.includes(each)).map(({ id }) => id)
-  const shared = others.length > 0 ? await findLines(await withSharedReviews(reader), { id: others }) : []
+  const shared = others.length > 0 ? await findLines(reader, { id: others }) : []
   return withIncidents([...visible, ...shared], reader)
 }

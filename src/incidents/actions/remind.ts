@@ -27,8 +27,6 @@ interface Reminder extends Waiting {
   readonly review: Review
   readonly incidents: readonly Incident[]
   readonly history: History
-  /** The places that have turned reminders off. */
-  readonly muted: readonly string[]
 }
 
 /** No reminder goes out for this long after a change to its review, because people are still at it. */
@@ -102,7 +100,7 @@ async function post(reminder: Reminder, target: Target, poster: Poster, now: Tem
 /** Each try has its own claim, so the reminder is still waiting if the platform fails while the next target is looked up. */
 async function remind(reminder: Reminder, { store, poster }: Sender, now: Temporal.Instant): Promise<void> {
   const queries = store.use(reminderQueries)
-  for await (const target of targetsOf(reminder.action, reminder.muted, poster)) {
+  for await (const target of targetsOf(reminder.action, poster)) {
     if (!(await queries.claim(reminder))) return
     const { outcome } = await post(reminder, target, poster, now)
     if (outcome === 'posted' || outcome === 'unknown') return
@@ -143,7 +141,7 @@ async function remindWorkspace(
     // Claiming an unwanted one keeps it from arriving late, once reminders are on again.
     if (!isWanted) await own.claim({ action, week })
     if (!isWanted || busy.has(review.id)) continue
-    const reminder = { action, week, review, history, muted, incidents: incidents.get(review.id) ?? [] }
+    const reminder = { action, week, review, history, incidents: incidents.get(review.id) ?? [] }
     await remind(reminder, sender, now).catch((error: unknown) => sender.log('error', 'a reminder failed', error))
   }
 }

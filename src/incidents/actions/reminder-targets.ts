@@ -2,7 +2,6 @@
 
 import type { Poster } from '../../core/platform/adapter.ts'
 import { personOf } from '../../format/mentions.ts'
-import { receiversOf } from '../../record/handed-over.ts'
 import type { Line } from '../../store/record.ts'
 import { homeOf } from './reminders.ts'
 
@@ -17,29 +16,15 @@ export interface Target {
   readonly reaches: 'owner' | 'others' | 'author'
 }
 
-/** The teams that the action was handed to and that its owner is in, and then the owner's direct messages. */
-async function* ownersOtherPlaces(
-  action: Line,
-  owner: string,
-  muted: readonly string[],
-  poster: Poster,
-): AsyncGenerator<Target> {
-  const { workspace } = action
-  for (const team of receiversOf(action).filter((each) => !muted.includes(each))) {
-    const isInternal = !poster.hasOutsiders || (await poster.hasOutsiders(workspace, team)) === false
-    if (isInternal && (await poster.isIn?.(workspace, team, owner))) yield { place: team, reaches: 'owner' }
-  }
-  if (await poster.canOpen?.(workspace, homeOf(action), owner)) yield { place: `@${owner}`, reaches: 'owner' }
-}
-
 /** Each is only looked up once those before it have refused the reminder, as an archived channel does. */
-export async function* targetsOf(action: Line, muted: readonly string[], poster: Poster): AsyncGenerator<Target, void> {
+export async function* targetsOf(action: Line, poster: Poster): AsyncGenerator<Target, void> {
   const { workspace, place, setBy } = action
   const owner = personOf(action.owner ?? '')
   // A mention of somebody who isn't there either invites them into the thread, or doesn't notify them.
   const isAway = owner !== undefined && (await poster.isIn?.(workspace, homeOf(action), owner)) === false
   if (!isAway) yield { place, reaches: 'owner' }
-  if (owner !== undefined) yield* ownersOtherPlaces(action, owner, muted, poster)
+  if (owner !== undefined && (await poster.canOpen?.(workspace, homeOf(action), owner)))
+    yield { place: `@${owner}`, reaches: 'owner' }
   if (isAway) yield { place, reaches: 'others' }
   const hasOtherAuthor = setBy !== '' && setBy !== owner
   if (hasOtherAuthor && (await poster.canOpen?.(workspace, homeOf(action), setBy)))

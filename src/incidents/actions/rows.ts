@@ -7,7 +7,7 @@ import { type Block, bold, buttons, type Reply, rows, type Span, smallText, span
 import { mention } from '../../format/mentions.ts'
 import { plural } from '../../format/numbers.ts'
 import { capitalized } from '../../format/text.ts'
-import { isLineFromHere, teamsOf } from '../../record/reader.ts'
+import { mayWriteLine } from '../../record/permissions.ts'
 import type { Turn } from '../../record/receipt.ts'
 import type { Line } from '../../store/record.ts'
 import { actionState, isOverdue, lineFields, linesJson } from '../lines/json.ts'
@@ -58,11 +58,10 @@ export function listReply(
   { page, call, links }: Paging,
   turn: Turn,
 ): Reply<ActionsAnswer> {
-  const { context, viewer } = turn
+  const { context } = turn
   const shown = pageOf(actions, page)
   const mayFinish = (action: Line): boolean =>
-    (teamsOf(action).includes(viewer.place) && isLineFromHere(action, turn)) ||
-    action.owner === mention(context.asker.person)
+    mayWriteLine(action, turn) || action.owner === mention(context.asker.person)
   const all = shown.map((action) => ({
     text: spans(bold(capitalized(lineName(action, incidents, turn))), `: ${action.text}`),
     note: spans(actionState(action, turn, history), links?.has(action.id) && ' · ', links?.get(action.id)),

@@ -1,12 +1,13 @@
 // /slo tracker says where a channel's tickets go. Each action then gets a link that opens the tracker's form.
 
 import { z } from 'zod'
+import { isFromHere } from '../../core/access/rules.ts'
 import { optional, type ValueKind } from '../../core/option.ts'
 import { loadMentionReplacer } from '../../core/people.ts'
 import { type Block, code, compact, link, type Reply, type Span, text } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { type Change, saveChange } from '../../record/change.ts'
-import { isLineFromHere, openReader, type Reader } from '../../record/reader.ts'
+import { openReader, type Reader } from '../../record/reader.ts'
 import { editsOf, receipt, type Turn } from '../../record/receipt.ts'
 import type { Line } from '../../store/record.ts'
 import type { TrackerRow } from '../../store/schema.ts'
@@ -39,7 +40,7 @@ export async function loadTicketLinks(
   { actions, incidents }: Actions,
   reader: Reader,
 ): Promise<ReadonlyMap<string, Span>> {
-  const lacking = actions.filter((action) => action.ticket === null && isLineFromHere(action, reader))
+  const lacking = actions.filter((action) => action.ticket === null && isFromHere(reader.viewer, action))
   const [named, reviews] = await Promise.all([
     loadMentionReplacer(
       reader.context.asker,

@@ -11,7 +11,7 @@ import { findIncidents } from '../../record/reader.ts'
 import { editsOf, type Turn } from '../../record/receipt.ts'
 import type { Incident, Suggestion } from '../../store/record.ts'
 import { FIELDS } from '../../values/review/kinds.ts'
-import { dismissButton, sharingButtons } from '../buttons.ts'
+import { dismissButton, replyButtons } from '../buttons.ts'
 import { askAboutHolds } from '../hold-question.ts'
 import { withOpenFigure } from '../interview/ask.ts'
 import { linesReceipt } from '../lines/receipt.ts'
@@ -24,7 +24,7 @@ const NO_LINES = { type: 'review-lines', change: 'none', lines: [] } as const
 const LONGEST_LABEL = 75
 
 const outageButtons = async (incident: Incident, turn: Turn): Promise<Maybe<Button>[]> => [
-  ...(await sharingButtons(incident, turn)),
+  ...replyButtons(incident, turn),
   incident.counts === 'yes' && dismissButton(incident, turn.context),
 ]
 

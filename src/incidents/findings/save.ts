@@ -51,7 +51,7 @@ async function outageEdits(found: NewOutage, saving: Saving): Promise<Edit[]> {
   if (same && found.review !== undefined && !saving.reviews.has(found.review))
     saving.reviews.set(found.review, await destinationOf(same.review, saving))
   if (same) return []
-  const told = found.origin ?? (await originOf(sloOf(on, turn), turn))
+  const told = found.origin ?? originOf(sloOf(on, turn), turn)
   const origin = isReading && told.toldBy === 'member' ? { ...told, toldBy: 'model' as const } : told
   const { id: review } = await destinationOf(found.review, saving, found.begins)
   const counts = found.isPlanGuessed ? 'yes' : figures.counts
@@ -112,7 +112,7 @@ async function figuresEdits(found: OtherFigures, saving: Saving): Promise<Edit[]
     isDeepStrictEqual(figuresOnly({ ...other, counted: incident.counted }), figures)
   if (hasThem(incident)) return []
   if ((await suggestionsFor(turn, [incident])).some(hasThem)) return []
-  return [suggesting(incident, figures, found.origin ?? (await originOf(sloOf(incident, turn), turn)))]
+  return [suggesting(incident, figures, found.origin ?? originOf(sloOf(incident, turn), turn))]
 }
 
 async function lineEdits({ values, known, review: key }: FoundLine, saving: Saving): Promise<Edit[]> {

@@ -128,7 +128,7 @@ export const startReview = subcommand({
       ])
     }
     // A guest's unconfirmed outage would only count in its thread, so without one it has to be logged.
-    const { audience, thread } = await originOf(undefined, turn)
+    const { audience, thread } = originOf(undefined, turn)
     if (audience === 'thread' && thread === null) return delegateTo(formCall({}), context)
     const service = await likelySlo(turn)
     const [, when, share] = fieldsFor({}, undefined, turn)

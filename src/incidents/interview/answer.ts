@@ -11,12 +11,12 @@ import type { Assumed, Interview } from '../../core/thread.ts'
 import { maskSecrets } from '../../format/secrets.ts'
 import { askFirst } from '../../record/change.ts'
 import { figuresText, incidentName } from '../../record/describe.ts'
+import { mayWriteLine } from '../../record/permissions.ts'
 import { checkTimes, inSequence } from '../../record/phases.ts'
 import { untilSaved } from '../../record/races.ts'
 import {
   incidentsOn,
   isGuests,
-  isOwnLine,
   loadReview,
   openReader,
   type SeenReview,
@@ -109,7 +109,7 @@ async function planKnown(
   const move = moveTo(told, known, turn.clock)
   const lines = seen.lines.map((line) => {
     const isOfIt = line.happenedAt !== null && Math.abs(line.happenedAt - startOf(known)) < DAY_MS / 2
-    return isOfIt && isOwnLine(line, turn) ? { ...line, happenedAt: move(line.happenedAt as number) } : line
+    return isOfIt && mayWriteLine(line, turn) ? { ...line, happenedAt: move(line.happenedAt as number) } : line
   })
   const moved = seen.lines.flatMap((line, at) =>
     line.happenedAt === lines[at]?.happenedAt ? [] : changed('line', line, lines[at] as Line),
@@ -157,7 +157,7 @@ async function planFirst(own: SeenReview | undefined, answers: Answers, told: To
   const other = recorded && (await loadReview(turn, recorded.review))
   // Its figures only change by a correction, which asks first.
   if (other) return { seen: other, incident: recorded, edits: [] }
-  const incident = newIncident({ ...figures, ...on, ...(await originOf(sloOf(on, turn), turn)), review: id }, turn)
+  const incident = newIncident({ ...figures, ...on, ...originOf(sloOf(on, turn), turn), review: id }, turn)
   return { seen, incident, edits: [added('incident', incident), ...edits] }
 }
 

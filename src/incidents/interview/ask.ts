@@ -1,5 +1,6 @@
 // Words a review's next question and its last reply, and has the calls that begin the questions or skip one.
 
+import { isFromHere } from '../../core/access/rules.ts'
 import { sloCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import { optional } from '../../core/option.ts'
@@ -9,7 +10,7 @@ import { subcommand } from '../../core/subcommand.ts'
 import type { Interview } from '../../core/thread.ts'
 import { oneLine, shortened } from '../../format/text.ts'
 import { figuresText, incidentName } from '../../record/describe.ts'
-import { isLineFromHere, loadReview, type SeenReview } from '../../record/reader.ts'
+import { loadReview, type SeenReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import type { LineKind } from '../../store/line-groups.ts'
 import { yesOrNo } from '../../values/choice.ts'
@@ -66,7 +67,7 @@ const MOST_LINES = 8
 /** The whole record in a few lines, for people to check. */
 export function recordText(seen: SeenReview, interview: Interview, turn: Turn): string {
   const { incidents } = seen
-  const lines = seen.lines.filter((line) => isLineFromHere(line, turn))
+  const lines = seen.lines.filter((line) => isFromHere(turn.viewer, line))
   function labelled(label: string, kind: LineKind): string {
     const all = lines
       .filter((line) => line.kind === kind)

@@ -1,5 +1,6 @@
 // **Edit** on a card: a form with a field for each of the review's lines. Emptying one drops it, and a label changes its kind.
 
+import { isFromHere } from '../../core/access/rules.ts'
 import { type Call, type Raw, sloCall } from '../../core/call.ts'
 import { optional } from '../../core/option.ts'
 import { digestOf } from '../../core/overwrite.ts'
@@ -7,7 +8,7 @@ import { Refusal } from '../../core/refusal.ts'
 import { type Field, menu, type Reply, text } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { maskSecrets } from '../../format/secrets.ts'
-import { isLineFromHere, loadReview, openReader, type Reader, type SeenReview } from '../../record/reader.ts'
+import { loadReview, openReader, type Reader, type SeenReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import type { Line } from '../../store/record.ts'
 import { FIELDS, lineTitle } from '../../values/review/kinds.ts'
@@ -27,7 +28,9 @@ const MOST_PAGES = 25
 /** A line's words are only changed in the channel that wrote them. */
 export const editableLines = ({ lines }: SeenReview, reader: Reader): Line[] =>
   lines
-    .filter((line) => !FIELDS.includes(line.kind) && line.place === reader.viewer.place && isLineFromHere(line, reader))
+    .filter(
+      (line) => !FIELDS.includes(line.kind) && line.place === reader.viewer.place && isFromHere(reader.viewer, line),
+    )
     .sort((a, b) => a.kind.localeCompare(b.kind) || a.number - b.number)
 
 const labelOf = ({ kind, number }: Line): string => `${lineTitle(kind)} ${number}`

@@ -1,5 +1,6 @@
 // /slo line: rewords, moves, splits or drops a line of a review, or sets an action's owner, day, ticket or state.
 
+import { isFromHere } from '../../core/access/rules.ts'
 import { type Call, sloCall, withArguments } from '../../core/call.ts'
 import { needed, optional } from '../../core/option.ts'
 import { withParts } from '../../core/parts.ts'
@@ -7,7 +8,7 @@ import { quoted, Refusal } from '../../core/refusal.ts'
 import { type Reply, text } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { maskSecrets } from '../../format/secrets.ts'
-import { isLineFromHere, loadReview, openReader, type SeenReview, withSharedReviews } from '../../record/reader.ts'
+import { loadReview, openReader, type SeenReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import type { Line } from '../../store/record.ts'
 import { kindOfLabel, LINE_KINDS } from '../../values/review/kinds.ts'
@@ -62,7 +63,7 @@ export async function changeLines(lines: readonly [Line, ...Line[]], change: Lin
   if (edits.length > 0) return withParts(await saveLines(edits, turn), ...askAboutSecondCause(edits, seen, turn))
   const answer: LinesAnswer = { type: 'review-lines', change: 'none', lines: lines.map(lineJson) }
   const blocks = [text("That's how it is already, so I've changed nothing.")]
-  return { blocks, answer, ...(!isLineFromHere(lines[0], turn) && { private: true }) }
+  return { blocks, answer, ...(!isFromHere(turn.viewer, lines[0]) && { private: true }) }
 }
 
 export const line = subcommand({
@@ -83,7 +84,7 @@ export const line = subcommand({
   },
   example: EXAMPLE,
   async run({ line: phrase, incident, name, to: _, text: __, ...values }, context, raw): Promise<Reply> {
-    const turn = await withSharedReviews(await openReader(context))
+    const turn = await openReader(context)
     const [to, words] = [raw.to, raw.text].map((given) => (given?.trim() ? maskSecrets(given.trim()) : undefined))
     const call = withArguments(sloCall('line', raw), { to, text: words })
     const lines = await findLinesNamed(phrase, { incident, name }, call, turn, { isAction: false })

@@ -1,8 +1,9 @@
 // What replies and buttons call a line, such as "#3, action 1".
 
+import { isFromHere } from '../../core/access/rules.ts'
 import { type Call, defined, sloCall } from '../../core/call.ts'
 import { incidentName } from '../../record/describe.ts'
-import { hereOf, inOrder, isLineFromHere, type Reader, seesIncident } from '../../record/reader.ts'
+import { hereOf, inOrder, type Reader, seesIncident } from '../../record/reader.ts'
 import type { Incident, Line } from '../../store/record.ts'
 import { lineTitle } from '../../values/review/kinds.ts'
 
@@ -35,7 +36,7 @@ export const seenIncidentsOf = ({ review }: Line, incidents: IncidentsByReview, 
 export function incidentLabel(line: Line, incidents: IncidentsByReview, reader: Reader): string {
   const seen = seenIncidentsOf(line, incidents, reader)
   const own = seen.find(({ place }) => place === reader.viewer.place || place === hereOf(reader.viewer))
-  if (own && isLineFromHere(line, reader)) return `#${own.number}`
+  if (own && isFromHere(reader.viewer, line)) return `#${own.number}`
   const named = seen.find(({ place }) => place === line.place) ?? seen[0]
   return named ? incidentName(named, reader) : ''
 }

@@ -1,5 +1,6 @@
 // /slo note: adds a cause, an action, a lesson or an event to a review.
 
+import { isFromHere } from '../../core/access/rules.ts'
 import { type Call, sloCall, withArguments } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import { type Args, needed, optional } from '../../core/option.ts'
@@ -8,7 +9,7 @@ import { confirmation, quoted, Refusal } from '../../core/refusal.ts'
 import { type Reply, text } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { maskSecrets } from '../../format/secrets.ts'
-import { isLineFromHere, openReader, type SeenReview, threadReview } from '../../record/reader.ts'
+import { openReader, type SeenReview, threadReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { shownRefOf } from '../../record/refs.ts'
 import { added, changed, newReview } from '../../record/rows.ts'
@@ -88,7 +89,7 @@ export const isSameLine = (line: Line, draft: LineDraft): boolean =>
 /** A review has one title, and a correction takes the place of the last line of its kind. */
 function editFor(draft: LineDraft, { replaces }: LineToKeep, seen: SeenReview, turn: Turn): Edit {
   const isReplaced = (line: Line): boolean =>
-    line.kind === draft.kind && line.place === turn.viewer.place && isLineFromHere(line, turn)
+    line.kind === draft.kind && line.place === turn.viewer.place && isFromHere(turn.viewer, line)
   const old = replaces || draft.kind === 'title' ? seen.lines.findLast(isReplaced) : undefined
   return old
     ? changed('line', old, { text: draft.text, isWorded: false, setBy: turn.context.asker.person })

@@ -1,6 +1,7 @@
 // Words a change of a review's lines, whether it comes from a command, a Yes or an Undo.
 
 import { z } from 'zod'
+import { isFromHere, isWorkspaces } from '../../core/access/rules.ts'
 import { sloCall } from '../../core/call.ts'
 import { ranked, withParts } from '../../core/parts.ts'
 import { quoted } from '../../core/refusal.ts'
@@ -18,7 +19,6 @@ import {
 } from '../../core/reply.ts'
 import { plural } from '../../format/numbers.ts'
 import type { Change } from '../../record/change.ts'
-import { isLineFromHere } from '../../record/reader.ts'
 import { editsOf, receipt, type Turn } from '../../record/receipt.ts'
 import type { Edit, Line } from '../../store/record.ts'
 import { possibleOwners } from '../../values/action-owner.ts'
@@ -27,7 +27,6 @@ import { type History, loadHistory } from '../actions/history.ts'
 import { knownWords } from '../actions/read.ts'
 import { reminderCaveats } from '../actions/reminders.ts'
 import { fieldsReceipt } from '../edit.ts'
-import { handOverButton } from './hand-over.ts'
 import { lineFields, linesJson, lineText } from './json.ts'
 import { actionCall, type IncidentsByReview, lineName, lineRef, loadIncidentsOf, seenIncidentsOf } from './names.ts'
 
@@ -107,7 +106,7 @@ function caveatsFor(fresh: readonly Line[], incidents: IncidentsByReview, turn: 
     return seen.length > 0 && seen.every(({ place, toldIn }) => place !== line.place && toldIn !== line.place)
   }
   return compact([
-    fresh.some((line) => line.sharedWith === null && !line.teams && isOfOtherTeam(line)) &&
+    fresh.some((line) => !isWorkspaces(turn.viewer, line) && isOfOtherTeam(line)) &&
       "That's another channel's incident, so what you've added stays here.",
     fresh.some(({ kind, happenedAt }) => kind === 'timeline' && happenedAt === null) &&
       'A timeline line without a time has no place in the order yet.',
@@ -148,10 +147,8 @@ export async function linesReceipt(change: Change, turn: Turn): Promise<Reply> {
     lines: linesJson(kept.length > 0 ? kept : all, history),
   }
   const next = fresh.length === 1 ? fresh.flatMap((line) => nextButtons(line, turn)) : []
-  const [first] = fresh
-  const share = first && (await handOverButton(fresh, seenIncidentsOf(first, incidents, turn), turn))
-  const reply = withParts(receipt(change, blocks, answer, turn, share), { ...ranked('first', ...next), isKept: true })
-  if (!all.every((line) => isLineFromHere(line, turn))) return fromAfar(reply, all, incidents)
+  const reply = withParts(receipt(change, blocks, answer, turn), { ...ranked('first', ...next), isKept: true })
+  if (!all.every((line) => isFromHere(turn.viewer, line))) return fromAfar(reply, all, incidents)
   const begun = editsOf('review', change).find(({ before }) => !before)?.after
   return begun ? { ...reply, thread: { ...reply.thread, review: begun.id } } : reply
 }

@@ -1,8 +1,9 @@
 // Works out the edits that reword, split, move or drop a line, or that set an action's fields.
 
+import { isFromHere } from '../../core/access/rules.ts'
 import { Refusal } from '../../core/refusal.ts'
 import { changedFields } from '../../record/permissions.ts'
-import { isLineFromHere, type Reader, type SeenReview } from '../../record/reader.ts'
+import type { Reader, SeenReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { added, changed, newId, newLine } from '../../record/rows.ts'
 import { nextIdOf } from '../../store/action-progress.ts'
@@ -94,7 +95,7 @@ export function revisedLine(line: Line, change: LineChange, seen: SeenReview, re
       "Only an action can be done or open, so I've changed nothing.",
       '/slo action done 1',
     )
-  if (change.kind && !isLineFromHere(line, reader))
+  if (change.kind && !isFromHere(reader.viewer, line))
     throw new Refusal('not-here', 'That line belongs to another channel. Change it there.', '/slo').sendingTo(
       line.place,
     )

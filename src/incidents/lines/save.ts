@@ -18,14 +18,8 @@ export const MOST_LINES = 500
 export const LONGEST_LINE = 1000
 const MOST_QUOTED = 5
 
-/** If the review's channel passes its lines on, this one goes along. */
-export function addedLine(draft: LineDraft, { review }: Pick<SeenReview, 'review'>, reader: Reader): Edit {
-  const isPassedOn = review.place === reader.viewer.place && !reader.viewer.isPrivate && draft.kind !== 'unsorted'
-  return added(
-    'line',
-    newLine({ sharedWith: isPassedOn ? review.sharedWith : null, ...draft, review: review.id }, reader),
-  )
-}
+export const addedLine = (draft: LineDraft, { review }: Pick<SeenReview, 'review'>, reader: Reader): Edit =>
+  added('line', newLine({ ...draft, review: review.id }, reader))
 
 /** Throws a Refusal unless the review has room for the lines that these edits add. */
 export function checkRoom(edits: readonly Edit[], { lines }: SeenReview): void {

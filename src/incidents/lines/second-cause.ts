@@ -1,5 +1,6 @@
 // A review's second cause may replace the first or stand beside it, and only people know which.
 
+import { isFromHere } from '../../core/access/rules.ts'
 import { type Choice, sloCall } from '../../core/call.ts'
 import { needed, optional } from '../../core/option.ts'
 import { type Part, question, ranked } from '../../core/parts.ts'
@@ -8,7 +9,7 @@ import { type Maybe, type Reply, text } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { maskSecrets } from '../../format/secrets.ts'
 import { listText } from '../../format/text.ts'
-import { isLineFromHere, loadReview, openReader, type Reader, type SeenReview } from '../../record/reader.ts'
+import { loadReview, openReader, type Reader, type SeenReview } from '../../record/reader.ts'
 import { editsOf, type Turn } from '../../record/receipt.ts'
 import { changed } from '../../record/rows.ts'
 import type { Edit, Line } from '../../store/record.ts'
@@ -32,7 +33,7 @@ export function replaceOrBoth(words: string, old: readonly Line[]): Choice[] {
 }
 
 export const ownCauses = ({ lines }: Pick<SeenReview, 'lines'>, reader: Reader): Line[] =>
-  lines.filter((line) => line.kind === 'cause' && line.place === reader.viewer.place && isLineFromHere(line, reader))
+  lines.filter((line) => line.kind === 'cause' && line.place === reader.viewer.place && isFromHere(reader.viewer, line))
 
 /** For below the receipt of edits that add one cause to a review that had some. */
 export function askAboutSecondCause(edits: readonly Edit[], before: SeenReview, turn: Turn): Maybe<Part>[] {

@@ -8,7 +8,7 @@ import { type Field, type Reply, text } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { plural } from '../../format/numbers.ts'
 import { capitalized, oneLine, shortened } from '../../format/text.ts'
-import { loadReview, openReader, type SeenReview, withSharedReviews } from '../../record/reader.ts'
+import { loadReview, openReader, type SeenReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import type { Line } from '../../store/record.ts'
 import { yesOrNo } from '../../values/choice.ts'
@@ -70,7 +70,7 @@ async function sort(
   const saved = await saveLines(edits, turn)
   const asked = askAboutSecondCause(edits, seen, turn)
   if (seen.incidents.length === 0 || asked.length > 0) return withParts(saved, ...asked)
-  const reader = await withSharedReviews(turn)
+  const reader = turn
   const view = await viewOf((await loadReview(reader, seen.review.id)) as SeenReview, reader)
   const opening = `I've sorted ${plural(sorted.length, 'note')}, so this is the postmortem now.`
   const reply = await currentReply(view, { opening, first: saved.blocks })

@@ -34,7 +34,6 @@ import { candidatesFor, whichIncident } from '../find.ts'
 import { incidentReceipt } from '../receipt.ts'
 import { detailsOf, LOG_OPTIONS, type LogArgs } from './given.ts'
 import { alreadyKnown } from './known.ts'
-import { logAndShare } from './log-and-share.ts'
 
 /** The SLOs that logging saves, by their services' keys. */
 type NewSlos = Map<string, Edit<'slo'> & { readonly after: SloRow }>
@@ -128,7 +127,6 @@ export const confirm = subcommand({
     name: LOG_OPTIONS.name,
   },
   plumbing: {
-    sharing: optional(yesOrNo, "Whether its SLO's channel gets the review's lines"),
     whole: optional(yesOrNo, 'Whether the same outage is logged on its other SLOs too'),
   },
   example: '/slo confirm 3',
@@ -142,7 +140,6 @@ export const confirm = subcommand({
       throw whichIncident(unconfirmed, sloCall('confirm', raw), turn)
     const others = args.whole ? await onOtherSlos(unconfirmed[0] as Incident, turn) : []
     const draft = await loggingDraft([...others, ...unconfirmed], args, turn)
-    if (args.sharing) return logAndShare(unconfirmed[0] as Incident, draft, turn)
     return incidentReceipt(await saveChange(draft, turn), turn)
   },
 })

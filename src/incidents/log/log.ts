@@ -98,7 +98,7 @@ async function editsFor({ figures, same }: Match, { slo, own, args }: Logging, t
   const values = { ...figures, ...detailsOf(args), isLogged: true }
   if (same) return [naming(namedFor(same, own, args), changed('incident', same, values))]
   const review = await reviewFor(own && takesLogged(own, figures, slo) ? own : undefined, turn)
-  const incident = newIncident({ ...values, ...(await originOf(slo, turn)), review: review.id, slo: slo.id }, turn)
+  const incident = newIncident({ ...values, ...originOf(slo, turn), review: review.id, slo: slo.id }, turn)
   return [added('incident', incident), ...review.edits]
 }
 

@@ -81,7 +81,7 @@ async function tellOutages(args: TellArgs, raw: Raw, turn: Turn): Promise<Reply>
   const review = await reviewFor(own, turn)
   const values = { ...detailsOf(args), review: review.id }
   const incidents = await Promise.all(
-    fresh.map(async (each) => newIncident({ ...each, ...(await originOf(sloOf(each, turn), turn)), ...values }, turn)),
+    fresh.map(async (each) => newIncident({ ...each, ...originOf(sloOf(each, turn), turn), ...values }, turn)),
   )
   const edits = [...incidents.map((each) => added('incident', each)), ...review.edits]
   const summary = `add this outage: ${fresh.map((each) => figuresText(each, turn.clock)).join('; ')}`

@@ -79,7 +79,7 @@ async function suggestionEdits(figures: Figures, known: Incident, turn: Turn): P
   const isSharper = phases.every(isExact) && (!known.phases.every(isExact) || known.endsAt === null)
   const isLarger = !liesWithin(sizeOf({ phases }, 'certain', turn.now), sizeOf(known, 'seen', turn.now))
   if (isInside && !isSharper && !isLarger) return []
-  return [suggesting(known, { ...figures, phases, failed: known.failed }, await originOf(sloOf(known, turn), turn))]
+  return [suggesting(known, { ...figures, phases, failed: known.failed }, originOf(sloOf(known, turn), turn))]
 }
 
 /** The thread has only named its day, so a timeline is the answer to when it was. */
@@ -107,7 +107,7 @@ async function findHome(paste: Paste, figures: Figures, thread: SeenReview | und
     return { seen, known, edits: await suggestionEdits(figures, known, turn) }
   }
   const { id, edits } = await reviewFor(own, turn)
-  const origin = await originOf(sloOf(affected, turn), turn)
+  const origin = originOf(sloOf(affected, turn), turn)
   const incident = newIncident({ ...figures, ...affected, ...origin, review: id }, turn)
   const review = own?.review ?? { ...newReview(turn), id }
   return { seen: { review, incidents: [], lines: own?.lines ?? [] }, edits: [added('incident', incident), ...edits] }
@@ -117,7 +117,7 @@ async function findHome(paste: Paste, figures: Figures, thread: SeenReview | und
 async function misfitEdits(misfits: readonly Misfit[], { edits }: Home, turn: Turn): Promise<Edit[]> {
   const incident = editsOf('incident', { edits })[0]?.after
   if (!incident) return []
-  const origin = await originOf(sloOf(incident, turn), turn)
+  const origin = originOf(sloOf(incident, turn), turn)
   return misfits.flatMap(({ longer }) =>
     longer ? suggesting(incident, { ...incident, phases: inSequence(longer) }, origin) : [],
   )

@@ -1,9 +1,10 @@
 // Tells what has changed in a review since its postmortem was written. It's all pure.
 
+import { isFromHere } from '../../core/access/rules.ts'
 import { digestOf } from '../../core/overwrite.ts'
 import { oneLine, shortened } from '../../format/text.ts'
 import { figuresText } from '../../record/describe.ts'
-import { isLineFromHere, type Reader, type SeenReview, sloOf } from '../../record/reader.ts'
+import { type Reader, type SeenReview, sloOf } from '../../record/reader.ts'
 import { firstIdOf } from '../../store/action-progress.ts'
 import type { Incident, Line, Postmortem } from '../../store/record.ts'
 import { FIELDS, lineTitle } from '../../values/review/kinds.ts'
@@ -46,7 +47,7 @@ function lineItem(line: Line, reader: Reader): Item {
 
 /** Other teams' shared lines stay out, since they come and go with the asker. */
 function itemsOf({ incidents, lines }: SeenReview, reader: Reader): Item[] {
-  const own = lines.filter((line) => line.kind !== 'unsorted' && isLineFromHere(line, reader))
+  const own = lines.filter((line) => line.kind !== 'unsorted' && isFromHere(reader.viewer, line))
   return [...incidents.map((each) => incidentItem(each, reader)), ...own.map((line) => lineItem(line, reader))]
 }
 

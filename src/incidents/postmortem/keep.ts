@@ -7,7 +7,7 @@ import { versionOf } from '../../documents/citations.ts'
 import { findDocument } from '../../documents/readable.ts'
 import { maskSecrets } from '../../format/secrets.ts'
 import { type Change, keepForYes, saveChange } from '../../record/change.ts'
-import { loadReview, withSharedReviews } from '../../record/reader.ts'
+import { loadReview } from '../../record/reader.ts'
 import { editsOf, type Receipt, receipt, type Turn } from '../../record/receipt.ts'
 import { changed, deleted, newId } from '../../record/rows.ts'
 import { privateTo } from '../../store/audience.ts'
@@ -89,7 +89,7 @@ async function receiptFor(change: Change, view: View<Turn>): Promise<Reply> {
 
 export const postmortemReceipt: Receipt = async (change, turn) => {
   const edit = editOf(change)
-  const reader = await withSharedReviews(turn)
+  const reader = turn
   const seen = await loadReview(reader, (edit.after ?? edit.before)?.review ?? '')
   if (seen?.incidents[0]) return receiptFor(change, await viewOf(seen, reader))
   const words = text(

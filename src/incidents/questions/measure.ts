@@ -7,7 +7,7 @@ import { delegateTo } from '../../core/replies/delegate.ts'
 import { type Reply, text } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { serviceOf } from '../../record/describe.ts'
-import { loadReview, openReader, type SeenReview, threadReview, withSharedReviews } from '../../record/reader.ts'
+import { loadReview, openReader, type SeenReview, threadReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { targetToPercent } from '../../slos/definition.ts'
 import { sloMeant } from '../../slos/meant.ts'
@@ -176,7 +176,7 @@ export const measure = subcommand({
   hidden: 'askable',
   options: OPTIONS,
   async run(asked, context, raw): Promise<Reply> {
-    const turn = await withSharedReviews(await openReader(context))
+    const turn = await openReader(context)
     const { what, name, target, period } = asked
     const incidents = await incidentsMeant(asked, sloCall('measure', raw), turn)
     const [first] = incidents

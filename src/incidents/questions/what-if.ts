@@ -8,14 +8,7 @@ import { subcommand } from '../../core/subcommand.ts'
 import { listText } from '../../format/text.ts'
 import { equal, sign, sub } from '../../math/rational.ts'
 import { figuresText, incidentName, lengthText, phaseShareText } from '../../record/describe.ts'
-import {
-  inOrder,
-  loadReview,
-  openReader,
-  type SeenReview,
-  threadReview,
-  withSharedReviews,
-} from '../../record/reader.ts'
+import { inOrder, loadReview, openReader, type SeenReview, threadReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { EVERYTHING, isRunning, lengthOf, sizeOf, startOf } from '../../record/size.ts'
 import { type Budget, isUntracked, loadBudget } from '../../slos/budget.ts'
@@ -212,7 +205,7 @@ export const whatIf = subcommand({
     if (!isOfIncident(asked) && ![another, target, period, deploy].some(Boolean))
       throw new Refusal('missing', 'What should I try? For example another outage, or another target.', EXAMPLE)
     const call = sloCall('what-if', raw)
-    const subject = await findSubject(asked, call, await withSharedReviews(await openReader(context)))
+    const subject = await findSubject(asked, call, await openReader(context))
     checkFailed(failed ? Number(failed) : undefined, subject.slo)
     const spending = await loadSpending(subject, period)
     const scenario = await scenarioOf(asked, subject, spending.budget, call)

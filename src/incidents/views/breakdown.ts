@@ -17,7 +17,7 @@ import { type Reply, smallText, text } from '../../core/reply.ts'
 import type { SloBreakdown } from '../../core/services/prometheus.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { CONNECT_EXAMPLE } from '../../prometheus/promql.ts'
-import { openReader, threadReview, withSharedReviews } from '../../record/reader.ts'
+import { openReader, threadReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import type { Incident } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
@@ -80,7 +80,7 @@ export const breakdown = subcommand({
   example: BREAKDOWN_EXAMPLE,
   async run({ by: label, period, ...which }, context, raw): Promise<Reply> {
     checkNotBoth(which.incident, period)
-    const turn = await withSharedReviews(await openReader(context))
+    const turn = await openReader(context)
     const call = sloCall('breakdown', raw)
     const meant = await (period === undefined
       ? findMeant(which, call, turn)
@@ -90,7 +90,7 @@ export const breakdown = subcommand({
     await checkMaySee(slo, source)
     const found = await loadBreakdown(slo, span, source)
     const by = label === undefined ? undefined : findLabel(label, found)
-    const isForAll = await seesSeries(source.asker, slo)
+    const isForAll = await seesSeries(source.asker, source.viewer, slo)
     return {
       blocks: [
         text(...breakdownSpans(found)),

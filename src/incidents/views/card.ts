@@ -6,7 +6,7 @@ import { type Block, bold, compact, list, type Reply, smallText, spans, text } f
 import { plural } from '../../format/numbers.ts'
 import { capitalized, oneLine, shortened } from '../../format/text.ts'
 import { countedText, incidentName } from '../../record/describe.ts'
-import { isLineFromHere, type Reader, type SeenReview } from '../../record/reader.ts'
+import type { Reader, SeenReview } from '../../record/reader.ts'
 import { isRunning } from '../../record/size.ts'
 import type { Incident } from '../../store/record.ts'
 import { TEXT_FIELDS } from '../../store/schema.ts'
@@ -94,10 +94,9 @@ interface Card {
   readonly costs: View['costs']
 }
 
-/** The card without buttons. It never shows another team's lines, whichever reader has loaded the review. */
+/** The card without buttons. */
 export async function cardOf(seen: SeenReview, reader: Reader): Promise<Card> {
-  const lines = seen.lines.filter((line) => isLineFromHere(line, reader))
-  const view = await viewOf({ ...seen, lines }, { ...reader, viewer: { ...reader.viewer, sharing: undefined } })
+  const view = await viewOf(seen, reader)
   const { incidents } = view
   const earlier = await findEarlier(view)
   const paragraphs = [

@@ -14,7 +14,7 @@ import { Refusal } from '../../core/refusal.ts'
 import { delegateTo } from '../../core/replies/delegate.ts'
 import { buttons, type Reply, text } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
-import { openReader, sloOf, withSharedReviews } from '../../record/reader.ts'
+import { openReader, sloOf } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { slosMeant } from '../../slos/meant.ts'
 import { timeText } from '../../values/time-text.ts'
@@ -78,7 +78,7 @@ export const graph = subcommand({
   example: '/slo graph checkout',
   async run({ period, ...which }, context): Promise<Reply> {
     checkNotBoth(which.incident, period)
-    const turn = await withSharedReviews(await openReader(context))
+    const turn = await openReader(context)
     if (period !== undefined) {
       const slo = onlyMeasuredSlo(which.name, sloCall('graph', { period }), turn)
       return periodReply(

@@ -9,7 +9,7 @@ import { answerCall } from '../../core/replies/calls.ts'
 import { delegateTo } from '../../core/replies/delegate.ts'
 import type { Reply } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
-import { openReader, threadReview, withSharedReviews } from '../../record/reader.ts'
+import { openReader, threadReview } from '../../record/reader.ts'
 import { findReview, WHICH, type Which } from '../find.ts'
 import { freeText, NOTE_EXAMPLE } from '../options.ts'
 import { LIKELY, MOST_OFFERED, rankFailures, worthAGuess } from './failures.ts'
@@ -26,7 +26,7 @@ const choicesFor = (failures: Failures): Choice[] =>
 
 /** A question that names its failure needs no review. */
 async function viewMeant(which: Which, call: Call, needsOne: boolean, context: Context): Promise<View | undefined> {
-  const turn = await withSharedReviews(await openReader(context))
+  const turn = await openReader(context)
   const seen = needsOne || which.incident ? await findReview(which, call, turn) : await threadReview(turn)
   return seen && viewOf(seen, turn)
 }

@@ -12,7 +12,8 @@ import { readableFolder, readableRows, withDocuments } from '../../documents/rea
 import { changeReply, newDocument, REVIEWS_FOLDER, saveDocuments, storedHere } from '../../documents/stored.ts'
 import { withoutMentions } from '../../format/mentions.ts'
 import { maskSecrets } from '../../format/secrets.ts'
-import { isOwnLine, openReader, type SeenReview, withSharedReviews } from '../../record/reader.ts'
+import { mayWriteLine } from '../../record/permissions.ts'
+import { openReader, type SeenReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { startOf } from '../../record/size.ts'
 import type { Postmortem } from '../../store/record.ts'
@@ -74,7 +75,7 @@ async function obstacleTo(kept: Postmortem, reader: Turn): Promise<string | unde
   if (!isFromHere(kept, reader)) return 'another channel wrote it'
   if (hasSeries) return `the model saw label values from Prometheus ${restricted}`
   if (!(await areOpen(documents, reader.context))) return `the model saw a document ${restricted}`
-  const isOwn = (await storedLines(lines, reader)).every((line) => isOwnLine(line, reader))
+  const isOwn = (await storedLines(lines, reader)).every((line) => mayWriteLine(line, reader))
   return isOwn ? undefined : 'it rests on lines that only another channel may pass on'
 }
 
@@ -92,7 +93,7 @@ async function checkPublishable(kept: Postmortem, view: View<Turn>): Promise<voi
 function remarksOn(kept: Postmortem | undefined, seen: SeenReview, view: View): string[] {
   const { reader } = view
   if (!kept) {
-    const isPartial = view.isHidden || !seen.lines.every((line) => isOwnLine(line, reader))
+    const isPartial = view.isHidden || !seen.lines.every((line) => mayWriteLine(line, reader))
     return isPartial ? ['It leaves out the lines that were written somewhere else.'] : []
   }
   return compact([
@@ -105,7 +106,7 @@ function remarksOn(kept: Postmortem | undefined, seen: SeenReview, view: View): 
 async function publishReview(seen: SeenReview, kept: Postmortem | undefined, call: Call, turn: Turn): Promise<Reply> {
   const { confirmed } = call.raw
   const { context } = turn
-  const view = await viewOf({ ...seen, lines: seen.lines.filter((line) => isOwnLine(line, turn)) }, turn)
+  const view = await viewOf({ ...seen, lines: seen.lines.filter((line) => mayWriteLine(line, turn)) }, turn)
   if (kept) await checkPublishable(kept, view)
   const document = documentOf(view, kept)
   const old = await findPublished(view)
@@ -139,7 +140,7 @@ export const publish = subcommand({
   },
   async run({ incident, name, own }, context, raw): Promise<Reply> {
     await refuseGuest(context)
-    const reader = await withSharedReviews(await openReader(context))
+    const reader = await openReader(context)
     const call = sloCall('publish', raw)
     const { review } = await findReview({ incident, name }, call, reader)
     const { seen, current } = await loadKept({ review, reader })

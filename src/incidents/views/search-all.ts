@@ -18,7 +18,7 @@ import { replyToWords, SEARCH } from '../../documents/search-command.ts'
 import { answerButton } from '../../documents/show.ts'
 import { listText } from '../../format/text.ts'
 import { incidentName } from '../../record/describe.ts'
-import { openReader, type Reader, withSharedReviews } from '../../record/reader.ts'
+import { openReader, type Reader } from '../../record/reader.ts'
 import { startOf } from '../../record/size.ts'
 import type { Incident } from '../../store/record.ts'
 import { type Alert, readAlert } from '../../values/alert-names.ts'
@@ -37,7 +37,7 @@ export const searchAnswer = z.strictObject({
 async function openRecord({ gap }: Corpus, context: Context): Promise<Reader | undefined> {
   if (gap === STORE_IS_DOWN || context.store.isEmpty?.()) return undefined
   // The check for other companies only knows /slo's replies.
-  return withSharedReviews(await openReader({ ...context, asker: await asAnyReader(context.asker) }))
+  return openReader({ ...context, asker: await asAnyReader(context) })
 }
 
 function mentionOf(incident: Incident, reader: Reader): Text {

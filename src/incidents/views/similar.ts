@@ -1,6 +1,7 @@
 // /slo similar: has this happened before? It searches the reviews of all teams that share them, and the documents.
 
 import { z } from 'zod'
+import { mayRead } from '../../core/access/rules.ts'
 import { homeCall, sloCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import { optional } from '../../core/option.ts'
@@ -14,7 +15,7 @@ import { loadCorpus, notSearchedText } from '../../documents/readable.ts'
 import { type DocumentHit, searchDocuments } from '../../documents/search.ts'
 import { listText } from '../../format/text.ts'
 import { incidentFields, incidentJson, serviceOf } from '../../record/describe.ts'
-import { openReader, type Reader, type SeenReview, threadReview, withSharedReviews } from '../../record/reader.ts'
+import { openReader, type Reader, type SeenReview, threadReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { startOf } from '../../record/size.ts'
 import { exclusiveEnd } from '../../slos/objective.ts'
@@ -84,7 +85,7 @@ function leadText(found: Found, { isInPeriod }: Scope): string {
 
 /** Names the SLOs whose reviews weren't searched, so that finding nothing doesn't pass for a no. */
 function unseenText({ slos, viewer }: Turn): string {
-  const unseen = slos.filter(({ place }) => place !== viewer.place && !viewer.sharing?.has(place))
+  const unseen = slos.filter(({ place }) => !mayRead(viewer, { place }))
   const names = listText(unseen.map(({ name }) => name))
   return names && `I can't see the reviews of ${names} here, so I only searched their incidents' notes.`
 }
@@ -148,7 +149,7 @@ export const similar = subcommand({
   },
   example: EXAMPLE,
   async run(args, context): Promise<Reply> {
-    const turn = await withSharedReviews(await openReader(context))
+    const turn = await openReader(context)
     const own = await threadReview(turn)
     const within = args.period === undefined ? undefined : await readPeriod(args.period, context, turn.clock.zone)
     const scope = { own, isInPeriod: within && ((at: Ms) => at >= within.from && at < exclusiveEnd(within)) }

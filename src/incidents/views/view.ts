@@ -5,15 +5,8 @@ import type { Context } from '../../core/context.ts'
 import { type Button, compact } from '../../core/reply.ts'
 import { listText } from '../../format/text.ts'
 import { type Elsewhere, elsewhereText, findElsewhere } from '../../record/elsewhere.ts'
-import {
-  isHandedOver,
-  isOwnLine,
-  openReader,
-  type ReadContext,
-  type Reader,
-  type SeenReview,
-  withSharedReviews,
-} from '../../record/reader.ts'
+import { mayWriteLine } from '../../record/permissions.ts'
+import { openReader, type ReadContext, type Reader, type SeenReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { isRunning } from '../../record/size.ts'
 import type { LineKind } from '../../store/line-groups.ts'
@@ -78,7 +71,6 @@ export async function viewOf<R extends Reader>(seen: SeenReview, reader: R): Pro
     loadHistory(lines, reader),
     findElsewhere(incidents.length > 0 ? [review.id] : [], reader),
   ])
-  const givers = seen.lines.filter(isHandedOver).map(({ place }) => place)
   // A cost has its incidents with the times and the share that Prometheus shows for them.
   const measured = new Map(costs.flatMap((cost) => cost.incidents).map((each) => [each.id, each]))
   return {
@@ -90,7 +82,7 @@ export async function viewOf<R extends Reader>(seen: SeenReview, reader: R): Pro
     detectedAt: detectionOf({ ...seen, all: incidents }, reader.viewer.place)?.happenedAt,
     costs,
     history,
-    elsewhere: elsewhere.filter(({ kind, place }) => kind !== 'postmortem' || !givers.includes(place)),
+    elsewhere,
     isHidden: isWrittenElsewhere(seen, reader),
     reader:
       review.zone === clock.zone
@@ -99,9 +91,9 @@ export async function viewOf<R extends Reader>(seen: SeenReview, reader: R): Pro
   }
 }
 
-/** The review that a command means, with the lines that other teams share. */
+/** The review that a command means. */
 export async function findView(which: Which, call: Call, context: Context): Promise<View<Turn>> {
-  const turn = await withSharedReviews(await openReader(context))
+  const turn = await openReader(context)
   return viewOf(await findReview(which, call, turn), turn)
 }
 
@@ -168,7 +160,7 @@ export function gapsText(view: View): string {
 /** Whether the review began here, has lines from here, or is about an incident of this channel. */
 export function mayChangeReview({ review, incidents, lines }: SeenReview, reader: Reader): boolean {
   const { place, thread, isPrivate } = reader.viewer
-  if (lines.some((line) => isOwnLine(line, reader))) return true
+  if (lines.some((line) => mayWriteLine(line, reader))) return true
   if (isPrivate) return review.isPrivate && review.thread === thread
   return (review.place === place && !review.isPrivate) || incidents.some((each) => each.place === place)
 }

@@ -8,7 +8,7 @@ import { buttonsOf, isUndo } from '../../core/replies/layout.ts'
 import { type Button, buttons, compact, formOf, hasFile, type Reply, text } from '../../core/reply.ts'
 import type { Answered } from '../../core/run/answer.ts'
 import type { Interview } from '../../core/thread.ts'
-import { sharingButtons } from '../../incidents/buttons.ts'
+import { replyButtons } from '../../incidents/buttons.ts'
 import { MOST_IGNORED, questionButtons, recordText, restButton } from '../../incidents/interview/ask.ts'
 import { countedIncidents, missingOf, type Question, unskipped } from '../../incidents/interview/questions.ts'
 import { lineRef } from '../../incidents/lines/names.ts'
@@ -144,7 +144,7 @@ async function closing(leading: Leading): Promise<Step> {
     const { words, buttons: row } = suggestionQuestion(suggestion, incident, turn)
     return { parts: questionParts(words, row, leading), skipped: [...skipped, suggestion.id] }
   }
-  const row = { ...ranked('first', ...(await sharingButtons(last, turn))), isKept: true as const }
+  const row = { ...ranked('first', ...replyButtons(last, turn)), isKept: true as const }
   return { parts: [question(recordText(seen, interview, turn)), row], missing: 0 }
 }
 

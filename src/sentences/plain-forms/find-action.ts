@@ -3,7 +3,7 @@
 import { hasWords } from '../../incidents/actions/find.ts'
 import { loadActions, ownedBy } from '../../incidents/actions/load.ts'
 import { lineRef } from '../../incidents/lines/names.ts'
-import { openReader, withSharedReviews } from '../../record/reader.ts'
+import { openReader } from '../../record/reader.ts'
 import { readActionName } from '../../values/review/action-name.ts'
 import { findName } from '../../values/slo-names.ts'
 import type { Scene } from '../message.ts'
@@ -53,7 +53,7 @@ async function namedByWords(
   { context, slos, review }: Scene,
 ): Promise<Named | undefined> {
   const { keywords, isLabelled } = readActionName(task)
-  const { actions } = await loadActions(await withSharedReviews(await openReader(context)))
+  const { actions } = await loadActions(await openReader(context))
   const isKnown = actions.some(({ text, owner, ticket }) =>
     hasWords(`${text} ${owner ?? ''} ${ticket ?? ''}`, keywords),
   )
@@ -66,12 +66,12 @@ async function namedByWords(
 
 /** What a list is searched for. A reference has no words, so its action's own stand in. */
 export async function wordsOfAction(line: string, { context }: Scene): Promise<string> {
-  const { actions } = await loadActions(await withSharedReviews(await openReader(context)))
+  const { actions } = await loadActions(await openReader(context))
   return actions.find((each) => lineRef(each) === line)?.text ?? readActionName(line).keywords.join(' ')
 }
 
 export async function hasActions(owner: string, { context }: Scene): Promise<boolean> {
   if (context.store.isEmpty?.()) return false
-  const reader = await withSharedReviews(await openReader(context))
+  const reader = await openReader(context)
   return (await ownedBy(owner, (await loadActions(reader)).actions, reader)).length > 0
 }

@@ -2,7 +2,7 @@
 
 import { type Call, sloCall, withArguments } from '../../core/call.ts'
 import { hasNoEnd } from '../../incidents/end.ts'
-import { mayAnswerHold } from '../../record/hold-origin.ts'
+import { mayAnswerHold } from '../../record/permissions.ts'
 import { incidentsOn, openReader } from '../../record/reader.ts'
 import { extentOf, isRunning } from '../../record/size.ts'
 import { slosMeant } from '../../slos/meant.ts'

@@ -81,8 +81,7 @@ export async function keepDoubt(doubt: Doubt, context: Context): Promise<Reply> 
     const isKnown = known.some(
       (each) => each.incident === incident.id && isDeepStrictEqual(each.phases, figures.phases),
     )
-    if (isDoubt(figures) && !isKnown)
-      edits.push(suggesting(incident, figures, await originOf(sloOf(incident, turn), turn)))
+    if (isDoubt(figures) && !isKnown) edits.push(suggesting(incident, figures, originOf(sloOf(incident, turn), turn)))
   }
   if (edits.length === 0) return SILENT
   const change = await saveChange({ edits, summary: "keep an outage's figures open" }, turn)

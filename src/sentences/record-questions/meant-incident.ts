@@ -5,7 +5,7 @@ import type { Message } from '../../core/read/message.ts'
 import { latestToHappen, refOf } from '../../incidents/find.ts'
 import { findSimilar } from '../../incidents/views/search.ts'
 import { incidentName } from '../../record/describe.ts'
-import { openReader, withSharedReviews } from '../../record/reader.ts'
+import { openReader } from '../../record/reader.ts'
 import { keywords } from '../../values/keywords.ts'
 import { type Pointer, pointerIn } from '../../values/pointer.ts'
 import { words } from '../../values/scan/words.ts'
@@ -47,7 +47,7 @@ function namingWords(masked: string): string[] {
 async function describedBy(naming: string, rest: string, { context, review }: Scene): Promise<Meant | undefined> {
   const own = [...(review?.lines ?? []).map(({ text }) => text), ...(review?.incidents ?? []).map(({ note }) => note)]
   if (review && keywords(naming).every((word) => keywords(own.join('. ')).includes(word))) return { which: {}, rest }
-  const reader = await withSharedReviews(await openReader(context))
+  const reader = await openReader(context)
   const found = await findSimilar({ words: naming, library: context.library, keeps: () => true }, reader)
   const close = found.filter(({ isClose }) => isClose).map(({ incident }) => incident)
   const [first] = close

@@ -1,7 +1,6 @@
 // Gathers the incidents and lines of one outage into a review. Schema 29 tied them together by keys, numbers and messages.
 
 import type { Line, Review } from '../record.ts'
-import { teamsColumn } from '../record-rows.ts'
 import type { Ms } from '../schema.ts'
 import type { Incident } from './incident.ts'
 import { withCopies } from './line-copies.ts'
@@ -135,13 +134,17 @@ export function convertLines(old: Old, incidents: readonly Incident[], idOf: Rev
     if (line.at === null || (!line.privateTo && lastingNames.has(name))) return Infinity
     return expiryOf(line.at, line.kind === 'unsorted' ? [] : (byName.get(name) ?? []))
   }
-  function merged(line: ReviewLine, copies: readonly ReviewLine[], review: string): Line {
+  function merged(
+    line: ReviewLine,
+    copies: readonly ReviewLine[],
+    review: string,
+  ): Line & { readonly teams: string | null } {
     const all = [line, ...copies]
     const expiresAt = Math.max(...all.map(expiryOfLine))
     return {
       ...convertLine(line),
       review,
-      teams: teamsColumn(copies.map(({ place }) => place)),
+      teams: copies.length > 0 ? ` ${copies.map(({ place }) => place).join(' ')} ` : null,
       remindedOf: all.find(({ remindedOf, due }) => remindedOf === due)?.remindedOf ?? null,
       addedAt: line.at ?? toldAt.get(review) ?? 0,
       expiresAt: expiresAt === Infinity ? null : expiresAt,

@@ -5,7 +5,7 @@ import { mention } from '../../../format/mentions.ts'
 import { listText } from '../../../format/text.ts'
 import type { PastChannel, PastObstacle, PastReadingRow, WatchRow } from '../../../store/schema.ts'
 import { dateText } from '../../../values/day.ts'
-import { audienceText, noteAudienceTold } from '../begin-watch.ts'
+import { audienceText } from '../begin-watch.ts'
 import { startCheck, type WatchCheck } from '../check-watch.ts'
 import { firstUnreadAt } from '../end-watch.ts'
 import { BECAUSE } from '../reasons.ts'
@@ -83,7 +83,6 @@ export async function tellChannel(channel: PastChannel, reading: PastReadingRow,
   )
   if (outcome === 'later') throw new Error("a notice can't be posted yet")
   if (outcome !== 'posted') return { ...channel, obstacle: 'untold' }
-  await noteAudienceTold(source, team)
   return { ...channel, isTold: true }
 }
 

@@ -1,0 +1,73 @@
+// Keeps each channel's stored state current: at its first use, and by a sweep. Events come through `Bot.notePlace`.
+
+import { cachePerObject } from '../../runtime/recent.ts'
+import { ifAnswered } from '../../runtime/timeout.ts'
+import { type PlaceState, placeStates } from '../../store/place-states.ts'
+import type { InPlace, Ms, PlaceRow } from '../../store/schema.ts'
+import type { Store } from '../../store/store.ts'
+import type { ChannelSource } from '../platform/watching.ts'
+
+const MINUTE_MS = 60_000
+/** With a tick's delay and one retry, a channel that has turned private is closed within five minutes. */
+const SWEEP_MS = 3 * MINUTE_MS
+const SWEEP_WAITS_MS = 20_000
+
+interface Visit {
+  readonly asker: { readonly now: Temporal.Instant; readonly direct: boolean }
+  readonly channels?: ChannelSource | undefined
+}
+
+/** One input opens several readers, and shouldn't wait for a silent platform in each. */
+const askedBy = cachePerObject((_asker: object) => new Set<string>())
+
+/** The channel's state, for which the platform is only asked if it has never answered. Undefined for a direct chat. */
+export async function loadPlace(
+  where: InPlace,
+  { asker, channels }: Visit,
+  store: Store,
+): Promise<PlaceState | undefined> {
+  const { workspace, place } = where
+  const states = store.use(placeStates)
+  const stored = await states.find(where)
+  const isKnown = stored !== undefined && stored.visibility !== 'unknown'
+  if (isKnown || asker.direct || !channels?.locate || askedBy(asker).has(place)) return stored
+  const facts = (await ifAnswered(channels.locate(workspace, [place])))?.get(place)
+  askedBy(asker).add(place)
+  const now = asker.now.epochMilliseconds
+  const noting = facts ? states.note(where, facts, now) : states.note(where, { visibility: 'unknown', name: '' }, 0)
+  // A database that can't save still answers questions, and takes the channel for closed.
+  await noting.catch(() => {})
+  return states.find(where)
+}
+
+async function sweep(
+  rows: readonly PlaceRow[],
+  channels: ChannelSource | undefined,
+  store: Store,
+  now: Ms,
+): Promise<void> {
+  const states = store.use(placeStates)
+  const [first] = rows
+  if (!first || !channels?.locate) return
+  const ids = rows.map(({ place }) => place)
+  const found = await ifAnswered(channels.locate(first.workspace, ids), SWEEP_WAITS_MS)
+  for (const row of rows) {
+    const facts = found?.get(row.place)
+    const isSame = facts?.visibility === row.visibility && [row.name, ''].includes(facts.name)
+    if (facts && !isSame) await states.note(row, facts, now)
+  }
+  // One channel that is due brings all of its workspace along.
+  const unanswered = rows.find(({ place }) => !found?.has(place))
+  if (unanswered) await states.retry(unanswered, now, now - SWEEP_MS + MINUTE_MS)
+}
+
+/** Asks the platform about all stored channels, a workspace at a time. */
+export async function sweepPlaces(
+  store: Store,
+  channelsOf: (workspace: string) => ChannelSource | undefined,
+  now: Ms,
+): Promise<void> {
+  const states = store.use(placeStates)
+  for (const workspace of await states.due(now - SWEEP_MS))
+    await sweep(await states.claim(workspace, now - SWEEP_MS, now), channelsOf(workspace), store, now)
+}

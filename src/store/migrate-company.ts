@@ -1,0 +1,147 @@
+// The migration to one record for the company. It opens nothing by itself: a channel stays closed unless it shares its reviews.
+//
+// It can't ask a platform, so every channel begins as unknown, which is closed until the first sweep has found it public.
+
+import { sql } from 'kysely'
+import { withColumns } from './migrate-record.ts'
+import type { Db, Types } from './schema.ts'
+
+const NEW_TEXT_COLUMNS = [
+  ['reviewIncidents', 'notedIn'],
+  ['postmortems', 'sharedWith'],
+  ['holds', 'toldIn'],
+  ['policies', 'setIn'],
+] as const
+
+/** Each begins with the workspace. */
+const INDEXES = [
+  ['reviewIncidents', 'number'],
+  ['changes', 'number'],
+  ['lines', 'kind isDone'],
+] as const
+
+/** The columns that name a channel which has something stored, by their tables. */
+const STORED_IN = {
+  slos: 'place',
+  policies: 'place',
+  trackers: 'place',
+  reviews: 'place',
+  review_incidents: 'told_in',
+  suggestions: 'told_in',
+  lines: 'place shared_with',
+  postmortems: 'place',
+  documents: 'place',
+  breakdowns: 'place',
+  changes: 'place made_in',
+  holds: 'place',
+  watches: 'place source',
+}
+
+async function createTables(db: Db, types: Types): Promise<void> {
+  await db.schema.alterTable('sharing').renameTo('sharedReviews').execute()
+  const tables = {
+    places: { text: 'workspace place name visibility owedNotice?', ms: 'checkedAt', integer: 'isForIncidents' },
+    sharing: { text: 'workspace place state?', integer: 'answersGuests' },
+  }
+  for (const [name, columns] of Object.entries(tables)) {
+    const table = withColumns(db.schema.createTable(name), columns, types)
+    await types.end(table.addPrimaryKeyConstraint(`${name}ByPlace`, ['workspace', 'place']), 'in-key')
+  }
+  for (const [table, column] of NEW_TEXT_COLUMNS) await db.schema.alterTable(table).addColumn(column, 'text').execute()
+  for (const [at, [table, columns]] of INDEXES.entries())
+    await db.schema
+      .createIndex(`${table}CompanyIndex${at}`)
+      .on(table)
+      .columns(['workspace', ...columns.split(' ')])
+      .execute()
+}
+
+const SHARES_REVIEWS = sql`(workspace, place) in (select workspace, place from shared_reviews where source = '')`
+
+async function closeChannels(db: Db): Promise<void> {
+  const named = Object.entries(STORED_IN).flatMap(([table, columns]) =>
+    columns.split(' ').map((column) => sql`select workspace, ${sql.ref(column)} as place from ${sql.table(table)}`),
+  )
+  await sql`insert into places (workspace, place, name, visibility, checked_at, is_for_incidents)
+    select workspace, place, '', 'unknown', 0, 0 from (${sql.join(named, sql` union `)}) as named
+    where place <> '' and place not like '%*'`.execute(db)
+  await sql`insert into sharing (workspace, place, state, answers_guests)
+    select workspace, place, 'closed', 0 from places where not ${SHARES_REVIEWS}`.execute(db)
+  await sql`update places set owed_notice = 'upgrade'
+    where not ${SHARES_REVIEWS} and (workspace, place) in (select workspace, place from slos where removed = 0)`.execute(
+    db,
+  )
+}
+
+type Fields = Record<string, unknown>
+
+/** What 3.0 makes of a row, by its kind. The log's copies get the same, or Undo would find their rows changed. */
+function conversions(sharers: ReadonlySet<string>): Record<string, (row: Fields) => Fields> {
+  return {
+    // 0 follows its channel from now on, and that one is about to open.
+    slo: (row) => (row.shared === 0 && sharers.has(`${row.workspace} ${row.place}`) ? { ...row, shared: -1 } : row),
+    review: ({ sharedWith: _, ...row }) => row,
+    line: ({ teams, ...row }) => (teams ? { ...row, sharedWith: '*' } : row),
+    // Whoever saw a logged incident could read its note.
+    incident: (row) =>
+      row.note && !row.isLogged ? { ...row, notedIn: row.place === row.thread ? row.place : row.toldIn } : row,
+    hold: (row) => ({ ...row, toldIn: `${row.id}`.split('@')[1] ?? null }),
+  }
+}
+
+interface LoggedEdit extends Fields {
+  readonly kind: string
+  readonly before: string | null
+  readonly after: string | null
+}
+
+const PAGE = 2000
+
+async function convertLog(db: Db): Promise<void> {
+  const { rows: sharing } = await sql<Fields>`select workspace, place from shared_reviews where source = ''`.execute(db)
+  const convert = conversions(new Set(sharing.map(({ workspace, place }) => `${workspace} ${place}`)))
+  const converted = (kind: string, json: string | null): string | null =>
+    json && JSON.stringify(convert[kind]?.(JSON.parse(json)))
+  const text = sql`(coalesce(before, '') || coalesce(after, ''))`
+  const mayDiffer = sql`(kind in ('slo', 'review', 'hold') or (kind = 'line' and ${text} like '%"teams":%')
+    or (kind = 'incident' and ${text} like '%"isLogged":false%'))`
+  let last: Fields = { workspace: '', change: '', nth: 0 }
+  for (;;) {
+    const { rows } = await sql<LoggedEdit>`select workspace, change, nth, kind, before, after from changes
+      where (workspace, change, nth) > (${last.workspace}, ${last.change}, ${last.nth}) and ${mayDiffer}
+      order by workspace, change, nth limit ${PAGE}`.execute(db)
+    if (rows.length === 0) break
+    for (const { workspace, change, nth, kind, before, after } of rows)
+      await sql`update changes set before = ${converted(kind, before)}, after = ${converted(kind, after)}
+        where workspace = ${workspace} and change = ${change} and nth = ${nth}`.execute(db)
+    last = rows.at(-1) as Fields
+  }
+  // The audit log still tells of these, but they can't be undone.
+  await sql`update changes set before = null, after = null where kind = 'sharing'`.execute(db)
+}
+
+async function convertRows(db: Db): Promise<void> {
+  await sql`update slos set shared = -1 where shared = 0 and ${SHARES_REVIEWS}`.execute(db)
+  // A channel's own id stands among the teams of the lines that it has handed over, and its postmortem went along with those.
+  await sql`update postmortems set shared_with = '*' where private_to is null and exists (select 1 from lines l
+    where l.workspace = postmortems.workspace and l.review = postmortems.review and l.place = postmortems.place
+      and l.is_removed = 0 and replace(l.teams, ' ' || l.place || ' ', '') <> l.teams)`.execute(db)
+  await sql`update lines set shared_with = '*' where teams is not null`.execute(db)
+  await sql`update review_incidents set noted_in = case when place = thread then place else told_in end
+    where note <> '' and is_logged = 0`.execute(db)
+  const { rows: holds } = await sql<Fields>`select workspace, id from holds where id like '%@%'`.execute(db)
+  for (const { workspace, id } of holds)
+    await sql`update holds set told_in = ${`${id}`.split('@')[1]} where workspace = ${workspace} and id = ${id}`.execute(
+      db,
+    )
+}
+
+export async function company(db: Db, types: Types): Promise<void> {
+  await createTables(db, types)
+  await closeChannels(db)
+  await convertLog(db)
+  await convertRows(db)
+  await db.schema.alterTable('lines').dropColumn('teams').execute()
+  await db.schema.alterTable('reviews').dropColumn('sharedWith').execute()
+  await db.schema.dropTable('sharedReviews').execute()
+}

@@ -1,0 +1,95 @@
+// What the platform last said of each channel, and which channels are open by that and by their own choice.
+
+import { sql } from 'kysely'
+import { IS_OPEN, openPlacesOf } from './audience.ts'
+import { prepared } from './prepared.ts'
+import { type Db, type Engine, HAS_THE_APP, type InPlace, type Ms, type PlaceRow, type SharingRow } from './schema.ts'
+import { table } from './table.ts'
+
+/** A channel's row with its choices, which are null if it has made none. */
+export interface PlaceState extends Pick<PlaceRow, 'name' | 'visibility' | 'isForIncidents'> {
+  readonly state: SharingRow['state']
+  readonly answersGuests: SharingRow['answersGuests'] | null
+}
+
+type Facts = Pick<PlaceRow, 'name' | 'visibility'>
+
+async function isOpen(db: Db, { workspace, place }: InPlace): Promise<boolean> {
+  const { rows } = await sql`select 1 from places left join sharing using (workspace, place)
+    where workspace = ${workspace} and place = ${place} and ${IS_OPEN}`.execute(db)
+  return rows.length > 0
+}
+
+/** What was told there while the platform didn't answer counts for its SLO's team now, or only in that channel. */
+async function settleReports(db: Db, { workspace, place }: InPlace, isPublic: boolean): Promise<void> {
+  const audience = isPublic ? 'public' : 'place'
+  const isWaiting = sql`workspace = ${workspace} and told_in = ${place} and audience = 'unknown'`
+  const home = isPublic ? sql`(select place from slos where workspace = ${workspace} and id = slo)` : sql`null`
+  await sql`update review_incidents set audience = ${audience}, place = coalesce(${home}, place)
+    where ${isWaiting} and is_logged = 0`.execute(db)
+  await sql`update suggestions set audience = ${audience} where ${isWaiting}`.execute(db)
+}
+
+async function note(db: Db, where: InPlace, facts: Facts, at: Ms): Promise<void> {
+  const { workspace, place } = where
+  const { visibility } = facts
+  const places = table(db, 'places', 'place')
+  const before = await places.find(where)
+  // A sweep's answer may be older than an event that came while it waited.
+  if (before && (before.checkedAt > at || visibility === 'unknown')) return
+  const wasOpen = await isOpen(db, where)
+  const known = { visibility, name: facts.name || (before?.name ?? ''), checkedAt: at }
+  await places.put({ workspace, place, ...known, isForIncidents: 0, owedNotice: null }, known)
+  // A public channel is open without that, so it closes if it turns private again.
+  if (visibility === 'public') await table(db, 'sharing').update({ ...where, state: 'opened' }, { state: null })
+  if (wasOpen && !(await isOpen(db, where))) await places.update(where, { owedNotice: 'closed' })
+  if (visibility !== 'unknown') await settleReports(db, where, visibility === 'public')
+}
+
+export function placeStates(db: Db, engine: Engine) {
+  const one = prepared(db, (workspace: string, place: string) =>
+    db
+      .selectFrom('places')
+      .leftJoin('sharing', (join) =>
+        join.onRef('sharing.workspace', '=', 'places.workspace').onRef('sharing.place', '=', 'places.place'),
+      )
+      .select(['name', 'visibility', 'isForIncidents', 'state', 'answersGuests'])
+      .where('places.workspace', '=', workspace)
+      .where('places.place', '=', place),
+  )
+  // One row of JSON loads far faster than a row for each of a thousand channels.
+  const asJson = sql.raw(engine === 'sqlite' ? 'json_group_array(place)' : 'cast(json_agg(place) as text)')
+  const open = prepared(
+    db,
+    (workspace: string) =>
+      sql<{ ids: string | null }>`select ${asJson} as ids from ${openPlacesOf(workspace)} as open_places`,
+  )
+  return {
+    /** Undefined for a direct chat, and for a channel that has never been used. */
+    find: async ({ workspace, place }: InPlace): Promise<PlaceState | undefined> => (await one(workspace, place))[0],
+    open: async (workspace: string): Promise<ReadonlySet<string>> =>
+      new Set<string>(JSON.parse((await open(workspace))[0]?.ids ?? '[]')),
+    /** Stores what the platform has said. `unknown` only makes a row for the sweep, so the last known state stands. */
+    note: ({ workspace, place }: InPlace, facts: Facts, at: Ms): Promise<void> =>
+      db.transaction().execute((step) => note(step, { workspace, place }, facts, at)),
+    /** The workspaces that have a channel which hasn't been checked since then. */
+    async due(before: Ms): Promise<string[]> {
+      const rows = db.selectFrom('places').select('workspace').distinct().where('checkedAt', '<=', before)
+      return (await rows.where(HAS_THE_APP).execute()).map(({ workspace }) => workspace)
+    },
+    /** Takes all of a workspace's channels for a sweep, or none if another replica has just done that. */
+    claim: (workspace: string, before: Ms, now: Ms): Promise<PlaceRow[]> =>
+      table(db, 'places')
+        .updating({ workspace })
+        .set({ checkedAt: now })
+        .where('checkedAt', '<=', now)
+        .where(
+          sql<boolean>`exists (select 1 from places p where p.workspace = ${workspace} and p.checked_at <= ${before})`,
+        )
+        .returningAll()
+        .execute(),
+    /** Dates a channel's check back, so that it's due sooner. */
+    retry: ({ workspace, place }: InPlace, claimedAt: Ms, checkedAt: Ms): Promise<unknown> =>
+      table(db, 'places').update({ workspace, place, checkedAt: claimedAt }, { checkedAt }),
+  }
+}
