@@ -53,7 +53,9 @@ export interface Office extends OpenedBot {
   makePrivate(place: Place): Promise<unknown>
   /** Only on Slack. */
   command?(spot: Spot, line: string): Promise<Shown[]>
-  openHome?(): Promise<Shown[]>
+  openHome?(who?: Person): Promise<Shown[]>
+  /** A guest or an outsider joins a channel, as they also do by acting there. */
+  join?(place: Place, who: Person): Promise<void>
   inviteCompany?(place: Place): void
   /** Slack refuses the next update of a modal, as if that had been closed. */
   closeModal?(): void

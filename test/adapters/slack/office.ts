@@ -34,8 +34,8 @@ async function setUpDirectory(api: WebApi): Promise<Directory> {
   }
   for (const name of ['team', 'other', 'private', 'foreign', 'connect'] as const) {
     const channel = await open('conversations.create', { name, is_private: `${name === 'private'}` })
-    const users = name === 'private' ? people.ada : Object.values(people).join()
-    await api.act('conversations.invite', { channel, users })
+    const members = { private: [people.ada], connect: [people.ada, people.bob, people.outsider] }[name as string]
+    await api.act('conversations.invite', { channel, users: (members ?? [people.ada, people.bob]).join() })
     channels[name] = channel
   }
   for (const [who, id] of Object.entries(people))
@@ -137,7 +137,20 @@ export async function officeOnSlack(env: NodeJS.ProcessEnv = {}): Promise<Office
     return threads[thread]
   }
 
+  const joined = new Set<string>()
+  /** A guest or an outsider is in a channel once they've done something there. */
+  async function join(place: Place, who: Person): Promise<void> {
+    const channel = channels[place]
+    if (who === 'ada' || who === 'bob' || !channel || joined.has(`${place} ${who}`)) return
+    joined.add(`${place} ${who}`)
+    await slack.api.act('conversations.invite', { channel, users: people[who] }).catch(() => {})
+    const event = { user: people[who], channel }
+    await delivery.event(payload('member-joined-channel', { event_id: `Ev${stamp()}`, event }))
+    await opened.adapter.idle()
+  }
+
   async function request(kind: 'command' | 'interaction', spot: Spot, from: Partial<Origin>, body: Fields) {
+    await join(spot.place, spot.who)
     const origin = { channel: channels[spot.place] ?? '', ...from, person: people[spot.who] }
     const means = {
       trigger_id: await slack.api.trigger(origin.person, origin.view),
@@ -160,6 +173,7 @@ export async function officeOnSlack(env: NodeJS.ProcessEnv = {}): Promise<Office
   })
 
   async function notify(spot: Spot, name: string, fields: Fields): Promise<Shown[]> {
+    await join(spot.place, spot.who)
     const channel = channels[spot.place]
     const event = { user: people[spot.who], team: companyOf(spot), channel, ...fields }
     const teams = { team_id: teamOf(spot), context_team_id: teamOf(spot) }
@@ -223,12 +237,13 @@ export async function officeOnSlack(env: NodeJS.ProcessEnv = {}): Promise<Office
         channel: { id: channels[spot.place] },
         message: { text: escaped(text), thread_ts: threadOf(spot) },
       }),
-    openHome: () => notify({ place: 'home', who: 'bob' }, 'app-home-opened', { channel: channels.bobs }),
+    openHome: (who = 'bob') => notify({ place: 'home', who }, 'app-home-opened', { channel: channels[who === 'ada' ? 'direct' : 'bobs'] }),
     tick: (time) => opened.parts.tick(setClock(time)).then(() => news({ place: 'foreign', who: 'bob' })),
     makePrivate: async (place) => slack.api.setChannel(channels[place] ?? '', { is_private: true }),
     closeModal: () => slack.api.next('views.update', { body: { ok: false, error: 'not_found' } }),
     archive: (place) => slack.api.act('conversations.archive', { channel: channels[place] ?? '' }),
     leave: (place, who) => slack.api.act('conversations.kick', { channel: channels[place] ?? '', user: people[who] }),
     inviteCompany,
+    join,
   }
 }
