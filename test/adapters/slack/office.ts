@@ -237,7 +237,8 @@ export async function officeOnSlack(env: NodeJS.ProcessEnv = {}): Promise<Office
         channel: { id: channels[spot.place] },
         message: { text: escaped(text), thread_ts: threadOf(spot) },
       }),
-    openHome: (who = 'bob') => notify({ place: 'home', who }, 'app-home-opened', { channel: channels[who === 'ada' ? 'direct' : 'bobs'] }),
+    openHome: (who = 'bob') =>
+      notify({ place: 'home', who }, 'app-home-opened', { channel: channels[who === 'ada' ? 'direct' : 'bobs'] }),
     tick: (time) => opened.parts.tick(setClock(time)).then(() => news({ place: 'foreign', who: 'bob' })),
     makePrivate: async (place) => slack.api.setChannel(channels[place] ?? '', { is_private: true }),
     closeModal: () => slack.api.next('views.update', { body: { ok: false, error: 'not_found' } }),

@@ -51,7 +51,6 @@ test.each([
   ['team', 'outsider'],
 ] as const)("an action in %s isn't sent to %s, who can't open that channel", async (place, owner) => {
   const office = await officeOnSlack()
-  if (place === 'team') await office.leave?.(place, owner)
 
   expect(await addAction(office, place, owner)).toContain("can't read this")
   expect(await remindersAt(office, '05-10T09:01')).toMatchObject([
