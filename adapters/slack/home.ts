@@ -20,7 +20,6 @@ import {
   smallText,
   text,
 } from '../../src/core/reply.ts'
-import { ifAnswered } from '../../src/runtime/timeout.ts'
 import type { AnswerInput, PublishHome } from './answer.ts'
 import { openedIn } from './interactions.ts'
 import { linkTo } from './profiles.ts'
@@ -32,9 +31,8 @@ const MY_ACTIONS = sloCall('my-actions')
 const TURNED_AWAY = ['too-many', 'busy']
 const NOT_NOW = "I can't look them up right now."
 
-async function channelName(client: webApi.WebClient, place: string): Promise<string> {
+function channelName({ place, name }: TeamBudgets['channels'][number]): string {
   if (place.startsWith('D')) return 'Our direct messages'
-  const name = (await ifAnswered(client.conversations.info({ channel: place })))?.channel?.name
   return name ? `#${name}` : 'One of your channels'
 }
 
@@ -44,16 +42,13 @@ const topicsMenu = (blocks: readonly Block[]): Block[] => [
   ...menu('Open a topic', blocks.flatMap(buttonsIn)),
 ]
 
-async function budgetBlocks(client: webApi.WebClient, budgets: TeamBudgets | undefined): Promise<Block[]> {
+function budgetBlocks(budgets: TeamBudgets | undefined): Block[] {
   if (!budgets) return [text(NOT_NOW)]
   const { channels, isPartial } = budgets
   if (!channels[0] && !isPartial)
     return [text('Your channels have no SLO yet. Save one there with ', code('/slo set checkout 99.9 30d'), '.')]
-  const named = await Promise.all(
-    channels.map(async ({ place, reply }) => [text(bold(await channelName(client, place))), ...reply.blocks]),
-  )
   return [
-    ...named.flat(),
+    ...channels.flatMap((each) => [text(bold(channelName(each))), ...each.reply.blocks]),
     ...smallText(isPartial && 'Some channels may be missing here. Type /slo in one to see its budgets.'),
   ]
 }
@@ -88,7 +83,7 @@ export const createHomePublisher =
       ])
       return [
         ...[heading('Your open actions'), ...actions, divider],
-        ...[heading("Your teams' budgets"), ...(await budgetBlocks(client, budgets)), divider],
+        ...[heading("Your teams' budgets"), ...budgetBlocks(budgets), divider],
         ...[heading('Recent reviews'), await reviewsBlock(client, reviews), divider],
       ]
     }

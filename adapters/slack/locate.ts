@@ -30,17 +30,17 @@ export async function fetchInfo(client: webApi.WebClient, id: string): Promise<S
   }
 }
 
-/** conversations.list has the workspace's channels, and users.conversations those that the bot is in. */
+/** conversations.list has the workspace's channels, and users.conversations those that the bot, or else `user`, is in and the bot can see. */
 export async function* listChannels(
   client: webApi.WebClient,
   workspace: string,
   method: 'conversations.list' | 'users.conversations',
-  { withPrivate = false, withArchived = false } = {},
+  { withPrivate = false, withArchived = false, user = '' } = {},
 ): AsyncGenerator<SlackChannel> {
   const types = withPrivate ? 'public_channel,private_channel' : 'public_channel'
   // An organisation's token needs the team to list anything, and other tokens ignore it.
   const request = { types, exclude_archived: !withArchived, limit: 999, team_id: teamOf(workspace) }
-  for await (const page of client.paginate(method, request)) {
+  for await (const page of client.paginate(method, { ...request, ...(user && { user }) })) {
     const { channels } = page as { readonly channels?: readonly SlackChannel[] }
     if (!channels) throw new Error("Slack didn't list the channels")
     yield* channels

@@ -8,6 +8,7 @@ import { ifAnswered } from '../../src/runtime/timeout.ts'
 import { isGuestUser, isOfOtherCompany } from './company.ts'
 import { CHANNEL_ERRORS, isRefused, reasonOf } from './errors.ts'
 import { type Guests, listMembers } from './guests.ts'
+import { listChannels } from './locate.ts'
 import { type Sender, workspaceOf } from './receive.ts'
 
 /** A command must be acknowledged within 3 s, so a slow profile counts as the last known one, or an empty one. */
@@ -22,7 +23,10 @@ interface Profile {
 }
 
 type Lookups = Required<
-  Pick<Asker, 'zone' | 'manages' | 'names' | 'barred' | 'isIn' | 'canOpen' | 'isRestricted' | 'hasGuests'>
+  Pick<
+    Asker,
+    'zone' | 'manages' | 'names' | 'barred' | 'isIn' | 'ownChannels' | 'canOpen' | 'isRestricted' | 'hasGuests'
+  >
 >
 
 /** Time zones and names are cached; who is an admin is asked each time, since it may change any day. */
@@ -69,6 +73,11 @@ export function createProfiles(
         return new Map(found.flatMap(([each, name]) => (name === undefined ? [] : [[each, name] as const])))
       },
       isIn: (channel, person = sender) => isMember(client, channel, person),
+      async ownChannels() {
+        const wanted = { user: sender, withPrivate: true, withArchived: true }
+        const own = listChannels(client, workspace, 'users.conversations', wanted)
+        return new Set(await Array.fromAsync(own, ({ id = '' }) => id))
+      },
       async canOpen(channel, person = sender) {
         const isIn = await isMember(client, channel, person)
         return isIn === false ? isOpenTo(client, { workspace, place: channel }, person) : isIn

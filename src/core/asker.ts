@@ -50,6 +50,8 @@ export interface Asker extends Standing, InChannel {
   readonly names?: (people: readonly string[]) => Promise<ReadonlyMap<string, string>>
   /** Whether the asker, or another person, can read a channel or a private thread. Undefined if there's no way to know. Rejects if the platform fails. */
   readonly isIn?: (place: string, person?: string) => Promise<boolean | undefined>
+  /** The channels that the asker is in, without any direct or group messages. It's missing where `isIn` is cheap. Rejects if the platform fails. */
+  readonly ownChannels?: () => Promise<ReadonlySet<string>>
   /** Like `isIn`, but also true of a public channel that they could open without joining it. It's missing where nobody has to join one. */
   readonly canOpen?: (place: string, person?: string) => Promise<boolean | undefined>
   /**

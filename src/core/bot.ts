@@ -50,8 +50,8 @@ export interface RecentReview {
 
 export interface TeamBudgets {
   /** The replies have no buttons, because those would only work in their channels. */
-  readonly channels: readonly { readonly place: string; readonly reply: Reply }[]
-  /** There may be more: the person is in too many channels, or not all could be checked. */
+  readonly channels: readonly { readonly place: string; readonly name: string; readonly reply: Reply }[]
+  /** There may be more: the person is in too many channels, or the platform didn't say which. */
   readonly isPartial: boolean
 }
 

@@ -1,7 +1,7 @@
 // Loads the actions that a list or a name may mean: a channel's, or a person's own from all channels.
 
 import { seesWorkspace } from '../../core/access/checks.ts'
-import { isFromHere } from '../../core/access/rules.ts'
+import { mayRead } from '../../core/access/rules.ts'
 import type { Asker } from '../../core/asker.ts'
 import { nameOf, namesOf } from '../../core/people.ts'
 import { Refusal } from '../../core/refusal.ts'
@@ -56,18 +56,20 @@ async function ownNames({ context: { asker } }: Reader): Promise<string[]> {
   return [mention(asker.person), ...typed.flatMap((it) => [it, it.toLowerCase()]).flatMap((it) => [it, `@${it}`])]
 }
 
-/** Keeps those whose channel or private thread the asker is in. If the platform can't tell, only whoever wrote one sees it. */
+/** Keeps those that may be read here, or whose closed place the asker is in. If the platform can't tell, only whoever wrote one sees it. */
 async function inOwnChannels(actions: readonly Line[], lookUp: Asker['isIn'], reader: Reader): Promise<Line[]> {
   const { asker } = reader.context
-  const elsewhere = seesWorkspace(asker) ? actions.filter((each) => !isFromHere(reader.viewer, each)) : []
+  const elsewhere = seesWorkspace(asker) ? actions.filter((each) => !mayRead(reader.viewer, each)) : []
   const homes = [...new Set(elsewhere.map(homeOf))]
-  const isIn = new Map(await Promise.all(homes.map(async (home) => [home, await lookUp?.(home)] as const)))
+  const own = homes.length > 1 ? await asker.ownChannels?.() : undefined
+  const answers = homes.map(async (home) => [home, own?.has(home) || (await lookUp?.(home))] as const)
+  const isIn = new Map(await Promise.all(answers))
   const isReadable = (action: Line): boolean =>
     isIn.has(homeOf(action)) && (isIn.get(homeOf(action)) ?? action.setBy === asker.person)
-  return actions.filter((each) => isFromHere(reader.viewer, each) || isReadable(each))
+  return actions.filter((each) => mayRead(reader.viewer, each) || isReadable(each))
 }
 
-/** The asker's actions in the channels that they're in, and in shared reviews. Only a private reply may show them. */
+/** The asker's actions in the workspace's record, and in the closed places that they're in. Only a private reply may show them. */
 export async function loadOwnActions(
   reader: Reader,
   filter: { readonly id: string } | { readonly isDone: false },
@@ -84,7 +86,5 @@ export async function loadOwnActions(
   // A reminder's buttons name their action, and it also goes to an owner who hasn't joined a public channel.
   const visible = await ifAnswered(inOwnChannels(owned, 'id' in filter ? canOpen : isIn, reader))
   if (!visible) throw new Refusal('not-now', "I can't check which channels you're in right now. Ask again in a minute.")
-  const others = owned.filter((each) => !visible.includes(each)).map(({ id }) => id)
-  const shared = others.length > 0 ? await findLines(reader, { id: others }) : []
-  return withIncidents([...visible, ...shared], reader)
+  return withIncidents(visible, reader)
 }

@@ -92,14 +92,17 @@ test('deleting your data in a channel deletes your direct messages with the bot,
 })
 
 test("another company reads the channel's own SLOs and nothing else, and changes nothing", async () => {
-  for (const line of ['/slo set billing 99.9 30d shared', '/slo log billing 5m zebra'])
+  for (const line of ['/slo set billing 99.9 30d shared', '/slo log billing 5m'])
     await command(line, { channel_id: 'C2', user_id: slack.slack.api.people.ada })
   await mention('remember that ZBR means our zebra service', {}, {})
   const from = (user_team: string, text: string) => mention(text, { user_team }, { is_ext_shared_channel: true })
 
-  for (const asked of ['/slo incidents billing', 'what is ZBR?']) {
-    expect(await from('T0001', asked)).toContain('zebra')
-    expect(await from('T9', asked)).not.toContain('zebra')
+  for (const [asked, found] of [
+    ['/slo incidents billing', '5 minutes'],
+    ['what is ZBR?', 'zebra'],
+  ] as const) {
+    expect(await from('T0001', asked)).toContain(found)
+    expect(await from('T9', asked)).not.toContain(found)
   }
   expect(await from('T9', '/slo export csv billing')).toContain('no SLO called')
   expect(await from('T9', '/slo log checkout 12m')).toContain('Only people from')

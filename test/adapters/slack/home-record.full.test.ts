@@ -25,16 +25,6 @@ test("it names each budget's channel, and has the reviews in one's own zone, wit
   )
 })
 
-test('it has nothing of a channel that one has left', async () => {
-  await using team = await open()
-  expect(textOf(await team.home())).toMatch(/fencing.*#1 on checkout/s)
-  const { answer } = team.api
-  team.api.answer = async (method, ...rest) =>
-    method === 'conversations.members' ? { body: { ok: true, members: [] } } : answer(method, ...rest)
-
-  expect(textOf(await team.home())).not.toMatch(/fencing|on checkout|Over budget|#incidents/)
-})
-
 test("Done takes its action off the tab and off the review's card", async () => {
   await using team = await open()
   const seen = textOf(await team.pressInChannel((await team.home())[0], 'Done'))

@@ -107,7 +107,7 @@ function followSent(slack: Slack, { people, channels }: Directory, threads: Read
   }
 }
 
-export async function officeOnSlack(env: NodeJS.ProcessEnv = {}): Promise<Office> {
+export async function officeOnSlack(env: NodeJS.ProcessEnv = {}): Promise<Office & { readonly slack: Slack }> {
   const setClock = startClock()
   const slack = await startSlack()
   onTestFinished(slack.close)
@@ -185,6 +185,7 @@ export async function officeOnSlack(env: NodeJS.ProcessEnv = {}): Promise<Office
   return {
     ...opened,
     platform: 'slack',
+    slack,
     places: [...(Object.keys(channels) as Place[]), 'home'],
     mention: (who) => `<@${people[who]}>`,
     idsOf: (spot) => ({

@@ -35,7 +35,7 @@ test.each([
   ])
   expect(await remindersAt(office, '05-10T09:30')).toEqual([])
   const received = reminders.map((each): Shown => ({ ...each, spot: { place: 'bobs', who: 'bob' } }))
-  expect((await pressLabel(office, received, 'Done')).map(({ text }) => text).join()).toContain('Closed action 1')
+  expect((await pressLabel(office, received, 'Done')).map(({ text }) => text).join()).toMatch(/^Closed .*action 1/)
 })
 
 test("nobody is told that a member can't read a public channel", async () => {

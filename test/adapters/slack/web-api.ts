@@ -78,6 +78,7 @@ export async function startWebApi(socketUrl: () => string): Promise<WebApi> {
             scopes: [
               'users:read',
               'channels:read',
+              'groups:read',
               'groups:write',
               'channels:manage',
               'im:write',
@@ -137,8 +138,14 @@ export async function startWebApi(socketUrl: () => string): Promise<WebApi> {
     const { body } = await forward('conversations.list', BOT_TOKEN, asked.toString())
     const all = (body.channels as Fields[]).map(asChannel)
     const wanted = all.filter(({ is_private }) => types.includes(is_private ? 'private' : 'public'))
-    const own = wanted.filter(({ is_member }) => is_member).map((each) => ({ ...each, is_member: undefined }))
-    return { body: { ...body, channels: method === 'users.conversations' ? own : wanted } }
+    if (method === 'conversations.list') return { body: { ...body, channels: wanted } }
+    const own: Fields[] = []
+    for (const { is_member, ...channel } of wanted) {
+      const user = asked.get('user')
+      const listed = user && (await ask<{ members: string[] }>('conversations.members', { channel: `${channel.id}` }))
+      if (listed ? listed.members.includes(user) : is_member) own.push(channel)
+    }
+    return { body: { ...body, channels: own } }
   }
 
   function withChanges(method: string, body: Fields): Fields {
