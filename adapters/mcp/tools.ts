@@ -22,7 +22,7 @@ const value = z.string().max(4000)
 const needed = (about: string) => value.describe(about)
 const optional = (about: string) => value.optional().describe(about)
 
-const slo = optional("An SLO's name. All by default")
+const slo = optional("An SLO's name, of any team")
 
 /** The calculations by their names, such as "quorum" or "budget burn". */
 const calculations = (commands: Commands) =>
@@ -69,7 +69,7 @@ export const toolsOf = (commands: Commands): Readonly<Record<string, Tool>> => (
     calls: ({ query }) => [conceptCall('show', { term: query, part: 'copy' })],
   }),
   error_budget: tool({
-    about: "What's left of an error budget after the outages that you give. It knows nothing of the team's record.",
+    about: "What's left of an error budget after the outages that you give. It knows nothing of the record.",
     input: {
       target: needed('The SLO in percent: 99.9'),
       window: optional('30d (the default), 4w, "this month" or Q3'),
@@ -79,7 +79,7 @@ export const toolsOf = (commands: Commands): Readonly<Record<string, Tool>> => (
   }),
   calculate: calculate(commands),
   search_documents: tool({
-    about: "Searches the team's runbooks, postmortems and logged incidents. Without a query, it lists the documents.",
+    about: 'Searches the runbooks, postmortems and logged incidents. Without a query, it lists the documents.',
     needs: 'documents',
     input: { query: optional('A few words, a question, an error or an alert') },
     calls: ({ query, page = 1 }) => [
@@ -94,7 +94,7 @@ export const toolsOf = (commands: Commands): Readonly<Record<string, Tool>> => (
   }),
   slo_status: tool({
     about:
-      "The team's SLOs: what's left of each budget, whether that allows a deploy, the team's policy, and outages that nobody has confirmed.",
+      "What's left of an SLO's budget, whether that allows a deploy, the policy, and outages that nobody has confirmed. Without a name, it's about the token's own channel, or else gives an overview.",
     needs: 'channel',
     input: { slo, period: optional('In place of the SLO\'s own window: October, Q3 or "1 Nov to 10 Dec"') },
     calls: ({ slo: name, period }) =>
@@ -141,7 +141,7 @@ export const toolsOf = (commands: Commands): Readonly<Record<string, Tool>> => (
     calls: ({ slo: name, incident, before }) => [sloCall('audit', { name, incident, before })],
   }),
   list_actions: tool({
-    about: 'The open action items of all reviews, with their owners, due days and tickets.',
+    about: 'The open action items, with their owners, due days and tickets.',
     needs: 'channel',
     input: {
       slo,

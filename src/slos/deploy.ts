@@ -39,8 +39,9 @@ import { balanceFields, balanceJson, budgetJson, budgetRowJson, shareOfBudget } 
 import { balanceSpans, goesByShare, isSettled, pendingText } from './budget-text.ts'
 import { correctedNameText } from './choose.ts'
 import { exclusionCaveat, exclusionsJson } from './exclusions.ts'
+import { gateSlo } from './gate-slo.ts'
 import { holdButtons } from './hold-buttons.ts'
-import { sloMeant, slosMeant } from './meant.ts'
+import { slosMeant } from './meant.ts'
 import { gapsText, stillBurningText, troubleText } from './measured/text.ts'
 import { troubleOf } from './measured/trouble.ts'
 import { sloName } from './options.ts'
@@ -301,9 +302,16 @@ const IGNORE: ValueKind<'ignore'> = {
 }
 
 /** A pipeline can't follow a policy's words, and mustn't learn who has overridden the gate. */
-function forPipeline({ policy, override, ...standing }: Standing, min: number | undefined): Standing {
+function forPipeline(
+  { policy, override, ...standing }: Standing,
+  min: number | undefined,
+  { viewer }: Reader,
+): Standing {
   if (min === undefined && policy.minimum === null && policy.text !== null) {
-    const message = `Add min, the percentage of the budget that has to be left, or set it once with /slo policy min=25. Your policy only has words: ${policy.text}`
+    const words = mayRead(viewer, standing.budget.slo)
+      ? `Your policy only has words: ${policy.text}`
+      : "Its team's policy only has words."
+    const message = `Add min, the percentage of the budget that has to be left, or set it once with /slo policy min=25. ${words}`
     throw new Refusal('missing', message, EXAMPLE)
   }
   return {
@@ -325,15 +333,9 @@ export const gate = subcommand({
   },
   async run({ slo: name, min, override }, context): Promise<Reply<GateJson>> {
     const reader = await openReader(context)
-    const slo = sloMeant(name, reader)
-    if (correctedNameText(name, slo))
-      throw new Refusal('which-slo', `There's no SLO of that name here. Do you mean ${slo.name}?`, EXAMPLE)
-    if (slo.place !== reader.viewer.place) {
-      const message = `${slo.name} belongs to another channel, whose policy and unconfirmed outages I can't see from here. Use a token of that channel.`
-      throw new Refusal('not-here', message, EXAMPLE)
-    }
+    const slo = gateSlo(name, reader)
     const [standing] = await loadStandings(reader, [slo], context.allowsOverrides && !override)
-    const verdict = decide(forPipeline(standing as Standing, min))
+    const verdict = decide(forPipeline(standing as Standing, min, reader))
     const { answer, policy } = verdict
     const budget = withData(verdict.budget)
     const message = plainBlock(text(LEADS.deploy[answer], ' ', ...verdictSpans(verdict, reader)))

@@ -233,18 +233,6 @@ test('an outage whose share nobody has given counts as a full one', async () => 
   expect(await ask('')).toMatchObject({ status: 409, reason: 'unconfirmed' })
 })
 
-test("it doesn't judge another channel's SLO, whose policy and unconfirmed outages it can't see", async () => {
-  const { gate, token, ask } = await gateAfter(
-    '/slo set checkout 99 7d shared=yes || ^checkout was down yesterday from 09:00 to 12:00',
-  )
-
-  expect((await ask('')).status).toBe(409)
-  expect(await gate(await token({ place: 'C2' }), 'slo=checkout')).toMatchObject({
-    status: 400,
-    message: expect.stringContaining('belongs to another channel'),
-  })
-})
-
 test("a measured SLO that can't be measured gets 503", async () => {
   const { ask, parts } = await gateAfter('/slo')
   const store = await parts.store()

@@ -5,6 +5,7 @@ import { onTestFinished } from 'vitest'
 import type { AccessOptions } from '../../../adapters/mcp/access.ts'
 import { createApi } from '../../../adapters/mcp/http.ts'
 import type { Asker } from '../../../src/core/asker.ts'
+import type { Bot } from '../../../src/core/bot.ts'
 import { FRIDAY, openChat } from '../../support/channel.ts'
 import { type BotOptions, openBot, remembering } from '../../support/world.ts'
 
@@ -19,41 +20,29 @@ export async function callTool(client: Client, name: string, args: Record<string
   return { text, isError: result.isError, data: result.structuredContent, size: JSON.stringify(result).length }
 }
 
-export async function openApi(given: Parameters<typeof remembering>[0] = {}, more: Partial<BotOptions> = {}) {
-  const parts = remembering(given)
-  await parts.store()
-  const bot = await openBot({ ...parts, ...more })
+type ApiOptions = Parameters<typeof createApi>[0]
+
+export async function serveApi(bot: Bot, store: ApiOptions['store'], more: Pick<ApiOptions, 'now' | 'hasPrometheus'>) {
   const platforms: Record<string, AccessOptions['platforms'][string]> = {}
   const problems: string[] = []
-  let now = FRIDAY.now
   const api = createApi({
     bot,
-    store: parts.store,
+    store,
     platforms,
-    hasPrometheus: given.prometheus !== undefined,
     host: '127.0.0.1',
     port: 0,
-    now: () => now,
     log: (_, message, error) => problems.push(`${message} ${error}`),
+    ...more,
   })
   await api.start()
-  onTestFinished(() => api.stop().then(parts.close))
+  onTestFinished(() => api.stop())
   const url = `http://127.0.0.1:${api.port()}`
-  const chat = openChat({ workspace: 'W1' }, bot)
   const headersOf = (token: string) => ({ authorization: `Bearer ${token}` })
   return {
-    bot,
-    parts,
-    chat,
     url,
     platforms,
     problems,
     headersOf,
-    setClock(instant: Temporal.Instant) {
-      now = instant
-    },
-    /** Types the command for a token. */
-    token: async (who?: Partial<Asker>) => String((await chat.send({ command: '/nines token' }, who)).answer.token),
     async gate(token: string, query = '') {
       const response = await fetch(`${url}/v1/deploy?${query}`, { headers: headersOf(token) })
       return { status: response.status, ...((await response.json()) as { message: string; reason?: string }) }
@@ -65,5 +54,25 @@ export async function openApi(given: Parameters<typeof remembering>[0] = {}, mor
       onTestFinished(() => client.close())
       return client
     },
+  }
+}
+
+export async function openApi(given: Parameters<typeof remembering>[0] = {}, more: Partial<BotOptions> = {}) {
+  const parts = remembering(given)
+  await parts.store()
+  onTestFinished(() => parts.close())
+  const bot = await openBot({ ...parts, ...more })
+  let now = FRIDAY.now
+  const chat = openChat({ workspace: 'W1' }, bot)
+  return {
+    ...(await serveApi(bot, parts.store, { now: () => now, hasPrometheus: given.prometheus !== undefined })),
+    bot,
+    parts,
+    chat,
+    setClock(instant: Temporal.Instant) {
+      now = instant
+    },
+    /** Types the command for a token. */
+    token: async (who?: Partial<Asker>) => String((await chat.send({ command: '/nines token' }, who)).answer.token),
   }
 }
