@@ -150,8 +150,8 @@ move-slo:
 share-reviews:
   title: Share reviews with other teams
   answer: >-
-    `/slo share reviews` lets the whole workspace read the causes, timelines and actions of this channel's shared SLOs, and `/slo share off` ends that.
-    A channel without SLOs then lists them all, and any other can type `/slo actions teams=all`.
+    Any full member can read what's written in a public channel. `/slo share off` closes one, and `/slo share reviews` opens any channel.
+    A channel without SLOs lists the actions of all open ones, and any other can type `/slo actions teams=all`.
   asked: [how do we see the actions of all teams, how do I share all our reviews, can leads see overdue actions across teams,
     how do we set you up for several teams, why can't I see the other team's actions, how do I get a report for the whole company,
     how do I stop sharing our reviews]

@@ -99,7 +99,7 @@ export interface KnownCalls {
     'send-form': 'name' | 'when' | 'share' | 'planned' | 'note' | 'phases' | 'severity' | 'lead' | 'failed' | 'cause' | 'actions' | 'incident' | 'shown' | 'joins'
     'set': 'name' | 'target' | 'window' | 'shared' | 'traffic' | 'from' | 'hours' | 'maintenance' | 'holidays' | 'zone' | 'reason' | 'new'
     'settle': 'incident' | 'shown' | 'as'
-    'share': 'what' | 'incident'
+    'share': 'what' | 'incident' | 'postmortem' | 'confirmed'
     'show': 'name' | 'period' | 'without' | 'figure' | 'versus'
     'similar': 'text' | 'period' | 'cause'
     'since-last': 'name'

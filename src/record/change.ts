@@ -333,7 +333,11 @@ function reversed(edit: Edit, now: Ms): Edit[] {
   return [{ kind: edit.kind, before: edit.after, after: isKept ? { ...edit.after, isRemoved: true } : null } as Edit]
 }
 
-const OPPOSITES: Partial<Record<Purpose, Purpose>> = { import: 'unimport', unimport: 'import' }
+const OPPOSITES: Partial<Record<Purpose, Purpose>> = {
+  import: 'unimport',
+  unimport: 'import',
+  'share-lines': 'share-lines',
+}
 
 /** Gives a change's rows their earlier values, unless something has changed them since. */
 export async function undoChange(id: string, reader: Reader): Promise<Change> {

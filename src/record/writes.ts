@@ -42,7 +42,7 @@ function actOfIncident({ before, after }: Edit<'incident'>): string {
 function actOfSharing({ before, after }: Edit<'sharing'>): string {
   const state = after?.state ?? null
   if (state === (before?.state ?? null)) return 'guests'
-  return state === 'opened' || (state === null && before?.state === 'closed') ? 'share' : 'unshare'
+  return state === 'opened' || (state === null && before?.state !== 'opened') ? 'share' : 'unshare'
 }
 
 /** What the audit log calls an edit. */

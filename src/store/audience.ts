@@ -21,7 +21,7 @@ export interface Audience {
 export const privateTo = ({ thread, isPrivate }: Audience): string | null => (isPrivate && thread) || null
 
 /** For a row of `places` that is joined with its row of `sharing`. A channel that the platform hasn't described is closed. */
-export const IS_OPEN = sql<boolean>`((visibility = 'public' and coalesce(state, '') <> 'closed')
+export const IS_OPEN = sql<boolean>`((visibility = 'public' and coalesce(state, 'opened') = 'opened')
   or (visibility = 'private' and coalesce(state, '') = 'opened'))`
 
 /** A subquery for the ids of a workspace's open channels. */

@@ -40,7 +40,11 @@ const STORED_IN = {
 async function createTables(db: Db, types: Types): Promise<void> {
   await db.schema.alterTable('sharing').renameTo('sharedReviews').execute()
   const tables = {
-    places: { text: 'workspace place name visibility owedNotice?', ms: 'checkedAt', integer: 'isForIncidents' },
+    places: {
+      text: 'workspace place name visibility owedNotice?',
+      ms: 'checkedAt missedAt?',
+      integer: 'isForIncidents',
+    },
     sharing: { text: 'workspace place state?', integer: 'answersGuests' },
   }
   for (const [name, columns] of Object.entries(tables)) {
@@ -66,7 +70,7 @@ async function closeChannels(db: Db): Promise<void> {
     select workspace, place, '', 'unknown', 0, 0 from (${sql.join(named, sql` union `)}) as named
     where place <> '' and place not like '%*'`.execute(db)
   await sql`insert into sharing (workspace, place, state, answers_guests)
-    select workspace, place, 'closed', 0 from places where not ${SHARES_REVIEWS}`.execute(db)
+    select workspace, place, 'upgraded', 0 from places where not ${SHARES_REVIEWS}`.execute(db)
   await sql`update places set owed_notice = 'upgrade'
     where not ${SHARES_REVIEWS} and (workspace, place) in (select workspace, place from slos where removed = 0)`.execute(
     db,

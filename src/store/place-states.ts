@@ -30,20 +30,33 @@ async function settleReports(db: Db, { workspace, place }: InPlace, isPublic: bo
   await sql`update suggestions set audience = ${audience} where ${isWaiting}`.execute(db)
 }
 
+/** A choice to open a channel was made for the readers that it had then. So it ends, and no late Yes, Undo or Redo brings it back. */
+async function cancelOpening(db: Db, where: InPlace): Promise<void> {
+  await table(db, 'sharing').update({ ...where, state: 'opened' }, { state: null })
+  await sql`update changes set before = null, after = null
+    where workspace = ${where.workspace} and place = ${where.place} and kind = 'sharing'`.execute(db)
+}
+
 async function note(db: Db, where: InPlace, facts: Facts, at: Ms): Promise<void> {
-  const { workspace, place } = where
   const { visibility } = facts
   const places = table(db, 'places', 'place')
   const before = await places.find(where)
-  // A sweep's answer may be older than an event that came while it waited.
-  if (before && (before.checkedAt > at || visibility === 'unknown')) return
+  if (before && visibility === 'unknown') return
   const wasOpen = await isOpen(db, where)
-  const known = { visibility, name: facts.name || (before?.name ?? ''), checkedAt: at }
-  await places.put({ workspace, place, ...known, isForIncidents: 0, owedNotice: null }, known)
-  // A public channel is open without that, so it closes if it turns private again.
-  if (visibility === 'public') await table(db, 'sharing').update({ ...where, state: 'opened' }, { state: null })
-  if (wasOpen && !(await isOpen(db, where))) await places.update(where, { owedNotice: 'closed' })
-  if (visibility !== 'unknown') await settleReports(db, where, visibility === 'public')
+  const known = {
+    visibility,
+    name: facts.name || (before?.name ?? ''),
+    checkedAt: Math.max(at, before?.checkedAt ?? 0),
+  }
+  // A sweep's answer may be older than an event that came while it waited. If in doubt, the channel is closed until the next sweep.
+  const isInTime = visibility === 'public' ? sql<boolean>`places.checked_at <= ${at}` : undefined
+  if (!(await places.put({ ...where, ...known, isForIncidents: 0, owedNotice: null }, known, isInTime))) return
+  if (visibility === 'unknown' || visibility === before?.visibility) return
+  if (before && before.visibility !== 'unknown') await cancelOpening(db, where)
+  const hasClosed = wasOpen && !(await isOpen(db, where))
+  const missedAt = hasClosed && visibility === 'missing' ? at : null
+  await places.update(where, { missedAt, ...(hasClosed && { owedNotice: 'closed' }) })
+  await settleReports(db, where, visibility === 'public')
 }
 
 export function placeStates(db: Db, engine: Engine) {

@@ -399,14 +399,16 @@ export interface PlaceRow extends InPlace {
   readonly checkedAt: Ms
   /** It had no SLO when its watch began, so it's an incident channel whatever its name. */
   readonly isForIncidents: Flag
-  /** It hasn't been told yet that it has stayed closed in the upgrade to 3.0, or that it has closed by turning private. */
-  readonly owedNotice: 'upgrade' | 'closed' | null
+  /** It hasn't been told yet that it has stayed closed in the upgrade to 3.0, has closed by turning private, or was opened by an admin. */
+  readonly owedNotice: 'upgrade' | 'closed' | 'opened' | null
+  /** When it went missing, if it was open until then. The event of its deletion may still be on its way. */
+  readonly missedAt?: Ms | null | undefined
 }
 
 /** What a channel's members have chosen about who reads what. */
 export interface SharingRow extends InPlace {
-  /** Null if it's open while it's public. Only a private channel is `opened`. */
-  readonly state: 'closed' | 'opened' | null
+  /** Null if it's open while it's public. Only a private channel is `opened`. `upgraded` is closed since 3.0, by nobody's choice. */
+  readonly state: 'closed' | 'upgraded' | 'opened' | null
   /** Answers that have more than its own may be posted although guests read along. */
   readonly answersGuests: Flag
 }

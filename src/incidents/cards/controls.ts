@@ -13,7 +13,7 @@ import { awaitsLogging, changeCall, dismissButton, settlingButtons } from '../bu
 import type { Cost } from '../cost.ts'
 import { refOf } from '../find.ts'
 import { editableLines } from '../lines/form.ts'
-import { shareChoice } from '../lines/share-lines.ts'
+import { shareChoice } from '../sharing/review.ts'
 import { suggestionButtons, suggestionQuestion } from '../suggestions.ts'
 import { breakdownChoice } from '../views/measured.ts'
 import { pointerTo, publishButton } from '../views/view.ts'

@@ -17,6 +17,8 @@ export interface Kept {
   readonly current: Postmortem | undefined
   /** The row that a new version replaces. The asker may be unable to read it. */
   readonly own: Postmortem | undefined
+  /** The versions that were shared from here. They stay for the workspace when a new one is written. */
+  readonly ownShared: readonly Postmortem[]
   /** A later one exists here or with one of the outage's teams, and can't be shown. */
   readonly isWithheld: boolean
   readonly mayKeep: boolean
@@ -75,7 +77,8 @@ export async function loadKept({ review, reader }: Pick<View<Turn>, 'review' | '
   return {
     seen,
     current: readable.find(Boolean),
-    own: rows.find((row) => isFromHere(row, reader)),
+    own: rows.find((row) => isFromHere(row, reader) && !row.sharedWith),
+    ownShared: rows.filter((row) => isFromHere(row, reader) && row.sharedWith),
     isWithheld: rows.length > 0 && !readable[0],
     mayKeep: seen.incidents.length > 0 && mayChangeReview(seen, reader) && !reader.context.asker.readOnly,
   }

@@ -37,6 +37,7 @@ import { linesRef } from '../lines/names.ts'
 import { failingSpells, firstPage } from '../paging.ts'
 import { changesSince } from '../postmortem/changes.ts'
 import { isFromHere, type Kept, loadKept } from '../postmortem/kept.ts'
+import { shareChoice } from '../sharing/review.ts'
 import { postmortemText } from './document.ts'
 import { incidentsJson, reviewedFields } from './json.ts'
 import { breakdownOf, graphOf, outageOf, WAIT_MS } from './measured.ts'
@@ -184,9 +185,15 @@ const actButton = (label: string, act: PostmortemAct, view: View<Turn>): Button 
   view.reader.context.button(label, postmortemCall(view, act))
 
 /** The most useful first. */
-function keptButtons({ seen, mayKeep }: Kept, isOwn: boolean, isOutdated: boolean, view: View<Turn>): Button[] {
+function keptButtons(
+  { seen, current, mayKeep }: Kept,
+  isOwn: boolean,
+  isOutdated: boolean,
+  view: View<Turn>,
+): Button[] {
   const { context } = view.reader
   const mayDraft = context.model?.mayWrite === true
+  const share = shareChoice(seen, view.reader, current)
   const others = ['managers', 'customers'].map((each) =>
     context.button(`For ${each}`, sloCall('write', { ...pointerTo(view), for: each })),
   )
@@ -195,6 +202,7 @@ function keptButtons({ seen, mayKeep }: Kept, isOwn: boolean, isOutdated: boolea
     mayKeep && isOutdated && actButton("It's up to date", 'up-to-date', view),
     isOwn && publishButton(seen, view.reader),
     mayKeep && actButton('Edit', 'edit', view),
+    share && context.button(share.label, share.call),
     mayKeep && (isOwn || mayDraft) && actButton('Write afresh', 'afresh', view),
     actButton('In our own words', 'own-words', view),
     ...(mayDraft ? others : []),

@@ -12,9 +12,11 @@ import { line } from '../../incidents/lines/line.ts'
 import { note } from '../../incidents/lines/note.ts'
 import { linesAnswer, linesReceipt } from '../../incidents/lines/receipt.ts'
 import { secondCause } from '../../incidents/lines/second-cause.ts'
-import { share, sharingAnswer, sharingReceipt } from '../../incidents/lines/share.ts'
-import { sharedLinesReceipt } from '../../incidents/lines/share-lines.ts'
 import { sortNotes } from '../../incidents/lines/sort.ts'
+import { sharingAnswer, sharingReceipt } from '../../incidents/sharing/channel.ts'
+import { share } from '../../incidents/sharing/command.ts'
+import { sendNotices } from '../../incidents/sharing/notices.ts'
+import { sharedReceipt } from '../../incidents/sharing/review.ts'
 import type { SloPart } from './part.ts'
 
 export const lines: SloPart = {
@@ -35,10 +37,10 @@ export const lines: SloPart = {
   answers: [linesAnswer, actionsAnswer, trackerAnswer, remindersAnswer, sharingAnswer],
   receipts: {
     line: linesReceipt,
-    'share-lines': sharedLinesReceipt,
+    'share-lines': sharedReceipt,
     tracker: trackerReceipt,
     sharing: sharingReceipt,
     muted: mutedReceipt,
   },
-  jobs: [remindOwners],
+  jobs: [remindOwners, sendNotices],
 }
