@@ -230,7 +230,7 @@ const LINE_KEYS: Readonly<Record<LineKey, string>> = {
   workspace: 'The id of the workspace.',
   direct: '`false` for a channel. It is a direct message by default.',
   private:
-    '`true` for a private channel, or `false` for a public one, which is the default. It holds for later lines too, and makes the place a channel.',
+    '`true` for a private channel, or `false` for a public one, which is the default. It makes the place a channel, and holds for later lines too, also in a later run on the same store.',
   manager: "`false` for somebody who doesn't manage the workspace.",
   guest:
     "`true` for a guest of the workspace, who isn't a manager by default. They stay one until their next line without it, or until the console ends. A channel has guests once one has written there.",

@@ -3,6 +3,7 @@
 import { runPrompt, usualGreeting } from '../../adapters/console/app.ts'
 import { answerOnce, type Question } from '../../adapters/console/ask.ts'
 import { answerJsonLines } from '../../adapters/console/json-lines.ts'
+import type { Places } from '../../adapters/console/places.ts'
 import { operator } from '../../adapters/console/receive.ts'
 import { createOutbox } from '../../adapters/console/send.ts'
 import type { Bot } from '../core/bot.ts'
@@ -17,6 +18,7 @@ import { createTicker } from '../runtime/ticker.ts'
 import { ifAnswered } from '../runtime/timeout.ts'
 import { type StoreConfig, whenWritten } from '../store/config.ts'
 import { createStoreBreaker, IN_MEMORY } from '../store/lazy-store.ts'
+import { placeStates } from '../store/place-states.ts'
 import type { OpenStore } from '../store/store.ts'
 import { describeFaults } from '../terms/content/faults.ts'
 import type { Config } from './config.ts'
@@ -97,6 +99,15 @@ export async function openConsole(config: Config, flags: readonly string[]): Pro
   return 0
 }
 
+/** A private channel of an earlier run mustn't open because a line leaves out `private`. */
+async function recallPlaces(store: OpenStore, places: Places): Promise<void> {
+  for (const { name, visibility, ...where } of await (await store()).use(placeStates).all())
+    places.note(where, {
+      name: [where.place, ''].includes(name) ? undefined : name,
+      isPrivate: visibility === 'private',
+    })
+}
+
 async function runJsonLines(config: Config): Promise<number> {
   const outbox = createOutbox()
   const { bot, parts } = await open(config, {
@@ -105,6 +116,7 @@ async function runJsonLines(config: Config): Promise<number> {
     poster: outbox.poster,
     onEvent: logErrors(config),
   })
+  if (config.store !== IN_MEMORY) await recallPlaces(parts.store, outbox.overheard.places)
   await answerJsonLines(bot, process.stdin, process.stdout, { outbox, tick: parts.tick })
   await parts.close()
   return 0

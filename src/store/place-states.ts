@@ -82,6 +82,7 @@ export function placeStates(db: Db, engine: Engine) {
     find: async ({ workspace, place }: InPlace): Promise<PlaceState | undefined> => (await one(workspace, place))[0],
     open: async (workspace: string): Promise<ReadonlySet<string>> =>
       new Set<string>(JSON.parse((await open(workspace))[0]?.ids ?? '[]')),
+    all: (): Promise<PlaceRow[]> => db.selectFrom('places').selectAll().execute(),
     /** Stores what the platform has said. `unknown` only makes a row for the sweep, so the last known state stands. */
     note: ({ workspace, place }: InPlace, facts: Facts, at: Ms): Promise<void> =>
       db.transaction().execute((step) => note(step, { workspace, place }, facts, at)),
