@@ -94,7 +94,7 @@ const HISTORY = [
 const CHANNEL_HISTORY = [
   {
     daysAgo: 60,
-    lines: ['/slo set payments 99.9 30d shared=open', '/slo policy Below 25% of the budget left, only fixes ship.'],
+    lines: ['/slo set payments 99.9 30d', '/slo policy Below 25% of the budget left, only fixes ship.'],
   },
   {
     daysAgo: 17,
@@ -129,11 +129,12 @@ export async function addDemoTeam(bot: Bot, asker: Asker): Promise<void> {
 }
 
 /**
- * Sets up the thread in a channel of its own, and resolves to what an asker has there.
+ * Sets up the thread in a public channel, and resolves to what an asker has there.
  * @param day any time on the day of the outage, in the team's zone
  */
 export async function addDemoThread(bot: Bot, asker: Asker, day: Temporal.ZonedDateTime): Promise<Partial<Asker>> {
   const channel = { place: 'payments', direct: false }
+  await bot.notePlace?.({ ...asker, ...channel }, { visibility: 'public', name: channel.place }, asker.now)
   await typeHistory(bot, { ...asker, ...channel }, CHANNEL_HISTORY, day)
   const messages = TALK.map(({ time, name, text }) => ({
     author: mention(name),

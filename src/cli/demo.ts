@@ -18,7 +18,12 @@ const inThread = (day: Temporal.ZonedDateTime): Block[] => [
 
 const IN_DIRECT_CHAT = [
   text('This is a direct chat with two more SLOs, three recent incidents, and some old postmortems and runbooks.'),
-  text('The payments SLO belongs to its channel, so name it here, as in ', code('can we deploy payments?')),
+  text(
+    '#payments is public, so its record is here too. Try ',
+    code('/slo review 4'),
+    ' or ',
+    code('can we deploy payments?'),
+  ),
   text('Tell me of an incident in your own words, such as ', code(STORY), '. Or try:'),
   list(SUGGESTIONS.map((line) => [code(line)])),
   text('Type ', code('/new'), ' before you go on to another incident.'),

@@ -38,9 +38,9 @@ test.each([
   const { bot, greeting, asker, ask } = await openDemo(time)
 
   expect(plainReply({ blocks: greeting, answer: { type: 'help' } })).toMatch(
-    /#2 on payments is unconfirmed: 36 minutes.*had this before\?.*#1 on payments.*22 minutes/s,
+    /#5 on payments is unconfirmed: 36 minutes.*had this before\?.*#4 on payments.*22 minutes/s,
   )
-  expect(await ask('log it')).toMatch(/^Logged #2 on payments: 36 minutes/)
+  expect(await ask('log it')).toMatch(/^Logged #5 on payments: 36 minutes/)
   for (const say of [...THREAD_SUGGESTIONS, ...THREAD_SUGGESTIONS.toReversed()]) {
     const answer = await ask(say)
     expect(answer, say).toMatch(THREAD_ANSWERS[THREAD_SUGGESTIONS.indexOf(say)] as RegExp)
@@ -58,8 +58,10 @@ test.each([
   for (const say of [...SUGGESTIONS, ...SUGGESTIONS.toReversed()])
     expect(await ask(say), say).toMatch(DEMO_ANSWERS[SUGGESTIONS.indexOf(say)] as RegExp)
 
+  expect(await ask('/slo review 4')).toContain('bank timeout too low')
+
   await bot.answer({ call: sloCall('move-on') }, asker)
-  expect(await ask(STORY)).toMatch(/^#4 on search is unconfirmed.*From when to when/s)
+  expect(await ask(STORY)).toMatch(/^#6 on search is unconfirmed.*From when to when/s)
 })
 
 test("it stores nothing, and doesn't read the operator's settings", () => {
@@ -73,7 +75,7 @@ test("it stores nothing, and doesn't read the operator's settings", () => {
   })
 
   expect(status).toBe(0)
-  for (const shown of [...THREAD_SUGGESTIONS, ...SUGGESTIONS, 'Logged #2', 'Saved: api'])
+  for (const shown of [...THREAD_SUGGESTIONS, ...SUGGESTIONS, 'Logged #5', 'Saved: api'])
     expect(stdout).toContain(shown)
   expect(stdout.split('This is a direct chat')[1]).toContain('34 spent')
   expect(stdout, "the review's card").toMatch(/#3 on checkout.*Postmortem.*Edit/s)
@@ -81,13 +83,13 @@ test("it stores nothing, and doesn't read the operator's settings", () => {
 })
 
 test.each([
-  ['have we had this before?', /#1 on payments, 14 December.*bank timeout too low/s],
-  ['log it || show me incident 1 || what was the cause?', /Cause: a config push set the bank timeout too low$/],
-  ['log it || /slo review 1 || summary', /22 minutes, on 14 December(?!.*300ms)/s],
-  ['show me incident 1 || what was the cause?', /Cause: a config push(?!.*300ms)/s],
+  ['have we had this before?', /#4 on payments, 14 December.*bank timeout too low/s],
+  ['log it || show me incident 4 || what was the cause?', /Cause: a config push set the bank timeout too low$/],
+  ['log it || /slo review 4 || summary', /22 minutes, on 14 December(?!.*300ms)/s],
+  ['show me incident 4 || what was the cause?', /Cause: a config push(?!.*300ms)/s],
   ['log it || have we had this before? || summary', /36 minutes/],
   ['log it || who owns the CI timeout check?', /reject timeouts.*Raj/s],
-  ['log it || search was down for 10 minutes today', /^(?!#3 on payments)#3.* is unconfirmed/],
+  ['log it || search was down for 10 minutes today', /^(?!#6 on payments)#6.* is unconfirmed/],
   ['log it || how did we do in December?', /December 2026/],
   ['log it || what is an override?', /open the gate/],
   ['log it || we were down 47 minutes, our SLO is 99.9% over 30 days', /^As a what-if.*on top of what's on record/s],
@@ -103,7 +105,7 @@ test.each([
   ['what happened last time?', /22 minutes.*bank timeout too low/s],
   ['what happened last time? || how long was it down?', /36 minutes/],
   ['log it || did the old action get done?', /reject timeouts.*overdue/],
-  ['log it || was this worse than #1?', /^I can't find that/],
+  ['log it || was this worse than #4?', /^I can't find that/],
   ['log it || what is our SLO?', /^The target is 99.9% over 30 days/],
   ['log it || how long did it take us to notice?', /^I don't know exactly when it was detected/],
   ["log it || quiz me || I don't know", /^The answer is/],
@@ -111,12 +113,12 @@ test.each([
   ['mark the timeout action done || log it || yes', /^I can't tell what that yes is for/],
   ['log it || who fixed it?', /^I can't find that/],
   ['what did that cost us? || yes', /^Should I log this outage\?/],
-  ['what did that cost us? || yes || yes', /^Logged #2 on payments: 36 minutes/],
+  ['what did that cost us? || yes || yes', /^Logged #5 on payments: 36 minutes/],
   ['what did that cost us? || yep', /^Should I log this outage\?/],
   ['what did that cost us? || yes please', /^Should I log this outage\?/],
   ['what did that cost us? || thanks', /^$/],
-  ['it was down 14:00 to 14:41', /^Should I change #2 on payments: start 14:05 → 14:00\?/],
-  ['it was down yesterday 14:00 to 14:41', /^Should I change #2 on payments: start 14:05 → 14:00\?/],
+  ['it was down 14:00 to 14:41', /^Should I change #5 on payments: start 14:05 → 14:00\?/],
+  ['it was down yesterday 14:00 to 14:41', /^Should I change #5 on payments: start 14:05 → 14:00\?/],
 ])('in a thread of yesterday: %s', async (said, expected) => {
   const { ask } = await openDemo()
   let last = ''

@@ -11,7 +11,7 @@ export const DEMO_ANSWERS = [
 /** The same for the thread that it opens with, once its outage is logged. */
 export const THREAD_ANSWERS = [
   /Cause: a config push that set the bank timeout to 300ms/,
-  /# Postmortem: .*33\.3%.*similar cause.*#1 on payments/s,
+  /# Postmortem: .*33\.3%.*similar cause.*#4 on payments/s,
   /It took 28% of the budget/,
   /No, hold releases.*25% of the budget.*9 minutes left/s,
   /Over budget by 4 minutes/,
