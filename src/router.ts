@@ -56,6 +56,7 @@ import {
 } from './sentences/reader/read.ts'
 import { takesLeave } from './sentences/reader/small-talk.ts'
 import { tellsOfTrouble } from './sentences/reader/trouble.ts'
+import { holdUnseen } from './sentences/reader/unseen.ts'
 import {
   readExact,
   readOwnSum,
@@ -225,5 +226,8 @@ async function firstAnswer(typed: string, turn: AnswerTurn): Promise<Answered> {
   )
 }
 
-export const route = async (typed: string, turn: AnswerTurn): Promise<Answered> =>
-  withUnreadThread(await firstAnswer(typed, turn), turn.context)
+export async function route(typed: string, given: AnswerTurn): Promise<Answered> {
+  const turn = { ...given, context: { ...given.context, said: typed } }
+  const answered = await firstAnswer(typed, turn).finally(() => holdUnseen(typed, turn.context).catch(unlessBug))
+  return withUnreadThread(answered, turn.context)
+}

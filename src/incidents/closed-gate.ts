@@ -1,17 +1,18 @@
 // Says on a receipt that its change has left too little budget for a deploy.
 
+import { countsOn } from '../record/counts-on.ts'
 import type { Reader } from '../record/reader.ts'
-import { type Budget, computeBudget, mayBeOn, mayTouch } from '../slos/budget.ts'
+import { type Budget, computeBudget, mayTouch } from '../slos/budget.ts'
 import { EXAMPLE_POLICY, ownText } from '../slos/policy-words.ts'
 import { leavesEnough } from '../slos/verdict.ts'
 import type { Edit } from '../store/record.ts'
 
 const CLOSED = '\nThat leaves too little budget for a deploy.'
 
-function budgetBefore(edits: readonly Edit<'incident'>[], budget: Budget): Budget {
+function budgetBefore(edits: readonly Edit<'incident'>[], budget: Budget, reader: Reader): Budget {
   const others = budget.incidents.filter(({ id }) => !edits.some(({ after }) => after?.id === id))
   const earlier = edits.flatMap(({ before }) =>
-    before && !before.isRemoved && mayBeOn(before, budget.slo) ? before : [],
+    before && !before.isRemoved && countsOn(before, budget.slo, reader) ? before : [],
   )
   return computeBudget({ ...budget, incidents: [...others, ...earlier] })
 }
@@ -30,7 +31,7 @@ export async function closedGateText(
   const [policy = { text: null, minimum: null }] = await reader.queries.policies(reader.workspace, [slo.place])
   const isEnough = (each: Budget): boolean => leavesEnough(each, each.spent.certain, policy.minimum)
   if (isEnough(budget)) return ''
-  if (counted.every(({ before }) => before) && !isEnough(budgetBefore(edits, budget))) return ''
+  if (counted.every(({ before }) => before) && !isEnough(budgetBefore(edits, budget, reader))) return ''
   if (slo.place !== reader.viewer.place) return CLOSED
   return `${CLOSED} ${ownText(policy) ?? (policy.minimum === null ? EXAMPLE_POLICY : '')}`.trimEnd()
 }

@@ -5,10 +5,11 @@ import { aboutPart, aboutShare, countText, plural } from '../format/numbers.ts'
 import { uncapitalized } from '../format/text.ts'
 import { ceil, div, equal, floor, most, mul, type Ratio, sign, sub, sum, toNumber, ZERO } from '../math/rational.ts'
 import type { Burn } from '../prometheus/burns.ts'
+import { countsOn } from '../record/counts-on.ts'
 import { doubtText, isDoubt } from '../record/doubts.ts'
 import { incidentsOn, inOrder, type Reader, suggestionsFor } from '../record/reader.ts'
 import { isExact, isRunning, sizeOf, startOf } from '../record/size.ts'
-import { accountOf, type Budget, computeBudget, incidentCosts, leftAfter, mayBeOn } from '../slos/budget.ts'
+import { accountOf, type Budget, computeBudget, incidentCosts, leftAfter } from '../slos/budget.ts'
 import { shareOfBudget } from '../slos/budget-json.ts'
 import { goesByShare, leftText } from '../slos/budget-text.ts'
 import { asMeasured, spentBy } from '../slos/ledger.ts'
@@ -217,7 +218,7 @@ function measuredCosts({ slo, incidents, suggestions, now, series }: CostBasis, 
 export function computeCosts(basis: CostBasis): Cost[] {
   const { slo, incidents, others, suggestions, now } = basis
   const ids = new Set(incidents.map(({ id }) => id))
-  const all = inOrder([...others.filter((each) => !ids.has(each.id) && mayBeOn(each, slo)), ...incidents])
+  const all = inOrder([...others.filter((each) => !ids.has(each.id)), ...incidents])
   if (slo.indicator) return measuredCosts(basis, all)
   const budgetFor = (period: Period): Budget => computeBudget({ slo, period, incidents: all, suggestions, now })
   return windowsOf(slo, incidents, now).map((period) => {
@@ -252,8 +253,9 @@ export async function loadCosts(incidents: readonly Incident[], reader: Reader):
   const series = await Promise.all(
     groups.map(({ slo, incidents: own }) => loadSeries(slo, spanToRead(slo, own, now), reader, BRIEF_WAIT_MS)),
   )
+  const othersOn = (slo: SloRow): Incident[] => (slo.id ? others.filter((each) => countsOn(each, slo, reader)) : [])
   return groups.flatMap((group, at) =>
-    computeCosts({ ...group, others: group.slo.id ? others : [], suggestions, now, series: series[at] }),
+    computeCosts({ ...group, others: othersOn(group.slo), suggestions, now, series: series[at] }),
   )
 }
 

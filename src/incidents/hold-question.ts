@@ -5,38 +5,52 @@ import { question, ranked, withParts } from '../core/parts.ts'
 import type { Reply } from '../core/reply.ts'
 import { cut } from '../format/text.ts'
 import { toNumber } from '../math/rational.ts'
+import { countsOn } from '../record/counts-on.ts'
 import { figuresText, incidentName } from '../record/describe.ts'
+import { othersHeld, placedHold } from '../record/other-teams.ts'
 import { endOf } from '../record/phases.ts'
 import { type Reader, sloOf } from '../record/reader.ts'
 import type { Turn } from '../record/receipt.ts'
 import { added, newId, originOf } from '../record/rows.ts'
 import { isRunning, shareRatio } from '../record/size.ts'
 import type { Edit, Figures, Hold, Share, TimedPhase } from '../store/record.ts'
+import { PASSED_ON } from '../store/settle-reports.ts'
 import { printImpact } from '../values/outage/print.ts'
+import { rivalsFor } from '../values/slo-names.ts'
 import { DAY_MS } from '../values/time.ts'
 import { refOf } from './find.ts'
 import type { Reading, Trouble } from './findings/finding.ts'
 import { utcText } from './instants.ts'
+import { MOST_RIVALS } from './rivals.ts'
 
-/** A channel that the platform calls public holds the SLO's own channel, as a report from there would. */
-export async function holdEdits({ slo: id, link = null }: Trouble, turn: Reader): Promise<Edit[]> {
+/** Unplaced trouble in an incident channel also gets a Hold for each team, which that team can answer for itself. */
+function passedOn(own: Hold, service: string | null, turn: Reader): Hold[] {
+  const namesakes = othersHeld(turn, service)
+  const held = namesakes.length > 0 ? namesakes : othersHeld(turn)
+  return held.map((slo) => ({ ...own, ...placedHold(slo, turn), id: `${own.id}${PASSED_ON}${slo.id}` }))
+}
+
+export const isPassedOn = ({ id }: Hold): boolean => id.includes(PASSED_ON)
+
+export function holdEdits({ slo: id, link = null, reading }: Trouble, turn: Reader): Edit[] {
   const { workspace, viewer, now } = turn
   const slo = sloOf({ slo: id }, turn)
-  const { audience } = originOf(slo, turn)
-  const onlyIn = audience === 'thread' ? (viewer.thread ?? null) : null
-  if (audience === 'thread' && onlyIn === null) return []
-  const place = audience === 'public' && slo ? slo.place : viewer.place
-  const hold = {
+  const isOfThread = originOf(slo, turn).audience === 'thread'
+  const onlyIn = isOfThread ? viewer.thread : null
+  if (onlyIn === undefined) return []
+  const where = slo && !isOfThread ? placedHold(slo, turn) : { slo: id, place: viewer.place }
+  const hold: Hold = {
     workspace,
-    place,
     id: newId(),
-    toldIn: place === viewer.place ? null : viewer.place,
-    slo: id,
+    ...where,
     reason: 'trouble',
     onlyIn,
     link,
-  } as const
-  return [added('hold', { ...hold, since: now, until: now + DAY_MS })]
+    since: now,
+    until: now + DAY_MS,
+  }
+  const others = id === null && !isOfThread ? passedOn(hold, reading?.on.service ?? null, turn) : []
+  return [hold, ...others].map((each) => added('hold', each))
 }
 
 const shareText = ({ low, isStated, of }: Share): string | undefined =>
@@ -89,8 +103,19 @@ function asOutage({ figures, on, details }: Reading, { clock }: Turn): Answer {
   return { label, values: { ...values, ...stated } }
 }
 
+/** The Holds are only answered once it's clear whose outage it is. */
+function rivalAnswers({ values: { service, ...values } }: Answer, { slos }: Turn): Answer[] {
+  const rivals = rivalsFor(service, slos)
+  const each = rivals.slice(0, MOST_RIVALS).map(({ name }) => ({ label: name, values: { ...values, name } }))
+  const another = { label: 'Another team…', values: { ...values, name: service ?? '' } }
+  return rivals.length > MOST_RIVALS ? [...each.slice(0, -1), another] : each
+}
+
 function questionOn(name: string, reading: Reading | undefined, turn: Turn): Question {
   const outage = reading ? asOutage(reading, turn) : { label: "It's failing now", values: { failing: 'yes' } }
+  const rivals = rivalAnswers(outage, turn)
+  if (rivals.length > 0)
+    return { words: `Several teams have an SLO called ${name}. Whose is failing?`, answers: [...rivals, NOTHING] }
   if (!reading || isRunning(reading.figures))
     return { words: `Is ${name} failing right now?`, answers: [outage, NOTHING] }
   if (!reading.rival) return { words: `Did ${name} have an outage?`, answers: [outage, NOTHING] }
@@ -112,10 +137,12 @@ function questionOn(name: string, reading: Reading | undefined, turn: Turn): Que
 }
 
 /** One question for all the Holds of a message. */
-export function askAboutHolds(holds: readonly Hold[], reading: Reading | undefined, turn: Turn): Reply {
+export function askAboutHolds(all: readonly Hold[], reading: Reading | undefined, turn: Turn): Reply {
+  const holds = all.filter((each) => !isPassedOn(each))
   const names = new Set(holds.flatMap((each) => sloOf(each, turn)?.name ?? reading?.on.service ?? []))
   const { words, answers } = questionOn([...names].join(' or ') || 'something', reading, turn)
-  const wait = turn.slos.length > 0 ? ' Deploys wait for an answer, for a day at most.' : ''
+  const isHolding = turn.slos.some((slo) => all.some((each) => countsOn(each, slo, turn)))
+  const wait = isHolding ? ' Deploys wait for an answer, for a day at most.' : ''
   const hold = holds.map(({ id }) => id).join()
   const calls = answers.map(({ label, values }) => ({ label, call: sloCall('answer-hold', { hold, ...values }) }))
   const answer = { type: 'review-lines', change: 'none', lines: [] } as const
@@ -123,7 +150,7 @@ export function askAboutHolds(holds: readonly Hold[], reading: Reading | undefin
     {
       blocks: [],
       answer,
-      thread: { openTrouble: calls[0]?.call },
+      thread: { openTrouble: calls[0]?.call.raw.name ? undefined : calls[0]?.call },
     },
     question(`${words}${wait}`),
     ranked('answer', ...calls.map(({ label, call }) => turn.context.button(cut(label, LONGEST_LABEL), call))),

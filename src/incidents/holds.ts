@@ -22,6 +22,7 @@ import {
 import { openReader, sloOf, threadReview } from '../record/reader.ts'
 import { editsOf, receipt, type Turn } from '../record/receipt.ts'
 import { added, deleted, newIncident, originOf } from '../record/rows.ts'
+import { ownSlos } from '../slos/choose.ts'
 import { sloMeant } from '../slos/meant.ts'
 import { incidentNumber, sloName, words } from '../slos/options.ts'
 import type { Edit, Hold, Incident, Phase } from '../store/record.ts'
@@ -35,6 +36,7 @@ import { INCIDENT_FIELDS, REVIEW_FIELDS } from './fields.ts'
 import { revise, saveRevision } from './figure-edits.ts'
 import { incidentsNamed } from './find.ts'
 import { findingsReceipt } from './findings/receipt.ts'
+import { isPassedOn } from './hold-question.ts'
 import { readInstant } from './instants.ts'
 import type { Affected } from './log/affected.ts'
 import { reviewFor, takesTold } from './log/review-for.ts'
@@ -99,9 +101,10 @@ function afterEarlier(phase: Phase, earlier: readonly Incident[]): Phase {
   return { ...phase, start: { ...phase.start, low } }
 }
 
-/** Throws a Refusal that asks which of several SLOs, unless the trouble was told of something that has none. */
+/** Throws a Refusal that asks which of the channel's SLOs, unless the trouble was told of something that has none. */
 function affectedOf(hold: Hold, { name, service }: Answer, turn: Turn): Affected {
-  const slo = sloOf(hold, turn) ?? (service === undefined ? sloMeant(name, turn) : undefined)
+  const isOfTeam = name !== undefined || (service === undefined && ownSlos(turn).length > 0)
+  const slo = sloOf(hold, turn) ?? (isOfTeam ? sloMeant(name, turn) : undefined)
   return { slo: slo?.id ?? null, service: slo ? null : service || null, objective: null }
 }
 
@@ -122,9 +125,19 @@ async function saveOutage(holds: readonly Hold[], answer: Answer, turn: Turn): P
   // An outage that only counts in one thread can't stand in for a whole channel's Hold, and a guest lifts none.
   const isCovered = ({ onlyIn }: Hold): boolean => onlyIn !== null || incidents[0]?.audience !== 'thread'
   const lifted = (await isGuest(turn.context.asker)) ? [] : signs.filter(isCovered)
-  const edits = [...incidents.map((each) => added('incident', each)), ...review.edits, ...lifting(lifted)]
+  const replaced = [...lifted, ...(await raisedAlong(lifted, turn)).filter(isPassedOn)]
+  const edits = [...incidents.map((each) => added('incident', each)), ...review.edits, ...lifting(replaced)]
   const summary = `add this outage: ${figuresText(figures, turn.clock)}`
   return findingsReceipt(await saveChange({ edits, summary }, turn), turn)
+}
+
+/** The Holds that the same message has put on other teams. */
+async function raisedAlong(holds: readonly Hold[], { queries, workspace, viewer, now }: Turn): Promise<Hold[]> {
+  const told = holds.filter(({ slo, place }) => slo === null && place === viewer.place)
+  const isAlong = (other: Hold): boolean =>
+    other.toldIn === viewer.place && other.slo !== null && told.some(({ since }) => since === other.since)
+  const all = told.length > 0 ? await queries.holds(workspace, now) : []
+  return all.filter((each) => isAlong(each) && holds.every(({ id }) => id !== each.id))
 }
 
 const lifting = (holds: readonly Hold[]): Edit[] => holds.map((each) => deleted('hold', each))
@@ -142,7 +155,8 @@ async function saveCorrection(holds: readonly Hold[], answer: Answer, turn: Turn
 async function dismiss(holds: readonly Hold[], turn: Turn): Promise<Reply> {
   const latest = Math.max(...holds.map(({ since }) => since))
   // Whoever answers may not have seen the later ones.
-  const edits = lifting((await withSameTrouble(holds, turn)).filter(({ since }) => since <= latest))
+  const signs = (await withSameTrouble(holds, turn)).filter(({ since }) => since <= latest)
+  const edits = lifting([...signs, ...(await raisedAlong(signs, turn))])
   return holdReceipt(await saveChange({ edits, summary: 'dismiss a sign of trouble' }, turn), turn)
 }
 

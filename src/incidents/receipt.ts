@@ -4,7 +4,7 @@ import { z } from 'zod'
 import { isFromHere } from '../core/access/rules.ts'
 import type { Answer } from '../core/answer.ts'
 import { sloCall } from '../core/call.ts'
-import { question, ranked, withParts } from '../core/parts.ts'
+import { withParts } from '../core/parts.ts'
 import { quoted } from '../core/refusal.ts'
 import { MOST_BUTTONS } from '../core/replies/layout.ts'
 import { type Button, buttons, compact, type Maybe, type Reply, type Span, spans, text } from '../core/reply.ts'
@@ -34,7 +34,7 @@ import { costText, loadCosts } from './cost.ts'
 import { INCIDENT_FIELDS } from './fields.ts'
 import { hasSameFigures } from './log/known.ts'
 import { joinedPostmortemsText } from './postmortem/along.ts'
-import { rivalButtons, WHICH_RIVAL } from './rivals.ts'
+import { rivalQuestion } from './rivals.ts'
 
 export const incidentAnswer = incidentFields.extend({
   type: z.literal('incident'),
@@ -283,7 +283,7 @@ export async function incidentReceipt(change: Change, given: Turn): Promise<Repl
     byService.map(async (all) => ({ edits: all, budget: await loadBudgetOf((all[0] as IncidentEdit).after, turn) })),
   )
   const others = compact([othersText(change, turn), await joinedPostmortemsText(change, turn)]).join(' ')
-  const rivals = await rivalButtons(
+  const rivals = rivalQuestion(
     edits.flatMap(({ before, after }) => (before ? [] : after)),
     turn,
   )
@@ -299,11 +299,7 @@ export async function incidentReceipt(change: Change, given: Turn): Promise<Repl
   const row = rivals.length > 0 ? [] : compact(await usualButtons(parts, kept, change, turn))
   const answer = await answerFor(change, parts[0] as Part, turn)
   const saved = receipt(change, [words], answer, turn, ...row.slice(0, MOST_BUTTONS - 1))
-  const reply = withParts(
-    saved,
-    question(rivals.length > 0 && WHICH_RIVAL),
-    ranked('answer', ...rivals.slice(0, MOST_BUTTONS - 1)),
-  )
+  const reply = withParts(saved, ...rivals)
   const notices = (await Promise.all(parts.map((part) => noticeFor(part, change, turn)))).flat()
   return {
     ...reply,

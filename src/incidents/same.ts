@@ -1,6 +1,6 @@
 // **Same as #3**: a report turns out to be of a known incident. Its lines go to that review, and its figures become a suggestion.
 
-import { needed, optional } from '../core/option.ts'
+import { needed } from '../core/option.ts'
 import { question, ranked, withParts } from '../core/parts.ts'
 import { Refusal } from '../core/refusal.ts'
 import { type Reply, text } from '../core/reply.ts'
@@ -15,7 +15,6 @@ import { incidentNumber } from '../slos/options.ts'
 import type { Edit, Incident } from '../store/record.ts'
 import { mayStandFor } from './buttons.ts'
 import { incidentsNamed } from './find.ts'
-import { pickRival } from './pick-rival.ts'
 import { joinedPostmortemsText } from './postmortem/along.ts'
 import { movedAlong } from './remove.ts'
 import { suggestionQuestion } from './suggestions.ts'
@@ -50,12 +49,11 @@ export const sameAs = subcommand({
   changes: true,
   options: {
     as: needed(incidentNumber, 'The incident that stays'),
-    incident: optional(incidentNumber, 'The report. By default its copies on other SLOs of the same name'),
+    incident: needed(incidentNumber, 'The report'),
   },
   async run({ incident, as }, context): Promise<Reply> {
     const turn = await openReader(context)
     const [known] = (await incidentsNamed(as, undefined, turn)) as [Incident]
-    if (incident === undefined) return pickRival(known, turn)
     const [report] = (await incidentsNamed(incident, undefined, turn)) as [Incident]
     if (report.isLogged || !mayStandFor(known, report))
       throw new Refusal('changed-since', "One of those has changed since, so I've left them apart.")

@@ -6,6 +6,7 @@ import type { Ms, SloRow } from '../store/schema.ts'
 import { DAY_MS, localOf } from '../values/time.ts'
 import { countedAfter } from './coverage.ts'
 import { withMaskedSecrets } from './masked.ts'
+import { reachOf } from './other-teams.ts'
 import { changedFields } from './permissions.ts'
 import { hereOf, hidesNote, type Reader } from './reader.ts'
 import { extentOf } from './size.ts'
@@ -50,7 +51,8 @@ function notedInOf({ note, notedIn = null, number }: Incident, before: Incident 
 }
 
 /** Sets the fields of an incident that follow from its others. */
-function completed(incident: Incident, before: Incident | null, slos: readonly SloRow[], reader: Reader): Incident {
+function completed(given: Incident, before: Incident | null, slos: readonly SloRow[], reader: Reader): Incident {
+  const incident = { ...given, ...reachOf(given, before, reader) }
   const slo = slos.find(({ id }) => id === incident.slo)
   const place = incident.slo !== null && !slo ? incident.place : homeOf(incident, slo, reader)
   const hasNewFigures =

@@ -60,7 +60,7 @@ export function recordQueries(db: Db) {
       .orderBy('place'),
   )
   const isOn = (workspace: string, place: string, ids: readonly string[]): RawBuilder<boolean> =>
-    sql`(slo in (${sql.join(ids)}) or (slo is null and (told_in = ${place}
+    sql`(slo in (${sql.join(ids)}) or (slo is null and (told_in = ${place} or may_be_on is not null
       or told_in in (select place from slos where workspace = ${workspace} and id in (${sql.join(ids)})))))`
   const onSlos = prepared(db, (workspace: string, place: string, from: Ms, to: Ms, ...ids: string[]) =>
     select('incident', workspace)
@@ -82,6 +82,9 @@ export function recordQueries(db: Db) {
       .where(matching({ ...filter, isRemoved: false, privateTo: null }))
       .where(sql<boolean>`kind <> 'unsorted' and ${readableIn(audience)} is not true`)
   const suggestions = prepared(db, (workspace: string) => select('suggestion', workspace))
+  const unsettled = prepared(db, (workspace: string) =>
+    select('incident', workspace).where(sql<boolean>`audience = 'unknown' and is_logged = 0 and is_removed = 0`),
+  )
   const holds = prepared(db, (workspace: string, now: Ms) =>
     select('hold', workspace).where('until', '>', now).orderBy('since', 'desc'),
   )
@@ -121,6 +124,8 @@ export function recordQueries(db: Db) {
       (await reviewIds(workspace, place)).map(({ id }) => id as string),
     /** A workspace has few, since each waits for an answer. */
     suggestions: async (workspace: string): Promise<Suggestion[]> => decode('suggestion', await suggestions(workspace)),
+    /** Those that were told in a channel which the platform hasn't described yet. */
+    unsettled: async (workspace: string): Promise<Incident[]> => decode('incident', await unsettled(workspace)),
     /** The latest first, since its answer also settles the earlier signs of trouble. */
     holds: async (workspace: string, now: Ms): Promise<Hold[]> => decode('hold', await holds(workspace, now)),
     /** One for each team's watched channel with talk that was written by now and hasn't been read. None of them is stored. */

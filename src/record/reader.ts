@@ -1,6 +1,6 @@
 // Reads the record for one asker, and only gives them what they may see. docs/privacy.md has the rules as a table.
 
-import { isFromHere, mayRead, OPEN, reachBeyond } from '../core/access/rules.ts'
+import { mayRead, reachBeyond } from '../core/access/rules.ts'
 import { loadViewer, type Viewer } from '../core/access/viewer.ts'
 import { roomOf } from '../core/asker.ts'
 import type { Context } from '../core/context.ts'
@@ -11,14 +11,15 @@ import type { Incident, Line, Origin, Review, Suggestion } from '../store/record
 import type { Ms, SloRow } from '../store/schema.ts'
 import type { Store } from '../store/store.ts'
 import { clockOf } from '../values/asker-zone.ts'
-import { isCalled, readableBy } from '../values/slo-names.ts'
+import { readableBy } from '../values/slo-names.ts'
+import { countsOn, reaches } from './counts-on.ts'
 import { type Filter, type RecordQueries, recordQueries } from './queries.ts'
 import { liesWithin, startOf, widestOf } from './size.ts'
 import { rebased } from './suggested.ts'
 
 export type ReadContext = Pick<
   Context,
-  'asker' | 'store' | 'thread' | 'prometheus' | 'channels' | 'screen' | 'threadLines'
+  'asker' | 'store' | 'thread' | 'prometheus' | 'channels' | 'screen' | 'threadLines' | 'said'
 > & {
   readonly zones: Pick<Context['zones'], 'get'>
 }
@@ -57,30 +58,29 @@ export const sloOf = ({ slo: id }: Pick<Incident, 'slo'>, { slos }: Reader): Slo
   slos.find((slo) => slo.id === id)
 
 /** Whether the viewer sees something that isn't logged, by where it was told. */
-function seesTold({ toldIn, thread, audience }: Origin, slo: SloRow | undefined, viewer: Viewer): boolean {
-  if (audience === 'thread') return viewer.place === toldIn && viewer.thread === thread
-  if (slo && (audience === 'public' || slo.place === toldIn)) return true
-  // Another channel's report doesn't count on an SLO that only its team may log on.
-  return slo && slo.shared !== OPEN ? isFromHere(viewer, { place: toldIn }) : mayRead(viewer, { place: toldIn })
+function seesTold(origin: Origin, slo: SloRow | undefined, viewer: Viewer): boolean {
+  if (slo) return reaches(origin, slo, viewer)
+  const { toldIn, thread, audience } = origin
+  return audience === 'thread'
+    ? viewer.place === toldIn && viewer.thread === thread
+    : mayRead(viewer, { place: toldIn })
 }
 
 /** A guest has told it, and it only counts in its own thread. */
 export const isGuests = ({ toldBy, audience, isLogged }: Incident): boolean =>
   toldBy === 'guest' && audience === 'thread' && !isLogged
 
-/** Whether an incident without an SLO counts on one: it names no service, or its channel has saved that one's SLO since. */
-export const isNamedFor = ({ toldIn, service }: Incident, slo: SloRow): boolean =>
-  service === null || (toldIn === slo.place && isCalled(slo, service))
-
-/** A team's outage without an SLO may be on one of theirs, so whoever sees that one gets its figures. */
-const countsForTeam = (incident: Incident, { slos, viewer }: Reader): boolean =>
-  incident.audience !== 'thread' &&
-  slos.some((slo) => slo.place === incident.toldIn && isNamedFor(incident, slo)) &&
-  (incident.toldIn === viewer.place || reachBeyond(viewer))
+/** Whoever sees an SLO gets the figures of an outage without one that counts on it. */
+function countsInSight(incident: Incident, reader: Reader): boolean {
+  const counted = reader.slos.filter((slo) => countsOn(incident, slo, reader))
+  return (
+    counted.some(({ place }) => place === reader.viewer.place) || (counted.length > 0 && reachBeyond(reader.viewer))
+  )
+}
 
 export function seesIncident(incident: Incident, reader: Reader): boolean {
   const { viewer } = reader
-  if (incident.slo === null) return seesTold(incident, undefined, viewer) || countsForTeam(incident, reader)
+  if (incident.slo === null) return countsInSight(incident, reader) || seesTold(incident, undefined, viewer)
   const slo = sloOf(incident, reader)
   if (!slo || !(incident.isLogged || seesTold(incident, slo, viewer))) return false
   return slo.place === viewer.place || reachBeyond(viewer)
@@ -113,14 +113,15 @@ export async function findIncidents(
   return asSeen(all, reader)
 }
 
-/** The incidents that may lie on these SLOs between two times, in order. */
+/** Those that may lie on these SLOs between two times, in order. So may one without an SLO that was told here, although it doesn't count yet. */
 export async function incidentsOn(reader: Reader, slos: readonly SloRow[], from: Ms, to: Ms): Promise<Incident[]> {
   const ids = slos.map(({ id }) => id)
   const all = await reader.queries.incidentsOn(reader.viewer, ids, from, to)
-  return asSeen(
-    all.filter((each) => each.slo !== null || slos.some((slo) => isNamedFor(each, slo))),
-    reader,
-  )
+  const mayLieOnOne = (incident: Incident): boolean => {
+    const isUnplacedHere = incident.service === null && incident.toldIn === reader.viewer.place
+    return incident.slo !== null || isUnplacedHere || slos.some((slo) => countsOn(incident, slo, reader))
+  }
+  return asSeen(all.filter(mayLieOnOne), reader)
 }
 
 /** The suggestions for these incidents, the latest last. Each has the figures that its Yes would give the incident now. */

@@ -2,9 +2,10 @@
 
 import type { Context } from '../core/context.ts'
 import { type History, loadHistory } from '../incidents/actions/history.ts'
+import { countsOn } from '../record/counts-on.ts'
 import { type Reader, suggestionsFor } from '../record/reader.ts'
 import { startOf } from '../record/size.ts'
-import { type Budget, computeBudget, mayBeOn } from '../slos/budget.ts'
+import { type Budget, computeBudget } from '../slos/budget.ts'
 import { shareOfBudget } from '../slos/budget-json.ts'
 import { excludedIn } from '../slos/exclusions.ts'
 import { keepsZone } from '../slos/hours/change.ts'
@@ -110,7 +111,7 @@ async function budgetsOf(
   const zone = keepsZone(slo) ? slo.zone : request.zone
   const middle = periodAround(request.at, request.unit, request.zone).from + 10 * DAY_MS
   const period = periodAround(middle, request.unit, zone)
-  const incidents = rows.flatMap(({ incident }) => (mayBeOn(incident, slo) ? incident : []))
+  const incidents = rows.flatMap(({ incident }) => (countsOn(incident, slo, reader) ? incident : []))
   const series = await loadSeries(slo, period, reader)
   const budgetIn = (each: Period): Budget =>
     computeBudget({ slo, period: each, incidents, suggestions: all, now, series, withTimeToCome: true })
@@ -187,7 +188,7 @@ async function loadCauses(
 
 export async function gatherReport(request: ReportRequest, reader: Reader): Promise<Report> {
   const { slos, unit, zone } = request
-  const { now, workspace, viewer } = reader
+  const { now, workspace } = reader
   const period = periodAround(request.at, unit, zone)
   const earlier = periodBefore(period, zone)
   const places = [...new Set(slos.map(({ place }) => place))]
@@ -225,11 +226,6 @@ export async function gatherReport(request: ReportRequest, reader: Reader): Prom
     unreviewed: figures.outages.flatMap(([row]) => (lacks(row, 'review') ? row : [])),
     past: past && past.orderedAt >= period.from && places.includes(past.place) ? past : undefined,
     hasUnreadTalk,
-    hasHold: holds.some(
-      (hold) =>
-        hold.since < period.to &&
-        [null, viewer.thread].includes(hold.onlyIn) &&
-        slos.some(({ id, place }) => place === hold.place && (hold.slo ?? id) === id),
-    ),
+    hasHold: holds.some((hold) => hold.since < period.to && slos.some((slo) => countsOn(hold, slo, reader))),
   }
 }

@@ -6,9 +6,10 @@ import { postButton } from '../core/schedule/post-button.ts'
 import { WEEKLY } from '../core/schedule/rhythms.ts'
 import { scheduleAnswerOf, type WeeklyPost, weeklySubcommand } from '../core/schedule/weekly.ts'
 import { plural } from '../format/numbers.ts'
+import { countsOn } from '../record/counts-on.ts'
 import { figuresText, incidentName } from '../record/describe.ts'
 import { incidentsOn, type Reader } from '../record/reader.ts'
-import { type Budget, mayBeOn, mayTouch, tryBudgets } from '../slos/budget.ts'
+import { type Budget, mayTouch, tryBudgets } from '../slos/budget.ts'
 import { balanceSpans } from '../slos/budget-text.ts'
 import { type Lowered, leftOutText } from '../slos/exclusions.ts'
 import { estimateText } from '../slos/figures.ts'
@@ -51,7 +52,7 @@ function unconfirmedText(budgets: readonly Budget[], reader: Reader): string {
 
 function budgetLine(lowered: Lowered, ofWeek: readonly Incident[], reader: Reader): Text {
   const { budget } = lowered
-  const own = ofWeek.filter((each) => mayBeOn(each, budget.slo))
+  const own = ofWeek.filter((each) => countsOn(each, budget.slo, reader))
   const sentences = compact([
     estimateText(budget),
     exclusionText(lowered),

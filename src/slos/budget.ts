@@ -3,7 +3,8 @@
 import { budgetOf } from '../budgets/math/error-budget.ts'
 import { div, most, ONE, type Ratio, ratio, sub, sum, ZERO } from '../math/rational.ts'
 import { NoData } from '../prometheus/client.ts'
-import { incidentsOn, isNamedFor, type Reader, suggestionsFor } from '../record/reader.ts'
+import { countsOn } from '../record/counts-on.ts'
+import { incidentsOn, type Reader, suggestionsFor } from '../record/reader.ts'
 import {
   type Case,
   extentOf,
@@ -225,14 +226,6 @@ export function withData(budget: Budget): Budget {
   return budget
 }
 
-/** An incident with neither an SLO nor a service may be on any SLO of its channel. */
-export const mayBeOn = (incident: Incident, slo: SloRow): boolean =>
-  incident.slo === null ? isNamedFor(incident, slo) : incident.slo === slo.id
-
-/** What another team has without an SLO isn't on this one. */
-const isToldNear = (incident: Incident, slo: SloRow, { viewer }: Reader): boolean =>
-  !isOnAnySlo(incident) || [slo.place, viewer.place].includes(incident.toldIn)
-
 type PeriodOf = (slo: SloRow) => Period
 
 /**
@@ -256,7 +249,7 @@ export async function tryBudgets(
   ])
   const suggestions = await suggestionsFor(reader, all)
   return slos.map((slo, at) => {
-    const incidents = all.filter((each) => mayBeOn(each, slo) && isToldNear(each, slo, reader))
+    const incidents = all.filter((each) => countsOn(each, slo, reader))
     return computeBudget({
       slo,
       period: periods[at] as Period,

@@ -8,6 +8,7 @@ import type { Context } from '../core/context.ts'
 import { quoted, Refusal } from '../core/refusal.ts'
 import { type Block, type Button, buttons } from '../core/reply.ts'
 import { listText } from '../format/text.ts'
+import type { Reader } from '../record/reader.ts'
 import type { InPlace, SloRow } from '../store/schema.ts'
 import { findName, isCalled, rivalsFor } from '../values/slo-names.ts'
 
@@ -23,6 +24,10 @@ const nothingSaved = (): Refusal =>
     'Nothing is logged in this channel yet. Save an SLO first, then tell me incidents like “log 20 minutes yesterday”.',
     SET_EXAMPLE,
   )
+
+/** Seeing an SLO doesn't make it a channel's, so only these are ever taken for what nobody has named. */
+export const ownSlos = ({ slos, viewer }: Pick<Reader, 'slos' | 'viewer'>): SloRow[] =>
+  slos.filter(({ place }) => place === viewer.place)
 
 /**
  * Returns the SLOs that a question without a name is about: the channel's own, or the shared ones if the channel has

@@ -52,7 +52,7 @@ import { decide, leavesEnough, loadStandings, type Standing, type Verdict } from
 
 const EXAMPLE = '/slo deploy'
 
-const HOLD_TEXTS: Readonly<Record<Hold['reason'], string>> = {
+const HOLD_TEXTS: Readonly<Record<Exclude<Hold['reason'], 'unsettled'>, string>> = {
   unread: "there's talk that I couldn't read",
   trouble: 'somebody has told of trouble, and nobody has said whether it was an outage',
   unsaved: "I couldn't save a message, which may have told of an outage",
@@ -96,6 +96,7 @@ function groundText({ ground, budget, policy }: Verdict, reader: Reader): string
     case 'spent':
       return policy.minimum === null ? '' : minimumText(budget, policy.minimum)
     case 'held':
+      if (ground.hold.reason === 'unsettled') return `I can't be sure about ${name} yet, so ask again in a few minutes.`
       return `${name} may have an outage that I don't know of, because ${HOLD_TEXTS[ground.hold.reason]}.`
     case 'unended': {
       const { counts, number } = ground.incident

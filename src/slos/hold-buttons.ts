@@ -17,7 +17,7 @@ function dismissLabel({ reason, slo, since }: Hold, incidents: readonly Incident
 
 /** Only its own channel can answer it, or the one where it was told. */
 export function holdButtons(hold: Hold, { context, viewer }: Turn, incidents: readonly Incident[] = []): Button[] {
-  if (!mayAnswerHold(hold, viewer.place)) return []
+  if (hold.reason === 'unsettled' || !mayAnswerHold(hold, viewer.place)) return []
   if (isOfWatch(hold))
     return compact([context.button('Go ahead', sloCall('answer-hold', { failing: 'no', until: `${hold.since}` }))])
   return compact([

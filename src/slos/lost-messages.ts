@@ -5,11 +5,12 @@
 
 import { readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
-import { OPEN } from '../core/access/rules.ts'
+import { OPEN, sharingOf } from '../core/access/rules.ts'
 import { type Asker, placeOf } from '../core/asker.ts'
 import { holdForDay } from '../record/day-hold.ts'
 import { recordQueries } from '../record/queries.ts'
 import type { StoreConfig } from '../store/config.ts'
+import { placeStates } from '../store/place-states.ts'
 import type { InPlace, Ms } from '../store/schema.ts'
 import type { OpenStore } from '../store/store.ts'
 
@@ -50,7 +51,12 @@ function filesBeside(file: string) {
 
 /** The message may have been about any SLO that its channel can log on, and a pipeline only asks that SLO's own channel. */
 async function holdFor(channels: readonly InPlace[], workspace: string, store: OpenStore, now: Ms): Promise<void> {
-  const open = await (await store()).use(recordQueries).find('slo', { workspace, shared: OPEN, removed: 0 })
+  const opened = await store()
+  const [slos, openPlaces] = await Promise.all([
+    opened.use(recordQueries).find('slo', { workspace, removed: 0 }),
+    opened.use(placeStates).open(workspace),
+  ])
+  const open = slos.filter((slo) => sharingOf(slo, openPlaces) === OPEN)
   const ofOthers = open.filter((slo) => channels.every(({ place }) => place !== slo.place))
   for (const { place, id } of ofOthers) await holdForDay({ workspace, place, slo: id }, 'unsaved', store, now)
   for (const channel of channels) await holdForDay(channel, 'unsaved', store, now)

@@ -2,10 +2,11 @@
 
 import { isOfCompany } from '../core/access/checks.ts'
 import { Refusal } from '../core/refusal.ts'
-import type { Reader } from '../record/reader.ts'
+import { othersHeld } from '../record/other-teams.ts'
+import type { Reader, SeenReview } from '../record/reader.ts'
 import type { SloRow } from '../store/schema.ts'
 import { findName } from '../values/slo-names.ts'
-import { chooseSlo, requireChannelSlo, usualSlos } from './choose.ts'
+import { chooseSlo, ownSlos, requireChannelSlo, usualSlos } from './choose.ts'
 
 /** The SLO that is named, or else the channel's own, or the shared ones if it has none. Throws a Refusal if there's none. */
 export const slosMeant = (name: string | undefined, { slos, viewer }: Reader): readonly SloRow[] =>
@@ -22,6 +23,12 @@ export function ownSloMeant(name: string | undefined, { slos, viewer, context }:
     throw new Refusal('not-here', "There's no SLO that belongs here. Change a shared one in its own channel.", '/slo')
   const candidates = name === undefined ? usualSlos(slos, viewer.place) : slos
   return requireChannelSlo(chooseSlo(name, candidates, own), context.asker)
+}
+
+/** Whether words that name no SLO may be about one: the channel's own, the review's, or in an incident channel anybody's. */
+export function hasSloAtHand(reader: Reader, review?: SeenReview): boolean {
+  const isReviewed = review?.incidents.some(({ slo }) => slo !== null) === true
+  return ownSlos(reader).length > 0 || isReviewed || othersHeld(reader).length > 0
 }
 
 /** The stored row of an SLO, which its edit has to begin from. */

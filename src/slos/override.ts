@@ -7,6 +7,7 @@ import { type Reply, text } from '../core/reply.ts'
 import { subcommand } from '../core/subcommand.ts'
 import { mention } from '../format/mentions.ts'
 import { type Change, saveChange } from '../record/change.ts'
+import { countsOn } from '../record/counts-on.ts'
 import { openReader, sloOf } from '../record/reader.ts'
 import { editsOf, receipt, type Turn } from '../record/receipt.ts'
 import { deleted } from '../record/rows.ts'
@@ -86,9 +87,7 @@ async function beginOverride(slo: SloRow, lengthMs: Ms, reason: string, turn: Tu
 async function checkNoNews(slo: SloRow, opened: Ms, call: Call, turn: Turn): Promise<void> {
   const [{ incidents, suggestions }, holds] = await Promise.all([tryBudget(turn, slo), loadHolds(turn)])
   const isToldSince = [...incidents, ...suggestions].some(({ counts, toldAt }) => counts === 'yes' && toldAt > opened)
-  const isHeldSince = holds.some(
-    (hold) => hold.since > opened && hold.place === slo.place && (hold.slo ?? slo.id) === slo.id,
-  )
+  const isHeldSince = holds.some((hold) => hold.since > opened && countsOn(hold, slo, turn))
   if (isToldSince || isHeldSince)
     throw confirmation(
       `People have told me of more trouble on ${slo.name} since you opened that form. Should I open the gate anyway?`,

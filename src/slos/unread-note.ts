@@ -2,6 +2,7 @@
 
 import { caveat, withParts } from '../core/parts.ts'
 import type { Reply } from '../core/reply.ts'
+import { countsOn } from '../record/counts-on.ts'
 import type { Reader } from '../record/reader.ts'
 import type { Hold } from '../store/record.ts'
 import type { SloRow } from '../store/schema.ts'
@@ -19,9 +20,7 @@ const UNANSWERED = 'Somebody has told of trouble, and nobody has said whether it
 const isUnanswered = ({ reason, since }: Hold, { now }: Reader): boolean => reason === 'trouble' && since < now
 
 export async function withUnreadNote(reply: Reply, slos: readonly SloRow[], reader: Reader): Promise<Reply> {
-  const isMeant = ({ onlyIn, place, slo: id }: Hold): boolean =>
-    [null, reader.viewer.thread].includes(onlyIn) &&
-    slos.some((slo) => slo.place === place && [null, slo.id].includes(id))
+  const isMeant = (hold: Hold): boolean => slos.some((slo) => countsOn(hold, slo, reader))
   const holds = (await loadHolds(reader)).filter(isMeant)
   if (holds.some(({ reason }) => reason === 'unread')) return withParts(reply, caveat(UNREAD))
   const { answer } = reply

@@ -1,6 +1,7 @@
 // Decides whether an SLO allows a deploy. Chat and the gate both go by `decide`, whose rules are in docs/reference/counting.md.
 
 import { mul, type Ratio, ratio, sign, sub } from '../math/rational.ts'
+import { countsOn } from '../record/counts-on.ts'
 import type { Reader } from '../record/reader.ts'
 import { isFailing } from '../record/size.ts'
 import type { Hold, Incident, Override } from '../store/record.ts'
@@ -14,6 +15,7 @@ import type { Policy } from './policy-words.ts'
 import { loadReplanned } from './replanned.ts'
 import { loadUnended, type Unended } from './unended.ts'
 import { loadHolds } from './unread-note.ts'
+import { loadUnsettled } from './unsettled.ts'
 
 /** All that a verdict depends on. */
 export interface Standing {
@@ -126,20 +128,19 @@ export async function loadStandings(
   slos: readonly SloRow[],
   allowsOverrides: boolean,
 ): Promise<Standing[]> {
-  const { queries, workspace, viewer } = reader
+  const { queries, workspace } = reader
   const [budgets, holds, overrides, policies] = await Promise.all([
     tryBudgets(reader, slos),
     loadHolds(reader),
     allowsOverrides ? loadOverrides(reader) : [],
     queries.policies(workspace, [...new Set(slos.map(({ place }) => place))]),
   ])
-  const [replannedIn, unendedIn] = await Promise.all([loadReplanned(budgets, reader), loadUnended(budgets, reader)])
-  const holdsOn = ({ id, place }: SloRow): Hold[] =>
-    holds.filter(
-      (hold) =>
-        (hold.slo === null ? [place, viewer.place].includes(hold.place) : hold.slo === id) &&
-        (hold.onlyIn === null ? hold.place === place || hold.place === viewer.place : hold.onlyIn === viewer.thread),
-    )
+  const [replannedIn, unendedIn, unsettledOn] = await Promise.all([
+    loadReplanned(budgets, reader),
+    loadUnended(budgets, reader),
+    loadUnsettled(holds, reader),
+  ])
+  const holdsOn = (slo: SloRow): Hold[] => [...holds.filter((hold) => countsOn(hold, slo, reader)), ...unsettledOn(slo)]
   return budgets.map((budget) => ({
     budget,
     holds: holdsOn(budget.slo),

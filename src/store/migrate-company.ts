@@ -9,13 +9,16 @@ import type { Db, Types } from './schema.ts'
 const NEW_TEXT_COLUMNS = [
   ['reviewIncidents', 'notedIn'],
   ['postmortems', 'sharedWith'],
+  ['reviewIncidents', 'mayBeOn'],
   ['holds', 'toldIn'],
+  ['holds', 'audience'],
   ['policies', 'setIn'],
 ] as const
 
 /** Each begins with the workspace. */
 const INDEXES = [
   ['reviewIncidents', 'number'],
+  ['reviewIncidents', 'audience'],
   ['changes', 'number'],
   ['lines', 'kind isDone'],
 ] as const

@@ -2,8 +2,10 @@
 
 import { sql } from 'kysely'
 import { IS_OPEN, openPlacesOf } from './audience.ts'
+import { isIncidentChannel } from './incident-channel.ts'
 import { prepared } from './prepared.ts'
 import { type Db, type Engine, HAS_THE_APP, type InPlace, type Ms, type PlaceRow, type SharingRow } from './schema.ts'
+import { settleReports } from './settle-reports.ts'
 import { table } from './table.ts'
 
 /** A channel's row with its choices, which are null if it has made none. */
@@ -18,16 +20,6 @@ async function isOpen(db: Db, { workspace, place }: InPlace): Promise<boolean> {
   const { rows } = await sql`select 1 from places left join sharing using (workspace, place)
     where workspace = ${workspace} and place = ${place} and ${IS_OPEN}`.execute(db)
   return rows.length > 0
-}
-
-/** What was told there while the platform didn't answer counts for its SLO's team now, or only in that channel. */
-async function settleReports(db: Db, { workspace, place }: InPlace, isPublic: boolean): Promise<void> {
-  const audience = isPublic ? 'public' : 'place'
-  const isWaiting = sql`workspace = ${workspace} and told_in = ${place} and audience = 'unknown'`
-  const home = isPublic ? sql`(select place from slos where workspace = ${workspace} and id = slo)` : sql`null`
-  await sql`update review_incidents set audience = ${audience}, place = coalesce(${home}, place)
-    where ${isWaiting} and is_logged = 0`.execute(db)
-  await sql`update suggestions set audience = ${audience} where ${isWaiting}`.execute(db)
 }
 
 /** A choice to open a channel was made for the readers that it had then. So it ends, and no late Yes, Undo or Redo brings it back. */
@@ -56,7 +48,8 @@ async function note(db: Db, where: InPlace, facts: Facts, at: Ms): Promise<void>
   const hasClosed = wasOpen && !(await isOpen(db, where))
   const missedAt = hasClosed && visibility === 'missing' ? at : null
   await places.update(where, { missedAt, ...(hasClosed && { owedNotice: 'closed' }) })
-  await settleReports(db, where, visibility === 'public')
+  const isForIncidents = isIncidentChannel({ name: known.name, isForIncidents: before?.isForIncidents ?? 0 })
+  await settleReports(db, where, { isPublic: visibility === 'public', isForIncidents })
 }
 
 export function placeStates(db: Db, engine: Engine) {

@@ -104,8 +104,10 @@ export interface Incident extends InPlace, Figures, Origin, TextFields {
   readonly review: string
   /** Counts the workspace's incidents, and is 0 until it's saved. Before 3.0, each channel counted its own. */
   readonly number: number
-  /** The id of its SLO. With neither that nor a `service`, it may be on any SLO that its channel can see. */
+  /** The id of its SLO. With neither that nor a `service`, it may be on any SLO of its channel. */
   readonly slo: string | null
+  /** The ids of the other teams' SLOs that it counts on until it has one, with spaces between. Saving sets it. */
+  readonly mayBeOn?: string | null | undefined
   readonly service: string | null
   readonly objective: Objective | null
   readonly note: string
@@ -203,14 +205,16 @@ export interface Postmortem extends InPlace {
 /** Something that may tell of an outage, and wasn't read. Its `place` is the channel whose deploys it holds. */
 export interface Hold extends InPlace {
   readonly id: string
-  /** Null if it may be about any SLO that the channel can see. */
+  /** Null if it may be about any SLO of the channel. */
   readonly slo: string | null
-  /** Talk that couldn't be read, a sign of trouble that may be no outage, or a message that couldn't be saved. */
-  readonly reason: 'unread' | 'trouble' | 'unsaved'
+  /** Talk that couldn't be read, a sign of trouble that may be no outage, or a message that couldn't be saved. `unsettled` is never stored. */
+  readonly reason: 'unread' | 'trouble' | 'unsaved' | 'unsettled'
   /** Set if it only holds in this conversation. */
   readonly onlyIn: string | null
   /** The channel where it was raised, if that's another one. It can be answered there too. */
   readonly toldIn?: string | null | undefined
+  /** Set until the platform says whether its channel is public. If it is, the Hold moves to its SLO's. */
+  readonly audience?: 'unknown' | null | undefined
   readonly link: string | null
   readonly since: Ms
   readonly until: Ms

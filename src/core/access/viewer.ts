@@ -133,3 +133,10 @@ export const asWriter = <A extends Standing>(asker: A): A & { readonly isUnasked
   readOnly: undefined,
   isUnasked: true,
 })
+
+/** A guest as a member, for work whose result they never get. */
+export const asFullMember = <A extends Standing>(asker: A): A => ({
+  ...asker,
+  isRestricted: async () => false,
+  reach: undefined,
+})

@@ -15,7 +15,6 @@ import type { Edit, Figures, Origin, Review, RowKind } from '../../store/record.
 import { revise } from '../figure-edits.ts'
 import { holdEdits } from '../hold-question.ts'
 import { addedLine } from '../lines/save.ts'
-import { onRivals } from '../log/affected.ts'
 import { findSame } from '../log/known.ts'
 import { type Destination, reviewFor } from '../log/review-for.ts'
 import type { Finding, FoundLine, NewOutage, OtherFigures } from './finding.ts'
@@ -39,12 +38,6 @@ async function destinationOf(key: string | undefined, { turn, reviews }: Saving,
 async function outageEdits(found: NewOutage, saving: Saving): Promise<Edit[]> {
   const { on, details } = found
   const { turn, isReading } = saving
-  const rivals = onRivals(on.service, turn)
-  if (rivals.length > 0)
-    return editsForAll(
-      rivals.map((each) => ({ ...found, on: each })),
-      saving,
-    )
   const figures = isReading ? await sizedByPrometheus(found.figures, sloOf(on, turn), turn) : found.figures
   const same = await findSame(figures, on, turn, found.origin?.toldIn)
   // Its lines then go to that review, and begin none of their own.
@@ -123,7 +116,7 @@ async function lineEdits({ values, known, review: key }: FoundLine, saving: Savi
   return into ? [addedLine(values, { review: into }, saving.turn)] : []
 }
 
-function editsFor(finding: Finding, saving: Saving): Promise<Edit[]> {
+async function editsFor(finding: Finding, saving: Saving): Promise<Edit[]> {
   switch (finding.kind) {
     case 'outage':
       return outageEdits(finding, saving)

@@ -27,7 +27,7 @@ import { editsOf, type Turn } from '../../record/receipt.ts'
 import { isOutdated } from '../../record/refs.ts'
 import { added, changed, newIncident, originOf } from '../../record/rows.ts'
 import { largerShare, mayOverlap, startOf } from '../../record/size.ts'
-import { usualSlos } from '../../slos/choose.ts'
+import { ownSlos, usualSlos } from '../../slos/choose.ts'
 import type { Edit, Figures, Incident, Line, Named } from '../../store/record.ts'
 import { owner as ownerKind } from '../../values/actions.ts'
 import { lineTitle } from '../../values/review/kinds.ts'
@@ -118,7 +118,7 @@ async function planKnown(
 }
 
 function affectedFor({ name }: Answers, turn: Turn): Affected {
-  const [only, other] = usualSlos(turn.slos, turn.viewer.place)
+  const [only, other] = ownSlos(turn)
   const meant = name ?? turn.context.thread.interview?.slo ?? (other ? undefined : only?.name)
   return affectedBy({ name: meant }, undefined, turn)
 }

@@ -2,6 +2,7 @@
 
 import { Refusal } from '../../core/refusal.ts'
 import { type Reader, type SeenReview, sloOf } from '../../record/reader.ts'
+import { ownSlos } from '../../slos/choose.ts'
 import { readWindow } from '../../slos/definition.ts'
 import { sloMeant } from '../../slos/meant.ts'
 import type { Incident, Objective } from '../../store/record.ts'
@@ -37,15 +38,19 @@ export function affectedBy(naming: Naming, known: Affected | undefined, reader: 
   return { slo: null, service, objective: objectiveOf(naming, known?.objective) }
 }
 
-/** Empty unless several channels share an SLO of that name. A report then counts on each, until somebody says which it was. */
-export const onRivals = (name: string | null | undefined, { slos }: Reader): Affected[] =>
-  rivalsFor(name, slos).map(onSlo)
+/** A name that fits several teams' SLOs, or none that a guest can see, stands for a service until somebody says which it was. */
+export function asReported<N extends Naming>(naming: N, { slos, viewer }: Reader): N {
+  const { name } = naming
+  if (name === undefined || findName(name, slos)) return naming
+  const mayBeUnseen = !viewer.readsWorkspace && viewer.here !== undefined
+  return mayBeUnseen || rivalsFor(name, slos).length > 0 ? { ...naming, name: undefined, service: name } : naming
+}
 
 /** What a report is on if it names nothing: the thread's only service, or else the channel's only SLO. */
 export function usualAffected(naming: Naming, own: SeenReview | undefined, reader: Reader): Affected | undefined {
   const all = new Map(own?.incidents.map((each) => [each.slo ?? nameKey(each.service ?? ''), each]))
   if (naming.service) return all.get(nameKey(naming.service))
   if (all.size === 1) return [...all.values()][0]
-  const needsSlo = naming.name === undefined && naming.target === undefined && reader.slos.length > 0
+  const needsSlo = naming.name === undefined && naming.target === undefined && ownSlos(reader).length > 0
   return needsSlo ? onSlo(sloMeant(undefined, reader)) : undefined
 }

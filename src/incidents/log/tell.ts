@@ -20,7 +20,7 @@ import { valuesIn } from '../../values/values.ts'
 import { fieldOptions, INCIDENT_FIELDS, REVIEW_FIELDS } from '../fields.ts'
 import { checkFailed } from '../figure-edits.ts'
 import { incidentReceipt } from '../receipt.ts'
-import { type Affected, affectedBy, onRivals, usualAffected } from './affected.ts'
+import { type Affected, affectedBy, asReported, usualAffected } from './affected.ts'
 import { detailsOf, LOG_OPTIONS, readFigures } from './given.ts'
 import { findMeant, findSame } from './known.ts'
 import { reviewFor, takesTold } from './review-for.ts'
@@ -67,10 +67,10 @@ async function tellOutages(args: TellArgs, raw: Raw, turn: Turn): Promise<Reply>
   const thread = await threadReview(turn)
   const all = onlyOnDay(args, turn) ?? (await readFigures(args, sloCall('tell', raw), turn))
   const own = thread && all.some((figures) => takesTold(thread, figures)) ? thread : undefined
-  const rivals = onRivals(args.name ?? args.service, turn)
-  const affected = rivals.length > 0 ? rivals : [affectedBy(args, usualAffected(args, own, turn), turn)]
-  for (const on of affected) checkFailed(all[0]?.failed, sloOf(on, turn))
-  const told = affected.flatMap((on) => all.map((figures) => ({ ...figures, ...on })))
+  const naming = asReported(args, turn)
+  const on = affectedBy(naming, usualAffected(naming, own, turn), turn)
+  checkFailed(all[0]?.failed, sloOf(on, turn))
+  const told = all.map((figures) => ({ ...figures, ...on }))
   const again = told.length === 1 && own && (await tellAgain(told[0] as Figures & Affected, args, own, turn))
   if (again) return again
   const find = told.length === 1 ? findMeant : findSame

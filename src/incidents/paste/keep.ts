@@ -17,7 +17,7 @@ import { loadReview, openReader, type SeenReview, sloOf, threadReview } from '..
 import { editsOf, type Turn } from '../../record/receipt.ts'
 import { added, newIncident, newReview, originOf, suggesting } from '../../record/rows.ts'
 import { isExact, liesWithin, mayOverlap, sizeOf, startOf } from '../../record/size.ts'
-import { usualSlos } from '../../slos/choose.ts'
+import { ownSlos } from '../../slos/choose.ts'
 import type { Edit, Figures, Incident } from '../../store/record.ts'
 import { NAMES_A_SERVICE } from '../../values/alert.ts'
 import { findName } from '../../values/slo-names.ts'
@@ -56,10 +56,10 @@ function affectedIn({ text, summary }: Paste, own: SeenReview | undefined, turn:
   const inText = namesIn(text)
   const [known] = own?.incidents ?? []
   if (inSummary.length === 0 && known && own?.incidents.length === 1) return affectedBy({}, known, turn)
-  const usual = NAMES_A_SERVICE.test(summary) ? [] : usualSlos(turn.slos, turn.viewer.place).map(({ name }) => name)
+  const usual = NAMES_A_SERVICE.test(summary) ? [] : ownSlos(turn).map(({ name }) => name)
   const names = [inSummary, inText, usual].find(({ length }) => length > 0) ?? []
   if (names.length === 1) return affectedBy({ name: names[0] }, undefined, turn)
-  const targets = turn.slos.length === 0 ? targetsIn(summary) : []
+  const targets = ownSlos(turn).length === 0 ? targetsIn(summary) : []
   return affectedBy({ target: targets.length === 1 ? targets[0]?.text : undefined }, undefined, turn)
 }
 

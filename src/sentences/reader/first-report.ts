@@ -10,6 +10,7 @@ import { figuresOf } from '../../incidents/log/given.ts'
 import { isLowerBound } from '../../incidents/lower-bound.ts'
 import { checkTimes, exactly, failingPhase, noonOf, shareOf, UNKNOWN_SHARE } from '../../record/phases.ts'
 import { isRunning as goesOn, startOf } from '../../record/size.ts'
+import { ownSlos } from '../../slos/choose.ts'
 import type { Figures, Phase, Share, TimedPhase } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { todayOf } from '../../values/day.ts'
@@ -155,8 +156,8 @@ const isPlaced = (stated: string): boolean =>
 const BEYOND_DOUBT = 0.95
 
 /** "We had a thing on Tuesday night" has no word for trouble. It sounds like a report, and has no word for anything else. */
-function soundsLikeReport({ stated, asked, turn, named }: Scene): boolean {
-  if (turn.slos.length === 0 || turn.context.thread.question || asked !== '') return false
+function soundsLikeReport({ stated, asked, turn, named, hasSlo }: Scene): boolean {
+  if (!hasSlo || turn.context.thread.question || asked !== '') return false
   const unnamed = blankOut(stated, sloNamesIn(stated, turn.slos))
   const isSentence = words(withoutValues(stated)).length > 1 || sloNamesIn(stated, turn.slos).length > 0
   if (!isPlaced(stated) || !isSentence || isPresent(stated) || !surelyMeans(stated, 'outage', 'start', 'end'))
@@ -179,7 +180,7 @@ function openPhase(scene: Scene): Phase | undefined {
   if (byEdges && (isReport || isAboutUs(scene) || (byEdges.start.isStated && byEdges.end.isStated))) return byEdges
   const isFeltOnDay = isAboutUs(scene) && !isPresent(stated) && toldDay(stated, turn.clock) && SYMPTOM.test(stated)
   // A running outage is only offered, so any trouble will do.
-  const isFeltNow = turn.slos.length > 0 && isAboutUs(scene) && isGoingOn(stated, turn.clock) && tellsOfTrouble(stated)
+  const isFeltNow = scene.hasSlo && isAboutUs(scene) && isGoingOn(stated, turn.clock) && tellsOfTrouble(stated)
   if (!isPlainOutage(scene) && !isFeltOnDay && !isFeltNow && !isReport) return undefined
   // "It just went down" has no end.
   if (isGoingOn(stated, turn.clock) || (!PAST.test(stated) && valuesIn(stated).length === 0))
@@ -207,11 +208,11 @@ const UNNAMED: Affected = { slo: null, service: null, objective: null }
 
 /** What it hit: the SLOs that it names, or another service, or the channel's only SLO. Empty if it may be nothing of the team's. */
 function affectedIn(scene: Scene): Affected[] {
-  const { stated, named, turn, review } = scene
-  if (named.length > 0) return named.map(({ id }) => ({ ...UNNAMED, slo: id }))
+  const { stated, affected, turn, review } = scene
+  if (affected.length > 0) return [...affected]
   const service = failingServiceIn(stated, (word) => turn.context.library.search.knows(word))
   // Without a saved SLO, there's nothing else that a review could be of.
-  const isReviewed = hasTime(stated) || (turn.slos.length === 0 && isPlainOutage(scene))
+  const isReviewed = hasTime(stated) || (!scene.hasSlo && isPlainOutage(scene))
   if (service) return isReviewed ? [{ ...UNNAMED, service }] : []
   const [known] = review?.incidents ?? []
   if (known && !namesOtherSubject(stated))
@@ -219,7 +220,7 @@ function affectedIn(scene: Scene): Affected[] {
   if (!isAboutUs(scene) && !hasTime(stated) && !soundsLikeReport(scene)) return []
   // The library knows "billing" too, so "the billing service" may or may not be the team's.
   if (namesOtherSubject(stated) || failingServiceIn(stated, isPart)) return [UNNAMED]
-  const own = turn.slos.filter(({ place }) => place === turn.viewer.place)
+  const own = ownSlos(turn)
   return [{ ...UNNAMED, slo: own.length === 1 ? (own[0]?.id ?? null) : null }]
 }
 
@@ -227,8 +228,8 @@ function affectedIn(scene: Scene): Affected[] {
 const isDated = (stated: string): boolean => isPresent(stated) || isPlaced(stated)
 
 /** "It began at 8:20 and was over by 10:20" and "it was Tuesday 22:15-22:45" name no trouble, but can't be about anything else. */
-function hasOnlyOutageTimes({ stated, turn }: Scene): boolean {
-  if (turn.slos.length === 0 || turn.context.thread.question) return false
+function hasOnlyOutageTimes({ stated, turn, hasSlo }: Scene): boolean {
+  if (!hasSlo || turn.context.thread.question) return false
   const { start, end } = edgesIn(stated)
   const values = valuesIn(stated)
   const isDatedRange = values.some(namesDay) && values.some(({ kind }) => kind === 'range')
@@ -237,8 +238,8 @@ function hasOnlyOutageTimes({ stated, turn }: Scene): boolean {
 }
 
 function mayBeReport(scene: Scene): boolean {
-  const { stated, named, asksToLog, turn } = scene
-  if ((turn.slos.length === 0 && !isDated(stated)) || deniesTrouble(stated)) return false
+  const { stated, named, asksToLog, hasSlo } = scene
+  if ((!hasSlo && !isDated(stated)) || deniesTrouble(stated)) return false
   // "6 hours of downtime a year is how many nines" and "blips under a minute aren't downtime" tell of none.
   if (!asksToLog && !isPlaced(scene.typed) && !isPlainOutage(scene) && surelyMeans(scene.typed, 'sum', 'note', 'term'))
     return false

@@ -2,7 +2,6 @@
 
 import { hasAnyOf } from '../../documents/terms.ts'
 import type { Finding, NewOutage, Trouble } from '../../incidents/findings/finding.ts'
-import { onRivals } from '../../incidents/log/affected.ts'
 import { findMeant, findRetold, nearby } from '../../incidents/log/known.ts'
 import { failingPhase } from '../../record/phases.ts'
 import { sloOf } from '../../record/reader.ts'
@@ -71,8 +70,7 @@ async function askAboutRunning(reading: NewOutage, scene: Scene): Promise<Findin
   const known = slo && (await failingOn([slo], scene)).findLast((each) => each.slo === slo.id)
   const [phase, other] = figures.phases
   if (known && phase?.kind === 'timed' && !other) return [await withRunning(known, phase, scene)]
-  const rivals = onRivals(on.service, scene.turn)
-  return (rivals.length > 0 ? rivals : [on]).map((each) => ({ kind: 'trouble', slo: each.slo, reading }))
+  return [{ kind: 'trouble', slo: on.slo, reading }]
 }
 
 /** Empty if it only mentions an outage that the record has. */

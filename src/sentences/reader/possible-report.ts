@@ -2,6 +2,7 @@
 
 import { sloCall } from '../../core/call.ts'
 import { Refusal, unlessRefused } from '../../core/refusal.ts'
+import { ownSlos } from '../../slos/choose.ts'
 import { dayOf, todayOf } from '../../values/day.ts'
 import { printImpact } from '../../values/outage/print.ts'
 import { hasTime, isShare, valuesIn } from '../../values/values.ts'
@@ -25,7 +26,7 @@ function mayBePartOfReport({ stated, named }: Scene): boolean {
 export function reportQuestion(scene: Scene): Refusal | undefined {
   const { stated, asked, review, named, report, turn } = scene
   const { question, calculation, about } = turn.context.thread
-  const slos = named.length > 0 ? named : turn.slos.filter(({ place }) => place === turn.viewer.place)
+  const slos = named.length > 0 ? named : ownSlos(turn)
   // After a sum or a question about a budget, a bare value goes on from that.
   const mayGoOn = question || calculation || (about && !hasTime(stated))
   if (review || asked !== '' || mayGoOn || slos.length === 0) return undefined

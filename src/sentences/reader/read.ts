@@ -176,7 +176,7 @@ function withTarget(scene: Scene, text: string): Statements {
   if (incidents.some(({ slo }) => slo === null))
     return { findings: [], write: { call: sloCall('tell', naming) }, rest: '' }
   const isDated = values.some(namesDay) && values.some(({ kind }) => kind === 'range')
-  if (asked !== '' || turn.slos.length > 0 || !turn.context.asker.conversation) return asSum
+  if (asked !== '' || scene.hasSlo || !turn.context.asker.conversation) return asSum
   if (!isDated) return askAboutDay(scene, naming) ?? asSum
   const findings = findOutages(scene).flatMap((outage) => {
     const on = unlessRefused(() => affectedBy(naming, outage.on, turn))

@@ -4,9 +4,11 @@ import { isGuest } from '../../core/access/viewer.ts'
 import type { Context } from '../../core/context.ts'
 import type { OutageReport } from '../../core/read/message.ts'
 import type { Clock, ScannedValue } from '../../core/read/values.ts'
+import type { Affected } from '../../incidents/log/affected.ts'
 import { isGuests, openReader, type SeenReview, threadReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { isExact, isRunning } from '../../record/size.ts'
+import { hasSloAtHand } from '../../slos/meant.ts'
 import type { Incident } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { mayBePm } from '../../values/clock-time.ts'
@@ -27,6 +29,10 @@ export interface Scene extends Split {
   readonly review: SeenReview | undefined
   /** The SLOs that the statement names, or else those that the question beside it does. */
   readonly named: readonly SloRow[]
+  /** What it names: those SLOs, but a name that several teams have only as a service. */
+  readonly affected: readonly Affected[]
+  /** Whether it may be about a saved SLO. Seeing another team's isn't enough for that. */
+  readonly hasSlo: boolean
   /** The review's incidents that it may be about. */
   readonly incidents: readonly Incident[]
   /** Its times, lengths and shares. */
@@ -38,6 +44,15 @@ export interface Scene extends Split {
 function slosIn(text: string, { slos }: Turn): SloRow[] {
   const found = sloNamesIn(text, withPlainNames(slos)).flatMap(({ from, to }) => slosCalled(text.slice(from, to), slos))
   return [...new Set(found)]
+}
+
+function affectedIn(text: string, { slos }: Turn): Affected[] {
+  const all = sloNamesIn(text, withPlainNames(slos)).map(({ from, to }) => {
+    const [slo, rival] = slosCalled(text.slice(from, to), slos)
+    return { slo: rival ? null : (slo?.id ?? null), service: rival?.plainKey ?? null, objective: null }
+  })
+  const byName = new Map(all.flatMap((on) => ((on.slo ?? on.service) ? [[on.slo ?? on.service, on] as const] : [])))
+  return [...byName.values()]
 }
 
 /** Its targets, and then their window. They're no part of an outage. */
@@ -84,7 +99,7 @@ export async function openScene(typed: string, split: Split, context: Context): 
   const own = slosIn(split.stated, turn)
   const named = own.length > 0 ? own : slosIn(split.asked, turn)
   const incidents = (review?.incidents ?? []).filter(
-    (each) => own.length === 0 || own.some(({ id }) => id === each.slo),
+    (each) => own.length === 0 || own.some(({ id, plainKey }) => id === each.slo || plainKey === each.service),
   )
   const stated = withEvenings(split.stated, incidents, turn.clock)
   const report = readReport(stated, turn.clock, [
@@ -93,5 +108,7 @@ export async function openScene(typed: string, split: Split, context: Context): 
   ])
   const isByGuest = review?.incidents.some(isGuests) === true && (await isGuest(context.asker))
   const mayStandFor = (known: Incident): boolean => isByGuest || !isGuests(known)
-  return { ...split, stated, typed, turn, review, named, incidents, report, mayStandFor }
+  const affected = affectedIn(own.length > 0 ? split.stated : split.asked, turn)
+  const hasSlo = named.length > 0 || hasSloAtHand(turn, review)
+  return { ...split, stated, typed, turn, review, named, affected, hasSlo, incidents, report, mayStandFor }
 }

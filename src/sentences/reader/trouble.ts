@@ -5,6 +5,8 @@ import { hasAnyOf } from '../../documents/terms.ts'
 import type { Finding } from '../../incidents/findings/finding.ts'
 import { incidentsOn } from '../../record/reader.ts'
 import { isFailing } from '../../record/size.ts'
+import { ownSlos, usualSlos } from '../../slos/choose.ts'
+import { hasSloAtHand } from '../../slos/meant.ts'
 import type { Incident } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { dayOf, todayOf } from '../../values/day.ts'
@@ -94,8 +96,9 @@ function isOfReview({ named, incidents, mayStandFor }: Scene): boolean {
 }
 
 /** "Payments are failing" names no SLO, but may be the channel's. A language model has judged that already. */
-function soundsLikeOutage({ stated, turn: { slos, viewer, context } }: Scene): boolean {
-  const mayBeOurs = !context.model && !context.thread.question && slos.some(({ place }) => place === viewer.place)
+function soundsLikeOutage({ stated, turn }: Scene): boolean {
+  const { context } = turn
+  const mayBeOurs = !context.model && !context.thread.question && hasSloAtHand(turn)
   // In a timeline, "start" marks an outage's. By itself it asks for help.
   const saysMore = words(stated).length > 1 || DOWN.test(stated) || OUTAGE.test(stated)
   return mayBeOurs && saysMore && !PAST.test(stated) && !hasTime(stated) && chanceOfOutage(stated) >= 0.7
@@ -106,9 +109,7 @@ async function failingMeant(scene: Scene): Promise<Incident[]> {
   const { named, turn } = scene
   // Another service's outage says nothing of the one that is meant.
   const ids = slosMeant(scene)
-  const own = turn.slos.filter(({ place }) => place === turn.viewer.place)
-  const meant =
-    ids.includes(null) && own.length > 0 ? own : turn.slos.filter(({ id }) => ids.includes(id) || ids.includes(null))
+  const meant = ids.includes(null) ? ownSlos(turn) : turn.slos.filter(({ id }) => ids.includes(id))
   const failing = await failingOn(meant, scene)
   return named.every(({ id }) => failing.some(({ slo }) => slo === id)) ? failing : []
 }
@@ -144,7 +145,7 @@ function alsoHit({ stated, named, review, turn }: Scene): readonly SloRow[] {
   const hasSpread = said.some((word) => ALSO.has(word)) && !said.some((word) => DENIALS.has(word))
   if (incidents.length === 0 || !hasSpread || cuesOf(stated).end >= END.part) return []
   const isOfAny = said.some((word, at) => OTHERS.has(word) && said[at + 1]?.startsWith('service'))
-  const meant = isOfAny ? turn.slos.filter(({ place }) => place === turn.viewer.place) : named
+  const meant = isOfAny ? ownSlos(turn) : named
   return meant.filter(({ id }) => !incidents.some(({ slo }) => slo === id))
 }
 
@@ -155,7 +156,16 @@ async function isTakenForGranted({ asked, named, turn }: Scene): Promise<boolean
   const clause = opens < 0 || WHAT_IF.test(asked) ? '' : all.slice(opens + 1).join(' ')
   const isOfUs = OURS.exec(clause)?.index === 0 || sloNamesIn(clause, turn.slos)[0]?.from === 0
   if (!isOfUs || !tellsOfTrouble(clause) || isOfAnotherDay(clause, turn.clock)) return false
-  return (await incidentsOn(turn, named.length > 0 ? named : turn.slos, turn.now - DAY_MS, turn.now)).length === 0
+  return (
+    (
+      await incidentsOn(
+        turn,
+        named.length > 0 ? named : usualSlos(turn.slos, turn.viewer.place),
+        turn.now - DAY_MS,
+        turn.now,
+      )
+    ).length === 0
+  )
 }
 
 /** Trouble that users feel at a time of day is most likely the team's, whatever it names. */
@@ -186,11 +196,11 @@ async function isNews(scene: Scene, isReport: boolean): Promise<boolean> {
 }
 
 /** Null stands for any of the channel's. In a review, "again" means that review's service. */
-function slosMeant({ stated, named, incidents, turn }: Scene): (string | null)[] {
-  if (named.length > 0) return named.map(({ id }) => id)
+function slosMeant({ stated, affected, incidents, turn }: Scene): (string | null)[] {
+  if (affected.length > 0) return [...new Set(affected.map(({ slo }) => slo))]
   if (incidents.length > 0 && words(stated).includes('again')) return [...new Set(incidents.map(({ slo }) => slo))]
-  const own = turn.slos.filter(({ place }) => place === turn.viewer.place)
-  const meant = own.length > 0 ? own : turn.slos
+  const own = ownSlos(turn)
+  const meant = own.length > 0 ? own : turn.slos.filter(({ id }) => incidents.some(({ slo }) => slo === id))
   return [meant.length === 1 ? (meant[0]?.id ?? null) : null]
 }
 
@@ -199,13 +209,13 @@ export function troubleBeside(found: readonly Finding[], scene: Scene): Finding[
   const areOver = found.every(
     (each) => each.kind === 'line' || (each.kind !== 'trouble' && !isFailing(each.figures, scene.turn.now)),
   )
-  const isMore = areOver && scene.turn.slos.length > 0 && saysNotOver(scene.stated)
+  const isMore = areOver && scene.hasSlo && saysNotOver(scene.stated)
   return isMore ? slosMeant(scene).map((slo) => ({ kind: 'trouble', slo })) : []
 }
 
 /** @param isReport it would have been a new outage if its day had none yet, so it may be another one whatever its words are */
 export async function findTrouble(scene: Scene, isReport = false): Promise<Finding[]> {
-  if (scene.turn.slos.length === 0) return []
+  if (!scene.hasSlo) return []
   const signs = (slos: readonly (string | null)[]): Finding[] => slos.map((slo) => ({ kind: 'trouble', slo }))
   if (!(await isNews(scene, isReport))) return signs(alsoHit(scene).map(({ id }) => id))
   const failing = await failingMeant(scene)

@@ -1,0 +1,32 @@
+// Settles what was told in a channel before the platform said whether that one is public.
+
+import { sql } from 'kysely'
+import type { Db, InPlace } from './schema.ts'
+
+/** Stands in the id of a Hold that only passes on its channel's unplaced trouble, behind the id of that channel's own. */
+export const PASSED_ON = '~'
+
+/** Begins an incident's `mayBeOn` if nobody has named those SLOs. */
+export const UNNAMED = '*'
+
+interface Found {
+  readonly isPublic: boolean
+  readonly isForIncidents: boolean
+}
+
+/** It counts for its SLO's team from now on, or else only in that channel. */
+export async function settleReports(db: Db, { workspace, place }: InPlace, found: Found): Promise<void> {
+  const { isPublic, isForIncidents } = found
+  const audience = isPublic ? 'public' : 'place'
+  const isWaiting = sql`workspace = ${workspace} and told_in = ${place} and audience = 'unknown'`
+  const home = isPublic ? sql`(select place from slos where workspace = ${workspace} and id = slo)` : sql`null`
+  if (!isPublic || !isForIncidents) {
+    const isKept = isPublic ? sql`may_be_on not like ${`${UNNAMED}%`}` : sql`false`
+    await sql`update review_incidents set may_be_on = null where ${isWaiting} and not (${isKept})`.execute(db)
+    await sql`delete from holds where ${isWaiting} and id like ${`%${PASSED_ON}%`}`.execute(db)
+  }
+  await sql`update review_incidents set audience = ${audience}, place = coalesce(${home}, place)
+    where ${isWaiting} and is_logged = 0`.execute(db)
+  await sql`update suggestions set audience = ${audience} where ${isWaiting}`.execute(db)
+  await sql`update holds set audience = null, place = coalesce(${home}, place) where ${isWaiting}`.execute(db)
+}
