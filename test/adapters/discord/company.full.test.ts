@@ -3,7 +3,7 @@
 import { expect, onTestFinished, test } from 'vitest'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
 import { asker } from '../../support/world.ts'
-import type { Office, Place, Shown, Spot } from '../office.ts'
+import { type Office, type Place, pressLabel, type Shown, type Spot } from '../office.ts'
 import { openWholeBot } from '../whole-bot.ts'
 import type { Json } from './check.ts'
 import { officeOnDiscord } from './office.ts'
@@ -77,3 +77,49 @@ test.each([
 
   expect(await say('/slo', leads)).not.toContain('zebra')
 })
+
+test.each(['private', 'hidden'] as const)(
+  'Share gives the server one review of the %s place, after a Yes',
+  async (place) => {
+    const office = await withCause(at(place))
+    const question = await pressLabel(office, await office.say(at(place), '/slo review 1'), 'Share with')
+    expect(await hasCause(office, at('other'))).toBe(false)
+    await pressLabel(office, question, 'Yes')
+
+    expect(await hasCause(office, at('other'))).toBe(true)
+    expect(await hasCause(office, at('foreign'))).toBe(false)
+  },
+)
+
+test('a team hears that its channel has closed, and Open this channel opens it again', async () => {
+  const office = await withCause(at('team'))
+  await office.makePrivate('team')
+  const question = await pressLabel(office, await office.tick('05-06T17:01'), 'Open this channel', 'ada')
+  expect(await hasCause(office, at('other'))).toBe(false)
+  await pressLabel(office, question, 'Yes')
+
+  expect(await hasCause(office, at('other'))).toBe(true)
+})
+
+test("a private thread can't open its channel", async () => {
+  const office = await withCause(at('team'))
+  await office.say(at('team'), '/slo share off')
+  const [answer] = await office.say(at('hidden'), '/slo share reviews')
+
+  expect(answer?.buttons.map(({ label }) => label)).not.toContain('Yes')
+  expect(await readersOf(office)).toEqual(['team'])
+})
+
+test.each(['private', 'hidden'] as const)(
+  "a mention elsewhere doesn't post one's own action of the %s place",
+  async (place) => {
+    const office = await withCause(at(place))
+    await office.say(at(place), '/slo note #1 action: rotate the zebra key, me, by Friday')
+    expect(payloadOf(await office.say(at(place), '/slo actions'))).toContain('rotate the zebra key')
+
+    for (const line of ['/slo actions mine', 'what are my actions?', '/nines undo']) {
+      const shown = await office.say(at('other'), line)
+      expect(payloadOf(shown.filter(({ spot }) => spot.place === 'other')), line).not.toContain('zebra')
+    }
+  },
+)

@@ -1,13 +1,15 @@
 // What a token and the gate give in a company with public and private channels, through the official client.
 
 import { expect, test } from 'vitest'
+import type { Member } from '../../../src/core/platform/adapter.ts'
 import { openTeam, type Who } from '../../support/team.ts'
 import { callTool, serveApi } from './run-api.ts'
 
+const ON_SLACK: Who = { workspace: 'slack:T1', isIn: async () => true }
 const OUTAGE = '2027-05-06 09:00-11:00'
 
 /** A channel whose name begins with "x-" is private. */
-async function openCompany() {
+async function openCompany(member: Partial<Member> = {}) {
   const turnedPrivate = new Set<string>()
   const describe = async (_: string, name: string) => ({
     name,
@@ -15,11 +17,12 @@ async function openCompany() {
   })
   const team = await openTeam({}, { channels: { describe } })
   const api = await serveApi(team.bot, team.parts.store, { now: () => team.askerOf({}).now })
-  const token = async (place: string) => String((await team.say('/nines token', { place })).answer.token)
+  api.platforms.slack = { member: async () => ({ hasOutsiders: async () => false, ...member }) }
+  const token = async (place: string) => String((await team.say('/nines token', { ...ON_SLACK, place })).answer.token)
   return {
     async type(who: string | Who, ...lines: string[]) {
       for (const line of lines) {
-        const got = await team.say(line, typeof who === 'string' ? { place: who } : who)
+        const got = await team.say(line, { ...ON_SLACK, ...(typeof who === 'string' ? { place: who } : who) })
         const yes = got.buttons.find(({ label }) => label.startsWith('Yes'))
         expect((yes ? await team.press(got, yes.label) : got).answer.type, line).not.toBe('refusal')
       }
@@ -70,6 +73,15 @@ test("a token reads what's open and its own channel, and no other private one", 
     expect(seen).not.toMatch(/tapir/i)
     expect(JSON.stringify([await gate(place, 'slo=vault'), await gate(place, 'slo=vault&min=1')])).not.toMatch(/tapir/i)
   }
+})
+
+test("guests in its channel don't limit a token, since they don't read its answers", async () => {
+  const { type, read, gate } = await openCompany({ hasGuests: async () => true })
+  await type('pay', ...recordOf('okapi', 'checkout'))
+  const seen = await read('vendors', 'checkout')
+
+  for (const word of wordsOf('okapi')) expect(seen).toContain(word)
+  expect((await gate('vendors', 'slo=checkout&min=1&override=ignore')).status).toBe(409)
 })
 
 test('a token loses a channel that turns private, with its SLOs', async () => {
