@@ -38,7 +38,7 @@ function reminderFor({ isLogged }: Incident, { context: { asker }, clock, now }:
   return today.add({ days }).withPlainTime('09:00').epochMilliseconds
 }
 
-/** A new note stays where it's written, and a corrected one keeps its readers, as a line does. */
+/** A new note stays where it's written, and a corrected or moved one keeps its readers, as a line does. */
 function notedInOf({ note, notedIn = null, number }: Incident, before: Incident | null, reader: Reader): string | null {
   if (before && note !== before.note && hidesNote(before, reader))
     throw new Refusal(
@@ -47,7 +47,8 @@ function notedInOf({ note, notedIn = null, number }: Incident, before: Incident 
       '/slo note',
     )
   if (note === '') return null
-  return before?.note ? notedIn : hereOf(reader.viewer)
+  const isMoved = notedIn !== null && notedIn !== before?.notedIn
+  return before?.note || isMoved ? notedIn : hereOf(reader.viewer)
 }
 
 /** Sets the fields of an incident that follow from its others. */

@@ -74,10 +74,10 @@ async function closeChannels(db: Db): Promise<void> {
     where place <> '' and place not like '%*'`.execute(db)
   await sql`insert into sharing (workspace, place, state, answers_guests)
     select workspace, place, 'upgraded', 0 from places where not ${SHARES_REVIEWS}`.execute(db)
-  await sql`update places set owed_notice = 'upgrade'
-    where not ${SHARES_REVIEWS} and (workspace, place) in (select workspace, place from slos where removed = 0)`.execute(
-    db,
-  )
+  // What a watch finds is its channel's from now on, so the teams only get those lines once that is open.
+  const mattersToOthers = sql`(workspace, place) in (select workspace, place from slos where removed = 0
+    union select workspace, source from watches where state = 'on')`
+  await sql`update places set owed_notice = 'upgrade' where not ${SHARES_REVIEWS} and ${mattersToOthers}`.execute(db)
 }
 
 type Fields = Record<string, unknown>

@@ -26,11 +26,12 @@ export async function loadPlace(
   { asker, channels }: Visit,
   store: Store,
 ): Promise<PlaceState | undefined> {
+  if (asker.direct) return undefined
   const { workspace, place } = where
   const states = store.use(placeStates)
   const stored = await states.find(where)
   const isKnown = stored !== undefined && stored.visibility !== 'unknown'
-  if (isKnown || asker.direct || !channels?.locate || askedBy(asker).has(place)) return stored
+  if (isKnown || !channels?.locate || askedBy(asker).has(place)) return stored
   const facts = (await ifAnswered(channels.locate(workspace, [place])))?.get(place)
   askedBy(asker).add(place)
   const now = asker.now.epochMilliseconds
