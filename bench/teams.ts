@@ -136,6 +136,8 @@ async function openCompany(teams: number, folder: string) {
   const sample = { review, incident, entry, lines: await find('line', all) } as Sample
   const slos = (await find('slo', all)).toSorted((a, b) => a.key.localeCompare(b.key))
   for (const [at, slo] of slos.entries()) await opened.use(inserts).add(pastOf(slo, 2 + at * INCIDENTS_OF_SLO, sample))
+  // The daily upkeep gives the database its statistics.
+  await opened.deleteExpired(NOW)
   return { say, close: () => parts.close() }
 }
 

@@ -15,22 +15,30 @@ function reviewsOf({ kind, before, after }: Edit): (string | undefined)[] {
   return kind === 'incident' || kind === 'line' ? [before?.review, after?.review] : []
 }
 
-/** The condition for the incidents whose cards show a suggestion or a balance that these edits change. */
-function showsChange(edits: readonly Edit[]): RawBuilder<boolean> {
+/** A query for the reviews whose cards show a suggestion or a balance that these edits change. */
+function showingChange(workspace: string, edits: readonly Edit[]): RawBuilder<unknown> {
   const suggested = edits.map((it) => (it.kind === 'suggestion' ? (it.after ?? it.before)?.incident : null))
   const redefined = edits.map((it) => (it.kind === 'slo' ? it.before?.id : null))
   const versions = edits.flatMap((it) => (it.kind === 'incident' ? [it.before ?? [], it.after ?? []].flat() : []))
   const earliest = versions.reduce((first, { startsAt }) => Math.min(first, startsAt), Number.MAX_SAFE_INTEGER)
   const spentOn = distinct(versions.map(({ slo }) => slo))
-  return sql`(${matching({ id: distinct(suggested) })} or ${matching({ slo: distinct(redefined) })}
-    or (${matching({ slo: spentOn })} and (ends_at is null or ends_at >= ${earliest})))`
+  const conditions = [
+    matching({ id: distinct(suggested) }),
+    matching({ slo: distinct(redefined) }),
+    sql`${matching({ slo: spentOn })} and (ends_at is null or ends_at >= ${earliest})`,
+  ]
+  // Joined by "or", they would use no index.
+  const queries = conditions.map(
+    (each) => sql`select review from review_incidents where workspace = ${workspace} and ${each}`,
+  )
+  return sql.join(queries, sql` union all `)
 }
 
 /** A card shows its own review, what was left of the budget after each of its incidents, and the earlier review in its `names`. */
 export async function markCards(db: Db, workspace: string, edits: readonly Edit[], now: Ms): Promise<void> {
   const changed = distinct(edits.flatMap(reviewsOf))
   const isOwn = matching({ id: changed })
-  const others = sql`select review from review_incidents where workspace = ${workspace} and ${showsChange(edits)}`
+  const others = showingChange(workspace, edits)
   await db
     .updateTable('reviewCards')
     .set({ dueAt: now, revision: sql`revision + 1`, at: sql`case when ${isOwn} then ${now} else at end` })

@@ -19,6 +19,7 @@ const NEW_TEXT_COLUMNS = [
 const INDEXES = [
   ['reviewIncidents', 'number'],
   ['reviewIncidents', 'audience'],
+  ['reviewIncidents', 'audience isLogged'],
   ['changes', 'number'],
   ['lines', 'kind isDone'],
 ] as const

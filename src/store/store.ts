@@ -4,7 +4,7 @@
 // callers see a StoreUnavailable.
 
 import { existsSync } from 'node:fs'
-import { type Dialect, Kysely } from 'kysely'
+import { type Dialect, Kysely, sql } from 'kysely'
 import { within } from '../runtime/timeout.ts'
 import { ColumnNames } from './column-names.ts'
 import { describeStore, KEEP_REMOVED_DAYS, type StoreConfig } from './config.ts'
@@ -70,6 +70,10 @@ export async function openStore(config: StoreConfig, onConnectionLost: (error: E
     ...storedDeletion(db, engine, keepRemovedMs),
     deleteOldest: (name: ExpiringTable, before: Ms, limit: number) => deleteOldest(db, name, before, limit),
     deleteCopies: () => deleteDocumentCopies(db),
+    // PostgreSQL keeps its statistics by itself. Without any, SQLite reads all of a workspace's rows for one team's.
+    async analyse(): Promise<void> {
+      if (engine === 'sqlite') await sql`pragma optimize = 0x10012`.execute(db)
+    },
     eraseReplaced: (before: Ms) => eraseReplacedDocuments(db, before),
   })
   const { checkWrites } = withStoreErrors(createWriteCheck(db))
@@ -87,6 +91,7 @@ export async function openStore(config: StoreConfig, onConnectionLost: (error: E
     [TOKEN_LIFETIME_MS, oldest('tokens')],
     [keepRemovedMs, deletion.deleteRemovedBefore],
     [0, onceADay(deletion.deleteCopies)],
+    [0, onceADay(deletion.analyse)],
     [REMOVED_TEXT_RETENTION_MS, deletion.eraseReplaced],
     [0, ofRecord.expire],
     [REMOVED_TEXT_RETENTION_MS, ofRecord.eraseWords],

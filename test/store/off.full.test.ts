@@ -91,7 +91,9 @@ async function explore(): Promise<readonly Tried[]> {
   })
   await parts.store()
   const file = new DatabaseSync(config.file, { readOnly: true })
-  const tables = file.prepare("select name from sqlite_master where type = 'table' and name <> 'calls'").all()
+  const tables = file
+    .prepare("select name from sqlite_master where type = 'table' and name <> 'calls' and name not like 'sqlite%'")
+    .all()
   const kept = (): string => JSON.stringify(tables.map(({ name }) => file.prepare(`select * from "${name}"`).all()))
   const tried = new Set<string>()
   let before = kept()

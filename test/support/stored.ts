@@ -62,7 +62,7 @@ export async function query(config: StoreConfig, text: string): Promise<Row[]> {
 /** All rows by their tables, in an order that's the same in both engines. */
 export async function allRows(config: StoreConfig, only?: readonly string[]): Promise<Record<string, Row[]>> {
   const tables = {
-    sqlite: "select name from sqlite_master where type = 'table'",
+    sqlite: "select name from sqlite_master where type = 'table' and name not like 'sqlite%'",
     postgres: 'select tablename as name from pg_tables where schemaname = current_schema()',
   }
   const names = only ?? (await query(config, tables[config.engine])).map(({ name }) => String(name))
