@@ -107,7 +107,6 @@ export function joinReply({ written, question, verdict }: Pieces, work: Work): R
       blocks: [],
       answer: Object.assign({}, first.answer, verdict.answer && { verdict: verdict.answer }),
       thread: Object.assign({}, ...all.map(({ thread }) => thread)),
-      notices: receipt?.notices ?? [],
       remembered:
         compact([written?.remembered, receipt && '(Nines made the changes.)', waits]).join('\n') ||
         "(A reply, which isn't kept.)",

@@ -10,6 +10,7 @@ import type { Outcome } from '../core/outcome.ts'
 import { createRunner, type RunnerOptions } from '../core/run/runner.ts'
 import { createTermCache } from '../core/services/term-cache.ts'
 import { commands as ALL_COMMANDS } from '../features.ts'
+import { noticesOf } from '../incidents/notices.ts'
 import { route } from '../router.ts'
 import { within } from '../runtime/timeout.ts'
 import { leadReview } from '../sentences/interview/lead.ts'
@@ -26,7 +27,7 @@ import { isFromMemory } from './skips-queue.ts'
 
 export type BotOptions = Omit<
   RunnerOptions,
-  'commands' | 'route' | 'lead' | 'complete' | 'remember' | 'meantBy' | 'termCache' | 'readTyped'
+  'commands' | 'route' | 'lead' | 'complete' | 'remember' | 'meantBy' | 'termCache' | 'readTyped' | 'noticesOf'
 > &
   Partial<Pick<RunnerOptions, 'commands'>> & { readonly lost?: LostMessages }
 
@@ -41,6 +42,7 @@ export function createBot(options: BotOptions): Bot {
     isLengthy: asksToCatchUp,
     complete: completeCall,
     remember,
+    noticesOf,
     termCache: createTermCache(async (workspace) =>
       store.isEmpty?.() ? [] : (await store()).use(storedTerms).ofWorkspace(workspace),
     ),

@@ -1,6 +1,6 @@
 // The context: what a command may use besides its arguments.
 
-import type { Edit } from '../store/record.ts'
+import type { Change, Edit } from '../store/record.ts'
 import type { OpenStore } from '../store/store.ts'
 import type { Asker } from './asker.ts'
 import type { Call } from './call.ts'
@@ -51,6 +51,8 @@ export interface Context extends Services {
   readonly model?: Model | undefined
   /** Sees each change to the record before it's saved, and resolves to the edits to save. It rejects to stop the change. */
   readonly screen?: ((change: ScreenedChange) => Promise<readonly Edit[]>) | undefined
+  /** Hears of each change to the record once it's saved, and tells the channels that it concerns. It never rejects. */
+  readonly onSaved?: ((change: Change) => Promise<void>) | undefined
   /** Tells what any channel of the workspace is like. Undefined if the platform can't. */
   readonly channels?: ChannelSource | undefined
   /** Whether the operator lets members override the gate. */

@@ -197,8 +197,6 @@ export interface Reply<A extends Answer = Answer> {
   readonly asksFor?: { readonly call: Call; readonly option: string }
   /** What its **Yes** does, so that a reply with a second question can have one **Yes** for both. */
   readonly waitsFor?: Call
-  /** What the channels that own the changed incidents are told, if they're others. They never hold a line of a review. */
-  readonly notices?: readonly { readonly place: string; readonly blocks: readonly Block[] }[]
 
   // For the language model
 
@@ -303,3 +301,8 @@ export const START_FORM = 'Start a review'
 
 /** The button that starts a review is for the next person too. */
 export const spendsItsButton = ({ title }: BlockOf<'form'>): boolean => title !== START_FORM
+
+/** What another channel is told of a change. */
+export interface Notice extends Pick<Reply, 'blocks' | 'answer'> {
+  readonly place: string
+}

@@ -48,7 +48,7 @@ export function settlingButtons(incident: Incident, reader: Reader<ReadContext &
   return hasAllValues(incident) ? [logButton(incident, maker), change] : [logButton(incident, maker)]
 }
 
-/** The same for a reply, whose **Log it** logs the outage on all the channel's SLOs that it hit. */
+/** The same for a reply, whose **Log it** logs the outage on all the SLOs that it hit. */
 export function replyButtons(incident: Incident, turn: Turn): (Button | undefined)[] {
   const usual = settlingButtons(incident, turn)
   if (!isLoggable(incident, turn) || !hasAllValues(incident)) return usual

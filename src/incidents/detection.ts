@@ -27,16 +27,20 @@ export function timedLinesOf({ incidents, all, lines }: Told): TimedLine[] {
     .sort((a, b) => a.happenedAt - b.happenedAt)
 }
 
-/**
- * The detection that somebody has set, or else the timeline's first alert or report during the outage, or else in the day before it.
- * @param place each channel may set its own, and this one's comes first
- */
-export function detectionOf(told: Told, place?: string): TimedLine | undefined {
+/** Of several titles or times of detection, a reader gets the latest that they may see. Setting one again renews its `addedAt`. */
+export const latestOf = <L extends Line>(lines: readonly L[]): L | undefined =>
+  lines.toSorted((a, b) => a.addedAt - b.addedAt || a.number - b.number).at(-1)
+
+export const titleLineOf = (lines: readonly Line[]): Line | undefined =>
+  latestOf(lines.filter(({ kind }) => kind === 'title'))
+
+/** The detection that somebody has set, or else the timeline's first alert or report during the outage, or else in the day before it. */
+export function detectionOf(told: Told): TimedLine | undefined {
   const [first] = told.incidents
   const start = first?.phases[0]?.kind === 'timed' ? startOf(first) : undefined
   const lines = timedLinesOf(told).filter(({ happenedAt }) => start === undefined || happenedAt >= start - DAY_MS)
   const set = lines.filter(({ kind }) => kind === 'detected')
-  if (set.length > 0 || start === undefined) return set.find((line) => line.place === place) ?? set[0]
+  if (set.length > 0 || start === undefined) return latestOf(set)
   const end = Math.max(...told.incidents.map(({ endsAt }) => endsAt ?? Infinity))
   const alerts = lines.filter(
     ({ kind, role, happenedAt }) => kind === 'timeline' && role === 'detected' && happenedAt < end,

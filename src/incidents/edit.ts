@@ -1,7 +1,6 @@
 // /slo edit, which corrects an incident, logged or not, and sets its review's title, detection and zone.
 
 import { z } from 'zod'
-import { isFromHere } from '../core/access/rules.ts'
 import { type Call, sloCall, withArguments } from '../core/call.ts'
 import type { Overwrite } from '../core/command.ts'
 import { type Args, optional } from '../core/option.ts'
@@ -13,6 +12,7 @@ import { zoneLabel } from '../format/zone.ts'
 import type { Change } from '../record/change.ts'
 import { figuresText, incidentName, serviceOf } from '../record/describe.ts'
 import { isDoubt } from '../record/doubts.ts'
+import { changesOnly, mayWriteLine } from '../record/permissions.ts'
 import { untilSaved } from '../record/races.ts'
 import { findIncidents, loadReview, openReader, type Reader, type SeenReview, sloOf } from '../record/reader.ts'
 import { editsOf, receipt, type Turn } from '../record/receipt.ts'
@@ -20,7 +20,7 @@ import { isOutdated, shownRefOf } from '../record/refs.ts'
 import { added, changed, newLine, originOf } from '../record/rows.ts'
 import { extentOf, startOf } from '../record/size.ts'
 import { clockForTimes } from '../slos/ask-zone.ts'
-import { requireChannelSlo } from '../slos/choose.ts'
+import { writableSlo } from '../slos/choose.ts'
 import { sloMeant } from '../slos/meant.ts'
 import { hasExactTimes } from '../slos/measured/match.ts'
 import { phasesAsMeasured } from '../slos/measured/size.ts'
@@ -33,11 +33,13 @@ import { namesPhase } from '../values/review/words.ts'
 import { DAY_MS } from '../values/time.ts'
 import { timeText } from '../values/time-text.ts'
 import { correctedPhases, exactPhases, keepingEnd, NEW_VALUES, timesIn } from './corrected-phases.ts'
+import { latestOf } from './detection.ts'
 import { fieldOptions, givenFields, INCIDENT_FIELDS, REVIEW_FIELDS } from './fields.ts'
 import { revise, saveRevision } from './figure-edits.ts'
 import { findIncident, findReview, NTH, WHICH } from './find.ts'
 import { readDetection } from './instants.ts'
 import { withOpenFigure } from './interview/ask.ts'
+import { replaceable } from './lines/replaceable.ts'
 import { affectedBy } from './log/affected.ts'
 import { wholeNote } from './options.ts'
 import { plannedPartEdits } from './planned-part.ts'
@@ -62,24 +64,26 @@ const OF_REVIEW = ['title', 'zone', 'detected', ...TEXT_FIELDS, 'incident', 'nam
 
 const OF_COST = ['when', 'start', 'end', 'length', 'share', 'phases', 'phase', 'failed', 'planned', 'move'] as const
 
-/** The review's own title or detection. Each channel that writes has its own. */
-export const ownLine = (
-  kind: 'title' | 'detected',
-  { lines }: Pick<SeenReview, 'lines'>,
-  reader: Reader,
-): Line | undefined =>
-  lines.find((line) => line.kind === kind && line.place === reader.viewer.place && isFromHere(reader.viewer, line))
+const writableLines = (kind: Line['kind'], { lines, incidents }: SeenReview, reader: Reader): Line[] =>
+  lines.filter((line) => line.kind === kind && mayWriteLine(line, reader, incidents))
 
-/** Sets the title or the detection, or drops it for null. */
+/** Sets the title or the detection, or drops it for null. A closed place that has one of its own only drops that. */
 function fieldEdits(
   kind: 'title' | 'detected',
   values: Partial<Line> | null,
   seen: SeenReview,
   reader: Reader,
 ): Edit[] {
-  const old = ownLine(kind, seen, reader)
-  if (old) return [changed('line', old, values ? { ...values, reading: null, isWorded: false } : { isRemoved: true })]
-  return values ? [added('line', newLine({ review: seen.review.id, kind, text: '', ...values }, reader))] : []
+  const own = replaceable(kind, seen, reader)
+  const old = latestOf(own)
+  if (!values)
+    return (old ? own : seen.lines.filter((line) => line.kind === kind)).map((line) =>
+      changed('line', line, { isRemoved: true }),
+    )
+  if (!old) return [added('line', newLine({ review: seen.review.id, kind, text: '', ...values }, reader))]
+  const isShown = old === latestOf(seen.lines.filter((line) => line.kind === kind))
+  const isSame = isShown && changesOnly(old, { ...old, ...values }, [])
+  return [changed('line', old, { ...values, reading: null, isWorded: false, ...(!isSame && { addedAt: reader.now }) })]
 }
 
 function readDetected(given: string, incident: Incident | undefined, old: Ms | undefined, clock: Clock): Ms {
@@ -112,12 +116,15 @@ function detectionEdits(
   seen: SeenReview,
   reader: Reader,
 ): Edit[] {
-  const old = ownLine('detected', seen, reader)?.happenedAt ?? undefined
+  const old = latestOf(seen.lines.filter(({ kind }) => kind === 'detected'))?.happenedAt ?? undefined
   if (given === 'none') return fieldEdits('detected', null, seen, reader)
   if (given) return fieldEdits('detected', { happenedAt: readDetected(given, after, old, reader.clock) }, seen, reader)
-  if (old === undefined || !before || !after || seen.incidents.length !== 1) return []
-  const shift = detectionShift(old, before, after)
-  return shift === 0 ? [] : fieldEdits('detected', { happenedAt: old + shift }, seen, reader)
+  if (!before || !after || seen.incidents.length !== 1) return []
+  return writableLines('detected', seen, reader).flatMap((line) => {
+    const at = line.happenedAt ?? 0
+    const shift = detectionShift(at, before, after)
+    return shift === 0 ? [] : changed('line', line, { happenedAt: at + shift, reading: null })
+  })
 }
 
 /** Where an incident goes for `move`, `service` and `target`. An excluded one counts again on another SLO. */
@@ -132,7 +139,7 @@ async function affectedAfter(args: EditArgs, incident: Incident, turn: Turn): Pr
   const affected = affectedBy({ ...args, name: args.move }, incident, turn)
   if (incident.isLogged)
     for (const each of [incident, affected])
-      requireChannelSlo(sloOf(each, turn) ?? sloMeant(args.move, turn), turn.context.asker)
+      writableSlo(sloOf(each, turn) ?? sloMeant(args.move, turn), turn.context.asker)
   if (affected.slo === incident.slo) return affected
   const mayBeSeenWider = !incident.isLogged && incident.audience !== 'thread' && incident.toldIn === turn.viewer.place
   const { audience } = mayBeSeenWider ? originOf(sloOf(affected, turn), turn) : incident
@@ -162,7 +169,7 @@ async function incidentValues(args: EditArgs, incident: Incident, call: Call, tu
     ...(planned && { counts: 'planned' }),
     ...(planned === false && incident.counts === 'planned' && { counts: 'yes' }),
     ...(args.failed !== undefined && { failed: args.failed ? Number(args.failed) : null, counted: null }),
-    ...(args.note !== undefined && { note: wholeNote(args.note) }),
+    ...(args.note !== undefined && { note: args.note.toLowerCase() === 'none' ? '' : wholeNote(args.note) }),
     ...(await affectedAfter(args, incident, turn)),
   }
 }
@@ -254,7 +261,7 @@ function suggestionText(figures: Figures, was: 'made' | 'dropped', name: string,
     return was === 'made' ? `The figures of ${name} are in question again.` : `${name} stays as it is.`
   const words = figuresText(figures, clock)
   return was === 'made'
-    ? `I've suggested that for ${name}: ${words}. It stays as it is until its own channel agrees.`
+    ? `I've suggested that for ${name}: ${words}. It stays as it is until a member agrees.`
     : `${name} stays as it is, without the suggested ${words}.`
 }
 
@@ -264,34 +271,12 @@ export async function suggestionReceipt(change: Change, turn: Turn): Promise<Rep
   const incidents = await findIncidents(turn, {
     id: edits.map(({ before, after }) => (after ?? before)?.incident ?? ''),
   })
-  const parts = edits.flatMap(({ before, after }) => {
+  const sentences = edits.flatMap(({ before, after }) => {
     const figures = (after ?? before) as NonNullable<typeof after>
     const incident = incidents.find(({ id }) => id === figures.incident)
-    if (!incident) return []
-    const name = incidentName(incident, turn)
-    const own = suggestionText(figures, after ? 'made' : 'dropped', name, turn)
-    const isForHome = after?.audience === 'public' && !isDoubt(after) && incident.place !== turn.viewer.place
-    return {
-      own,
-      notices: isForHome
-        ? [
-            {
-              place: incident.place,
-              blocks: [
-                text(`Another channel suggests this for #${incident.number}: ${figuresText(figures, turn.clock)}.`),
-              ],
-            },
-          ]
-        : [],
-    }
+    return incident ? suggestionText(figures, after ? 'made' : 'dropped', incidentName(incident, turn), turn) : []
   })
-  const reply = receipt(
-    change,
-    [text(parts.map(({ own }) => own).join(' '))],
-    { type: 'review-lines', change: 'none', lines: [] },
-    turn,
-  )
-  return { ...reply, notices: parts.flatMap(({ notices }) => notices) }
+  return receipt(change, [text(sentences.join(' '))], { type: 'review-lines', change: 'none', lines: [] }, turn)
 }
 
 /** The receipt for whatever a revision has come to. */

@@ -26,7 +26,7 @@ import { valuesIn } from '../values/values.ts'
 import { correctedPhases } from './corrected-phases.ts'
 import { revisionReceipt } from './edit.ts'
 import { revise, saveRevision } from './figure-edits.ts'
-import { whichIncident } from './find.ts'
+import { isChannels, whichIncident } from './find.ts'
 import { utcText } from './instants.ts'
 import { overwriteOf } from './stale-buttons.ts'
 
@@ -81,7 +81,8 @@ async function findRunning(name: string | undefined, call: Call, turn: Turn): Pr
       '/slo log checkout 14:02-14:49',
     )
   const services = [...new Set(all.map((each) => serviceOf(each, turn)))]
-  if (services.length === 1) return all
+  const isGuess = name === undefined && ofThread.length === 0 && !all.every((each) => isChannels(each, turn))
+  if (services.length === 1 && !isGuess) return all
   if (services.includes('')) throw whichIncident(all, sloCall('edit', { end: call.raw.when ?? 'now' }), turn)
   throw new Refusal('which-slo', 'Which service is back?', '/slo end checkout', services, 'name')
 }

@@ -10,11 +10,11 @@ import { askFirst, askMeanwhile, type Change, type Draft, saveChange } from '../
 import { countsAfter } from '../record/coverage.ts'
 import { figuresText, lengthText, revisionText } from '../record/describe.ts'
 import { isDoubt } from '../record/doubts.ts'
-import { isNoCheaper } from '../record/permissions.ts'
+import { isNoCheaper, mayAnswerSuggestion } from '../record/permissions.ts'
 import { checkTimes } from '../record/phases.ts'
 import { type Reader, sloOf, suggestionsFor } from '../record/reader.ts'
 import { editsOf } from '../record/receipt.ts'
-import { changed, deleted, naming, originOf, suggesting } from '../record/rows.ts'
+import { changed, deleted, naming, originOf } from '../record/rows.ts'
 import { isExact, isRunning, lengthOf, sizeOf, widestOf } from '../record/size.ts'
 import { applySuggestion, figuresOnly } from '../record/suggested.ts'
 import { tooManyText } from '../slos/checks.ts'
@@ -36,33 +36,6 @@ export function checkFailed(failed: number | null | undefined, slo: SloRow | und
   }
   const problem = tooManyText(String(failed), slo)
   if (problem) throw new Refusal('missing', problem, example)
-}
-
-/** Whether a running outage has got an end, and is otherwise as it was. */
-function onlyEnds(before: Incident, after: Incident): boolean {
-  const apartFromEnd = ({ phases, failed, counts, slo, isRemoved }: Incident) => {
-    const last = { ...phases.at(-1), end: null, isRunning: null }
-    return { phases: [...phases.slice(0, -1), last], failed, counts, slo, isRemoved }
-  }
-  return isRunning(before) && isDeepStrictEqual(apartFromEnd(before), apartFromEnd(after))
-}
-
-/** Whether this change has to be made in the SLO's own channel, because it lowers a cost of an outage that hit several teams. */
-async function belongsElsewhere(before: Incident, after: Incident, reader: Reader): Promise<boolean> {
-  const isLowered = after.isRemoved || after.slo !== before.slo || !isNoCheaper(before, after, reader.now)
-  if (before.place === reader.viewer.place || before.counts !== 'yes' || !isLowered || onlyEnds(before, after))
-    return false
-  const all = await reader.queries.find('incident', {
-    workspace: reader.workspace,
-    review: before.review,
-    isRemoved: false,
-  })
-  return sloOf(before, reader)?.place === before.place && new Set(all.map(({ place }) => place)).size > 1
-}
-
-async function suggested(before: Incident, after: Incident, reader: Reader): Promise<Edit> {
-  const counts = after.isRemoved || after.slo !== before.slo ? 'excluded' : after.counts
-  return suggesting(before, { ...after, counts }, originOf(sloOf(before, reader), reader))
 }
 
 /** A report is a member's once they state its figures, so one from a guest then counts beyond its thread. */
@@ -96,14 +69,11 @@ export async function revise(
   const after: Incident = { ...before, counts: countsAfter(before, { phases, failed }), ...values }
   if (values.phases || values.counts === 'yes') checkTimes(after, reader.now)
   if (values.failed !== undefined || values.slo !== undefined) checkFailed(after.failed, sloOf(after, reader))
-  if (await belongsElsewhere(before, after, reader)) return [await suggested(before, after, reader)]
   const isByMember = values.phases !== undefined && !(await isGuest(reader.context.asker))
-  const { place } = reader.viewer
-  const mayAnswer = ({ toldIn }: Suggestion): boolean => place === before.place || place === toldIn
   // A guest's lower figures wait for a member anyway, whose Yes then answers for them.
   const getsMember = isByMember || (values.phases !== undefined && !isNoCheaper(before, after, reader.now))
   const covered = (getsMember ? await suggestionsFor(reader, [before]) : []).filter(
-    (each) => mayAnswer(each) && answers(after, each, reader.now),
+    (each) => mayAnswerSuggestion(each, before, reader) && answers(after, each, reader.now),
   )
   const isTouched = before.toldBy === 'model' && { toldBy: 'member' as const }
   const origin = isByMember ? await vouchedFor(after, reader) : isTouched

@@ -4,6 +4,7 @@ import { expiredButton } from '../core/buttons.ts'
 import { type Call, withArguments } from '../core/call.ts'
 import { optional } from '../core/option.ts'
 import { quoted, Refusal } from '../core/refusal.ts'
+import { MOST_BUTTONS } from '../core/replies/layout.ts'
 import { figuresText, incidentName, serviceOf } from '../record/describe.ts'
 import {
   asSeen,
@@ -11,6 +12,7 @@ import {
   hereOf,
   incidentsOn,
   inOrder,
+  loadFollowed,
   loadReview,
   type Reader,
   type SeenReview,
@@ -77,18 +79,23 @@ function isOn(incident: Incident, name: string | undefined, reader: Reader): boo
   return slo ? incident.slo === slo.id : nameKey(serviceOf(incident, reader)) === nameKey(name)
 }
 
-/** Each channel numbers its own incidents, so a number means the channel's own if it has one. */
-async function byNumber(number: number, name: string | undefined, reader: Reader): Promise<Incident[]> {
-  const { viewer, slos } = reader
-  const here = hereOf(viewer)
-  const places = [...new Set([here, viewer.place, ...slos.map(({ place }) => place)])]
-  const found = (await findIncidents(reader, { place: places, number })).filter((each) => isOn(each, name, reader))
-  const own = [here, viewer.place]
-    .map((home) => found.filter(({ place }) => place === home))
-    .find(({ length }) => length > 0)
-  const hasOwnSlos = slos.some(({ place }) => place === viewer.place)
-  return own ?? (hasOwnSlos && name === undefined ? [] : found)
+/**
+ * The stored incidents that a number may mean, removed ones too. Before 3.0 each channel had its own numbers, so this channel's wins,
+ * even if it's gone.
+ */
+export async function withNumber(number: number, name: string | undefined, reader: Reader): Promise<Incident[]> {
+  const { viewer, workspace, queries } = reader
+  const all = asSeen(await queries.find('incident', { workspace, number }), reader)
+  const found = all.filter((each) => isOn(each, name, reader))
+  const own = [hereOf(viewer), viewer.place].map((home) => found.filter(({ place }) => place === home))
+  return own.find(({ length }) => length > 0) ?? found
 }
+
+const byNumber = async (number: number, name: string | undefined, reader: Reader): Promise<Incident[]> =>
+  (await withNumber(number, name, reader)).filter(({ isRemoved }) => !isRemoved)
+
+export const numberIn = (given: string | undefined): number | undefined =>
+  /^#?\d{1,9}$/.test(given ?? '') ? Number(given?.replace('#', '')) : undefined
 
 const slosFor = (name: string | undefined, reader: Reader): readonly SloRow[] =>
   name === undefined ? usualSlos(reader.slos, reader.viewer.place) : [findName(name, reader.slos) ?? []].flat()
@@ -128,10 +135,10 @@ export async function incidentsNamed(given: string, name: string | undefined, tu
     )
   // Buttons of 1.14 named an unconfirmed outage like this.
   if (given.startsWith('review:')) throw expiredButton()
-  const number = /^#?(\d{1,9})$/.exec(given)?.[1]
+  const number = numberIn(given)
   let found: Incident[]
   if (given.startsWith(BY_ID)) found = await findIncidents(turn, { id: idIn(given) })
-  else if (number) found = await byNumber(Number(number), name, turn)
+  else if (number !== undefined) found = await byNumber(number, name, turn)
   else if (given.toLowerCase() === 'last') found = (await latest(name, turn)).slice(0, 1)
   else if (valuesIn(given).some((value) => namesDay(value) || value.kind === 'period'))
     found = await byDay(given, name, turn)
@@ -144,7 +151,7 @@ export async function incidentsNamed(given: string, name: string | undefined, tu
   if (found.length > 0) return found
   if (given.startsWith(BY_ID)) throw new Refusal('changed-since', 'That incident has been removed since.')
   if (name !== undefined && turn.slos.length > 0) sloMeant(name, turn)
-  if (number) throw noIncident(name === undefined ? `#${number}` : `#${number} on ${name}`)
+  if (number !== undefined) throw noIncident(name === undefined ? `#${number}` : `#${number} on ${name}`)
   throw noIncident(given.toLowerCase() === 'last' ? 'yet' : `for ${quoted(given)}`)
 }
 
@@ -157,21 +164,49 @@ async function latestFor(name: string | undefined, isChange: boolean, reader: Re
   return isChange && own && last.author !== person ? [own, last] : [last]
 }
 
-/** The incidents that a command may mean, at least one. */
-export async function candidatesFor(
-  { incident, name, nth }: Which,
-  isChange: boolean,
-  turn: Turn,
-): Promise<readonly Incident[]> {
-  if (incident !== undefined && incident.toLowerCase() !== 'last') return incidentsNamed(incident, name, turn)
+/** Whether it's on the channel's own SLO, or was told there. */
+export const isChannels = ({ place, toldIn }: Incident, { viewer }: Reader): boolean =>
+  place === viewer.place || toldIn === viewer.place
+
+interface Candidates {
+  /** At least one. */
+  readonly found: readonly Incident[]
+  /** They're another team's, and only "last" or a day has led to them. */
+  readonly isGuess: boolean
+}
+
+async function lookUp({ incident, name, nth }: Which, isChange: boolean, turn: Turn): Promise<Candidates> {
+  const isExact = name !== undefined || numberIn(incident) !== undefined || incident?.startsWith(BY_ID)
+  const guessed = (found: readonly Incident[]): Candidates => ({
+    found,
+    isGuess: !isExact && !found.every((each) => isChannels(each, turn)),
+  })
+  if (incident !== undefined && incident.toLowerCase() !== 'last')
+    return guessed(await incidentsNamed(incident, name, turn))
   const ofThread = incident === undefined ? ((await threadReview(turn))?.incidents ?? []) : []
   const named = ofThread.filter((each) => isOn(each, name, turn))
   if (nth !== undefined && ofThread.length > 0) {
     const missing = `This review has no outage ${nth}${name === undefined ? '' : ` on ${name}`}.`
     if (nth > named.length) throw new Refusal('no-incident', missing, '/slo review')
-    return named.slice(nth - 1, nth)
+    return { found: named.slice(nth - 1, nth), isGuess: false }
   }
-  return named.length > 0 ? named : latestFor(name, isChange, turn)
+  return named.length > 0 ? { found: named, isGuess: false } : guessed(await latestFor(name, isChange, turn))
+}
+
+/** The incidents that a question may mean, at least one. */
+export const candidatesFor = async (which: Which, turn: Turn): Promise<readonly Incident[]> =>
+  (await lookUp(which, false, turn)).found
+
+const OF_OTHERS = "Which incident do you mean? I won't guess at another team's."
+
+/** The same for a change. Throws a Refusal that offers `call`, rather than guess at another team's incident. */
+export async function candidatesToChange(which: Which, call: Call, turn: Turn): Promise<readonly Incident[]> {
+  const { found, isGuess } = await lookUp(which, true, turn)
+  if (!isGuess) return found
+  const others = namesOne(which) ? [] : await latest(undefined, turn)
+  const own = others.filter((each) => isChannels(each, turn)).slice(0, 1)
+  const likeliest = new Map([...found, ...own, ...others].map((each) => [each.id, each]))
+  throw whichIncident([...likeliest.values()].slice(0, MOST_BUTTONS), call, turn, OF_OTHERS)
 }
 
 const namesOne = ({ incident = 'last' }: Which): boolean => incident.toLowerCase() !== 'last'
@@ -197,11 +232,19 @@ async function checkNotGone({ incident, name }: Which, call: Call, turn: Turn): 
 /** The one incident that a command means. Throws a Refusal that offers `call` for each if several fit. */
 export async function findIncident(which: Which, call: Call, turn: Turn, { isChange = false } = {}): Promise<Incident> {
   if (isChange) await checkNotGone(which, call, turn)
-  const found = await candidatesFor(which, isChange, turn)
+  const found = await (isChange ? candidatesToChange(which, call, turn) : candidatesFor(which, turn))
   if (found.length > 1) throw whichIncident(found, call, turn)
   if (isChange && turn.context.thread.hasUnsavedReport && !namesOne(which))
     throw whichIncident(found, call, turn, ALL_OF_IT)
   return found[0] as Incident
+}
+
+/** The number of an incident that was joined with another still opens their review. */
+async function joinedReview({ incident, name }: Which, turn: Turn): Promise<SeenReview | undefined> {
+  const number = numberIn(incident)
+  const [gone, other] = number === undefined ? [] : await withNumber(number, name, turn)
+  const seen = gone?.isRemoved && !other ? await loadFollowed(turn, gone.review) : undefined
+  return seen?.incidents.length ? seen : undefined
 }
 
 /** The review that a command means. A thread's may have no incident yet. */
@@ -209,7 +252,9 @@ export async function findReview(which: Which, call: Call, turn: Turn, { isChang
   const own = which.incident === undefined && which.name === undefined ? await threadReview(turn) : undefined
   if (own && own.incidents.length + own.lines.length > 0) return own
   if (isChange) await checkNotGone(which, call, turn)
-  const found = await candidatesFor(which, isChange, turn)
+  const joined = isChange ? undefined : await joinedReview(which, turn)
+  if (joined) return joined
+  const found = await (isChange ? candidatesToChange(which, call, turn) : candidatesFor(which, turn))
   if (new Set(found.map(({ review }) => review)).size > 1) throw whichIncident(found, call, turn)
   return (await loadReview(turn, (found[0] as Incident).review)) as SeenReview
 }

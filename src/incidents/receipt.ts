@@ -1,32 +1,32 @@
 // Words a change to incidents: what it was, and what's left of each budget that it touched.
 
 import { z } from 'zod'
-import { isFromHere } from '../core/access/rules.ts'
+import { mayRead } from '../core/access/rules.ts'
 import type { Answer } from '../core/answer.ts'
 import { sloCall } from '../core/call.ts'
 import { withParts } from '../core/parts.ts'
 import { quoted } from '../core/refusal.ts'
 import { MOST_BUTTONS } from '../core/replies/layout.ts'
-import { type Button, buttons, compact, type Maybe, type Reply, type Span, spans, text } from '../core/reply.ts'
+import { type Button, compact, type Maybe, type Reply, type Span, spans, text } from '../core/reply.ts'
 import { mention } from '../format/mentions.ts'
 import { plural } from '../format/numbers.ts'
 import { capitalized, listText } from '../format/text.ts'
-import { type Change, undoCall } from '../record/change.ts'
+import type { Change } from '../record/change.ts'
 import { figuresText, incidentFields, incidentJson, incidentName, serviceOf } from '../record/describe.ts'
 import { isDoubt } from '../record/doubts.ts'
 import { changedFields } from '../record/permissions.ts'
-import { findIncidents, openReader, type Reader, seesIncident, sloOf } from '../record/reader.ts'
+import { findIncidents, openReader, type Reader, seesIncident } from '../record/reader.ts'
 import { editsOf, receipt, type Turn } from '../record/receipt.ts'
+import type { IncidentEdit } from '../record/seen-edits.ts'
 import { isRunning, mayOverlap } from '../record/size.ts'
 import { applySuggestion } from '../record/suggested.ts'
 import { actOf } from '../record/writes.ts'
-import { type Budget, mayTouch, tryBudget } from '../slos/budget.ts'
+import { type Budget, mayTouch } from '../slos/budget.ts'
 import { balanceFields, balanceJson, budgetJson } from '../slos/budget-json.ts'
 import { balanceSpans } from '../slos/budget-text.ts'
 import { promiseText } from '../slos/definition.ts'
-import type { Edit, Incident, Suggestion } from '../store/record.ts'
+import type { Incident, Suggestion } from '../store/record.ts'
 import { TEXT_FIELDS } from '../store/schema.ts'
-import { nameAtHome } from '../values/slo-names.ts'
 import { loadBudgetOf } from './budget-of.ts'
 import { replyButtons, sameButton } from './buttons.ts'
 import { closedGateText } from './closed-gate.ts'
@@ -48,8 +48,6 @@ export const timelineAnswer = z.strictObject({
   incidents: z.array(incidentFields.extend({ detected: z.string().optional() })),
   lines: z.array(z.looseObject({ kind: z.string(), text: z.string() })),
 })
-
-type IncidentEdit = Edit<'incident'> & { readonly after: Incident }
 
 const MOST_DESCRIBED = 5
 
@@ -86,9 +84,9 @@ function editSentence({ before, after }: IncidentEdit, name: string, reader: Rea
   ]).join(' ')
 }
 
-/** @param name the incident's, as the readers of this text know it */
-function sentenceFor(edit: IncidentEdit, name: string, change: Change, reader: Reader): string {
+function sentenceFor(edit: IncidentEdit, change: Change, reader: Reader): string {
   const { before, after } = edit
+  const name = incidentName(after, reader)
   const figures = figuresText(after, reader.clock)
   const who = mention(reader.context.asker.person)
   const sentences: Readonly<Record<string, () => string>> = {
@@ -100,14 +98,12 @@ function sentenceFor(edit: IncidentEdit, name: string, change: Change, reader: R
       `${who} has excluded ${name}${change.reason && ` (${change.reason})`}, so it costs no budget: ${figures}.`,
   }
   const isIncluded = actOf(edit) === 'include' && before && !changedFields(before, after).includes('phases')
-  const isRenumbered = before && before.number !== after.number
   const isUnlogged = before?.isLogged && !after.isLogged
   return compact([
     isIncluded
       ? `${capitalized(name)} counts again: ${figures}.`
       : (sentences[actOf(edit)]?.() ?? editSentence(edit, name, reader)),
     isUnlogged && "It's unconfirmed again.",
-    isRenumbered && `It was #${before.number} before.`,
     ...(after.isRemoved ? [] : detailSentences(edit)),
   ]).join(' ')
 }
@@ -141,14 +137,14 @@ interface Part {
   readonly budget: Budget | undefined
 }
 
-function headlineOf({ edits }: Part, change: Change, reader: Reader, nameOf: (incident: Incident) => string): string {
+export function headlineOf(edits: readonly IncidentEdit[], change: Change, reader: Reader): string {
   const joined = change.purpose === 'join' ? edits.filter(({ after }) => after.isRemoved) : []
   const kept = edits.find(({ after }) => !after.isRemoved)?.after
   if (joined.length > 0 && kept) {
     const numbers = listText(joined.map(({ after }) => `#${after.number}`))
-    return `Joined ${numbers} with ${nameOf(kept)}, which is now ${figuresText(kept, reader.clock)}.`
+    return `Joined ${numbers} with ${incidentName(kept, reader)}, which is now ${figuresText(kept, reader.clock)}.`
   }
-  const described = edits.slice(0, MOST_DESCRIBED).map((edit) => sentenceFor(edit, nameOf(edit.after), change, reader))
+  const described = edits.slice(0, MOST_DESCRIBED).map((edit) => sentenceFor(edit, change, reader))
   return compact([
     ...described,
     edits.length > MOST_DESCRIBED && `And ${plural(edits.length - MOST_DESCRIBED, 'more incident')}.`,
@@ -158,7 +154,7 @@ function headlineOf({ edits }: Part, change: Change, reader: Reader, nameOf: (in
 async function partSpans(part: Part, change: Change, reader: Reader): Promise<readonly Span[]> {
   const { budget } = part
   const last = part.edits.at(-1) as IncidentEdit
-  const headline = headlineOf(part, change, reader, (each) => incidentName(each, reader))
+  const headline = headlineOf(part.edits, change, reader)
   if (!budget) return spans(headline, !last.after.isRemoved && " I have no target for it, so I can't say what it cost.")
   const remarks = remarksOn(last.after, budget).map((remark) => ` ${remark}`)
   const cost = await measuredCostText(last.after, budget, reader)
@@ -168,33 +164,6 @@ async function partSpans(part: Part, change: Change, reader: Reader): Promise<re
     ...remarks,
     await closedGateText(part.edits, budget, reader),
   )
-}
-
-/** Tells an SLO's channel of a change from elsewhere, with the budget as that channel sees it, and without a decision's reason. */
-async function noticeFor(part: Part, change: Change, turn: Turn): Promise<NonNullable<Reply['notices']>> {
-  const slo = sloOf((part.edits[0] as IncidentEdit).after, turn)
-  if (!slo || slo.place === turn.viewer.place) return []
-  const home = { ...turn, viewer: { ...turn.viewer, place: slo.place, thread: undefined, isPrivate: false } }
-  const edits = part.edits.filter(
-    ({ before, after }) => seesIncident(after, home) || (before && seesIncident(before, home)),
-  )
-  if (edits.length === 0) return []
-  const headline = headlineOf(
-    { ...part, edits },
-    { ...change, reason: '' },
-    home,
-    ({ number }) => `#${number} on ${nameAtHome(slo)}`,
-  )
-  const isOnlyItsOwn = change.edits.every((edit) => edit.kind === 'review' || part.edits.includes(edit as IncidentEdit))
-  // Undo would hand such an incident back to where it was told, which only that place may do.
-  const wasHidden = edits.some(({ before }) => before && !seesIncident(before, home))
-  const isHandedBack = edits.some(({ after }) => after.place !== slo.place)
-  const budget = await tryBudget(home, slo)
-  const blocks = [
-    text(`From another channel: ${headline}\n`, ...balanceSpans(budget), await closedGateText(edits, budget, home)),
-    ...buttons([isOnlyItsOwn && !wasHidden && !isHandedBack && turn.context.button('Undo', undoCall(change))]),
-  ]
-  return [{ place: slo.place, blocks }]
 }
 
 async function answerFor(change: Change, { edits, budget }: Part, reader: Reader): Promise<Answer> {
@@ -227,7 +196,7 @@ function othersText(change: Change, reader: Reader): string {
   const slos = editsOf('slo', change).flatMap(({ after }) =>
     after?.removed === 0 ? `${after.name} as ${promiseText(after)}` : [],
   )
-  const lines = editsOf('line', change).filter(({ after }) => after && isFromHere(reader.viewer, after))
+  const lines = editsOf('line', change).filter(({ after }) => after && mayRead(reader.viewer, after))
   const dropped = lines.filter(({ before, after }) => after?.isRemoved && !before?.isRemoved).length
   const kept = lines.filter(({ before, after }) => !after?.isRemoved && (!before || before.isRemoved)).length
   const isTaken = (suggested: Suggestion): boolean =>
@@ -244,15 +213,6 @@ function othersText(change: Change, reader: Reader): string {
     editsOf('postmortem', change).some(({ after }) => !after) && 'Its postmortem is removed with it.',
     answered.length > 0 && `That settles the suggested figures (${answered.join('; ')}).`,
   ]).join(' ')
-}
-
-/** A private thread or a direct chat may take its incident for as private as its lines. */
-function readersText(edits: readonly IncidentEdit[], { viewer, context, slos }: Turn): string {
-  const shown = edits.filter(({ after }) => after.isLogged && !after.isRemoved)
-  const isOnOthers = shown.some(({ after }) => slos.some(({ id, place }) => id === after.slo && place !== viewer.place))
-  if (shown.length === 0 || !(viewer.isPrivate || (context.asker.direct && isOnOthers))) return ''
-  const who = viewer.isPrivate ? 'People outside this thread' : 'Other channels'
-  return `\n${who} can see the incident's times, share, severity, lead and note.`
 }
 
 async function usualButtons(
@@ -289,21 +249,15 @@ export async function incidentReceipt(change: Change, given: Turn): Promise<Repl
   )
   // A conversation only shows a reply's first block, and all of a receipt has to be seen.
   const paragraphs = await Promise.all(parts.map((part) => partSpans(part, change, turn)))
-  const words = text(
-    ...paragraphs.flatMap((each, at) => spans(at > 0 && '\n', ...each)),
-    others && `\n${others}`,
-    readersText(edits, turn),
-  )
+  const words = text(...paragraphs.flatMap((each, at) => spans(at > 0 && '\n', ...each)), others && `\n${others}`)
 
   const kept = edits.findLast(({ after }) => !after.isRemoved)?.after
   const row = rivals.length > 0 ? [] : compact(await usualButtons(parts, kept, change, turn))
   const answer = await answerFor(change, parts[0] as Part, turn)
   const saved = receipt(change, [words], answer, turn, ...row.slice(0, MOST_BUTTONS - 1))
   const reply = withParts(saved, ...rivals)
-  const notices = (await Promise.all(parts.map((part) => noticeFor(part, change, turn)))).flat()
   return {
     ...reply,
-    notices,
     thread: { ...reply.thread, ...(kept && { review: kept.review, hasUnsavedReport: undefined }) },
   }
 }

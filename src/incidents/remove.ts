@@ -1,6 +1,5 @@
 // /slo remove, /slo join, /slo start-over and /slo delete-review, which take incidents or their phases off the record.
 
-import { isFromHere } from '../core/access/rules.ts'
 import { sloCall } from '../core/call.ts'
 import type { Overwrite } from '../core/command.ts'
 import { optional } from '../core/option.ts'
@@ -11,6 +10,7 @@ import { plural } from '../format/numbers.ts'
 import { listText } from '../format/text.ts'
 import { askFirst, type Change, saveChange } from '../record/change.ts'
 import { incidentName, serviceOf } from '../record/describe.ts'
+import { isWrittenHere } from '../record/permissions.ts'
 import { merged } from '../record/phases.ts'
 import {
   inOrder,
@@ -24,20 +24,19 @@ import {
 import { editsOf, receipt, type Turn } from '../record/receipt.ts'
 import { isOutdated } from '../record/refs.ts'
 import { changed } from '../record/rows.ts'
+import { WORKSPACE } from '../store/audience.ts'
 import type { Edit, Incident } from '../store/record.ts'
 import { exactPhases, phaseIndex } from './corrected-phases.ts'
 import { revisionReceipt } from './edit.ts'
 import { revise, revisionSummary, saveRevision } from './figure-edits.ts'
-import { candidatesFor, findIncident, incidentsNamed, NTH, WHICH, whichIncident } from './find.ts'
+import { candidatesToChange, findIncident, incidentsNamed, NTH, WHICH, whichIncident } from './find.ts'
 import { freeText } from './options.ts'
 import { droppedPostmortems, movedPostmortems } from './postmortem/along.ts'
 import { overwriteFor } from './stale-buttons.ts'
 
-/** Drops the lines that were written here. Another channel's stay with that channel. */
+/** Nobody has asked to drop another channel's lines, so those stay. */
 const droppedLines = ({ lines }: SeenReview, reader: Reader): Edit[] =>
-  lines
-    .filter((line) => line.place === reader.viewer.place && isFromHere(reader.viewer, line))
-    .map((line) => changed('line', line, { isRemoved: true }))
+  lines.filter((line) => isWrittenHere(line, reader)).map((line) => changed('line', line, { isRemoved: true }))
 
 export const remove = subcommand({
   about: 'Remove an incident, logged or not',
@@ -71,7 +70,7 @@ export const remove = subcommand({
 
     const edits = await revise(incident, { isRemoved: true }, turn, isAsShown ? ['removal'] : [])
     const seen = (await loadReview(turn, incident.review)) as SeenReview
-    const isLast = seen.incidents.length === 1 && edits[0]?.kind === 'incident'
+    const isLast = seen.incidents.length === 1
     const written = isLast ? [...droppedLines(seen, turn), ...(await droppedPostmortems(incident.review, turn))] : []
     return revisionReceipt(await saveRevision([...edits, ...written], turn), turn)
   },
@@ -83,7 +82,7 @@ async function incidentsToJoin(
   turn: Turn,
 ): Promise<Incident[]> {
   const numbers = incident?.split(/\s*(?:,|\band\b|&|\s)\s*/).filter(Boolean) ?? []
-  if (numbers.length < 2) return [...(await candidatesFor({ incident, name }, true, turn))]
+  if (numbers.length < 2) return [...(await candidatesToChange({ incident, name }, sloCall('join'), turn))]
   const found = await Promise.all(numbers.map((each) => incidentsNamed(each, name, turn)))
   const unclear = found.find(({ length }) => length > 1)
   if (unclear)
@@ -131,6 +130,21 @@ export async function movedAlong(kept: Incident, gone: readonly Incident[], read
   ]
 }
 
+/** Throws a Refusal unless their notes have the same readers. One that can't be read here stays with its incident. */
+function joinedNote(incidents: readonly Incident[], { viewer }: Turn): Partial<Incident> {
+  const noted = incidents.filter(({ note }) => note !== '')
+  const [first] = noted
+  if (!first) return {}
+  const readers = noted.map(({ notedIn }) => (!notedIn || viewer.open.has(notedIn) ? WORKSPACE : notedIn))
+  if (new Set(readers).size > 1)
+    throw new Refusal(
+      'not-here',
+      "Their notes don't have the same readers, so I haven't joined them. Remove one of the notes first.",
+      `/slo edit ${first.number} note=none`,
+    )
+  return { note: [...new Set(noted.map(({ note }) => note))].join('; '), notedIn: first.notedIn ?? first.place }
+}
+
 export const join = subcommand({
   about: "Make a review's incidents the phases of one",
   assistant: { kind: 'edit' },
@@ -151,7 +165,7 @@ export const join = subcommand({
       failed: kept.failed === null ? null : incidents.reduce((total, { failed }) => total + (failed ?? 0), 0),
       severity: first('severity'),
       lead: first('lead'),
-      note: [...new Set(incidents.flatMap(({ note }) => note || []))].join('; '),
+      ...joinedNote(incidents, turn),
     }
     const edits = [
       changed('incident', kept, values),
@@ -246,7 +260,7 @@ export const deleteReview = subcommand({
       throw new Refusal('no-incident', 'This thread has no review to delete.', '/slo incidents')
     const parts = [
       ...seen.incidents.map((each) => incidentName(each, turn)),
-      plural(droppedLines(seen, turn).length, 'line'),
+      plural(editsOf('line', { edits }).length, 'line'),
       ...(edits.some(({ kind }) => kind === 'postmortem') ? ['its postmortem'] : []),
     ]
     throw await askFirst(

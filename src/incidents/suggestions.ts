@@ -120,8 +120,6 @@ async function update(suggestion: Suggestion, incident: Incident, turn: Turn): P
   const isAsAsked = suggestion.basis && isDeepStrictEqual(suggestion.basis, figuresOnly(incident))
   const values = { phases: phasesFor(figures, incident, turn.now), failed: figures.failed, counts: figures.counts }
   const revision = await revise(incident, values, turn, isAsAsked ? ALL_FIGURES : [])
-  if (revision[0]?.kind !== 'incident')
-    throw new Refusal('not-here', "Only its SLO's own channel can agree to that.", '/slo').sendingTo(incident.place)
   const answered = [...(await stepsTowards(suggestion, incident, turn)), suggestion]
   const others = revision.filter(
     (edit) => edit.kind !== 'suggestion' || answered.every(({ id }) => id !== edit.before?.id),

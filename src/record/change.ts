@@ -7,16 +7,18 @@ import { type Call, type Choice, sloCall } from '../core/call.ts'
 import { nameOf } from '../core/people.ts'
 import { confirmation, Refusal } from '../core/refusal.ts'
 import { compact } from '../core/reply.ts'
-import type { Edit, Entry, Figures, Incident, Purpose, Suggestion } from '../store/record.ts'
+import type { Change, Edit, Entry, Figures, Incident, Purpose, Suggestion } from '../store/record.ts'
 import type { Ms } from '../store/schema.ts'
+import { FIELDS } from '../values/review/kinds.ts'
 import { DAY_MS } from '../values/time.ts'
 import { onStoredRows, tidied } from './complete.ts'
 import { figuresText, revisionText } from './describe.ts'
 import { findUnnamed } from './guard.ts'
-import { checkPlace, isNoCheaper, needsMember } from './permissions.ts'
+import { allowedAmong, checkPlace, isNoCheaper, needsMember } from './permissions.ts'
 import { LostRace } from './races.ts'
-import { findIncidents, hereOf, type Reader, sloOf, suggestionsFor, withReadableNote } from './reader.ts'
+import { findIncidents, hereOf, type Reader, sloOf, suggestionsFor } from './reader.ts'
 import { deleted, newId, originOf, suggesting } from './rows.ts'
+import { asSeenBy, withReadableNotes } from './seen-edits.ts'
 import { mayOverlap } from './size.ts'
 import { type Heading, recordWrites } from './writes.ts'
 
@@ -35,14 +37,7 @@ export interface Draft {
   readonly otherwise?: readonly Choice[]
 }
 
-/** A change that was saved. */
-export interface Change {
-  readonly id: string
-  readonly edits: readonly Edit[]
-  readonly reason: string
-  readonly purpose: Purpose | null
-  readonly isUndo: boolean
-}
+export type { Change }
 
 /** After this, the log no longer has a change's words, so it can neither be undone nor approved. */
 export const UNDO_MS = 30 * DAY_MS
@@ -60,6 +55,7 @@ async function loadSurroundings(edits: readonly Edit[], reader: Reader): Promise
     if (kind === 'suggestion') suggested.add((before ?? after)?.incident ?? '')
     if (kind === 'review' && before) reviews.add(before.id)
     if ((kind === 'incident' || kind === 'line') && before && before.place !== viewer.place) reviews.add(before.review)
+    if (kind === 'line' && !before && after && FIELDS.includes(after.kind)) reviews.add(after.review)
   }
   const [ofReviews, ofSuggestions] = await Promise.all([
     reviews.size > 0 ? queries.find('incident', { workspace, review: [...reviews], isRemoved: false }) : [],
@@ -134,17 +130,6 @@ const takesUsedName = ({ kind, after }: Edit, { storedSlos }: Reader): boolean =
   kind === 'slo' &&
   storedSlos.some(({ id, place, key }) => id !== after?.id && place === after?.place && key === after.key)
 
-/** A receipt doesn't get a note that its reader couldn't have asked for. */
-function asShown(edit: Edit, reader: Reader): Edit {
-  if (edit.kind !== 'incident') return edit
-  const { before, after } = edit
-  return {
-    ...edit,
-    before: before && withReadableNote(before, reader),
-    after: after && withReadableNote(after, reader),
-  }
-}
-
 async function commit(edits: readonly Edit[], terms: Terms, reader: Reader, ifChanged: string): Promise<Change> {
   if (edits.some((edit) => takesUsedName(edit, reader))) throw new Refusal('changed-since', ifChanged)
   await check(edits, terms, reader)
@@ -152,13 +137,10 @@ async function commit(edits: readonly Edit[], terms: Terms, reader: Reader, ifCh
   const conditions = { approves: terms.approves !== undefined, lastSeen: reader.lastSeen }
   const saved = await reader.store.use(recordWrites).write(heading, edits, conditions)
   if (!saved) throw new LostRace(ifChanged)
-  return {
-    id: heading.change,
-    edits: saved.map((edit) => asShown(edit, reader)),
-    reason: heading.reason,
-    purpose: heading.purpose,
-    isUndo: heading.undoes !== null,
-  }
+  const { change: id, reason, purpose, undoes } = heading
+  const change = { id, edits: saved, reason, purpose, isUndo: undoes !== null }
+  await reader.context.onSaved?.(change)
+  return { ...change, edits: saved.map((edit) => withReadableNotes(edit, reader)) }
 }
 
 function withThreadLines(draft: Draft, { context: { threadLines = [] } }: Reader): Draft {
@@ -333,6 +315,18 @@ function reversed(edit: Edit, now: Ms): Edit[] {
   return [{ kind: edit.kind, before: edit.after, after: isKept ? { ...edit.after, isRemoved: true } : null } as Edit]
 }
 
+/**
+ * A team's Undo takes back its own part of a change from elsewhere. That may also have had rows which the team can't see or change.
+ * An outage that it couldn't see before is removed, since only the place that told it may have it back.
+ */
+async function reversedFromAfar(made: readonly Edit[], reader: Reader): Promise<Edit[]> {
+  const asNew = (edit: Edit): Edit =>
+    edit.kind === 'incident' && !asSeenBy(edit, reader)?.before ? { ...edit, before: null } : edit
+  const edits = made.flatMap((edit) => reversed(asNew(edit), reader.now))
+  const allowed = allowedAmong(edits, reader, await loadSurroundings(edits, reader))
+  return allowed.length > 0 ? allowed : edits
+}
+
 const OPPOSITES: Partial<Record<Purpose, Purpose>> = {
   import: 'unimport',
   unimport: 'import',
@@ -343,7 +337,9 @@ const OPPOSITES: Partial<Record<Purpose, Purpose>> = {
 export async function undoChange(id: string, reader: Reader): Promise<Change> {
   const entries = await loadEntries(id, reader)
   if (entries[0].isWaiting) throw expiredButton()
-  const edits = entries.flatMap((entry) => reversed(editOf(entry), reader.now))
+  const made = entries.map(editOf)
+  const isMadeHere = entries[0].madeIn === hereOf(reader.viewer)
+  const edits = isMadeHere ? made.flatMap((edit) => reversed(edit, reader.now)) : await reversedFromAfar(made, reader)
   const purpose = entries[0].purpose && (OPPOSITES[entries[0].purpose] ?? null)
   // Taking back an Undo makes its change anew, which then has an Undo of its own.
   const undoes = entries[0].undoes === null ? id : null

@@ -1,14 +1,15 @@
 // Decides who may make an edit: where it has to be made, and whether a guest's waits for a member. It's all pure.
 
 import { isDeepStrictEqual } from 'node:util'
-import { isFromHere, mayRead, takesIncidents } from '../core/access/rules.ts'
-import { Refusal } from '../core/refusal.ts'
+import { isFromHere, isWorkspaces, mayRead, OPEN, type Row, takesIncidents } from '../core/access/rules.ts'
+import { Refusal, unlessRefused } from '../core/refusal.ts'
 import { personOf } from '../format/mentions.ts'
-import type { Edit, Figures, Hold, Incident, Line, Rows } from '../store/record.ts'
+import type { Edit, Figures, Hold, Incident, Line, Rows, Suggestion } from '../store/record.ts'
 import { withDueTarget } from '../store/revisions.ts'
 import { type Ms, type SloRow, TEXT_FIELDS } from '../store/schema.ts'
+import { FIELDS } from '../values/review/kinds.ts'
 import { findName } from '../values/slo-names.ts'
-import { hereOf, type Reader, seesIncident, sloOf } from './reader.ts'
+import { hereOf, type Reader, seesIncident, seesSuggestion, sloOf } from './reader.ts'
 import { isFailing, liesWithin, sizeOf, widestOf } from './size.ts'
 
 /** The fields that differ between two versions of a row. */
@@ -17,7 +18,7 @@ export function changedFields<T extends object>(before: T, after: T): (keyof T)[
   return [...names].filter((name) => !isDeepStrictEqual(before[name] ?? null, after[name] ?? null))
 }
 
-const changesOnly = <T extends object>(before: T, after: T, fields: readonly (keyof T)[]): boolean =>
+export const changesOnly = <T extends object>(before: T, after: T, fields: readonly (keyof T)[]): boolean =>
   changedFields(before, after).every((name) => fields.includes(name))
 
 /** Whether the new figures spend at least as much at every moment, both for certain and at their most. */
@@ -48,9 +49,68 @@ export function mayWriteIncident(incident: Incident, reader: Reader): boolean {
     : incident.toldIn === viewer.place || mayRead(viewer, { place: incident.toldIn })
 }
 
-/** A member may change any line that they can read, and a guest those of their own channel. */
-export const mayWriteLine = (line: Line, { viewer }: Reader): boolean =>
-  viewer.role === 'member' ? mayRead(viewer, line) : line.place === viewer.place && isFromHere(viewer, line)
+export const isWrittenHere = (row: Row, { viewer }: Reader): boolean =>
+  row.place === viewer.place && isFromHere(viewer, row)
+
+/** It's on an SLO that only its team may write on. */
+function isLocked(incident: Incident, reader: Reader): boolean {
+  const slo = sloOf(incident, reader)
+  return incident.slo !== null && !(slo && takesIncidents(reader.viewer, slo)) && !mayWriteIncident(incident, reader)
+}
+
+/** Whether such a team wrote the line, or has its whole review. */
+function isTeamsAlone(line: Line, incidents: readonly Incident[], reader: Reader): boolean {
+  const locked = incidents.filter((each) => !each.isRemoved && isLocked(each, reader))
+  if (locked.some(({ place }) => place === line.place)) return true
+  return locked.length > 0 && !incidents.some((each) => !each.isRemoved && mayWriteIncident(each, reader))
+}
+
+/**
+ * Anybody may change their own channel's lines. A member may change any other that they can read, unless its SLO isn't open.
+ * @param incidents those of its review
+ */
+export function mayWriteLine(line: Line, reader: Reader, incidents: readonly Incident[] = []): boolean {
+  const { viewer } = reader
+  if (isWrittenHere(line, reader)) return true
+  return viewer.role === 'member' && mayRead(viewer, line) && !isTeamsAlone(line, incidents, reader)
+}
+
+/** A direct chat and a private thread are closed too. */
+const isClosed = ({ viewer }: Reader): boolean => viewer.isPrivate === true || !viewer.open.has(viewer.place)
+
+/** Whether a line has the readers that one written here would get. Only such a line gives way to a new one. */
+export const hasReadersOfHere = (line: Line, reader: Reader): boolean =>
+  isClosed(reader) ? isWrittenHere(line, reader) : isWorkspaces(reader.viewer, line)
+
+/** Whether an edit gives an incident a note that is read beyond the viewer's place. A corrected note keeps its readers. */
+export const spreadsNote = ({ before, after }: Edit<'incident'>, { viewer }: Reader): boolean =>
+  !!after?.note && after.note !== before?.note && after.notedIn !== hereOf(viewer)
+
+/** Whether an edit is made in a closed place, and changes a row that is read outside it. */
+export function reachesOthers(edit: Edit, reader: Reader): boolean {
+  if (!isClosed(reader)) return false
+  const { viewer } = reader
+  const { kind, before, after } = edit
+  switch (kind) {
+    case 'incident': {
+      const isElsewhere = [before, after].some((version) => version && version.place !== hereOf(viewer))
+      return isElsewhere || (spreadsNote(edit, reader) && !!sloOf(after as Incident, reader)?.shared)
+    }
+    case 'line':
+    case 'postmortem': {
+      const row = (before ?? after) as Row
+      return !onlyJoins(edit) && (!!row.sharedWith || !isWrittenHere(row, reader))
+    }
+    case 'review':
+      return before !== null && before.place !== viewer.place
+    default:
+      return false
+  }
+}
+
+/** Joining two incidents takes their lines and postmortems along, and shows them to nobody new. */
+const onlyJoins = ({ before, after }: Edit<'line' | 'postmortem'>): boolean =>
+  !!before && !!after && changesOnly(before as Line, after as Line, ['review', 'number'])
 
 /** These are about the outage as a whole, so whoever changes one of its incidents changes them on all. */
 const OF_OUTAGE = [...TEXT_FIELDS, 'review'] as const
@@ -62,29 +122,59 @@ function checkIncident({ before, after }: Edit<'incident'>, reader: Reader, hasO
     const isOnNewSlo = version === after && version?.place === reader.viewer.place && !sloOf(version, reader)
     if (version && !isOnNewSlo && !mayWriteIncident(version, reader)) throw notHere('That incident', version.place)
   }
-  const isExclusion = (before?.counts === 'excluded') !== (after?.counts === 'excluded') && after?.counts !== 'yes'
-  const isWaiver = after?.isWaived === true && !before?.isWaived
-  const home = (after ?? before) as Incident
-  if (!(isExclusion || isWaiver) || hereOf(reader.viewer) === home.place) return
-  if (reader.viewer.place !== home.place) throw notHere('That decision', home.place)
+}
+
+/** Excluding or replanning a logged incident is a decision, and so is **Go ahead**. Saying that a report was no outage isn't. */
+function isDecision({ before, after }: Edit<'incident'>, edits: readonly Edit[]): boolean {
+  if (!after) return false
+  if (after.isWaived && !before?.isWaived) return true
+  if (!after.isLogged || after.counts === 'yes' || after.counts === before?.counts) return false
+  if (before) return before.isLogged || after.counts === 'excluded'
+  const isPartOfLogged = edits.some(
+    (each) => each.kind === 'incident' && each.before?.isLogged && each.before.review === after.review,
+  )
+  return isPartOfLogged || after.counts === 'excluded'
+}
+
+/** The team couldn't take that back. */
+const movesOutOfReach = ({ before, after }: Edit<'incident'>, reader: Reader): boolean =>
+  !!before?.isLogged && !!after?.isLogged && before.slo !== after.slo && sloOf(after, reader)?.shared !== OPEN
+
+function checkDecision(edit: Edit<'incident'>, edits: readonly Edit[], reader: Reader): void {
+  const { viewer } = reader
+  if (movesOutOfReach(edit, reader) && edit.before?.place !== viewer.place)
+    throw notHere('That incident', (edit.before as Incident).place)
+  const home = ((edit.after ?? edit.before) as Incident).place
+  if (!isDecision(edit, edits) || hereOf(viewer) === home) return
+  if (viewer.place !== home) throw notHere('That decision', home)
   throw new Refusal('not-here', 'The whole channel has to see that, so do it outside this private thread.')
 }
 
-function checkLine({ before, after }: Edit<'line'>, reader: Reader): void {
-  if ([before, after].every((line) => line === null || mayWriteLine(line, reader))) return
+/** The latest title or time of detection counts, so a new one changes the review for all who read it. */
+function checkNewField(line: Line, incidents: readonly Incident[], reader: Reader): void {
+  const [first] = incidents.filter((each) => seesIncident(each, reader))
+  const isTakenOver =
+    FIELDS.includes(line.kind) && isWorkspaces(reader.viewer, line) && isTeamsAlone(line, incidents, reader)
+  if (first && isTakenOver) throw notHere('That review', first.place)
+}
+
+function checkLine(edit: Edit<'line'>, incidents: readonly Incident[], reader: Reader): void {
+  const { before, after } = edit
+  if (!before && after) checkNewField(after, incidents, reader)
+  if ([before, after].every((line) => line === null || mayWriteLine(line, reader, incidents)) || onlyJoins(edit)) return
   if (before && after) {
-    // Joining two incidents takes all their lines along, and shows them to nobody new.
-    if (changesOnly(before, after, ['review', 'number'])) return
     const isOwner = before.kind === 'action' && personOf(before.owner ?? '') === reader.context.asker.person
     if (isOwner && changesOnly(before, after, ['owner', 'due', 'isDone', 'setBy', 'reading'])) return
   }
-  throw notHere('That line', ((before ?? after) as Line).place)
+  const line = (before ?? after) as Line
+  const team = incidents.find((each) => seesIncident(each, reader) && isLocked(each, reader))
+  throw notHere('That line', team?.place ?? line.place)
 }
 
-/** Joining two incidents takes a postmortem along, and shows it to nobody new. */
-function checkPostmortem({ before, after }: Edit<'postmortem'>, { viewer }: Reader): void {
-  if (before && after && changesOnly(before, after, ['review'])) return
-  for (const row of [before, after]) if (row && !mayRead(viewer, row)) throw notHere('That postmortem', row.place)
+function checkPostmortem(edit: Edit<'postmortem'>, { viewer }: Reader): void {
+  if (onlyJoins(edit)) return
+  for (const row of [edit.before, edit.after])
+    if (row && !mayRead(viewer, row)) throw notHere('That postmortem', row.place)
 }
 
 /** A guest's report only counts in its own thread, so without one nobody would ever see it. */
@@ -99,32 +189,54 @@ function checkCountsSomewhere({ kind, before, after }: Edit): void {
     )
 }
 
-/**
- * Throws a Refusal unless each edit may be made where the viewer is.
- * @param incidents all those of the reviews and suggestions that the edits touch
- */
-export function checkPlace(edits: readonly Edit[], reader: Reader, incidents: readonly Incident[]): void {
+/** Returns what throws a Refusal unless one of these edits may be made where the viewer is. */
+function checkerFor(edits: readonly Edit[], reader: Reader, incidents: readonly Incident[]): (edit: Edit) => void {
   const byReview = Map.groupBy(incidents, ({ review }) => review)
-  for (const edit of edits) {
+  return (edit) => {
     checkCountsSomewhere(edit)
     const row = (edit.before ?? edit.after) as Rows[typeof edit.kind]
     const siblings = byReview.get('review' in row ? row.review : 'id' in row ? row.id : '') ?? []
     const hasOwn = (): boolean => siblings.some((each) => mayWriteIncident(each, reader))
-    if (edit.kind === 'incident') checkIncident(edit, reader, siblings.length > 1 && hasOwn())
-    else if (edit.kind === 'line') checkLine(edit, reader)
+    if (edit.kind === 'incident') {
+      checkIncident(edit, reader, siblings.length > 1 && hasOwn())
+      checkDecision(edit, edits, reader)
+    } else if (edit.kind === 'line') checkLine(edit, siblings, reader)
     else if (edit.kind === 'suggestion') checkSuggestion(edit, incidents, reader)
     else if (edit.kind === 'postmortem') checkPostmortem(edit, reader)
     else if (!mayChangeSetting(edit, reader) && !(edit.kind === 'review' && hasOwn())) throw notHere('That', row.place)
   }
 }
 
-/** Whoever sees an incident may suggest. An answer belongs to its channel, unless the suggestion only counted where it was made. */
+/**
+ * Throws a Refusal unless each edit may be made where the viewer is.
+ * @param incidents all those of the reviews and suggestions that the edits touch
+ */
+export function checkPlace(edits: readonly Edit[], reader: Reader, incidents: readonly Incident[]): void {
+  edits.forEach(checkerFor(edits, reader, incidents))
+}
+
+/** Those edits that `checkPlace` lets pass. */
+export function allowedAmong(edits: readonly Edit[], reader: Reader, incidents: readonly Incident[]): Edit[] {
+  const check = checkerFor(edits, reader, incidents)
+  return edits.filter((edit) =>
+    unlessRefused(() => {
+      check(edit)
+      return true
+    }),
+  )
+}
+
+/** Whoever may change an incident answers its suggestions, and so does the place that has made one. */
+export const mayAnswerSuggestion = (suggestion: Suggestion, incident: Incident, reader: Reader): boolean =>
+  seesSuggestion(suggestion, incident, reader) &&
+  (suggestion.toldIn === reader.viewer.place || mayWriteIncident(incident, reader))
+
+/** Whoever sees an incident may suggest. */
 function checkSuggestion({ before, after }: Edit<'suggestion'>, incidents: readonly Incident[], reader: Reader): void {
-  const suggestion = (before ?? after) as Rows['suggestion']
+  const suggestion = (before ?? after) as Suggestion
   const incident = incidents.find(({ id }) => id === suggestion.incident)
   if (!incident || !seesIncident(incident, reader)) throw notHere('That incident', suggestion.place)
-  if (before && reader.viewer.place !== incident.place && reader.viewer.place !== before.toldIn)
-    throw notHere('That suggestion', incident.place)
+  if (before && !mayAnswerSuggestion(before, incident, reader)) throw notHere('That suggestion', incident.place)
 }
 
 /** Whoever has raised a Hold in another channel may answer it there. */

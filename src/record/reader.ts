@@ -19,7 +19,7 @@ import { rebased } from './suggested.ts'
 
 export type ReadContext = Pick<
   Context,
-  'asker' | 'store' | 'thread' | 'prometheus' | 'channels' | 'screen' | 'threadLines' | 'said'
+  'asker' | 'store' | 'thread' | 'prometheus' | 'channels' | 'screen' | 'onSaved' | 'threadLines' | 'said'
 > & {
   readonly zones: Pick<Context['zones'], 'get'>
 }
@@ -174,7 +174,7 @@ export async function loadReview(reader: Reader, id: string): Promise<SeenReview
 }
 
 /** A review whose incident was joined with another one is empty, so its thread goes on with the one that now has those times. */
-async function loadFollowed(reader: Reader, id: string): Promise<SeenReview | undefined> {
+export async function loadFollowed(reader: Reader, id: string): Promise<SeenReview | undefined> {
   const seen = await loadReview(reader, id)
   if (!seen || seen.incidents.length + seen.lines.length > 0) return seen
   const [gone] = await findIncidents(reader, { review: id, isRemoved: true })

@@ -1,13 +1,13 @@
 // Finds the decisions and late changes that bear on a period's budget, and whether they changed its result.
 
 import { budgetOf } from '../budgets/math/error-budget.ts'
-import { mayRead } from '../core/access/rules.ts'
 import { compact } from '../core/reply.ts'
 import { mention } from '../format/mentions.ts'
 import { capitalized, withStop } from '../format/text.ts'
 import { compare, type Ratio, ZERO } from '../math/rational.ts'
 import { figuresText } from '../record/describe.ts'
 import { inOrder, type Reader, seesIncident } from '../record/reader.ts'
+import { withReadableAuthor } from '../record/seen-edits.ts'
 import { isRunning } from '../record/size.ts'
 import { accountOf, type Budget, computeBudget } from '../slos/budget.ts'
 import { asCounted, type Lowered } from '../slos/exclusions.ts'
@@ -114,13 +114,13 @@ export function exclusionsEffect({ budget, replanned = [] }: Lowered): Decisions
   return effectOf(budget, budget.target, counted, [])
 }
 
-/** @param entries of the SLO's channel, since the period began. Only that channel learns who decided, and why. */
-export function decisionsOn(budget: Budget, entries: readonly Entry[], reader: Reader): Decisions {
+/** @param entries of the SLO's channel, since the period began. */
+export function decisionsOn(budget: Budget, logged: readonly Entry[], reader: Reader): Decisions {
   const { slo, period, incidents, target } = budget
-  const hasNames = mayRead(reader.viewer, slo)
+  const entries = logged.map((entry) => withReadableAuthor(entry, reader))
   function lineOf(entry: Entry): string {
-    const who = hasNames && entry.person ? mention(entry.person) : 'Somebody'
-    const why = hasNames && entry.reason ? ` Reason: ${withStop(entry.reason)}` : ''
+    const who = entry.person ? mention(entry.person) : 'Somebody'
+    const why = entry.reason ? ` Reason: ${withStop(entry.reason)}` : ''
     return `${capitalized(dayText(entry.at, reader.clock))}: ${who} ${entryText(entry, reader)}.${why}`
   }
   const exclusionOf = ({ id }: Incident): Entry | undefined =>
@@ -145,7 +145,7 @@ export function decisionsOn(budget: Budget, entries: readonly Entry[], reader: R
     first !== target && `${slo.name} began the period with a target of ${first}%, and is judged by ${target}%.`,
   ])
   function groundOf(what: string, entry: Entry | undefined): string {
-    return `${hasNames && entry?.person ? `${mention(entry.person)}'s` : 'the'} ${what}`
+    return `${entry?.person ? `${mention(entry.person)}'s` : 'the'} ${what}`
   }
   const excluded = incidents.filter(({ counts }) => counts === 'excluded')
   const grounds = compact([

@@ -13,7 +13,7 @@ import type { Incident } from '../store/record.ts'
 async function incidentsMeant(call: Call, turn: Turn): Promise<readonly Incident[]> {
   if (!findSubcommand(turn.context.commands, call)?.options.incident) return []
   const { incident, name } = call.raw
-  return candidatesFor({ incident, name }, false, turn).catch((error: unknown) =>
+  return candidatesFor({ incident, name }, turn).catch((error: unknown) =>
     error instanceof Refusal ? [] : Promise.reject(error),
   )
 }

@@ -6,6 +6,7 @@ import { mention } from '../format/mentions.ts'
 import { plural } from '../format/numbers.ts'
 import { listText } from '../format/text.ts'
 import type { Turn } from '../record/receipt.ts'
+import { withReadableAuthor } from '../record/seen-edits.ts'
 import type { Entry } from '../store/record.ts'
 import { shortTimeText } from '../values/time-text.ts'
 import type { Budget } from './budget.ts'
@@ -29,7 +30,9 @@ export async function loadDecided(budgets: readonly Budget[], turn: Turn): Promi
     context.allowsOverrides ? loadOverrides(turn) : [],
     ids.length > 0 ? queries.find('entry', { workspace, incident: ids, act: 'exclude', isWaiting: false }) : [],
   ])
-  const latest = new Map(entries.toSorted((a, b) => a.sequence - b.sequence).map((each) => [each.incident, each]))
+  const latest = new Map(
+    entries.toSorted((a, b) => a.sequence - b.sequence).map((each) => [each.incident, withReadableAuthor(each, turn)]),
+  )
 
   return (budget) => {
     const details = (decision: Pick<Entry, 'person' | 'reason'> | undefined): string =>

@@ -296,6 +296,15 @@ export type Purpose =
   | 'own-channel'
   | 'other-channel'
 
+/** A change that was saved. */
+export interface Change {
+  readonly id: string
+  readonly edits: readonly Edit[]
+  readonly reason: string
+  readonly purpose: Purpose | null
+  readonly isUndo: boolean
+}
+
 /** One edit as the log holds it. Its `place` is that of its row, and the entries of one change have the same `change`. */
 export interface Entry extends InPlace {
   /** Random, so that a button never reaches another change. */

@@ -29,7 +29,6 @@ export function joinReceipts(receipts: readonly Reply[], context: Context): Repl
     ],
     answer: last.answer,
     thread: { ...Object.assign({}, ...receipts.map(({ thread }) => thread)), undo },
-    notices: receipts.flatMap(({ notices = [] }) => notices),
   }
 }
 

@@ -8,13 +8,12 @@ import { type Call, homeCall } from '../call.ts'
 import { findSubcommand, isCalculation } from '../command.ts'
 import type { Context } from '../context.ts'
 import { checkLength, EDIT_NOT_USED } from '../input.ts'
-import { withNames } from '../names.ts'
 import { type Outcome, privateOutcome } from '../outcome.ts'
 import { withParts } from '../parts.ts'
-import { isDirectMessage, nameOf, namesOf } from '../people.ts'
+import { isDirectMessage, nameOf } from '../people.ts'
 import type { Event } from '../platform/adapter.ts'
 import { Refusal, storeIsDown } from '../refusal.ts'
-import { layOut, partsOfReply, withoutButtons } from '../replies/layout.ts'
+import { partsOfReply, withoutButtons } from '../replies/layout.ts'
 import type { Reply } from '../reply.ts'
 import type { Shown, Thread } from '../thread.ts'
 import { type Candidate, ignoredCaveat } from '../typed/candidate.ts'
@@ -38,8 +37,8 @@ export interface AnswerTurn extends Turn {
   readonly isWhole?: boolean
   /** Returns the call that a typed one really means, such as saving a term for "/concept FOO means our service". */
   meantBy(call: Call, context: Context): Call
-  /** Posts in a channel, which is the asker's by default. */
-  tell(reply: Reply, place?: string): void
+  /** Posts in the asker's channel. */
+  tell(reply: Reply): void
   onStoreProblem(error: Error): void
   /** Answers a message, whose text has been cleaned and still has its mentions. It may throw a Refusal. */
   route(text: string, turn: AnswerTurn): Promise<Answered>
@@ -123,7 +122,6 @@ async function finishReply(
   writes = findSubcommand(turn.context.commands, request.call)?.changes === true,
 ): Promise<Answered> {
   const { context } = turn
-  await sendNotices(reply, turn)
   const addressed = await withoutMembersButtons(await address(reply, request, writes, turn), turn)
   const isCard = reply.look === 'card' && addressed.to === 'place' && 'say' in turn.input
   // A change whose receipt is private still outdates the cards that are posted, but it asks for no new one.
@@ -181,13 +179,6 @@ export async function withReceipt(answered: Answered, receipt: Reply | undefined
     ...answered,
     outcome: { ...outcome, reply, writes: true, to: saved.outcome.to === 'asker' ? 'asker' : outcome.to },
     changes: { ...saved.changes, ...changes, undo: changes?.undo ?? saved.changes?.undo },
-  }
-}
-
-async function sendNotices({ notices = [], answer }: Reply, { context, buttons, tell }: AnswerTurn): Promise<void> {
-  for (const { place, blocks } of notices) {
-    const notice = await buttons.keep(layOut({ blocks, answer: { type: answer.type } }))
-    tell(await withNames(notice, (people) => namesOf(context.asker, people)), place)
   }
 }
 

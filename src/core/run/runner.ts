@@ -3,6 +3,7 @@
 import { createQueue } from '../../runtime/queue.ts'
 import { within } from '../../runtime/timeout.ts'
 import { createStoreBreaker, STORE_TIMEOUT_MS } from '../../store/lazy-store.ts'
+import type { Change } from '../../store/record.ts'
 import { seesWorkspace } from '../access/checks.ts'
 import type { Asker } from '../asker.ts'
 import { type Bot, ONLY_READS } from '../bot.ts'
@@ -15,7 +16,7 @@ import { caveat, withParts } from '../parts.ts'
 import { namesOf } from '../people.ts'
 import type { Event, Poster } from '../platform/adapter.ts'
 import { layOut } from '../replies/layout.ts'
-import type { Reply } from '../reply.ts'
+import type { Notice, Reply } from '../reply.ts'
 import { type Model, WITHOUT_MODEL, type WithModel } from '../services/model.ts'
 import { type Answered, type AnswerTurn, answerTurn, bugEvent } from './answer.ts'
 import { createAutocomplete } from './autocomplete.ts'
@@ -43,6 +44,8 @@ export interface RunnerOptions
   readonly library: () => Services['library']
   /** Posts in a channel without waiting for the post to go out. */
   tell(workspace: string, place: string, reply: Reply): void
+  /** What other channels have to hear of a change. Their buttons have to fit their tokens. */
+  noticesOf(change: Change, context: Context): Promise<readonly Notice[]>
   readonly channels?: Poster['channels']
   readonly withModel?: WithModel
   /** Hears of each input that the database has failed, and that may have been a change. The command is unknown if it couldn't be read. */
@@ -86,6 +89,13 @@ export function createRunner(options: RunnerOptions): Omit<Bot, 'fromMemory'> {
   const libraryFor = (asker: Asker): Services['library'] =>
     options.library().withTerms(seesWorkspace(asker) ? termCache.peek(asker.workspace) : [])
 
+  /** They go out as soon as the change is saved, whatever becomes of its receipt. */
+  async function sendNotices(change: Change, context: Context): Promise<void> {
+    const { asker } = context
+    for (const { place, ...notice } of await options.noticesOf(change, context))
+      options.tell(asker.workspace, place, await withNames(notice, (people) => namesOf(asker, people)))
+  }
+
   async function openTurn(input: Input, asker: Asker, model: Model | undefined): Promise<AnswerTurn> {
     const lookups = createLookups(store, breaker, asker)
     const [thread] = await Promise.all([loadThread(lookups, asker), termCache.load(asker.workspace)])
@@ -103,6 +113,7 @@ export function createRunner(options: RunnerOptions): Omit<Bot, 'fromMemory'> {
       worked,
       model,
       allowsOverrides: options.allowsOverrides,
+      onSaved: (change) => sendNotices(change, context).catch(onStoreProblem),
       channels: options.channels?.(asker.workspace),
       files: readableFiles(input),
       talkReader,
@@ -113,7 +124,7 @@ export function createRunner(options: RunnerOptions): Omit<Bot, 'fromMemory'> {
       typed: (line) => typed(line, asker.notation),
       ...controlsFor(asker, commands, buttons),
     }
-    const tell = (reply: Reply, place = asker.place): void => options.tell(asker.workspace, place, reply)
+    const tell = (reply: Reply): void => options.tell(asker.workspace, asker.place, reply)
     return { input, context, buttons, lookups, prefix, meantBy, route, lead, complete, remember, tell, onStoreProblem }
   }
 

@@ -109,7 +109,9 @@ async function planKnown(
   const move = moveTo(told, known, turn.clock)
   const lines = seen.lines.map((line) => {
     const isOfIt = line.happenedAt !== null && Math.abs(line.happenedAt - startOf(known)) < DAY_MS / 2
-    return isOfIt && mayWriteLine(line, turn) ? { ...line, happenedAt: move(line.happenedAt as number) } : line
+    return isOfIt && mayWriteLine(line, turn, seen.incidents)
+      ? { ...line, happenedAt: move(line.happenedAt as number) }
+      : line
   })
   const moved = seen.lines.flatMap((line, at) =>
     line.happenedAt === lines[at]?.happenedAt ? [] : changed('line', line, lines[at] as Line),

@@ -1,6 +1,5 @@
 // Words a review's next question and its last reply, and has the calls that begin the questions or skip one.
 
-import { isFromHere } from '../../core/access/rules.ts'
 import { sloCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import { optional } from '../../core/option.ts'
@@ -66,8 +65,7 @@ const MOST_LINES = 8
 
 /** The whole record in a few lines, for people to check. */
 export function recordText(seen: SeenReview, interview: Interview, turn: Turn): string {
-  const { incidents } = seen
-  const lines = seen.lines.filter((line) => isFromHere(turn.viewer, line))
+  const { incidents, lines } = seen
   function labelled(label: string, kind: LineKind): string {
     const all = lines
       .filter((line) => line.kind === kind)
@@ -79,7 +77,7 @@ export function recordText(seen: SeenReview, interview: Interview, turn: Turn): 
   const assumed = missingOf(seen, interview, turn).flatMap(({ topic, incident }) =>
     topic === 'share' && incident && !hasShare(incident) ? [] : (ASSUMED[topic] ?? []),
   )
-  const detected = detectionOf({ incidents, all: incidents, lines }, turn.viewer.place)
+  const detected = detectionOf({ incidents, all: incidents, lines })
   return [
     "That's all my questions. Tell me if anything here is wrong or missing.",
     ...incidents.map((each) => `Outage ${incidentName(each, turn)}: ${figuresText(each, turn.clock)}`),

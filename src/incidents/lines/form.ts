@@ -1,6 +1,5 @@
 // **Edit** on a card: a form with a field for each of the review's lines. Emptying one drops it, and a label changes its kind.
 
-import { isFromHere } from '../../core/access/rules.ts'
 import { type Call, type Raw, sloCall } from '../../core/call.ts'
 import { optional } from '../../core/option.ts'
 import { digestOf } from '../../core/overwrite.ts'
@@ -8,6 +7,7 @@ import { Refusal } from '../../core/refusal.ts'
 import { type Field, menu, type Reply, text } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { maskSecrets } from '../../format/secrets.ts'
+import { mayWriteLine } from '../../record/permissions.ts'
 import { loadReview, openReader, type Reader, type SeenReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import type { Line } from '../../store/record.ts'
@@ -25,12 +25,9 @@ export const FIELD_NAMES = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h', 'i', 'j'] as
 /** A menu has no room for more pages. /slo line reaches any line. */
 const MOST_PAGES = 25
 
-/** A line's words are only changed in the channel that wrote them. */
-export const editableLines = ({ lines }: SeenReview, reader: Reader): Line[] =>
+export const editableLines = ({ lines, incidents }: SeenReview, reader: Reader): Line[] =>
   lines
-    .filter(
-      (line) => !FIELDS.includes(line.kind) && line.place === reader.viewer.place && isFromHere(reader.viewer, line),
-    )
+    .filter((line) => !FIELDS.includes(line.kind) && mayWriteLine(line, reader, incidents))
     .sort((a, b) => a.kind.localeCompare(b.kind) || a.number - b.number)
 
 const labelOf = ({ kind, number }: Line): string => `${lineTitle(kind)} ${number}`
@@ -47,7 +44,8 @@ function openForm(lines: readonly Line[], { incident, line, page }: Raw, turn: T
   const pages = Array.from({ length: Math.ceil(lines.length / size) }, (_, at) =>
     lines.slice(at * size, (at + 1) * size),
   )
-  if (pages.length === 0) throw new Refusal('missing', 'This review has no lines from this channel yet.', NOTE_EXAMPLE)
+  if (pages.length === 0)
+    throw new Refusal('missing', 'This review has no lines that can be changed here yet.', NOTE_EXAMPLE)
   const shown = pages.length === 1 ? pages[0] : pages[Number(page)]
   const answer = { type: 'review-form' } as const
   if (!shown) {

@@ -1,6 +1,6 @@
 // /slo line: rewords, moves, splits or drops a line of a review, or sets an action's owner, day, ticket or state.
 
-import { isFromHere } from '../../core/access/rules.ts'
+import { mayRead } from '../../core/access/rules.ts'
 import { type Call, sloCall, withArguments } from '../../core/call.ts'
 import { needed, optional } from '../../core/option.ts'
 import { withParts } from '../../core/parts.ts'
@@ -63,7 +63,7 @@ export async function changeLines(lines: readonly [Line, ...Line[]], change: Lin
   if (edits.length > 0) return withParts(await saveLines(edits, turn), ...askAboutSecondCause(edits, seen, turn))
   const answer: LinesAnswer = { type: 'review-lines', change: 'none', lines: lines.map(lineJson) }
   const blocks = [text("That's how it is already, so I've changed nothing.")]
-  return { blocks, answer, ...(!isFromHere(turn.viewer, lines[0]) && { private: true }) }
+  return { blocks, answer, ...(!mayRead(turn.viewer, lines[0]) && { private: true }) }
 }
 
 export const line = subcommand({

@@ -1,6 +1,5 @@
 // What replies and buttons call a line, such as "#3, action 1".
 
-import { isFromHere } from '../../core/access/rules.ts'
 import { type Call, defined, sloCall } from '../../core/call.ts'
 import { incidentName } from '../../record/describe.ts'
 import { hereOf, inOrder, type Reader, seesIncident } from '../../record/reader.ts'
@@ -36,7 +35,7 @@ export const seenIncidentsOf = ({ review }: Line, incidents: IncidentsByReview, 
 export function incidentLabel(line: Line, incidents: IncidentsByReview, reader: Reader): string {
   const seen = seenIncidentsOf(line, incidents, reader)
   const own = seen.find(({ place }) => place === reader.viewer.place || place === hereOf(reader.viewer))
-  if (own && isFromHere(reader.viewer, line)) return `#${own.number}`
+  if (own) return `#${own.number}`
   const named = seen.find(({ place }) => place === line.place) ?? seen[0]
   return named ? incidentName(named, reader) : ''
 }

@@ -1,11 +1,11 @@
 // /slo note: adds a cause, an action, a lesson or an event to a review.
 
-import { isFromHere } from '../../core/access/rules.ts'
 import { type Call, sloCall, withArguments } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import { type Args, needed, optional } from '../../core/option.ts'
 import { withParts } from '../../core/parts.ts'
 import { confirmation, quoted, Refusal } from '../../core/refusal.ts'
+import { MOST_BUTTONS } from '../../core/replies/layout.ts'
 import { type Reply, text } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { maskSecrets } from '../../format/secrets.ts'
@@ -19,12 +19,14 @@ import { pointerIn } from '../../values/pointer.ts'
 import type { LineToKeep } from '../../values/review/labels.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { askForOwnerOrDay } from '../actions/lacking.ts'
+import { latestOf } from '../detection.ts'
 import { ACTION_FIELDS, fieldOptions } from '../fields.ts'
-import { findReview, WHICH, type Which } from '../find.ts'
+import { findReview, isChannels, WHICH, type Which } from '../find.ts'
 import { freeText, lineKind, NOTE_EXAMPLE, prose } from '../options.ts'
 import { checkValuesFit, draftsOf, hasActionValues, type LineDraft, sortedLines } from './drafts.ts'
 import { lineJson } from './json.ts'
 import type { LinesAnswer } from './receipt.ts'
+import { replaceable } from './replaceable.ts'
 import { addedLine, checkRoom, saveLines } from './save.ts'
 import { askAboutSecondCause } from './second-cause.ts'
 
@@ -43,13 +45,24 @@ function incidentInLabel(lines: readonly LineToKeep[]): string | undefined {
   return named[0] && (pointerIn(named[0]).incident ?? named[0])
 }
 
-/** Undefined if the lines begin a review of the thread's own: there's no incident, or for actions there's been none lately. */
+const NO_INCIDENT = 'none'
+
+/**
+ * Undefined if the lines begin a review of the thread's own: there's no incident, or there's been none lately and they're actions, or the
+ * latest is another team's.
+ */
 async function latestReview(lines: readonly LineToKeep[], call: Call, turn: Turn): Promise<SeenReview | undefined> {
-  const seen = await findReview({}, call, turn, { isChange: true }).catch((error: unknown) =>
+  const seen = await findReview({}, call, turn).catch((error: unknown) =>
     error instanceof Refusal && error.code === 'no-incident' ? undefined : Promise.reject(error),
   )
   const isRecent = seen?.incidents.some(({ toldAt }) => turn.now - toldAt < RECENT_MS)
-  return isRecent || lines.some(({ kind }) => kind !== 'action') ? seen : undefined
+  const isOurs = seen?.incidents.some((each) => isChannels(each, turn))
+  if (!isRecent && !(isOurs && lines.some(({ kind }) => kind !== 'action'))) return undefined
+  return findReview({}, call, turn, { isChange: true }).catch((error: unknown) => {
+    if (isOurs || !(error instanceof Refusal)) throw error
+    const apart = { label: 'None of these', call: withArguments(call, { incident: NO_INCIDENT }) }
+    throw error.offering([...error.choices.slice(0, MOST_BUTTONS - 1), apart])
+  })
 }
 
 interface Destination {
@@ -69,9 +82,9 @@ async function findDestination(
   const hasThreadReview = own !== undefined && own.incidents.length + own.lines.length > 0
   const isUnnamed = which.incident === undefined && which.name === undefined
   const mayBegin = isUnnamed && !hasThreadReview && turn.viewer.thread !== undefined
-  const seen = mayBegin
-    ? await latestReview(lines, call, turn)
-    : await findReview(which, call, turn, { isChange: true })
+  const find = (): Promise<SeenReview | undefined> =>
+    mayBegin ? latestReview(lines, call, turn) : findReview(which, call, turn, { isChange: true })
+  const seen = which.incident === NO_INCIDENT ? undefined : await find()
   if (seen) return { seen, edits: [], hasThreadReview }
   const review = newReview(turn, (await turn.context.asker.link?.()) ?? null)
   return { seen: { review, incidents: [], lines: [] }, edits: [added('review', review)], hasThreadReview }
@@ -88,12 +101,11 @@ export const isSameLine = (line: Line, draft: LineDraft): boolean =>
 
 /** A review has one title, and a correction takes the place of the last line of its kind. */
 function editFor(draft: LineDraft, { replaces }: LineToKeep, seen: SeenReview, turn: Turn): Edit {
-  const isReplaced = (line: Line): boolean =>
-    line.kind === draft.kind && line.place === turn.viewer.place && isFromHere(turn.viewer, line)
-  const old = replaces || draft.kind === 'title' ? seen.lines.findLast(isReplaced) : undefined
-  return old
-    ? changed('line', old, { text: draft.text, isWorded: false, setBy: turn.context.asker.person })
-    : addedLine(draft, seen, turn)
+  const all = replaces || draft.kind === 'title' ? replaceable(draft.kind, seen, turn) : []
+  const old = latestOf(all)
+  if (!old) return addedLine(draft, seen, turn)
+  const renewed = draft.kind === 'title' && { addedAt: turn.now }
+  return changed('line', old, { text: draft.text, isWorded: false, setBy: turn.context.asker.person, ...renewed })
 }
 
 function alreadyThere(lines: readonly Line[]): Reply<LinesAnswer> {

@@ -1,7 +1,7 @@
 // Words a change of a review's lines, whether it comes from a command, a Yes or an Undo.
 
 import { z } from 'zod'
-import { isFromHere, isWorkspaces } from '../../core/access/rules.ts'
+import { isWorkspaces, mayRead } from '../../core/access/rules.ts'
 import { sloCall } from '../../core/call.ts'
 import { ranked, withParts } from '../../core/parts.ts'
 import { quoted } from '../../core/refusal.ts'
@@ -55,7 +55,7 @@ function changeOf(edits: readonly LineEdit[], { isUndo }: Change): LinesAnswer['
   return edits.every(({ before }) => !before) ? 'added' : 'changed'
 }
 
-function verbOf(edit: LineEdit): string {
+export function verbOf(edit: LineEdit): string {
   const { before, after } = edit
   if (isDropped(edit)) return 'Dropped'
   if (!before) return 'Added'
@@ -113,18 +113,8 @@ function caveatsFor(fresh: readonly Line[], incidents: IncidentsByReview, turn: 
   ])
 }
 
-/** Only the asker sees a change to another channel's action. That channel learns of it, without the action's words. */
-function fromAfar(reply: Reply, lines: readonly Line[], incidents: IncidentsByReview): Reply {
-  const { public: _, ...rest } = reply
-  const notices = lines.flatMap(({ place, privateTo, review, number }) => {
-    const own = incidents
-      .get(review)
-      ?.find((each) => each.place === place && each.audience !== 'thread' && !each.isRemoved)
-    if (privateTo !== null || !own) return []
-    return { place, blocks: [text(`Somebody has changed #${own.number}, action ${number} from another channel.`)] }
-  })
-  return { ...rest, private: true, notices }
-}
+/** An owner may change their action from a place that can't read it. */
+const forOwnerAlone = ({ public: _, ...reply }: Reply): Reply => ({ ...reply, private: true })
 
 export async function linesReceipt(change: Change, turn: Turn): Promise<Reply> {
   const written = editsOf('line', change)
@@ -148,7 +138,7 @@ export async function linesReceipt(change: Change, turn: Turn): Promise<Reply> {
   }
   const next = fresh.length === 1 ? fresh.flatMap((line) => nextButtons(line, turn)) : []
   const reply = withParts(receipt(change, blocks, answer, turn), { ...ranked('first', ...next), isKept: true })
-  if (!all.every((line) => isFromHere(turn.viewer, line))) return fromAfar(reply, all, incidents)
+  if (!all.every((line) => mayRead(turn.viewer, line))) return forOwnerAlone(reply)
   const begun = editsOf('review', change).find(({ before }) => !before)?.after
   return begun ? { ...reply, thread: { ...reply.thread, review: begun.id } } : reply
 }

@@ -1,6 +1,5 @@
 // Works out the edits that reword, split, move or drop a line, or that set an action's fields.
 
-import { isFromHere } from '../../core/access/rules.ts'
 import { Refusal } from '../../core/refusal.ts'
 import { changedFields } from '../../record/permissions.ts'
 import type { Reader, SeenReview } from '../../record/reader.ts'
@@ -94,10 +93,6 @@ export function revisedLine(line: Line, change: LineChange, seen: SeenReview, re
       'bad-choice',
       "Only an action can be done or open, so I've changed nothing.",
       '/slo action done 1',
-    )
-  if (change.kind && !isFromHere(reader.viewer, line))
-    throw new Refusal('not-here', 'That line belongs to another channel. Change it there.', '/slo').sendingTo(
-      line.place,
     )
   const [text, ...splitOff] = itemsOf(change.text ?? '')
   const values = valuesFor(line, change, text, seen, reader)

@@ -1,6 +1,5 @@
 // A review's second cause may replace the first or stand beside it, and only people know which.
 
-import { isFromHere } from '../../core/access/rules.ts'
 import { type Choice, sloCall } from '../../core/call.ts'
 import { needed, optional } from '../../core/option.ts'
 import { type Part, question, ranked } from '../../core/parts.ts'
@@ -9,7 +8,7 @@ import { type Maybe, type Reply, text } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { maskSecrets } from '../../format/secrets.ts'
 import { listText } from '../../format/text.ts'
-import { loadReview, openReader, type Reader, type SeenReview } from '../../record/reader.ts'
+import { loadReview, openReader, type SeenReview } from '../../record/reader.ts'
 import { editsOf, type Turn } from '../../record/receipt.ts'
 import { changed } from '../../record/rows.ts'
 import type { Edit, Line } from '../../store/record.ts'
@@ -19,6 +18,7 @@ import { findLinesNamed } from './find.ts'
 import { lineJson } from './json.ts'
 import { linesRef } from './names.ts'
 import type { LinesAnswer } from './receipt.ts'
+import { replaceable } from './replaceable.ts'
 import { addedLine, checkRoom, saveLines } from './save.ts'
 
 export const causesText = (causes: readonly Line[]): string => listText(causes.map((each) => quoted(each.text)))
@@ -32,15 +32,12 @@ export function replaceOrBoth(words: string, old: readonly Line[]): Choice[] {
   ]
 }
 
-export const ownCauses = ({ lines }: Pick<SeenReview, 'lines'>, reader: Reader): Line[] =>
-  lines.filter((line) => line.kind === 'cause' && line.place === reader.viewer.place && isFromHere(reader.viewer, line))
-
 /** For below the receipt of edits that add one cause to a review that had some. */
 export function askAboutSecondCause(edits: readonly Edit[], before: SeenReview, turn: Turn): Maybe<Part>[] {
   const [fresh, other] = editsOf('line', { edits }).flatMap(({ before: was, after }) =>
     !was && after?.kind === 'cause' ? after : [],
   )
-  const old = ownCauses(before, turn)
+  const old = replaceable('cause', before, turn)
   if (!fresh || other || old.length === 0) return []
   const row = replaceOrBoth(fresh.text, old).map(({ label, call }) => turn.context.button(label, call))
   return [question(`Does that replace ${causesText(old)}, or was it both?`), ranked('answer', ...row)]
@@ -60,7 +57,7 @@ export const secondCause = subcommand({
     const old = await findLinesNamed(named, {}, sloCall('second-cause', raw), turn, { isAction: false })
     const seen = (await loadReview(turn, old[0].review)) as SeenReview
     const words = maskSecrets(given)
-    const causes = ownCauses(seen, turn)
+    const causes = replaceable('cause', seen, turn)
     const replaced = replaces
       ? causes.filter((cause) => old.some(({ id }) => id === cause.id) && cause.text !== words)
       : []

@@ -1,6 +1,6 @@
 // /slo confirm, which logs unconfirmed incidents as they stand.
 
-import { sloCall } from '../../core/call.ts'
+import { type Call, sloCall } from '../../core/call.ts'
 import { optional } from '../../core/option.ts'
 import { Refusal } from '../../core/refusal.ts'
 import type { Reply } from '../../core/reply.ts'
@@ -30,7 +30,7 @@ import { findName, nameKey } from '../../values/slo-names.ts'
 import { isLoggable } from '../buttons.ts'
 import { exactPhases } from '../corrected-phases.ts'
 import type { Which } from '../find.ts'
-import { candidatesFor, whichIncident } from '../find.ts'
+import { candidatesToChange, whichIncident } from '../find.ts'
 import { incidentReceipt } from '../receipt.ts'
 import { detailsOf, LOG_OPTIONS, type LogArgs } from './given.ts'
 import { alreadyKnown } from './known.ts'
@@ -100,17 +100,17 @@ export async function loggingDraft(incidents: readonly Incident[], args: LogArgs
 }
 
 /** For an outage without an SLO, a name says where to log it. */
-const findMeant = (which: Which, turn: Turn): Promise<readonly Incident[]> =>
-  candidatesFor(which, true, turn).catch(async (error: unknown) => {
+const findMeant = (which: Which, call: Call, turn: Turn): Promise<readonly Incident[]> =>
+  candidatesToChange(which, call, turn).catch(async (error: unknown) => {
     const all =
-      error instanceof Refusal && which.name ? await candidatesFor({ ...which, name: undefined }, true, turn) : []
+      error instanceof Refusal && which.name ? await candidatesToChange({ ...which, name: undefined }, call, turn) : []
     if (all.length > 0 && all.every(isOnAnySlo)) return all
     throw error
   })
 
-/** What the same outage did to the channel's other SLOs, as far as that can be logged as it stands. */
+/** What the same outage did to other SLOs, as far as that can be logged as it stands. */
 async function onOtherSlos(incident: Incident, turn: Turn): Promise<Incident[]> {
-  const ofReview = await findIncidents(turn, { review: incident.review, place: incident.place })
+  const ofReview = await findIncidents(turn, { review: incident.review })
   const isSameOutage = (each: Incident): boolean =>
     each.slo !== null && each.slo !== incident.slo && mayOverlap(each, incident)
   return ofReview.filter((each) => isSameOutage(each) && isLoggable(each, turn) && each.phases.every(isExact))
@@ -132,7 +132,7 @@ export const confirm = subcommand({
   example: '/slo confirm 3',
   async run(args, context, raw): Promise<Reply> {
     const turn = await openReader(context)
-    const found = await findMeant(args, turn)
+    const found = await findMeant(args, sloCall('confirm', raw), turn)
     const unconfirmed = found.filter(({ isLogged }) => !isLogged)
     if (unconfirmed.length === 0)
       throw alreadyKnown(`${listText(found.map((each) => incidentName(each, turn)))} is logged already.`)

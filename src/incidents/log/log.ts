@@ -8,6 +8,7 @@ import { compact } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { askFirst, type Draft, saveChange } from '../../record/change.ts'
 import { figuresText, incidentName } from '../../record/describe.ts'
+import { mayWriteIncident } from '../../record/permissions.ts'
 import { untilSaved } from '../../record/races.ts'
 import { openReader, type Reader, type SeenReview, sloOf, suggestionsFor, threadReview } from '../../record/reader.ts'
 import { editsOf, type Turn } from '../../record/receipt.ts'
@@ -62,9 +63,10 @@ function matchesOf(
   all: readonly Figures[],
   known: readonly Incident[],
   own: SeenReview | undefined,
-  { viewer, now }: Reader,
+  reader: Reader,
 ): Match[] {
-  let open = known.filter((each) => !each.isLogged && (each.toldIn === viewer.place || each.place === viewer.place))
+  const { now } = reader
+  let open = known.filter((each) => !each.isLogged && mayWriteIncident(each, reader))
   return all.map((figures) => {
     const overlapping = open.filter((each) => each.counts === figures.counts && mayOverlap(each, figures))
     const single = all.length === 1 ? overlapping : []

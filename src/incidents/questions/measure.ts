@@ -162,7 +162,7 @@ async function incidentsMeant(asked: Asked, call: Call, turn: Turn): Promise<rea
   const isNamed = asked.incident !== undefined
   if (!isNamed && OF_BUDGET.includes(asked.what) && !(await threadReview(turn))?.incidents.length) return []
   const mayBeNone = !isNamed && asked.nth === undefined && [...OF_BUDGET, ...OF_EITHER].includes(asked.what)
-  const found = await candidatesFor(asked, false, turn).catch((error: unknown) => {
+  const found = await candidatesFor(asked, turn).catch((error: unknown) => {
     if (mayBeNone && error instanceof Refusal) return []
     throw error
   })

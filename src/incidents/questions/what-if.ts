@@ -48,7 +48,7 @@ interface Scenario {
 async function incidentsMeant(asked: WhatIf, call: Call, turn: Turn): Promise<readonly Incident[]> {
   if (isOfIncident(asked) || asked.incident !== undefined) return [await findIncident(asked, call, turn)]
   if (asked.name !== undefined || !(await threadReview(turn))?.incidents.length) return []
-  const found = await candidatesFor(asked, false, turn)
+  const found = await candidatesFor(asked, turn)
   if (byService(found).length > 1) throw whichIncident(found, call, turn)
   return found
 }

@@ -16,7 +16,7 @@ import type { Ms } from '../../store/schema.ts'
 import { FIELDS } from '../../values/review/kinds.ts'
 import { type History, loadHistory } from '../actions/history.ts'
 import { type Cost, loadCosts } from '../cost.ts'
-import { detectionOf } from '../detection.ts'
+import { detectionOf, titleLineOf } from '../detection.ts'
 import { findReview, refOf, type Which } from '../find.ts'
 
 export interface View<R extends Reader = Reader> {
@@ -48,12 +48,6 @@ export const hasExactStart = (phase: Phase | undefined): boolean =>
 export const hasExactEnd = (phase: Phase | undefined): boolean =>
   phase?.kind === 'timed' && !phase.isRunning && phase.end.low === phase.end.high
 
-/** Each channel that writes has its own title, and the reader's own comes first. */
-function titleLine({ lines }: SeenReview, { viewer }: Reader): Line | undefined {
-  const all = linesOf({ lines }, 'title')
-  return all.find(({ place }) => place === viewer.place) ?? all[0]
-}
-
 function isWrittenElsewhere({ review, lines }: SeenReview, { viewer }: Reader): boolean {
   if (review.isPrivate) return review.thread !== viewer.thread
   if (review.place === viewer.place) return viewer.isPrivate === true
@@ -78,8 +72,8 @@ export async function viewOf<R extends Reader>(seen: SeenReview, reader: R): Pro
     incidents: incidents.map((each) => measured.get(each.id) ?? each),
     lines: lines.filter(({ kind }) => kind !== 'unsorted'),
     unsorted: linesOf({ lines }, 'unsorted'),
-    title: titleLine(seen, reader)?.text,
-    detectedAt: detectionOf({ ...seen, all: incidents }, reader.viewer.place)?.happenedAt,
+    title: titleLineOf(seen.lines)?.text,
+    detectedAt: detectionOf({ ...seen, all: incidents })?.happenedAt,
     costs,
     history,
     elsewhere,
