@@ -160,7 +160,7 @@ share-slo:
   title: SLOs and channels
   answer: >-
     An SLO belongs to the channel where you save it, so each team can have its own.
-    `/slo set checkout 99.9 shared` lets other channels read it, and `/slo set checkout 99.9 open` lets them log on it too.
+    Other channels can read it and log on it while its channel is open, unless you add `shared` to let them only read it, or `private`.
   asked: [are slos per channel or global, can other teams use you too, how do I share an slo with another channel,
     why is our slo missing in this channel, can several teams have separate slos, do you work across channels,
     can I see all teams in one place, we open a new channel for each incident, can two teams have different slos,

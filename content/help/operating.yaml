@@ -39,8 +39,8 @@ storing:
 visibility:
   title: Who can see what
   answer: >-
-    An SLO and its incidents stay in its channel unless you share it, and outage times from public channels can reach it.
-    A review's lines stay where they were written until somebody shares or publishes them, and nothing reaches another workspace.
+    Any full member can read what's written in a public channel, and what's written in a private place stays there until a member shares it.
+    Guests and other companies only get their own channel's SLOs and reviews, and nothing reaches another workspace.
   keywords: [confidential, contractor, guest]
   asked: [who can see the incidents we log, can other teams see our reviews, are postmortems private, is our data visible to other channels,
     can I keep a security incident confidential, who has access to our data, can other servers or workspaces see our data,
@@ -49,7 +49,7 @@ visibility:
 direct-messages:
   title: Who sees direct messages
   answer: >-
-    What you save in a direct message stays there unless you share or publish it, apart from terms and incidents on a channel's SLO.
+    What you save in a direct message stays there unless you share or publish it, apart from terms and the figures that you log on a channel's SLO.
     Whoever runs me can read my database, and your chat's own rules on exports apply.
   tells-of-model: true
   asked: [are my dms with you private, who can see my dms, can an admin read our direct messages, does my manager get to see a dm,
@@ -58,7 +58,7 @@ direct-messages:
 rights:
   title: Who may change things
   answer: >-
-    Any member who may write in a channel can change its SLOs and incidents, and most changes by a guest wait for a member.
+    Any member can change the incidents that they can read, an SLO is changed in its own channel, and most changes by a guest wait for a member.
     I have no roles or sign-in of my own, but only its author or an admin can change a quiz or a term.
   keywords: [sso]
   asked: [who can change an slo, can anyone delete an incident, do you have roles or access control, can I restrict who uses you,

@@ -10,11 +10,12 @@ import { type Block, bold, buttons, list, menu, type Reply, spans, text } from '
 import { subcommand } from '../core/subcommand.ts'
 import { plural } from '../format/numbers.ts'
 import { cut } from '../format/text.ts'
+import type { Audience } from '../store/audience.ts'
 import type { ListedDocument } from '../store/document-rows.ts'
 import { count } from '../values/literals.ts'
 import { type Document, documentsField, documentToJson, NOT_REMEMBERED, sourceText } from './document.ts'
 import { readButton } from './read.ts'
-import { documentAudience, readableFolder, withDocuments } from './readable.ts'
+import { readableFolder, readableRows } from './readable.ts'
 import { mayBeLogged, versionsOf } from './stored.ts'
 import { storedDocument } from './stored-indexes.ts'
 
@@ -33,9 +34,10 @@ type Entry = Document & { readonly row?: ListedDocument }
 const latestFirst = (a: Entry, b: Entry): number =>
   (b.date ?? '').localeCompare(a.date ?? '') || a.path.localeCompare(b.path)
 
-function originText({ row, path }: Entry): string {
+function originText({ row, path }: Entry, here: Audience): string {
   if (!row) return path
-  return row.isPublished ? 'published' : `uploaded here as ${path}`
+  if (row.isPublished) return 'published'
+  return `uploaded ${isFromHere(here, row) ? 'here' : 'in an open channel'} as ${path}`
 }
 
 function menusFor(entries: readonly Entry[], context: Context): Block[] {
@@ -72,8 +74,7 @@ export const listDocuments = subcommand({
   options: { page: otherwise(count('page', 1, 100_000, EXAMPLE), '1', 'Which page of the list') },
   example: EXAMPLE,
   async run({ page: asked }, context): Promise<Reply<z.infer<typeof listAnswer>>> {
-    const [audience, folder] = await Promise.all([documentAudience(context.asker), readableFolder(context)])
-    const rows = await withDocuments(context, (documents) => documents.list(audience))
+    const [{ rows, audience }, folder] = await Promise.all([readableRows(context), readableFolder(context)])
     const stored = rows.map((row): Entry => ({ ...storedDocument(row, ''), row }))
     const all = [...stored.sort(latestFirst), ...[...(folder?.index.items.values() ?? [])].sort(latestFirst)]
     const pages = Math.ceil(all.length / PAGE)
@@ -99,7 +100,7 @@ export const listDocuments = subcommand({
           gap && ` ${gap}`,
         ),
         list(
-          shown.map((entry) => spans(...sourceText(entry), `, ${originText(entry)}`)),
+          shown.map((entry) => spans(...sourceText(entry), `, ${originText(entry, audience)}`)),
           true,
         ),
         ...buttons([page < pages && turnTo('Next page', page + 1), page > 1 && turnTo('Previous page', page - 1)]),

@@ -9,6 +9,7 @@ import type { Button, Reply } from '../core/reply.ts'
 import { subcommand } from '../core/subcommand.ts'
 import type { ListedDocument } from '../store/document-rows.ts'
 import { yesOrNo } from '../values/choice.ts'
+import { loadIsWorkspaces } from './readable.ts'
 import { changeReply, loadVersions, saveDocuments, titlesText, VERSIONS, versionsOf } from './stored.ts'
 
 /** A guest can't read what the workspace has published, so they can't put words into its answers either. */
@@ -21,7 +22,8 @@ export async function refuseGuest({ asker }: Context): Promise<void> {
 }
 
 export function askToPublish(what: string, call: Call, remark = ''): Refusal {
-  const readers = 'Everybody in this workspace, except guests, could then find and read all of it from any channel.'
+  const readers =
+    'Everybody in this workspace, except guests, could then find and read all of it from any channel, even if this one is closed or deleted.'
   return confirmation(`Should I publish ${what}? ${readers} ${remark}`.trim(), call)
 }
 
@@ -47,11 +49,13 @@ export const publishUploads = subcommand({
       rows.map((row) => ({ ...row, isPublished, revision: row.revision + 1 })),
       context,
     )
-    if (!isPublished)
-      return changeReply(
-        { act: 'unpublished', rows, message: `Other channels can't read ${titles} any more.` },
-        context,
-      )
+    if (!isPublished) {
+      const isWorkspaces = await loadIsWorkspaces(context)
+      const message = rows.some((row) => isWorkspaces({ ...row, isPublished }))
+        ? `I've taken that back, but the workspace can still read ${titles} while this channel is open.`
+        : `Other channels can't read ${titles} any more.`
+      return changeReply({ act: 'unpublished', rows, message }, context)
+    }
     const undo = homeCall('publish', { versions, publish: 'no' })
     return changeReply({ act: 'published', rows, message: `I published ${titles} to the workspace.`, undo }, context)
   },

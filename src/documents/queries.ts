@@ -1,9 +1,15 @@
 // Stores the documents that people have uploaded or published.
 
-import { sql } from 'kysely'
-import { type DocumentAudience, documentsReadableIn } from '../store/audience.ts'
+import { type RawBuilder, sql } from 'kysely'
+import { type Audience, readableIn, WORKSPACE } from '../store/audience.ts'
 import { deleteDocumentCopies } from '../store/document-copies.ts'
-import { type DocumentLink, digestOf, LISTED_COLUMNS, type ListedDocument } from '../store/document-rows.ts'
+import {
+  type DocumentLink,
+  digestOf,
+  LISTED_COLUMNS,
+  type ListedDocument,
+  REVIEWS_FOLDER,
+} from '../store/document-rows.ts'
 import { emptyLog } from '../store/removed-text.ts'
 import type { Db, DocumentRow, Engine } from '../store/schema.ts'
 import { allOrNothing, Conflict, table } from '../store/table.ts'
@@ -18,13 +24,19 @@ async function isOverLimits(db: Db, workspace: string): Promise<boolean> {
   return rows.some(({ documents, bytes }) => documents > WORKSPACE_LIMITS.documents || bytes > WORKSPACE_LIMITS.bytes)
 }
 
+/** A published review may have lines from any channel, so the guests of the one that has published it don't get it either. */
+function documentsReadableIn(audience: Audience): RawBuilder<boolean> {
+  const isReadable = readableIn(audience, sql`(case when is_published = 1 then ${sql.lit(WORKSPACE)} end)`)
+  return audience.readsWorkspace ? isReadable : sql`(${isReadable} and path not like ${`${REVIEWS_FOLDER}%`})`
+}
+
 export function storedDocuments(db: Db, engine: Engine) {
   const documents = table(db, 'documents', 'id')
-  const readable = (audience: DocumentAudience) =>
+  const readable = (audience: Audience) =>
     documents.select({ workspace: audience.workspace }).where(documentsReadableIn(audience))
   return {
     /** The documents that may be read there, without their texts. */
-    list: (audience: DocumentAudience): Promise<ListedDocument[]> =>
+    list: (audience: Audience): Promise<ListedDocument[]> =>
       readable(audience)
         .clearSelect()
         .select(LISTED_COLUMNS)
@@ -32,14 +44,11 @@ export function storedDocuments(db: Db, engine: Engine) {
         .orderBy('id')
         .execute(),
     /** The texts of those that may be read there. Each has its digest, because it may have changed since it was listed. */
-    async texts(
-      audience: DocumentAudience,
-      ids: readonly string[],
-    ): Promise<Pick<DocumentRow, 'id' | 'digest' | 'text'>[]> {
+    async texts(audience: Audience, ids: readonly string[]): Promise<Pick<DocumentRow, 'id' | 'digest' | 'text'>[]> {
       if (ids.length === 0) return []
       return readable(audience).clearSelect().select(['id', 'digest', 'text']).where('id', 'in', ids).execute()
     },
-    find: (audience: DocumentAudience, id: string): Promise<DocumentRow | undefined> =>
+    find: (audience: Audience, id: string): Promise<DocumentRow | undefined> =>
       readable(audience).where('id', '=', id).executeTakeFirst(),
     /** Saves all or none. Each is revision 1, or replaces the revision before. */
     async save(
@@ -63,7 +72,7 @@ export function storedDocuments(db: Db, engine: Engine) {
       if (isSaved) return 'saved'
       return isFull ? 'full' : 'conflict'
     },
-    async link(audience: DocumentAudience, id: string, link: DocumentLink): Promise<void> {
+    async link(audience: Audience, id: string, link: DocumentLink): Promise<void> {
       await documents
         .updating({ workspace: audience.workspace, id })
         .where(documentsReadableIn(audience))

@@ -1,6 +1,7 @@
-// Decides which documents may be read where a question is asked: the folder's, the published ones, and those stored right there.
+// Decides which documents may be read where a question is asked: the folder's, the workspace's, and those stored right there.
 
 import { seesPublished } from '../core/access/checks.ts'
+import { isFromHere, isWorkspaces, reachBeyond } from '../core/access/rules.ts'
 import { viewerOf } from '../core/access/viewer.ts'
 import type { Asker } from '../core/asker.ts'
 import type { Context } from '../core/context.ts'
@@ -9,18 +10,19 @@ import { withStore } from '../core/with-store.ts'
 import { isListed } from '../runtime/config.ts'
 import type { SearchIndex } from '../runtime/search-index.ts'
 import { TimeoutError } from '../runtime/timeout.ts'
-import { type DocumentAudience, privateTo } from '../store/audience.ts'
-import type { ListedDocument } from '../store/document-rows.ts'
+import { type Audience, privateTo, WORKSPACE } from '../store/audience.ts'
+import { type ListedDocument, REVIEWS_FOLDER } from '../store/document-rows.ts'
 import { isStoreDown } from '../store/errors.ts'
+import { placeStates } from '../store/place-states.ts'
 import type { Document } from './document.ts'
 import type { Folder } from './folder.ts'
 import { storedDocuments } from './queries.ts'
 import { SOME_SKIPPED } from './search-index.ts'
 import { storedDocument } from './stored-indexes.ts'
 
-/** If the platform doesn't say who is asking or reading along, they count as strangers. */
-export async function documentAudience(asker: Asker): Promise<DocumentAudience> {
-  return { ...viewerOf(asker), isInternal: await seesPublished(asker) }
+/** It doesn't need the store, so that the folder can be searched while that's away. */
+export async function documentAudience(asker: Asker): Promise<Audience> {
+  return { ...viewerOf(asker), readsWorkspace: await seesPublished(asker) }
 }
 
 /** The setting that keeps the operator's folder from this workspace or channel, if one does. */
@@ -34,17 +36,29 @@ export function settingThatBars({ config }: Folder, asker: Asker): string | unde
 export async function readableFolder({ asker, documents }: Context): Promise<Folder | undefined> {
   const folder = documents?.folder
   if (!folder || settingThatBars(folder, asker)) return undefined
-  return (await documentAudience(asker)).isInternal ? folder : undefined
+  return (await seesPublished(asker)) && reachBeyond(asker) ? folder : undefined
 }
 
-/** The stored documents that may be read here. The platform is only asked who reads along if something is published. */
-export async function readableRows(context: Context): Promise<{ rows: ListedDocument[]; audience: DocumentAudience }> {
-  const list = (audience: DocumentAudience) => withDocuments(context, (documents) => documents.list(audience))
-  const widest = { ...viewerOf(context.asker), isInternal: true }
-  const rows = await list(widest)
-  if (!rows.some(({ isPublished }) => isPublished)) return { rows, audience: widest }
+/** So that an answer which may have used one of these isn't posted beside guests unchecked. */
+export function noteReach(rows: readonly ListedDocument[], asker: Asker): void {
+  const here = viewerOf(asker)
+  if (rows.some((row) => !isFromHere(here, row) || row.path.startsWith(REVIEWS_FOLDER))) reachBeyond(asker)
+}
+
+/** The stored documents that may be read here. */
+export async function readableRows(context: Context): Promise<{ rows: ListedDocument[]; audience: Audience }> {
   const audience = await documentAudience(context.asker)
-  return { rows: audience.isInternal ? rows : await list(audience), audience }
+  const rows = await withDocuments(context, (documents) => documents.list(audience))
+  noteReach(rows, context.asker)
+  return { rows, audience }
+}
+
+type Stored = Pick<ListedDocument, 'place' | 'privateTo' | 'isPublished'>
+
+/** Resolves to a test for whether any full member may read a document from anywhere. */
+export async function loadIsWorkspaces(context: Context): Promise<(row: Stored) => boolean> {
+  const open = await withStore(context, (store) => store.use(placeStates).open(context.asker.workspace))
+  return (row) => row.isPublished === 1 || isWorkspaces({ open }, row)
 }
 
 /** All documents that may be read in one place. */
@@ -57,15 +71,16 @@ export interface Corpus {
 async function storedCorpus(context: Context): Promise<Corpus> {
   if (!context.documents || context.store.isEmpty?.()) return { indexes: [] }
   const { rows, audience } = await readableRows(context)
-  const { workspace, place, isInternal } = audience
-  const { published = [], local = [] } = Object.groupBy(rows, (row) =>
-    isInternal && row.isPublished ? 'published' : 'local',
-  )
+  const { workspace, place, readsWorkspace } = audience
+  const isShared = readsWorkspace && rows.length > 0 ? await loadIsWorkspaces(context) : () => false
+  const { shared = [], local = [] } = Object.groupBy(rows, (row) => (isShared(row) ? 'shared' : 'local'))
   const store = await context.store()
   const { indexOfRows } = context.documents
+  // All members search one index. It's filled as if from nowhere, so a channel that has just closed can't add its texts.
+  const anywhere = { workspace, place: WORKSPACE, readsWorkspace }
   const parts = await Promise.all([
-    isInternal ? indexOfRows(JSON.stringify([workspace]), published, audience, store) : undefined,
-    indexOfRows(JSON.stringify([workspace, place, privateTo(audience), isInternal]), local, audience, store),
+    readsWorkspace ? indexOfRows(JSON.stringify([workspace]), shared, anywhere, store) : undefined,
+    indexOfRows(JSON.stringify([workspace, place, privateTo(audience), readsWorkspace]), local, audience, store),
   ])
   return { indexes: compact(parts.map((part) => part?.index)), gap: parts.find((part) => part?.gap)?.gap }
 }
@@ -100,6 +115,7 @@ export async function findDocument(id: string, context: Context): Promise<Docume
   if (inFolder) return inFolder
   const audience = await documentAudience(context.asker)
   const row = await withDocuments(context, (documents) => documents.find(audience, id))
+  if (row) noteReach([row], context.asker)
   return row && storedDocument(row, row.text)
 }
 

@@ -10,7 +10,7 @@ import { confirmation } from '../core/refusal.ts'
 import type { Reply } from '../core/reply.ts'
 import { subcommand } from '../core/subcommand.ts'
 import { refuseGuest } from './publish.ts'
-import { documentAudience, withDocuments } from './readable.ts'
+import { documentAudience, loadIsWorkspaces, noteReach, withDocuments } from './readable.ts'
 import { changedSince, changeReply, KEYS, titlesText } from './stored.ts'
 
 export const removeDocument = subcommand({
@@ -23,6 +23,7 @@ export const removeDocument = subcommand({
     const audience = await documentAudience(asker)
     const row = await withDocuments(context, (documents) => documents.find(audience, id))
     if (!row) throw changedSince()
+    noteReach([row], asker)
     if (row.isPublished) await refuseGuest(context)
     if (!isFromHere(viewerOf(asker), row))
       await checkOwner(asker, row.setBy, 'stored that in another channel', '/nines documents')
@@ -30,7 +31,8 @@ export const removeDocument = subcommand({
     const version = digestOf([row.digest, row.isPublished])
     if (digest !== version) {
       const changed = digest ? 'It has changed since I last asked. ' : ''
-      const question = `${changed}Should I remove ${title}${row.isPublished ? ' for the whole workspace' : ''}? You can't undo that.`
+      const isWorkspaces = await loadIsWorkspaces(context)
+      const question = `${changed}Should I remove ${title}${isWorkspaces(row) ? ' for the whole workspace' : ''}? You can't undo that.`
       throw confirmation(question, homeCall('remove-document', { id, digest: version }))
     }
     await withDocuments(context, (documents) => documents.remove(row.workspace, id))

@@ -11,7 +11,7 @@ import { quoted, Refusal } from '../core/refusal.ts'
 import { type Button, buttons, type Maybe, type Reply, text } from '../core/reply.ts'
 import { countText, plural } from '../format/numbers.ts'
 import { privateTo } from '../store/audience.ts'
-import { digestOf, type ListedDocument } from '../store/document-rows.ts'
+import { digestOf, type ListedDocument, REVIEWS_FOLDER } from '../store/document-rows.ts'
 import type { DocumentRow } from '../store/schema.ts'
 import { plainText } from '../values/literals.ts'
 import { WORKSPACE_LIMITS } from './queries.ts'
@@ -27,9 +27,6 @@ export const storedAnswer = z.strictObject({
 })
 
 type Content = Pick<DocumentRow, 'path' | 'title' | 'date' | 'text'>
-
-/** The documents of this channel or private thread, without those that others have published. */
-export const storedHere = (asker: Asker) => ({ ...viewerOf(asker), isInternal: false })
 
 /** @param identity what tells it from the others of its place. Two replicas that store it at once then agree on its id. */
 export function newDocument(content: Content, identity: string, asker: Asker): DocumentRow {
@@ -70,15 +67,12 @@ export async function loadVersions(versions: string, context: Context): Promise<
   const rows: DocumentRow[] = []
   for (const version of versions.split(',', MOST_AT_ONCE)) {
     const [id = ''] = version.split('.')
-    const row = await withDocuments(context, (documents) => documents.find(storedHere(context.asker), id))
+    const row = await withDocuments(context, (documents) => documents.find(viewerOf(context.asker), id))
     if (!row || version !== versionsOf([row])) throw changedSince()
     rows.push(row)
   }
   return rows
 }
-
-/** Where a published review is kept. An upload's name has no folder. */
-export const REVIEWS_FOLDER = 'reviews/'
 
 /** An upload may have a review and still no incident, if its import was cut short or is waiting for an answer. */
 export const mayBeLogged = ({ path, review, incident }: ListedDocument): boolean =>

@@ -1,7 +1,8 @@
 // Keeps uploaded files whole. Another text under the same name and title replaces a document, and Undo brings the old one back.
 
 import { setImmediate } from 'node:timers/promises'
-import { viewerOf } from '../core/access/viewer.ts'
+import { isWorkspaces } from '../core/access/rules.ts'
+import { loadViewer, type Viewer, viewerOf } from '../core/access/viewer.ts'
 import type { Asker } from '../core/asker.ts'
 import { homeCall } from '../core/call.ts'
 import type { Overwrite } from '../core/command.ts'
@@ -14,6 +15,7 @@ import { subcommand } from '../core/subcommand.ts'
 import { withoutMentions } from '../format/mentions.ts'
 import { MASK } from '../format/secrets.ts'
 import { clean, cut } from '../format/text.ts'
+import { privateTo } from '../store/audience.ts'
 import type { DocumentRow } from '../store/schema.ts'
 import { UnreadableDocument } from './document.ts'
 import { withFrontMatter } from './front-matter.ts'
@@ -30,7 +32,6 @@ import {
   MOST_AT_ONCE,
   newDocument,
   saveDocuments,
-  storedHere,
   titlesText,
   versionsOf,
 } from './stored.ts'
@@ -75,12 +76,15 @@ function replaceDocumentText(old: DocumentRow, { text, date, digest, setBy, at }
 
 type Uploads = Record<'added' | 'replaced' | 'known', DocumentRow[]>
 
-function uploadsText({ added, replaced, known }: Uploads, { asker }: Context): string {
+function uploadsText({ added, replaced, known }: Uploads, viewer: Viewer, { asker }: Context): string {
   const published = replaced.filter(({ isPublished }) => isPublished)
   const masked = [...added, ...replaced].filter(({ text }) => text.includes(MASK))
-  const room = viewerOf(asker).isPrivate ? 'thread' : 'channel'
+  const room = viewer.isPrivate ? 'thread' : 'channel'
+  const where = isWorkspaces(viewer, { place: viewer.place, privateTo: privateTo(viewer) })
+    ? 'anywhere in this workspace'
+    : `in this ${asker.direct ? 'chat' : room}`
   return compact([
-    added.length > 0 && `I kept ${titlesText(added)} to answer questions in this ${asker.direct ? 'chat' : room}.`,
+    added.length > 0 && `I kept ${titlesText(added)} to answer questions ${where}.`,
     replaced.length > 0 && `I replaced ${titlesText(replaced)}.`,
     published.length > 0 && `The whole workspace can still read ${titlesText(published)}.`,
     masked.length > 0 && `I masked what looks like a secret in ${titlesText(masked)}, but your file still has it.`,
@@ -90,7 +94,7 @@ function uploadsText({ added, replaced, known }: Uploads, { asker }: Context): s
 
 /** Keeps the files of a call, all or none. `added` has those that are new here. */
 export async function keepUploads(context: Context): Promise<DocumentChange & Uploads> {
-  const here = storedHere(context.asker)
+  const here = viewerOf(context.asker)
   const parsed = await parseUploads(context)
   const stored = await withDocuments(context, (documents) => documents.list(here))
   const uploads: Uploads = { added: [], replaced: [], known: [] }
@@ -103,7 +107,8 @@ export async function keepUploads(context: Context): Promise<DocumentChange & Up
     else uploads.replaced.push(replaceDocumentText(old, upload))
   }
   const changed = [...uploads.added, ...uploads.replaced]
-  const change = { ...uploads, rows: [...changed, ...uploads.known], message: uploadsText(uploads, context) }
+  const message = uploadsText(uploads, await loadViewer(context), context)
+  const change = { ...uploads, rows: [...changed, ...uploads.known], message }
   if (changed.length === 0) return { ...change, act: 'unchanged' }
   if (hasPublished(changed)) await refuseGuest(context)
   await saveDocuments(changed, context)

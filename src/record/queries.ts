@@ -39,8 +39,6 @@ export async function findRows<K extends TableKind>(db: Db, kind: K, filter: Fil
   return decode(kind, await untyped(db).selectFrom(TABLES[kind].name).selectAll().where(matching(filter)).execute())
 }
 
-type ReviewText = Pick<Line, 'review' | 'text'>
-
 /** That a channel has something for a review, without its words. */
 export interface ReviewPart extends Pick<Line, 'review' | 'place'> {
   readonly kind: Line['kind'] | 'postmortem'
@@ -141,18 +139,6 @@ export function recordQueries(db: Db) {
         .where(readableIn(audience))
         .execute()
       return decode('line', rows)
-    },
-    /** Only the words of those lines, and the notes of the incidents on these SLOs or on none. Whole rows take far longer to load. */
-    async texts(audience: Audience, filter: Filter<'line'>, slos: readonly string[]): Promise<ReviewText[]> {
-      const { workspace } = filter
-      const lines = select('line', workspace).clearSelect().select(['review', 'text'])
-      const notes = select('incident', workspace).clearSelect().select(['review', 'note as text'])
-      const isSearched = sql<boolean>`note <> '' and (${matching({ slo: slos })} or (slo is null and told_in = ${audience.place}))`
-      return (await lines
-        .where(matching(filter))
-        .where(readableIn(audience))
-        .unionAll(notes.where(isSearched))
-        .execute()) as ReviewText[]
     },
     /** What closed channels have for these reviews, outside their private threads. */
     async partsBeyond(audience: Audience, reviews: readonly string[]): Promise<ReviewPart[]> {

@@ -142,21 +142,6 @@ export async function findLines(reader: Reader, filter: Omit<Filter<'line'>, 'wo
   return all.filter((line) => mayRead(viewer, line)).sort((a, b) => a.number - b.number)
 }
 
-/** The ids of the reviews that may have a note or a line of these kinds that fits. The viewer may not be allowed to read that text. */
-export async function reviewsWith(
-  reader: Reader,
-  kind: readonly Line['kind'][],
-  fits: (text: string) => boolean,
-): Promise<string[]> {
-  const { viewer, workspace, queries, slos } = reader
-  const texts = await queries.texts(
-    viewer,
-    { workspace, isRemoved: false, kind },
-    slos.map(({ id }) => id),
-  )
-  return [...new Set(texts.filter(({ text }) => fits(text)).map(({ review }) => review))]
-}
-
 /** A review with as much of it as the viewer may see. */
 export interface SeenReview {
   readonly review: Review

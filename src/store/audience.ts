@@ -44,16 +44,3 @@ export function readableIn(
   const open = openPlacesOf(workspace)
   return sql`(${isFromHere} or ${sharedWith} = ${WORKSPACE} or (private_to is null and place in ${open}) or ${sharedWith} in ${open})`
 }
-
-export interface DocumentAudience extends Audience {
-  /** Only the workspace's own members read along, so they may see what other channels have published. */
-  readonly isInternal: boolean
-}
-
-/** The documents of a query that may be read there. */
-export function documentsReadableIn(audience: DocumentAudience): RawBuilder<boolean> {
-  const { place, thread = '', isPrivate, isInternal } = audience
-  const isOfThread = isPrivate ? sql`private_to = ${thread}` : sql`private_to is null`
-  const isFromHere = sql<boolean>`(place = ${place} and ${isOfThread})`
-  return isInternal ? sql`(is_published = 1 or ${isFromHere})` : isFromHere
-}

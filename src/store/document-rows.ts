@@ -3,6 +3,9 @@
 import { createHash } from 'node:crypto'
 import type { DocumentRow } from './schema.ts'
 
+/** Where a published review is kept. An upload's name has no folder. */
+export const REVIEWS_FOLDER = 'reviews/'
+
 export const LISTED_COLUMNS = [
   'workspace',
   'id',

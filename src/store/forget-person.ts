@@ -91,7 +91,8 @@ async function removeDirectMessages(db: Db, workspace: string, place: string) {
   const here = { workspace, place }
   const slos = await db
     .deleteFrom('slos')
-    .where((eb) => eb.or([eb.and({ ...here, shared: 0 }), eb.and({ ...here, removed: 1 })]))
+    .where((eb) => eb.and(here))
+    .where((eb) => eb.or([eb('shared', '<=', 0), eb('removed', '=', 1)]))
     .returning('removed')
     .execute()
   const documents = await db

@@ -1,7 +1,7 @@
 // A channel's data as a whole: which workspace it's stored under, and deleting or moving it with the channel.
 
 import { deleteDocumentCopies } from './document-copies.ts'
-import { moveRecord, removeRecordOf } from './record-places.ts'
+import { moveRecord, removeRecordOf, shareIfOpen } from './record-places.ts'
 import { emptyLog } from './removed-text.ts'
 import type { Db, Engine } from './schema.ts'
 import { table } from './table.ts'
@@ -52,8 +52,10 @@ export function storedPlaces(db: Db, engine: Engine) {
 
   return {
     home,
-    /** Deletes everything of a channel or a private thread, but for the lines that it shared and the documents that it published. */
+    /** Deletes everything of a channel or a private thread, but for what it has shared or published, and its figures on others' SLOs. */
     async remove(workspace: string, place: string): Promise<void> {
+      // This comes first, so that it still knows that the channel was open if the rest is cut short and done again.
+      await db.transaction().execute((step) => shareIfOpen(step, workspace, place))
       for (const name of [...PLACE_TABLES, 'posts'] as const)
         if (name !== 'documents') await table(db, name).remove({ workspace, place })
       await table(db, 'documents').remove({ workspace, place, isPublished: 0 })
@@ -77,7 +79,9 @@ export function storedPlaces(db: Db, engine: Engine) {
     /** The channel has a new id. All or nothing. */
     move: (workspace: string, place: string, to: string): Promise<void> =>
       db.transaction().execute(async (step) => {
-        for (const name of ['homes', 'places'] as const) await table(step, name).remove({ workspace, place: to })
+        for (const name of ['homes', 'places', 'sharing'] as const)
+          if (await table(step, name).find({ workspace, place }))
+            await table(step, name).remove({ workspace, place: to })
         for (const name of [...PLACE_TABLES, 'posts', 'answers'] as const)
           await table(step, name).update({ workspace, place }, { place: to })
         await table(step, 'documents').update({ workspace, incidentPlace: place }, { incidentPlace: to })

@@ -1,6 +1,7 @@
 // Takes a sentence out of a kept postmortem once the line or the document that it quotes has been erased. The log's copies lose it too.
 
 import { hash } from 'node:crypto'
+import type { RawBuilder } from 'kysely'
 import { firstIdOf } from './action-progress.ts'
 import { wordsIn } from './line-sources.ts'
 import type { Postmortem } from './record.ts'
@@ -45,14 +46,14 @@ async function findGone(db: Db, workspace: string, sources: ReadonlySet<string>)
   return gone
 }
 
-/** A line gets a new id with a new kind. Its words are still in its channel then, so that channel's postmortem keeps them. */
+/** A line gets a new id with a new kind. Its words are still there then, but only for its own channel if it's unsorted now. */
 async function loadIsGone(db: Db, workspace: string, sources: ReadonlySet<string>): Promise<IsGone> {
   const gone = await findGone(db, workspace, sources)
   if (gone.size === 0) return () => false
-  const lines = recordOf(db).selectFrom('lines').select(['id', 'place']).where('workspace', '=', workspace)
+  const lines = recordOf(db).selectFrom('lines').select(['id', 'place', 'kind']).where('workspace', '=', workspace)
   const moved = await lines.where('id', 'like', '%~%').where('text', '<>', '').execute()
-  const living = new Set(moved.map((line) => `${line.place} ${firstIdOf(line)}`))
-  return (id, place) => gone.has(id) && !living.has(`${place} ${firstIdOf({ id })}`)
+  const living = new Set(moved.map((line) => `${line.kind === 'unsorted' ? line.place : ''} ${firstIdOf(line)}`))
+  return (id, place) => gone.has(id) && !['', place].some((each) => living.has(`${each} ${firstIdOf({ id })}`))
 }
 
 const sourcesIn = (quotes: string | null): string[] => Object.keys(JSON.parse(quotes ?? '{}'))
@@ -84,6 +85,21 @@ async function eraseIn(db: Db, workspace: string): Promise<void> {
   }
   const quoting = entries.filter((entry) => hasLost(ofEntry(entry), entry.place))
   await rewriteEntries(db, quoting, (row) => ({ ...row, ...without(row as Quoting, isGone) }))
+}
+
+/** These postmortems keep their sentences although some of their sources are gone, because they have outlived the same channel. */
+export async function keepQuotes(db: Db, workspace: string, condition: RawBuilder<boolean>): Promise<void> {
+  const record = recordOf(db)
+  const kept = record.selectFrom('postmortems').select(['id', 'quotes']).where('workspace', '=', workspace)
+  for (const { id, quotes } of await kept.where(condition).execute()) {
+    const gone = await findGone(db, workspace, new Set(sourcesIn(quotes)))
+    const left = Object.entries(JSON.parse(quotes ?? '{}')).filter(([source]) => !gone.has(source))
+    await record
+      .updateTable('postmortems')
+      .set({ quotes: JSON.stringify(Object.fromEntries(left)) })
+      .where((eb) => eb.and({ workspace, id }))
+      .execute()
+  }
 }
 
 /** @param workspace all of them by default */

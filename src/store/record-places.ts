@@ -1,17 +1,21 @@
 // Deletes or moves what the record holds of a channel, a direct chat or a private thread.
 
 import { type RawBuilder, sql } from 'kysely'
+import { IS_OPEN, WORKSPACE } from './audience.ts'
+import { keepQuotes } from './postmortem-quotes.ts'
 import {
   deleteIncidents,
   deleteLines,
   deleteOrphanedPostmortems,
+  entryContains,
   hasIncident,
   IS_EMPTY_REVIEW,
   markReviewCards,
   RECORD_TABLES,
   recordOf,
+  rewriteEntries,
 } from './record-rows.ts'
-import type { Db } from './schema.ts'
+import type { Db, Ms } from './schema.ts'
 
 /** The columns that name a channel, besides `place`. */
 const NAMING = [
@@ -21,21 +25,74 @@ const NAMING = [
   ['reviewIncidents', 'toldIn'],
   ['suggestions', 'toldIn'],
   ['changes', 'madeIn'],
+  ['policies', 'setIn'],
 ] as const
 
 const wasToldIn = (place: string): RawBuilder<boolean> =>
-  sql`(told_in = ${place} or (audience = 'thread' and thread = ${place}))`
+  sql`(told_in = ${place} or (audience = 'thread' and coalesce(thread, '') = ${place}))`
 
-/** What a watch has read in a channel for a team is that team's, and has nobody's words. */
-const isOfWatch = (place: string): RawBuilder<boolean> =>
-  sql`(place <> ${place} and audience = 'public' and author = '')`
+const IS_PASSED_ON = sql`(slo is null and audience = 'public' and coalesce(may_be_on, '') <> '')`
+
+/** Whether an incident is deleted with that place. One that counts on another channel's SLO stays, logged or not, and placed or not. */
+const goesWith = (place: string): RawBuilder<boolean> =>
+  sql`((place = ${place} and not ${IS_PASSED_ON}) or (is_logged = 0 and audience <> 'public' and ${wasToldIn(place)}))`
+
+const wasWrittenIn = (place: string): RawBuilder<boolean> => sql`(place = ${place} or private_to = ${place})`
+
+/** Gives the notes that were written in these places other values, in the log too, so that no Undo brings them back. */
+async function rewriteNotes(db: Db, workspace: string, places: readonly string[], erases: boolean): Promise<void> {
+  const record = recordOf(db)
+  const values = { notedIn: null, ...(erases && { note: '' }) }
+  for (const place of places) {
+    const noted = record.updateTable('reviewIncidents').where((eb) => eb.and({ workspace, notedIn: place }))
+    const changed = await noted.set(values).returning('review').execute()
+    const entries = await record
+      .selectFrom('changes')
+      .selectAll()
+      .where((eb) => eb.and({ workspace, kind: 'incident' }))
+      .where(entryContains(`"notedIn":${JSON.stringify(place)}`))
+      .execute()
+    await rewriteEntries(db, entries, (row) => (row.notedIn === place ? { ...row, ...values } : row))
+    await markReviewCards(
+      db,
+      workspace,
+      changed.map(({ review }) => review),
+    )
+  }
+}
+
+/** The sweep may find a channel missing shortly before the event of its deletion. If that was longer ago, it has only been hidden. */
+const EVENT_IS_LATE_MS = 15 * 60_000
+
+/** Lets what the workspace could read in an open channel outlive it, if its review does. Call it in a transaction. */
+export async function shareIfOpen(db: Db, workspace: string, place: string): Promise<void> {
+  const hasJustGone = sql`(visibility = 'missing' and checked_at - missed_at <= ${EVENT_IS_LATE_MS})`
+  const { rows } = await sql<{
+    missedAt: Ms | null
+  }>`select missed_at from places left join sharing using (workspace, place)
+    where workspace = ${workspace} and place = ${place} and (${IS_OPEN} or (${hasJustGone} and state is null))`.execute(
+    db,
+  )
+  if (!rows[0]) return
+  const until = rows[0].missedAt ?? Number.MAX_SAFE_INTEGER
+  const isReadable = {
+    lines: sql`kind <> 'unsorted' and added_at <= ${until}`,
+    postmortems: sql`written_at <= ${until}`,
+  }
+  for (const [name, condition] of Object.entries(isReadable))
+    await sql`update ${sql.table(name)} set shared_with = ${WORKSPACE}
+      where workspace = ${workspace} and ((place = ${place} and private_to is null) or shared_with = ${place}) and ${condition}
+        and review in (select review from review_incidents
+          where workspace = ${workspace} and is_removed = 0 and not ${goesWith(place)})`.execute(db)
+  await rewriteNotes(db, workspace, [place], false)
+}
 
 /** Deletes all but incidents and lines. A review that another channel still has a part of only loses its link. */
 async function removeRest(db: Db, workspace: string, place: string): Promise<void> {
   const beganHere = sql`(place = ${place} or (is_private = 1 and thread = ${place}))`
   const conditions = {
-    suggestions: sql`place = ${place} or (${wasToldIn(place)} and not ${isOfWatch(place)})`,
-    postmortems: sql`place = ${place} or private_to = ${place}`,
+    suggestions: sql`(place = ${place} or ${wasToldIn(place)}) and audience <> 'public'`,
+    postmortems: sql`${wasWrittenIn(place)} and shared_with is null`,
     holds: sql`place = ${place} or only_in = ${place}`,
     overrides: sql`place = ${place}`,
     changes: sql`place = ${place} or (made_in = ${place} and (is_waiting = 1 or kind in ('review', 'line', 'postmortem', 'hold')))`,
@@ -44,30 +101,37 @@ async function removeRest(db: Db, workspace: string, place: string): Promise<voi
   for (const [name, condition] of Object.entries(conditions))
     await sql`delete from ${sql.table(name)} where workspace = ${workspace} and (${condition})`.execute(db)
   await deleteOrphanedPostmortems(db, workspace)
+  await keepQuotes(db, workspace, wasWrittenIn(place))
   await sql`update reviews set link = null where workspace = ${workspace} and ${beganHere}`.execute(db)
+  await sql`update changes set reason = '' where workspace = ${workspace} and made_in = ${place}`.execute(db)
+}
+
+/** A channel's private threads go with it. They have no row of their own, so what they have stored names them. */
+async function privateThreadsOf(db: Db, workspace: string, place: string): Promise<string[]> {
+  const isHere = sql`workspace = ${workspace} and place = ${place}`
+  const { rows } = await sql<{ thread: string }>`
+    select thread from reviews where ${isHere} and is_private = 1
+    union select private_to from lines where ${isHere} and private_to is not null and kind <> 'unsorted'
+    union select thread from review_incidents where workspace = ${workspace} and told_in = ${place} and place = thread`.execute(
+    db,
+  )
+  return rows.map(({ thread }) => thread)
 }
 
 /**
- * What it logged on another channel's SLO stays, and so do the lines that it shared. Call it in a transaction.
+ * The figures on another channel's SLO stay, and so do the words that it has shared. Call it in a transaction.
  * @param isUnchecked it's a thread that may turn out to have been public, so its lines stay
  */
 export async function removeRecordOf(db: Db, workspace: string, place: string, isUnchecked: boolean): Promise<void> {
+  const places = [place, ...(await privateThreadsOf(db, workspace, place))]
   const isOnlyOnItsIncidents = sql`${hasIncident(sql`i.place = ${place} and i.is_logged = 1`)}
     and not ${hasIncident(sql`i.place <> ${place}`)}`
-  const isPrivate = isUnchecked ? sql`false` : sql`private_to = ${place}`
-  const lines = await deleteLines(
-    db,
-    workspace,
-    sql`((place = ${place} and shared_with is null) or ${isPrivate} or (${isOnlyOnItsIncidents}))`,
-  )
-  const incidents = await deleteIncidents(
-    db,
-    workspace,
-    sql`(place = ${place} or (is_logged = 0 and ${wasToldIn(place)} and not (${isOfWatch(place)} and note = '')))`,
-  )
-  // A channel's private threads number their own incidents, and go with it.
-  for (const each of new Set([place, ...incidents.flatMap((it) => (it.place === it.thread ? it.place : []))]))
-    await removeRest(db, workspace, each)
+  const isOwn = isUnchecked ? sql`place = ${place}` : wasWrittenIn(place)
+  const staysHere = sql`(shared_with is null or kind = 'unsorted' or not ${hasIncident(sql`not ${goesWith(place)}`)})`
+  const lines = await deleteLines(db, workspace, sql`((${isOwn} and ${staysHere}) or (${isOnlyOnItsIncidents}))`)
+  const incidents = await deleteIncidents(db, workspace, goesWith(place))
+  if (!isUnchecked) await rewriteNotes(db, workspace, places, true)
+  for (const each of places) await removeRest(db, workspace, each)
   await markReviewCards(
     db,
     workspace,
@@ -86,13 +150,14 @@ export async function removeRecordOfDirectChat(
   const incidents = await deleteIncidents(
     db,
     workspace,
-    sql`((place = ${place} and not ${isOnKeptSlo}) or (is_logged = 0 and told_in = ${place}))`,
+    sql`((place = ${place} and not ${isOnKeptSlo}) or (is_logged = 0 and told_in = ${place} and not (audience = 'public' and ${isOnKeptSlo})))`,
   )
   const lines = await deleteLines(
     db,
     workspace,
     sql`(place = ${place} and shared_with is null and not ${hasIncident(sql`i.place = ${place} and i.is_logged = 1`)})`,
   )
+  await rewriteNotes(db, workspace, [place], true)
   await removeRest(db, workspace, place)
   return {
     incidents: incidents.filter(({ isRemoved }) => !isRemoved).length,
@@ -105,7 +170,7 @@ export async function moveRecord(db: Db, workspace: string, place: string, to: s
   for (const [name, column] of [...RECORD_TABLES.map((each) => [each, 'place'] as const), ...NAMING])
     await sql`update ${sql.table(name)} set ${sql.ref(column)} = ${to}
       where workspace = ${workspace} and ${sql.ref(column)} = ${place}`.execute(db)
-  for (const field of ['place', 'toldIn', 'notedIn', 'sharedWith']) {
+  for (const field of ['place', 'toldIn', 'notedIn', 'sharedWith', 'setIn']) {
     const [found, by] = [place, to].map((each) => `"${field}":${JSON.stringify(each)}`)
     const moved = (column: string): RawBuilder<string> => sql`replace(${sql.ref(column)}, ${found}, ${by})`
     await recordOf(db)

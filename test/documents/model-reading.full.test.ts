@@ -164,7 +164,7 @@ describe("Publish under a model's draft", () => {
     await chat.say(REVIEW)
     await chat.press((await pressPublish(chat)).tokenOf('Yes'))
     const documents = (await parts.store()).use(storedDocuments)
-    const audience = { workspace: 'W', place: 'C7', isInternal: true }
+    const audience = { workspace: 'W', place: 'C7', readsWorkspace: true }
     const [row] = await documents.list(audience)
 
     expect((await documents.find(audience, row?.id ?? ''))?.text).toContain(`${mention('U2')} feeds it`)

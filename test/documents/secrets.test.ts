@@ -110,7 +110,7 @@ test.each(['the folder', 'an upload'])('a secret from %s is neither shown nor se
   if (from === 'an upload') {
     const receipt = await chat.send({ say: 'import this', files: [{ name: 'gateway.md', text: RUNBOOK }] })
     expect(receipt.text).toContain('I masked what looks like a secret')
-    const here = { workspace: 'W1', place: 'C1', isInternal: false }
+    const here = { workspace: 'W1', place: 'C1' }
     const [row] = await documents.list(here)
     expect((await documents.find(here, row?.id ?? ''))?.text).toContain(MASK)
   }

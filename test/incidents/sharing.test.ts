@@ -118,7 +118,8 @@ describe('notices', () => {
     const migration = (db: Db) => ({
       async run() {
         await db.insertInto('sharing').values(rows).execute()
-        await db.updateTable('places').set({ visibility: 'unknown', checkedAt: 0, owedNotice: 'upgrade' }).execute()
+        await db.updateTable('places').set({ visibility: 'unknown', checkedAt: 0 }).execute()
+        await db.updateTable('places').set({ owedNotice: 'upgrade' }).where('place', '<>', 'reviews').execute()
       },
     })
     await (await team.parts.store()).use(migration).run()

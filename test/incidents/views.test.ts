@@ -1,7 +1,8 @@
 // A review's card, postmortem and searches, and who sees which lines in them.
 
 import { expect, test } from 'vitest'
-import { openTeam, type Team } from '../support/team.ts'
+import { openOffice } from '../support/channel-states.ts'
+import { GUEST, openTeam, type Team } from '../support/team.ts'
 
 const THREAD = { thread: 't1' }
 
@@ -61,11 +62,35 @@ test('a text for customers has no line and no budget', async () => {
   expect(text).not.toMatch(/certificate|renewal|budget/)
 })
 
-test("another channel gets an unshared review's figures, and is told that it lacks the lines", async () => {
+test("another channel gets a closed channel's figures, and is told that it lacks the lines", async () => {
   const team = await reviewed()
+  await team.say('/slo share off')
   for (const line of ['/slo review 1', '/slo postmortem 1', '/slo review part=cause incident=1', '/slo similar TLS']) {
     const { text, answer } = await team.say(line, { place: 'leads' })
     expect(JSON.stringify([text, answer])).not.toMatch(/certificate|renewal|Still missing/)
-    expect(text).toMatch(/can't (show|see)/)
+    expect(text).toMatch(/can't (show|search)/)
   }
+})
+
+test("a cause in the SLO's private channel isn't called missing, although the review began in an open one", async () => {
+  const team = await openOffice()
+  const security = { place: 'x-security' }
+  await team.say('/slo set vault 99.9 30d open', security)
+  await team.say('/slo log vault 2027-05-05 14:05-14:41', { place: 'incidents' })
+  const read = async () => (await team.say('/slo review 1', { place: 'leads' })).text
+  expect(await read()).toContain('Still missing')
+
+  await team.say('/slo note #1 cause: a leaked key', security)
+  expect(await read()).toContain("can't show")
+  expect(await read()).not.toMatch(/Still missing|leaked|security/)
+})
+
+test("a search finds an open channel's cause from anywhere, but no closed one's note", async () => {
+  const team = await reviewed()
+  await team.say('/slo share off', { place: 'security' })
+  await team.say('/slo log checkout 2027-05-04 10:00-10:10 note="a walrus leak"', { place: 'security' })
+  const found = async (words: string, who = {}) =>
+    (await team.say(`/slo similar ${words}`, { place: 'leads', ...who })).answer.incidents.length
+  expect([await found('TLS certificate'), await found('walrus leak')]).toEqual([1, 0])
+  expect([await found('TLS certificate', GUEST), await found('walrus leak', { place: 'security' })]).toEqual([0, 1])
 })

@@ -5,7 +5,7 @@ import { markdownReply } from '../../core/replies/markdown.ts'
 import { type Block, compact, heading, type Reply, text } from '../../core/reply.ts'
 import { changesSince } from '../../incidents/postmortem/changes.ts'
 import { keepVersion } from '../../incidents/postmortem/keep.ts'
-import { isFromHere, type Kept } from '../../incidents/postmortem/kept.ts'
+import type { Kept } from '../../incidents/postmortem/kept.ts'
 import { postmortemCall, type View } from '../../incidents/views/view.ts'
 import type { Turn } from '../../record/receipt.ts'
 import type { Postmortem } from '../../store/record.ts'
@@ -23,8 +23,8 @@ export function fileText(blocks: readonly Block[], written: Pick<Written, 'unche
 }
 
 /** What the model gets of the version that it revises. */
-export function revisionText(old: Postmortem, { seen }: Kept, { reader }: View): string {
-  const changes = isFromHere(old, reader) ? changesSince(old, seen, reader) : []
+export function revisionText(old: Postmortem, kept: Kept, { reader }: View): string {
+  const changes = changesSince(old, kept, reader)
   const since = changes.length > 0 ? ['\nWHAT HAS CHANGED IN THE RECORD SINCE', ...changes] : []
   return ['\nTHE CURRENT POSTMORTEM', old.text.replace(MARK_LINE, '').trim(), ...since].join('\n')
 }

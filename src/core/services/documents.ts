@@ -1,7 +1,7 @@
 // The team's documents, and the folder and indexes that hold them. src/documents/ implements these.
 
 import type { SearchIndex } from '../../runtime/search-index.ts'
-import type { DocumentAudience } from '../../store/audience.ts'
+import type { Audience } from '../../store/audience.ts'
 import type { ListedDocument } from '../../store/document-rows.ts'
 import type { Store } from '../../store/store.ts'
 
@@ -98,6 +98,6 @@ export interface FolderFile {
 export type IndexOfRows = (
   key: string,
   rows: readonly ListedDocument[],
-  audience: DocumentAudience,
+  audience: Audience,
   store: Store,
 ) => Promise<{ readonly index?: SearchIndex<Document>; readonly gap?: string }>

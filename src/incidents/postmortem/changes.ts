@@ -1,6 +1,5 @@
 // Tells what has changed in a review since its postmortem was written. It's all pure.
 
-import { isFromHere } from '../../core/access/rules.ts'
 import { digestOf } from '../../core/overwrite.ts'
 import { oneLine, shortened } from '../../format/text.ts'
 import { figuresText } from '../../record/describe.ts'
@@ -10,6 +9,7 @@ import type { Incident, Line, Postmortem } from '../../store/record.ts'
 import { FIELDS, lineTitle } from '../../values/review/kinds.ts'
 import { dateTimeText } from '../../values/time.ts'
 import { lineText } from '../lines/json.ts'
+import type { Kept } from './kept.ts'
 
 const LONGEST_VALUE = 120
 const WORDS_GO = ', so the sentences with its words go within 30 days'
@@ -45,24 +45,23 @@ function lineItem(line: Line, reader: Reader): Item {
   }
 }
 
-/** Other teams' shared lines stay out, since they come and go with the asker. */
 function itemsOf({ incidents, lines }: SeenReview, reader: Reader): Item[] {
-  const own = lines.filter((line) => line.kind !== 'unsorted' && isFromHere(reader.viewer, line))
-  return [...incidents.map((each) => incidentItem(each, reader)), ...own.map((line) => lineItem(line, reader))]
+  const sorted = lines.filter((line) => line.kind !== 'unsorted')
+  return [...incidents.map((each) => incidentItem(each, reader)), ...sorted.map((line) => lineItem(line, reader))]
 }
 
 export const basisOf = (seen: SeenReview, reader: Reader): Postmortem['basis'] =>
   Object.fromEntries(itemsOf(seen, reader).map(({ id, name, digest }) => [id, [name, digest]]))
 
-/** One sentence for each incident or line that is new, different or gone. */
-export function changesSince({ basis, quotes }: Postmortem, seen: SeenReview, reader: Reader): string[] {
+/** One sentence for each incident or line that is new, different or gone. What's hidden from the reader isn't gone. */
+export function changesSince({ basis, quotes }: Postmortem, { seen, hidden }: Kept, reader: Reader): string[] {
   const items = itemsOf(seen, reader)
   const changed = items
-    .filter(({ id, digest }) => basis[id]?.[1] !== digest)
+    .filter(({ id, digest }) => basis[id]?.[1] !== digest && !(basis[id] && hidden.has(id)))
     .map(
       ({ id, name, value }) => `${name} is ${basis[id] ? 'now' : 'new'}: ${shortened(oneLine(value), LONGEST_VALUE)}`,
     )
-  const gone = Object.entries(basis).filter(([id]) => !items.some((item) => item.id === id))
+  const gone = Object.entries(basis).filter(([id]) => !hidden.has(id) && !items.some((item) => item.id === id))
   const present = new Set(items.map(firstIdOf))
   const takesWords = (id: string): boolean => id in quotes && !present.has(firstIdOf({ id }))
   return [...changed, ...gone.map(([id, [name]]) => `${name} has been removed${takesWords(id) ? WORDS_GO : ''}`)]

@@ -1,13 +1,14 @@
 // Keeps a new version of a review's postmortem, at once or after a member's Yes.
 
-import { isGuest } from '../../core/access/viewer.ts'
+import { isFromHere, isWorkspaces } from '../../core/access/rules.ts'
+import { isGuest, strangersIn } from '../../core/access/viewer.ts'
 import { caveat, withParts } from '../../core/parts.ts'
-import { bold, buttons, type Reply, text } from '../../core/reply.ts'
+import { bold, buttons, compact, type Reply, text } from '../../core/reply.ts'
 import { versionOf } from '../../documents/citations.ts'
 import { findDocument } from '../../documents/readable.ts'
 import { maskSecrets } from '../../format/secrets.ts'
 import { type Change, keepForYes, saveChange } from '../../record/change.ts'
-import { loadReview } from '../../record/reader.ts'
+import { hereOf, loadReview } from '../../record/reader.ts'
 import { editsOf, type Receipt, receipt, type Turn } from '../../record/receipt.ts'
 import { changed, deleted, newId } from '../../record/rows.ts'
 import { privateTo } from '../../store/audience.ts'
@@ -15,7 +16,7 @@ import type { Edit, Postmortem, Sources } from '../../store/record.ts'
 import { currentReply, incidentsText, textReply } from '../views/postmortem.ts'
 import { type View, viewOf } from '../views/view.ts'
 import { basisOf } from './changes.ts'
-import { documentId, isOfStore, type Kept, loadKept, NO_SOURCES, storedLines } from './kept.ts'
+import { documentId, isOfStore, type Kept, loadKept, NO_SOURCES, restrictedSourcesText, storedLines } from './kept.ts'
 import { quotesIn } from './quotes.ts'
 
 export interface Version extends Pick<Postmortem, 'text' | 'isWorded' | 'sources'> {
@@ -75,7 +76,8 @@ async function outcomeText(change: Change, view: View<Turn>): Promise<string> {
   if (!after && (await loadKept(view)).current) return `I've dropped that text, so this is ${it} now.`
   if (!after) return `I've dropped the kept text, so ${it} comes from the review's lines again.`
   if (before?.text === after.text) return `I've noted that ${it} is up to date.`
-  return `I've kept this as ${before ? 'the new version of ' : ''}${it}.`
+  const stays = isWorkspaces(view.reader.viewer, after) || view.reader.context.asker.isAlone ? '' : ' It stays here.'
+  return `I've kept this as ${before ? 'the new version of ' : ''}${it}.${stays}`
 }
 
 const editOf = (change: Change): Edit<'postmortem'> => editsOf('postmortem', change)[0] as Edit<'postmortem'>
@@ -84,7 +86,7 @@ const editOf = (change: Change): Edit<'postmortem'> => editsOf('postmortem', cha
 async function receiptFor(change: Change, view: View<Turn>): Promise<Reply> {
   const undo = receipt(change, [], { type: 'quiet' }, view.reader)
   const reply = await currentReply(view, { opening: await outcomeText(change, view), first: undo.blocks })
-  return { ...reply, public: true, thread: { ...reply.thread, ...undo.thread } }
+  return { ...withParts(reply, ...(undo.parts ?? [])), public: true, thread: { ...reply.thread, ...undo.thread } }
 }
 
 export const postmortemReceipt: Receipt = async (change, turn) => {
@@ -103,9 +105,31 @@ export const postmortemReceipt: Receipt = async (change, turn) => {
 const save = async (edit: Edit, summary: string, view: View<Turn>): Promise<Reply> =>
   receiptFor(await saveChange({ edits: [edit], summary }, view.reader), view)
 
+/** Whether it was made from lines or an earlier text that were written somewhere else. */
+function restsOnOthers({ sources, from }: Version, { seen }: Kept, { viewer }: Turn): boolean {
+  const lines = seen.lines.filter(({ id }) => sources.lines.includes(id))
+  const hasOthersSlo = seen.incidents.some(
+    ({ slo, place }) => sources.slos.includes(slo ?? '') && place !== viewer.place,
+  )
+  return hasOthersSlo || compact([from, ...lines]).some((row) => !isFromHere(viewer, row))
+}
+
+/** Who would learn more from it than they can read so far, as a sentence. Empty if nobody would. */
+async function exposureText(version: Version, kept: Kept, reader: Turn): Promise<string> {
+  const { context, viewer } = reader
+  if (restsOnOthers(version, kept, reader) && (await strangersIn(context)))
+    return 'It has words from other channels, and the guests or other companies in this one could then read them.'
+  const isOpen = viewer.open.has(hereOf(viewer)) && version.sources.documents.length > 0
+  const restricted = isOpen && (await restrictedSourcesText(version.sources, reader))
+  return restricted ? `Any full member could then read it. ${restricted}` : ''
+}
+
 /** Why a new version has to wait for a Yes. Undefined if it needn't. */
-async function doubtOf({ own, current }: Kept, isTrusted: boolean, reader: Turn): Promise<string | undefined> {
+async function doubtOf(version: Version, kept: Kept, isTrusted: boolean, reader: Turn): Promise<string | undefined> {
+  const { own, current } = kept
   if (await isGuest(reader.context.asker)) return "That needs a member's Yes."
+  const exposure = await exposureText(version, kept, reader)
+  if (exposure) return exposure
   if (own && !current) return "It would replace one that I can't show here."
   return current && !isTrusted
     ? "I'm asking because some of what went into it was pasted, or didn't come from a member."
@@ -123,7 +147,7 @@ export async function keepVersion(
   const after = await rowOf(version, kept, reader)
   const edit: Edit = { kind: 'postmortem', before: kept.own ?? null, after }
   const summary = 'keep a new version of the postmortem'
-  const doubt = await doubtOf(kept, isTrusted, reader)
+  const doubt = await doubtOf(version, kept, isTrusted, reader)
   if (!doubt) return withParts(await save(edit, summary, view), caveat(remark))
   const waitsFor = await keepForYes({ edits: [edit], summary }, reader)
   const yes = reader.context.answerButton('Yes', waitsFor)
@@ -139,8 +163,8 @@ export async function keepVersion(
 }
 
 /** The text stays as it is, and no longer counts as outdated. */
-export const markUpToDate = (own: Postmortem, { seen }: Kept, view: View<Turn>): Promise<Reply> =>
-  save(changed('postmortem', own, { basis: basisOf(seen, view.reader) }), 'mark the postmortem as up to date', view)
+export const markUpToDate = (row: Postmortem, { seen }: Kept, view: View<Turn>): Promise<Reply> =>
+  save(changed('postmortem', row, { basis: basisOf(seen, view.reader) }), 'mark the postmortem as up to date', view)
 
-export const dropKept = (own: Postmortem, view: View<Turn>): Promise<Reply> =>
-  save(deleted('postmortem', own), "drop the postmortem's kept text", view)
+export const dropKept = (row: Postmortem, view: View<Turn>): Promise<Reply> =>
+  save(deleted('postmortem', row), "drop the postmortem's kept text", view)

@@ -1,8 +1,10 @@
 // Finds a review's current postmortem: the latest one that the asker may read.
 
 import { mayRead } from '../../core/access/rules.ts'
-import { readableRows } from '../../documents/readable.ts'
-import { loadReview, type Reader, type SeenReview } from '../../record/reader.ts'
+import { compact } from '../../core/reply.ts'
+import { loadIsWorkspaces, readableRows } from '../../documents/readable.ts'
+import { listText } from '../../format/text.ts'
+import { hereOf, hidesNote, loadReview, type Reader, type SeenReview, seesIncident } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { privateTo } from '../../store/audience.ts'
 import { digestOf } from '../../store/document-rows.ts'
@@ -19,6 +21,8 @@ export interface Kept {
   readonly own: Postmortem | undefined
   /** The versions that were shared from here. They stay for the workspace when a new one is written. */
   readonly ownShared: readonly Postmortem[]
+  /** The ids of the review's lines and incidents that the asker can't read in full. A text may know of them. */
+  readonly hidden: ReadonlySet<string>
   /** A later one exists here or with one of the outage's teams, and can't be shown. */
   readonly isWithheld: boolean
   readonly mayKeep: boolean
@@ -39,6 +43,23 @@ const STORED_ID_LENGTH = 12
 /** The ids of the folder's documents are longer. */
 export const isOfStore = (version: string): boolean => documentId(version).length === STORED_ID_LENGTH
 
+/** What a model has seen for a text that not everybody in the workspace may read, as a sentence. Empty if there's nothing. */
+export async function restrictedSourcesText(
+  { documents, hasSeries }: Sources,
+  { context, viewer }: Turn,
+): Promise<string> {
+  const [{ rows }, isWorkspaces] = await Promise.all([readableRows(context), loadIsWorkspaces(context)])
+  const isRestricted = (version: string): boolean =>
+    isOfStore(version)
+      ? rows.some((row) => row.id === documentId(version) && !isWorkspaces(row))
+      : Boolean(context.documents?.folder?.config.channels.length)
+  const seen = compact([
+    documents.some(isRestricted) && 'a document that not everybody may read',
+    hasSeries && !viewer.open.has(hereOf(viewer)) && 'label values from Prometheus',
+  ])
+  return seen.length > 0 ? `The model saw ${listText(seen)}, so the text may give that away.` : ''
+}
+
 async function isPublished({ review, text }: Postmortem, { context }: Turn): Promise<boolean> {
   const { rows } = await readableRows(context)
   return rows.some((row) => row.review === review && row.digest === digestOf({ title: row.title, text }))
@@ -54,13 +75,21 @@ async function asReadable(row: Postmortem, reader: Turn): Promise<Postmortem | u
   return (await isPublished(row, reader)) ? { ...row, sources: NO_SOURCES } : undefined
 }
 
-/** The latest first. Nobody learns of a text from a closed place, unless that's one of the review's own channels. */
-async function loadRows({ review, incidents }: SeenReview, reader: Reader): Promise<Postmortem[]> {
-  const teams = new Set([review.place, ...incidents.map(({ place }) => place)])
-  const rows = await reader.queries.find('postmortem', { workspace: reader.workspace, review: review.id })
-  return rows
-    .filter((row) => mayRead(reader.viewer, row) || (row.privateTo === null && teams.has(row.place)))
-    .sort((a, b) => b.writtenAt - a.writtenAt)
+/** Nobody learns of a text from a closed place, unless that's one of the review's own channels. */
+const isKnownOf = (row: Postmortem, { review, incidents }: SeenReview, reader: Reader): boolean =>
+  isFromHere(row, reader) || (row.privateTo === null && [review, ...incidents].some(({ place }) => place === row.place))
+
+async function loadHidden(review: string, reader: Reader): Promise<Set<string>> {
+  const { queries, workspace, viewer } = reader
+  const [lines, incidents] = await Promise.all([
+    queries.find('line', { workspace, review }),
+    queries.find('incident', { workspace, review }),
+  ])
+  const hidden = [
+    ...lines.filter((line) => !mayRead(viewer, line)),
+    ...incidents.filter((each) => !seesIncident(each, reader) || hidesNote(each, reader)),
+  ]
+  return new Set(hidden.map(({ id }) => id))
 }
 
 /** All that were written here and may be read here, the latest first, whatever has become of their incidents. */
@@ -72,14 +101,20 @@ export async function loadOwnPostmortems(reader: Turn): Promise<Postmortem[]> {
 
 export async function loadKept({ review, reader }: Pick<View<Turn>, 'review' | 'reader'>): Promise<Kept> {
   const seen = (await loadReview(reader, review.id)) ?? { review, incidents: [], lines: [] }
-  const rows = seen.incidents.length > 0 ? await loadRows(seen, reader) : []
+  const { queries, workspace, viewer, context } = reader
+  const hasIncident = seen.incidents.length > 0
+  const stored = hasIncident ? await queries.find('postmortem', { workspace, review: review.id }) : []
+  const rows = stored.toSorted((a, b) => b.writtenAt - a.writtenAt)
   const readable = await Promise.all(rows.map((row) => asReadable(row, reader)))
+  const current = readable.find(Boolean)
+  const later = current ? rows.slice(0, readable.indexOf(current)) : rows
   return {
     seen,
-    current: readable.find(Boolean),
+    current,
     own: rows.find((row) => isFromHere(row, reader) && !row.sharedWith),
     ownShared: rows.filter((row) => isFromHere(row, reader) && row.sharedWith),
-    isWithheld: rows.length > 0 && !readable[0],
-    mayKeep: seen.incidents.length > 0 && mayChangeReview(seen, reader) && !reader.context.asker.readOnly,
+    hidden: current ? await loadHidden(review.id, reader) : new Set(),
+    isWithheld: later.some((row) => mayRead(viewer, row) || isKnownOf(row, seen, reader)),
+    mayKeep: hasIncident && mayChangeReview(seen, reader) && !context.asker.readOnly,
   }
 }

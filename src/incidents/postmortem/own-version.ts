@@ -21,7 +21,7 @@ import { FULL, inBoxes, joinBoxes } from './boxes.ts'
 import { basisOf } from './changes.ts'
 import { differenceParts, findDifference } from './difference.ts'
 import { keepVersion, type Version } from './keep.ts'
-import { isFromHere, type Kept, NO_SOURCES } from './kept.ts'
+import { type Kept, NO_SOURCES } from './kept.ts'
 import { readStatedOutage } from './stated.ts'
 
 /** A form may only have five fields. */
@@ -36,12 +36,8 @@ const BY_FILE = 'Send it as a Markdown file instead, with the words "use this as
 
 /** What the form begins with: the current postmortem, or else the one in the team's own words. */
 function startingPoint({ current, seen }: Kept, view: View<Turn>): Version {
-  const { reader } = view
-  if (current) {
-    // Mending a typo mustn't hide that the review has changed.
-    const basis = isFromHere(current, reader) ? current.basis : undefined
-    return { text: current.text, isWorded: false, sources: NO_SOURCES, from: current, basis }
-  }
+  // Mending a typo mustn't hide that the review has changed.
+  if (current) return { text: current.text, isWorded: false, sources: NO_SOURCES, from: current, basis: current.basis }
   const lines = seen.lines.flatMap(({ id, kind }) => (kind === 'unsorted' ? [] : id))
   const sources = { ...NO_SOURCES, lines, slos: compact(seen.incidents.map(({ slo }) => slo)) }
   return { text: standaloneText(view), isWorded: false, sources }

@@ -64,9 +64,9 @@ async function writeNotice(row: PlaceRow, store: Store): Promise<SharingReply | 
   const state = (await store.use(placeStates).find(row))?.state ?? null
   const slos: SloRow[] = await store.use(recordQueries).find('slo', { workspace, place, removed: 0 })
   const following = slosOf(place, slos)
-  if (slos.length === 0 || state !== (owedNotice === 'upgrade' ? 'upgraded' : null)) return undefined
+  if (state !== (owedNotice === 'upgrade' ? 'upgraded' : null)) return undefined
   if (owedNotice === 'upgrade') return notice(UPGRADED, false, true)
-  if (owedNotice === 'opened') return notice([OPENED, openSlosText(following)], true)
+  if (owedNotice === 'opened') return slos.length > 0 ? notice([OPENED, openSlosText(following)], true) : undefined
   return following.length > 0 ? notice([CLOSED, closedSlosText(following)], false) : undefined
 }
 

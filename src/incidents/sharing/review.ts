@@ -9,14 +9,15 @@ import { listText } from '../../format/text.ts'
 import { askFirst, type Change } from '../../record/change.ts'
 import { incidentName } from '../../record/describe.ts'
 import { mayWriteIncident } from '../../record/permissions.ts'
-import { hereOf, type Reader, type SeenReview, seesIncident, sloOf } from '../../record/reader.ts'
+import { hereOf, type Reader, type SeenReview, sloOf } from '../../record/reader.ts'
 import { editsOf, receipt, type Turn } from '../../record/receipt.ts'
 import { changed, deleted } from '../../record/rows.ts'
 import { WORKSPACE } from '../../store/audience.ts'
 import type { Edit, Incident, Postmortem } from '../../store/record.ts'
 import { refOf } from '../find.ts'
 import type { LinesAnswer } from '../lines/receipt.ts'
-import { isFromHere, loadKept } from '../postmortem/kept.ts'
+import { isFromHere, loadKept, restrictedSourcesText } from '../postmortem/kept.ts'
+import { isSeenEverywhere } from '../views/view.ts'
 
 type Shown = Pick<SeenReview, 'incidents' | 'lines'>
 
@@ -46,12 +47,6 @@ export function shareChoice(seen: Shown, reader: Reader, postmortem?: Postmortem
   const hasAny = postmortem ? isShareable(postmortem, reader) : lineEdits(seen, reader).length > 0
   if (!first || !hasAny || reader.context.asker.isAlone) return undefined
   return { label: LABEL, call: sloCall('share', { incident: refOf(first), postmortem: postmortem && 'yes' }) }
-}
-
-/** Whether a member sees it in a channel that has nothing to do with it. */
-function isSeenEverywhere(incident: Incident, reader: Reader): boolean {
-  const viewer = { ...reader.viewer, place: WORKSPACE, thread: undefined, isPrivate: false, reach: undefined }
-  return seesIncident(incident, { ...reader, viewer, slos: reader.slos.filter(({ shared }) => shared > 0) })
 }
 
 /** People find a review by its incidents, so sharing one that they can't see would show them nothing. */
@@ -108,12 +103,12 @@ export async function askToSharePostmortem({ review }: SeenReview, turn: Turn): 
           ...ownShared.map((row) => deleted('postmortem', row)),
         ]
       : []
-  return ask(
-    edits,
-    'It may tell of anything that was written here, so read it first. A later version stays here.',
-    seen,
-    turn,
-  )
+  const remarks = compact([
+    'It may tell of anything that was written here, so read it first.',
+    current && (await restrictedSourcesText(current.sources, turn)),
+    'A later version stays here.',
+  ])
+  return ask(edits, remarks.join(' '), seen, turn)
 }
 
 export function sharedReceipt(change: Change, turn: Turn): Reply<LinesAnswer> {
@@ -121,5 +116,6 @@ export function sharedReceipt(change: Change, turn: Turn): Reply<LinesAnswer> {
   const words = change.isUndo
     ? `I've stopped sharing ${what}.`
     : `I've shared ${what} with the workspace. What you write here later stays here.`
-  return receipt(change, [text(words)], { type: 'review-lines', change: 'none', lines: [] }, turn)
+  // It needs no caveat on who else reads the change.
+  return { ...receipt(change, [text(words)], { type: 'review-lines', change: 'none', lines: [] }, turn), parts: [] }
 }

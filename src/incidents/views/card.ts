@@ -1,7 +1,5 @@
 // A review's card: its figures, cost, main lines and gaps at a glance.
 
-import { seesWorkspace } from '../../core/access/checks.ts'
-import { hasOtherCompany } from '../../core/access/viewer.ts'
 import { type Block, bold, compact, list, type Reply, smallText, spans, text } from '../../core/reply.ts'
 import { plural } from '../../format/numbers.ts'
 import { capitalized, oneLine, shortened } from '../../format/text.ts'
@@ -15,7 +13,7 @@ import { fieldText } from '../fields.ts'
 import { lineText } from '../lines/json.ts'
 import { type ReviewJson, reviewJson } from './json.ts'
 import { sliceLine } from './measured.ts'
-import { findRepeated, type Similar, similarText } from './search.ts'
+import { findRepeated, similarText } from './search.ts'
 import {
   actionsText,
   causeText,
@@ -68,14 +66,6 @@ function actionBlocks(view: View): Block[] {
   return compact([actionsText(view) && text(actionsText(view)), rows.length > 0 && list(rows)])
 }
 
-/** Only from the channel's own record, and never where another company reads. */
-async function findEarlier(view: View): Promise<Similar | undefined> {
-  const { context, viewer } = view.reader
-  if (!seesWorkspace(context.asker)) return undefined
-  const [earlier] = await findRepeated(view, { keeps: ({ place }) => place === viewer.place })
-  return earlier && !(await hasOtherCompany(context.asker)) ? earlier : undefined
-}
-
 function countsText(view: View): string {
   const [events, lessons] = [linesOf(view, 'timeline').length, linesOf(view, ...LESSONS).length]
   return compact([events > 0 && plural(events, 'timeline line'), lessons > 0 && plural(lessons, 'lesson')]).join(' · ')
@@ -98,7 +88,7 @@ interface Card {
 export async function cardOf(seen: SeenReview, reader: Reader): Promise<Card> {
   const view = await viewOf(seen, reader)
   const { incidents } = view
-  const earlier = await findEarlier(view)
+  const [earlier] = await findRepeated(view, { isForTeam: true })
   const paragraphs = [
     [
       ...incidents.slice(0, MOST_INCIDENTS).map((each) => incidentText(each, view)),

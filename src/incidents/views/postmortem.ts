@@ -1,6 +1,7 @@
 // /slo postmortem: a review's kept postmortem, or else one in the team's own words, as a Markdown file.
 
 import { z } from 'zod'
+import { mayRead } from '../../core/access/rules.ts'
 import { sloCall } from '../../core/call.ts'
 import { caveat, note, type Part, withParts } from '../../core/parts.ts'
 import { loadMentionReplacer, namesOf } from '../../core/people.ts'
@@ -36,7 +37,7 @@ import { WHICH } from '../find.ts'
 import { linesRef } from '../lines/names.ts'
 import { failingSpells, firstPage } from '../paging.ts'
 import { changesSince } from '../postmortem/changes.ts'
-import { isFromHere, type Kept, loadKept } from '../postmortem/kept.ts'
+import { type Kept, loadKept } from '../postmortem/kept.ts'
 import { shareChoice } from '../sharing/review.ts'
 import { postmortemText } from './document.ts'
 import { incidentsJson, reviewedFields } from './json.ts'
@@ -116,8 +117,7 @@ export async function postmortemReply(view: View<Turn>): Promise<PostmortemReply
   const balance = cost && costJson(cost)
   const page =
     cost && first.phases.every(isExact) ? firstPage(failingSpells(first, cost.budget), cost.budget) : undefined
-  const isOfSameTeam = ({ place }: Incident): boolean => incidents.some((each) => each.place === place)
-  const repeated = await findRepeated(view, { library: reader.context.library, keeps: isOfSameTeam })
+  const repeated = await findRepeated(view, { library: reader.context.library, isForTeam: true })
   const [named, earlier] = await withNames(view, repeated.slice(0, MOST_EARLIER))
   const outage = outageOf(view)
   const breakdown = await breakdownOf(outage, reader)
@@ -185,13 +185,10 @@ const actButton = (label: string, act: PostmortemAct, view: View<Turn>): Button 
   view.reader.context.button(label, postmortemCall(view, act))
 
 /** The most useful first. */
-function keptButtons(
-  { seen, current, mayKeep }: Kept,
-  isOwn: boolean,
-  isOutdated: boolean,
-  view: View<Turn>,
-): Button[] {
+function keptButtons({ seen, current, mayKeep }: Kept, isOutdated: boolean, view: View<Turn>): Button[] {
   const { context } = view.reader
+  // One that has only been published from a closed place stays as it is.
+  const mayChange = mayKeep && current !== undefined && mayRead(view.reader.viewer, current)
   const mayDraft = context.model?.mayWrite === true
   const share = shareChoice(seen, view.reader, current)
   const others = ['managers', 'customers'].map((each) =>
@@ -199,11 +196,11 @@ function keptButtons(
   )
   return compact([
     mayKeep && isOutdated && actButton('Update it', 'update', view),
-    mayKeep && isOutdated && actButton("It's up to date", 'up-to-date', view),
-    isOwn && publishButton(seen, view.reader),
+    mayChange && isOutdated && actButton("It's up to date", 'up-to-date', view),
+    mayChange && publishButton(seen, view.reader),
     mayKeep && actButton('Edit', 'edit', view),
     share && context.button(share.label, share.call),
-    mayKeep && (isOwn || mayDraft) && actButton('Write afresh', 'afresh', view),
+    (mayChange || (mayKeep && mayDraft)) && actButton('Write afresh', 'afresh', view),
     actButton('In our own words', 'own-words', view),
     ...(mayDraft ? others : []),
   ])
@@ -241,8 +238,7 @@ function sortOffer(view: View<Turn>): { words: Part | undefined; row: (Button | 
   }
 }
 
-const WITHHELD =
-  "There's a later version that I can't show here, because it rests on something that not everybody here may read."
+const WITHHELD = "There's a later version that I can't show here."
 
 interface AfterChange {
   /** Takes the place of its heading. */
@@ -265,13 +261,12 @@ export async function currentReply(view: View<Turn>, { opening, first = [] }: Af
     const row = [...leading, publishButton(kept.seen, reader), draft, kept.mayKeep && actButton('Edit', 'edit', view)]
     return withParts(withButtons({ ...own, blocks }, row), withheld, sorting.words)
   }
-  const isOwn = isFromHere(current, reader)
-  const changes = isOwn ? changesSince(current, kept.seen, reader) : []
+  const changes = changesSince(current, kept, reader)
   const title = bold(`Postmortem for ${incidentsText(view)}.`)
   const saved = ` Last saved by ${mention(current.setBy)} on ${fullDateText(current.writtenAt, reader.clock.zone)}.`
   const shown = await textReply(current, view)
   const blocks = [opening ? text(opening) : text(title, saved), ...changeBlocks(changes), ...shown.blocks]
-  const row = [...leading, ...keptButtons(kept, isOwn, changes.length > 0, view)]
+  const row = [...leading, ...keptButtons(kept, changes.length > 0, view)]
   return withParts(
     withButtons({ ...shown, blocks }, row),
     withheld,

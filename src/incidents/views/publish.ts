@@ -1,31 +1,34 @@
 // **Publish**: stores a review's postmortem as it stands, as a document that the whole workspace may read.
 
+import { isWorkspaces } from '../../core/access/rules.ts'
 import { type Call, homeCall, sloCall, withArguments } from '../../core/call.ts'
-import type { Context } from '../../core/context.ts'
 import { optional } from '../../core/option.ts'
 import { digestOf } from '../../core/overwrite.ts'
 import { quoted, Refusal } from '../../core/refusal.ts'
 import { compact, type Reply } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { askToPublish, refuseGuest } from '../../documents/publish.ts'
-import { readableFolder, readableRows, withDocuments } from '../../documents/readable.ts'
-import { changeReply, newDocument, REVIEWS_FOLDER, saveDocuments, storedHere } from '../../documents/stored.ts'
+import { documentAudience, withDocuments } from '../../documents/readable.ts'
+import { changeReply, newDocument, saveDocuments } from '../../documents/stored.ts'
 import { withoutMentions } from '../../format/mentions.ts'
+import { plural } from '../../format/numbers.ts'
 import { maskSecrets } from '../../format/secrets.ts'
-import { mayWriteLine } from '../../record/permissions.ts'
+import { listText } from '../../format/text.ts'
+import { incidentName } from '../../record/describe.ts'
 import { openReader, type SeenReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { startOf } from '../../record/size.ts'
+import { REVIEWS_FOLDER } from '../../store/document-rows.ts'
 import type { Postmortem } from '../../store/record.ts'
 import type { DocumentRow } from '../../store/schema.ts'
 import { localOf } from '../../values/time.ts'
 import { findReview, WHICH } from '../find.ts'
 import { freeText } from '../options.ts'
 import { changesSince } from '../postmortem/changes.ts'
-import { documentId, isFromHere, isOfStore, loadKept, storedLines } from '../postmortem/kept.ts'
+import { type Kept, loadKept, restrictedSourcesText } from '../postmortem/kept.ts'
 import { standaloneText } from './document.ts'
 import { titleOf } from './story.ts'
-import { mayChangeReview, pointerTo, postmortemCall, type View, viewOf } from './view.ts'
+import { isSeenEverywhere, pointerTo, unreadText, type View, viewOf } from './view.ts'
 
 /** Mentions stay as they are, so that deleting a person's data reaches the document too. */
 function documentOf(view: View<Turn>, kept: Postmortem | undefined): DocumentRow {
@@ -45,9 +48,10 @@ function documentOf(view: View<Turn>, kept: Postmortem | undefined): DocumentRow
   return { ...newDocument(content, review.id, reader.context.asker), ...link, isPublished: 1 }
 }
 
+/** A review has one, whichever channel has published it. */
 async function findPublished({ review, incidents, reader: { context } }: View<Turn>): Promise<DocumentRow | undefined> {
-  const here = storedHere(context.asker)
-  const rows = await withDocuments(context, (documents) => documents.list(here))
+  const audience = await documentAudience(context.asker)
+  const rows = await withDocuments(context, (documents) => documents.list(audience))
   const found = rows
     .filter(({ path }) => path.startsWith(REVIEWS_FOLDER))
     .find(
@@ -55,68 +59,50 @@ async function findPublished({ review, incidents, reader: { context } }: View<Tu
         row.review === review.id ||
         incidents.some(({ place, number }) => place === row.incidentPlace && number === row.incident),
     )
-  return found && withDocuments(context, (documents) => documents.find(here, found.id))
+  return found && withDocuments(context, (documents) => documents.find(audience, found.id))
 }
 
-/** Whether every member may read these documents from any channel. */
-async function areOpen(versions: readonly string[], context: Context): Promise<boolean> {
-  if (versions.length === 0) return true
-  const [folder, { rows }] = await Promise.all([readableFolder(context), readableRows(context)])
-  const isPublished = (id: string): boolean => rows.some((row) => row.id === id && row.isPublished)
-  return versions.every((each) =>
-    isOfStore(each) ? isPublished(documentId(each)) : folder?.config.channels.length === 0,
-  )
-}
-
-/** Why this channel can't publish a kept text. A model may have used whatever it saw, so all of that counts. */
-async function obstacleTo(kept: Postmortem, reader: Turn): Promise<string | undefined> {
-  const { lines, documents, hasSeries } = kept.sources
-  const restricted = 'that not everybody in this workspace may read'
-  if (!isFromHere(kept, reader)) return 'another channel wrote it'
-  if (hasSeries) return `the model saw label values from Prometheus ${restricted}`
-  if (!(await areOpen(documents, reader.context))) return `the model saw a document ${restricted}`
-  const isOwn = (await storedLines(lines, reader)).every((line) => mayWriteLine(line, reader))
-  return isOwn ? undefined : 'it rests on lines that only another channel may pass on'
-}
-
-async function checkPublishable(kept: Postmortem, view: View<Turn>): Promise<void> {
-  const obstacle = await obstacleTo(kept, view.reader)
-  if (!obstacle) return
-  const message = `I can't publish this version, because ${obstacle}. The postmortem in your own words has nothing from there.`
-  throw new Refusal('not-yours', message).offering([
-    { label: 'In our own words', call: postmortemCall(view, 'own-words') },
-    { label: 'Publish that', call: sloCall('publish', { ...pointerTo(view), own: 'yes' }) },
+/** What the workspace can't read so far, as a sentence. Empty if there's nothing. */
+function givenAwayText(text: Postmortem | undefined, { incidents, lines }: SeenReview, reader: Turn): string {
+  const { viewer } = reader
+  const closed = lines.filter((line) => line.kind !== 'unsorted' && !isWorkspaces(viewer, line))
+  const hasNote = incidents.some(({ note, notedIn }) => note && notedIn && !viewer.open.has(notedIn))
+  const unseen = incidents.filter((each) => !isSeenEverywhere(each, reader)).map((each) => incidentName(each, reader))
+  const ofLines = [closed.length > 0 && plural(closed.length, 'line'), hasNote && "the incident's note"]
+  const parts = compact([
+    ...(text ? [!isWorkspaces(viewer, text) && 'this text'] : ofLines),
+    unseen.length > 0 && `the figures of ${listText(unseen)}`,
   ])
+  return parts.length > 0 ? `That gives away ${listText(parts)}, which the workspace can't read so far.` : ''
 }
 
 /** What to know before a Yes. */
-function remarksOn(kept: Postmortem | undefined, seen: SeenReview, view: View): string[] {
+async function remarksOn(text: Postmortem | undefined, kept: Kept, view: View<Turn>): Promise<string[]> {
   const { reader } = view
-  if (!kept) {
-    const isPartial = view.isHidden || !seen.lines.every((line) => mayWriteLine(line, reader))
-    return isPartial ? ['It leaves out the lines that were written somewhere else.'] : []
-  }
+  const givenAway = givenAwayText(text, kept.seen, reader)
+  if (!text) return compact([givenAway, unreadText(view) && "It leaves out what I can't show here."])
   return compact([
-    changesSince(kept, seen, reader).length > 0 && 'The review has changed since it was written.',
-    kept.sources.documents.length > 0 && 'The copy stays if a document behind it is removed.',
+    givenAway,
+    await restrictedSourcesText(text.sources, reader),
+    changesSince(text, kept, reader).length > 0 && 'The review has changed since it was written.',
+    text.sources.documents.length > 0 && 'The copy stays if a document behind it is removed.',
   ])
 }
 
 /** Asks first, and again if the text has changed since. */
-async function publishReview(seen: SeenReview, kept: Postmortem | undefined, call: Call, turn: Turn): Promise<Reply> {
+async function publishReview(text: Postmortem | undefined, kept: Kept, call: Call, turn: Turn): Promise<Reply> {
   const { confirmed } = call.raw
   const { context } = turn
-  const view = await viewOf({ ...seen, lines: seen.lines.filter((line) => mayWriteLine(line, turn)) }, turn)
-  if (kept) await checkPublishable(kept, view)
-  const document = documentOf(view, kept)
+  const view = await viewOf(kept.seen, turn)
+  const document = documentOf(view, text)
   const old = await findPublished(view)
-  const what = `${kept?.isWorded ? "the language model's draft" : 'the postmortem'} ${quoted(document.title)}`
+  const what = `${text?.isWorded ? "the language model's draft" : 'the postmortem'} ${quoted(document.title)}`
   // The document's own digest changes by the minute while an incident runs.
-  const digest = digestOf([...(kept ? [kept.text] : [view.title, view.incidents, view.lines]), old?.digest])
+  const digest = digestOf([...(text ? [text.text] : [view.title, view.incidents, view.lines]), old?.digest])
   if (confirmed !== digest) {
     const remarks = compact([
       confirmed && 'That has changed since I last asked.',
-      ...remarksOn(kept, seen, view),
+      ...(await remarksOn(text, kept, view)),
       old && 'It replaces the published one.',
     ])
     throw askToPublish(what, withArguments(call, { ...pointerTo(view), confirmed: digest }), remarks.join(' '))
@@ -143,9 +129,9 @@ export const publish = subcommand({
     const reader = await openReader(context)
     const call = sloCall('publish', raw)
     const { review } = await findReview({ incident, name }, call, reader)
-    const { seen, current } = await loadKept({ review, reader })
-    if (!mayChangeReview(seen, reader))
+    const kept = await loadKept({ review, reader })
+    if (kept.seen.incidents.length > 0 && !kept.mayKeep)
       throw new Refusal('not-yours', 'This review was written somewhere else, so publish it there.')
-    return publishReview(seen, own ? undefined : current, call, reader)
+    return publishReview(own ? undefined : kept.current, kept, call, reader)
   },
 })

@@ -5,12 +5,14 @@ import { hasName } from '../../documents/runbooks.ts'
 import { plural } from '../../format/numbers.ts'
 import { oneLine, shortened, withStop } from '../../format/text.ts'
 import { incidentName } from '../../record/describe.ts'
-import { findIncidents, findLines, type Reader, reviewsWith } from '../../record/reader.ts'
+import { findIncidents, findLines, type Reader } from '../../record/reader.ts'
 import { startOf } from '../../record/size.ts'
 import type { LineKind } from '../../store/line-groups.ts'
 import type { Incident, Line } from '../../store/record.ts'
+import { inBatches } from '../../store/update-rows.ts'
 import { CAUSES, LESSONS, REMEDIES } from '../../values/review/kinds.ts'
 import { findEntries, fitsTest, matchLines, searchWords } from './line-match.ts'
+import { searchTexts } from './search-texts.ts'
 import { durationText, fullDateText, notesOf } from './story.ts'
 import { linesOf, type View } from './view.ts'
 
@@ -31,6 +33,8 @@ export interface Search {
   readonly isForCause?: boolean
   /** It adds other names for the same failure. */
   readonly library?: Context['library']
+  /** Only these channels' incidents are searched, if it's set. */
+  readonly teams?: readonly string[] | undefined
   readonly keeps: (incident: Incident) => boolean
 }
 
@@ -44,24 +48,33 @@ export const causeWords = (view: Pick<View, 'lines' | 'incidents'>): string =>
     .map(({ text }) => text)
     .join('. ') || notesOf(view).join('. ')
 
-/** What the reader sees of the reviews that may have a text which fits, with their actions. An incident without an SLO has to be from here. */
-async function loadSearched(kinds: readonly LineKind[], fits: (text: string) => boolean, reader: Reader) {
-  const review = await reviewsWith(reader, kinds, fits)
+/** What the reader sees of the reviews that may have a text which fits, with their actions. */
+async function loadSearched(
+  kinds: readonly LineKind[],
+  fits: (text: string) => boolean,
+  reader: Reader,
+  teams?: readonly string[],
+) {
+  const texts = await reader.store.use(searchTexts).load(reader.viewer, kinds, teams)
+  const reviews = [...new Set(texts.filter(({ text }) => fits(text)).map(({ review }) => review))]
   const [incidents, lines] = await Promise.all([
-    findIncidents(reader, { review }),
-    findLines(reader, { review, kind: [...kinds, 'action'] }),
+    findIncidents(reader, { review: reviews }),
+    Promise.all(inBatches(reviews).map((review) => findLines(reader, { review, kind: [...kinds, 'action'] }))),
   ])
-  return { incidents: incidents.filter(({ slo, toldIn }) => slo !== null || toldIn === reader.viewer.place), lines }
+  return { incidents, lines: lines.flat() }
 }
 
 /** The close ones come first, then those with more of the words, then the latest. */
-export async function findSimilar({ words, isForCause, library, keeps }: Search, reader: Reader): Promise<Similar[]> {
+export async function findSimilar(
+  { words, isForCause, library, teams, keeps }: Search,
+  reader: Reader,
+): Promise<Similar[]> {
   const query = words.slice(0, LONGEST_QUERY)
   const wanted = searchWords(query, reader.slos)
   if (wanted.length === 0) return []
   const entries = library ? findEntries(query, { library }) : []
   const kinds = isForCause ? CAUSES : SEARCHED
-  const { incidents, lines } = await loadSearched(kinds, fitsTest(wanted, entries), reader)
+  const { incidents, lines } = await loadSearched(kinds, fitsTest(wanted, entries), reader, teams)
   const linesByReview = Map.groupBy(lines, ({ review }) => review)
   const found = [...Map.groupBy(incidents.filter(keeps), ({ review }) => review)].flatMap(([review, ofReview]) => {
     const own = { lines: linesByReview.get(review) ?? [] }
@@ -86,16 +99,22 @@ export async function findNaming(names: readonly string[], reader: Reader): Prom
   return [...new Map(naming.map((each) => [each.review, each])).values()].reverse()
 }
 
+interface Scope extends Pick<Search, 'library'> {
+  /** Only the outages of the teams that this one hit count. */
+  readonly isForTeam?: boolean
+}
+
 /** The outages that began before this one and had much the same cause. One with an open action comes first. */
-export async function findRepeated(view: View, scope: Partial<Pick<Search, 'library' | 'keeps'>>): Promise<Similar[]> {
+export async function findRepeated(view: View, { isForTeam, ...scope }: Scope): Promise<Similar[]> {
   const [first] = view.incidents
   if (!first) return []
+  const teams = isForTeam ? [...new Set(view.incidents.map(({ place }) => place))] : undefined
   const keeps = (each: Incident): boolean =>
     each.review !== view.review.id &&
     each.counts === 'yes' &&
     startOf(each) < startOf(first) &&
-    (scope.keeps?.(each) ?? true)
-  const found = await findSimilar({ ...scope, words: causeWords(view), isForCause: true, keeps }, view.reader)
+    (teams?.includes(each.place) ?? true)
+  const found = await findSimilar({ ...scope, words: causeWords(view), isForCause: true, teams, keeps }, view.reader)
   return found
     .filter(({ isClose }) => isClose)
     .sort((a, b) => Math.sign(b.openActions.length) - Math.sign(a.openActions.length))

@@ -1,4 +1,4 @@
-// /slo similar: has this happened before? It searches the reviews of all teams that share them, and the documents.
+// /slo similar: has this happened before? It searches the reviews that the asker may read, and the documents.
 
 import { z } from 'zod'
 import { mayRead } from '../../core/access/rules.ts'
@@ -13,7 +13,6 @@ import { documentsField, documentToJson, sourceText } from '../../documents/docu
 import { parseQuery, tellingLines } from '../../documents/query.ts'
 import { loadCorpus, notSearchedText } from '../../documents/readable.ts'
 import { type DocumentHit, searchDocuments } from '../../documents/search.ts'
-import { listText } from '../../format/text.ts'
 import { incidentFields, incidentJson, serviceOf } from '../../record/describe.ts'
 import { openReader, type Reader, type SeenReview, threadReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
@@ -26,6 +25,7 @@ import { readPeriod } from '../../values/asked-period.ts'
 import { yesOrNo } from '../../values/choice.ts'
 import { refOf } from '../find.ts'
 import { freeText } from '../options.ts'
+import { namesText } from '../sharing/texts.ts'
 import { searchWords } from './line-match.ts'
 import { causeWords, findSimilar, type Similar, similarText } from './search.ts'
 
@@ -85,9 +85,9 @@ function leadText(found: Found, { isInPeriod }: Scope): string {
 
 /** Names the SLOs whose reviews weren't searched, so that finding nothing doesn't pass for a no. */
 function unseenText({ slos, viewer }: Turn): string {
+  if (!viewer.readsWorkspace) return "I only searched this channel's own reviews."
   const unseen = slos.filter(({ place }) => !mayRead(viewer, { place }))
-  const names = listText(unseen.map(({ name }) => name))
-  return names && `I can't see the reviews of ${names} here, so I only searched their incidents' notes.`
+  return unseen.length > 0 ? `I can't search what the teams of ${namesText(unseen)} have kept to themselves.` : ''
 }
 
 /** A bare "Summary" could be typed by somebody who wants the thread's own. */

@@ -1,14 +1,23 @@
 // Gathers what every view of a review shows: its lines, title, detection, costs and gaps.
 
+import { mayRead } from '../../core/access/rules.ts'
 import { type Call, sloCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import { type Button, compact } from '../../core/reply.ts'
 import { listText } from '../../format/text.ts'
 import { type Elsewhere, elsewhereText, findElsewhere } from '../../record/elsewhere.ts'
-import { mayWriteLine } from '../../record/permissions.ts'
-import { openReader, type ReadContext, type Reader, type SeenReview } from '../../record/reader.ts'
+import { mayWriteIncident, mayWriteLine } from '../../record/permissions.ts'
+import {
+  hereOf,
+  openReader,
+  type ReadContext,
+  type Reader,
+  type SeenReview,
+  seesIncident,
+} from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { isRunning } from '../../record/size.ts'
+import { WORKSPACE } from '../../store/audience.ts'
 import type { LineKind } from '../../store/line-groups.ts'
 import { sourcesOf } from '../../store/line-sources.ts'
 import type { Incident, Line, Phase, Review } from '../../store/record.ts'
@@ -39,6 +48,8 @@ export interface View<R extends Reader = Reader> {
 
 export const HIDDEN_TEXT = "Its review was written somewhere else, so I can't show that here."
 
+const PARTLY_HIDDEN = "This review may have more that I can't show here."
+
 export const linesOf = ({ lines }: Pick<View, 'lines'>, ...kinds: readonly LineKind[]): Line[] =>
   kinds.flatMap((kind) => lines.filter((line) => line.kind === kind))
 
@@ -48,22 +59,34 @@ export const hasExactStart = (phase: Phase | undefined): boolean =>
 export const hasExactEnd = (phase: Phase | undefined): boolean =>
   phase?.kind === 'timed' && !phase.isRunning && phase.end.low === phase.end.high
 
-function isWrittenElsewhere({ review, lines }: SeenReview, { viewer }: Reader): boolean {
-  if (review.isPrivate) return review.thread !== viewer.thread
-  if (review.place === viewer.place) return viewer.isPrivate === true
-  return !lines.some(
-    (line) => line.place === review.place || sourcesOf(line).some(({ place }) => place === review.place),
-  )
+/** Whether it began in a place that the reader can't read, or one of its teams has written something there. */
+async function hasHiddenPart({ review, incidents, lines }: SeenReview, { viewer, queries }: Reader): Promise<boolean> {
+  if (!mayRead(viewer, { place: review.place, privateTo: review.isPrivate ? review.thread : null })) {
+    const isFromThere = (line: Line): boolean =>
+      !line.privateTo && [line, ...sourcesOf(line)].some(({ place }) => place === review.place)
+    if (review.isPrivate || !lines.some(isFromThere)) return true
+  }
+  const closed = [review, ...incidents].map(({ place }) => place).filter((place) => !mayRead(viewer, { place }))
+  if (closed.length === 0) return false
+  const parts = await queries.partsBeyond(viewer, [review.id])
+  return parts.some(({ place, kind }) => kind !== 'postmortem' && closed.includes(place))
+}
+
+/** Whether a member sees it in a channel that has nothing to do with it. */
+export function isSeenEverywhere(incident: Incident, reader: Reader): boolean {
+  const viewer = { ...reader.viewer, place: WORKSPACE, thread: undefined, isPrivate: false, reach: undefined }
+  return seesIncident(incident, { ...reader, viewer, slos: reader.slos.filter(({ shared }) => shared > 0) })
 }
 
 export async function viewOf<R extends Reader>(seen: SeenReview, reader: R): Promise<View<R>> {
   const { review, incidents } = seen
   const { clock } = reader
   const lines = seen.lines.filter(({ kind }) => !FIELDS.includes(kind)).sort((a, b) => a.addedAt - b.addedAt)
-  const [costs, history, elsewhere] = await Promise.all([
+  const [costs, history, elsewhere, isHidden] = await Promise.all([
     loadCosts(incidents, reader),
     loadHistory(lines, reader),
     findElsewhere(incidents.length > 0 ? [review.id] : [], reader),
+    hasHiddenPart(seen, reader),
   ])
   // A cost has its incidents with the times and the share that Prometheus shows for them.
   const measured = new Map(costs.flatMap((cost) => cost.incidents).map((each) => [each.id, each]))
@@ -77,7 +100,7 @@ export async function viewOf<R extends Reader>(seen: SeenReview, reader: R): Pro
     costs,
     history,
     elsewhere,
-    isHidden: isWrittenElsewhere(seen, reader),
+    isHidden,
     reader:
       review.zone === clock.zone
         ? reader
@@ -142,8 +165,8 @@ export function gapsOf(view: View): Gap[] {
 }
 
 /** Empty if the reader has all of the review, as far as they may know. */
-export const unreadText = ({ isHidden, elsewhere }: View): string =>
-  elsewhereText(elsewhere) || (isHidden ? HIDDEN_TEXT : '')
+export const unreadText = ({ isHidden, elsewhere, lines }: View): string =>
+  elsewhereText(elsewhere) || (isHidden ? (lines.length > 0 ? PARTLY_HIDDEN : HIDDEN_TEXT) : '')
 
 /** Empty if nothing is missing. */
 export function gapsText(view: View): string {
@@ -151,10 +174,12 @@ export function gapsText(view: View): string {
   return compact([gaps.length > 0 && `Still missing: ${listText(gaps)}.`, unreadText(view)]).join(' ')
 }
 
-/** Whether the review began here, has lines from here, or is about an incident of this channel. */
+/** Whether the review began here, or the asker may change one of its incidents or lines. */
 export function mayChangeReview({ review, incidents, lines }: SeenReview, reader: Reader): boolean {
-  const { place, thread, isPrivate } = reader.viewer
-  if (lines.some((line) => mayWriteLine(line, reader))) return true
-  if (isPrivate) return review.isPrivate && review.thread === thread
-  return (review.place === place && !review.isPrivate) || incidents.some((each) => each.place === place)
+  const hasBegunHere = (review.isPrivate ? review.thread : review.place) === hereOf(reader.viewer)
+  return (
+    hasBegunHere ||
+    incidents.some((each) => mayWriteIncident(each, reader)) ||
+    lines.some((line) => mayWriteLine(line, reader, incidents))
+  )
 }

@@ -61,8 +61,8 @@ async function changePostmortem(act: PostmortemAct, raw: Raw, view: View<Turn>):
   if (raw.shown) return keepForm(raw, kept, view)
   if (act === 'replace') return keepPasted(raw.text, kept, view)
   if (act === 'edit' || act === 'update') return editForm(kept, view)
-  if (!kept.own || !kept.current) return currentReply(view)
-  return act === 'afresh' ? dropKept(kept.own, view) : markUpToDate(kept.own, kept, view)
+  if (!kept.current) return currentReply(view)
+  return act === 'afresh' ? dropKept(kept.current, view) : markUpToDate(kept.current, kept, view)
 }
 
 async function postmortemFor(raw: Raw, view: View<Turn>): Promise<Reply> {

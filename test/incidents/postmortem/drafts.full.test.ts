@@ -82,19 +82,29 @@ test('one Yes keeps a new version and makes the changes that came with it', asyn
   expect(await team.current()).toContain('Numbats')
 })
 
-test('it stays in its channel even if that shares its reviews, since the model has seen the thread', async () => {
+test("it's the workspace's while its channel is open", async () => {
   const team = await openDrafted()
   await team.say('/slo set name=checkout shared=yes')
-  const asked = await team.say('/slo share reviews')
-  if (asked.buttons.some(({ label }) => label === 'Yes')) await team.press(asked, 'Yes')
-  const other = await team.say('/slo postmortem 1', { place: 'search' })
-  expect(other.text).toMatch(/^(?!.*Quokkas).*walrus/s)
-
-  await team.paste('# Numbats\n\nOur own words.')
-  expect(await team.current({ place: 'search' })).toContain('Numbats')
+  expect(await team.current({ place: 'search' })).toContain('Quokkas')
+  await team.say('/slo share off')
+  expect(await team.current({ place: 'search' })).not.toMatch(/Quokkas|walrus/)
 })
 
-test('one that rests on a published document is hidden from guests, and loses what it quotes once that is removed', async () => {
+test("publishing it from a closed channel says that the model saw that channel's document", async () => {
+  const team = await openReview(model.env)
+  await team.say('/slo share off')
+  const files = [
+    { name: 'postmortem-template.md', text: '# Postmortem template\n\n## Summary\n\nWhat.\n\n## Causes\n\nWhy.' },
+  ]
+  await team.send({ say: 'import this', files })
+  model.says({ text: '# Quokkas\n\nIt broke.' })
+  const asked = await team.press(await team.say('/slo write postmortem', THREAD), 'Publish')
+  expect(asked.text).toMatch(
+    /gives away this text and the figures of #1.*model saw a document that not everybody may read/,
+  )
+})
+
+test('one that rests on a published document loses what it quotes once that is removed', async () => {
   const team = await openReview(model.env)
   const quote = 'Every okapi must be fed before anybody restarts the cluster.'
   const files = [
@@ -105,10 +115,7 @@ test('one that rests on a published document is hidden from guests, and loses wh
   await team.press(await team.press(upload, 'Publish'), 'Yes')
   model.says({ text: `# Quokkas\n\n${quote} It broke.` })
   await team.say('/slo write postmortem', THREAD)
-  expect([await team.current(), await team.current(GUEST)]).toEqual([
-    expect.stringContaining('okapi'),
-    expect.not.stringContaining('Quokkas'),
-  ])
+  expect(await team.current()).toContain('okapi')
 
   const list = await team.say('/nines documents', elsewhere)
   const remove = list.buttons.find(({ label }) => label.startsWith('Remove'))?.label ?? ''

@@ -92,8 +92,9 @@ test.each([
   expect(await team.current()).toContain('Planted')
 })
 
-test("another channel only gets it once it's published, and can't replace it", async () => {
+test("another channel only gets a closed one's once it's published", async () => {
   const team = await openReview()
+  await team.say('/slo share off')
   await team.say('/slo set name=checkout shared=yes')
   const kept = await team.paste(TEXT)
   expect(await team.current(OTHER)).not.toContain('Quokkas')
@@ -101,20 +102,56 @@ test("another channel only gets it once it's published, and can't replace it", a
 
   await team.press(await team.press(kept, 'Publish'), 'Yes')
   expect(await team.current(OTHER)).toBe(TEXT)
-  expect(await team.current({ ...OTHER, ...GUEST })).not.toContain('Quokkas')
+  expect((await team.say('/slo postmortem 1', { ...OTHER, ...GUEST })).text).not.toContain('Quokkas')
   expect((await team.say('/slo audit')).text + (await team.say('/slo export')).text).not.toContain('Quokkas')
 })
 
-test('a team publishes the review of its incident that began elsewhere, without the lines from there', async () => {
+test('a member edits it from any open channel, and all get the latest, with what has changed since', async () => {
+  const team = await openReview()
+  await team.paste(TEXT)
+  await team.say('/slo note #1 fix: a restart', { place: 'reviews' })
+  await team.say('/slo postmortem 1', { ...OTHER, thread: 'O' })
+  await (await team.edit({ ...OTHER, thread: 'O' })).send({ text: '# Numbats' })
+  const shown = await team.say('/slo postmortem 1')
+  expect(shown.text).toMatch(/Fix 1 is new.*Numbats/s)
+
+  await team.press(shown, "It's up to date")
+  await team.say('/slo share off', { place: 'reviews' })
+  expect((await team.say('/slo postmortem 1')).text).not.toMatch(/is new|removed/)
+})
+
+test("a version from other channels' words waits for a Yes where guests could read it", async () => {
+  const team = await openReview()
+  const beside = { ...THREAD, hasGuests: async () => true }
+  await team.say('/slo note #1 fix: the okapi restart', { place: 'reviews' })
+  const { boxes, send } = await team.edit(beside)
+  expect((await send({ text: `${boxes[0]}\n\nThanks.` })).text).toContain('words from other channels')
+  expect(await team.current(GUEST)).not.toContain('okapi')
+})
+
+test("any member publishes an open review whole, as one document that the publishing channel's guests don't get", async () => {
+  const team = await openReview()
+  for (const where of [OTHER, { place: 'leads' }]) {
+    const asked = await team.press(await team.say('/slo postmortem 1', where), 'Publish')
+    expect(asked.text).not.toContain('gives away')
+    await team.press(asked, 'Yes')
+  }
+  await team.say('/slo share off')
+  expect((await team.say('/nines documents', OTHER)).answer.count).toBe(1)
+  expect((await team.say('/nines search walrus queue', OTHER)).text).toContain('jammed')
+  expect((await team.say('/nines documents', { place: 'leads', ...GUEST })).answer.count).toBe(0)
+})
+
+test('a team publishes the review of its incident that began in a closed channel, without the lines from there', async () => {
   const team = await openReview()
   await team.say('/slo set name=checkout shared=open')
   const elsewhere = { place: 'inc-7', thread: 'I' }
-  for (const line of ['/slo log checkout 09:00-09:10', '/slo note cause: a secret deal'])
+  for (const line of ['/slo share off', '/slo log checkout 09:00-09:10', '/slo note cause: a secret deal'])
     await team.say(line, elsewhere)
   const asked = await team.press(await team.say('/slo postmortem 2'), 'Publish')
   await team.press(asked, 'Yes')
 
-  expect(asked.text).toContain('leaves out the lines that were written somewhere else')
+  expect(asked.text).toContain("leaves out what I can't show here")
   expect((await team.say('/nines documents', OTHER)).answer.count).toBe(1)
   expect((await team.say('/nines search secret deal', OTHER)).text).not.toContain('a secret deal')
 })
