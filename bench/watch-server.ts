@@ -43,8 +43,8 @@ const { parts: first } = await openWhole(settings)
 const watches = (await first.store()).use(watchQueries)
 for (let nth = 0; nth < Number(watched); nth++) {
   const [place, now] = [`C${nth}`, Date.now()]
-  const where = { workspace: 'slack:T1', place, source: place, name: `team-${nth}`, pattern: null }
-  await watches.add({ ...where, state: 'on', setBy: 'U1', zone: 'UTC', since: now, sweptAt: now })
+  const where = { workspace: 'slack:T1', place, orderedIn: place, orderedAt: now, name: `team-${nth}`, pattern: null }
+  await watches.add({ ...where, state: 'on', isForAll: 0, setBy: 'U1', zone: 'UTC', since: now, sweptAt: now })
 }
 await first.close()
 // A bot loads the watches when it opens.

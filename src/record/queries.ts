@@ -6,7 +6,6 @@ import { prepared } from '../store/prepared.ts'
 import type { Entry, Hold, Incident, Line, Override, Suggestion } from '../store/record.ts'
 import type { Db, InPlace, Ms, PolicyRow, SloRow } from '../store/schema.ts'
 import { decode, type RowOf, type Stored, TABLES, type TableKind, untyped } from './tables.ts'
-import { createUnreadHolds } from './unread-holds.ts'
 
 /** The values that columns must have. A list stands for any of its values. */
 export type Filter<K extends TableKind> = { readonly workspace: string } & {
@@ -86,7 +85,6 @@ export function recordQueries(db: Db) {
   const holds = prepared(db, (workspace: string, now: Ms) =>
     select('hold', workspace).where('until', '>', now).orderBy('since', 'desc'),
   )
-  const unreadHolds = createUnreadHolds(db)
   const overrides = prepared(db, (workspace: string, now: Ms) => select('override', workspace).where('until', '>', now))
   const policies = prepared(db, (workspace: string, ...places: string[]) =>
     select('policy', workspace).where('place', 'in', places),
@@ -126,8 +124,6 @@ export function recordQueries(db: Db) {
     unsettled: async (workspace: string): Promise<Incident[]> => decode('incident', await unsettled(workspace)),
     /** The latest first, since its answer also settles the earlier signs of trouble. */
     holds: async (workspace: string, now: Ms): Promise<Hold[]> => decode('hold', await holds(workspace, now)),
-    /** One for each team's watched channel with talk that was written by now and hasn't been read. None of them is stored. */
-    unreadHolds: (workspace: string, now: Ms): Promise<Hold[]> => unreadHolds(workspace, now),
     overrides: async (workspace: string, now: Ms): Promise<Override[]> =>
       decode('override', await overrides(workspace, now)),
     policies: async (workspace: string, places: readonly string[]): Promise<PolicyRow[]> =>

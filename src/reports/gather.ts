@@ -1,5 +1,6 @@
 // Gathers all that a report on a month, a quarter or a year has, in a fixed number of queries.
 
+import { OPEN } from '../core/access/rules.ts'
 import type { Context } from '../core/context.ts'
 import { type History, loadHistory } from '../incidents/actions/history.ts'
 import { countsOn } from '../record/counts-on.ts'
@@ -16,7 +17,7 @@ import { loadHolds } from '../slos/unread-note.ts'
 import { storedPastReadings } from '../store/past-readings.ts'
 import type { Edit, Entry, Suggestion } from '../store/record.ts'
 import type { Ms, PastReadingRow, SloRow } from '../store/schema.ts'
-import { gapQueries } from '../store/watches.ts'
+import { watchQueries } from '../store/watches.ts'
 import type { Period } from '../values/budget-period.ts'
 import { calendarName } from '../values/calendar-names.ts'
 import { calendarAround } from '../values/calendar-unit.ts'
@@ -78,8 +79,8 @@ export interface Report {
   readonly hasHold: boolean
   /** It stays true after the hold for that talk has lapsed. */
   readonly hasUnreadTalk: boolean
-  /** The channel's reading of past talk, if that may have covered some of the period. */
-  readonly past: PastReadingRow | undefined
+  /** The readings of past talk of this channel, or ordered in it, that may have covered some of the period. */
+  readonly past: readonly PastReadingRow[]
 }
 
 export const periodId = (unit: string, { from }: Period, zone: string): string =>
@@ -192,14 +193,15 @@ export async function gatherReport(request: ReportRequest, reader: Reader): Prom
   const period = periodAround(request.at, unit, zone)
   const earlier = periodBefore(period, zone)
   const places = [...new Set(slos.map(({ place }) => place))]
+  const hasOpenSlo = slos.some(({ shared }) => shared === OPEN)
   const [loaded, entries, actions, holds, measurements, past, hasUnreadTalk] = await Promise.all([
     loadListed(reader, slos, { from: earlier.from, to: period.to + ZONES_APART }),
     reader.store.use(logQueries).revisions(workspace, places, period.from - ZONES_APART - LONGEST_OVERRIDE_MS),
     loadOpenActions(reader, slos, { withOwn: !request.isNamed }),
     loadHolds(reader),
     loadMeasurements(slos, period, reader),
-    reader.store.use(storedPastReadings).find(reader.viewer),
-    reader.store.use(gapQueries).hasUnreadTalk(workspace, places, period.from, period.to),
+    reader.store.use(storedPastReadings).around(reader.viewer),
+    reader.store.use(watchQueries).hasUnreadTalk(workspace, places, hasOpenSlo, period),
   ])
   const incidents = loaded.map(({ incident }) => incident)
   const suggestions = await suggestionsFor(reader, incidents)
@@ -224,7 +226,7 @@ export async function gatherReport(request: ReportRequest, reader: Reader): Prom
     actions,
     measurements,
     unreviewed: figures.outages.flatMap(([row]) => (lacks(row, 'review') ? row : [])),
-    past: past && past.orderedAt >= period.from && places.includes(past.place) ? past : undefined,
+    past: places.includes(reader.viewer.place) ? past.filter(({ orderedAt }) => orderedAt >= period.from) : [],
     hasUnreadTalk,
     hasHold: holds.some((hold) => hold.since < period.to && slos.some((slo) => countsOn(hold, slo, reader))),
   }

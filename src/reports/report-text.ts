@@ -14,6 +14,7 @@ import { excludedIn, excludedText } from '../slos/exclusions.ts'
 import { countedTimeText } from '../slos/hours/text.ts'
 import { caveatsText, coverageText } from '../slos/measured/text.ts'
 import { savedAt } from '../slos/objective.ts'
+import { recordFromOf } from '../store/past-readings.ts'
 import { DAY_MS } from '../values/time.ts'
 import { countAndDowntimeText, downtimeText, outagesText } from './figures-text.ts'
 import type { Report, Standing } from './gather.ts'
@@ -139,9 +140,9 @@ export function limitsText(
   return compact([
     hasHold && "There may be an outage that I don't know of. /slo deploy says why.",
     hasUnreadTalk && !hasHold && "There's talk of that time that I couldn't read, so an outage may be missing.",
-    past && pastRecordText(past, reader.clock.zone),
+    pastRecordText(past, reader.clock.zone),
     young.length > 0 &&
-      (past?.recordFrom ?? Infinity) > period.from &&
+      (recordFromOf(past) ?? Infinity) > period.from &&
       `The record of ${namesText(young.map(({ name }) => name))} began during this period, so earlier outages may be missing.`,
     ...standings.map(({ budget }) => countedTimeText(budget.slo.name, budget.period)),
     ...standings.map(({ budget }) => measuredText(budget, reader)),

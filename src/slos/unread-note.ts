@@ -4,13 +4,15 @@ import { caveat, withParts } from '../core/parts.ts'
 import type { Reply } from '../core/reply.ts'
 import { countsOn } from '../record/counts-on.ts'
 import type { Reader } from '../record/reader.ts'
+import { loadUnreadHolds } from '../record/unread-holds.ts'
 import type { Hold } from '../store/record.ts'
 import type { SloRow } from '../store/schema.ts'
 import type { BudgetJson } from './budget-json.ts'
 
 /** The stored Holds that haven't lapsed, and those for watched talk that is unread. */
-export async function loadHolds({ queries, workspace, now }: Reader): Promise<Hold[]> {
-  return (await Promise.all([queries.holds(workspace, now), queries.unreadHolds(workspace, now)])).flat()
+export async function loadHolds(reader: Reader): Promise<Hold[]> {
+  const { queries, workspace, now } = reader
+  return (await Promise.all([queries.holds(workspace, now), loadUnreadHolds(reader)])).flat()
 }
 
 const UNREAD = "There's talk that I couldn't read, so an outage may be missing."

@@ -5,6 +5,7 @@ import { company } from './migrate-company.ts'
 import { oneRowForEachOutage } from './migrate-outages.ts'
 import { record } from './migrate-record.ts'
 import { sloIds } from './migrate-slo-ids.ts'
+import { oneWatchForEachChannel } from './migrate-watches.ts'
 import type { Db, Types } from './schema.ts'
 
 type Step = (db: Db, types: Types) => Promise<void>
@@ -42,6 +43,7 @@ export const STEPS: readonly Step[] = [
   record,
   basesAndCountedTimes,
   company,
+  oneWatchForEachChannel,
 ]
 
 /** The version of the schema that this program reads and writes. */

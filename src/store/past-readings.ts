@@ -1,46 +1,66 @@
-// Each team's last order to read its channels' past, and how far that has got. It has nobody's words.
+// The last reading of each channel's past, and how far that has got. It has nobody's words.
 
-import { type Db, HAS_THE_APP, type InPlace, type PastChannel, type PastReadingRow } from './schema.ts'
-import { allOrNothing, Conflict, table } from './table.ts'
+import { sql } from 'kysely'
+import { type Db, HAS_THE_APP, type InPlace, type Ms, type PastReadingRow } from './schema.ts'
+import { table } from './table.ts'
 
-export interface PastStep {
-  readonly seen: PastReadingRow
-  readonly to: Partial<PastReadingRow>
-}
-
-export const channelsOf = ({ channels }: PastReadingRow): PastChannel[] => JSON.parse(channels)
-
-/** Throws a Conflict if the reading has been stopped, or another replica has moved it on. */
-export async function advancePast(db: Db, { seen, to }: PastStep): Promise<void> {
-  const { workspace, place, orderedAt, readUntil } = seen
-  const unchanged = { workspace, place, orderedAt, readUntil, state: 'running' } as const
-  if (!(await table(db, 'pastReadings').update(unchanged, to))) throw new Conflict()
-}
+/** What the readings of one order have in common. */
+export type PastOrder = Pick<PastReadingRow, 'workspace' | 'orderedIn' | 'orderedAt'>
 
 export function storedPastReadings(db: Db) {
   const readings = table(db, 'pastReadings')
+  const keyOf = ({ workspace, orderedIn, orderedAt }: PastOrder): PastOrder => ({ workspace, orderedIn, orderedAt })
   return {
     find: ({ workspace, place }: InPlace): Promise<PastReadingRow | undefined> => readings.find({ workspace, place }),
-    /** Those of all workspaces that are running, or whose message doesn't show their end yet. */
-    due: (): Promise<PastReadingRow[]> =>
-      db.selectFrom('pastReadings').selectAll().where('isDue', '=', 1).where(HAS_THE_APP).execute(),
-    /** False if the team has one running. */
-    async begin(row: PastReadingRow): Promise<boolean> {
-      if (await readings.add(row)) return true
-      const ended = readings.updating({ workspace: row.workspace, place: row.place }).where('state', '<>', 'running')
-      return (await ended.set(row).executeTakeFirst()).numUpdatedRows > 0n
-    },
+    ofOrder: (order: PastOrder): Promise<PastReadingRow[]> => readings.select(keyOf(order)).orderBy('name').execute(),
+    /** This channel's own reading, and those that were ordered in it. The latest comes last. */
+    around: ({ workspace, place }: InPlace): Promise<PastReadingRow[]> =>
+      readings
+        .select({ workspace })
+        .where((eb) => eb('place', '=', place).or('orderedIn', '=', place))
+        .orderBy('orderedAt')
+        .execute(),
+    /** The orders of all workspaces that are running, or whose message doesn't show their end yet. */
+    due: (): Promise<(PastOrder & Pick<PastReadingRow, 'zone'>)[]> =>
+      db
+        .selectFrom('pastReadings')
+        .select(['workspace', 'orderedIn', 'orderedAt', 'zone'])
+        .distinct()
+        .where('isDue', '=', 1)
+        .where(HAS_THE_APP)
+        .execute(),
+    /** Leaves out the channels that are being read, and resolves to whether any other has begun. */
+    begin: (rows: readonly PastReadingRow[]): Promise<boolean> =>
+      db.transaction().execute(async (step) => {
+        const own = table(step, 'pastReadings', 'place')
+        let hasBegun = false
+        for (const row of rows)
+          if (await own.put(row, row, sql<boolean>`past_readings.state <> 'running'`))
+            hasBegun ||= row.state === 'running'
+        return hasBegun
+      }),
     /** False if the reading has been stopped, or another replica has moved it on. */
-    advance: (step: PastStep): Promise<boolean> => allOrNothing(db, (each) => advancePast(each, step)),
-    /** False if none was running. */
+    advance: async ({ workspace, place, orderedAt, readUntil }: PastReadingRow, to: Partial<PastReadingRow>) =>
+      (await readings.update({ workspace, place, orderedAt, readUntil, state: 'running' }, to)) > 0,
+    /** Stops the readings that were ordered in a channel. False if none was running. */
     stop: async ({ workspace, place }: InPlace): Promise<boolean> =>
-      (await readings.update({ workspace, place, state: 'running' }, { state: 'stopped' })) > 0,
-    /** Does nothing if a later order has taken its place. */
-    change: ({ workspace, place, orderedAt }: PastReadingRow, to: Partial<PastReadingRow>): Promise<unknown> =>
-      readings.update({ workspace, place, orderedAt }, to),
+      (await readings.update({ workspace, orderedIn: place, state: 'running' }, { state: 'stopped' })) > 0,
+    /** Leaves out the channels that a later order has taken. */
+    change: (order: PastOrder, to: Partial<PastReadingRow>): Promise<unknown> => readings.update(keyOf(order), to),
   }
 }
 
-/** From when on a reading has had all that its channels' people wrote. */
-export const wholeFrom = (reading: PastReadingRow): number =>
-  Math.max(reading.startsAt, ...channelsOf(reading).map(({ hiddenUntil = 0 }) => hiddenUntil))
+/** From when on a reading has had all that people wrote. */
+export const wholeFrom = ({ startsAt, hiddenUntil }: PastReadingRow): Ms => Math.max(startsAt, hiddenUntil)
+
+export const isRunning = ({ state }: PastReadingRow): boolean => state === 'running'
+
+export const totalOf = (readings: readonly PastReadingRow[], count: 'messages' | 'skipped'): number =>
+  readings.reduce((sum, each) => sum + each[count], 0)
+
+/** Where the record of these channels is whole from. Null unless each that could be read has been, to its end. */
+export function recordFromOf(readings: readonly PastReadingRow[]): Ms | null {
+  const starts = readings.filter(({ obstacle }) => !obstacle).map(({ recordFrom }) => recordFrom ?? Infinity)
+  const latest = Math.max(...starts)
+  return Number.isFinite(latest) ? latest : null
+}

@@ -56,13 +56,16 @@ export function storedPlaces(db: Db, engine: Engine) {
     async remove(workspace: string, place: string): Promise<void> {
       // This comes first, so that it still knows that the channel was open if the rest is cut short and done again.
       await db.transaction().execute((step) => shareIfOpen(step, workspace, place))
+      // An incident channel's watch stays until the next tick, which ends it and holds deploys over any unread talk.
+      const isForAll = await table(db, 'watches').update({ workspace, place, isForAll: 1 }, { name: '', sweptAt: 0 })
+      const kept = isForAll ? ['documents', 'watches', 'watchCursors', 'missedTalk'] : ['documents']
       for (const name of [...PLACE_TABLES, 'posts'] as const)
-        if (name !== 'documents') await table(db, name).remove({ workspace, place })
+        if (!kept.includes(name)) await table(db, name).remove({ workspace, place })
       await table(db, 'documents').remove({ workspace, place, isPublished: 0 })
       await table(db, 'documents').remove({ workspace, privateTo: place, isPublished: 0 })
       await table(db, 'messages').remove({ workspace, room: place })
-      // Another team's watch of it stays until the next tick, which ends it and names any unread talk.
-      await table(db, 'watches').update({ workspace, source: place }, { name: '', sweptAt: 0 })
+      await table(db, 'watches').update({ workspace, orderedIn: place }, { orderedIn: '' })
+      await table(db, 'pastReadings').remove({ workspace, orderedIn: place })
       // A thread that hasn't been checked may turn out to have been public.
       const isUnchecked = (await table(db, 'uncheckedThreads').find({ workspace, thread: place })) !== undefined
       await db.transaction().execute((step) => removeRecordOf(step, workspace, place, isUnchecked))
@@ -71,10 +74,10 @@ export function storedPlaces(db: Db, engine: Engine) {
       await deleteDocumentCopies(db, workspace)
       await emptyLog(db, engine)
     },
-    /** The bot has left a channel, or the channel is gone. Its daily question ends, and whoever watches it looks again. */
+    /** The bot has left a channel, or the channel is gone. Its daily question ends, and its watch looks again. */
     async leave(workspace: string, place: string): Promise<void> {
       await table(db, 'schedules').remove({ workspace, place })
-      await table(db, 'watches').update({ workspace, source: place }, { sweptAt: 0 })
+      await table(db, 'watches').update({ workspace, place }, { sweptAt: 0 })
     },
     /** The channel has a new id. All or nothing. */
     move: (workspace: string, place: string, to: string): Promise<void> =>
@@ -85,8 +88,8 @@ export function storedPlaces(db: Db, engine: Engine) {
         for (const name of [...PLACE_TABLES, 'posts', 'answers'] as const)
           await table(step, name).update({ workspace, place }, { place: to })
         await table(step, 'documents').update({ workspace, incidentPlace: place }, { incidentPlace: to })
-        for (const name of ['watches', 'watchCursors', 'watchStops', 'missedTalk'] as const)
-          await table(step, name).update({ workspace, source: place }, { source: to })
+        for (const name of ['watches', 'pastReadings'] as const)
+          await table(step, name).update({ workspace, orderedIn: place }, { orderedIn: to })
         await moveRecord(step, workspace, place, to)
         await table(step, 'messages').update({ workspace, room: place }, { room: to })
         await table(step, 'cards').update({ workspace, kind: 'place', owner: place }, { owner: to })

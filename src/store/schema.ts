@@ -365,10 +365,8 @@ export interface DocumentRow extends InPlace {
   readonly replaced: string | null
 }
 
-/** A channel that a team watches, or a pattern for such channels. `place` is the team's channel. */
+/** The watch of a channel. Its `place` may also be a pattern for such channels, such as "inc-*". */
 export interface WatchRow extends InPlace {
-  /** The watched channel, a pattern such as "inc-*", or empty for the offer. */
-  readonly source: string
   readonly name: string
   /** The pattern that has found it. */
   readonly pattern: string | null
@@ -377,18 +375,21 @@ export interface WatchRow extends InPlace {
    * - `new`: its notice hasn't been posted yet
    * - `idle`: it has ended or was silent, and a pattern takes it if the bot is added there
    * - `off`: a pattern mustn't take it
-   * - `barred`: no team may watch this row's own channel
-   * - `offered`: the channel has had the offer to watch
+   * - `barred`: a member there has said off, so it can only be turned on from inside
    */
-  readonly state: 'found' | 'new' | 'on' | 'idle' | 'off' | 'barred' | 'offered'
+  readonly state: 'found' | 'new' | 'on' | 'idle' | 'off' | 'barred'
+  /** It's a pattern or a public incident channel, whose unread talk holds all open SLOs. That outlasts the channel's own row. */
+  readonly isForAll: Flag
   readonly setBy: string
+  /** The channel that hears of it if the watch fails or ends. It's empty if the order came from a direct chat. */
+  readonly orderedIn: string
+  /** When a member ordered it, or its pattern. */
+  readonly orderedAt: Ms
   readonly zone: string
   /** Nothing older is read at its top level. */
   readonly since: Ms
   /** When it was last searched for talk whose events were lost. */
   readonly sweptAt: Ms
-  /** When a member ordered it, or its pattern. Version 1.10 didn't store that. */
-  readonly orderedAt?: Ms | null | undefined
 }
 
 /** What the platform last said of a channel. Direct chats and private threads have no row. */
@@ -413,70 +414,64 @@ export interface SharingRow extends InPlace {
   readonly answersGuests: Flag
 }
 
-/** A time in which a team's watch of a channel or a pattern was stopped. What people wrote in it is never read. */
+/** A time in which the watch of a channel or a pattern was stopped. What people wrote in it is never read. */
 export interface WatchStopRow extends InPlace {
-  readonly source: string
   readonly startsAt: Ms
-  /** Null until the team watches it again. */
+  /** Null until it's watched again. */
   readonly endsAt: Ms | null
 }
 
 /** Why a watch ends without anybody turning it off. */
-export type EndReason = 'gone' | 'archived' | 'shared' | 'private' | 'renamed' | 'no-slo' | 'closed' | 'left' | 'quiet'
+export type EndReason = 'gone' | 'archived' | 'shared' | 'private' | 'renamed' | 'no-slo' | 'quiet'
 
 /** Watched talk that will never be read, from its first message to its last. */
-export interface MissedTalkRow extends InPlace {
-  readonly source: string
+export interface MissedTalkRow extends InPlace, Pick<WatchRow, 'isForAll'> {
   readonly startsAt: Ms
   readonly endsAt: Ms
-  readonly reason: EndReason | 'skipped'
+  readonly reason: EndReason | 'skipped' | 'stopped'
 }
 
 export type PastObstacle = EndReason | 'stopped' | 'untold' | 'platform'
 
-export interface PastChannel {
-  readonly source: string
-  readonly name: string
-  /** What was written from then on is left to its watch. */
-  readonly until: Ms
-  /** Its notice has been posted. */
-  readonly isTold?: true
-  /** Why it isn't read, or not to its end. */
-  readonly obstacle?: PastObstacle | undefined
-  /** The platform no longer showed all its messages from before then. */
-  readonly hiddenUntil?: Ms
-}
-
-/** A team's last order to read its channels' past. */
+/** The last reading of a channel's past. Those of one order have the same `orderedIn` and `orderedAt`, and share a message. */
 export interface PastReadingRow extends InPlace {
+  readonly name: string
   /** `removed` if a member has had its findings deleted. */
   readonly state: 'running' | 'done' | 'stopped' | 'removed'
+  /** Why it was given up, unless a member has stopped the whole order. */
+  readonly obstacle: PastObstacle | null
+  /** Its notice has been posted. */
+  readonly isTold: Flag
   readonly setBy: string
-  readonly zone: string
-  /** JSON of its `PastChannel`s. */
-  readonly channels: string
+  readonly orderedIn: string
   readonly orderedAt: Ms
+  readonly zone: string
+  /** The ids of the SLOs whose outages it looks for, between spaces. */
+  readonly slos: string
   readonly askedFrom: Ms
   /** Later than `askedFrom` if there were too many messages. */
   readonly startsAt: Ms
-  /** The time of the last message that it has read, in any channel. */
+  /** The platform no longer showed all messages from before then. 0 if it did. */
+  readonly hiddenUntil: Ms
+  /** What was written from then on is left to its watch. */
+  readonly until: Ms
+  /** The time of the last message that it has read. */
   readonly readUntil: Ms
-  /** The earliest start of the team's finished readings. */
+  /** The earliest start of the channel's finished readings. */
   readonly recordFrom: Ms | null
   readonly messages: number
   /** How many messages the model kept failing on. */
   readonly skipped: number
   /** It has left out a time in which watching was stopped. */
   readonly hasStops: Flag
-  /** The platform's reference of its message. */
+  /** The platform's reference of its order's message. */
   readonly ref: string | null
-  /** It's running, or its message is out of date. */
+  /** It's running, or that message is out of date. */
   readonly isDue: Flag
 }
 
-/** How far a team has read a thread. Its times are those of messages, unless they say when something was noted. */
+/** How far a thread of a watched channel is read. Its times are those of messages, unless they say when something was noted. */
 export interface CursorRow extends InPlace {
-  readonly source: string
   /** Empty for the top level. */
   readonly thread: string
   readonly readUntil: Ms

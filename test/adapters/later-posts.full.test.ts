@@ -3,8 +3,6 @@
 
 import { describe, expect, test } from 'vitest'
 import { storedReports } from '../../src/help/queries.ts'
-import { watchQueries } from '../../src/store/watches.ts'
-import { finds } from '../support/readings.ts'
 import type { Seen } from './contract.ts'
 import { GUEST, markersIn, openSharingTeam, type SharingTeam, withButton } from './sharing-team.ts'
 import { textOf } from './watched-team.ts'
@@ -147,32 +145,6 @@ describe('on Slack', { timeout: 120_000 }, () => {
         expect(posts.map(({ text }) => text).join()).toContain(kind)
     },
   )
-
-  test.each(['guest', 'member'] as const)('a watch whose author is a %s by then', async (role) => {
-    await using team = await openTeam()
-    const { api } = team.standIn.slack
-    const { answer } = api
-    api.answer = async (method, token, form) =>
-      method === 'conversations.members'
-        ? { body: { ok: true, members: [GUEST, api.people.ada] } }
-        : answer(method, token, form)
-    await team.ask('team', '/slo watch off #outages')
-    await team.ask('new', '/slo set leads 99.9 30d open')
-    await team.order('channel', '/slo watch #outages')
-    const watches = await (await team.store()).use(watchQueries).ofTeam({ workspace: team.id, place: team.ids.new })
-    expect(watches.filter(({ source }) => source)).toEqual([])
-
-    becomes(team, 'member')
-    await team.tickAt('05-01 15:00')
-    await team.order('channel', '/slo watch #outages')
-    becomes(team, role)
-    await team.say('incident', 'the okapi broke, leads was down 14:00-14:10')
-    team.model.reads(finds({ outages: [{ slo: 'leads', phases: '14:00-14:10 100%', title: 'The okapi broke' }] }))
-    const posted: Seen[] = []
-    for (const time of ['05-01 15:20', '05-01 16:00', '05-01 17:00']) posted.push(...(await team.tickAt(time)))
-    expect(team.read().includes('the okapi broke')).toBe(role === 'member')
-    expect(markersIn(textOf(posted))).toEqual(role === 'member' ? ['okapi'] : [])
-  })
 
   test.each(['guest', 'member'] as const)('a reading of the past whose author is a %s by then', async (role) => {
     await using team = await openTeam(90)

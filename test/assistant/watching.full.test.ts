@@ -1,7 +1,7 @@
 // Watching channels, and reading their past.
 
 import { describe, expect, test } from 'vitest'
-import { GUEST, type Who } from '../support/team.ts'
+import { GUEST } from '../support/team.ts'
 import { finding, messagesWith, openTalkingTeam, phase } from './talking.ts'
 
 const TOLD = 'checkout and search were down 14:00-16:00. I will renew the quokka certificate by 13 May'
@@ -35,13 +35,16 @@ describe('a watch', () => {
   ])('counts a finding on an SLO that another team has only told of in private, %s', async (_, then) => {
     const team = await openTalkingTeam('watch')
     const pay = { place: 'a-pay' }
+    await team.bot.notePlace?.(
+      { workspace: 'acme', ...pay },
+      { visibility: 'private', name: pay.place },
+      team.askerOf({}).now,
+    )
     await team.say('/slo set cards 99.9 30d open', pay)
     await team.say('/slo watch #incidents', pay)
     await team.say('/slo set search 99.9 30d open', FIND)
     await team.say('/slo watch #incidents', FIND)
-    const { channelReader, ...there } = team.inThread('T', pay.place)
-    const describe = async () => ({ name: pay.place, isPrivate: true })
-    const inPrivate = { ...there, channelReader: { ...channelReader, describe } } as Who
+    const inPrivate = team.inThread('T', pay.place)
     await team.say('/slo tell name=search when=13:55-16:30', inPrivate)
     await team.say(then, inPrivate)
     expect(await team.isOpen('search', FIND)).toBe(true)
@@ -56,7 +59,7 @@ describe('a watch', () => {
     const team = await openTalkingTeam('watch')
     await team.say('/slo set search 99.9 30d open', FIND)
     await team.say('/slo watch #incidents', FIND)
-    await team.press(await team.say('/slo watch #incidents'), 'Open and watch')
+    await team.say('/slo watch #incidents')
     team.model.reads((request) => {
       const from = messagesWith('quokka', request)
       const outages = ['checkout', 'search'].map((slo, nth) => ({ id: `o${nth + 1}`, with: nth ? 'o1' : '', slo }))
@@ -69,13 +72,10 @@ describe('a watch', () => {
     await team.wait(16)
     expect(team.model.readings).toHaveLength(1)
 
-    const card = await team.say('/slo review part=card incident=1', FIND)
-    expect((await team.press(card, 'Log it')).text).toMatch(/^Logged #1 on search/)
+    const card = await team.say('/slo review part=card incident=2', FIND)
+    expect((await team.press(card, 'Log it')).text).toMatch(/^Logged .*#2 on search/)
 
     const leads = { place: 'leads' }
-    expect((await team.say('/slo actions', leads)).text).not.toContain('quokka')
-    await team.press(await team.say('/slo share reviews', FIND), 'Yes')
-    await team.press(await team.say('/slo share reviews'), 'Yes')
     await team.say('/slo line line=quokka owner=Sam', leads)
     expect((await team.say('/slo actions')).answer.actions).toMatchObject([{ owner: 'Sam' }])
     await team.press(await team.say('/slo exclude 1 not ours'), 'Yes')
@@ -266,7 +266,7 @@ test('an outage on no known SLO grows for each team that watches', async () => {
 
 test('two channels that are read at once and tell of one outage add one incident', async () => {
   const team = await watching()
-  await team.press(await team.say('/slo watch #incidents'), 'Open and watch')
+  await team.say('/slo watch #incidents')
   team.model.reads(finding('quokka', { phases: [phase('13:30..2027-05-06 14:00', '16:00', '?')] }))
   for (const place of ['team', 'incidents']) await team.talk('the quokka broke checkout until 16:00', { place })
   expect(await team.incidents()).toHaveLength(1)

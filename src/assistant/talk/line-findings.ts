@@ -98,7 +98,7 @@ function revisedValues(found: TalkLine, known: Line): Values {
   } as Values
 }
 
-const mayRevise = (known: Line, { revisesLines }: Setting): boolean => revisesLines && isAsRead(known)
+const mayRevise = (known: Line, setting: Setting): boolean => setting.mayRevise(known) && isAsRead(known)
 
 function changedLine(found: TalkLine, known: Line, setting: Setting): FoundLine[] {
   const { sources } = found

@@ -6,8 +6,7 @@ import { unlessRefused } from '../../core/refusal.ts'
 import type { Finding, NewOutage, OtherFigures } from '../../incidents/findings/finding.ts'
 import type { Affected } from '../../incidents/log/affected.ts'
 import { isNoCheaper } from '../../record/permissions.ts'
-import { isExact, liesWithin, mayOverlap, type Spell, widestOf } from '../../record/size.ts'
-import { isOnAnySlo } from '../../slos/budget.ts'
+import { isExact, liesWithin, type Spell, widestOf } from '../../record/size.ts'
 import { readWindow } from '../../slos/definition.ts'
 import type { Figures, Incident, Phase, Range } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
@@ -171,16 +170,6 @@ function knownOutage(found: TalkOutage, told: Figures, incident: Incident, setti
   return [{ kind: 'figures', incident, figures, isBacked: isBacked(found, incident, setting), origin, ...more }]
 }
 
-/** While an outage's SLO is unclear, each team that watches has an incident for it, and the model may only change one of those. */
-const copiesOf = (incident: Incident, { record }: Setting): Incident[] =>
-  record.incidents.filter(
-    (each) =>
-      [each, incident].every(isOnAnySlo) &&
-      each.review === incident.review &&
-      each.toldIn !== incident.toldIn &&
-      !each.isRemoved,
-  )
-
 /** A model may give one outage twice. */
 const isTwin = (found: TalkOutage, other: TalkOutage): boolean =>
   !found.isWithdrawn && found.slo === other.slo && isDeepStrictEqual(found.phases, other.phases)
@@ -190,7 +179,7 @@ export function outageFindings(outages: readonly TalkOutage[], setting: Setting)
   const stories = new Map<string, Story>(record.incidents.map(({ id, review }) => [id, { review }]))
   const findings: Finding[] = []
   const done: TalkOutage[] = []
-  const changed = new Map<Incident, { readonly found: TalkOutage; readonly told: Figures }>()
+  const changed = new Set<Incident>()
   function storyOf(found: TalkOutage, figures: Figures): Story {
     const partner = stories.get(found.with ?? '') ?? stories.get(done.find((it) => areSameOutage(it, found))?.id ?? '')
     return partner ?? setting.reviewOf(found, figures, affectedBy(found, sloNamed(found, setting)))
@@ -199,7 +188,7 @@ export function outageFindings(outages: readonly TalkOutage[], setting: Setting)
     const told = toFigures(found, clock, found.sources.some(setting.isDirect))
     const known = matchOutage(found, told, record, clock)
     if (known && !changed.has(known)) {
-      changed.set(known, { found, told })
+      changed.add(known)
       findings.push(...knownOutage(found, told, known, setting))
       return { review: known.review }
     }
@@ -216,13 +205,6 @@ export function outageFindings(outages: readonly TalkOutage[], setting: Setting)
     if (story) stories.set(found.id, story)
     else stories.delete(found.id)
     done.push(found)
-  }
-  for (const [incident, { found, told }] of [...changed]) {
-    const copies = copiesOf(incident, setting).filter((each) => !changed.has(each) && mayOverlap(each, incident))
-    for (const copy of copies) {
-      changed.set(copy, { found, told })
-      findings.push(...knownOutage({ ...found, slo: '' }, told, copy, setting))
-    }
   }
   return { findings, stories }
 }

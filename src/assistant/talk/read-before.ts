@@ -22,16 +22,14 @@ const DEPEND_ON_TALK = ['deploy', 'freeze', 'gate', 'show', 'incidents', 'list',
 const LOGGING = ['confirm', 'send-form']
 const LONGEST_WAIT_SECONDS = 120
 
-/** Reads for the teams of these SLOs, and for those that watch the asker's channel. */
+/** Reads the asker's channel, and those whose unread talk holds these SLOs. */
 export async function readWatched(
   slos: readonly SloRow[],
   waitMs: number,
   { talkReader: talk, asker }: Context,
 ): Promise<void> {
   const here = { workspace: asker.workspace, place: placeOf(asker) }
-  const places = new Set([here, ...slos, ...(talk?.watcher.watchesOf(here) ?? [])].map(({ place }) => place))
-  const teams = [...places].map((place) => ({ ...here, place }))
-  await talk?.watcher.catchUp(teams, asker.now.epochMilliseconds, waitMs)
+  await talk?.watcher.catchUp(here, slos, asker.now.epochMilliseconds, waitMs)
 }
 
 /** Logging changes no figure, so this takes only the words. */
@@ -55,7 +53,7 @@ async function readThreadLines(context: Context): Promise<Edit<'line'>[]> {
   if (!model || !overhears || !asker.recent || !(await isMember(asker))) return []
   const turn = await openThreadReader(context)
   const own = await threadReview(turn)
-  if (!own?.incidents.some(isReadings) || talkReader?.watcher.watchesOf(turn.viewer)[0]) return []
+  if (!own?.incidents.some(isReadings) || talkReader?.watcher.watchedSince(turn.viewer)) return []
   const messages = (await asker.recent()).messages.filter((each) => !isBlank(each))
   const fresh = await toSaid(messages, context)
   const since = fresh[0]?.at

@@ -14,7 +14,6 @@ import { incidentName } from '../../record/describe.ts'
 import { openReader, type SeenReview, threadReview } from '../../record/reader.ts'
 import { editsOf, type Turn } from '../../record/receipt.ts'
 import { ifAnswered } from '../../runtime/timeout.ts'
-import { usualSlos } from '../../slos/choose.ts'
 import type { Incident } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { mentionsIn } from '../../values/slo-names.ts'
@@ -63,12 +62,10 @@ async function ownMessage(text: string, { context, now }: Turn): Promise<Said[]>
   return toSaid([{ ...message, isOutsider: !seesWorkspace(asker) }], context)
 }
 
-/** Tells which messages a watch reads, if all the teams that may be meant here watch this channel. */
-function watchedTest(talk: readonly Said[], { context, slos, viewer }: Turn): (message: Said) => boolean {
-  const watches = context.talkReader?.watcher.watchesOf(viewer) ?? []
-  const teams = usualSlos(slos, viewer.place).map(({ place }) => watches.find((each) => each.place === place))
-  const since = Math.max(...teams.map((watch) => watch?.since ?? Infinity))
-  if (teams.length === 0 || viewer.isPrivate) return () => false
+/** Tells which messages the channel's watch reads. */
+function watchedTest(talk: readonly Said[], { context, viewer }: Turn): (message: Said) => boolean {
+  const since = context.talkReader?.watcher.watchedSince(viewer)
+  if (since === undefined || viewer.isPrivate) return () => false
   // A watch reads a thread from its start, once somebody writes there.
   const isWhole = !isAtTopLevel(context.asker) && talk.some(({ at }) => at > since)
   return ({ at, isForeign }) => !isForeign && (isWhole || at > since)

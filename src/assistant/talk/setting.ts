@@ -16,8 +16,8 @@ export interface Setting {
   isDirect(message: Said): boolean
   /** Whether words that rest on these messages may be stored. */
   keepsWords(words: string, sources: readonly Said[]): boolean
-  /** Whether talk may reword or drop a line that a reading wrote. */
-  readonly revisesLines: boolean
+  /** Whether talk may reword or drop this line, if a reading wrote it. */
+  mayRevise(line: Line): boolean
   /** Where an outage was told. One whose SLO is unclear counts in each of these. */
   originsOf(slo: SloRow | undefined, sources: readonly Said[]): readonly Origin[]
   /** The review that a new outage joins, or else the key and the beginning of a new one. Undefined is the thread's. */

@@ -64,7 +64,7 @@ export async function loadThreadSetting(
     own,
     record,
     clock: turn.clock,
-    revisesLines: false,
+    mayRevise: () => false,
     originsOf: (slo, sources) => originFor(slo, sources, channel?.isPrivate === false, turn),
     reviewOf: ({ id }, figures) => ({ review: isThreads(figures) ? own?.review.id : id }),
     placeLine: () => ({}),

@@ -1,6 +1,5 @@
 // Answers what members write below an outage's card: says what that has changed, or offers the decision that they've asked for.
 
-import { nobodyIn } from '../../core/asker.ts'
 import { sloCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import { type Button, buttons, type Maybe, type Reply, text } from '../../core/reply.ts'
@@ -11,13 +10,13 @@ import { suggestionQuestion } from '../../incidents/suggestions.ts'
 import type { Change } from '../../record/change.ts'
 import { NO } from '../../record/change.ts'
 import { figuresText, incidentName } from '../../record/describe.ts'
-import { findIncidents, openReader, type ReadContext, type Reader, sloOf } from '../../record/reader.ts'
+import { findIncidents, type ReadContext, type Reader, sloOf } from '../../record/reader.ts'
 import { editsOf } from '../../record/receipt.ts'
 import { shownRefOf } from '../../record/refs.ts'
 import { backButton, goAheadButton } from '../../slos/vague-buttons.ts'
 import type { Incident } from '../../store/record.ts'
 import type { Findings, ReadReply, Said } from '../talk/reading/items.ts'
-import type { Watchers } from './fetch.ts'
+import { openPosting, type Watched } from './scope.ts'
 import { conversationOf } from './watch-setting.ts'
 
 /** A member's message below the card of that review. */
@@ -105,19 +104,17 @@ export async function answerReplies(
   replies: readonly CardReply[],
   read: Findings,
   change: Change | undefined,
-  watchers: Watchers,
+  scope: Watched,
 ): Promise<void> {
-  const [{ team, watch }] = watchers
-  const { workspace, source: place } = watch
-  const asker = nobodyIn({ workspace, place }, team.context.asker.now)
+  const { workspace, place, context, store } = scope
   for (const reply of new Map(replies.map((each) => [each.review, each])).values()) {
-    const maker = createButtonMaker(async (_, query) => query(await team.context.store()), asker)
+    const maker = createButtonMaker((_, query) => query(store), context.asker)
     const button: Context['button'] = (label, call) => maker.button(label, { act: 'call', call })
-    const answer = await answerTo(reply, read, change, await openReader({ ...team.context, asker, button }))
+    const answer = await answerTo(reply, read, change, await openPosting({ ...context, button }))
     if (!answer) continue
     const { message, review } = reply
     const post: Reply = { blocks: [text(answer.words), ...buttons(answer.buttons)], answer: { type: 'reminder' } }
-    const within = { thread: message.in?.thread ?? '', conversation: conversationOf(message, watchers) ?? '' }
-    await team.watcher.poster.post(workspace, place, await maker.keep(post), `reply-${review}-${message.at}`, within)
+    const within = { thread: message.in?.thread ?? '', conversation: conversationOf(message, scope) ?? '' }
+    await scope.watcher.poster.post(workspace, place, await maker.keep(post), `reply-${review}-${message.at}`, within)
   }
 }

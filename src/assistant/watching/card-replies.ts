@@ -4,8 +4,8 @@ import { LRUCache } from 'lru-cache'
 import type { Poster } from '../../core/platform/adapter.ts'
 import type { InPlace, Ms } from '../../store/schema.ts'
 import type { OpenStore } from '../../store/store.ts'
-import { keyOf } from './team.ts'
-import { watchWrites } from './watch-store.ts'
+import { watchQueries } from '../../store/watches.ts'
+import { keyOf } from './watch.ts'
 
 /** People often answer in two or three messages. */
 const READ_AFTER_MS = 30_000
@@ -22,7 +22,7 @@ export function createCardReplies(store: OpenStore, poster: Poster) {
     async noteTalk(channel: InPlace, thread: string, now: Ms): Promise<void> {
       const source = poster.channels?.(channel.workspace)
       if (!thread || !source?.threadBelow || repliedAt.has(keyOf(channel))) return
-      const cards = await (await store()).use(watchWrites).cardsAtTopLevel(channel)
+      const cards = await (await store()).use(watchQueries).cardsAtTopLevel(channel)
       const card = cards.find(({ ref }) => ref && source.threadBelow?.(ref) === thread)
       const count = earlyReadings.get(card?.id ?? '') ?? 0
       if (!card || count === MOST_EARLY_READINGS) return

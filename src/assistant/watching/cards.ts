@@ -7,10 +7,10 @@ import type { Reader } from '../../record/reader.ts'
 import { editsOf } from '../../record/receipt.ts'
 import { periodAt, withSchedule } from '../../slos/objective.ts'
 import { cardQueue } from '../../store/card-queue.ts'
-import type { Incident } from '../../store/record.ts'
+import type { Incident, Suggestion } from '../../store/record.ts'
 import { isInMaintenance } from '../../values/hours/counted.ts'
 import type { Findings } from '../talk/reading/items.ts'
-import type { Watchers } from './fetch.ts'
+import type { Watched } from './scope.ts'
 import { conversationOf, homeMessage, type WatchSetting } from './watch-setting.ts'
 
 interface Spot {
@@ -40,21 +40,19 @@ function wasMaintenance({ slo: id, startsAt: from, endsAt: to }: Incident, { rec
   return schedule !== undefined && to !== null && isInMaintenance({ from, to, schedule })
 }
 
-function changedIncidents(change: Change, { record }: WatchSetting): Incident[] {
-  const suggested = editsOf('suggestion', change).map(({ after }) => after?.incident)
-  const edited = editsOf('incident', change).flatMap(({ after }) => after ?? [])
+/** What a private channel has told of another team's SLO is no news for that team. */
+function changedIncidents(change: Change, { record, reader }: WatchSetting): Incident[] {
+  const isNews = ({ audience, place }: Incident | Suggestion): boolean =>
+    audience === 'public' || place === reader.viewer.place
+  const suggested = editsOf('suggestion', change).map(({ after }) => after && isNews(after) && after.incident)
+  const edited = editsOf('incident', change).flatMap(({ after }) => (after && isNews(after) ? after : []))
   return [...edited, ...record.incidents.filter(({ id }) => suggested.includes(id))].filter((each) => !each.isRemoved)
 }
 
 /** `/slo reminders off` stops a channel's cards. */
-export async function wantCards(
-  change: Change,
-  read: Findings,
-  setting: WatchSetting,
-  watchers: Watchers,
-): Promise<void> {
+export async function wantCards(change: Change, read: Findings, setting: WatchSetting, scope: Watched): Promise<void> {
   const { reader } = setting
-  const { source } = watchers[0].watch
+  const { place: source } = scope
   const incidents = changedIncidents(change, setting).filter((each) => !wasMaintenance(each, setting))
   const places = [source, ...incidents.map(({ place }) => place)]
   const muted = (await reader.queries.find('muted', { workspace: reader.workspace, place: places })).map(
@@ -62,7 +60,7 @@ export async function wantCards(
   )
   const homes = read.outages.map(({ sources }) => homeMessage(sources))
   for (const { review, place, toldIn, thread } of incidents.filter((each) => !muted.includes(each.place))) {
-    const room = homes.find((each) => toldIn === source && conversationOf(each, watchers) === thread)?.in?.thread
+    const room = homes.find((each) => toldIn === source && conversationOf(each, scope) === thread)?.in?.thread
     if (room !== undefined && !muted.includes(source))
       await wantCard(review, { place: source, room, conversation: thread }, reader)
     await wantCard(review, { place, room: '', conversation: null }, reader)

@@ -5,14 +5,12 @@ import { confirmation } from '../../core/refusal.ts'
 import { type Reply, text } from '../../core/reply.ts'
 import { plural } from '../../format/numbers.ts'
 import { saveChange } from '../../record/change.ts'
-import { findIncidents, findLines, type Reader, suggestionsFor } from '../../record/reader.ts'
+import { findIncidents, type Reader, suggestionsFor } from '../../record/reader.ts'
 import { changed, deleted, naming } from '../../record/rows.ts'
 import { isAsRead } from '../../store/line-sources.ts'
 import type { Incident, Line } from '../../store/record.ts'
 import { isReadings } from '../talk/load-record.ts'
 import { erasing } from './erase.ts'
-
-export const ALL = 'all'
 
 export interface Untouched {
   readonly incidents: readonly Incident[]
@@ -20,27 +18,36 @@ export interface Untouched {
   readonly lines: readonly Line[]
 }
 
-/** @param sources the watched channels, between spaces */
-export async function findUntouched(
-  sources: string,
-  reader: Reader,
-  isMeant: (incident: Incident) => boolean = () => true,
-): Promise<Untouched> {
-  const { queries, workspace, viewer } = reader
-  const isOfSource = ({ toldIn }: Incident): boolean => sources === ALL || sources.split(' ').includes(toldIn)
-  const own = await findIncidents(reader, { place: viewer.place, toldBy: 'model', isLogged: false })
+/** The unconfirmed incidents that a model has found in these channels. */
+export const findRead = (places: readonly string[], reader: Reader): Promise<Incident[]> =>
+  findIncidents(reader, { toldIn: places, toldBy: 'model', isLogged: false })
+
+export async function findUntouched(own: readonly Incident[], { queries, workspace }: Reader): Promise<Untouched> {
   const reports = await queries.find('entry', { workspace, incident: own.map(({ id }) => id), act: 'report' })
   // A reading that somebody has asked for is logged under their name.
   const isUnasked = ({ id }: Incident): boolean =>
     !reports.some(({ incident, person }) => incident === id && person !== '')
-  const found = own.filter((each) => isReadings(each) && isOfSource(each) && isUnasked(each) && isMeant(each))
+  const found = own.filter((each) => isReadings(each) && isUnasked(each))
   const review = found.map((each) => each.review)
-  const lines = await findLines(reader, { review })
+  // Somebody may have worked on it in a channel that the asker can't read.
+  const lines = await queries.find('line', { workspace, review, isRemoved: false })
   const incidents = found.filter((each) => lines.every((line) => line.review !== each.review || isAsRead(line)))
   const left = (await queries.find('incident', { workspace, review, isRemoved: false })).filter(
     ({ id }) => !incidents.some((each) => each.id === id),
   )
   return { incidents, lines: lines.filter((line) => !left.some((each) => each.review === line.review)) }
+}
+
+/**
+ * Only those of the asker's own channel, since deleting another team's would give it budget back.
+ * @param sources the watched channels, between spaces
+ */
+export async function findOwnUntouched(sources: string, reader: Reader): Promise<Untouched> {
+  const found = await findRead(sources.split(' '), reader)
+  return findUntouched(
+    found.filter(({ place }) => place === reader.viewer.place),
+    reader,
+  )
 }
 
 /** There's no Undo, so it throws a Refusal that asks for a yes, unless the call has one for that many. */

@@ -13,7 +13,7 @@ import { eraseQuotes } from '../../store/postmortem-quotes.ts'
 import type { Line } from '../../store/record.ts'
 import type { Db, Ms } from '../../store/schema.ts'
 import { wordsFrom } from '../talk/reading/source-words.ts'
-import type { RecordTeam } from './open-team.ts'
+import type { Scope } from './scope.ts'
 
 type Message = Pick<TalkEvent, 'workspace' | 'place' | 'thread' | 'at' | 'isWholeThread'>
 
@@ -54,7 +54,7 @@ function isSource({ place, thread, at, isWholeThread }: Message, source: LineSou
 }
 
 /** The lines that rest on a message, unless a person has made them their own. */
-async function loadLinesOf(message: Message, { context }: RecordTeam): Promise<Line[]> {
+async function loadLinesOf(message: Message, { context }: Scope): Promise<Line[]> {
   const lines = await (await context.store())
     .use(erasing)
     .linesFrom(message.workspace, message.isWholeThread ? undefined : message.at)
@@ -63,30 +63,30 @@ async function loadLinesOf(message: Message, { context }: RecordTeam): Promise<L
   )
 }
 
-async function restOn(line: Line, left: readonly LineSource[], { context, now }: RecordTeam): Promise<void> {
+async function restOn(line: Line, left: readonly LineSource[], { context, now }: Scope): Promise<void> {
   const queries = (await context.store()).use(erasing)
   await (sourcesLeft(line, left) ? queries.setSources(line, left) : queries.erase(line, now))
 }
 
-export async function eraseDeleted(message: Message, team: RecordTeam): Promise<void> {
-  for (const line of await loadLinesOf(message, team))
+export async function eraseDeleted(message: Message, scope: Scope): Promise<void> {
+  for (const line of await loadLinesOf(message, scope))
     await restOn(
       line,
       sourcesOf(line).filter((source) => !isSource(message, source)),
-      team,
+      scope,
     )
 }
 
 /** @param loadText resolves to the message's new text, or to none if that can't be had */
-export async function eraseEdited(message: Message, loadText: () => Promise<string>, team: RecordTeam): Promise<void> {
+export async function eraseEdited(message: Message, loadText: () => Promise<string>, scope: Scope): Promise<void> {
   // An app's edit only updates an alert's state, and takes nothing back.
   const isEdited = (source: LineSource): boolean => isSource(message, source) && hasMention(source.by)
-  const lines = (await loadLinesOf(message, team)).filter((line) => sourcesOf(line).some(isEdited))
+  const lines = (await loadLinesOf(message, scope)).filter((line) => sourcesOf(line).some(isEdited))
   const text = lines.length > 0 ? maskSecrets(await loadText()) : ''
   for (const line of lines) {
     const left = sourcesOf(line).map((source) =>
       isEdited(source) ? { ...source, words: wordsFrom(text, line) } : source,
     )
-    if (!isDeepStrictEqual(left, sourcesOf(line))) await restOn(line, left, team)
+    if (!isDeepStrictEqual(left, sourcesOf(line))) await restOn(line, left, scope)
   }
 }

@@ -2,35 +2,31 @@
 
 import type { InPlace, WatchRow } from '../../store/schema.ts'
 import type { OpenStore } from '../../store/store.ts'
-import { isReading, keyOf, type WatchStore } from './team.ts'
+import { watchQueries } from '../../store/watches.ts'
+import { isReading, keyOf } from './watch.ts'
 
 export type KnownWatches = ReturnType<typeof createKnownWatches>
 
-const sourceKey = ({ workspace, source }: Pick<WatchRow, 'workspace' | 'source'>): string =>
-  keyOf({ workspace, place: source })
-
-/** @param isOn without it, no channel counts as watched, but the teams are still known */
-export function createKnownWatches(store: OpenStore<Pick<WatchStore, 'watches'>>, isOn: boolean) {
-  let bySource = new Map<string, WatchRow[]>()
-  let byTeam = new Map<string, WatchRow[]>()
-  let everBySource = new Map<string, InPlace[]>()
+/** @param isOn without it, no channel counts as watched */
+export function createKnownWatches(store: OpenStore, isOn: boolean) {
+  let byWorkspace = new Map<string, WatchRow[]>()
+  let reading = new Map<string, WatchRow>()
+  let ever = new Set<string>()
   return {
     async refresh(): Promise<void> {
-      if (store.isEmpty?.()) return
-      const { watches } = await store()
+      if (!isOn || store.isEmpty?.()) return
+      const watches = (await store()).use(watchQueries)
       const active = await watches.active()
-      byTeam = Map.groupBy(active, keyOf)
-      if (!isOn) return
-      bySource = Map.groupBy(active.filter(isReading), sourceKey)
-      everBySource = Map.groupBy(await watches.ever(), sourceKey)
+      byWorkspace = Map.groupBy(active, ({ workspace }) => workspace)
+      reading = new Map(active.filter(isReading).map((watch) => [keyOf(watch), watch]))
+      ever = new Set((await watches.ever()).map(keyOf))
     },
-    isEmpty: (): boolean => byTeam.size === 0,
-    teams: (): InPlace[] => [...byTeam.values()].flatMap((rows) => rows.slice(0, 1)),
-    /** A team's watches that are on, or about to be. */
-    ofTeam: (team: InPlace): readonly WatchRow[] => byTeam.get(keyOf(team)) ?? [],
-    /** The teams that watch this channel or once did, and so may have lines from it. */
-    everOfSource: (channel: InPlace): readonly InPlace[] => everBySource.get(keyOf(channel)) ?? [],
-    /** The watches that read this channel. */
-    ofSource: (channel: InPlace): readonly WatchRow[] => bySource.get(keyOf(channel)) ?? [],
+    workspaces: (): string[] => [...byWorkspace.keys()],
+    /** The watches that are on, or about to be. */
+    ofWorkspace: (workspace: string): readonly WatchRow[] => byWorkspace.get(workspace) ?? [],
+    /** The watch that reads this channel. */
+    find: (channel: InPlace): WatchRow | undefined => reading.get(keyOf(channel)),
+    /** Whether a channel is watched or once was, and so may have lines from its messages. */
+    wasWatched: (channel: InPlace): boolean => ever.has(keyOf(channel)),
   }
 }

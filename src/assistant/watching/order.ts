@@ -1,138 +1,145 @@
-// /slo watch: turns a team's watches on and off, and shows how far they've read.
+// /slo watch: turns watches on and off, and shows how far they've read.
 
-import { seesChannel } from '../../core/access/checks.ts'
 import { OPEN } from '../../core/access/rules.ts'
 import { type Raw, sloCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import { optional } from '../../core/option.ts'
+import type { FoundChannel } from '../../core/platform/watching.ts'
 import { Refusal } from '../../core/refusal.ts'
-import type { Reply } from '../../core/reply.ts'
+import { compact, type Reply } from '../../core/reply.ts'
 import { goAhead, subcommand } from '../../core/subcommand.ts'
 import { listText } from '../../format/text.ts'
 import { oneOf } from '../../incidents/options.ts'
 import { saveChange } from '../../record/change.ts'
-import { openReader } from '../../record/reader.ts'
+import { openReader, type Reader } from '../../record/reader.ts'
 import { changed } from '../../record/rows.ts'
+import { checkMember } from '../../slos/choose.ts'
 import { checkDecider, storedSlo } from '../../slos/meant.ts'
 import { sloName, words } from '../../slos/options.ts'
 import { set } from '../../slos/set.ts'
 import { isStoreDown } from '../../store/errors.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { yesOrNo } from '../../values/choice.ts'
-import { openTeam } from './open-team.ts'
 import { orderPast, readSince, withPastOffer } from './past/offer-past.ts'
 import { stopPast } from './past/tidy.ts'
-import {
-  cannot,
-  checkRoom,
-  EXAMPLE,
-  findSource,
-  findStopped,
-  liftBar,
-  startWatch,
-  watchesAlready,
-} from './start-watch.ts'
+import { openScope, readerIn, type Scope, watchedSlos } from './scope.ts'
+import { cannot, EXAMPLE, findSource, findStopped, isWatchedAlready, startWatch } from './start-watch.ts'
 import { statusReply } from './status.ts'
-import { type OrderingTeam, ownSlos } from './team.ts'
 import { turnOff } from './turn-off.ts'
+import { isPattern } from './watch.ts'
 
 interface Order {
   readonly channel?: string | undefined
   /** How far back the offer to read the past goes. */
   readonly since?: string | undefined
-  /** The asker has agreed to open the team's SLOs. */
+  /** The asker has agreed to open their channel's SLOs. */
   readonly opens?: boolean
 }
 
-/** An SLO that is saved in a shared channel would get all teams' outages. */
-const FOR_TEAMS = ` If the SLOs are other teams', save none here. Each team watches this channel from its own, as in ${EXAMPLE}.`
-
-/** Watching finds the outages of SLOs, so a team without one begins with a usual target. */
+/** Watching finds the outages of SLOs, so a workspace without one begins with a usual target. */
 function firstSloForm({ channel, since }: Order, context: Context): Reply {
   const fields = [
     { name: 'name', label: 'What should I keep track of?', placeholder: 'site' },
     { name: 'target', label: 'Its target in percent', value: '99.9' },
     { name: 'window', label: 'Over', value: '30d' },
   ]
-  const about = `This channel has no SLO yet. A usual first one is 99.9% over 30 days, which allows 43 minutes of downtime, and you can change it later. I'll then send what people write in ${channel ?? 'this channel'} to a language model, and keep the record from that.${channel ? '' : FOR_TEAMS}`
+  const about = `There's no SLO for this channel yet. A usual first one is 99.9% over 30 days, which allows 43 minutes of downtime, and you can change it later. I'll then send what people write in ${channel ?? 'this channel'} to a language model, and keep the record from that.`
   const form = context.form('Start watching', about, fields, sloCall('watch', { turn: 'on', channel, since }))
   return { private: true, blocks: [form], answer: { type: 'review-form' } }
 }
 
-/** Another channel's people see the figures of its outages, and log them. So the SLOs have to be open. Resolves to a sentence on that. */
-async function openSlos(slos: readonly SloRow[], { channel, since, opens }: Order, context: Context): Promise<string> {
-  const closed = slos.filter(({ shared }) => shared !== OPEN)
-  if (closed.length === 0) return ''
-  const names = listText(closed.map(({ name }) => name))
-  if (!opens) {
-    const why = `To watch another channel, ${names} must be open. Every channel can then see the budget and the incidents with their notes, and log on it.`
-    throw new Refusal('not-here', why).offering([
-      { label: 'Open and watch', call: sloCall('watch', { turn: 'on', channel, since, opens: 'yes' }) },
-    ])
-  }
-  const reader = await openReader(context)
+const namesOf = (slos: readonly SloRow[]): string => listText(slos.map(({ name }) => name))
+
+async function openSlos(closed: readonly SloRow[], reader: Reader): Promise<string> {
+  await checkDecider(reader)
   const edits = closed.map((slo) => changed('slo', storedSlo(slo, reader), { shared: OPEN }))
-  await saveChange({ edits, summary: `open ${names}` }, reader)
-  return `${names} ${closed.length > 1 ? 'are' : 'is'} now open.`
+  await saveChange({ edits, summary: `open ${namesOf(closed)}` }, reader)
+  return `${namesOf(closed)} ${closed.length > 1 ? 'are' : 'is'} now open.`
 }
 
-async function watchSource(given: Order, team: OrderingTeam): Promise<Reply> {
-  const { workspace, place, channels, context } = team
-  const slos = await ownSlos(team)
+/** Whether a watch there would have any SLO to count an outage on. */
+async function hasSloFor(source: FoundChannel, reader: Reader, scope: Scope): Promise<boolean> {
+  if (reader.slos.some(({ shared }) => shared === OPEN)) return true
+  return !isPattern(source) && watchedSlos(await readerIn({ ...scope, ...source }, scope)).length > 0
+}
+
+/** Resolves to whether the watch is new. */
+async function ensureWatched(source: FoundChannel, scope: Scope): Promise<boolean> {
+  const isNew = !(await isWatchedAlready(source, scope))
+  if (isNew) await startWatch(source, scope)
+  return isNew
+}
+
+/** What the asker's team might expect of another channel's watch, and won't get. */
+async function limitText(source: FoundChannel, closed: readonly SloRow[], scope: Scope): Promise<string | undefined> {
+  if (closed.length > 0) return `Outages that are told there only count on open SLOs, so not on ${namesOf(closed)}.`
+  const isTeams = source.place !== scope.place && (await scope.watches.find({ ...scope, ...source }))?.isForAll === 0
+  return isTeams ? "That channel has SLOs of its own, so talk that I haven't read there only holds those." : undefined
+}
+
+async function turnOn({ channel, since, opens }: Order, scope: Scope<Context>): Promise<Reply> {
+  const { context, watches } = scope
+  // A time that is refused mustn't leave a new watch behind.
+  if (since) await readSince(since, scope)
   if (!context.model?.mayWrite)
     throw cannot('Watching needs a language model with NINES_MODEL_WRITING on, and I have none here.')
-  if (slos.length === 0) return firstSloForm(given, context)
-  const { source, name, isIn } = await findSource(given.channel, team)
-  if (await watchesAlready(source, team))
-    return given.since ? orderPast(given.since, undefined, team) : statusReply('', team)
-  await checkRoom(source, team)
-  const opened = source === place ? '' : await openSlos(slos, given, context)
-  if (!isIn) await channels.join?.(workspace, source)
-  await startWatch(source, name, team)
-  // This channel's own notice is public already.
-  return {
-    ...(await withPastOffer(await statusReply(opened, team), given.since, team)),
-    ...(source !== place && { public: true }),
+  const source = await findSource(channel, scope)
+  const isHere = source.place === scope.place
+  const reader = await openReader(context)
+  const unopened = isHere ? [] : reader.slos.filter(({ place, shared }) => place === scope.place && shared !== OPEN)
+  const opened = opens && unopened.length > 0 && (await openSlos(unopened, reader))
+  const closed = opened ? [] : unopened
+  const openCall = sloCall('watch', { turn: 'on', channel, since, opens: 'yes' })
+  if (!opened && !(await hasSloFor(source, reader, scope))) {
+    if (context.asker.direct) throw cannot("There's no open SLO to count outages on. Save one in your team's channel.")
+    if (closed.length === 0) return firstSloForm({ channel, since }, context)
+    const why = `To watch another channel, ${namesOf(closed)} must be open. Every channel can then see the budget and the incidents, and log on it.`
+    throw new Refusal('not-here', why).offering([{ label: 'Open and watch', call: openCall }])
   }
-}
 
-async function turnOn(given: Order, team: OrderingTeam): Promise<Reply> {
-  const { context } = team
-  // A time that is refused mustn't leave a new watch behind.
-  if (given.since) await readSince(given.since, team)
-  if (given.channel) return watchSource(given, team)
-  const wasBarred = await liftBar(team)
-  if ((await ownSlos(team)).length > 0) return watchSource(given, team)
-  if (wasBarred) return { ...(await statusReply('OK, teams may watch this channel again.', team)), public: true }
-  if (!context.talkReader?.watcher.watchesOf(team)[0]) return watchSource(given, team)
-  const stop = context.answerButton('Stop watching', sloCall('watch', { turn: 'off' }))
-  return statusReply("I watch this channel for another channel's team. Any member can stop that.", team, [stop])
+  const isNew = await ensureWatched(source, scope)
+  const watch = await watches.find({ ...scope, ...source })
+  // A channel that is ordered by its name no longer ends with its pattern.
+  if (channel && watch?.pattern) await watches.change(watch, { pattern: null })
+  const named = channel && source.place
+  if (since && !isNew) return orderPast({ since, named }, scope)
+  const lead = compact([opened, await limitText(source, closed, scope)]).join(' ')
+  const opening = closed.length > 0 && context.button(`Open ${closed.length > 1 ? 'them' : 'it'}`, openCall)
+  const status = await statusReply(lead, scope, { named, buttons: [opening] })
+  const reply = isNew && !opening ? await withPastOffer(status, { since, named }, scope) : status
+  // This channel's own notice is public already.
+  return (isNew || opened) && !isHere && !reply.private ? { ...reply, public: true } : reply
 }
 
 /** A watch can be ended after its operator has turned watching off, or its unread talk would stay in every verdict. */
-export async function asOrder(
+async function asOrder(
   context: Context,
-  work: (team: OrderingTeam) => Promise<Reply>,
+  work: (scope: Scope<Context>) => Promise<Reply>,
   { isEnding = false } = {},
 ): Promise<Reply> {
   const { asker, talkReader: talk, model } = context
-  if (asker.direct || !seesChannel(asker))
-    throw cannot("I never watch direct chats or private threads. Type that in your team's channel.")
-  await checkDecider(await openReader(context))
-  const team = talk && (talk.watcher.isOn || isEnding) && (await openTeam(context, talk.watcher))
+  await checkMember(context)
+  if (asker.forwarded !== undefined)
+    throw new Refusal('not-yours', "I don't take that from a forwarded message. Type it yourself.")
+  const scope = talk && (talk.watcher.isOn || isEnding) && (await openScope(context, talk.watcher))
   const needsModel = model?.mayWrite ? '' : ' It also needs a language model with NINES_MODEL_WRITING on.'
-  if (!team) throw cannot(`Watching is off. Whoever runs me can turn it on with NINES_READ_THREADS=watch.${needsModel}`)
-  return work(team).catch((error: unknown) => {
+  if (!scope)
+    throw cannot(`Watching is off. Whoever runs me can turn it on with NINES_READ_THREADS=watch.${needsModel}`)
+  return work(scope).catch((error: unknown) => {
     if (error instanceof Refusal || isStoreDown(error) || error instanceof TypeError) throw error
     throw new Refusal('not-now', "I couldn't look that channel up just now. Try again in a minute.", EXAMPLE)
   })
 }
 
 /** Saves the SLO from the form, and goes on to watch. */
-async function watchWithSlo({ name, target, window }: Raw, order: Order, team: OrderingTeam): Promise<Reply> {
-  const saved = await set.call(sloCall('set', { name, target, window }).raw, team.context)
-  const status = await turnOn(order, team)
-  return { ...status, public: true, blocks: [...saved.blocks.slice(0, 1), ...status.blocks] }
+async function watchWithSlo({ name, target, window }: Raw, order: Order, scope: Scope<Context>): Promise<Reply> {
+  const saved = await set.call(sloCall('set', { name, target, window }).raw, scope.context)
+  const status = await turnOn(order, scope)
+  return {
+    ...status,
+    ...(!status.private && { public: true }),
+    blocks: [...saved.blocks.slice(0, 1), ...status.blocks],
+  }
 }
 
 export const watch = subcommand({
@@ -148,10 +155,10 @@ export const watch = subcommand({
     since: optional(words('text', 'a time such as 90d'), 'Offers to read the past too, such as 90d or since a day'),
   },
   plumbing: {
-    name: optional(sloName, "The team's first SLO"),
+    name: optional(sloName, "The channel's first SLO"),
     target: set.options.target,
     window: set.options.window,
-    opens: optional(yesOrNo, "Whether the team's SLOs may be opened"),
+    opens: optional(yesOrNo, "Whether the channel's SLOs may be opened"),
     terms: optional(words('text', 'a digest'), 'A digest of what the offer to read the past named'),
     past: optional(yesOrNo, 'Whether only the reading of the past stops'),
   },
@@ -163,9 +170,11 @@ export const watch = subcommand({
   run({ turn, channel, since, opens, terms, past }, context, raw): Promise<Reply> {
     if (past) return stopPast(context)
     if (turn === 'off')
-      return asOrder(context, async (team) => turnOff(await findStopped(channel, team), team), { isEnding: true })
-    if (since && !turn && !channel) return asOrder(context, (team) => orderPast(since, terms, team))
+      return asOrder(context, async (scope) => turnOff(await findStopped(channel, scope), scope), { isEnding: true })
+    // The offer's button has the id of the channel or the pattern that was named.
+    if (since && (terms || (!turn && !channel)))
+      return asOrder(context, (scope) => orderPast({ since, named: channel, terms }, scope))
     const order = { channel, since, opens: opens === 'yes' }
-    return asOrder(context, (team) => ('name' in raw ? watchWithSlo(raw, order, team) : turnOn(order, team)))
+    return asOrder(context, (scope) => ('name' in raw ? watchWithSlo(raw, order, scope) : turnOn(order, scope)))
   },
 })

@@ -2,15 +2,15 @@
 
 import { groupBySize } from '../../core/replies/plain-text.ts'
 import type { Model } from '../../core/services/model.ts'
-import type { CursorRow, Ms } from '../../store/schema.ts'
+import type { Ms } from '../../store/schema.ts'
 import { DAY_MS } from '../../values/time.ts'
 import type { Said } from '../talk/reading/items.ts'
 import { roomForItems, sizeForModel } from '../talk/reading/request.ts'
 import { asGreeting, MOST_STRIKES, NOT_ASKED, Overtaken, withCheck } from './checked-model.ts'
-import { changedAt, type Fetched, fetchContext, fetchThread, inOrder, type Watchers } from './fetch.ts'
+import { changedAt, type Fetched, fetchContext, fetchThread, inOrder } from './fetch.ts'
 import { giveUpOn } from './left-out.ts'
-import { askAbout, checkAllOn, readPart } from './read-part.ts'
-import { watchWrites } from './watch-store.ts'
+import { askAbout, checkOn, readPart } from './read-part.ts'
+import type { Watched } from './scope.ts'
 
 /** Where the last reading of a channel failed. */
 export interface Setback {
@@ -24,7 +24,7 @@ export interface Setback {
 }
 
 export interface ChannelReading {
-  readonly watchers: Watchers
+  readonly scope: Watched
   readonly model: Model
   /** Call it before each request. */
   renewLease(): Promise<void>
@@ -33,31 +33,19 @@ export interface ChannelReading {
 /** The most threads that are fetched at once. */
 const MOST_THREADS = 30
 
-async function loadUnread(watchers: Watchers): Promise<CursorRow[][]> {
-  const all: CursorRow[] = []
-  for (const { team, watch } of watchers) {
-    await team.store.watches.beginFetch(team, watch.source)
-    all.push(...(await team.store.watches.unread(team)).filter(({ source }) => source === watch.source))
-  }
-  return [...Map.groupBy(all, ({ thread }) => thread).values()].slice(0, MOST_THREADS)
-}
-
-/** Moves a thread's cursors past what is read. It stays unread if any of its messages are left. */
-async function moveOn(fetched: Fetched, left: readonly Said[], until: Ms, [{ team }]: Watchers): Promise<void> {
-  const writes = (await team.context.store()).use(watchWrites)
+/** Moves a thread's cursor past what is read. It stays unread if any of its messages are left. */
+async function moveOn(fetched: Fetched, left: readonly Said[], until: Ms, { watches, now }: Watched): Promise<void> {
+  const { cursor: seen } = fetched
+  if (!seen) return
   const own = fetched.fresh.filter((each) => left.includes(each))
   const isDone = own.length === 0
   const later = own.map(({ at }) => at).filter((at) => at > until)
   const rest = isDone ? fetched.cutAt : Math.min(until + 1, ...later)
-  const moved: CursorRow[] = []
-  for (const seen of fetched.cursors) {
-    const readUntil = Math.max(seen.readUntil, isDone ? (fetched.cutAt ?? fetched.lastAt) : until)
-    // Only threads that have told of something are searched for lost replies.
-    const about = seen.about ?? (fetched.thread && fetched.fresh.length > 1 ? '{}' : null)
-    if (await writes.moveCursor({ seen, readUntil, rest, keepsEdits: !isDone, about, at: team.now }))
-      moved.push({ ...seen, readUntil })
-  }
-  fetched.cursors = isDone ? [] : moved
+  const readUntil = Math.max(seen.readUntil, isDone ? (fetched.cutAt ?? fetched.lastAt) : until)
+  // Only threads that have told of something are searched for lost replies.
+  const about = seen.about ?? (fetched.thread && fetched.fresh.length > 1 ? '{}' : null)
+  const hasMoved = await watches.moveCursor({ seen, readUntil, rest, keepsEdits: !isDone, about, at: now })
+  fetched.cursor = hasMoved && !isDone ? { ...seen, readUntil } : undefined
 }
 
 /** A message's pieces stay together. Halving what failed last time closes in on the one that the model can't read. */
@@ -78,33 +66,29 @@ function toParts(fresh: readonly Said[], last: Setback | undefined, model: Model
 }
 
 /** A message is only to blame if the model reads another in its place. */
-async function worksWithout(part: readonly Said[], { watchers, model }: ChannelReading): Promise<boolean> {
-  return (await askAbout({ earlier: [], fresh: asGreeting(part) }, { reviews: [] }, model, watchers)) !== undefined
+async function worksWithout(part: readonly Said[], { scope, model }: ChannelReading): Promise<boolean> {
+  return (await askAbout({ earlier: [], fresh: asGreeting(part) }, { reviews: [] }, model, scope)) !== undefined
 }
 
-async function setbackAt(
-  part: readonly Said[],
-  strikes: number,
-  { watchers, model }: ChannelReading,
-): Promise<Setback> {
+async function setbackAt(part: readonly Said[], strikes: number, { scope, model }: ChannelReading): Promise<Setback> {
   const message = part.at(-1) as Said
   const reason = model.failure() ?? 'unusable'
   const setback = {
-    at: watchers[0].team.now,
+    at: scope.now,
     until: changedAt(message),
     reason,
     strikes: NOT_ASKED.includes(reason) ? 0 : strikes,
   }
   if (setback.strikes < MOST_STRIKES) return setback
-  for (const { watch, team } of watchers) await giveUpOn(message, watch, team)
+  await giveUpOn(message, scope.watch, scope)
   return { ...setback, strikes: 0 }
 }
 
 async function readParts(threads: readonly Fetched[], last: Setback | undefined, reading: ChannelReading) {
-  const { watchers, model } = reading
+  const { scope, model } = reading
   const fresh = inOrder(threads.flatMap((each) => each.fresh))
   const parts = toParts(fresh, last, model)
-  const context = fresh[0] ? await fetchContext(threads, changedAt(fresh[0]) - DAY_MS, watchers) : []
+  const context = fresh[0] ? await fetchContext(threads, changedAt(fresh[0]) - DAY_MS, scope) : []
   for (const [nth, part] of parts.entries()) {
     const isOfPart = (each: Said): boolean => part.some((it) => it.in?.thread === each.in?.thread)
     const before = [...threads.flatMap(({ earlier }) => earlier), ...parts.slice(0, nth).flat()]
@@ -118,27 +102,28 @@ async function readParts(threads: readonly Fetched[], last: Setback | undefined,
     const isSuspect = last !== undefined && nth === 0 && part.every((each) => changedAt(each) === last.until)
     await reading.renewLease()
     if (isSuspect && !(await worksWithout(part, reading))) return setbackAt(part, 0, reading)
-    const outcome = await readPart({ earlier, fresh: part }, model, watchers)
+    const outcome = await readPart({ earlier, fresh: part }, model, scope)
     if (outcome === 'failed') return setbackAt(part, isSuspect ? last.strikes + 1 : 0, reading)
     const until = changedAt(part.at(-1) as Said)
-    for (const thread of threads) await moveOn(thread, parts.slice(nth + 1).flat(), until, watchers)
+    for (const thread of threads) await moveOn(thread, parts.slice(nth + 1).flat(), until, scope)
   }
   return undefined
 }
 
 /** Resolves to a setback if the model fails, and rejects if the platform does. Either way, what wasn't read stays unread. */
 export async function readChannel(reading: ChannelReading, last: Setback | undefined): Promise<Setback | undefined> {
-  const { watchers } = reading
+  const { scope } = reading
   const threads: Fetched[] = []
   const errors: unknown[] = []
-  for (const [nth, cursors] of (await loadUnread(watchers)).entries())
-    await fetchThread(cursors, nth + 1, watchers).then(
+  await scope.watches.beginFetch(scope)
+  for (const [nth, cursor] of (await scope.watches.unread(scope)).slice(0, MOST_THREADS).entries())
+    await fetchThread(cursor, nth + 1, scope).then(
       (thread) => threads.push(thread),
       (error: unknown) => errors.push(error),
     )
   // Such a thread may only have a guest's message.
-  for (const thread of threads) if (thread.fresh.length === 0) await moveOn(thread, [], 0, watchers)
-  const model = withCheck(reading.model, () => checkAllOn(watchers))
+  for (const thread of threads) if (thread.fresh.length === 0) await moveOn(thread, [], 0, scope)
+  const model = withCheck(reading.model, () => checkOn(scope))
   const setback = await readParts(threads, last, { ...reading, model }).catch((error: unknown) => {
     if (error instanceof Overtaken) return undefined
     throw error

@@ -11,15 +11,15 @@ import { DAY_MS } from '../../values/time.ts'
 import { timeText } from '../../values/time-text.ts'
 import type { CardReplies } from './card-replies.ts'
 import { startCheck } from './check-watch.ts'
-import type { Watched } from './fetch.ts'
 import type { KnownWatches } from './known-watches.ts'
 import type { JobOutcome, RunLeased } from './leased.ts'
-import type { RecordTeam } from './open-team.ts'
 import { needsProbe, probeFound } from './patterns.ts'
 import { readChannel, type Setback } from './read-channel.ts'
 import { BECAUSE } from './reasons.ts'
-import { isPattern, isReading, keyOf, READ_AFTER_MS, tell } from './team.ts'
+import type { AsChannel, Scope } from './scope.ts'
+import { ordererOf, tell } from './tell.ts'
 import { keepUp, needsUpkeep } from './upkeep.ts'
+import { isPattern, isReading, keyOf, READ_AFTER_MS, watchText } from './watch.ts'
 
 /** Incident tools archive a channel as soon as it's resolved, and the bot may lose its access then. */
 const READ_PATTERN_AFTER_MS = 2 * 60_000
@@ -30,59 +30,45 @@ const POLL_MS = 250
 /** Nobody waits for more fetches than this in a row. */
 const MOST_ROUNDS = 10
 
-/** Does work for these teams, with one model for all. Resolves to undefined if this process doesn't have their platform. */
-export type AsTeams = <T>(
-  teams: readonly InPlace[],
-  now: Ms,
-  work: (teams: readonly [RecordTeam, ...RecordTeam[]]) => Promise<T>,
-) => Promise<T | undefined>
-
 export interface ScheduleOptions {
   readonly store: OpenStore
   readonly known: KnownWatches
-  readonly asTeams: AsTeams
+  readonly asChannel: AsChannel
   hasFewReads(workspace: string): boolean
   readonly leased: RunLeased
   readonly replies: CardReplies
   onEvent(event: Event): void
 }
 
+/** Picks some of a workspace's watches. */
+export type IsMeant = (watch: WatchRow) => boolean
+
 /** The console's clock may jump either way. */
 const isRecent = (failedAt: Ms | undefined, now: Ms, waitMs = RETRY_MS): boolean =>
   Math.abs(now - (failedAt ?? 0)) < waitMs
 
-function causeOf(setback: Setback | undefined): string {
+function causeOf(setback: Setback | undefined, { context }: Scope): string {
+  if (!context.model?.mayWrite) return BECAUSE['no-model']
   if (!setback) return BECAUSE.platform
   return BECAUSE[(['limit', 'unusable'] as const).find((each) => each === setback.reason) ?? 'model']
 }
 
-export function createSchedule({ store, known, asTeams, leased, replies, hasFewReads, onEvent }: ScheduleOptions) {
+export function createSchedule({ store, known, asChannel, leased, replies, hasFewReads, onEvent }: ScheduleOptions) {
   /** Events from before this time may have been lost. */
   let startedAt: Ms | undefined
   const setbacks = new Map<string, Setback | undefined>()
-  /** When a tick's work for a team or a channel last failed. */
+  /** When a tick's sweep or reading of a channel last failed. */
   const failedAt = new Map<string, Ms>()
-  /** Since when a team's search for lost events has kept failing. */
+  /** Since when a channel's search for lost events has kept failing. */
   const unsweptSince = new Map<string, Ms>()
   const watches = async () => (await store()).use(watchQueries)
 
-  async function readFor(
-    rows: readonly WatchRow[],
-    teams: readonly RecordTeam[],
-    renewLease: () => Promise<void>,
-  ): Promise<JobOutcome> {
-    const going: Watched[] = []
-    for (const [nth, team] of teams.entries()) {
-      const watch = rows[nth] as WatchRow
-      if (await startCheck(team).goesOn(watch)) going.push({ team, watch })
-    }
-    const [first, ...others] = going
-    if (!first) return 'done'
-    const { model } = first.team.context
+  async function readWatched(watch: WatchRow, scope: Scope, renewLease: () => Promise<void>): Promise<JobOutcome> {
+    if (!(await startCheck(scope).goesOn(watch))) return 'done'
+    const { model } = scope.context
     if (!model?.mayWrite) return 'failed'
-    const key = keyOf({ ...first.watch, place: first.watch.source })
-    const setback = await readChannel({ watchers: [first, ...others], model, renewLease }, setbacks.get(key))
-    setbacks.set(key, setback)
+    const setback = await readChannel({ scope: { ...scope, watch }, model, renewLease }, setbacks.get(keyOf(watch)))
+    setbacks.set(keyOf(watch), setback)
     return setback ? 'failed' : 'done'
   }
 
@@ -91,48 +77,53 @@ export function createSchedule({ store, known, asTeams, leased, replies, hasFewR
       // A gate that is asked again and again would use up watching's share of the day's requests.
       if (isRecent(setbacks.get(keyOf(channel))?.at, now)) return 'failed'
       replies.noteReading(channel)
-      const all = await (await watches()).ofSource(channel.workspace, channel.place)
-      const rows = all.filter(isReading).sort((a, b) => a.since - b.since)
-      let outcome: JobOutcome = 'failed'
+      const watch = await (await watches()).find(channel)
+      let outcome: JobOutcome | undefined
       try {
-        outcome = (await asTeams(rows, now, (teams) => readFor(rows, teams, renewLease))) ?? 'failed'
-        return outcome
+        if (watch && isReading(watch))
+          outcome = await asChannel(watch, now, (scope) => readWatched(watch, scope, renewLease))
+        return outcome ?? 'failed'
       } finally {
         onEvent({ outcome: 'reading', code: outcome === 'done' ? 'read' : 'failed' })
       }
     })
   }
 
-  const hasUpkeep = (team: InPlace, now: Ms): boolean =>
-    known.ofTeam(team).some((watch) => needsUpkeep(watch, startedAt ?? now, now))
+  const needingUpkeep = (workspace: string, isMeant: IsMeant, now: Ms): WatchRow[] =>
+    known.ofWorkspace(workspace).filter((watch) => isMeant(watch) && needsUpkeep(watch, startedAt ?? now, now))
 
-  const forTeam = (
-    name: string,
-    team: InPlace,
-    now: Ms,
-    work: (team: RecordTeam) => Promise<void>,
-  ): Promise<JobOutcome> =>
-    leased(team.workspace, `${name}/${team.place}`, async () => {
-      await asTeams([team], now, ([own]) => work(own).finally(known.refresh))
-      return 'done'
+  /** Patterns come first, since they may find more channels. It's `busy` if another replica is at any, and else `failed` if any has. */
+  async function sweep(workspace: string, isMeant: IsMeant, now: Ms): Promise<JobOutcome> {
+    const [first] = needingUpkeep(workspace, isMeant, now)
+    if (!first) return 'done'
+    const outcomes = new Set<JobOutcome>()
+    await asChannel(first, now, async (scope) => {
+      const check = startCheck(scope)
+      for (const arePatterns of [true, false]) {
+        for (const watch of needingUpkeep(workspace, (each) => isMeant(each) && isPattern(each) === arePatterns, now)) {
+          const key = keyOf(watch)
+          const outcome = await leased(workspace, `watch-sweep/${watch.place}`, () =>
+            keepUp(watch, check, startedAt ?? now, scope),
+          )
+          if (outcome === 'done') unsweptSince.delete(key)
+          else unsweptSince.set(key, unsweptSince.get(key) ?? now)
+          if (outcome === 'failed') failedAt.set(`sweep ${key}`, now)
+          outcomes.add(outcome)
+        }
+        await known.refresh()
+      }
     })
-
-  async function sweepIfDue(team: InPlace, now: Ms): Promise<JobOutcome> {
-    const sweep = (own: RecordTeam): Promise<void> => keepUp(own, startedAt ?? now)
-    const outcome = hasUpkeep(team, now) ? await forTeam('watch-sweep', team, now, sweep) : 'done'
-    if (outcome === 'done') unsweptSince.delete(keyOf(team))
-    else unsweptSince.set(keyOf(team), unsweptSince.get(keyOf(team)) ?? now)
-    return outcome
+    return (['busy', 'failed'] as const).find((each) => outcomes.has(each)) ?? 'done'
   }
 
   /** Talk whose events may have been lost counts as unread from the first failed search on, so its hold lapses like any other. */
-  async function markUnswept(team: InPlace, now: Ms): Promise<void> {
-    const since = Math.min(unsweptSince.get(keyOf(team)) ?? now, now)
-    if (now - since >= DAY_MS) return
+  async function markUnswept(workspace: string, isMeant: IsMeant, now: Ms): Promise<void> {
     const queries = await watches()
-    for (const watch of await queries.ofTeam(team))
-      if (needsUpkeep(watch, startedAt ?? now, now) && !isPattern(watch))
-        await queries.mark({ ...watch, thread: '' }, since, true, since)
+    for (const watch of (await queries.all(workspace)).filter((each) => isMeant(each) && !isPattern(each))) {
+      const since = Math.min(unsweptSince.get(keyOf(watch)) ?? now, now)
+      if (needsUpkeep(watch, startedAt ?? now, now) && now - since < DAY_MS)
+        await queries.mark(watch, '', since, true, since)
+    }
   }
 
   /** Repeats a step while another replica is at it, until a deadline by the monotonic clock. */
@@ -147,78 +138,67 @@ export function createSchedule({ store, known, asTeams, leased, replies, hasFewR
   }
 
   /** Reads until nothing is left that was noted by now. Later talk is read along with it, but nobody waits for that. */
-  async function readUpTo({ workspace, place, source }: Omit<UnreadChannel, 'since'>, now: Ms): Promise<JobOutcome> {
+  async function readUpTo(channel: InPlace, now: Ms): Promise<JobOutcome> {
     for (let round = 0; round < MOST_ROUNDS; round++) {
-      const unread = await (await watches()).unread({ workspace, place })
-      if (!unread.some((each) => each.source === source && (each.unreadSince ?? 0) <= now)) return 'done'
-      const outcome = await read({ workspace, place: source }, now)
+      const unread = await (await watches()).unread(channel)
+      if (!unread.some(({ unreadSince }) => (unreadSince ?? 0) <= now)) return 'done'
+      const outcome = await read(channel, now)
       if (outcome !== 'done') return outcome
     }
     return 'failed'
   }
 
-  async function catchUp(team: InPlace, now: Ms, waitMs: number): Promise<void> {
+  async function catchUp(workspace: string, isMeant: IsMeant, now: Ms, waitMs: number): Promise<void> {
     const deadline = performance.now() + waitMs
     const inTime = (step: () => Promise<JobOutcome>): Promise<JobOutcome> =>
       within(Math.max(1, deadline - performance.now()), untilFree(deadline, step)).catch(() => 'failed')
-    const swept = await inTime(() => sweepIfDue(team, now))
-    const queries = await watches()
-    const sources = new Set((await queries.unread(team)).map(({ source }) => source))
-    await Promise.all([...sources].map((source) => inTime(() => readUpTo({ ...team, source }, now))))
-    if (swept !== 'done') await markUnswept(team, now)
+    const swept = await inTime(() => sweep(workspace, isMeant, now))
+    const unread = new Set((await (await watches()).unreadChannels()).map(keyOf))
+    const due = known.ofWorkspace(workspace).filter((watch) => isMeant(watch) && unread.has(keyOf(watch)))
+    await Promise.all(due.map((watch) => inTime(() => readUpTo(watch, now))))
+    if (swept !== 'done') await markUnswept(workspace, isMeant, now)
   }
 
-  async function tellIfLate(
-    { source, since }: Pick<UnreadChannel, 'source' | 'since'>,
-    team: RecordTeam,
-  ): Promise<void> {
-    const { workspace, store, context, watcher, now } = team
-    const key = `watch-late/${team.place}/${since}`
+  async function tellOfDelay(watch: WatchRow, since: Ms, scope: Scope): Promise<void> {
+    const { workspace, store, context, now } = scope
     // Dated ahead, so that the channel isn't told again each day.
+    const key = `watch-late/${watch.orderedIn || watch.place}/${since}`
     if (!(await store.claims.claim(workspace, key, now + 30 * DAY_MS))) return
-    const why = context.model?.mayWrite
-      ? causeOf(setbacks.get(keyOf({ workspace, place: source })))
-      : BECAUSE['no-model']
-    const words = `I haven't been able to read what this team has written since ${timeText(since, await clockOf(context))}, so I may have missed an outage. That's because ${why}. Please tell whoever runs me.`
-    await tell(watcher.poster, team, `watch-late-${since}`, words)
+    const orderer = await ordererOf(watch, scope)
+    const what = `what people have written in ${watchText(watch, orderer.place)} since ${timeText(since, await clockOf(context))}`
+    const why = causeOf(setbacks.get(keyOf(watch)), scope)
+    const words = `I haven't been able to read ${what}, so I may have missed an outage. That's because ${why}. Please tell whoever runs me.`
+    await tell(scope, orderer, `watch-late-${since}`, words)
   }
 
-  /** Leaves work alone that has failed in the last minutes. */
-  async function unlessFailing(
-    workspace: string,
-    key: string,
-    now: Ms,
-    work: () => Promise<JobOutcome>,
-  ): Promise<boolean> {
-    if (isRecent(failedAt.get(key), now, hasFewReads(workspace) ? RETRY_FEW_READS_MS : RETRY_MS)) return false
-    const hasFailed = (await work()) === 'failed'
-    if (hasFailed) failedAt.set(key, now)
-    else failedAt.delete(key)
-    return hasFailed
+  /** A tick leaves work alone that has failed in the last minutes. */
+  const isFailing = (job: 'sweep' | 'read', watch: WatchRow, now: Ms): boolean =>
+    isRecent(failedAt.get(`${job} ${keyOf(watch)}`), now, hasFewReads(watch.workspace) ? RETRY_FEW_READS_MS : RETRY_MS)
+
+  function isDue(watch: WatchRow, since: Ms, now: Ms): boolean {
+    const waitMs = watch.pattern ? READ_PATTERN_AFTER_MS : READ_AFTER_MS
+    return (now - since >= waitMs || replies.isDue(watch, now)) && !isFailing('read', watch, now)
   }
 
-  function isDue(channel: UnreadChannel, now: Ms): boolean {
-    if (replies.isDue({ workspace: channel.workspace, place: channel.source }, now)) return true
-    const watch = known.ofTeam(channel).find(({ source }) => source === channel.source)
-    return now - channel.since >= (watch?.pattern ? READ_PATTERN_AFTER_MS : READ_AFTER_MS)
-  }
+  /** Does what is due for the watches that were ordered in one channel, which is only told of the one that has waited longest. */
+  async function doDueWork(orderer: InPlace, unread: readonly UnreadChannel[], now: Ms): Promise<void> {
+    const { workspace } = orderer
+    const isMeant: IsMeant = ({ orderedIn }) => orderedIn === orderer.place
+    const own = (): WatchRow[] => known.ofWorkspace(workspace).filter(isMeant)
+    const found = own().find((watch) => needsProbe(watch, now))
+    if (found) await leased(workspace, 'watch-probe', () => asChannel(found, now, probeFound).then(() => 'done'))
+    await sweep(workspace, (watch) => isMeant(watch) && !isFailing('sweep', watch, now), now)
 
-  async function doDueWork(team: InPlace, unread: readonly UnreadChannel[], now: Ms): Promise<void> {
-    if (known.ofTeam(team).some((watch) => needsProbe(watch, now))) await forTeam('watch-probe', team, now, probeFound)
-    const isUnswept = await unlessFailing(team.workspace, keyOf(team), now, () => sweepIfDue(team, now))
-    const since = unsweptSince.get(keyOf(team)) ?? now
-    const own = unread.filter((each) => keyOf(each) === keyOf(team))
-    // The team is only told of what has waited longest.
-    const oldest = Math.min(since, ...own.map((each) => each.since))
-    if (isUnswept && now - since >= DAY_MS && since === oldest)
-      await asTeams([team], now, ([first]) => tellIfLate({ source: '', since }, first))
-    for (const channel of own.filter((each) => isDue(each, now))) {
-      const hasFailed = await unlessFailing(team.workspace, `${keyOf(team)} ${channel.source}`, now, () =>
-        readUpTo(channel, now),
-      )
-      if (hasFailed && now - channel.since >= DAY_MS && channel.since === oldest)
-        await asTeams([team], now, ([first]) => tellIfLate(channel, first))
+    const waiting = own().map((watch) => ({ watch, since: unsweptSince.get(keyOf(watch)) ?? now }))
+    for (const { since, ...channel } of unread) {
+      const watch = own().find((each) => keyOf(each) === keyOf(channel))
+      if (!watch) continue
+      if (isDue(watch, since, now) && (await readUpTo(watch, now)) === 'failed')
+        failedAt.set(`read ${keyOf(watch)}`, now)
+      if (isFailing('read', watch, now)) waiting.push({ watch, since })
     }
+    const [late] = waiting.filter(({ since }) => now - since >= DAY_MS).sort((a, b) => a.since - b.since)
+    if (late) await asChannel(late.watch, now, (scope) => tellOfDelay(late.watch, late.since, scope))
   }
 
   return {

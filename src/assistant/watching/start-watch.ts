@@ -1,80 +1,92 @@
 // Finds the channel or the pattern that a member has given, and starts its watch.
 
+import type { FoundChannel } from '../../core/platform/watching.ts'
 import { Refusal } from '../../core/refusal.ts'
 import type { WatchRow } from '../../store/schema.ts'
 import { clockOf } from '../../values/asker-zone.ts'
 import { begin } from './begin-watch.ts'
-import { checkWatches, startCheck } from './check-watch.ts'
+import { startCheck } from './check-watch.ts'
 import { beginPattern } from './patterns.ts'
 import { BECAUSE } from './reasons.ts'
-import { bareWatch, isPattern, isReading, MOST_CHANNELS, type Team } from './team.ts'
+import { readerIn, type Scope } from './scope.ts'
+import { loadConcerning } from './status.ts'
+import { bareWatch, isForIncidents, isPattern, isReading, MOST_CHANNELS } from './watch.ts'
 
 export const EXAMPLE = '/slo watch #incidents'
 const PATTERN = /^#?([^\s*#]{3,79})\*$/
 
 export const cannot = (why: string): Refusal => new Refusal('not-here', why, EXAMPLE)
 
-/** The channel or the pattern that somebody has given. Throws a Refusal if it's neither. */
-export async function findSource(given: string | undefined, { workspace, place, channels }: Team) {
+/** The channel or the pattern that somebody has given, or else their own. Throws a Refusal if it's none of those. */
+export async function findSource(given: string | undefined, scope: Scope): Promise<FoundChannel> {
+  const { workspace, place, channels, context } = scope
   if (given?.endsWith('*')) {
     const prefix = PATTERN.exec(given)?.[1]
     if (!prefix) throw cannot('A pattern needs the first three characters of a name or more, such as inc-*.')
-    return { source: `${prefix.toLowerCase()}*`, name: '', isIn: true }
+    return { place: `${prefix.toLowerCase()}*`, name: '', isIn: true }
   }
-  if (!given) return { source: place, name: (await channels.describe(workspace, place))?.name ?? '', isIn: true }
-  const found = await channels.lookUp(workspace, given)
+  const found = given ? await channels.lookUp(workspace, given) : { place, name: '', isIn: true }
   if (!found) throw cannot("I can't find a public channel of that name.")
-  return { ...found, source: found.place }
+  if (found.place === place && (context.asker.direct || context.asker.isPrivateThread))
+    throw cannot('I never watch direct chats or private threads. Name a public channel, or type that there.')
+  return found
 }
 
-/** Lets teams watch this channel again. Resolves to whether a member had barred that. */
-export async function liftBar(team: Team): Promise<boolean> {
-  const bar = (await team.store.watches.ofTeam(team)).find(({ state }) => state === 'barred')
-  return bar !== undefined && team.store.watches.change(bar, { state: 'idle', setBy: '' })
+/** Its name may be all that is left of a channel that somebody turns off. */
+export async function findStopped(given: string | undefined, scope: Scope): Promise<string> {
+  const named = (await loadConcerning(scope)).filter(({ name }) => name && given === `#${name}`)
+  const { place } = named.find(isReading) ?? (await findSource(given, scope))
+  const watch = await scope.watches.find({ ...scope, place })
+  const isOfOthers = watch && !named.includes(watch) && place !== scope.place && !isPattern(watch)
+  // The answer mustn't tell whether a private channel is watched.
+  if (isOfOthers && (await scope.channels.describe(scope.workspace, place))?.isPrivate !== false)
+    throw cannot("I can't find a public channel of that name.")
+  return place
 }
 
-/** Throws a Refusal if a member has barred that channel, or the team watches too many. */
-export async function checkRoom(source: string, team: Team): Promise<void> {
-  const { workspace, store } = team
-  if ((await store.watches.ofSource(workspace, source)).some(({ state }) => state === 'barred'))
-    throw cannot('Somebody there has stopped watching. A member can allow it again there, with /slo watch on.')
-  if ((await store.watches.ofTeam(team)).filter(({ state }) => state === 'on').length >= MOST_CHANNELS)
-    throw cannot(`A team can watch ${MOST_CHANNELS} channels.`)
+async function orderedWatch(source: FoundChannel, scope: Scope): Promise<WatchRow> {
+  const { workspace, channels, context, now } = scope
+  const { person, direct } = context.asker
+  const order = { setBy: person, orderedIn: direct ? '' : scope.place, zone: (await clockOf(context)).zone }
+  const watch = { ...bareWatch({ workspace, place: source.place }, 'new', now), ...order }
+  if (isPattern(watch)) return { ...watch, isForAll: 1 }
+  if (!source.isIn) await channels.join?.(workspace, watch.place)
+  const channel = await channels.describe(workspace, watch.place)
+  const name = source.name || (channel?.name ?? '')
+  const isForAll = channel?.isPrivate === false && isForIncidents(name, await readerIn(watch, scope))
+  return { ...watch, name, isForAll: isForAll ? 1 : 0 }
 }
 
 /** Throws a Refusal, and reads nothing, if the channel or the pattern can't be watched. */
-export async function startWatch(source: string, name: string, team: Team): Promise<void> {
-  const { store, context, watcher, now } = team
-  const { zone } = await clockOf(context)
-  const watch: WatchRow = { ...bareWatch(source, 'new', team), name, setBy: context.asker.person, zone, orderedAt: now }
-  const obstacle = await startCheck(team).obstacleTo(watch)
+export async function startWatch(source: FoundChannel, scope: Scope): Promise<void> {
+  const { workspace, watches, watcher } = scope
+  const rows = await watches.all(workspace)
+  const known = rows.find(({ place }) => place === source.place)
+  if (known?.state === 'barred' && source.place !== scope.place)
+    throw cannot('Somebody there has stopped watching. A member can turn it on again there, with /slo watch on.')
+  if (rows.filter(isReading).length >= MOST_CHANNELS) throw cannot(`I can watch ${MOST_CHANNELS} channels at most.`)
+  const watch = await orderedWatch(source, scope)
+  if (isPattern(watch)) return beginPattern(watch, scope)
+  const obstacle = await startCheck(scope).obstacleTo(watch)
   if (obstacle) throw cannot(`I can't watch that, because ${BECAUSE[obstacle]}.`)
-  if (isPattern(watch)) return beginPattern(watch, team)
 
-  await store.watches.put(watch)
+  // Whoever was faster has posted the notice, or is at it.
+  if (known?.state === 'on' || !(await (known ? watches.change(known, watch) : watches.add(watch)))) return
   try {
-    if (!(await begin(watch, team)))
+    if (!(await begin(watch, scope)))
       throw cannot("I couldn't post my notice there, so I won't read it. Invite me to that channel, and try again.")
   } catch (error) {
-    await store.watches.end(watch, 'idle')
+    await watches.end(watch, 'idle')
     await watcher.refresh()
     throw error
   }
 }
 
-/** Whether the team watches that already. The status that follows has to be true, so this first ends the watches that can't go on. */
-export async function watchesAlready(source: string, team: Team): Promise<boolean> {
-  const rows = await team.store.watches.ofTeam(team)
-  const known = rows.find((each) => each.source === source && each.state === 'on')
-  if (!known) return false
-  await checkWatches(rows.filter(isReading), team)
-  // A channel that is ordered by its name no longer ends with its pattern.
-  return team.store.watches.change(known, { pattern: null })
-}
-
-/** Its name may be all that is left of a channel that somebody turns off. */
-export async function findStopped(channel: string | undefined, team: Team): Promise<string | undefined> {
-  if (!channel) return undefined
-  const named = (await team.store.watches.ofTeam(team)).filter(({ name }) => name && channel === `#${name}`)
-  return (named.find(isReading) ?? named[0] ?? (await findSource(channel, team))).source
+/** Whether that is watched already. The status that follows has to be true, so this first ends the watches that can't go on. */
+export async function isWatchedAlready({ place }: FoundChannel, scope: Scope): Promise<boolean> {
+  const isOn = async (): Promise<boolean> => (await scope.watches.find({ ...scope, place }))?.state === 'on'
+  if (!(await isOn())) return false
+  const check = startCheck(scope)
+  for (const watch of (await loadConcerning(scope, place)).filter(isReading)) await check.goesOn(watch)
+  return isOn()
 }

@@ -1,20 +1,50 @@
-// The reply that says what a team watches, and how far that is read.
+// The reply that says which channels are watched, and how far they're read.
 
-import type { z } from 'zod'
+import { z } from 'zod'
+import { strangersIn } from '../../core/access/viewer.ts'
 import { type Button, buttons, compact, type Maybe, type Reply, text } from '../../core/reply.ts'
+import { plural } from '../../format/numbers.ts'
 import { listText } from '../../format/text.ts'
-import type { Ms } from '../../store/schema.ts'
+import type { Ms, WatchRow } from '../../store/schema.ts'
 import { clockOf } from '../../values/asker-zone.ts'
 import { DAY_MS } from '../../values/time.ts'
-import { timeText } from '../../values/time-text.ts'
+import { isoText, timeText } from '../../values/time-text.ts'
 import { BECAUSE } from './reasons.ts'
-import { QUIET_DAYS, type Team } from './team.ts'
-import { loadWatchAnswer, orderText, type watchAnswer } from './watch-answer.ts'
+import type { Scope } from './scope.ts'
+import { concerns, isPattern, QUIET_DAYS, watchText } from './watch.ts'
 
-async function progressText(since: Ms | undefined, team: Team): Promise<string> {
-  const { store, context, now } = team
+const MOST_NAMED = 12
+
+export const watchAnswer = z.strictObject({
+  type: z.literal('watch'),
+  /** Channels by their ids, and patterns. */
+  watching: z.array(z.string()),
+  /** Since when there has been talk that isn't read yet. */
+  unreadSince: z.string().optional(),
+})
+
+export const namesText = (names: readonly string[]): string =>
+  listText(names.length > MOST_NAMED ? [...names.slice(0, MOST_NAMED), `${names.length - MOST_NAMED} more`] : names)
+
+/** The rows that concern the asker's channel, and those of a channel or a pattern that they've named. */
+export async function loadConcerning({ workspace, place, watches }: Scope, named?: string): Promise<WatchRow[]> {
+  const isNamed = (watch: WatchRow): boolean => watch.place === named || watch.pattern === named
+  return (await watches.all(workspace)).filter((watch) => concerns(watch, place) || isNamed(watch))
+}
+
+function orderText(order: WatchRow, rows: readonly WatchRow[], here: string): string {
+  if (!isPattern(order)) return watchText(order, here)
+  const count = (state: WatchRow['state']): number =>
+    rows.filter((each) => each.pattern === order.place && each.state === state).length
+  const waiting = count('found') + count('new')
+  const rest = waiting > 0 ? `, and I'll look at ${waiting} more in the next minutes` : ''
+  return `${order.place} (now ${plural(count('on'), 'channel')}${rest})`
+}
+
+async function progressText(since: Ms | undefined, places: ReadonlySet<string>, scope: Scope): Promise<string> {
+  const { workspace, watches, context, now } = scope
   const clock = await clockOf(context)
-  const missed = (await store.watchGaps.missed(team, now - QUIET_DAYS * DAY_MS, now + 1)).at(-1)
+  const missed = (await watches.missed(workspace, now - QUIET_DAYS * DAY_MS)).findLast(({ place }) => places.has(place))
   const sentences = compact([
     since !== undefined && `What people have written since ${timeText(since, clock)} is still unread.`,
     missed && `I never read some talk from ${timeText(missed.startsAt, clock)}, because ${BECAUSE[missed.reason]}.`,
@@ -22,18 +52,37 @@ async function progressText(since: Ms | undefined, team: Team): Promise<string> 
   return sentences.join(' ') || "I've read all so far."
 }
 
+interface Extras {
+  /** The channel or the pattern that the asker has given. */
+  readonly named?: string | undefined
+  readonly buttons?: readonly Maybe<Button>[]
+  /** The asker may have meant all watches. */
+  readonly isAfterStop?: boolean
+}
+
+/** If it tells of other channels, it's private beside guests or another company. */
 export async function statusReply(
   lead: string,
-  team: Team,
-  row: readonly Maybe<Button>[] = [],
+  scope: Scope,
+  { named, buttons: row = [], isAfterStop = false }: Extras = {},
 ): Promise<Reply<z.infer<typeof watchAnswer>>> {
-  const rows = await team.store.watches.ofTeam(team)
+  const { workspace, place: here, watches, context } = scope
+  const rows = await loadConcerning(scope, named)
+  const places = new Set(rows.map(({ place }) => place))
   const watching = rows.filter(({ state }) => state === 'on')
-  const orders = watching.filter(({ pattern }) => !pattern).map((order) => orderText(order, rows))
-  const since = (await team.store.watches.unread(team))[0]?.unreadSince ?? undefined
-  const status = orders.length > 0 && `I watch ${listText(orders)}. ${await progressText(since, team)}`
+  const orders = watching.filter(({ pattern, place }) => !pattern || place === here)
+  const unread = (await watches.unreadChannels()).find((each) => each.workspace === workspace && places.has(each.place))
+  const names = namesText(orders.map((order) => orderText(order, rows, here)))
+  const status = isAfterStop
+    ? `I still watch ${names}. To stop one, name it after ${context.typed('/slo watch off')}.`
+    : `I watch ${names}. ${await progressText(unread?.since, places, scope)}`
+  const isOfOthers = (named ?? here) !== here || watching.some(({ place }) => place !== here)
+  const isPrivate = isOfOthers && (await strangersIn(context)) !== undefined
+  const words = compact([lead, orders.length > 0 && status]).join(' ') || 'I watch no channel that concerns this one.'
+  const since = unread && { unreadSince: isoText(unread.since) }
   return {
-    blocks: [text(compact([lead, status]).join(' ') || 'I watch nothing for this channel.'), ...buttons(row)],
-    answer: await loadWatchAnswer(team),
+    ...(isPrivate && { private: true }),
+    blocks: [text(words), ...buttons(row)],
+    answer: { type: 'watch', watching: watching.map(({ place }) => place), ...since },
   }
 }

@@ -1,32 +1,28 @@
 // Where watching meets the rest of the bot: it takes the platforms' events, the ticks, and the questions that depend on unread talk.
 
-import type { Asker } from '../../core/asker.ts'
 import type { Context } from '../../core/context.ts'
 import type { Event, LogProblem, Poster } from '../../core/platform/adapter.ts'
 import type { TalkEvent, Watching } from '../../core/platform/watching.ts'
-import { compact } from '../../core/reply.ts'
 import { createButtonMaker } from '../../core/run/stored-calls.ts'
-import type { Model, WithModel } from '../../core/services/model.ts'
+import type { WithModel } from '../../core/services/model.ts'
 import type { Watcher } from '../../core/services/talk.ts'
-import type { InPlace, Ms } from '../../store/schema.ts'
+import { holdsSlo } from '../../record/unread-holds.ts'
+import type { Ms, WatchRow } from '../../store/schema.ts'
 import { watchQueries } from '../../store/watches.ts'
 import { createCardReplies } from './card-replies.ts'
-import { checkWatches } from './check-watch.ts'
+import { startCheck } from './check-watch.ts'
 import { eraseDeleted, eraseEdited } from './erase.ts'
 import { createKnownWatches } from './known-watches.ts'
 import { createLeased } from './leased.ts'
 import { noteDeleted } from './left-out.ts'
-import { openTeam, type RecordTeam, type WatchContext, watchAsker } from './open-team.ts'
-import { type AsPastReader, createPastJob } from './past/job.ts'
-import { pastReader } from './past/reader.ts'
-import { pastSummary } from './past/summary.ts'
+import { createPastJob } from './past/job.ts'
 import { adopt } from './patterns.ts'
-import { type AsTeams, createSchedule } from './schedule.ts'
-import { fitsPattern, isPattern } from './team.ts'
-import { openWatchStore } from './watch-store.ts'
+import { createSchedule } from './schedule.ts'
+import { type AsChannel, openScope, type Scope, watchAsker } from './scope.ts'
+import { fitsPattern, isPattern } from './watch.ts'
 
 const REFRESH_MS = 10_000
-const TEAMS_AT_ONCE = 4
+const ORDERERS_AT_ONCE = 4
 
 export interface WatcherOptions
   extends Pick<Context, 'store' | 'prometheus' | 'typed'>,
@@ -48,58 +44,34 @@ export interface RunningWatcher extends Watcher, Watching {
 
 export function createWatcher(options: WatcherOptions): RunningWatcher {
   const { store, prometheus, typed, poster, withModel, isOn, pastDays, log, onEvent = () => {} } = options
-  const watchStore = Object.assign(async () => openWatchStore(await store(), 0), {
-    isEmpty: () => store.isEmpty?.() ?? false,
-  })
-  const known = createKnownWatches(watchStore, isOn)
+  const known = createKnownWatches(store, isOn)
   const failed = (what: string) => (error: unknown) => log('warn', `${what} failed, will retry`, error)
 
-  /** Its posts only have calls that fit into a button, so none has to be stored. */
-  function contextFor(asker: Asker, zone: string | undefined, model: Model | undefined): WatchContext {
+  const asChannel: AsChannel = (channel, now, work) => {
+    const asker = { ...watchAsker(channel, watcher, now), ...(channel.canWait && { canWait: true as const }) }
+    // Its posts only have calls that fit into a button, so none has to be stored.
     const maker = createButtonMaker(async (_, query) => query(await store()), asker)
     const button: Context['button'] = (label, call) => maker.button(label, { act: 'call', call })
-    return { asker, store, prometheus, typed, model, button, thread: {}, zones: { get: async () => zone } }
-  }
-
-  /** Times are read in the zone of whoever has last ordered a watch. */
-  const asTeams: AsTeams = async (places, now, work) => {
-    const [first] = places
-    if (!first) return undefined
-    const orders = known.ofTeam(first).filter(({ pattern }) => !pattern)
-    const zone = orders.toSorted((a, b) => a.since - b.since).at(-1)?.zone
-    return withModel(watchAsker(first, poster, now), async (model) => {
-      const opening = places.map((place) => openTeam(contextFor(watchAsker(place, poster, now), zone, model), watcher))
-      const [team, ...others] = compact(await Promise.all(opening))
-      return team && work([team, ...others])
-    })
-  }
-
-  const asPastReader: AsPastReader<RecordTeam> = (reading, now, work) => {
-    const asker: Asker = { ...watchAsker(reading, poster, now), canWait: true }
+    const channels = poster.channels?.(channel.workspace)
+    const zones = { get: async () => channel.zone }
     return withModel(asker, async (model) => {
-      const team = await openTeam(contextFor(asker, reading.zone, model), watcher)
-      if (team) await work(team)
+      const context = { asker, store, prometheus, channels, typed, model, button, thread: {}, zones }
+      const scope = await openScope(context, watcher)
+      return scope && work(scope)
     })
   }
-  const readPast = createPastJob(watchStore, asPastReader, { readerFor: pastReader, summary: pastSummary }, log)
-  const asTeam = (
-    team: InPlace,
-    now: Ms,
-    work: (team: RecordTeam) => Promise<unknown>,
-    what: string,
-  ): Promise<unknown> => asTeams([team], now, ([own]) => work(own)).catch(failed(what))
+  const readPast = createPastJob(store, asChannel, log)
   const replies = createCardReplies(store, poster)
   const hasFewReads = (workspace: string): boolean => poster.channels?.(workspace)?.hasFewReads?.(workspace) ?? false
   const leased = createLeased(store, log)
-  const schedule = createSchedule({ store, known, asTeams, leased, replies, hasFewReads, onEvent })
+  const schedule = createSchedule({ store, known, asChannel, leased, replies, hasFewReads, onEvent })
   let refreshedAt: Ms = 0
   let unreadSince: Ms | undefined
 
   async function markUnread({ thread, at, change, ...channel }: TalkEvent, now: Ms): Promise<void> {
     try {
-      const watches = (await store()).use(watchQueries)
-      for (const watch of known.ofSource(channel))
-        await watches.mark({ ...watch, thread }, at, change === 'edited', now)
+      if (!known.find(channel)) return
+      await (await store()).use(watchQueries).mark(channel, thread, at, change === 'edited', now)
       await replies.noteTalk(channel, thread, now)
     } catch (error) {
       schedule.noteLostEvent(now)
@@ -108,16 +80,16 @@ export function createWatcher(options: WatcherOptions): RunningWatcher {
   }
 
   /** After a watch has ended, the new text isn't read, so none of the old one counts as left. */
-  async function eraseLines(event: TalkEvent, team: RecordTeam): Promise<void> {
+  async function eraseLines(event: TalkEvent, scope: Scope): Promise<void> {
     const { workspace, place, thread, at } = event
     async function loadText(): Promise<string> {
       if (!watcher.isWatched(workspace, place)) return ''
-      const read = await team.channels.read(workspace, place, thread, at).catch(() => undefined)
+      const read = await scope.channels.read(workspace, place, thread, at).catch(() => undefined)
       return read?.messages.find((each) => each.at === at)?.text ?? ''
     }
-    if (event.change === 'edited') return eraseEdited(event, loadText, team)
-    await noteDeleted(place, at, team)
-    await eraseDeleted(event, team)
+    if (event.change === 'edited') return eraseEdited(event, loadText, scope)
+    await noteDeleted(at, scope)
+    await eraseDeleted(event, scope)
   }
 
   async function doDueWork(now: Ms): Promise<void> {
@@ -125,16 +97,20 @@ export function createWatcher(options: WatcherOptions): RunningWatcher {
       await known.refresh()
       refreshedAt = now
     }
-    const unread = known.isEmpty() ? [] : await (await store()).use(watchQueries).unreadChannels()
+    const unread = known.workspaces().length === 0 ? [] : await (await store()).use(watchQueries).unreadChannels()
     unreadSince = unread.length > 0 ? Math.min(...unread.map(({ since }) => since)) : undefined
-    const teams = known.teams()
+    // One channel's orders take turns, so that each reading knows what the one before has found.
+    const orderers = known.workspaces().flatMap((workspace) => {
+      const places = new Set(known.ofWorkspace(workspace).map(({ orderedIn }) => orderedIn))
+      return [...places].map((place) => ({ workspace, place }))
+    })
     async function work(): Promise<void> {
-      for (let team = teams.shift(); team; team = teams.shift())
-        await schedule.doDueWork(team, unread, now).catch(failed('watching'))
+      for (let orderer = orderers.shift(); orderer; orderer = orderers.shift())
+        await schedule.doDueWork(orderer, unread, now).catch(failed('watching'))
     }
     // No tick comes while readings take their minutes, and the events of a watch that this replica doesn't know are dropped.
     const timer = setInterval(() => known.refresh().catch(failed('loading the watches')), REFRESH_MS)
-    await Promise.all(Array.from({ length: TEAMS_AT_ONCE }, work)).finally(() => clearInterval(timer))
+    await Promise.all(Array.from({ length: ORDERERS_AT_ONCE }, work)).finally(() => clearInterval(timer))
   }
 
   const watcher: RunningWatcher = {
@@ -142,38 +118,32 @@ export function createWatcher(options: WatcherOptions): RunningWatcher {
     isOn,
     pastDays,
     refresh: known.refresh,
-    watchesOf: known.ofSource,
+    watchedSince: (channel) => known.find(channel)?.since,
     unreadSince: () => unreadSince,
-    isWatched: (workspace, place) => known.ofSource({ workspace, place }).length > 0,
-    wasWatched: (workspace, place) => known.everOfSource({ workspace, place }).length > 0,
+    isWatched: (workspace, place) => known.find({ workspace, place }) !== undefined,
+    wasWatched: (workspace, place) => known.wasWatched({ workspace, place }),
 
     async noteTalk(event, { epochMilliseconds: now }) {
       schedule.setClock(now)
       if (event.change !== 'deleted') await markUnread(event, now)
-      if (event.change === 'new') return
-      for (const team of known.everOfSource(event))
-        await asTeam(team, now, (own) => eraseLines(event, own), "erasing a message's lines")
+      if (event.change === 'new' || !known.wasWatched(event)) return
+      await asChannel(event, now, (scope) => eraseLines(event, scope)).catch(failed("erasing a message's lines"))
     },
 
     async noteChannel(workspace, channel, { epochMilliseconds: now }) {
-      const changed = known
-        .ofSource({ workspace, place: channel.place })
-        .filter(({ name }) => name !== channel.name || !channel.isIn)
-      for (const watch of changed)
-        await asTeam(watch, now, (team) => checkWatches([watch], team), 'checking a changed channel')
-      const patterns = known.teams().flatMap(known.ofTeam).filter(isPattern)
-      for (const pattern of patterns.filter(
-        (each) => each.workspace === workspace && fitsPattern(channel.name, each.source),
-      ))
-        await asTeam(pattern, now, (team) => adopt(pattern, channel, team), 'watching a new channel')
+      const watch = known.find({ workspace, place: channel.place })
+      if (watch && (watch.name !== channel.name || !channel.isIn))
+        await asChannel(watch, now, (scope) => startCheck(scope).goesOn(watch)).catch(failed('checking a channel'))
+      const pattern = known.ofWorkspace(workspace).find((each) => isPattern(each) && fitsPattern(channel.name, each))
+      if (pattern)
+        await asChannel(pattern, now, (scope) => adopt(pattern, channel, scope)).catch(failed('watching a new channel'))
     },
 
-    async catchUp(teams, now, waitMs) {
+    async catchUp({ workspace, place }, slos, now, waitMs) {
       schedule.setClock(now)
-      const watching = teams.filter((team) => known.ofTeam(team).length > 0 && poster.channels?.(team.workspace))
-      await Promise.all(
-        watching.map((team) => schedule.catchUp(team, now, waitMs).catch(failed('reading before an answer'))),
-      )
+      const isMeant = (watch: WatchRow): boolean => watch.place === place || slos.some((slo) => holdsSlo(watch, slo))
+      if (!poster.channels?.(workspace) || !known.ofWorkspace(workspace).some(isMeant)) return
+      await schedule.catchUp(workspace, isMeant, now, waitMs).catch(failed('reading before an answer'))
     },
 
     async tickPast({ epochMilliseconds: now }) {

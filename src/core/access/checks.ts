@@ -26,7 +26,3 @@ export const seesPublished = cachePerObject(async (asker: Standing): Promise<boo
 /** Whether they may have an SLO's label values. Even in its own channel, that takes a member, and no other company that reads along. */
 export const seesSeries = async (asker: Standing, viewer: Viewer, { place }: Pick<SloRow, 'place'>): Promise<boolean> =>
   viewer.role === 'member' && mayRead(viewer, { place }) && !(await hasOtherCompany(asker))
-
-/** Whether their own channel's watches may be named there. */
-export const seesWatches = async (asker: Standing): Promise<boolean> =>
-  seesChannel(asker) && seesWorkspace(asker) && !(await hasOtherCompany(asker))

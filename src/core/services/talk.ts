@@ -1,6 +1,6 @@
 // Reading what people write to each other, as the runner and commands use it. src/assistant/ implements it.
 
-import type { InPlace, Ms } from '../../store/schema.ts'
+import type { InPlace, Ms, SloRow } from '../../store/schema.ts'
 import type { Call } from '../call.ts'
 import type { Poster } from '../platform/adapter.ts'
 import type { ExportReader } from '../platform/transcript.ts'
@@ -24,12 +24,12 @@ export interface Watcher {
   readonly poster: Poster
   /** Without it, this process reads nothing, but verdicts still wait for what another one has to read. */
   readonly isOn: boolean
-  /** How many days back the operator lets a team have its channels read. */
+  /** How many days back the operator lets channels be read. */
   readonly pastDays: number
   /** Loads the watches again, after a change. */
   refresh(): Promise<void>
-  /** The teams that watch a channel and since when, from memory. */
-  watchesOf(channel: InPlace): readonly { readonly place: string; readonly since: Ms }[]
-  /** Reads what these teams haven't read yet, and waits `waitMs` for that at most. Never rejects. */
-  catchUp(teams: readonly InPlace[], now: Ms, waitMs: number): Promise<void>
+  /** Since when a channel is watched, from memory. Undefined if it isn't. */
+  watchedSince(channel: InPlace): Ms | undefined
+  /** Reads the unread talk of this channel and of those that hold these SLOs, and waits `waitMs` for that at most. Never rejects. */
+  catchUp(here: InPlace, slos: readonly SloRow[], now: Ms, waitMs: number): Promise<void>
 }

@@ -5,7 +5,7 @@ import { catchUpAnswer } from '../../assistant/talk/catch-up-answer.ts'
 import { watch } from '../../assistant/watching/order.ts'
 import { tidy } from '../../assistant/watching/past/tidy.ts'
 import { settle } from '../../assistant/watching/settle.ts'
-import { watchAnswer } from '../../assistant/watching/watch-answer.ts'
+import { watchAnswer } from '../../assistant/watching/status.ts'
 import type { SloPart } from './part.ts'
 
 export const talk: SloPart = {

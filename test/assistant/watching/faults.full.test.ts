@@ -121,7 +121,7 @@ describe.each<[string, (team: Team, isDown: boolean) => unknown]>([
     expect(await team.tickAt('05-03 15:00', '05-04 14:00')).toEqual([])
     expect(await team.gate()).toMatchObject({ allowed: false })
 
-    const late = "haven't been able to read what this team has written since"
+    const late = "haven't been able to read what people have written in"
     expect((await team.tickAt('05-04 14:40', '05-04 15:00', '05-05 15:00')).map(textOf)).toEqual([
       expect.stringContaining(late),
     ])

@@ -253,7 +253,7 @@ test("deleting somebody's data removes the lines that only came from them, and n
   await team.say('05-03 16:00', 'anything else?', { thread: 't1' })
   await team.tickAt('05-03 16:20')
 
-  expect(await team.kept()).not.toMatch(/too small|U3/)
+  expect(await team.kept()).not.toMatch(/too small|\bU3\b(?!-)/)
   expect(textOf(team.card)).toMatch(/^(?!.*too small).*pool alert/s)
   expect(team.sent()).toMatch(/^(?!.*too small).*anything else/s)
 })

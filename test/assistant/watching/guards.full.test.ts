@@ -132,14 +132,14 @@ describe('after /slo watch off', () => {
     const team = await openTeam(PATTERN)
     const other = await team.openReplica()
     await other.tick()
-    await team.send('/slo watch off')
+    await team.send('/slo watch off inc-*')
     await createChannel(team, other)
 
     expect(other.watcher.isWatched('W1', 'inc-1')).toBe(false)
   })
 })
 
-describe("a team's words stay out of another channel", () => {
+describe("a channel's words stay out of another's lines", () => {
   const CAUSE = { kind: 'cause', text: 'the pool was full', from: 'pool' }
   async function sharedLines(team: Team): Promise<string> {
     const { lines } = (await team.send('/slo review', THERE)).answer as unknown as { lines: { text: string }[] }
@@ -158,19 +158,6 @@ describe("a team's words stay out of another channel", () => {
     team.model.reads(finds({ about: 'o1', lines }))
     await team.tickAt('05-03 16:30')
 
-    expect(await team.kept()).toContain(MARKER)
-    expect(await sharedLines(team)).not.toContain(MARKER)
-  })
-
-  test.each(['IBM', 'Bob', 'aws', 'Poo', 'heck', '3'])('if they are as short as "%s"', async (word) => {
-    const team = await openTeam()
-    await team.say('05-03 14:31', `${DOWN}, the pool was full`, THERE)
-    await team.say('05-03 14:32', `between us, that was ${word}`)
-    const lines = [{ ...CAUSE, text: `the pool was full for ${word}` }]
-    team.model.reads(finds({ outages: [{ phases: '13:00-14:30 100%', from: DOWN }], lines }))
-    await team.tickAt('05-03 15:30')
-
-    expect(await team.kept()).toContain(`full for ${word}`)
-    expect(await sharedLines(team)).not.toContain(word)
+    expect(await sharedLines(team)).toBe('a full pool')
   })
 })

@@ -18,7 +18,7 @@ test('a quiet channel can follow its notice and stop, also once the reading is o
   const team = await openNewTeam()
   await team.order('30d')
   await team.finish()
-  expect(await team.ask('/slo watch off', { place: 'inc-1' })).toContain('No team can watch it')
+  expect(await team.ask('/slo watch off', { place: 'inc-1' })).toContain('Only a member here can change that')
   await team.order('90d', '05-01 11:00')
   await team.finish()
   expect(team.sent()).not.toContain(FEBRUARY)

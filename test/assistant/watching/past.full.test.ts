@@ -15,16 +15,19 @@ test('nothing is read before a member presses, and then each channel is told fir
   await team.finish()
   expect(team.sent()).toBe('')
 
-  let told: string[] = []
+  const told: string[][] = []
   team.model.reads((request) => {
-    told = team.posts.map(({ place }) => place)
+    told.push(team.posts.map(({ place }) => place))
     return findsBoth(request)
   })
   await team.order()
   await team.finish()
   await team.gate()
   await team.tickAt('05-01 12:00', '05-03 12:00')
-  expect(told).toEqual(['team', 'incidents', 'team', 'inc-1'])
+  expect(told).toEqual([
+    ['team', 'inc-1'],
+    ['team', 'inc-1', 'incidents'],
+  ])
   expect(team.posts).toHaveLength(4)
   expect(team.sent()).toMatch(/14:00-14:30.*10:00-10:20/s)
   expect(textOf(team.posts[0])).toMatch(/^I found 2 outages in 2 messages.*23 minutes left.*add an alert/s)
@@ -68,12 +71,12 @@ test("a channel that can't be told isn't read", async () => {
   const team = await openNewTeam()
   await team.order()
   const replica = await team.openReplica((work) => {
-    team.state.mayPost = team.posts.length < 3
+    team.state.mayPost = team.posts.length < 1
     return work()
   })
   await replica.tick()
-  expect(team.sent()).not.toContain(FEBRUARY)
-  expect(textOf(team.posts[0])).toContain("#inc-1 (I couldn't post my notice there)")
+  expect(team.sent()).toBe('')
+  expect(textOf(team.posts[0])).toMatch(/#inc-1, .*\(I couldn't post my notice there\)/)
 })
 
 test('guests, stops and people who have deleted their data stay out', async () => {
@@ -184,8 +187,7 @@ test("the summary asks for the size that decides today's budget", async () => {
 })
 
 test('past the limit, the newest messages are kept', () => {
-  const room = { channel: { source: 'team', name: 'team', until: 0 }, thread: '' }
-  const stubs = Array.from({ length: MOST_PAST_MESSAGES + 5 }, (_, at) => ({ room, at, size: 1 })).reverse()
+  const stubs = Array.from({ length: MOST_PAST_MESSAGES + 5 }, (_, at) => ({ thread: '', at, size: 1 })).reverse()
   const survey = { todo: [], stubs, startsAt: 0 }
   keepNewest(survey)
   expect([survey.startsAt, survey.stubs[0]?.at, survey.stubs.length]).toEqual([5, 5, MOST_PAST_MESSAGES])

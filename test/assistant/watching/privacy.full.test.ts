@@ -19,7 +19,7 @@ describe('the order', () => {
     ['an unknown channel', [SET], '/slo watch #nowhere', {}, "can't find"],
     ['a private channel', [SET], '/slo watch #secret', {}, "it's private"],
     ["another company's channel", [SET], '/slo watch #partner', {}, 'another company'],
-    ['an SLO that is not open', ['/slo set checkout 99.9 30d'], '/slo watch #incidents', {}, 'must be open'],
+    ['an SLO that is not open', ['/slo set checkout 99.9 30d private'], '/slo watch #incidents', {}, 'must be open'],
   ])('is refused with %s', async (_, orders, line, where, why) => {
     const team = await openTeam({ orders })
     Object.assign(team.facts, { secret: { isPrivate: true }, partner: { isShared: true } })
@@ -41,13 +41,16 @@ describe('the order', () => {
     expect(barred.main.watcher.isWatched('W1', 'team')).toBe(false)
   })
 
-  test('gives each channel one notice, which names no private channel', async () => {
+  test.each([
+    [[], 'Every member of the workspace can read what it finds'],
+    [['/slo share off'], 'What it finds stays in this channel'],
+  ])('gives a channel one notice, whoever orders it, which says who reads: %j', async (before, readers) => {
     const team = await openTeam({ orders: [SET] })
-    team.facts.team = { isPrivate: true, hasGuests: true }
-    for (const line of ['/slo watch #incidents', '/slo watch #incidents']) await team.send(line)
+    for (const line of before) await team.send(line, THERE)
+    for (const place of ['team', 'random', 'incidents']) await team.send('/slo watch #incidents', { place })
 
     expect(team.posts.map(({ place }) => place)).toEqual(['incidents'])
-    expect(textOf(team.posts[0])).toMatch(/127.0.0.1.*a private channel, which has guests.*\/slo watch off/)
+    expect(textOf(team.posts[0])).toMatch(new RegExp(`127.0.0.1.*${readers}.*/slo watch off`))
   })
 
   test('is /slo watch on if an SLO is called "watch"', async () => {
@@ -58,15 +61,15 @@ describe('the order', () => {
     expect(await team.ask('/slo watch on')).toContain('I watch this channel')
   })
 
-  test('can be stopped by a member of the other channel, until one there allows it again', async () => {
+  test('can be stopped by a member of the watched channel, until one there turns it on again', async () => {
     const team = await openTeam()
     const member = { place: 'incidents', by: 'U9' }
     await team.send('/slo watch off', member)
 
-    expect(textOf(team.posts.at(-1))).toContain('Somebody in #incidents has stopped')
+    expect(textOf(team.posts.at(-1))).toContain('has stopped my watching #incidents')
     expect(await team.ask('/slo watch #incidents')).toContain('Somebody there has stopped')
     await team.send('/slo watch on', member)
-    expect(await team.ask('/slo watch #incidents')).toContain('#incidents')
+    expect(team.main.watcher.isWatched('W1', 'incidents')).toBe(true)
   })
 
   test("takes a pattern's new channel with its first day, and lets it go after 14 quiet days", async () => {
@@ -102,13 +105,11 @@ test("nothing of an unwatched channel, of the time before the order or of a gues
 })
 
 describe.each<[string, (team: Team) => unknown]>([
-  ['the team turns it off', (team) => team.send('/slo watch off')],
+  ['somebody elsewhere turns it off', (team) => team.send('/slo watch off #incidents')],
   ['a member there turns it off', (team) => team.send('/slo watch off', { place: 'incidents', by: 'U9' })],
   ['the channel turns private', ({ facts }) => Object.assign(facts, { incidents: { isPrivate: true } })],
   ['the channel gets another company', ({ facts }) => Object.assign(facts, { incidents: { isShared: true } })],
-  ["the team's channel gets another company", ({ facts }) => Object.assign(facts, { team: { isShared: true } })],
-  ['whoever ordered it leaves', ({ state }) => state.gone.push('U1')],
-  ['the team closes its SLO', (team) => team.send('/slo set name=checkout shared=no')],
+  ['the last open SLO is closed', (team) => team.send('/slo set name=checkout shared=no')],
 ])('if %s', (_, end) => {
   test('unread talk stays unread, and a channel is told', async () => {
     const team = await openTeam()
@@ -152,27 +153,23 @@ test("a team's own channel is watched while it has an SLO, open or not", async (
   expect(posts.map(textOf)).toEqual([expect.stringContaining("I've stopped watching this channel")])
 })
 
-test("another channel sees an outage's figures and its own lines, but none of the team's", async () => {
-  const team = await openTeam()
+test("a private channel's findings stay there, and never reach the model that reads another channel", async () => {
+  const team = await openTeam({ orders: [] })
   team.facts.team = { isPrivate: true }
-  await team.say('05-03 14:31', 'checkout was down 14:00-14:30, the pool was full', THERE)
-  await team.say('05-03 14:32', `the vendor is ${MARKER}`)
-  const lines = [
-    { kind: 'cause', text: 'the pool was full', from: 'pool' },
-    { kind: 'lesson', text: `the vendor is ${MARKER}`, from: MARKER },
-    { kind: 'fix', text: `${MARKER} emptied the pool`, from: 'pool' },
-  ]
-  team.model.reads(finds({ outages: [{ phases: '14:00-14:30 100%', title: MARKER, from: 'pool' }], lines }), '{}')
-  await team.tickAt('05-03 15:30')
+  for (const line of [SET, '/slo watch', '/slo watch #incidents']) await team.send(line)
+  await team.say('05-03 14:31', `checkout was down 14:00-14:30, ${MARKER}`)
+  team.model.reads(outageWith(MARKER))
+  await team.tickAt('05-03 15:00')
   team.model.reads('{}')
-  team.model.says({ text: 'It took 30 minutes.' })
-  const replies = [await team.send('why did it happen?', THERE)]
-  for (const line of ['/slo review', '/slo incidents', '/slo checkout', '/slo postmortem', '/slo similar vendor pool'])
+  await team.say('05-03 15:01', 'what happened to checkout?', THERE)
+  await team.tickAt('05-03 15:30')
+  const replies = []
+  for (const line of ['/slo review incident=1', '/slo incidents', '/slo postmortem 1', '/slo similar checkout'])
     replies.push(await team.send(line, THERE))
 
-  expect(team.sent()).toContain('the pool was full')
+  expect(await team.ask('/slo review incident=1')).toContain(MARKER)
+  expect(team.sent()).toMatch(/14:30.*what happened/s)
   expect(JSON.stringify([replies, team.sent()])).not.toContain(MARKER)
-  expect(JSON.stringify(team.posts.filter(({ place }) => place === 'incidents'))).not.toContain(MARKER)
 })
 
 describe.each([

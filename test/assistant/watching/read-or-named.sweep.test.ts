@@ -4,7 +4,7 @@ import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import '../../support/seed.ts'
 import { openStore } from '../../../src/store/store.ts'
-import { gapQueries, watchQueries } from '../../../src/store/watches.ts'
+import { watchQueries } from '../../../src/store/watches.ts'
 import { DAY_MS } from '../../../src/values/time.ts'
 import { runsOf } from '../../support/sweeps.ts'
 import { openTeam, textOf } from './team.ts'
@@ -87,7 +87,6 @@ const EVENTS: Record<string, Step> = {
   archive: ({ team }, place) => Object.assign(team.facts, { [place]: { isArchived: true } }),
   makePrivate: ({ team }, place) => Object.assign(team.facts, { [place]: { isPrivate: true } }),
   share: ({ team }, place) => Object.assign(team.facts, { [place]: { isShared: true } }),
-  ordererLeaves: ({ team }) => team.state.gone.push('U1'),
   restart: async ({ team }) => Object.assign(team.main, await team.openReplica()).tick(),
   log: ({ team }) => team.send('/slo log checkout 1m'),
   rename({ team, announce }) {
@@ -96,7 +95,7 @@ const EVENTS: Record<string, Step> = {
   },
   async recover(world, place) {
     world.reply = '{}'
-    Object.assign(world.team.state, { isLimited: false, gone: [] })
+    Object.assign(world.team.state, { isLimited: false })
     Object.assign(world.team.facts, { team: {}, [place]: {} })
     await world.team.send(ORDERS[place])
   },
@@ -116,13 +115,15 @@ const EVENTS: Record<string, Step> = {
 async function expectAllNamed(world: World): Promise<void> {
   const { team } = world
   const store = await openStore(team.config)
-  const channel = { workspace: 'W1', place: 'team' }
-  const missed = await store.use(gapQueries).missed(channel, 0, team.state.now + 1)
-  const waiting = await store.use(watchQueries).unread(channel)
+  const watches = store.use(watchQueries)
+  const missed = await watches.missed('W1', 0)
+  const waiting = (
+    await Promise.all(Object.keys(ORDERS).map((place) => watches.unread({ workspace: 'W1', place })))
+  ).flat()
   await store.close()
   for (const { marker, place, at } of world.unread()) {
-    const isMissed = missed.some(({ source, startsAt, endsAt }) => source === place && startsAt <= at && at <= endsAt)
-    const isWaiting = waiting.some(({ source, readUntil }) => source === place && readUntil < at)
+    const isMissed = missed.some((gap) => gap.place === place && gap.startsAt <= at && at <= gap.endsAt)
+    const isWaiting = waiting.some((cursor) => cursor.place === place && cursor.readUntil < at)
     expect(isMissed || isWaiting, marker).toBe(true)
     const report = await team.ask(`/slo report period=${new Date(at).toISOString().slice(0, 7)}`)
     expect(report).toMatch(/an outage may be missing|There may be an outage/)

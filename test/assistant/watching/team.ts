@@ -9,7 +9,12 @@ import type { Bot } from '../../../src/core/bot.ts'
 import { type Call, sloCall } from '../../../src/core/call.ts'
 import type { Event, Poster } from '../../../src/core/platform/adapter.ts'
 import type { ThreadMessage } from '../../../src/core/platform/history.ts'
-import { type ChannelSource, isWanted, type WatchedChannel } from '../../../src/core/platform/watching.ts'
+import {
+  type ChannelSource,
+  isWanted,
+  type PlaceFacts,
+  type WatchedChannel,
+} from '../../../src/core/platform/watching.ts'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
 import { buttonsIn, type Reply } from '../../../src/core/reply.ts'
 import { mention } from '../../../src/format/mentions.ts'
@@ -72,15 +77,20 @@ export async function openTeam({
   const logged: unknown[] = []
   const events: Event[] = []
   const facts: Record<string, Partial<WatchedChannel>> = { team: {}, incidents: {}, random: {} }
-  const state = { now: at('05-01 09:00'), isLimited: false, gone: [] as string[], mayPost: true }
+  const state = { now: at('05-01 09:00'), isLimited: false, mayPost: true }
   const now = () => Temporal.Instant.fromEpochMilliseconds(state.now)
   const inChannel = async (place: string, from: number) => {
     if (state.isLimited) throw new Error('ratelimited')
     return messages.filter((each) => each.place === place && each.at >= from)
   }
+  function locate(place: string): PlaceFacts {
+    if (!facts[place]) return { visibility: 'missing', name: '' }
+    return { visibility: facts[place].isPrivate ? 'private' : 'public', name: facts[place].name ?? place }
+  }
   const channels: ChannelSource = {
     describe: async (_, place) =>
       facts[place] && ({ name: place, isPrivate: false, ...facts[place] } as WatchedChannel),
+    locate: async (_, places) => new Map(places.map((place) => [place, locate(place)])),
     lookUp: async (_, name) => facts[name.slice(1)] && { place: name.slice(1), name: name.slice(1), isIn: true },
     find: async (_, prefix) =>
       Object.keys(facts).flatMap((name) => (name.startsWith(prefix) ? { place: name, name, isIn: true } : [])),
@@ -115,7 +125,7 @@ export async function openTeam({
         },
         names: async () => new Map([['U7', 'Yuki']]),
         hasOutsiders: async (_: string, place: string) => facts[place]?.isShared === true,
-        isIn: async (_: string, __: string, person: string) => !state.gone.includes(person),
+        hasGuests: async (_: string, place: string) => facts[place]?.hasGuests === true,
         channels,
       },
       step,
@@ -150,6 +160,7 @@ export async function openTeam({
         now: now(),
         zone: async () => 'UTC',
         isRestricted: async (person = by) => person === GUEST,
+        hasGuests: async () => facts[place]?.hasGuests === true,
       },
       channelReader: {
         describe: (other = place) => channels.describe('W1', other),

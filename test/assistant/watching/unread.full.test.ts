@@ -13,7 +13,7 @@ import { at, openTeam, textOf } from './team.ts'
 const DOWN = 'checkout was down 13:00-14:30'
 const FOUND = finds({ outages: [{ phases: '2027-05-03 13:00-14:30 100%', from: DOWN }] })
 const COUNTS_IT = { allowed: false, message: expect.stringContaining('Over budget by 47 minutes') }
-const LATE = "haven't been able to read what this team has written since"
+const LATE = "haven't been able to read what people have written in this channel since"
 type Team = Awaited<ReturnType<typeof openTeam>>
 
 /** Such as "05-03 15:05", every so many minutes. */

@@ -1,123 +1,142 @@
-// The background job that reads teams' pasts, a step for each tick, and keeps each team's message up to date.
+// The background job that reads channels' pasts, a step at a time, and keeps each order's message up to date.
 
 import { randomUUID } from 'node:crypto'
 import type { LogProblem } from '../../../core/platform/adapter.ts'
 import { plainReply } from '../../../core/replies/plain-text.ts'
 import type { Reply } from '../../../core/reply.ts'
+import { isIncidentChannel } from '../../../store/incident-channel.ts'
+import { isRunning, type PastOrder, storedPastReadings } from '../../../store/past-readings.ts'
 import type { Ms, PastReadingRow } from '../../../store/schema.ts'
 import type { OpenStore } from '../../../store/store.ts'
 import { Overtaken } from '../checked-model.ts'
 import { LEASE_MS } from '../leased.ts'
-import { keyOf, type Team, type WatchStore } from '../team.ts'
-import { progressReply } from './progress.ts'
-import type { PastReader } from './read-part.ts'
+import type { AsChannel, Scope } from '../scope.ts'
+import { progressReply, type Readings } from './progress.ts'
 import type { Run } from './run.ts'
 import { takeStep, type Wait } from './step.ts'
+import { pastSummary } from './summary.ts'
 
 /** Rate limits count by the minute. */
 const RETRY_MS = 60_000
 const RETRY_MODEL_MS = 5 * 60_000
 const REDRAW_MS = 30_000
+const CHANNELS_IN_A_TICK = 5
 
-/** Posts or edits the reading's one message. Rejects if it's worth another try. */
-async function show(reply: Reply, run: Run, team: Team): Promise<void> {
-  const { workspace, place, store, watcher } = team
-  const { ref, orderedAt } = run.reading
+/** What a replica has in memory of an order. */
+interface Job {
+  readonly order: PastOrder
+  /** The channel whose turn it is. */
+  run?: Run
+  /** The next step waits until then. */
+  retryAt: Ms
+  /** After a failure, so does its message. */
+  pausedUntil?: Ms
+  /** The progress that its message shows, and since when. */
+  shown?: { readonly words: string; readonly at: Ms }
+}
+
+/** Posts or edits the order's one message. Rejects if it's worth another try. */
+async function show(reply: Reply, [first]: Readings, scope: Scope): Promise<void> {
+  const { workspace, place, pastReadings, watcher } = scope
+  const { ref, orderedAt } = first
   const edited = ref === null ? undefined : await watcher.poster.edit(workspace, ref, reply)
   const isMissing = !edited || (edited.outcome === 'refused' && edited.gone)
   const sent = isMissing ? await watcher.poster.post(workspace, place, reply, `past-${orderedAt}-${ref ?? ''}`) : edited
   if (sent.outcome === 'later' || sent.outcome === 'unknown') throw new Error("the reading's message didn't go out")
   // Without its message, nobody would have the Stop button.
-  if (sent.outcome === 'refused') await store.pastReadings.stop(team)
-  else if (isMissing) {
-    await store.pastReadings.change(run.reading, { ref: sent.reference })
-    run.reading = { ...run.reading, ref: sent.reference }
-  }
+  if (sent.outcome === 'refused') await pastReadings.stop(scope)
+  else if (isMissing) await pastReadings.change(first, { ref: sent.reference })
 }
 
-async function showProgress(wait: Wait | undefined, run: Run, team: Team): Promise<void> {
-  const reply = progressReply(run.reading, wait, team)
+async function showProgress(readings: Readings, wait: Wait | undefined, job: Job, scope: Scope): Promise<void> {
+  const reply = progressReply(readings, wait, scope)
   const words = plainReply(reply)
-  if (run.shown && (run.shown.words === words || (!wait && team.now - run.shown.at < REDRAW_MS))) return
-  await show(reply, run, team)
-  run.shown = { words, at: team.now }
+  if (job.shown && (job.shown.words === words || (!wait && scope.now - job.shown.at < REDRAW_MS))) return
+  await show(reply, readings, scope)
+  job.shown = { words, at: scope.now }
 }
 
-/** What differs with the record. */
-export interface PastWork<T extends Team> {
-  readerFor(team: T): PastReader
-  summary(reading: PastReadingRow, team: T): Promise<Reply>
+/** An action is mostly agreed in an incident's channel and called done in the team's, so that one is read last. */
+function nextReading(readings: readonly PastReadingRow[]): PastReadingRow | undefined {
+  const rankOf = ({ name, place, orderedIn }: PastReadingRow): number =>
+    Number(!isIncidentChannel({ name, isForIncidents: 0 })) + Number(place === orderedIn)
+  return readings.filter(isRunning).sort((a, b) => rankOf(a) - rankOf(b))[0]
 }
 
-async function work<T extends Team>(run: Run, team: T, { readerFor, summary }: PastWork<T>): Promise<void> {
-  if (run.reading.state === 'running') {
-    if (run.reading.ref === null) await showProgress(undefined, run, team)
-    const wait = await takeStep(run, team, readerFor(team))
-    if (wait) run.retryAt = team.now + (wait === 'new-talk' ? RETRY_MS : RETRY_MODEL_MS)
-    if (run.reading.state === 'running') return showProgress(wait, run, team)
-  }
-  await show(await summary(run.reading, team), run, team)
-  await team.store.pastReadings.change(run.reading, { isDue: 0 })
-}
+const keyOf = ({ workspace, orderedIn, orderedAt }: PastOrder): string => `${workspace} ${orderedIn} ${orderedAt}`
 
-/** Does work as a reading's team, unless this process doesn't have its platform. */
-export type AsPastReader<T extends Team> = (
-  reading: PastReadingRow,
-  now: Ms,
-  work: (team: T) => Promise<void>,
-) => Promise<unknown>
-
-const runKey = (reading: PastReadingRow): string => `${keyOf(reading)} ${reading.orderedAt}`
-
-export function createPastJob<T extends Team>(
-  store: OpenStore<Pick<WatchStore, 'leases' | 'pastReadings'>>,
-  asTeam: AsPastReader<T>,
-  pastWork: PastWork<T>,
-  log: LogProblem,
-): (now: Ms) => Promise<void> {
+export function createPastJob(store: OpenStore, asChannel: AsChannel, log: LogProblem): (now: Ms) => Promise<void> {
   const replica = randomUUID()
-  const runs = new Map<string, Run>()
+  const jobs = new Map<string, Job>()
 
-  function runOf(reading: PastReadingRow, { leases }: Pick<WatchStore, 'leases'>): Run {
-    // The lease is kept between steps, because another replica would have to survey the channels again.
-    const takeLease = () => leases.take(reading.workspace, `watch-past/${reading.place}`, replica, LEASE_MS)
-    const run = runs.get(runKey(reading)) ?? {
-      reading,
-      takeLease,
-      space: Infinity,
-      failedUntil: 0,
-      modelStrikes: 0,
-      platformStrikes: 0,
-      retryAt: 0,
-    }
-    runs.set(runKey(reading), run)
-    return run
+  /** The lease is kept between steps, because another replica would have to survey the channel again. */
+  const takeLease = async ({ workspace, orderedIn }: PastOrder): Promise<boolean> =>
+    (await store()).leases.take(workspace, `watch-past/${orderedIn}`, replica, LEASE_MS)
+
+  async function step(reading: PastReadingRow, job: Job, { channels, now }: Scope): Promise<Wait | undefined> {
+    const fresh = { space: Infinity, failedUntil: 0, modelStrikes: 0, platformStrikes: 0 }
+    const run: Run =
+      job.run?.reading.place === reading.place ? job.run : { ...fresh, reading, takeLease: () => takeLease(reading) }
+    run.reading = reading
+    job.run = run
+    if (!reading.isTold && channels.noticesAMinute) job.retryAt = now + 60_000 / channels.noticesAMinute
+    const wait = await asChannel({ ...reading, canWait: true }, now, (scope) => takeStep(run, scope))
+    if (wait) job.retryAt = now + (wait === 'new-talk' ? RETRY_MS : RETRY_MODEL_MS)
+    return wait
   }
 
-  async function workIfFree(run: Run, team: T): Promise<void> {
-    const stored = (await run.takeLease()) ? await team.store.pastReadings.find(team) : undefined
-    if (stored?.isDue !== 1 || stored.orderedAt !== run.reading.orderedAt) {
-      run.retryAt = team.now + RETRY_MS
+  /** Many channels only need one step, so a few have their turn in a tick. */
+  async function takeSteps(load: () => Promise<Readings>, job: Job, scope: Scope): Promise<Wait | undefined> {
+    const stepped = new Set<string>()
+    while (stepped.size < CHANNELS_IN_A_TICK && scope.now >= job.retryAt) {
+      const next = nextReading(await load())
+      if (!next || stepped.has(next.place)) break
+      stepped.add(next.place)
+      const wait = await step(next, job, scope)
+      if (wait) return wait
+    }
+    return undefined
+  }
+
+  /** @param scope that of the channel where it was ordered */
+  async function work(job: Job, scope: Scope): Promise<void> {
+    const { order } = job
+    async function load(): Promise<Readings> {
+      const [first, ...others] = await scope.pastReadings.ofOrder(order)
+      if (!first?.isDue) throw new Overtaken()
+      return [first, ...others]
+    }
+    const before = await load()
+    // A stop is shown at once, even while the reading waits.
+    if (before.some(isRunning) && scope.now < job.retryAt) return
+    if (!(await takeLease(order))) {
+      job.retryAt = scope.now + RETRY_MS
       return
     }
-    run.reading = stored
-    await work(run, team, pastWork)
+    if (before[0].ref === null && before.some(isRunning)) await showProgress(before, undefined, job, scope)
+    const wait = await takeSteps(load, job, scope)
+    const after = await load()
+    if (after.some(isRunning)) return showProgress(after, wait, job, scope)
+    await show(await pastSummary(after, scope), after, scope)
+    await scope.pastReadings.change(order, { isDue: 0 })
   }
 
   return async (now) => {
     if (store.isEmpty?.()) return
-    const opened = await store()
-    const due = await opened.pastReadings.due()
-    for (const key of runs.keys()) if (!due.some((reading) => runKey(reading) === key)) runs.delete(key)
-    for (const reading of due) {
-      const run = runOf(reading, opened)
-      if (now < run.retryAt && reading.state === run.reading.state) continue
-      await asTeam(reading, now, (team) => workIfFree(run, team)).catch((error: unknown) => {
-        if (error instanceof Overtaken) return
-        run.retryAt = now + RETRY_MS
-        // A long reading meets the rate limit once in every minute.
-        if (run.platformStrikes !== 1) log('warn', 'reading past talk failed, will retry', error)
-      })
+    const due = await (await store()).use(storedPastReadings).due()
+    for (const key of jobs.keys()) if (!due.some((order) => keyOf(order) === key)) jobs.delete(key)
+    for (const order of due) {
+      const job: Job = jobs.get(keyOf(order)) ?? { order, retryAt: 0 }
+      jobs.set(keyOf(order), job)
+      if (now < (job.pausedUntil ?? 0)) continue
+      await asChannel({ ...order, place: order.orderedIn }, now, (scope) => work(job, scope)).catch(
+        (error: unknown) => {
+          if (error instanceof Overtaken) return
+          job.pausedUntil = now + RETRY_MS
+          // A long reading meets the rate limit once in every minute.
+          if (job.run?.platformStrikes !== 1) log('warn', 'reading past talk failed, will retry', error)
+        },
+      )
     }
   }
 }

@@ -1,9 +1,8 @@
-// What a replica has in memory of a team's reading of the past. After a restart it's all built again from the stored row.
+// What a replica has in memory of the reading of a channel's past. After a restart it's all built again from the stored row.
 
-import { channelsOf } from '../../../store/past-readings.ts'
-import type { Ms, PastChannel, PastReadingRow } from '../../../store/schema.ts'
+import type { Ms, PastObstacle, PastReadingRow } from '../../../store/schema.ts'
 import { Overtaken } from '../checked-model.ts'
-import type { Team } from '../team.ts'
+import type { Scope } from '../scope.ts'
 import type { PastPart } from './part.ts'
 import type { Survey } from './survey.ts'
 
@@ -17,31 +16,24 @@ export interface Run {
   failedUntil: Ms
   /** How often in a row the model has failed on a single message. */
   modelStrikes: number
-  /** How often in a row the platform has failed on a channel. */
+  /** How often in a row the platform has failed on it. */
   platformStrikes: number
-  retryAt: Ms
-  /** The progress that its message shows, and since when. */
-  shown?: { readonly words: string; readonly at: Ms }
   /** False if another replica is at it. */
   takeLease(): Promise<boolean>
 }
 
-export const openChannels = ({ reading }: Run): PastChannel[] => channelsOf(reading).filter(({ obstacle }) => !obstacle)
-
 /** Throws an Overtaken if the reading has been stopped, or another replica has it. */
-export async function checkRunning({ reading, takeLease }: Run, team: Team): Promise<void> {
-  const stored = (await takeLease()) ? await team.store.pastReadings.find(team) : undefined
+export async function checkRunning({ reading, takeLease }: Run, scope: Scope): Promise<void> {
+  const stored = (await takeLease()) ? await scope.pastReadings.find(reading) : undefined
   const isSame = stored?.orderedAt === reading.orderedAt && stored.readUntil === reading.readUntil
   if (!isSame || stored.state !== 'running') throw new Overtaken()
 }
 
 /** Stores a change. Throws an Overtaken if the reading has been stopped. */
-export async function advance(run: Run, to: Partial<PastReadingRow>, { store }: Team): Promise<void> {
-  if (!(await store.pastReadings.advance({ seen: run.reading, to }))) throw new Overtaken()
+export async function advance(run: Run, to: Partial<PastReadingRow>, { pastReadings }: Scope): Promise<void> {
+  if (!(await pastReadings.advance(run.reading, to))) throw new Overtaken()
   run.reading = { ...run.reading, ...to }
 }
 
-export function saveChannel(channel: PastChannel, run: Run, team: Team): Promise<void> {
-  const channels = channelsOf(run.reading).map((each) => (each.source === channel.source ? channel : each))
-  return advance(run, { channels: JSON.stringify(channels) }, team)
-}
+export const giveUp = (run: Run, obstacle: PastObstacle, scope: Scope): Promise<void> =>
+  advance(run, { state: 'stopped', obstacle }, scope)

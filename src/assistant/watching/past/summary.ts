@@ -18,22 +18,23 @@ import { plural } from '../../../format/numbers.ts'
 import { cut } from '../../../format/text.ts'
 import { changeCall } from '../../../incidents/buttons.ts'
 import { figuresText, incidentName } from '../../../record/describe.ts'
-import { findLines, openReader, type Reader } from '../../../record/reader.ts'
+import { findLines, type Reader } from '../../../record/reader.ts'
 import { isExact } from '../../../record/size.ts'
 import { balanceSpans } from '../../../slos/budget-text.ts'
+import { usualSlos } from '../../../slos/choose.ts'
 import { decide, loadStandings, type Verdict } from '../../../slos/verdict.ts'
-import { channelsOf } from '../../../store/past-readings.ts'
+import { totalOf } from '../../../store/past-readings.ts'
 import type { Incident } from '../../../store/record.ts'
-import type { PastReadingRow } from '../../../store/schema.ts'
 import { dateOf } from '../../../values/time.ts'
-import type { RecordTeam } from '../open-team.ts'
-import { ownSlos } from '../team.ts'
-import { asMessage, gapsText, headline, OLD_DAYS } from './progress.ts'
+import { openPosting, type Scope } from '../scope.ts'
+import { asMessage, gapsText, headline, isFinished, OLD_DAYS, type Readings } from './progress.ts'
 import { obstaclesText } from './sources.ts'
 import { isOld, loadFoundActions, loadFoundIncidents } from './tidy.ts'
 
 /** It all has to fit into one message. */
 const MOST = { outages: 5, budgets: 5, actions: 3, questions: 3, characters: 100 }
+
+const ONLY_OWN = "Guests or another company read along, so this only has what concerns this channel's own SLOs."
 
 function section(title: string, items: readonly Text[], most: number): Block[] {
   if (items.length === 0) return []
@@ -59,7 +60,7 @@ async function outageLines(found: readonly Incident[], reader: Reader): Promise<
 }
 
 /** The outages whose size decides whether a budget holds today. */
-function questionBlocks(verdicts: readonly Verdict[], reader: Reader, { context }: RecordTeam): Block[] {
+function questionBlocks(verdicts: readonly Verdict[], reader: Reader, { context }: Scope): Block[] {
   const vague = verdicts
     .filter(({ ground }) => ground.kind === 'unsure')
     .flatMap(({ budget }) => budget.unconfirmed.filter(({ phases }) => !phases.every(isExact)))
@@ -75,19 +76,25 @@ function questionBlocks(verdicts: readonly Verdict[], reader: Reader, { context 
   ]
 }
 
-async function findingsReply(reading: PastReadingRow, team: RecordTeam): Promise<Reply> {
-  const { context } = team
-  const reader = await openReader(context)
-  const [found, open] = await Promise.all([loadFoundIncidents(reading, reader), loadFoundActions(reader)])
-  const verdicts = (await loadStandings(reader, await ownSlos(team), false)).map(decide)
+/** Beside guests or another company, it only has the channel's own, and names no other. */
+function unreadText(readings: Readings, { viewer }: Reader, scope: Scope): string | undefined {
+  return viewer.readsWorkspace ? obstaclesText(readings, scope) : undefined
+}
+
+async function findingsReply(readings: Readings, reader: Reader, scope: Scope): Promise<Reply> {
+  const { context } = scope
+  const [reading] = readings
+  const [found, open] = await Promise.all([loadFoundIncidents(readings, reader), loadFoundActions(readings, reader)])
+  const verdicts = (await loadStandings(reader, usualSlos(reader.slos, scope.place), false)).map(decide)
   const budgets = verdicts.map(({ budget }) => spans(`${budget.slo.name}: `, ...balanceSpans(budget)))
   const old = open.filter((action) => isOld(action, reading.orderedAt)).length
   const hasFindings = found.length + open.length > 0
   const outages = new Set(found.map(({ review }) => review)).size
-  const period = `since ${dateOf(reading.startsAt, reading.zone)}`
+  const isWhole = reader.viewer.readsWorkspace
+  const period = `since ${dateOf(reading.askedFrom, reading.zone)}`
   return asMessage([
     text(
-      bold(headline(reading, outages)),
+      bold(headline(readings, outages)),
       hasFindings && ' A language model read them, and nobody has confirmed this yet.',
     ),
     ...section('Latest outages', await outageLines(found, reader), MOST.outages),
@@ -97,8 +104,8 @@ async function findingsReply(reading: PastReadingRow, team: RecordTeam): Promise
       open.map((action) => spans(cut(action.text, MOST.characters))),
       MOST.actions,
     ),
-    ...questionBlocks(verdicts, reader, team),
-    text(gapsText(reading, team)),
+    ...questionBlocks(verdicts, reader, scope),
+    text(compact([gapsText(readings), unreadText(readings, reader, scope), !isWhole && ONLY_OWN]).join(' ')),
     ...buttons([
       hasFindings && context.button('All outages', sloCall('incidents', { period })),
       old > 0 &&
@@ -108,13 +115,11 @@ async function findingsReply(reading: PastReadingRow, team: RecordTeam): Promise
   ])
 }
 
-export async function pastSummary(reading: PastReadingRow, team: RecordTeam): Promise<Reply> {
-  if (reading.state === 'removed')
+export async function pastSummary(readings: Readings, scope: Scope): Promise<Reply> {
+  if (readings[0].state === 'removed')
     return asMessage([text("I've removed what I found in past talk, unless somebody had touched it.")])
-  // The channel may have got another company since the order.
-  if ((await team.channels.describe(team.workspace, team.place))?.isShared)
-    return asMessage([text("I've stopped reading past talk.")])
-  if (reading.state === 'done' || reading.messages > 0) return findingsReply(reading, team)
-  const words = ["I've stopped reading past talk, and have saved nothing.", obstaclesText(channelsOf(reading), team)]
+  const reader = await openPosting(scope.context)
+  if (isFinished(readings) || totalOf(readings, 'messages') > 0) return findingsReply(readings, reader, scope)
+  const words = ["I've stopped reading past talk, and have saved nothing.", unreadText(readings, reader, scope)]
   return asMessage([text(compact(words).join(' '))])
 }

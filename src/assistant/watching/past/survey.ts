@@ -1,32 +1,29 @@
-// Finds when and where people wrote, so that the past can be read in order across channels.
+// Finds when and where people wrote, so that the past can be read in order across a channel's threads.
 //
 // It keeps no words. Each part is fetched again when its turn comes, which may be days later, so edits and deletions until then count.
 
 import type { ChannelHistory } from '../../../core/platform/watching.ts'
-import type { Ms, PastChannel, PastReadingRow } from '../../../store/schema.ts'
+import type { Ms, PastReadingRow } from '../../../store/schema.ts'
 import { sizeForModel } from '../../talk/reading/request.ts'
-import type { Team } from '../team.ts'
+import { roomName } from '../readable.ts'
+import type { Scope } from '../scope.ts'
 
 /** Of more messages than this, only the newest are read. */
 export const MOST_PAST_MESSAGES = 100_000
 
-/** A thread, or a channel's top level. */
-export interface Room {
-  readonly channel: PastChannel
-  readonly thread: string
-}
-
 /** A message without its words. */
 export interface Stub {
-  readonly room: Room
+  /** Empty for the top level. */
+  readonly thread: string
   readonly at: Ms
   /** About how many characters of a request it takes. */
   readonly size: number
 }
 
-/** What is still to be fetched of a room. Both times are included. */
+/** What is still to be fetched of a thread. Both times are included. */
 export interface Stretch {
-  readonly room: Room
+  /** Empty for the top level. */
+  readonly thread: string
   from: Ms
   readonly to: Ms
 }
@@ -37,19 +34,15 @@ export interface Survey {
   startsAt: Ms
 }
 
-export const roomName = ({ channel, thread }: Room, number: number): string =>
-  thread ? `#${channel.name} thread ${number}` : `#${channel.name}`
-
-export function startSurvey(channels: readonly PastChannel[], { askedFrom, startsAt }: PastReadingRow): Survey {
-  const todo = channels.map((channel) => ({ room: { channel, thread: '' }, from: askedFrom, to: channel.until - 1 }))
-  return { todo, stubs: [], startsAt }
+export function startSurvey({ askedFrom, startsAt, until }: PastReadingRow): Survey {
+  return { todo: [{ thread: '', from: askedFrom, to: until - 1 }], stubs: [], startsAt }
 }
 
 /** As much of a stretch as the platform gives at once, and where the rest begins. */
 export type PastPage = ChannelHistory & { readonly next: Ms }
 
-export async function fetchPage({ room, from, to }: Stretch, team: Team): Promise<PastPage> {
-  const page = await team.channels.read(team.workspace, room.channel.source, room.thread, from, true)
+export async function fetchPage({ thread, from, to }: Stretch, scope: Scope): Promise<PastPage> {
+  const page = await scope.channels.read(scope.workspace, scope.place, thread, from, true)
   // A page may end between two messages of the same instant, so the next one has both.
   const next = Math.min(to + 1, Math.max(from + 1, page.cutAt ?? Infinity))
   return { ...page, messages: page.messages.filter(({ at }) => at < next), next }
@@ -70,21 +63,20 @@ export async function surveyPage(
   page: PastPage,
   survey: Survey,
   reading: PastReadingRow,
-  team: Team,
+  scope: Scope,
 ): Promise<void> {
-  const { room, from, to } = stretch
-  const { channel } = room
-  const isChannelStart = room.thread === '' && from === reading.askedFrom
+  const { from, to } = stretch
+  const isChannelStart = stretch.thread === '' && from === reading.askedFrom
   const threads =
-    page.threads ?? (isChannelStart ? await team.channels.activity(team.workspace, channel.source, from) : [])
-  const known = new Set(survey.todo.flatMap((each) => (each.room.channel === channel ? each.room.thread : [])))
+    page.threads ?? (isChannelStart ? await scope.channels.activity(scope.workspace, scope.place, from) : [])
+  const known = new Set(survey.todo.map(({ thread }) => thread))
   for (const { thread, lastAt } of threads)
-    if (!known.has(thread) && lastAt > reading.readUntil)
-      survey.todo.push({ room: { channel, thread }, from: survey.startsAt, to })
+    if (!known.has(thread) && lastAt > reading.readUntil) survey.todo.push({ thread, from: survey.startsAt, to })
 
   for (const { at, author, text } of page.messages.filter((each) => each.at >= survey.startsAt)) {
-    const size = text.length + sizeForModel([{ at, author, text: '', room: roomName(room, 10) }])
-    survey.stubs.push({ room, at, size })
+    const size =
+      text.length + sizeForModel([{ at, author, text: '', room: roomName(reading.name, stretch.thread, 10) }])
+    survey.stubs.push({ thread: stretch.thread, at, size })
   }
   if (survey.stubs.length > 1.1 * MOST_PAST_MESSAGES) keepNewest(survey)
 }

@@ -7,39 +7,41 @@ import { Refusal } from '../../../core/refusal.ts'
 import { type Reply, text } from '../../../core/reply.ts'
 import { subcommand } from '../../../core/subcommand.ts'
 import { plural } from '../../../format/numbers.ts'
-import { loadActions } from '../../../incidents/actions/load.ts'
 import { oneOf } from '../../../incidents/options.ts'
 import { saveChange } from '../../../record/change.ts'
-import { findIncidents, findLines, openReader, type Reader } from '../../../record/reader.ts'
+import { findLines, openReader, type Reader } from '../../../record/reader.ts'
 import { changed } from '../../../record/rows.ts'
 import { checkDecider } from '../../../slos/meant.ts'
 import { words } from '../../../slos/options.ts'
 import { isAsRead, readingOf, sourcesOf } from '../../../store/line-sources.ts'
-import { storedPastReadings } from '../../../store/past-readings.ts'
+import { isRunning, storedPastReadings } from '../../../store/past-readings.ts'
 import type { Incident, Line } from '../../../store/record.ts'
-import type { Ms, PastReadingRow } from '../../../store/schema.ts'
+import type { Ms } from '../../../store/schema.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { closedValues } from '../../talk/line-findings.ts'
-import { ALL, deleteUntouched, findUntouched } from '../delete-found.ts'
-import { OLD_DAYS } from './progress.ts'
-import { isFromPast } from './reader.ts'
+import { deleteUntouched, findOwnUntouched, findRead, findUntouched } from '../delete-found.ts'
+import { OLD_DAYS, type Readings } from './progress.ts'
+import { isFromPast } from './save.ts'
 
 const isUntouched = (line: Line): boolean => readingOf(line).past !== undefined && isAsRead(line)
 
 export const isOld = (action: Line, now: Ms): boolean =>
   sourcesOf(action).every(({ at }) => now - at > OLD_DAYS * DAY_MS)
 
-/** The open actions that come from past talk, unless somebody has changed them. */
-export async function loadFoundActions(reader: Reader): Promise<Line[]> {
-  const { actions } = await loadActions(reader)
-  return actions.filter((each) => !each.isDone && each.place === reader.viewer.place && isUntouched(each))
+/** Version 2.0 kept what it found in the channel that gave the order. */
+const placesOf = (readings: Readings): string[] => [readings[0].orderedIn, ...readings.map(({ place }) => place)]
+
+/** The open actions that come from these channels' past talk, unless somebody has changed them. */
+export async function loadFoundActions(readings: Readings, reader: Reader): Promise<Line[]> {
+  const actions = await findLines(reader, { place: placesOf(readings), kind: 'action', isDone: false })
+  return actions.filter(isUntouched).sort((a, b) => a.addedAt - b.addedAt)
 }
 
-/** The unconfirmed incidents that a reading of the past has found. */
-export async function loadFoundIncidents(reading: PastReadingRow, reader: Reader): Promise<Incident[]> {
-  const own = await findIncidents(reader, { place: reader.viewer.place, toldBy: 'model', isLogged: false })
+/** The unconfirmed incidents that an order has found. */
+export async function loadFoundIncidents(readings: Readings, reader: Reader): Promise<Incident[]> {
+  const own = await findRead(placesOf(readings), reader)
   const entries = await reader.queries.find('entry', { workspace: reader.workspace, incident: own.map(({ id }) => id) })
-  return own.filter((each) => isFromPast(each, entries, reading))
+  return own.filter((each) => isFromPast(each, entries, readings[0]))
 }
 
 const pastReply = (words: string): Reply => ({
@@ -48,42 +50,47 @@ const pastReply = (words: string): Reply => ({
   answer: { type: 'watch', watching: [] } as Reply['answer'],
 })
 
+/** The last order that was given in the asker's channel. */
 async function openPast(context: Context) {
   const reader = await openReader(context)
   await checkDecider(reader)
-  const readings = reader.store.use(storedPastReadings)
-  const reading = await readings.find(reader.viewer)
-  if (!reading) throw new Refusal('changed-since', "I haven't read this channel's past.", '/slo watch since=90d')
-  return { reader, readings, reading }
+  const stored = reader.store.use(storedPastReadings)
+  const last = (await stored.around(reader.viewer)).findLast(({ orderedIn }) => orderedIn === reader.viewer.place)
+  const [first, ...others] = last ? await stored.ofOrder(last) : []
+  if (!first) throw new Refusal('changed-since', 'Nobody here has had me read the past.', '/slo watch since=90d')
+  return { reader, stored, order: first, readings: [first, ...others] as const }
 }
 
 export async function stopPast(context: Context): Promise<Reply> {
-  const { reading, readings } = await openPast(context)
-  if (!(await readings.stop(reading))) throw new Refusal('changed-since', "I'm not reading past talk right now.")
+  const { reader, stored } = await openPast(context)
+  if (!(await stored.stop(reader.viewer))) throw new Refusal('changed-since', "I'm not reading past talk right now.")
   return pastReply("I've stopped. No more past talk goes to the language model.")
 }
 
 async function closeOldActions(context: Context): Promise<Reply> {
-  const { reader, reading, readings } = await openPast(context)
+  const { reader, stored, order, readings } = await openPast(context)
   // A late press closes no more than the button has counted.
-  const old = (await loadFoundActions(reader)).filter((action) => isOld(action, reading.orderedAt))
+  const old = (await loadFoundActions(readings, reader)).filter((action) => isOld(action, order.orderedAt))
   const what = `${plural(old.length, 'action')} older than ${OLD_DAYS} days`
   const edits = old.map((action) => changed('line', action, closedValues(action)))
   if (edits.length > 0) await saveChange({ edits, summary: `close ${what}` }, reader)
-  await readings.change(reading, { isDue: 1 })
+  await stored.change(order, { isDue: 1 })
   return pastReply(`I've closed ${what}.`)
 }
 
 async function deleteFromPast(call: Call, context: Context): Promise<Reply> {
-  const { reader, reading, readings } = await openPast(context)
-  if (reading.state === 'running')
+  const { reader, stored, order, readings } = await openPast(context)
+  if (readings.some(isRunning))
     throw new Refusal('not-now', "I'm reading past talk right now. Press Stop on that message first.")
-  const found = new Set((await loadFoundIncidents(reading, reader)).map(({ id }) => id))
-  const { incidents, lines } = await findUntouched(ALL, reader, ({ id }) => found.has(id))
-  const own = await findLines(reader, { place: reader.viewer.place })
+  const { incidents, lines } = await findUntouched(await loadFoundIncidents(readings, reader), reader)
+  const own = await reader.queries.find('line', {
+    workspace: reader.workspace,
+    place: placesOf(readings),
+    isRemoved: false,
+  })
   const added = own.filter((line) => isUntouched(line) && readingOf(line).past === 'added')
   const reply = await deleteUntouched({ incidents, lines: [...lines, ...added] }, call, reader)
-  await readings.change(reading, { state: 'removed', recordFrom: null, isDue: 1 })
+  await stored.change(order, { state: 'removed', recordFrom: null, isDue: 1 })
   return reply
 }
 
@@ -103,6 +110,6 @@ export const tidy = subcommand({
     if (sources === undefined) return deleteFromPast(call, context)
     const reader = await openReader(context)
     await checkDecider(reader)
-    return deleteUntouched(await findUntouched(sources, reader), call, reader)
+    return deleteUntouched(await findOwnUntouched(sources, reader), call, reader)
   },
 })

@@ -1,0 +1,61 @@
+// Saves what a part of the past has told of. That may add to the record, but only changes what this same order has found.
+
+import { allReminded } from '../../../incidents/actions/reminder-days.ts'
+import type { Finding } from '../../../incidents/findings/finding.ts'
+import { openReader } from '../../../record/reader.ts'
+import { readingOf } from '../../../store/line-sources.ts'
+import type { PastOrder } from '../../../store/past-readings.ts'
+import type { Entry, Incident, Line } from '../../../store/record.ts'
+import { type Messages, saveReading, toFindings } from '../../talk/keep-reading.ts'
+import type { TalkRecord } from '../../talk/load-record.ts'
+import type { Findings } from '../../talk/reading/items.ts'
+import { linesForModel } from '../read-part.ts'
+import type { Watched } from '../scope.ts'
+import { loadWatchSetting, needsYes, type WatchSetting } from '../watch-setting.ts'
+import { checkRunning, type Run } from './run.ts'
+
+/** Whether an incident was told before a reading of the past was ordered, and only saved after that. */
+export function isFromPast({ id, toldAt }: Incident, entries: readonly Entry[], { orderedAt }: PastOrder): boolean {
+  return toldAt < orderedAt && entries.every(({ incident, at }) => incident !== id || at >= orderedAt)
+}
+
+/** Nobody is reminded of an action from past talk, whose day has mostly passed. */
+function asPast(finding: Finding, record: TalkRecord, order: PastOrder): Finding[] {
+  if (finding.kind === 'figures') return isFromPast(finding.incident, record.entries, order) ? [finding] : []
+  if (finding.kind !== 'line') return [finding]
+  const { known, values, review } = finding
+  // Whoever closed an action knew more than the talk from before that.
+  const reopens = known?.isDone && values.isDone === false
+  if (known) return readingOf(known).past && !reopens ? [finding] : []
+  const isAdded = record.incidents.some((each) => each.review === review && !isFromPast(each, record.entries, order))
+  const marked = { ...readingOf({ reading: values.reading ?? null }), past: isAdded ? 'added' : 'found' }
+  return [
+    {
+      ...finding,
+      values: { ...values, reading: JSON.stringify(marked), remindedOf: values.due ? allReminded(values.due) : null },
+    },
+  ]
+}
+
+/** The actions that are done, of which the model can't know because they're another channel's. It would find them again, as open. */
+async function loadUnseenDone({ record, reader }: WatchSetting, scope: Watched): Promise<Line[]> {
+  const { queries, workspace } = reader
+  const review = record.incidents.map((each) => each.review)
+  const done = await queries.find('line', { workspace, review, kind: 'action', isDone: true })
+  const seen = new Set((await linesForModel(record.lines, scope)).map(({ id }) => id))
+  return done.filter(({ id }) => !seen.has(id))
+}
+
+export async function savePast(read: Findings, messages: Messages, run: Run, scope: Watched): Promise<void> {
+  if (read.outages.length + read.lines.length === 0) return
+  await saveReading(await openReader(scope.context), async () => {
+    await checkRunning(run, scope)
+    const setting = await loadWatchSetting(scope, messages, [])
+    const { record, reader } = setting
+    const settled = new Set<string | undefined>((await loadUnseenDone(setting, scope)).map(({ review }) => review))
+    const mayBeDone = (found: Finding): boolean =>
+      found.kind === 'line' && found.values.kind === 'action' && settled.has(found.review)
+    const findings = toFindings(read, setting).findings.filter((each) => !needsYes(each, reader) && !mayBeDone(each))
+    return { findings: findings.flatMap((each) => asPast(each, record, run.reading)), reader }
+  })
+}

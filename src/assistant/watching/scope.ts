@@ -1,0 +1,77 @@
+// What all parts of watching work with, whether a member has given an order or nobody has asked.
+
+import { takesIncidents } from '../../core/access/rules.ts'
+import { asAnyReader } from '../../core/access/viewer.ts'
+import { type Asker, nobodyIn, placeOf } from '../../core/asker.ts'
+import type { Context } from '../../core/context.ts'
+import type { ChannelSource } from '../../core/platform/watching.ts'
+import type { Watcher } from '../../core/services/talk.ts'
+import { openReader, type ReadContext, type Reader } from '../../record/reader.ts'
+import { storedPastReadings } from '../../store/past-readings.ts'
+import type { InPlace, Ms, SloRow, WatchRow } from '../../store/schema.ts'
+import type { Store } from '../../store/store.ts'
+import { watchQueries } from '../../store/watches.ts'
+
+export type WatchContext = ReadContext & Pick<Context, 'typed' | 'model' | 'button'>
+
+/** Its `place` is where the order was given, or else the channel that the work is for. */
+export interface Scope<C extends WatchContext = WatchContext> extends InPlace {
+  readonly context: C
+  readonly watcher: Pick<Watcher, 'poster' | 'pastDays' | 'refresh'>
+  readonly channels: ChannelSource
+  readonly store: Store
+  readonly watches: ReturnType<typeof watchQueries>
+  readonly pastReadings: ReturnType<typeof storedPastReadings>
+  readonly now: Ms
+}
+
+/** The scope of a reading, in the watched channel. */
+export type Watched = Scope & { readonly watch: WatchRow }
+
+/** Does work that nobody has asked for. Resolves to undefined if this process doesn't have the channel's platform. */
+export type AsChannel = <T>(
+  channel: InPlace & { readonly zone?: string; readonly canWait?: true },
+  now: Ms,
+  work: (scope: Scope) => Promise<T>,
+) => Promise<T | undefined>
+
+/** Undefined unless this process can read the workspace's channels. */
+export async function openScope<C extends WatchContext>(
+  context: C,
+  watcher: Scope['watcher'],
+): Promise<Scope<C> | undefined> {
+  const { asker } = context
+  const { workspace } = asker
+  const channels = watcher.poster.channels?.(workspace)
+  if (!channels) return undefined
+  const store = await context.store()
+  const queries = { watches: store.use(watchQueries), pastReadings: store.use(storedPastReadings) }
+  const now = asker.now.epochMilliseconds
+  return { workspace, place: placeOf(asker), context, watcher, channels, store, ...queries, now }
+}
+
+/** Nobody in particular, in that channel. */
+export function watchAsker({ workspace, place }: InPlace, { poster }: Scope['watcher'], now: Ms): Asker {
+  const channels = poster.channels?.(workspace)
+  return {
+    ...nobodyIn({ workspace, place }, Temporal.Instant.fromEpochMilliseconds(now)),
+    isUnasked: true,
+    names: async (people) => (await poster.names?.(workspace, people)) ?? new Map(),
+    isRestricted: async (person) => person !== undefined && ((await channels?.isGuest(workspace, person)) ?? true),
+    hasOutsiders: async () => (poster.hasOutsiders ? ((await poster.hasOutsiders(workspace, place)) ?? true) : false),
+    hasGuests: async () => (await poster.hasGuests?.(workspace, place)) ?? false,
+  }
+}
+
+/** The record as a channel's members read it, whoever has given the order. */
+export function readerIn(channel: InPlace, { context, watcher, channels, now }: Scope): Promise<Reader> {
+  const { store, prometheus, zones } = context
+  return openReader({ asker: watchAsker(channel, watcher, now), store, prometheus, channels, zones, thread: {} })
+}
+
+/** The record as far as it may be posted in the context's channel. */
+export const openPosting = async <C extends ReadContext>(context: C): Promise<Reader<C>> =>
+  openReader({ ...context, asker: await asAnyReader(context) })
+
+/** The SLOs whose outages a channel's watch looks for: its own, and the open ones. */
+export const watchedSlos = ({ slos, viewer }: Reader): SloRow[] => slos.filter((slo) => takesIncidents(viewer, slo))
