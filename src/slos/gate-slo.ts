@@ -5,6 +5,7 @@ import { quoted, Refusal } from '../core/refusal.ts'
 import type { Reader } from '../record/reader.ts'
 import type { SloRow } from '../store/schema.ts'
 import { findName, isCalled, nameKey } from '../values/slo-names.ts'
+import { SET_EXAMPLE } from './choose.ts'
 
 const unclear = (message: string): Refusal => new Refusal('which-slo', message, '/slo')
 
@@ -27,8 +28,9 @@ const isWithChannel = ({ key, plainKey }: SloRow): boolean => plainKey !== undef
 
 /** Throws a Refusal unless it's clear. */
 export function gateSlo(name: string | undefined, reader: Reader): SloRow {
-  if (name === undefined) return onlyOwn(reader)
   const { slos } = reader
+  if (slos.length === 0) throw new Refusal('no-slo', 'This token sees no SLO. Save an SLO first.', SET_EXAMPLE)
+  if (name === undefined) return onlyOwn(reader)
   const called = everCalled(name, reader)
   if (new Set(called.map(({ place }) => place)).size > 1)
     throw unclear(`Several teams have had an SLO called ${quoted(name)}. Use a token of your team's channel.`)

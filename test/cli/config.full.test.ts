@@ -263,7 +263,7 @@ describe('the program', () => {
       'rto',
       ['split-brain'],
     ])
-    expect(Object.keys(out[0]).sort()).toEqual(['answer', 'ms', 'reply', 'say', 'text'])
+    expect(Object.keys(out[0]).sort()).toEqual(['answer', 'ms', 'reply', 'say', 'text', 'to'])
     expect(out[0].reply.blocks.find(({ kind }: { kind: string }) => kind === 'buttons').buttons[0]).toEqual({
       label: 'More',
       token: '1:concept.show?term=cap&part=more',
