@@ -6,7 +6,7 @@ import type { ThreadReading } from './assistant/talk/read-thread.ts'
 import { withTalkRead } from './assistant/talk/step.ts'
 import { isWrite } from './core/command.ts'
 import type { Context } from './core/context.ts'
-import { type Part, withParts } from './core/parts.ts'
+import type { Part } from './core/parts.ts'
 import { unlessBug } from './core/refusal.ts'
 import { delegateTo } from './core/replies/delegate.ts'
 import { layOut } from './core/replies/layout.ts'
@@ -20,6 +20,7 @@ import {
   answerError,
   answerReply,
   answerRequest,
+  withReadParts,
   withReceipt,
   writeFor,
 } from './core/run/answer.ts'
@@ -112,11 +113,6 @@ async function askAbout(doubt: Doubt | undefined, text: string, turn: AnswerTurn
   return [...(doubt.parts ?? []), ...(kept?.parts ?? [])]
 }
 
-const withDoubt = ({ outcome, ...answered }: Answered, doubt: readonly Part[]): Answered => ({
-  ...answered,
-  outcome: { ...outcome, reply: withParts(outcome.reply, ...doubt) },
-})
-
 async function answerExact(exact: Candidate, text: string, turn: AnswerTurn): Promise<Answered> {
   const { context } = turn
   const isPasted = context.asker.forwarded === undefined && quotesStranger(text, context.asker)
@@ -128,7 +124,7 @@ async function answerExact(exact: Candidate, text: string, turn: AnswerTurn): Pr
   const answered = await withReceipt(await answerCall(read, afterReceipt(turn, receipt)), receipt, turn)
   if (!writes || receipt || !['timeline', 'note'].includes(read.call.form)) return answered
   const after = { ...turn, context: { ...context, thread: { ...context.thread, ...answered.changes } } }
-  return withDoubt(answered, await askAbout(await readDoubt(text, after.context), text, after))
+  return withReadParts(answered, await askAbout(await readDoubt(text, after.context), text, after), turn)
 }
 
 /** An answer to a review's question is saved first, so that the rest of its message can count on it. */
@@ -187,9 +183,9 @@ async function answerStatements(told: Statements, text: string, turn: AnswerTurn
   const doubt = await askAbout(told.doubt ?? stated?.doubt, text, after)
   const read = asked ?? stated
   const answered = read && (await answerCall(withOnlyBudget(read, rest, after.context), after))
-  if (answered) return withDoubt(await withReceipt(answered, receipt, turn), doubt)
-  if (receipt) return withDoubt(await answerReply(receipt, turn, { writes: true }), doubt)
-  return withDoubt(await answerCall(await readUnknown(text, turn.context), turn), doubt)
+  if (answered) return withReadParts(await withReceipt(answered, receipt, turn), doubt, turn)
+  if (receipt) return withReadParts(await answerReply(receipt, turn, { writes: true }), doubt, turn)
+  return withReadParts(await answerCall(await readUnknown(text, turn.context), turn), doubt, turn)
 }
 
 async function withModel(

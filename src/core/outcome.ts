@@ -1,3 +1,4 @@
+import type { Strangers } from './access/viewer.ts'
 import type { Input } from './input.ts'
 import type { AnswerType } from './known-names.ts'
 import type { Reply } from './reply.ts'
@@ -27,6 +28,8 @@ export interface Outcome {
   readonly by?: string
   /** The input has undone a change, so the other buttons of the pressed message no longer apply. */
   readonly isUndo?: boolean
+  /** Only the asker gets it, because these read along. */
+  readonly keptFrom?: Strangers
   /** Its buttons are for other people, so the asker's own copy of it goes without them. */
   readonly isForOthers?: true
 }

@@ -3,6 +3,7 @@
 // A closed union of blocks and spans, so that a renderer which forgets a kind does not compile, and so that text from
 // people is data all the way: there is no markup in a span that could turn into a mention or into formatting.
 
+import type { Strangers } from './access/viewer.ts'
 import type { Answer } from './answer.ts'
 import type { Call } from './call.ts'
 import type { OutageGraph } from './pictures/outage-graph.ts'
@@ -186,6 +187,8 @@ export interface Reply<A extends Answer = Answer> {
   readonly private?: true
   /** It tells of a change to what the team shares, so the channel sees it however it was asked for. */
   readonly public?: true
+  /** It needs more than the channel's own, and these read along. Only run/outsiders.ts sets this. */
+  readonly keptFrom?: Strangers | undefined
   /** A shorter call that gives the same reply, for when the original wouldn't fit a button. */
   readonly again?: Call
 

@@ -31,7 +31,7 @@ const RECEIPTS: Readonly<Record<string, Receipt>> = {
   ...Object.fromEntries(PARTS.flatMap(({ receipts = {} }) => Object.entries(receipts))),
 }
 
-const receiptOf = (change: Change, turn: Turn): Reply | Promise<Reply> =>
+export const receiptOf = (change: Change, turn: Turn): Reply | Promise<Reply> =>
   ((RECEIPTS[change.purpose ?? ''] ?? RECEIPTS[change.edits[0]?.kind ?? '']) as Receipt)(change, turn)
 
 const CHANGE = words('change', 'the id of a change')

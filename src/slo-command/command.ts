@@ -30,8 +30,8 @@ import { ALIASES, GROUPS, JOBS, USAGE } from './aliases/aliases.ts'
 import { FIGURE_ALIASES } from './aliases/figures.ts'
 import { approve, undo } from './changes.ts'
 import type { DescribeOutages } from './log-call.ts'
-import { isAboutOutside } from './outside.ts'
 import { PARTS } from './parts/all.ts'
+import { retell } from './retell.ts'
 import { openingOf, readSloLine } from './typed-line.ts'
 
 const describeOutages: DescribeOutages = (outages, clock) =>
@@ -78,7 +78,7 @@ export const slo: Command = command({
     })
     return slos.flatMap((each) => [each.name, ...formerKeysOf(each)])
   },
-  isAboutOutside,
+  retell,
   asked: {},
   examples: ['/slo set checkout 99.9 30d'],
   aliases: [...ALIASES, ...FIGURE_ALIASES],

@@ -1,6 +1,8 @@
 // Defines, shows, changes and removes a team's own terms in chat. They belong to the workspace.
 
 import { z } from 'zod'
+import { isOfCompany } from '../core/access/checks.ts'
+import { isConfined } from '../core/access/viewer.ts'
 import { conceptCall } from '../core/call.ts'
 import type { Overwrite } from '../core/command.ts'
 import type { Context } from '../core/context.ts'
@@ -28,6 +30,7 @@ type TermReply = Reply<z.infer<typeof termAnswer>>
 
 const SENTENCE = 'FOO means our order service'
 export const EXAMPLE = `/concept ${SENTENCE}`
+const ONLY_MEMBERS = "Only members of this workspace can use the team's terms."
 const LONGEST_MEANING = 400
 /** All of a workspace's terms are held in memory and listed in one reply. */
 const MOST_TERMS = 200
@@ -51,10 +54,11 @@ const meaningOption = needed<string>(
 const audience = ({ asker }: Context): string =>
   asker.isAlone
     ? "Only you can look it up. To share it, tell me on your team's server."
-    : 'Everybody in this workspace can look it up.'
+    : 'Every member of this workspace can look it up.'
 
 /** Reads from the store, since the cache may be behind another replica. Throws a Refusal if the term is somebody else's. */
 async function openTerm(name: string, { asker, store }: Context) {
+  if (!(await isOfCompany(asker))) throw new Refusal('not-yours', ONLY_MEMBERS)
   const terms = (await store()).use(storedTerms)
   const all = await terms.ofWorkspace(asker.workspace)
   const before = all.find(({ key }) => key === nameKey(name))
@@ -159,6 +163,7 @@ export const termSubcommands = {
     changes: true,
     options: { name: nameOption },
     async overwrites({ name }, context): Promise<Overwrite | undefined> {
+      if (!(await isOfCompany(context.asker))) return undefined
       // Not `openTerm`, because the button may be shown to somebody else than the author who presses it.
       const all = await (await context.store()).use(storedTerms).ofWorkspace(context.asker.workspace)
       const before = all.find(({ key }) => key === nameKey(name))
@@ -192,7 +197,8 @@ export async function termCard({ title, text: meaning, setBy, at }: TermRow, con
   ]
 }
 
-function listTerms({ library }: Context): Reply<z.infer<typeof termsAnswer>> {
+async function listTerms({ asker, library }: Context): Promise<Reply<z.infer<typeof termsAnswer>>> {
+  if (isConfined(asker) || !(await isOfCompany(asker))) throw new Refusal('not-yours', ONLY_MEMBERS)
   const names = library.teamTerms.map(({ title }) => title)
   const known =
     names.length === 0

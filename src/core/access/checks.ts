@@ -2,7 +2,7 @@
 
 import { cachePerObject } from '../../runtime/recent.ts'
 import type { SloRow } from '../../store/schema.ts'
-import { mayRead } from './rules.ts'
+import { mayRead, reachBeyond } from './rules.ts'
 import { hasOtherCompany, roleOf, type Standing, type Viewer } from './viewer.ts'
 
 /** Whether they may see anything from outside their channel. People of another company may not. */
@@ -20,7 +20,7 @@ export const isMember = async (asker: Standing): Promise<boolean> => !asker.read
 /** Whether they may read what was published to the workspace. An answer needs that several times. */
 export const seesPublished = cachePerObject(async (asker: Standing): Promise<boolean> => {
   const [isInside, isWatched] = await Promise.all([isOfCompany(asker), hasOtherCompany(asker)])
-  return isInside && !isWatched && !asker.isConfined
+  return isInside && !isWatched && !asker.isConfined && reachBeyond(asker)
 })
 
 /** Whether they may have an SLO's label values. Even in its own channel, that takes a member, and no other company that reads along. */

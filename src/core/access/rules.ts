@@ -38,7 +38,7 @@ export function isWorkspaces({ open }: Pick<Viewer, 'open'>, { place, privateTo,
 
 /** Notes that an answer may have more than its channel's own, so that it isn't posted beside guests. */
 export function reachBeyond({ reach }: Pick<Viewer, 'reach'>): true {
-  if (reach) reach.isBeyondPlace = true
+  if (reach) Object.assign(reach, { hasReadWorkspace: true, isBeyondPlace: true })
   return true
 }
 

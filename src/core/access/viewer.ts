@@ -35,9 +35,17 @@ export interface Standing {
 
 /** How far the work on one input has read. */
 export interface Reach {
+  /** It could have read what other channels have, such as the names of their SLOs. */
+  hasReadWorkspace: boolean
   /** It has read something that isn't from its own channel. */
   isBeyondPlace: boolean
 }
+
+/** The same asker, for work that hasn't read anything yet. */
+export const withOwnReach = <A extends Standing>(asker: A): A => ({
+  ...asker,
+  reach: { ...asker.reach, hasReadWorkspace: false, isBeyondPlace: false },
+})
 
 export interface Viewer extends Audience {
   readonly role: 'member' | 'guest' | 'outsider'
@@ -80,11 +88,16 @@ export async function loadViewer(visit: Visit): Promise<Viewer> {
   const store = await visit.store()
   const [role, here] = await Promise.all([roleOf(asker), loadPlace(where, visit, store)])
   const open = await store.use(placeStates).open(where.workspace)
-  return { ...where, role, readsWorkspace: role === 'member' && !asker.isConfined, open, here, reach: asker.reach }
+  const { reach } = asker
+  const readsWorkspace = role === 'member' && !asker.isConfined
+  if (reach && readsWorkspace) reach.hasReadWorkspace = true
+  return { ...where, role, readsWorkspace, open, here, reach }
 }
 
+export type Strangers = 'guests' | 'other-companies'
+
 /** Who reads along that may only have the channel's own. Guests don't count where a member has said to always answer. */
-export async function strangersIn({ asker, store }: Visit): Promise<'guests' | 'other-companies' | undefined> {
+export async function strangersIn({ asker, store }: Visit): Promise<Strangers | undefined> {
   if (asker.isOutsider || (await hasOtherCompany(asker))) return 'other-companies'
   const hasGuests = await asker.hasGuests?.().catch(() => 'unknown' as const)
   if (hasGuests === 'unknown') return 'other-companies'
@@ -95,12 +108,18 @@ export async function strangersIn({ asker, store }: Visit): Promise<'guests' | '
   return here?.answersGuests ? undefined : 'guests'
 }
 
+/** The asker with no more than those strangers may read. */
+export const confined = <A extends Standing>(asker: A, strangers: Strangers): A =>
+  strangers === 'guests' ? { ...asker, isConfined: true } : { ...asker, isOutsider: true }
+
+/** Whether they only get the channel's own because of who reads along. */
+export const isConfined = (asker: Standing): boolean => asker.isConfined === true || asker.isOutsider
+
 /** The asker as the least trusted of those who read along. It's the same object among members. */
 export async function asAnyReader<A extends Standing>(visit: Visit<A>): Promise<A> {
   const { asker } = visit
-  const strangers = asker.isOutsider ? undefined : await strangersIn(visit)
-  if (strangers === undefined) return asker
-  return strangers === 'guests' ? { ...asker, isConfined: true } : { ...asker, isOutsider: true }
+  const strangers = isConfined(asker) ? undefined : await strangersIn(visit)
+  return strangers ? confined(asker, strangers) : asker
 }
 
 /** The asker of a reply that only they get. */

@@ -98,8 +98,8 @@ export interface Command<C> {
   opening?(line: string, names: readonly string[]): Opening
   /** The names of what it has stored for the asker's channel. */
   names?(context: { readonly asker: Asker; readonly store: OpenStore }): Promise<readonly string[]>
-  /** Whether a reply is about something that another channel has stored, although it has none of those names. */
-  isAboutOutside?(reply: Reply, call: Call, context: C): Promise<boolean>
+  /** The receipt of the change that a call takes back, as this context's reader gets it. Undefined if they may not see all of it. */
+  retell?(undo: Call, context: C): Promise<Reply | undefined>
   /**
    * For a command with many subcommands, the name of the option that picks one. Menus then show that option with
    * autocomplete, and a second one for all values.

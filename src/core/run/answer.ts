@@ -3,13 +3,14 @@
 import { clean } from '../../format/text.ts'
 import { ifAnswered, TimeoutError } from '../../runtime/timeout.ts'
 import { isStoreDown, lastingProblem } from '../../store/errors.ts'
-import { hasOtherCompany } from '../access/viewer.ts'
+import { isOfCompany } from '../access/checks.ts'
+import type { Strangers } from '../access/viewer.ts'
 import { type Call, homeCall } from '../call.ts'
 import { findSubcommand, isCalculation } from '../command.ts'
 import type { Context } from '../context.ts'
 import { checkLength, EDIT_NOT_USED } from '../input.ts'
 import { type Outcome, privateOutcome } from '../outcome.ts'
-import { withParts } from '../parts.ts'
+import { type Part, withParts } from '../parts.ts'
 import { isDirectMessage, nameOf } from '../people.ts'
 import type { Event } from '../platform/adapter.ts'
 import { Refusal, storeIsDown } from '../refusal.ts'
@@ -23,7 +24,7 @@ import { aloud, deliver, takeBack } from './delivery.ts'
 import { dispatch, pinCall, runWithTimeout } from './dispatch.ts'
 import { withoutMembersButtons } from './guest-buttons.ts'
 import { numbersForm } from './numbers-form.ts'
-import { borrows, isKeptFromPlace, toMember } from './outsiders.ts'
+import { borrows, checkedReply, keptFrom, keptOutcome, toMember, withFreshReach, withoutFigures } from './outsiders.ts'
 import { errorReference, errorReply, refusalOutcome } from './refusal-reply.ts'
 import { type CallRequest, type Request, readRequest } from './request.ts'
 import { awaited } from './short-answer.ts'
@@ -64,6 +65,8 @@ export interface Answered {
 /** "Undo" and "it" only mean the last reply, so every reply clears them, even a refusal. */
 const MOVED_ON: Thread = { undo: undefined, document: undefined }
 
+const ONLY_MEMBERS = 'That has figures from another channel, so only a member of this workspace can open it.'
+
 /** A refusal, a failure of the store or a bug becomes a reply. */
 export async function answerTurn(turn: AnswerTurn): Promise<Answered> {
   const { input } = turn
@@ -81,21 +84,26 @@ export async function answerTurn(turn: AnswerTurn): Promise<Answered> {
 export async function answerRequest(read: Request, turn: AnswerTurn): Promise<Answered> {
   const { context } = turn
   let request: CallRequest | undefined
+  // A refusal is checked by what was read on the way to it.
+  let working = context
   try {
     if (read.act === 'take-back')
       return { outcome: takeBack(read.person, context.asker), event: { outcome: 'retract' } }
     const isBorrowed = read.isBorrowed || (await borrows(read.usedSlo, context))
-    // Another company may have joined by the time one of its buttons is pressed.
+    if (isBorrowed && !(await isOfCompany(context.asker))) throw new Refusal('not-yours', ONLY_MEMBERS)
+    // A guest may have joined by the time one of its buttons is pressed.
     if (isBorrowed) turn.buttons.markBorrowed()
     request = { ...read, isBorrowed, call: cleanCall(turn.meantBy(read.call, context)) }
     if (request.act === 'edit') return await openForm(request.call, turn)
 
     await checkAccess(request.call, turn)
     const call = await confirmedCall(request, turn)
-    const reply = await dispatch(call, { ...context, isInWords: request.isSentence === true }, turn.tell)
-    return await finishReply(reply, { ...request, call }, turn)
+    working = { ...withFreshReach(context), isInWords: request.isSentence === true }
+    const reply = await dispatch(call, working, turn.tell)
+    const checkedBy = isCalculation(context.commands, call) ? context : working
+    return await finishReply(await checkedReply(reply, { call, isBorrowed }, checkedBy), { ...request, call }, turn)
   } catch (error) {
-    return refuse(error, request, turn)
+    return refuse(error, request, { ...turn, context: working })
   }
 }
 
@@ -107,7 +115,7 @@ export async function answerCall(read: Candidate, turn: AnswerTurn): Promise<Ans
   return answerRequest({ ...meant, act: 'call', isSentence: true }, turn)
 }
 
-/** Answers a message with a reply that no one call has made. It isn't shortened. */
+/** Answers a message with a reply that no one call has made: one from `writeFor`, or one that was read for everybody there. */
 export function answerReply(reply: Reply, turn: AnswerTurn, { writes = false } = {}): Promise<Answered> {
   return finishReply(reply, { act: 'call', call: homeCall('unsure') }, { ...turn, isWhole: true }, writes)
 }
@@ -131,15 +139,13 @@ async function finishReply(
   if (review && (addressed.writes || isCard))
     await wantCard(review, context, { isAgain: isCard }).catch(turn.onStoreProblem)
   const event = { ...callLogFields(context.commands, request.call), outcome: reply.answer.type }
-  const isPrivateSum = outcome.to === 'asker' && isCalculation(context.commands, request.call)
-  // A follow-up would repeat its figures to everybody.
-  if (isPrivateSum && (await hasOtherCompany(context.asker))) return { outcome, event }
+  const changes = { ...MOVED_ON, ...request.next, ...forFollowUps(request, reply, outcome, turn), ...reply.thread }
   return {
     outcome,
     event,
     remembered: reply.remembered,
     awaits: reply.asksFor,
-    changes: { ...MOVED_ON, ...request.next, ...forFollowUps(request, reply, outcome, turn), ...reply.thread },
+    changes: outcome.keptFrom ? withoutFigures(changes) : changes,
   }
 }
 
@@ -158,7 +164,8 @@ export async function writeFor(
   if ('edited' in turn.input) throw new Refusal('edited', EDIT_NOT_USED)
   await checkWrite(turn)
   const work = { changes: true, call: (_: unknown, context: Context) => write(context) } as const
-  return runWithTimeout(work, homeCall('explain', { text }), turn.context, turn.tell)
+  const context = withFreshReach(turn.context)
+  return checkedReply(await runWithTimeout(work, homeCall('explain', { text }), context, turn.tell), {}, context)
 }
 
 /** The turn as a receipt leaves its thread, for the answer that follows. */
@@ -175,11 +182,28 @@ export async function withReceipt(answered: Answered, receipt: Reply | undefined
   const { outcome, changes } = answered
   if (outcome.reply.answer.type === 'quiet' && outcome.reply.blocks.length === 0) return saved
   const reply = withParts(outcome.reply, ...partsOfReply(receipt, 'change', 'first'))
-  return {
+  const joined: Answered = {
     ...answered,
     outcome: { ...outcome, reply, writes: true, to: saved.outcome.to === 'asker' ? 'asker' : outcome.to },
     changes: { ...saved.changes, ...changes, undo: changes?.undo ?? saved.changes?.undo },
   }
+  return keeping(joined, saved.outcome.keptFrom, turn)
+}
+
+/** Keeps an answer from these strangers, since something that was added to it isn't for them. */
+function keeping(answered: Answered, strangers: Strangers | undefined, turn: Turn): Answered {
+  const { outcome, changes = {} } = answered
+  if (!strangers || outcome.keptFrom) return answered
+  const kept = { ...toMember(outcome, strangers, turn), ...(outcome.writes && { writes: true }) }
+  return { ...answered, outcome: kept, changes: withoutFigures(changes) }
+}
+
+/** Adds parts that come from reading the message, and not from its answer. */
+export async function withReadParts(answered: Answered, parts: readonly Part[], turn: Turn): Promise<Answered> {
+  if (parts.length === 0) return answered
+  const { outcome } = answered
+  const strangers = await keptFrom({ blocks: [], parts, answer: { type: 'quiet' } }, {}, turn.context)
+  return keeping({ ...answered, outcome: { ...outcome, reply: withParts(outcome.reply, ...parts) } }, strangers, turn)
 }
 
 async function openForm(call: Call, { input, context, buttons }: Turn): Promise<Answered> {
@@ -234,20 +258,15 @@ function fitForRequest(whole: Reply, request: CallRequest, turn: AnswerTurn): Re
 async function address(whole: Reply, request: CallRequest, writes: boolean, turn: AnswerTurn): Promise<Outcome> {
   const { act, call } = request
   const { input, context, buttons } = turn
-  const { asker, commands } = context
-  const calculates = isCalculation(commands, call)
+  const { asker } = context
   const fitted = fitForRequest(whole, request, turn)
+  const kept = keptOutcome({ ...fitted, keptFrom: whole.keptFrom }, request, turn)
+  if (kept) return kept
   const lacksPrivateReplies = asker.canWhisper === false && !asker.direct
   const reply = lacksPrivateReplies && !writes ? aloud(fitted, call, buttons.button) : fitted
   const named = act === 'share' ? { ...asker, name: await nameOf(asker) } : asker
   const outcome = deliver(input, act, call, reply, named, buttons.button)
-  // A sum's buttons hold its figures, which mustn't be shared from there.
-  if (calculates && (await isKeptFromPlace(reply, call, context, request.isBorrowed)))
-    return toMember({ ...outcome, reply: withoutButtons(outcome.reply) }, input)
-  if (outcome.to === 'asker') return outcome
-
-  if (!calculates && (await isKeptFromPlace(reply, call, context))) return toMember(outcome, input)
-  if (!writes) return outcome
+  if (outcome.to === 'asker' || !writes) return outcome
   // A chat doesn't show who pressed a button or sent a form.
   const isSigned = ('press' in input || 'fill' in input) && !(await isDirectMessage(asker))
   return { ...outcome, writes, isUndo: call.form.startsWith('undo'), ...(isSigned && { by: await nameOf(asker) }) }
@@ -284,16 +303,17 @@ async function refuse(error: unknown, request: CallRequest | undefined, turn: An
   const refused = { call, usage: request?.usage, isInChat, isAnswer: request?.act === 'answer' }
   const bare = await refusalOutcome(refusal, refused, turn)
   const outcome = { ...bare, reply: request?.finish?.(bare.reply) ?? bare.reply }
-  const isKept =
-    outcome.to === 'place' && (await isKeptFromPlace(outcome.reply, call, turn.context, request?.isBorrowed))
+  const isSum = call !== undefined && isCalculation(turn.context.commands, call)
+  const work = { call, isBorrowed: request?.isBorrowed }
+  const strangers = outcome.to === 'place' ? await keptFrom(outcome.reply, work, turn.context) : undefined
   const event = { ...callLogFields(turn.context.commands, call), outcome: 'refusal', code: refusal.code }
   // An edit that wasn't used leaves nothing for a follow-up either.
-  if (refusal.code === 'edited') return { outcome: isKept ? toMember(outcome, turn.input) : outcome, event }
+  if (refusal.code === 'edited') return { outcome: strangers ? toMember(outcome, strangers, turn) : outcome, event }
   // Its buttons and a typed answer would finish the sum for everybody.
-  if (isKept && call && isCalculation(turn.context.commands, call))
-    return { outcome: toMember({ ...outcome, reply: withoutButtons(outcome.reply) }, turn.input), event }
-  return {
-    outcome: isKept ? toMember(outcome, turn.input) : outcome,
+  if (strangers && isSum)
+    return { outcome: toMember({ ...outcome, reply: withoutButtons(outcome.reply) }, strangers, turn), event }
+  const answered: Answered = {
+    outcome,
     event,
     changes: {
       ...MOVED_ON,
@@ -302,6 +322,7 @@ async function refuse(error: unknown, request: CallRequest | undefined, turn: An
     },
     ...(call && refusal.option !== undefined && { awaits: awaited(call, refusal.option, turn.context) }),
   }
+  return keeping(answered, strangers, turn)
 }
 
 export const bugEvent = (error: unknown): Event => ({

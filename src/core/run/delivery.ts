@@ -7,8 +7,25 @@ import type { Input } from '../input.ts'
 import { NOT_PERSONAL, type Outcome, privateOutcome } from '../outcome.ts'
 import { note, ranked, withParts } from '../parts.ts'
 import { Refusal } from '../refusal.ts'
-import { buttons, formOf, person, type Reply, text } from '../reply.ts'
+import { type Button, buttons, formOf, person, type Reply, text } from '../reply.ts'
 import type { MakeButton } from './stored-calls.ts'
+
+/** The reply without what only the runner needs of it. */
+export const visibleOf = ({ private: isPrivate, look, blocks, parts, answer }: Reply): Reply => ({
+  ...(isPrivate && { private: isPrivate }),
+  ...(look === 'card' && { look }),
+  blocks,
+  parts,
+  answer,
+})
+
+/** **Share** for a reply that only its asker gets. Undefined if there's nothing to post, or nobody to post it for. */
+export function shareButtonFor(reply: Reply, call: Call, asker: Asker, toButton: MakeButton): Button | undefined {
+  const isSeenAnyway = asker.direct || asker.canWhisper === false
+  const isShareable = !reply.private && !reply.public && reply.answer.type !== 'unknown' && !formOf(reply)
+  if (isSeenAnyway || !isShareable || asker.canShare === false) return undefined
+  return toButton('Share', { act: 'share', call: reply.again ?? call })
+}
 
 /**
  * Decides where a reply goes. A message is answered where it was said. The reply to a command or a shortcut is private until it's shared.
@@ -22,14 +39,7 @@ export function deliver(
   asker: Asker,
   toButton: MakeButton,
 ): Outcome {
-  const { blocks, parts, answer, look, again = call } = reply
-  const visible = {
-    ...(reply.private && { private: true as const }),
-    ...(look === 'card' && { look }),
-    blocks,
-    parts,
-    answer,
-  }
+  const visible = visibleOf(reply)
   if (act === 'share' && !reply.private) {
     const back = toButton('Take back', { act: 'take-back', person: asker.person })
     const shared = withParts(visible, note('Shared by ', person(asker.name), '.'), ranked('extra', back))
@@ -37,10 +47,7 @@ export function deliver(
   }
   const getsNewMessage = 'say' in input || 'isPublic' in input || act === 'answer' || reply.public
   if (getsNewMessage) return { to: reply.private ? 'asker' : 'place', act: 'post', reply: visible }
-  const isSeenAnyway = asker.direct || asker.canWhisper === false
-  const isShareable = asker.canShare !== false && !reply.private && reply.answer.type !== 'unknown' && !formOf(visible)
-  const share = isShareable && !isSeenAnyway ? toButton('Share', { act: 'share', call: again }) : undefined
-  return privateOutcome(input, withParts(visible, ranked('extra', share)))
+  return privateOutcome(input, withParts(visible, ranked('extra', shareButtonFor(reply, call, asker, toButton))))
 }
 
 /**

@@ -1,78 +1,199 @@
-// Keeps what's from outside a channel out of it, if another company reads along. A member gets the same answer there, but alone.
+// The third rule: beside guests or another company, an answer that needs more than the channel's own goes to the member alone.
+//
+// Work often loads more than it shows. So a reply that may have used more is worded again for a reader who only has the channel's own,
+// and everybody gets that one if it says the same.
 
-import { hasOtherCompany } from '../access/viewer.ts'
-import type { Call } from '../call.ts'
+import { isDeepStrictEqual } from 'node:util'
+import { confined, isConfined, type Strangers, strangersIn, withOwnReach } from '../access/viewer.ts'
+import { ONLY_READS } from '../bot.ts'
+import type { CallPress } from '../buttons.ts'
+import { type Call, sloCall } from '../call.ts'
+import { findCommand, findSubcommand, isCalculation } from '../command.ts'
 import type { Context } from '../context.ts'
-import type { Input } from '../input.ts'
 import { type Outcome, privateOutcome } from '../outcome.ts'
-import { note, withParts } from '../parts.ts'
-import { layOut } from '../replies/layout.ts'
-import { type Reply, text } from '../reply.ts'
+import { note, ranked, withParts } from '../parts.ts'
+import { layOut, withoutButtons } from '../replies/layout.ts'
+import { type Button, buttons, type Reply, text } from '../reply.ts'
+import type { Thread } from '../thread.ts'
+import { shareButtonFor, visibleOf } from './delivery.ts'
+import { dispatch } from './dispatch.ts'
+import type { Turn } from './turn.ts'
 
-const WHY = "it's from outside this channel, and another company may be reading along"
+const WHY: Readonly<Record<Strangers, string>> = {
+  guests: "it's from outside this channel, and guests read along",
+  'other-companies': "it's from outside this channel, and another company may be reading along",
+}
 /** With room for a term's id. Looking up longer texts would only cost time. */
 const LONGEST_NAME = 80
+/** The library is cached by its array of terms, so the empty one always has to be the same. */
+const NO_TERMS = [] as const
+
+export const ALWAYS_ANSWER: Call = sloCall('share', { what: 'guests' })
 
 const textsIn = (value: unknown): string[] =>
   typeof value === 'string' ? [value] : typeof value === 'object' && value ? Object.values(value).flatMap(textsIn) : []
 
-export function toMember({ act, reply }: Outcome, input: Input): Outcome {
-  if (act !== 'share')
-    return privateOutcome(input, layOut(withParts<Reply>(reply, note(`Only you see this, because ${WHY}.`))))
-  const blocks = [text(`I can't share that here, because ${WHY}.`)]
-  return { to: 'asker', act: 'post', reply: { private: true, blocks, answer: reply.answer } }
+/** The same context for somebody who only gets what's the channel's own. */
+const confinedContext = (context: Context, strangers: Strangers): Context => ({
+  ...context,
+  asker: confined(context.asker, strangers),
+  library: context.library.withTerms(NO_TERMS),
+  talkReader: undefined,
+})
+
+/** The context for a piece of work whose reply is checked by itself, whatever was read before it. */
+export const withFreshReach = (context: Context): Context => ({ ...context, asker: withOwnReach(context.asker) })
+
+/** Undefined if the answer can't reach any: it's for a direct chat or a program, or was read for them in the first place. */
+export async function strangersFor(context: Context): Promise<Strangers | undefined> {
+  const { asker } = context
+  return asker.direct || asker.readOnly === ONLY_READS || isConfined(asker) ? undefined : strangersIn(context)
 }
 
-/** The texts in a reply or a call that may be a name. A name only counts as a whole value or label, since sentences may have any word. */
-export const namesIn = (shown: unknown): string[] => [
-  ...new Set(textsIn(shown).filter(({ length }) => length <= LONGEST_NAME)),
-]
-
+/** A term only counts as a whole value or label, since sentences may have any word. */
 const hasTeamTerm = (texts: readonly string[], { library }: Context): boolean =>
-  library.teamTerms.length > 0 && namesIn(texts).some((name) => library.teamTerm(name))
+  library.teamTerms.length > 0 && texts.some((each) => each.length <= LONGEST_NAME && library.teamTerm(each))
 
-/** Whether a reply uses something that its command has stored, such as an SLO, and that another company's people can't ask for here. */
-async function usesHidden(reply: Reply, texts: readonly string[], call: Call, context: Context): Promise<boolean> {
-  const command = context.commands.find(({ name }) => name === call.command)
-  // A sum stores nothing, but may take its figures from what another command has stored.
-  const keeper = command?.calculates ? context.commands.find(({ names }) => names) : command
-  const all = (await keeper?.names?.(context)) ?? []
-  if (all.length === 0) return false
-  const open = (await keeper?.names?.({ ...context, asker: { ...context.asker, isOutsider: true } })) ?? []
-  // In a channel that has none of its own, even an answer without a name is about the others.
-  if (open.length === 0 && keeper === command) return true
-  const hidden = new Set(all.filter((name) => !open.includes(name)).map((name) => name.toLowerCase()))
+const storedNames = async (context: Context): Promise<readonly string[]> =>
+  (await context.commands.find(({ names }) => names)?.names?.(context)) ?? []
+
+/** Whether these texts name something that another channel has stored, such as an SLO. */
+async function namesOthers(texts: readonly string[], context: Context, strangers: Strangers): Promise<boolean> {
+  const [all, own] = await Promise.all([storedNames(context), storedNames(confinedContext(context, strangers))])
+  const hidden = new Set(all.filter((name) => !own.includes(name)).map((name) => name.toLowerCase()))
   if (hidden.size === 0) return false
   // The longest comes first, so that the channel's own "api-gateway" isn't taken for another's "api".
   const names = all.toSorted((a, b) => b.length - a.length).map(RegExp.escape)
   const anyName = new RegExp(`(?<![\\p{L}\\p{N}])(?:${names.join('|')})(?![\\p{L}\\p{N}])`, 'giu')
-  if (texts.some((each) => each.match(anyName)?.some((name) => hidden.has(name.toLowerCase())))) return true
-  return (await command?.isAboutOutside?.(reply, call, context)) ?? false
+  return texts.some((each) => each.match(anyName)?.some((name) => hidden.has(name.toLowerCase())))
 }
 
-/** Whether a sum has taken its figures from an SLO that another company's people can't ask for here. */
+/** Whether a sum has taken its figures from another channel's SLO. */
 export async function borrows(usedSlo: string | undefined, context: Context): Promise<boolean> {
   if (usedSlo === undefined) return false
-  const asOutsider = { ...context, asker: { ...context.asker, isOutsider: true } }
-  const keeper = context.commands.find(({ names }) => names)
-  const open = await keeper?.names?.(asOutsider).catch((): string[] => [])
-  return !open?.includes(usedSlo)
+  const own = await storedNames(confinedContext(context, 'guests')).catch((): string[] => [])
+  return !own.includes(usedSlo)
 }
 
-/** Whether a reply may only go to its asker. If the store can't say what it uses, it may use anything. */
-export async function isKeptFromPlace(
-  reply: Reply,
-  call: Call | undefined,
-  context: Context,
-  isBorrowed = false,
-): Promise<boolean> {
-  const texts = textsIn([reply.blocks, reply.parts, reply.answer, call?.raw])
-  const isSum = context.commands.some(({ name, calculates }) => calculates && name === call?.command)
-  // Sums have to work without the store, so they only ask it where that matters.
-  if (isSum && !(await hasOtherCompany(context.asker))) return false
-  const isFromOutside =
-    isBorrowed ||
-    hasTeamTerm(texts, context) ||
-    (call !== undefined && (await usesHidden(reply, texts, call, context).catch(() => true)))
-  return isFromOutside && hasOtherCompany(context.asker)
+interface Work {
+  readonly call?: Call | undefined
+  /** It has figures from another channel's SLO. */
+  readonly isBorrowed?: boolean | undefined
+}
+
+const shownTexts = ({ blocks, parts, answer }: Reply, { call }: Work): string[] =>
+  textsIn([blocks, parts, answer, call?.raw])
+
+/** Undefined if the work has stayed within the channel, or if only members read along. It asks nobody unless something stored was read. */
+async function concernedBy(reply: Reply, work: Work, context: Context): Promise<Strangers | undefined> {
+  const { reach } = context.asker
+  const mayHaveMore = work.isBorrowed || reach?.hasReadWorkspace || hasTeamTerm(shownTexts(reply, work), context)
+  return mayHaveMore ? strangersFor(context) : undefined
+}
+
+/** It errs towards yes, also if the store can't say. */
+async function hasUsedMore(reply: Reply, work: Work, context: Context, strangers: Strangers): Promise<boolean> {
+  const texts = shownTexts(reply, work)
+  // A sum only gets stored figures by an SLO's name.
+  const isSum = work.call !== undefined && isCalculation(context.commands, work.call)
+  if (work.isBorrowed || hasTeamTerm(texts, context) || (!isSum && context.asker.reach?.isBeyondPlace)) return true
+  return namesOthers(texts, context, strangers).catch(() => true)
+}
+
+/** Whom a reply has to be kept from, by what its work has read. That's all there is to go by for one that can't be worded again. */
+export async function keptFrom(reply: Reply, work: Work, context: Context): Promise<Strangers | undefined> {
+  const strangers = await concernedBy(reply, work, context)
+  return strangers && (await hasUsedMore(reply, work, context, strangers)) ? strangers : undefined
+}
+
+const saysTheSame = (one: Reply, other: Reply): boolean =>
+  isDeepStrictEqual(withoutButtons(one).blocks, withoutButtons(other).blocks)
+
+/** A change can't be made twice, so its command words the receipt again. */
+async function checkedReceipt(reply: Reply, work: Work, context: Context): Promise<Reply> {
+  const strangers = await keptFrom(reply, work, context)
+  if (!strangers) return reply
+  const undo = reply.thread?.undo
+  const retell = undo && findCommand(context.commands, undo.command)?.retell
+  const retold = await retell?.(undo as Call, confinedContext(context, strangers)).catch(() => undefined)
+  if (!retold || !saysTheSame(reply, retold)) return { ...reply, keptFrom: strangers }
+  return { ...reply, blocks: retold.blocks, parts: retold.parts, answer: retold.answer }
+}
+
+/** The reply as everybody there may have it, or else marked with whom it's kept from. */
+export async function checkedReply(reply: Reply, work: Work, context: Context): Promise<Reply> {
+  const { call } = work
+  if (reply.private) return reply
+  if (!call) return checkedReceipt(reply, work, context)
+  const { commands, model } = context
+  const { changes, asksModel } = findSubcommand(commands, call) ?? {}
+  const runsOnce = changes || (asksModel && model) || isCalculation(commands, call)
+  if (runsOnce) return checkedReceipt(reply, work, context)
+  const strangers = await concernedBy(reply, work, context)
+  if (!strangers) return reply
+  const retold = await dispatch(call, confinedContext(context, strangers)).catch(() => undefined)
+  return retold && saysTheSame(reply, retold) ? retold : { ...reply, keptFrom: strangers }
+}
+
+/** A private thread can't change its channel's settings. */
+const alwaysButton = ({ asker, button }: Context): Button | undefined =>
+  asker.isPrivateThread ? undefined : button('Always answer here', ALWAYS_ANSWER)
+
+/** Adds **Always answer here** to the receipt of something that will post by itself, if guests would limit those posts. */
+export async function offerAlwaysAnswer<R extends Reply>(reply: R, context: Context): Promise<R> {
+  if ((await strangersFor(context)) !== 'guests') return reply
+  const why = note("Guests read along here, so I'll leave out what's from other channels.")
+  return withParts(reply, why, ranked('first', alwaysButton(context)))
+}
+
+/** Sends an outcome to its asker alone, and says why. */
+export function toMember(
+  { act, reply }: Pick<Outcome, 'act' | 'reply'>,
+  strangers: Strangers,
+  { input, context }: Turn,
+): Outcome {
+  const why = WHY[strangers]
+  const always = strangers === 'guests' && alwaysButton(context)
+  const withheld = (words: string): Outcome => {
+    const blocks = [text(words), ...buttons([always])]
+    return {
+      to: 'asker',
+      act: 'post',
+      keptFrom: strangers,
+      reply: { private: true, blocks, answer: { type: 'refusal' } },
+    }
+  }
+  if (act === 'share') return withheld(`I can't share that here, because ${why}.`)
+  if (context.asker.canWhisper === false)
+    return withheld(`I can't show that here, because ${why}. Use a slash command.`)
+  const explained = withParts<Reply>(reply, note(`Only you see this, because ${why}.`), ranked('extra', always))
+  return { ...privateOutcome(input, layOut(explained)), keptFrom: strangers }
+}
+
+/** Undefined if the reply is for everybody, or if a member is sharing it with guests. Nobody can share it with another company. */
+export function keptOutcome(reply: Reply, { act, call }: CallPress, turn: Turn): Outcome | undefined {
+  const { keptFrom: strangers } = reply
+  const { asker, commands } = turn.context
+  const mayShare = strangers === 'guests'
+  if (!strangers || (act === 'share' && mayShare)) return undefined
+  // A sum's buttons hold its figures.
+  const own = visibleOf(isCalculation(commands, call) ? withoutButtons(reply) : reply)
+  const share = mayShare && shareButtonFor(reply, call, asker, turn.buttons.button)
+  return toMember(
+    { act: act === 'share' ? act : 'post', reply: withParts(own, ranked('extra', share)) },
+    strangers,
+    turn,
+  )
+}
+
+/** What a thread remembers of an answer that only its asker got. Anybody's follow-up would repeat names and figures. */
+export function withoutFigures({ subject: _, ...changes }: Thread): Thread {
+  return {
+    ...changes,
+    question: undefined,
+    calculation: undefined,
+    result: undefined,
+    about: undefined,
+    listed: undefined,
+  }
 }

@@ -1,10 +1,11 @@
 // The runner: the bot as adapters get it. It opens a turn for each input, and stores what its reply leaves behind.
 
 import { createQueue } from '../../runtime/queue.ts'
-import { within } from '../../runtime/timeout.ts'
+import { ifAnswered, within } from '../../runtime/timeout.ts'
 import { createStoreBreaker, STORE_TIMEOUT_MS } from '../../store/lazy-store.ts'
 import type { Change } from '../../store/record.ts'
-import { seesWorkspace } from '../access/checks.ts'
+import { isOfCompany, seesWorkspace } from '../access/checks.ts'
+import { withOwnReach } from '../access/viewer.ts'
 import type { Asker } from '../asker.ts'
 import { type Bot, ONLY_READS } from '../bot.ts'
 import { type Commands, findSubcommand } from '../command.ts'
@@ -85,9 +86,9 @@ export function createRunner(options: RunnerOptions): Omit<Bot, 'fromMemory'> {
   // With a language model a message takes seconds, and the thread's next one has to see what it changed.
   const inOrder = createQueue()
 
-  /** The library with the workspace's own terms, which outsiders don't get. */
-  const libraryFor = (asker: Asker): Services['library'] =>
-    options.library().withTerms(seesWorkspace(asker) ? termCache.peek(asker.workspace) : [])
+  /** The library with the workspace's own terms, which only its members get. */
+  const libraryFor = (asker: Asker, isMember = seesWorkspace(asker)): Services['library'] =>
+    options.library().withTerms(isMember ? termCache.peek(asker.workspace) : [])
 
   /** They go out as soon as the change is saved, whatever becomes of its receipt. */
   async function sendNotices(change: Change, context: Context): Promise<void> {
@@ -99,6 +100,7 @@ export function createRunner(options: RunnerOptions): Omit<Bot, 'fromMemory'> {
   async function openTurn(input: Input, asker: Asker, model: Model | undefined): Promise<AnswerTurn> {
     const lookups = createLookups(store, breaker, asker)
     const [thread] = await Promise.all([loadThread(lookups, asker), termCache.load(asker.workspace)])
+    const getsTerms = termCache.peek(asker.workspace).length > 0 && (await ifAnswered(isOfCompany(asker))) === true
     const buttons = onlyDeclared(createButtonMaker(breaker, asker, 'press' in input ? input.press : ''), commands)
     const context: Context = {
       asker,
@@ -119,7 +121,7 @@ export function createRunner(options: RunnerOptions): Omit<Bot, 'fromMemory'> {
       talkReader,
       overhears: talkReader?.overhears ?? false,
       isCommand: 'command' in input,
-      library: libraryFor(asker),
+      library: libraryFor(asker, getsTerms),
       zones: lookups.zones,
       typed: (line) => typed(line, asker.notation),
       ...controlsFor(asker, commands, buttons),
@@ -154,7 +156,7 @@ export function createRunner(options: RunnerOptions): Omit<Bot, 'fromMemory'> {
     const began = performance.now()
     try {
       const turn = {
-        ...(await openTurn(input, { ...readingOnce(asker), reach: { isBeyondPlace: false } }, model)),
+        ...(await openTurn(input, withOwnReach(readingOnce(asker)), model)),
         isWhole,
       }
       const answered = await answerTurn(turn)

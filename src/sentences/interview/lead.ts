@@ -1,5 +1,6 @@
 // Leads a review without a language model. After each input it decides whether an interview begins, goes on or is over.
 
+import { asAnyReader } from '../../core/access/viewer.ts'
 import { unlessBug } from '../../core/refusal.ts'
 import type { Answered, AnswerTurn } from '../../core/run/answer.ts'
 import type { Assumed, Interview, Thread } from '../../core/thread.ts'
@@ -84,7 +85,9 @@ async function lead(answered: Answered, turn: AnswerTurn): Promise<Answered> {
   const mayBegin = outcome.writes && changes.review && !changes.interview && !isCommand(turn) && !outcome.isUndo
   if (!going && !mayBegin) return ended
 
-  const reader = await openReader({ ...turn.context, thread: { ...thread, ...changes } })
+  // The question goes to whoever gets the answer.
+  const asker = outcome.to === 'place' ? await asAnyReader(turn.context) : turn.context.asker
+  const reader = await openReader({ ...turn.context, asker, thread: { ...thread, ...changes } })
   const seen = await threadReview(reader)
   const incidents = countedIncidents(seen)
   const fresh = mayBegin ? incidents.findLast(({ toldAt }) => toldAt === reader.now) : undefined

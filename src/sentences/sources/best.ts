@@ -3,6 +3,7 @@
 import { type Call, homeCall } from '../../core/call.ts'
 import type { Message } from '../../core/read/message.ts'
 import { compact } from '../../core/reply.ts'
+import { strangersFor } from '../../core/run/outsiders.ts'
 import type { Candidate } from '../../core/typed/candidate.ts'
 import { type Corpus, loadCorpus, notSearchedText } from '../../documents/readable.ts'
 import { ownSentence } from '../intents/subcommands.ts'
@@ -70,6 +71,12 @@ async function otherOffers(
   ])
 }
 
+/** A button names its document, which may be another channel's, under an answer that guests get too. */
+async function forEverybody(offers: readonly SourceOffer[], { context }: Scene): Promise<readonly SourceOffer[]> {
+  const others = offers.filter(({ source }) => source !== 'documents')
+  return others.length < offers.length && (await strangersFor(context)) ? others : offers
+}
+
 /** Another call for the same message. A thread that may have missed a change to its numbers stays in doubt. */
 const instead = (call: Call, { next }: Candidate, keepsDoubt: boolean): Candidate =>
   keepsDoubt && next ? { call, next } : { call }
@@ -92,7 +99,8 @@ export async function withBestSource(read: Candidate, message: Message, scene: S
   if (isSettled(read, own, about, message, scene)) return read
 
   const corpus = await corpusFor(message, scene)
-  const { lead, others } = choose(about, compact([own, ...(await otherOffers(read, own, corpus, message, scene))]))
+  const { lead, others: all } = choose(about, compact([own, ...(await otherOffers(read, own, corpus, message, scene))]))
+  const others = await forEverybody(all, scene)
   if (!lead && (about === 'talk' || read.call.form === 'quiet')) return instead(homeCall('quiet'), read, true)
 
   const isOutbid = lead !== undefined && lead !== own
