@@ -104,6 +104,7 @@ export function entryText(entry: Entry, reader: Reader): string {
       if (entry.act !== 'hold') return 'cleared a possible outage'
       return `${entry.purpose === 'reading' ? 'noted' : 'told me of'} a possible outage`
     case 'sharing':
+      if (entry.act === 'guests') return 'changed what I post beside guests'
       return entry.act === 'share' ? 'shared reviews' : 'stopped sharing reviews'
     default:
       return `${edit.before && !edit.after ? 'removed' : 'set'} the ${edit.kind}`

@@ -10,6 +10,7 @@ import { askFirst, type Change, saveChange } from '../../record/change.ts'
 import { receipt, type Turn } from '../../record/receipt.ts'
 import { checkDecider } from '../../slos/meant.ts'
 import { choosing, openFreshReader } from './choices.ts'
+import { answersGuestsText, guestsReceipt } from './guests.ts'
 import { closedSlosText, namesText, openSlosText, slosOf, WHAT_OPENS } from './texts.ts'
 
 export const sharingAnswer = z.strictObject({ type: z.literal('sharing'), on: z.boolean() })
@@ -34,12 +35,14 @@ function stateText(viewer: Viewer): string {
   return `${obstacleOf(viewer) ?? `This channel is closed${why}.`} ${STAYS}`
 }
 
-export function statusReply({ viewer, context }: Turn): SharingReply {
+export function statusReply(turn: Turn): SharingReply {
+  const { viewer, context } = turn
   const on = isOpen(viewer)
   const button = on
     ? context.answerButton('Close this channel', sloCall('share', { what: 'off' }))
     : !obstacleOf(viewer) && context.button('Open this channel', sloCall('share', { what: 'reviews' }))
-  return { blocks: [text(stateText(viewer)), ...buttons([button])], answer: { type: 'sharing', on } }
+  const words = compact([text(stateText(viewer)), viewer.here?.answersGuests === 1 && answersGuestsText(turn)])
+  return { blocks: [...words, ...buttons([button])], answer: { type: 'sharing', on } }
 }
 
 function slosText(wasOpen: boolean, { viewer, storedSlos }: Turn): string {
@@ -54,6 +57,8 @@ function slosText(wasOpen: boolean, { viewer, storedSlos }: Turn): string {
 
 /** It says how things are now, since the channel may have turned private while the button waited. */
 export async function sharingReceipt(change: Change, turn: Turn): Promise<SharingReply> {
+  const ofGuests = guestsReceipt(change, turn)
+  if (ofGuests) return ofGuests
   const after = await openFreshReader(turn.context)
   const lines = compact([stateText(after.viewer), slosText(isOpen(turn.viewer), after)])
   return receipt(change, [text(lines.join('\n'))], { type: 'sharing', on: isOpen(after.viewer) }, turn)

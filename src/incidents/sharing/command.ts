@@ -14,6 +14,7 @@ import { findReview, WHICH } from '../find.ts'
 import { freeText, oneOf } from '../options.ts'
 import { closeChannel, openChannel, statusReply } from './channel.ts'
 import { openFreshReader } from './choices.ts'
+import { answerGuests } from './guests.ts'
 import { openAll } from './open-all.ts'
 import { askToShareLines, askToSharePostmortem, shareChoice } from './review.ts'
 
@@ -21,7 +22,8 @@ const EXAMPLE = '/slo share reviews'
 
 /** `teams` is gone, so no menu offers it. */
 const SYNONYMS: Readonly<Record<string, 'reviews' | 'teams'>> = { on: 'reviews', teams: 'teams' }
-const SWITCH = oneOf<'reviews' | 'off' | 'all' | 'teams'>('switch', ['reviews', 'off', 'all'], (given) =>
+const CHOICES = ['reviews', 'off', 'all', 'guests', 'no-guests'] as const
+const SWITCH = oneOf<(typeof CHOICES)[number] | 'teams'>('switch', CHOICES, (given) =>
   Object.hasOwn(SYNONYMS, given.toLowerCase()) ? SYNONYMS[given.toLowerCase()] : undefined,
 )
 
@@ -51,11 +53,11 @@ export const share = subcommand({
   assistant: { kind: 'ask', usage: '[reviews|off] (opens or closes this channel)' },
   hidden: 'askable',
   changes: true,
-  isForMembers: ({ what, incident }) => what === 'reviews' || what === 'all' || incident !== undefined,
+  isForMembers: ({ what, incident }) => (what !== undefined && what !== 'off') || incident !== undefined,
   options: {
     what: optional(
       SWITCH,
-      'reviews opens it, off closes it, and all is for admins. Without it, I say how things stand',
+      'reviews opens it, off closes it, all is for admins, and guests or no-guests sets Always answer here',
     ),
   },
   plumbing: {
@@ -72,6 +74,7 @@ export const share = subcommand({
       throw new Refusal('not-here', "Only a channel can be open. Type that in your team's channel.", EXAMPLE)
     const turn = await openFreshReader(context)
     if (what === undefined) return statusReply(turn)
+    if (what === 'guests' || what === 'no-guests') return answerGuests(what === 'guests', turn)
     return what === 'off' ? closeChannel(turn) : openChannel(turn)
   },
 })
