@@ -66,15 +66,15 @@ test("another company's people get nothing of it", async () => {
     expect(only(await chat.mention(line, { user_team: 'T9' }, SHARED)).text).not.toMatch(MARKER)
 })
 
-test("a guest's question for a member stays out of a channel that another company reads", async () => {
+test("a guest can't change an incident on another channel's SLO", async () => {
   const chat = await withOtherTeam('open')
   const user = { team_id: 'T0001', is_restricted: true }
   chat.slack.api.next('users.info', { body: { ok: true, user } })
 
   const seen = only(await chat.mention('/slo edit last 1m', { user: chat.slack.api.people.bob }, SHARED))
 
-  expect(seen.text).toContain("needs a member's Yes")
-  expect(seen.to).not.toBe('place')
+  expect(seen.text).not.toMatch(MARKER)
+  expect(seen.text).not.toContain("needs a member's Yes")
 })
 
 test("a direct chat gets a shared SLO, and none that isn't", async () => {

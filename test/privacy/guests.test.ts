@@ -20,6 +20,7 @@ async function openCompany(): Promise<Team> {
 }
 
 const mention = (team: Team, say: string, who: Who) => team.send({ say }, who)
+const defineTerm = async (team: Team) => team.press(await team.say('/concept FOO means our zebra service'), 'Save it')
 const labelsOf = ({ buttons }: { buttons: readonly { label: string }[] }) => buttons.map(({ label }) => label)
 
 describe.each([
@@ -64,7 +65,7 @@ describe.each([
 
   test("the team's terms are from outside the channel", async () => {
     const team = await openCompany()
-    await team.say('/concept FOO means our zebra service')
+    await defineTerm(team)
     expect(await mention(team, 'what is FOO?', who)).toMatchObject({
       to: 'asker',
       text: expect.stringContaining('zebra'),
@@ -109,7 +110,7 @@ test.each(['/slo review 1', '/slo checkout', '/budget burn checkout 2%', '/slo r
   'with Always answer here, a guest gets no more from %s, its buttons or a follow-up',
   async (line) => {
     const team = await openCompany()
-    await team.say('/concept FOO means our zebra service')
+    await defineTerm(team)
     await team.say('/slo share guests', WITH_GUESTS)
     const got = await mention(team, line, WITH_GUESTS)
     const replies = [await mention(team, 'yes', AS_GUEST), await mention(team, 'show the working', AS_GUEST)]

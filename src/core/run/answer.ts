@@ -100,8 +100,11 @@ export async function answerRequest(read: Request, turn: AnswerTurn): Promise<An
     const call = await confirmedCall(request, turn)
     working = { ...withFreshReach(context), isInWords: request.isSentence === true }
     const reply = await dispatch(call, working, turn.tell)
-    const checkedBy = isCalculation(context.commands, call) ? context : working
-    return await finishReply(await checkedReply(reply, { call, isBorrowed }, checkedBy), { ...request, call }, turn)
+    const made = { ...request, call }
+    const work = { call, isBorrowed, shorten: (whole: Reply) => fitForRequest(whole, made, turn) }
+    // A sum has got its figures while its message was read.
+    const checked = await checkedReply(reply, work, isCalculation(context.commands, call) ? context : working)
+    return await finishReply(checked, made, turn)
   } catch (error) {
     return refuse(error, request, { ...turn, context: working })
   }

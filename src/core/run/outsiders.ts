@@ -12,7 +12,7 @@ import { findCommand, findSubcommand, isCalculation } from '../command.ts'
 import type { Context } from '../context.ts'
 import { type Outcome, privateOutcome } from '../outcome.ts'
 import { note, ranked, withParts } from '../parts.ts'
-import { layOut, withoutButtons } from '../replies/layout.ts'
+import { withoutButtons } from '../replies/layout.ts'
 import { type Button, buttons, type Reply, text } from '../reply.ts'
 import type { Thread } from '../thread.ts'
 import { shareButtonFor, visibleOf } from './delivery.ts'
@@ -79,6 +79,8 @@ interface Work {
   readonly call?: Call | undefined
   /** It has figures from another channel's SLO. */
   readonly isBorrowed?: boolean | undefined
+  /** Shortens a reply to what's shown of it. */
+  readonly shorten?: (reply: Reply) => Reply
 }
 
 const shownTexts = ({ blocks, parts, answer }: Reply, { call }: Work): string[] =>
@@ -106,8 +108,8 @@ export async function keptFrom(reply: Reply, work: Work, context: Context): Prom
   return strangers && (await hasUsedMore(reply, work, context, strangers)) ? strangers : undefined
 }
 
-const saysTheSame = (one: Reply, other: Reply): boolean =>
-  isDeepStrictEqual(withoutButtons(one).blocks, withoutButtons(other).blocks)
+const saysTheSame = (one: Reply, other: Reply, { shorten = (reply) => reply }: Work): boolean =>
+  isDeepStrictEqual(withoutButtons(shorten(one)).blocks, withoutButtons(shorten(other)).blocks)
 
 /** A change can't be made twice, so its command words the receipt again. */
 async function checkedReceipt(reply: Reply, work: Work, context: Context): Promise<Reply> {
@@ -116,7 +118,7 @@ async function checkedReceipt(reply: Reply, work: Work, context: Context): Promi
   const undo = reply.thread?.undo
   const retell = undo && findCommand(context.commands, undo.command)?.retell
   const retold = await retell?.(undo as Call, confinedContext(context, strangers)).catch(() => undefined)
-  if (!retold || !saysTheSame(reply, retold)) return { ...reply, keptFrom: strangers }
+  if (!retold || !saysTheSame(reply, retold, work)) return { ...reply, keptFrom: strangers }
   return { ...reply, blocks: retold.blocks, parts: retold.parts, answer: retold.answer }
 }
 
@@ -132,7 +134,7 @@ export async function checkedReply(reply: Reply, work: Work, context: Context): 
   const strangers = await concernedBy(reply, work, context)
   if (!strangers) return reply
   const retold = await dispatch(call, confinedContext(context, strangers)).catch(() => undefined)
-  return retold && saysTheSame(reply, retold) ? retold : { ...reply, keptFrom: strangers }
+  return retold && saysTheSame(reply, retold, work) ? retold : { ...reply, keptFrom: strangers }
 }
 
 /** A private thread can't change its channel's settings. */
@@ -167,7 +169,7 @@ export function toMember(
   if (context.asker.canWhisper === false)
     return withheld(`I can't show that here, because ${why}. Use a slash command.`)
   const explained = withParts<Reply>(reply, note(`Only you see this, because ${why}.`), ranked('extra', always))
-  return { ...privateOutcome(input, layOut(explained)), keptFrom: strangers }
+  return { ...privateOutcome(input, explained), keptFrom: strangers }
 }
 
 /** Undefined if the reply is for everybody, or if a member is sharing it with guests. Nobody can share it with another company. */

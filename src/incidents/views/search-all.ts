@@ -1,7 +1,6 @@
 // /nines search: the team's documents and its incidents together. An alert gets its runbook, and what has had its name before.
 
 import { z } from 'zod'
-import { asAnyReader } from '../../core/access/viewer.ts'
 import { sloCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import { caveat, ranked, withParts } from '../../core/parts.ts'
@@ -36,8 +35,7 @@ export const searchAnswer = z.strictObject({
 /** Undefined while the database is away, since the folder can be searched without it. */
 async function openRecord({ gap }: Corpus, context: Context): Promise<Reader | undefined> {
   if (gap === STORE_IS_DOWN || context.store.isEmpty?.()) return undefined
-  // The check for other companies only knows /slo's replies.
-  return openReader({ ...context, asker: await asAnyReader(context) })
+  return openReader(context)
 }
 
 function mentionOf(incident: Incident, reader: Reader): Text {
