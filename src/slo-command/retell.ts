@@ -4,8 +4,8 @@ import { mayRead } from '../core/access/rules.ts'
 import type { Call } from '../core/call.ts'
 import type { Context } from '../core/context.ts'
 import type { Reply } from '../core/reply.ts'
-import { asShown } from '../record/change.ts'
 import { openReader, type Reader, seesIncident } from '../record/reader.ts'
+import { withReadableNotes } from '../record/seen-edits.ts'
 import type { Edit } from '../store/record.ts'
 import { receiptOf } from './changes.ts'
 
@@ -25,5 +25,8 @@ export async function retell({ raw: { change: id = '' } }: Call, context: Contex
   const [first] = entries
   if (!first || !edits.every((edit) => isReadable(edit, turn))) return undefined
   const { reason, purpose } = first
-  return receiptOf({ id, edits: edits.map((edit) => asShown(edit, turn)), reason, purpose, isUndo: false }, turn)
+  return receiptOf(
+    { id, edits: edits.map((edit) => withReadableNotes(edit, turn)), reason, purpose, isUndo: false },
+    turn,
+  )
 }
