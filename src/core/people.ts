@@ -5,13 +5,16 @@ import { ifAnswered } from '../runtime/timeout.ts'
 import type { Asker } from './asker.ts'
 import { Refusal } from './refusal.ts'
 
+/** Whether they manage the workspace. If the platform doesn't say, they don't. */
+export const isAdmin = async (asker: Asker): Promise<boolean> =>
+  asker.manager || (await ifAnswered(asker.manages?.())) === true
+
 /**
  * Throws a Refusal unless the asker is the owner or manages the workspace. An owner who deleted their data is '', and then anybody may.
  * `did` follows the owner's name: "defined FOO".
  */
 export async function checkOwner(asker: Asker, owner: string, did: string, example: string): Promise<void> {
-  if (owner === '' || owner === asker.person || asker.manager) return
-  if (await ifAnswered(asker.manages?.())) return
+  if (owner === '' || owner === asker.person || (await isAdmin(asker))) return
   const who = (await namesOf(asker, [owner])).get(owner) ?? 'Somebody else'
   throw new Refusal('not-yours', `${who} ${did}, so only they or an admin can change it.`, example)
 }

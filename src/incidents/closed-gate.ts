@@ -3,8 +3,10 @@
 import { countsOn } from '../record/counts-on.ts'
 import type { Reader } from '../record/reader.ts'
 import { type Budget, computeBudget, mayTouch } from '../slos/budget.ts'
-import { EXAMPLE_POLICY, ownText } from '../slos/policy-words.ts'
+import { loadPolicies, quotedPolicy, stricter } from '../slos/policies.ts'
+import { EXAMPLE_POLICY } from '../slos/policy-words.ts'
 import { leavesEnough } from '../slos/verdict.ts'
+import { WORKSPACE } from '../store/audience.ts'
 import type { Edit } from '../store/record.ts'
 
 const CLOSED = '\nThat leaves too little budget for a deploy.'
@@ -28,10 +30,11 @@ export async function closedGateText(
     ({ after }) => after?.counts === 'yes' && !after.isRemoved && mayTouch(after, period, now),
   )
   if (slo.id === '' || budget.problem || counted.length === 0) return ''
-  const [policy = { text: null, minimum: null }] = await reader.queries.policies(reader.workspace, [slo.place])
+  const policy = stricter((await loadPolicies([slo], reader))(slo))
   const isEnough = (each: Budget): boolean => leavesEnough(each, each.spent.certain, policy.minimum)
   if (isEnough(budget)) return ''
   if (counted.every(({ before }) => before) && !isEnough(budgetBefore(edits, budget, reader))) return ''
+  if (policy.place === WORKSPACE) return `${CLOSED} The workspace's policy needs ${policy.minimum}% left.`
   if (slo.place !== reader.viewer.place) return CLOSED
-  return `${CLOSED} ${ownText(policy) ?? (policy.minimum === null ? EXAMPLE_POLICY : '')}`.trimEnd()
+  return `${CLOSED} ${quotedPolicy(policy, reader.viewer) ?? (policy.minimum === null ? EXAMPLE_POLICY : '')}`.trimEnd()
 }

@@ -10,6 +10,9 @@ import { refOf } from './find.ts'
 
 export const MOST_RIVALS = 2
 
+export const whichRivalText = (name: string | null): string =>
+  `Several teams have an SLO called ${name}. Which one was it?`
+
 /** Empty unless one of these incidents is in that doubt. Until somebody answers, it's on no SLO. */
 export function rivalQuestion(told: readonly Incident[], { slos, context }: Turn): Part[] {
   const doubted = told.find(({ slo, service, isRemoved }) => !slo && !isRemoved && rivalsFor(service, slos).length > 0)
@@ -21,7 +24,7 @@ export function rivalQuestion(told: readonly Incident[], { slos, context }: Turn
   const another =
     rivals.length > MOST_RIVALS && sloCall('edit', { incident: refOf(doubted), move: doubted.service ?? '' })
   return compact([
-    question(`Several teams have an SLO called ${doubted.service}. Which one was it?`),
+    question(whichRivalText(doubted.service)),
     ranked('answer', ...row, another && context.button('Another team…', another)),
   ])
 }

@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { isGuest } from '../core/access/viewer.ts'
 import { expiredButton } from '../core/buttons.ts'
 import { type Call, type Choice, sloCall } from '../core/call.ts'
-import { nameOf } from '../core/people.ts'
+import { isAdmin, nameOf } from '../core/people.ts'
 import { confirmation, Refusal } from '../core/refusal.ts'
 import { compact } from '../core/reply.ts'
 import type { Change, Edit, Entry, Figures, Incident, Purpose, Suggestion } from '../store/record.ts'
@@ -14,7 +14,7 @@ import { DAY_MS } from '../values/time.ts'
 import { onStoredRows, tidied } from './complete.ts'
 import { figuresText, revisionText } from './describe.ts'
 import { findUnnamed } from './guard.ts'
-import { allowedAmong, checkPlace, isNoCheaper, needsMember } from './permissions.ts'
+import { allowedAmong, checkPlace, isNoCheaper, isWorkspacesPolicy, needsMember } from './permissions.ts'
 import { LostRace } from './races.ts'
 import { findIncidents, hereOf, type Reader, sloOf, suggestionsFor } from './reader.ts'
 import { deleted, newId, originOf, suggesting } from './rows.ts'
@@ -119,6 +119,8 @@ async function screened(draft: Draft, reader: Reader, question?: string): Promis
 async function check(edits: readonly Edit[], terms: Terms, reader: Reader): Promise<void> {
   const { asker } = reader.context
   await checkAllowed(edits, reader)
+  if (edits.some(isWorkspacesPolicy) && !(await isAdmin(asker)))
+    throw new Refusal('not-yours', "Only an admin can change the workspace's policy.")
   if (!edits.some((edit) => needsMember(edit, reader)) || !(await isGuest(asker))) return
   if (terms.approves) throw new Refusal('not-yours', 'Only a member of this workspace can agree to that.')
   const question = `${await nameOf(asker)} wants to ${terms.summary}. That needs a member's Yes, so I haven't changed anything yet.`

@@ -4,6 +4,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { isFromHere, isWorkspaces, mayRead, OPEN, type Row, takesIncidents } from '../core/access/rules.ts'
 import { Refusal, unlessRefused } from '../core/refusal.ts'
 import { personOf } from '../format/mentions.ts'
+import { WORKSPACE } from '../store/audience.ts'
 import type { Edit, Figures, Hold, Incident, Line, Rows, Suggestion } from '../store/record.ts'
 import { withDueTarget } from '../store/revisions.ts'
 import { type Ms, type SloRow, TEXT_FIELDS } from '../store/schema.ts'
@@ -242,9 +243,15 @@ function checkSuggestion({ before, after }: Edit<'suggestion'>, incidents: reado
 /** Whoever has raised a Hold in another channel may answer it there. */
 export const mayAnswerHold = ({ place, toldIn }: Hold, from: string): boolean => place === from || toldIn === from
 
-function mayChangeSetting({ kind, before, after }: Edit, { viewer }: Reader): boolean {
+/** An admin may change it anywhere. */
+export const isWorkspacesPolicy = ({ kind, before, after }: Edit): boolean =>
+  kind === 'policy' && (before ?? after)?.place === WORKSPACE
+
+function mayChangeSetting(edit: Edit, { viewer }: Reader): boolean {
+  const { kind, before, after } = edit
   // Anybody may hold up another channel's deploys with a report, so they may with a sign of trouble too.
   if (kind === 'hold' && (before === null || mayAnswerHold(before, viewer.place))) return true
+  if (isWorkspacesPolicy(edit)) return true
   const isDecision = kind === 'override' || kind === 'sharing'
   const isHere = (place: string): boolean =>
     place === viewer.place ? !(isDecision && viewer.isPrivate) : kind === 'muted' && place === viewer.thread

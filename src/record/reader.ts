@@ -7,11 +7,12 @@ import type { Context } from '../core/context.ts'
 import type { Clock } from '../core/read/values.ts'
 import type { Audience } from '../store/audience.ts'
 import { cardQueue } from '../store/card-queue.ts'
+import { placeStates } from '../store/place-states.ts'
 import type { Incident, Line, Origin, Review, Suggestion } from '../store/record.ts'
 import type { Ms, SloRow } from '../store/schema.ts'
 import type { Store } from '../store/store.ts'
 import { clockOf } from '../values/asker-zone.ts'
-import { readableBy } from '../values/slo-names.ts'
+import { placesOfNamesakes, readableBy } from '../values/slo-names.ts'
 import { countsOn, reaches } from './counts-on.ts'
 import { type Filter, type RecordQueries, recordQueries } from './queries.ts'
 import { liesWithin, startOf, widestOf } from './size.ts'
@@ -40,14 +41,21 @@ export interface Reader<C extends ReadContext = ReadContext> {
   readonly lastSeen?: number | undefined
 }
 
+/** It only looks up channels' names if two teams' SLOs have the same name. */
+export async function loadSlos(viewer: Viewer, store: Store, now: Ms): Promise<Pick<Reader, 'slos' | 'storedSlos'>> {
+  const storedSlos = await store.use(recordQueries).slos(viewer)
+  const places = placesOfNamesakes(storedSlos)
+  const names = places.length > 0 ? await store.use(placeStates).publicNames(viewer.workspace, places) : undefined
+  return { slos: readableBy(viewer, storedSlos, now, names), storedSlos }
+}
+
 export async function openReader<C extends ReadContext>(context: C): Promise<Reader<C>> {
   const { asker } = context
   const store = await context.store()
   const queries = store.use(recordQueries)
   const { workspace, now } = asker
   const [viewer, clock] = await Promise.all([loadViewer(context), clockOf(context)])
-  const storedSlos = await queries.slos(viewer)
-  const slos = readableBy(viewer, storedSlos, now.epochMilliseconds)
+  const { slos, storedSlos } = await loadSlos(viewer, store, now.epochMilliseconds)
   return { context, viewer, workspace, clock, now: now.epochMilliseconds, store, queries, slos, storedSlos }
 }
 

@@ -1,5 +1,6 @@
 // Words the entries of the audit log.
 
+import { PRIVATE } from '../core/access/rules.ts'
 import { compact } from '../core/reply.ts'
 import { mention } from '../format/mentions.ts'
 import { plural } from '../format/numbers.ts'
@@ -73,7 +74,7 @@ function sloText(entry: Entry, { before, after }: Edit<'slo'>, reader: Reader): 
     differs('scheduled') && laterTargetText(after, reader),
     differs('schedule') && 'its hours',
     differs('zone') && 'its time zone',
-    differs('shared') && ['no longer shared', 'shared', 'open'][after.shared],
+    differs('shared') && ['private', 'open if its channel is', 'shared', 'open'][after.shared - PRIVATE],
     differs('indicator') && 'what measures it',
   ]).join('; ')
   return `changed ${after.name}${details && ` (${details})`}`

@@ -8,6 +8,7 @@ import { hasMention, withoutMentions } from '../format/mentions.ts'
 import { openReader, type Reader, type SeenReview, sloOf, threadReview } from '../record/reader.ts'
 import { cachePerObject } from '../runtime/recent.ts'
 import { within } from '../runtime/timeout.ts'
+import { hasSloAtHand } from '../slos/meant.ts'
 import { STORE_TIMEOUT_MS } from '../store/lazy-store.ts'
 import { withoutRecordingOffsets } from '../values/timeline/recording.ts'
 import { analyse } from './analyse.ts'
@@ -16,6 +17,8 @@ import { unlessStoreDown } from './sources/reading.ts'
 export interface Scene extends ReaderContext {
   /** The thread's review, if it has an incident or a line. */
   readonly review?: SeenReview | undefined
+  /** Whether words that name no SLO may be about a saved one. Seeing other teams' isn't enough for that. */
+  readonly hasSlo?: boolean
   /** The store has failed, so the message is read as if nothing were saved. */
   readonly lacksStore?: boolean
 }
@@ -40,7 +43,14 @@ async function loadFromStore(given: Context): Promise<Scene> {
   const seen = await threadReview(reader)
   const review = seen && seen.incidents.length + seen.lines.length > 0 ? seen : undefined
   const thread = review ? { ...given.thread, subject: subjectOf(review, reader) } : given.thread
-  return { context: { ...given, thread }, thread, slos: reader.slos, clock: reader.clock, review }
+  return {
+    context: { ...given, thread },
+    thread,
+    slos: reader.slos,
+    hasSlo: hasSloAtHand(reader, review),
+    clock: reader.clock,
+    review,
+  }
 }
 
 export async function loadScene(text: string, context: Context): Promise<Scene> {

@@ -17,7 +17,7 @@ import { matchForms } from './plain-forms/form.ts'
 import { PLAIN_FORMS } from './plain-forms/table.ts'
 import { DOWNTIME_AHEAD } from './record-questions/ahead.ts'
 import { isForSmallReader, isFragment } from './statement.ts'
-import { hasOwnTarget } from './thread.ts'
+import { hasOwnTarget, threadSlo } from './thread.ts'
 import { askToKeep, readStrayYes, readUnheard } from './unheard.ts'
 import { refuseUnsaved } from './unsaved.ts'
 
@@ -25,6 +25,21 @@ type Step = (text: string, context: Context) => Promise<Candidate | undefined>
 
 /** The steps share one reading, and each only returns it if it's of its own kind. */
 const readingOf = cachePerObject((opened: OpenMessage) => answerFor(opened))
+
+const withoutSlos = cachePerObject(
+  (opened: OpenMessage): OpenMessage => ({ ...opened, scene: { ...opened.scene, slos: [] } }),
+)
+
+/** A sum stays a sum where the only SLOs are other teams', unless the message or its thread names one. */
+async function openAsMeant(text: string, context: Context): Promise<OpenMessage> {
+  const opened = await openMessage(text, context)
+  const { message, scene } = opened
+  const isOnSlo = scene.hasSlo || message.names.length > 0 || threadSlo(scene.thread) !== undefined
+  const hasNumbers = message.values.some(({ kind }) => kind !== 'period' && kind !== 'day')
+  if (scene.slos.length === 0 || isOnSlo || !(hasNumbers || scene.thread.question)) return opened
+  const read = await readingOf(withoutSlos(opened))
+  return isSum(read, context) && read.ask?.code !== 'guess' ? withoutSlos(opened) : opened
+}
 
 const finished = (read: Candidate, message: Message, scene: Scene): Candidate =>
   withNotes({ ...read, message }, message, scene.context)
@@ -36,14 +51,14 @@ export const readExact: Step = async (text, context) => {
   // In a review or after a sum, a word such as "postmortem" or "uptime" asks for the thread's own.
   if (thread.review || thread.question || thread.about || !library.isName(text) || valuesIn(text).length > 0)
     return undefined
-  const opened = await openMessage(text, context)
+  const opened = await openAsMeant(text, context)
   const read = opened.scene.review ? undefined : await readingOf(opened)
   return read?.call.command === 'concept' ? finished(read, opened.message, opened.scene) : undefined
 }
 
 /** A sentence of docs/reference/sentences.md, which is as exact as a command. */
 export const readPlainForm: Step = async (text, context) => {
-  const { message, withMentions, scene } = await openMessage(text, context)
+  const { message, withMentions, scene } = await openAsMeant(text, context)
   const named = withMentions === message ? undefined : await matchForms(PLAIN_FORMS, withMentions, scene)
   const read = named ?? (await matchForms(PLAIN_FORMS, message, scene))
   return read && finished(read, message, scene)
@@ -61,10 +76,11 @@ const UNDATED_PERIODS = ['in a month', 'in a quarter', 'in a year']
 
 /** A sum that has nothing to do with the record, although it tells of an outage: it has its own target, or there's no SLO to count on. */
 export const readOwnSum: Step = async (text, context) => {
-  const opened = await openMessage(text, context)
+  const opened = await openAsMeant(text, context)
   const { message, scene } = opened
-  const goesOn = hasOwnTarget(message, scene.thread) || (scene.slos.length === 0 && scene.thread.question !== undefined)
-  const isApart = message.asks && (scene.slos.length === 0 || isUndatedSum(message))
+  const lacksSlo = scene.slos.length === 0
+  const goesOn = hasOwnTarget(message, scene.thread) || (lacksSlo && scene.thread.question !== undefined)
+  const isApart = message.asks && (lacksSlo || isUndatedSum(message))
   if (scene.review || !(goesOn || isApart)) return undefined
   const read = await readingOf(opened)
   const isWhole = !read.ask && missingValues(read, context).length === 0
@@ -73,7 +89,7 @@ export const readOwnSum: Step = async (text, context) => {
 
 /** "Maintenance checkout 20m sunday" only announces downtime. The small reader would store it on last Sunday. */
 export const readPlan: Step = async (text, context) => {
-  const { message, scene } = await openMessage(text, context)
+  const { message, scene } = await openAsMeant(text, context)
   const read = message.asks || message.clauses.length > 1 ? undefined : await DOWNTIME_AHEAD.propose(message, scene)
   return read && finished(read, message, scene)
 }
@@ -86,7 +102,7 @@ const missingValues = ({ call }: Candidate, { commands }: Context): readonly str
 const stepFor =
   (isOwn: (read: Candidate, context: Context) => boolean): Step =>
   async (text, context) => {
-    const opened = await openMessage(text, context)
+    const opened = await openAsMeant(text, context)
     const { message, scene } = opened
     const read = await readingOf(opened)
     return isOwn(read, context) && !isForSmallReader(read, message, scene) ? finished(read, message, scene) : undefined
@@ -103,7 +119,7 @@ export const readQuestion: Step = stepFor((read, context) => !isSum(read, contex
 
 /** For whatever is left: says that nothing was saved or what Nines can't do, or stays quiet. */
 export async function readUnknown(text: string, context: Context): Promise<Candidate> {
-  const opened = await openMessage(text, context)
+  const opened = await openAsMeant(text, context)
   const { message, scene } = opened
   const read = await readingOf(opened)
   if (isUnanswered(read) && scene.lacksStore && read.call.form !== 'quiet') throw storeIsDown()
@@ -117,6 +133,6 @@ export async function readUnknown(text: string, context: Context): Promise<Candi
 
 /** For the words of a guessed command, which never reach the small reader and never write without a Yes. */
 export async function readAsSentence(text: string, context: Context): Promise<Candidate> {
-  const opened = await openMessage(text, context)
+  const opened = await openAsMeant(text, context)
   return finished(await readingOf(opened), opened.message, opened.scene)
 }

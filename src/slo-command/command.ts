@@ -14,7 +14,7 @@ import { tell } from '../incidents/log/tell.ts'
 import { incidentAnswer, timelineAnswer } from '../incidents/receipt.ts'
 import { deleteReview, join, moveOn, remove, startOver } from '../incidents/remove.ts'
 import { figuresText } from '../record/describe.ts'
-import { recordQueries } from '../record/queries.ts'
+import { loadSlos } from '../record/reader.ts'
 import { zoned } from '../slos/ask-zone.ts'
 import { budgetAnswer, budgetsAnswer } from '../slos/budget-json.ts'
 import { decisionAnswer } from '../slos/decision.ts'
@@ -25,7 +25,7 @@ import { policy } from '../slos/policy.ts'
 import { policyAnswer } from '../slos/policy-words.ts'
 import { forget, rename, set } from '../slos/set.ts'
 import { show } from '../slos/show.ts'
-import { formerKeysOf, readableBy } from '../values/slo-names.ts'
+import { formerKeysOf } from '../values/slo-names.ts'
 import { ALIASES, GROUPS, JOBS, USAGE } from './aliases/aliases.ts'
 import { FIGURE_ALIASES } from './aliases/figures.ts'
 import { approve, undo } from './changes.ts'
@@ -72,11 +72,10 @@ export const slo: Command = command({
     ...Object.fromEntries(PARTS.flatMap(({ subcommands }) => Object.entries(subcommands))),
   },
   async names(context) {
-    const slos = await withStore(context, async (store) => {
-      const viewer = await loadViewer(context)
-      return readableBy(viewer, await store.use(recordQueries).slos(viewer), context.asker.now.epochMilliseconds)
+    const { slos } = await withStore(context, async (store) => {
+      return loadSlos(await loadViewer(context), store, context.asker.now.epochMilliseconds)
     })
-    return slos.flatMap((each) => [each.name, ...formerKeysOf(each)])
+    return [...slos.map(({ name }) => name), ...slos.flatMap(formerKeysOf)]
   },
   retell,
   asked: {},

@@ -122,7 +122,9 @@ function spentIn({ incidents, suggestions, now, slo }: Basis, unconfirmed: reado
   if (unconfirmed.length + suggestions.length === 0)
     return { logged: total, certain: total, least: total, seen: total, estimate: total, most: total, forDeploy: total }
 
-  const own = unconfirmed.filter((each) => !isOnAnySlo(each) || slo.id === '')
+  // What has only been passed on to this SLO may not be on it at all.
+  const isOnIt = (each: Incident): boolean => !isOnAnySlo(each) && !each.mayBeOn?.includes(slo.id)
+  const own = unconfirmed.filter((each) => slo.id === '' || isOnIt(each))
   const distinct = own.filter((each, at) => !mayRepeat(each, [...logged, ...own.slice(0, at)], ledger))
   // A guest's figures may be wrong, and a length without a time of day may lie outside the hours.
   const firm = distinct.filter((each) => each.toldBy !== 'guest' && !(ledger.period.schedule && isUntimed(each)))

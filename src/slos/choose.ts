@@ -54,7 +54,7 @@ export function chooseSlo(name: string | undefined, slos: readonly SloRow[], off
   if (found) return found
   const rivals = rivalsFor(name, slos).map((slo) => slo.name)
   if (rivals.length > 0) {
-    const question = `Several channels have an SLO called ${quoted(name ?? '')}. Here I call them ${listText(rivals)}. Which one do you mean?`
+    const question = `Several teams have an SLO called ${quoted(name ?? '')}. Do you mean ${listText(rivals, 'or')}?`
     throw new Refusal('which-slo', question, '/slo', rivals, 'name')
   }
   const near = namesNear(name, offered)

@@ -25,7 +25,8 @@ import { subcommand } from '../core/subcommand.ts'
 import { mention } from '../format/mentions.ts'
 import { shareBeside } from '../format/numbers.ts'
 import { div, ratio, sign } from '../math/rational.ts'
-import { openReader, type Reader, seesIncident } from '../record/reader.ts'
+import { countsOn } from '../record/counts-on.ts'
+import { incidentsOn, openReader, type Reader, seesIncident } from '../record/reader.ts'
 import type { Turn } from '../record/receipt.ts'
 import { shownRefOf } from '../record/refs.ts'
 import { lacksShare, mayBeEarlier, questionOn, seenLength } from '../record/seen.ts'
@@ -33,6 +34,7 @@ import { isExact, isRunning, startOf } from '../record/size.ts'
 import { isStoreDown } from '../store/errors.ts'
 import type { Hold, Incident } from '../store/record.ts'
 import { count } from '../values/literals.ts'
+import { DAY_MS } from '../values/time.ts'
 import { clockText, shortTimeText } from '../values/time-text.ts'
 import { type Budget, leftAfter, withData } from './budget.ts'
 import { balanceFields, balanceJson, budgetJson, budgetRowJson, shareOfBudget } from './budget-json.ts'
@@ -41,12 +43,13 @@ import { correctedNameText } from './choose.ts'
 import { exclusionCaveat, exclusionsJson } from './exclusions.ts'
 import { gateSlo } from './gate-slo.ts'
 import { holdButtons } from './hold-buttons.ts'
-import { slosMeant } from './meant.ts'
+import { slosToJudge } from './meant.ts'
 import { gapsText, stillBurningText, troubleText } from './measured/text.ts'
 import { troubleOf } from './measured/trouble.ts'
 import { sloName } from './options.ts'
 import { hasNewTrouble } from './override-cover.ts'
-import { EXAMPLE_POLICY, ownText } from './policy-words.ts'
+import { onlyInWords, type Policy, policyName, policyWords, quotedPolicy, stricter } from './policies.ts'
+import { EXAMPLE_POLICY } from './policy-words.ts'
 import { agreeButtons, backButton, goAheadButton, suggestedText } from './vague-buttons.ts'
 import { decide, leavesEnough, loadStandings, type Standing, type Verdict } from './verdict.ts'
 
@@ -59,8 +62,10 @@ const HOLD_TEXTS: Readonly<Record<Exclude<Hold['reason'], 'unsettled'>, string>>
 }
 
 /** A measured balance is a rounded share, which may look as if it reached the minimum. */
-function minimumText(budget: Budget, minimum: number): string {
-  const needs = `Your policy needs ${minimum}% of the budget left`
+function minimumText(budget: Budget, policy: Policy, { viewer }: Reader): string {
+  const { minimum } = policy
+  if (minimum === null) return ''
+  const needs = `${policyName(policy, viewer)} needs ${minimum}% of the budget left`
   const left = leftAfter(budget, budget.spent.certain)
   if (!goesByShare(budget) || !isSettled(budget) || sign(left) <= 0) return `${needs}.`
   return `${needs}, and you have ${shareBeside(div(left, budget.allowed), ratio(minimum, 100))}.`
@@ -82,7 +87,9 @@ function missingText({ unconfirmed, suggestions }: Budget): string {
 }
 
 /** Why the verdict is what it is, as a sentence. Empty if the balance says it all. */
-function groundText({ ground, budget, policy }: Verdict, reader: Reader): string {
+function groundText(verdict: Verdict, reader: Reader): string {
+  const { ground, budget } = verdict
+  const policy = stricter(verdict)
   const { name } = budget.slo
   switch (ground.kind) {
     case 'failing': {
@@ -94,7 +101,7 @@ function groundText({ ground, budget, policy }: Verdict, reader: Reader): string
     case 'silent':
       return `${name} ${troubleText(ground, reader.clock)}, so it may be down.`
     case 'spent':
-      return policy.minimum === null ? '' : minimumText(budget, policy.minimum)
+      return minimumText(budget, policy, reader)
     case 'held':
       if (ground.hold.reason === 'unsettled') return `I can't be sure about ${name} yet, so ask again in a few minutes.`
       return `${name} may have an outage that I don't know of, because ${HOLD_TEXTS[ground.hold.reason]}.`
@@ -141,19 +148,18 @@ const LEADS = {
 const overall = (verdicts: readonly Verdict[]): Verdict['answer'] =>
   (['no', 'depends'] as const).find((answer) => verdicts.some((each) => each.answer === answer)) ?? 'yes'
 
-/** A policy's words stay in its channel. */
+/** The channel's own policy always shows, and any other if it has decided. */
 function policyText(verdicts: readonly Verdict[], { viewer }: Reader): string {
   const own = verdicts.find(({ budget }) => budget.slo.place === viewer.place)
-  const isSpent = verdicts.some(({ ground }) => ground.kind === 'spent')
-  const needsExample = isSpent && own?.policy.minimum === null
-  const example = needsExample ? EXAMPLE_POLICY : undefined
-  const hasOthersWords = verdicts.some(
-    ({ ground, budget }) => ground.kind === 'words' && budget.slo.place !== viewer.place,
-  )
-  return compact([
-    own && (ownText(own.policy) ?? example),
-    hasOthersWords && "Its own channel has a policy that I can't apply, so ask there.",
-  ]).join(' ')
+  const spent = verdicts.filter(({ ground }) => ground.kind === 'spent')
+  const needsExample = own && spent.length > 0 && stricter(own).minimum === null
+  const inWords = verdicts.filter(({ ground }) => ground.kind === 'words').flatMap(onlyInWords)
+  const all = compact([
+    own && (quotedPolicy(own.policy, viewer) ?? (needsExample && EXAMPLE_POLICY)),
+    ...spent.map((each) => quotedPolicy(stricter(each), viewer)),
+    ...inWords.map((each) => policyWords(each, viewer)),
+  ])
+  return [...new Set(all)].join(' ')
 }
 
 const isOpenlyVague = ({ isWaived, phases }: Incident): boolean => !isWaived && !phases.every(isExact)
@@ -206,10 +212,22 @@ async function refuseUnlessSaving({ store }: Turn): Promise<void> {
   })
 }
 
+/** A yes mustn't look as if it had taken in an outage that was just told here. */
+async function uncountedText(verdicts: readonly Verdict[], turn: Turn): Promise<string> {
+  const others = verdicts.filter(({ answer, budget }) => answer === 'yes' && budget.slo.place !== turn.viewer.place)
+  if (others.length === 0) return ''
+  const slos = others.map(({ budget }) => budget.slo)
+  const recent = await incidentsOn(turn, slos, turn.now - DAY_MS, turn.now)
+  const isLeftOut = (each: Incident): boolean =>
+    each.slo === null && each.counts === 'yes' && !slos.some((slo) => countsOn(each, slo, turn))
+  const left = recent.findLast(isLeftOut)
+  return left ? `I haven't counted #${left.number}, because nobody has said which SLO it hit.` : ''
+}
+
 async function verdictReply(question: keyof typeof LEADS, name: string | undefined, context: Context): Promise<Reply> {
   const turn: Turn = await openReader(context)
   await refuseUnlessSaving(turn)
-  const slos = slosMeant(name, turn)
+  const slos = slosToJudge(name, turn)
   const verdicts = (await loadStandings(turn, slos, context.allowsOverrides)).map(decide)
   const [first] = verdicts as [Verdict]
   if (verdicts.length === 1) withData(first.budget)
@@ -249,7 +267,7 @@ async function verdictReply(question: keyof typeof LEADS, name: string | undefin
     blocks: [...body, ...(policy && !turnsOnPolicy ? [text(policy)] : []), ...buttons(row)],
     answer: Object.assign(json, { verdict: answer }),
   }
-  return withParts<Reply>(reply, caveat(turnsOnPolicy && policy))
+  return withParts<Reply>(reply, caveat(turnsOnPolicy && policy), caveat(await uncountedText(verdicts, turn)))
 }
 
 const OPTIONS = { name: optional(sloName, 'Which SLO') }
@@ -286,10 +304,11 @@ export const gateAnswer = z.strictObject({
 type GateJson = z.infer<typeof gateAnswer>
 
 /** A No that only rests on chat is `unconfirmed`, like a verdict that depends on something. */
-function gateReason({ ground, budget, policy }: Verdict): GateJson['reason'] {
+function gateReason(verdict: Verdict): GateJson['reason'] {
+  const { ground, budget } = verdict
   if (ground.kind === 'enough' || ground.kind === 'override') return ground.kind
   if (troubleOf(budget) || (ground.kind === 'failing' && ground.incident.isLogged)) return 'running'
-  return leavesEnough(budget, budget.spent.logged, policy.minimum) ? 'unconfirmed' : 'budget'
+  return leavesEnough(budget, budget.spent.logged, stricter(verdict).minimum) ? 'unconfirmed' : 'budget'
 }
 
 const IGNORE: ValueKind<'ignore'> = {
@@ -302,23 +321,21 @@ const IGNORE: ValueKind<'ignore'> = {
   },
 }
 
-/** A pipeline can't follow a policy's words, and mustn't learn who has overridden the gate. */
-function forPipeline(
-  { policy, override, ...standing }: Standing,
-  min: number | undefined,
-  { viewer }: Reader,
-): Standing {
-  if (min === undefined && policy.minimum === null && policy.text !== null) {
-    const words = mayRead(viewer, standing.budget.slo)
-      ? `Your policy only has words: ${policy.text}`
-      : "Its team's policy only has words."
-    const message = `Add min, the percentage of the budget that has to be left, or set it once with /slo policy min=25. ${words}`
+/** A pipeline can't follow a policy's words, and mustn't learn who has overridden the gate. Its `min` never undercuts the workspace's. */
+function forPipeline(standing: Standing, min: number | undefined, { viewer }: Reader): Standing {
+  const { policy, workspacePolicy, override } = standing
+  const [inWords] = min === undefined ? onlyInWords(standing) : []
+  if (inWords) {
+    const setting = `/slo policy min=25${inWords === policy ? '' : ' teams=all'}`
+    const words = quotedPolicy(inWords, viewer) ? `: ${inWords.text}` : '.'
+    const message = `Add min, the percentage of the budget that has to be left, or set it once with ${setting}. ${policyName(inWords, viewer)} only has words${words}`
     throw new Refusal('missing', message, EXAMPLE)
   }
   return {
     ...standing,
     override: override && { ...override, person: '' },
-    policy: { text: null, minimum: min ?? policy.minimum },
+    policy: { ...policy, text: null, minimum: min ?? policy.minimum },
+    workspacePolicy: workspacePolicy && { ...workspacePolicy, text: null },
   }
 }
 
@@ -337,7 +354,8 @@ export const gate = subcommand({
     const slo = gateSlo(name, reader)
     const [standing] = await loadStandings(reader, [slo], context.allowsOverrides && !override)
     const verdict = decide(forPipeline(standing as Standing, min, reader))
-    const { answer, policy } = verdict
+    const { answer } = verdict
+    const policy = stricter(verdict)
     const budget = withData(verdict.budget)
     const message = plainBlock(text(LEADS.deploy[answer], ' ', ...verdictSpans(verdict, reader)))
     return {

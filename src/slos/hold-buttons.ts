@@ -6,8 +6,12 @@ import { mayAnswerHold } from '../record/permissions.ts'
 import type { Turn } from '../record/receipt.ts'
 import { isOfWatch } from '../record/unread-holds.ts'
 import type { Hold, Incident } from '../store/record.ts'
+import { PASSED_ON } from '../store/settle-reports.ts'
 
-const answerCall = ({ id }: Hold, failing: 'yes' | 'no'): Call => sloCall('answer-hold', { hold: id, failing })
+/** The channel that has passed trouble on answers for all teams. */
+function answerCall({ id, toldIn }: Hold, failing: 'yes' | 'no', here: string): Call {
+  return sloCall('answer-hold', { hold: toldIn === here ? id.split(PASSED_ON)[0] : id, failing })
+}
 
 /** An outage that was logged since may be what a sign of trouble was about, but only a person can tell. */
 function dismissLabel({ reason, slo, since }: Hold, incidents: readonly Incident[]): string {
@@ -21,7 +25,7 @@ export function holdButtons(hold: Hold, { context, viewer }: Turn, incidents: re
   if (isOfWatch(hold))
     return compact([context.button('Go ahead', sloCall('answer-hold', { failing: 'no', until: `${hold.since}` }))])
   return compact([
-    context.button("It's failing now", answerCall(hold, 'yes')),
-    context.button(dismissLabel(hold, incidents), answerCall(hold, 'no')),
+    context.button("It's failing now", answerCall(hold, 'yes', viewer.place)),
+    context.button(dismissLabel(hold, incidents), answerCall(hold, 'no', viewer.place)),
   ])
 }

@@ -8,9 +8,25 @@ import type { SloRow } from '../store/schema.ts'
 import { findName } from '../values/slo-names.ts'
 import { chooseSlo, ownSlos, requireChannelSlo, usualSlos } from './choose.ts'
 
-/** The SLO that is named, or else the channel's own, or the shared ones if it has none. Throws a Refusal if there's none. */
-export const slosMeant = (name: string | undefined, { slos, viewer }: Reader): readonly SloRow[] =>
-  name === undefined && slos.length > 0 ? usualSlos(slos, viewer.place) : [chooseSlo(name, slos)]
+const ONLY_FOR_MEMBERS =
+  "There's no SLO in this channel, and only members can use other channels'. You can still report an outage, such as “checkout was down 14:00-14:30”."
+
+/** The SLO that is named, or else the channel's own, or all in sight if it has none. Throws a Refusal if there's none. */
+export function slosMeant(name: string | undefined, { slos, viewer }: Reader): readonly SloRow[] {
+  if (name === undefined && slos.length > 0) return usualSlos(slos, viewer.place)
+  const mayBeHidden = viewer.role === 'guest' && slos.length === 0
+  if (mayBeHidden) throw new Refusal('no-slo', ONLY_FOR_MEMBERS)
+  return [chooseSlo(name, slos)]
+}
+
+/** So many of other teams' SLOs still fit into one answer. */
+export const FEW_SLOS = 5
+
+/** The same for a verdict, which asks which if the channel has none and sees many. Otherwise any team's outage would be a no. */
+export function slosToJudge(name: string | undefined, reader: Reader): readonly SloRow[] {
+  const slos = slosMeant(name, reader)
+  return slos.length > FEW_SLOS && ownSlos(reader).length === 0 ? [chooseSlo(undefined, slos)] : slos
+}
 
 /** The SLO that is named, or the only one. Throws a Refusal that asks which otherwise. */
 export const sloMeant = (name: string | undefined, reader: Reader): SloRow =>

@@ -1,6 +1,6 @@
 // The kinds of values that /slo takes. Times and names stay text here, because reading them needs the channel's SLOs and the asker's zone.
 
-import { OPEN, PRIVATE, SHARED } from '../core/access/rules.ts'
+import { FOLLOWS_CHANNEL, OPEN, PRIVATE, SHARED } from '../core/access/rules.ts'
 import type { ValueKind } from '../core/option.ts'
 import { quoted, Refusal } from '../core/refusal.ts'
 import type { SloRow } from '../store/schema.ts'
@@ -102,9 +102,17 @@ export const fileFormat: ValueKind<'openslo' | 'csv' | 'prometheus'> = {
 
 export const sharing: ValueKind<SloRow['shared']> = {
   ...yesOrNo,
-  expects: 'yes, no or open',
-  choices: [...(yesOrNo.choices ?? []), { label: 'Open for logging', value: 'open' }],
-  read: (text, context) => (/^open$/i.test(text) ? OPEN : yesOrNo.read(text, context) === 'yes' ? SHARED : PRIVATE),
+  expects: 'yes, no, open or default',
+  choices: [
+    ...(yesOrNo.choices ?? []),
+    { label: 'Open for logging', value: 'open' },
+    { label: 'Like its channel', value: 'default' },
+  ],
+  read(text, context) {
+    if (text.toLowerCase() === 'open') return OPEN
+    if (text.toLowerCase() === 'default') return FOLLOWS_CHANNEL
+    return yesOrNo.read(text, context) === 'yes' ? SHARED : PRIVATE
+  },
 }
 
 export const sloName: ValueKind<string> = { ...words('name', 'the name of an SLO'), stored: true, anyWords: true }

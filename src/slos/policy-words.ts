@@ -1,15 +1,12 @@
 // Reads a policy's words and its minimum, and words them for replies.
 
 import { z } from 'zod'
-import { sloCall } from '../core/call.ts'
-import type { Context } from '../core/context.ts'
 import type { ValueKind } from '../core/option.ts'
 import { quoted, Refusal } from '../core/refusal.ts'
-import { type Button, compact } from '../core/reply.ts'
-import type { PolicyRow } from '../store/schema.ts'
 import { scan } from '../values/scan/scan.ts'
 import { words } from '../values/scan/words.ts'
 import { wordSet } from '../values/scan/words-beside.ts'
+import type { Policy } from './policies.ts'
 
 export const policyAnswer = z.strictObject({
   type: z.literal('slo-policy'),
@@ -17,18 +14,12 @@ export const policyAnswer = z.strictObject({
   minRatio: z.number().optional(),
 })
 
-export type Policy = Pick<PolicyRow, 'text' | 'minimum'>
-
 export const DEFAULT = 'default'
 export const NONE = 'none'
 export const LONGEST_POLICY = 500
 const MIN_EXAMPLE = '/slo policy min=25'
 export const EXAMPLE_POLICY =
   "Google's example policy says to freeze releases, except urgent and security fixes, until you're back within the SLO."
-
-/** Quotes a policy's words. Undefined if it has none. */
-export const ownText = (policy: Policy): string | undefined =>
-  policy.text === null ? undefined : `Your policy: ${policy.text}`
 
 export const minimumRule = ({ minimum }: Policy): string =>
   minimum === null ? '' : `I say no to a deploy if less than ${minimum}% of a budget is left.`
@@ -58,15 +49,11 @@ function plainMinimum(policy: string): number | null {
   return isPlain && isMinimum(percent) && percent < 90 ? percent : null
 }
 
-/** Buttons that give a policy in words a minimum, one for each percentage that it may mean. */
-export function minimumOffers({ text: policy, minimum }: Policy, context: Context): Button[] {
-  if (policy === null || minimum !== null) return []
+/** The minimums that a policy's words may mean. */
+export function likelyMinimums(policy: string): number[] {
   const isOfSpending = words(policy).some((word) => OF_SPENDING.has(word))
   const meant = percentagesIn(policy).map((percent) => (isOfSpending ? 100 - percent : percent))
-  const likely = [...new Set(meant)].filter((percent) => isMinimum(percent) && percent < 90).slice(0, 2)
-  return compact(
-    likely.map((percent) => context.button(`Say no below ${percent}% left`, sloCall('policy', { min: `${percent}` }))),
-  )
+  return [...new Set(meant)].filter((percent) => isMinimum(percent) && percent < 90).slice(0, 2)
 }
 
 export const minimumKind: ValueKind<number | null> = {

@@ -1,6 +1,6 @@
 // /slo set, /slo rename and /slo forget, which save and change a channel's SLOs.
 
-import { OPEN } from '../core/access/rules.ts'
+import { FOLLOWS_CHANNEL, OPEN, reachBeyond, sharingOf } from '../core/access/rules.ts'
 import { type Raw, sloCall } from '../core/call.ts'
 import { type Args, needed, optional } from '../core/option.ts'
 import type { Clock } from '../core/read/values.ts'
@@ -60,11 +60,17 @@ export function sloEdit(name: string, change: SloChange, reader: Reader): Edit<'
   }
 }
 
-function sharingText({ shared }: SloRow, before: SloRow | undefined): string {
-  if (shared === OPEN)
-    return " Other channels can read it, with the notes of its incidents. They can log and correct incidents too, and I'll post each change here."
-  if (shared > 0) return ' Other channels can read it, with the notes of its incidents.'
-  return before && before.shared > 0 ? " Other channels don't see it any more." : ''
+const OPEN_TEXT = "Other channels can see its figures and log outages on it, and I'll post each change here."
+
+/** Only for a new SLO or a new setting. A direct chat has no channel to follow. */
+function sharingText(slo: SloRow, before: SloRow | undefined, { viewer }: Reader): string {
+  const sharing = sharingOf(slo, viewer.open)
+  if (before?.shared === slo.shared || (!before && !viewer.here && sharing === 0)) return ''
+  if (slo.shared === FOLLOWS_CHANNEL && sharing === OPEN) return ` It's open, like this channel. ${OPEN_TEXT}`
+  if (sharing > 0) return sharing === OPEN ? ` ${OPEN_TEXT}` : ' Other channels can see its figures.'
+  const state = slo.shared === FOLLOWS_CHANNEL ? " It's private, because this channel isn't open." : " It's private."
+  const hasClosed = before && sharingOf(before, viewer.open) > 0
+  return hasClosed ? `${state} Other channels don't see it any more, and their new reports don't count.` : state
 }
 
 function hoursText(slo: SloRow, before: SloRow | undefined, { now, clock }: Reader): string {
@@ -96,9 +102,13 @@ function sourceText({ indicator }: SloRow, before: SloRow | undefined): string {
     : " It's disconnected from Prometheus, and goes by logged incidents again."
 }
 
-function namesakeText({ key, name }: SloRow, { slos, viewer }: Reader): string {
-  const isTaken = slos.some((other) => other.place !== viewer.place && (other.plainKey ?? other.key) === key)
-  return isTaken ? ` Another channel shares an SLO called ${name} too, but here I use this channel's own.` : ''
+/** The reader's SLOs are those from before the change. */
+function namesakeText(slo: SloRow, { slos, viewer }: Reader): string {
+  const isTaken = slos.some((other) => other.place !== viewer.place && (other.plainKey ?? other.key) === slo.key)
+  if (!isTaken || !reachBeyond(viewer)) return ''
+  const isNamed = viewer.here?.visibility === 'public' && viewer.here.name !== '' && sharingOf(slo, viewer.open) > 0
+  const elsewhere = isNamed ? `, and elsewhere it's ${slo.name} (#${viewer.here.name})` : ''
+  return ` Another team has an SLO called ${slo.name} too. Here that name means yours${elsewhere}.`
 }
 
 export function sloReceipt(change: Change, turn: Turn): Reply {
@@ -106,13 +116,14 @@ export function sloReceipt(change: Change, turn: Turn): Reply {
   const slo = withDueTarget(after as SloRow, turn.now)
   const before = stored?.removed === 0 ? stored : undefined
   const { now } = turn.clock
+  const effective = { ...slo, shared: sharingOf(slo, turn.viewer.open) }
   if (slo.removed) {
     const forgotten = text(
       'Forgotten: ',
       bold(slo.name),
       ` (${promiseText(slo)}). Its actions and postmortems stay, and its incidents come back if you save it again.`,
     )
-    return receipt(change, [forgotten], buildSloAnswer(slo, 'removed', now), turn)
+    return receipt(change, [forgotten], buildSloAnswer(effective, 'removed', now), turn)
   }
   if (before && before.name !== slo.name) {
     const renamed = `${mention(turn.context.asker.person)} has renamed ${before.name} to ${slo.name}. It keeps its record`
@@ -121,7 +132,7 @@ export function sloReceipt(change: Change, turn: Turn): Reply {
   }
   const details = [
     sourceText(slo, stored ?? undefined),
-    sharingText(slo, before),
+    sharingText(slo, before, turn),
     unitText(slo, before),
     scheduledText(slo, before),
     hoursText(slo, stored ?? undefined, turn),
@@ -134,14 +145,14 @@ export function sloReceipt(change: Change, turn: Turn): Reply {
     ...details,
     !before && namesakeText(slo, turn),
   )
-  return receipt(change, [saved], buildSloAnswer(slo, before ? 'changed' : 'new', now), turn)
+  return receipt(change, [saved], buildSloAnswer(effective, before ? 'changed' : 'new', now), turn)
 }
 
 const OPTIONS = {
   name: needed(sloName, 'What the SLO is for, such as checkout', "What's the SLO for?"),
   target: optional(target, 'Such as 99.9. A saved SLO keeps its own'),
   window: optional(window, 'Such as 30d, or "calendar month"; 30 days by default'),
-  shared: optional(sharing, 'Let other channels read it, or log on it too'),
+  shared: optional(sharing, "Let other channels read it, or log on it too. By default it's open if its channel is"),
   traffic: optional(usualTraffic, 'To count events: 2M a day'),
   from: optional(firstDay, 'The day on which a change begins'),
   ...SCHEDULE_OPTIONS,

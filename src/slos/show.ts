@@ -7,6 +7,7 @@ import { quoted, Refusal } from '../core/refusal.ts'
 import { bold, buttons, compact, list, type Reply, smallText, spans, type Text, text } from '../core/reply.ts'
 import { subcommand } from '../core/subcommand.ts'
 import { listText } from '../format/text.ts'
+import { TEAMS } from '../incidents/options.ts'
 import { incidentLine } from '../record/describe.ts'
 import { openReader } from '../record/reader.ts'
 import type { Turn } from '../record/receipt.ts'
@@ -17,7 +18,7 @@ import { type Budget, isUntracked, leftAfter, loadBudget, tryBudgets, withData }
 import { budgetJson, budgetRowJson, shareOfBudget } from './budget-json.ts'
 import { balanceSpans } from './budget-text.ts'
 import { budgetChart } from './chart.ts'
-import { correctedNameText } from './choose.ts'
+import { correctedNameText, ownSlos } from './choose.ts'
 import { loadDecided } from './decided.ts'
 import {
   comparedText,
@@ -30,8 +31,9 @@ import {
   uptimeSentence,
   youngRecordText,
 } from './figures.ts'
+import { findTroubles, MOST_TROUBLED, type Troubles, troubleCountText } from './in-trouble.ts'
 import { asMeasured } from './ledger.ts'
-import { sloMeant, slosMeant } from './meant.ts'
+import { FEW_SLOS, sloMeant, slosMeant } from './meant.ts'
 import { rightNowText } from './measured/outlook.ts'
 import { caveatsText } from './measured/text.ts'
 import { measuredDetails } from './measured/working.ts'
@@ -125,19 +127,22 @@ function oneReply(shown: Shown, name: string, { figure }: Asked, turn: Turn): Re
 
 const shareLeft = ({ budget }: Shown): number => shareOfBudget(budget, leftAfter(budget, budget.spent.seen)) ?? 0
 
-function overviewReply(all: readonly Shown[], asked: Asked, turn: Turn): Reply {
+function overviewReply(all: readonly Shown[], asked: Asked, turn: Turn, troubles?: Troubles): Reply {
   const worstFirst = all.toSorted((a, b) => shareLeft(a) - shareLeft(b))
-  const rows = worstFirst.map((each) => {
-    const rest = sentences(rightNowText(each.budget, turn.clock), each.decided)
+  const listed = troubles ? worstFirst.filter(({ budget }) => troubles.has(budget)).slice(0, MOST_TROUBLED) : worstFirst
+  const rows = listed.map((each) => {
+    const rest = sentences(rightNowText(each.budget, turn.clock), each.decided, troubles?.get(each.budget))
     return spans(`${each.budget.slo.name}: `, ...standingSpans(each, asked.figure, turn), rest && ` ${rest}`)
   })
-  const details = worstFirst
-    .slice(0, MOST_BUTTONS)
+  const count = troubles ? [text(troubleCountText(troubles.size, all.length))] : []
+  const showAll = troubles && turn.context.button('Show all', sloCall('show', { ...asked, teams: 'all' }))
+  const details = listed
+    .slice(0, showAll ? MOST_BUTTONS - 1 : MOST_BUTTONS)
     .map(({ budget: { slo } }) =>
       turn.context.button(`Show ${slo.name}`, sloCall('show', { ...asked, name: slo.name })),
     )
   return {
-    blocks: [list(rows), ...buttons(details)],
+    blocks: [...count, ...(rows.length > 0 ? [list(rows)] : []), ...buttons([...details, showAll])],
     answer: Object.assign({ type: 'slos' as const }, { slos: worstFirst.map(({ budget }) => budgetRowJson(budget)) }),
   }
 }
@@ -165,9 +170,10 @@ export const show = subcommand({
     ),
     figure: optional(figureKind, 'What leads'),
     versus: optional(periodKind, 'A period to compare with, or "before"'),
+    ...TEAMS,
   },
   example: '/slo',
-  async run({ name, period, without, figure, versus }, context): Promise<Reply> {
+  async run({ name, period, without, figure, versus, teams }, context): Promise<Reply> {
     const turn = await openReader(context)
     if (without && versus)
       throw new Refusal(
@@ -180,9 +186,17 @@ export const show = subcommand({
       return withoutReply(await loadBudget(turn, slo, await periodFor(slo, period, turn)), without, figure, turn)
     }
     const asked: Asked = { period, versus, figure: figure ?? (versus ? 'uptime' : undefined) }
-    // The overview also has the SLOs that other channels share.
-    const slos = name === undefined && turn.slos.length > 0 ? turn.slos : slosMeant(name, turn)
+    const slos = teams && name === undefined && turn.slos.length > 0 ? turn.slos : slosMeant(name, turn)
     const all = await loadShown(slos, asked, turn)
+    const isDigest = !teams && !asked.figure && slos.length > FEW_SLOS && ownSlos(turn).length === 0
+    if (isDigest) {
+      const troubles = await findTroubles(
+        all.map(({ budget }) => budget),
+        period === undefined,
+        turn,
+      )
+      return withUnreadNote(overviewReply(all, asked, turn, troubles), slos, turn)
+    }
     const reply = name === undefined ? overviewReply(all, asked, turn) : oneReply(all[0] as Shown, name, asked, turn)
     return withUnreadNote(withParts(reply, note(spotlessText(all, turn))), slos, turn)
   },

@@ -11,19 +11,18 @@ import { asMeasured } from './ledger.ts'
 import { runningBurnOf, type Trouble, troubleOf } from './measured/trouble.ts'
 import { hasNewTrouble } from './override-cover.ts'
 import { loadOverrides } from './overrides-in-force.ts'
-import type { Policy } from './policy-words.ts'
+import { loadPolicies, onlyInWords, type Policies, stricter } from './policies.ts'
 import { loadReplanned } from './replanned.ts'
 import { loadUnended, type Unended } from './unended.ts'
 import { loadHolds } from './unread-note.ts'
 import { loadUnsettled } from './unsettled.ts'
 
 /** All that a verdict depends on. */
-export interface Standing {
+export interface Standing extends Policies {
   readonly budget: Budget
   /** Those that haven't lapsed. */
   readonly holds: readonly Hold[]
   readonly override: Override | undefined
-  readonly policy: Policy
   readonly unended?: Unended | undefined
   /** The outages that were marked as planned afterwards. They decide nothing, but a verdict names them. */
   readonly replanned?: readonly Incident[]
@@ -44,7 +43,7 @@ export type Ground =
   /** The most leaves too little, or has no bound. */
   | { readonly kind: 'unsure' }
   | { readonly kind: 'override'; readonly override: Override }
-  /** Enough is left for the budget, but only the team can say what the words of its policy allow. */
+  /** Enough is left for the budget, but only people can say what the words of a policy allow. */
   | { readonly kind: 'words' }
   | { readonly kind: 'enough' }
 
@@ -81,15 +80,24 @@ function isFailingNow(incident: Incident, budget: Budget): boolean {
   return !staysInMaintenance(incident, budget.period, now)
 }
 
+/** Nobody has said what it's on, or a guest has told it to people who may not have seen that. */
+const isOnlyFeared = (incident: Incident): boolean =>
+  isOnAnySlo(incident) || Boolean(incident.mayBeOn) || (incident.toldBy === 'guest' && incident.audience === 'public')
+
 /** People may say that it's still down while Prometheus shows healthy requests. Unless they've logged that, it's only a doubt. */
 function findFailing(budget: Budget, trouble: Trouble | undefined): Incident | undefined {
   const isDoubted = budget.measured !== undefined && !trouble && !runningBurnOf(budget)
-  return budget.incidents.find(
-    (each) => !isOnAnySlo(each) && (each.isLogged || !isDoubted) && isFailingNow(each, budget),
-  )
+  const isBelieved = (each: Incident): boolean => each.isLogged || !(isDoubted || isOnlyFeared(each))
+  return budget.incidents.find((each) => isBelieved(each) && isFailingNow(each, budget))
 }
 
-function groundOf({ budget, holds: [hold], unended, policy: { text, minimum } }: Standing): Ground {
+function groundOf(standing: Standing): Ground {
+  const {
+    budget,
+    holds: [hold],
+    unended,
+  } = standing
+  const { minimum } = stricter(standing)
   const trouble = troubleOf(budget)
   const incident = findFailing(budget, trouble)
   if (incident) return { kind: 'failing', incident }
@@ -103,7 +111,7 @@ function groundOf({ budget, holds: [hold], unended, policy: { text, minimum } }:
     budget.unconfirmed.some((each) => isFailingNow(each, budget)) ||
     budget.suggestions.some((each) => each.counts === 'yes' && isFailing(each, budget.now))
   if (mayBeFailing || !leavesEnough(budget, budget.spent.forDeploy, minimum)) return { kind: 'unsure' }
-  return text !== null && minimum === null ? { kind: 'words' } : { kind: 'enough' }
+  return onlyInWords(standing).length > 0 ? { kind: 'words' } : { kind: 'enough' }
 }
 
 /** An override doesn't cover the doubts that have come up since. */
@@ -122,18 +130,18 @@ export function decide(standing: Standing): Verdict {
   return { ...standing, ground, answer: ANSWERS[ground.kind] }
 }
 
-/** Each SLO goes by the policy and the decisions of its own channel, wherever somebody asks. It takes a fixed number of queries. */
+/** Each SLO goes by the workspace's policy, and the policy and the decisions of its own channel, wherever somebody asks. It takes a fixed number of queries. */
 export async function loadStandings(
   reader: Reader,
   slos: readonly SloRow[],
   allowsOverrides: boolean,
+  known?: readonly Budget[],
 ): Promise<Standing[]> {
-  const { queries, workspace } = reader
-  const [budgets, holds, overrides, policies] = await Promise.all([
-    tryBudgets(reader, slos),
+  const [budgets, holds, overrides, policiesOf] = await Promise.all([
+    known ?? tryBudgets(reader, slos),
     loadHolds(reader),
     allowsOverrides ? loadOverrides(reader) : [],
-    queries.policies(workspace, [...new Set(slos.map(({ place }) => place))]),
+    loadPolicies(slos, reader),
   ])
   const [replannedIn, unendedIn, unsettledOn] = await Promise.all([
     loadReplanned(budgets, reader),
@@ -145,7 +153,7 @@ export async function loadStandings(
     budget,
     holds: holdsOn(budget.slo),
     override: overrides.find(({ id }) => id === budget.slo.id),
-    policy: policies.find(({ place }) => place === budget.slo.place) ?? { text: null, minimum: null },
+    ...policiesOf(budget.slo),
     unended: unendedIn(budget),
     replanned: replannedIn(budget),
   }))

@@ -2,7 +2,7 @@
 
 import type { PlaceRow } from './schema.ts'
 
-const INCIDENT_WORDS = new Set(['inc', 'incs', 'incident', 'incidents', 'outage', 'outages'])
+const INCIDENT_WORDS = new Set(['inc', 'incident', 'incidents', 'outage', 'outages', 'sev', 'warroom'])
 
 /** Such as #inc-42, #inc42 or #payments-outages, or a channel that had no SLO when its watch began. It may be private. */
 export function isIncidentChannel({ name, isForIncidents }: Pick<PlaceRow, 'name' | 'isForIncidents'>): boolean {

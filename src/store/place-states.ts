@@ -76,6 +76,12 @@ export function placeStates(db: Db, engine: Engine) {
     open: async (workspace: string): Promise<ReadonlySet<string>> =>
       new Set<string>(JSON.parse((await open(workspace))[0]?.ids ?? '[]')),
     all: (): Promise<PlaceRow[]> => db.selectFrom('places').selectAll().execute(),
+    /** The names of those that are public, by their ids. */
+    async publicNames(workspace: string, places: readonly string[]): Promise<ReadonlyMap<string, string>> {
+      const rows = db.selectFrom('places').select(['place', 'name']).where('workspace', '=', workspace)
+      const named = await rows.where('place', 'in', places).where('visibility', '=', 'public').execute()
+      return new Map(named.map(({ place, name }) => [place, name]))
+    },
     /** Stores what the platform has said. `unknown` only makes a row for the sweep, so the last known state stands. */
     note: ({ workspace, place }: InPlace, facts: Facts, at: Ms): Promise<void> =>
       db.transaction().execute((step) => note(step, { workspace, place }, facts, at)),

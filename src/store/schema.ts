@@ -172,8 +172,10 @@ export interface SloRow extends InPlace, RevisedRow {
   readonly id: string
   /** The name without case and accents: `findName` compares by it. */
   readonly key: string
-  /** Its key in its own channel, if the reader's channel has given it a number. It's never stored. */
+  /** Its key in its own channel, if it has another here because two teams use that one. It's never stored. */
   readonly plainKey?: string
+  /** It's another channel's than the reader's. It's never stored. */
+  readonly isOthers?: true
   /** As the team writes it. */
   readonly name: string
   /** Percent, such as '99.9'. */

@@ -101,11 +101,6 @@ export function isIncidentChannel(name: string): boolean {
   return beginsAsIncident(name) && (/^\d/.test(parts[0] ?? '') || numbers.join('').length >= 6)
 }
 
-/** Whether a channel may be an incident's, wherever its name says so: `inc-orders`, `orders-outage`, `p1-orders`. */
-export const mayBeOfIncident = (name: string): boolean =>
-  channelParts(name).some((part) => INCIDENT_PREFIXES.includes(part)) ||
-  ['p0', 'p1', 'p2', 'warroom', 'war room'].some((mark) => namesWhole(name, mark))
-
 /** A stretch of a channel's top level in epoch milliseconds, or all of it with its public threads. */
 export type ChannelPart = { readonly from: number; readonly to: number } | 'whole'
 

@@ -6,13 +6,15 @@ import { capitalized } from '../../format/text.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { shownRefOf } from '../../record/refs.ts'
 import { isExact, sizeOf, startOf } from '../../record/size.ts'
-import { usualSlos } from '../../slos/choose.ts'
+import { ownSlos, usualSlos } from '../../slos/choose.ts'
+import { FEW_SLOS } from '../../slos/meant.ts'
 import type { Incident, Line, Phase } from '../../store/record.ts'
 import { possibleOwners } from '../../values/action-owner.ts'
 import { todayOf, weekdayText } from '../../values/day.ts'
 import { dueText, lastDayIn } from '../../values/due-day.ts'
 import { GOOD } from '../../values/outage/share.ts'
 import { exact } from '../../values/scan/numbers.ts'
+import { rivalsFor } from '../../values/slo-names.ts'
 import { DAY_MS, dateOf } from '../../values/time.ts'
 import { clockText } from '../../values/time-text.ts'
 import { cuesOf, START } from '../../values/timeline/cues.ts'
@@ -141,10 +143,13 @@ export function shareChoices({ incident, lines }: Subject): Choice[] {
   return [...stepsChoice(incident, steps), ...choices, answer('All failed', incident, { share: '100%' })]
 }
 
-export const sloChoices = ({ incident, turn: { slos, viewer } }: Subject): Choice[] =>
-  usualSlos(slos, viewer.place)
-    .slice(0, MOST_SLOS)
-    .map(({ name }) => edit(name, incident, { move: name }))
+/** Among many teams' SLOs, the first few by the alphabet would only invite a wrong press. */
+export function sloChoices({ incident, turn }: Subject): Choice[] {
+  const { service } = incident
+  const usual = turn.slos.length > FEW_SLOS ? ownSlos(turn) : usualSlos(turn.slos, turn.viewer.place)
+  const offered = service === null ? usual : rivalsFor(service, turn.slos)
+  return offered.slice(0, MOST_SLOS).map(({ name }) => edit(name, incident, { move: name }))
+}
 
 /** The names and the day in an action's own words, if they weren't clear enough to save. */
 export function actionChoices(action: Line, turn: Turn): Choice[] {

@@ -10,8 +10,10 @@ import { startOf } from '../../record/size.ts'
 import { usualSlos } from '../../slos/choose.ts'
 import type { LineKind } from '../../store/line-groups.ts'
 import type { Incident, Line } from '../../store/record.ts'
+import { rivalsFor } from '../../values/slo-names.ts'
 import { dayText } from '../../values/time.ts'
 import { detectionOf } from '../detection.ts'
+import { whichRivalText } from '../rivals.ts'
 import {
   actionChoices,
   dayChoices,
@@ -60,11 +62,14 @@ const lacksStart = (incident: Incident): boolean =>
   incident.phases.some((phase) => phase.kind === 'untimed' || !phase.start.isStated)
 
 function lacksSlo({ incident: { slo, service, objective }, turn }: Subject): boolean {
+  if (slo === null && rivalsFor(service, turn.slos).length > 0) return true
   return (slo ?? service ?? objective) === null && usualSlos(turn.slos, turn.viewer.place).length > 0
 }
 
-const sloQuestion = ({ turn: { slos, viewer } }: Subject): string =>
-  usualSlos(slos, viewer.place).length > 1 ? 'Which service was it?' : 'Does it count against an SLO here?'
+function sloQuestion({ incident: { service }, turn: { slos, viewer } }: Subject): string {
+  if (service !== null) return whichRivalText(service)
+  return usualSlos(slos, viewer.place).length > 1 ? 'Which service was it?' : 'Does it count against an SLO here?'
+}
 
 function lacksDetection({ incident, incidents, lines }: Asking): boolean {
   return hasStart(incident) && !detectionOf({ incidents, all: incidents, lines })

@@ -12,6 +12,7 @@ import { balanceSpans, isSettled, leftText, objectiveText } from '../../slos/bud
 import { figureText, isMet, untrackedText, youngRecordText } from '../../slos/figures.ts'
 import { objectiveUntil, periodAt } from '../../slos/objective.ts'
 import { isCurrent, minimumBackText, outlookText, recoveryText, runsOutText } from '../../slos/outlook.ts'
+import { loadPolicies, stricter } from '../../slos/policies.ts'
 import type { Incident } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { dateText } from '../../values/day.ts'
@@ -81,11 +82,9 @@ export function costReply(spending: Spending): Reply {
   return budgetReply('cost', windowOf(spending), spending, took, lead, ...balanceSpans(budget))
 }
 
-/** A policy is its channel's own, so its minimum is only named there. */
 export async function recoveryReply(spending: Spending): Promise<Reply> {
   const { budget, turn, slo } = spending
-  const isAtHome = slo.id !== '' && slo.place === turn.viewer.place
-  const [policy] = isAtHome ? await turn.queries.policies(turn.workspace, [slo.place]) : []
+  const policy = slo.id === '' ? undefined : stricter((await loadPolicies([slo], turn))(slo))
   const minimum = policy?.minimum ? minimumBackText(budget, policy.minimum, turn.clock) : ''
   const next = recoveryText(budget, turn.clock) || runningOutText(spending)
   return budgetReply('recovery', budget, spending, `${minimum} ${next}`.trim(), '\n', ...balanceSpans(budget))

@@ -19,7 +19,8 @@ import { estimateText, untrackedText, youngRecordText } from '../../slos/figures
 import { sloMeant } from '../../slos/meant.ts'
 import { computeWhatIf } from '../../slos/measured/what-if.ts'
 import { periodAt } from '../../slos/objective.ts'
-import { minimumRule, ownText } from '../../slos/policy-words.ts'
+import { NO_POLICY, onlyInWords, quotedPolicy, stricter } from '../../slos/policies.ts'
+import { minimumRule } from '../../slos/policy-words.ts'
 import { decide, loadStandings } from '../../slos/verdict.ts'
 import type { Figures, Incident } from '../../store/record.ts'
 import { type Ms, NO_TEXT_FIELDS } from '../../store/schema.ts'
@@ -189,9 +190,10 @@ const DEPLOY_TEXTS = {
 /** An override doesn't count, since it only covers what was known when it was made. */
 async function deployText(budget: Budget, { slo, turn }: Subject): Promise<string> {
   const [standing] = slo.id === '' ? [] : await loadStandings(turn, [slo], false)
-  const { holds = [], policy = { text: null, minimum: null } } = standing ?? {}
-  const { answer } = decide({ budget, holds, policy, unended: standing?.unended, override: undefined })
-  const rule = slo.place === turn.viewer.place && (ownText(policy) ?? minimumRule(policy))
+  const supposed = { holds: [], policy: NO_POLICY, ...standing, budget, override: undefined }
+  const { answer } = decide(supposed)
+  const [policy = stricter(supposed)] = onlyInWords(supposed)
+  const rule = quotedPolicy(policy, turn.viewer) ?? minimumRule(policy)
   return compact([DEPLOY_TEXTS[answer], rule]).join(' ')
 }
 

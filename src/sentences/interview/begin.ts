@@ -9,6 +9,7 @@ import { leadsReviews } from '../../incidents/interview/ask.ts'
 import { incidentsOn } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { usualSlos } from '../../slos/choose.ts'
+import { hasSloAtHand } from '../../slos/meant.ts'
 import { todayOf } from '../../values/day.ts'
 import { REHEARSAL } from '../../values/outage/no-outage.ts'
 import { PLANNED } from '../../values/outage/planned.ts'
@@ -87,7 +88,13 @@ function tellsOfLastDays(text: string, { open: { turn }, name }: Opening): boole
   if (!when?.text.includes('week') || when.kind === 'length' || other || asked !== '') return false
   const isOurs = name !== undefined || (OURS.test(stated) && saysDown(stated))
   const isPast = PAST.test(stated) && !isPresent(stated) && !onlyDenies(stated) && !PLANNED.test(stated)
-  return turn.slos.length > 0 && isOurs && isPast && tellsOfTrouble(stated) && chanceOfReport(stated) >= 0.3
+  return (
+    (hasSloAtHand(turn) || slosIn(stated, turn).length > 0) &&
+    isOurs &&
+    isPast &&
+    tellsOfTrouble(stated) &&
+    chanceOfReport(stated) >= 0.3
+  )
 }
 
 function mayBegin(text: string, context: Context): boolean {

@@ -101,7 +101,9 @@ export const LEDGER_FORMS: readonly PlainForm[] = [
       const name = service ?? threadSlo(scene.thread)
       // In a review it's most likely about the outage that is there already.
       const isKnown = scene.review?.incidents.some((each) => isOn(each, service, scene))
-      if (scene.slos.length === 0 || isKnown || (await runningOn(name, scene)).length > 0) return undefined
+      // Another team's outage takes its name.
+      const hasSlo = scene.slos.some(({ isOthers }) => !isOthers || name !== undefined)
+      if (!hasSlo || isKnown || (await runningOn(name, scene)).length > 0) return undefined
       // It answers the thread's question whether it's failing.
       const trouble = scene.thread.openTrouble && text === undefined && (await openTrouble(name, scene))
       if (trouble && !trouble.raw.share && !trouble.raw.phases)

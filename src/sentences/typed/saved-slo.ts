@@ -49,7 +49,7 @@ function asSaved(filled: Candidate, typed: Call, { clock }: Scene): Candidate {
 /** Completes a calculation without a target. Undefined if the record has no part in it. */
 export async function onSavedSlo(typed: Call, slo: SloRow | undefined, scene: Scene): Promise<Candidate | undefined> {
   const call = withoutLowTarget(typed)
-  if (scene.slos.length === 0 || !canUseRecord(call) || call.raw.target !== undefined) return undefined
+  if (!(slo || scene.hasSlo) || !canUseRecord(call) || call.raw.target !== undefined) return undefined
   // "/availability checkout this month" asks how it went, and not what its target allows.
   if (slo && call.form === 'table')
     return { call: sloCall('show', { name: slo.name, period: call.raw.window, figure: 'uptime' }) }
