@@ -6,6 +6,7 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest'
 import { createInstallations } from '../../adapters/slack/oauth/tokens.ts'
 import manifest from '../../package.json' with { type: 'json' }
+import { PRIVATE } from '../../src/core/access/rules.ts'
 import type { Asker } from '../../src/core/asker.ts'
 import { plainReply } from '../../src/core/replies/plain-text.ts'
 import { storedReports } from '../../src/help/queries.ts'
@@ -17,7 +18,7 @@ import type { StoreConfig } from '../../src/store/config.ts'
 import { createSeal } from '../../src/store/encryption.ts'
 import { SCHEMA_VERSION } from '../../src/store/migrations.ts'
 import { RECORD_TABLES, type RecordTables } from '../../src/store/record-rows.ts'
-import type { Engine, Tables } from '../../src/store/schema.ts'
+import type { Engine, InPlace, Tables } from '../../src/store/schema.ts'
 import { openStore } from '../../src/store/store.ts'
 import { storedTerms } from '../../src/terms/queries.ts'
 import { query, STORED } from '../support/stored.ts'
@@ -69,11 +70,13 @@ const shapeOf = (config: StoreConfig) => Promise.all(SHAPE[config.engine].map((t
 const scratch = mkdtempSync(join(tmpdir(), 'nines-stored-'))
 afterAll(() => rmSync(scratch, { recursive: true, force: true }))
 
-/** The schema of a release candidate may still change. */
-const RELEASED = manifest.version.includes('-') ? SCHEMA_VERSION - 1 : SCHEMA_VERSION
+/** A release candidate's own schemas may still change. */
+const RELEASED = manifest.version.includes('-') ? 31 : SCHEMA_VERSION
 
 /** The migration to the record replaces these. to-record.full.test.ts looks for their rows. */
 const REPLACED = 'incidents unlogged_incidents review_lines channel_reviews outages outage_numbers decisions'.split(' ')
+/** 3.0 gives these other rows. upgrade.long.test.ts and the tests of watching look at what those mean. */
+const REWRITTEN = 'sharing watches watch_cursors watch_stops missed_talk past_readings'.split(' ')
 
 async function openBotIn(store: StoreConfig) {
   const parts = remembering({ store })
@@ -111,7 +114,7 @@ describe.each(ENGINES)('a store on $name', ({ fresh }) => {
       // A table without rows would prove nothing.
       expect(Object.keys(before).filter((table) => Object.keys(before[table] ?? {}).length === 0)).toEqual([])
       // Newer tables may have come.
-      const kept = Object.entries(before).filter(([table]) => !REPLACED.includes(table))
+      const kept = Object.entries(before).filter(([table]) => ![...REPLACED, ...REWRITTEN].includes(table))
       expect(after).toEqual({ ...after, ...Object.fromEntries(kept) })
     })
 
@@ -157,9 +160,22 @@ describe.each(ENGINES)('a store on $name', ({ fresh }) => {
       const migrated = await rowsOf(config)
       const inAnyOrder = (all: readonly object[]) =>
         expect.arrayContaining(all.map((row) => expect.objectContaining(row)))
-      for (const table of ['slos', 'policies', 'trackers', 'messages', 'uploads'] as const)
+      const sharesReviews = ({ workspace, place }: InPlace): boolean =>
+        rows('sharing').some((row) => row.workspace === workspace && row.place === place)
+      // Its channel opens, so a private one has to say that it is.
+      const slos = rows('slos').map((slo) =>
+        slo.shared === 0 && sharesReviews(slo) ? { ...slo, shared: PRIVATE } : slo,
+      )
+      expect(migrated.slos).toEqual(inAnyOrder(slos))
+      for (const table of ['policies', 'trackers', 'messages', 'uploads'] as const)
         expect(migrated[table], table).toEqual(inAnyOrder(rows(table)))
-      for (const table of RECORD_TABLES) expect(migrated[table], table).toEqual(inAnyOrder(stored[table] ?? []))
+      // Who else reads a line or a review is said in another way now.
+      const withoutReaders = ({ teams: _, sharedWith: __, ...row }: Record<string, unknown>) => row
+      for (const table of RECORD_TABLES.filter((each) => each !== 'changes'))
+        expect(migrated[table], table).toEqual(
+          inAnyOrder((stored[table] ?? []).map((row) => withoutReaders({ ...row }))),
+        )
+      expect(migrated.changes).toEqual(inAnyOrder((stored.changes ?? []).map(({ before, after, ...row }) => row)))
       expect(migrated.documents).toEqual(inAnyOrder(rows('documents').map(({ review: _, ...row }) => row)))
       await expectAll('tokens', ({ hash, at }) => store.tokens.find(hash, at))
       await expectAll('weeklyPosts', ({ workspace, place, kind }) => store.weeklyPosts.get({ workspace, place, kind }))
@@ -378,9 +394,9 @@ describe.each(ENGINES)('a store on $name', ({ fresh }) => {
       ],
     })
 
-    expect(await unlogged('log it')).toMatchObject({ id: 2, name: 'payments', seconds: 20 * 60 })
+    expect(await unlogged('log it')).toMatchObject({ name: 'payments', seconds: 20 * 60 })
     expect(await unlogged('/slo review')).toMatchObject({
-      incidents: [{ id: 2 }],
+      incidents: [{ name: 'payments' }],
       lines: expect.arrayContaining([{ kind: 'cause', number: 1, text: 'an expired certificate' }]),
     })
 

@@ -1,4 +1,4 @@
-// The next version converts the stores of earlier releases whole. No worst case or verdict gets better, and no viewer sees more.
+// The next version converts the stores of earlier releases whole. No worst case or verdict gets better, and nothing private comes out.
 
 import { globSync } from 'node:fs'
 import { Kysely } from 'kysely'
@@ -8,6 +8,7 @@ import { ColumnNames } from '../../src/store/column-names.ts'
 import type { StoreConfig } from '../../src/store/config.ts'
 import { migrate } from '../../src/store/migrate.ts'
 import { STEPS } from '../../src/store/migrations.ts'
+import { placeStates } from '../../src/store/place-states.ts'
 import type { Db } from '../../src/store/schema.ts'
 import { openSqlite, sqliteDialect } from '../../src/store/sqlite.ts'
 import { direct } from '../support/direct.ts'
@@ -48,34 +49,48 @@ function isBetter(now: Budget | null | undefined, then: Budget | null): boolean 
   return then.worst === null ? now.verdict === 'yes' && then.verdict !== 'yes' : now.worst > then.worst
 }
 
+const shownIn = ({ starts, words }: View): string[] => [...starts, ...words]
+const isMemberInPublic = ({ viewer }: View): boolean =>
+  /^member W1\/(?!dm)/.test(viewer) && !viewer.includes('-private')
+const SHOWN_IN_PUBLIC = VIEWS.filter(isMemberInPublic).flatMap(shownIn)
+
 function gainsOf(now: View, then: View): string[] {
+  const isMember = /^(member|colleague) W1/.test(then.viewer)
+  // A guest no longer gets other channels' SLOs, and #inc-tax no longer counts its unplaced outage on every SLO for itself alone.
+  const isCompared = (budget: Budget | null | undefined): boolean =>
+    !then.viewer.includes('inc-tax') && (isMember || Boolean(budget))
   const better = (['budgets', 'gates'] as const).flatMap((where) =>
     Object.entries(then[where]).flatMap(([slo, old]) =>
-      isBetter(now[where][slo], old) ? `${slo}: ${JSON.stringify(old)} became ${JSON.stringify(now[where][slo])}` : [],
+      isCompared(now[where][slo]) && isBetter(now[where][slo], old)
+        ? `${slo}: ${JSON.stringify(old)} became ${JSON.stringify(now[where][slo])}`
+        : [],
     ),
   )
-  const seen = [...now.starts, ...now.words].filter((each) => ![...then.starts, ...then.words].includes(each))
+  const allowed = [...shownIn(then), ...(isMember ? SHOWN_IN_PUBLIC : [])]
+  const seen = shownIn(now).filter((each) => !allowed.includes(each))
   return [...better, ...seen].map((each) => `${then.viewer} ${each}`)
 }
 
 describe('a store with every kind of outage', { timeout: 200_000 }, () => {
-  test.each([0, 2, 31])('after %i days, nobody gets a better answer or sees more', async (days) => {
-    const { door, parts } = await openEveryKind()
-    // On the day of the upgrade, a question may come before the first tick.
-    if (days > 0) await parts.tick(nowAfter(days))
-    const gains: string[] = []
-    for (const view of VIEWS.filter((each) => each.days === days))
-      gains.push(...gainsOf(await askAgain(view, door), view))
+  test.each([0, 2, 31])(
+    'after %i days, nobody gets a better answer, or more than a public channel had',
+    async (days) => {
+      const { door, parts } = await openEveryKind()
+      // On the day of the upgrade, a question may come before the first tick.
+      if (days > 0) await parts.tick(nowAfter(days))
+      const gains: string[] = []
+      for (const view of VIEWS.filter((each) => each.days === days))
+        gains.push(...gainsOf(await askAgain(view, door), view))
 
-    expect(gains).toEqual([])
-  })
+      expect(gains).toEqual([])
+    },
+  )
 
-  test("a private channel's unconfirmed outage stays there", async () => {
-    const { door, parts } = await openEveryKind({ isPrivate: true })
+  test.each([false, true])('a channel that shared its reviews is open unless it is private (%s)', async (isPrivate) => {
+    const { parts } = await openEveryKind({ isPrivate })
     await parts.tick(nowAfter(0))
-    const lobby = VIEWS.find(({ viewer }) => viewer === 'member W1/lobby') as View
 
-    expect((await askAgain(lobby, door)).starts).not.toContain('login 09:00')
+    expect([...(await (await parts.store()).use(placeStates).open('W1'))]).toEqual(isPrivate ? [] : ['checkout'])
   })
 
   test("teams' copies become one review, and an unconfirmed outage gets the next number", async () => {
@@ -162,19 +177,14 @@ test('a reading with several phases whose figures were corrected goes by the cor
   expect(budgetOf(said(reply))?.worst).toBe(64.8 * 60 - 300 - 1200)
 })
 
-test('an action that two teams had from one message is one, and outlasts the first team', async () => {
+test("an action that two teams had from one message is the workspace's, and outlasts the first team", async () => {
   const store = copyOf('releases/1.14.0.db')
   const { parts } = await openBotOn(store)
-  const [{ workspace, place, teams } = {}] = await query(
-    store,
-    "select * from lines where kind = 'action' and teams is not null",
-  )
-  const actions = () =>
-    query(store, `select place, teams from lines where kind = 'action' and workspace = '${workspace}'`)
-  expect(await actions()).toEqual([{ place, teams }])
+  const actions = () => query(store, "select workspace, place from lines where kind = 'action' and shared_with = '*'")
+  const [{ workspace, place } = {}, ...others] = await actions()
   await (await parts.store()).places.remove(`${workspace}`, `${place}`)
 
-  expect(await actions()).toEqual([{ place: `${teams}`.trim(), teams: null }])
+  expect(await actions()).toEqual([{ workspace, place }, ...others])
 })
 
 test('the audit log still tells of watches, a renaming and a policy', async () => {
@@ -226,11 +236,11 @@ async function expectKept(before: StoreConfig, after: StoreConfig): Promise<void
   expect(await rowsOf(after, log, 'changes')).toEqual(await rowsOf(before, log, 'decisions'))
 }
 
-/** A copy of a recorded store, at the last schema that has the old tables' rows. */
-async function beforeTheRecord(name: string) {
+/** A copy of a recorded store at a schema. 29 is the last with the old tables' rows. */
+async function atSchema(version: number, name: string) {
   const config = copyOf(name) as StoreConfig & { file: string }
   const db = new Kysely({ dialect: sqliteDialect(openSqlite(config.file)), plugins: [new ColumnNames()] })
-  await migrate(db as Db, 'sqlite', name, STEPS.slice(0, 29))
+  await migrate(db as Db, 'sqlite', name, STEPS.slice(0, version))
   await db.destroy()
   return config
 }
@@ -238,11 +248,17 @@ async function beforeTheRecord(name: string) {
 const OLD_STORES = globSync('**/*.db', { cwd: STORED }).filter(isBeforeRecord)
 
 test.each(OLD_STORES)('%s keeps its incidents, lines and audit log', async (name) => {
-  await expectKept(await beforeTheRecord(name), await migrated(copyOf(name)))
+  const record = await atSchema(30, name)
+  await expectKept(await atSchema(29, name), record)
+  const words = (store: StoreConfig) =>
+    query(store, 'select id, text from lines union all select id, note from review_incidents order by 1, 2')
+  const before = await words(record)
+
+  expect(await words(await migrated(record))).toEqual(before)
 })
 
 test('a secret that 1.4 stored in a document is masked, also in the text that waits for an Undo', async () => {
-  const store = await beforeTheRecord('releases/1.4.0.db')
+  const store = await atSchema(29, 'releases/1.4.0.db')
   const text = 'Log in with password=Xk29fjq8Lm1z'
   await direct(store, `update documents set text = '${text}', replaced = '${JSON.stringify({ text, date: null })}'`)
   const rows = await direct(await migrated(store), 'select text, replaced from documents')

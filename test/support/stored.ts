@@ -110,10 +110,13 @@ export async function openBotOn(store: StoreConfig, { isPrivate = false } = {}) 
     return { outcome: 'posted', reference: ref ?? 'new' }
   }
   const describe = async (_: string, id: string) => ({ id, name: id, isPrivate, isShared: id === SHARED_CHANNEL })
+  const visibilityOf = (id: string) => (/^dm|-private/.test(id) ? 'missing' : isPrivate ? 'private' : 'public')
+  const locate = async (_: string, ids: readonly string[]) =>
+    new Map(ids.map((name) => [name, { name, visibility: visibilityOf(name) }]))
   const poster = {
     post: async (_workspace: string, _place: string, reply: Reply) => note(reply),
     edit: async (_workspace: string, ref: string, reply: Reply) => note(reply, ref),
-    channels: () => ({ describe }),
+    channels: () => ({ describe, locate }),
   } as unknown as Poster
   const config = readEnvironment({})
   const { bot, parts } = await open({ ...config, store }, { poster, ...watchFaults() })

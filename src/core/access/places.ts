@@ -18,7 +18,7 @@ interface Visit {
 }
 
 /** One input opens several readers, and shouldn't wait for a silent platform in each. */
-const askedBy = cachePerObject((_asker: object) => new Set<string>())
+const askedAt = cachePerObject((_now: Temporal.Instant) => new Set<string>())
 
 /** The channel's state, for which the platform is only asked if it has never answered. Undefined for a direct chat. */
 export async function loadPlace(
@@ -31,9 +31,9 @@ export async function loadPlace(
   const states = store.use(placeStates)
   const stored = await states.find(where)
   const isKnown = stored !== undefined && stored.visibility !== 'unknown'
-  if (isKnown || !channels?.locate || askedBy(asker).has(place)) return stored
+  if (isKnown || !channels?.locate || askedAt(asker.now).has(`${workspace} ${place}`)) return stored
   const facts = (await ifAnswered(channels.locate(workspace, [place])))?.get(place)
-  askedBy(asker).add(place)
+  askedAt(asker.now).add(`${workspace} ${place}`)
   const now = asker.now.epochMilliseconds
   const noting = facts ? states.note(where, facts, now) : states.note(where, { visibility: 'unknown', name: '' }, 0)
   // A database that can't save still answers questions, and takes the channel for closed.
