@@ -8,6 +8,7 @@ import {
   type Guild,
   MessageFlags,
   PermissionFlagsBits,
+  SnowflakeUtil,
 } from 'discord.js'
 import type { Bot } from '../../src/core/bot.ts'
 import type { Claims } from '../../src/core/platform/deduplicate.ts'
@@ -61,7 +62,8 @@ export async function forgetDeleted(
     { user, guildId, channelId, direct: guildId === null, manager: false },
     Temporal.Now.instant(),
   )
-  await bot.forgetMessages?.(where, 'ids' in event ? event.ids : [event.id], where.now)
+  const ids = 'ids' in event ? event.ids : [event.id]
+  await bot.forgetMessages?.(where, ids, where.now, ids.map(SnowflakeUtil.timestampFrom))
 }
 
 /** Discord refuses edits in an archived thread, so its card catches up when the thread is open again. */

@@ -24,6 +24,7 @@ import type { Channels, Delivery } from './channels.ts'
 import { failureOf } from './errors.ts'
 import { hasUploads, uploadFiles } from './files.ts'
 import { FORM_VIEW, renderForm, renderRefused } from './forms.ts'
+import { msOf } from './history.ts'
 import { type ButtonPress, openedIn, readAction, readShortcut, readSubmission, type Source } from './interactions.ts'
 import { isPerson, linkTo } from './profiles.ts'
 import {
@@ -222,7 +223,7 @@ export function addListeners(
     const deleted = readDeletion(event, body)
     if (deleted) {
       const { workspace, place, ts } = deleted
-      return forgetMessages?.({ workspace: await home(context, workspace, place), place }, [ts], now())
+      return forgetMessages?.({ workspace: await home(context, workspace, place), place }, [ts], now(), [msOf(ts)])
     }
     const appAuthor = readAppAuthor(event)
     const isKnownPerson = appAuthor !== undefined && (await isPerson(client, appAuthor))

@@ -16,7 +16,7 @@ import { readArgs, subcommand } from '../core/subcommand.ts'
 import type { Candidate } from '../core/typed/candidate.ts'
 import { ask as quoteLines } from '../incidents/views/ask.ts'
 import { viewOf } from '../incidents/views/view.ts'
-import { threadReview } from '../record/reader.ts'
+import { openReader, threadReview } from '../record/reader.ts'
 import { usualSlos } from '../slos/choose.ts'
 import { withUnreadNote } from '../slos/unread-note.ts'
 import { LONGEST_QUESTION } from '../terms/ask-model.ts'
@@ -25,7 +25,7 @@ import { type Running, replan, startWork, type Work } from './commands/run.ts'
 import { askAbout } from './commands/waiting.ts'
 import { draftsFor } from './drafts/write.ts'
 import { converse } from './loop.ts'
-import { forAllReaders, loadMaterial, openModelReader } from './material/material.ts'
+import { forAllReaders, loadMaterial } from './material/material.ts'
 import { MODEL_FAILED, writingIsOff } from './model-words.ts'
 import { assistantPrompt, type Round } from './prompt.ts'
 import { joinReply, wordsReply } from './reply.ts'
@@ -45,7 +45,7 @@ interface Asking {
 
 async function begin(message: string, asked: Context, model: Model, asking: Asking): Promise<Running> {
   const context = await forAllReaders(asked)
-  const reader = await openModelReader(context)
+  const reader = await openReader(context)
   const review = await threadReview(reader)
   const view = review && (await viewOf(review, reader))
   const given = asking.recorded && `Nines has just saved this from it, and shows that itself:\n${asking.recorded}`

@@ -61,5 +61,12 @@ export function createBot(options: BotOptions): Bot {
     return runner.answer(input, runner.readsChannels ? await readingChannel(asker, store) : asker)
   }
   const fromMemory = (input: Input): boolean => isFromMemory(input, { commands, prefix }, library())
-  return { ...runner, read, answer, fromMemory, forgetMessages: forgetMessagesIn(store), ...homePage(store, read) }
+  return {
+    ...runner,
+    read,
+    answer,
+    fromMemory,
+    forgetMessages: forgetMessagesIn(store, runner.readsThreads),
+    ...homePage(store, read),
+  }
 }

@@ -26,11 +26,15 @@ export interface Bot extends Autocomplete {
   read(call: ForeignCall, asker: Asker): Promise<Reply>
   /** Whether an input only needs the library and arithmetic, so that it can be answered however slow the store is. */
   fromMemory(input: Input): boolean
-  /** Removes the kept copies of messages that were deleted, or, without `deletedAt`, that no longer mention the bot. */
+  /**
+   * Removes the kept copies of messages that were deleted, or, without `deletedAt`, that no longer mention the bot.
+   * @param writtenAt each deleted one's `ThreadMessage.at`, by which the lines go that a reading has taken from it
+   */
   forgetMessages?(
     where: Pick<Asker, 'workspace' | 'place'>,
     ids: readonly string[],
     deletedAt?: Temporal.Instant,
+    writtenAt?: readonly number[],
   ): Promise<void>
   /** An event has said who can read a channel now. Never rejects. */
   notePlace?(where: Pick<Asker, 'workspace' | 'place'>, facts: PlaceFacts, now: Temporal.Instant): Promise<void>

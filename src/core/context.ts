@@ -69,8 +69,6 @@ export interface Context extends Services {
   readonly isCommand?: boolean
   /** Reads what people write to each other. Undefined where nothing is ever read, as in a warm-up. */
   readonly talkReader?: Talk<Context> | undefined
-  /** The lines that a model has just read in the thread. They're only saved by a change that logs their outage. */
-  readonly threadLines?: readonly Edit<'line'>[]
   /** Whether the operator lets a question read its thread. */
   readonly overhears: boolean
   /** The terms that workspaces have defined in chat, so that a lookup needn't wait for the store. */

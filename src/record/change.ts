@@ -145,16 +145,6 @@ async function commit(edits: readonly Edit[], terms: Terms, reader: Reader, ifCh
   return { ...change, edits: saved.map((edit) => withReadableNotes(edit, reader)) }
 }
 
-function withThreadLines(draft: Draft, { context: { threadLines = [] } }: Reader): Draft {
-  const logged = draft.edits.flatMap(({ kind, before, after }) =>
-    kind === 'incident' && after?.isLogged && !before?.isLogged ? after.review : [],
-  )
-  return {
-    ...draft,
-    edits: [...draft.edits, ...threadLines.filter(({ after }) => logged.includes(after?.review ?? ''))],
-  }
-}
-
 const isEditedBy = (edits: readonly Edit[], { id }: Suggestion): boolean =>
   edits.some(({ kind, before }) => kind === 'suggestion' && before?.id === id)
 
@@ -250,9 +240,8 @@ const JUST_CHANGED = "Somebody has just changed that, so I haven't. Check it, an
  * an outage cheaper beyond what its edits name, that Refusal asks first.
  */
 export async function saveChange(draft: Draft, reader: Reader): Promise<Change> {
-  const whole = withThreadLines(draft, reader)
-  const { unasked, ...checked } = await guarded(whole, reader)
-  if (unasked) throw await askMeanwhile(whole, reader)
+  const { unasked, ...checked } = await guarded(draft, reader)
+  if (unasked) throw await askMeanwhile(draft, reader)
   return commit(await screened(checked, reader), checked, reader, JUST_CHANGED)
 }
 

@@ -20,7 +20,7 @@ import { rebased } from './suggested.ts'
 
 export type ReadContext = Pick<
   Context,
-  'asker' | 'store' | 'thread' | 'prometheus' | 'channels' | 'screen' | 'onSaved' | 'threadLines' | 'said'
+  'asker' | 'store' | 'thread' | 'prometheus' | 'channels' | 'screen' | 'onSaved' | 'said'
 > & {
   readonly zones: Pick<Context['zones'], 'get'>
 }

@@ -65,7 +65,14 @@ export async function loadListed(
     incidentsOn(reader, slos, from, to),
     withServices ? findIncidents(reader, { toldIn: viewer.place, slo: null }) : [],
   ])
-  const incidents = inOrder([...new Map([...onSlos, ...others].map((each) => [each.id, each])).values()])
+  return asListed(inOrder([...new Map([...onSlos, ...others].map((each) => [each.id, each])).values()]), reader, kinds)
+}
+
+export async function asListed(
+  incidents: readonly Incident[],
+  reader: Reader,
+  kinds: LoadOptions['kinds'],
+): Promise<Listed[]> {
   if (incidents.length === 0) return []
   const ids = [...new Set(incidents.map(({ review }) => review))]
   const [readable, elsewhere, lines] = await Promise.all([

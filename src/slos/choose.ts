@@ -97,14 +97,3 @@ export async function checkMember({ asker }: Context): Promise<void> {
 }
 
 export const SET_EXAMPLE = '/slo set checkout 99.9 30d'
-
-const MOST_NAME_CHARACTERS = 2000
-
-/** The SLOs whose names fit into a request to the model, the channel's own first. */
-export function slosForReading(all: readonly SloRow[], place: string): SloRow[] {
-  let room = MOST_NAME_CHARACTERS
-  return [...new Set([...usualSlos(all, place), ...all])].filter(({ name }) => {
-    room -= name.length + 2
-    return room >= 0
-  })
-}

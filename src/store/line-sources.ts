@@ -8,7 +8,7 @@ export interface LineSource {
   readonly at: Ms
   readonly by: string
   readonly edited?: Ms | undefined
-  /** Only a watch notes the rest, and 1.10 didn't. */
+  /** A message to Nines has none of the rest, and nor has a transcript's or one that 1.10 has read. */
   readonly place?: string | undefined
   readonly thread?: string | undefined
   /** The line's words that the message has, each as its `wordKey`. */

@@ -127,28 +127,31 @@ test("an outage from people's talk adds only buttons to an answer, and gets a ce
   expect(got.sent).toContain('its cost is unknown, but it fits the budget even if everything failed')
 })
 
-test("the model never learns who made a decision or why, nor another channel's review", async () => {
+test("the model gets an open channel's reviews and reasons without names, and nothing of a closed one's", async () => {
   const team = await openTeamWithModel()
-  await team.say('/slo log checkout 14:00-16:00')
-  await team.say('/slo log checkout 10:00-10:10')
-  await team.say('/slo exclude 2 the quokka vendor')
-  await team.say('/slo override checkout 2h the quokka launch')
-  await team.say('/slo set ledger 99.9 30d shared=yes', { place: 'books' })
-  await team.say('/slo log ledger 09:00-09:05', { place: 'books', thread: 'B' })
-  await team.say('/slo note cause: the quokka job', { place: 'books', thread: 'B' })
-  await team.ask('/slo deploy', [])
-  const lookups = [
-    '/slo checkout',
-    '/slo deploy',
-    '/slo report this month',
-    '/slo audit',
-    '/slo review incident=1 name=ledger',
-  ]
-  const got = await team.ask('who opened the gate?', [{ commands: lookups }, { text: 'See below.' }])
+  await team.say('/slo share off', { place: 'books' })
+  for (const [name, place, word] of [
+    ['ledger', 'books', 'quokka'],
+    ['search', 'finders', 'wombat'],
+  ] as const) {
+    const there = { place, thread: 'B' }
+    await team.say(`/slo set ${name} 99.9 30d open`, there)
+    await team.say(`/slo log ${name} 09:00-11:00`, there)
+    await team.say(`/slo note cause: the ${word} job`, there)
+    await team.say(`/slo override ${name} 2h the ${word} launch`, there)
+  }
+  const lookups = ['ledger', 'search'].flatMap((name) => [
+    `/slo ${name}`,
+    `/slo deploy ${name}`,
+    `/slo report period="this month" name=${name}`,
+    `/slo review incident=last name=${name}`,
+  ])
+  const { sent } = await team.ask('who opened the gates?', [{ commands: lookups }, { text: 'A member.' }])
 
-  expect(got.sent).toContain('overridden the gate')
-  expect(got.sent).not.toContain('quokka')
-  expect(got.text).toContain('the quokka launch')
+  expect(sent).toContain('the wombat job')
+  expect(sent).toContain('by @1 (the wombat launch)')
+  expect(sent).toMatch(/ledger.*overrid/s)
+  expect(sent).not.toMatch(/quokka|Mia|mia/)
 })
 
 test('a follow-up sees the thread, until its message is deleted or somebody starts over', async () => {

@@ -20,15 +20,57 @@ async function afterQuestion() {
 }
 
 describe('a question in a thread', () => {
-  test('counts its outage at once, and only Log keeps its words', async () => {
+  test('counts its outage and keeps its lines at once, and says so', async () => {
     const { team, asked } = await afterQuestion()
     expect(await team.isOpen()).toBe(false)
-    expect((await team.say('/slo review 1')).text).not.toContain('quokka')
-
-    const logged = await team.press(asked, asked.buttons.find(({ label }) => /^Log \d/.test(label))?.label ?? '')
+    expect(asked.text).toContain("I've added 1 line")
+    expect(asked.labels).toContain('Undo')
     expect((await team.say('/slo review 1')).text).toContain('quokka')
-    await team.press(logged, 'Undo')
+  })
+
+  test("keeps a logged outage's cause without a press, and doesn't bring it back after Undo", async () => {
+    const team = await openTalkingTeam('questions')
+    await team.say('/slo log checkout 14:00-16:00', team.inThread())
+    team.model.reads(LONG)
+    await team.talk(TOLD)
+    const asked = await team.askThere('how bad was that?')
+    expect((await team.say('/slo review 1')).text).toContain('quokka')
+
+    await team.press(asked, 'Undo')
+    await team.askThere('catch up')
     expect((await team.say('/slo review 1')).text).not.toContain('quokka')
+  })
+
+  test.each([{ person: GUEST.person }, { isOutsider: true }, { text: '', forwarded: TOLD }])(
+    "doesn't keep the words of %o",
+    async (whose) => {
+      const team = await openTalkingTeam('questions')
+      await team.say('/slo log checkout 14:00-16:00', team.inThread())
+      team.model.reads(finding('quokka', { phases: [phase('14:00', '16:00')], title: 'quokka expired' }, CAUSE))
+      await team.talk(TOLD, whose)
+      await team.askThere('how bad was that?')
+      await team.askThere('catch up')
+      expect(team.model.readings.join()).toContain('quokka')
+      expect((await team.say('/slo review 1')).text).not.toContain('quokka')
+    },
+  )
+
+  test("erases a deleted message's line and title, also while the model reads, and keeps the figures", async () => {
+    const found = finding('quokka', { phases: [phase('14:00', '16:00')], title: 'The quokka outage' }, CAUSE)
+    for (const isMeanwhile of [false, true]) {
+      const team = await openTalkingTeam('questions')
+      const message = await team.talk(TOLD)
+      team.model.reads(async (request) => {
+        if (isMeanwhile) await team.remove(message)
+        return found(request)
+      })
+      await team.askThere('how bad was that?')
+      expect((await team.say('/slo review 1')).text.includes('quokka')).toBe(!isMeanwhile)
+
+      await team.remove(message)
+      expect((await team.say('/slo review 1')).text).not.toContain('quokka')
+      expect(await team.isOpen()).toBe(false)
+    }
   })
 
   test('reads the same talk only once, and changes nothing if it has to again', async () => {
@@ -103,40 +145,32 @@ describe('a question in a thread', () => {
 })
 
 describe('catching up', () => {
-  test('saves nothing before a press, and then proposes nothing again', async () => {
+  test('keeps what it finds in a thread at once, with Undo, and then finds nothing again', async () => {
     const team = await openTalkingTeam('questions')
     team.model.reads(LONG)
     await team.talk(TOLD)
-    const proposed = await team.askThere('catch up on this thread')
-    expect(proposed.answer.proposals).toMatchObject([CAUSE])
-    expect(await team.incidents()).toEqual([])
-
-    await team.press(proposed, 'Keep all')
+    const kept = await team.askThere('catch up on this thread')
+    expect(kept.answer.proposals).toMatchObject([CAUSE])
     expect(await team.isOpen()).toBe(false)
     expect((await team.askThere('catch up')).answer).toMatchObject({ proposals: [], changes: [] })
+
+    await team.press(kept, 'Undo')
+    expect(await team.incidents()).toEqual([])
   })
 
-  test('only sends an attached transcript to the model after a press', async () => {
+  test('only sends an attached transcript to the model after a press, and keeps it after another', async () => {
     const team = await openTalkingTeam('questions')
     team.model.reads(LONG)
     const files = [{ name: 'chat.txt', text: `2027-05-06 UTC\n[16:02] Mia: ${TOLD}\n[16:03] Tom: oh no` }]
     const offered = await team.send({ say: 'catch up', files }, team.inThread())
     expect(team.model.readings).toEqual([])
-    expect((await team.press(offered, 'Read with the model')).answer.proposals).toMatchObject([CAUSE])
+    const proposed = await team.press(offered, 'Read with the model')
+    expect(proposed.answer.proposals).toMatchObject([CAUSE])
+    expect(await team.incidents()).toEqual([])
+
+    await team.press(proposed, 'Keep all')
+    expect((await team.say('/slo review 1')).text).toContain('quokka')
   })
-})
-
-test("an outage in a channel that is named after a private SLO holds its deploys, and doesn't give it away", async () => {
-  const team = await openTalkingTeam('questions')
-  const there = team.inThread('T', 'inc-checkout')
-  team.model.reads(LONG)
-  await team.talk(TOLD, { place: 'inc-checkout' })
-  const asked = await team.askThere('how bad was that?', there)
-  expect(asked.text).not.toContain('99.9')
-  expect(await team.isOpen()).toBe(false)
-
-  await team.say('/slo remove', there)
-  expect(await team.isOpen()).toBe(true)
 })
 
 test('the relapse of an excluded incident holds deploys', async () => {
@@ -218,12 +252,16 @@ test('a draft that is about no incident offers the recent ones', async () => {
   expect(labels).toContain('About #1 on checkout')
 })
 
-test("an outage that a guest has told counts for the channel once a member's talk has it too", async () => {
-  const team = await openTalkingTeam('questions')
+test.each([
+  { whose: { person: GUEST.person }, isPrivate: false, counts: true },
+  { whose: { person: GUEST.person }, isPrivate: true, counts: false },
+  { whose: { isOutsider: true }, isPrivate: false, counts: false },
+])("a guest's outage only counts outside its thread in a public channel, and a member's always: %o", async (each) => {
+  const team = await openTalkingTeam('questions', {}, each)
   team.model.reads(LONG)
-  await team.talk(TOLD, { person: GUEST.person })
+  await team.talk(TOLD, each.whose)
   await team.askThere('how bad was that?')
-  expect(await team.isOpen()).toBe(true)
+  expect(await team.isOpen()).toBe(!each.counts)
   await team.talk(`True, ${TOLD}`)
   await team.askThere('how bad was that?')
   expect(await team.isOpen()).toBe(false)

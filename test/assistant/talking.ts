@@ -75,9 +75,19 @@ export async function openTalkingTeam(
     ...team,
     inThread,
     /** Somebody writes this without mentioning Nines. */
-    async talk(text: string, { place = 'team', thread = 'T', person = 'ben' } = {}): Promise<Posted> {
+    async talk(
+      text: string,
+      { place = 'team', thread = 'T', person = 'ben', ...more }: Partial<Posted> & { person?: string | undefined } = {},
+    ): Promise<Posted> {
       await team.wait(0.1)
-      const message = { place, thread, text, author: mention(person), at: team.askerOf({}).now.epochMilliseconds }
+      const message = {
+        place,
+        thread,
+        text,
+        author: mention(person),
+        at: team.askerOf({}).now.epochMilliseconds,
+        ...more,
+      }
       messages.push(message)
       await note(message, 'new')
       return message
@@ -85,6 +95,9 @@ export async function openTalkingTeam(
     async remove(message: Posted): Promise<void> {
       messages = messages.filter((each) => each !== message)
       await note(message, 'deleted')
+      await team.bot.forgetMessages?.({ workspace: 'acme', place: message.place }, ['id'], team.askerOf({}).now, [
+        message.at,
+      ])
     },
     askThere: (words: string, who: Who = inThread()) => team.ask(words, [{ text: 'Noted.' }], who),
     isOpen: async (slo?: string, who?: Who): Promise<boolean> => (await team.gate(slo, who)).allowed,

@@ -9,6 +9,7 @@ import { compact, type Reply } from '../../core/reply.ts'
 import { dispatch } from '../../core/run/dispatch.ts'
 import { clean } from '../../format/text.ts'
 import { hasSeries } from '../../prometheus/series.ts'
+import { reachesOthers } from '../../record/permissions.ts'
 import type { Edit } from '../../store/record.ts'
 import type { Dialogue, Result } from '../dialogue.ts'
 import { documentCall } from '../documents/lookups.ts'
@@ -84,7 +85,10 @@ async function screen(change: ScreenedChange, running: Running): Promise<Edit[]>
   const { edits, question } = change
   const isSound = (words: string): boolean =>
     work.context.model?.mayWrite ? hasKnownFigures(words, dialogue.facts()) : isCopied(words, message)
-  const isAtOnce = mode === 'message' && !question && areHarmless(edits) && newWords(edits).every(isSound)
+  // In a closed place, the model has seen words that mustn't get into the workspace's rows unasked.
+  const staysHere = !edits.some((edit) => reachesOthers(edit, dialogue.material.reader))
+  const isHarmless = !question && staysHere && areHarmless(edits)
+  const isAtOnce = mode === 'message' && isHarmless && newWords(edits).every(isSound)
   if (!isAtOnce || !(await dialogue.isTrusted())) throw new Stopped(change)
   return markedAsWorded(edits, message)
 }

@@ -21,7 +21,7 @@ import { currentReply, postmortemReply } from '../../incidents/views/postmortem.
 import { pointerTo, postmortemCall, type View, viewOf } from '../../incidents/views/view.ts'
 import { write as withoutModel, withTypedAct } from '../../incidents/views/write.ts'
 import { incidentName } from '../../record/describe.ts'
-import { incidentsOn, threadReview } from '../../record/reader.ts'
+import { incidentsOn, openReader, threadReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { usualSlos } from '../../slos/choose.ts'
 import { periodIn } from '../../values/period.ts'
@@ -31,7 +31,7 @@ import { startWork } from '../commands/run.ts'
 import type { Written } from '../dialogue.ts'
 import { citationButtons, sourcesText } from '../documents/citations.ts'
 import { converse } from '../loop.ts'
-import { forAllReaders, loadMaterial, openModelReader, type Subject } from '../material/material.ts'
+import { forAllReaders, loadMaterial, type Subject } from '../material/material.ts'
 import { type ModelWords, marked, repeatCall } from '../model-words.ts'
 import { withBareNames } from './bare-names.ts'
 import { type Drafted, fileText, keepDraft, revisionText, tooLongToRevise } from './postmortem.ts'
@@ -214,7 +214,7 @@ async function draftPostmortem(
 /** Undefined if the model fails. */
 async function draft(raw: Raw, asked: Context, order: Order, model: Model): Promise<Reply | undefined> {
   const kind = kindFor(raw.for ?? (raw.period ? MANAGERS : POSTMORTEM))
-  const first = await openModelReader(await forAllReaders(asked))
+  const first = await openReader(await forAllReaders(asked))
   const view = await findSubject(raw, kind, first)
   if (kind === 'postmortem' && view?.incidents[0]) return draftPostmortem(raw, view, order, model)
   const composed = await compose(raw, { kind, view }, view?.reader ?? first, model)

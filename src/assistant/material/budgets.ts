@@ -1,6 +1,5 @@
 // Words each SLO's budget and its verdict on a deploy for the language model.
 
-import type { Context } from '../../core/context.ts'
 import { plainText } from '../../core/replies/plain-text.ts'
 import { compact } from '../../core/reply.ts'
 import { achievedText, countText, percentText, plural } from '../../format/numbers.ts'
@@ -19,10 +18,11 @@ import { troubleText } from '../../slos/measured/text.ts'
 import { notableBurns, runningBurnOf, troubleOf } from '../../slos/measured/trouble.ts'
 import { savedAt, targetAsRatio } from '../../slos/objective.ts'
 import { outlookText } from '../../slos/outlook.ts'
-import { decide, loadStandings, type Verdict } from '../../slos/verdict.ts'
+import type { Verdict } from '../../slos/verdict.ts'
 import type { Incident } from '../../store/record.ts'
-import type { SloRow } from '../../store/schema.ts'
+import { withTitle } from '../size.ts'
 import { amountOf, dayStamp, leftOf, partOf, stamp } from './outage.ts'
+import { type RelevantSlos, slosOf, type Topic } from './relevant.ts'
 
 /** Only the ends are open, and by minutes. What people saw is then no lower bound. */
 function isSeenWhole({ unconfirmed, suggestions, now }: Budget): boolean {
@@ -149,22 +149,28 @@ function policyLine(verdicts: readonly Verdict[], { viewer }: Reader): string {
   return parts.length > 0 ? `The team's policy: ${parts.join(', and ')}` : ''
 }
 
-const WORST_FIRST: readonly Verdict['answer'][] = ['no', 'depends', 'yes']
+const MOST_NAMES = 15
 
-/** The policy, a row for each of these SLOs, and the names of any others. */
-export async function budgetRows(
-  slos: readonly SloRow[],
-  reader: Reader<Context>,
-  { isDraft }: { readonly isDraft: boolean },
-): Promise<string[]> {
-  const { allowsOverrides } = reader.context
+/** Names a few of the SLOs that the model doesn't get. Empty if there are none. */
+export function otherSlosText({ focus, troubled, moreTroubled }: RelevantSlos, { slos }: Reader): string {
+  const given = new Set(slosOf([...focus, ...troubled]).map(({ id }) => id))
+  const names = slos.flatMap(({ id, name }) => (given.has(id) ? [] : name))
+  if (names.length === 0) return ''
+  const rest = names.length > MOST_NAMES && `${names.length - MOST_NAMES} more`
+  const held = moreTroubled > 0 && `At least ${moreTroubled} of them are in trouble.`
+  const list = listText(compact([...names.slice(0, MOST_NAMES), rest]))
+  return compact([`Other SLOs, whose budgets and outages you have to look up: ${list}.`, held]).join(' ')
+}
+
+/** The policy, and a row for each of these SLOs. */
+export function budgetRows({ focus, troubled }: RelevantSlos, reader: Reader, { isDraft }: Topic): string[] {
   if (reader.slos.length === 0) return ['No SLO is saved here.']
-  const others = reader.slos.filter((slo) => !slos.includes(slo)).map(({ name }) => name)
-  const more = others.length > 0 && `Other SLOs that you can look up: ${listText(others.slice(0, 40))}.`
-  const verdicts = (slos.length > 0 ? await loadStandings(reader, slos, allowsOverrides) : []).map(decide)
-  verdicts.sort((a, b) => WORST_FIRST.indexOf(a.answer) - WORST_FIRST.indexOf(b.answer))
   const details = (each: Verdict): string[] =>
     isDraft ? [] : compact([...burnLines(each.budget, reader), rightNowLine(each.budget), deployLine(each, reader)])
-  const rows = verdicts.map((each) => [budgetRow(each, reader), ...details(each)].join('\n  '))
-  return compact([policyLine(verdicts, reader), ...rows, !isDraft && more])
+  const row = (each: Verdict): string => [budgetRow(each, reader), ...details(each)].join('\n  ')
+  return compact([
+    policyLine(focus, reader),
+    ...focus.map(row),
+    ...withTitle('Other SLOs that are in trouble:', troubled.map(row)),
+  ])
 }

@@ -9,7 +9,6 @@ import { maskSecrets } from '../../format/secrets.ts'
 import { zoneLabel } from '../../format/zone.ts'
 import { cardHead } from '../../incidents/views/card.ts'
 import { linesOf, type View } from '../../incidents/views/view.ts'
-import { openReader } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import type { Measured } from '../check/origins.ts'
 import { type Documents, openDocuments } from '../documents/lookups.ts'
@@ -17,8 +16,9 @@ import { type Metrics, openMetrics, slosWithSeries } from '../metrics/lookups.ts
 import { peopleLines } from '../people-lines.ts'
 import { estimateLinesTokens, linesThatFit, withTitle } from '../size.ts'
 import { isMembersOwn } from '../thread/kept.ts'
-import { type LoadedThread, loadThread } from '../thread/load.ts'
+import { type LoadedThread, loadThread, loadWords } from '../thread/load.ts'
 import { conversationWithin, indentLaterLines, textWithin } from '../thread/text.ts'
+import { othersWithin } from './others.ts'
 import { stamp } from './outage.ts'
 import { leftOutText, loadRecord, type RecordRows, recordForOutsiders } from './record.ts'
 
@@ -73,9 +73,6 @@ export async function forAllReaders(context: Context): Promise<Context> {
   return asker === context.asker ? context : { ...context, asker, library: context.library.withTerms(NO_TERMS) }
 }
 
-/** The record as a language model may read it for all those readers. */
-export const openModelReader = (context: Context): Promise<Turn> => openReader(context)
-
 /** A draft is meant to leave the thread, and unsorted notes aren't. The messages that have their words go too. */
 function withoutNotes(thread: LoadedThread, view: View | undefined): LoadedThread {
   const notes = (view?.unsorted ?? []).map(({ text }) => text.slice(0, QUOTED_LENGTH))
@@ -99,7 +96,7 @@ interface Parts extends Pick<Material, 'thread' | 'metrics' | 'reader'> {
 
 function fitted({ start, record, asked, given, thread, metrics, reader, printDocuments }: Parts, most: number): Fitted {
   const message = textWithin(asked.join('\n'), most * SHARE.message)
-  let room = most - estimateLinesTokens([...start, ...record.channel, message])
+  let room = most - estimateLinesTokens([...start, ...record.remarks, message])
   function take(share: number, print: (limit: number) => readonly string[]): readonly string[] {
     const lines = print(room * share)
     room -= estimateLinesTokens(lines)
@@ -114,13 +111,13 @@ function fitted({ start, record, asked, given, thread, metrics, reader, printDoc
   const review = take(SHARE.review, rows(withTitle('The outage at hand:', record.review)))
   const series = take(SHARE.metrics, (limit) => metrics?.print(limit) ?? [])
   const others = take(SHARE.others, (limit) => {
-    const lines = linesThatFit(record.others, limit)
+    const lines = othersWithin(record.others, limit)
     const none =
       record.otherCount === 0 &&
       record.slos.length > 0 &&
-      `No ${record.review.length > 0 ? 'other ' : ''}outage is on record.`
+      `No ${record.review.length > 0 ? 'other ' : ''}outage is on record for these SLOs.`
     return compact([
-      ...withTitle('Other incidents, the latest first:', lines),
+      ...withTitle("Other incidents, each SLO's latest first:", lines),
       leftOutText(record.otherCount - lines.length),
       none,
     ])
@@ -129,7 +126,7 @@ function fitted({ start, record, asked, given, thread, metrics, reader, printDoc
   const talk = conversationWithin(thread, reader.clock.zone, room)
   const facts = [
     ...start,
-    ...withTitle('\nTHE RECORD', [...budgets, ...review, ...others, ...record.channel]),
+    ...withTitle('\nTHE RECORD', [...budgets, ...review, ...others, ...record.remarks]),
     ...documents,
   ]
   const typed = [...talk.seen.flatMap(({ text, forwarded = '' }) => [text, forwarded]), message]
@@ -163,6 +160,16 @@ async function documentPrinter({ purpose, view }: Subject, documents?: Documents
   ]
 }
 
+/** A text that's kept in an open channel is the workspace's, so it has nothing of a folder that only some channels may read. */
+function forKeptText({ context, viewer }: Turn): Context {
+  const { documents } = context
+  const isLimited = (documents?.folder?.config.channels.length ?? 0) > 0
+  const isWorkspaces = viewer.open.has(viewer.place) && !viewer.isPrivate
+  return documents && isLimited && isWorkspaces
+    ? { ...context, documents: { ...documents, folder: undefined } }
+    : context
+}
+
 /** Throws if the store fails. */
 export async function loadMaterial(subject: Subject, reader: Turn): Promise<Material> {
   const { message, purpose } = subject
@@ -170,11 +177,10 @@ export async function loadMaterial(subject: Subject, reader: Turn): Promise<Mate
   const isInside = purpose !== 'outsiders'
   const isKept = purpose === 'postmortem' || purpose === 'revision'
   const view = purpose === 'answer' ? subject.view : subject.view && { ...subject.view, unsorted: [] }
+  const topic = { view, message, talk: isInside ? await loadWords(context) : '', isDraft: purpose !== 'answer' }
   const [record, corpus] = await Promise.all([
-    isInside
-      ? loadRecord(view, message, reader, { isDraft: purpose !== 'answer', isKept })
-      : recordForOutsiders(view, reader),
-    isInside ? loadCorpus(context) : { indexes: [] },
+    isInside ? loadRecord(topic, reader, isKept) : recordForOutsiders(view, reader),
+    isInside ? loadCorpus(isKept ? forKeptText(reader) : context) : { indexes: [] },
   ])
   const measured = await slosWithSeries(record.slos, reader)
   // A draft mustn't take its own published postmortem for an earlier incident's.
@@ -198,7 +204,7 @@ export async function loadMaterial(subject: Subject, reader: Turn): Promise<Mate
     ...asked,
     ...thread.messages.flatMap(({ author, text }) => [author, text]),
     ...record.review,
-    ...record.others,
+    ...record.others.flatMap(({ head, actions }) => [head, ...actions]),
   ]
   const start = [
     `Now: ${stamp(now, clock.zone)} ${zoneLabel(clock.zone)}. All times are in that zone.`,

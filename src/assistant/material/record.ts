@@ -7,36 +7,37 @@ import { plural } from '../../format/numbers.ts'
 import { oneLine, shortened } from '../../format/text.ts'
 import { type History, loadHistory, NO_HISTORY, slipText } from '../../incidents/actions/history.ts'
 import { type Cost, loadCosts } from '../../incidents/cost.ts'
+import { titleLineOf } from '../../incidents/detection.ts'
 import { isOverdue } from '../../incidents/lines/json.ts'
 import type { View } from '../../incidents/views/view.ts'
 import { incidentName } from '../../record/describe.ts'
 import { elsewhereText } from '../../record/elsewhere.ts'
-import { type Reader, sloOf, suggestionsFor } from '../../record/reader.ts'
-import { type Listed, loadListed } from '../../reports/rows.ts'
-import { usualSlos } from '../../slos/choose.ts'
+import { inOrder, type Reader, sloOf, suggestionsFor } from '../../record/reader.ts'
+import { asListed, type Listed } from '../../reports/rows.ts'
 import type { LineKind } from '../../store/line-groups.ts'
 import type { Incident, Line, Suggestion } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
-import { mentionsIn } from '../../values/slo-names.ts'
-import { DAY_MS } from '../../values/time.ts'
-import { budgetRows } from './budgets.ts'
+import { budgetRows, otherSlosText } from './budgets.ts'
+import type { OtherRow } from './others.ts'
 import { costLines, dayStamp, phaseLines, stamp } from './outage.ts'
 import { materialQueries } from './queries.ts'
+import { loadRelevantIncidents, loadRelevantSlos, slosOf, type Topic } from './relevant.ts'
 
-const MOST = { slos: 12, incidents: 60, withLines: 15, lineLength: 200 }
-const LOOKS_BACK_MS = 400 * DAY_MS
-/** Planned work may lie ahead. */
-const LOOKS_AHEAD_MS = 90 * DAY_MS
+const MOST = { withLines: 15, linesOfEach: 8, lineLength: 200 }
 const OF_OTHER_INCIDENTS: readonly LineKind[] = ['cause', 'trigger', 'fix', 'lesson', 'action']
+
+const ONLY_OWN =
+  "Guests or another company read along, so you and your lookups only get this channel's own record. Other channels may have more SLOs, outages, causes and actions, so never say that there are none."
 
 export interface RecordRows {
   readonly slos: readonly SloRow[]
   readonly budgets: readonly string[]
   readonly review: readonly string[]
-  /** The latest first. */
-  readonly others: readonly string[]
+  /** The most relevant first. */
+  readonly others: readonly OtherRow[]
   readonly otherCount: number
-  readonly channel: readonly string[]
+  /** What the model has to know however little room there is. */
+  readonly remarks: readonly string[]
   /** The ids of those whose words the rows have. */
   readonly authors: readonly string[]
   /** They have words of a guest, of an app or from a transcript. */
@@ -104,17 +105,19 @@ function reviewRows({ incidents, lines, unsorted, title, detectedAt, elsewhere }
 
 const isOpenAction = ({ kind, isDone }: Line): boolean => kind === 'action' && !isDone
 
-function otherRow({ incident, lines, isHidden, elsewhere }: Listed, isWhole: boolean, setting: Setting): string {
-  const telling = lines.filter(({ kind }) => OF_OTHER_INCIDENTS.includes(kind))
-  const shown = isWhole ? telling : telling.filter(isOpenAction)
-  const title = lines.find(({ kind }) => kind === 'title')?.text
+function otherRow({ incident, lines, isHidden, elsewhere }: Listed, isWhole: boolean, setting: Setting): OtherRow {
+  const telling = lines.filter((line) => OF_OTHER_INCIDENTS.includes(line.kind) && !isOpenAction(line))
+  const shown = isWhole ? telling.slice(0, MOST.linesOfEach) : []
+  const title = titleLineOf(lines)?.text
   const unread = lines.length > 0 ? 'Any further lines' : 'Its review'
-  return compact([
+  const row = (line: Line): string => lineRow(line, setting, MOST.lineLength)
+  const head = compact([
     incidentRow(incident, title, setting, true),
-    ...shown.map((line) => lineRow(line, setting, MOST.lineLength)),
+    ...shown.map(row),
     shown.length < telling.length && '  (It has more lines.)',
     elsewhere.length > 0 ? `  (${elsewhereText(elsewhere)})` : isHidden && `  (${unread} can't be read here.)`,
-  ]).join('\n')
+  ])
+  return { head: head.join('\n'), actions: lines.filter(isOpenAction).map(row) }
 }
 
 async function channelRows({ store, workspace, context }: Reader<Context>): Promise<string[]> {
@@ -125,13 +128,6 @@ async function channelRows({ store, workspace, context }: Reader<Context>): Prom
   const scheduled = compact([...times, quiz && `the quiz ${quiz.time} ${quiz.zone}`]).join(', ') || 'nothing'
   const prometheus = context.prometheus ? "There's a Prometheus." : "There's no Prometheus."
   return [`Only if you're asked: any saved policy is above. Scheduled here: ${scheduled}. ${prometheus}`]
-}
-
-/** The review's SLOs, those that a message names, and then the channel's usual ones. */
-function slosFor(view: View | undefined, message: string, reader: Reader): SloRow[] {
-  const named = reader.slos.filter((slo) => mentionsIn(message, [slo]).length > 0)
-  const own = compact(view?.incidents.map((each) => sloOf(each, reader)) ?? [])
-  return [...new Set([...own, ...named, ...usualSlos(reader.slos, reader.viewer.place)])].slice(0, MOST.slos)
 }
 
 function originsOf(
@@ -151,28 +147,19 @@ function originsOf(
 /** A text that is kept and published mustn't take another review's words along. */
 const withoutWords = (row: Listed): Listed => ({ ...row, incident: { ...row.incident, note: '' }, lines: [] })
 
-/** A draft gets nothing on Nines' own state, such as its gate or its schedules, since it would repeat that. */
-export async function loadRecord(
-  view: View | undefined,
-  message: string,
-  reader: Reader<Context>,
-  { isDraft, isKept }: { readonly isDraft: boolean; readonly isKept: boolean },
-): Promise<RecordRows> {
-  const { now, store, workspace } = reader
-  const slos = slosFor(view, message, reader)
-  const span = { from: now - LOOKS_BACK_MS, to: now + LOOKS_AHEAD_MS }
-  const [budgets, listed, channel] = await Promise.all([
-    budgetRows(slos, reader, { isDraft }),
-    loadListed(reader, slos, span, { withServices: true }),
-    isDraft ? [] : channelRows(reader),
-  ])
-  const all = listed.filter(({ incident }) => incident.review !== view?.review.id).toReversed()
-  const others = all.slice(0, MOST.incidents).map((row) => (isKept ? withoutWords(row) : row))
+/** @param isKept it's for a text that is kept */
+export async function loadRecord(topic: Topic, reader: Reader<Context>, isKept: boolean): Promise<RecordRows> {
+  const { store, workspace, viewer } = reader
+  const { view, isDraft } = topic
+  const [slos, channel] = await Promise.all([loadRelevantSlos(topic, reader), isDraft ? [] : channelRows(reader)])
+  const relevant = await loadRelevantIncidents(slos, topic, reader)
+  const listed = await asListed(relevant.incidents, reader, [...OF_OTHER_INCIDENTS, 'title'])
+  const others = listed.map((row) => (isKept ? withoutWords(row) : row))
   const incidents = [...(view?.incidents ?? []), ...others.map(({ incident }) => incident)]
   const lines = [...(view?.lines ?? []), ...(view?.unsorted ?? []), ...others.flatMap((row) => row.lines)]
   const [costs, suggestions, editors, history] = await Promise.all([
     // A measured SLO's row has its burns, and each cost would be another look at Prometheus.
-    loadCosts(others.flatMap(({ incident, slo }) => (slo?.indicator ? [] : incident)).toReversed(), reader),
+    loadCosts(inOrder(others.flatMap(({ incident, slo }) => (slo?.indicator ? [] : incident))), reader),
     suggestionsFor(reader, incidents),
     store.use(materialQueries).editors(workspace, incidents),
     loadHistory(lines, reader),
@@ -183,12 +170,12 @@ export async function loadRecord(
     others.findIndex(({ incident }) => incident.review === row.incident.review) === at ? row : { ...row, lines: [] },
   )
   return {
-    slos,
-    budgets,
+    slos: slosOf(slos.focus),
+    budgets: budgetRows(slos, reader, topic),
     review: view ? reviewRows(view, setting) : [],
     others: once.map((row, at) => otherRow(row, at < MOST.withLines, setting)),
-    otherCount: all.length,
-    channel,
+    otherCount: relevant.count,
+    remarks: compact([otherSlosText(slos, reader), !viewer.readsWorkspace && ONLY_OWN, ...channel]),
     ...originsOf(incidents, lines, editors),
   }
 }
@@ -208,10 +195,10 @@ export function recordForOutsiders(view: View | undefined, reader: Reader): Reco
     review,
     others: [],
     otherCount: 0,
-    channel: [],
+    remarks: [],
     ...originsOf(view?.incidents ?? [], lines),
   }
 }
 
 export const leftOutText = (count: number): string =>
-  count > 0 ? `${plural(count, 'older incident')} didn't fit here.` : ''
+  count > 0 ? `${plural(count, 'more incident')} didn't fit here.` : ''

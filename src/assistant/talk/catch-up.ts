@@ -1,5 +1,6 @@
-// /slo catch-up: has the model read a thread or a transcript, and proposes what the review lacks.
+// /slo catch-up: has the model read a thread and keeps what the review lacks. What it finds in a transcript waits for a press.
 
+import { isMember } from '../../core/access/checks.ts'
 import { type Call, sloCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import { optional } from '../../core/option.ts'
@@ -19,14 +20,22 @@ import type { Ms } from '../../store/schema.ts'
 import { storedUploads } from '../../store/uploads.ts'
 import { clockOf } from '../../values/asker-zone.ts'
 import { readTranscript } from '../../values/transcript.ts'
-import { askModel, toFindings } from './keep-reading.ts'
-import { shownRecord } from './load-record.ts'
-import { proposalReply } from './proposal.ts'
+import { toFindings } from './keep-reading.ts'
+import { keptReply, proposalReply } from './proposal.ts'
 import { toSaid } from './reading/read.ts'
 import { roomForItems, sizeForModel } from './reading/request.ts'
-import { loadThreadSetting, openThreadReader, type Rules } from './thread-setting.ts'
+import {
+  asTold,
+  findInTalk,
+  keepFound,
+  keepsMembersWords,
+  loadThreadSetting,
+  openThreadReader,
+  type Rules,
+  toOverheard,
+} from './thread-setting.ts'
 
-/** Nothing is saved before a Yes, so all words may be proposed. */
+/** Nothing of a transcript is saved before a press, so all its words may be proposed. */
 const PROPOSING: Rules = { isFresh: () => true, isDirect: () => false, keepsWords: () => true }
 
 function needModel({ model }: Context): Model {
@@ -36,38 +45,39 @@ function needModel({ model }: Context): Model {
   )
 }
 
-/** @param readOn gives the call that reads what comes after a time */
-async function propose(
-  history: History,
-  after: Ms,
-  readOn: (until: Ms) => Promise<Call>,
-  context: Context,
-): Promise<Reply> {
+interface Source {
+  readonly history: History
+  readonly isTranscript: boolean
+  /** Gives the call that reads what comes after a time. */
+  readOn(until: Ms): Promise<Call>
+}
+
+async function catchUpOn({ history, isTranscript, readOn }: Source, after: Ms, context: Context): Promise<Reply> {
   const model = needModel(context)
   const all = history.messages.filter((each) => each.at > after && !isBlank(each)).slice(0, MOST_MESSAGES)
   const [fitting = []] = groupBySize(all, roomForItems(model), (message) => sizeForModel([message]))
   const until = fitting.at(-1)?.at ?? after
-  const messages = all.filter(({ at }) => at <= until)
-  const fresh = await toSaid(messages, context)
-  const earlier = await toSaid(
-    history.messages.filter(({ at }) => at <= after),
-    context,
-  )
-  const reading = await openThreadReader(context)
-  const since = fresh[0]?.at ?? reading.now
-  const before = await loadThreadSetting(reading, since, PROPOSING)
-  const shown = shownRecord(before.record, reading.clock, before.own?.review.id)
-  const read = await askModel(shown, { earlier, fresh }, { model, wantsLines: true }, reading)
+  const part = all.filter(({ at }) => at <= until)
+  const before = history.messages.filter(({ at }) => at <= after)
+  const split = isTranscript ? toSaid : toOverheard
+  const messages = { fresh: await split(part, context), earlier: await split(before, context) }
+  const rules = isTranscript ? PROPOSING : { ...PROPOSING, keepsWords: keepsMembersWords(messages) }
+  const talk = { ...messages, rules }
+  const [turn, isMembers] = await Promise.all([openReader(context), isMember(context.asker)])
+  const reading = isMembers ? await openThreadReader(context) : turn
+  const read = await findInTalk(talk, model, reading)
   if (!read)
     throw new Refusal('not-now', "The language model isn't answering, so I couldn't read that. Try again in a minute.")
 
-  const setting = await loadThreadSetting(reading, since, PROPOSING)
-  const { findings } = toFindings(read, setting, { review: setting.own?.review.id })
-  const turn = await openReader(context)
   const hasMore = history.cutAt !== undefined || history.messages.some(({ at }) => at > until)
-  const next = hasMore && messages.length > 0 ? await readOn(until) : undefined
-  const edits = await findingEdits(findings, turn, { isReading: true })
-  return proposalReply({ edits, history, count: messages.length, next }, turn)
+  const progress = { history, count: part.length, next: hasMore && part.length > 0 ? await readOn(until) : undefined }
+  if (isMembers && !isTranscript) {
+    const { change } = await keepFound(read, talk, reading, { beginsReview: true })
+    return keptReply(asTold(change, turn), progress, turn)
+  }
+  const setting = await loadThreadSetting(reading, talk)
+  const { findings } = toFindings(read, setting, { review: setting.own?.review.id })
+  return proposalReply(await findingEdits(findings, turn, { isReading: true }), progress, turn)
 }
 
 async function ofThread(after: Ms, context: Context): Promise<Reply> {
@@ -79,7 +89,7 @@ async function ofThread(after: Ms, context: Context): Promise<Reply> {
       'Reading threads is off, so I only see messages that mention me. Whoever runs me can turn it on with NINES_READ_THREADS=questions. Until then, paste the messages under “catch up”, or use Add to review on them.',
     )
   const readOn = async (until: Ms): Promise<Call> => sloCall('catch-up', { after: `${until}` })
-  return propose(await asker.history(after), after, readOn, context)
+  return catchUpOn({ history: await asker.history(after), isTranscript: false, readOn }, after, context)
 }
 
 const needsTranscript = (): Refusal =>
@@ -112,7 +122,8 @@ async function ofHeld(upload: string, after: Ms, context: Context): Promise<Repl
     .use(storedUploads)
     .held({ workspace, place, id: `transcript/${upload}` }, now.epochMilliseconds)
   if (!held) throw new Refusal('unknown-button', 'I only keep a transcript for a day. Send it again.')
-  return propose(JSON.parse(held), after, async (until) => sloCall('catch-up', { upload, after: `${until}` }), context)
+  const readOn = async (until: Ms): Promise<Call> => sloCall('catch-up', { upload, after: `${until}` })
+  return catchUpOn({ history: JSON.parse(held), isTranscript: true, readOn }, after, context)
 }
 
 /** A file only goes to the model after a press. */
@@ -132,11 +143,11 @@ async function ofPasted(pasted: string, context: Context): Promise<Reply> {
   const history = await loadTranscript([pasted], context)
   const readOn = async (until: Ms): Promise<Call> =>
     sloCall('catch-up', { upload: await hold(history, context), after: `${until}` })
-  return propose(history, 0, readOn, context)
+  return catchUpOn({ history, isTranscript: true, readOn }, 0, context)
 }
 
 export const catchUp = subcommand({
-  about: 'Read this thread, and propose lines for its review',
+  about: 'Read this thread, and add what its review lacks',
   options: {},
   plumbing: {
     after: optional(words('time', 'a time'), 'The last message that was read'),

@@ -6,11 +6,15 @@ import { saveFindings } from '../../incidents/findings/save.ts'
 import type { Change } from '../../record/change.ts'
 import { untilSaved } from '../../record/races.ts'
 import type { Reader } from '../../record/reader.ts'
+import { ownSlos } from '../../slos/choose.ts'
+import type { SloRow } from '../../store/schema.ts'
+import { slosNamedIn } from '../named-slos.ts'
 import { lineFindings } from './line-findings.ts'
 import { outageFindings } from './outage-findings.ts'
 import { burnTimesText } from './reading/burn-times.ts'
 import type { Findings, Said } from './reading/items.ts'
 import { MOST_EARLIER, readTalk } from './reading/read.ts'
+import type { ShownRecord } from './reading/request.ts'
 import type { Setting, Story } from './setting.ts'
 
 export interface Messages {
@@ -19,20 +23,35 @@ export interface Messages {
   readonly fresh: readonly Said[]
 }
 
+export const wordsOf = ({ earlier, fresh }: Messages): string =>
+  [...earlier.slice(-MOST_EARLIER), ...fresh].map(({ text, body = text }) => body).join('\n')
+
+interface Asking {
+  readonly model: Model
+  readonly wantsLines: boolean
+  /** A line has to be copied from its message, so that it can't have anything else that the model has seen. */
+  readonly mustQuote?: boolean
+}
+
 /** Undefined if the model fails. */
 export function askModel(
-  shown: Parameters<typeof readTalk>[0],
-  { earlier, fresh }: Messages,
-  { model, wantsLines }: { readonly model: Model; readonly wantsLines: boolean },
-  { context, clock }: Reader,
+  shown: ShownRecord,
+  talk: Messages,
+  { model, wantsLines, mustQuote = false }: Asking,
+  { context, clock, viewer }: Reader,
 ): Promise<Findings | undefined> {
-  const lines = model.mayWrite ? 'worded' : 'quoted'
-  return readTalk(shown, earlier.slice(-MOST_EARLIER), fresh, {
+  const lines = model.mayWrite && !mustQuote ? 'worded' : 'quoted'
+  /** Prometheus isn't asked about another team's SLO that nobody has named. */
+  function meantOf(slos: readonly SloRow[]): readonly SloRow[] {
+    const meant = new Set([...slosNamedIn(wordsOf(talk), slos), ...ownSlos({ slos, viewer })])
+    return meant.size > 0 ? [...meant] : slos
+  }
+  return readTalk(shown, talk.earlier.slice(-MOST_EARLIER), talk.fresh, {
     model,
     wanted: wantsLines ? lines : 'figures',
     clock,
     asker: context.asker,
-    burnTimes: (slos, messages) => burnTimesText(slos, messages, clock.zone, context),
+    burnTimes: (slos, messages) => burnTimesText(meantOf(slos), messages, clock.zone, context),
   })
 }
 

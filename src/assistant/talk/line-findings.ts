@@ -169,7 +169,8 @@ export function lineFindings(
     const known = setting.record.lines.find(({ id }) => id === line.id)
     if (known) return changedLine(line, known, setting)
     const story = line.outage ? stories.get(line.outage) : own
-    if (!story || line.isDropped || !setting.keepsWords(line.text, line.sources)) return []
+    const words = compact([line.text, line.action?.ticket]).join(' ')
+    if (!story || line.isDropped || !setting.keepsWords(words, line.sources)) return []
     const others = setting.record.lines.filter(({ review }) => review === story.review)
     if (others.length >= MOST_LINES || isKnown(line, others)) return []
     return addedLine(withReading(valuesOf(line), line.sources), line.sources, story, setting)

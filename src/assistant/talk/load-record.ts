@@ -1,28 +1,25 @@
 // Loads the part of the record that some talk may be about, and puts it as a reading shows it to the model.
 
+import { isFromHere } from '../../core/access/rules.ts'
+import type { Viewer } from '../../core/access/viewer.ts'
 import type { Clock } from '../../core/read/values.ts'
-import {
-  asSeen,
-  findIncidents,
-  findLines,
-  incidentsOn,
-  inOrder,
-  type Reader,
-  suggestionsFor,
-} from '../../record/reader.ts'
-import { startOf } from '../../record/size.ts'
-import { slosForReading } from '../../slos/choose.ts'
+import { latestOf } from '../../incidents/detection.ts'
+import { mayBeForIncidents } from '../../record/other-teams.ts'
+import { findIncidents, findLines, inOrder, type Reader, suggestionsFor } from '../../record/reader.ts'
+import { ownSlos } from '../../slos/choose.ts'
 import type { Entry, Incident, Line, Suggestion } from '../../store/record.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
-import { DAY_MS } from '../../values/time.ts'
 import { toTalkFigures } from './figures.ts'
 import type { Findings, TalkLine, TalkOutage } from './reading/items.ts'
 import { minuteText } from './reading/phases.ts'
-import { RECORD_DAYS, type Shown } from './reading/request.ts'
+import type { Shown } from './reading/request.ts'
+import { type Around, distinctRows, loadRelevant } from './relevant.ts'
 
 export interface TalkRecord {
   /** Those whose outages the model looks for. */
   readonly slos: readonly SloRow[]
+  /** The one that an outage here is on if nobody names another. */
+  readonly usualSlo?: SloRow | undefined
   /** In order, with the removed ones, whose time no reading may bring back. */
   readonly incidents: readonly Incident[]
   readonly suggestions: readonly Suggestion[]
@@ -30,53 +27,45 @@ export interface TalkRecord {
   readonly lines: readonly Line[]
   /** What the log has of those incidents and their suggestions. */
   readonly entries: readonly Entry[]
+  readonly relevance?: Shown['relevance']
 }
 
-export interface Around {
-  /** When the talk began. */
-  readonly since: Ms
-  /** The reviews that it's known to be about, however old they are. */
-  readonly reviews: readonly string[]
+/** Seeing a single SLO doesn't make it a channel's, unless that's for incidents. */
+function usualSloOf(slos: readonly SloRow[], { viewer }: Reader): SloRow | undefined {
+  const own = ownSlos({ slos, viewer })
+  const meant = own.length === 0 && mayBeForIncidents({ viewer }) ? slos : own
+  return meant.length === 1 ? meant[0] : undefined
 }
 
-/** No request has room for more. */
-const MOST_INCIDENTS = 120
-const NEAR_MS = 3 * DAY_MS
-
-export const distinctRows = <T extends { readonly id: string }>(rows: readonly T[]): T[] => [
-  ...new Map(rows.map((row) => [row.id, row])).values(),
-]
-
-/** Talk may finish an action of any age, so the reviews with open actions belong to it too. */
-export async function loadTalkRecord(
-  reader: Reader,
-  { since, reviews }: Around,
-  slos = slosForReading(reader.slos, reader.viewer.place),
-): Promise<TalkRecord> {
-  const { queries, workspace, viewer, now } = reader
-  const from = Math.min(now - RECORD_DAYS * DAY_MS, since - NEAR_MS)
-  const [onSlos, withoutSlo, removed, actions] = await Promise.all([
-    incidentsOn(reader, slos, from, now + DAY_MS),
-    queries.find('incident', { workspace, toldIn: viewer.place, slo: null }),
-    queries.find('incident', { workspace, slo: slos.map(({ id }) => id), isRemoved: true }),
-    findLines(reader, { kind: 'action', isDone: false }),
-  ])
-  const others = asSeen([...withoutSlo, ...removed], reader).filter(
-    ({ endsAt, expiresAt }) => (endsAt ?? now) >= from && (expiresAt ?? Infinity) > now,
-  )
-  const all = inOrder(distinctRows([...onSlos, ...others]))
-  const nearby = all.filter((each) => Math.abs(startOf(each) - since) <= NEAR_MS)
-  const named = await findIncidents(reader, { review: [...reviews, ...actions.map(({ review }) => review)] })
-  const incidents = inOrder(distinctRows([...all.slice(-MOST_INCIDENTS), ...nearby.slice(-MOST_INCIDENTS), ...named]))
-  const review = [...new Set([...reviews, ...incidents.map((each) => each.review)])]
+/** @param all the SLOs that the talk may count on */
+export async function loadTalkRecord(reader: Reader, around: Around, all = reader.slos): Promise<TalkRecord> {
+  const { queries, workspace } = reader
+  const { slos, recent, removed, actions, leftOut } = await loadRelevant(all, around, reader)
+  const review = [...new Set([...around.reviews, ...[...recent, ...actions].map((each) => each.review)])]
+  const incidents = inOrder(distinctRows([...recent, ...removed, ...(await findIncidents(reader, { review }))]))
   const [kept, dropped, suggestions, entries] = await Promise.all([
     findLines(reader, { review }),
     findLines(reader, { review, isRemoved: true }),
     suggestionsFor(reader, incidents),
     queries.find('entry', { workspace, incident: incidents.map(({ id }) => id), isWaiting: false }),
   ])
-  return { slos, incidents, suggestions, lines: distinctRows([...kept, ...actions, ...dropped]), entries }
+  const relevance = { order: recent.map(({ id }) => id), leftOut }
+  return {
+    slos,
+    usualSlo: usualSloOf(all, reader),
+    incidents,
+    suggestions,
+    lines: [...kept, ...dropped],
+    entries,
+    relevance,
+  }
 }
+
+/** Beside guests or another company, the model gets the figures that it needs for counting, but nobody's words from elsewhere. */
+export const withLinesFromHere = (record: TalkRecord, viewer: Viewer): TalkRecord => ({
+  ...record,
+  lines: record.lines.filter((line) => isFromHere(viewer, line)),
+})
 
 /** A reading may only change the figures that a reading has written. */
 export const isReadings = ({ toldBy, isLogged, counts }: Incident): boolean =>
@@ -97,7 +86,7 @@ export function outageOf(incident: Incident, record: TalkRecord, clock: Clock): 
   const { id, review, slo, service, severity, lead } = incident
   const first = record.incidents.find((each) => each.review === review && !each.isRemoved)
   const field = (kind: Line['kind']): Line | undefined =>
-    record.lines.findLast((line) => line.review === review && line.kind === kind && !line.isRemoved)
+    latestOf(record.lines.filter((line) => line.review === review && line.kind === kind && !line.isRemoved))
   return {
     ...toTalkFigures(incident, clock),
     id,
@@ -127,7 +116,7 @@ export function shownRecord(
   record: TalkRecord,
   clock: Clock,
   review?: string,
-): Findings & Pick<Shown, 'slos' | 'sloRows'> {
+): Findings & Pick<Shown, 'slos' | 'sloRows' | 'relevance'> {
   const isShown = ({ slo, isRemoved }: Incident): boolean =>
     !isRemoved && (slo === null || record.slos.some(({ id }) => id === slo))
   const incidents = record.incidents.filter(isShown)
@@ -135,6 +124,7 @@ export function shownRecord(
   return {
     slos: record.slos.map(({ name }) => name),
     sloRows: record.slos,
+    relevance: record.relevance,
     about: incidents.findLast((each) => each.review === review)?.id,
     outages: incidents.map((each) => outageOf(each, record, clock)),
     lines: record.lines

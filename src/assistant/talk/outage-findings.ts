@@ -25,8 +25,9 @@ export interface OutageFindings {
   readonly stories: ReadonlyMap<string, Story>
 }
 
-const sloNamed = ({ slo: name, service }: TalkOutage, { record: { slos } }: Setting): SloRow | undefined =>
-  slos.length === 1 && !name && !service ? slos[0] : slos.find((slo) => slo.name === name)
+function sloNamed({ slo: name, service }: TalkOutage, { record }: Setting): SloRow | undefined {
+  return name || service ? record.slos.find((slo) => slo.name === name) : record.usualSlo
+}
 
 function affectedBy(found: TalkOutage, slo: SloRow | undefined): Affected {
   if (slo) return { slo: slo.id, service: null, objective: null }
@@ -48,25 +49,19 @@ function detailsOf({ severity, lead, sources }: TalkOutage, setting: Setting): N
 const tellersOf = ({ sources, isForeign }: TalkOutage) =>
   sources.filter((each) => !each.isToNines && Boolean(each.isForeign) === Boolean(isForeign))
 
-/** Several channels may share an SLO of the name that people used. The model can't tell which it was, so it counts on each. */
-function slosHit(found: TalkOutage, setting: Setting): readonly (SloRow | undefined)[] {
-  const named = sloNamed(found, setting)
-  if (named) return [named]
-  const { slos } = setting.record
-  const texts = found.service === undefined ? found.sources.map(({ text }) => text) : [found.service]
-  const rivals = slos.filter(
-    ({ plainKey }) =>
-      plainKey && rivalsFor(plainKey, slos).length > 0 && texts.some((text) => namesWhole(text, plainKey)),
-  )
-  return rivals.length > 0 ? rivals : [undefined]
+/** Several teams may have an SLO of the name that people used. If the model can't tell which it was, the outage gets that name. */
+function withSharedName(found: TalkOutage, { record: { slos } }: Setting): TalkOutage {
+  const isSaid = (name: string): boolean => found.sources.some(({ text }) => namesWhole(text, name))
+  const shared = slos.find(({ plainKey }) => plainKey && rivalsFor(plainKey, slos).length > 0 && isSaid(plainKey))
+  return { ...found, service: found.service ?? shared?.plainKey }
 }
 
 function newOutages(found: TalkOutage, figures: Figures, story: Story, setting: Setting): NewOutage[] {
   const isPlanGuessed = figures.counts === 'planned' && !tellersOf(found).some(({ text }) => PLANNED.test(text))
-  return slosHit(found, setting).flatMap((slo) => {
-    const common = { on: affectedBy(found, slo), figures, isPlanGuessed, details: detailsOf(found, setting), ...story }
-    return setting.originsOf(slo, tellersOf(found)).map((origin) => ({ kind: 'outage' as const, ...common, origin }))
-  })
+  const slo = sloNamed(found, setting)
+  const on = affectedBy(slo ? found : withSharedName(found, setting), slo)
+  const common = { on, figures, isPlanGuessed, details: detailsOf(found, setting), ...story }
+  return setting.originsOf(slo, tellersOf(found)).map((origin) => ({ kind: 'outage' as const, ...common, origin }))
 }
 
 /** Whether a member's own words have the new values. Nothing backs that an outage was planned, or was none. */

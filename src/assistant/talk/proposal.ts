@@ -1,4 +1,4 @@
-// Shows what catching up would add to the record, with the button that saves exactly that.
+// Shows what catching up has added to the record, or what it would add with the button that saves exactly that.
 
 import type { z } from 'zod'
 import type { Call } from '../../core/call.ts'
@@ -7,7 +7,7 @@ import { buttons, compact, link, list, type Reply, spans, type Text, text } from
 import { plural } from '../../format/numbers.ts'
 import { capitalized, listText } from '../../format/text.ts'
 import { actionState } from '../../incidents/lines/json.ts'
-import { askFirst } from '../../record/change.ts'
+import { askFirst, type Change, undoCall } from '../../record/change.ts'
 import { figuresText, incidentName, serviceOf } from '../../record/describe.ts'
 import { editsOf, type Turn } from '../../record/receipt.ts'
 import { sourcesOf } from '../../store/line-sources.ts'
@@ -15,8 +15,7 @@ import type { Edit, Line } from '../../store/record.ts'
 import { clockText, isoText } from '../../values/time-text.ts'
 import type { catchUpAnswer } from './catch-up-answer.ts'
 
-export interface Proposal {
-  readonly edits: readonly Edit[]
+export interface Progress {
   readonly history: History
   /** How many of its messages were read. */
   readonly count: number
@@ -76,8 +75,7 @@ function proposalJson(line: Line): z.infer<typeof catchUpAnswer>['proposals'][nu
   }
 }
 
-export async function proposalReply({ edits, history, count, next }: Proposal, turn: Turn): Promise<Reply> {
-  const { context } = turn
+function summaryOf(edits: readonly Edit[], { history, count, next }: Progress, turn: Turn) {
   const lines = edits.filter(isNewLine).map(({ after }) => after as Line)
   const changes = changeTexts(edits, turn)
   const answer: z.infer<typeof catchUpAnswer> = {
@@ -87,19 +85,44 @@ export async function proposalReply({ edits, history, count, next }: Proposal, t
     proposals: lines.map(proposalJson),
     changes,
   }
-  const lead = `I read ${plural(count, 'message')}${next || history.isPart ? ", which isn't all of them" : ''}`
-  const more = next && context.button('Read on', next)
-  if (edits.length === 0)
-    return { blocks: [text(`${lead}, and found nothing new for the review.`), ...buttons([more])], answer }
-  const waiting = await askFirst({ edits, summary: 'keep what I found in that talk', purpose: 'reading' }, turn)
-  const keep = waiting.understood && context.answerButton('Keep all', waiting.understood.call)
-  const { taken = [] } = history
-  const readings =
-    taken.length > 0 && ` I took ${listText(taken)}. If that's wrong, write it out in the transcript and send it again.`
-  const items = [...changes.map((each) => spans(each)), ...lines.map((line) => lineRow(line, turn))]
+  return {
+    answer,
+    lead: `I read ${plural(count, 'message')}${next || history.isPart ? ", which isn't all of them" : ''}`,
+    items: list([...changes.map((each) => spans(each)), ...lines.map((line) => lineRow(line, turn))]),
+    more: next && turn.context.button('Read on', next),
+  }
+}
+
+function nothingNewReply(progress: Progress, turn: Turn): Reply {
+  const { lead, more, answer } = summaryOf([], progress, turn)
+  return { blocks: [text(`${lead}, and found nothing new for the review.`), ...buttons([more])], answer }
+}
+
+export function keptReply(change: Change | undefined, progress: Progress, turn: Turn): Reply {
+  if (!change) return nothingNewReply(progress, turn)
+  const { lead, items, more, answer } = summaryOf(change.edits, progress, turn)
+  const undo = undoCall(change)
+  const review = [...editsOf('incident', change), ...editsOf('line', change)][0]?.after?.review
+  const words = text(`${lead}, and kept this. It logs nothing.`)
   return {
     public: true,
-    blocks: [text(`${lead}. Should I keep this? It logs nothing.`, readings), list(items), ...buttons([keep, more])],
+    blocks: [words, items, ...buttons([turn.context.button('Undo', undo), more])],
+    answer,
+    thread: { undo, ...(review && { review }) },
+  }
+}
+
+export async function proposalReply(edits: readonly Edit[], progress: Progress, turn: Turn): Promise<Reply> {
+  if (edits.length === 0) return nothingNewReply(progress, turn)
+  const { lead, items, more, answer } = summaryOf(edits, progress, turn)
+  const waiting = await askFirst({ edits, summary: 'keep what I found in that talk', purpose: 'reading' }, turn)
+  const keep = waiting.understood && turn.context.answerButton('Keep all', waiting.understood.call)
+  const { taken = [] } = progress.history
+  const readings =
+    taken.length > 0 && ` I took ${listText(taken)}. If that's wrong, write it out in the transcript and send it again.`
+  return {
+    public: true,
+    blocks: [text(`${lead}. Should I keep this? It logs nothing.`, readings), items, ...buttons([keep, more])],
     answer,
   }
 }

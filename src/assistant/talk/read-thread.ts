@@ -5,13 +5,14 @@ import type { Context } from '../../core/context.ts'
 import { caveat, withParts } from '../../core/parts.ts'
 import { isAtTopLevel, isBlank, type ThreadMessage } from '../../core/platform/history.ts'
 import type { Reply } from '../../core/reply.ts'
+import { checkedReply, withFreshReach } from '../../core/run/outsiders.ts'
 import type { Model } from '../../core/services/model.ts'
 import type { Thread } from '../../core/thread.ts'
 import { mention } from '../../format/mentions.ts'
 import { findingsReceipt } from '../../incidents/findings/receipt.ts'
 import type { Change } from '../../record/change.ts'
 import { incidentName } from '../../record/describe.ts'
-import { openReader, type SeenReview, threadReview } from '../../record/reader.ts'
+import { openReader, type SeenReview, seesIncident, threadReview } from '../../record/reader.ts'
 import { editsOf, type Turn } from '../../record/receipt.ts'
 import { ifAnswered } from '../../runtime/timeout.ts'
 import type { Incident } from '../../store/record.ts'
@@ -19,13 +20,20 @@ import type { Ms } from '../../store/schema.ts'
 import { mentionsIn } from '../../values/slo-names.ts'
 import { isMembersOwn, loadKept } from '../thread/kept.ts'
 import { speaksOfDeploying } from '../verdict.ts'
-import { askModel, type Messages, saveReading, toFindings } from './keep-reading.ts'
-import { shownRecord } from './load-record.ts'
+import type { Messages } from './keep-reading.ts'
 import type { Findings, Said } from './reading/items.ts'
 import { toSaid } from './reading/read.ts'
-import { loadThreadSetting, openThreadReader, type Rules } from './thread-setting.ts'
+import {
+  asTold,
+  findInTalk,
+  keepFound,
+  keepsMembersWords,
+  openThreadReader,
+  type Rules,
+  type Talk,
+  toOverheard,
+} from './thread-setting.ts'
 import { holdForUnread, liftUnread } from './unread-hold.ts'
-import { isWordedFrom } from './wording.ts'
 
 export interface ThreadReading {
   /** Says what was saved, with the buttons that settle it. */
@@ -80,7 +88,7 @@ interface Heard extends Messages {
 async function loadHeard(turn: Turn, asked: Context): Promise<Heard> {
   const { asker, overhears, thread } = asked
   const { messages = [], missing } = (overhears && (await asker.recent?.())) || {}
-  const talk = await toSaid(
+  const talk = await toOverheard(
     messages.filter((each) => !isBlank(each)),
     asked,
   )
@@ -100,24 +108,24 @@ async function withKept(earlier: readonly Said[], context: Context): Promise<Sai
   return [...earlier, ...toNines].sort((a, b) => a.at - b.at)
 }
 
-/** Only what a member says to Nines is kept as words. Beside anybody else's text, all of them have to be the member's own. */
-function rulesFor({ earlier, fresh }: Messages, direct: readonly Said[], isTyped: boolean): Rules {
-  const members = direct.filter(({ isForeign }) => !isForeign)
-  const isTrusted = [...earlier, ...fresh].every(({ isForeign, isApp }) => !isForeign && !isApp)
+/** What's said to Nines is only kept as words if the member has typed it all. */
+function rulesFor(talk: Messages, direct: readonly Said[], isTyped: boolean): Rules {
   const isDirect = (message: Said): boolean =>
-    members.some(({ at, text }) => at === message.at && text === message.text)
+    direct.some(({ at, text, isForeign }) => !isForeign && at === message.at && text === message.text)
+  const keepsWords = keepsMembersWords(talk)
   return {
-    isFresh: (message) => fresh.some(({ at }) => at === message.at),
+    isFresh: (message) => talk.fresh.some(({ at }) => at === message.at),
     isDirect,
-    keepsWords: (words, sources) =>
-      isTyped && sources.some(isDirect) && ((isTrusted && sources.every(isDirect)) || isWordedFrom(words, members)),
+    keepsWords: (words, sources) => (isTyped || !sources.some(isDirect)) && keepsWords(words, sources),
   }
 }
 
 /** The receipt names the review if that's new. Otherwise the model may take the thread for the retro of a known one. */
-async function conclude(change: Change | undefined, about: Incident | undefined, asked: Context) {
+async function conclude(change: Change | undefined, known: Incident | undefined, asked: Context) {
   const turn = await openReader(asked)
-  const receipt = change && (await findingsReceipt(change, turn, { isBrief: asked.model?.mayWrite === true }))
+  const told = asTold(change, turn)
+  const receipt = told && (await findingsReceipt(told, turn, { isBrief: asked.model?.mayWrite === true }))
+  const about = known && seesIncident(known, turn) ? known : undefined
   const isFree = asked.thread.review !== '' && !isAtTopLevel(asked.asker) && !asked.asker.direct
   if (!about || !isFree || receipt?.thread?.review) return { receipt, review: receipt?.thread?.review }
   const words = caveat(`This thread seems to be about ${incidentName(about, turn)}.`)
@@ -125,15 +133,12 @@ async function conclude(change: Change | undefined, about: Incident | undefined,
   return { receipt: withParts(receipt ?? empty, words), review: about.review }
 }
 
-async function keep(read: Findings, since: Ms, rules: Rules, turn: Turn, asked: Context) {
-  const { change, about } = await saveReading(turn, async () => {
-    const setting = await loadThreadSetting(turn, since, rules)
-    const { own, record } = setting
-    const known = own ? undefined : record.incidents.find(({ id }) => id === read.about)
-    return { ...toFindings(read, setting, own && { review: own.review.id }), about: known, reader: turn }
-  })
+async function keep(read: Findings, talk: Talk, turn: Turn, asked: Context) {
+  const { change, about } = await keepFound(read, talk, turn)
   const hasNewReview = change !== undefined && editsOf('review', change).length > 0
-  return conclude(change, hasNewReview ? undefined : about, asked)
+  const context = withFreshReach(asked)
+  const { receipt, review } = await conclude(change, hasNewReview ? undefined : about, context)
+  return { receipt: receipt && (await checkedReply(receipt, {}, context)), review }
 }
 
 /** The trouble that some talk may be about. A review's thread is about its own outage. */
@@ -152,8 +157,7 @@ async function checkWhole(heard: Heard, own: SeenReview | undefined, question: A
   const { isWhole, earlier, fresh, until } = heard
   if (isWhole) return fresh.length === 0 && until > 0 ? liftUnread(turn) : undefined
   const { hasTrouble, troubled } = troubleIn([...earlier, ...fresh], own, question, turn)
-  // The gate mustn't say yes to a pipeline after the chat has said that it depends.
-  await holdForUnread({ until, troubled, hasTrouble: hasTrouble || speaksOfDeploying(question.text ?? '') }, turn)
+  await holdForUnread({ until, troubled, hasTrouble, isOnDeploy: speaksOfDeploying(question.text ?? '') }, turn)
 }
 
 /** The asker's own message needs no Hold, since it goes on to the reader that needs no model. */
@@ -163,14 +167,13 @@ async function holdAfterFailure({ fresh, until }: Heard, own: SeenReview | undef
 }
 
 /** @param isRead the asker's message may add to the record. Otherwise the model only gets it as the question. */
-async function loadMessages(heard: Heard, text: string | undefined, isRead: boolean, turn: Turn) {
+async function loadTalk(heard: Heard, text: string | undefined, isRead: boolean, turn: Turn): Promise<Talk> {
   const { context } = turn
   const message = text === undefined ? [] : await ownMessage(text, turn)
   const own = isRead ? message : message.map((each) => ({ ...each, isToNines: true }))
   const messages = { earlier: await withKept(heard.earlier, context), fresh: [...heard.fresh, ...own] }
   const rules = rulesFor(messages, isRead ? message : [], await isMembersOwn(text ?? '', context))
-  const since = Math.min(...[...messages.earlier, ...messages.fresh].map(({ at }) => at))
-  return { messages, rules, since, wantsLines: rules.keepsWords('', message) }
+  return { ...messages, rules }
 }
 
 function readsMessage({ text, tellsOfTrouble }: Asked, isAboutOutage: boolean, turn: Turn): boolean {
@@ -187,15 +190,13 @@ export async function readThread(question: Asked, asked: Context): Promise<Threa
   await checkWhole(heard, own, question, turn)
   if (!hasNews && !isRead) return NOTHING_READ
 
-  const { messages, rules, since, wantsLines } = await loadMessages(heard, question.text, isRead, asAsked)
-  const { record } = await loadThreadSetting(turn, since, rules)
-  const shown = shownRecord(record, turn.clock, own?.review.id)
-  const read = await askModel(shown, messages, { model: question.model, wantsLines }, turn)
+  const talk = await loadTalk(heard, question.text, isRead, asAsked)
+  const read = await findInTalk(talk, question.model, turn)
   if (!read) {
     await holdAfterFailure(heard, own, question, turn)
     return NOTHING_READ
   }
-  const { receipt, review } = await keep(read, since, rules, turn, asked)
+  const { receipt, review } = await keep(read, talk, turn, asked)
   const isAllRead = heard.isWhole && hasNews
   if (isAllRead) await liftUnread(turn)
   const thread = { ...(review && { review }), ...(isAllRead && { readUntil: heard.until }) }

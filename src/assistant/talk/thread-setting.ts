@@ -1,56 +1,77 @@
 // How the findings of a thread that somebody has asked in are saved: where they count, and which words are kept.
 
-import { OPEN } from '../../core/access/rules.ts'
-import { asAnyReader, asWriter } from '../../core/access/viewer.ts'
+import { asWriter, isGuest, strangersIn, viewerOf } from '../../core/access/viewer.ts'
 import type { Context } from '../../core/context.ts'
+import type { ThreadMessage } from '../../core/platform/history.ts'
 import { isAtTopLevel } from '../../core/platform/history.ts'
+import type { Model } from '../../core/services/model.ts'
 import { personOf } from '../../format/mentions.ts'
+import type { Finding } from '../../incidents/findings/finding.ts'
 import { takesTold } from '../../incidents/log/review-for.ts'
-import { openReader, type SeenReview, threadReview } from '../../record/reader.ts'
+import type { Change } from '../../record/change.ts'
+import { reachesOthers } from '../../record/permissions.ts'
+import type { Reader } from '../../record/reader.ts'
+import { openReader, type SeenReview, seesIncident, threadReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
+import { audienceFor, changed } from '../../record/rows.ts'
 import { startOf } from '../../record/size.ts'
-import type { Figures, Origin } from '../../store/record.ts'
+import type { Edit, Figures, Origin } from '../../store/record.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
 import { DAY_MS } from '../../values/time.ts'
-import { loadTalkRecord } from './load-record.ts'
-import type { Said } from './reading/items.ts'
+import { loadDeleted } from './erase.ts'
+import { askModel, type Messages, saveReading, toFindings, wordsOf } from './keep-reading.ts'
+import { loadTalkRecord, shownRecord, withLinesFromHere } from './load-record.ts'
+import type { Findings, Said } from './reading/items.ts'
+import { toSaid } from './reading/read.ts'
 import type { Setting } from './setting.ts'
+import { isWordedFrom } from './wording.ts'
 
-/** A reading rests on its messages and not on who has asked. The model only gets what everybody there may read. */
-export const openThreadReader = async (context: Context): Promise<Turn> =>
-  openReader({ ...context, asker: asWriter(await asAnyReader(context)) })
+/**
+ * A reading rests on its messages, so it counts on the same SLOs whoever asks or reads along. This reader must never word a reply, and
+ * what it reads doesn't make one private.
+ */
+export async function openThreadReader(context: Context): Promise<Turn> {
+  const asker = asWriter({ ...context.asker, reach: undefined })
+  const reader = await openReader({
+    ...context,
+    asker: { ...asker, isOutsider: false, isRestricted: async () => false },
+  })
+  return { ...reader, context: { ...context, asker } }
+}
 
 export type Rules = Pick<Setting, 'isFresh' | 'isDirect' | 'keepsWords'>
 
-function originFor(slo: SloRow | undefined, sources: readonly Said[], isPublic: boolean, turn: Turn): Origin[] {
-  const { viewer, context, now } = turn
-  const { direct } = context.asker
+/** The messages of one reading, and how its findings are saved. */
+export interface Talk extends Messages {
+  readonly rules: Rules
+}
+
+function originFor(slo: SloRow | undefined, sources: readonly Said[], turn: Turn): Origin[] {
+  const { viewer, now } = turn
   const isGuests = sources.length > 0 && sources.every(({ isForeign }) => isForeign)
-  const isOwnThread = viewer.isPrivate || (isGuests && !direct)
-  if (isOwnThread && viewer.thread === undefined) return []
-  const countsElsewhere =
-    isPublic && !direct && slo !== undefined && (slo.place === viewer.place || slo.shared === OPEN)
-  const widest = countsElsewhere ? 'public' : 'place'
+  const toldBy = isGuests ? 'guest' : 'member'
+  // Another company changes nothing outside its thread.
+  const isOutsiders = isGuests && sources.every(({ isOutsider }) => isOutsider)
+  const audience = isOutsiders ? 'thread' : audienceFor(slo, toldBy, turn)
+  if (audience === 'thread' && viewer.thread === undefined) return []
   const origin = {
     toldIn: viewer.place,
     thread: viewer.thread ?? null,
-    audience: isOwnThread ? 'thread' : widest,
-    toldBy: isGuests ? 'guest' : 'member',
+    audience,
+    toldBy,
     author: isGuests ? (personOf(sources[0]?.author ?? '') ?? '') : '',
     toldAt: Math.min(now, Math.max(...sources.map(({ at }) => at), sources.length > 0 ? 0 : now)),
   } as const
   return [origin]
 }
 
-/** @param since when the talk began */
-export async function loadThreadSetting(
-  turn: Turn,
-  since: Ms,
-  rules: Rules,
-): Promise<Setting & { readonly own: SeenReview | undefined }> {
+export type ThreadSetting = Setting & { readonly own: SeenReview | undefined }
+
+export async function loadThreadSetting(turn: Turn, talk: Talk): Promise<ThreadSetting> {
   const { asker } = turn.context
-  const [own, channel] = await Promise.all([threadReview(turn), asker.channelReader?.describe()])
-  const record = await loadTalkRecord(turn, { since, reviews: own ? [own.review.id] : [] })
+  const own = await threadReview(turn)
+  const since = Math.min(turn.now, ...[...talk.earlier, ...talk.fresh].map(({ at }) => at))
+  const record = await loadTalkRecord(turn, { since, reviews: own ? [own.review.id] : [], text: wordsOf(talk) })
   let firstStart: Ms | undefined
   /** A thread keeps one review, but a channel's top level and a direct chat tell of many outages. */
   function isThreads(figures: Figures): boolean {
@@ -60,13 +81,67 @@ export async function loadThreadSetting(
     return isAtTopLevel(asker) ? apart === 0 : apart < DAY_MS
   }
   return {
-    ...rules,
+    ...talk.rules,
     own,
     record,
     clock: turn.clock,
     mayRevise: () => false,
-    originsOf: (slo, sources) => originFor(slo, sources, channel?.isPrivate === false, turn),
+    originsOf: (slo, sources) => originFor(slo, sources, turn),
     reviewOf: ({ id }, figures) => ({ review: isThreads(figures) ? own?.review.id : id }),
     placeLine: () => ({}),
   }
+}
+
+const hasForeignWords = ({ earlier, fresh }: Messages): boolean =>
+  [...earlier, ...fresh].some(({ isForeign }) => isForeign)
+
+/** Splits the talk of the asker's thread into items that note where they stand, so that their lines can go with them. */
+export async function toOverheard(messages: readonly ThreadMessage[], context: Context): Promise<Said[]> {
+  const { place: source, thread = '' } = viewerOf(context.asker)
+  return (await toSaid(messages, context)).map((each) => ({ ...each, in: { source, thread } }))
+}
+
+/** Guests', other companies' and forwarded words aren't stored, not even under a member's message. */
+export function keepsMembersWords(talk: Messages): Rules['keepsWords'] {
+  const ofMembers = [...talk.earlier, ...talk.fresh].filter(({ isForeign }) => !isForeign)
+  return (words, sources) =>
+    sources.some(({ isForeign }) => !isForeign) && (!hasForeignWords(talk) || isWordedFrom(words, ofMembers))
+}
+
+/** What the model finds in the talk. Undefined if it fails. */
+export async function findInTalk(talk: Talk, model: Model, turn: Turn): Promise<Findings | undefined> {
+  const { viewer, clock, context } = turn
+  const { record, own } = await loadThreadSetting(turn, talk)
+  const hasStrangers = (await isGuest(context.asker)) || (await strangersIn(context)) !== undefined
+  const shown = shownRecord(hasStrangers ? withLinesFromHere(record, viewer) : record, clock, own?.review.id)
+  const wantsLines = talk.fresh.some((message) => !message.isToNines && talk.rules.keepsWords('', [message]))
+  return askModel(shown, talk, { model, wantsLines, mustQuote: hasStrangers || hasForeignWords(talk) }, turn)
+}
+
+/** In a closed place, a model only changes one of the workspace's lines after a Yes, which the assistant asks for. */
+const needsYes = (finding: Finding, reader: Reader): boolean =>
+  finding.kind === 'line' && !!finding.known && reachesOthers(changed('line', finding.known, finding.values), reader)
+
+/**
+ * Saves what was found, apart from the words of messages that have been deleted meanwhile.
+ * @param beginsReview lines begin one if the thread has none
+ */
+export function keepFound(read: Findings, talk: Talk, turn: Turn, { beginsReview = false } = {}) {
+  return saveReading(turn, async () => {
+    const [setting, deleted] = await Promise.all([loadThreadSetting(turn, talk), loadDeleted(turn)])
+    const { own, record } = setting
+    const keepsWords: Rules['keepsWords'] = (words, sources) =>
+      !sources.some(({ at }) => deleted.has(at)) && setting.keepsWords(words, sources)
+    const story = own || beginsReview ? { review: own?.review.id } : undefined
+    const { findings } = toFindings(read, { ...setting, keepsWords }, story)
+    const about = own ? undefined : record.incidents.find(({ id }) => id === read.about)
+    return { findings: findings.filter((each) => !needsYes(each, turn)), about, reader: turn }
+  })
+}
+
+/** What the asker may be told of a reading's change. A guest doesn't learn of an SLO that they can't see, although its outage counts. */
+export function asTold(change: Change | undefined, turn: Turn): Change | undefined {
+  const isSeen = ({ kind, after }: Edit): boolean => kind !== 'incident' || !after || seesIncident(after, turn)
+  const edits = change?.edits.filter(isSeen) ?? []
+  return change && edits.some(({ kind }) => kind !== 'review') ? { ...change, edits } : undefined
 }

@@ -1,12 +1,12 @@
 // Holds up deploys for a day if a thread couldn't be read, and lifts that once it has been.
 
 import { hash } from 'node:crypto'
-import { OPEN } from '../../core/access/rules.ts'
 import { saveChange } from '../../record/change.ts'
+import { othersHeld, placedHold } from '../../record/other-teams.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { added, deleted } from '../../record/rows.ts'
 import { ifAnswered } from '../../runtime/timeout.ts'
-import { usualSlos } from '../../slos/choose.ts'
+import { ownSlos, usualSlos } from '../../slos/choose.ts'
 import type { Hold } from '../../store/record.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
 import { DAY_MS } from '../../values/time.ts'
@@ -18,24 +18,24 @@ async function loadOwnHolds(turn: Turn): Promise<Hold[]> {
   return (await turn.queries.holds(turn.workspace, 0)).filter(({ id }) => id.startsWith(prefixOf(turn)))
 }
 
-type Reach = Pick<Hold, 'place' | 'onlyIn' | 'slo'>
+type Reach = Pick<Hold, 'place' | 'onlyIn' | 'slo' | 'toldIn' | 'audience'>
 
 /** A channel without SLOs of its own holds those of other teams, but only in the thread. */
 function holdsHere(isOfChannel: boolean, turn: Turn): Reach[] {
   const { viewer, slos } = turn
-  const teams = [...new Set(usualSlos(slos, viewer.place).map(({ place }) => place))]
-  if (isOfChannel && !viewer.isPrivate && teams.includes(viewer.place))
+  if (isOfChannel && !viewer.isPrivate && ownSlos(turn).length > 0)
     return [{ place: viewer.place, onlyIn: null, slo: null }]
+  const teams = [...new Set(usualSlos(slos, viewer.place).map(({ place }) => place))]
   const onlyIn = viewer.thread
   return onlyIn === undefined ? [] : teams.map((place) => ({ place, onlyIn, slo: null }))
 }
 
-/** Trouble with another team's open SLO holds that team too, if a report from here would. */
-async function holdsElsewhere(troubled: readonly SloRow[], { viewer, context }: Turn): Promise<Reach[]> {
-  const others = troubled.filter(({ place, shared }) => place !== viewer.place && shared === OPEN)
-  if (others.length === 0 || viewer.isPrivate) return []
-  const channel = await context.asker.channelReader?.describe()
-  return channel?.isPrivate === false ? others.map(({ id, place }) => ({ place, onlyIn: null, slo: id })) : []
+/** Trouble holds other teams too, if a report from here would. */
+function holdsElsewhere({ hasTrouble, troubled = [] }: Unread, turn: Turn): Reach[] {
+  const { viewer } = turn
+  const unplaced = hasTrouble && troubled.length === 0 ? othersHeld(turn) : []
+  const holds = [...troubled, ...unplaced].map((slo) => ({ ...placedHold(slo, turn), onlyIn: null }))
+  return viewer.isPrivate ? [] : holds.filter(({ toldIn }) => toldIn !== null)
 }
 
 export interface Unread {
@@ -43,16 +43,19 @@ export interface Unread {
   readonly until: Ms
   /** It tells of trouble, so it holds in the whole channel. */
   readonly hasTrouble: boolean
+  /** So it does if the question is about deploying, or the gate would say yes after the chat has said that it depends. */
+  readonly isOnDeploy?: boolean
   /** The SLOs that its trouble is about. */
   readonly troubled?: readonly SloRow[]
 }
 
 /** The same talk only holds once, so it stays answered if a member says that it was nothing. */
-export async function holdForUnread({ until, hasTrouble, troubled = [] }: Unread, turn: Turn): Promise<void> {
+export async function holdForUnread(unread: Unread, turn: Turn): Promise<void> {
+  const { until, hasTrouble, isOnDeploy = false } = unread
   const { workspace, now, store, context } = turn
   const prefix = prefixOf(turn)
   const key = `unread/${prefix}${until}`
-  const places = [...holdsHere(hasTrouble, turn), ...(await holdsElsewhere(troubled, turn))]
+  const places = [...holdsHere(hasTrouble || isOnDeploy, turn), ...holdsElsewhere(unread, turn)]
   if (places.length === 0 || (await store.claims.has(workspace, key))) return
   const earlier = await loadOwnHolds(turn)
   const isOpen = !context.asker.direct && !turn.viewer.isPrivate

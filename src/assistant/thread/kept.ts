@@ -14,6 +14,7 @@ import { clean, cut, hasForeignText, LONGEST_PASTE } from '../../format/text.ts'
 import type { KeptMessage } from '../../store/schema.ts'
 import type { OpenStore } from '../../store/store.ts'
 import { readAlert } from '../../values/alert-names.ts'
+import { eraseOverheard } from '../talk/erase.ts'
 import { type MessagesKey, storedMessages } from './queries.ts'
 
 /** This many short messages, with their replies, fill a context of 32,000 tokens. */
@@ -97,12 +98,14 @@ export async function keepExchange(answered: Answered, { input, context }: Answe
 }
 
 export const forgetMessagesIn =
-  (open: OpenStore): NonNullable<Bot['forgetMessages']> =>
-  async (where, ids, deletedAt) => {
+  (open: OpenStore, readsThreads: boolean): NonNullable<Bot['forgetMessages']> =>
+  async (where, ids, deletedAt, writtenAt = []) => {
     const { workspace, place: room } = where
     const store = await open()
     for (const id of ids) {
       if (deletedAt) await store.claims.claim(workspace, deletionKey(where, id), deletedAt.epochMilliseconds)
       await store.use(storedMessages).forget({ workspace, room, id })
     }
+    if (!deletedAt || !readsThreads) return
+    for (const at of writtenAt) await eraseOverheard({ workspace, at }, { store, now: deletedAt.epochMilliseconds })
   }

@@ -49,6 +49,14 @@ function othersOf({ asker, overhears }: Context, missing: Conversation['others']
   return isAmongPeople && !overhears ? 'off' : (missing ?? 'all')
 }
 
+/** What people have said in the thread, to Nines and to each other. */
+export async function loadWords(context: Context): Promise<string> {
+  const { asker, overhears } = context
+  const [kept, recent] = await Promise.all([loadKept(context), overhears ? asker.recent?.() : undefined])
+  const messages = [...kept, ...(recent?.messages ?? []), ...compact([asker.repliedTo])].sort((a, b) => a.at - b.at)
+  return messages.map(({ text }) => text).join('\n')
+}
+
 /** Throws if the store fails, but a platform that fails only leaves a gap. */
 export async function loadThread(reader: Reader<Context>, options: ThreadOptions): Promise<LoadedThread> {
   const { context } = reader

@@ -9,8 +9,8 @@ import { findIncidents, type Reader, suggestionsFor } from '../../record/reader.
 import { changed, deleted, naming } from '../../record/rows.ts'
 import { isAsRead } from '../../store/line-sources.ts'
 import type { Incident, Line } from '../../store/record.ts'
+import { erasing } from '../talk/erase.ts'
 import { isReadings } from '../talk/load-record.ts'
-import { erasing } from './erase.ts'
 
 export interface Untouched {
   readonly incidents: readonly Incident[]

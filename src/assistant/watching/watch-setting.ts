@@ -4,10 +4,9 @@ import { isIncidentChannel } from '../../core/platform/history.ts'
 import type { Finding } from '../../incidents/findings/finding.ts'
 import { openReader, type Reader } from '../../record/reader.ts'
 import { originOf } from '../../record/rows.ts'
-import { slosForReading } from '../../slos/choose.ts'
 import { sourcesOf } from '../../store/line-sources.ts'
 import type { Line } from '../../store/record.ts'
-import type { Messages } from '../talk/keep-reading.ts'
+import { type Messages, wordsOf } from '../talk/keep-reading.ts'
 import { loadTalkRecord } from '../talk/load-record.ts'
 import type { Said } from '../talk/reading/items.ts'
 import type { Setting } from '../talk/setting.ts'
@@ -50,13 +49,14 @@ export const needsYes = (finding: Finding, reader: Reader): boolean =>
 
 export async function loadWatchSetting(
   scope: Watched,
-  { fresh }: Messages,
+  messages: Messages,
   reviews: readonly string[],
 ): Promise<WatchSetting> {
+  const { fresh } = messages
   const { place, context, now } = scope
   const since = Math.min(...fresh.map(({ at }) => at))
   const reader = await openReader(context)
-  const record = await loadTalkRecord(reader, { since, reviews }, slosForReading(watchedSlos(reader), place))
+  const record = await loadTalkRecord(reader, { since, reviews, text: wordsOf(messages) }, watchedSlos(reader))
   const leftOut = await loadLeftOut(scope)
   return {
     reader,

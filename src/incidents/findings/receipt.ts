@@ -47,7 +47,8 @@ async function outageReply(change: Change, turn: Turn, isBrief: boolean): Promis
   // Nothing else in the reply says what Log would log.
   const figures = cut(`Log ${figuresText(only, turn.clock)}`, LONGEST_LABEL)
   const labelled = row.buttons.map((button) => (button.label === 'Log it' ? { ...button, label: figures } : button))
-  return withParts({ ...bare, blocks: [] }, noted, saved, ranked('first', ...buttonsOf(bare), ...labelled))
+  const undo = lines.length > 0 && turn.context.button('Undo', undoCall(change))
+  return withParts({ ...bare, blocks: [] }, noted, saved, ranked('first', ...buttonsOf(bare), ...labelled, undo))
 }
 
 async function suggestionReply(change: Change, turn: Turn): Promise<Reply | undefined> {

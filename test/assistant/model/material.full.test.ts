@@ -56,7 +56,7 @@ test("people's talk stays out unless the operator allows it", async () => {
 test("with another company in the channel, it gets no other channel's SLO and none of the team's terms", async () => {
   const chat = await openReview()
   const elsewhere = { place: 'C2', conversation: { id: 'other' } }
-  await chat.say('/slo set name=vault target=99 shared=yes || /slo log vault 09:00-09:20 payroll', elsewhere)
+  await chat.say('/slo set name=vault target=99 shared=yes || /slo log vault 09:00-09:37', elsewhere)
   const raw = { name: 'ledgerd', meaning: 'our billing daemon' }
   await chat.send({ call: { command: 'concept', form: 'term-save', raw } }, elsewhere)
   async function ask(more: Partial<Asker>): Promise<string> {
@@ -65,9 +65,9 @@ test("with another company in the channel, it gets no other channel's SLO and no
     return sent()
   }
 
-  expect(await ask({ hasOutsiders: async () => true })).not.toMatch(/payroll|billing daemon/)
+  expect(await ask({ hasOutsiders: async () => true })).not.toMatch(/37 minutes|billing daemon/)
   const inside = await ask({ hasOutsiders: async () => false })
-  for (const words of ['payroll', 'billing daemon']) expect(inside).toContain(words)
+  for (const words of ['37 minutes', 'billing daemon']) expect(inside).toContain(words)
 })
 
 test('it gets nothing of a private thread, another channel, another workspace or a private reply', async () => {

@@ -2,7 +2,7 @@
 
 import { dirname } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { erasing } from '../../../src/assistant/watching/erase.ts'
+import { erasing } from '../../../src/assistant/talk/erase.ts'
 import { mention } from '../../../src/format/mentions.ts'
 import { recordQueries } from '../../../src/record/queries.ts'
 import type { Line } from '../../../src/store/record.ts'

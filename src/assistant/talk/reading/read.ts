@@ -23,6 +23,7 @@ import {
   replyTokens,
   roomForItems,
   type Shown,
+  type ShownRecord,
   schemaFor,
   sizeForModel,
   systemPrompt,
@@ -132,7 +133,7 @@ function keptApart(later: Findings, earlier: Findings): Findings {
  * @param earlier messages that were read before, for context
  */
 export async function readTalk(
-  record: Findings & Pick<Shown, 'slos' | 'sloRows' | 'remark'>,
+  record: ShownRecord,
   earlier: readonly Said[],
   fresh: readonly Said[],
   reader: Reader,

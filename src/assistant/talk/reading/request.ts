@@ -5,6 +5,7 @@ import type { Clock } from '../../../core/read/values.ts'
 import { compact } from '../../../core/reply.ts'
 import type { ModelRequest } from '../../../core/services/model.ts'
 import { hasMention, mention } from '../../../format/mentions.ts'
+import { plural } from '../../../format/numbers.ts'
 import { cut, oneLine } from '../../../format/text.ts'
 import type { Ms, SloRow } from '../../../store/schema.ts'
 import { KINDS, LINE_KINDS } from '../../../values/review/kinds.ts'
@@ -37,6 +38,8 @@ const INSTRUCTION_TOKENS = 1400
 const CHARACTERS_A_TOKEN = 2.6
 /** The shares of a request's room. The new messages get what the record and the earlier ones may not take. */
 const SHARE = { record: 0.3, earlier: 0.15 }
+/** So many lines of the thread's own review come before the other outages. */
+const MOST_OWN_LINES = 20
 
 export const replyTokens = ({ contextTokens }: Pick<ReadingModel, 'contextTokens'>): number =>
   Math.min(REPLY.tokens, Math.floor(contextTokens * REPLY.share))
@@ -237,9 +240,11 @@ function lineText({ kind, text, happenedAt, action, isDropped }: TalkLine, id: s
 
 /** What one request shows the model. It names an item by its place in these lists, as in "o2", "l7" or 12. */
 export interface Shown extends Findings {
-  readonly slos: readonly string[] /** For the earlier names of renamed SLOs, which people go on using. */
+  readonly slos: readonly string[]
+  /** For the earlier names of renamed SLOs, which people go on using. */
   readonly sloRows?: readonly SloRow[] | undefined
-
+  /** The ids of the recent outages, the most relevant first, and how many more there are. Without it, the latest come first. */
+  readonly relevance?: { readonly order: readonly string[]; readonly leftOut: number } | undefined
   /** What else the model has to know of this talk. */
   readonly remark?: string | undefined
   readonly items: readonly Said[]
@@ -256,17 +261,31 @@ function within<T>(all: readonly T[], room: number, sizeOf: (item: T) => number)
   })
 }
 
-/** Cuts the record down to its room. The oldest outages go first, and timelines before any outage. */
-function fitRecord({ about, outages, lines }: Findings, wanted: Wanted, room: number, clock: Clock): Findings {
+export type ShownRecord = Omit<Shown, 'items' | 'earlier'>
+
+/** Those that an earlier part of this talk has told of come first. Any that are only there for their actions are left out. */
+function byRelevance({ about, outages, relevance }: ShownRecord): TalkOutage[] {
+  const latest = outages.toReversed()
+  const told = latest.filter(({ id, sources }) => id === about || sources.length > 0)
+  const ordered = relevance ? compact(relevance.order.map((id) => outages.find((each) => each.id === id))) : latest
+  return [...new Set([...told.filter(({ id }) => id === about), ...told, ...ordered])]
+}
+
+/** Cuts the record down to its room. Outages come before open actions, and timelines come last. */
+function fitRecord(record: ShownRecord, wanted: Wanted, room: number, clock: Clock): Findings {
+  const { about, outages, lines } = record
   const isOpen = ({ action, isDropped }: TalkLine): boolean => action?.done === 0 && !isDropped
   const useful = lines.filter(({ kind }) => wanted !== 'figures' || kind === 'cause')
-  const of = (id: string) => useful.filter((each) => each.outage === id && each.kind !== 'timeline')
-  const latest = outages.toReversed().sort((a, b) => Number(b.id === about) - Number(a.id === about))
+  const linesByOutage = Map.groupBy(useful, ({ outage }) => outage)
+  const of = (id: string) => linesByOutage.get(id)?.filter(({ kind }) => kind !== 'timeline') ?? []
+  const relevant = byRelevance(record)
+  const all = [...new Set([...relevant, ...outages.toReversed()])]
   const ranked = new Set([
-    ...latest.slice(0, 1),
-    ...of(''),
-    ...useful.filter(isOpen).toReversed(),
-    ...latest.flatMap((each) => [each, ...of(each.id)]),
+    ...relevant.slice(0, 1),
+    ...[...of(''), ...(about ? of(about) : [])].slice(-MOST_OWN_LINES),
+    ...relevant,
+    ...all.flatMap(({ id }) => of(id).filter(isOpen).toReversed()),
+    ...all.flatMap((each) => [each, ...of(each.id)]),
     ...useful.toReversed(),
   ])
   const sizeOf = (item: TalkOutage | TalkLine): number =>
@@ -276,7 +295,7 @@ function fitRecord({ about, outages, lines }: Findings, wanted: Wanted, room: nu
 }
 
 export function fitRequest(
-  record: Findings & Pick<Shown, 'slos' | 'sloRows' | 'remark'>,
+  record: ShownRecord,
   earlier: readonly Said[],
   fresh: readonly Said[],
   { model, wanted, clock }: { readonly model: ReadingModel; readonly wanted: Wanted; readonly clock: Clock },
@@ -284,7 +303,10 @@ export function fitRequest(
   const before = within(earlier.toReversed(), roomOf(model) * SHARE.earlier, (item) => sizeForModel([item])).reverse()
   const items = [...before, ...fresh]
   const fitted = fitRecord(record, wanted, roomOf(model) - sizeForModel(items), clock)
-  return { ...fitted, slos: record.slos, sloRows: record.sloRows, remark: record.remark, items, earlier: before.length }
+  const leftOut = (record.relevance?.leftOut ?? 0) + record.outages.length - fitted.outages.length
+  const more = leftOut > 0 && `The record has ${plural(leftOut, 'more outage')}, not shown here.`
+  const remark = compact([more, record.remark]).join('\n')
+  return { ...fitted, slos: record.slos, sloRows: record.sloRows, remark, items, earlier: before.length }
 }
 
 export function printRequest(

@@ -1,4 +1,4 @@
-// Erases the lines whose words somebody has deleted or edited out of a watched message, along with their copies in the log.
+// Erases the lines whose words somebody has deleted or edited out of a message, along with their copies in the log.
 
 import { isDeepStrictEqual } from 'node:util'
 import { sql } from 'kysely'
@@ -12,10 +12,16 @@ import { isAsRead, type LineSource, readingOf, sourcesLeft, sourcesOf } from '..
 import { eraseQuotes } from '../../store/postmortem-quotes.ts'
 import type { Line } from '../../store/record.ts'
 import type { Db, Ms } from '../../store/schema.ts'
-import { wordsFrom } from '../talk/reading/source-words.ts'
-import type { Scope } from './scope.ts'
+import type { Store } from '../../store/store.ts'
+import { wordsFrom } from './reading/source-words.ts'
 
-type Message = Pick<TalkEvent, 'workspace' | 'place' | 'thread' | 'at' | 'isWholeThread'>
+/** Without a place, it's whichever message of the workspace was written in that millisecond. */
+type Message = Pick<TalkEvent, 'workspace' | 'at'> & Partial<Pick<TalkEvent, 'place' | 'thread' | 'isWholeThread'>>
+
+interface Scope {
+  readonly store: Store
+  readonly now: Ms
+}
 
 /** This is no change of the record, since logging it would keep the very words that have to go. */
 export function erasing(db: Db) {
@@ -50,21 +56,20 @@ export function erasing(db: Db) {
 }
 
 function isSource({ place, thread, at, isWholeThread }: Message, source: LineSource): boolean {
-  return source.place === place && (source.at === at || (isWholeThread === true && source.thread === thread))
+  const isThere = source.place !== undefined && source.place === (place ?? source.place)
+  return isThere && (source.at === at || (isWholeThread === true && source.thread === thread))
 }
 
 /** The lines that rest on a message, unless a person has made them their own. */
-async function loadLinesOf(message: Message, { context }: Scope): Promise<Line[]> {
-  const lines = await (await context.store())
-    .use(erasing)
-    .linesFrom(message.workspace, message.isWholeThread ? undefined : message.at)
+async function loadLinesOf(message: Message, { store }: Scope): Promise<Line[]> {
+  const lines = await store.use(erasing).linesFrom(message.workspace, message.isWholeThread ? undefined : message.at)
   return lines.filter(
     (line) => (line.isRemoved || isAsRead(line)) && sourcesOf(line).some((each) => isSource(message, each)),
   )
 }
 
-async function restOn(line: Line, left: readonly LineSource[], { context, now }: Scope): Promise<void> {
-  const queries = (await context.store()).use(erasing)
+async function restOn(line: Line, left: readonly LineSource[], { store, now }: Scope): Promise<void> {
+  const queries = store.use(erasing)
   await (sourcesLeft(line, left) ? queries.setSources(line, left) : queries.erase(line, now))
 }
 
@@ -89,4 +94,20 @@ export async function eraseEdited(message: Message, loadText: () => Promise<stri
     )
     if (!isDeepStrictEqual(left, sourcesOf(line))) await restOn(line, left, scope)
   }
+}
+
+const DELETED = 'deleted-talk/'
+
+/** For a channel that needn't be watched. It also tells a reading that is under way. */
+export async function eraseOverheard(message: Message, scope: Scope): Promise<void> {
+  await scope.store.claims.claim(message.workspace, `${DELETED}${message.at}`, scope.now)
+  await eraseDeleted(message, scope)
+}
+
+/** When the messages were written that have been deleted lately. */
+export async function loadDeleted({
+  store,
+  workspace,
+}: Pick<Scope, 'store'> & Pick<Message, 'workspace'>): Promise<Set<Ms>> {
+  return new Set((await store.claims.keys(workspace, DELETED)).map((key) => Number(key.slice(DELETED.length))))
 }

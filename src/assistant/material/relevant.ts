@@ -1,0 +1,104 @@
+// Picks the SLOs and the incidents that the language model gets unasked. It can look up the rest.
+
+import type { Context } from '../../core/context.ts'
+import { compact } from '../../core/reply.ts'
+import type { View } from '../../incidents/views/view.ts'
+import { findIncidents, incidentsOn, inOrder, type Reader, sloOf } from '../../record/reader.ts'
+import { ownSlos } from '../../slos/choose.ts'
+import { decide, loadStandings, type Verdict } from '../../slos/verdict.ts'
+import type { Incident } from '../../store/record.ts'
+import type { SloRow } from '../../store/schema.ts'
+import { DAY_MS } from '../../values/time.ts'
+import { slosNamedIn } from '../named-slos.ts'
+import { distinctRows } from '../talk/relevant.ts'
+
+const MOST = { slos: 12, troubledBesideOwn: 3, incidents: 60, ofEachTroubled: 2, ofAny: 20 }
+const LOOKS_BACK_MS = { atFocus: 400 * DAY_MS, atOthers: 45 * DAY_MS }
+/** Planned work may lie ahead. */
+const LOOKS_AHEAD_MS = 90 * DAY_MS
+const WORST_FIRST: readonly Verdict['answer'][] = ['no', 'depends', 'yes']
+
+export interface Topic {
+  /** The thread's review, or the one that a draft is about. */
+  readonly view: View | undefined
+  readonly message: string
+  /** What people have said in the thread. */
+  readonly talk: string
+  /** A draft gets nothing on Nines' own state, such as its gate or its schedules, since it would repeat that. */
+  readonly isDraft: boolean
+}
+
+export interface RelevantSlos {
+  /** Those that the message may be about. */
+  readonly focus: readonly Verdict[]
+  /** Others that are failing, over budget or in doubt. */
+  readonly troubled: readonly Verdict[]
+  /** How many more of those there are, at least. */
+  readonly moreTroubled: number
+}
+
+const worstFirst = (verdicts: readonly Verdict[]): Verdict[] =>
+  verdicts.toSorted((a, b) => WORST_FIRST.indexOf(a.answer) - WORST_FIRST.indexOf(b.answer))
+
+/** An override only hides trouble, and a policy's words are none. */
+const isInTrouble = ({ ground }: Verdict): boolean => ground.kind !== 'enough' && ground.kind !== 'words'
+
+export const slosOf = (verdicts: readonly Verdict[]): SloRow[] => verdicts.map(({ budget }) => budget.slo)
+
+/** The review's SLOs, those that are named and the channel's own, and then those in trouble. */
+export async function loadRelevantSlos(
+  { view, message, talk, isDraft }: Topic,
+  reader: Reader<Context>,
+): Promise<RelevantSlos> {
+  const { slos, context } = reader
+  const own = ownSlos(reader)
+  const ofReview = compact(view?.incidents.map((each) => sloOf(each, reader)) ?? [])
+  const tiers = [
+    [...ofReview, ...slosNamedIn(message, slos)],
+    own.length === 0 && slos.length <= MOST.slos ? slos : own,
+    slosNamedIn(talk, slos),
+  ]
+  const meant = new Set(tiers.flat())
+  // A team's question mustn't wait for Prometheus to measure every other team.
+  const mayBeTroubled = (slo: SloRow): boolean => own.length === 0 || !(isDraft || slo.indicator)
+  const checked = slos.filter((slo) => meant.has(slo) || mayBeTroubled(slo))
+  const standings = checked.length > 0 ? await loadStandings(reader, checked, context.allowsOverrides) : []
+  const verdicts = worstFirst(standings.map(decide))
+  const ranked = tiers.flatMap((tier) => verdicts.filter(({ budget }) => tier.some(({ id }) => id === budget.slo.id)))
+  const focus = [...new Set(ranked)].slice(0, MOST.slos)
+  const others = verdicts.filter((each) => isInTrouble(each) && !focus.includes(each))
+  const troubled = others.slice(0, own.length > 0 ? MOST.troubledBesideOwn : MOST.slos)
+  return { focus, troubled, moreTroubled: others.length - troubled.length }
+}
+
+export interface RelevantIncidents {
+  readonly incidents: readonly Incident[]
+  /** With those that didn't fit. */
+  readonly count: number
+}
+
+/** Those of the focus, the latest of each SLO in trouble, and in a channel without SLOs the latest of any. None is the review's own. */
+export async function loadRelevantIncidents(
+  { focus, troubled }: RelevantSlos,
+  { view }: Topic,
+  reader: Reader,
+): Promise<RelevantIncidents> {
+  const { now, viewer, slos } = reader
+  const until = now + LOOKS_AHEAD_MS
+  const others = ownSlos(reader).length > 0 ? slosOf(troubled) : slos
+  const [ofFocus, withoutSlo, recent] = await Promise.all([
+    incidentsOn(reader, slosOf(focus), now - LOOKS_BACK_MS.atFocus, until),
+    findIncidents(reader, { toldIn: viewer.place, slo: null }),
+    incidentsOn(reader, others, now - LOOKS_BACK_MS.atOthers, until),
+  ])
+  const latest = recent.toReversed()
+  const ofTroubled = slosOf(troubled).flatMap(({ id }) =>
+    latest.filter(({ slo }) => slo === id).slice(0, MOST.ofEachTroubled),
+  )
+  const distinct = (incidents: readonly Incident[]): Incident[] =>
+    distinctRows(incidents.filter(({ review }) => review !== view?.review.id))
+  const first = [...inOrder([...ofFocus, ...withoutSlo]).toReversed(), ...ofTroubled]
+  const ofAny = others === slos ? latest : []
+  const incidents = distinct([...first, ...ofAny.slice(0, MOST.ofAny)]).slice(0, MOST.incidents)
+  return { incidents, count: distinct([...first, ...latest]).length }
+}
