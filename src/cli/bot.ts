@@ -7,6 +7,7 @@ import type { Asker } from '../core/asker.ts'
 import type { Bot } from '../core/bot.ts'
 import type { Input } from '../core/input.ts'
 import type { Outcome } from '../core/outcome.ts'
+import type { Poster } from '../core/platform/adapter.ts'
 import { createRunner, type RunnerOptions } from '../core/run/runner.ts'
 import { createTermCache } from '../core/services/term-cache.ts'
 import { commands as ALL_COMMANDS } from '../features.ts'
@@ -20,6 +21,7 @@ import { completeCall } from '../sentences/typed/line.ts'
 import { homePage } from '../slo-command/home.ts'
 import { createOpening } from '../slo-command/parts/migration.ts'
 import { createLostMessages, type LostMessages } from '../slos/lost-messages.ts'
+import { overrideNotices } from '../slos/override-notice.ts'
 import { STORE_TIMEOUT_MS } from '../store/lazy-store.ts'
 import { withTeamTerms } from '../terms/definitions.ts'
 import { storedTerms } from '../terms/queries.ts'
@@ -29,7 +31,7 @@ export type BotOptions = Omit<
   RunnerOptions,
   'commands' | 'route' | 'lead' | 'complete' | 'remember' | 'meantBy' | 'termCache' | 'readTyped' | 'noticesOf'
 > &
-  Partial<Pick<RunnerOptions, 'commands'>> & { readonly lost?: LostMessages }
+  Partial<Pick<RunnerOptions, 'commands'>> & { readonly lost?: LostMessages; readonly poster?: Poster }
 
 export function createBot(options: BotOptions): Bot {
   const { store, prefix, library, commands = ALL_COMMANDS, lost = createLostMessages(store) } = options
@@ -42,7 +44,10 @@ export function createBot(options: BotOptions): Bot {
     isLengthy: asksToCatchUp,
     complete: completeCall,
     remember,
-    noticesOf,
+    noticesOf: async (change, context) => [
+      ...(await noticesOf(change, context)),
+      ...(options.poster ? await overrideNotices(change, context, options.poster) : []),
+    ],
     termCache: createTermCache(async (workspace) =>
       store.isEmpty?.() ? [] : (await store()).use(storedTerms).ofWorkspace(workspace),
     ),

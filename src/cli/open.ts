@@ -119,6 +119,7 @@ export async function open(config: Settings, options: OpenOptions = {}): Promise
     prefix,
     allowsOverrides,
     lost,
+    poster,
     withModel,
     talkReader: talk,
     channels: options.poster?.channels,

@@ -74,9 +74,8 @@ function seesTold(origin: Origin, slo: SloRow | undefined, viewer: Viewer): bool
     : mayRead(viewer, { place: toldIn })
 }
 
-/** A guest has told it, and it only counts in its own thread. */
-export const isGuests = ({ toldBy, audience, isLogged }: Incident): boolean =>
-  toldBy === 'guest' && audience === 'thread' && !isLogged
+/** A guest has told it, so it only counts in the worst case, and can't stand for a member's report. */
+export const isGuests = ({ toldBy, isLogged }: Incident): boolean => toldBy === 'guest' && !isLogged
 
 /** Whoever sees an SLO gets the figures of an outage without one that counts on it. */
 function countsInSight(incident: Incident, reader: Reader): boolean {

@@ -29,10 +29,12 @@ const isPublicOrOpen = ({ here, open, place }: Viewer): boolean => here?.visibil
 /** An outage counts for everybody if it's told in its SLO's own channel, or in a public one while that SLO is open. */
 export function audienceFor(slo: SloRow | undefined, toldBy: Origin['toldBy'], reader: Reader): Origin['audience'] {
   const { viewer, context } = reader
-  if (viewer.isPrivate || (toldBy === 'guest' && !context.asker.direct && !isPublicOrOpen(viewer))) return 'thread'
+  const isUnknown = viewer.here?.visibility === 'unknown'
+  if (viewer.isPrivate) return 'thread'
+  if (toldBy === 'guest' && !context.asker.direct && !isPublicOrOpen(viewer)) return isUnknown ? 'unknown' : 'thread'
   if (slo?.place === viewer.place) return 'public'
   if (slo?.shared !== OPEN) return 'place'
-  if (viewer.here?.visibility === 'unknown') return 'unknown'
+  if (isUnknown) return 'unknown'
   return isPublicOrOpen(viewer) ? 'public' : 'place'
 }
 

@@ -4,10 +4,14 @@ import type { Turn } from '../record/receipt.ts'
 import { type Budget, isUntracked } from './budget.ts'
 import { decide, leavesEnough, loadStandings, type Verdict } from './verdict.ts'
 
-export const MOST_TROUBLED = 10
+const MOST_LISTED = 10
 
-/** Each with what its balance may not show, as a sentence. */
-export type Troubles = ReadonlyMap<Budget, string>
+export interface Digest {
+  /** Says how many there are. */
+  readonly lead: string
+  /** Those to list, each with what its balance may not show. */
+  readonly remarks: ReadonlyMap<Budget, string>
+}
 
 const REMARKS: Readonly<Record<Verdict['answer'], string>> = {
   no: 'Its gate is closed.',
@@ -16,7 +20,7 @@ const REMARKS: Readonly<Record<Verdict['answer'], string>> = {
 }
 
 /** Today that's whatever keeps a gate from being open by its budget. In another period, it's a budget that may have been spent. */
-export async function findTroubles(budgets: readonly Budget[], isToday: boolean, turn: Turn): Promise<Troubles> {
+async function findTroubles(budgets: readonly Budget[], isToday: boolean, turn: Turn): Promise<Digest['remarks']> {
   if (!isToday) {
     const spent = budgets.filter((each) => !isUntracked(each) && !leavesEnough(each, each.spent.most, null))
     return new Map(spent.map((each) => [each, '']))
@@ -27,8 +31,21 @@ export async function findTroubles(budgets: readonly Budget[], isToday: boolean,
   return new Map(troubled.map(({ budget, answer }) => [budget, REMARKS[answer]]))
 }
 
-export function troubleCountText(troubled: number, all: number): string {
+function countText(troubled: number, all: number): string {
   if (troubled === 0) return `I have no trouble on record for any of the ${all} SLOs that I can show here.`
-  const worst = troubled > MOST_TROUBLED ? ` These are the ${MOST_TROUBLED} with the least budget left.` : ''
+  const worst = troubled > MOST_LISTED ? ` These are the ${MOST_LISTED} with the least budget left.` : ''
   return `${troubled} of ${all} SLOs ${troubled === 1 ? 'is' : 'are'} in trouble.${worst}`
+}
+
+/** @param worstFirst by what's left */
+export async function troubleDigest(worstFirst: readonly Budget[], isToday: boolean, turn: Turn): Promise<Digest> {
+  const troubles = await findTroubles(worstFirst, isToday, turn)
+  return { lead: countText(troubles.size, worstFirst.length), remarks: new Map([...troubles].slice(0, MOST_LISTED)) }
+}
+
+/** For a question about a figure, which the others have too. Undefined if all fit. */
+export function worstDigest(worstFirst: readonly Budget[]): Digest | undefined {
+  if (worstFirst.length <= MOST_LISTED) return undefined
+  const lead = `These ${MOST_LISTED} of ${worstFirst.length} SLOs have the least budget left.`
+  return { lead, remarks: new Map(worstFirst.slice(0, MOST_LISTED).map((each) => [each, ''])) }
 }

@@ -31,7 +31,7 @@ import {
   uptimeSentence,
   youngRecordText,
 } from './figures.ts'
-import { findTroubles, MOST_TROUBLED, type Troubles, troubleCountText } from './in-trouble.ts'
+import { type Digest, troubleDigest, worstDigest } from './in-trouble.ts'
 import { asMeasured } from './ledger.ts'
 import { FEW_SLOS, sloMeant, slosMeant } from './meant.ts'
 import { rightNowText } from './measured/outlook.ts'
@@ -66,7 +66,9 @@ interface Shown {
   readonly decided: string
 }
 
-type Asked = Readonly<Record<'period' | 'versus', string | undefined>> & { readonly figure: Figure | undefined }
+type Asked = Readonly<Record<'period' | 'versus' | 'teams', string | undefined>> & {
+  readonly figure: Figure | undefined
+}
 
 async function loadShown(slos: readonly SloRow[], { period, versus }: Asked, turn: Turn): Promise<Shown[]> {
   const periods = await Promise.all(
@@ -127,24 +129,36 @@ function oneReply(shown: Shown, name: string, { figure }: Asked, turn: Turn): Re
 
 const shareLeft = ({ budget }: Shown): number => shareOfBudget(budget, leftAfter(budget, budget.spent.seen)) ?? 0
 
-function overviewReply(all: readonly Shown[], asked: Asked, turn: Turn, troubles?: Troubles): Reply {
+/** A channel without SLOs of its own may see a whole company's. */
+async function digestOf(worstFirst: readonly Shown[], asked: Asked, turn: Turn): Promise<Digest | undefined> {
+  if (asked.teams || worstFirst.length <= FEW_SLOS || ownSlos(turn).length > 0) return undefined
+  const budgets = worstFirst.map(({ budget }) => budget)
+  return asked.figure ? worstDigest(budgets) : troubleDigest(budgets, asked.period === undefined, turn)
+}
+
+async function overviewReply(all: readonly Shown[], asked: Asked, turn: Turn): Promise<Reply> {
   const worstFirst = all.toSorted((a, b) => shareLeft(a) - shareLeft(b))
-  const listed = troubles ? worstFirst.filter(({ budget }) => troubles.has(budget)).slice(0, MOST_TROUBLED) : worstFirst
+  const digest = await digestOf(worstFirst, asked, turn)
+  const listed = worstFirst.filter(({ budget }) => digest?.remarks.has(budget) ?? true)
   const rows = listed.map((each) => {
-    const rest = sentences(rightNowText(each.budget, turn.clock), each.decided, troubles?.get(each.budget))
+    const rest = sentences(rightNowText(each.budget, turn.clock), each.decided, digest?.remarks.get(each.budget))
     return spans(`${each.budget.slo.name}: `, ...standingSpans(each, asked.figure, turn), rest && ` ${rest}`)
   })
-  const count = troubles ? [text(troubleCountText(troubles.size, all.length))] : []
-  const showAll = troubles && turn.context.button('Show all', sloCall('show', { ...asked, teams: 'all' }))
+  const { button } = turn.context
+  const showAll = digest && button('Show all', sloCall('show', { ...asked, teams: 'all' }))
   const details = listed
     .slice(0, showAll ? MOST_BUTTONS - 1 : MOST_BUTTONS)
     .map(({ budget: { slo } }) =>
-      turn.context.button(`Show ${slo.name}`, sloCall('show', { ...asked, name: slo.name })),
+      button(`Show ${slo.name}`, sloCall('show', { ...asked, teams: undefined, name: slo.name })),
     )
-  return {
-    blocks: [...count, ...(rows.length > 0 ? [list(rows)] : []), ...buttons([...details, showAll])],
+  const reply: Reply = {
+    blocks: [
+      ...compact([digest && text(digest.lead), rows.length > 0 && list(rows)]),
+      ...buttons([...details, showAll]),
+    ],
     answer: Object.assign({ type: 'slos' as const }, { slos: worstFirst.map(({ budget }) => budgetRowJson(budget)) }),
   }
+  return withParts(reply, note(spotlessText(listed, turn)))
 }
 
 /** An uptime of 100% may only mean that its record is young. */
@@ -185,19 +199,11 @@ export const show = subcommand({
       const slo = sloMeant(name, turn)
       return withoutReply(await loadBudget(turn, slo, await periodFor(slo, period, turn)), without, figure, turn)
     }
-    const asked: Asked = { period, versus, figure: figure ?? (versus ? 'uptime' : undefined) }
+    const asked: Asked = { period, versus, teams, figure: figure ?? (versus ? 'uptime' : undefined) }
     const slos = teams && name === undefined && turn.slos.length > 0 ? turn.slos : slosMeant(name, turn)
     const all = await loadShown(slos, asked, turn)
-    const isDigest = !teams && !asked.figure && slos.length > FEW_SLOS && ownSlos(turn).length === 0
-    if (isDigest) {
-      const troubles = await findTroubles(
-        all.map(({ budget }) => budget),
-        period === undefined,
-        turn,
-      )
-      return withUnreadNote(overviewReply(all, asked, turn, troubles), slos, turn)
-    }
-    const reply = name === undefined ? overviewReply(all, asked, turn) : oneReply(all[0] as Shown, name, asked, turn)
+    if (name === undefined) return withUnreadNote(await overviewReply(all, asked, turn), slos, turn)
+    const reply = oneReply(all[0] as Shown, name, asked, turn)
     return withUnreadNote(withParts(reply, note(spotlessText(all, turn))), slos, turn)
   },
 })

@@ -14,10 +14,11 @@ interface Found {
   readonly isForIncidents: boolean
 }
 
-/** It counts for its SLO's team from now on, or else only in that channel. */
+/** It counts for its SLO's team from now on, or else only in that channel. A guest's then only counts in its thread. */
 export async function settleReports(db: Db, { workspace, place }: InPlace, found: Found): Promise<void> {
   const { isPublic, isForIncidents } = found
-  const audience = isPublic ? 'public' : 'place'
+  const inPrivate = sql`case when told_by = 'guest' and thread is not null then 'thread' else 'place' end`
+  const audience = isPublic ? sql`'public'` : inPrivate
   const isWaiting = sql`workspace = ${workspace} and told_in = ${place} and audience = 'unknown'`
   const home = isPublic ? sql`(select place from slos where workspace = ${workspace} and id = slo)` : sql`null`
   if (!isPublic || !isForIncidents) {

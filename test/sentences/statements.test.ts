@@ -246,13 +246,11 @@ test.each([
 })
 
 test.each(['checkout was down 14:00-16:00', 'checkout had an outage today'])(
-  'what a member repeats after a guest holds the whole channel: %s',
+  "a guest's report counts in the worst case: %s",
   async (said) => {
     const team = await open()
     await team.tell(said, GUEST)
-    expect(await team.verdict()).toBe('yes')
-    await team.tell(said)
-    expect(await team.verdict()).not.toBe('yes')
+    expect(await team.verdict()).toBe('depends')
   },
 )
 

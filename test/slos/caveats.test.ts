@@ -6,14 +6,13 @@ import { GUEST, openTeam } from '../support/team.ts'
 const THREAD = { thread: 'T' }
 const LEADS = { place: 'leads', thread: 'L' }
 
-test('once a team shares its reviews, its unconfirmed outages count for the leads too', async () => {
+test("a team's unconfirmed outages count for the leads too, also on an SLO that's only shared", async () => {
   const team = await openTeam()
+  await team.say('/slo share off')
   await team.say('/slo set checkout 99.9 30d shared')
   await team.say('/slo tell name=checkout when=14:00-16:00')
-  expect((await team.send({ say: 'can we deploy?' }, LEADS)).text).toMatch(/^Yes.*I can't see from here/s)
 
-  await team.press(await team.say('/slo share reviews'), 'Yes')
-  expect((await team.say('/slo deploy', LEADS)).text).toMatch(/^No(?!.*can't see)/s)
+  expect((await team.send({ say: 'can we deploy?' }, LEADS)).text).toMatch(/^No/)
   expect((await team.say('/slo', LEADS)).text).toContain('Over budget')
   expect((await team.say('/slo deploy', { ...LEADS, ...GUEST })).text).not.toContain('#1')
 })

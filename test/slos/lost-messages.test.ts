@@ -41,8 +41,8 @@ test('a member can say that it was nothing', async () => {
 
 test("a report that is lost in another channel holds an open SLO's own gate, and no other", async () => {
   const team = await openTeam({}, { expectsFaults: true })
-  await team.say('/slo set checkout 99.9 30d shared=open')
-  await team.say('/slo set search 99.9 30d')
+  await team.say('/slo set checkout 99.9 30d')
+  await team.say('/slo set search 99.9 30d private')
   await whileReadOnly(team, '/slo log checkout 14:00-16:00', { place: 'inc-123' })
 
   expect([(await team.gate('checkout')).verdict, (await team.gate('search')).verdict]).toEqual(['depends', 'yes'])

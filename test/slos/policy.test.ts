@@ -68,7 +68,7 @@ test("another channel goes by the minimum of the SLO's own", async () => {
   await chat.say(`/slo set api 99.9 30d shared || /slo log api yesterday 38m || ${PLAIN}`)
 
   expect((await chat.say('^can we deploy api?', { place: 'other' })).text).toMatch(
-    /^No, hold releases\. Your policy needs 25%/,
+    /^No, hold releases\. Its team's policy needs 25%/,
   )
 })
 
@@ -82,7 +82,7 @@ test.each([
   ['Below 12.5% we freeze', undefined, 'Set a minimum'],
   ['No deploys on Fridays.', undefined, 'Set a minimum'],
 ])('the policy "%s" gets the minimum %s', async (words, minRatio, label) => {
-  const { answer, labels } = await openChat().say(`/slo policy ${words}`)
+  const { answer, labels } = await openChat().say(`${SPENT} || /slo policy ${words}`)
 
   expect(answer.minRatio).toBe(minRatio)
   expect(labels).toContain(label)
@@ -91,7 +91,7 @@ test.each([
 test.each(['abc', '120', '0.25', '-5'])('min=%s is refused, and changes nothing', async (min) => {
   const chat = openChat()
 
-  expect((await chat.say(`${PLAIN} || /slo policy min=${min}`)).answer.type).toBe('refusal')
+  expect((await chat.say(`${SPENT} || ${PLAIN} || /slo policy min=${min}`)).answer.type).toBe('refusal')
   expect((await chat.say('/slo policy')).answer.minRatio).toBe(0.25)
 })
 
@@ -100,7 +100,7 @@ test('a minimum needs no words', async () => {
 })
 
 test('"min 10" sets the minimum, and keeps the words', async () => {
-  const { answer } = await openChat().say(`${PLAIN} || /slo policy min 10`)
+  const { answer } = await openChat().say(`${SPENT} || ${PLAIN} || /slo policy min 10`)
 
   expect(answer).toMatchObject({ minRatio: 0.1, text: expect.stringContaining('only fixes ship') })
 })

@@ -1,4 +1,4 @@
-// What an open SLO's private channel hasn't logged yet holds deploys where its incidents are handled, and elsewhere a yes says what it can't see.
+// What an open SLO's private channel hasn't logged yet holds deploys wherever that SLO is seen.
 
 import { expect, test } from 'vitest'
 import { openTeam, type Who } from '../support/team.ts'
@@ -29,12 +29,8 @@ test("an incident's channel counts the figures that it has suggested", async () 
   expect((await verdictIn('inc-123')).answer.verdict).toBe('depends')
 })
 
-test.each([
-  ['open', 'random'],
-  ['yes', 'inc-123'],
-])('with shared=%s, #%s learns nothing of it, and is told that it may not see all', async (shared, place) => {
-  const { text } = await (await withPrivateTeam(shared, DOWN))(place)
+test.each(['open', 'yes'])('with shared=%s, any other channel counts it too', async (shared) => {
+  const verdictIn = await withPrivateTeam(shared, DOWN)
 
-  expect(text).toBe((await (await withPrivateTeam(shared))(place)).text)
-  expect(text).toContain("I can't see from here")
+  expect((await verdictIn('random')).answer.verdict).toBe('no')
 })

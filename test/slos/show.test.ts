@@ -31,12 +31,15 @@ test('it says when a running outage uses the budget up', async () => {
   expect((await say('/slo checkout')).text).toContain('runs out at about 18:16')
 })
 
-test('only its own channel learns who decided, and why', async () => {
+test("who decided, and why, is for those who may read the SLO's channel", async () => {
   const { say } = await withCheckout()
   await say('/slo log checkout 14:00-14:10')
   await say('/slo exclude 1 the CDN')
   await say('/slo override checkout 2h a hotfix')
   expect((await say('/slo')).text).toMatch(/#1 was excluded by .*the CDN.*override until 19:00.*a hotfix/)
+  expect((await say('/slo checkout', { place: 'other' })).text).toContain('a hotfix')
+  await say('/slo set checkout shared=open')
+  await say('/slo share off')
   const { text } = await say('/slo checkout', { place: 'other' })
   expect(text).toMatch(/#1 was excluded\. There's an override until 19:00/)
   expect(text).not.toMatch(/Mia|CDN|hotfix/)

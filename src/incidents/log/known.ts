@@ -6,7 +6,7 @@ import { buttons, type Reply, text } from '../../core/reply.ts'
 import { figuresText, incidentName } from '../../record/describe.ts'
 import { mayWriteIncident } from '../../record/permissions.ts'
 import { allTimed, endOf, phasesBetween } from '../../record/phases.ts'
-import { incidentsOn, type Reader, type SeenReview, sloOf } from '../../record/reader.ts'
+import { incidentsOn, isGuests, type Reader, type SeenReview, sloOf } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import {
   EVERYTHING,
@@ -73,7 +73,9 @@ function swallows(known: Incident, report: Figures, now: Ms): boolean {
 }
 
 /** What only a thread, a direct chat or a third team's private channel has mustn't swallow a report that more people would see. */
-function standsFor({ isLogged, audience, toldIn }: Incident, places: readonly string[]): boolean {
+function standsFor(known: Incident, places: readonly string[]): boolean {
+  const { isLogged, audience, toldIn } = known
+  if (isGuests(known)) return false
   if (isLogged || audience === 'public') return true
   return audience === 'place' && places.includes(toldIn)
 }

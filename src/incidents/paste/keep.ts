@@ -21,7 +21,7 @@ import { ownSlos } from '../../slos/choose.ts'
 import type { Edit, Figures, Incident } from '../../store/record.ts'
 import { NAMES_A_SERVICE } from '../../values/alert.ts'
 import { findName } from '../../values/slo-names.ts'
-import { sloNamesIn } from '../../values/slo-names-in.ts'
+import { reportedNamesIn } from '../../values/slo-names-in.ts'
 import { readTimeline, zoneNameOf } from '../../values/timeline/timeline.ts'
 import { targetsIn } from '../../values/values.ts'
 import { revise } from '../figure-edits.ts'
@@ -49,7 +49,9 @@ const MOST_MISFITS = 3
 function affectedIn({ text, summary }: Paste, own: SeenReview | undefined, turn: Turn): Affected {
   const namesIn = (words: string): string[] => [
     ...new Set(
-      sloNamesIn(words, turn.slos).flatMap(({ from, to }) => findName(words.slice(from, to), turn.slos)?.name ?? []),
+      reportedNamesIn(words, turn.slos).flatMap(
+        ({ from, to }) => findName(words.slice(from, to), turn.slos)?.name ?? [],
+      ),
     ),
   ]
   const inSummary = namesIn(summary)

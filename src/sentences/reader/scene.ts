@@ -8,14 +8,16 @@ import type { Affected } from '../../incidents/log/affected.ts'
 import { isGuests, openReader, type SeenReview, threadReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { isExact, isRunning } from '../../record/size.ts'
+import { ownSlos } from '../../slos/choose.ts'
 import { hasSloAtHand } from '../../slos/meant.ts'
 import type { Incident } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { mayBePm } from '../../values/clock-time.ts'
+import { isSaidToBeDown, neighboursOf } from '../../values/outage/name-place.ts'
 import { readReport } from '../../values/outage/report.ts'
 import { pointerIn } from '../../values/pointer.ts'
 import { slosCalled, withPlainNames } from '../../values/slo-names.ts'
-import { sloNamesIn } from '../../values/slo-names-in.ts'
+import { reportedNamesIn, sloNamesIn } from '../../values/slo-names-in.ts'
 import { DAY_MS, HOUR_MS } from '../../values/time.ts'
 import { targetsIn, valuesIn } from '../../values/values.ts'
 import type { Split } from './split.ts'
@@ -41,18 +43,24 @@ export interface Scene extends Split {
   mayStandFor(known: Incident): boolean
 }
 
-function slosIn(text: string, { slos }: Turn): SloRow[] {
-  const found = sloNamesIn(text, withPlainNames(slos)).flatMap(({ from, to }) => slosCalled(text.slice(from, to), slos))
-  return [...new Set(found)]
+/** For each name, its SLO or all that it may mean. */
+function namesakesIn(text: string, { slos }: Turn, find = reportedNamesIn): (readonly SloRow[])[] {
+  const all = find(text, withPlainNames(slos)).map(({ from, to }) => slosCalled(text.slice(from, to), slos))
+  return [...new Map(all.flatMap((each) => (each[0] ? [[each[0], each] as const] : []))).values()]
 }
 
-function affectedIn(text: string, { slos }: Turn): Affected[] {
-  const all = sloNamesIn(text, withPlainNames(slos)).map(({ from, to }) => {
-    const [slo, rival] = slosCalled(text.slice(from, to), slos)
-    return { slo: rival ? null : (slo?.id ?? null), service: rival?.plainKey ?? null, objective: null }
-  })
-  const byName = new Map(all.flatMap((on) => ((on.slo ?? on.service) ? [[on.slo ?? on.service, on] as const] : [])))
-  return [...byName.values()]
+const affectedBy = ([slo, rival]: readonly SloRow[]): Affected =>
+  rival
+    ? { slo: null, service: rival.plainKey ?? null, objective: null }
+    : { slo: slo?.id ?? null, service: null, objective: null }
+
+/** "We were down because checkout was" is the channel's own outage too. */
+function ownBeside(stated: string, named: readonly SloRow[], turn: Turn): Affected[] {
+  const own = ownSlos(turn)
+  const from = ` ${stated.toLowerCase()} `.indexOf(' we ')
+  const areWeDown = from >= 0 && isSaidToBeDown(neighboursOf(stated, { from, to: from + 2 }))
+  if (own.length === 0 || !areWeDown || named.length === 0 || !named.every(({ isOthers }) => isOthers)) return []
+  return [affectedBy(own.length === 1 ? own : [])]
 }
 
 /** Its targets, and then their window. They're no part of an outage. */
@@ -96,8 +104,9 @@ export async function openScene(typed: string, split: Split, context: Context): 
   const turn = await openReader(context)
   const seen = await threadReview(turn)
   const review = seen && seen.incidents.length + seen.lines.length > 0 ? seen : undefined
-  const own = slosIn(split.stated, turn)
-  const named = own.length > 0 ? own : slosIn(split.asked, turn)
+  const inStatement = namesakesIn(split.stated, turn)
+  const namesakes = inStatement.length > 0 ? inStatement : namesakesIn(split.asked, turn, sloNamesIn)
+  const [own, named] = [inStatement.flat(), namesakes.flat()]
   const incidents = (review?.incidents ?? []).filter(
     (each) => own.length === 0 || own.some(({ id, plainKey }) => id === each.slo || plainKey === each.service),
   )
@@ -108,7 +117,7 @@ export async function openScene(typed: string, split: Split, context: Context): 
   ])
   const isByGuest = review?.incidents.some(isGuests) === true && (await isGuest(context.asker))
   const mayStandFor = (known: Incident): boolean => isByGuest || !isGuests(known)
-  const affected = affectedIn(own.length > 0 ? split.stated : split.asked, turn)
+  const affected = [...namesakes.map(affectedBy), ...ownBeside(split.stated, own, turn)]
   const hasSlo = named.length > 0 || hasSloAtHand(turn, review)
   return { ...split, stated, typed, turn, review, named, affected, hasSlo, incidents, report, mayStandFor }
 }

@@ -87,6 +87,20 @@ const isObject = ({ before: [lead = '', earlier] }: Neighbours): boolean => LEAD
 export const standsAsName = (around: Neighbours): boolean =>
   [isSubject, isAskedAbout, isShipped, isOwner, isAlone, isObject].some((test) => test(around))
 
+const INDEFINITES = wordSet('a an my your his her')
+const REPORT_LEADS = wordSet('in with log')
+
+/** "My app is slow" and "a bad build" mean any such thing, but "a checkout outage" doesn't. */
+export const standsAsNoun = ({ before, after: [next = ''] }: Neighbours): boolean =>
+  before.slice(0, 2).some((word) => INDEFINITES.has(word)) && !BELONGINGS.has(next) && !isObject({ before, after: [] })
+
+/** Whether a report is of that name, and doesn't just mention it: "checkout 500s since 9", but not "the queue was full". */
+export function standsAsReported(around: Neighbours): boolean {
+  const [lead] = around.before.filter((word) => /^\p{L}/u.test(word))
+  const ownsOutage = BELONGINGS.has(around.after[0] ?? '')
+  return lead === undefined || ownsOutage || REPORT_LEADS.has(lead) || isSaidToFail(around) || standsAsName(around)
+}
+
 /** The same for a word that no SLO has as its name. That takes more, since "on status pages" names no service. */
 export function standsAsUnknownName(around: Neighbours): boolean {
   const { before, after } = around
