@@ -1,8 +1,9 @@
 // Marks the cards that a change has outdated, in that change's transaction.
 
 import { type RawBuilder, sql } from 'kysely'
+import { markCardsAround } from '../store/card-queue.ts'
 import type { Edit } from '../store/record.ts'
-import type { Db, Ms } from '../store/schema.ts'
+import type { Db, InPlace, Ms } from '../store/schema.ts'
 import { matching } from './queries.ts'
 
 const MOST_IDS = 10_000
@@ -36,6 +37,8 @@ function showingChange(workspace: string, edits: readonly Edit[]): RawBuilder<un
 
 /** A card shows its own review, what was left of the budget after each of its incidents, and the earlier review in its `names`. */
 export async function markCards(db: Db, workspace: string, edits: readonly Edit[], now: Ms): Promise<void> {
+  for (const { kind, before, after } of edits)
+    if (kind === 'sharing') await markCardsAround(db, (after ?? before) as InPlace, now)
   const changed = distinct(edits.flatMap(reviewsOf))
   const isOwn = matching({ id: changed })
   const others = showingChange(workspace, edits)

@@ -4,6 +4,7 @@ import type { Context } from '../core/context.ts'
 import { optional } from '../core/option.ts'
 import { Refusal } from '../core/refusal.ts'
 import { type Block, code, type Reply, text } from '../core/reply.ts'
+import { offerAlwaysAnswer } from '../core/run/outsiders.ts'
 import { postButton } from '../core/schedule/post-button.ts'
 import { MONTHLY, nextReportAt } from '../core/schedule/rhythms.ts'
 import type { ScheduledPost } from '../core/schedule/send-posts.ts'
@@ -95,6 +96,7 @@ export const monthly = subcommand({
     if (turn === 'on' && context.asker.cannotPost)
       throw new Refusal('barred', "I'm not a member here, so I can't post every month.", '/nines help')
     const saved = await saveSchedule(turn, context)
-    return { blocks: await scheduleBlocks(turn, saved, context), answer: scheduleAnswer(KIND, saved) }
+    const reply = { blocks: await scheduleBlocks(turn, saved, context), answer: scheduleAnswer(KIND, saved) }
+    return saved?.nextAt ? offerAlwaysAnswer(reply, context) : reply
   },
 })

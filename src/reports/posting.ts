@@ -1,6 +1,5 @@
 // What the weekly and the monthly post share: who reads the record for them, and their buttons.
 
-import { hasOtherCompany } from '../core/access/viewer.ts'
 import type { Context } from '../core/context.ts'
 import type { ScheduledPost } from '../core/schedule/send-posts.ts'
 import { openReader, type Reader } from '../record/reader.ts'
@@ -12,14 +11,14 @@ export interface Posting {
   readonly slos: readonly SloRow[]
 }
 
-/** Reads as nobody in the post's channel, with the rights of whoever set it. Resolves to the reason if there's nothing to post. */
+/** Reads as everybody in the post's channel, and whoever set it, may. Resolves to the reason if there's nothing to post. */
 export async function openPosting(
   ...[schedule, writing]: Parameters<ScheduledPost['write']>
 ): Promise<Posting | string> {
   const { workspace, place, zone } = schedule
   const { store, poster, prometheus, author } = writing
   const reader = await openReader({
-    asker: { ...author.asker, names: async (people) => (await poster.names?.(workspace, people)) ?? new Map() },
+    asker: author.asker,
     store: async () => store,
     thread: {},
     prometheus,
@@ -28,14 +27,12 @@ export async function openPosting(
   })
   const slos = usualSlos(reader.slos, place)
   if (slos.length === 0) return 'there was no SLO here'
-  if (slos.some((slo) => slo.place !== place) && (await hasOtherCompany(author.asker)))
-    return "I only had other channels' SLOs, and another company may be reading along"
-  return { reader: reader, slos }
+  return { reader, slos }
 }
 
 /** Warns whoever schedules a post that it has no SLO to tell of. Empty if it has. */
 export async function lackOfSlos(context: Context): Promise<string> {
   const { slos } = await openReader(context)
   if (slos.length > 0) return ''
-  return "I see no SLO here, so there's nothing to post yet. Save one, or have other teams share theirs."
+  return "I see no SLO here, so there's nothing to post yet. Save one first."
 }

@@ -1,7 +1,7 @@
 // The cards that wait to be posted or edited, and which replica is at each.
 
 import { sql } from 'kysely'
-import { type Db, HAS_THE_APP, type Ms, type ReviewCard } from './schema.ts'
+import { type Db, HAS_THE_APP, type InPlace, type Ms, type ReviewCard } from './schema.ts'
 import { table } from './table.ts'
 
 export type CardKey = Pick<ReviewCard, 'workspace' | 'place' | 'id'>
@@ -16,6 +16,17 @@ export const UNASKED = 'unasked'
 
 /** A replica that has had a card for this long has died. */
 const CLAIM_MS = 60_000
+
+/** A channel has opened or closed, or changed what its guests get. So its own cards are due, and those that may show its rows. */
+export async function markCardsAround(db: Db, { workspace, place }: InPlace, now: Ms): Promise<void> {
+  const reviews = sql`(select review from lines where workspace = ${workspace} and ${place} in (place, shared_with)
+    union select review from review_incidents where workspace = ${workspace} and ${place} in (place, told_in, noted_in))`
+  await table(db, 'reviewCards')
+    .updating({ workspace })
+    .set({ dueAt: now, revision: sql`revision + 1` })
+    .where(sql<boolean>`(place = ${place} or id in ${reviews} or names in ${reviews})`)
+    .execute()
+}
 
 export function cardQueue(db: Db) {
   const cards = table(db, 'reviewCards')

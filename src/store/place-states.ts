@@ -2,6 +2,7 @@
 
 import { sql } from 'kysely'
 import { IS_OPEN, openPlacesOf } from './audience.ts'
+import { markCardsAround } from './card-queue.ts'
 import { isIncidentChannel } from './incident-channel.ts'
 import { prepared } from './prepared.ts'
 import { type Db, type Engine, HAS_THE_APP, type InPlace, type Ms, type PlaceRow, type SharingRow } from './schema.ts'
@@ -48,6 +49,7 @@ async function note(db: Db, where: InPlace, facts: Facts, at: Ms): Promise<void>
   const hasClosed = wasOpen && !(await isOpen(db, where))
   const missedAt = hasClosed && visibility === 'missing' ? at : null
   await places.update(where, { missedAt, ...(hasClosed && { owedNotice: 'closed' }) })
+  if (before) await markCardsAround(db, where, at)
   const isForIncidents = isIncidentChannel({ name: known.name, isForIncidents: before?.isForIncidents ?? 0 })
   await settleReports(db, where, { isPublic: visibility === 'public', isForIncidents })
 }

@@ -18,6 +18,9 @@ export interface Who extends Partial<Omit<Asker, 'thread'>> {
   readonly isGuest?: boolean
 }
 
+/** What the platform says of who reads a channel, for posts that nobody has asked for. */
+type Readers = Pick<Poster, 'hasGuests' | 'hasOutsiders'>
+
 export const GUEST: Who = { person: 'gus', name: 'Gus', isGuest: true }
 
 const seen = (reply: Reply) => ({
@@ -31,10 +34,11 @@ const seen = (reply: Reply) => ({
 /** It's 17:00 UTC on Thursday 6 May 2027, and each input takes a second. */
 export async function openTeam(
   env: NodeJS.ProcessEnv = {},
-  { expectsFaults = false, channels = {} as Partial<ChannelSource> } = {},
+  { expectsFaults = false, channels = {} as Partial<ChannelSource>, readers = {} as Readers } = {},
 ) {
   let now = Date.parse('2027-05-06T17:00Z')
   const posts: (ReturnType<typeof seen> & { place: string })[] = []
+  const edits: ((typeof posts)[number] & { reference: string })[] = []
   const describe = async (_workspace: string, id: string) => ({ id, name: id, isPrivate: false })
   /** A channel is public unless `channels.describe` says otherwise. */
   async function locate(workspace: string, places: readonly string[]) {
@@ -52,7 +56,11 @@ export async function openTeam(
       outcome: 'posted',
       reference: `${posts.push({ place, ...seen(reply) })}`,
     }),
-    edit: async (_workspace: string, reference: string) => ({ outcome: 'posted', reference }),
+    async edit(_workspace: string, reference: string, reply: Reply) {
+      edits.push({ place: posts[Number(reference) - 1]?.place ?? '', reference, ...seen(reply) })
+      return { outcome: 'posted', reference }
+    },
+    ...readers,
     channels: () => ({ describe, locate, ...channels }),
   } as unknown as Poster
   const config = readEnvironment(env)
@@ -89,6 +97,7 @@ export async function openTeam(
     bot,
     parts,
     posts,
+    edits,
     poster,
     askerOf,
     send,

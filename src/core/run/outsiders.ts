@@ -4,6 +4,7 @@
 // and everybody gets that one if it says the same.
 
 import { isDeepStrictEqual } from 'node:util'
+import { isMember } from '../access/checks.ts'
 import { confined, isConfined, type Strangers, strangersIn, withOwnReach } from '../access/viewer.ts'
 import { ONLY_READS } from '../bot.ts'
 import type { CallPress } from '../buttons.ts'
@@ -143,7 +144,7 @@ const alwaysButton = ({ asker, button }: Context): Button | undefined =>
 
 /** Adds **Always answer here** to the receipt of something that will post by itself, if guests would limit those posts. */
 export async function offerAlwaysAnswer<R extends Reply>(reply: R, context: Context): Promise<R> {
-  if ((await strangersFor(context)) !== 'guests') return reply
+  if ((await strangersFor(context)) !== 'guests' || !(await isMember(context.asker))) return reply
   const why = note("Guests read along here, so I'll leave out what's from other channels.")
   return withParts(reply, why, ranked('first', alwaysButton(context)))
 }

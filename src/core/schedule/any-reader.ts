@@ -1,7 +1,7 @@
 // Says whom to read the record for, before a post that nobody has asked for: a card, a report, a reminder or a question.
 
 import type { Store } from '../../store/store.ts'
-import { asAnyReader, asAskerIn } from '../access/viewer.ts'
+import { AMONG_MEMBERS, asAnyReader, asAskerIn } from '../access/viewer.ts'
 import { type Asker, nobodyIn } from '../asker.ts'
 import { mayHaveOutsiders, type Poster } from '../platform/adapter.ts'
 
@@ -11,21 +11,46 @@ interface Destination {
   readonly privateTo?: string | null | undefined
 }
 
+export interface AnyReader extends Asker {
+  /** The platform hasn't said who reads along. */
+  readonly isUnsure: boolean
+}
+
 /**
  * Nobody in particular, who may read what everybody in that place may. If the platform doesn't say who that is, it's another company.
  * Call it just before posting, and never to decide what counts.
  */
-export function anyReaderIn(
+export async function anyReaderIn(
   where: Destination,
   { store, poster }: { readonly store: Store; readonly poster: Poster },
   now: Temporal.Instant,
-): Promise<Asker> {
+): Promise<AnyReader> {
   const { workspace, place } = where
-  const asker: Asker = {
+  const [hasOutsiders, hasGuests] = await Promise.all([
+    poster.hasOutsiders ? poster.hasOutsiders(workspace, place) : false,
+    poster.hasGuests ? poster.hasGuests(workspace, place).catch(() => undefined) : false,
+  ])
+  const isUnsure = hasOutsiders !== true && (hasOutsiders === undefined || hasGuests === undefined)
+  const asker: AnyReader = {
     ...asAskerIn(nobodyIn(where, now), where),
-    hasOutsiders: (other = place) => mayHaveOutsiders(poster, { workspace, place: other }),
-    hasGuests: async () => (await poster.hasGuests?.(workspace, place)) ?? false,
+    isUnsure,
+    hasOutsiders: async (other = place) =>
+      other === place ? isUnsure || hasOutsiders === true : mayHaveOutsiders(poster, { workspace, place: other }),
+    hasGuests: async () => hasGuests === true,
     names: async (people) => (await poster.names?.(workspace, people)) ?? new Map(),
   }
   return asAnyReader({ asker, store: async () => store })
 }
+
+/** The same place if only members read along. That's for finding out whether a post leaves something out, and never for posting. */
+export const asMembersOnly = (asker: Asker): Asker => ({
+  ...asker,
+  ...AMONG_MEMBERS,
+  isPrivateThread: asker.isPrivateThread,
+  isConfined: undefined,
+  hasGuests: async () => false,
+})
+
+/** Why a confined reader is confined, to follow "because". */
+export const whoReadsAlong = ({ isOutsider }: Asker): string =>
+  isOutsider ? 'another company may be reading along' : 'guests read along'

@@ -1,18 +1,18 @@
 // Looks up what the person who has set a schedule may see by now. A post shows no more than that.
 
 import type { WeeklyRow } from '../../store/schema.ts'
-import { type Asker, nobodyIn } from '../asker.ts'
-import { mayHaveOutsiders, type Poster, type Role } from '../platform/adapter.ts'
+import type { Asker } from '../asker.ts'
+import type { Poster, Role } from '../platform/adapter.ts'
 
 /** `forgotten` is somebody who has deleted their data. With `unknown`, the platform didn't answer. */
 export type AuthorRole = Role | 'forgotten' | 'unknown'
 
 export interface Author {
-  /** Nobody in particular, in the schedule's channel, with the author's rights. */
+  /** Nobody in particular, in the schedule's channel, with no more than the author and all its readers may see. */
   readonly asker: Asker
   /** Asks the platform, but only once. */
   role(): Promise<AuthorRole>
-  /** Why the post couldn't have what only members may see. Undefined if it could, or never looked for any. */
+  /** Why the post couldn't have what only members may see. Undefined if it could, as far as its author goes. */
   whyRestricted(): Promise<string | undefined>
 }
 
@@ -22,7 +22,7 @@ const WHY_NO_MEMBER: Partial<Record<AuthorRole, string>> = {
   unknown: "I couldn't check whether whoever set it up is still a member",
 }
 
-export function authorOf(schedule: WeeklyRow, poster: Poster, now: Temporal.Instant): Author {
+export function authorOf(schedule: WeeklyRow, poster: Poster, reader: Asker): Author {
   const { workspace, setBy } = schedule
   let found: Promise<AuthorRole> | undefined
   const lookUp = async (): Promise<AuthorRole> =>
@@ -32,12 +32,8 @@ export function authorOf(schedule: WeeklyRow, poster: Poster, now: Temporal.Inst
     return found
   }
   return {
-    asker: {
-      ...nobodyIn(schedule, now),
-      hasOutsiders: () => mayHaveOutsiders(poster, schedule),
-      isRestricted: async () => (await role()) in WHY_NO_MEMBER,
-    },
+    asker: { ...reader, isRestricted: async () => (await role()) in WHY_NO_MEMBER },
     role,
-    whyRestricted: async () => found && WHY_NO_MEMBER[await found],
+    whyRestricted: async () => WHY_NO_MEMBER[await role()],
   }
 }

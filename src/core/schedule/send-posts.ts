@@ -3,13 +3,18 @@
 // A replica first moves a schedule a few minutes on, so that only one writes the post and a crash while writing loses nothing. Just
 // before sending, it moves the schedule on to the next post. So a post goes out once, or not at all and with a reason.
 
+import { isDeepStrictEqual } from 'node:util'
 import type { Ms, WeeklyRow } from '../../store/schema.ts'
 import type { Store } from '../../store/store.ts'
+import { isConfined } from '../access/viewer.ts'
 import type { Context } from '../context.ts'
 import type { AnswerType } from '../known-names.ts'
 import type { LogProblem, Poster, PostOutcome } from '../platform/adapter.ts'
-import { code, type Reply, text } from '../reply.ts'
+import { type Block, buttons, code, type Reply, text } from '../reply.ts'
+import { ALWAYS_ANSWER } from '../run/outsiders.ts'
+import { anyReaderIn, asMembersOnly, whoReadsAlong } from './any-reader.ts'
 import { type Author, authorOf } from './author.ts'
+import { postButton } from './post-button.ts'
 import type { Rhythm } from './rhythms.ts'
 
 interface Sending<S extends Store = Store> extends Pick<Context, 'prometheus'> {
@@ -32,7 +37,7 @@ export interface ScheduledPost<S extends Store = Store> {
   /** Stored with the schedule, and the `type` of its subcommand's answer. */
   readonly kind: AnswerType
   readonly rhythm: Rhythm
-  /** The command that makes whoever types it the schedule's author, if the post may have other teams' reviews. */
+  /** The command that makes whoever types it the schedule's author, if the post may have what's from other channels. */
   readonly takeOver?: string
   /** Resolves to the post, to the reason why there's none this time, or to the time until which it has to wait. */
   write(schedule: WeeklyRow, writing: Writing<S>): Promise<Reply | string | { readonly waitsUntil: Ms }>
@@ -79,23 +84,46 @@ async function send(
 
   const held = { ...row, nextAt: now + WRITING_MS }
   if (!(await updateIf(row, { nextAt: held.nextAt }))) return
-  const author = authorOf(row, poster, instant)
-  const written = await post.write(row, { ...sending, now: instant, date, author })
+  const author = authorOf(row, poster, await anyReaderIn(row, sending, instant))
+  const written = await writeForAll(row, post, { ...sending, now: instant, date, author })
   if (typeof written === 'string') return updateIf(held, { nextAt, sentAt: at, reason: written })
   if ('waitsUntil' in written) return updateIf(held, { nextAt: written.waitsUntil })
 
-  const reply = await withRestriction(written, post, author)
   const reason = 'I was interrupted while posting, and it may be there'
   if (!(await updateIf(held, { nextAt, sentAt: at, reason }))) return
-  const posted = await poster.post(row.workspace, row.place, reply, `${row.kind}-${date}`)
+  const posted = await poster.post(row.workspace, row.place, written, `${row.kind}-${date}`)
   return updateIf({ ...row, nextAt }, afterSending(posted, row, now, maxLate))
 }
 
-async function withRestriction(reply: Reply, { takeOver }: ScheduledPost, author: Author): Promise<Reply> {
+const LEAVES_OUT = "This post leaves out what's from other channels"
+
+/** Why a post can only have its channel's own, and what would change that. Undefined if it can have more. */
+async function limitOf(author: Author, takeOver: string): Promise<{ why: string; blocks: Block[] } | undefined> {
+  const { asker } = author
+  if (isConfined(asker)) {
+    const why = whoReadsAlong(asker)
+    const allow = !asker.isOutsider && postButton('Always answer here', ALWAYS_ANSWER)
+    return { why, blocks: [text(`${LEAVES_OUT}, because ${why}.`), ...buttons([allow])] }
+  }
   const why = await author.whyRestricted()
-  if (!why || !takeOver) return reply
-  const note = text(`This post has no shared reviews, because ${why}. A member can set it again with `, code(takeOver))
-  return { ...reply, blocks: [...reply.blocks, note] }
+  if (!why) return undefined
+  return { why, blocks: [text(`${LEAVES_OUT}, because ${why}. A member can set it again with `, code(takeOver))] }
+}
+
+/** The post as everybody there may read it. It says so if members alone would have got more. */
+async function writeForAll(
+  row: WeeklyRow,
+  post: ScheduledPost,
+  writing: Writing<Store>,
+): ReturnType<typeof post.write> {
+  const { author } = writing
+  const written = await post.write(row, writing)
+  const limit = post.takeOver === undefined ? undefined : await limitOf(author, post.takeOver)
+  if (!limit) return written
+  const whole = await post.write(row, { ...writing, author: { ...author, asker: asMembersOnly(author.asker) } })
+  if (isDeepStrictEqual(written, whole)) return written
+  if (typeof written === 'string') return `I only had other channels' SLOs, and ${limit.why}`
+  return 'blocks' in written ? { ...written, blocks: [...written.blocks, ...limit.blocks] } : written
 }
 
 function afterSending(posted: PostOutcome, before: WeeklyRow, now: Ms, maxLate: Ms): Partial<WeeklyRow> {

@@ -16,6 +16,7 @@ import type { AnswerType } from '../known-names.ts'
 import { type Option, optional, type ValueKind } from '../option.ts'
 import { quoted, Refusal } from '../refusal.ts'
 import { code, text } from '../reply.ts'
+import { offerAlwaysAnswer } from '../run/outsiders.ts'
 import { goAhead, subcommand } from '../subcommand.ts'
 import { nextAfter, nextDatesText, nextOccurrence, type Occurrence } from './recurrence.ts'
 import { type PostTime, weeklyRecurrence } from './rhythms.ts'
@@ -121,10 +122,8 @@ export function weeklySubcommand(post: WeeklyPost): Subcommand<{ when: Option<st
         }
       const lead = `${change ? "Done. I'll" : 'I'} post ${post.subject} here every week, next on `
       const warning = barred || (await ifAnswered(post.lackOf?.(context)))
-      return {
-        answer,
-        blocks: [text(lead, { kind: 'time', at: nextAt }, `.${last}`), ...(warning ? [text(warning)] : [])],
-      }
+      const blocks = [text(lead, { kind: 'time', at: nextAt }, `.${last}`), ...(warning ? [text(warning)] : [])]
+      return post.takeOver ? offerAlwaysAnswer({ answer, blocks }, context) : { answer, blocks }
     },
   })
 }

@@ -2,15 +2,17 @@
 
 import type { LogProblem, Poster, PostOutcome } from '../../core/platform/adapter.ts'
 import { type Button, buttons, compact, main, type Reply, type Span, smallText, text } from '../../core/reply.ts'
+import { anyReaderIn } from '../../core/schedule/any-reader.ts'
 import { postButton } from '../../core/schedule/post-button.ts'
 import { mention, personOf } from '../../format/mentions.ts'
 import { recordQueries } from '../../record/queries.ts'
-import type { Incident, Review } from '../../store/record.ts'
+import { findIncidents, openReader } from '../../record/reader.ts'
+import type { Incident, Line, Review } from '../../store/record.ts'
 import type { Store } from '../../store/store.ts'
 import { todayOf } from '../../values/day.ts'
 import { dueText } from '../../values/due-day.ts'
 import { HOUR_MS } from '../../values/time.ts'
-import { actionCall, loadIncidentsOf } from '../lines/names.ts'
+import { actionCall } from '../lines/names.ts'
 import { type History, loadHistory, slipText } from './history.ts'
 import { LAST_WEEK, MORNING, weekMark } from './reminder-days.ts'
 import { reminderQueries, type Waiting } from './reminder-queries.ts'
@@ -25,7 +27,8 @@ interface Sender {
 
 interface Reminder extends Waiting {
   readonly review: Review
-  readonly incidents: readonly Incident[]
+  /** The first of its review's incidents that everybody may see where it was written. */
+  readonly incident: Incident | undefined
   readonly history: History
 }
 
@@ -51,7 +54,7 @@ function passOnText({ reaches }: Target, canPing: boolean): string | undefined {
 }
 
 function reminderReply(reminder: Reminder, target: Target, now: Temporal.Instant): Reply {
-  const { action, week, review, incidents, history } = reminder
+  const { action, week, review, incident, history } = reminder
   const owner = action.owner ?? ''
   const due = action.due ?? ''
   const clock = { now, zone: review.zone }
@@ -62,8 +65,6 @@ function reminderReply(reminder: Reminder, target: Target, now: Temporal.Instant
     ...(person !== undefined && target.reaches === 'owner' && { pings: person }),
   }
   const isDirect = target.place.startsWith('@')
-  const numberedIn = [isDirect ? action.place : target.place, action.privateTo]
-  const incident = incidents.find(({ place, isRemoved }) => !isRemoved && numberedIn.includes(place))
   const channel = isDirect ? ` in ${mention(`#${action.place}`)}` : ''
   const name = `action ${action.number}${incident ? ` of #${incident.number}` : ''}${channel}`
   const when = due === todayOf(clock).toString() ? 'is due today' : `was due on ${dueText(due, clock)}`
@@ -111,6 +112,17 @@ async function remind(reminder: Reminder, { store, poster }: Sender, now: Tempor
   await queries.claim(reminder)
 }
 
+async function incidentOf(action: Line, sender: Sender, now: Temporal.Instant): Promise<Incident | undefined> {
+  const reader = await openReader({
+    asker: await anyReaderIn(action, sender, now),
+    store: async () => sender.store,
+    thread: {},
+    zones: { get: async () => undefined },
+  })
+  const seen = await findIncidents(reader, { review: action.review })
+  return seen.find(({ place }) => place === action.place) ?? seen[0]
+}
+
 async function remindWorkspace(
   workspace: string,
   waiting: readonly Waiting[],
@@ -129,8 +141,7 @@ async function remindWorkspace(
     return review && morning && morning.epochMilliseconds <= now.epochMilliseconds ? { action, week, review } : []
   })
   if (due.length === 0) return
-  const [incidents, history, mutedRows, busy] = await Promise.all([
-    loadIncidentsOf(actions, { queries, workspace }),
+  const [history, mutedRows, busy] = await Promise.all([
     loadHistory(actions, { queries, workspace }),
     queries.find('muted', { workspace }),
     own.changedSince(workspace, now.epochMilliseconds - QUIET_MS),
@@ -141,8 +152,9 @@ async function remindWorkspace(
     // Claiming an unwanted one keeps it from arriving late, once reminders are on again.
     if (!isWanted) await own.claim({ action, week })
     if (!isWanted || busy.has(review.id)) continue
-    const reminder = { action, week, review, history, incidents: incidents.get(review.id) ?? [] }
-    await remind(reminder, sender, now).catch((error: unknown) => sender.log('error', 'a reminder failed', error))
+    await incidentOf(action, sender, now)
+      .then((incident) => remind({ action, week, review, history, incident }, sender, now))
+      .catch((error: unknown) => sender.log('error', 'a reminder failed', error))
   }
 }
 

@@ -1,14 +1,15 @@
 // Draws a review's card as everybody in its thread may see it, with its buttons.
 
-import { asAskerIn } from '../../core/access/viewer.ts'
-import { nobodyIn } from '../../core/asker.ts'
+import { isDeepStrictEqual } from 'node:util'
+import { isConfined } from '../../core/access/viewer.ts'
 import type { Call } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import type { Poster } from '../../core/platform/adapter.ts'
 import { layOut } from '../../core/replies/layout.ts'
-import { type Reply, text } from '../../core/reply.ts'
+import { type Reply, smallText, text } from '../../core/reply.ts'
 import { createButtonMaker } from '../../core/run/stored-calls.ts'
-import { loadReview, openReader, sloOf } from '../../record/reader.ts'
+import { anyReaderIn, asMembersOnly, whoReadsAlong } from '../../core/schedule/any-reader.ts'
+import { loadReview, openReader } from '../../record/reader.ts'
 import { UNASKED } from '../../store/card-queue.ts'
 import type { ReviewCard } from '../../store/schema.ts'
 import type { Store } from '../../store/store.ts'
@@ -25,8 +26,7 @@ export interface Drawn {
 }
 
 const REMOVED = 'This review was removed, or it has expired.'
-const HIDDEN =
-  "I don't show this card any more, because it's about another channel's SLO and another company can read this channel."
+const CLOSED = "I can't show this review here any more."
 const OUTDATED = "I don't keep this card up to date any more. Ask me for the review to see it as it is now."
 
 export const notice = (words: string): Drawn => ({
@@ -46,13 +46,15 @@ export async function drawCard(
   { store, poster, prometheus }: Drawing,
   now: Temporal.Instant,
 ): Promise<Drawn | undefined> {
-  const { workspace, place, id, thread } = card
-  const hasOutsiders = poster.hasOutsiders ? await poster.hasOutsiders(workspace, place) : false
-  if (hasOutsiders === undefined) return undefined
+  const { workspace, id, thread } = card
+  const anyReader = await anyReaderIn(card, { store, poster }, now)
+  // A blip on the platform would otherwise empty a card, and fill it again.
+  if (anyReader.isUnsure) return undefined
+  const who = whoReadsAlong(anyReader)
+  const hidden = notice(`I don't show this card any more, because it's about another channel's SLO and ${who}.`)
   // A watch ends when another company joins, but its card may still have been waiting.
-  if (hasOutsiders && card.shown === UNASKED) return notice(HIDDEN)
-  const inThread = { ...nobodyIn(card, now), ...(thread !== null && { conversation: { id: thread } }) }
-  const asker = asAskerIn({ ...inThread, hasOutsiders: async () => hasOutsiders }, card)
+  if (anyReader.isOutsider && card.shown === UNASKED) return hidden
+  const asker = { ...anyReader, ...(thread !== null && { conversation: { id: thread } }) }
   const maker = createButtonMaker((_, query) => query(store), asker)
   const reader = await openReader({
     asker,
@@ -66,15 +68,24 @@ export async function drawCard(
   const seen = await loadReview(reader, id)
   // A card of 1.14 has the call that drew it, and its id is no review's.
   if (!seen && card.call !== '{}') return notice(OUTDATED)
-  if (!seen || seen.incidents.length + seen.lines.length === 0) return notice(REMOVED)
-  if (hasOutsiders && seen.incidents.some((each) => (sloOf(each, reader)?.place ?? place) !== place))
-    return notice(HIDDEN)
+  const whole = isConfined(asker)
+    ? await loadReview(await openReader({ ...reader.context, asker: asMembersOnly(asker) }), id)
+    : seen
+  if (!seen || !whole || whole.incidents.length + whole.lines.length === 0) {
+    const unseen = await reader.queries.find('incident', { workspace, review: id, isRemoved: false })
+    return notice(unseen.length > 0 ? CLOSED : REMOVED)
+  }
+  const isAllHidden = seen.incidents.length === 0 && (whole.incidents.length > 0 || seen.lines.length === 0)
+  if (isAllHidden) return hidden
+  const leftOut = smallText(
+    !isDeepStrictEqual(seen, whole) && `This card leaves out what's from other channels, because ${who}.`,
+  )
 
   const { zone } = seen.review
   const inZone = { ...reader, clock: { now, zone } }
   const { reply: drawn, earlier, costs } = await cardOf(seen, inZone)
   const reply = await maker.keep(
-    layOut({ ...drawn, blocks: [...drawn.blocks, ...(await cardControls(seen, costs, inZone))] }),
+    layOut({ ...drawn, blocks: [...drawn.blocks, ...leftOut, ...(await cardControls(seen, costs, inZone))] }),
   )
   return { reply, isNotice: false, zone, earlier }
 }

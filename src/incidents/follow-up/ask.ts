@@ -1,9 +1,9 @@
 // Asks once about a forgotten incident: whether to log an unconfirmed one, and whether one that has been running for hours is over.
 
-import { nobodyIn } from '../../core/asker.ts'
 import { sloCall } from '../../core/call.ts'
-import { type LogProblem, mayHaveOutsiders, type Poster, type PostOutcome } from '../../core/platform/adapter.ts'
+import type { LogProblem, Poster, PostOutcome } from '../../core/platform/adapter.ts'
 import { type Block, bold, buttons, type Reply, text } from '../../core/reply.ts'
+import { anyReaderIn } from '../../core/schedule/any-reader.ts'
 import { postButton } from '../../core/schedule/post-button.ts'
 import { figuresText, incidentName, lengthText } from '../../record/describe.ts'
 import { openReader, type Reader, sloOf } from '../../record/reader.ts'
@@ -32,16 +32,13 @@ async function readerIn(
   sender: Sender,
   now: Temporal.Instant,
 ): Promise<Reader | undefined> {
-  const { store, poster } = sender
-  const where = { workspace: incident.workspace, place }
   const opened = await openReader({
-    asker: nobodyIn(where, now),
-    store: async () => store,
+    asker: await anyReaderIn({ workspace: incident.workspace, place }, sender, now),
+    store: async () => sender.store,
     thread: {},
     zones: { get: async () => undefined },
   })
-  const slo = sloOf(incident, opened)
-  if (!slo || (slo.place !== place && (await mayHaveOutsiders(poster, where)))) return undefined
+  if (!sloOf(incident, opened)) return undefined
   const [review] = await opened.queries.find('review', { workspace: incident.workspace, id: incident.review })
   return { ...opened, clock: { now, zone: review?.zone ?? 'UTC' } }
 }

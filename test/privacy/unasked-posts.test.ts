@@ -1,0 +1,113 @@
+// A card, a scheduled post, a reminder or a question only has what everybody in its channel may read, and says if that isn't all.
+
+import { expect, test } from 'vitest'
+import { openTeam, type Who } from '../support/team.ts'
+
+const DAY = 24 * 60
+const VENDORS: Who = { place: 'vendors', thread: 'outage' }
+type Readers = 'members' | 'guests' | 'another company' | 'unknown'
+
+/** #vendors has portal with incident 1, whose cause and action were written in #reviews. */
+async function openCompany(readers: Readers) {
+  const state = { readers, isReviewsPrivate: false }
+  const has = (place: string, those: Readers): boolean => place === 'vendors' && state.readers === those
+  const team = await openTeam(
+    {},
+    {
+      channels: {
+        describe: async (_, id) => ({ id, name: id, isPrivate: id === 'reviews' && state.isReviewsPrivate }),
+      },
+      readers: {
+        hasOutsiders: async (_, place) => has(place, 'another company'),
+        hasGuests: async (_, place) =>
+          has(place, 'unknown') ? Promise.reject(new Error('silent')) : has(place, 'guests'),
+      },
+    },
+  )
+  await team.say('/slo set portal 99.9 30d', VENDORS)
+  await team.say('/slo log portal 14:00-14:10', VENDORS)
+  await team.wait(1)
+  await team.say('/slo note #1 cause: the zebra certificate expired', { place: 'reviews' })
+  await team.say('/slo note #1 action: renew the zebra key, me, by tomorrow', { place: 'reviews' })
+  await team.wait(1)
+  const inVendors = () => [...team.posts, ...team.edits].filter(({ place }) => place === 'vendors')
+  const card = () => inVendors().findLast(({ answer }) => answer.type !== 'incident')?.text
+  return { ...team, state, inVendors, card }
+}
+
+test('a card follows another channel that adds a line, closes, opens and turns private', async () => {
+  const team = await openCompany('members')
+  const shown = [team.card()]
+  await team.say('/slo share off', { place: 'reviews' })
+  await team.wait(1)
+  shown.push(team.card())
+  await team.press(await team.say('/slo share reviews', { place: 'reviews' }), 'Yes')
+  await team.wait(1)
+  shown.push(team.card())
+  team.state.isReviewsPrivate = true
+  await team.wait(4)
+  await team.wait(1)
+  shown.push(team.card())
+  expect(shown.map((each) => each?.includes('zebra'))).toEqual([true, false, true, false])
+})
+
+test('beside guests a card says that it leaves something out, until a member allows that', async () => {
+  const team = await openCompany('guests')
+  expect(team.card()).toContain("leaves out what's from other channels, because guests read along")
+  await team.say('/slo share guests', VENDORS)
+  await team.wait(1)
+  expect(team.card()).toContain('zebra')
+  await team.say('/slo share no-guests', VENDORS)
+  await team.wait(1)
+  expect(team.card()).not.toContain('zebra')
+})
+
+test.each(['members', 'guests', 'another company', 'unknown'] as const)(
+  "the weekly and the monthly post have other channels' words among %s only if those are members",
+  async (readers) => {
+    const team = await openCompany(readers)
+    await team.say('/slo weekly mon 09:00', VENDORS)
+    await team.say('/slo monthly on', VENDORS)
+    await team.wait(3 * DAY + 17 * 60)
+    await team.wait(22 * DAY)
+    const scheduled = team.posts.filter(({ text }) => /Error budgets this week|Reliability report/.test(text))
+    expect(scheduled.length).toBeGreaterThan(1)
+    for (const { text, buttons } of scheduled) {
+      expect(text.includes('zebra')).toBe(readers === 'members')
+      expect(text.includes("leaves out what's from other channels")).toBe(readers !== 'members')
+      expect(buttons.some(({ label }) => label === 'Always answer here')).toBe(readers === 'guests')
+    }
+    expect(JSON.stringify(team.inVendors()).includes('zebra')).toBe(readers === 'members')
+  },
+)
+
+test.each(['/slo weekly mon 09:00', '/slo monthly on'])('%s offers Always answer here beside guests', async (line) => {
+  const team = await openCompany('guests')
+  const saved = await team.say(line, { ...VENDORS, hasGuests: async () => true })
+  expect((await team.press(saved, 'Always answer here')).text).toContain("this channel's guests can read that")
+})
+
+test("a channel with guests and without SLOs gets no post on other teams' budgets, and can find out why", async () => {
+  const team = await openTeam({}, { readers: { hasGuests: async () => true } })
+  await team.say('/slo set checkout 99.9 30d')
+  await team.say('/slo weekly mon 09:00', VENDORS)
+  await team.wait(3 * DAY + 17 * 60)
+  expect(team.posts).toEqual([])
+  expect((await team.say('/slo weekly', VENDORS)).text).toContain('guests read along')
+})
+
+test("an action is reminded of where it was written, with its incident's number", async () => {
+  const team = await openCompany('guests')
+  await team.wait(DAY)
+  const reminders = team.posts.filter(({ answer }) => answer.type === 'reminder')
+  expect(reminders).toMatchObject([{ place: 'reviews', text: expect.stringContaining('action 1 of #1') }])
+})
+
+test("a report on another team's SLO counts from a channel with guests, which gets no card or question about it", async () => {
+  const team = await openTeam({}, { readers: { hasGuests: async (_, place) => place === 'vendors' } })
+  await team.say('/slo set checkout 99.9 30d')
+  await team.say('/slo tell name=checkout when=14:00-16:00 share=100%', VENDORS)
+  await team.wait(DAY)
+  expect((await team.gate('checkout')).verdict).toBe('no')
+  expect(team.posts.filter(({ place }) => place === 'vendors')).toEqual([])
+})
