@@ -15,7 +15,7 @@ async function teamWithSlo(): Promise<Team> {
 
 const postsOf = ({ posts }: Team, type: string) => posts.filter(({ answer }) => answer.type === type)
 
-test("a member's report is asked about once, at 09:00 on the next weekday", async () => {
+test("a report is asked about once, at 09:00 on the next weekday", async () => {
   const team = await teamWithSlo()
   await team.wait(24 * HOUR)
   await team.say('/slo tell when=14:00-14:10', THREAD)
@@ -27,7 +27,8 @@ test("a member's report is asked about once, at 09:00 on the next weekday", asyn
   await team.wait(24 * HOUR)
 
   const [question, ...others] = postsOf(team, 'reminder')
-  expect(others).toEqual([])
+  // A guest's report counts for the team too, and would expire unless somebody logs it.
+  expect(others).toHaveLength(1)
   await team.press(question as NonNullable<typeof question>, 'Log it', THREAD)
   expect((await team.gate()).spentSeconds).toBe(600)
 })
