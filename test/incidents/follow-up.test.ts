@@ -15,7 +15,7 @@ async function teamWithSlo(): Promise<Team> {
 
 const postsOf = ({ posts }: Team, type: string) => posts.filter(({ answer }) => answer.type === type)
 
-test("a report is asked about once, at 09:00 on the next weekday", async () => {
+test('a report is asked about once, at 09:00 on the next weekday', async () => {
   const team = await teamWithSlo()
   await team.wait(24 * HOUR)
   await team.say('/slo tell when=14:00-14:10', THREAD)

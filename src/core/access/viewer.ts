@@ -129,6 +129,14 @@ export const asSoleReader = <A extends Standing>(asker: A): A => ({
   hasGuests: async () => false,
 })
 
+/** A member alone in the same place. That's for finding out whether a post leaves something out, and never for posting. */
+export const asMemberAlone = <A extends Standing>(asker: A): A => ({
+  ...asSoleReader(asker),
+  isOutsider: false,
+  isConfined: undefined,
+  isRestricted: async () => false,
+})
+
 /** The asker in the channel or the private thread where something was written. */
 export function asAskerIn<A extends Standing>(
   { channel: _, ...asker }: A,

@@ -4,7 +4,7 @@
 // and everybody gets that one if it says the same.
 
 import { isDeepStrictEqual } from 'node:util'
-import { isMember } from '../access/checks.ts'
+import { isMember, seesChannel } from '../access/checks.ts'
 import { confined, isConfined, type Strangers, strangersIn, withOwnReach } from '../access/viewer.ts'
 import { ONLY_READS } from '../bot.ts'
 import type { CallPress } from '../buttons.ts'
@@ -140,7 +140,7 @@ export async function checkedReply(reply: Reply, work: Work, context: Context): 
 
 /** A private thread can't change its channel's settings. */
 const alwaysButton = ({ asker, button }: Context): Button | undefined =>
-  asker.isPrivateThread ? undefined : button('Always answer here', ALWAYS_ANSWER)
+  seesChannel(asker) ? button('Always answer here', ALWAYS_ANSWER) : undefined
 
 /** Adds **Always answer here** to the receipt of something that will post by itself, if guests would limit those posts. */
 export async function offerAlwaysAnswer<R extends Reply>(reply: R, context: Context): Promise<R> {

@@ -1,7 +1,8 @@
 // Says whom to read the record for, before a post that nobody has asked for: a card, a report, a reminder or a question.
 
 import type { Store } from '../../store/store.ts'
-import { AMONG_MEMBERS, asAnyReader, asAskerIn } from '../access/viewer.ts'
+import { seesWorkspace } from '../access/checks.ts'
+import { asAnyReader, asAskerIn } from '../access/viewer.ts'
 import { type Asker, nobodyIn } from '../asker.ts'
 import { mayHaveOutsiders, type Poster } from '../platform/adapter.ts'
 
@@ -42,15 +43,6 @@ export async function anyReaderIn(
   return asAnyReader({ asker, store: async () => store })
 }
 
-/** The same place if only members read along. That's for finding out whether a post leaves something out, and never for posting. */
-export const asMembersOnly = (asker: Asker): Asker => ({
-  ...asker,
-  ...AMONG_MEMBERS,
-  isPrivateThread: asker.isPrivateThread,
-  isConfined: undefined,
-  hasGuests: async () => false,
-})
-
 /** Why a confined reader is confined, to follow "because". */
-export const whoReadsAlong = ({ isOutsider }: Asker): string =>
-  isOutsider ? 'another company may be reading along' : 'guests read along'
+export const whoReadsAlong = (asker: Asker): string =>
+  seesWorkspace(asker) ? 'guests read along' : 'another company may be reading along'

@@ -6,13 +6,14 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Ms, WeeklyRow } from '../../store/schema.ts'
 import type { Store } from '../../store/store.ts'
-import { isConfined } from '../access/viewer.ts'
+import { seesWorkspace } from '../access/checks.ts'
+import { asMemberAlone, isConfined } from '../access/viewer.ts'
 import type { Context } from '../context.ts'
 import type { AnswerType } from '../known-names.ts'
 import type { LogProblem, Poster, PostOutcome } from '../platform/adapter.ts'
 import { type Block, buttons, code, type Reply, text } from '../reply.ts'
 import { ALWAYS_ANSWER } from '../run/outsiders.ts'
-import { anyReaderIn, asMembersOnly, whoReadsAlong } from './any-reader.ts'
+import { anyReaderIn, whoReadsAlong } from './any-reader.ts'
 import { type Author, authorOf } from './author.ts'
 import { postButton } from './post-button.ts'
 import type { Rhythm } from './rhythms.ts'
@@ -102,7 +103,7 @@ async function limitOf(author: Author, takeOver: string): Promise<{ why: string;
   const { asker } = author
   if (isConfined(asker)) {
     const why = whoReadsAlong(asker)
-    const allow = !asker.isOutsider && postButton('Always answer here', ALWAYS_ANSWER)
+    const allow = seesWorkspace(asker) && postButton('Always answer here', ALWAYS_ANSWER)
     return { why, blocks: [text(`${LEAVES_OUT}, because ${why}.`), ...buttons([allow])] }
   }
   const why = await author.whyRestricted()
@@ -120,7 +121,7 @@ async function writeForAll(
   const written = await post.write(row, writing)
   const limit = post.takeOver === undefined ? undefined : await limitOf(author, post.takeOver)
   if (!limit) return written
-  const whole = await post.write(row, { ...writing, author: { ...author, asker: asMembersOnly(author.asker) } })
+  const whole = await post.write(row, { ...writing, author: { ...author, asker: asMemberAlone(author.asker) } })
   if (isDeepStrictEqual(written, whole)) return written
   if (typeof written === 'string') return `I only had other channels' SLOs, and ${limit.why}`
   return 'blocks' in written ? { ...written, blocks: [...written.blocks, ...limit.blocks] } : written

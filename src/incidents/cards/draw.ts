@@ -1,14 +1,15 @@
 // Draws a review's card as everybody in its thread may see it, with its buttons.
 
 import { isDeepStrictEqual } from 'node:util'
-import { isConfined } from '../../core/access/viewer.ts'
+import { seesWorkspace } from '../../core/access/checks.ts'
+import { asMemberAlone, isConfined } from '../../core/access/viewer.ts'
 import type { Call } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import type { Poster } from '../../core/platform/adapter.ts'
 import { layOut } from '../../core/replies/layout.ts'
 import { type Reply, smallText, text } from '../../core/reply.ts'
 import { createButtonMaker } from '../../core/run/stored-calls.ts'
-import { anyReaderIn, asMembersOnly, whoReadsAlong } from '../../core/schedule/any-reader.ts'
+import { anyReaderIn, whoReadsAlong } from '../../core/schedule/any-reader.ts'
 import { loadReview, openReader } from '../../record/reader.ts'
 import { UNASKED } from '../../store/card-queue.ts'
 import type { ReviewCard } from '../../store/schema.ts'
@@ -53,7 +54,7 @@ export async function drawCard(
   const who = whoReadsAlong(anyReader)
   const hidden = notice(`I don't show this card any more, because it's about another channel's SLO and ${who}.`)
   // A watch ends when another company joins, but its card may still have been waiting.
-  if (anyReader.isOutsider && card.shown === UNASKED) return hidden
+  if (!seesWorkspace(anyReader) && card.shown === UNASKED) return hidden
   const asker = { ...anyReader, ...(thread !== null && { conversation: { id: thread } }) }
   const maker = createButtonMaker((_, query) => query(store), asker)
   const reader = await openReader({
@@ -69,7 +70,7 @@ export async function drawCard(
   // A card of 1.14 has the call that drew it, and its id is no review's.
   if (!seen && card.call !== '{}') return notice(OUTDATED)
   const whole = isConfined(asker)
-    ? await loadReview(await openReader({ ...reader.context, asker: asMembersOnly(asker) }), id)
+    ? await loadReview(await openReader({ ...reader.context, asker: asMemberAlone(asker) }), id)
     : seen
   if (!seen || !whole || whole.incidents.length + whole.lines.length === 0) {
     const unseen = await reader.queries.find('incident', { workspace, review: id, isRemoved: false })
