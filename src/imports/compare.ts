@@ -9,14 +9,14 @@ import type { Incident } from '../store/record.ts'
 import type { SloRow } from '../store/schema.ts'
 import { type Answers, ImportQuestion } from '../values/table/problems.ts'
 import { figuresOfRow, flatten } from './convert.ts'
-import type { FlatIncident, LoggedRow } from './flat-incident.ts'
+import type { FlatIncident } from './flat-incident.ts'
 import type { ParsedIncidentTable } from './read/incidents.ts'
 import type { NewIncident } from './read/join.ts'
 import { type Comparison, compareWithLog } from './read/known.ts'
 import { MAY_SAY_PLANNED } from './read/notes.ts'
 
 export interface Compared extends Comparison {
-  /** The channel's logged incidents, by their numbers. */
+  /** The logged incidents, by the numbers that the comparison has for them. */
   readonly logged: ReadonlyMap<number, Incident>
 }
 
@@ -24,9 +24,13 @@ export const rowText = (row: NewIncident, { clock, now }: Reader): string =>
   `${figuresText(figuresOfRow(row, now), clock)}${row.note && ` – ${cut(row.note, 80)}`}`
 
 /** What each incident was before somebody corrected it, by its id. What an Undo took back doesn't count, so it can be imported again. */
-async function earlierVersions({ queries, workspace, viewer }: Reader): Promise<ReadonlyMap<string, FlatIncident[]>> {
+async function earlierVersions(
+  slos: readonly SloRow[],
+  { queries, workspace }: Reader,
+): Promise<ReadonlyMap<string, FlatIncident[]>> {
   const act = ['edit', 'exclude', 'include']
-  const filter = { workspace, place: viewer.place, kind: 'incident', act, isWaiting: false, undoes: null } as const
+  const place = [...new Set(slos.map((slo) => slo.place))]
+  const filter = { workspace, place, kind: 'incident', act, isWaiting: false, undoes: null } as const
   const versions = (await queries.find('entry', filter)).map(({ before }) => before as Incident | null)
   const byId = Map.groupBy(
     compact(versions).filter(({ isLogged }) => isLogged),
@@ -35,15 +39,17 @@ async function earlierVersions({ queries, workspace, viewer }: Reader): Promise<
   return new Map([...byId].map(([id, earlier]) => [id, earlier.map((each) => ({ phases: null, ...flatten(each) }))]))
 }
 
-const loggedRow = (incident: Incident, earlier: readonly FlatIncident[]): LoggedRow => ({
-  ...flatten(incident),
-  earlier,
-})
+/** Two incidents from before 3.0 may have the same number. The later one then goes by one that no incident has. */
+function byDistinctNumber(incidents: readonly Incident[]): ReadonlyMap<number, Incident> {
+  const all = new Map<number, Incident>()
+  for (const [at, each] of incidents.entries()) all.set(all.has(each.number) ? -at : each.number, each)
+  return all
+}
 
 /** @param more how many further rows resemble a logged incident */
 function askIfSame(
   row: NewIncident,
-  incident: Incident,
+  [number, incident]: readonly [number, Incident],
   more: number,
   { same }: Answers,
   reader: Reader,
@@ -55,8 +61,8 @@ function askIfSame(
     `Logged as ${incidentLine(incident, reader)}`,
   ]
   return new ImportQuestion('same', question.join('\n'), {
-    [answer(`${incident.number}=yes`)]: 'Yes, the same',
-    [answer(`${incident.number}=no`)]: 'No, count both',
+    [answer(`${number}=yes`)]: 'Yes, the same',
+    [answer(`${number}=no`)]: 'No, count both',
     ...(more > 0 && { [answer('rest=yes')]: 'All are logged already', [answer('rest=no')]: 'All are new' }),
   })
 }
@@ -70,16 +76,16 @@ export async function compareRows(
 ): Promise<Compared> {
   const [all, earlier] = await Promise.all([
     findIncidents(reader, { slo: slos.map(({ id }) => id), isLogged: true }),
-    earlierVersions(reader),
+    earlierVersions(slos, reader),
   ])
-  const logged = new Map(all.map((incident) => [incident.number, incident]))
+  const logged = byDistinctNumber(all)
   // An export lists the latest first. Reversing it before the sort keeps the order of incidents that start together.
   const rows = incidents.toReversed().sort((a, b) => a.startsAt - b.startsAt)
   // It has a yes or a no for each incident's number, or for the rest.
   const same = new URLSearchParams(answers.same)
   const comparison = compareWithLog(
     rows,
-    all.map((each) => loggedRow(each, earlier.get(each.id) ?? [])),
+    [...logged].map(([number, each]) => ({ ...flatten(each), number, earlier: earlier.get(each.id) ?? [] })),
     {
       zone: reader.clock.zone,
       hasShares: answers.noted === 'yes' || used.some(({ role }) => role === 'share'),
@@ -92,6 +98,7 @@ export async function compareRows(
     },
   )
   const [first, ...others] = comparison.lookalikes
-  if (first) throw askIfSame(first.row, logged.get(first.logged.number) as Incident, others.length, answers, reader)
-  return { ...comparison, logged }
+  if (!first) return { ...comparison, logged }
+  const { number } = first.logged
+  throw askIfSame(first.row, [number, logged.get(number) as Incident], others.length, answers, reader)
 }

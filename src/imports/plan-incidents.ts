@@ -10,11 +10,10 @@ import { ALL_FIGURES } from '../record/guard.ts'
 import { type Reader, sloOf } from '../record/reader.ts'
 import { editsOf } from '../record/receipt.ts'
 import { added, newIncident, newLine, newReview, originOf } from '../record/rows.ts'
-import { requireChannelSlo, SET_EXAMPLE } from '../slos/choose.ts'
+import { mayLog, SET_EXAMPLE, writableSlo } from '../slos/choose.ts'
 import { slosMeant } from '../slos/meant.ts'
 import type { Edit, Incident, Origin } from '../store/record.ts'
 import type { SloRow } from '../store/schema.ts'
-import { otherReaders } from '../values/slo-names.ts'
 import type { Answers } from '../values/table/problems.ts'
 import { type Compared, compareRows, rowText } from './compare.ts'
 import { figuresOfRow } from './convert.ts'
@@ -111,29 +110,22 @@ function preview(table: ParsedIncidentTable, compared: Compared, additions: Batc
   ])
 }
 
-/** Warns that the notes on a shared SLO leave the channel. */
-function readersText(rows: readonly NewIncident[], slos: readonly SloRow[], { context }: Reader): string | undefined {
-  const withNotes = slos.filter(({ id }) => rows.some(({ slo, note }) => slo === id && note))
-  const readers = withNotes.length > 0 && otherReaders(withNotes, context.asker)
-  return readers ? `${readers} will be able to read their notes.` : undefined
-}
-
 /** Throws an ImportQuestion if something is unclear, and a Refusal for a faulty table. */
 export async function planIncidents(file: string, answers: Answers, reader: Reader): Promise<Plan> {
   const { columns } = answers
   const cells = withPickedColumns(parseTable(file, columns !== undefined), columns)
   if (reader.slos.length === 0)
     throw new Refusal('no-slo', 'Save the SLOs of these incidents first, and then send me the file again.', SET_EXAMPLE)
-  const slos = slosMeant(undefined, reader).map((slo) => requireChannelSlo(slo, reader.context.asker))
+  const { asker } = reader.context
+  const usual = slosMeant(undefined, reader)
+  const open = usual.filter((slo) => mayLog(slo, asker))
+  // A table without a column for the service would otherwise land on the only open one.
+  const slos = open.length > 1 ? open : usual.map((slo) => writableSlo(slo, asker))
   const table = await readIncidents(cells, slos, reader.clock, answers)
   const compared = await compareRows(table, slos, answers, reader)
   const additions = await additionsOf(compared.added, slos[0], reader)
   const updates = await updatesOf(compared, table, reader)
-  const remarks = compact([
-    columns && `I read ${listText(pickedTexts(cells, columns))}.`,
-    ...table.remarks,
-    readersText(compared.added, slos, reader),
-  ])
+  const remarks = compact([columns && `I read ${listText(pickedTexts(cells, columns))}.`, ...table.remarks])
   return {
     noun: 'incident',
     read: table.incidents.length,

@@ -41,7 +41,8 @@ export function checkFailed(failed: number | null | undefined, slo: SloRow | und
 /** A report is a member's once they state its figures, so one from a guest then counts beyond its thread. */
 async function vouchedFor(incident: Incident, reader: Reader): Promise<Partial<Incident>> {
   if (incident.toldBy !== 'guest') return { toldBy: 'member' }
-  if (incident.isLogged || incident.toldIn !== reader.viewer.place) return {}
+  if (incident.isLogged) return {}
+  if (incident.toldIn !== reader.viewer.place) return { toldBy: 'member', expiresAt: null }
   const { audience } = originOf(sloOf(incident, reader), reader)
   return { toldBy: 'member', audience, expiresAt: null }
 }

@@ -1,32 +1,29 @@
 // Finds the public channels that hold parts of a review which the viewer can't read, so that no reply takes those for missing.
 
-import { seesWorkspace } from '../core/access/checks.ts'
 import { hasOtherCompany } from '../core/access/viewer.ts'
-import { describeChannels } from '../core/platform/watching.ts'
 import { listText } from '../format/text.ts'
 import type { SloRow } from '../store/schema.ts'
-import type { ReviewPart } from './queries.ts'
+import { inParts, type ReviewPart } from './queries.ts'
 import { findIncidents, type Reader } from './reader.ts'
 
 export interface Elsewhere extends ReviewPart {
-  /** Such as "#reviews". */
+  /** Such as "#reviews", or "another channel" for a guest. */
   readonly channel: string
 }
 
 /** Nothing is told of a channel that isn't known to be public, and nothing where another company reads. */
-async function inPublicChannels(parts: readonly ReviewPart[], { context, workspace }: Reader): Promise<Elsewhere[]> {
-  if (parts.length === 0 || !seesWorkspace(context.asker) || (await hasOtherCompany(context.asker))) return []
-  const facts = await describeChannels(context.channels, workspace, [...new Set(parts.map(({ place }) => place))])
-  return parts.flatMap((part) => {
-    const channel = facts.get(part.place)
-    return channel?.isPrivate === false ? { ...part, channel: `#${channel.name}` } : []
-  })
+async function named(parts: readonly ReviewPart[], { context, viewer }: Reader): Promise<Elsewhere[]> {
+  if (parts.length === 0 || viewer.role === 'outsider' || (await hasOtherCompany(context.asker))) return []
+  return parts.map((part) => ({
+    ...part,
+    channel: viewer.readsWorkspace && part.name ? `#${part.name}` : 'another channel',
+  }))
 }
 
 /** The kinds of lines, and the postmortems, that other channels have for these reviews. */
 export async function findElsewhere(reviews: readonly string[], reader: Reader): Promise<Elsewhere[]> {
   if (reviews.length === 0) return []
-  return inPublicChannels(await reader.queries.partsBeyond(reader.viewer, reviews), reader)
+  return named(await inParts(reviews, (part) => reader.queries.partsBeyond(reader.viewer, part)), reader)
 }
 
 const channelsText = (parts: readonly Elsewhere[]): string =>
@@ -44,18 +41,16 @@ export function elsewhereText(parts: readonly Elsewhere[]): string {
  * @param only the id of the one review that a list is about
  */
 export async function actionsElsewhereText(slos: readonly SloRow[], reader: Reader, only?: string): Promise<string> {
-  const all = await reader.queries.openActionsBeyond(reader.viewer)
-  // A reply says anyway that it can't see the reviews of a team that doesn't share them.
-  const parts = all.filter(
-    ({ place, review }) => (only ?? review) === review && !slos.some((slo) => slo.place === place),
-  )
+  const incidents = { slo: slos.map(({ id }) => id), ...(only && { review: only }) }
+  const all = await reader.queries.openActionsBeyond(reader.viewer, incidents)
+  // A reply says anyway that it can't see the reviews of a closed team.
+  const parts = all.filter(({ place }) => !slos.some((slo) => slo.place === place))
   if (parts.length === 0) return ''
-  const incidents = await findIncidents(reader, { review: [...new Set(parts.map(({ review }) => review))] })
-  const covered = new Set(incidents.flatMap(({ slo, review }) => (slos.some(({ id }) => id === slo) ? review : [])))
-  const told = await inPublicChannels(
-    parts.filter(({ review }) => covered.has(review)),
+  const seen = await findIncidents(reader, { ...incidents, review: [...new Set(parts.map(({ review }) => review))] })
+  const reviews = new Set(seen.map(({ review }) => review))
+  const told = await named(
+    parts.filter(({ review }) => reviews.has(review)),
     reader,
   )
-  if (told.length === 0) return ''
-  return `There are open actions in ${channelsText(told)} that I can't show here.`
+  return told.length > 0 ? `There are open actions in ${channelsText(told)} that I can't show here.` : ''
 }

@@ -22,6 +22,12 @@ function conditionFor(column: string, value: unknown): RawBuilder<boolean> {
   return sql`${name} = ${typeof value === 'boolean' ? Number(value) : value}`
 }
 
+/** Runs a query for each part of a long list. */
+export async function inParts<T, R>(values: readonly T[], find: (part: readonly T[]) => Promise<R[]>): Promise<R[]> {
+  if (values.length <= MOST_VALUES) return find(values)
+  return [...(await find(values.slice(0, MOST_VALUES))), ...(await inParts(values.slice(MOST_VALUES), find))]
+}
+
 export const matching = (filter: object): RawBuilder<boolean> =>
   sql`${sql.join(
     Object.entries(filter).map(([column, value]) => conditionFor(column, value)),
@@ -31,21 +37,26 @@ export const matching = (filter: object): RawBuilder<boolean> =>
 export async function findRows<K extends TableKind>(db: Db, kind: K, filter: Filter<K>): Promise<RowOf<K>[]> {
   const [column = '', long] =
     Object.entries(filter).find(([, it]) => Array.isArray(it) && it.length > MOST_VALUES) ?? []
-  if (Array.isArray(long)) {
-    const parts = [long.slice(0, MOST_VALUES), long.slice(MOST_VALUES)]
-    return (await Promise.all(parts.map((part) => findRows(db, kind, { ...filter, [column]: part })))).flat()
-  }
+  if (Array.isArray(long)) return inParts(long, (part) => findRows(db, kind, { ...filter, [column]: part }))
   return decode(kind, await untyped(db).selectFrom(TABLES[kind].name).selectAll().where(matching(filter)).execute())
 }
 
-/** That a channel has something for a review, without its words. */
+/** That a public channel has something for a review, without its words. */
 export interface ReviewPart extends Pick<Line, 'review' | 'place'> {
   readonly kind: Line['kind'] | 'postmortem'
   readonly hasOpenAction: boolean
+  /** The channel's. */
+  readonly name: string
 }
 
-const partOf = ({ review, place, kind, isDone }: Stored): ReviewPart =>
-  ({ review, place, kind, hasOpenAction: kind === 'action' && Number(isDone) === 0 }) as ReviewPart
+const partOf = ({ review, place, kind, isDone, name }: Stored): ReviewPart =>
+  ({ review, place, kind, name, hasOpenAction: kind === 'action' && Number(isDone) === 0 }) as ReviewPart
+
+/** The reviews of the incidents that fit a filter. */
+export type OfIncidents = Omit<Filter<'incident'>, 'workspace'>
+
+const hasIncident = (workspace: string, filter: OfIncidents): RawBuilder<boolean> =>
+  sql`review in (select review from review_incidents where ${matching({ workspace, isRemoved: false, ...filter })})`
 
 export function recordQueries(db: Db) {
   const select = (kind: TableKind, workspace: string) =>
@@ -71,13 +82,22 @@ export function recordQueries(db: Db) {
       .where('place', '=', place)
       .where(sql<boolean>`is_private = 0`),
   )
-  const linesBeyond = (audience: Audience, filter: Filter<'line'>) =>
-    select('line', filter.workspace)
+  /** What can't be read there, outside private threads. */
+  const beyond = (kind: 'line' | 'postmortem', audience: Audience) =>
+    select(kind, audience.workspace)
       .clearSelect()
-      .select(['review', 'place', 'kind', 'isDone'])
+      .select(['review', 'place'])
+      .where(sql<boolean>`private_to is null and ${readableIn(audience)} is not true`)
+  const linesBeyond = (audience: Audience) =>
+    beyond('line', audience)
+      .select(['kind', 'isDone'])
       .distinct()
-      .where(matching({ ...filter, isRemoved: false, privateTo: null }))
-      .where(sql<boolean>`kind <> 'unsorted' and ${readableIn(audience)} is not true`)
+      .where(sql<boolean>`is_removed = 0 and kind <> 'unsorted'`)
+  async function inPublicChannels(workspace: string, parts: ReturnType<typeof beyond>): Promise<ReviewPart[]> {
+    const { rows } = await sql<Stored>`select parts.*, name from ${parts} as parts cross join places
+      where workspace = ${workspace} and places.place = parts.place and visibility = 'public'`.execute(db)
+    return rows.map(partOf)
+  }
   const suggestions = prepared(db, (workspace: string) => select('suggestion', workspace))
   const unsettled = prepared(db, (workspace: string) =>
     select('incident', workspace).where(sql<boolean>`audience = 'unknown' and is_logged = 0 and is_removed = 0`),
@@ -136,22 +156,24 @@ export function recordQueries(db: Db) {
         .execute()
       return decode('line', rows)
     },
-    /** What closed channels have for these reviews, outside their private threads. */
-    async partsBeyond(audience: Audience, reviews: readonly string[]): Promise<ReviewPart[]> {
-      const { workspace } = audience
-      const filter = { workspace, ...(reviews.length <= MOST_VALUES && { review: reviews }) }
-      const postmortems = select('postmortem', workspace)
-        .clearSelect()
-        .select(['review', 'place', sql<string>`'postmortem'`.as('kind'), sql<number>`0`.as('isDone')])
-        .where(matching({ ...filter, privateTo: null }))
-        .where(sql<boolean>`${readableIn(audience)} is not true`)
-      return (await linesBeyond(audience, filter).unionAll(postmortems).execute()).map(partOf)
+    /** The same for the reviews of some incidents, which may be too many to name. */
+    async linesOf(audience: Audience, filter: Filter<'line'>, incidents: OfIncidents): Promise<Line[]> {
+      const lines = select('line', filter.workspace).where(matching(filter)).where(readableIn(audience))
+      return decode('line', await lines.where(hasIncident(filter.workspace, incidents)).execute())
     },
-    /** The same for the open actions of all reviews. */
-    openActionsBeyond: async (audience: Audience): Promise<ReviewPart[]> =>
-      (await linesBeyond(audience, { workspace: audience.workspace, kind: 'action', isDone: false }).execute()).map(
-        partOf,
-      ),
+    /** What public channels have for these reviews, and can't be read there. */
+    partsBeyond(audience: Audience, reviews: readonly string[]): Promise<ReviewPart[]> {
+      const { workspace } = audience
+      const isOfThem = matching({ review: reviews })
+      const postmortems = beyond('postmortem', audience).select([sql`'postmortem'`.as('kind'), sql`0`.as('isDone')])
+      return inPublicChannels(workspace, linesBeyond(audience).where(isOfThem).unionAll(postmortems.where(isOfThem)))
+    },
+    /** The same for the open actions of some incidents. */
+    openActionsBeyond(audience: Audience, incidents: OfIncidents): Promise<ReviewPart[]> {
+      const { workspace } = audience
+      const actions = linesBeyond(audience).where(matching({ kind: 'action', isDone: false }))
+      return inPublicChannels(workspace, actions.where(hasIncident(workspace, incidents)))
+    },
     /** 0 if the workspace has had none. */
     async lastChange(workspace: string): Promise<number> {
       const last = select('entry', workspace).clearSelect().select('sequence').orderBy('sequence', 'desc')

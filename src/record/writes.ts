@@ -2,8 +2,8 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { sql } from 'kysely'
-import { isProgress, PROGRESS } from '../store/action-progress.ts'
-import type { Edit, Entry, Incident, RowKind } from '../store/record.ts'
+import { firstIdOf, isProgress, PROGRESS } from '../store/action-progress.ts'
+import type { Edit, Entry, Incident, Line, RowKind } from '../store/record.ts'
 import type { Db, Engine } from '../store/schema.ts'
 import { Conflict } from '../store/table.ts'
 import { markCards } from './cards.ts'
@@ -61,6 +61,7 @@ export function actOf(edit: Edit): string {
 function entryOf(edit: Edit, nth: number, sequence: number, heading: Heading): Entry {
   const row = (edit.after ?? edit.before) as { place: string; id?: string; slo?: string | null; incident?: string }
   const incident = edit.kind === 'incident' ? (row as Incident) : undefined
+  const act = actOf(edit)
   return {
     ...heading,
     kind: edit.kind,
@@ -69,10 +70,11 @@ function entryOf(edit: Edit, nth: number, sequence: number, heading: Heading): E
     place: row.place,
     nth,
     sequence,
-    act: actOf(edit),
+    act,
     slo: (edit.kind === 'slo' || edit.kind === 'override' ? row.id : row.slo) ?? null,
     incident: incident?.id ?? row.incident ?? null,
     number: incident?.number || null,
+    action: act === PROGRESS ? firstIdOf(row as Line) : null,
   }
 }
 

@@ -1,17 +1,22 @@
-// Finds who gave an action another due day or owner, for the audit log of the channel that wrote it. It gives no words and no owner's name.
+// Finds who gave an action another due day or owner, for the audit log. It gives no words and no owner's name.
 
 import { compact } from '../core/reply.ts'
 import { listText } from '../format/text.ts'
-import { loadActions } from '../incidents/actions/load.ts'
+import { loadHistory } from '../incidents/actions/history.ts'
+import { type Actions, loadActions, loadActionsOn, othersFor } from '../incidents/actions/load.ts'
 import { lineName, seenIncidentsOf } from '../incidents/lines/names.ts'
-import type { Reader } from '../record/reader.ts'
-import { firstIdOf, PROGRESS, type Progress } from '../store/action-progress.ts'
+import { findIncidents, type Reader } from '../record/reader.ts'
+import { firstIdOf, type Progress } from '../store/action-progress.ts'
 import type { Entry, Line } from '../store/record.ts'
 import { dueText } from '../values/due-day.ts'
 import type { AuditQuery } from './log-queries.ts'
 
-/** An action's entry comes with its words, since its rows don't say what it's called today. */
-export type AuditEntry = Entry & { readonly words?: string }
+export interface AuditEntry extends Entry {
+  /** An action's entry comes with its words, since its rows don't say what it's called today. */
+  readonly words?: string
+  /** What to call its channel, if that isn't the viewer's. */
+  readonly channel?: string | undefined
+}
 
 /** After 30 days, it has no owner. */
 type Side = Progress & Partial<Pick<Line, 'owner'>>
@@ -31,28 +36,32 @@ function stepText(step: Step, name: string, { clock }: Reader): string {
   return `changed the ${listText(what)} of ${name}${hasMoved(step) ? ` (${from} → ${to})` : ''}`
 }
 
-/** It takes three queries, or one if no action has moved. */
-export async function actionEntries({ columns, during, before }: AuditQuery, reader: Reader): Promise<AuditEntry[]> {
-  const { workspace, place } = columns
-  const all = await reader.queries.find('entry', { workspace, place, kind: 'line', act: PROGRESS, isWaiting: false })
-  const isAsked = ({ at, sequence }: Entry): boolean =>
+async function loadCovered({ places, slos, isNamed, incident }: AuditQuery, reader: Reader): Promise<Actions> {
+  if (incident) {
+    const found = incident.id === undefined ? [] : await findIncidents(reader, { id: incident.id })
+    return loadActions(reader, { review: found.map(({ review }) => review) })
+  }
+  const covered = slos.filter(({ place }) => places.includes(place))
+  return loadActionsOn(covered, isNamed ? 'none' : othersFor(covered, reader), {}, reader)
+}
+
+export async function actionEntries(query: AuditQuery, reader: Reader): Promise<AuditEntry[]> {
+  const { slos, during, before } = query
+  const { actions, incidents } = await loadCovered(query, reader)
+  const history = await loadHistory(actions, reader)
+  const isAsked = ({ at, sequence }: Step): boolean =>
     sequence < (before ?? Infinity) && (!during || (during.from <= at && at < during.to))
-  const steps = (all.filter((entry) => entry.after && isAsked(entry)) as Step[]).filter(
-    (step) => hasMoved(step) || hasOtherOwner(step),
+  const steps = actions.flatMap((action) =>
+    (history.get(firstIdOf(action)) ?? [])
+      .filter((step) => isAsked(step) && (hasMoved(step) || hasOtherOwner(step)))
+      .map((step) => ({ action, step })),
   )
-  if (steps.length === 0) return []
-  const { actions, incidents } = await loadActions(reader)
-  const byId = new Map(actions.map((action) => [firstIdOf(action), action]))
-  return steps.flatMap((step) => {
-    const action = byId.get(firstIdOf(step.after))
-    if (!action) return []
-    const incident = seenIncidentsOf(action, incidents, reader).find(
-      (each) =>
-        each.place === place &&
-        (columns.slo ?? each.slo) === each.slo &&
-        (columns.number ?? each.number) === each.number,
-    )
-    if (!incident && (columns.slo ?? columns.number) !== undefined) return []
+  return steps.map(({ action, step }) => {
+    const seen = seenIncidentsOf(action, incidents, reader)
+    const incident =
+      seen.find(({ id }) => id === query.incident?.id) ??
+      seen.find(({ slo }) => slos.some(({ id }) => id === slo)) ??
+      seen[0]
     return {
       ...(step as Entry),
       // Whoever asked when the talk was read didn't make the change.

@@ -26,15 +26,13 @@ const INCIDENT_VERBS: Readonly<Record<string, string>> = {
   hold: 'held deploys again for',
 }
 
-/** A forgotten SLO still has its name here. */
-const sloName = (id: string | null, { storedSlos }: Reader): string =>
-  storedSlos.find((slo) => slo.id === id)?.name ?? ''
+const sloName = (id: string | null, { slos }: Reader): string => slos.find((slo) => slo.id === id)?.name ?? ''
 
 function detailsText(before: Incident, after: Incident, reader: Reader): string {
   const [old, now] = [figuresText(before, reader.clock), figuresText(after, reader.clock)]
   return compact([
     old !== now && `${old} → ${now}`,
-    before.slo !== after.slo && `moved from ${sloName(before.slo, reader) || 'no SLO'}`,
+    before.slo !== after.slo && `moved from ${sloName(before.slo, reader) || (before.slo ? 'another SLO' : 'no SLO')}`,
     before.severity !== after.severity && `severity ${after.severity ?? 'removed'}`,
     before.lead !== after.lead && `lead ${after.lead ?? 'removed'}`,
     before.note !== after.note && 'its note',
@@ -80,16 +78,24 @@ function sloText(entry: Entry, { before, after }: Edit<'slo'>, reader: Reader): 
   return `changed ${after.name}${details && ` (${details})`}`
 }
 
-function watchText({ act, purpose }: Entry): string {
-  const channel = purpose === 'own-channel' ? 'this channel' : 'another channel'
+function watchText({ act, purpose, channel: own = 'this channel' }: AuditEntry): string {
+  const channel = purpose === 'other-channel' ? 'another channel' : own
   return act === 'watch' ? `had me watch ${channel}` : `stopped the watch of ${channel}`
 }
 
+/** An entry from before 3.0 has no rows, and was only about the channel's reviews. */
+function sharingText({ act, before, after }: Entry, channel: string): string {
+  if (act === 'guests') return `changed what I post beside guests in ${channel}`
+  if (before || after) return `${act === 'share' ? 'opened' : 'closed'} ${channel}`
+  return `${act === 'share' ? 'shared' : 'stopped sharing'} the reviews of ${channel}`
+}
+
 /** What an entry did, such as "excluded #3 on checkout (47 minutes, yesterday 14:02)". It has no note or line. */
-export function entryText(entry: Entry, reader: Reader): string {
+export function entryText(entry: AuditEntry, reader: Reader): string {
   if (entry.kind === 'watch') return watchText(entry)
   const edit = entry as Edit
   const slo = sloName(entry.slo, reader)
+  const { channel = 'this channel' } = entry
   switch (edit.kind) {
     case 'incident':
       return incidentText(entry, edit, reader)
@@ -105,10 +111,9 @@ export function entryText(entry: Entry, reader: Reader): string {
       if (entry.act !== 'hold') return 'cleared a possible outage'
       return `${entry.purpose === 'reading' ? 'noted' : 'told me of'} a possible outage`
     case 'sharing':
-      if (entry.act === 'guests') return 'changed what I post beside guests'
-      return entry.act === 'share' ? 'shared reviews' : 'stopped sharing reviews'
+      return sharingText(entry, channel)
     default:
-      return `${edit.before && !edit.after ? 'removed' : 'set'} the ${edit.kind}`
+      return `${edit.before && !edit.after ? 'removed' : 'set'} the ${edit.kind}${entry.channel ? ` of ${channel}` : ''}`
   }
 }
 

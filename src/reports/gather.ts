@@ -4,7 +4,7 @@ import { OPEN } from '../core/access/rules.ts'
 import type { Context } from '../core/context.ts'
 import { type History, loadHistory } from '../incidents/actions/history.ts'
 import { countsOn } from '../record/counts-on.ts'
-import { type Reader, suggestionsFor } from '../record/reader.ts'
+import { findIncidents, inOrder, type Reader, suggestionsFor } from '../record/reader.ts'
 import { startOf } from '../record/size.ts'
 import { type Budget, computeBudget } from '../slos/budget.ts'
 import { shareOfBudget } from '../slos/budget-json.ts'
@@ -32,7 +32,7 @@ import { loadOpenActions, type OpenActions } from './open-actions.ts'
 import { groupByCause, type Recurring, recurringCauses } from './recurring.ts'
 import { findRelapses, type Relapse } from './relapses.ts'
 import { mayBeMissed, type Result, rankOf, resultOf } from './result.ts'
-import { inPeriod, isCounted, type Listed, loadListed } from './rows.ts'
+import { asListed, inPeriod, type Listed, loadListed } from './rows.ts'
 
 export interface ReportRequest {
   readonly slos: readonly SloRow[]
@@ -112,7 +112,7 @@ async function budgetsOf(
   const zone = keepsZone(slo) ? slo.zone : request.zone
   const middle = periodAround(request.at, request.unit, request.zone).from + 10 * DAY_MS
   const period = periodAround(middle, request.unit, zone)
-  const incidents = rows.flatMap(({ incident }) => (countsOn(incident, slo, reader) ? incident : []))
+  const incidents = inOrder(rows.flatMap(({ incident }) => (countsOn(incident, slo, reader) ? incident : [])))
   const series = await loadSeries(slo, period, reader)
   const budgetIn = (each: Period): Budget =>
     computeBudget({ slo, period: each, incidents, suggestions: all, now, series, withTimeToCome: true })
@@ -162,11 +162,10 @@ async function loadUnfinished(
   const older = incidents.filter((each) => startOf(each) < to)
   if (older.length === 0) return []
   const reviews = new Set(older.map(({ review }) => review))
-  const from = older.reduce((first, { startsAt }) => Math.min(first, startsAt), to)
-  const rows = await loadListed(reader, slos, { from, to }, { kinds: ['cause', 'trigger', 'action'] })
-  return asOutages(
-    rows.filter((row) => isCounted(row) && reviews.has(row.incident.review) && startOf(row.incident) < to),
-  )
+  const ids = new Set<string | null>(slos.map(({ id }) => id))
+  const ofReviews = await findIncidents(reader, { review: [...reviews] })
+  const unfinished = ofReviews.filter((each) => ids.has(each.slo) && each.counts === 'yes' && startOf(each) < to)
+  return asOutages(await asListed(unfinished, reader, ['cause', 'trigger', 'action']))
 }
 
 async function loadCauses(
@@ -205,11 +204,13 @@ export async function gatherReport(request: ReportRequest, reader: Reader): Prom
   ])
   const incidents = loaded.map(({ incident }) => incident)
   const suggestions = await suggestionsFor(reader, incidents)
-  const budgets = await Promise.all(slos.map((slo) => budgetsOf(slo, request, loaded, suggestions, reader)))
+  const bySlo = Map.groupBy(loaded, ({ incident }) => incident.slo)
+  const rowsOf = ({ id }: SloRow): Listed[] => [...(bySlo.get(id) ?? []), ...(bySlo.get(null) ?? [])]
+  const budgets = await Promise.all(slos.map((slo) => budgetsOf(slo, request, rowsOf(slo), suggestions, reader)))
+  const entriesIn = Map.groupBy(entries, ({ place }) => place)
   const standings = budgets.map(({ budget, months }) => {
-    const own = entries.filter(
-      (entry) => entry.place === budget.slo.place && lastsUntil(entry, entries) >= budget.period.from,
-    )
+    const all = entriesIn.get(budget.slo.place) ?? []
+    const own = all.filter((entry) => lastsUntil(entry, all) >= budget.period.from)
     return standingOf(budget, months, (each) => decisionsOn(each, own, reader))
   })
   const [figures, before] = [figuresIn(loaded, period, now), figuresIn(loaded, earlier, now)]

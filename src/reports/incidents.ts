@@ -10,6 +10,7 @@ import { type Block, buttons, compact, divider, list, type Reply, type Row, rows
 import { subcommand } from '../core/subcommand.ts'
 import { countText } from '../format/numbers.ts'
 import { isLoggable, logButton } from '../incidents/buttons.ts'
+import { titleLineOf } from '../incidents/detection.ts'
 import { refOf } from '../incidents/find.ts'
 import { toNumber } from '../math/rational.ts'
 import { incidentFields, incidentJson, incidentLine } from '../record/describe.ts'
@@ -105,7 +106,7 @@ function rowOf(row: Listed, { only, headings }: Listing, reader: Reader<Context>
   const { incident } = row
   const which = { incident: refOf(incident) }
   const lines = headings.filter(({ review }) => review === incident.review)
-  const [title] = textsOf({ ...row, lines }, ['title'])
+  const title = titleLineOf(lines)?.text
   const [cause] = textsOf({ ...row, lines }, ['cause'])
   const words = new Set(compact([title, cause]).filter((each) => each !== incident.note))
   return {
@@ -173,8 +174,7 @@ export const incidents = subcommand({
     const noted = (reply: Reply): Promise<Reply> =>
       withUnreadNote(reply, usualSlos(reader.slos, reader.viewer.place), reader)
     if (!isOnlyByPeriod(args)) return noted(listReply(await loadListing(args, reader), args, raw, reader))
-    const hasRecord =
-      reader.slos.length > 0 || (await findIncidents(reader, { toldIn: reader.viewer.place })).length > 0
+    const hasRecord = reader.slos.length > 0 || (await findIncidents(reader, { slo: null })).length > 0
     const ofDocuments = hasRecord ? undefined : await postmortemsReply(args.period ?? 'all', context)
     if (ofDocuments) return ofDocuments
     const listing = await loadListing(args, reader)

@@ -2,6 +2,7 @@
 
 import type { Context } from '../core/context.ts'
 import { type Args, optional } from '../core/option.ts'
+import { othersFor } from '../incidents/actions/load.ts'
 import { TEAMS } from '../incidents/options.ts'
 import { findLines, type Reader } from '../record/reader.ts'
 import { isExact } from '../record/size.ts'
@@ -68,7 +69,10 @@ export async function loadInScope(
 ): Promise<Listed[]> {
   const { name } = scope
   const slos = slosOrNone(scope, reader)
-  const all = await loadListed(reader, slos, span, { kinds, withServices: name === undefined || slos.length === 0 })
+  const isOfWorkspace =
+    name === undefined ? scope.teams === 'all' || othersFor(slos, reader) === 'all' : slos.length === 0
+  const withServices = isOfWorkspace ? 'all' : name === undefined
+  const all = await loadListed(reader, slos, span, { kinds, withServices })
   if (slos.length > 0) return all
   const named = all.filter((row) => name === undefined || nameKey(row.name) === nameKey(name))
   if (named.length === 0 && !mayBeEmpty) slosIn(scope, reader)

@@ -1,16 +1,15 @@
 // Loads the open actions that a report or a post tells of.
 
-import { isFromHere } from '../core/access/rules.ts'
 import { compact } from '../core/reply.ts'
 import { plural } from '../format/numbers.ts'
 import { listText } from '../format/text.ts'
 import { loadHistory, slipOf } from '../incidents/actions/history.ts'
-import { byDueDay } from '../incidents/actions/load.ts'
+import { byDueDay, loadActionsOn, othersFor } from '../incidents/actions/load.ts'
 import { isOverdue, lineText } from '../incidents/lines/json.ts'
-import { loadIncidentsOf, seenIncidentsOf } from '../incidents/lines/names.ts'
+import { seenIncidentsOf } from '../incidents/lines/names.ts'
 import { incidentName } from '../record/describe.ts'
 import { actionsElsewhereText } from '../record/elsewhere.ts'
-import { findLines, type Reader } from '../record/reader.ts'
+import type { Reader } from '../record/reader.ts'
 import type { Incident, Line } from '../store/record.ts'
 import type { SloRow } from '../store/schema.ts'
 
@@ -33,21 +32,17 @@ export interface OpenActions {
   readonly elsewhere: string
 }
 
-/** Those of the reviews of these SLOs. With `withOwn`, also any other that this channel wrote. */
+/** Those of the reviews of these SLOs. With `withOwn`, also any other that a team's channel wrote, or all for the workspace. */
 export async function loadOpenActions(
   reader: Reader,
   slos: readonly SloRow[],
   { withOwn }: { readonly withOwn: boolean },
 ): Promise<OpenActions> {
-  const all = await findLines(reader, { kind: 'action', isDone: false })
-  const [incidents, history, elsewhere] = await Promise.all([
-    loadIncidentsOf(all, reader),
-    loadHistory(all, reader),
-    actionsElsewhereText(slos, reader),
-  ])
+  const others = withOwn ? othersFor(slos, reader) : 'none'
+  const { actions: open, incidents } = await loadActionsOn(slos, others, { isDone: false }, reader)
+  const [history, elsewhere] = await Promise.all([loadHistory(open, reader), actionsElsewhereText(slos, reader)])
   const ids = new Set<string | null>(slos.map(({ id }) => id))
   const incidentOf = (action: Line) => seenIncidentsOf(action, incidents, reader).find(({ slo }) => ids.has(slo))
-  const open = all.filter((action) => incidentOf(action) || (withOwn && isFromHere(reader.viewer, action)))
   function stateOf(action: Line): 'overdue' | 'postponed' | 'unplanned' | 'onTime' {
     if (isOverdue(action, reader)) return 'overdue'
     const slip = slipOf(action, history)

@@ -4,6 +4,7 @@ import { markdownReply } from '../core/replies/markdown.ts'
 import { type Block, compact, heading, list, spans, text } from '../core/reply.ts'
 import { countText, plural } from '../format/numbers.ts'
 import { uncapitalized } from '../format/text.ts'
+import { titleLineOf } from '../incidents/detection.ts'
 import { compare, type Ratio, sign, toNumber } from '../math/rational.ts'
 import { figuresText, incidentName, lengthText } from '../record/describe.ts'
 import type { Reader } from '../record/reader.ts'
@@ -134,7 +135,7 @@ function incidentTable({ rows, standings, measurements }: Report, reader: Reader
     figuresText(row.incident, reader.clock),
     row.incident.severity ?? '',
     costText(row),
-    textsOf(row, ['cause', 'title'])[0] ?? row.incident.note,
+    textsOf(row, ['cause'])[0] ?? titleLineOf(row.lines)?.text ?? row.incident.note,
   ])
   const earlier = rows.length - MOST_LISTED
   return [

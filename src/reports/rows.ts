@@ -5,6 +5,7 @@ import { mayRead } from '../core/access/rules.ts'
 import { type Ratio, ratio, ZERO } from '../math/rational.ts'
 import { serviceOf } from '../record/describe.ts'
 import { type Elsewhere, findElsewhere } from '../record/elsewhere.ts'
+import { inParts } from '../record/queries.ts'
 import { findIncidents, findLines, incidentsOn, inOrder, type Reader, sloOf } from '../record/reader.ts'
 import { cacheRecent } from '../runtime/recent.ts'
 import { incidentCosts, mayTouch } from '../slos/budget.ts'
@@ -31,11 +32,13 @@ export interface Listed {
   readonly elsewhere: readonly Elsewhere[]
 }
 
-/** For more reviews than this, it's cheaper to read all lines than to name each review. */
-const MOST_NAMED_REVIEWS = 2000
-
 const isReadable = ({ place, isPrivate, thread }: Review, { viewer }: Reader): boolean =>
   mayRead(viewer, { place, privateTo: isPrivate ? thread : null })
+
+function hasClosedTeam(incident: Incident, reader: Reader): boolean {
+  const place = sloOf(incident, reader)?.place ?? reader.viewer.place
+  return place !== reader.viewer.place && !mayRead(reader.viewer, { place })
+}
 
 /** Those of these reviews whose lines can all be read here. Most are the channel's own, which needn't be loaded. */
 async function readableAmong(ids: readonly string[], reader: Reader): Promise<ReadonlySet<string>> {
@@ -47,8 +50,8 @@ async function readableAmong(ids: readonly string[], reader: Reader): Promise<Re
 }
 
 export interface LoadOptions {
-  /** Also this channel's outages of services without an SLO. */
-  readonly withServices?: boolean
+  /** Also this channel's outages of services without an SLO, or all that can be read. */
+  readonly withServices?: boolean | 'all'
   /** Only lines of these kinds. Loading all of them takes as long as loading the incidents. */
   readonly kinds?: readonly LineKind[] | undefined
 }
@@ -63,7 +66,7 @@ export async function loadListed(
   const { viewer } = reader
   const [onSlos, others] = await Promise.all([
     incidentsOn(reader, slos, from, to),
-    withServices ? findIncidents(reader, { toldIn: viewer.place, slo: null }) : [],
+    withServices ? findIncidents(reader, { slo: null, ...(withServices !== 'all' && { toldIn: viewer.place }) }) : [],
   ])
   return asListed(inOrder([...new Map([...onSlos, ...others].map((each) => [each.id, each])).values()]), reader, kinds)
 }
@@ -78,7 +81,7 @@ export async function asListed(
   const [readable, elsewhere, lines] = await Promise.all([
     readableAmong(ids, reader),
     findElsewhere(ids, reader),
-    findLines(reader, { ...(kinds && { kind: kinds }), ...(ids.length <= MOST_NAMED_REVIEWS && { review: ids }) }),
+    inParts(ids, (review) => findLines(reader, { review, ...(kinds && { kind: kinds }) })),
   ])
   const linesOf = Map.groupBy(lines, ({ review }) => review)
   const partsOf = Map.groupBy(elsewhere, ({ review }) => review)
@@ -88,7 +91,7 @@ export async function asListed(
     name: serviceOf(incident, reader),
     lines: linesOf.get(incident.review) ?? [],
     elsewhere: partsOf.get(incident.review) ?? [],
-    isHidden: !readable.has(incident.review),
+    isHidden: !readable.has(incident.review) || hasClosedTeam(incident, reader),
   }))
 }
 

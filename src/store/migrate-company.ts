@@ -3,6 +3,7 @@
 // It can't ask a platform, so every channel begins as unknown, which is closed until the first sweep has found it public.
 
 import { sql } from 'kysely'
+import { firstIdOf, PROGRESS } from './action-progress.ts'
 import { withColumns } from './migrate-record.ts'
 import type { Db, Types } from './schema.ts'
 
@@ -13,6 +14,7 @@ const NEW_TEXT_COLUMNS = [
   ['holds', 'toldIn'],
   ['holds', 'audience'],
   ['policies', 'setIn'],
+  ['changes', 'action'],
 ] as const
 
 /** Each begins with the workspace. */
@@ -22,6 +24,8 @@ const INDEXES = [
   ['reviewIncidents', 'audience isLogged'],
   ['changes', 'number'],
   ['lines', 'kind isDone'],
+  ['lines', 'review kind isDone'],
+  ['lines', 'place kind isDone'],
 ] as const
 
 /** The columns that name a channel which has something stored, by their tables. */
@@ -62,6 +66,8 @@ async function createTables(db: Db, types: Types): Promise<void> {
       .on(table)
       .columns(['workspace', ...columns.split(' ')])
       .execute()
+  // Most entries have no action, and SQLite would take an index with all of those for useless.
+  await sql`create index changes_by_action on changes (workspace, action) where action is not null`.execute(db)
 }
 
 const SHARES_REVIEWS = sql`(workspace, place) in (select workspace, place from shared_reviews where source = '')`
@@ -128,6 +134,15 @@ async function convertLog(db: Db): Promise<void> {
   await sql`update changes set before = null, after = null where kind = 'sharing'`.execute(db)
 }
 
+/** An action's history is looked up by its first id from now on. */
+async function nameActions(db: Db): Promise<void> {
+  const { rows } = await sql<LoggedEdit>`select workspace, change, nth, after from changes
+    where act = ${PROGRESS} and after is not null`.execute(db)
+  for (const { workspace, change, nth, after } of rows)
+    await sql`update changes set action = ${firstIdOf(JSON.parse(after as string))}
+      where workspace = ${workspace} and change = ${change} and nth = ${nth}`.execute(db)
+}
+
 async function convertRows(db: Db): Promise<void> {
   await sql`update slos set shared = -1 where shared = 0 and ${SHARES_REVIEWS}`.execute(db)
   // A channel's own id stands among the teams of the lines that it has handed over, and its postmortem went along with those.
@@ -148,6 +163,7 @@ export async function company(db: Db, types: Types): Promise<void> {
   await createTables(db, types)
   await closeChannels(db)
   await convertLog(db)
+  await nameActions(db)
   await convertRows(db)
   await db.schema.alterTable('lines').dropColumn('teams').execute()
   await db.schema.alterTable('reviews').dropColumn('sharedWith').execute()

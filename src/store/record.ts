@@ -329,6 +329,8 @@ export interface Entry extends InPlace {
   readonly slo: string | null
   readonly incident: string | null
   readonly number: number | null
+  /** The first id of the action whose progress it is. */
+  readonly action: string | null
   /** A watch is no row of the record, so its entry only has an act and a purpose. */
   readonly kind: RowKind | 'watch'
   readonly before: Rows[RowKind] | null

@@ -1,8 +1,7 @@
 // Finds the SLO that a name means: without case and accents, and with one slip in a longer name if only one SLO is that near.
 
 import { seesSlo, sharingOf } from '../core/access/rules.ts'
-import { type Viewer, viewerOf } from '../core/access/viewer.ts'
-import type { Asker } from '../core/asker.ts'
+import type { Viewer } from '../core/access/viewer.ts'
 import { distance } from '../format/distance.ts'
 import { cacheRecent } from '../runtime/recent.ts'
 import { withDueTarget } from '../store/revisions.ts'
@@ -104,12 +103,6 @@ export function readableBy(
   const seen = rows.filter((slo) => slo.removed === 0 && seesSlo(viewer, slo))
   const current = seen.map((slo) => withDueTarget({ ...slo, shared: sharingOf(slo, viewer.open) }, now))
   return withDistinctNames(current, viewer.place, channels)
-}
-
-/** Who reads the incidents of these SLOs outside the asker's place, as the start of a sentence. Undefined if nobody does. */
-export function otherReaders(slos: readonly SloRow[], asker: Asker): string | undefined {
-  if (slos.some(({ shared }) => shared > 0)) return 'Other channels'
-  return viewerOf(asker).isPrivate ? 'People outside this thread' : undefined
 }
 
 export const nameKey = cacheRecent((name) =>

@@ -60,19 +60,20 @@ test('a verb finds an action by its words, and postpones it from its due day', a
   expect((await say('/slo action postpone canary 1 week')).answer.lines).toMatchObject([{ due: '2027-05-27' }])
 })
 
-test('another channel only sees actions once they are shared, and can then hand one over', async () => {
+test("another channel only sees a closed one's actions once it has opened, and can then change them", async () => {
   const { say, press } = await openReview('open')
+  await say('/slo share off')
   await say('/slo note action: add fencing')
   expect((await say('/slo actions', LEADS)).answer).toMatchObject({ actions: [], unseen: ['checkout'] })
   expect((await say('/slo action assign 1 Tom', LEADS)).answer.type).toBe('refusal')
   await press(await say('/slo share reviews'), 'Yes')
   expect((await say('/slo actions', { ...LEADS, ...GUEST })).answer.actions).toEqual([])
-  expect((await say('/slo action assign 1 Tom', LEADS)).answer.lines).toMatchObject([{ owner: 'Tom' }])
-  expect((await say('/slo action remove 1', LEADS)).answer.code).toBe('not-here')
+  expect((await say('/slo action assign fencing Tom', LEADS)).answer.lines).toMatchObject([{ owner: 'Tom' }])
 })
 
-test('my actions leave out the channels that I am not in', async () => {
+test('my actions leave out the closed channels that I am not in', async () => {
   const { say } = await openReview()
+  await say('/slo share off')
   await say('/slo note action: add fencing owner=Lea')
   expect((await say('/slo my-actions', { ...LEADS, isIn: async () => false })).answer.actions).toEqual([])
   expect((await say('/slo my-actions', { ...LEADS, isIn: async () => true })).answer.actions).toHaveLength(1)

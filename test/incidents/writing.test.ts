@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { mention } from '../../src/format/mentions.ts'
-import { GUEST, openTeam } from '../support/team.ts'
+import { GUEST, openTeam, type Team } from '../support/team.ts'
 
 async function withCheckout(sharing = '') {
   const team = await openTeam()
@@ -68,7 +68,7 @@ test("a report from a direct chat only counts there, and gets the channel's next
   expect(team.posts.filter(({ place }) => place === 'team').at(-1)?.text).toContain('#2 on checkout')
 })
 
-test("one team can't lower the other's cost of an outage that hit both", async () => {
+test('one team may correct what an outage that hit both has cost the other, which is told', async () => {
   const team = await withCheckout('open')
   await team.say('/slo set search 99.9 30d open', { place: 'search' })
   await team.say('/slo tell name=checkout when=14:00-15:00', { thread: 'T' })
@@ -76,7 +76,8 @@ test("one team can't lower the other's cost of an outage that hit both", async (
 
   const lowered = await team.say('/slo edit name=search end=14:05', { thread: 'T' })
 
-  expect(lowered.text).toContain('suggested')
+  expect(lowered.text).toContain('Corrected #2 on search')
+  await team.press({ ...(team.posts.at(-1) as Team['posts'][number]), who: { place: 'search' } }, 'Undo')
   expect((await team.gate('search', { place: 'search' })).allowed).toBe(false)
 })
 

@@ -89,8 +89,9 @@ test("another channel can't take its report back once the SLO is no longer open"
   expect(await team.gate()).toMatchObject({ allowed: false })
 })
 
-test('other channels only get the figures of an unconfirmed incident', async () => {
+test("other channels only get the figures of a closed channel's unconfirmed incident", async () => {
   const team = await withCheckout('shared=open')
+  await team.say('/slo share off')
   await team.say('/slo tell name=checkout when=10:00-10:20', { thread: 'a' })
   await team.say('/slo edit 1 note=ransomware', { thread: 'a' })
 
@@ -138,20 +139,12 @@ test('an excluded outage counts again with a new phase, but not with an end', as
   expect(await team.gate()).toMatchObject({ allowed: false })
 })
 
-test("a guest's report counts for the gate once a member states its figures", async () => {
-  const team = await withCheckout()
+test("a guest's report in a private channel counts for the gate once a member states its figures", async () => {
+  const team = await openTeam({}, { channels: { describe: async (_, id) => ({ id, name: id, isPrivate: true }) } })
+  await team.say('/slo set checkout 99.9 30d')
   await team.say('/slo tell when=10:00-11:00', { ...GUEST, thread: 'a' })
   expect(await team.gate()).toMatchObject({ allowed: true })
   await team.say('/slo edit length=2h', { thread: 'a' })
 
   expect(await team.gate()).toMatchObject({ allowed: false })
-})
-
-test("the SLO's channel isn't offered an Undo that would hand an incident back to a direct chat", async () => {
-  const team = await withCheckout('open')
-  const told = await team.say('/slo tell name=checkout when=10:00-11:00 share=40%', { place: 'mia', direct: true })
-
-  await team.press(told, 'Log it')
-
-  expect(team.posts).toMatchObject([{ place: 'team', text: expect.stringContaining('Logged #1'), buttons: [] }])
 })

@@ -47,7 +47,7 @@ test('an incident, an SLO or a month only gets its own', async () => {
 })
 
 test.each([
-  ['another channel', { place: 'other' }],
+  ['a direct chat', { place: 'mia', direct: true }],
   ['a private thread', { thread: 'P', isPrivateThread: true }],
 ])("the SLO's channel learns nothing of an action in %s", async (_, who) => {
   const team = await open(who)

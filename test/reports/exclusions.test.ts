@@ -1,4 +1,4 @@
-// Nothing hides an excluded outage that changes a result, and only its own channel learns why it was excluded.
+// Nothing hides an excluded outage that changes a result, and a closed channel's reason stays there.
 
 import { expect, test } from 'vitest'
 import { GUEST, openTeam, type Team } from '../support/team.ts'
@@ -27,8 +27,9 @@ test("it asks about last month's result too", async () => {
   expect((await team.say(EXCLUDE)).text).toContain('for checkout in April 2027')
 })
 
-test("the verdict, the gate, the leads' weekly post and a report's count name it, without its reason", async () => {
+test("the verdict, the gate, the leads' weekly post and a report's count name it, without a closed channel's reason", async () => {
   const team = await teamAfter('/slo log 14:00-16:00')
+  await team.say('/slo share off')
   await team.say('/slo weekly fri 09:00', LEADS)
   await team.press(await team.say(EXCLUDE), 'Yes')
   await team.wait(16 * 60)

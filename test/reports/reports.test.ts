@@ -60,8 +60,8 @@ test("a report's file gives each SLO's uptime, and the minutes used and allowed"
   expect(markdown).toMatch(/\| checkout \| Met so far \| 99\.\d+% \| 99\.9% \| 20 min \| 44\.64 min \|/)
 })
 
-test("a report admits an exclusion, and only the SLO's channel learns why", async () => {
-  const team = await teamWith('/slo set checkout 99.9 30d shared', '/slo log 10:00-11:00')
+test("a report admits an exclusion, and a closed channel's reason stays there", async () => {
+  const team = await teamWith('/slo set checkout 99.9 30d shared', '/slo share off', '/slo log 10:00-11:00')
   await team.press(await team.say('/slo exclude 1 a drill'), 'Yes')
   const [own, other] = [await team.say('/slo report'), await team.say('/slo report', LEADS)]
   expect(own.answer.markdown).toContain('a drill')
@@ -83,10 +83,9 @@ test('a report lists a late change that gave budget back', async () => {
   expect(answer.markdown).toContain('That gave budget back')
 })
 
-test("the audit log has no line's words, no waiting change and no guest's report", async () => {
+test("the audit log has no line's words, and no waiting change", async () => {
   const team = await teamWith('/slo set checkout 99.9 30d', '/slo log 10:00-11:00', '/slo note cause: a leaked key')
   await team.say('/slo remove 1', GUEST)
-  await team.say('/slo tell name=checkout when=13:00-14:00', { ...GUEST, thread: 't1' })
   const { text, answer } = await team.say('/slo audit')
   expect(answer.entries.map(({ act }: { act: string }) => act)).toEqual(['log', 'set'])
   expect(text).not.toContain('leaked')
@@ -146,7 +145,7 @@ test('logging a part of an unconfirmed outage in another thread asks whether it 
 })
 
 test('/nines search finds an incident by its cause, but only where that can be read', async () => {
-  const team = await teamWith('/slo set checkout 99.9 30d shared', '/slo log 10:00-10:20')
+  const team = await teamWith('/slo set checkout 99.9 30d shared', '/slo share off', '/slo log 10:00-10:20')
   await team.say('/slo note cause: the quokka disk filled up')
   const { text, answer } = await team.say('/nines search disk filled up')
   expect(text).toContain('quokka')

@@ -25,6 +25,7 @@ test('a report leads with a cause that came back months later, while its action 
   expect(text).toMatch(/^A cause came back while.*#2 on checkout.*Finish action 1 of #1: rotate the logs/s)
   expect(answer.markdown.match(/rotate the logs/g)).toHaveLength(1)
   expect(answer.relapses).toMatchObject([{ count: 1, actions: [{ text: 'rotate the logs' }] }])
+  await team.say('/slo share off')
   expect((await team.say('/slo report', { place: 'leads' })).text).not.toMatch(/rotate|spool/)
 })
 

@@ -1,6 +1,5 @@
-// Finds the actions that a name means anywhere in a channel: "action 2", "#3, action 1", "the canary action" or "Mia's".
+// Finds the actions that a name means in any review: "action 2", "#3, action 1", "the canary action" or "Mia's".
 
-import { isFromHere } from '../../core/access/rules.ts'
 import { type Call, withArguments } from '../../core/call.ts'
 import { Refusal } from '../../core/refusal.ts'
 import { mention } from '../../format/mentions.ts'
@@ -12,7 +11,7 @@ import { keywords } from '../../values/keywords.ts'
 import type { ActionName } from '../../values/review/action-name.ts'
 import { findReview, type Which } from '../find.ts'
 import { type IncidentsByReview, lineName, lineRef, seenIncidentsOf } from '../lines/names.ts'
-import { type Actions, loadActions, ownedBy } from './load.ts'
+import { type Actions, loadActions, loadChannelActions, ownedBy } from './load.ts'
 
 const MOST_OFFERED = 5
 
@@ -48,32 +47,49 @@ async function fitting(name: ActionName, { actions, incidents }: Actions, turn: 
   return byWords.length > 0 || name.keywords.length > 1 ? byWords : ownedBy(name.keywords[0] ?? '-', owned, turn)
 }
 
-/** Leaves out what the asker hardly means: other teams' actions, and earlier ones that are done. The latest come first. */
-function likeliest(fits: readonly Line[], call: Call, turn: Turn): readonly Line[] {
-  const own = fits.filter((each) => isFromHere(turn.viewer, each))
-  const all = (own.length > 0 ? own : fits).toSorted((a, b) => b.addedAt - a.addedAt)
+/** Leaves out what the asker hardly means: earlier ones that are done. The latest come first. */
+function likeliest(fits: readonly Line[], call: Call): readonly Line[] {
+  const all = fits.toSorted((a, b) => b.addedAt - a.addedAt)
   const wantsDone = call.raw.to === 'open'
   const inState = all.filter(({ isDone }) => isDone === wantsDone)
   // The latest review always stays, or else a second "done 1" would close another incident's action.
   return inState.length > 0 ? all.filter((each) => inState.includes(each) || each.review === all[0]?.review) : all
 }
 
+interface Fits extends Actions {
+  /** They're other teams', and only a bare number has led to them. */
+  readonly isGuess?: boolean
+}
+
+/** Looks in the one review that is meant, or else in the thread's, then among the channel's actions, and only then in all teams'. */
+async function loadFits(name: ActionName, which: Which, call: Call, turn: Turn): Promise<Fits> {
+  async function fitsAmong(loading: Promise<Actions>): Promise<Actions> {
+    const loaded = await loading
+    return { ...loaded, actions: await fitting(name, loaded, turn) }
+  }
+  const incident = name.incident === undefined ? which.incident : String(name.incident)
+  if (incident !== undefined || which.name !== undefined) {
+    const { review } = await findReview({ incident, name: which.name }, call, turn, { isChange: true })
+    return fitsAmong(loadActions(turn, { review: review.id }))
+  }
+  const seen = name.mayBeIncident ? undefined : await threadReview(turn)
+  if (seen && seen.incidents.length + seen.lines.length > 0) {
+    const ofThread = await fitsAmong(loadActions(turn, { review: seen.review.id }))
+    if (ofThread.actions.length > 0 || name.numbers.length > 0) return ofThread
+  }
+  const ofChannel = await fitsAmong(loadChannelActions(turn))
+  if (ofChannel.actions.length > 0) return ofChannel
+  const ofAll = await fitsAmong(loadActions(turn, { isDone: call.raw.to === 'open' }))
+  return { ...ofAll, isGuess: name.numbers.length > 0 || (name.keywords.length === 0 && !name.isMine) }
+}
+
 /** Empty if none fits. Throws a Refusal that offers `call` for each if several do. */
 export async function findActions(name: ActionName, which: Which, call: Call, turn: Turn): Promise<readonly Line[]> {
-  const incident = name.incident === undefined ? which.incident : String(name.incident)
-  const isNamed = incident !== undefined || which.name !== undefined
-  const seen = isNamed ? await findReview({ incident, name: which.name }, call, turn) : await threadReview(turn)
-  const isThreadsOwn =
-    name.numbers.length > 0 &&
-    !name.mayBeIncident &&
-    seen !== undefined &&
-    seen.incidents.length + seen.lines.length > 0
-  const loaded = await loadActions(turn, isNamed || isThreadsOwn ? seen?.review.id : undefined)
-  const all = await fitting(name, loaded, turn)
-  const ofThread = all.filter(({ review }) => review === seen?.review.id)
-  const fits = likeliest(ofThread.length > 0 && !name.mayBeIncident ? ofThread : all, call, turn)
+  const { actions: all, incidents, isGuess } = await loadFits(name, which, call, turn)
+  const fits = likeliest(all, call)
+  if (fits.length > 0 && isGuess) throw whichLine(fits, incidents, call, turn)
   if (name.numbers.length < 2) {
-    if (fits.length > 1) throw whichLine(fits, loaded.incidents, call, turn)
+    if (fits.length > 1) throw whichLine(fits, incidents, call, turn)
     return fits
   }
   const reviews = new Set(fits.map(({ review }) => review))

@@ -3,14 +3,14 @@
 import { compact } from '../../core/reply.ts'
 import { countText } from '../../format/numbers.ts'
 import type { Reader } from '../../record/reader.ts'
-import { firstIdOf, PROGRESS, type Progress } from '../../store/action-progress.ts'
+import { firstIdOf, type Progress } from '../../store/action-progress.ts'
 import type { Entry, Line } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { CONVERTED } from '../../store/to-record/logged.ts'
 import { dateText } from '../../values/day.ts'
 import { DAY_MS } from '../../values/time.ts'
 
-type Step = Pick<Entry, 'change' | 'undoes' | 'at'> & { readonly before: Progress; readonly after: Progress }
+type Step = Omit<Entry, 'before' | 'after'> & { readonly before: Progress; readonly after: Progress }
 
 /** Each action's changes of day or state, in order. */
 export type History = ReadonlyMap<string, readonly Step[]>
@@ -22,9 +22,9 @@ export async function loadHistory(
   lines: readonly Line[],
   { queries, workspace }: Pick<Reader, 'queries' | 'workspace'>,
 ): Promise<History> {
-  const place = [...new Set(lines.flatMap((line) => (line.kind === 'action' ? line.place : [])))]
-  if (place.length === 0) return NO_HISTORY
-  const entries = await queries.find('entry', { workspace, place, kind: 'line', act: PROGRESS, isWaiting: false })
+  const action = [...new Set(lines.flatMap((line) => (line.kind === 'action' ? firstIdOf(line) : [])))]
+  if (action.length === 0) return NO_HISTORY
+  const entries = await queries.find('entry', { workspace, action, isWaiting: false })
   const steps = entries
     .filter(({ before, after }) => before && after)
     .sort((a, b) => a.sequence - b.sequence || a.nth - b.nth) as readonly Step[]

@@ -1,7 +1,7 @@
 // /slo actions lists or exports a channel's actions, and /slo my-actions the asker's own.
 
 import { seesPublished } from '../../core/access/checks.ts'
-import { isFromHere, mayRead } from '../../core/access/rules.ts'
+import { mayRead } from '../../core/access/rules.ts'
 import { type Call, sloCall } from '../../core/call.ts'
 import { type Args, optional } from '../../core/option.ts'
 import { caveat, withParts } from '../../core/parts.ts'
@@ -24,12 +24,11 @@ import { keywords } from '../../values/keywords.ts'
 import { count } from '../../values/literals.ts'
 import { findReview, WHICH } from '../find.ts'
 import { isOverdue } from '../lines/json.ts'
-import { seenIncidentsOf } from '../lines/names.ts'
 import { freeText, oneOf, TEAMS } from '../options.ts'
 import { actionsFile } from './export.ts'
 import { hasWords } from './find.ts'
 import { loadHistory } from './history.ts'
-import { type Actions, byDueDay, loadActions, loadOwnActions, ownedBy } from './load.ts'
+import { type Actions, byDueDay, loadActions, loadActionsOn, loadOwnActions, othersFor, ownedBy } from './load.ts'
 import { type ActionsAnswer, answerOf, listReply, pageOf } from './rows.ts'
 import { askForTracker, loadTicketLinks, loadTracker } from './tracker.ts'
 
@@ -68,32 +67,38 @@ function slosCovered({ name, teams }: Asked, seen: SeenReview | undefined, turn:
   return teams ? turn.slos : usualSlos(turn.slos, turn.viewer.place)
 }
 
-async function filtered(
-  { actions, incidents }: Actions,
+const isExport = ({ as }: Asked): boolean => as === 'csv' || as === 'checklist'
+
+function loadCovered(
   asked: Asked,
+  seen: SeenReview | undefined,
   slos: readonly SloRow[],
   turn: Turn,
-): Promise<Line[]> {
-  const isExport = asked.as === 'csv' || asked.as === 'checklist'
+): Promise<Actions> {
+  const state = isExport(asked) ? {} : { isDone: false }
+  if (seen) return loadActions(turn, { review: seen.review.id, ...state })
+  if (asked.name !== undefined) return loadActionsOn(slos, 'none', state, turn)
+  return loadActionsOn(slos, asked.teams ? 'all' : othersFor(slos, turn), state, turn)
+}
+
+async function filtered({ actions }: Actions, asked: Asked, turn: Turn): Promise<Line[]> {
   const lastDay = asked.due === undefined ? undefined : dueDay(asked.due, turn.clock)
   const { about = '' } = asked
   const words = keywords(about)
   // "Noor's item" names its owner.
   const isAbout = ({ text, owner }: Line): boolean =>
     words.length > 0 ? hasWords(`${text} ${owner ?? ''}`, words) : text.toLowerCase().includes(about.toLowerCase())
-  const isCovered = (action: Line): boolean =>
-    (asked.name === undefined && isFromHere(turn.viewer, action)) ||
-    seenIncidentsOf(action, incidents, turn).some(({ slo }) => slos.some(({ id }) => id === slo))
   const isDue = (action: Line): boolean =>
     lastDay === undefined || (lastDay === null ? action.due === null : action.due !== null && action.due <= lastDay)
   const fits = actions
-    .filter((action) => isCovered(action) && isDue(action) && isAbout(action))
-    .filter((action) => (asked.overdue === 'yes' ? isOverdue(action, turn) : isExport || !action.isDone))
+    .filter((action) => isDue(action) && isAbout(action))
+    .filter((action) => asked.overdue !== 'yes' || isOverdue(action, turn))
     .filter(({ ticket }) => asked.as !== 'tickets' || ticket === null)
   return asked.owner === undefined ? fits : ownedBy(asked.owner, fits, turn)
 }
 
-function noneText(asked: Asked, seen: SeenReview | undefined, hasUnseen: boolean): string {
+/** @param whole what the list is of, if it may be taken for more */
+function noneText(asked: Asked, whole: string | undefined, hasUnseen: boolean): string {
   const what = compact([
     asked.overdue === 'yes' ? 'overdue actions' : 'open actions',
     asked.owner === '' ? 'without an owner' : asked.owner && `for ${asked.owner}`,
@@ -102,7 +107,7 @@ function noneText(asked: Asked, seen: SeenReview | undefined, hasUnseen: boolean
     asked.as === 'tickets' && 'without a ticket',
   ]).join(' ')
   if (hasUnseen) return `I can see no ${what}.`
-  return seen ? `This review has no ${what}.` : `There are no ${what}.`
+  return whole ? `${whole} has no ${what}.` : `There are no ${what}.`
 }
 
 async function replyFor(
@@ -134,14 +139,16 @@ export const listActions = subcommand({
     const call = sloCall('actions', raw)
     const seen = await reviewMeant(asked, call, turn)
     const slos = slosCovered(asked, seen, turn)
-    const all = await loadActions(turn, seen?.review.id)
-    const fits = await filtered(all, asked, slos, turn)
+    const all = await loadCovered(asked, seen, slos, turn)
+    const fits = await filtered(all, asked, turn)
     const unseen = slos.filter(({ place }) => !mayRead(turn.viewer, { place })).map(({ name }) => name)
     const elsewhere = await actionsElsewhereText(slos, turn, seen?.review.id)
+    const isOneTeams = asked.name === undefined && slos.length < turn.slos.length
+    const whole = seen ? 'This review' : isOneTeams ? 'This team' : undefined
     const found =
       fits.length > 0
         ? await replyFor({ ...all, actions: seen ? fits : fits.toSorted(byDueDay) }, asked, call, turn)
-        : { blocks: [text(noneText(asked, seen, unseen.length > 0 || elsewhere !== ''))], answer: answerOf([]) }
+        : { blocks: [text(noneText(asked, whole, unseen.length > 0 || elsewhere !== ''))], answer: answerOf([]) }
     const reply = elsewhere ? withParts(found, caveat(elsewhere)) : found
     if (unseen.length === 0) return reply
     const why = `I can't show the actions of ${listText(unseen)} here, because those reviews aren't shared with you.`

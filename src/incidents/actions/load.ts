@@ -1,4 +1,4 @@
-// Loads the actions that a list or a name may mean: a channel's, or a person's own from all channels.
+// Loads the actions that a list or a name may mean: some SLOs', a channel's, or a person's own from all channels.
 
 import { seesWorkspace } from '../../core/access/checks.ts'
 import { mayRead } from '../../core/access/rules.ts'
@@ -6,11 +6,13 @@ import type { Asker } from '../../core/asker.ts'
 import { nameOf, namesOf } from '../../core/people.ts'
 import { Refusal } from '../../core/refusal.ts'
 import { mention, personOf } from '../../format/mentions.ts'
+import type { Filter, OfIncidents } from '../../record/queries.ts'
 import { findLines, type Reader } from '../../record/reader.ts'
 import { ifAnswered } from '../../runtime/timeout.ts'
 import type { Line } from '../../store/record.ts'
+import type { SloRow } from '../../store/schema.ts'
 import { isSamePerson } from '../../values/actions.ts'
-import { type IncidentsByReview, loadIncidentsOf } from '../lines/names.ts'
+import { type IncidentsByReview, loadIncidentsOf, seenIncidentsOf } from '../lines/names.ts'
 import type { History } from './history.ts'
 import { homeOf } from './reminders.ts'
 
@@ -28,9 +30,61 @@ const withIncidents = async (actions: readonly Line[], reader: Reader): Promise<
   incidents: await loadIncidentsOf(actions, reader),
 })
 
-/** All that the viewer may read, or those of one review. */
-export const loadActions = async (reader: Reader, review?: string): Promise<Actions> =>
-  withIncidents(await findLines(reader, { kind: 'action', ...(review !== undefined && { review }) }), reader)
+type Narrowing = Pick<Filter<'line'>, 'id' | 'review' | 'isDone'>
+
+/** All that fit, of any team. */
+export const loadActions = async (reader: Reader, filter: Narrowing): Promise<Actions> =>
+  withIncidents(await findLines(reader, { kind: 'action', ...filter }), reader)
+
+async function findActionsOf(incidents: OfIncidents, filter: Narrowing, reader: Reader): Promise<Line[]> {
+  const { viewer, workspace, queries } = reader
+  const all = await queries.linesOf(viewer, { workspace, kind: 'action', isRemoved: false, ...filter }, incidents)
+  return all.filter((line) => mayRead(viewer, line))
+}
+
+const distinct = (lines: readonly Line[]): Line[] =>
+  [...new Map(lines.map((line) => [line.id, line])).values()].sort((a, b) => a.number - b.number)
+
+const findWrittenHere = (filter: Narrowing, reader: Reader): Promise<Line[]> =>
+  findLines(reader, { kind: 'action', place: reader.viewer.place, ...filter })
+
+/** Those that the channel has to do with: it wrote them, or their incidents are on its SLOs or were told there. */
+export async function loadChannelActions(reader: Reader, filter: Narrowing = {}): Promise<Actions> {
+  const { place } = reader.viewer
+  const all = await Promise.all([
+    findWrittenHere(filter, reader),
+    findActionsOf({ place }, filter, reader),
+    findActionsOf({ toldIn: place }, filter, reader),
+  ])
+  return withIncidents(distinct(all.flat()), reader)
+}
+
+/** Which actions a list has besides those of its SLOs: none, the channel's own, or all that can be read. */
+export type Others = 'none' | 'own' | 'all'
+
+/** A list that names no SLO is the team's, or else the workspace's and the same in every public channel. */
+export const othersFor = (slos: readonly SloRow[], { viewer }: Reader): Others =>
+  slos.length > 0 && slos.every(({ place }) => place === viewer.place) ? 'own' : 'all'
+
+/** Those of the reviews of these SLOs. No other team's are loaded unless they're wanted. */
+export async function loadActionsOn(
+  slos: readonly SloRow[],
+  others: Others,
+  filter: Narrowing,
+  reader: Reader,
+): Promise<Actions> {
+  if (others === 'all') return loadActions(reader, filter)
+  const ids = slos.map(({ id }) => id)
+  const [onSlos, own] = await Promise.all([
+    findActionsOf({ slo: ids }, filter, reader),
+    others === 'own' ? findWrittenHere(filter, reader) : [],
+  ])
+  const incidents = await loadIncidentsOf([...onSlos, ...own], reader)
+  // What ties a review to the SLO may be a report that only a closed place has.
+  const isCovered = (action: Line): boolean =>
+    seenIncidentsOf(action, incidents, reader).some(({ slo }) => slo !== null && ids.includes(slo))
+  return { actions: distinct([...onSlos.filter(isCovered), ...own]), incidents }
+}
 
 /** The earliest first, and those without a day last. */
 export const byDueDay = (a: Line, b: Line): number =>

@@ -61,7 +61,7 @@ export function listReply(
   const { context } = turn
   const shown = pageOf(actions, page)
   const mayFinish = (action: Line): boolean =>
-    mayWriteLine(action, turn) || action.owner === mention(context.asker.person)
+    mayWriteLine(action, turn, incidents.get(action.review)) || action.owner === mention(context.asker.person)
   const all = shown.map((action) => ({
     text: spans(bold(capitalized(lineName(action, incidents, turn))), `: ${action.text}`),
     note: spans(actionState(action, turn, history), links?.has(action.id) && ' · ', links?.get(action.id)),

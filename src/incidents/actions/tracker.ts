@@ -1,7 +1,7 @@
 // /slo tracker says where a channel's tickets go. Each action then gets a link that opens the tracker's form.
 
 import { z } from 'zod'
-import { isFromHere } from '../../core/access/rules.ts'
+import { mayRead } from '../../core/access/rules.ts'
 import { optional, type ValueKind } from '../../core/option.ts'
 import { loadMentionReplacer } from '../../core/people.ts'
 import { type Block, code, compact, link, type Reply, type Span, text } from '../../core/reply.ts'
@@ -34,13 +34,13 @@ export const loadTracker = async ({ queries, workspace, viewer }: Reader): Promi
 export const askForTracker = ({ context }: Turn): Block =>
   text("I don't know where your tickets go. Tell me the address, as in ", code(context.typed(TRACKER_EXAMPLE)))
 
-/** The link of each of the channel's own actions that has no ticket yet, by the action's id. */
+/** The link of each action that has no ticket yet, by the action's id. */
 export async function loadTicketLinks(
   tracker: TrackerRow,
   { actions, incidents }: Actions,
   reader: Reader,
 ): Promise<ReadonlyMap<string, Span>> {
-  const lacking = actions.filter((action) => action.ticket === null && isFromHere(reader.viewer, action))
+  const lacking = actions.filter((action) => action.ticket === null)
   const [named, reviews] = await Promise.all([
     loadMentionReplacer(
       reader.context.asker,
@@ -48,7 +48,6 @@ export async function loadTicketLinks(
     ),
     reader.queries.find('review', {
       workspace: reader.workspace,
-      place: reader.viewer.place,
       id: lacking.map(({ review }) => review),
       isPrivate: false,
     }),
@@ -61,7 +60,10 @@ export async function loadTicketLinks(
       due && `Due: ${due}`,
       incident && `Incident: ${incident.slice(1)}`,
     ])
-    const source = action.link ?? reviews.find(({ id }) => id === action.review)?.link ?? undefined
+    const source =
+      action.link ??
+      reviews.find((each) => each.id === action.review && mayRead(reader.viewer, each))?.link ??
+      undefined
     const url = ticketLink(tracker.address, { action: named(action.text), details, link: source })
     return url === undefined ? undefined : { ...link('Create ticket', url), hasNames: true }
   }

@@ -1,6 +1,7 @@
 // Takes a report of an outage that the record has already: it may give that its end, correct it, or only repeat it.
 
 import type { Reply } from '../../core/reply.ts'
+import { mayWriteIncident } from '../../record/permissions.ts'
 import type { SeenReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import type { Figures, Incident, TimedPhase } from '../../store/record.ts'
@@ -32,7 +33,7 @@ export async function tellAgain(
     !each.isLogged &&
     // A member's report counts beyond the thread, where a guest's doesn't.
     each.toldBy !== 'guest' &&
-    each.toldIn === turn.viewer.place &&
+    mayWriteIncident(each, turn) &&
     each.slo === told.slo &&
     each.service === told.service &&
     onlyPhase(each)?.start.high === phase?.start.high

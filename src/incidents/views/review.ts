@@ -13,7 +13,7 @@ import { openReader, threadReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import type { Line } from '../../store/record.ts'
 import { CAUSES, LESSONS, lineTitle, REMEDIES, SUSPECTS } from '../../values/review/kinds.ts'
-import { loadActions } from '../actions/load.ts'
+import { loadChannelActions } from '../actions/load.ts'
 import { cardControls } from '../cards/controls.ts'
 import { findReview, WHICH } from '../find.ts'
 import { lineText } from '../lines/json.ts'
@@ -114,7 +114,7 @@ async function channelActions(name: string | undefined, context: Context): Promi
   const own = await threadReview(turn)
   if (!own) return delegateTo(sloCall('actions', { name }), context)
   if (!context.isInWords || own.lines.some(({ kind }) => kind === 'action')) return undefined
-  if ((await loadActions(turn)).actions.every(({ isDone }) => isDone)) return undefined
+  if ((await loadChannelActions(turn)).actions.every(({ isDone }) => isDone)) return undefined
   return withParts(await delegateTo(sloCall('actions', { incident: 'all' }), context), premise(NO_ACTIONS))
 }
 

@@ -1,9 +1,11 @@
 // Finds out whether a sentence's words name one of the channel's actions.
 
 import { hasWords } from '../../incidents/actions/find.ts'
-import { loadActions, ownedBy } from '../../incidents/actions/load.ts'
-import { lineRef } from '../../incidents/lines/names.ts'
-import { openReader } from '../../record/reader.ts'
+import { loadActions, loadActionsOn, loadChannelActions, othersFor, ownedBy } from '../../incidents/actions/load.ts'
+import { BY_ID, lineRef } from '../../incidents/lines/names.ts'
+import { findLines, openReader } from '../../record/reader.ts'
+import { usualSlos } from '../../slos/choose.ts'
+import type { Line } from '../../store/record.ts'
 import { readActionName } from '../../values/review/action-name.ts'
 import { findName } from '../../values/slo-names.ts'
 import type { Scene } from '../message.ts'
@@ -31,8 +33,7 @@ function pointedAction(task: string, { thread, review }: Scene): Named | undefin
 
 /** "That action" may also be the only one that the channel has open. */
 async function onlyOpenAction({ context }: Scene): Promise<Named | undefined> {
-  const { actions } = await loadActions(await openReader(context))
-  const [only, other] = actions.filter(({ isDone }) => !isDone)
+  const [only, other] = (await loadChannelActions(await openReader(context), { isDone: false })).actions
   return only && !other ? { line: lineRef(only), unsure: 'yes' } : undefined
 }
 
@@ -53,11 +54,14 @@ async function namedByWords(
   { context, slos, review }: Scene,
 ): Promise<Named | undefined> {
   const { keywords, isLabelled } = readActionName(task)
-  const { actions } = await loadActions(await openReader(context))
-  const isKnown = actions.some(({ text, owner, ticket }) =>
-    hasWords(`${text} ${owner ?? ''} ${ticket ?? ''}`, keywords),
-  )
-  if (isLabelled) return isKnown || strength === 'order' ? { line: task } : undefined
+  if (isLabelled && strength === 'order') return { line: task }
+  const reader = await openReader(context)
+  const fits = ({ kind, text, owner, ticket }: Line): boolean =>
+    kind === 'action' && hasWords(`${text} ${owner ?? ''} ${ticket ?? ''}`, keywords)
+  const isKnown = review?.lines.some(fits) || (await loadChannelActions(reader)).actions.some(fits)
+  // Another team's action is only meant by somebody who says "action".
+  if (isLabelled)
+    return isKnown || (await loadActions(reader, { isDone: false })).actions.some(fits) ? { line: task } : undefined
   if (!isKnown || findName(task, slos) || namesOtherThing(task)) return undefined
   if (strength === 'order' || keywords.length > 1) return { line: task }
   // In a review, "the rollback is done" is more likely an event.
@@ -66,12 +70,16 @@ async function namedByWords(
 
 /** What a list is searched for. A reference has no words, so its action's own stand in. */
 export async function wordsOfAction(line: string, { context }: Scene): Promise<string> {
-  const { actions } = await loadActions(await openReader(context))
-  return actions.find((each) => lineRef(each) === line)?.text ?? readActionName(line).keywords.join(' ')
+  const [action] = line.startsWith(BY_ID)
+    ? await findLines(await openReader(context), { id: line.slice(BY_ID.length) })
+    : []
+  return action?.text ?? readActionName(line).keywords.join(' ')
 }
 
 export async function hasActions(owner: string, { context }: Scene): Promise<boolean> {
   if (context.store.isEmpty?.()) return false
   const reader = await openReader(context)
-  return (await ownedBy(owner, (await loadActions(reader)).actions, reader)).length > 0
+  const slos = usualSlos(reader.slos, reader.viewer.place)
+  const { actions } = await loadActionsOn(slos, othersFor(slos, reader), {}, reader)
+  return (await ownedBy(owner, actions, reader)).length > 0
 }
