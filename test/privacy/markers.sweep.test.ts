@@ -12,16 +12,17 @@ import { sampleOf } from '../support/sweeps.ts'
 import { markOffice, type Setting } from './marked-office.ts'
 import type { Marks } from './marks.ts'
 
-/** A subcommand gets each of these whose options it has. The numbers are those of checkout's incidents. */
+/** Those of all the office's incidents. */
+const NUMBERS = Array.from({ length: 16 }, (_, nth) => `${nth + 1}`)
+
+/** A subcommand gets each of these whose options it has. */
 const VALUES = [
   '',
   'name=checkout',
   'name=payroll',
   'teams=all',
   'teams=all period=2027',
-  ...[1, 2, 3, 4, 5, 6, 7].map((number) => `name=checkout incident=${number}`),
-  'name=payroll incident=1',
-  'name=payroll incident=2',
+  ...NUMBERS.map((number) => `incident=${number}`),
   'incident=last',
 ]
 
@@ -44,12 +45,12 @@ const BY_HAND = [
   '/slo action done pool',
   '/slo line line="cause 1" to=drop name=checkout incident=1',
   '/slo line line="action 1" to=done name=checkout incident=1',
-  '/slo line line="action 2" due=2027-06-01 name=payroll incident=1',
+  '/slo line line="action 2" due=2027-06-01 incident=8',
   '/slo note text="lesson: test more" name=checkout incident=1',
-  ...[1, 2, 3, 4].flatMap((number) => [
-    `/slo edit name=checkout incident=${number} share=1%`,
-    `/slo review summary name=checkout incident=${number}`,
-    `/slo review timeline name=checkout incident=${number}`,
+  ...[1, 2, 3, 5, 8, 9, 10].flatMap((number) => [
+    `/slo edit incident=${number} share=1%`,
+    `/slo review summary incident=${number}`,
+    `/slo review timeline incident=${number}`,
   ]),
   ...[11, 13, 17, 19, 20].map((day) => `/slo log checkout 2027-04-${day} 03:00-03:20`),
   '/concept blorp',
@@ -60,37 +61,40 @@ const BY_HAND = [
 ]
 
 /** With these, people agree to more readers. */
-const isConsent = (label: string): boolean => /^Share lines|share with/i.test(label)
+const isConsent = (label: string): boolean => /^(?:Share|Always answer here|Open )/.test(label)
 const SHARES = /^\/slo (share|set)/
 
 const at = (place: Place, who: Spot['who'] = 'bob'): Spot => ({ place, who })
 
 const ON_SLACK: readonly [Setting, Spot][] = [
-  ['sharing', at('other', 'guest')],
-  ['sharing', at('connect')],
-  ['own', at('other')],
-  ['own', at('team')],
-  ['own', at('bobs')],
-  ['own', at('private', 'ada')],
-  ['own', at('direct', 'ada')],
-  ['own', at('team', 'guest')],
-  ['sharing', at('other')],
-  ['sharing', at('connect', 'outsider')],
-  ['sharing', at('foreign')],
-  ['paused', at('other')],
-  ['joined', at('other')],
-  ['joined', at('team', 'outsider')],
+  ['guests', at('other')],
+  ['open', at('other', 'guest')],
+  ['open', at('connect')],
+  ['open', at('team')],
+  ['converted', at('other')],
+  ['open', at('bobs')],
+  ['open', at('private', 'ada')],
+  ['open', at('direct', 'ada')],
+  ['open', at('other')],
+  ['open', at('team', 'guest')],
+  ['open', at('connect', 'outsider')],
+  ['open', at('foreign')],
   ['joined', at('team')],
+  ['closed', at('other')],
+  ['opened', at('other')],
+  ['guests', at('team')],
+  ['joined', at('team', 'outsider')],
 ]
 
 const ON_DISCORD: readonly [Setting, Spot][] = [
-  ['own', at('hidden', 'ada')],
-  ['own', at('team')],
-  ['own', at('other')],
-  ['sharing', at('other')],
-  ['sharing', at('bobs')],
-  ['sharing', at('foreign')],
-  ['paused', at('other')],
+  ['closed', at('hidden', 'ada')],
+  ['open', at('team')],
+  ['open', at('other')],
+  ['closed', at('other')],
+  ['converted', at('other')],
+  ['open', at('bobs')],
+  ['open', at('foreign')],
+  ['opened', at('other')],
 ]
 
 async function tryEverything(office: Office, marks: Marks, spot: Spot): Promise<void> {
@@ -112,15 +116,15 @@ async function tryTools(office: Office, marks: Marks, place: Place): Promise<voi
   const client = new Client({ name: 'test', version: '1' })
   await client.connect(new StreamableHTTPClientTransport(new URL(`${url}/mcp`), { requestInit }) as never)
   onTestFinished(() => client.close())
-  const reader = { ...at(place), to: 'place' } as const
+  const reader = { ...at(place, 'ada'), to: 'asker' } as const
   for (const { name, inputSchema } of (await client.listTools()).tools) {
     const { properties = {} } = inputSchema
-    const numbers = 'incident' in properties ? ['1', '2', '3', '4', '5', '6', '7'] : [undefined]
+    const numbers = 'incident' in properties ? NUMBERS : [undefined]
     for (const incident of numbers) {
-      const values = Object.entries({ slo: 'checkout', query: 'pool', period: '2027', incident })
+      const values = Object.entries({ slo: incident ? '' : 'checkout', query: 'pool', period: '2027', incident })
       const result = await client.callTool({
         name,
-        arguments: Object.fromEntries(values.filter(([key]) => key in properties)),
+        arguments: Object.fromEntries(values.filter(([key, value]) => value && key in properties)),
       })
       marks.check(JSON.stringify(result), reader, `${name} ${incident}`)
     }
@@ -134,16 +138,16 @@ describe.each([
 ] as const)('on %s, no marker leaves its audience', (_, openOffice, readers) => {
   const settings = [...new Set(readers.map(([setting]) => setting))]
 
-  test.each(sampleOf(readers, 4))('with reviews %s, for %j', async (setting, spot) => {
+  test.each(sampleOf(readers, 4))('with the setting %s, for %j', async (setting, spot) => {
     const office = await openOffice()
-    const marks = await markOffice(office, setting)
+    const marks = await markOffice(office, setting, spot)
 
     await tryEverything(office, marks, spot)
 
     expect(marks.leaks).toEqual([])
   })
 
-  test.each(sampleOf(settings, 4))('with reviews %s, in posts, cards, the Home tab and MCP', async (setting) => {
+  test.each(sampleOf(settings, 4))('with the setting %s, in posts, cards, the Home tab and MCP', async (setting) => {
     const office = await openOffice()
     const marks = await markOffice(office, setting)
     const follows = (_: Shown, { label = '' } = {}): boolean => !isConsent(label)
@@ -155,7 +159,8 @@ describe.each([
       for (const line of ['/slo weekly mon 09:00 UTC', '/slo monthly on'])
         await office.say(at(place, place === 'bobs' ? 'bob' : 'ada'), line)
 
-    if (office.openHome) await crawl('the Home tab', office.openHome)
+    const { openHome } = office
+    if (openHome) for (const who of ['bob', 'guest'] as const) await crawl('the Home tab', () => openHome(who))
     for (const place of ['team', 'other'] as const) await tryTools(office, marks, place)
     await office.say({ ...at('team', 'ada'), thread: 'settings' }, '/slo set checkout 99.95')
     for (const time of ['05-06T18:00', '05-07T09:01', '05-10T09:01', '06-01T09:01'])
@@ -165,4 +170,20 @@ describe.each([
     expect(marks.shownBy('05-07T09:01')).toContain('zqprivate7action')
     expect(marks.shownBy('get_review 1')).toContain('zqteam0cause')
   })
+
+  test.each(settings)(
+    'with the setting %s, a member elsewhere gets the lines of just the open channels',
+    async (setting) => {
+      const office = await openOffice()
+      const marks = await markOffice(office, setting)
+      for (const number of NUMBERS)
+        marks.checkShown(await office.say(at('other'), `/slo review incident=${number}`), 'a review')
+      const causes = marks
+        .shownBy('a review')
+        .flatMap((marker) => /^zq([a-z]+?)(?:told)?\d+cause$/.exec(marker)?.[1] ?? [])
+
+      expect(marks.leaks).toEqual([])
+      expect(new Set(causes)).toEqual(new Set(marks.openPlaces.filter((place) => office.places.includes(place))))
+    },
+  )
 })

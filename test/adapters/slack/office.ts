@@ -244,7 +244,10 @@ export async function officeOnSlack(env: NodeJS.ProcessEnv = {}): Promise<Office
     makePrivate: async (place) => slack.api.setChannel(channels[place] ?? '', { is_private: true }),
     closeModal: () => slack.api.next('views.update', { body: { ok: false, error: 'not_found' } }),
     archive: (place) => slack.api.act('conversations.archive', { channel: channels[place] ?? '' }),
-    leave: (place, who) => slack.api.act('conversations.kick', { channel: channels[place] ?? '', user: people[who] }),
+    leave(place, who) {
+      joined.delete(`${place} ${who}`)
+      return slack.api.act('conversations.kick', { channel: channels[place] ?? '', user: people[who] })
+    },
     inviteCompany,
     join,
   }
