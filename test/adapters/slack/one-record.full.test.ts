@@ -62,6 +62,30 @@ describe('a public channel', () => {
   })
 })
 
+describe('a closed channel', () => {
+  test('gives the workspace one review by Share, after a Yes', async () => {
+    const office = await open('private')
+    const question = await pressLabel(office, await office.say(at('private'), REVIEW), 'Share with')
+    expect(await readElsewhere(office)).not.toContain('zebra')
+    await pressLabel(office, question, 'Yes')
+
+    expect(await readElsewhere(office)).toContain('zebra')
+  })
+
+  test("is opened by the button on its notice, which doesn't work for a guest", async () => {
+    const office = await open()
+    await office.makePrivate('team')
+    const notice = [...(await office.tick('05-06T17:04')), ...(await office.tick('05-06T17:05'))]
+    const refused = await pressLabel(office, notice, 'Open this channel', 'guest')
+    const question = await pressLabel(office, notice, 'Open this channel', 'ada')
+    expect(refused).toMatchObject([{ to: 'asker', buttons: [] }])
+    expect(await readElsewhere(office)).not.toContain('zebra')
+    await pressLabel(office, question, 'Yes')
+
+    expect(await readElsewhere(office)).toContain('zebra')
+  })
+})
+
 describe('beside a guest', () => {
   async function openWithGuest() {
     const office = await open()
@@ -225,5 +249,6 @@ test("an answer's requests to Slack are the same for 1 channel and for 50", asyn
   for (let nth = 1; nth < 50; nth++) await addTeam(nth)
 
   expect(await askAll()).toEqual(forOne)
-  console.log(forOne)
+  for (const methods of forOne) expect(methods.filter((each) => each === 'conversations.info').length).toBeLessThan(3)
+  console.log(JSON.stringify(forOne))
 })
