@@ -1,4 +1,4 @@
-// A line stays where it was written, whichever way its incident meets another place. Each line has a code word, and every payload that
+// A closed place's line stays there, whichever way its incident meets another place. Each line has a code word, and every payload that
 // reaches Slack, Discord or the model is searched for those of other places.
 
 import * as fc from 'fast-check'
@@ -10,13 +10,15 @@ const TODAY = Temporal.Now.plainDateISO('UTC')
 const [DAY, DUE] = [TODAY.subtract({ days: 1 }), TODAY.add({ days: 3 })]
 const timeline = (word: string) => `${DAY} UTC\n14:02 checkout goes down\n14:10 ${word} paged\n14:49 checkout recovered`
 
+const reword = (word: string) => `/slo line cause 1: it was the leaked ${word} token`
+
 const WRITES: readonly ((word: string) => string)[] = [
   timeline,
   (word) => `cause: a leaked ${word} key`,
   (word) => `lesson: rotate ${word} sooner`,
   (word) => `action: audit ${word}, Mia, by ${DUE}`,
   (word) => `/slo edit title="The ${word} breach"`,
-  (word) => `/slo line cause 1: it was the leaked ${word} token`,
+  reword,
 ]
 const SECOND_SERVICE = `/slo tell name=search when="${DAY} 14:05-14:30"`
 const MOVES = [
@@ -67,21 +69,20 @@ describe.each(PLATFORMS)('on %s', (platform) => {
     expect(places.sentTo('public')).not.toContain('zebra')
   })
 
-  test('a press that names the channel shows it the lines so far, and no earlier or later ones', async () => {
+  test('Share gives the workspace the lines so far, and no earlier or later ones', async () => {
     await using places = await openPlaces(platform)
     await setUp(places, 'public', 'open')
     for (const text of [timeline('zebra'), 'cause: an okapi', '/slo line cause 1: a leaked zebra key'])
       await places.say('private', text)
     await places.say('private', '/slo log')
     await places.press('private', 'Yes')
-    expect(await places.press('private', 'Share lines')).toContain('to everybody in the channel of checkout?')
+    expect(await places.press('private', 'Share with the workspace')).toContain('Any full member')
     expect(places.sentTo('public')).toMatch(/From another channel: .*#1 on checkout/s)
     expect(places.sentTo('public')).not.toContain('zebra')
 
     await places.say('private', 'lesson: an okapi again')
     await places.press('private', 'Yes')
     expect(await places.say('public', '/slo postmortem 1')).toMatch(/leaked zebra key.*zebra paged/s)
-    expect(await places.say('direct', '/slo postmortem 1 checkout')).not.toContain('zebra')
     expect(places.sentTo('public')).not.toContain('okapi')
   })
 
@@ -97,20 +98,24 @@ describe.each(PLATFORMS)('on %s', (platform) => {
     expect(places.sentTo('public')).not.toContain('okapi')
   })
 
-  test('no way of sharing, logging, joining, importing or asking shows a line to another place', async () => {
+  test("no way of sharing, logging, joining, importing or asking shows a closed place's line elsewhere", async () => {
     const where = fc.nat(11)
     const step = fc.tuple(where, fc.oneof(fc.constantFrom(...WRITES), fc.constantFrom(...MOVES)))
     const story = fc.tuple(
       fc.nat(2),
       fc.constantFrom('open', 'shared'),
       fc.array(step, { minLength: 16, maxLength: 20 }),
+      fc.boolean(),
     )
     let modelHasSeenLines = false
-    const property = fc.property(story, async ([owner, sharing, steps]) => {
+    const property = fc.property(story, async ([owner, sharing, drawn, isOpen]) => {
       await using places = await openPlaces(platform)
       const at = (nth: number) => places.all[nth % places.all.length] as Where
       const wordOf = (place: Where) => `zebra${place}`
       await setUp(places, at(owner), sharing)
+      if (!isOpen) await places.say('public', '/slo share off')
+      // Whoever rewords one of the workspace's lines does that for everybody.
+      const steps = drawn.filter(([, text]) => !isOpen || text !== reword)
       await places.say(at(owner + 1), '/slo set search 99.5 30d open')
       for (const place of places.all) await places.say(place, timeline(wordOf(place)))
       for (const [nth, text] of steps)
@@ -126,8 +131,11 @@ describe.each(PLATFORMS)('on %s', (platform) => {
         for (const text of READS) await places.say(place, text)
       }
       await places.tick(DUE.toZonedDateTime({ timeZone: 'UTC', plainTime: '10:01' }).toInstant())
-      for (const place of places.all)
-        expect([...new Set(places.sentTo(place).match(/zebra[a-z]+/g))], place).toEqual([wordOf(place)])
+      for (const place of places.all) {
+        const words = new Set(places.sentTo(place).match(/zebra[a-z]+/g))
+        if (isOpen && place !== 'public') words.delete(wordOf('public'))
+        expect([...words], place).toEqual([wordOf(place)])
+      }
     })
     await fc.assert(property, { numRuns: process.env.THOROUGH ? 30 : 3, endOnFailure: true })
     expect(modelHasSeenLines).toBe(true)

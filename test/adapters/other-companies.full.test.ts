@@ -210,8 +210,8 @@ describe('in a Slack Connect channel', () => {
   })
 })
 
-describe('a review that shares its lines', () => {
-  async function openShared(platform: (typeof PLATFORMS)[number]) {
+describe('a review in a public incident channel', () => {
+  async function openReviewed(platform: (typeof PLATFORMS)[number]) {
     const model = await startModel()
     const team = await openWorkspace(platform, { env: model.env })
     await team.ask('team', '/nines zone UTC')
@@ -223,68 +223,29 @@ describe('a review that shares its lines', () => {
     model.reads(finds({ outages: [`${DAY} 14:03-14:31 40%`], lines }))
     model.says({ text: 'I have counted it.' })
     const cost = (await team.ask('incident', 'what did this cost?')).find(({ text }) => text.includes('counted it'))
-    const log = () =>
-      team.press(
-        cost,
-        cost?.buttons.find(({ label }) => label.includes('share with'))?.label ?? `share in ${textOf([cost as Seen])}`,
-      )
-    return { ...team, log, summary: async () => textOf(await team.ask('team', '/slo review 1')) }
+    await team.press(cost, cost?.buttons.find(({ label }) => label.startsWith('Log'))?.label ?? 'Log')
+    return { ...team, summary: () => team.ask('team', '/slo review 1') }
   }
-  const CHANGES = [
-    ['Slack', 'incident', 'private'],
-    ['Discord', 'incident', 'private'],
-    ['Slack', 'team', 'shared'],
-    ['Slack', 'team', 'invited'],
-    ['Slack', 'incident', 'unknown'],
-    ['Slack', 'team', 'unknown'],
-  ] as const
 
-  test.each(CHANGES)("on %s, shares no new ones once the %s's channel is %s", async (platform, channel, state) => {
-    await using team = await openShared(platform)
-    await team.log()
-    expect(await team.summary()).toContain('okapi')
-    await team.ask('incident', 'action: wash the llama')
-    await team.turn(channel, state)
-    await team.ask('incident', 'action: feed the zebra')
-    const seen = textOf(await team.ask('team', '/slo actions all'))
-    expect(seen).toContain('llama')
-    expect(seen).not.toContain('zebra')
+  test.each(PLATFORMS)("on %s, is the team's to read until the channel turns private", async (platform) => {
+    await using team = await openReviewed(platform)
+    expect(inPublic(await team.summary())).toContain('okapi')
+    await team.turn('incident', 'private')
+    await team.tick(Temporal.Now.instant().add({ minutes: 5 }))
+    const seen = textOf(await team.summary())
+
+    expect(seen).toContain('14:03')
+    expect(seen).not.toContain('okapi')
   })
 
-  test.each(CHANGES)("on %s, shares no correction once the %s's channel is %s", async (platform, channel, state) => {
-    await using team = await openShared(platform)
-    await team.log()
-    for (const text of [
-      'action: wash the llama',
-      'action: dry the yak',
-      'action: comb the gnu',
-      '/slo line action 3: comb the emu',
-    ])
-      await team.ask('incident', text)
-    await team.turn(channel, state)
-    for (const text of [
-      'cause 1: the zebra pool was too small',
-      'action 1: wash the zebra',
-      'line="action 2" ticket=ZEBRA-12',
-    ])
-      expect(textOf(await team.ask('incident', `/slo line ${text}`))).toMatch(/zebra/i)
-    const seen = (await team.summary()) + textOf(await team.ask('team', '/slo actions all'))
+  test.each(['shared', 'invited', 'unknown'] as const)("isn't posted in a team's channel that is %s", async (state) => {
+    await using team = await openReviewed('Slack')
+    await team.turn('team', state)
+    const seen = [...(await team.ask('incident', 'action: feed the okapi')), ...(await team.summary())]
 
-    expect(seen).toContain('emu')
-    expect(seen).not.toMatch(/zebra/i)
+    expect(inPublic(seen.filter((each) => team.whereIs(each) === 'team'))).not.toContain('okapi')
+    expect(inPrivate(seen)).toContain('okapi')
   })
-
-  test.each(CHANGES)(
-    "on %s, shares none if Log is pressed after the %s's channel is %s",
-    async (platform, ...change) => {
-      await using team = await openShared(platform)
-      await team.turn(change[0], change[1])
-      await team.log()
-      const seen = await team.summary()
-      expect(seen).toContain('14:03')
-      expect(seen).not.toContain('okapi')
-    },
-  )
 })
 
 test.each(PLATFORMS)("on %s, a channel that has just turned private keeps a new outage's figures", async (platform) => {

@@ -107,7 +107,12 @@ function followSent(slack: Slack, { people, channels }: Directory, threads: Read
   }
 }
 
-export async function officeOnSlack(env: NodeJS.ProcessEnv = {}): Promise<Office & { readonly slack: Slack }> {
+interface SlackOffice extends Office {
+  readonly slack: Slack
+  deleteChannel(place: Place): Promise<unknown>
+}
+
+export async function officeOnSlack(env: NodeJS.ProcessEnv = {}): Promise<SlackOffice> {
   const setClock = startClock()
   const slack = await startSlack()
   onTestFinished(slack.close)
@@ -249,6 +254,11 @@ export async function officeOnSlack(env: NodeJS.ProcessEnv = {}): Promise<Office
       return slack.api.act('conversations.kick', { channel: channels[place] ?? '', user: people[who] })
     },
     inviteCompany,
+    deleteChannel(place) {
+      // The emulator can't delete one, and a group message is no channel either.
+      slack.api.setChannel(channels[place] ?? '', { is_mpim: true, is_private: true })
+      return notify({ place, who: 'ada' }, 'app-mention', { type: 'channel_deleted' })
+    },
     join,
   }
 }

@@ -15,7 +15,7 @@ const forAll = (shown: readonly Shown[]): string => textOf(shown.filter(({ to })
 async function open(place: Place = 'team') {
   const office = await officeOnSlack()
   for (const line of [
-    '/slo set checkout 99.9 30d',
+    `/slo set checkout 99.9 30d ${place === 'private' ? 'open' : ''}`,
     '/slo log checkout 14:02-14:49 note="the yak ran off"',
     '/slo note cause: the zebra pool ran dry',
     `/slo note kind=action text="feed the llama" owner=${office.mention('bob')}`,
@@ -51,6 +51,23 @@ describe('a public channel', () => {
     await office.tick('05-06T17:20')
     expect(await readElsewhere(office)).toContain('zebra')
   })
+
+  test.each([
+    ['other', true],
+    ['private', false],
+  ] as const)(
+    "that's deleted leaves its lines to a review elsewhere, unlike a private one: %s",
+    async (place, stays) => {
+      const office = await open()
+      await office.say(at(place), '/slo note incident=1 lesson: feed the okapi')
+      expect(textOf(await office.say(at(place), '/slo postmortem 1'))).toContain('okapi')
+      await office.deleteChannel(place)
+      await office.tick('05-06T17:05')
+      const postmortem = textOf(await office.say(at('team'), '/slo postmortem 1'))
+
+      expect([postmortem.includes('zebra'), postmortem.includes('okapi')]).toEqual([true, stays])
+    },
+  )
 
   test("of a sister workspace isn't open", async () => {
     const office = await officeOnSlack()
@@ -250,5 +267,4 @@ test("an answer's requests to Slack are the same for 1 channel and for 50", asyn
 
   expect(await askAll()).toEqual(forOne)
   for (const methods of forOne) expect(methods.filter((each) => each === 'conversations.info').length).toBeLessThan(3)
-  console.log(JSON.stringify(forOne))
 })
