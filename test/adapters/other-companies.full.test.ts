@@ -135,9 +135,7 @@ describe('in a Slack Connect channel', () => {
     await using team = await openConnect()
     const [answer] = await team.command('/slo payroll')
     expect(answer?.text).toContain('37 spent')
-    expect(await team.press(answer, 'Share')).toMatchObject([
-      { to: 'asker', text: expect.stringMatching(/^I can't share/) },
-    ])
+    expect(answer?.buttons.map(({ label }) => label).join()).not.toMatch(/Share|Always/)
   })
 
   test("a sum with another channel's target can't be shared, even if the other company came after it", async () => {

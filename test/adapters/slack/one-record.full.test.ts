@@ -26,6 +26,9 @@ async function open(place: Place = 'team') {
 
 const readElsewhere = async (office: Office): Promise<string> => textOf(await office.say(at('other', 'bob'), REVIEW))
 
+const postmortemIn = async (office: Office, place: Place): Promise<string> =>
+  (await office.say(at(place), '/slo postmortem 1')).map(({ payload }) => payload).join()
+
 describe('a public channel', () => {
   test('is closed within five minutes of turning private, without any event', async () => {
     const office = await open()
@@ -60,10 +63,10 @@ describe('a public channel', () => {
     async (place, stays) => {
       const office = await open()
       await office.say(at(place), '/slo note incident=1 lesson: feed the okapi')
-      expect(textOf(await office.say(at(place), '/slo postmortem 1'))).toContain('okapi')
+      expect(await postmortemIn(office, place)).toContain('okapi')
       await office.deleteChannel(place)
       await office.tick('05-06T17:05')
-      const postmortem = textOf(await office.say(at('team'), '/slo postmortem 1'))
+      const postmortem = await postmortemIn(office, 'team')
 
       expect([postmortem.includes('zebra'), postmortem.includes('okapi')]).toEqual([true, stays])
     },
@@ -121,6 +124,38 @@ describe('beside a guest', () => {
     expect(shown).toMatchObject([{ to: 'asker', spot: { place: 'other', thread } }])
     expect(textOf(shown)).toContain('Over budget')
     expect(working).toMatchObject([{ to: 'asker' }])
+  })
+
+  test.each([
+    ['a mention', (office: Office) => office.say(at('other', 'bob'), REVIEW)],
+    ['a mention in a thread', (office: Office) => office.say(at('other', 'bob', 'chat'), REVIEW)],
+    ['a command', async (office: Office) => (await office.command?.(at('other', 'bob'), REVIEW)) ?? []],
+  ])('Share posts the answer to %s where it was asked, and only that one', async (_, ask) => {
+    const office = await openWithGuest()
+    const alone = await ask(office)
+    const shared = await pressLabel(office, alone, 'Share')
+
+    expect(forAll(alone)).toBe('')
+    expect(shared.filter(({ text }) => text.includes('zebra'))).toMatchObject([
+      { to: 'place', spot: { place: 'other' } },
+    ])
+    expect(forAll(await ask(office))).toBe('')
+  })
+
+  test("after Always answer here, a member's answers are posted, and the guest still can't ask for more", async () => {
+    const office = await openWithGuest()
+    await pressLabel(office, await office.say(at('other', 'bob'), REVIEW), 'Always answer here')
+
+    expect(forAll(await office.say(at('other', 'bob'), REVIEW))).toContain('zebra')
+    expect(textOf(await office.say(at('other', 'guest'), REVIEW))).not.toContain('zebra')
+  })
+
+  test('who has just joined, the next answer is private', async () => {
+    const office = await open()
+    expect(forAll(await office.say(at('other', 'bob'), REVIEW))).toContain('zebra')
+    await office.join?.('other', 'guest')
+
+    expect(forAll(await office.say(at('other', 'bob'), REVIEW))).toBe('')
   })
 
   test("the answer is a direct message if Slack won't show it in the channel", async () => {
@@ -265,6 +300,7 @@ test("an answer's requests to Slack are the same for 1 channel and for 50", asyn
   const forOne = await askAll()
   for (let nth = 1; nth < 50; nth++) await addTeam(nth)
 
+  console.log(JSON.stringify(forOne))
   expect(await askAll()).toEqual(forOne)
   for (const methods of forOne) expect(methods.filter((each) => each === 'conversations.info').length).toBeLessThan(3)
 })
