@@ -62,7 +62,7 @@ describe('a public channel', () => {
     "that's deleted leaves its lines to a review elsewhere, unlike a private one: %s",
     async (place, stays) => {
       const office = await open()
-      await office.say(at(place), '/slo note incident=1 lesson: feed the okapi')
+      await office.say(at(place), '/slo note lesson: feed the okapi incident=1')
       expect(await postmortemIn(office, place)).toContain('okapi')
       await office.deleteChannel(place)
       await office.tick('05-06T17:05')
