@@ -60,6 +60,8 @@ export function createProfiles(
       return cache.get(keyOf(person))
     }
 
+    let ownChannels: Promise<ReadonlySet<string>> | undefined
+
     return {
       zone: async () => (await profileOf(sender))?.zone,
       isRestricted: async (person = sender) => (await profileOf(person))?.isRestricted ?? true,
@@ -73,11 +75,7 @@ export function createProfiles(
         return new Map(found.flatMap(([each, name]) => (name === undefined ? [] : [[each, name] as const])))
       },
       isIn: (channel, person = sender) => isMember(client, channel, person),
-      async ownChannels() {
-        const wanted = { user: sender, withPrivate: true, withArchived: true }
-        const own = listChannels(client, workspace, 'users.conversations', wanted)
-        return new Set(await Array.fromAsync(own, ({ id = '' }) => id))
-      },
+      ownChannels: () => (ownChannels ??= listOwn(client, workspace, sender)),
       async canOpen(channel, person = sender) {
         const isIn = await isMember(client, channel, person)
         return isIn === false ? isOpenTo(client, { workspace, place: channel }, person) : isIn
@@ -97,6 +95,11 @@ export async function fetchRole(client: webApi.WebClient, workspace: string, per
   const company = { workspace, enterpriseId: enterprise_id }
   if (await isOfOtherCompany({ person, team: undefined }, company, async () => user)) return 'other'
   return user.is_admin || user.is_owner ? 'manager' : 'member'
+}
+
+async function listOwn(client: webApi.WebClient, workspace: string, user: string): Promise<ReadonlySet<string>> {
+  const own = listChannels(client, workspace, 'users.conversations', { user, withPrivate: true, withArchived: true })
+  return new Set(await Array.fromAsync(own, ({ id = '' }) => id))
 }
 
 const inTime = <T>(work: Promise<T>): Promise<T | undefined> => ifAnswered(work, TIMEOUT_MS)

@@ -9,6 +9,7 @@ import { subcommand } from '../../core/subcommand.ts'
 import { serviceOf } from '../../record/describe.ts'
 import { loadReview, openReader, type SeenReview, threadReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
+import { ownSlos } from '../../slos/choose.ts'
 import { targetToPercent } from '../../slos/definition.ts'
 import { sloMeant } from '../../slos/meant.ts'
 import { when } from '../../slos/options.ts'
@@ -148,7 +149,9 @@ async function servicesReply(asked: Asked, incidents: readonly Incident[], turn:
   if (subjects.every((subject) => !subject)) throw noTarget()
   const replies = await Promise.all(subjects.map((subject) => subject && budgetReply(asked, subject)))
   const first = replies.find((reply) => reply) as Reply
-  if (services.length === 1 && turn.slos.length < 2) return first
+  const ours = ownSlos(turn)
+  const goesWithoutName = turn.slos.length < 2 || (ours.length === 1 && ours[0]?.id === incidents[0]?.slo)
+  if (services.length === 1 && goesWithoutName) return first
   const lines = services.flatMap((own, at) => {
     const [lead] = (replies[at] ?? measured(asked, 'It has no SLO yet.')).blocks
     const name = serviceOf(own[0] as Incident, turn)

@@ -238,8 +238,7 @@ describe('the Home tab', () => {
 
   test("doesn't say that there's nothing if Slack doesn't list one's channels", async () => {
     const office = await open()
-    for (const _ of [1, 2])
-      office.slack.api.next('users.conversations', { body: { ok: false, error: 'internal_error' } })
+    office.slack.api.next('users.conversations', { body: { ok: false, error: 'internal_error' } })
 
     expect(await homeOf(office, 'bob')).toMatch(/Some channels may be missing.*Recent reviews\nI can't look them up/s)
   })
@@ -300,7 +299,6 @@ test("an answer's requests to Slack are the same for 1 channel and for 50", asyn
   const forOne = await askAll()
   for (let nth = 1; nth < 50; nth++) await addTeam(nth)
 
-  console.log(JSON.stringify(forOne))
   expect(await askAll()).toEqual(forOne)
   for (const methods of forOne) expect(methods.filter((each) => each === 'conversations.info').length).toBeLessThan(3)
 })
