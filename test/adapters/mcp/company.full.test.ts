@@ -5,7 +5,7 @@ import type { Member } from '../../../src/core/platform/adapter.ts'
 import { openTeam, type Who } from '../../support/team.ts'
 import { callTool, serveApi } from './run-api.ts'
 
-const ON_SLACK: Who = { workspace: 'slack:T1', isIn: async () => true }
+const ON_SLACK: Who = { workspace: 'slack:T1', isIn: async () => true, manager: true }
 const OUTAGE = '2027-05-06 09:00-11:00'
 
 /** A channel whose name begins with "x-" is private. */
@@ -96,6 +96,7 @@ test('a token loses a channel that turns private, with its SLOs', async () => {
 
 test.each([
   ['an unconfirmed outage', 'incidents', `/slo tell name=checkout when="${OUTAGE}" share=100%`],
+  ["the workspace's minimum", 'leads', '/slo policy min=90 teams=all'],
   ["the team's minimum", 'pay', '/slo policy min=90'],
 ])("the gate is closed by %s, whichever channel's token asks", async (_, place, line) => {
   const { type, gate } = await openCompany()
@@ -115,6 +116,7 @@ test('among 60 SLOs the gate takes its own channel’s, and otherwise says what 
   await type('t7', `/slo log api ${OUTAGE}`)
 
   expect([(await gate('t7', 'slo=api')).status, (await gate('t8', 'slo=api')).status]).toEqual([409, 200])
+  expect((await gate('t8', `slo=${encodeURIComponent('api (#t7)')}`)).status).toBe(409)
   for (const query of ['', 'slo=api', 'slo=api/2', 'slo=wbe12'])
     expect(await gate('deploys', query), query).toMatchObject({
       status: 400,
