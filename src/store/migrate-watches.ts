@@ -140,11 +140,9 @@ function joinWatches(all: Group<OldWatch>) {
   }
 }
 
-function joinCursors(all: Group<OldCursor>, watches: readonly OldWatch[]) {
+/** What one team's watch has read only comes along as earlier talk, in which the model still finds another team's outage. */
+function joinCursors(all: Group<OldCursor>) {
   const [{ workspace, source, thread }] = all
-  // At the top level, a team never had to read what came before its watch.
-  const readUntilOf = (cursor: OldCursor): number =>
-    Math.max(cursor.readUntil, thread ? 0 : (watches.find(({ place }) => place === cursor.place)?.since ?? 1) - 1)
   const unread = all.filter(isUnread)
   const earliest = (name: 'unreadSince' | 'unreadFrom' | 'editedFrom') =>
     pick(
@@ -156,7 +154,7 @@ function joinCursors(all: Group<OldCursor>, watches: readonly OldWatch[]) {
     place: source,
     thread,
     revision: 1,
-    readUntil: unread.length > 0 ? Math.min(...unread.map(readUntilOf)) : Math.max(...all.map(readUntilOf)),
+    readUntil: Math.max(...all.map(({ readUntil }) => readUntil)),
     unreadSince: earliest('unreadSince'),
     unreadFrom: earliest('unreadFrom'),
     editedFrom: earliest('editedFrom'),
@@ -302,11 +300,7 @@ export async function oneWatchForEachChannel(typed: Db, types: Types): Promise<v
   const joined = groupsOf(watches, channelOf).map(joinWatches)
 
   await insert(db, 'watches', joined)
-  await insert(
-    db,
-    'watchCursors',
-    threads.map((all) => joinCursors(all, readersOf(all[0]))),
-  )
+  await insert(db, 'watchCursors', threads.map(joinCursors))
   await insert(db, 'watchStops', joinGaps(stops.flatMap((stop) => asBinding(stop, readersOf(stop)) ?? [])))
   await insert(db, 'missedTalk', missedTalkOf(missed, slos))
   await insert(db, 'pastReadings', pastReadingsOf(orders, slos))

@@ -29,7 +29,7 @@ export const at = (time: string): number => Date.parse(`2027-${time.replace(' ',
 export const GUEST = 'UGUEST'
 const SETTINGS = { NINES_READ_THREADS: 'watch', NINES_MODEL_WORKSPACES: 'W1', NINES_MODEL_CONTEXT: '32000' }
 
-type Message = ThreadMessage & { readonly place: string; readonly thread: string }
+export type Message = ThreadMessage & { readonly place: string; readonly thread: string }
 interface Where extends Partial<ThreadMessage> {
   readonly place?: string
   readonly thread?: string
@@ -62,11 +62,14 @@ interface Options {
   readonly env?: Record<string, string>
   /** By default the SLO checkout is saved, and #team and #incidents are watched. */
   readonly orders?: readonly string[]
+  /** When it first ticks. Empty for no tick. */
+  readonly start?: string
 }
 
 export async function openTeam({
   store: given,
   env,
+  start = '05-01 09:05',
   orders = ['/slo set checkout 99.9 30d open', '/slo watch', '/slo watch #incidents'],
 }: Options = {}) {
   const config = given ?? (await freshSqlite())
@@ -148,7 +151,7 @@ export async function openTeam({
       use: (queries: Parameters<typeof use>[0]) => stepping(use(queries) as object, step),
     })
     isOpen = true
-    return { bot, watcher: bot.watching as RunningWatcher, tick: () => parts.tick(now()) }
+    return { bot, store, watcher: bot.watching as RunningWatcher, tick: () => parts.tick(now()) }
   }
 
   const main = await openReplica()
@@ -180,7 +183,7 @@ export async function openTeam({
     isWanted(main.watcher, 'W1', place, change === 'new') &&
     main.watcher.noteTalk({ workspace: 'W1', place, thread, at, change }, now())
   const team = {
-    ...{ model, posts, facts, state, logged, events, config, openReplica, main, askerIn },
+    ...{ model, messages, posts, facts, state, logged, events, config, openReplica, main, askerIn },
     setClock: (time: string): void => void Object.assign(state, { now: at(time) }),
     send: (say: string, where: Where = {}) => answer({ say }, where),
     ask: async (say: string, where: Where = {}) => plainReply(await answer({ say }, where)),
@@ -253,7 +256,7 @@ export async function openTeam({
     },
   }
   for (const order of orders) await team.send(order)
-  await team.tickAt('05-01 09:05')
+  if (start) await team.tickAt(start)
   return team
 }
 
