@@ -89,7 +89,7 @@ export function createMetrics(
     'Messages that the built-in reader answered in place of the language model, by reason',
     'reason',
   )
-  const readings = counter('nines_watch_readings_total', "Readings of a team's watched talk, by outcome", 'outcome')
+  const readings = counter('nines_watch_readings_total', 'Readings of a watched channel, by outcome', 'outcome')
   const unreadAge = gauge(
     'nines_watch_unread_age_seconds',
     'The age of the oldest watched message that is still unread',

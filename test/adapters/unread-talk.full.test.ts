@@ -50,7 +50,6 @@ describe.each(PLATFORMS)('on %s', (platform) => {
       ['the channel is deleted', 'no access', ({ changes }) => changes.delete()],
       ['it turns private', "it's private", (team) => team.turn('new', 'private')],
       ['it is renamed out of the pattern', 'no longer fits', (team) => team.create('resolved-7')],
-      ['the orderer leaves', 'no longer a member', ({ changes }) => changes.setOrderer('gone')],
     ])('is only named, and holds verdicts for a day, if %s', async (_, why, happen) => {
       await using team = await openWatching(platform)
       await team.say('new', DOWN)
@@ -60,17 +59,23 @@ describe.each(PLATFORMS)('on %s', (platform) => {
       await expectNamed(team, why)
     })
 
-    test.each<[string, (team: Team) => unknown]>([
-      ['no access', ({ changes }) => changes.kick(false)],
-      ['no longer a member', ({ changes }) => changes.setOrderer('gone')],
-    ])('is named if its watch had to end while the bot was down: %s', async (why, happen) => {
+    test('is named if the bot lost its access while it was down', async () => {
       await using team = await openWatching(platform)
       await team.write('new', Date.now(), DOWN)
-      await happen(team)
+      await team.changes.kick(false)
       await team.restart()
       await team.tickAt('05-03 14:30')
 
-      await expectNamed(team, why)
+      await expectNamed(team, 'no access')
+    })
+
+    test('is read after whoever ordered the watch has left', async () => {
+      await using team = await openWatching(platform)
+      await team.say('new', MARKER)
+      team.changes.setOrderer('gone')
+      await team.tickAt('05-03 14:03')
+
+      expect(team.read()).toContain(MARKER)
     })
 
     test("is in the watch's status after a kick", async () => {
@@ -200,23 +205,11 @@ describe.each(PLATFORMS)('on %s', (platform) => {
       expect(team.read()).not.toContain(MARKER)
     })
 
-    test('by one of two teams says that Nines reads on', async () => {
-      await using team = await openWatching(platform)
-      for (const line of ['/slo set search 99.9 30d open', '/slo watch #inc-7']) await team.ask('incident', line)
-      const toldThere = async (channel: 'team' | 'incident'): Promise<string> =>
-        textOf((await team.ask(channel, '/slo watch off')).filter((each) => team.whereIs(each) === 'new'))
-
-      expect(await toldThere('team')).toMatch(/^One team's watch .* I still read here/)
-      expect(await toldThere('incident')).toMatch(/^I've stopped watching/)
-    })
-
-    test("doesn't come from a rename within the pattern, or a passing failure", async () => {
+    test("doesn't come from a rename within the pattern", async () => {
       await using team = await openWatching(platform)
       await team.create('inc-7-resolved')
       await team.say('new', 'hm')
-      team.changes.setOrderer('failing')
       await team.tickAt('05-03 14:03')
-      team.changes.setOrderer('member')
       await team.say('new', MARKER)
       for (const minute of [10, 20, 30, 40]) await team.tickAt(`05-03 14:${minute}`)
 

@@ -1,12 +1,15 @@
 // Begins the watch of one channel. Nothing is read there before its notice stands.
 
-import { code, type Span } from '../../core/reply.ts'
+import { strangersIn } from '../../core/access/viewer.ts'
+import { type Block, buttons, code, type Span, text } from '../../core/reply.ts'
+import { ALWAYS_ANSWER } from '../../core/run/outsiders.ts'
+import { postButton } from '../../core/schedule/post-button.ts'
 import { mention } from '../../format/mentions.ts'
 import type { Reader } from '../../record/reader.ts'
 import type { WatchRow } from '../../store/schema.ts'
 import { startCheck } from './check-watch.ts'
 import { readerIn, type Scope } from './scope.ts'
-import { audit, tell } from './tell.ts'
+import { audit, post } from './tell.ts'
 import { hasOwnSlo, QUIET_DAYS } from './watch.ts'
 
 const LEASE_MS = 60_000
@@ -25,6 +28,14 @@ export function audienceText({ viewer }: Reader, { context }: Scope): (string | 
   ]
 }
 
+/** Whoever orders a watch from inside gets this offer in their reply. */
+async function guestsOffer({ place, orderedIn, pattern }: WatchRow, { context }: Reader): Promise<Block[]> {
+  const isOrderedInside = orderedIn === place && !pattern
+  if (isOrderedInside || (await strangersIn(context)) !== 'guests') return []
+  const why = "Guests read along here, so my posts leave out what's from other channels. Outages count anyway."
+  return [text(why), ...buttons([postButton('Always answer here', ALWAYS_ANSWER)])]
+}
+
 /** Resolves to the post's outcome, which is `refused` too if the channel may not be watched. */
 async function postNotice(watch: WatchRow, scope: Scope): Promise<string> {
   const { workspace, place, pattern, setBy, orderedIn, since } = watch
@@ -34,7 +45,8 @@ async function postNotice(watch: WatchRow, scope: Scope): Promise<string> {
   await scope.watches.setForIncidents(watch, hasOwnSlo(reader) ? 0 : 1)
   const until = pattern ? `, until it has been quiet for ${QUIET_DAYS} days` : ''
   const lead = `${askedText(setBy)} watch this channel and its public threads${until}. `
-  return (await tell(scope, watch, `watch-${orderedIn}-${since}`, lead, ...audienceText(reader, scope))).outcome
+  const blocks = [text(lead, ...audienceText(reader, scope)), ...(await guestsOffer(watch, reader))]
+  return (await post(scope, watch, `watch-${orderedIn}-${since}`, blocks)).outcome
 }
 
 /** Posts a new watch's notice, and turns it on. Resolves to whether it's on. If the platform may take the post later, it stays new. */

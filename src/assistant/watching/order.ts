@@ -7,6 +7,7 @@ import { optional } from '../../core/option.ts'
 import type { FoundChannel } from '../../core/platform/watching.ts'
 import { Refusal } from '../../core/refusal.ts'
 import { compact, type Reply } from '../../core/reply.ts'
+import { offerAlwaysAnswer } from '../../core/run/outsiders.ts'
 import { goAhead, subcommand } from '../../core/subcommand.ts'
 import { listText } from '../../format/text.ts'
 import { oneOf } from '../../incidents/options.ts'
@@ -108,7 +109,8 @@ async function turnOn({ channel, since, opens }: Order, scope: Scope<Context>): 
   const status = await statusReply(lead, scope, { named, buttons: [opening] })
   const reply = isNew && !opening ? await withPastOffer(status, { since, named }, scope) : status
   // This channel's own notice is public already.
-  return (isNew || opened) && !isHere && !reply.private ? { ...reply, public: true } : reply
+  if (isHere) return isNew ? offerAlwaysAnswer(reply, context) : reply
+  return isNew || opened ? { ...reply, public: true } : reply
 }
 
 /** A watch can be ended after its operator has turned watching off, or its unread talk would stay in every verdict. */
@@ -137,7 +139,7 @@ async function watchWithSlo({ name, target, window }: Raw, order: Order, scope: 
   const status = await turnOn(order, scope)
   return {
     ...status,
-    ...(!status.private && { public: true }),
+    public: true,
     blocks: [...saved.blocks.slice(0, 1), ...status.blocks],
   }
 }

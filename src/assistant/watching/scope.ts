@@ -4,6 +4,7 @@ import { takesIncidents } from '../../core/access/rules.ts'
 import { asAnyReader } from '../../core/access/viewer.ts'
 import { type Asker, nobodyIn, placeOf } from '../../core/asker.ts'
 import type { Context } from '../../core/context.ts'
+import { mayHaveOutsiders } from '../../core/platform/adapter.ts'
 import type { ChannelSource } from '../../core/platform/watching.ts'
 import type { Watcher } from '../../core/services/talk.ts'
 import { openReader, type ReadContext, type Reader } from '../../record/reader.ts'
@@ -58,7 +59,7 @@ export function watchAsker({ workspace, place }: InPlace, { poster }: Scope['wat
     isUnasked: true,
     names: async (people) => (await poster.names?.(workspace, people)) ?? new Map(),
     isRestricted: async (person) => person !== undefined && ((await channels?.isGuest(workspace, person)) ?? true),
-    hasOutsiders: async () => (poster.hasOutsiders ? ((await poster.hasOutsiders(workspace, place)) ?? true) : false),
+    hasOutsiders: () => mayHaveOutsiders(poster, { workspace, place }),
     hasGuests: async () => (await poster.hasGuests?.(workspace, place)) ?? false,
   }
 }

@@ -29,19 +29,16 @@ export async function findSource(given: string | undefined, scope: Scope): Promi
   if (!found) throw cannot("I can't find a public channel of that name.")
   if (found.place === place && (context.asker.direct || context.asker.isPrivateThread))
     throw cannot('I never watch direct chats or private threads. Name a public channel, or type that there.')
+  // The answer is the same whether or not that channel is watched.
+  if (found.place !== place && (await channels.describe(workspace, found.place))?.isPrivate)
+    throw cannot("That only works from inside the channel, because it's private.")
   return found
 }
 
 /** Its name may be all that is left of a channel that somebody turns off. */
 export async function findStopped(given: string | undefined, scope: Scope): Promise<string> {
   const named = (await loadConcerning(scope)).filter(({ name }) => name && given === `#${name}`)
-  const { place } = named.find(isReading) ?? (await findSource(given, scope))
-  const watch = await scope.watches.find({ ...scope, place })
-  const isOfOthers = watch && !named.includes(watch) && place !== scope.place && !isPattern(watch)
-  // The answer mustn't tell whether a private channel is watched.
-  if (isOfOthers && (await scope.channels.describe(scope.workspace, place))?.isPrivate !== false)
-    throw cannot("I can't find a public channel of that name.")
-  return place
+  return (named.find(isReading) ?? (await findSource(given, scope))).place
 }
 
 async function orderedWatch(source: FoundChannel, scope: Scope): Promise<WatchRow> {

@@ -1,7 +1,7 @@
 // The reply that says which channels are watched, and how far they're read.
 
 import { z } from 'zod'
-import { strangersIn } from '../../core/access/viewer.ts'
+import { reachBeyond } from '../../core/access/rules.ts'
 import { type Button, buttons, compact, type Maybe, type Reply, text } from '../../core/reply.ts'
 import { plural } from '../../format/numbers.ts'
 import { listText } from '../../format/text.ts'
@@ -60,7 +60,6 @@ interface Extras {
   readonly isAfterStop?: boolean
 }
 
-/** If it tells of other channels, it's private beside guests or another company. */
 export async function statusReply(
   lead: string,
   scope: Scope,
@@ -76,12 +75,10 @@ export async function statusReply(
   const status = isAfterStop
     ? `I still watch ${names}. To stop one, name it after ${context.typed('/slo watch off')}.`
     : `I watch ${names}. ${await progressText(unread?.since, places, scope)}`
-  const isOfOthers = (named ?? here) !== here || watching.some(({ place }) => place !== here)
-  const isPrivate = isOfOthers && (await strangersIn(context)) !== undefined
+  if ((named ?? here) !== here || watching.some(({ place }) => place !== here)) reachBeyond(context.asker)
   const words = compact([lead, orders.length > 0 && status]).join(' ') || 'I watch no channel that concerns this one.'
   const since = unread && { unreadSince: isoText(unread.since) }
   return {
-    ...(isPrivate && { private: true }),
     blocks: [text(words), ...buttons(row)],
     answer: { type: 'watch', watching: watching.map(({ place }) => place), ...since },
   }

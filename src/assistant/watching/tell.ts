@@ -1,15 +1,18 @@
 // Posts what people have to know of a watch, and notes its beginning and its end in the audit log.
 
 import { strangersIn } from '../../core/access/viewer.ts'
-import { compact, type Span, text } from '../../core/reply.ts'
+import { type Block, compact, type Span, text } from '../../core/reply.ts'
 import { newId } from '../../record/rows.ts'
 import { recordWrites } from '../../record/writes.ts'
 import type { InPlace, WatchRow } from '../../store/schema.ts'
 import { type Scope, watchAsker } from './scope.ts'
 import { isPattern } from './watch.ts'
 
-export const tell = ({ watcher }: Scope, { workspace, place }: InPlace, key: string, ...words: (string | Span)[]) =>
-  watcher.poster.post(workspace, place, { blocks: [text(...words)], answer: { type: 'watch-notice' } }, key)
+export const post = ({ watcher }: Scope, { workspace, place }: InPlace, key: string, blocks: readonly Block[]) =>
+  watcher.poster.post(workspace, place, { blocks, answer: { type: 'watch-notice' } }, key)
+
+export const tell = (scope: Scope, channel: InPlace, key: string, ...words: (string | Span)[]) =>
+  post(scope, channel, key, [text(...words)])
 
 /** The channel that has ordered a watch, if another channel may be named there. Otherwise it's the watched one. */
 export async function ordererOf(watch: WatchRow, { context, watcher, now }: Scope): Promise<InPlace> {

@@ -84,6 +84,6 @@ export async function turnOff(place: string, scope: Scope<Context>): Promise<Rep
     more,
     isHere && `Only a member here can change that, with ${context.typed('/slo watch on')}.`,
   ])
-  const status = await statusReply(lead.join(' '), scope, { buttons: [deleting], isAfterStop: isHere })
-  return status.private ? status : { ...status, public: true }
+  const status = await statusReply(lead.join(' '), scope, { named: place, buttons: [deleting], isAfterStop: isHere })
+  return { ...status, public: true }
 }

@@ -11,14 +11,14 @@ const CAUSE = 'the pool was too small'
 const DRAFT = '/slo write for=postmortem'
 const ANSWER = ''
 
-/** The model words the cause with a word from #team, so the line stays there. */
 async function withOutage(where: { place: string; thread: string }): Promise<Team> {
   const team = await openTeam()
-  await team.say('05-03 14:30', 'zanzibar is our database', { thread: 't0' })
+  team.model.reads('{}')
+  await team.say('05-03 14:00', 'zanzibar is our database', { thread: 't0' })
   await team.tickAt('05-03 14:30')
   await team.say('05-03 14:31', 'checkout was down 14:00-14:30', where)
   await team.say('05-03 14:32', CAUSE, { ...where, by: 'U3' })
-  const lines = [{ kind: 'cause', text: 'Undersized pool on zanzibar', from: CAUSE }]
+  const lines = [{ kind: 'cause', text: 'Undersized pool', from: CAUSE }]
   team.model.reads(finds({ outages: ['14:00-14:30 100%'], lines }), finds({ about: 'o1' }))
   await team.tickAt('05-03 14:47', '05-03 15:05', '05-06 10:00')
   return team

@@ -62,8 +62,9 @@ describe('the quote', () => {
     expect(JSON.stringify(team.cards()[0]?.reply)).not.toContain(mention('U7'))
   })
 
-  test("isn't shown in another channel, which gets the figures", async () => {
+  test("of a closed channel isn't shown in another, which gets the figures", async () => {
     const team = await told()
+    for (const line of ['/slo share off', '/slo set name=checkout shared=open']) await team.send(line)
     const lines = ['/slo review #1', 'show me the card', '/slo postmortem #1', '/slo incidents', '/slo deploy checkout']
     const replies = []
     for (const line of lines) replies.push(await team.ask(line, { place: 'incidents', thread: 't2' }))

@@ -1,8 +1,7 @@
 // /slo watch since=: says what reading the past means, and begins it once a member has pressed the button.
 
 import { hash } from 'node:crypto'
-import { OPEN } from '../../../core/access/rules.ts'
-import { strangersIn } from '../../../core/access/viewer.ts'
+import { OPEN, reachBeyond } from '../../../core/access/rules.ts'
 import { sloCall } from '../../../core/call.ts'
 import type { Context } from '../../../core/context.ts'
 import { Refusal } from '../../../core/refusal.ts'
@@ -75,6 +74,7 @@ async function offerBlocks(
     'The outages that it finds count against the budgets, and can hold deploys.',
     obstaclesText(channels, scope),
   ])
+  if (channels.some(({ place }) => place !== scope.place)) reachBeyond(context.asker)
   const call = sloCall('watch', { since, channel: named, terms: termsOf(channels, scope) })
   const label = `Read the last ${plural(daysSince(from, scope), 'day')}`
   return [text(lead, sentences.join(' ')), ...buttons([context.button(label, call)])]
@@ -94,13 +94,7 @@ export async function withPastOffer(
   const channels = await listChannels(named, scope).catch(() => [])
   if (readable(channels).length === 0) return reply
   const blocks = await offerBlocks({ since, named }, channels, scope, `${plainReply(reply)} `)
-  return { ...reply, ...(await privacyOf(channels, scope)), blocks }
-}
-
-/** An offer that names other channels isn't for guests or another company. */
-async function privacyOf(channels: readonly PastChannel[], scope: Scope<Context>): Promise<Pick<Reply, 'private'>> {
-  const namesOthers = channels.some(({ place }) => place !== scope.place)
-  return namesOthers && (await strangersIn(scope.context)) ? { private: true } : {}
+  return { ...reply, blocks }
 }
 
 /** A channel's new reading, and its last one if that has looked for all the same SLOs. */
@@ -112,7 +106,7 @@ interface Planned {
 async function plan(channels: readonly PastChannel[], from: Ms, scope: Scope<Context>): Promise<Planned[]> {
   const { workspace, context, watches, pastReadings, now } = scope
   const reader = await openReader(context)
-  const order = { setBy: context.asker.person, orderedIn: scope.place, orderedAt: now, zone: reader.clock.zone }
+  const order = { setBy: context.asker.person, orderedAt: now, zone: reader.clock.zone }
   const times = { askedFrom: from, startsAt: from, hiddenUntil: 0, readUntil: from - 1 }
   const blank = { isTold: 0, messages: 0, skipped: 0, hasStops: 0, ref: null, isDue: 1 } as const
   const open = reader.slos.filter(({ shared }) => shared === OPEN)
@@ -140,8 +134,8 @@ export async function orderPast(request: PastRequest, scope: Scope<Context>): Pr
   if (!isInChannel(scope))
     throw new Refusal('not-here', 'Type that in a channel, where I can show my progress and what I find.')
   const planned = await plan(await listChannels(request.named, scope), from, scope)
-  const { answer, private: isPrivate } = await statusReply('', scope, { named: request.named })
-  const say = (words: string): Reply => ({ ...(isPrivate && { private: true }), blocks: [text(words)], answer })
+  const { answer } = await statusReply('', scope, { named: request.named })
+  const say = (words: string): Reply => ({ blocks: [text(words)], answer })
   const covered = planned.filter(isCovered).flatMap(({ last }) => last ?? [])
   const readings = planned.filter((each) => !isCovered(each)).map(({ next }) => next)
   if (readable(readings).length === 0) {
@@ -151,8 +145,7 @@ export async function orderPast(request: PastRequest, scope: Scope<Context>): Pr
     const why = obstaclesText(readings, scope) ?? "I only read the past of watched channels, and I don't watch any yet."
     throw new Refusal('not-here', why, '/slo watch #incidents')
   }
-  if (request.terms !== termsOf(readings, scope))
-    return { ...(await privacyOf(readings, scope)), blocks: await offerBlocks(request, readings, scope), answer }
+  if (request.terms !== termsOf(readings, scope)) return { blocks: await offerBlocks(request, readings, scope), answer }
   const hasBegun = await scope.pastReadings.begin(readings)
   return say(hasBegun ? "OK. I'll show my progress in this channel, and then what I've found." : RUNNING)
 }

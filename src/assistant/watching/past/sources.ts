@@ -12,13 +12,14 @@ import { loadConcerning, namesText } from '../status.ts'
 import { tell } from '../tell.ts'
 import { fitsPattern, isPattern, isReading } from '../watch.ts'
 
-export type PastChannel = Pick<PastReadingRow, 'workspace' | 'place' | 'name' | 'obstacle'>
+export type PastChannel = Pick<PastReadingRow, 'workspace' | 'place' | 'name' | 'obstacle' | 'orderedIn'>
 
 /** The watch that covers a channel. A quiet channel goes by its pattern's. Undefined if a member has stopped it. */
 export async function watchFor(channel: PastChannel, { workspace, watches }: Scope): Promise<WatchRow | undefined> {
   const own = await watches.find(channel)
   if (own?.state === 'off' || own?.state === 'barred') return undefined
-  if (own && isReading(own)) return own
+  // A private channel's past has to be ordered from inside too.
+  if (own && isReading(own)) return { ...own, orderedIn: channel.orderedIn }
   if ((await watches.stops(channel)).some((stop) => !isPattern(stop) && stop.endsAt === null)) return undefined
   const pattern = (await watches.patterns(workspace)).find((each) => fitsPattern(channel.name, each))
   return pattern && rowFor(pattern, channel, 'idle')
@@ -29,13 +30,13 @@ export async function watchFor(channel: PastChannel, { workspace, watches }: Sco
  * @param named a channel or a pattern, if it's to be only that one
  */
 export async function listChannels(named: string | undefined, scope: Scope): Promise<PastChannel[]> {
-  const { workspace } = scope
+  const order = { workspace: scope.workspace, orderedIn: scope.place }
   const rows = (await loadConcerning(scope, named)).filter(({ place }) => place === (named ?? place))
   const found = new Map<string, PastChannel>()
-  for (const { place, name } of rows.filter(isReading)) found.set(place, { workspace, place, name, obstacle: null })
+  for (const { place, name } of rows.filter(isReading)) found.set(place, { ...order, place, name, obstacle: null })
   for (const pattern of rows.filter(isPattern))
     for (const { place, name, isArchived } of await fittingChannels(pattern, scope, true))
-      found.set(place, { workspace, place, name, obstacle: isArchived ? 'archived' : null })
+      found.set(place, { ...order, place, name, obstacle: isArchived ? 'archived' : null })
 
   const listed: PastChannel[] = []
   for (const channel of found.values()) {
