@@ -6,7 +6,8 @@ import type { LineKind } from '../../store/line-groups.ts'
 import type { Line } from '../../store/record.ts'
 import type { Db } from '../../store/schema.ts'
 
-type ReviewText = Pick<Line, 'review' | 'text'>
+/** A note has no id. */
+type ReviewText = Pick<Line, 'review' | 'text'> & { readonly id: string | null }
 
 export const searchTexts = (db: Db) => ({
   /**
@@ -19,10 +20,10 @@ export const searchTexts = (db: Db) => ({
     const incidents = sql`from review_incidents where workspace = ${workspace} and is_removed = 0 and ${isOfTeam}`
     const isInScope = teams ? sql`review in (select review ${incidents})` : sql`true`
     // The empty text keeps SQLite from taking the index on kinds, which has every team's lines.
-    const { rows } = await sql<ReviewText>`select review, text from lines
+    const { rows } = await sql<ReviewText>`select id, review, text from lines
       where workspace = ${workspace} and ${isInScope} and is_removed = 0 and kind || '' in (${sql.join(kinds)})
         and ${readableIn(audience)}
-      union all select review, note ${incidents} and note <> ''`.execute(db)
+      union all select null, review, note ${incidents} and note <> ''`.execute(db)
     return rows
   },
 })

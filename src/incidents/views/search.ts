@@ -1,6 +1,7 @@
 // Finds the reviews whose notes and lines fit some words.
 
 import type { Context } from '../../core/context.ts'
+import { compact } from '../../core/reply.ts'
 import { hasName } from '../../documents/runbooks.ts'
 import { plural } from '../../format/numbers.ts'
 import { oneLine, shortened, withStop } from '../../format/text.ts'
@@ -41,6 +42,7 @@ export interface Search {
 /** Guesses and what was ruled out aren't what happened. */
 const SEARCHED: readonly LineKind[] = [...CAUSES, 'title', 'impact', 'timeline', ...REMEDIES, ...LESSONS, 'note']
 const LONGEST_QUERY = 2000
+const FEW_REVIEWS = 1000
 
 /** What a review says of its cause, or else its notes. */
 export const causeWords = (view: Pick<View, 'lines' | 'incidents'>): string =>
@@ -48,7 +50,7 @@ export const causeWords = (view: Pick<View, 'lines' | 'incidents'>): string =>
     .map(({ text }) => text)
     .join('. ') || notesOf(view).join('. ')
 
-/** What the reader sees of the reviews that may have a text which fits, with their actions. */
+/** The lines that fit, and the incidents of the reviews that may have such a line or note. */
 async function loadSearched(
   kinds: readonly LineKind[],
   fits: (text: string) => boolean,
@@ -56,12 +58,20 @@ async function loadSearched(
   teams?: readonly string[],
 ) {
   const texts = await reader.store.use(searchTexts).load(reader.viewer, kinds, teams)
-  const reviews = [...new Set(texts.filter(({ text }) => fits(text)).map(({ review }) => review))]
+  const fitting = texts.filter(({ text }) => fits(text))
+  const ids = compact(fitting.map(({ id }) => id))
   const [incidents, lines] = await Promise.all([
-    findIncidents(reader, { review: reviews }),
-    Promise.all(inBatches(reviews).map((review) => findLines(reader, { review, kind: [...kinds, 'action'] }))),
+    findIncidents(reader, { review: [...new Set(fitting.map(({ review }) => review))] }),
+    Promise.all(inBatches(ids).map((id) => findLines(reader, { id }))),
   ])
   return { incidents, lines: lines.flat() }
+}
+
+/** By their reviews. A query for each batch would go through all open actions each time. */
+async function loadOpenActions(reviews: readonly string[], reader: Reader): Promise<Map<string, Line[]>> {
+  const isFew = reviews.length <= FEW_REVIEWS
+  const actions = await findLines(reader, { kind: 'action', isDone: false, ...(isFew && { review: reviews }) })
+  return Map.groupBy(actions, ({ review }) => review)
 }
 
 /** The close ones come first, then those with more of the words, then the latest. */
@@ -76,12 +86,14 @@ export async function findSimilar(
   const kinds = isForCause ? CAUSES : SEARCHED
   const { incidents, lines } = await loadSearched(kinds, fitsTest(wanted, entries), reader, teams)
   const linesByReview = Map.groupBy(lines, ({ review }) => review)
-  const found = [...Map.groupBy(incidents.filter(keeps), ({ review }) => review)].flatMap(([review, ofReview]) => {
+  const byReview = Map.groupBy(incidents.filter(keeps), ({ review }) => review)
+  const actions = await loadOpenActions([...byReview.keys()], reader)
+  const found = [...byReview].flatMap(([review, ofReview]) => {
     const own = { lines: linesByReview.get(review) ?? [] }
     const texts = [...linesOf(own, ...kinds).map(({ text }) => text), ...ofReview.map(({ note }) => note)]
     const match = matchLines(texts.filter(Boolean), wanted, entries)
     if (!match) return []
-    const openActions = linesOf(own, 'action').filter(({ isDone }) => !isDone)
+    const openActions = actions.get(review) ?? []
     const { text, isClose, shared: sharedWords } = match
     return { incident: ofReview[0] as Incident, text, isClose, sharedWords, openActions }
   })
@@ -92,9 +104,7 @@ export async function findSimilar(
 export async function findNaming(names: readonly string[], reader: Reader): Promise<Incident[]> {
   const isNaming = (text: string): boolean => names.some((name) => hasName(text, name))
   const { incidents, lines } = await loadSearched(SEARCHED, isNaming, reader)
-  const reviews = new Set(
-    lines.filter(({ kind, text }) => SEARCHED.includes(kind) && isNaming(text)).map(({ review }) => review),
-  )
+  const reviews = new Set(lines.map(({ review }) => review))
   const naming = incidents.filter(({ review, note }) => reviews.has(review) || isNaming(note))
   return [...new Map(naming.map((each) => [each.review, each])).values()].reverse()
 }
