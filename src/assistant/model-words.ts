@@ -4,6 +4,7 @@
 
 import { z } from 'zod'
 import { seesPublished } from '../core/access/checks.ts'
+import { reachBeyond } from '../core/access/rules.ts'
 import { badButton } from '../core/buttons.ts'
 import { type Call, homeCall, parseJsonAs, printJson } from '../core/call.ts'
 import { needed, type ValueKind } from '../core/option.ts'
@@ -112,7 +113,7 @@ export const modelWords = subcommand({
   options: { words: needed(wordsKind, 'The words') },
   async run({ words: given }, context): Promise<Reply<z.infer<typeof modelWordsAnswer>>> {
     if (!context.model?.mayWrite) throw writingIsOff()
-    if (given.hasSeries && !(await seesPublished(context.asker)))
+    if (given.hasSeries && !((await seesPublished(context.asker)) && reachBeyond(context.asker)))
       throw new Refusal(
         'not-yours',
         "That comes from Prometheus, so I don't show it to guests or where another company reads.",

@@ -40,16 +40,21 @@ interface Stored {
   readonly word: string
   readonly home: Asker
   readonly isPublished: boolean
+  readonly isReview?: true
   /** The button that removes it. */
   readonly remove: string
 }
 
-function mayRead(reader: Asker, stored: readonly Stored[]): string[] {
-  const isInternal = reader.hasOutsiders === INSIDER.hasOutsiders && reader.isRestricted === INSIDER.isRestricted
+/** No platform describes these channels, so all are closed. */
+function mayRead(reader: Asker, stored: readonly Stored[], isAlone: boolean): string[] {
+  const isMember = !reader.isOutsider && reader.isRestricted === INSIDER.isRestricted
+  const isInternal = isMember && (isAlone || reader.hasOutsiders === INSIDER.hasOutsiders)
   const hasFolder = isInternal && reader.workspace === OURS && FOLDER_CHANNELS.includes(reader.channel ?? reader.place)
   const readable = stored
     .filter(({ home }) => home.workspace === reader.workspace)
-    .filter(({ home, isPublished }) => home.place === reader.place || (isPublished && isInternal))
+    .filter(
+      ({ home, isPublished, isReview }) => (home.place === reader.place && !isReview) || (isPublished && isInternal),
+    )
   return [...(hasFolder ? ['zebra000'] : []), ...readable.map(({ word }) => word)]
 }
 
@@ -71,7 +76,12 @@ test('everybody gets the documents that they may read, and no others', async () 
       await openBot(parts),
       await openModelBot({ ...model.env, NINES_MODEL_WORKSPACES: 'T1,T2', NINES_MODEL_CONTEXT: '32000' }, {}, parts),
     ]
-    const send = async (input: Input, who: Asker, bot = plain) => (await bot.answer(input, { ...who })).reply
+    const posted: Reply[] = []
+    async function send(input: Input, who: Asker, bot = plain): Promise<Reply> {
+      const { reply, to } = await bot.answer(input, { ...who })
+      if (to === 'place') posted.push(reply)
+      return reply
+    }
     const press = (token: string, who: Asker) => send({ press: token, on: 'private' }, who)
     const confirm = async (token: string, who: Asker) => press(tokenOf(await press(token, who), 'Yes'), who)
 
@@ -84,7 +94,7 @@ test('everybody gets the documents that they may read, and no others', async () 
         const published = await confirm(tokenOf(await send({ say: '/slo postmortem' }, home), 'Publish'), home)
         // The channel would find the review itself too, and this is about its published copy.
         await press(tokenOf(await send({ call: { command: 'slo', form: 'start-over', raw: {} } }, home), 'Yes'), home)
-        return { word, home, isPublished: true, remove: tokenOf(published, 'Remove') }
+        return { word, home, isPublished: true, isReview: true, remove: tokenOf(published, 'Remove') }
       }
       const kept = await send({ say: 'import this', files: [{ name: `${word}.md`, text: runbook(word) }] }, home)
       if (kind === 'published upload') await confirm(tokenOf(kept, 'Publish'), home)
@@ -92,7 +102,9 @@ test('everybody gets the documents that they may read, and no others', async () 
     }
 
     const shown = new Map<string, string>()
-    async function check(reader: Asker, allowed: readonly string[]): Promise<void> {
+    async function check(reader: Asker, stored: readonly Stored[]): Promise<void> {
+      const [allowed, forAll] = [mayRead(reader, stored, true), mayRead(reader, stored, false)]
+      posted.length = 0
       const who = `${reader.person} in ${reader.workspace} ${reader.place}`
       const list = await send({ command: '/nines documents' }, reader)
       expect([wordsIn(list), list.answer], who).toMatchObject([allowed, { count: allowed.length }])
@@ -107,22 +119,23 @@ test('everybody gets the documents that they may read, and no others', async () 
         replies.push(await send({ say: 'so what about that llama?' }, where, withModel))
         requests.push(...model.requests)
       }
-      expect(wordsIn(requests), who).toEqual(allowed)
+      expect(wordsIn(requests), who).toEqual(forAll)
       expect(wordsIn(replies), who).toEqual(allowed)
       for (const { token, label } of replies.flatMap(buttonsOf)) shown.set(token, label)
       for (const [token, label] of shown) {
         expect(allowed, `${who} presses ${label}`).toEqual(expect.arrayContaining(wordsIn(await press(token, reader))))
         pressed.add(label)
       }
+      expect(forAll, who).toEqual(expect.arrayContaining(wordsIn(posted)))
     }
 
     const all: Stored[] = []
     for (const [nth, { kind, writer }] of steps.entries())
       all.push(await store(kind, `zebra10${nth}`, WRITERS[writer] as Asker))
-    for (const reader of READERS) await check(reader, mayRead(reader, all))
+    for (const reader of READERS) await check(reader, all)
     const left = all.filter((_, nth) => !steps[nth]?.isRemoved)
     for (const { remove, home } of all.filter((each) => !left.includes(each))) await confirm(remove, home)
-    for (const reader of READERS) await check(reader, mayRead(reader, left))
+    for (const reader of READERS) await check(reader, left)
   })
   await fc.assert(property, { numRuns: process.env.THOROUGH ? 30 : 3, endOnFailure: true })
   expect([...pressed]).toEqual(expect.arrayContaining(['Share', 'Read on', 'More results']))

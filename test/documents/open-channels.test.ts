@@ -42,3 +42,13 @@ test("taking back its publication doesn't claim to hide it while its channel is 
   const published = await team.press(await team.press(team.kept, 'Publish'), 'Yes')
   expect((await team.press(published, 'Undo')).text).toContain('can still read')
 })
+
+test.for([{ hasGuests: async () => true }, { hasOutsiders: async () => true }])(
+  "with %o, a member gets another channel's document alone",
+  async (strangers) => {
+    const team = await withUpload('sre')
+    const where = { place: 'partners', thread: 'T', ...strangers }
+    const found = await team.send({ say: 'how do I drain the llama spool?' }, where)
+    expect([found.to, found.text]).toEqual(['asker', expect.stringContaining('zebractl')])
+  },
+)

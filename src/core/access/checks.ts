@@ -2,7 +2,7 @@
 
 import { cachePerObject } from '../../runtime/recent.ts'
 import type { SloRow } from '../../store/schema.ts'
-import { mayRead, reachBeyond } from './rules.ts'
+import { mayRead } from './rules.ts'
 import { hasOtherCompany, roleOf, type Standing, type Viewer } from './viewer.ts'
 
 /** Whether they may see anything from outside their channel. People of another company may not. */
@@ -17,11 +17,10 @@ export const isOfCompany = async (asker: Standing): Promise<boolean> => (await r
 /** Whether they're a full member who may write there. */
 export const isMember = async (asker: Standing): Promise<boolean> => !asker.readOnly && isOfCompany(asker)
 
-/** Whether they may read what was published to the workspace. An answer needs that several times. */
-export const seesPublished = cachePerObject(async (asker: Standing): Promise<boolean> => {
-  const [isInside, isWatched] = await Promise.all([isOfCompany(asker), hasOtherCompany(asker)])
-  return isInside && !isWatched && !asker.isConfined && reachBeyond(asker)
-})
+/** Whether they may read the workspace's documents. It needs no store, and an answer asks several times. */
+export const seesPublished = cachePerObject(
+  async (asker: Standing): Promise<boolean> => !asker.isConfined && (await isOfCompany(asker)),
+)
 
 /** Whether they may have an SLO's label values. Even in its own channel, that takes a member, and no other company that reads along. */
 export const seesSeries = async (asker: Standing, viewer: Viewer, { place }: Pick<SloRow, 'place'>): Promise<boolean> =>
