@@ -21,11 +21,12 @@ import { usualSlos } from '../slos/choose.ts'
 import { withUnreadNote } from '../slos/unread-note.ts'
 import { LONGEST_QUESTION } from '../terms/ask-model.ts'
 import { plainText } from '../values/literals.ts'
-import { type Running, replan, startWork, type Work } from './commands/run.ts'
+import { askersContext, contextFor, type Running, replan, startWork, type Work } from './commands/run.ts'
 import { askAbout } from './commands/waiting.ts'
 import { draftsFor } from './drafts/write.ts'
 import { converse } from './loop.ts'
 import { forAllReaders, loadMaterial } from './material/material.ts'
+import { memberBehind } from './member.ts'
 import { MODEL_FAILED, writingIsOff } from './model-words.ts'
 import { assistantPrompt, type Round } from './prompt.ts'
 import { joinReply, wordsReply } from './reply.ts'
@@ -48,13 +49,16 @@ async function begin(message: string, asked: Context, model: Model, asking: Aski
   const reader = await openReader(context)
   const review = await threadReview(reader)
   const view = review && (await viewOf(review, reader))
-  const given = asking.recorded && `Nines has just saved this from it, and shows that itself:\n${asking.recorded}`
+  const member = await memberBehind(context, asked)
+  // That receipt was worded for the member.
+  const recorded = asking.recorded && (member ? '(What it says of an outage.)' : asking.recorded)
+  const given = recorded && `Nines has just saved this from it, and shows that itself:\n${recorded}`
   const material = await loadMaterial({ message, view, purpose: 'answer', given }, reader)
   const system = assistantPrompt(context.commands) + (model.mayWrite ? '' : ONLY_COMMANDS)
   // It brings a Markdown parser, which a bot without a model needn't load.
   const { openDialogue } = await import('./dialogue.ts')
   const dialogue = openDialogue('answer', system, material, model)
-  return { work: startWork(context), dialogue, message, mode: asking.mode ?? 'message' }
+  return { work: startWork(context, member), dialogue, message, mode: asking.mode ?? 'message' }
 }
 
 const hasChanges = ({ receipts, waiting }: Work): boolean => receipts.length + waiting.length > 0
@@ -65,7 +69,7 @@ async function writtenReply(
 ): Promise<Reply | undefined> {
   if (work.drafts.length > 0) {
     const isTrusted = mode === 'message' && (await dialogue.isTrusted())
-    return draftsFor(work.drafts, message, work.context, { mustBePublic: hasChanges(work), isTrusted })
+    return draftsFor(work.drafts, message, askersContext(work), { mustBePublic: hasChanges(work), isTrusted })
   }
   if (!round?.text.trim() || !work.context.model?.mayWrite) return undefined
   const written = await dialogue.finish(round)
@@ -99,8 +103,13 @@ async function assist(message: string, context: Context, model: Model, asking: A
   }
   const advice = round?.advice.trim().toLowerCase() ?? ''
   const isOnDeploy = round !== undefined && written !== undefined && (advice !== '' || speaksOfDeploying(message))
-  const verdict = isOnDeploy ? await verdictFor(message, advice, dialogue.material.reader, work.context) : NO_VERDICT
-  const question = await askAbout(work.waiting, dialogue.shownVersions(), written?.waitsFor, work.context)
+  const verdict = isOnDeploy ? await verdictFor(message, advice, askersContext(work)) : NO_VERDICT
+  const question = await askAbout(
+    work.waiting,
+    dialogue.shownVersions(),
+    written?.waitsFor,
+    contextFor(work.waiting, work),
+  )
   const reply = joinReply({ written, question, verdict }, work)
   // What was saved from a message may be all that there's to say.
   if (!reply && asking.recorded) return { reply: NOTHING_TO_ADD, writes: false }

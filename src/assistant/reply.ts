@@ -78,6 +78,21 @@ export interface Pieces {
   readonly verdict: Verdict
 }
 
+/** Who gets the whole reply, and what its Share would post. */
+function audienceOf(
+  pieces: readonly Reply[],
+  verdict: Verdict,
+  work: Work,
+): Pick<Reply, 'private' | 'keptFrom' | 'again'> {
+  const kept = pieces.find(({ keptFrom }) => keptFrom)
+  const waitsForMember = work.waiting.some(({ isForMember }) => isForMember)
+  const keptFrom = kept?.keptFrom ?? (verdict.isForMember || waitsForMember ? work.member?.strangers : undefined)
+  const again = keptFrom ? kept?.again : pieces[0]?.again
+  // Sharing the model's words alone would leave out the verdict or the question.
+  const isPrivate = pieces.some((each) => each.private) || (keptFrom !== undefined && !again)
+  return { ...(isPrivate && { private: true }), ...(keptFrom && { keptFrom }), ...(again && { again }) }
+}
+
 /** Undefined if there's nothing to show. */
 export function joinReply({ written, question, verdict }: Pieces, work: Work): Reply | undefined {
   const { context, receipts } = work
@@ -102,8 +117,7 @@ export function joinReply({ written, question, verdict }: Pieces, work: Work): R
   const waits = asked && '(Nines asked for a Yes to some changes. The record shows whether it got one.)'
   return withParts<Reply>(
     {
-      ...(all.some((each) => each.private) && { private: true }),
-      ...(first.again && { again: first.again }),
+      ...audienceOf(all, verdict, work),
       blocks: [],
       answer: Object.assign({}, first.answer, verdict.answer && { verdict: verdict.answer }),
       thread: Object.assign({}, ...all.map(({ thread }) => thread)),

@@ -1,16 +1,18 @@
 // Puts Nines' own verdict on a deploy beside the assistant's answer, so that no model can clear one by itself.
 
-import { sloCall } from '../core/call.ts'
+import { type Call, sloCall } from '../core/call.ts'
 import type { Context } from '../core/context.ts'
-import { note, type Part, ranked } from '../core/parts.ts'
+import { caveat, note, type Part, ranked } from '../core/parts.ts'
 import { Refusal } from '../core/refusal.ts'
 import { buttonsOf } from '../core/replies/layout.ts'
 import { type Block, bold, compact, type Reply, spans, type Text, text } from '../core/reply.ts'
 import { dispatch } from '../core/run/dispatch.ts'
+import { checkedReply, withFreshReach } from '../core/run/outsiders.ts'
 import { listText } from '../format/text.ts'
-import type { Reader } from '../record/reader.ts'
+import { openReader, type Reader, sloOf, threadReview } from '../record/reader.ts'
+import { ownSlos } from '../slos/choose.ts'
 import { words } from '../values/scan/words.ts'
-import { mentionsIn } from '../values/slo-names.ts'
+import { slosNamedIn } from './named-slos.ts'
 
 const DEPLOYING = ['deploy', 'ship', 'release', 'rollout', 'freeze']
 
@@ -22,6 +24,8 @@ export interface Verdict {
   readonly lead: readonly Block[]
   readonly parts: readonly Part[]
   readonly answer?: string | undefined
+  /** It's about an SLO that only the asker may see here. */
+  readonly isForMember?: boolean
 }
 
 export const NO_VERDICT: Verdict = { lead: [], parts: [] }
@@ -58,23 +62,56 @@ function exclusionsText({ answer }: Reply): string {
   return names.length > 0 ? `The deploy gate is only open because it doesn't count ${listText(names)}.` : ''
 }
 
-/** It's for the one SLO that the message names, or else for all of the channel's. The model has no say in that. */
-export async function verdictFor(
-  message: string,
-  advice: string,
-  { slos }: Reader,
-  context: Context,
-): Promise<Verdict> {
-  if (slos.length === 0) return NO_VERDICT
-  const named = slos.filter((slo) => mentionsIn(message, [slo]).length > 0)
-  const call = sloCall('deploy', { name: named.length === 1 ? named[0]?.name : undefined })
-  const reply = await dispatch(call, context).catch((error: unknown) => {
-    if (error instanceof Refusal) return error
+const UNCHECKED: Verdict = {
+  lead: [],
+  parts: compact([caveat("I haven't checked a deploy gate, because I can't tell which SLO this is about.")]),
+}
+
+interface Gate {
+  readonly call: Call
+  readonly reply: Reply | Refusal
+}
+
+/** The SLOs that the message names, or else the channel's own, or else those of the thread's review. Undefined is no name. */
+async function namesMeant(message: string, reader: Reader): Promise<(string | undefined)[]> {
+  const named = slosNamedIn(message, reader.slos)
+  const review = named.length + ownSlos(reader).length === 0 ? await threadReview(reader) : undefined
+  const meant = [...named, ...compact(review?.incidents.map((each) => sloOf(each, reader)) ?? [])]
+  return meant.length > 0 ? [...new Set(meant.map(({ name }) => name))] : [undefined]
+}
+
+async function askGate(name: string | undefined, asked: Context): Promise<Gate> {
+  const call = sloCall('deploy', { name })
+  const context = withFreshReach(asked)
+  try {
+    return { call, reply: await checkedReply(await dispatch(call, context), { call }, context) }
+  } catch (error) {
+    if (error instanceof Refusal) return { call, reply: error }
     throw error
-  })
-  if (reply instanceof Refusal && reply.code !== 'no-data') return NO_VERDICT
+  }
+}
+
+const answerOf = ({ reply }: Gate): string | undefined =>
+  reply instanceof Refusal ? undefined : (reply.answer as Row).verdict
+
+/** It's the worst of the SLOs that may be meant, as the asker sees them. The model has no say in that. */
+export async function verdictFor(message: string, advice: string, context: Context): Promise<Verdict> {
+  const reader = await openReader(withFreshReach(context))
+  const unchecked = advice === 'ship' ? UNCHECKED : NO_VERDICT
+  if (reader.slos.length === 0) return reader.viewer.readsWorkspace ? NO_VERDICT : unchecked
+  const gates = await Promise.all((await namesMeant(message, reader)).map((name) => askGate(name, context)))
+  const closed = gates.filter((each) => answerOf(each) !== 'yes')
+  const gate = closed.find((each) => answerOf(each) === 'no') ?? closed[0] ?? (gates[0] as Gate)
+  const { reply } = gate
+  if (reply instanceof Refusal && reply.code !== 'no-data') return unchecked
+  const isForMember = gates.some((each) => each.reply instanceof Refusal || each.reply.keptFrom)
+  return { ...verdictOf(gate, message, advice, context), isForMember }
+}
+
+function verdictOf(gate: Gate, message: string, advice: string, context: Context): Verdict {
+  const { call, reply } = gate
   const line = reply instanceof Refusal ? spans(`I can't clear a deploy. ${reply.message}`) : oneLine(reply)
-  const { verdict: answer } = reply instanceof Refusal ? {} : (reply.answer as { verdict?: string })
+  const answer = answerOf(gate)
   const row = ranked('usual', ...(reply instanceof Refusal ? [] : buttonsOf(reply)))
   if (answer !== 'yes' && advice !== 'hold') {
     // Without any advice, the question may be another one, which a "No" would seem to answer.

@@ -276,3 +276,15 @@ test('an answer after a search says that some documents were skipped', async () 
   const rounds = [{ commands: ['/nines search coredns'] }, { text: 'No runbook has that.' }]
   expect((await team.ask('how do I restart coredns?', rounds)).text).toContain(SOME_SKIPPED)
 })
+
+test("a lookup gives the model no document, and says that it hasn't searched them", async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'nines-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  writeFileSync(join(folder, 'wombat.md'), '# The wombat postmortem\n\nThe failover of the replica went wrong.\n')
+  const team = await openTalkingTeam('questions', { NINES_DOCS_DIR: folder, NINES_DOCS_WORKSPACES: 'acme' })
+  expect((await team.say('/slo similar replica failover')).text).toContain('wombat')
+  const lookups = ['/slo similar replica failover', '/concept failover of the replica']
+  const { sent } = await team.ask('seen this before?', [{ commands: lookups }, { text: 'Maybe.' }])
+  expect(sent).not.toContain('wombat')
+  expect(sent).toContain("didn't search the documents")
+})

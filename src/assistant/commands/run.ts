@@ -3,7 +3,7 @@
 import type { Call } from '../../core/call.ts'
 import { findSubcommand, type Subcommand } from '../../core/command.ts'
 import type { Context, ScreenedChange } from '../../core/context.ts'
-import { Refusal } from '../../core/refusal.ts'
+import { Refusal, unlessBug } from '../../core/refusal.ts'
 import { unnamedReply } from '../../core/replies/plain-text.ts'
 import { compact, type Reply } from '../../core/reply.ts'
 import { dispatch } from '../../core/run/dispatch.ts'
@@ -13,6 +13,7 @@ import { reachesOthers } from '../../record/permissions.ts'
 import type { Edit } from '../../store/record.ts'
 import type { Dialogue, Result } from '../dialogue.ts'
 import { documentCall } from '../documents/lookups.ts'
+import type { Member } from '../member.ts'
 import { areHarmless, hasKnownFigures, hasKnownLinks, isCopied, markedAsWorded, newWords } from './at-once.ts'
 import { helpFor, readLine } from './read.ts'
 import { mayFollow, planAfter, Stopped, type Waiting, type Write } from './waiting.ts'
@@ -21,6 +22,8 @@ import { mayFollow, planAfter, Stopped, type Waiting, type Write } from './waiti
 const PATIENCE_MS = 20_000
 
 const SHOWN = "Nines shows people this reply below your text. You don't get it."
+const SHOWN_TO_MEMBER = "That's from another channel, so Nines shows it to the asker alone. You don't get it."
+const NO_DOCUMENTS = "That didn't search the documents. /nines search does."
 const NO_LABELS = "Not run. There's no such label, and you don't get their names. Leave the label out."
 const WAITS =
   "Not done yet. Nines asks people for a Yes below your text, so don't ask for it, and don't say that it's done."
@@ -29,6 +32,7 @@ const WAITS =
 export interface Work {
   /** The asker's context, with what the changes so far have done to the thread. */
   context: Context
+  readonly member: Member | undefined
   readonly receipts: Reply[]
   waiting: Waiting
   /** The replies that people get. */
@@ -48,8 +52,9 @@ export interface Running {
   readonly mode: 'message' | 'asking' | 'draft'
 }
 
-export const startWork = (context: Context): Work => ({
+export const startWork = (context: Context, member?: Member): Work => ({
   context,
+  member,
   receipts: [],
   waiting: [],
   shown: [],
@@ -63,16 +68,19 @@ async function show(call: Call, work: Work): Promise<Result> {
   return { text: SHOWN }
 }
 
+const onlyReading = (context: Context): Context => ({
+  ...context,
+  asker: { ...context.asker, readOnly: 'This only looks something up.' },
+})
+
 async function lookUp({ line, call }: Write, { timeless }: Subcommand, { work, dialogue }: Running): Promise<Result> {
-  const asker = { ...work.context.asker, readOnly: 'This only looks something up.' }
   // A document only reaches the model through the archive, which knows what an answer rests on.
-  const reply = await dispatch(call, { ...work.context, asker, documents: undefined }, undefined, PATIENCE_MS)
-  const text = unnamedReply(reply)
+  const reply = await dispatch(call, { ...onlyReading(work.context), documents: undefined }, undefined, PATIENCE_MS)
+  const skipsDocuments = call.form === 'similar' && dialogue.material.documents !== undefined
+  const text = compact([unnamedReply(reply), skipsDocuments && NO_DOCUMENTS]).join('\n')
   const hasLabels = hasSeries(text)
-  // A document only reaches the model through the archive, which knows what an answer rests on.
-  const hasDocuments = 'documents' in reply.answer && JSON.stringify(reply.answer.documents ?? []) !== '[]'
   if (reply.private) return { text: 'Only the asker may see that, so tell them to type it.' }
-  if (hasDocuments || (hasLabels && !dialogue.material.metrics)) return show(call, work)
+  if (hasLabels && !dialogue.material.metrics) return show(call, work)
   work.lookups.push(call)
   if (hasLabels) return { text, measured: { values: [], texts: [text] }, isFromOutside: true }
   const isBacked = hasKnownLinks(line, dialogue.facts()) && hasKnownFigures(line, dialogue.facts())
@@ -112,9 +120,17 @@ async function tryAtOnce(write: Write, running: Running): Promise<Attempt> {
   }
 }
 
+/** The asker's own context, which may read more than the model's. */
+export const askersContext = ({ context, member }: Work): Context =>
+  member ? { ...member.context, thread: context.thread } : context
+
+/** The context in which these writes can be planned and listed. */
+export const contextFor = (writes: readonly Write[], work: Work): Context =>
+  writes.some(({ isForMember }) => isForMember) ? askersContext(work) : work.context
+
 async function keepForLater(write: Write, work: Work): Promise<Result> {
   if (work.waiting.some(({ line }) => line === write.line)) return { text: WAITS }
-  const planned = await planAfter(write, work.waiting, work.context)
+  const planned = await planAfter(write, work.waiting, contextFor([write], work))
   if (!planned) return { text: "That changes nothing without values. The record has how it's set." }
   work.waiting = [...work.waiting, planned]
   return { text: WAITS }
@@ -133,7 +149,6 @@ async function change(write: Write, subcommand: Subcommand, running: Running): P
   const { receipt } = attempt
   work.receipts.push(receipt)
   work.context = { ...context, thread: { ...context.thread, ...receipt.thread } }
-  // A receipt may name who has made a decision, so the model doesn't get it.
   return { text: 'Done. Nines shows people that below your text.' }
 }
 
@@ -157,6 +172,25 @@ async function runCall(write: Write, running: Running): Promise<Result> {
   }
 }
 
+/** Tries a refused command again as the member, who may see more than the model. Throws a Refusal if that doesn't help. */
+async function runForMember(line: string, { work, dialogue }: Running): Promise<Result | undefined> {
+  const { member } = work
+  if (!member) return undefined
+  const context = askersContext(work)
+  const call = await readLine(line, context)
+  const { assistant, asksModel } = findSubcommand(context.commands, call) ?? {}
+  if (!assistant || asksModel) return undefined
+  if (assistant.kind === 'read' || assistant.kind === 'show') {
+    const reply = await dispatch(call, onlyReading(context), undefined, PATIENCE_MS)
+    work.shown.push({ ...reply, again: reply.again ?? call, keptFrom: member.strangers })
+    return { text: SHOWN_TO_MEMBER }
+  }
+  if (context.asker.readOnly || !hasKnownLinks(line, dialogue.facts())) return undefined
+  const result = await keepForLater({ line, call, isForMember: true }, work)
+  work.failed = work.failed.filter((each) => each.line !== line)
+  return result
+}
+
 function refusalText({ message, choices, likely }: Refusal): string {
   const answers = [...choices.map(({ label }) => label), ...likely].filter((label) => label !== 'Yes')
   return compact([`Not run. ${message}`, answers.length > 0 && `(${answers.join(' | ')})`]).join(' ')
@@ -178,6 +212,8 @@ export async function runCommand(given: string, room: number, running: Running):
     return await runCall({ line, call: await readLine(line, running.work.context) }, running)
   } catch (error) {
     if (!(error instanceof Refusal)) throw error
+    const forMember = await runForMember(line, running).catch(unlessBug)
+    if (forMember) return forMember
     const hasLabels = hasSeries(error.message)
     if (hasLabels && !running.dialogue.material.metrics) return { text: NO_LABELS }
     return { text: refusalText(error), isFromOutside: hasLabels || error.choices.length > 0 }

@@ -30,6 +30,8 @@ export class Stopped extends Error {
 export interface Write {
   readonly line: string
   readonly call: Call
+  /** It's about something that only the asker may see here. */
+  readonly isForMember?: true
 }
 
 interface Planned extends Write {

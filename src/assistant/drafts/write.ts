@@ -21,7 +21,7 @@ import { currentReply, postmortemReply } from '../../incidents/views/postmortem.
 import { pointerTo, postmortemCall, type View, viewOf } from '../../incidents/views/view.ts'
 import { write as withoutModel, withTypedAct } from '../../incidents/views/write.ts'
 import { incidentName } from '../../record/describe.ts'
-import { incidentsOn, openReader, threadReview } from '../../record/reader.ts'
+import { incidentsOn, loadReview, openReader, threadReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { usualSlos } from '../../slos/choose.ts'
 import { periodIn } from '../../values/period.ts'
@@ -32,6 +32,7 @@ import type { Written } from '../dialogue.ts'
 import { citationButtons, sourcesText } from '../documents/citations.ts'
 import { converse } from '../loop.ts'
 import { forAllReaders, loadMaterial, type Subject } from '../material/material.ts'
+import { memberBehind } from '../member.ts'
 import { type ModelWords, marked, repeatCall } from '../model-words.ts'
 import { withBareNames } from './bare-names.ts'
 import { type Drafted, fileText, keepDraft, revisionText, tooLongToRevise } from './postmortem.ts'
@@ -39,6 +40,8 @@ import { CUSTOMERS, isForCustomers, MANAGERS, namesOnlyOutsiders, POSTMORTEM, wa
 import { type DraftKind, draftPrompt } from './tasks.ts'
 
 const NO_DRAFT = "I couldn't get a draft from the language model."
+const NOT_FOR_MODEL =
+  "These are my own words, because here the language model doesn't get other channels' part of that review."
 const FILE_NOT_READ = 'I didn\'t read your file. To keep it, send it with the words "use this as the postmortem".'
 /** Of a wish that a button carries. */
 const LONGEST_WISH = 300
@@ -211,10 +214,24 @@ async function draftPostmortem(
   return withParts(reply, note(...sourcesText(composed.written)))
 }
 
+/** Nines' own text for the member alone, if the model would only get a part of the review. */
+async function unlessWhole(raw: Raw, kind: DraftKind, reader: Turn, asked: Context): Promise<Reply | undefined> {
+  const member = await memberBehind(reader.context, asked)
+  const whole = member && (await findSubject(raw, kind, await openReader(member.context)))
+  if (!member || !whole) return undefined
+  const seen = await loadReview(reader, whole.review.id)
+  if (seen?.incidents.length === whole.incidents.length && seen.lines.length >= whole.lines.length) return undefined
+  const again = sloCall('write', { ...onlyShowing(raw), ...pointerTo(whole) })
+  const own = await withoutModel.call({ for: POSTMORTEM, ...again.raw }, member.context)
+  return withParts<Reply>({ ...own, again, keptFrom: member.strangers }, note(NOT_FOR_MODEL))
+}
+
 /** Undefined if the model fails. */
 async function draft(raw: Raw, asked: Context, order: Order, model: Model): Promise<Reply | undefined> {
   const kind = kindFor(raw.for ?? (raw.period ? MANAGERS : POSTMORTEM))
   const first = await openReader(await forAllReaders(asked))
+  const own = await unlessWhole(raw, kind, first, asked)
+  if (own) return own
   const view = await findSubject(raw, kind, first)
   if (kind === 'postmortem' && view?.incidents[0]) return draftPostmortem(raw, view, order, model)
   const composed = await compose(raw, { kind, view }, view?.reader ?? first, model)

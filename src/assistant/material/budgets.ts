@@ -18,7 +18,9 @@ import { troubleText } from '../../slos/measured/text.ts'
 import { notableBurns, runningBurnOf, troubleOf } from '../../slos/measured/trouble.ts'
 import { savedAt, targetAsRatio } from '../../slos/objective.ts'
 import { outlookText } from '../../slos/outlook.ts'
+import { type Policy, quotedPolicy } from '../../slos/policies.ts'
 import type { Verdict } from '../../slos/verdict.ts'
+import { WORKSPACE } from '../../store/audience.ts'
 import type { Incident } from '../../store/record.ts'
 import { withTitle } from '../size.ts'
 import { amountOf, dayStamp, leftOf, partOf, stamp } from './outage.ts'
@@ -70,6 +72,7 @@ function verdictText({ ground, budget, answer }: Verdict, { clock }: Reader): st
     case 'spent':
       return 'no, too little is left.'
     case 'held':
+      if (ground.hold.reason === 'unsettled') return "that depends, because Nines can't be sure yet."
       return "that depends on a sign of trouble that nobody has answered, or on talk that Nines couldn't read."
     case 'unended':
       return `that depends, because nobody has ended the ${ground.incident.counts} #${ground.incident.number} for over a day.`
@@ -138,15 +141,12 @@ function budgetRow({ budget }: Verdict, reader: Reader): string {
   return `${allows} ${balanceText(budget, reader)}`
 }
 
-function policyLine(verdicts: readonly Verdict[], { viewer }: Reader): string {
-  const own = verdicts.find(({ budget }) => budget.slo.place === viewer.place)
-  if (!own) return ''
-  const { text, minimum } = own.policy
-  const parts = compact([
-    text && JSON.stringify(text),
-    minimum !== null && `a deploy needs ${minimum}% of the budget left`,
-  ])
-  return parts.length > 0 ? `The team's policy: ${parts.join(', and ')}` : ''
+function policyLine(policy: Policy | undefined, { viewer }: Reader): string {
+  if (!policy || (policy.text === null && policy.minimum === null)) return ''
+  const { text, minimum, place } = policy
+  const words = quotedPolicy(policy, viewer) ? JSON.stringify(text) : "words that you can't see"
+  const parts = compact([text !== null && words, minimum !== null && `a deploy needs ${minimum}% of the budget left`])
+  return `The ${place === WORKSPACE ? 'workspace' : 'team'}'s policy: ${parts.join(', and ')}`
 }
 
 const MOST_NAMES = 15
@@ -162,14 +162,16 @@ export function otherSlosText({ focus, troubled, moreTroubled }: RelevantSlos, {
   return compact([`Other SLOs, whose budgets and outages you have to look up: ${list}.`, held]).join(' ')
 }
 
-/** The policy, and a row for each of these SLOs. */
+/** The policies, and a row for each of these SLOs. */
 export function budgetRows({ focus, troubled }: RelevantSlos, reader: Reader, { isDraft }: Topic): string[] {
   if (reader.slos.length === 0) return ['No SLO is saved here.']
+  const own = focus.find(({ budget }) => budget.slo.place === reader.viewer.place)
   const details = (each: Verdict): string[] =>
     isDraft ? [] : compact([...burnLines(each.budget, reader), rightNowLine(each.budget), deployLine(each, reader)])
   const row = (each: Verdict): string => [budgetRow(each, reader), ...details(each)].join('\n  ')
   return compact([
-    policyLine(focus, reader),
+    policyLine(own?.policy, reader),
+    policyLine([...focus, ...troubled][0]?.workspacePolicy, reader),
     ...focus.map(row),
     ...withTitle('Other SLOs that are in trouble:', troubled.map(row)),
   ])

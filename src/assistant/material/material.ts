@@ -160,16 +160,6 @@ async function documentPrinter({ purpose, view }: Subject, documents?: Documents
   ]
 }
 
-/** A text that's kept in an open channel is the workspace's, so it has nothing of a folder that only some channels may read. */
-function forKeptText({ context, viewer }: Turn): Context {
-  const { documents } = context
-  const isLimited = (documents?.folder?.config.channels.length ?? 0) > 0
-  const isWorkspaces = viewer.open.has(viewer.place) && !viewer.isPrivate
-  return documents && isLimited && isWorkspaces
-    ? { ...context, documents: { ...documents, folder: undefined } }
-    : context
-}
-
 /** Throws if the store fails. */
 export async function loadMaterial(subject: Subject, reader: Turn): Promise<Material> {
   const { message, purpose } = subject
@@ -180,7 +170,7 @@ export async function loadMaterial(subject: Subject, reader: Turn): Promise<Mate
   const topic = { view, message, talk: isInside ? await loadWords(context) : '', isDraft: purpose !== 'answer' }
   const [record, corpus] = await Promise.all([
     isInside ? loadRecord(topic, reader, isKept) : recordForOutsiders(view, reader),
-    isInside ? loadCorpus(isKept ? forKeptText(reader) : context) : { indexes: [] },
+    isInside ? loadCorpus(context) : { indexes: [] },
   ])
   const measured = await slosWithSeries(record.slos, reader)
   // A draft mustn't take its own published postmortem for an earlier incident's.

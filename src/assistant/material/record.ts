@@ -27,7 +27,13 @@ const MOST = { withLines: 15, linesOfEach: 8, lineLength: 200 }
 const OF_OTHER_INCIDENTS: readonly LineKind[] = ['cause', 'trigger', 'fix', 'lesson', 'action']
 
 const ONLY_OWN =
-  "Guests or another company read along, so you and your lookups only get this channel's own record. Other channels may have more SLOs, outages, causes and actions, so never say that there are none."
+  "Guests or another company read along, so you only get this channel's own record. Other channels may have more SLOs, outages, causes and actions, so never say that there are none."
+const FOR_MEMBER = 'If a command names one of those, a member gets its reply alone.'
+
+function hiddenText({ viewer }: Reader, { isDraft }: Topic): string {
+  if (viewer.readsWorkspace) return ''
+  return isDraft ? ONLY_OWN : `${ONLY_OWN} ${FOR_MEMBER}`
+}
 
 export interface RecordRows {
   readonly slos: readonly SloRow[]
@@ -127,7 +133,9 @@ async function channelRows({ store, workspace, context }: Reader<Context>): Prom
   const times = posts.map(({ kind, day, time, zone }) => `${kind} ${day} ${time} ${zone}`)
   const scheduled = compact([...times, quiz && `the quiz ${quiz.time} ${quiz.zone}`]).join(', ') || 'nothing'
   const prometheus = context.prometheus ? "There's a Prometheus." : "There's no Prometheus."
-  return [`Only if you're asked: any saved policy is above. Scheduled here: ${scheduled}. ${prometheus}`]
+  return [
+    `Only if you're asked: any policy of this channel's SLOs is above. Scheduled here: ${scheduled}. ${prometheus}`,
+  ]
 }
 
 function originsOf(
@@ -149,7 +157,7 @@ const withoutWords = (row: Listed): Listed => ({ ...row, incident: { ...row.inci
 
 /** @param isKept it's for a text that is kept */
 export async function loadRecord(topic: Topic, reader: Reader<Context>, isKept: boolean): Promise<RecordRows> {
-  const { store, workspace, viewer } = reader
+  const { store, workspace } = reader
   const { view, isDraft } = topic
   const [slos, channel] = await Promise.all([loadRelevantSlos(topic, reader), isDraft ? [] : channelRows(reader)])
   const relevant = await loadRelevantIncidents(slos, topic, reader)
@@ -175,7 +183,7 @@ export async function loadRecord(topic: Topic, reader: Reader<Context>, isKept: 
     review: view ? reviewRows(view, setting) : [],
     others: once.map((row, at) => otherRow(row, at < MOST.withLines, setting)),
     otherCount: relevant.count,
-    remarks: compact([otherSlosText(slos, reader), !viewer.readsWorkspace && ONLY_OWN, ...channel]),
+    remarks: compact([otherSlosText(slos, reader), hiddenText(reader, topic), ...channel]),
     ...originsOf(incidents, lines, editors),
   }
 }

@@ -22,12 +22,10 @@ export async function readWatched(
   await talk?.watcher.catchUp(here, slos, asker.now.epochMilliseconds, waitMs)
 }
 
-export async function readBefore({ command, form, raw }: Call, context: Context): Promise<Context> {
-  if (command !== 'slo') return context
-  if (!DEPEND_ON_TALK.includes(form) || !context.talkReader?.watcher.isOn) return context
+export async function readBefore({ command, form, raw }: Call, context: Context): Promise<void> {
+  if (command !== 'slo' || !DEPEND_ON_TALK.includes(form) || !context.talkReader?.watcher.isOn) return
   const reader = await openReader(context)
   const slos = unlessRefused(() => slosMeant(raw.name ?? raw.slo, reader)) ?? []
   const seconds = Math.min(Number(raw.wait), LONGEST_WAIT_SECONDS)
   await readWatched(slos, seconds > 0 ? 1000 * seconds : context.talkReader.verdictWaitsMs, context)
-  return context
 }

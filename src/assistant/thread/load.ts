@@ -14,7 +14,7 @@ import { loadOutageThread } from '../talk/outage-thread.ts'
 import { asPost, type Conversation, type ConversationMessage, OF_SERIES, withoutSecrets } from './conversation.ts'
 import { loadKept, MOST_KEPT, mayBePasted } from './kept.ts'
 import { postsToShow } from './own-posts.ts'
-import { AFTER_OUTSIDE_TEXT, ifStillShared, ifTalkUnchanged } from './ties.ts'
+import { AFTER_OUTSIDE_TEXT, ifTalkUnchanged, stillSharedWith } from './ties.ts'
 
 export interface LoadedThread extends Conversation {
   /** What people said to each other, as the platform has it. */
@@ -70,11 +70,12 @@ export async function loadThread(reader: Reader<Context>, options: ThreadOptions
   const talk = ofOutage.length > 0 ? mergeMessages(ofOutage, recent?.messages ?? []) : (recent?.messages ?? [])
   const isAllowed = (words: string): boolean => options.withReplies && (options.withSeries || !hasSeries(words))
   const versions: string[] = []
+  const ifStillShared = stillSharedWith(reader)
 
   function asMessage({ person, text, reply, at }: KeptMessage): ConversationMessage {
     const message = { author: mention(person), text, at, isToNines: true } as const
     if (!isAllowed(reply)) return options.withReplies ? { ...message, reply: OF_SERIES } : message
-    const readable = ifStillReadable(ifStillShared(ifTalkUnchanged(reply, talk), reader), options.corpus)
+    const readable = ifStillReadable(ifStillShared(ifTalkUnchanged(reply, talk)), options.corpus)
     versions.push(...readable.versions)
     const words = readable.words.replace(markedAsSeries(''), '').replace(AFTER_OUTSIDE_TEXT, '')
     return { ...message, reply: words, hasSeries: hasSeries(reply) }

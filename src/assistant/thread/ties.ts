@@ -3,6 +3,7 @@
 import { hash } from 'node:crypto'
 import type { ThreadMessage } from '../../core/platform/history.ts'
 import type { Reader } from '../../record/reader.ts'
+import { WORKSPACE } from '../../store/audience.ts'
 
 const RESTS_ON_TALK = 'Rests on the thread: '
 
@@ -27,23 +28,33 @@ export function ifTalkUnchanged(reply: string, talk: readonly ThreadMessage[]): 
 
 const RESTS_ON_SHARED = 'Rests on shared reviews: '
 
-/** Stands for the other channels and SLOs that a reader gets. Empty if there are none. */
-function sharingDigest({ viewer, slos }: Reader): string {
-  const places = viewer.readsWorkspace ? [...viewer.open].filter((place) => place !== viewer.place) : []
+const KEY_LENGTH = 4
+
+/** A short key for each of the other channels and SLOs that a reader gets, and one for what has been shared. */
+function keysBeyond({ viewer, slos }: Reader): string[] {
+  if (!viewer.readsWorkspace) return []
+  const places = [WORKSPACE, ...viewer.open].filter((place) => place !== viewer.place)
   const all = [...places, ...slos.flatMap(({ id, place }) => (place === viewer.place ? [] : id))]
-  return all.length > 0 ? hash('sha256', all.toSorted().join(' '), 'base64url').slice(0, 12) : ''
+  return all.map((id) => hash('sha256', id, 'base64url').slice(0, KEY_LENGTH))
 }
 
-/** Ties a model's words to what other teams have shared, since they may repeat any of that. */
+/** Ties a model's words to all that it could read beyond its channel, since they may repeat any of that. */
 export function tiedToSharing(words: string, reader: Reader): string {
-  const digest = sharingDigest(reader)
-  return digest ? `${RESTS_ON_SHARED}${digest}\n${words}` : words
+  const keys = keysBeyond(reader).join('')
+  return keys ? `${RESTS_ON_SHARED}${keys}\n${words}` : words
 }
 
-export function ifStillShared(reply: string, reader: Reader): string {
-  if (!reply.startsWith(RESTS_ON_SHARED)) return reply
-  const [digest, ...words] = reply.slice(RESTS_ON_SHARED.length).split('\n')
-  return digest === sharingDigest(reader) ? words.join('\n') : "(An answer from reviews that can't be read now.)"
+/** Returns what gives a kept reply's words, unless one of those has closed since. A new channel changes nothing. */
+export function stillSharedWith(reader: Reader): (reply: string) => string {
+  const readable = new Set(keysBeyond(reader))
+  return (reply) => {
+    if (!reply.startsWith(RESTS_ON_SHARED)) return reply
+    const [marker = '', ...words] = reply.slice(RESTS_ON_SHARED.length).split('\n')
+    const keys = marker.match(new RegExp(`.{1,${KEY_LENGTH}}`, 'g')) ?? []
+    return keys.every((key) => readable.has(key))
+      ? words.join('\n')
+      : "(An answer from reviews that can't be read now.)"
+  }
 }
 
 /** Marks words that a model wrote after it had seen text that anybody may have planted, which they may repeat. */

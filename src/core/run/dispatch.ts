@@ -85,10 +85,10 @@ export async function dispatch(
   if (!subcommand)
     throw new Refusal('unknown-command', "I don't have that command any more. Ask again in your own words.")
   if (subcommand.timeless) return subcommand.call(call.raw, context)
-  const afterTalk = (await context.talkReader?.readBefore(call, context)) ?? context
+  await context.talkReader?.readBefore(call, context)
   return subcommand.asksModel && context.model
-    ? subcommand.call(call.raw, afterTalk)
-    : runWithTimeout(subcommand, call, afterTalk, tell, patienceMs)
+    ? subcommand.call(call.raw, context)
+    : runWithTimeout(subcommand, call, context, tell, patienceMs)
 }
 
 /**

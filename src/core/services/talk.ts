@@ -16,8 +16,8 @@ export interface Talk<C> {
   readonly watcher: Watcher
   /** How long a verdict, a typed command or a button waits for a watch's reading. */
   readonly verdictWaitsMs: number
-  /** Reads the talk that a call's outcome may depend on. What it can't read holds up deploys. Resolves to the call's context. */
-  readBefore(call: Call, context: C): Promise<C>
+  /** Reads the talk that a call's outcome may depend on. What it can't read holds up deploys. */
+  readBefore(call: Call, context: C): Promise<void>
 }
 
 export interface Watcher {
