@@ -5,7 +5,7 @@ import { readEnvironment } from '../../src/cli/config.ts'
 import { open } from '../../src/cli/open.ts'
 import { type Asker, INSIDER } from '../../src/core/asker.ts'
 import type { Input } from '../../src/core/input.ts'
-import type { Poster } from '../../src/core/platform/adapter.ts'
+import type { Poster, Within } from '../../src/core/platform/adapter.ts'
 import type { ChannelSource } from '../../src/core/platform/watching.ts'
 import { plainBlock } from '../../src/core/replies/plain-text.ts'
 import { buttonsIn, type Reply } from '../../src/core/reply.ts'
@@ -37,7 +37,7 @@ export async function openTeam(
   { expectsFaults = false, channels = {} as Partial<ChannelSource>, readers = {} as Readers } = {},
 ) {
   let now = Date.parse('2027-05-06T17:00Z')
-  const posts: (ReturnType<typeof seen> & { place: string })[] = []
+  const posts: (ReturnType<typeof seen> & { place: string; thread: string })[] = []
   const edits: ((typeof posts)[number] & { reference: string })[] = []
   const describe = async (_workspace: string, id: string) => ({ id, name: id, isPrivate: false })
   /** A channel is public unless `channels.describe` says otherwise. */
@@ -52,12 +52,13 @@ export async function openTeam(
     return new Map(all)
   }
   const poster = {
-    post: async (_workspace: string, place: string, reply: Reply) => ({
+    post: async (_workspace: string, place: string, reply: Reply, _key: string, within?: Within) => ({
       outcome: 'posted',
-      reference: `${posts.push({ place, ...seen(reply) })}`,
+      reference: `${posts.push({ place, thread: within?.thread ?? '', ...seen(reply) })}`,
     }),
     async edit(_workspace: string, reference: string, reply: Reply) {
-      edits.push({ place: posts[Number(reference) - 1]?.place ?? '', reference, ...seen(reply) })
+      const { place = '', thread = '' } = posts[Number(reference) - 1] ?? {}
+      edits.push({ place, thread, reference, ...seen(reply) })
       return { outcome: 'posted', reference }
     },
     ...readers,
