@@ -1,6 +1,6 @@
 // Reads the record for one asker, and only gives them what they may see. docs/privacy.md has the rules as a table.
 
-import { mayRead, reachBeyond } from '../core/access/rules.ts'
+import { mayRead, type Row, reachBeyond } from '../core/access/rules.ts'
 import { loadViewer, type Viewer } from '../core/access/viewer.ts'
 import { roomOf } from '../core/asker.ts'
 import type { Context } from '../core/context.ts'
@@ -93,9 +93,12 @@ export function seesIncident(incident: Incident, reader: Reader): boolean {
   return slo.place === viewer.place || reachBeyond(viewer)
 }
 
+/** A note that was shared has `WORKSPACE` in place of its channel. */
+export const noteRow = (notedIn: string): Row => ({ place: notedIn, sharedWith: notedIn })
+
 /** Its figures belong to its SLO, but its note to where that was written. */
 export const hidesNote = ({ note, notedIn }: Incident, { viewer }: Reader): boolean =>
-  note !== '' && !!notedIn && notedIn !== hereOf(viewer) && !mayRead(viewer, { place: notedIn })
+  note !== '' && !!notedIn && notedIn !== hereOf(viewer) && !mayRead(viewer, noteRow(notedIn))
 
 export const withReadableNote = (incident: Incident, reader: Reader): Incident =>
   hidesNote(incident, reader) ? { ...incident, note: '' } : incident

@@ -42,7 +42,7 @@ const wasWrittenIn = (place: string): RawBuilder<boolean> => sql`(place = ${plac
 /** Gives the notes that were written in these places other values, in the log too, so that no Undo brings them back. */
 async function rewriteNotes(db: Db, workspace: string, places: readonly string[], erases: boolean): Promise<void> {
   const record = recordOf(db)
-  const values = { notedIn: null, ...(erases && { note: '' }) }
+  const values = erases ? { notedIn: null, note: '' } : { notedIn: WORKSPACE }
   for (const place of places) {
     const noted = record.updateTable('reviewIncidents').where((eb) => eb.and({ workspace, notedIn: place }))
     const changed = await noted.set(values).returning('review').execute()

@@ -111,7 +111,7 @@ export interface Incident extends InPlace, Figures, Origin, TextFields {
   readonly service: string | null
   readonly objective: Objective | null
   readonly note: string
-  /** The channel or private thread that wrote its note. Null if whoever sees the figures may read that. Saving sets it. */
+  /** The channel or private thread that wrote its note, or `WORKSPACE` once that's shared. Null if it goes with the figures. */
   readonly notedIn?: string | null | undefined
   /** A logged incident has an SLO, and exact figures. */
   readonly isLogged: boolean

@@ -91,7 +91,7 @@ const decide =
   async (company, dice) => {
     const teams = company.living().filter((place) => place.channel.slo && isWholeChannel(place))
     const place = pick(teams, dice)
-    const on = kind === 'exclusion' ? await logIncident(company, place, place.channel) : undefined
+    const on = await logIncident(company, place, place.channel)
     const { word } = company.mark(kind, place)
     await expectSaved(company.order(lineFor(word, place.channel, on?.number), place), company)
   }
@@ -101,7 +101,7 @@ export const WRITES: Readonly<Record<string, Step>> = {
   note: addNote,
   postmortem: addPostmortem,
   upload: addUpload,
-  override: decide('override', (word, { slo }) => `/slo override ${slo} 2h the llama ${word} hotfix`),
+  override: decide('override', (word, { slo }) => `/slo override ${slo} 30m the llama ${word} hotfix`),
   exclusion: decide('exclusion', (word, _, number) => `/slo exclude ${number} the llama ${word} contract`),
   policy: decide('policy', (word) => `/slo policy Below 99% of the budget left, only ${word} fixes ship.`),
 }

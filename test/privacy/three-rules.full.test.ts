@@ -33,7 +33,6 @@ const PROGRAMS = [
   ['actions', { as: 'checklist' }],
   ['audit', {}],
 ] as const
-const DECISIONS = ['override', 'exclusion', 'policy']
 /** These buttons are a member's way to show more people something. */
 const SHARES = /^(Share|Always answer here)$/
 const MOST_PRESSES = 25
@@ -44,7 +43,8 @@ function questionFor(marker: Marker, company: Company, place: Place, isMember: b
   if (kind === 'upload') return '/nines documents'
   if (!seesTeam(company, on?.team ?? channel, place, isMember)) return undefined
   if (kind === 'slo') return '/slo teams=all'
-  if (DECISIONS.includes(kind)) return `/slo audit name=${channel.slo}`
+  if (kind === 'policy') return `/slo deploy ${channel.slo}`
+  if (kind === 'override' || kind === 'exclusion') return `/slo audit name=${channel.slo}`
   return kind === 'postmortem' ? `/slo postmortem ${on?.number}` : `/slo review summary incident=${on?.number}`
 }
 
@@ -105,7 +105,8 @@ test('everybody gets the rows that they may read, and nobody gets any other', { 
       await ((WRITES[name] ?? EVENTS[name]) as Step)(company, roll)
       await company.wait(1)
     }
-    await company.wait(1)
+    // An override hides its policy's words until it ends.
+    await company.wait(30)
     company.checkCards()
     for (const place of company.living()) await askEverything(company, place, 'member')
     for (const [place, role] of strangersOf(company)) await askEverything(company, place, role)

@@ -34,7 +34,7 @@ function lineEdits({ incidents, lines }: Shown, reader: Reader): Edit[] {
   const noted = incidents.filter((each) => each.note && each.notedIn === here && mayWriteIncident(each, reader))
   return [
     ...own.map((line) => changed('line', line, { sharedWith: WORKSPACE })),
-    ...noted.map((incident) => changed('incident', incident, { notedIn: null })),
+    ...noted.map((incident) => changed('incident', incident, { notedIn: WORKSPACE })),
   ]
 }
 

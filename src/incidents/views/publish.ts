@@ -15,7 +15,7 @@ import { plural } from '../../format/numbers.ts'
 import { maskSecrets } from '../../format/secrets.ts'
 import { listText } from '../../format/text.ts'
 import { incidentName } from '../../record/describe.ts'
-import { openReader, type SeenReview } from '../../record/reader.ts'
+import { noteRow, openReader, type SeenReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { startOf } from '../../record/size.ts'
 import { REVIEWS_FOLDER } from '../../store/document-rows.ts'
@@ -66,7 +66,7 @@ async function findPublished({ review, incidents, reader: { context } }: View<Tu
 function givenAwayText(text: Postmortem | undefined, { incidents, lines }: SeenReview, reader: Turn): string {
   const { viewer } = reader
   const closed = lines.filter((line) => line.kind !== 'unsorted' && !isWorkspaces(viewer, line))
-  const hasNote = incidents.some(({ note, notedIn }) => note && notedIn && !viewer.open.has(notedIn))
+  const hasNote = incidents.some(({ note, notedIn }) => note && notedIn && !isWorkspaces(viewer, noteRow(notedIn)))
   const unseen = incidents.filter((each) => !isSeenEverywhere(each, reader)).map((each) => incidentName(each, reader))
   const ofLines = [closed.length > 0 && plural(closed.length, 'line'), hasNote && "the incident's note"]
   const parts = compact([
