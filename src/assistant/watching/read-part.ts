@@ -1,6 +1,7 @@
 // Has the model read one request's worth of a watched channel, saves the findings, and asks for their cards.
 
 import { isFromHere, mayRead } from '../../core/access/rules.ts'
+import { strangersIn } from '../../core/access/viewer.ts'
 import type { Model } from '../../core/services/model.ts'
 import type { Finding } from '../../incidents/findings/finding.ts'
 import { recordQueries } from '../../record/queries.ts'
@@ -83,8 +84,11 @@ export async function askAbout(
     const answers = incidents.findLast((each) => each.review === review && !each.isRemoved)?.id
     return answers ? { ...message, question: 'card on', answers } : message
   }
+  // In its own words, the model could tell those readers of another team's SLO.
+  const hasOthers = record.slos.some(({ place }) => place !== scope.place)
+  const mustQuote = hasOthers && (await strangersIn(scope.context)) !== undefined
   const talk = { ...messages, fresh: messages.fresh.map(marked) }
-  const read = await askModel({ ...shown, remark: REMARK }, talk, { model, wantsLines: true }, reader)
+  const read = await askModel({ ...shown, remark: REMARK }, talk, { model, wantsLines: true, mustQuote }, reader)
   return read && { ...read, outages: read.outages.filter(({ slo, service }) => slo || !service) }
 }
 

@@ -274,6 +274,20 @@ describe('beside guests', () => {
         .join(),
     ).not.toMatch(/99\.9|allowed/)
   })
+
+  test.each([true, false])(
+    "the model only words a line with another team's SLO among members: %o",
+    async (hasGuests) => {
+      const team = await openCompany()
+      team.facts.incidents = { hasGuests }
+      await team.send('/slo watch #incidents')
+      await team.say('05-03 14:31', DOWN, THERE)
+      team.model.reads(withAction('alert on checkout as search does'))
+      await team.tickAt('05-03 15:00', '05-03 15:30')
+
+      expect((await team.ask('/slo actions')).includes('as search does')).toBe(!hasGuests)
+    },
+  )
 })
 
 describe("a channel's past", () => {
