@@ -69,7 +69,7 @@ describe.each(PLATFORMS)('on %s', (platform) => {
   test("saying which of two teams' SLOs of one name was down frees the other team", async () => {
     await using team = await openWatchedTeam(platform)
     team.setClock('05-01 14:00')
-    await team.create('leads')
+    await team.create('incidents')
     await team.source.join?.(team.id, team.ids.new)
     const teams = ['team', 'incident'] as const
     for (const channel of teams) await team.ask(channel, '/slo set api 99.9 30d open')
@@ -85,7 +85,7 @@ describe.each(PLATFORMS)('on %s', (platform) => {
     expect(await mayDeploy()).toEqual([])
 
     const labels = seen.flatMap(({ buttons }) => buttons.map(({ label }) => label))
-    const label = labels.find((each) => each.endsWith('in #outages')) ?? `one for #outages, among ${labels}`
+    const label = labels.find((each) => each.includes('#outages')) ?? `one for #outages, among ${labels}`
     await team.press(seen.find(({ buttons }) => buttons.some((each) => each.label === label)) ?? seen[0], label)
     expect(await mayDeploy()).toEqual(['team'])
   })

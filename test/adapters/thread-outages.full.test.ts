@@ -13,12 +13,15 @@ const CAUSE = 'v412 shrank the pool'
 const CAUSE_LINE = { kind: 'cause', text: CAUSE, from: 'v412' }
 
 /** Two people talk of an outage, and a third asks for its cost. */
-async function askAfterOutage(team: Team, channel: Channel): Promise<{ thread: string; answer: Seen[] }> {
+async function askAfterOutage(
+  team: Team,
+  channel: Channel,
+): Promise<{ thread: string; cause: string; answer: Seen[] }> {
   const thread = await team.write(channel, at('05-03 10:35'), REPORT)
-  await team.write(channel, at('05-03 10:40'), `${CAUSE}, see password=hunter2hunter2`, thread)
+  const cause = await team.write(channel, at('05-03 10:40'), `${CAUSE}, see password=hunter2hunter2`, thread)
   setClock('05-03 11:00')
   team.model.reads(finds({ outages: ['10:00-10:30 40%'], lines: [CAUSE_LINE] }))
-  return { thread, answer: await team.ask(channel, 'what did that cost us?', thread, ANSWER) }
+  return { thread, cause, answer: await team.ask(channel, 'what did that cost us?', thread, ANSWER) }
 }
 
 describe.each(PLATFORMS)('on %s', (platform) => {
@@ -46,7 +49,7 @@ describe.each(PLATFORMS)('on %s', (platform) => {
   test("a relapse in an incident's own channel holds the team's deploys, though the outage is logged", async () => {
     await using team = await openTeam(platform)
     const { thread, answer } = await askAfterOutage(team, 'incident')
-    await team.press(answer, /^Log it and share/)
+    await team.press(answer, /^Log \d/)
     expect(await team.gate()).toBe(200)
 
     await team.write('incident', at('05-03 12:55'), 'down again 12:05-12:52, all requests failed')
@@ -59,30 +62,29 @@ describe.each(PLATFORMS)('on %s', (platform) => {
     expect(textOf(await team.ask('team', '/slo deploy'))).toMatch(/^No.*Over budget by 16 minutes/)
   })
 
-  test('Log it and share passes on no secret, and one Undo takes the lines back but leaves the outage', async () => {
+  test("the team gets a thread's cause without a press or a secret, and the Undo of Log leaves it", async () => {
     await using team = await openTeam(platform)
-    const receipt = await team.press((await askAfterOutage(team, 'incident')).answer, /^Log it and share/)
+    const { answer } = await askAfterOutage(team, 'incident')
     const atHome = async (): Promise<string> => textOf(await team.ask('team', '/slo review summary incident=1'))
     expect(await atHome()).toContain(CAUSE)
 
+    const receipt = await team.press(answer, /^Log \d/)
     await team.press(
       receipt.filter((each) => team.whereIs(each) !== 'team'),
       'Undo',
     )
-    await team.ask('incident', '/slo note fix: the zebra patch')
-    expect(await atHome()).toMatch(/^(?!.*(?:v412|zebra)).*30 minutes.*unconfirmed/s)
+    expect(await atHome()).toMatch(/30 minutes.*unconfirmed.*v412/s)
     expect(JSON.stringify([team.payloads(), team.model.readings])).not.toContain('hunter2')
   })
 
-  test("logging again after an Undo brings back the thread's lines", async () => {
+  test('deleting a message erases the line that it gave, and leaves the outage', async () => {
     await using team = await openTeam(platform)
-    const { thread, answer } = await askAfterOutage(team, 'team')
+    const { thread, cause } = await askAfterOutage(team, 'team')
     const summary = async (): Promise<string> => textOf(await team.ask('team', '/slo review summary', thread))
-    await team.press(await team.press(answer, /^Log/), 'Undo')
-    expect(await summary()).not.toContain(CAUSE)
-
-    await team.ask('team', '/slo confirm', thread)
     expect(await summary()).toContain(CAUSE)
+
+    await team.remove(cause)
+    expect(await summary()).toMatch(/^(?!.*v412).*30 minutes/s)
   })
 
   test("logging on a private channel's open SLO doesn't name that channel", async () => {
@@ -94,7 +96,7 @@ describe.each(PLATFORMS)('on %s', (platform) => {
     const thread = await team.write('team', at('04-01 07:35'), 'search was down 07:00-07:30')
     team.model.reads(finds({ outages: [{ slo: 'search', phases: '07:00-07:30 100%' }] }))
     const answer = await team.ask('team', 'what did that cost us?', thread, ANSWER)
-    const seen = [...answer, ...(await team.press(answer, /^Log it and share/))]
+    const seen = [...answer, ...(await team.press(answer, /^Log \d/))]
     const outside = JSON.stringify(seen.filter((each) => team.whereIs(each) !== 'new'))
 
     expect(outside).toContain('Logged #1')
@@ -125,18 +127,4 @@ describe.each(PLATFORMS)('on %s', (platform) => {
     expect(team.reads()).toBe(0)
     expect([...model.requests, ...model.readings].join()).toMatch(/^(?!.*zebra).*can we deploy/s)
   })
-})
-
-test("on Slack, Log's form is acknowledged while the model still reads the thread, and then loses nothing", async () => {
-  await using team = await openTeam('Slack')
-  const { thread, answer } = await askAfterOutage(team, 'team')
-  const [form] = await team.press(answer, 'Change')
-  const { promise, resolve } = Promise.withResolvers<void>()
-  team.model.reads((request) => promise.then(() => finds({ lines: [CAUSE_LINE] })(request)))
-  const filled = team.fill(form, { share: '50%' })
-  await expect.poll(() => JSON.stringify(team.payloads())).toContain('"response_action":"update"')
-  resolve()
-
-  expect(textOf((await filled).filter((each) => team.whereIs(each) === thread))).toMatch(/Logged #1.*50%/)
-  expect(textOf(await team.ask('team', '/slo review summary', thread))).toContain(CAUSE)
 })

@@ -38,10 +38,10 @@ async function outageReply(change: Change, turn: Turn, isBrief: boolean): Promis
   const bare = withoutButtons(reply, ({ label }) => !label.startsWith('Same as'))
   if (!isBrief || only.isLogged) return withOpenFigure(withParts(bare, row), turn)
   const isNew = editsOf('incident', change).some(({ before }) => !before)
-  // One that people only told each other isn't what the asker wants to know.
-  const noted =
-    isNew && only.toldAt === turn.now && note(`I've noted this outage as ${incidentName(only, turn)}, unconfirmed.`)
   const lines = editsOf('line', change).filter(({ after }) => after && !FIELDS.includes(after.kind))
+  // One that people only told each other isn't what the asker wants to know, unless the lines' Undo would take it along.
+  const isNamed = isNew && (only.toldAt === turn.now || lines.length > 0)
+  const noted = isNamed && note(`I've noted this outage as ${incidentName(only, turn)}, unconfirmed.`)
   const saved =
     lines.length > 0 && note(`I've added ${plural(lines.length, 'line')} to the review of ${incidentName(only, turn)}.`)
   // Nothing else in the reply says what Log would log.
