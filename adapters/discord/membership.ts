@@ -63,7 +63,8 @@ export async function forgetDeleted(
     Temporal.Now.instant(),
   )
   const ids = 'ids' in event ? event.ids : [event.id]
-  await bot.forgetMessages?.(where, ids, where.now, ids.map(SnowflakeUtil.timestampFrom))
+  const writtenAt = ids.map((id) => SnowflakeUtil.timestampFrom(id))
+  await bot.forgetMessages?.(where, ids, where.now, writtenAt)
 }
 
 /** Discord refuses edits in an archived thread, so its card catches up when the thread is open again. */

@@ -70,7 +70,7 @@ describe.each(PLATFORMS)('on %s', (platform) => {
 
     const receipt = await team.press(answer, /^Log \d/)
     await team.press(
-      receipt.filter((each) => team.whereIs(each) !== 'team'),
+      receipt.filter((each) => team.whereIs(each) !== 'team' && textOf([each]).includes('Logged')),
       'Undo',
     )
     expect(await atHome()).toMatch(/30 minutes.*unconfirmed.*v412/s)

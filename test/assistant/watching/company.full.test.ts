@@ -316,7 +316,11 @@ describe("a channel's past", () => {
     const team = await withPast()
     const review = { thread: 't9' }
     for (const line of ['/slo share off', '/slo set name=checkout shared=open']) await team.send(line)
-    for (const line of ['/slo log checkout 2027-05-03 13:00-14:30', 'action: alert on the pool', '/slo done 1'])
+    for (const line of [
+      '/slo log checkout 2027-05-03 13:00-14:30',
+      'action: alert on the pool',
+      '/slo line action 1 done',
+    ])
       await team.send(line, review)
     await team.read('find')
 
