@@ -45,7 +45,7 @@ export function createBot(options: BotOptions): Bot {
     complete: completeCall,
     remember,
     noticesOf: async (change, context) => [
-      ...(await noticesOf(change, context)),
+      ...(await noticesOf(change, context, options.poster)),
       ...(options.poster ? await overrideNotices(change, context, options.poster) : []),
     ],
     termCache: createTermCache(async (workspace) =>

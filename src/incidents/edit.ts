@@ -1,6 +1,7 @@
 // /slo edit, which corrects an incident, logged or not, and sets its review's title, detection and zone.
 
 import { z } from 'zod'
+import { isWorkspaces } from '../core/access/rules.ts'
 import { type Call, sloCall, withArguments } from '../core/call.ts'
 import type { Overwrite } from '../core/command.ts'
 import { type Args, optional } from '../core/option.ts'
@@ -248,9 +249,14 @@ export function fieldsReceipt(change: Change, turn: Turn): Reply {
       ? `Title: ${quoted(after.text, 200)}.`
       : `Detected ${timeText(after.happenedAt ?? 0, turn.clock)}.`
   })
+  const staysHere = editsOf('line', change).some(
+    ({ before, after }) => !before && after && !isWorkspaces(turn.viewer, after),
+  )
+  const seesOthers = turn.slos.some(({ place }) => place !== turn.viewer.place)
+  const readers = staysHere && seesOthers && "Other channels don't see that."
   return receipt(
     change,
-    [text(compact([...fields, ...zones]).join(' '))],
+    [text(compact([...fields, readers, ...zones]).join(' '))],
     { type: 'review-lines', change: 'changed', lines: [] },
     turn,
   )

@@ -1,13 +1,15 @@
 // Tells a team who has changed its figures or its actions from elsewhere, with an Undo. Every saved change comes through here.
 //
-// Guests may read along there. So a notice only has that channel's own SLOs and lines, and never says where the change was made.
+// Guests may read along there. So a notice is about that channel's own SLOs, and never says where the change was made.
 
 import { isFromHere, isWorkspaces } from '../core/access/rules.ts'
-import { viewerOf } from '../core/access/viewer.ts'
+import { isConfined, viewerOf } from '../core/access/viewer.ts'
 import { nobodyIn } from '../core/asker.ts'
 import type { Context } from '../core/context.ts'
+import type { Poster } from '../core/platform/adapter.ts'
 import { quoted } from '../core/refusal.ts'
 import { buttons, compact, type Notice, type Span, spans, text } from '../core/reply.ts'
+import { anyReaderIn } from '../core/schedule/any-reader.ts'
 import { postButton } from '../core/schedule/post-button.ts'
 import { mention } from '../format/mentions.ts'
 import { plural } from '../format/numbers.ts'
@@ -19,6 +21,7 @@ import { recordQueries } from '../record/queries.ts'
 import { hereOf, openReader, type Reader, seesIncident, seesSuggestion, sloOf } from '../record/reader.ts'
 import { editsOf } from '../record/receipt.ts'
 import { asSeenBy, type IncidentEdit } from '../record/seen-edits.ts'
+import { ifAnswered } from '../runtime/timeout.ts'
 import { tryBudget } from '../slos/budget.ts'
 import { balanceSpans } from '../slos/budget-text.ts'
 import { firstIdOf } from '../store/action-progress.ts'
@@ -35,6 +38,8 @@ const MOST_ACTIONS = 3
 /** What a change has that a team may have to hear of. */
 interface News {
   readonly change: Change
+  /** Tells who reads along in a channel. */
+  readonly poster: Poster | undefined
   readonly actions: readonly ActionEdit[]
   /** Those that were dropped without a change to their incident. */
   readonly suggestions: readonly Suggestion[]
@@ -42,7 +47,11 @@ interface News {
   readonly incidents: readonly Incident[]
 }
 
-async function loadNews(change: Change, { asker: { workspace }, store }: Context): Promise<News> {
+async function loadNews(
+  change: Change,
+  { asker: { workspace }, store }: Context,
+  poster: Poster | undefined,
+): Promise<News> {
   const actions = editsOf('line', change).filter(
     (edit): edit is ActionEdit =>
       edit.before?.kind === 'action' &&
@@ -60,7 +69,7 @@ async function loadNews(change: Change, { asker: { workspace }, store }: Context
       ? queries.find('incident', { workspace, id: suggestions.map(({ incident }) => incident) })
       : [],
   ])
-  return { change, actions, suggestions, incidents: found.flat() }
+  return { change, poster, actions, suggestions, incidents: found.flat() }
 }
 
 /** An edit that only tidies up, or whose one new value is hidden there, is no news. */
@@ -85,21 +94,29 @@ async function figureSpans({ change }: News, home: Reader): Promise<Span[][]> {
 const isTeams = (incident: Incident, home: Reader): boolean => !!sloOf(incident, home) && seesIncident(incident, home)
 
 /** A team hears of any change to an action that it wrote, and of any other of its actions that is dropped. */
-function actionSentences({ change, actions, incidents }: News, home: Reader): string[] {
+function concerns({ before, after }: ActionEdit, incidents: IncidentsByReview, home: Reader): boolean {
+  const isOnOwnSlo = incidents.get(before.review)?.some((each) => isTeams(each, home)) ?? false
+  const isDropped = after.isRemoved && !before.isRemoved
+  if (isFromHere(home.viewer, before)) return isOnOwnSlo || (isDropped && home.slos.length > 0)
+  return isOnOwnSlo && isDropped && isWorkspaces(home.viewer, before)
+}
+
+async function isAmongMembers({ viewer, store, clock }: Reader, poster: Poster | undefined): Promise<boolean> {
+  const reader = poster && (await ifAnswered(anyReaderIn(viewer, { store, poster }, clock.now)))
+  return reader !== undefined && !isConfined(reader)
+}
+
+async function actionSentences({ change, actions, incidents, poster }: News, home: Reader): Promise<string[]> {
   const { viewer } = home
   const byReview: IncidentsByReview = Map.groupBy(incidents, ({ review }) => review)
-  const told = actions.filter(({ before, after }) => {
-    const isOnOwnSlo = byReview.get(before.review)?.some((each) => isTeams(each, home))
-    const isDropped = after.isRemoved && !before.isRemoved
-    if (isFromHere(viewer, before)) return isOnOwnSlo || (isDropped && home.slos.length > 0)
-    return isOnOwnSlo && isDropped && isWorkspaces(viewer, before)
-  })
+  const told = actions.filter((edit) => concerns(edit, byReview, home))
+  const mayQuote = told.some(({ after }) => !isFromHere(viewer, after)) && (await isAmongMembers(home, poster))
   const isMoved = (line: Line): boolean =>
     editsOf('line', change).some(
       ({ before, after }) => !before && after?.kind === 'action' && firstIdOf(after) === firstIdOf(line),
     )
   const sentences = told.slice(0, MOST_ACTIONS).map((edit) => {
-    const words = isFromHere(viewer, edit.after) ? `: ${quoted(edit.after.text, 200)}` : ''
+    const words = mayQuote || isFromHere(viewer, edit.after) ? `: ${quoted(edit.after.text, 200)}` : ''
     return `${isMoved(edit.before) ? 'Moved' : verbOf(edit)} ${lineName(edit.before, byReview, home)}${words}.`
   })
   return compact([
@@ -136,7 +153,7 @@ async function noticeFor(place: string, news: News, context: Context): Promise<N
   const asker = { ...nobodyIn({ workspace, place }, now), person, isConfined: true } as const
   const home = await openReader({ ...context, asker, thread: {}, channels: undefined })
   const from = viewerOf(context.asker).place
-  const others = [...actionSentences(news, home), ...suggestionSentences(news, home, from)].join(' ')
+  const others = [...(await actionSentences(news, home)), ...suggestionSentences(news, home, from)].join(' ')
   const paragraphs = [...(await figureSpans(news, home)), spans(others)].filter(({ length }) => length > 0)
   if (paragraphs.length === 0) return undefined
   // Whoever asked when the talk was read didn't make the change.
@@ -150,9 +167,9 @@ async function noticeFor(place: string, news: News, context: Context): Promise<N
 }
 
 /** One for each channel whose SLOs or actions the change is about, apart from where it was made. */
-export async function noticesOf(change: Change, context: Context): Promise<Notice[]> {
+export async function noticesOf(change: Change, context: Context, poster: Poster | undefined): Promise<Notice[]> {
   if (change.purpose === 'last-sign') return []
-  const news = await loadNews(change, context)
+  const news = await loadNews(change, context, poster)
   const versions = editsOf('incident', change).flatMap(({ before, after }) => compact([before, after]))
   const places = new Set([
     ...[...versions, ...news.incidents].flatMap(({ slo, place }) => (slo === null ? [] : place)),

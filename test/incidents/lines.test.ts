@@ -68,7 +68,7 @@ test("another channel only sees a closed one's actions once it has opened, and c
   expect((await say('/slo action assign 1 Tom', LEADS)).answer.type).toBe('refusal')
   await press(await say('/slo share reviews'), 'Yes')
   expect((await say('/slo actions', { ...LEADS, ...GUEST })).answer.actions).toEqual([])
-  expect((await say('/slo action assign fencing Tom', LEADS)).answer.lines).toMatchObject([{ owner: 'Tom' }])
+  expect((await say('/slo action assign fencing to Tom', LEADS)).answer.lines).toMatchObject([{ owner: 'Tom' }])
 })
 
 test('my actions leave out the closed channels that I am not in', async () => {

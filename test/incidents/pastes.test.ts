@@ -127,9 +127,10 @@ test('a message that is added from its menu keeps its time and its author', asyn
   expect((await team.say('/slo postmortem', THREAD)).answer.markdown).toContain('Ben')
 })
 
-test("another channel only finds a postmortem after a member's Yes to publishing it", async () => {
+test("another channel only finds a closed one's postmortem after a member's Yes to publishing it", async () => {
   const team = await teamWithSlo()
   const search = async () => (await team.say('/nines search zookeeper quorum', { place: 'other' })).text
+  await team.say('/slo share off')
   await team.say('/slo log checkout 14:05-14:40', THREAD)
   await team.say('/slo note cause: zookeeper lost its quorum overnight', THREAD)
   const asked = await team.press(await team.say('/slo postmortem', THREAD), 'Publish')

@@ -120,7 +120,9 @@ async function take(step: Step, who: Who, history: History): Promise<History['pr
   if (step.kind === 'wait') return void (await team.wait(step.ago))
   if (step.kind === 'press') return void (await presses.at(-1 - (step.pick % 4))?.(who))
   const reader = await readerFor(history, who)
-  const slo = reader.slos.find(({ name }) => name === step.name) as SloRow
+  const slo = reader.slos.find(({ name }) => name === step.name)
+  // A guest sees no other channel's SLO.
+  if (!slo) return undefined
   const incidents = await findIncidents(reader, { slo: slo.id })
   const incident = incidents[step.pick % incidents.length]
   if (['vague', 'suggest', 'waive', 'hold', 'lift'].includes(step.kind)) {
@@ -199,9 +201,8 @@ async function checkGate(name: Name, history: History): Promise<boolean> {
   const gate = await history.team.gate(name, { workspace: history.workspace, place: HOMES[name] })
   const { rows, now } = await storedRows(history)
   const id = rows.slos.find((each) => each.name === name)?.id
-  const incidents = rows.incidents.filter((each) => each.slo === id && (each.isLogged || each.toldBy !== 'guest'))
-  const suggestionsOn = (incident: Incident) =>
-    rows.suggestions.filter((each) => each.incident === incident.id && each.toldBy !== 'guest')
+  const incidents = rows.incidents.filter((each) => each.slo === id)
+  const suggestionsOn = (incident: Incident) => rows.suggestions.filter((each) => each.incident === incident.id)
   const { remainingSeconds, unconfirmed = {}, budgetSeconds, minRatio } = gate
   const { bestRemainingSeconds: best = remainingSeconds, worstRemainingSeconds = remainingSeconds } = unconfirmed
   const worst = worstRemainingSeconds ?? -Infinity

@@ -26,9 +26,9 @@ const STORIES = {
   logged: (team, it) => team.say(`/slo log checkout ${it.when}`, it.at).then(() => it.cost),
   told: (team, it) => tell(team, it).then(() => it.cost),
   pressed: (team, it) => logged(team, it).then(() => it.cost),
-  'told in #inc-checkout': (team, it) => tell(team, it, 'inc-checkout').then(() => it.cost),
+  'told in #inc-checkout': (team, it, isOpen) => tell(team, it, 'inc-checkout').then(() => (isOpen ? it.cost : 0)),
   'told in #ops': (team, it, isOpen) => tell(team, it, 'ops').then(() => (isOpen ? it.cost : 0)),
-  'told by a guest': (team, it) => team.say(`/slo tell when="${it.when}"`, { ...it.at, ...GUEST }).then(() => 0),
+  'told by a guest': (team, it) => team.say(`/slo tell when="${it.when}"`, { ...it.at, ...GUEST }).then(() => it.cost),
   async 'told in two threads'(team, it) {
     await tell(team, it)
     await team.send({ say: it.words }, it.at)
@@ -68,7 +68,7 @@ const NAMES = Object.keys(STORIES) as Story[]
 
 async function check(mix: readonly (readonly [Story, number, number])[], isOpen: boolean): Promise<void> {
   const team = await openTeam()
-  await team.say(`/slo set checkout 99.9 30d${isOpen ? ' open' : ''}`)
+  await team.say(`/slo set checkout 99.9 30d${isOpen ? '' : ' private'}`)
   let worst = 0
   for (const [slot, [story, minutes, percent]] of mix.entries())
     worst += await STORIES[story](team, outageAt(slot, minutes, percent), isOpen)

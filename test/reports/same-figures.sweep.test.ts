@@ -160,7 +160,6 @@ test.each(RUNS)(
     const company = await openCompany({ slos: [] })
     for (const { name, place, options } of SLOS)
       await company.say(place, `/slo set name=${name} target=99 window=month shared=open ${options}`)
-    await company.share('red', 'green')
     await company.team.wait(56 * 24 * 60)
     const histories = []
     for (const slo of SLOS) {

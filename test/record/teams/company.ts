@@ -40,8 +40,13 @@ export async function openCompany({ slos = Object.entries(HOMES) as readonly (re
       if (!button) throw new Error(`there is no button ${label} under: ${plainReply(reply)}`)
       return send(place, { press: button.token, on: 'public' }, by)
     },
-    async share(...places: string[]): Promise<void> {
-      for (const place of places) await company.press(await company.say(place, '/slo share reviews'), /^Yes/)
+    async close(...places: string[]): Promise<void> {
+      for (const place of places) await company.say(place, '/slo share off')
+    },
+    /** Changes what the platform says of a channel, and waits for the sweep. */
+    async alter(place: string, values: (typeof facts)[string] | undefined): Promise<void> {
+      facts[place] = values as never
+      await team.wait(5)
     },
     /** The channels in which a deploy of their own SLOs gets a yes. */
     async mayDeploy(...places: string[]): Promise<string[]> {

@@ -1,5 +1,6 @@
 // A company fights an outage in #incidents, reviews it in #reviews and asks about it in #leads. Who may change what, and who hears of it.
 
+import { sql } from 'kysely'
 import { describe, expect, test } from 'vitest'
 import { GUEST, openTeam, type Team } from '../../support/team.ts'
 
@@ -70,9 +71,11 @@ describe('the team is told', () => {
 
   test('of an import from another channel', async () => {
     const team = await openCompany()
-    const csv = (await team.say('/slo export csv', LEADS)).answer.text.replace('14:30', '14:05')
+    const csv = (await team.say('/slo export csv', LEADS)).answer.text
+      .replace('14:30', '14:05')
+      .replace(',1800,', ',300,')
     const asked = await team.send({ command: '/slo import', files: [{ name: 'incidents.csv', text: csv }] }, LEADS)
-    await team.press(asked, asked.buttons[0]?.label ?? '', LEADS)
+    await team.press(asked, 'Import', LEADS)
 
     expect(await secondsOf(team)).toEqual([300])
     await team.press(lastPost(team), 'Undo')
@@ -84,9 +87,20 @@ describe('the team is told', () => {
     await team.say('/slo note #1 action: add fencing', REVIEWS)
     await team.say('/slo action remove fencing', LEADS)
 
-    expect(team.posts).toMatchObject([{ place: 'team', text: expect.stringMatching(/^@Ben.*Dropped #1, action 1/) }])
+    expect(team.posts).toMatchObject([
+      { place: 'team', text: expect.stringMatching(/^@Ben.*Dropped #1, action 1.*add fencing/) },
+    ])
     await team.press(lastPost(team), 'Undo')
     expect((await team.say('/slo actions')).text).toContain('add fencing')
+  })
+
+  test("the same without another channel's words if guests read along", async () => {
+    const team = await openCompany()
+    Object.assign(team.poster, { hasGuests: async () => true })
+    await team.say('/slo note #1 action: add fencing', REVIEWS)
+    await team.say('/slo action remove fencing', LEADS)
+
+    expect(lastPost(team).text).toMatch(/Dropped #1, action 1\.\s*$/)
   })
 
   test("nothing of a private channel's action", async () => {
@@ -151,7 +165,7 @@ describe('in a closed place', () => {
     const team = await openCompany()
     const reviewIn = async (who: object): Promise<string> => (await team.say('/slo review 1', who)).text
     await team.say('/slo edit 1 title="First"')
-    await team.say('/slo edit 1 title="Zebra"', SECURITY)
+    expect((await team.say('/slo edit 1 title="Zebra"', SECURITY)).text).toContain("Other channels don't see that")
     expect([await reviewIn(LEADS), await reviewIn(SECURITY)]).toMatchObject([
       expect.stringMatching(/^First/),
       expect.stringMatching(/^Zebra/),
@@ -182,6 +196,19 @@ describe('numbers', () => {
     expect((await team.say('/slo review 2', SEARCH)).text).toContain('#2 on checkout')
     await team.say('/slo join 1, 2')
     expect((await team.say('/slo review 2', SEARCH)).text).toContain('#1 on checkout')
+  })
+
+  test("an old one that fits several is this channel's, even once it's gone, and elsewhere gets a question", async () => {
+    const team = await openCompany()
+    await team.say('/slo log search 15:00-15:10', SEARCH)
+    const store = await team.parts.store()
+    await store.use((db) => ({ run: () => sql`update review_incidents set number = 1`.execute(db) })).run()
+
+    expect(
+      (await team.press(await team.say('/slo review 1', LEADS), '#1 on search, 10 minutes, today 15:00 UTC')).text,
+    ).toContain('#1 on search')
+    expect((await team.say('/slo remove 1', SEARCH)).text).toContain('Removed #1 on search')
+    expect((await team.say('/slo remove 1', SEARCH)).answer.code).toBe('no-incident')
   })
 
   test.each([

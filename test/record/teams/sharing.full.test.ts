@@ -1,4 +1,4 @@
-// What other channels get of a team's reviews, with and without sharing.
+// What other channels get of a team's reviews, while its channel is open and once it's closed.
 
 import { StatementSync } from 'node:sqlite'
 import { describe, expect, test, vi } from 'vitest'
@@ -10,7 +10,7 @@ const REVIEWS = {
   search: ['10', 'plover', 'quokka'],
   login: ['12', 'toucan', 'wombat'],
 }
-const READS = ['/slo actions', '/slo similar certificate expired', '/slo report this month', '/slo postmortem search 1']
+const READS = ['/slo actions', '/slo similar certificate expired', '/slo report this month', '/slo postmortem search 2']
 const OF_SEARCH = /plover|quokka/
 
 async function write(company: Company, thread: string, cause?: string, action?: string): Promise<void> {
@@ -18,7 +18,7 @@ async function write(company: Company, thread: string, cause?: string, action?: 
   if (action) await company.say(thread, `/slo note action: replace the ${action} proxy, <@U1>, by 13 May`)
 }
 
-/** Each team has a #1 with a cause and an overdue action. */
+/** Each team has an incident with a cause and an overdue action. */
 async function withReviews(options: Parameters<typeof openCompany>[0] = {}, hasActions = true) {
   const company = await openCompany(options)
   for (const [slo, [hour, cause, action]] of Object.entries(REVIEWS)) {
@@ -47,7 +47,6 @@ test('a list across teams takes no query for each team', async () => {
       await company.say(`${place}/2`, `${place}-api was down today 12:00-12:05`)
       await write(company, `${place}/2`, 'heron', 'numbat')
     }
-    await company.share(...places)
     const counts = []
     for (const words of ['/slo actions', '/slo incidents', '/slo similar certificate expired']) {
       const reads = vi.spyOn(StatementSync.prototype, 'all')
@@ -63,7 +62,7 @@ test('a list across teams takes no query for each team', async () => {
   expect(Math.max(...many.map((count, at) => count - (few[at] ?? 0)))).toBeLessThan(3)
 })
 
-describe('without sharing', () => {
+describe('of a closed team', () => {
   test.each([
     ['private', 0],
     ['shared', 1],
@@ -78,6 +77,7 @@ describe('without sharing', () => {
 
   test.each(['leads', 'dm'])("%s is told whose actions it can't see, whether or not they have any", async (place) => {
     const [busy, idle] = [await withReviews(), await withReviews({}, false)]
+    for (const company of [busy, idle]) await company.close(...Object.values(HOMES))
     for (const words of ['/slo actions overdue', '/slo actions', 'any overdue actions?', '/slo actions about=quokka']) {
       const reply = await busy.ask(place, words)
       expect(reply).toMatch(/I can't show the actions of checkout, login and search here.*share reviews/s)
@@ -89,35 +89,23 @@ describe('without sharing', () => {
   test("a team's own list doesn't mention the others", async () => {
     expect(await (await withReviews()).ask('red', '/slo actions overdue')).not.toMatch(/can't see/)
   })
-
-  test("but not a private team's", async () => {
-    const company = await openCompany()
-    company.team.facts.green = { isPrivate: true }
-    await company.say('green', 'search was down today 14:00-15:00')
-
-    expect(await company.ask('dm', '/slo search')).not.toMatch(/14:00|60|hour/)
-  })
 })
 
-describe('shared reviews', () => {
+describe("an open team's reviews", () => {
   test.each([
-    ['the team turns private', 'green', { isPrivate: true }],
-    ['another company joins the team', 'green', { isShared: true }],
-    ["the platform doesn't know the team", 'green', undefined],
-    ['another company reads along', 'review', { isShared: true }],
-  ])('pause while %s', async (_, place, facts) => {
+    ['the team turns private', { isPrivate: true }],
+    ["the platform doesn't know the team", undefined],
+  ])('are hidden while %s', async (_, facts) => {
     const company = await withReviews()
-    await company.share('green')
-    company.team.facts[place] = facts as never
+    await company.alter('green', facts)
     expect((await readAll(company, 'review')).join()).not.toMatch(OF_SEARCH)
 
-    company.team.facts[place] = {}
+    await company.alter('green', {})
     expect(await company.ask('review', '/slo actions')).toMatch(OF_SEARCH)
   })
 
   test('are only in a team’s list if it asks for them, and always in its searches', async () => {
     const company = await withReviews()
-    await company.share('red', 'green', 'blue')
     const mammals = async (words: string) => (await company.ask('red', words)).match(/numbat|quokka|wombat/g)
 
     expect(new Set(await mammals('/slo actions'))).toEqual(new Set(['numbat']))
@@ -127,27 +115,10 @@ describe('shared reviews', () => {
     expect(JSON.stringify(await company.say('red', '/slo similar certificate expired'))).toMatch(/plover/)
   })
 
-  test('name their SLO, and a number that fits several gets a question', async () => {
-    const company = await withReviews()
-    await company.share('red', 'green', 'blue')
-
-    expect(await company.ask('review', '/slo actions')).toMatch(/#1 on search, action 1: replace the quokka/i)
-    const question = await company.say('review', '/slo postmortem 1')
-    expect(JSON.stringify((await company.press(question, /search/)).answer)).toMatch(/plover/)
-  })
-
-  test("leave out what another channel has shared with the team's", async () => {
-    const company = await withReviews()
-    await company.say('dm/d', '/slo log search today 09:00-09:05')
-    await write(company, 'dm/d', 'puffin', 'badger')
-    const offer = await company.press(await company.say('dm/d', '/slo review card'), /^Share lines/)
-    await company.press(offer, /^(Show|Share|Yes)/)
-    await company.share('green')
-
-    expect(await company.ask('green', '/slo actions')).toMatch(/badger/)
-    expect(
-      [...(await readAll(company, 'review')), await company.ask('review', '/slo postmortem search 2')].join(),
-    ).not.toMatch(/puffin|badger/)
+  test('name their SLO elsewhere', async () => {
+    expect(await (await withReviews()).ask('review', '/slo actions')).toMatch(
+      /#2 on search, action 1: replace the quokka/i,
+    )
   })
 })
 
@@ -163,11 +134,8 @@ describe('an SLO', () => {
   })
 })
 
-test.each(['postmortem 1 search'])('an incident may come before its SLO, as in /slo %s', async (words) => {
+test.each(['postmortem 2 search'])('an incident may come before its SLO, as in /slo %s', async (words) => {
   const company = await withReviews()
-  await company.say('blue/2', 'login was down today 10:00-10:30')
-  await write(company, 'blue/2', 'plover')
-  await company.share('red', 'green', 'blue')
 
   expect(JSON.stringify(await company.say('leads', `/slo ${words}`))).toContain('plover')
 })

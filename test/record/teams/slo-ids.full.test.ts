@@ -33,11 +33,10 @@ test("Undo reaches the other channel's incident after this one has taken the SLO
 })
 
 describe('between two other SLOs of one name', () => {
-  test('it asks, and the outage holds both until the answer', async () => {
+  test('it asks, and the outage holds nobody until the answer', async () => {
     const company = await openCompany({ slos: [...RIVALS, ['login', 'blue']] })
     const question = await company.say('third', `api ${HOUR}`)
-    expect(await company.mayDeploy('red', 'green', 'blue')).toEqual(['blue'])
-    for (const name of ['api/1', 'api/2']) expect(await company.ask('third', `/slo deploy ${name}`)).not.toMatch(/^Yes/)
+    expect(await company.mayDeploy('red', 'green', 'blue')).toEqual(['red', 'green', 'blue'])
 
     await company.press(question, /green/)
     expect(await company.mayDeploy('red', 'green', 'blue')).toEqual(['red', 'blue'])
@@ -46,12 +45,12 @@ describe('between two other SLOs of one name', () => {
   test.each(['/slo deploy api', '/slo log api today 14:00-15:00', 'can we deploy api?'])('"%s" asks', async (words) => {
     const company = await openCompany({ slos: RIVALS })
 
-    expect(await company.ask('third', words)).toMatch(/api\/1.*api\/2/s)
+    expect(await company.ask('third', words)).toMatch(/api \(#green\).*api \(#red\)/s)
   })
 
   test("a private channel's name stays out of the question", async () => {
     const company = await openCompany({ slos: RIVALS })
-    company.team.facts.green = { isPrivate: true }
+    await company.alter('green', { isPrivate: true })
 
     expect(JSON.stringify(await company.say('third', `api ${HOUR}`))).not.toContain('green')
   })
