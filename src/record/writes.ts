@@ -67,7 +67,8 @@ function entryOf(edit: Edit, nth: number, sequence: number, heading: Heading): E
     kind: edit.kind,
     before: edit.before,
     after: edit.after,
-    place: row.place,
+    // The workspace's policy is in the log of the channel that set it.
+    place: (edit.kind === 'policy' && (edit.after ?? edit.before)?.setIn) || row.place,
     nth,
     sequence,
     act,

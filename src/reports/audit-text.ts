@@ -6,6 +6,7 @@ import { mention } from '../format/mentions.ts'
 import { plural } from '../format/numbers.ts'
 import { capitalized, listText, withStop } from '../format/text.ts'
 import { figuresText } from '../record/describe.ts'
+import { isWorkspacesPolicy } from '../record/permissions.ts'
 import type { Reader } from '../record/reader.ts'
 import { windowAsTyped } from '../slos/objective.ts'
 import type { Edit, Entry, Incident } from '../store/record.ts'
@@ -96,6 +97,7 @@ export function entryText(entry: AuditEntry, reader: Reader): string {
   const edit = entry as Edit
   const slo = sloName(entry.slo, reader)
   const { channel = 'this channel' } = entry
+  if (isWorkspacesPolicy(edit)) return `${edit.after ? 'set' : 'removed'} the workspace's policy`
   switch (edit.kind) {
     case 'incident':
       return incidentText(entry, edit, reader)

@@ -29,6 +29,7 @@ import { formerKeysOf } from '../values/slo-names.ts'
 import { ALIASES, GROUPS, JOBS, USAGE } from './aliases/aliases.ts'
 import { FIGURE_ALIASES } from './aliases/figures.ts'
 import { approve, undo } from './changes.ts'
+import { withJsonNames } from './json-names.ts'
 import type { DescribeOutages } from './log-call.ts'
 import { PARTS } from './parts/all.ts'
 import { retell } from './retell.ts'
@@ -44,7 +45,7 @@ export const slo: Command = command({
   about: "Your team's SLOs and incidents: say them once, then ask what's left",
   usual: 'show',
   // Menus list the subcommands in this order.
-  subcommands: {
+  subcommands: withJsonNames({
     show,
     set,
     log,
@@ -70,7 +71,7 @@ export const slo: Command = command({
     approve,
     zoned,
     ...Object.fromEntries(PARTS.flatMap(({ subcommands }) => Object.entries(subcommands))),
-  },
+  }),
   async names(context) {
     const { slos } = await withStore(context, async (store) => {
       return loadSlos(await loadViewer(context), store, context.asker.now.epochMilliseconds)

@@ -149,6 +149,8 @@ function withDistinctNames(slos: readonly SloRow[], place: string, channels: Rea
   return [...own, ...others].map(withOwnName)
 }
 
-/** Its name in its own channel. */
-export const nameAtHome = ({ name, plainKey }: SloRow): string =>
-  plainKey ? name.slice(0, name.lastIndexOf(name.endsWith(')') ? ' (#' : '/')) : name
+/** Such as "api/2" for "api (#billing)". Any other SLO's is its name. */
+export function numberedName(slo: SloRow): string {
+  const number = slo.plainKey && formerKeysOf(slo).at(-1)?.split('/').at(-1)
+  return number ? `${slo.name.slice(0, slo.name.lastIndexOf(' (#'))}/${number}` : slo.name
+}

@@ -145,6 +145,12 @@ describe('a name that two teams use', () => {
     expect((await team.gate('api', FIND)).verdict).toBe('yes')
   })
 
+  test('keeps its number in JSON', async () => {
+    const { text, answer } = await (await withNamesakes()).say('/slo teams=all', FIND)
+    expect(text).toContain('api (#pay)')
+    expect(answer.slos.map(({ name }: { name: string }) => name)).toContain('api/2')
+  })
+
   test('never names a private channel', async () => {
     const team = await withNamesakes()
     await team.say('/slo set api 99.9 30d open', { place: 'x-vault' })

@@ -33,6 +33,12 @@ test("a pipeline's min doesn't undercut it", async () => {
   expect(answer).toMatchObject({ allowed: false, reason: 'budget', minRatio: 0.9 })
 })
 
+test('the audit log of the channel that set it says who did', async () => {
+  const team = await openCompany()
+  await team.say('/slo policy min=90 teams=all', ADMIN)
+  expect((await team.say('/slo audit', ADMIN)).text).toMatch(/Mia .*the workspace's policy/)
+})
+
 test('a what-if goes by it too', async () => {
   const team = await openCompany()
   await team.say('/slo policy min=70 teams=all', ADMIN)
