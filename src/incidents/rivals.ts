@@ -1,10 +1,11 @@
-// Asks which SLO a report was about, if several teams have one of its name.
+// Asks which SLO a report was about if several teams have one of its name, and says if it holds teams until somebody answers.
 
 import { sloCall } from '../core/call.ts'
-import { type Part, question, ranked } from '../core/parts.ts'
+import { caveat, type Part, question, ranked } from '../core/parts.ts'
 import { compact } from '../core/reply.ts'
 import type { Turn } from '../record/receipt.ts'
 import type { Incident } from '../store/record.ts'
+import { UNNAMED } from '../store/settle-reports.ts'
 import { rivalsFor } from '../values/slo-names.ts'
 import { refOf } from './find.ts'
 
@@ -27,4 +28,11 @@ export function rivalQuestion(told: readonly Incident[], { slos, context }: Turn
     question(whichRivalText(doubted.service)),
     ranked('answer', ...row, another && context.button('Another team…', another)),
   ])
+}
+
+/** A guest mustn't learn from it whether other teams have SLOs. */
+export function heldTeamsCaveat(told: readonly Incident[], { viewer }: Turn): Part | undefined {
+  const holdsTeams = told.some(({ mayBeOn, audience }) => mayBeOn?.startsWith(UNNAMED) && audience === 'public')
+  const words = "Until somebody says which SLO it hit, it counts in other teams' worst case for a day."
+  return caveat(holdsTeams && viewer.readsWorkspace && words)
 }

@@ -35,11 +35,12 @@ export function namedUnseen(reader: Reader): SloRow[] {
   return othersCalled(names, reader)
 }
 
-/** The other teams' SLOs that unplaced trouble holds: none, but from an incident channel all that it may be on. */
+/** The other teams' SLOs that unplaced trouble holds: none, but from an incident channel those of its name, or else all. */
 export function othersHeld(reader: Reader, service: string | null = null): SloRow[] {
   if (!mayBeForIncidents(reader)) return []
   const all = membersSlos(reader)
-  return (service === null ? all : slosCalled(service, all)).filter((slo) => isReached(slo, reader))
+  const namesakes = service === null ? [] : slosCalled(service, all)
+  return (namesakes.length > 0 ? namesakes : all).filter((slo) => isReached(slo, reader))
 }
 
 /** Where a sign of trouble on an SLO holds deploys: in that one's own channel if a report from here would, and otherwise here. */
@@ -63,7 +64,8 @@ function reachOfUnplaced({ service, objective, audience }: Incident, reader: Rea
 /** Who counts an incident, which may change with what it's on. */
 export function reachOf(incident: Incident, before: Incident | null, reader: Reader): Reach {
   const { slo, service, audience, toldIn, mayBeOn = null } = incident
-  if (before?.slo === slo && before.service === service) return { audience, mayBeOn }
+  const hasSameTarget = (before?.objective === null) === (incident.objective === null)
+  if (before?.slo === slo && before.service === service && hasSameTarget) return { audience, mayBeOn }
   const isToldHere = toldIn === reader.viewer.place && audience !== 'thread' && !reader.viewer.isPrivate
   if (isToldHere && slo === null) return reachOfUnplaced(incident, reader)
   const placedOn = isToldHere && before ? sloOf(incident, reader) : undefined

@@ -1,8 +1,7 @@
 // Gives programs the name "api/2" for an SLO that people know as "api (#billing)". Any command takes both.
 
-import type { Command } from '../core/command.ts'
+import type { Command, Subcommand } from '../core/command.ts'
 import type { Reply } from '../core/reply.ts'
-import type { Subcommand } from '../core/subcommand.ts'
 import { openReader } from '../record/reader.ts'
 import { numberedName } from '../values/slo-names.ts'
 

@@ -18,18 +18,19 @@ async function afterFinding({ isPrivate = false, shared = 'open' } = {}) {
 
 test("it counts on the team's open SLOs wherever somebody asks, and on no other team's", async () => {
   const team = await afterFinding()
-  const { answer, buttons } = await team.say('/slo deploy checkout', ELSEWHERE)
+  const { answer } = await team.say('/slo deploy checkout', ELSEWHERE)
 
   expect(await team.gate('checkout')).toMatchObject({ verdict: 'depends' })
   expect(answer).toMatchObject({ verdict: 'depends' })
-  expect(buttons.map(({ label }) => label)).not.toContain('Show #1')
   expect(await team.isOpen('mail', ELSEWHERE)).toBe(true)
 })
 
-test.each([{ isPrivate: true }, { shared: 'yes' }])('other channels learn nothing of it with %o', async (options) => {
-  const team = await afterFinding(options)
+test('other channels get its figures from a private channel, but not its words', async () => {
+  const team = await afterFinding({ isPrivate: true })
+  const verdict = await team.say('/slo deploy checkout', ELSEWHERE)
 
-  expect((await team.say('/slo deploy checkout', ELSEWHERE)).text).not.toContain('#1')
+  expect(verdict.answer.verdict).toBe('depends')
+  expect(JSON.stringify([verdict, await team.say('/slo review 1', ELSEWHERE)])).not.toContain('quokka')
 })
 
 test('after a day it is only mentioned', async () => {

@@ -59,11 +59,11 @@ describe('an outage that fits no SLO', () => {
     expect(await verdictOf(team, 'search', FIND, PAY)).toBe('yes')
   })
 
-  test.each([UNPLACED, 'we are down'])('holds all open SLOs from an incident channel, for a day: %s', async (words) => {
+  test.each([UNPLACED, 'we are down', 'the payment gateway was down today 14:00-16:00'])('holds all open SLOs from an incident channel, for a day: %s', async (words) => {
     const team = await openCompany()
     await team.say('/slo set vault 99.9 30d', { place: 'x-vault' })
     await team.say('/slo share off', INCIDENT)
-    await team.say(words, INCIDENT)
+    expect((await team.say(words, INCIDENT)).text).toContain('for a day')
     expect(await verdictOf(team, 'search', FIND)).toBe('depends')
     expect((await team.gate('vault', { place: 'x-vault' })).verdict).toBe('yes')
     await team.wait(25 * 60)
@@ -85,6 +85,14 @@ describe('an outage that fits no SLO', () => {
     await team.say('/slo tell name=search', INCIDENT)
     expect(await verdictOf(team, 'search', FIND)).toBe('no')
     expect(await verdictOf(team, 'checkout', PAY)).toBe('yes')
+  })
+
+  test('lets them go once it has a target of its own', async () => {
+    const team = await openCompany()
+    await team.say('/slo tell service=vpn when=14:00-16:00 share=100%', INCIDENT)
+    expect(await verdictOf(team, 'search', FIND)).toBe('depends')
+    await team.say('/slo tell target=99', INCIDENT)
+    expect(await verdictOf(team, 'search', FIND)).toBe('yes')
   })
 
   test('goes on counting if the SLO closes', async () => {

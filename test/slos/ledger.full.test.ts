@@ -59,14 +59,14 @@ const isClear = (ms: number): boolean => Math.abs(ms - Date.parse('2026-10-25T01
 
 test('what is left is what a count of every minute says', async () => {
   const bot = await openBot()
-  let places = 0
+  let workspaces = 0
   await fc.assert(
     fc.property(
       fc.array(step, { minLength: 6, maxLength: 16 }),
       fc.constantFrom('7d', '20d', 'month'),
       async (steps, window) => {
         const who = asker({
-          place: `P${++places}`,
+          workspace: `W${++workspaces}`,
           zone: async () => ZONE,
           now: Temporal.Instant.fromEpochMilliseconds(NOW),
         })
