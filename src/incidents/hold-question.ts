@@ -25,7 +25,11 @@ import { MOST_RIVALS } from './rivals.ts'
 
 /** Unplaced trouble in an incident channel also gets a Hold for each team, which that team can answer for itself. */
 function passedOn(own: Hold, service: string | null, turn: Reader): Hold[] {
-  return othersHeld(turn, service).map((slo) => ({ ...own, ...placedHold(slo, turn), id: `${own.id}${PASSED_ON}${slo.id}` }))
+  return othersHeld(turn, service).map((slo) => ({
+    ...own,
+    ...placedHold(slo, turn),
+    id: `${own.id}${PASSED_ON}${slo.id}`,
+  }))
 }
 
 export const isPassedOn = ({ id }: Hold): boolean => id.includes(PASSED_ON)

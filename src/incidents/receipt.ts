@@ -34,7 +34,7 @@ import { costText, loadCosts } from './cost.ts'
 import { INCIDENT_FIELDS } from './fields.ts'
 import { hasSameFigures } from './log/known.ts'
 import { joinedPostmortemsText } from './postmortem/along.ts'
-import { rivalQuestion } from './rivals.ts'
+import { heldTeamsCaveat, rivalQuestion } from './rivals.ts'
 
 export const incidentAnswer = incidentFields.extend({
   type: z.literal('incident'),
@@ -243,10 +243,8 @@ export async function incidentReceipt(change: Change, given: Turn): Promise<Repl
     byService.map(async (all) => ({ edits: all, budget: await loadBudgetOf((all[0] as IncidentEdit).after, turn) })),
   )
   const others = compact([othersText(change, turn), await joinedPostmortemsText(change, turn)]).join(' ')
-  const rivals = rivalQuestion(
-    edits.flatMap(({ before, after }) => (before ? [] : after)),
-    turn,
-  )
+  const fresh = edits.flatMap(({ before, after }) => (before ? [] : after))
+  const rivals = rivalQuestion(fresh, turn)
   // A conversation only shows a reply's first block, and all of a receipt has to be seen.
   const paragraphs = await Promise.all(parts.map((part) => partSpans(part, change, turn)))
   const words = text(...paragraphs.flatMap((each, at) => spans(at > 0 && '\n', ...each)), others && `\n${others}`)
@@ -255,7 +253,7 @@ export async function incidentReceipt(change: Change, given: Turn): Promise<Repl
   const row = rivals.length > 0 ? [] : compact(await usualButtons(parts, kept, change, turn))
   const answer = await answerFor(change, parts[0] as Part, turn)
   const saved = receipt(change, [words], answer, turn, ...row.slice(0, MOST_BUTTONS - 1))
-  const reply = withParts(saved, ...rivals)
+  const reply = withParts(saved, heldTeamsCaveat(fresh, turn), ...rivals)
   return {
     ...reply,
     thread: { ...reply.thread, ...(kept && { review: kept.review, hasUnsavedReport: undefined }) },

@@ -105,9 +105,9 @@ describe.skipIf(!hasPrometheus)('with a real Prometheus', () => {
   describe('label values', () => {
     const ASKED = ['breakdown 1', 'breakdown 1 by=pod', 'graph 1', 'postmortem 1', 'review 1', 'graph period=today']
 
-    async function shownTo(who: Who, { sharesReviews = false } = {}): Promise<string[]> {
+    async function shownTo(who: Who, { isOpen = true } = {}): Promise<string[]> {
       const team = await connected('pod', [LOG, '/slo set checkout 99.9 shared'])
-      if (sharesReviews) await team.press(await team.say('/slo share reviews'), 'Yes')
+      if (!isOpen) await team.say('/slo share off')
       const shown: string[] = []
       for (const asked of ASKED) {
         const { reply, to } = await team.say(`/slo ${asked}`, who)
@@ -116,15 +116,15 @@ describe.skipIf(!hasPrometheus)('with a real Prometheus', () => {
       return shown
     }
 
-    test('reach members at home, and in other channels once reviews are shared', async () => {
+    test('reach members at home, and in other channels while theirs is open', async () => {
       expect(await shownTo({})).toEqual(ASKED)
-      expect(await shownTo({ place: 'other' }, { sharesReviews: true })).toContain('breakdown 1')
+      expect(await shownTo({ place: 'other' })).toContain('breakdown 1')
+      expect(await shownTo({ place: 'other' }, { isOpen: false })).toEqual([])
     })
 
     test.each<[string, Who]>([
       ['a guest', GUEST],
       ["another company's user", { isOutsider: true, hasOutsiders: async () => true }],
-      ["another team's channel", { place: 'other' }],
     ])('never reach %s', async (_, who) => {
       expect(await shownTo(who)).toEqual([])
     })
@@ -133,14 +133,14 @@ describe.skipIf(!hasPrometheus)('with a real Prometheus', () => {
       expect(await shownTo({ hasOutsiders: async () => true })).toEqual(['asker only', 'asker only'])
     })
 
-    test('stay with the channel that measured their series first', async () => {
-      const team = await connected('pod')
+    test('stay with the closed channel that measured their series first', async () => {
+      const team = await connected('pod', [LOG, '/slo share off'])
       const other = { place: 'other' }
       for (const line of [...connectingTo('pod'), LOG]) await team.say(line, other)
 
       for (const asked of ASKED)
-        expect(JSON.stringify((await team.say(`/slo ${asked}`, other)).reply)).not.toContain(MARKER)
-      expect((await team.say('/slo graph 1', other)).answer.type).toBe('outage-graph')
+        expect(JSON.stringify((await team.say(`/slo ${asked.replace('1', '2')}`, other)).reply)).not.toContain(MARKER)
+      expect((await team.say('/slo graph 2', other)).answer.type).toBe('outage-graph')
     })
   })
 })

@@ -18,11 +18,12 @@ describe.skipIf(!hasPrometheus)('label values', () => {
   })
   const env = () => ({ PROMETHEUS_URL: server.url, PROMETHEUS_WORKSPACES: 'acme' })
 
-  /** #red has connected shop, and nobody else anything. */
+  /** #red has connected shop, and nobody else anything. A channel closes before it connects. */
   async function openTeams() {
     const team = await openTeam(env())
     const say = (place: string, line: string) => team.say(line, inPlace(place))
     async function connect(place: string, name: string, series: string): Promise<void> {
+      if (place !== 'dm') await say(place, '/slo share off')
       await say(place, `/slo set ${name} 99 1d ${place === 'dm' ? '' : 'shared=yes'}`)
       expect((await say(place, `/slo connect name=${name} ${series}`)).text).toContain('Connected')
     }
@@ -54,7 +55,7 @@ describe.skipIf(!hasPrometheus)('label values', () => {
     async function allIn(place: string, name: string): Promise<string[]> {
       await teams.say(place, `/slo log ${name} 16:00-16:20 20%`)
       const shown: string[] = []
-      for (const line of ['review 1 part=card', 'graph 1', 'graph period=today', 'postmortem 1'])
+      for (const line of ['review last part=card', 'graph last', 'graph period=today', 'postmortem last'])
         shown.push(JSON.stringify((await teams.say(place, `/slo ${line} name=${name}`)).reply))
       return shown
     }
@@ -71,7 +72,7 @@ describe.skipIf(!hasPrometheus)('label values', () => {
     expect(await teams.breakdown('green', 'mail')).toContain(OWN)
   })
 
-  test('are shown while the first channel shares its reviews, and once it has disconnected', async () => {
+  test('are shown while the first channel is open, and once it has disconnected', async () => {
     const teams = await openTeams()
     await teams.connect('blue', 'between', SHOP)
     await teams.connect('green', 'mine', selectors('tier="front"'))

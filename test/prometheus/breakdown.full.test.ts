@@ -1,7 +1,7 @@
 // /slo breakdown against a real Prometheus: what it finds, its limits, and who gets label values.
 
 import { readFileSync } from 'node:fs'
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest'
 import type { Asker } from '../../src/core/asker.ts'
 import type { Bot } from '../../src/core/bot.ts'
 import type { GraphStretch, OutageGraph } from '../../src/core/pictures/outage-graph.ts'
@@ -37,6 +37,9 @@ describe.skipIf(!hasPrometheus)('with a real Prometheus', () => {
   beforeAll(async () => {
     server = await startPrometheus([labelledSamples()])
     config = { url: server.url, headers: {}, workspaces: ['W1'] }
+  })
+  // Each test's first incident is #1.
+  beforeEach(async () => {
     const parts = remembering({ prometheus: config })
     await parts.store()
     bot = await openBot(parts)

@@ -2,7 +2,7 @@
 
 import { readFileSync, rmSync } from 'node:fs'
 import { dirname } from 'node:path'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { saveFiles, saveGraphs } from '../../adapters/console/save.ts'
 import type { Bot } from '../../src/core/bot.ts'
 import { graphSvg } from '../../src/core/pictures/graph-svg.ts'
@@ -33,6 +33,9 @@ describe.skipIf(!hasPrometheus)('with a real Prometheus', () => {
   beforeAll(async () => {
     server = await startPrometheus([SAMPLES])
     config = { url: server.url, headers: {}, workspaces: ['W1'] }
+  })
+  // Each test's first incident is #1.
+  beforeEach(async () => {
     const parts = remembering({ prometheus: config })
     await parts.store()
     bot = await openBot(parts)

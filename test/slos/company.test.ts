@@ -59,16 +59,19 @@ describe('an outage that fits no SLO', () => {
     expect(await verdictOf(team, 'search', FIND, PAY)).toBe('yes')
   })
 
-  test.each([UNPLACED, 'we are down', 'the payment gateway was down today 14:00-16:00'])('holds all open SLOs from an incident channel, for a day: %s', async (words) => {
-    const team = await openCompany()
-    await team.say('/slo set vault 99.9 30d', { place: 'x-vault' })
-    await team.say('/slo share off', INCIDENT)
-    expect((await team.say(words, INCIDENT)).text).toContain('for a day')
-    expect(await verdictOf(team, 'search', FIND)).toBe('depends')
-    expect((await team.gate('vault', { place: 'x-vault' })).verdict).toBe('yes')
-    await team.wait(25 * 60)
-    expect(await verdictOf(team, 'search', FIND)).toBe('yes')
-  })
+  test.each([UNPLACED, 'we are down', 'the payment gateway was down today 14:00-16:00'])(
+    'holds all open SLOs from an incident channel, for a day: %s',
+    async (words) => {
+      const team = await openCompany()
+      await team.say('/slo set vault 99.9 30d', { place: 'x-vault' })
+      await team.say('/slo share off', INCIDENT)
+      expect((await team.say(words, INCIDENT)).text).toContain('for a day')
+      expect(await verdictOf(team, 'search', FIND)).toBe('depends')
+      expect((await team.gate('vault', { place: 'x-vault' })).verdict).toBe('yes')
+      await team.wait(25 * 60)
+      expect(await verdictOf(team, 'search', FIND)).toBe('yes')
+    },
+  )
 
   test('only holds there if that channel is private', async () => {
     const team = await openCompany()
