@@ -150,7 +150,7 @@ move-slo:
 share-reviews:
   title: Share reviews with other teams
   answer: >-
-    Any full member can read what's written in a public channel. `/slo share off` closes one, and `/slo share reviews` opens any channel.
+    Any full member can read what's written in a public channel, unless `/slo share off` has closed it, and `/slo share reviews` opens any channel.
     A channel without SLOs lists the actions of all open ones, and any other can type `/slo actions teams=all`.
   asked: [how do we see the actions of all teams, how do I share all our reviews, can leads see overdue actions across teams,
     how do we set you up for several teams, why can't I see the other team's actions, how do I get a report for the whole company,

@@ -284,11 +284,17 @@ function onlyTightens({ before: stored, after }: Edit<'slo'>, { slos, now }: Rea
   )
 }
 
+function sharesWords({ kind, before, after }: Edit): boolean {
+  if (kind === 'incident') return !!before?.notedIn && !!after?.note && !after.notedIn
+  return kind === 'line' && !!before && !!after?.sharedWith && after.sharedWith !== before.sharedWith
+}
+
 /**
  * Whether a guest's edit waits for a member. That goes by its kind, and never by today's budget. Adding or enlarging a counted outage,
  * or raising a target or an existing minimum, doesn't wait, and nor do people's words.
  */
 export function needsMember(edit: Edit, reader: Reader): boolean {
+  if (sharesWords(edit)) return true
   switch (edit.kind) {
     case 'incident':
       return !onlyEnlarges(edit, reader.now)

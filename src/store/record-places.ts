@@ -40,12 +40,18 @@ const goesWith = (place: string): RawBuilder<boolean> =>
 const wasWrittenIn = (place: string): RawBuilder<boolean> => sql`(place = ${place} or private_to = ${place})`
 
 /** Gives the notes that were written in these places other values, in the log too, so that no Undo brings them back. */
-async function rewriteNotes(db: Db, workspace: string, places: readonly string[], erases: boolean): Promise<void> {
+async function rewriteNotes(
+  db: Db,
+  workspace: string,
+  places: readonly string[],
+  erases: boolean,
+  condition = sql<boolean>`true`,
+): Promise<void> {
   const record = recordOf(db)
   const values = erases ? { notedIn: null, note: '' } : { notedIn: WORKSPACE }
   for (const place of places) {
     const noted = record.updateTable('reviewIncidents').where((eb) => eb.and({ workspace, notedIn: place }))
-    const changed = await noted.set(values).returning('review').execute()
+    const changed = await noted.where(condition).set(values).returning('review').execute()
     const entries = await record
       .selectFrom('changes')
       .selectAll()
@@ -157,7 +163,7 @@ export async function removeRecordOfDirectChat(
     workspace,
     sql`(place = ${place} and shared_with is null and not ${hasIncident(sql`i.place = ${place} and i.is_logged = 1`)})`,
   )
-  await rewriteNotes(db, workspace, [place], true)
+  await rewriteNotes(db, workspace, [place], true, sql`place <> ${place}`)
   await removeRest(db, workspace, place)
   return {
     incidents: incidents.filter(({ isRemoved }) => !isRemoved).length,

@@ -24,7 +24,7 @@ const NEEDS_SETUP: Readonly<Record<string, RegExp>> = {
   prometheus: /Prometheus|Which series|isn't connected/,
   'catch-up': /need a language model/,
   watch: /NINES_READ_THREADS=watch/,
-  share: /can't tell who can read this channel|aren't shared/,
+  share: /can't tell yet who can read this channel/,
 }
 
 test.each(ENTRIES.filter((entry) => chatLinesOf(entry).length > 0))('every line of $id works', async (entry) => {

@@ -229,6 +229,23 @@ describe('Share with the workspace', () => {
     expect((await team.say('/slo review 1')).buttons.map(({ label }) => label)).not.toContain(SHARE)
   })
 
+  test("a guest's Redo doesn't share a line again", async () => {
+    const team = await withCause({ place: 'team' })
+    await team.say('/slo note #1 fix: the lemur key', SECURITY)
+    const shared = await team.press(await team.press(await team.say('/slo review 1', SECURITY), SHARE), 'Yes')
+    await team.press(await team.press(shared, 'Undo'), 'Redo', GUEST)
+    expect(await team.read()).not.toContain('lemur')
+  })
+
+  test("a guest's Redo doesn't share a note again", async () => {
+    const team = await openOffice()
+    for (const line of ['/slo set vault 99.9 30d shared', '/slo log vault today 14:00-14:10 note="the lemur key"'])
+      await team.say(line, SECURITY)
+    const shared = await team.press(await team.press(await team.say('/slo review 1', SECURITY), SHARE), 'Yes')
+    await team.press(await team.press(shared, 'Undo'), 'Redo', GUEST)
+    expect((await team.say('/slo review 1', LEADS)).text).not.toContain('lemur')
+  })
+
   test('gives one version of a postmortem, which stays until the next one is shared', async () => {
     const team = await withCause()
     const write = (words: string) => team.say(`/slo write postmortem incident=1 text="${words}"`, SECURITY)
