@@ -168,7 +168,7 @@ async function noticeFor(place: string, news: News, context: Context): Promise<N
 
 /** One for each channel whose SLOs or actions the change is about, apart from where it was made. */
 export async function noticesOf(change: Change, context: Context, poster: Poster | undefined): Promise<Notice[]> {
-  if (change.purpose === 'last-sign') return []
+  if (change.purpose === 'last-sign' || change.purpose === 'share-lines') return []
   const news = await loadNews(change, context, poster)
   const versions = editsOf('incident', change).flatMap(({ before, after }) => compact([before, after]))
   const places = new Set([

@@ -30,6 +30,12 @@ async function cancelOpening(db: Db, where: InPlace): Promise<void> {
     where workspace = ${where.workspace} and place = ${where.place} and kind = 'sharing'`.execute(db)
 }
 
+/** A channel that has just closed is owed a notice, and keeps the time at which it went missing. */
+async function noteClosing(db: Db, where: InPlace, wasOpen: boolean, missedAt: Ms | null): Promise<void> {
+  const hasClosed = wasOpen && !(await isOpen(db, where))
+  await table(db, 'places').update(where, hasClosed ? { missedAt, owedNotice: 'closed' } : { missedAt: null })
+}
+
 async function note(db: Db, where: InPlace, facts: Facts, at: Ms): Promise<void> {
   const { visibility } = facts
   const places = table(db, 'places', 'place')
@@ -46,9 +52,7 @@ async function note(db: Db, where: InPlace, facts: Facts, at: Ms): Promise<void>
   if (!(await places.put({ ...where, ...known, isForIncidents: 0, owedNotice: null }, known, isInTime))) return
   if (visibility === 'unknown' || visibility === before?.visibility) return
   if (before && before.visibility !== 'unknown') await cancelOpening(db, where)
-  const hasClosed = wasOpen && !(await isOpen(db, where))
-  const missedAt = hasClosed && visibility === 'missing' ? at : null
-  await places.update(where, { missedAt, ...(hasClosed && { owedNotice: 'closed' }) })
+  await noteClosing(db, where, wasOpen, visibility === 'missing' ? at : null)
   if (before) await markCardsAround(db, where, at)
   const isForIncidents = isIncidentChannel({ name: known.name, isForIncidents: before?.isForIncidents ?? 0 })
   await settleReports(db, where, { isPublic: visibility === 'public', isForIncidents })

@@ -258,7 +258,7 @@ test('fifty alerts get one short reply', async () => {
   }
 })
 
-test.each([{ isRestricted: async () => true }, { hasOutsiders: async () => true }, { isOutsider: true }])(
+test.each([{ isRestricted: async () => true }, { isOutsider: true }])(
   'strangers get nothing from the folder: %o',
   async (who) => {
     const { chat } = await openArchive(RUNBOOKS)

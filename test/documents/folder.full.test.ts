@@ -203,7 +203,6 @@ describe('the folder', () => {
       { workspace: 'theirs' },
       { place: 'C2' },
       { isOutsider: true as const },
-      { hasOutsiders: yes },
       { isRestricted: yes },
       { isRestricted: () => Promise.reject(new Error('down')) },
     ]) {

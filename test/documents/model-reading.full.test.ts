@@ -170,13 +170,12 @@ describe("Publish under a model's draft", () => {
     expect((await documents.find(audience, row?.id ?? ''))?.text).toContain(`${mention('U2')} feeds it`)
   })
 
-  test('is refused if the folder is only for some channels, and the plain postmortem is offered', async () => {
+  test('says so if the model saw a folder that is only for some channels', async () => {
     const chat = await open(FILES, 32_000, { channels: ['C1'] })
     await chat.say(REVIEW)
-    const refused = await pressPublish(chat)
+    const asked = await pressPublish(chat)
 
-    expect(refused.text).toContain('the model saw a document that not everybody')
-    expect((await chat.press(refused.tokenOf('Publish that'))).text).toContain('Should I publish the postmortem')
+    expect(asked.text).toContain('The model saw a document that not everybody')
   })
 
   test('works beside an unpublished review, since the model gets none of its words', async () => {

@@ -165,8 +165,10 @@ export function gapsOf(view: View): Gap[] {
 }
 
 /** Empty if the reader has all of the review, as far as they may know. */
-export const unreadText = ({ isHidden, elsewhere, lines }: View): string =>
-  elsewhereText(elsewhere) || (isHidden ? (lines.length > 0 ? PARTLY_HIDDEN : HIDDEN_TEXT) : '')
+export function unreadText({ isHidden, elsewhere, lines }: View): string {
+  if (elsewhere.length > 0 || !isHidden) return elsewhereText(elsewhere)
+  return lines.length > 0 ? PARTLY_HIDDEN : HIDDEN_TEXT
+}
 
 /** Empty if nothing is missing. */
 export function gapsText(view: View): string {

@@ -1,6 +1,9 @@
 // A language model's postmortem: it's kept, revised and updated, and only members replace it.
 
-import { afterAll, expect, test } from 'vitest'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, expect, onTestFinished, test } from 'vitest'
 import { serveModel } from '../../support/model-server.ts'
 import { GUEST } from '../../support/team.ts'
 import { DAYS, openReview, THREAD } from './team.ts'
@@ -102,6 +105,20 @@ test("publishing it from a closed channel says that the model saw that channel's
   expect(asked.text).toMatch(
     /gives away this text and the figures of #1.*model saw a document that not everybody may read/,
   )
+})
+
+test('in an open channel, one that rests on a folder for only that channel waits for a Yes', async () => {
+  const dir = mkdtempSync(join(tmpdir(), 'nines-docs-'))
+  onTestFinished(() => rmSync(dir, { recursive: true }))
+  writeFileSync(
+    join(dir, 'postmortem-template.md'),
+    '# Postmortem template\n\n## Summary\n\nWhat.\n\n## Causes\n\nWhy.',
+  )
+  const folder = { NINES_DOCS_DIR: dir, NINES_DOCS_WORKSPACES: 'acme', NINES_DOCS_CHANNELS: 'team' }
+  const team = await openReview({ ...model.env, ...folder })
+  model.says({ text: '# Quokkas\n\nIt broke.' })
+  expect((await team.say('/slo write postmortem', THREAD)).text).toContain('Any full member could then read it')
+  expect(await team.current({ place: 'search' })).not.toContain('Quokkas')
 })
 
 test('one that rests on a published document loses what it quotes once that is removed', async () => {
