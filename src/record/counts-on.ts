@@ -37,6 +37,10 @@ function isPassedOnTo(incident: Incident, { id }: SloRow, now: Ms): boolean {
   return ids.includes(id) && (isNamed || now - lastHeardOf(incident) <= DAY_MS)
 }
 
+/** A team's **Go ahead** decides nothing for the other teams that its outage holds. */
+export const asDecidedFor = (incident: Incident, { id }: SloRow): Incident =>
+  incident.isWaived && incident.mayBeOn?.includes(id) ? { ...incident, isWaived: false } : incident
+
 function outageCountsOn(incident: Incident, slo: SloRow, { viewer, now }: Standpoint): boolean {
   const { toldIn, service } = incident
   if (incident.slo !== null) return incident.slo === slo.id && (incident.isLogged || reaches(incident, slo, viewer))

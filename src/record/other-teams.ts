@@ -68,6 +68,8 @@ export function reachOf(incident: Incident, before: Incident | null, reader: Rea
   if (before?.slo === slo && before.service === service && hasSameTarget) return { audience, mayBeOn }
   const isToldHere = toldIn === reader.viewer.place && audience !== 'thread' && !reader.viewer.isPrivate
   if (isToldHere && slo === null) return reachOfUnplaced(incident, reader)
+  // Nobody has said which SLO it's on yet.
+  if (slo === null && mayBeOn?.startsWith(UNNAMED)) return { audience, mayBeOn }
   const placedOn = isToldHere && before ? sloOf(incident, reader) : undefined
   return { audience: placedOn ? audienceFor(placedOn, 'member', reader) : audience, mayBeOn: null }
 }

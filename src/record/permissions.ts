@@ -269,11 +269,12 @@ function onlyEnlarges({ before, after }: Edit<'incident'>, now: Ms): boolean {
   return after.counts === before.counts && changesOnly(before, after, [...OF_OUTAGE, 'note', 'expiresAt'])
 }
 
-function onlyTightens({ before: stored, after }: Edit<'slo'>, { slos, now }: Reader): boolean {
+function onlyTightens({ before: stored, after }: Edit<'slo'>, { slos, now, context }: Reader): boolean {
   if (!after || after.removed) return false
   // Pipelines may still ask for a forgotten, a shared or a renamed SLO, whose name a new one would take.
   if (stored?.removed) return false
-  if (!stored) return findName(after.name, slos) === undefined && after.shared === 0
+  // In a channel, a new one could take the reports on another team's, of which a guest mustn't learn.
+  if (!stored) return context.asker.direct && findName(after.name, slos) === undefined && after.shared === 0
   const before = withDueTarget(stored, now)
   const bookkeeping: (keyof SloRow)[] = ['setBy', 'since', 'revision', 'history']
   const ofRollingWindow: (keyof SloRow)[] =

@@ -3,7 +3,7 @@
 import { budgetOf } from '../budgets/math/error-budget.ts'
 import { div, most, ONE, type Ratio, ratio, sub, sum, ZERO } from '../math/rational.ts'
 import { NoData } from '../prometheus/client.ts'
-import { countsOn } from '../record/counts-on.ts'
+import { asDecidedFor, countsOn } from '../record/counts-on.ts'
 import { incidentsOn, type Reader, suggestionsFor } from '../record/reader.ts'
 import {
   type Case,
@@ -251,7 +251,7 @@ export async function tryBudgets(
   ])
   const suggestions = await suggestionsFor(reader, all)
   return slos.map((slo, at) => {
-    const incidents = all.filter((each) => countsOn(each, slo, reader))
+    const incidents = all.filter((each) => countsOn(each, slo, reader)).map((each) => asDecidedFor(each, slo))
     return computeBudget({
       slo,
       period: periods[at] as Period,

@@ -198,7 +198,8 @@ function unsureButtons(budget: Budget, turn: Turn): Maybe<Button>[] {
     sloCall('review', { part: 'card', incident: `id:${open.id}` }),
   )
   const isSuggested = budget.suggestions.length > 0
-  return [show, !isSuggested && mayEnd(budget, turn) && (backButton(open, turn) ?? goAheadButton(open, turn))]
+  if (isSuggested || !mayEnd(budget, turn)) return [show]
+  return [show, backButton(open, turn) ?? goAheadButton(open, [budget.slo], turn)]
 }
 
 /** Work that really is still going on can't be ended. */

@@ -10,6 +10,7 @@ import { figuresDigest } from '../record/refs.ts'
 import { isExact, isFailing, isRunning } from '../record/size.ts'
 import { applySuggestion } from '../record/suggested.ts'
 import type { Figures, Incident } from '../store/record.ts'
+import type { SloRow } from '../store/schema.ts'
 import type { Budget } from './budget.ts'
 
 type Maker = Reader<ReadContext & Pick<Context, 'button'>>
@@ -23,11 +24,19 @@ export function backButton(incident: Incident, { context, now }: Maker): Button 
   return lacksAllClear ? context.button("It's back", callFor('back', incident)) : undefined
 }
 
-/** Only an SLO's own channel may decide to go by what's certain. */
-export function goAheadButton(incident: Incident, { context, viewer, now }: Maker): Button | undefined {
+/**
+ * Only an SLO's own channel may decide to go by what's certain.
+ * @param slos those that it would be decided for
+ */
+export function goAheadButton(
+  incident: Incident,
+  slos: readonly SloRow[],
+  { context, viewer, now }: Maker,
+): Button | undefined {
   const { phases, place, isWaived, isLogged } = incident
   const isOpen = !isWaived && !isLogged && !phases.every(isExact) && !isFailing(incident, now)
-  return isOpen && place === viewer.place ? context.button('Go ahead', callFor('waived', incident)) : undefined
+  const isOwn = place === viewer.place && slos.some((slo) => slo.place === viewer.place)
+  return isOpen && isOwn ? context.button('Go ahead', callFor('waived', incident)) : undefined
 }
 
 /** Says what people have suggested for the latest incident in question, with a space before it. Empty if nobody has. */

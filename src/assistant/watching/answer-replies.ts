@@ -69,11 +69,12 @@ async function decisionAnswer(
 }
 
 function unchangedAnswer(incident: Incident, reader: Poster): Answer {
+  const slo = sloOf(incident, reader)
   const mayDismiss = incident.counts === 'yes' && incident.place === reader.viewer.place
   return {
     words: `I've left ${described(incident, reader)} as it is.`,
     buttons: [
-      backButton(incident, reader) ?? goAheadButton(incident, reader),
+      backButton(incident, reader) ?? goAheadButton(incident, slo ? [slo] : reader.slos, reader),
       mayDismiss && dismissButton(incident, reader.context),
     ],
   }

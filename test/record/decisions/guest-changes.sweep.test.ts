@@ -85,7 +85,6 @@ test.each([
   ['/slo edit 1 end=11:30', 150],
   ['/slo edit 1 severity=sev1', 120],
   ['/slo set checkout 99.95', 120],
-  ['/slo set search 99', 120],
 ])("a guest's “%s” needs no yes", async (change, minutes) => {
   const team = await teamAfter(LOGGED)
   expect((await team.thread().guest.say(change)).answer.type).not.toBe('refusal')

@@ -1,0 +1,66 @@
+// Nobody outside a team can turn its gate to yes without its knowing.
+
+import { describe, expect, test } from 'vitest'
+import { openOffice } from '../support/channel-states.ts'
+import { GUEST } from '../support/team.ts'
+
+const PAY = { place: 'pay' }
+const INCIDENT = { place: 'inc-42', thread: 'i' }
+const labelsOf = ({ buttons }: { buttons: readonly { label: string }[] }) => buttons.map(({ label }) => label)
+
+async function openCompany() {
+  const team = await openOffice()
+  await team.say('/slo set checkout 99.9 30d', PAY)
+  return { ...team, verdict: async (): Promise<string> => (await team.gate('checkout', PAY)).verdict }
+}
+
+describe("a guest's new SLO", () => {
+  test.each(['vendors', 'x-vendors'])("can't take the reports on another team's, in #%s", async (place) => {
+    const team = await openCompany()
+    await team.say('/slo set checkout 99 30d', { place, ...GUEST })
+    await team.send({ say: 'checkout is down' }, { place, thread: 't' })
+    expect(await team.verdict()).toBe('no')
+  })
+
+  test('waits for a member whatever its name, so that the reply gives no other SLO away', async () => {
+    const team = await openCompany()
+    const asked = await team.say('/slo set portal 99 30d', { place: 'vendors', ...GUEST })
+    expect(asked.text).toContain("needs a member's Yes")
+    expect((await team.press(asked, 'Yes')).text).toContain('portal is 99%')
+  })
+
+  test('is saved at once in their direct chat', async () => {
+    const team = await openCompany()
+    expect((await team.say('/slo set checkout 99 30d', { place: 'D1', direct: true, ...GUEST })).text).toMatch(/^Saved/)
+  })
+})
+
+describe('Go ahead', () => {
+  test.each([
+    ['inc-42', 'we had an outage this morning'],
+    ['x-security', 'checkout had an outage this morning'],
+  ])("isn't offered for another team's SLO, in #%s", async (place, say) => {
+    const team = await openCompany()
+    await team.send({ say }, { place, thread: 't' })
+    const asked = await team.say('/slo deploy checkout', { place, thread: 't' })
+    expect(asked.answer.verdict).toBe('depends')
+    expect(labelsOf(asked)).not.toContain('Go ahead')
+  })
+
+  test('only opens the gate of the team that presses it, if its outage holds others too', async () => {
+    const team = await openCompany()
+    const find = { place: 'search-outages', thread: 't' }
+    for (const name of ['search', 'index']) await team.say(`/slo set ${name} 99.9 30d`, find)
+    await team.send({ say: 'we had an outage this morning' }, find)
+    await team.press(await team.say('/slo deploy search', find), 'Go ahead')
+    expect((await team.gate('search', find)).verdict).toBe('yes')
+    expect(await team.verdict()).toBe('depends')
+  })
+})
+
+test("an incident channel's outage goes on holding if somebody elsewhere names a service that has no SLO", async () => {
+  const team = await openCompany()
+  await team.send({ say: 'we were completely down from 14:00 to 16:00 today' }, INCIDENT)
+  expect((await team.say('/slo edit 1 service=website', { place: 'leads' })).text).toContain('#1 on website')
+  expect(await team.verdict()).toBe('depends')
+})
