@@ -77,7 +77,7 @@ describe.each(PLATFORMS)('on %s', (platform) => {
     await places.say('private', '/slo log')
     await places.press('private', 'Yes')
     expect(await places.press('private', 'Share with the workspace')).toContain('Any full member')
-    expect(places.sentTo('public')).toMatch(/From another channel: .*#1 on checkout/s)
+    expect(places.sentTo('public')).toMatch(/from another channel: .*#1 on checkout/s)
     expect(places.sentTo('public')).not.toContain('zebra')
 
     await places.say('private', 'lesson: an okapi again')

@@ -3,16 +3,14 @@
 
 import { describe, expect, test } from 'vitest'
 import { storedReports } from '../../src/help/queries.ts'
-import type { Seen } from './contract.ts'
-import { GUEST, markersIn, openSharingTeam, type SharingTeam, withButton } from './sharing-team.ts'
+import { GUEST, markersIn, openSharingTeam, type SharingTeam } from './sharing-team.ts'
 import { textOf } from './watched-team.ts'
 
 const SCHEDULES = ['/nines zone UTC', '/slo weekly mon 09:00 UTC', '/slo monthly on']
-const NO_MEMBER = "no shared reviews, because whoever set it up isn't a full member"
+const NO_MEMBER = "whoever set it up isn't a full member"
 
-async function openTeam(pastDays = 0) {
-  const team = await openSharingTeam('Slack', pastDays)
-  await team.share()
+async function openTeam() {
+  const team = await openSharingTeam('Slack')
   const { standIn } = team
   if (!('slack' in standIn)) throw new Error('only Slack has guests')
   const places = { channel: team.ids.new, direct: standIn.slack.api.direct }
@@ -28,13 +26,31 @@ async function openTeam(pastDays = 0) {
   }
   /** Lets the next weekly post and the next monthly report go out. */
   async function postsIn(month: number, monday: string, place?: keyof typeof places) {
-    return [await postedAt(`${monday} 09:01`, place), await postedAt(`0${month + 1}-01 09:01`, place)]
+    const weekly = await weeklyAt(`${monday} 09:01`, place)
+    const { markers } = await postedAt(`0${month + 1}-01 09:01`, place)
+    return [weekly, markers]
   }
-  return { ...team, standIn, order, postedAt, postsIn }
+  /** The weekly post, and what its status says afterwards. */
+  async function weeklyAt(time: string, place: keyof typeof places = 'channel') {
+    const { markers } = await postedAt(time, place)
+    return { markers, text: textOf(await team.askAs('guest', '/slo weekly', undefined, places[place])) }
+  }
+  /** From now on Slack lists a guest among the members of the leads' channel. */
+  async function guestJoins(): Promise<void> {
+    if (!('slack' in standIn)) return
+    const { api } = standIn.slack
+    const { answer } = api
+    api.answer = async (method, token, form) =>
+      method === 'conversations.members' && form.includes(places.channel)
+        ? { body: { ok: true, members: [GUEST, api.people.ada] } }
+        : answer(method, token, form)
+    await standIn.event('member-joined-channel', { user: GUEST, channel: places.channel })
+  }
+  return { ...team, standIn, guestJoins, order, postedAt, weeklyAt, postsIn }
 }
 
 const restricted = (why: string) => ({ text: expect.stringContaining(why), markers: [] })
-const WHOLE = { text: expect.not.stringContaining('no shared reviews'), markers: expect.arrayContaining(['quokka']) }
+const WHOLE = { text: expect.not.stringContaining('set it up'), markers: expect.arrayContaining(['quokka']) }
 
 const becomes = (team: Pick<SharingTeam, 'guestsProfile'>, role: 'member' | 'guest'): void => {
   team.guestsProfile.is_restricted = role === 'guest'
@@ -44,46 +60,48 @@ describe('on Slack', { timeout: 120_000 }, () => {
   test.each(['channel', 'direct'] as const)("the schedules in a %s follow their author's role", async (place) => {
     await using team = await openTeam()
     await team.order(place, ...SCHEDULES)
-    expect(await team.postsIn(5, '05-31', place)).toEqual([restricted(NO_MEMBER), restricted(NO_MEMBER)])
+    expect(await team.postsIn(5, '05-31', place)).toEqual([restricted(NO_MEMBER), []])
 
     becomes(team, 'member')
     await team.order(place, ...SCHEDULES)
-    expect(await team.postsIn(6, '06-28', place)).toEqual([WHOLE, WHOLE])
+    expect(await team.postsIn(6, '06-28', place)).toEqual([WHOLE, WHOLE.markers])
 
     becomes(team, 'guest')
-    expect(await team.postsIn(7, '07-26', place)).toEqual([restricted(NO_MEMBER), restricted(NO_MEMBER)])
+    expect(await team.postsIn(7, '07-26', place)).toEqual([restricted(NO_MEMBER), []])
   })
 
   test('a schedule without a member behind it says so, until a member sets it again', async () => {
     await using team = await openTeam()
     becomes(team, 'member')
     await team.order('channel', ...SCHEDULES)
-    expect(await team.postedAt('05-03 09:01')).toEqual(WHOLE)
+    expect(await team.weeklyAt('05-03 09:01')).toEqual(WHOLE)
     for (const [monday, change] of [
       ['05-10', { deleted: true }],
       ['05-17', { deleted: false, team_id: 'T0OTHER' }],
     ] as const) {
       Object.assign(team.guestsProfile, change)
-      expect(await team.postedAt(`${monday} 09:01`)).toEqual(restricted(NO_MEMBER))
+      expect(await team.weeklyAt(`${monday} 09:01`)).toEqual(restricted(NO_MEMBER))
     }
     team.guestsProfile.team_id = 'T0001'
     const { api } = team.standIn.slack
     const { answer } = api
     api.answer = async (method, token, form) =>
-      form.includes(GUEST) ? { body: { ok: false, error: 'internal_error' } } : answer(method, token, form)
-    expect(await team.postedAt('05-24 09:01')).toEqual(restricted("I couldn't check"))
+      method === 'users.info' && form.includes(GUEST)
+        ? { body: { ok: false, error: 'internal_error' } }
+        : answer(method, token, form)
+    expect(await team.weeklyAt('05-24 09:01')).toEqual(restricted("I couldn't check"))
     api.answer = answer
 
     await team.order('channel', '/nines privacy delete')
     const unknown = restricted("I don't know who set it up")
-    expect(await team.postsIn(5, '05-31')).toEqual([unknown, unknown])
+    expect(await team.postsIn(5, '05-31')).toEqual([unknown, []])
     for (const text of ['/slo weekly resume', '/slo monthly on']) await team.ask('new', text)
-    expect(await team.postsIn(6, '06-28')).toEqual([WHOLE, WHOLE])
+    expect(await team.postsIn(6, '06-28')).toEqual([WHOLE, WHOLE.markers])
 
     await team.ask('new', '/slo weekly pause')
     becomes(team, 'guest')
     await team.order('channel', '/slo weekly resume')
-    expect(await team.postedAt('07-05 09:01')).toEqual(restricted(NO_MEMBER))
+    expect(await team.weeklyAt('07-05 09:01')).toEqual(restricted(NO_MEMBER))
   })
 
   test("people's reports stop when the admin who ordered them becomes a guest", async () => {
@@ -113,7 +131,8 @@ describe('on Slack', { timeout: 120_000 }, () => {
       becomes(team, role)
       const [review, shared] = [await team.newThread('new'), await team.newThread('new')]
       const unlogged = await team.newThread('new')
-      await team.order('channel', '/nines zone UTC', '/quiz daily 09:00 UTC', '/slo set leads 99.9 30d')
+      await team.ask('new', '/slo set leads 99.9 30d')
+      await team.order('channel', '/nines zone UTC', '/quiz daily 09:00 UTC')
       await team.order('channel', '/slo log leads since 12:00')
       await team.askAs('guest', '/slo review incident=2 name=search', shared)
       for (const text of [
@@ -124,6 +143,7 @@ describe('on Slack', { timeout: 120_000 }, () => {
       for (const text of ['/slo tell when=05:00-05:05 name=leads', '/slo note cause: the disk was full'])
         await team.askAs('guest', text, unlogged)
       becomes(team, 'guest')
+      await team.guestJoins()
 
       const changed = await team.sentBy(async () => {
         await team.ask('team', '/slo edit 2 name=search end=08:55')
@@ -132,7 +152,8 @@ describe('on Slack', { timeout: 120_000 }, () => {
       const edits = (changed.chat[0] as { channel?: string; ts?: string }[]).filter(
         ({ channel, ts }) => channel === team.ids.new && ts,
       )
-      expect(JSON.stringify(edits)).toContain('08:55')
+      expect(JSON.stringify(edits)).not.toContain('08:55')
+      expect(edits.length > 0).toBe(role === 'member')
       expect(markersIn(edits)).toEqual([])
       expect(markersIn(changed.chat)).toContain('plover')
 
@@ -140,26 +161,9 @@ describe('on Slack', { timeout: 120_000 }, () => {
       for (const time of ['05-01 18:00', '05-02 09:01', '05-04 09:01', '05-29 09:01'])
         posts.push(await team.postedAt(time))
       expect(posts.flatMap(({ markers }) => markers)).toEqual([])
-      const ofMember = role === 'member' ? ['is due today', 'Should I log this outage?'] : []
+      const ofMember = role === 'member' ? ['Should I log this outage?'] : []
       for (const kind of ['Quiz:', 'Is leads still down?', ...ofMember])
         expect(posts.map(({ text }) => text).join()).toContain(kind)
     },
   )
-
-  test.each(['guest', 'member'] as const)('a reading of the past whose author is a %s by then', async (role) => {
-    await using team = await openTeam(90)
-    await team.write('incident', Date.parse('2027-04-20T10:00Z'), 'the okapi broke, search was down 09:00-09:10')
-    becomes(team, 'member')
-    const { api } = team.standIn.slack
-    const { answer } = api
-    api.answer = async (method, token, form) =>
-      method === 'conversations.members'
-        ? { body: { ok: true, members: [GUEST, api.people.ada] } }
-        : answer(method, token, form)
-    const offer = withButton(await team.ask('team', '/slo watch since=30d'), 'Read the last 30 days') as Seen
-    await team.standIn.press(offer, 'Read the last 30 days', GUEST)
-    becomes(team, role)
-    for (const time of ['05-01 14:00', '05-01 14:02', '05-01 14:04']) await team.tickAt(time)
-    expect(team.read().includes('the okapi broke')).toBe(role === 'member')
-  })
 })

@@ -39,7 +39,7 @@ test("the gate's status follows the record, the minimum and an override", async 
   expect(await gate()).toMatchObject({ status: 200, allowed: true, spentSeconds: 1800 })
   expect(await gate('min=50')).toMatchObject({ status: 409, reason: 'budget' })
   expect(await gate('slo=checkuot')).toMatchObject({ status: 400 })
-  expect(await (await portOf(team, 'other')).gate('slo=checkout')).toMatchObject({ status: 400 })
+  expect(await (await portOf(team, 'other')).gate('slo=checkout')).toMatchObject({ status: 200, spentSeconds: 1800 })
 
   await team.say('/slo log checkout since 16:55')
   expect(await gate()).toMatchObject({ status: 409, reason: 'running' })
@@ -49,7 +49,7 @@ test("the gate's status follows the record, the minimum and an override", async 
   expect(await gate('override=ignore')).toMatchObject({ status: 409 })
 })
 
-test("the tools read the channel's record, and another channel's token gets no lines", async () => {
+test("the tools read the channel's record, and another channel's token gets no lines once it's closed", async () => {
   const team = await withOutage('14:00-15:00')
   await team.say('/slo note incident=1 kind=cause text="a quokka"')
   await team.say('/slo note incident=1 kind=action text="fence the wombat in"')
@@ -60,6 +60,7 @@ test("the tools read the channel's record, and another channel's token gets no l
   expect(await tool('get_review', { incident: '1' })).toContain('quokka')
   expect(await tool('list_actions')).toContain('wombat')
   expect(await tool('get_audit_log')).toContain('#1')
+  await team.say('/slo share off')
   const other = await (await portOf(team, 'other')).tool('get_review', { incident: '1', slo: 'checkout' })
   expect(other).toContain('14:00')
   expect(other).not.toContain('quokka')

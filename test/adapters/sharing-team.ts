@@ -43,8 +43,8 @@ const TOOLS = [
 /** It repeats every marker that it's shown, as a real one might. */
 const echo = (messages: readonly string[]) => ({ text: `I know of ${markersIn(messages).join(', ') || 'none'}.` })
 
-export async function openSharingTeam(platform: (typeof PLATFORMS)[number], pastDays = 0) {
-  const team = await openWatchedTeam(platform, pastDays)
+export async function openSharingTeam(platform: (typeof PLATFORMS)[number]) {
+  const team = await openWatchedTeam(platform)
   const { standIn, model } = team
   const later = (): void => team.setClock(new Date(Date.now() + 10_000).toISOString().slice(5, 19))
   function ask(channel: Channel, text: string, thread?: string): Promise<Seen[]> {
@@ -90,7 +90,7 @@ export async function openSharingTeam(platform: (typeof PLATFORMS)[number], past
     await team.tickAt('05-01 12:20')
     await team.tickAt('05-01 13:00')
     model.reads()
-    await ask('team', '/slo set payroll 99.9 30d')
+    await ask('team', '/slo set payroll 99.9 30d shared=no')
     const [logged, kept] = [await newThread('team'), await newThread('team')]
     await ask('team', '/slo log search 08:00-08:50', logged)
     await ask('team', '/slo note cause: the plover certificate expired', logged)
@@ -156,7 +156,6 @@ export async function openSharingTeam(platform: (typeof PLATFORMS)[number], past
   return {
     ...team,
     ...{ ask, askAs, newThread, sentBy, openAssistant, guestsProfile: user },
-    share: async () => team.press(withButton(await ask('team', '/slo share reviews'), 'Yes'), 'Yes'),
   }
 }
 

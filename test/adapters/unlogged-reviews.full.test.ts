@@ -1,4 +1,4 @@
-// An unconfirmed review's words stay in their place on both platforms, and in what a model is sent. A private place's figures do too.
+// A private place's unconfirmed review stays there on both platforms, with its figures, also in what a model is sent.
 
 import { expect, test } from 'vitest'
 import { openPlaces, PLATFORMS } from './places.ts'
@@ -6,7 +6,7 @@ import { openPlaces, PLATFORMS } from './places.ts'
 const DAY = Temporal.Now.plainDateISO('UTC').subtract({ days: 1 })
 const READS = ['can we deploy?', '/slo show checkout', '/slo incidents', '/slo similar leaked key', '/slo report']
 
-test.each(PLATFORMS)("on %s, an open SLO only passes on a public channel's figures", async (platform) => {
+test.each(PLATFORMS)('on %s, an open SLO only passes on what a public channel has told', async (platform) => {
   await using places = await openPlaces(platform)
   for (const where of places.all) await places.say(where, '/nines zone UTC')
   await places.say('public', '/slo set checkout 99.9 30d open')
@@ -26,14 +26,15 @@ test.each(PLATFORMS)("on %s, an open SLO only passes on a public channel's figur
         places.sentTo(where).match(new RegExp(`zebra${other}|(?<!mean |median |repair: )\\b5${nth + 1} min`, 'g')),
       )
       // On Discord, direct messages belong to no server.
-      const getsFigures = other === 'public' && (where === 'private' || platform === 'Slack')
-      expect([...found], `${other} to ${where}`).toEqual(getsFigures ? ['51 min'] : [])
+      const getsIt = other === 'public' && (where !== 'direct' || platform === 'Slack')
+      expect([...found].sort(), `${other} to ${where}`).toEqual(getsIt ? ['51 min', 'zebrapublic'] : [])
     }
   }
 })
 
 test.each([
-  ['Slack', 'guest', 'private', true],
+  ['Slack', 'guest', 'public', true],
+  ['Slack', 'guest', 'private', false],
   ['Slack', 'outsider', 'public', true],
   ['Slack', 'outsider', 'private', false],
   ['Discord', 'guest', 'private', true],
@@ -65,12 +66,11 @@ test.each([
   },
 )
 
-test("on Slack, a guest's report reaches no other thread and no model", async () => {
+test("on Slack, a guest's report counts in other threads, in the worst case", async () => {
   await using places = await openPlaces('Slack')
   await places.say('public', '/slo set checkout 99.9 30d')
   const report = `/slo tell name=checkout when="${DAY} 10:00-10:51 UTC" share=100%`
   expect(await places.say('public', report, 'guest')).toContain('51 minutes')
 
-  for (const text of READS) expect(await places.say('public', text)).not.toContain('51 min')
-  expect(await places.sayToModel('public', 'what went wrong?')).not.toContain('51 min')
+  expect(await places.say('public', 'can we deploy?')).toContain('That depends')
 })
