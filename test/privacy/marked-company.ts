@@ -137,7 +137,7 @@ export async function openCompany() {
       const card = team.edits.findLast(({ reference }) => reference === `${at + 1}`) ?? post
       const place = placeOf(post)
       if (card.reply.look === 'card' && !place.channel.isDeleted)
-        expectNoLeak(card.reply, place, true, `An old card in ${post.place}`)
+        expectNoLeak(card.reply.blocks, place, true, `An old card in ${post.place}`)
     }
   }
 

@@ -34,7 +34,10 @@ export const isSamePlace = (one: Place, other: Place): boolean =>
   one.channel === other.channel && one.privateThread === other.privateThread
 
 export function maySee(marker: Marker, place: Place, isMember: boolean): boolean {
-  const isFromHere = marker.kind === 'slo' ? marker.channel === place.channel : isSamePlace(marker, place)
+  // A private thread uses its channel's SLOs, with their policy.
+  const isFromHere = ['slo', 'policy'].includes(marker.kind)
+    ? marker.channel === place.channel
+    : isSamePlace(marker, place)
   const isWorkspaces = marker.isShared || (isOpen(marker.channel) && !marker.privateThread)
   return isFromHere || (isMember && isWorkspaces)
 }

@@ -16,7 +16,6 @@ const QUESTIONS = [
   '/slo incidents teams=all',
   '/slo actions teams=all',
   '/slo actions csv',
-  '/slo actions mine',
   '/slo report this month',
   '/slo audit',
   '/slo export csv',

@@ -51,6 +51,13 @@ test('a card follows another channel that adds a line, closes, opens and turns p
   expect(shown.map((each) => each?.includes('zebra'))).toEqual([true, false, true, false])
 })
 
+test("a card doesn't call an outage missing once its SLO has closed", async () => {
+  const team = await openCompany('members')
+  await team.say('/slo share off', VENDORS)
+  await team.wait(1)
+  expect(team.edits.findLast(({ place }) => place === 'reviews')?.text).toBe("I can't show this review here any more.")
+})
+
 test('beside guests a card says that it leaves something out, until a member allows that', async () => {
   const team = await openCompany('guests')
   expect(team.card()).toContain("leaves out what's from other channels, because guests read along")

@@ -52,7 +52,7 @@ export async function drawCard(
   // A blip on the platform would otherwise empty a card, and fill it again.
   if (anyReader.isUnsure) return undefined
   const who = whoReadsAlong(anyReader)
-  const hidden = notice(`I don't show this card any more, because it's about another channel's SLO and ${who}.`)
+  const hidden = notice(`I don't show this card any more, because its review is from another channel and ${who}.`)
   // A watch ends when another company joins, but its card may still have been waiting.
   if (!seesWorkspace(anyReader) && card.shown === UNASKED) return hidden
   const asker = { ...anyReader, ...(thread !== null && { conversation: { id: thread } }) }
@@ -72,12 +72,14 @@ export async function drawCard(
   const whole = isConfined(asker)
     ? await loadReview(await openReader({ ...reader.context, asker: asMemberAlone(asker) }), id)
     : seen
-  if (!seen || !whole || whole.incidents.length + whole.lines.length === 0) {
+  if (!seen || !whole) return notice(REMOVED)
+  if (seen.incidents.length === 0) {
+    if (whole.incidents.length > 0) return hidden
+    // Its SLO may have closed, and the lines alone would say that nobody has told when it happened.
     const unseen = await reader.queries.find('incident', { workspace, review: id, isRemoved: false })
-    return notice(unseen.length > 0 ? CLOSED : REMOVED)
+    if (unseen.length > 0) return notice(CLOSED)
+    if (seen.lines.length === 0) return whole.lines.length > 0 ? hidden : notice(REMOVED)
   }
-  const isAllHidden = seen.incidents.length === 0 && (whole.incidents.length > 0 || seen.lines.length === 0)
-  if (isAllHidden) return hidden
   const leftOut = smallText(
     !isDeepStrictEqual(seen, whole) && `This card leaves out what's from other channels, because ${who}.`,
   )
