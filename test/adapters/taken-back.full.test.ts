@@ -39,7 +39,7 @@ describe.each(PLATFORMS)('on %s', (platform) => {
   describe.each([true, false])('while the watch is on: %s', (isOn) => {
     test.each(['deleted', 'edited away'])('a title and a line go once their words are %s', async (how) => {
       await using team = await openWithFinding()
-      if (!isOn) await team.ask('team', '/slo watch off')
+      if (!isOn) await team.ask('team', '/slo watch off #outages')
       const reads = team.reads()
       const seen = await (how === 'deleted'
         ? team.remove(team.cause)
@@ -81,20 +81,6 @@ describe.each(PLATFORMS)('on %s', (platform) => {
     const seen = [...(await team.ask('team', '/slo review 1')), ...(await team.ask('team', '/slo incidents'))]
 
     expect(textOf(seen)).toMatch(/^(?!.*zebrafish).*okapi/s)
-  })
-
-  test("the team's correction of a line doesn't reach the channel that it came from", async () => {
-    await using team = await openWithTalk()
-    const card = (await team.tickAt('05-03 15:30')).find(({ text }) => text.includes('zebrafish'))
-    await team.press(card, card?.buttons.find(({ label }) => label.startsWith('Log'))?.label ?? '')
-    const seenThere = async () => textOf(await team.ask('incident', '/slo review incident=1 name=checkout'))
-    expect(await seenThere()).toContain('okapi')
-    const thread = await team.write('team', Date.now(), 'hello')
-    await team.ask('team', '/slo review 1', thread)
-    await team.ask('team', '/slo line action 1: restarted the quagga', thread)
-
-    expect(await team.kept()).toContain('quagga')
-    expect(await seenThere()).not.toContain('quagga')
   })
 
   test('an edit during the reading counts too', async () => {

@@ -102,10 +102,8 @@ describe('only on Slack', () => {
     await team.say('team', REPORT)
     team.refuse?.('conversations.members', 'fetch_members_failed')
     await team.tickAt('05-01 14:20')
-    expect(team.read()).toBe('')
-    team.refuse?.('conversations.members')
 
-    expect(await team.readAt('14:30')).toContain(REPORT)
+    expect(team.read()).toContain(REPORT)
     expect(JSON.stringify(team.payloads())).not.toContain('stopped watching')
   })
 

@@ -29,32 +29,6 @@ describe('a watch', () => {
     expect(await team.incidents()).toHaveLength(1)
   })
 
-  test.each([
-    ['by itself', '/slo review'],
-    ['with an action', 'action: ask the search team'],
-  ])('counts a finding on an SLO that another team has only told of in private, %s', async (_, then) => {
-    const team = await openTalkingTeam('watch')
-    const pay = { place: 'a-pay' }
-    await team.bot.notePlace?.(
-      { workspace: 'acme', ...pay },
-      { visibility: 'private', name: pay.place },
-      team.askerOf({}).now,
-    )
-    await team.say('/slo set cards 99.9 30d open', pay)
-    await team.say('/slo watch #incidents', pay)
-    await team.say('/slo set search 99.9 30d open', FIND)
-    await team.say('/slo watch #incidents', FIND)
-    const inPrivate = team.inThread('T', pay.place)
-    await team.say('/slo tell name=search when=13:55-16:30', inPrivate)
-    await team.say(then, inPrivate)
-    expect(await team.isOpen('search', FIND)).toBe(true)
-
-    team.model.reads(finding('quokka', { id: 'o9', slo: 'search', phases: PHASES }))
-    await team.talk(TOLD, { place: 'incidents' })
-    await team.wait(16)
-    expect((await team.say('/slo deploy', FIND)).text).toMatch(/^No.*120 spent/)
-  })
-
   test('gives two teams one review, and each its own budget', async () => {
     const team = await openTalkingTeam('watch')
     await team.say('/slo set search 99.9 30d open', FIND)

@@ -1,5 +1,6 @@
 // Finds the channel or the pattern that a member has given, and starts its watch.
 
+import { seesChannel } from '../../core/access/checks.ts'
 import type { FoundChannel } from '../../core/platform/watching.ts'
 import { Refusal } from '../../core/refusal.ts'
 import type { WatchRow } from '../../store/schema.ts'
@@ -27,7 +28,7 @@ export async function findSource(given: string | undefined, scope: Scope): Promi
   }
   const found = given ? await channels.lookUp(workspace, given) : { place, name: '', isIn: true }
   if (!found) throw cannot("I can't find a public channel of that name.")
-  if (found.place === place && (context.asker.direct || context.asker.isPrivateThread))
+  if (found.place === place && (context.asker.direct || !seesChannel(context.asker)))
     throw cannot('I never watch direct chats or private threads. Name a public channel, or type that there.')
   // The answer is the same whether or not that channel is watched.
   if (found.place !== place && (await channels.describe(workspace, found.place))?.isPrivate)

@@ -34,8 +34,9 @@ export interface WatchSetting extends Setting {
 const staysInside = (line: Line, { viewer }: Reader): boolean =>
   viewer.open.has(viewer.place) || (line.place === viewer.place && line.sharedWith === null)
 
-/** Version 2.0 kept a watch's lines in the team's channel, which was told of that. */
+/** Version 2.0 kept the lines of a public channel's watch in the team's channel, as its notice said. */
 const isFromThisWatch = (line: Line, { viewer }: Reader): boolean =>
+  viewer.here?.visibility === 'public' &&
   line.place !== viewer.place &&
   sourcesOf(line).length > 0 &&
   sourcesOf(line).every(({ place }) => place === viewer.place)

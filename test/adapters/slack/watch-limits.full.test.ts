@@ -94,20 +94,17 @@ test("40 channels' past stays within the limit on looks at channels, and one tha
     team.setClock(`05-01 09:${nth + 10}`)
     await changes.sayIn(await changes.add(`inc-${nth}`), `note ${nth}`)
   }
-  // The emulator lacks this method.
-  team.alter('users.conversations', async () => {
-    const { channels } = await team.api.act<{ channels: Fields[] }>('conversations.list', {})
-    const own = channels.filter(({ is_member }) => is_member)
-    const listed = own.map((each) => ({ ...each, is_member: undefined, is_ext_shared: each.name === 'inc-39' }))
-    return { body: { ok: true, channels: listed } }
-  })
   team.setClock('05-20 09:00')
   for (const line of ['/slo watch', '/slo watch inc-*']) await team.ask('team', line)
   await team.orderPast(30)
+  team.alter('conversations.info', ({ body }) => {
+    const channel = body.channel as Fields
+    return { body: { ...body, channel: { ...channel, is_ext_shared: channel.name === 'inc-39' } } }
+  })
   const looks = allowEachMinute(team, 'conversations.info', 50)
 
   expect(await tickFor(team, 55, 21)).toMatch(/in 39 messages.*#inc-39 \(another company/s)
-  expect([looks.refused, team.model.readings.length, notesRead(team)]).toEqual([0, 1, 39])
+  expect([looks.refused, team.model.readings.length, notesRead(team)]).toEqual([0, 39, 39])
 })
 
 test.each([

@@ -216,6 +216,18 @@ describe('a finding', () => {
     expect(team.cards().map(({ place }) => place)).toEqual(['secret'])
   })
 
+  test('counts although a private channel has told of the same outage before', async () => {
+    const team = await openCompany()
+    await team.send('/slo watch #incidents')
+    team.setClock('05-03 14:31')
+    await team.send('/slo tell name=checkout when=12:55-14:30', { place: 'secret', thread: 't0' })
+    expect(await team.held()).toEqual([])
+    await team.say('05-03 14:32', DOWN, THERE)
+    team.model.reads(withAction())
+
+    expect(await team.ask('/slo deploy')).toMatch(/^No.*90 spent/)
+  })
+
   test.each([
     ['team', false],
     ['secret', true],

@@ -1,6 +1,7 @@
 // /slo watch since=: says what reading the past means, and begins it once a member has pressed the button.
 
 import { hash } from 'node:crypto'
+import { seesChannel } from '../../../core/access/checks.ts'
 import { OPEN, reachBeyond } from '../../../core/access/rules.ts'
 import { sloCall } from '../../../core/call.ts'
 import type { Context } from '../../../core/context.ts'
@@ -80,8 +81,8 @@ async function offerBlocks(
   return [text(lead, sentences.join(' ')), ...buttons([context.button(label, call)])]
 }
 
-/** The order's message needs a channel that everybody who is there can read. */
-const isInChannel = ({ context: { asker } }: Scope): boolean => !asker.direct && !asker.isPrivateThread
+/** The order's message is posted at a channel's top level. */
+const isInChannel = ({ context: { asker } }: Scope): boolean => !asker.direct && seesChannel(asker)
 
 /** Adds the offer to the reply to a new watch. The watch stands by now, so a failure mustn't hide that reply. */
 export async function withPastOffer(
