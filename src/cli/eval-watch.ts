@@ -60,6 +60,7 @@ async function play({ slo, messages }: Team, core: Config['core'], model: ModelC
   })
   try {
     await parts.store()
+    for (const place of ['team', 'incidents']) overheard.places.note(askerAt(BEGIN, place), { isDirect: false })
     for (const say of [`/slo set ${slo} 99.9 30d open`, '/slo watch on', '/slo watch #incidents'])
       await bot.answer({ say }, askerAt(BEGIN))
     let dueAt: number | undefined
