@@ -93,6 +93,29 @@ function bindsNobody(raw: Readonly<Record<string, string | undefined>>): Refusal
   return new Refusal('no-slo', message, SET_EXAMPLE).offering([forAll])
 }
 
+async function savePolicy(
+  { text: words, minimum, place }: Policy & { readonly place: string },
+  before: PolicyRow | null,
+  hasNewWords: boolean,
+  turn: Turn,
+): Promise<Reply> {
+  const { workspace, viewer, context } = turn
+  const stored = before ?? { ...NO_POLICY, place }
+  if ((words?.length ?? 0) > LONGEST_POLICY)
+    throw new Refusal('too-long', `A policy can have ${LONGEST_POLICY} characters at most.`, '/slo policy')
+  // "That's how it is already" would confirm a guess at words that can't be read here.
+  const mayBeGuess = hasNewWords && stored.text !== null && quotedPolicy(stored, viewer) === undefined
+  if (!mayBeGuess && words === stored.text && minimum === stored.minimum)
+    return shownReply([stored], turn, "That's how it is already. ")
+  if (place === WORKSPACE) await checkDecider(turn)
+  // Its words keep the readers of the place that wrote them.
+  const writtenIn = hasNewWords || words === null ? viewer.place : before?.setIn
+  const setIn = place === WORKSPACE ? writtenIn : null
+  const after = { workspace, place, text: words, minimum, setBy: context.asker.person, setIn }
+  const edits = [{ kind: 'policy', before, after } as const]
+  return policyReceipt(await saveChange({ edits, summary: summaryOf(after, stored) }, turn), turn)
+}
+
 export const policy = subcommand({
   about: 'What your team does when a budget runs low, and how much a deploy needs',
   assistant: { kind: 'edit', usage: '[text="…"] [min=] [teams=all]' },
@@ -106,30 +129,17 @@ export const policy = subcommand({
   example: '/slo policy Below 25% of the budget left, only fixes ship.',
   async run({ text: given, min, teams }, context, raw): Promise<Reply> {
     const turn = await openReader(context)
-    const { workspace, place: here } = turn.viewer
-    const place = teams ? WORKSPACE : here
-    const all = await turn.queries.policies(workspace, [here, WORKSPACE])
+    const place = teams ? WORKSPACE : turn.viewer.place
+    const all = await turn.queries.policies(turn.workspace, [place, WORKSPACE])
     const before = all.find((each) => each.place === place) ?? null
     const stored = before ?? { ...NO_POLICY, place }
     const hasSlos = ownSlos(turn).length > 0
     if (given === undefined && min === undefined) {
-      const [wider] = teams ? [] : all.filter((each) => each.place === WORKSPACE && !isEmpty(each))
+      const wider = all.find((each) => each.place !== place && !isEmpty(each))
       return shownReply(wider && !hasSlos ? [wider] : [stored, ...compact([wider])], turn)
     }
     const wanted = changedPolicy(stored, given, min)
-    const { text: words, minimum } = wanted
-    if ((words?.length ?? 0) > LONGEST_POLICY)
-      throw new Refusal('too-long', `A policy can have ${LONGEST_POLICY} characters at most.`, '/slo policy')
     if (!teams && !hasSlos && !isEmpty(wanted)) throw bindsNobody(raw)
-    // Otherwise this would tell whether a guess at words that can't be read here is right.
-    const isKnown = given === undefined || stored.text === null || quotedPolicy(stored, turn.viewer) !== undefined
-    if (isKnown && words === stored.text && minimum === stored.minimum)
-      return shownReply([stored], turn, "That's how it is already. ")
-    if (teams) await checkDecider(turn)
-    // Its words keep the readers of the place that wrote them.
-    const setIn = given === undefined && words !== null ? (before?.setIn ?? null) : here
-    const after = { workspace, place, text: words, minimum, setBy: context.asker.person, setIn: teams ? setIn : null }
-    const draft = { edits: [{ kind: 'policy', before, after } as const], summary: summaryOf(after, stored) }
-    return policyReceipt(await saveChange(draft, turn), turn)
+    return savePolicy({ ...wanted, place }, before, given !== undefined, turn)
   },
 })

@@ -2,6 +2,7 @@
 
 import { asFullMember, isGuest } from '../../core/access/viewer.ts'
 import type { Context } from '../../core/context.ts'
+import type { Finding } from '../../incidents/findings/finding.ts'
 import { holdEdits } from '../../incidents/hold-question.ts'
 import { saveChange } from '../../record/change.ts'
 import { countsOn } from '../../record/counts-on.ts'
@@ -9,6 +10,12 @@ import { namedUnseen } from '../../record/other-teams.ts'
 import { incidentsOn, openReader, type Reader } from '../../record/reader.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { readStatements } from './read.ts'
+
+function sloIdOf(finding: Finding): string | null {
+  if (finding.kind === 'outage') return finding.on.slo
+  if (finding.kind === 'figures') return finding.incident.slo
+  return finding.kind === 'trouble' ? finding.slo : null
+}
 
 /** Those that the guest's own reading has left no trace on. */
 async function untouched(slos: readonly SloRow[], member: Reader): Promise<SloRow[]> {
@@ -26,10 +33,7 @@ export async function holdUnseen(text: string, context: Context): Promise<void> 
   if (named.length === 0) return
   const asMember = { ...context, asker: asFullMember(asker), thread: {} }
   const { findings } = await readStatements(text, asMember)
-  const troubled = findings.flatMap((each) => {
-    if (each.kind === 'outage') return each.on.slo
-    return each.kind === 'trouble' ? each.slo : each.kind === 'figures' ? each.incident.slo : []
-  })
+  const troubled = findings.map(sloIdOf)
   const member = await openReader(asMember)
   const slos = await untouched(
     named.filter(({ id }) => troubled.includes(id)),
