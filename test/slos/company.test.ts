@@ -136,6 +136,7 @@ describe('a name that two teams use', () => {
   ])('holds neither until somebody says which: %s', async (words) => {
     const team = await withNamesakes()
     const asked = await team.say(words, RANDOM)
+    expect(asked.text.match(/Several teams/g)).toHaveLength(1)
     expect((await team.gate('api', PAY)).verdict).toBe('yes')
     await team.press(asked, 'api (#pay)')
     expect((await team.gate('api', PAY)).verdict).toBe('no')

@@ -13,7 +13,7 @@ import type { Incident, Suggestion } from '../../store/record.ts'
 import { FIELDS } from '../../values/review/kinds.ts'
 import { dismissButton, replyButtons } from '../buttons.ts'
 import { askAboutHolds } from '../hold-question.ts'
-import { withOpenFigure } from '../interview/ask.ts'
+import { leadsReviews, withOpenFigure } from '../interview/ask.ts'
 import { linesReceipt } from '../lines/receipt.ts'
 import { incidentReceipt } from '../receipt.ts'
 import { suggestionQuestion } from '../suggestions.ts'
@@ -28,10 +28,17 @@ const outageButtons = async (incident: Incident, turn: Turn): Promise<Maybe<Butt
   incident.counts === 'yes' && dismissButton(incident, turn.context),
 ]
 
+const withoutQuestion = (reply: Reply): Reply => ({
+  ...reply,
+  parts: (reply.parts ?? []).filter((part) => !('role' in part) || part.role !== 'question'),
+})
+
 async function outageReply(change: Change, turn: Turn, isBrief: boolean): Promise<Reply | undefined> {
   const kept = editsOf('incident', change).flatMap(({ after }) => after ?? [])
   if (kept.length === 0) return undefined
-  const reply = await incidentReceipt(change, turn)
+  const receipt = await incidentReceipt(change, turn)
+  // A review that Nines leads asks which SLO it was by itself.
+  const reply = leadsReviews(turn.context) ? withoutQuestion(receipt) : receipt
   const [only] = kept
   if (!only || kept.length > 1 || only.isRemoved) return reply
   const row = ranked('first', ...(await outageButtons(only, turn)))
