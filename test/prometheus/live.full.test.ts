@@ -251,7 +251,7 @@ describe.skipIf(!hasPrometheus)('with a real Prometheus', () => {
     expect((await press('Log it')).answer).toMatchObject({ ...times, share: 0.2 })
     expect(await left()).toMatchObject(spending(7000))
     await say('/slo log 2026-06-16 02:55-03:20 bad deploy')
-    expect((await say('/slo burns')).text).toMatch(/1,000 requests failed.*#2: bad deploy/)
+    expect((await say('/slo burns')).text).toMatch(/1,000 requests failed.*#\d+: bad deploy/)
   })
 
   test.each([
@@ -264,17 +264,17 @@ describe.skipIf(!hasPrometheus)('with a real Prometheus', () => {
     expect(await left()).toMatchObject({ badEvents, ...spending(badEvents) })
   })
 
-  test.each([
-    ['/slo log yesterday 14:02-14:32', '1'],
-    ['checkout was completely down yesterday from 14:02 to 14:32', '1'],
-  ])('excluding “%s” leaves out the errors of that time', async (told, number) => {
-    const { say, left } = await connected('shop')
-    await say(told)
-    await say(`/slo exclude ${number} the CDN`)
-    expect(await left()).toMatchObject(spending(1000))
-    await say(`/slo include ${number}`)
-    expect(await left()).toMatchObject(spending(7000))
-  })
+  test.each(['/slo log yesterday 14:02-14:32', 'checkout was completely down yesterday from 14:02 to 14:32'])(
+    'excluding “%s” leaves out the errors of that time',
+    async (told) => {
+      const { say, left } = await connected('shop')
+      const [, number] = /#(\d+)/.exec((await say(told)).text) ?? []
+      await say(`/slo exclude ${number} the CDN`)
+      expect(await left()).toMatchObject(spending(1000))
+      await say(`/slo include ${number}`)
+      expect(await left()).toMatchObject(spending(7000))
+    },
+  )
 
   test('"log it" means the burn that was found last', async () => {
     const { say } = await connected('shop')

@@ -102,7 +102,8 @@ describe.skipIf(!hasPrometheus)('the lookup', () => {
     expect(text).not.toContain("couldn't check")
     const working = tokenOf('Show the queries')
     expect((await team.press(working)).text).toContain('rate(requests_total{code="500",job="shop"}[10m])')
-    for (const who of [GUEST, SHARED]) expect((await team.press(working, who)).text).not.toContain('requests_total')
+    expect((await team.press(working, GUEST)).text).not.toContain('requests_total')
+    expect((await team.press(working, SHARED)).to).toBe('asker')
   })
 
   test("a rate over less than two scrapes isn't passed off as no series", async () => {
