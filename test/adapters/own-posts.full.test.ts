@@ -81,10 +81,9 @@ describe.each(PLATFORMS)('on %s', (platform) => {
     await team.ask('new', '/nines zone UTC')
     team.model.reads(finds({ outages: [{ slo: 'api', phases: '11:00-12:00 100%', from: 'api was' }] }))
     team.model.says({ text: 'Noted.' })
-    const told = await team.ask('new', 'api was down from 11:00 to 12:00', await team.say('new', 'good afternoon'))
+    const seen = await team.ask('new', 'api was down from 11:00 to 12:00', await team.say('new', 'good afternoon'))
     expect(await mayDeploy()).toEqual([])
 
-    const seen = await team.press(told[0], 'Log 1 hour, today 11:00 UTC')
     const labels = seen.flatMap(({ buttons }) => buttons.map(({ label }) => label))
     const label = labels.find((each) => each.includes('#outages')) ?? `one for #outages, among ${labels}`
     await team.press(seen.find(({ buttons }) => buttons.some((each) => each.label === label)) ?? seen[0], label)

@@ -167,3 +167,16 @@ describe('from a closed place', () => {
     expect(got.sent + got.text).not.toContain('merger')
   })
 })
+
+test("logging an outage that a reading has left between two teams' SLOs asks which", async () => {
+  const team = await openTalkingTeam('questions')
+  for (const place of ['billing', 'search']) await team.say('/slo set api 99.9 30d', { place })
+  const there = team.inThread('T', 'incidents')
+  team.model.reads(finding('api', { slo: '?', phases: [phase('14:00', '15:00')] }))
+  await team.talk('api was down 14:00-15:00', { place: 'incidents' })
+  await team.askThere('so?', there)
+  const logged = await team.press(await team.say('/slo confirm 1', there), 'api (#search)')
+  expect(logged.text).toContain('Logged #1')
+  expect(await team.isOpen('api', { place: 'billing' })).toBe(true)
+  expect(await team.isOpen('api', { place: 'search' })).toBe(false)
+})

@@ -11,6 +11,7 @@ import { findIncidents } from '../../record/reader.ts'
 import { editsOf, type Turn } from '../../record/receipt.ts'
 import type { Incident, Suggestion } from '../../store/record.ts'
 import { FIELDS } from '../../values/review/kinds.ts'
+import { rivalsFor } from '../../values/slo-names.ts'
 import { dismissButton, replyButtons } from '../buttons.ts'
 import { askAboutHolds } from '../hold-question.ts'
 import { leadsReviews, withOpenFigure } from '../interview/ask.ts'
@@ -41,6 +42,8 @@ async function outageReply(change: Change, turn: Turn, isBrief: boolean): Promis
   const reply = leadsReviews(turn.context) ? withoutQuestion(receipt) : receipt
   const [only] = kept
   if (!only || kept.length > 1 || only.isRemoved) return reply
+  // That receipt asks which team's SLO it was.
+  if (rivalsFor(only.service, turn.slos).length > 0) return reply
   const row = ranked('first', ...(await outageButtons(only, turn)))
   const bare = withoutButtons(reply, ({ label }) => !label.startsWith('Same as'))
   if (!isBrief || only.isLogged) return withOpenFigure(withParts(bare, row), turn)

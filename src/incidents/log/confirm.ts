@@ -26,7 +26,7 @@ import type { Edit, Figures, Incident, Named } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { yesOrNo } from '../../values/choice.ts'
 import { readImpact } from '../../values/outage/options.ts'
-import { findName, nameKey } from '../../values/slo-names.ts'
+import { findName, nameKey, rivalsFor } from '../../values/slo-names.ts'
 import { isLoggable } from '../buttons.ts'
 import { exactPhases } from '../corrected-phases.ts'
 import type { Which } from '../find.ts'
@@ -43,6 +43,8 @@ function sloToLogOn(incident: Incident, name: string | undefined, newSlos: NewSl
   const { service, objective } = incident
   const known = sloOf(incident, turn) ?? (service ? findName(service, turn.slos) : undefined)
   if (known) return writableSlo(known, turn.context.asker)
+  if (service && rivalsFor(service, turn.slos).length > 0)
+    return writableSlo(sloMeant(name ?? service, turn), turn.context.asker)
   if (!service && (name !== undefined || !objective)) return writableSlo(sloMeant(name, turn), turn.context.asker)
   if (!service)
     throw new Refusal('missing', 'What was down? I need its name to save its SLO.', '/slo edit service=checkout')
@@ -104,7 +106,8 @@ const findMeant = (which: Which, call: Call, turn: Turn): Promise<readonly Incid
   candidatesToChange(which, call, turn).catch(async (error: unknown) => {
     const all =
       error instanceof Refusal && which.name ? await candidatesToChange({ ...which, name: undefined }, call, turn) : []
-    if (all.length > 0 && all.every(isOnAnySlo)) return all
+    const isUnplaced = (each: Incident): boolean => isOnAnySlo(each) || rivalsFor(each.service, turn.slos).length > 0
+    if (all.length > 0 && all.every(isUnplaced)) return all
     throw error
   })
 
