@@ -180,3 +180,12 @@ test("logging an outage that a reading has left between two teams' SLOs asks whi
   expect(await team.isOpen('api', { place: 'billing' })).toBe(true)
   expect(await team.isOpen('api', { place: 'search' })).toBe(false)
 })
+
+test("a guest's report on an SLO that they can't see is stored once, and acknowledged", async () => {
+  const team = await openTalkingTeam('questions')
+  team.model.reads(finding('down', { phases: [phase('10:00', '12:00')] }))
+  const got = await team.ask('checkout was down 10:00-12:00', [{}], { ...team.inThread('T', 'random'), ...GUEST })
+  expect(got.text).toBe("I've noted that outage.")
+  expect((await team.say('/slo review 2')).answer.type).toBe('refusal')
+  expect(await team.isOpen()).toBe(false)
+})

@@ -2,7 +2,7 @@
 
 import { seesWorkspace } from '../../core/access/checks.ts'
 import type { Context } from '../../core/context.ts'
-import { caveat, withParts } from '../../core/parts.ts'
+import { caveat, note, withParts } from '../../core/parts.ts'
 import { isAtTopLevel, isBlank, type ThreadMessage } from '../../core/platform/history.ts'
 import type { Reply } from '../../core/reply.ts'
 import { checkedReply, withFreshReach } from '../../core/run/outsiders.ts'
@@ -52,6 +52,10 @@ export interface Asked {
 }
 
 const NOTHING_READ: ThreadReading = { receipt: undefined, thread: {}, hasOutage: false }
+
+const NO_LINES: Reply = { blocks: [], answer: { type: 'review-lines', change: 'none', lines: [] } as Reply['answer'] }
+/** All that a guest hears of an outage on an SLO that they can't see. */
+const NOTED = "I've noted that outage."
 
 const changedAt = ({ at, editedAt = at }: ThreadMessage): Ms => editedAt
 
@@ -124,13 +128,13 @@ function rulesFor(talk: Messages, direct: readonly Said[], isTyped: boolean): Ru
 async function conclude(change: Change | undefined, known: Incident | undefined, asked: Context) {
   const turn = await openReader(asked)
   const told = asTold(change, turn)
-  const receipt = told && (await findingsReceipt(told, turn, { isBrief: asked.model?.mayWrite === true }))
+  const isBrief = asked.model?.mayWrite === true
+  const receipt = told ? await findingsReceipt(told, turn, { isBrief }) : change && withParts(NO_LINES, note(NOTED))
   const about = known && seesIncident(known, turn) ? known : undefined
   const isFree = asked.thread.review !== '' && !isAtTopLevel(asked.asker) && !asked.asker.direct
   if (!about || !isFree || receipt?.thread?.review) return { receipt, review: receipt?.thread?.review }
   const words = caveat(`This thread seems to be about ${incidentName(about, turn)}.`)
-  const empty: Reply = { blocks: [], answer: { type: 'review-lines', change: 'none', lines: [] } as Reply['answer'] }
-  return { receipt: withParts(receipt ?? empty, words), review: about.review }
+  return { receipt: withParts(receipt ?? NO_LINES, words), review: about.review }
 }
 
 async function keep(read: Findings, talk: Talk, turn: Turn, asked: Context) {

@@ -65,7 +65,7 @@ function originFor(slo: SloRow | undefined, sources: readonly Said[], turn: Turn
   return [origin]
 }
 
-export type ThreadSetting = Setting & { readonly own: SeenReview | undefined }
+type ThreadSetting = Setting & { readonly own: SeenReview | undefined }
 
 export async function loadThreadSetting(turn: Turn, talk: Talk): Promise<ThreadSetting> {
   const { asker } = turn.context
