@@ -68,8 +68,8 @@ async function hasHiddenPart({ review, incidents, lines }: SeenReview, { viewer,
   }
   const closed = [review, ...incidents].map(({ place }) => place).filter((place) => !mayRead(viewer, { place }))
   if (closed.length === 0) return false
-  const parts = await queries.partsBeyond(viewer, [review.id])
-  return parts.some(({ place, kind }) => kind !== 'postmortem' && closed.includes(place))
+  const stored = await queries.find('line', { workspace: review.workspace, review: review.id, isRemoved: false })
+  return stored.some((line) => closed.includes(line.place) && !line.privateTo && !mayRead(viewer, line))
 }
 
 /** Whether a member sees it in a channel that has nothing to do with it. */
