@@ -286,7 +286,7 @@ function onlyTightens({ before: stored, after }: Edit<'slo'>, { slos, now, conte
 }
 
 function sharesWords({ kind, before, after }: Edit): boolean {
-  if (kind === 'incident') return !!before?.notedIn && !!after?.note && !after.notedIn
+  if (kind === 'incident') return !!before && before.notedIn !== WORKSPACE && after?.notedIn === WORKSPACE
   return kind === 'line' && !!before && !!after?.sharedWith && after.sharedWith !== before.sharedWith
 }
 

@@ -13,6 +13,7 @@ import { findCommand, findSubcommand, isCalculation } from '../command.ts'
 import type { Context } from '../context.ts'
 import { type Outcome, privateOutcome } from '../outcome.ts'
 import { note, ranked, withParts } from '../parts.ts'
+import { Refusal } from '../refusal.ts'
 import { withoutButtons } from '../replies/layout.ts'
 import { type Button, buttons, type Reply, text } from '../reply.ts'
 import type { Thread } from '../thread.ts'
@@ -40,6 +41,7 @@ const confinedContext = (context: Context, strangers: Strangers): Context => ({
   asker: confined(context.asker, strangers),
   library: context.library.withTerms(NO_TERMS),
   talkReader: undefined,
+  screen: () => Promise.reject(new Refusal('not-now', ONLY_READS)),
 })
 
 /** The context for a piece of work whose reply is checked by itself, whatever was read before it. */
@@ -130,7 +132,9 @@ export async function checkedReply(reply: Reply, work: Work, context: Context): 
   if (!call) return checkedReceipt(reply, work, context)
   const { commands, model } = context
   const { changes, asksModel } = findSubcommand(commands, call) ?? {}
-  const runsOnce = changes || (asksModel && model) || isCalculation(commands, call)
+  // A subcommand that mostly reads, such as /slo write, may have saved or proposed a change too.
+  const hasWritten = changes || reply.thread?.undo || reply.waitsFor
+  const runsOnce = hasWritten || (asksModel && model) || isCalculation(commands, call)
   if (runsOnce) return checkedReceipt(reply, work, context)
   const strangers = await concernedBy(reply, work, context)
   if (!strangers) return reply

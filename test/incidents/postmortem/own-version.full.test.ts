@@ -129,6 +129,14 @@ test("a version from other channels' words waits for a Yes where guests could re
   expect(await team.current(GUEST)).not.toContain('okapi')
 })
 
+test('a paste beside guests is kept once, so one Undo takes it back', async () => {
+  const team = await openReview()
+  const kept = await team.paste(TEXT, { ...THREAD, hasGuests: async () => true })
+  expect(kept.to).toBe('place')
+  await team.press(kept, 'Undo')
+  expect(await team.current()).not.toContain('Quokkas')
+})
+
 test("any member publishes an open review whole, as one document that the publishing channel's guests don't get", async () => {
   const team = await openReview()
   for (const where of [OTHER, { place: 'leads' }]) {
