@@ -46,17 +46,20 @@ export const undoCall = ({ id }: Pick<Change, 'id'>): Call => sloCall('undo', { 
 export const NO: Choice = { label: 'No', call: sloCall('approve', { answer: 'no' }) }
 const approveCall = (id: string): Call => sloCall('approve', { change: id })
 
+/** The review whose incidents decide whether this edit may be made there, if any do. */
+function decidingReview({ kind, before, after }: Edit, place: string): string | undefined {
+  if (kind === 'review') return before?.id
+  if (kind === 'line' && !before) return after && FIELDS.includes(after.kind) ? after.review : undefined
+  return (kind === 'incident' || kind === 'line') && before?.place !== place ? before?.review : undefined
+}
+
 /** Loads the incidents that decide whether an edit may be made here: those of its review, and a suggestion's. */
 async function loadSurroundings(edits: readonly Edit[], reader: Reader): Promise<Incident[]> {
   const { queries, workspace, viewer } = reader
-  const reviews = new Set<string>()
-  const suggested = new Set<string>()
-  for (const { kind, before, after } of edits) {
-    if (kind === 'suggestion') suggested.add((before ?? after)?.incident ?? '')
-    if (kind === 'review' && before) reviews.add(before.id)
-    if ((kind === 'incident' || kind === 'line') && before && before.place !== viewer.place) reviews.add(before.review)
-    if (kind === 'line' && !before && after && FIELDS.includes(after.kind)) reviews.add(after.review)
-  }
+  const reviews = new Set(edits.flatMap((edit) => decidingReview(edit, viewer.place) ?? []))
+  const suggested = new Set(
+    edits.flatMap(({ kind, before, after }) => (kind === 'suggestion' && (before ?? after)?.incident) || []),
+  )
   const [ofReviews, ofSuggestions] = await Promise.all([
     reviews.size > 0 ? queries.find('incident', { workspace, review: [...reviews], isRemoved: false }) : [],
     suggested.size > 0 ? queries.find('incident', { workspace, id: [...suggested] }) : [],

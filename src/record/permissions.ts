@@ -5,7 +5,7 @@ import { isFromHere, isWorkspaces, mayRead, OPEN, type Row, takesIncidents } fro
 import { Refusal, unlessRefused } from '../core/refusal.ts'
 import { personOf } from '../format/mentions.ts'
 import { WORKSPACE } from '../store/audience.ts'
-import type { Edit, Figures, Hold, Incident, Line, Rows, Suggestion } from '../store/record.ts'
+import type { Edit, Figures, Hold, Incident, Line, Suggestion } from '../store/record.ts'
 import { withDueTarget } from '../store/revisions.ts'
 import { type Ms, type SloRow, TEXT_FIELDS } from '../store/schema.ts'
 import { FIELDS } from '../values/review/kinds.ts'
@@ -195,16 +195,25 @@ function checkerFor(edits: readonly Edit[], reader: Reader, incidents: readonly 
   const byReview = Map.groupBy(incidents, ({ review }) => review)
   return (edit) => {
     checkCountsSomewhere(edit)
-    const row = (edit.before ?? edit.after) as Rows[typeof edit.kind]
-    const siblings = byReview.get('review' in row ? row.review : 'id' in row ? row.id : '') ?? []
+    const row = (edit.before ?? edit.after) as {
+      readonly place: string
+      readonly review?: string
+      readonly id?: string
+    }
+    const siblings = byReview.get(row.review ?? row.id ?? '') ?? []
     const hasOwn = (): boolean => siblings.some((each) => mayWriteIncident(each, reader))
-    if (edit.kind === 'incident') {
-      checkIncident(edit, reader, siblings.length > 1 && hasOwn())
-      checkDecision(edit, edits, reader)
-    } else if (edit.kind === 'line') checkLine(edit, siblings, reader)
-    else if (edit.kind === 'suggestion') checkSuggestion(edit, incidents, reader)
-    else if (edit.kind === 'postmortem') checkPostmortem(edit, reader)
-    else if (!mayChangeSetting(edit, reader) && !(edit.kind === 'review' && hasOwn())) throw notHere('That', row.place)
+    switch (edit.kind) {
+      case 'incident':
+        checkIncident(edit, reader, siblings.length > 1 && hasOwn())
+        return checkDecision(edit, edits, reader)
+      case 'line':
+        return checkLine(edit, siblings, reader)
+      case 'suggestion':
+        return checkSuggestion(edit, incidents, reader)
+      case 'postmortem':
+        return checkPostmortem(edit, reader)
+    }
+    if (!mayChangeSetting(edit, reader) && !(edit.kind === 'review' && hasOwn())) throw notHere('That', row.place)
   }
 }
 

@@ -58,6 +58,13 @@ export type OfIncidents = Omit<Filter<'incident'>, 'workspace'>
 const hasIncident = (workspace: string, filter: OfIncidents): RawBuilder<boolean> =>
   sql`review in (select review from review_incidents where ${matching({ workspace, isRemoved: false, ...filter })})`
 
+/** A member misses nothing while all public channels are open. The database finds that out once, and then reads no row. */
+const mayMissPublicChannel = ({ workspace, readsWorkspace }: Audience): RawBuilder<boolean> =>
+  readsWorkspace
+    ? sql`exists (select 1 from places p where p.workspace = ${workspace} and p.visibility = 'public'
+        and p.place not in ${openPlacesOf(workspace)})`
+    : sql`true`
+
 export function recordQueries(db: Db) {
   const select = (kind: TableKind, workspace: string) =>
     untyped(db).selectFrom(TABLES[kind].name).selectAll().where('workspace', '=', workspace)
@@ -88,6 +95,7 @@ export function recordQueries(db: Db) {
       .clearSelect()
       .select(['review', 'place'])
       .where(sql<boolean>`private_to is null and ${readableIn(audience)} is not true`)
+      .where(mayMissPublicChannel(audience))
   const linesBeyond = (audience: Audience) =>
     beyond('line', audience)
       .select(['kind', 'isDone'])

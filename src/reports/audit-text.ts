@@ -91,13 +91,18 @@ function sharingText({ act, before, after }: Entry, channel: string): string {
   return `${act === 'share' ? 'shared' : 'stopped sharing'} the reviews of ${channel}`
 }
 
+function settingText(entry: AuditEntry): string {
+  const verb = entry.before && !entry.after ? 'removed' : 'set'
+  if (isWorkspacesPolicy(entry as Edit)) return `${verb} the workspace's policy`
+  return `${verb} the ${entry.kind}${entry.channel ? ` of ${entry.channel}` : ''}`
+}
+
 /** What an entry did, such as "excluded #3 on checkout (47 minutes, yesterday 14:02)". It has no note or line. */
 export function entryText(entry: AuditEntry, reader: Reader): string {
   if (entry.kind === 'watch') return watchText(entry)
   const edit = entry as Edit
   const slo = sloName(entry.slo, reader)
   const { channel = 'this channel' } = entry
-  if (isWorkspacesPolicy(edit)) return `${edit.after ? 'set' : 'removed'} the workspace's policy`
   switch (edit.kind) {
     case 'incident':
       return incidentText(entry, edit, reader)
@@ -115,7 +120,7 @@ export function entryText(entry: AuditEntry, reader: Reader): string {
     case 'sharing':
       return sharingText(entry, channel)
     default:
-      return `${edit.before && !edit.after ? 'removed' : 'set'} the ${edit.kind}${entry.channel ? ` of ${channel}` : ''}`
+      return settingText(entry)
   }
 }
 

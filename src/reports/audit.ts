@@ -106,18 +106,19 @@ async function loadEntries(query: AuditQuery, turn: Turn): Promise<AuditEntry[]>
   return all.flat().sort((a, b) => b.sequence - a.sequence || a.nth - b.nth)
 }
 
+function seesRow({ kind, before, after }: Edit, suggestedFor: readonly Incident[], reader: Reader): boolean {
+  if (kind === 'hold') return [null, reader.viewer.thread].includes((after ?? before)?.onlyIn ?? null)
+  if (kind !== 'suggestion') return true
+  const suggestion = (after ?? before) as Suggestion
+  return suggestedFor.some((each) => each.id === suggestion.incident && seesSuggestion(suggestion, each, reader))
+}
+
 /** The log shows no more of a row than the viewer could see of that. */
 function asSeenEntry(entry: AuditEntry, suggestedFor: readonly Incident[], reader: Reader): AuditEntry | undefined {
   const edit = entry as Edit
   const shown = withReadableAuthor(entry, reader)
   if (!edit.before && !edit.after) return shown
-  if (edit.kind === 'hold')
-    return [null, reader.viewer.thread].includes((edit.after ?? edit.before)?.onlyIn ?? null) ? shown : undefined
-  if (edit.kind === 'suggestion') {
-    const incident = suggestedFor.find(({ id }) => id === entry.incident)
-    return incident && seesSuggestion((edit.after ?? edit.before) as Suggestion, incident, reader) ? shown : undefined
-  }
-  if (edit.kind !== 'incident') return shown
+  if (edit.kind !== 'incident') return seesRow(edit, suggestedFor, reader) ? shown : undefined
   const seen = asSeenBy(edit, reader)
   const isWhole = Boolean(seen?.before) === Boolean(edit.before) && seen?.after.isRemoved === edit.after?.isRemoved
   return seen && { ...shown, ...seen, act: isWhole ? entry.act : actOf(seen) }

@@ -1,9 +1,9 @@
-// A report that may be about either of two SLOs with one name holds the deploys of both.
+// An incident channel's report that may be about either of two SLOs with one name holds the deploys of both.
 
 import { expect, test } from 'vitest'
 import { openTeam, type Who } from '../support/team.ts'
 
-const THIRD: Who = { place: 'support', thread: 'outage' }
+const THIRD: Who = { place: 'incidents', thread: 'outage' }
 const TEAMS = ['blue', 'red']
 
 async function withTwoApis() {
@@ -21,20 +21,20 @@ test.each([
 ])('"%s" holds both until somebody says which', async (say) => {
   const team = await withTwoApis()
   const question = await team.send({ say }, THIRD)
-  expect(await team.verdicts()).toEqual(['no', 'no'])
+  expect(await team.verdicts()).toEqual(['depends', 'depends'])
 
-  await team.press(question, 'api/2 in #red')
+  await team.press(question, 'api (#red)')
   expect(await team.verdicts()).toEqual(['yes', 'no'])
-  await team.press(question, 'api/1 in #blue')
+  await team.press(question, 'api (#blue)')
   expect(await team.verdicts()).toEqual(['yes', 'no'])
 })
 
-test('so does a running one, before and after its Yes', async () => {
+test('so does a running one, until somebody says whose it is', async () => {
   const team = await withTwoApis()
-  await team.send({ say: 'api is completely down since 16:00' }, THIRD)
+  const question = await team.send({ say: 'api is completely down since 16:00' }, THIRD)
   expect(await team.verdicts()).toEqual(['depends', 'depends'])
 
-  await team.press(await team.send({ say: 'yes' }, THIRD), 'api/2 in #red')
+  await team.press(question, 'api (#red)')
   expect(await team.verdicts()).toEqual(['yes', 'no'])
 })
 

@@ -144,7 +144,7 @@ export const listActions = subcommand({
     const unseen = slos.filter(({ place }) => !mayRead(turn.viewer, { place })).map(({ name }) => name)
     const elsewhere = await actionsElsewhereText(slos, turn, seen?.review.id)
     const isOneTeams = asked.name === undefined && slos.length < turn.slos.length
-    const whole = seen ? 'This review' : isOneTeams ? 'This team' : undefined
+    const whole = compact([seen && 'This review', isOneTeams && 'This team'])[0]
     const found =
       fits.length > 0
         ? await replyFor({ ...all, actions: seen ? fits : fits.toSorted(byDueDay) }, asked, call, turn)

@@ -91,10 +91,14 @@ async function byName(
   if (isAction || name.numbers.length > 0) return findActions(name, which, call, turn)
   const actions = name.isLabelled ? await findActions(name, which, call, turn) : []
   if (actions.length > 0) return actions
-  const lines = await inReview(phrase, which, call, turn)
-  return lines.length > 0 || name.keywords.length === 0 || readLineName(phrase).kind
-    ? lines
-    : findActions(name, which, call, turn)
+  if (name.keywords.length === 0 || readLineName(phrase).kind) return inReview(phrase, which, call, turn)
+  const lines = await inReview(phrase, which, call, turn).catch(async (error: unknown) => {
+    // Its words may tell an action even if it's unclear which review is meant.
+    const isUnclear = error instanceof Refusal && error.code === 'which-outage'
+    const byWords = isUnclear ? await findActions(name, which, call, turn) : []
+    return byWords.length > 0 ? byWords : Promise.reject(error)
+  })
+  return lines.length > 0 ? lines : findActions(name, which, call, turn)
 }
 
 interface Expected {

@@ -75,15 +75,16 @@ test('counts and mean times take it once, also after an export and an import', a
   expect((await other.say('/slo incidents', ASIDE)).answer).toMatchObject(once)
 })
 
-test("another channel's SLO keeps its own numbers, and gets none of the lines", async () => {
+test("another channel's SLO gets its own incident, and none of a closed channel's lines or SLOs", async () => {
   const { say, spent } = openChat({ zone: async () => 'UTC' })
   const there = { place: 'C2', ...ASIDE }
   await say('/slo set db 99.9 30d open', there)
+  await say('/slo share off')
   await say('/slo set api 99.9 30d || /slo tell name=api when=14:00-15:00 || /slo tell name=db when=13:50-14:10')
-  expect((await say('cause: a zebra || log it')).text).toMatch(/#1 on db.*#1 on api/s)
+  expect((await say('cause: a zebra || log it')).text).toMatch(/#2 on db.*#1 on api/s)
   await say('/slo edit name=db end=14:20')
   expect([await spent('api'), await spent('db')]).toEqual([60, 30])
-  expect((await say('/slo postmortem 1', there)).text).not.toMatch(/zebra|api/)
+  expect((await say('/slo postmortem 2', there)).text).not.toMatch(/zebra|api/)
 })
 
 describe("a move of an outage that isn't logged", () => {

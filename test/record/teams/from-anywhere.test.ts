@@ -231,6 +231,12 @@ describe('numbers', () => {
     expect(asked.buttons).not.toEqual([])
   })
 
+  test("an action's words find it from anywhere", async () => {
+    const team = await openCompany()
+    await team.say('/slo note #1 action: add fencing')
+    expect((await team.say('/slo line line=fencing owner=Sam', LEADS)).answer.lines).toMatchObject([{ owner: 'Sam' }])
+  })
+
   test("a thread's line may be about none of the teams' incidents", async () => {
     const team = await openCompany()
     const asked = await team.say('/slo note action: fix the printer', { place: 'random', thread: 'T' })
@@ -270,6 +276,15 @@ describe('the audit log', () => {
 
     expect((await team.say('/slo audit', REVIEWS)).text).toMatch(/set the policy of #team.*Mia.*quokka/s)
     expect((await team.say('/slo audit', { ...LEADS, ...GUEST })).answer.entries).toEqual([])
+  })
+
+  test("has the workspace's policy", async () => {
+    const team = await openCompany()
+    const admin = { ...LEADS, manager: true }
+    const set = await team.say('/slo policy min=10 teams=all', admin)
+    if (set.buttons.some(({ label }) => label === 'Yes')) await team.press(set, 'Yes', admin)
+
+    expect((await team.say('/slo audit', REVIEWS)).text).toContain("workspace's policy")
   })
 
   test("has nothing of a private SLO in an open channel, and admits a closed team's", async () => {
