@@ -145,10 +145,10 @@ export function createOverheard(): Overheard {
       return new Map(located.flatMap(([place, facts]) => (facts ? [[place, facts]] : [])))
     },
     // A place that no line has named counts as a public channel, because a watch in the store outlasts the lines that named it.
-    async describe(workspace, place, withGuests) {
+    async describe(workspace, place) {
       const { name = place, isDirect, isPrivate = false } = places.of({ workspace, place })
       if (isDirect) return undefined
-      return { name, isPrivate, ...(withGuests && { hasGuests: places.hasGuests({ workspace, place }) }) }
+      return { name, isPrivate }
     },
     async lookUp(workspace, given) {
       const place = /^<?#?([^\s#<>]+)>?$/.exec(given.trim())?.[1]

@@ -157,10 +157,10 @@ export function createChannelSource(
         () => [],
       ),
 
-    describe(workspace, place, withGuests) {
+    describe(workspace, place) {
       async function describe(guild: Guild) {
         const channel = await fetchReadable(guild, place)
-        return channel && { name: channel.name, isPrivate: !isPublic(channel), ...(withGuests && { hasGuests: false }) }
+        return channel && { name: channel.name, isPrivate: !isPublic(channel) }
       }
       return inGuild(workspace, describe, () => undefined)
     },

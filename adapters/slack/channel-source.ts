@@ -100,17 +100,15 @@ export function createChannelSource(
       return readTopLevel(reader, place, from, progress.memo(`${workspace}/${place}`))
     },
 
-    async describe(workspace, place, withGuests) {
+    async describe(workspace, place) {
       const client = await clientOf(workspace)
       const channel = await fetchInfo(client, place)
       if (!channel || !(channel.is_member || isShared(channel))) return undefined
-      const facts = asWatched(channel)
-      if (!withGuests || facts.isArchived) return facts
-      return { ...facts, hasGuests: await guests.areIn(client, workspace, place) }
+      return asWatched(channel)
     },
 
-    async describeAll(workspace, withArchived = false) {
-      const own = listChannels(await clientOf(workspace), workspace, 'users.conversations', { withArchived })
+    async describeAll(workspace) {
+      const own = listChannels(await clientOf(workspace), workspace, 'users.conversations', { withArchived: false })
       const all = new Map<string, WatchedChannel>()
       for await (const channel of own) all.set(channel.id ?? '', asWatched(channel))
       return all

@@ -113,7 +113,7 @@ export function createChannels(
         const { channel } = (await ifAnswered(client.conversations.info({ channel: place }))) ?? {}
         if (!channel?.name) return undefined
         const facts = { name: channel.name, isPrivate: channel.is_private !== false, isShared: isShared(channel) }
-        described.set(key, { ...facts, isStale: true })
+        described.set(key, facts)
         return facts
       }
       if (!asked.has(place) && !(mayBeStale && described.has(key))) asked.set(place, ask())

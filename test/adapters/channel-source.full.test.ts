@@ -112,9 +112,9 @@ describe.each(PLATFORMS)('on %s', (platform) => {
 
   test('a channel that turns private is described so at once', async () => {
     await using team = await open(platform)
-    const ask = () => team.source.describe(team.id, team.ids.incident, true)
+    const ask = () => team.source.describe(team.id, team.ids.incident)
 
-    expect(await ask()).toMatchObject({ name: 'inc-2026-12-21-checkout', isPrivate: false, hasGuests: false })
+    expect(await ask()).toMatchObject({ name: 'inc-2026-12-21-checkout', isPrivate: false })
     await team.turn('incident', 'private')
     expect(await ask()).toMatchObject({ isPrivate: true })
   })
@@ -185,8 +185,6 @@ describe('only on Slack', () => {
         api.next('users.info', { body: { ok: true, user: { is_restricted: true } } })
         expect(await source.isGuest(workspace, api.people.bob)).toBe(true)
         expect(await source.isGuest(workspace, api.people.ada)).toBe(false)
-        await api.act('conversations.invite', { channel: channel.id, users: api.people.bob })
-        expect(await source.describe(workspace, channel.id, true)).toMatchObject({ hasGuests: true })
         await api.act('conversations.archive', { channel: channel.id })
         expect(await source.describe(workspace, channel.id)).toMatchObject({ isArchived: true })
       },

@@ -75,8 +75,6 @@ export interface ChannelFacts {
   readonly isPrivate: boolean
   /** People of another company can read it. */
   readonly isShared?: boolean
-  /** This is an earlier answer of the platform's, so people may have changed it since. */
-  readonly isStale?: true
 }
 
 const INCIDENT_PREFIXES = ['inc', 'incident', 'outage', 'sev']

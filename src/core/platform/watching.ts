@@ -1,6 +1,5 @@
 // What adapters and `/slo watch` need from each other: events that say where people have talked, and a way to read it later.
 
-import { ifAnswered } from '../../runtime/timeout.ts'
 import type { ChannelFacts, History } from './history.ts'
 
 export interface FoundChannel {
@@ -12,7 +11,6 @@ export interface FoundChannel {
 }
 
 export interface WatchedChannel extends ChannelFacts {
-  readonly hasGuests?: boolean
   /** Nobody can post there, and the platform may refuse its history. */
   readonly isArchived?: true
 }
@@ -51,11 +49,10 @@ export interface ChannelSource {
   /**
    * Describes a channel as it is now, never from a cache. Undefined if it's gone, if it's a direct chat or a thread, or if
    * the bot can't read its history and it isn't shared. It's private if some members of the workspace can't read it.
-   * @param withGuests also works out `hasGuests`, which costs more requests
    */
-  describe(workspace: string, place: string, withGuests?: boolean): Promise<WatchedChannel | undefined>
+  describe(workspace: string, place: string): Promise<WatchedChannel | undefined>
   /** Describes the public channels that the bot is in, by their ids. It takes fewer requests than asking about each. */
-  describeAll?(workspace: string, withArchived?: boolean): Promise<ReadonlyMap<string, WatchedChannel>>
+  describeAll?(workspace: string): Promise<ReadonlyMap<string, WatchedChannel>>
   /** How many channels may be checked and given a notice in a minute, if the platform limits that. */
   readonly noticesAMinute?: number
   /** Whether the platform has turned out to allow just one read a minute, of about 15 messages. */
@@ -85,28 +82,8 @@ export interface ChannelSource {
   threadBelow?(reference: string): string
 }
 
+/** A request for each of more channels would overrun a rate limit, so those come from a list. */
 export const MOST_ASKED_ALONE = 3
-
-/**
- * What these channels are like now. One is left out if the platform doesn't say. A request for each of many would overrun a rate limit,
- * so those come from its list of public channels.
- */
-export async function describeChannels(
-  channels: ChannelSource | undefined,
-  workspace: string,
-  places: readonly string[],
-): Promise<ReadonlyMap<string, WatchedChannel | undefined>> {
-  if (places.length > MOST_ASKED_ALONE && channels?.describeAll)
-    return (await ifAnswered(channels.describeAll(workspace, true))) ?? new Map()
-  const described = places.map(
-    async (place) => [place, await ifAnswered(channels?.describe(workspace, place))] as const,
-  )
-  return new Map(await Promise.all(described))
-}
-
-/** Whether all members of the workspace can read a channel, and nobody of another company can. */
-export const isInternalAndPublic = (channel: ChannelFacts | undefined): boolean =>
-  channel?.isPrivate === false && !channel.isShared
 
 /** Says where somebody has talked, but not what they said. */
 export interface TalkEvent {

@@ -1,8 +1,8 @@
 // Finishes the upgrade with what only the platform knows: whether the channel of a converted outage is public.
 
 import type { Poster } from '../../core/platform/adapter.ts'
-import { type ChannelSource, describeChannels } from '../../core/platform/watching.ts'
-import { within } from '../../runtime/timeout.ts'
+import type { ChannelSource } from '../../core/platform/watching.ts'
+import { ifAnswered, within } from '../../runtime/timeout.ts'
 import { STORE_TIMEOUT_MS } from '../../store/lazy-store.ts'
 import type { InPlace } from '../../store/schema.ts'
 import type { OpenStore, Store } from '../../store/store.ts'
@@ -11,8 +11,8 @@ import { HOUR_MS } from '../../values/time.ts'
 import type { SloPart, Ticking } from './part.ts'
 
 async function openIfPublic(channel: InPlace, channels: ChannelSource, store: Store): Promise<void> {
-  const described = await describeChannels(channels, channel.workspace, [channel.place])
-  if (described.get(channel.place)?.isPrivate === false) await store.use(unopenedOutages).open(channel)
+  const described = await ifAnswered(channels.describe(channel.workspace, channel.place))
+  if (described?.isPrivate === false) await store.use(unopenedOutages).open(channel)
 }
 
 async function openPublicOutages(

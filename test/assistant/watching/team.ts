@@ -79,7 +79,11 @@ export async function openTeam({
   const posts: Post[] = []
   const logged: unknown[] = []
   const events: Event[] = []
-  const facts: Record<string, Partial<WatchedChannel>> = { team: {}, incidents: {}, random: {} }
+  const facts: Record<string, Partial<WatchedChannel> & { hasGuests?: boolean }> = {
+    team: {},
+    incidents: {},
+    random: {},
+  }
   const state = { now: at('05-01 09:00'), isLimited: false, mayPost: true }
   const now = () => Temporal.Instant.fromEpochMilliseconds(state.now)
   const inChannel = async (place: string, from: number) => {
