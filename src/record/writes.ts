@@ -3,6 +3,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { sql } from 'kysely'
 import { firstIdOf, isProgress, PROGRESS } from '../store/action-progress.ts'
+import { holdingClosed } from '../store/closing-slos.ts'
 import type { Edit, Entry, Incident, Line, RowKind } from '../store/record.ts'
 import type { Db, Engine } from '../store/schema.ts'
 import { Conflict } from '../store/table.ts'
@@ -190,7 +191,10 @@ async function write(
   }
   const edits = isWaiting ? [...given] : await numbered(db, workspace, given)
   if (!isWaiting) {
-    for (const [kind, ofKind] of Map.groupBy(edits, (edit) => edit.kind)) await apply(db, workspace, kind, ofKind)
+    for (const [kind, ofKind] of Map.groupBy(edits, (edit) => edit.kind)) {
+      const applying = (): Promise<void> => apply(db, workspace, kind, ofKind)
+      await (kind === 'slo' || kind === 'sharing' ? holdingClosed(db, workspace, heading.at, applying) : applying())
+    }
     await markCards(db, workspace, edits, heading.at)
   }
   const sequence = await nextSequence(db, workspace)

@@ -3,6 +3,7 @@
 import { sql } from 'kysely'
 import { IS_OPEN, openPlacesOf } from './audience.ts'
 import { markCardsAround } from './card-queue.ts'
+import { holdingClosed } from './closing-slos.ts'
 import { isIncidentChannel } from './incident-channel.ts'
 import { prepared } from './prepared.ts'
 import { type Db, type Engine, HAS_THE_APP, type InPlace, type Ms, type PlaceRow, type SharingRow } from './schema.ts'
@@ -90,7 +91,9 @@ export function placeStates(db: Db, engine: Engine) {
     },
     /** Stores what the platform has said. `unknown` only makes a row for the sweep, so the last known state stands. */
     note: ({ workspace, place }: InPlace, facts: Facts, at: Ms): Promise<void> =>
-      db.transaction().execute((step) => note(step, { workspace, place }, facts, at)),
+      db
+        .transaction()
+        .execute((step) => holdingClosed(step, workspace, at, () => note(step, { workspace, place }, facts, at))),
     /** The workspaces that have a channel which hasn't been checked since then. */
     async due(before: Ms): Promise<string[]> {
       const rows = db.selectFrom('places').select('workspace').distinct().where('checkedAt', '<=', before)

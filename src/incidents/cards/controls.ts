@@ -8,6 +8,7 @@ import { isDoubt } from '../../record/doubts.ts'
 import { mayWriteIncident } from '../../record/permissions.ts'
 import { type ReadContext, type Reader, type SeenReview, suggestionsFor } from '../../record/reader.ts'
 import { backButton } from '../../slos/vague-buttons.ts'
+import { placeStates } from '../../store/place-states.ts'
 import type { Incident } from '../../store/record.ts'
 import { awaitsLogging, changeCall, dismissButton, settlingButtons } from '../buttons.ts'
 import type { Cost } from '../cost.ts'
@@ -39,6 +40,14 @@ function objectionButton(incident: Incident, { context }: CardReader): Maybe<But
   return isGuess && context.button("It wasn't planned", sloCall('include', { incident: refOf(incident) }))
 }
 
+/** A link names its channel, so none leads into a private one. */
+async function sourceLink({ review, incidents }: SeenReview, { viewer, store }: CardReader): Promise<Block[]> {
+  const isFoundElsewhere = review.place !== viewer.place && incidents.some(({ toldBy }) => toldBy === 'model')
+  if (!isFoundElsewhere || !review.link) return []
+  const source = await store.use(placeStates).find(review)
+  return source?.visibility === 'public' ? smallText(link('Where people told of it', review.link)) : []
+}
+
 function usualControls(seen: SeenReview, reader: CardReader): Block[] {
   const { context } = reader
   const { incidents } = seen
@@ -51,10 +60,7 @@ function usualControls(seen: SeenReview, reader: CardReader): Block[] {
   const dismissible = settled.length === 1 ? settled.filter(awaitsLogging) : []
   const where = breakdownChoice(incidents, reader)
   const share = shareChoice(seen, reader)
-  const { place, link: url } = seen.review
-  const isFoundElsewhere = place !== reader.viewer.place && incidents.some(({ toldBy }) => toldBy === 'model')
   return [
-    ...(isFoundElsewhere && url ? smallText(link('Where people told of it', url)) : []),
     ...buttons([
       ...changeButtons(settled, reader),
       ...dismissible.map((each) => backButton(each, reader)),
@@ -77,7 +83,8 @@ function usualControls(seen: SeenReview, reader: CardReader): Block[] {
 export async function cardControls(seen: SeenReview, costs: readonly Cost[], reader: CardReader): Promise<Block[]> {
   const latest = (await suggestionsFor(reader, seen.incidents)).at(-1)
   const incident = seen.incidents.find(({ id }) => id === latest?.incident)
-  if (!latest || !incident) return [...burnChoice(costs, reader), ...usualControls(seen, reader)]
+  if (!latest || !incident)
+    return [...burnChoice(costs, reader), ...(await sourceLink(seen, reader)), ...usualControls(seen, reader)]
   const words = isDoubt(latest)
     ? suggestionQuestion(latest, incident, reader).words
     : `Somebody suggests this for ${incidentName(incident, reader)}: ${figuresText(latest, reader.clock)}.`

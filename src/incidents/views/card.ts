@@ -26,7 +26,7 @@ import {
   titleOf,
   whenText,
 } from './story.ts'
-import { gapsText, hasExactEnd, linesOf, type View, viewOf } from './view.ts'
+import { gapsText, hasExactEnd, linesOf, unreadText, type View, viewOf } from './view.ts'
 
 const MOST_ACTIONS = 5
 const MOST_INCIDENTS = 10
@@ -106,7 +106,7 @@ export async function cardOf(seen: SeenReview, reader: Reader): Promise<Card> {
       ...(await sliceLine(view)),
       ...actionBlocks(view),
       ...smallText(countsText(view)),
-      ...smallText(!isOnlyRead(view) && gapsText(view)),
+      ...smallText(isOnlyRead(view) ? unreadText(view) : gapsText(view)),
     ],
     answer: await reviewJson('card', view),
     look: 'card',
