@@ -23,7 +23,8 @@ afterEach(async () => {
 async function command(line: string, more: Fields = {}): Promise<string> {
   const [name, ...words] = line.split(' ')
   const response_url = slack.slack.responseUrl({ person: '' })
-  const body = { command: name, text: words.join(' '), channel_id: slack.slack.api.channel, response_url, ...more }
+  const sender = { channel_id: slack.slack.api.channel, user_id: slack.slack.api.people.ada }
+  const body = { command: name, text: words.join(' '), ...sender, response_url, ...more }
   return JSON.stringify(await slack.delivery.command(payload('slash-command', body)))
 }
 

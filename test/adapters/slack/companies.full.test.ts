@@ -74,7 +74,8 @@ test.each(['shared', 'invited'] as const)("no order, pattern or past joins a cha
   for (const line of ['/slo watch', '/slo watch inc-*']) await team.ask('team', line)
   await team.create('inc-vendor')
   await team.orderPast(30)
-  const summary = await team.tickAt('05-01 09:05')
+  const summary = []
+  for (const minute of [5, 6, 7, 8]) summary.push(...(await team.tickAt(`05-01 09:0${minute}`)))
 
   expect(team.calls('conversations.join')).toEqual([])
   expect(textOf(refusal)).toContain('another company can read along')
