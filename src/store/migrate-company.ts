@@ -89,16 +89,25 @@ async function closeChannels(db: Db): Promise<void> {
 
 type Fields = Record<string, unknown>
 
+/** A line that several teams had came from a public channel, unless one of them has reworded what a watch found. That stays with two. */
+function readersOf({ place, teams, sharedWith, setBy }: Fields): string | undefined {
+  const others = `${teams}`.trim().split(' ')
+  const isHandedOver = others.includes(`${place}`)
+  return isHandedOver || sharedWith || !setBy ? '*' : others[0]
+}
+
+/** Any other note could be read with its figures: those are logged, or were told in a public channel for another's SLO. */
+const hasOwnNote = ({ note, isLogged, place, toldIn, thread }: Fields): boolean =>
+  Boolean(note) && !isLogged && (place === toldIn || place === thread)
+
 /** What 3.0 makes of a row, by its kind. The log's copies get the same, or Undo would find their rows changed. */
 function conversions(sharers: ReadonlySet<string>): Record<string, (row: Fields) => Fields> {
   return {
     // 0 follows its channel from now on, and that one is about to open.
     slo: (row) => (row.shared === 0 && sharers.has(`${row.workspace} ${row.place}`) ? { ...row, shared: -1 } : row),
     review: ({ sharedWith: _, ...row }) => row,
-    line: ({ teams, ...row }) => (teams ? { ...row, sharedWith: '*' } : row),
-    // Whoever saw a logged incident could read its note.
-    incident: (row) =>
-      row.note && !row.isLogged ? { ...row, notedIn: row.place === row.thread ? row.place : row.toldIn } : row,
+    line: ({ teams, ...row }) => (teams ? { ...row, sharedWith: readersOf({ ...row, teams }) } : row),
+    incident: (row) => (hasOwnNote(row) ? { ...row, notedIn: row.place } : row),
     hold: (row) => ({ ...row, toldIn: `${row.id}`.split('@')[1] ?? null }),
   }
 }
@@ -145,13 +154,14 @@ async function nameActions(db: Db): Promise<void> {
 
 async function convertRows(db: Db): Promise<void> {
   await sql`update slos set shared = -1 where shared = 0 and ${SHARES_REVIEWS}`.execute(db)
-  // A channel's own id stands among the teams of the lines that it has handed over, and its postmortem went along with those.
-  await sql`update postmortems set shared_with = '*' where private_to is null and exists (select 1 from lines l
-    where l.workspace = postmortems.workspace and l.review = postmortems.review and l.place = postmortems.place
-      and l.is_removed = 0 and replace(l.teams, ' ' || l.place || ' ', '') <> l.teams)`.execute(db)
-  await sql`update lines set shared_with = '*' where teams is not null`.execute(db)
-  await sql`update review_incidents set noted_in = case when place = thread then place else told_in end
-    where note <> '' and is_logged = 0`.execute(db)
+  const { rows: lines } = await sql<Fields>`select workspace, id, place, teams, shared_with, set_by from lines
+    where teams is not null`.execute(db)
+  for (const line of lines)
+    await sql`update lines set shared_with = ${readersOf(line)} where workspace = ${line.workspace} and id = ${line.id}`.execute(
+      db,
+    )
+  await sql`update review_incidents set noted_in = place
+    where note <> '' and is_logged = 0 and (place = told_in or place = thread)`.execute(db)
   const { rows: holds } = await sql<Fields>`select workspace, id from holds where id like '%@%'`.execute(db)
   for (const { workspace, id } of holds)
     await sql`update holds set told_in = ${`${id}`.split('@')[1]} where workspace = ${workspace} and id = ${id}`.execute(

@@ -22,14 +22,21 @@ async function survey(order: Order): Promise<Survey> {
 const isGuest = (viewer: string) => viewer.startsWith('guest')
 const isPublic = (viewer: string) => !/^(x-|dm|thread-|guest)/.test(viewer)
 
+const markersInPublic = ({ markers }: Survey[string]): string[] =>
+  Object.entries(markers).flatMap(([viewer, all]) => (isPublic(viewer) ? all : []))
+
 function brokenPromises(then: Survey[string], now: Survey[string]): string[] {
-  const inPublic = Object.entries(then.markers).flatMap(([viewer, markers]) => (isPublic(viewer) ? markers : []))
+  const inPublic = markersInPublic(then)
+  const inPublicNow = markersInPublic(now)
   const ofViewers = Object.entries(then.markers).flatMap(([viewer, had]) => {
     const has = now.markers[viewer] ?? []
     const allowed = isGuest(viewer) ? had : [...had, ...inPublic]
+    // A postmortem only reached other teams while its channel was public, and can still be read there.
+    const stillThere = inPublicNow.filter((each) => each.startsWith('markpostmortem'))
+    const kept = isGuest(viewer) ? had : [...has, ...stillThere]
     return [
       ...has.filter((each) => !allowed.includes(each)).map((each) => `${viewer} gains ${each}`),
-      ...had.filter((each) => !has.includes(each) && !isGuest(viewer)).map((each) => `${viewer} loses ${each}`),
+      ...had.filter((each) => !kept.includes(each)).map((each) => `${viewer} loses ${each}`),
     ]
   })
   const ofGates = Object.entries(then.gates).flatMap(([slo, old]) => {

@@ -11,6 +11,7 @@ const MINUTE_MS = 60_000
 /** With a tick's delay and one retry, a channel that has turned private is closed within five minutes. */
 const SWEEP_MS = 3 * MINUTE_MS
 const SWEEP_WAITS_MS = 20_000
+const SWEEPS_AT_ONCE = 20
 
 interface Visit {
   readonly asker: { readonly now: Temporal.Instant; readonly direct: boolean }
@@ -62,13 +63,23 @@ async function sweep(
   if (unanswered) await states.retry(unanswered, now, now - SWEEP_MS + MINUTE_MS)
 }
 
-/** Asks the platform about all stored channels, a workspace at a time. */
+/** Asks the platform about all stored channels. A workspace that is silent or fails doesn't keep the others waiting. */
 export async function sweepPlaces(
   store: Store,
   channelsOf: (workspace: string) => ChannelSource | undefined,
   now: Ms,
 ): Promise<void> {
   const states = store.use(placeStates)
-  for (const workspace of await states.due(now - SWEEP_MS))
-    await sweep(await states.claim(workspace, now - SWEEP_MS, now), channelsOf(workspace), store, now)
+  const due = (await states.due(now - SWEEP_MS)).values()
+  const failures: unknown[] = []
+  async function work(): Promise<void> {
+    for (const workspace of due) {
+      const claiming = states.claim(workspace, now - SWEEP_MS, now)
+      await claiming
+        .then((rows) => sweep(rows, channelsOf(workspace), store, now))
+        .catch((error) => failures.push(error))
+    }
+  }
+  await Promise.all(Array.from({ length: SWEEPS_AT_ONCE }, work))
+  if (failures.length > 0) throw failures[0]
 }

@@ -1,6 +1,7 @@
 // A channel's state follows its platform: at its first use, by an event and by the sweep.
 
 import { expect, test } from 'vitest'
+import { sweepPlaces } from '../../../src/core/access/places.ts'
 import type { PlaceFacts } from '../../../src/core/platform/watching.ts'
 import { openTeam } from '../../support/team.ts'
 
@@ -78,4 +79,19 @@ test('an answer asks about no channel that is known, and a sweep asks about all 
 
   await team.wait(4)
   expect(asked.map((places) => places.toSorted())).toEqual([['leads', 'reviews', 'team']])
+})
+
+test("a workspace that fails doesn't keep another's channel open", async () => {
+  const { team, states, write, isRead } = await openOffice()
+  await write()
+  await team.say('/slo', { workspace: 'aaa' })
+  states.set('reviews', 'private')
+  function channelsOf(workspace: string) {
+    if (workspace === 'aaa') throw new Error('broken')
+    return team.poster.channels?.(workspace)
+  }
+  const later = team.askerOf({}).now.epochMilliseconds + 240_000
+
+  await expect(sweepPlaces(await team.parts.store(), channelsOf, later)).rejects.toThrow('broken')
+  expect(await isRead()).toBe(false)
 })
