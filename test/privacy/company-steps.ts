@@ -27,7 +27,9 @@ async function expectSaved(saving: ReturnType<Company['order']>, { story }: Comp
 async function logIncident(company: Company, place: Place, team: Channel, more = ''): Promise<Marker['on']> {
   const nth = company.story.length
   const when = `2027-05-0${1 + (Math.floor(nth / 24) % 5)} ${`${nth % 24}`.padStart(2, '0')}:00`
-  const saving = company.order(`/slo log name=${team.slo} when="${when} for 5m" ${more}`, place)
+  // In the one private thread it would join that thread's review, where only the latest title and postmortem show.
+  const from = place.privateThread && !more ? { channel: team } : place
+  const saving = company.order(`/slo log name=${team.slo} when="${when} for 5m" ${more}`, from)
   await expectSaved(saving, company)
   return { number: (await saving).answer.id, team }
 }
@@ -121,9 +123,11 @@ const shareReview: Step = async (company, dice) => {
   if (own.length === 0) return
   const marker = pick(own, dice)
   const isPostmortem = marker.kind === 'postmortem'
-  const shown = await company.order(`/slo ${isPostmortem ? 'postmortem' : 'review'} ${marker.on?.number}`, marker)
+  const card = await company.order(`/slo review ${marker.on?.number}`, marker)
+  const shown = isPostmortem ? await company.order(`/slo postmortem ${marker.on?.number}`, marker) : card
   if (!(await company.press(shown, /^Share with the workspace/, marker).then(agreeing(company, marker)))) return
-  for (const each of own.filter((it) => isSamePlace(it, marker) && it.on?.number === marker.on?.number))
+  const numbers: unknown[] = card.answer.incidents.map(({ id }: { id: number }) => id)
+  for (const each of own.filter((it) => isSamePlace(it, marker) && numbers.includes(it.on?.number)))
     each.isShared ||= (each.kind === 'postmortem') === isPostmortem
 }
 

@@ -32,6 +32,16 @@ const PROGRAMS = [
   ['actions', { as: 'checklist' }],
   ['audit', {}],
 ] as const
+const changesOf = (number: number): string[] => [
+  `/slo edit ${number} severity=SEV2`,
+  `/slo edit ${number} 7m`,
+  `/slo edit ${number} note="another reason"`,
+  `/slo note #${number} cause: another pool`,
+  `/slo note #${number} title: another title`,
+  `/slo action done 1 incident=${number}`,
+  `/slo remove ${number}`,
+]
+const MOST_CHANGED = 4
 /** These buttons are a member's way to show more people something. */
 const SHARES = /^(Share|Always answer here)$/
 const MOST_PRESSES = 25
@@ -63,6 +73,16 @@ async function askEverything(company: Company, place: Place, role: Role): Promis
   const faults = missed.map(([marker, say]) => `${who} doesn't get ${company.describe(marker)}, by ${say}`)
   expect(faults, company.story.join('\n')).toEqual([])
   if (isMember && !place.privateThread) for (const [form, raw] of PROGRAMS) await company.read(form, raw, place)
+}
+
+/** A receipt or a question before a change may quote what it's about. Whatever is saved is taken back. */
+async function changeEverything(company: Company, place: Place, role: Role): Promise<void> {
+  const numbers = new Set(company.markers.flatMap(({ on }) => on?.number ?? []))
+  for (const say of [...numbers].slice(0, MOST_CHANGED).flatMap(changesOf)) {
+    const got = await company.send({ say }, place, role)
+    const saved = (await company.press(got, /^Yes/, place)) ?? got
+    await company.press(saved, /^Undo/, place)
+  }
 }
 
 /** Also those of members' private answers, and those that change something. */
@@ -110,8 +130,12 @@ test('everybody gets the rows that they may read, and nobody gets any other', { 
     for (const place of company.living()) await askEverything(company, place, 'member')
     for (const [place, role] of strangersOf(company)) await askEverything(company, place, role)
     for (const hours of [1, 18, 72, 22 * 24]) await company.wait(hours * 60)
-    for (const [place, role] of strangersOf(company)) await pressMembersButtons(company, place, role)
+    for (const [place, role] of strangersOf(company)) {
+      await changeEverything(company, place, 'member')
+      await changeEverything(company, place, role)
+      await pressMembersButtons(company, place, role)
+    }
     await company.wait(1)
   })
-  await fc.assert(property, { numRuns: Number(process.env.RUNS ?? 2), endOnFailure: true })
+  await fc.assert(property, { numRuns: Number(process.env.RUNS ?? 3), endOnFailure: true })
 })
