@@ -107,7 +107,7 @@ function changedLine(found: TalkLine, known: Line, setting: Setting): FoundLine[
   if (!mayRevise(known, setting) || isReopened(known)) return compact([closing(found, known)])
   const revised = revisedValues(found, known)
   if (found.kind !== known.kind && !found.isDropped) {
-    const added = addedLine(withReading(valuesOf(found), sources), sources, { review: known.review }, setting)
+    const added = addedLine(withReading(valuesOf(found), sources), known)
     return [{ kind: 'line', known, values: { ...known, isRemoved: true } }, added]
   }
   if (digestOf(revised) === old.digest) return []
@@ -115,18 +115,10 @@ function changedLine(found: TalkLine, known: Line, setting: Setting): FoundLine[
     ...old,
     ...(revised.isDone !== known.isDone && { hasClosed: revised.isDone }),
   })
-  const hasNewWords = values.text !== known.text || values.owner !== known.owner || values.ticket !== known.ticket
-  const { sharedWith = known.sharedWith } = hasNewWords ? setting.placeLine(values, sources, known.review) : {}
-  return [
-    { kind: 'line', known, values: { ...values, sharedWith: sharedWith === known.sharedWith ? sharedWith : null } },
-  ]
+  return [{ kind: 'line', known, values }]
 }
 
-const addedLine = (values: Values, sources: readonly Said[], { review }: Story, setting: Setting): FoundLine => ({
-  kind: 'line',
-  review,
-  values: { ...values, ...setting.placeLine(values, sources, review) },
-})
+const addedLine = (values: Values, { review }: Story): FoundLine => ({ kind: 'line', review, values })
 
 /** An outage's title and its time of detection, unless a person has set or dropped those. */
 function fieldsOf(outage: TalkOutage, story: Story, setting: Setting): FoundLine[] {
@@ -140,10 +132,10 @@ function fieldsOf(outage: TalkOutage, story: Story, setting: Setting): FoundLine
     if (isForeign || !setting.keepsWords(field.text, sources)) return []
     const values = withReading(field, sources)
     const known = setting.record.lines.findLast(({ review, kind }) => review === story.review && kind === field.kind)
-    if (!known) return addedLine(values, sources, story, setting)
+    if (!known) return addedLine(values, story)
     const isOpen = mayRevise(known, setting) && sources.some(setting.isFresh)
     if (!isOpen || digestOf(field) === readingOf(known).digest) return []
-    return { kind: 'line', known, values: { ...values, ...setting.placeLine(values, sources, story.review) } }
+    return { kind: 'line', known, values }
   })
 }
 
@@ -173,7 +165,7 @@ export function lineFindings(
     if (!story || line.isDropped || !setting.keepsWords(words, line.sources)) return []
     const others = setting.record.lines.filter(({ review }) => review === story.review)
     if (others.length >= MOST_LINES || isKnown(line, others)) return []
-    return addedLine(withReading(valuesOf(line), line.sources), line.sources, story, setting)
+    return addedLine(withReading(valuesOf(line), line.sources), story)
   })
   return [...fields, ...found]
 }

@@ -22,12 +22,6 @@ export interface Setting {
   originsOf(slo: SloRow | undefined, sources: readonly Said[]): readonly Origin[]
   /** The review that a new outage joins, or else the key and the beginning of a new one. Undefined is the thread's. */
   reviewOf(outage: TalkOutage, figures: Figures, on: Affected): Story
-  /** Where a line is kept, and who else may read it. */
-  placeLine(
-    line: Pick<Line, 'text'> & Partial<Line>,
-    sources: readonly Said[],
-    review: string | undefined,
-  ): Partial<Line>
 }
 
 export interface Story {

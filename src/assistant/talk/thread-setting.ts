@@ -88,7 +88,6 @@ export async function loadThreadSetting(turn: Turn, talk: Talk): Promise<ThreadS
     mayRevise: () => false,
     originsOf: (slo, sources) => originFor(slo, sources, turn),
     reviewOf: ({ id }, figures) => ({ review: isThreads(figures) ? own?.review.id : id }),
-    placeLine: () => ({}),
   }
 }
 

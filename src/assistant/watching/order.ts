@@ -1,12 +1,12 @@
 // /slo watch: turns watches on and off, and shows how far they've read.
 
 import { OPEN } from '../../core/access/rules.ts'
-import { type Raw, sloCall } from '../../core/call.ts'
+import { type Call, type Raw, sloCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import { optional } from '../../core/option.ts'
 import type { FoundChannel } from '../../core/platform/watching.ts'
 import { Refusal } from '../../core/refusal.ts'
-import { compact, type Reply } from '../../core/reply.ts'
+import { type Reply, text } from '../../core/reply.ts'
 import { offerAlwaysAnswer } from '../../core/run/outsiders.ts'
 import { goAhead, subcommand } from '../../core/subcommand.ts'
 import { listText } from '../../format/text.ts'
@@ -64,10 +64,23 @@ async function hasSloFor(source: FoundChannel, reader: Reader, scope: Scope): Pr
   return !isPattern(source) && watchedSlos(await readerIn({ ...scope, ...source }, scope)).length > 0
 }
 
+const openCall = ({ channel, since }: Order): Call => sloCall('watch', { turn: 'on', channel, since, opens: 'yes' })
+
+/** @param closed the SLOs of the asker's channel that would do if they were open */
+function askForSlo(closed: readonly SloRow[], order: Order, context: Context): Reply {
+  if (context.asker.direct) throw cannot("There's no open SLO to count outages on. Save one in your team's channel.")
+  if (closed.length === 0) return firstSloForm(order, context)
+  const why = `To watch another channel, ${namesOf(closed)} must be open. Every channel can then see the budget and the incidents, and log on it.`
+  throw new Refusal('not-here', why).offering([{ label: 'Open and watch', call: openCall(order) }])
+}
+
 /** Resolves to whether the watch is new. */
-async function ensureWatched(source: FoundChannel, scope: Scope): Promise<boolean> {
+async function ensureWatched(source: FoundChannel, { channel }: Order, scope: Scope): Promise<boolean> {
   const isNew = !(await isWatchedAlready(source, scope))
   if (isNew) await startWatch(source, scope)
+  const watch = await scope.watches.find({ ...scope, ...source })
+  // A channel that is ordered by its name no longer ends with its pattern.
+  if (channel && watch?.pattern) await scope.watches.change(watch, { pattern: null })
   return isNew
 }
 
@@ -78,39 +91,38 @@ async function limitText(source: FoundChannel, closed: readonly SloRow[], scope:
   return isTeams ? "That channel has SLOs of its own, so talk that I haven't read there only holds those." : undefined
 }
 
-async function turnOn({ channel, since, opens }: Order, scope: Scope<Context>): Promise<Reply> {
-  const { context, watches } = scope
-  // A time that is refused mustn't leave a new watch behind.
-  if (since) await readSince(since, scope)
-  if (!context.model?.mayWrite)
-    throw cannot('Watching needs a language model with NINES_MODEL_WRITING on, and I have none here.')
-  const source = await findSource(channel, scope)
-  const isHere = source.place === scope.place
-  const reader = await openReader(context)
-  const unopened = isHere ? [] : reader.slos.filter(({ place, shared }) => place === scope.place && shared !== OPEN)
-  const opened = opens && unopened.length > 0 && (await openSlos(unopened, reader))
-  const closed = opened ? [] : unopened
-  const openCall = sloCall('watch', { turn: 'on', channel, since, opens: 'yes' })
-  if (!opened && !(await hasSloFor(source, reader, scope))) {
-    if (context.asker.direct) throw cannot("There's no open SLO to count outages on. Save one in your team's channel.")
-    if (closed.length === 0) return firstSloForm({ channel, since }, context)
-    const why = `To watch another channel, ${namesOf(closed)} must be open. Every channel can then see the budget and the incidents, and log on it.`
-    throw new Refusal('not-here', why).offering([{ label: 'Open and watch', call: openCall }])
-  }
-
-  const isNew = await ensureWatched(source, scope)
-  const watch = await watches.find({ ...scope, ...source })
-  // A channel that is ordered by its name no longer ends with its pattern.
-  if (channel && watch?.pattern) await watches.change(watch, { pattern: null })
+/** The status, with an offer to open the SLOs that the watch can't count on, or else to read the past of a new one. */
+async function watchReply(source: FoundChannel, closed: readonly SloRow[], order: Order, scope: Scope<Context>) {
+  const { channel, since } = order
+  const { context } = scope
+  const isNew = await ensureWatched(source, order, scope)
   const named = channel && source.place
   if (since && !isNew) return orderPast({ since, named }, scope)
-  const lead = compact([opened, await limitText(source, closed, scope)]).join(' ')
-  const opening = closed.length > 0 && context.button(`Open ${closed.length > 1 ? 'them' : 'it'}`, openCall)
+  const lead = (await limitText(source, closed, scope)) ?? ''
+  const opening = closed.length > 0 && context.button(`Open ${closed.length > 1 ? 'them' : 'it'}`, openCall(order))
   const status = await statusReply(lead, scope, { named, buttons: [opening] })
-  const reply = isNew && !opening ? await withPastOffer(status, { since, named }, scope) : status
+  if (!isNew) return status
+  const reply = opening ? status : await withPastOffer(status, { since, named }, scope)
   // This channel's own notice is public already.
-  if (isHere) return isNew ? offerAlwaysAnswer(reply, context) : reply
-  return isNew || opened ? { ...reply, public: true } : reply
+  return source.place === scope.place ? offerAlwaysAnswer(reply, context) : { ...reply, public: true as const }
+}
+
+async function turnOn(order: Order, scope: Scope<Context>): Promise<Reply> {
+  const { place: here, context } = scope
+  // A time that is refused mustn't leave a new watch behind.
+  if (order.since) await readSince(order.since, scope)
+  if (!context.model?.mayWrite)
+    throw cannot('Watching needs a language model with NINES_MODEL_WRITING on, and I have none here.')
+  const source = await findSource(order.channel, scope)
+  const reader = await openReader(context)
+  const closed = source.place === here ? [] : reader.slos.filter((slo) => slo.place === here && slo.shared !== OPEN)
+  if (order.opens && closed.length > 0) {
+    const opened = await openSlos(closed, reader)
+    const reply = await watchReply(source, [], order, scope)
+    return { ...reply, public: true, blocks: [text(opened), ...reply.blocks] }
+  }
+  if (!(await hasSloFor(source, reader, scope))) return askForSlo(closed, order, context)
+  return watchReply(source, closed, order, scope)
 }
 
 /** A watch can be ended after its operator has turned watching off, or its unread talk would stay in every verdict. */

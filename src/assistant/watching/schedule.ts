@@ -10,7 +10,7 @@ import { clockOf } from '../../values/asker-zone.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { timeText } from '../../values/time-text.ts'
 import type { CardReplies } from './card-replies.ts'
-import { startCheck } from './check-watch.ts'
+import { startCheck, type WatchCheck } from './check-watch.ts'
 import type { KnownWatches } from './known-watches.ts'
 import type { JobOutcome, RunLeased } from './leased.ts'
 import { needsProbe, probeFound } from './patterns.ts'
@@ -92,6 +92,17 @@ export function createSchedule({ store, known, asChannel, leased, replies, hasFe
   const needingUpkeep = (workspace: string, isMeant: IsMeant, now: Ms): WatchRow[] =>
     known.ofWorkspace(workspace).filter((watch) => isMeant(watch) && needsUpkeep(watch, startedAt ?? now, now))
 
+  async function sweepOne(watch: WatchRow, check: WatchCheck, scope: Scope): Promise<JobOutcome> {
+    const { workspace, now } = scope
+    const key = keyOf(watch)
+    const work = (): Promise<JobOutcome> => keepUp(watch, check, startedAt ?? now, scope)
+    const outcome = await leased(workspace, `watch-sweep/${watch.place}`, work)
+    if (outcome === 'done') unsweptSince.delete(key)
+    else unsweptSince.set(key, unsweptSince.get(key) ?? now)
+    if (outcome === 'failed') failedAt.set(`sweep ${key}`, now)
+    return outcome
+  }
+
   /** Patterns come first, since they may find more channels. It's `busy` if another replica is at any, and else `failed` if any has. */
   async function sweep(workspace: string, isMeant: IsMeant, now: Ms): Promise<JobOutcome> {
     const [first] = needingUpkeep(workspace, isMeant, now)
@@ -100,16 +111,8 @@ export function createSchedule({ store, known, asChannel, leased, replies, hasFe
     await asChannel(first, now, async (scope) => {
       const check = startCheck(scope)
       for (const arePatterns of [true, false]) {
-        for (const watch of needingUpkeep(workspace, (each) => isMeant(each) && isPattern(each) === arePatterns, now)) {
-          const key = keyOf(watch)
-          const outcome = await leased(workspace, `watch-sweep/${watch.place}`, () =>
-            keepUp(watch, check, startedAt ?? now, scope),
-          )
-          if (outcome === 'done') unsweptSince.delete(key)
-          else unsweptSince.set(key, unsweptSince.get(key) ?? now)
-          if (outcome === 'failed') failedAt.set(`sweep ${key}`, now)
-          outcomes.add(outcome)
-        }
+        const due = needingUpkeep(workspace, (each) => isMeant(each) && isPattern(each) === arePatterns, now)
+        for (const watch of due) outcomes.add(await sweepOne(watch, check, scope))
         await known.refresh()
       }
     })
@@ -180,6 +183,11 @@ export function createSchedule({ store, known, asChannel, leased, replies, hasFe
     return (now - since >= waitMs || replies.isDue(watch, now)) && !isFailing('read', watch, now)
   }
 
+  async function readIfDue(watch: WatchRow, since: Ms, now: Ms): Promise<void> {
+    if (!isDue(watch, since, now)) return
+    if ((await readUpTo(watch, now)) === 'failed') failedAt.set(`read ${keyOf(watch)}`, now)
+  }
+
   /** Does what is due for the watches that were ordered in one channel, which is only told of the one that has waited longest. */
   async function doDueWork(orderer: InPlace, unread: readonly UnreadChannel[], now: Ms): Promise<void> {
     const { workspace } = orderer
@@ -193,8 +201,7 @@ export function createSchedule({ store, known, asChannel, leased, replies, hasFe
     for (const { since, ...channel } of unread) {
       const watch = own().find((each) => keyOf(each) === keyOf(channel))
       if (!watch) continue
-      if (isDue(watch, since, now) && (await readUpTo(watch, now)) === 'failed')
-        failedAt.set(`read ${keyOf(watch)}`, now)
+      await readIfDue(watch, since, now)
       if (isFailing('read', watch, now)) waiting.push({ watch, since })
     }
     const [late] = waiting.filter(({ since }) => now - since >= DAY_MS).sort((a, b) => a.since - b.since)

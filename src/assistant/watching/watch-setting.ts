@@ -74,7 +74,6 @@ export async function loadWatchSetting(
       const audience = slo && !mayBePrivate(scope.watch) ? 'public' : origin.audience
       return [{ ...origin, audience, author: '', toldAt, thread: conversationOf(homeMessage(sources), scope) }]
     },
-    placeLine: () => ({}),
     reviewOf({ id, sources }) {
       const first = homeMessage(sources)
       return { review: id, begins: { thread: conversationOf(first, scope), link: first?.link ?? null } }

@@ -82,6 +82,13 @@ describe('an order', () => {
     expect(plainReply(await team.press(reply, 'Open it', { place: 'quiet' }))).toContain('index is now open')
   })
 
+  test('asks to open the only SLO, since the watch would have nothing to count on', async () => {
+    const team = await openTeam({ orders: ['/slo set checkout 99.9 30d private'] })
+    const reply = await team.press(await team.send('/slo watch #incidents'), 'Open and watch')
+
+    expect(plainReply(reply)).toMatch(/checkout is now open.*I watch #incidents/s)
+  })
+
   test("says so if another team's channel won't hold the asker's deploys", async () => {
     expect(await (await openCompany()).ask('/slo watch #find')).toContain('only holds those')
   })
