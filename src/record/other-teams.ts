@@ -65,7 +65,10 @@ function reachOfUnplaced({ service, objective, audience }: Incident, reader: Rea
 export function reachOf(incident: Incident, before: Incident | null, reader: Reader): Reach {
   const { slo, service, audience, toldIn, mayBeOn = null } = incident
   const hasSameTarget = (before?.objective === null) === (incident.objective === null)
-  if (before?.slo === slo && before.service === service && hasSameTarget) return { audience, mayBeOn }
+  // Giving it a target needs no member's Yes, so a guest's lets no team go.
+  const isGuestsTarget = incident.objective !== null && reader.viewer.role !== 'member'
+  const isOnSame = before?.slo === slo && before.service === service
+  if (isOnSame && (hasSameTarget || isGuestsTarget)) return { audience, mayBeOn }
   const isToldHere = toldIn === reader.viewer.place && audience !== 'thread' && !reader.viewer.isPrivate
   if (isToldHere && slo === null) return reachOfUnplaced(incident, reader)
   // Nobody has said which SLO it's on yet.

@@ -64,3 +64,14 @@ test("an incident channel's outage goes on holding if somebody elsewhere names a
   expect((await team.say('/slo edit 1 service=website', { place: 'leads' })).text).toContain('#1 on website')
   expect(await team.verdict()).toBe('depends')
 })
+
+test.each(['we', 'checkout and search'])(
+  'a guest lets no team go by giving a target to “%s were down”',
+  async (what) => {
+    const team = await openCompany()
+    const guest = { ...INCIDENT, ...GUEST }
+    await team.send({ say: `${what} were completely down from 14:00 to 16:00 today` }, guest)
+    expect((await team.say('/slo edit 1 target=99', guest)).text).toContain('99%')
+    expect(await team.verdict()).toBe('depends')
+  },
+)
