@@ -131,11 +131,11 @@ export async function movedAlong(kept: Incident, gone: readonly Incident[], read
 }
 
 /** Throws a Refusal unless their notes have the same readers. One that can't be read here stays with its incident. */
-function joinedNote(incidents: readonly Incident[], { viewer }: Turn): Partial<Incident> {
+function joinedNote(incidents: readonly Incident[]): Partial<Incident> {
   const noted = incidents.filter(({ note }) => note !== '')
   const [first] = noted
   if (!first) return {}
-  const readers = noted.map(({ notedIn }) => (!notedIn || viewer.open.has(notedIn) ? WORKSPACE : notedIn))
+  const readers = noted.map(({ notedIn }) => notedIn ?? WORKSPACE)
   if (new Set(readers).size > 1)
     throw new Refusal(
       'not-here',
@@ -165,7 +165,7 @@ export const join = subcommand({
       failed: kept.failed === null ? null : incidents.reduce((total, { failed }) => total + (failed ?? 0), 0),
       severity: first('severity'),
       lead: first('lead'),
-      ...joinedNote(incidents, turn),
+      ...joinedNote(incidents),
     }
     const edits = [
       changed('incident', kept, values),

@@ -14,7 +14,7 @@ import { FIELDS } from '../../values/review/kinds.ts'
 import { rivalsFor } from '../../values/slo-names.ts'
 import { dismissButton, replyButtons } from '../buttons.ts'
 import { askAboutHolds } from '../hold-question.ts'
-import { leadsReviews, withOpenFigure } from '../interview/ask.ts'
+import { withOpenFigure } from '../interview/ask.ts'
 import { linesReceipt } from '../lines/receipt.ts'
 import { incidentReceipt } from '../receipt.ts'
 import { suggestionQuestion } from '../suggestions.ts'
@@ -29,17 +29,10 @@ const outageButtons = async (incident: Incident, turn: Turn): Promise<Maybe<Butt
   incident.counts === 'yes' && dismissButton(incident, turn.context),
 ]
 
-const withoutQuestion = (reply: Reply): Reply => ({
-  ...reply,
-  parts: (reply.parts ?? []).filter((part) => !('role' in part) || part.role !== 'question'),
-})
-
 async function outageReply(change: Change, turn: Turn, isBrief: boolean): Promise<Reply | undefined> {
   const kept = editsOf('incident', change).flatMap(({ after }) => after ?? [])
   if (kept.length === 0) return undefined
-  const receipt = await incidentReceipt(change, turn)
-  // A review that Nines leads asks which SLO it was by itself.
-  const reply = leadsReviews(turn.context) ? withoutQuestion(receipt) : receipt
+  const reply = await incidentReceipt(change, turn)
   const [only] = kept
   if (!only || kept.length > 1 || only.isRemoved) return reply
   // That receipt asks which team's SLO it was.

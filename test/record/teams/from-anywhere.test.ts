@@ -187,6 +187,15 @@ describe('in a closed place', () => {
     expect(await secondsOf(team)).toEqual([2400])
     expect(JSON.stringify((await team.say('/slo review 1')).reply)).not.toContain('zebra')
   })
+
+  test("a join doesn't give one open channel's note to another, which may have guests", async () => {
+    const team = await openCompany()
+    await team.say('/slo edit 1 note=failover')
+    await team.say('/slo log checkout 15:00-15:10 the zebra key', LEADS)
+    await team.say('/slo join 1, 2')
+
+    expect(JSON.stringify((await team.say('/slo incidents', GUEST)).reply)).not.toContain('zebra')
+  })
 })
 
 describe('numbers', () => {
