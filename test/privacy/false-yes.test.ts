@@ -75,3 +75,16 @@ test.each(['we', 'checkout and search'])(
     expect(await team.verdict()).toBe('depends')
   },
 )
+
+test('an outage counts if it is told again in a closed channel once its SLO is open', async () => {
+  const team = await openCompany()
+  const say = 'checkout was completely down from 14:00 to 16:00 today'
+  await team.say('/slo set checkout shared=yes', PAY)
+  await team.say('/slo share off', INCIDENT)
+  await team.send({ say }, INCIDENT)
+  await team.say('/slo set checkout shared=open', PAY)
+  expect(await team.verdict()).toBe('yes')
+
+  await team.send({ say }, { ...INCIDENT, thread: 'later' })
+  expect(await team.verdict()).toBe('no')
+})

@@ -8,6 +8,7 @@ import { mayWriteIncident } from '../../record/permissions.ts'
 import { allTimed, endOf, phasesBetween } from '../../record/phases.ts'
 import { incidentsOn, isGuests, type Reader, type SeenReview, sloOf } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
+import { audienceFor } from '../../record/rows.ts'
 import {
   EVERYTHING,
   extentOf,
@@ -73,11 +74,13 @@ function swallows(known: Incident, report: Figures, now: Ms): boolean {
 }
 
 /** What only a thread, a direct chat or a third team's private channel has mustn't swallow a report that more people would see. */
-function standsFor(known: Incident, places: readonly string[]): boolean {
+function standsFor(known: Incident, slo: SloRow, reportedIn: string, reader: Reader): boolean {
   const { isLogged, audience, toldIn } = known
   if (isGuests(known)) return false
   if (isLogged || audience === 'public') return true
-  return audience === 'place' && places.includes(toldIn)
+  // Its channel may have turned public since, or its SLO open.
+  const countsWider = audienceFor(slo, 'member', reader) === 'public'
+  return audience === 'place' && (toldIn === slo.place || (toldIn === reportedIn && !countsWider))
 }
 
 /** A report that lies wholly in a known incident, at no larger share, is taken for that one. */
@@ -90,7 +93,7 @@ export async function findSame(
   const slo = sloOf(affected, reader)
   if (!slo) return undefined
   const known = await nearby(slo, [figures], reader)
-  return known.find((each) => standsFor(each, [slo.place, toldIn]) && swallows(each, figures, reader.now))
+  return known.find((each) => standsFor(each, slo, toldIn, reader) && swallows(each, figures, reader.now))
 }
 
 /** People remember a start this far off. */
@@ -111,7 +114,7 @@ export async function findMeant(
     return isOneRun && isNear && figures.failed === null && retoldFigures(known, figures, reader.now) !== undefined
   }
   return (await nearby(slo, [figures], reader)).find(
-    (each) => standsFor(each, [slo.place, reader.viewer.place]) && mayEnd(each),
+    (each) => standsFor(each, slo, reader.viewer.place, reader) && mayEnd(each),
   )
 }
 
