@@ -1,9 +1,8 @@
 // Finds out which channels are public: when the core asks, and when an event says that one has changed.
 
-import type { App, webApi } from '@slack/bolt'
+import type { App, Context, webApi } from '@slack/bolt'
 import type { Bot } from '../../src/core/bot.ts'
 import { MOST_ASKED_ALONE, type PlaceFacts } from '../../src/core/platform/watching.ts'
-import type { Channels } from './channels.ts'
 import { reasonOf } from './errors.ts'
 import { eventWorkspace, teamOf } from './receive.ts'
 
@@ -125,8 +124,11 @@ function changedChannel({ type, subtype, user, channel }: ChannelEvent, botUser?
   return typeof channel === 'string' ? channel : channel?.id
 }
 
+/** The workspace that a channel is stored under. */
+type Home = (context: Context, workspace: string, place: string) => Promise<string>
+
 /** Tells the core of a change before its next sweep would. Events can come late or twice, so Slack is asked how things stand now. */
-export function addPlaceChanges(app: App, { notePlace }: Bot, home: Channels['home']): void {
+export function addPlaceChanges(app: App, { notePlace }: Bot, home: Home): void {
   app.use(async ({ body, context, client, next }) => {
     const { event = {} } = body as { readonly event?: ChannelEvent }
     const place = changedChannel(event, context.botUserId)

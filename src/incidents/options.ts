@@ -1,11 +1,10 @@
 // The kinds of values that the subcommands of a review take.
 
-import { optional, type ValueKind } from '../core/option.ts'
+import type { ValueKind } from '../core/option.ts'
 import { quoted, Refusal } from '../core/refusal.ts'
-import { listText } from '../format/text.ts'
 import { SET_EXAMPLE } from '../slos/choose.ts'
+import { oneOf } from '../slos/options.ts'
 import type { Ms } from '../store/schema.ts'
-import { leadingWords } from '../values/leading.ts'
 import { kindOfLabel, LINE_KINDS } from '../values/review/kinds.ts'
 
 export const NOTE_EXAMPLE = '/slo note cause: the disk filled up'
@@ -30,30 +29,6 @@ export const instant: ValueKind<Ms> = {
     throw new Refusal('bad-when', `I can't read ${quoted(given)} as a time.`, NOTE_EXAMPLE)
   },
 }
-
-export const oneOf = <T extends string>(
-  name: string,
-  values: readonly T[],
-  synonym: (given: string) => T | undefined = () => undefined,
-): ValueKind<T> => ({
-  name,
-  expects: listText(values, 'or'),
-  example: SET_EXAMPLE,
-  choices: values.map((value) => ({ label: value, value })),
-  leading: (text) => leadingWords(text, (words) => values.includes(words.toLowerCase() as T) || synonym(words)),
-  read(given) {
-    const found = values.find((value) => value === given.toLowerCase()) ?? synonym(given)
-    if (found) return found
-    throw new Refusal(
-      'bad-choice',
-      `I don't know ${quoted(given)}. Use ${listText(values, 'or')}.`,
-      NOTE_EXAMPLE,
-      values,
-    )
-  },
-})
-
-export const TEAMS = { teams: optional(oneOf('scope', ['all']), "All teams', and not just this channel's") }
 
 export const lineKind = oneOf('kind', LINE_KINDS, kindOfLabel)
 

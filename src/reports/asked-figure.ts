@@ -1,6 +1,6 @@
 // The figures that a list of incidents can lead with.
 
-import { oneOf } from '../incidents/options.ts'
+import { oneOf } from '../slos/options.ts'
 import { type ResponseMetric, TIMES } from './spread.ts'
 
 const ACRONYMS = new Map<string, ResponseMetric>([

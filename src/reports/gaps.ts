@@ -1,6 +1,6 @@
 // What a review can lack, and the lines that fill each gap.
 
-import { oneOf } from '../incidents/options.ts'
+import { oneOf } from '../slos/options.ts'
 import { CAUSES, kindOfLabel, LESSONS, type LineKind } from '../values/review/kinds.ts'
 
 export const GAPS = {

@@ -1,8 +1,9 @@
 // The kinds of values that /slo takes. Times and names stay text here, because reading them needs the channel's SLOs and the asker's zone.
 
 import { FOLLOWS_CHANNEL, OPEN, PRIVATE, SHARED } from '../core/access/rules.ts'
-import type { ValueKind } from '../core/option.ts'
+import { optional, type ValueKind } from '../core/option.ts'
 import { quoted, Refusal } from '../core/refusal.ts'
+import { listText } from '../format/text.ts'
 import type { SloRow } from '../store/schema.ts'
 import { clockOf } from '../values/asker-zone.ts'
 import { yesOrNo } from '../values/choice.ts'
@@ -116,3 +117,27 @@ export const sharing: ValueKind<SloRow['shared']> = {
 }
 
 export const sloName: ValueKind<string> = { ...words('name', 'the name of an SLO'), stored: true, anyWords: true }
+
+export const oneOf = <T extends string>(
+  name: string,
+  values: readonly T[],
+  synonym: (given: string) => T | undefined = () => undefined,
+): ValueKind<T> => ({
+  name,
+  expects: listText(values, 'or'),
+  example: SET_EXAMPLE,
+  choices: values.map((value) => ({ label: value, value })),
+  leading: (text) => leadingWords(text, (words) => values.includes(words.toLowerCase() as T) || synonym(words)),
+  read(given) {
+    const found = values.find((value) => value === given.toLowerCase()) ?? synonym(given)
+    if (found) return found
+    throw new Refusal(
+      'bad-choice',
+      `I don't know ${quoted(given)}. Use ${listText(values, 'or')}.`,
+      '/slo note cause: the disk filled up',
+      values,
+    )
+  },
+})
+
+export const TEAMS = { teams: optional(oneOf('scope', ['all']), "All teams', and not just this channel's") }

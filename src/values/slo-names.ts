@@ -131,7 +131,7 @@ function withDistinctNames(slos: readonly SloRow[], place: string, channels: Rea
     const namesakes = byKey.get(slo.key) ?? []
     if (namesakes.length === 1) return slo
     const channel = channels.get(slo.place)
-    // Discord lets two channels have one name.
+    // On some platforms, two channels can have one name.
     const isUnique = namesakes.every((other) => other === slo || channels.get(other.place) !== channel)
     const named = namesWith(slo, isUnique ? channel : undefined)
     if (!slo.isOthers) return { ...slo, formerKeys: [...formerKeysOf(slo), ...named.map(nameKey)].join('\n') || null }

@@ -12,10 +12,10 @@ import { hereOf, openReader, type Reader } from '../../record/reader.ts'
 import { receipt, type Turn } from '../../record/receipt.ts'
 import { added, deleted } from '../../record/rows.ts'
 import { ifAnswered } from '../../runtime/timeout.ts'
+import { oneOf } from '../../slos/options.ts'
 import type { Line } from '../../store/record.ts'
 import { todayOf } from '../../values/day.ts'
 import { partlyReadDeadline } from '../../values/due-day.ts'
-import { oneOf } from '../options.ts'
 import { LAST_WEEK, LATEST_DAYS, MORNING } from './reminder-days.ts'
 
 export const remindersAnswer = z.strictObject({ type: z.literal('reminders'), on: z.boolean() })
