@@ -185,6 +185,26 @@ test('the relapse of an excluded incident holds deploys', async () => {
   expect(await team.isOpen()).toBe(false)
 })
 
+test.each([
+  ['a member', 'it was their printer', {}, true],
+  ['a guest', 'it was their printer', { person: GUEST.person }, false],
+  ['an app', 'it was their printer', { isApp: true }, false],
+  ['a quote', 'they write:\n> it was their printer', {}, false],
+])('a report without a share is withdrawn by a member alone: %s', async (_, words, whose, isGone) => {
+  const team = await openTalkingTeam('questions')
+  const phases = [phase('14:00', '16:00', '?')]
+  team.model.reads(finding('customer', { phases }))
+  await team.talk('a customer says that checkout was down 14:00-16:00')
+  await team.askThere('what do you make of that?')
+  team.model.reads((request) =>
+    finding(/\[\d+\].*they write/.test(request) ? 'they write' : 'printer', { phases, state: 'withdrawn' })(request),
+  )
+  await team.talk(words, whose)
+  await team.askThere('so?')
+
+  expect(await team.isOpen()).toBe(isGone)
+})
+
 test('a verdict offers to agree if somebody has said that there was no outage', async () => {
   const { team } = await afterQuestion()
   team.model.reads(finding('false alarm', { state: 'withdrawn' }))

@@ -222,6 +222,7 @@ describe('a mention', () => {
 
   test('stays in a policy until that person deletes their data', async () => {
     const chat = openChat()
+    await chat.say('/slo set checkout 99.9 30d')
     expect((await chat.say(`/slo policy Ask ${sam} before any deploy`)).text).toMatch(/Ask @\w+ before/)
     const asked = await chat.say('/nines privacy delete')
     await chat.press(asked.tokenOf(asked.labels[0] ?? ''))

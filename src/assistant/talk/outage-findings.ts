@@ -64,9 +64,20 @@ function newOutages(found: TalkOutage, figures: Figures, story: Story, setting: 
   return setting.originsOf(slo, tellersOf(found)).map((origin) => ({ kind: 'outage' as const, ...common, origin }))
 }
 
-/** Whether a member's own words have the new values. Nothing backs that an outage was planned, or was none. */
-function isBacked(found: TalkOutage, incident: Incident, { record, clock }: Setting): boolean {
-  if (found.isWithdrawn || found.isPlanned || found.isForeign) return false
+/**
+ * Whether members have cleared up a report for which nobody had given a share. A later first reading wouldn't have found an outage
+ * there, so the record mustn't depend on when the talk was read.
+ */
+function isClearedUp({ sources }: TalkOutage, { phases, failed }: Incident, { isFresh }: Setting): boolean {
+  const hasSize = failed !== null || phases.some(({ share }) => share.isStated)
+  return !hasSize && sources.filter(isFresh).every(({ text, ownWords }) => ownWords === text)
+}
+
+/** Whether a member's own words have the new values. Nothing backs that an outage was planned. */
+function isBacked(found: TalkOutage, incident: Incident, setting: Setting): boolean {
+  const { record, clock } = setting
+  if (found.isPlanned || found.isForeign) return false
+  if (found.isWithdrawn) return isClearedUp(found, incident, setting)
   const known = outageOf(incident, record, clock)
   if (areTypedByMembers(found, known, found.sources, clock)) return true
   return !incident.phases.every(isExact) && isNarrowedByMembers(found, known, incident.toldAt, clock)

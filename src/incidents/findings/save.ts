@@ -66,7 +66,7 @@ function mayReplace({ incident, origin }: OtherFigures, { isReading }: Saving): 
   return !origin || reachesAll(origin, incident)
 }
 
-/** Only a member's words make an outage cheaper, but any may end one. Nothing backs that it was planned, or was none. */
+/** Only a member's words make an outage cheaper, but any may end one. */
 function replacement({ incident, figures, isBacked, on, details, origin, settles }: OtherFigures): Edit[] {
   const { severity = null, lead = null } = details ?? {}
   const values = {
@@ -79,7 +79,7 @@ function replacement({ incident, figures, isBacked, on, details, origin, settles
     lead: incident.lead ?? lead,
   }
   if (changedFields(incident, { ...incident, ...values }).length === 0) return []
-  const named = isBacked ? (['start', 'end', 'share', 'failed'] as const) : (['running'] as const)
+  const named = isBacked ? (['start', 'end', 'share', 'failed', 'removal'] as const) : (['running'] as const)
   return [naming([...named, 'slo'], changed('incident', incident, values))]
 }
 
