@@ -149,7 +149,7 @@ export async function suggestionsFor(reader: Reader, incidents: readonly Inciden
 export async function findLines(reader: Reader, filter: Omit<Filter<'line'>, 'workspace'>): Promise<Line[]> {
   const { viewer, workspace, queries } = reader
   const all = await queries.lines(viewer, { workspace, isRemoved: false, ...filter })
-  return all.filter((line) => mayRead(viewer, line)).sort((a, b) => a.number - b.number)
+  return all.filter((line) => mayRead(viewer, line)).sort((a, b) => a.number - b.number || a.addedAt - b.addedAt)
 }
 
 /** A review with as much of it as the viewer may see. */
