@@ -9,6 +9,7 @@ import { figuresText, incidentName, serviceOf } from '../record/describe.ts'
 import {
   asSeen,
   findIncidents,
+  hasOutageOutOfSight,
   hereOf,
   incidentsOn,
   inOrder,
@@ -251,6 +252,8 @@ async function joinedReview({ incident, name }: Which, turn: Turn): Promise<Seen
 export async function findReview(which: Which, call: Call, turn: Turn, { isChange = false } = {}): Promise<SeenReview> {
   const own = which.incident === undefined && which.name === undefined ? await threadReview(turn) : undefined
   if (own && own.incidents.length + own.lines.length > 0) return own
+  if (own && (await hasOutageOutOfSight(own, turn)))
+    throw new Refusal('not-here', "I can't show this thread's incident here any more.", EXAMPLE)
   if (isChange) await checkNotGone(which, call, turn)
   const joined = isChange ? undefined : await joinedReview(which, turn)
   if (joined) return joined

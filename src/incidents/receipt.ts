@@ -253,7 +253,8 @@ export async function incidentReceipt(change: Change, given: Turn): Promise<Repl
   const row = rivals.length > 0 ? [] : compact(await usualButtons(parts, kept, change, turn))
   const answer = await answerFor(change, parts[0] as Part, turn)
   const saved = receipt(change, [words], answer, turn, ...row.slice(0, MOST_BUTTONS - 1))
-  const reply = withParts(saved, heldTeamsCaveat(fresh, turn), ...rivals)
+  const newlyHeld = edits.flatMap(({ before, after }) => (before?.mayBeOn || after.isRemoved ? [] : after))
+  const reply = withParts(saved, heldTeamsCaveat(newlyHeld, turn), ...rivals)
   return {
     ...reply,
     thread: { ...reply.thread, ...(kept && { review: kept.review, hasUnsavedReport: undefined }) },

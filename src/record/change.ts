@@ -14,10 +14,11 @@ import { DAY_MS } from '../values/time.ts'
 import { onStoredRows, tidied } from './complete.ts'
 import { figuresText, revisionText } from './describe.ts'
 import { findUnnamed } from './guard.ts'
+import { mayBeForIncidents, reachIfTakenUp } from './other-teams.ts'
 import { allowedAmong, checkPlace, isNoCheaper, isWorkspacesPolicy, needsMember } from './permissions.ts'
 import { LostRace } from './races.ts'
 import { findIncidents, hereOf, type Reader, sloOf, suggestionsFor } from './reader.ts'
-import { deleted, newId, originOf, suggesting } from './rows.ts'
+import { changed, deleted, newId, originOf, suggesting } from './rows.ts'
 import { asSeenBy, withReadableNotes } from './seen-edits.ts'
 import { mayOverlap } from './size.ts'
 import { type Heading, recordWrites } from './writes.ts'
@@ -135,6 +136,25 @@ const takesUsedName = ({ kind, after }: Edit, { storedSlos }: Reader): boolean =
   kind === 'slo' &&
   storedSlos.some(({ id, place, key }) => id !== after?.id && place === after?.place && key === after.key)
 
+/** A new line or suggestion goes on with its outages. That's a change of its own, so the first one's Undo lets no team go. */
+async function takeUpOutages(saved: readonly Edit[], reader: Reader): Promise<void> {
+  if (!mayBeForIncidents(reader)) return
+  const { queries, workspace } = reader
+  const added = saved.filter(({ before }) => !before)
+  const review = [...new Set(added.flatMap(({ kind, after }) => (kind === 'line' && after?.review) || []))]
+  const id = added.flatMap(({ kind, after }) => (kind === 'suggestion' && after?.incident) || [])
+  const found = await Promise.all([
+    review.length > 0 ? queries.find('incident', { workspace, review, slo: null }) : [],
+    id.length > 0 ? queries.find('incident', { workspace, id, slo: null }) : [],
+  ])
+  const edits = [...new Map(found.flat().map((each) => [each.id, each])).values()].flatMap((incident) => {
+    const reach = reachIfTakenUp(incident, reader)
+    return reach ? changed('incident', incident, reach) : []
+  })
+  const heading = headingOf({ summary: 'keep that it goes on', purpose: 'last-sign' }, false, reader)
+  if (edits.length > 0) await reader.store.use(recordWrites).write(heading, edits)
+}
+
 async function commit(edits: readonly Edit[], terms: Terms, reader: Reader, ifChanged: string): Promise<Change> {
   if (edits.some((edit) => takesUsedName(edit, reader))) throw new Refusal('changed-since', ifChanged)
   await check(edits, terms, reader)
@@ -142,6 +162,7 @@ async function commit(edits: readonly Edit[], terms: Terms, reader: Reader, ifCh
   const conditions = { approves: terms.approves !== undefined, lastSeen: reader.lastSeen }
   const saved = await reader.store.use(recordWrites).write(heading, edits, conditions)
   if (!saved) throw new LostRace(ifChanged)
+  await takeUpOutages(saved, reader)
   const { change: id, reason, purpose, undoes } = heading
   const change = { id, edits: saved, reason, purpose, isUndo: undoes !== null }
   await reader.context.onSaved?.(change)

@@ -53,17 +53,34 @@ export function placedHold(slo: SloRow, reader: Reader): Pick<Hold, 'slo' | 'pla
 
 type Reach = Pick<Incident, 'audience' | 'mayBeOn'>
 
-function reachOfUnplaced({ service, objective, audience }: Incident, reader: Reader): Reach {
+function reachOfUnplaced({ service, objective, audience, mayBeOn }: Incident, reader: Reader): Reach {
   const named = new Set([...othersCalled(service ? [service] : [], reader), ...namedUnseen(reader)])
   const others = named.size > 0 || objective !== null ? [...named] : othersHeld(reader, service)
-  if (others.length === 0) return { audience, mayBeOn: null }
+  // An incident channel may have taken it up, and nobody has said which SLO it's on yet.
+  const isStillHeld = objective === null && mayBeOn?.startsWith(UNNAMED)
+  if (others.length === 0) return { audience, mayBeOn: isStillHeld ? mayBeOn : null }
   const ids = others.map(({ id }) => id).join(' ')
   return { audience: audienceFor(others[0], 'member', reader), mayBeOn: named.size > 0 ? ids : `${UNNAMED} ${ids}` }
+}
+
+/** An unplaced outage from an open channel holds other teams once it goes on in an incident channel. Undefined if nothing changes. */
+export function reachIfTakenUp(incident: Incident, reader: Reader): Reach | undefined {
+  const { slo, objective, mayBeOn, audience, toldIn, service } = incident
+  const { viewer } = reader
+  const holdsNobody = slo === null && objective === null && !mayBeOn && !incident.isRemoved && incident.counts === 'yes'
+  const isFromOpenChannel = toldIn !== viewer.place && audience !== 'thread' && viewer.open.has(toldIn)
+  if (!holdsNobody || !isFromOpenChannel || viewer.here?.visibility === 'unknown') return undefined
+  // Its own channel's SLOs count it already, and in more than their worst case.
+  const others = othersHeld(reader, service).filter(({ place }) => place !== toldIn)
+  const ids = [UNNAMED, ...others.map(({ id }) => id)]
+  return others.length > 0 ? { audience: 'public', mayBeOn: ids.join(' ') } : undefined
 }
 
 /** Who counts an incident, which may change with what it's on. */
 export function reachOf(incident: Incident, before: Incident | null, reader: Reader): Reach {
   const { slo, service, audience, toldIn, mayBeOn = null } = incident
+  const takenUp = before && reachIfTakenUp(incident, reader)
+  if (takenUp) return takenUp
   const hasSameTarget = (before?.objective === null) === (incident.objective === null)
   // Giving it a target needs no member's Yes, so a guest's lets no team go.
   const isGuestsTarget = incident.objective !== null && reader.viewer.role !== 'member'

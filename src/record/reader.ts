@@ -168,6 +168,14 @@ export async function loadReview(reader: Reader, id: string): Promise<SeenReview
   return review && { review, incidents, lines }
 }
 
+/** Whether a review without an incident in sight has one that the viewer knows of, since it was told in a place that they can read. */
+export async function hasOutageOutOfSight({ review, incidents }: SeenReview, reader: Reader): Promise<boolean> {
+  if (incidents.length > 0) return false
+  const { queries, workspace, viewer } = reader
+  const stored = await queries.find('incident', { workspace, review: review.id, isRemoved: false })
+  return stored.some((each) => seesTold(each, undefined, viewer))
+}
+
 /** A review whose incident was joined with another one is empty, so its thread goes on with the one that now has those times. */
 export async function loadFollowed(reader: Reader, id: string): Promise<SeenReview | undefined> {
   const seen = await loadReview(reader, id)

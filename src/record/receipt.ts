@@ -8,7 +8,7 @@ import { listText } from '../format/text.ts'
 import type { Edit, RowKind } from '../store/record.ts'
 import { type Change, undoCall } from './change.ts'
 import { reachesOthers, spreadsNote } from './permissions.ts'
-import type { Reader } from './reader.ts'
+import { hereOf, type Reader, sloOf } from './reader.ts'
 
 /** The reader of a command, whose reply can have buttons. */
 export type Turn = Reader<Context>
@@ -19,7 +19,14 @@ export type Receipt = (change: Change, turn: Turn) => Reply | Promise<Reply>
 export const editsOf = <K extends RowKind>(kind: K, { edits }: Pick<Change, 'edits'>): Edit<K>[] =>
   edits.filter((edit) => edit.kind === kind) as Edit<K>[]
 
+/** Whether it's now on an SLO that only this place sees. */
+function staysHere({ after }: Edit<'incident'>, turn: Turn): boolean {
+  const slo = after && sloOf(after, turn)
+  return !!slo && !slo.shared && slo.place === hereOf(turn.viewer)
+}
+
 function incidentReadersText(edits: readonly Edit<'incident'>[], turn: Turn): string {
+  if (edits.every((edit) => staysHere(edit, turn))) return "can't see the incident any more"
   if (edits.every(({ after }) => !after || after.isRemoved)) return 'can see that too'
   const values = compact([
     ...['times', 'share', 'severity', 'lead'],

@@ -47,7 +47,10 @@ function incidentText(entry: Entry, { before, after }: Edit<'incident'>, reader:
   if (!row && entry.act === 'import') return `imported incidents${service ? ` on ${service}` : ''}`
   if (!row && entry.act === 'unimport') return 'removed imported incidents'
   const name = `${entry.number ? `#${entry.number}` : 'an outage'}${service ? ` on ${service}` : ''}`
-  if (entry.purpose === 'last-sign') return `said that ${name} is still down`
+  if (entry.purpose === 'last-sign')
+    return after?.mayBeOn && !before?.mayBeOn
+      ? `took up ${name} in an incident channel`
+      : `said that ${name} is still down`
   const isEdit = entry.act === 'edit' && before && after
   const details = isEdit ? detailsText(before, after, reader) : row && figuresText(row, reader.clock)
   return `${INCIDENT_VERBS[entry.act] ?? 'changed'} ${name}${details ? ` (${details})` : ''}`

@@ -1,7 +1,7 @@
-// An incident channel's talk is only read for the open SLOs. So one that closes while some is unread gets a Hold in its place.
+// Keeps what counts on an SLO counting when that or a channel closes: reports, and an incident channel's unread talk.
 
 import { randomBytes } from 'node:crypto'
-import { sql } from 'kysely'
+import { type RawBuilder, sql } from 'kysely'
 import { openPlacesOf } from './audience.ts'
 import type { Db, Ms, SloRow } from './schema.ts'
 
@@ -19,14 +19,16 @@ async function findUnread(db: Db, workspace: string, now: Ms): Promise<Unread[]>
   return rows.filter(({ lastAt }) => Number(lastAt) > now - HOLD_MS)
 }
 
+const openSlosOf = (workspace: string): RawBuilder<unknown> =>
+  sql`slos where workspace = ${workspace} and (shared = 2 or (shared = 0 and place in ${openPlacesOf(workspace)}))`
+
 async function findOpenSlos(db: Db, workspace: string): Promise<Pick<SloRow, 'id' | 'place'>[]> {
-  const { rows } = await sql<SloRow>`select id, place from slos
-    where workspace = ${workspace} and (shared = 2 or (shared = 0 and place in ${openPlacesOf(workspace)}))`.execute(db)
+  const { rows } = await sql<SloRow>`select id, place from ${openSlosOf(workspace)}`.execute(db)
   return rows
 }
 
-/** Does some work that may close SLOs. Call it in a transaction. */
-export async function holdingClosed(db: Db, workspace: string, now: Ms, work: () => Promise<void>): Promise<void> {
+/** An incident channel's talk is only read for the open SLOs. So one that closes while some is unread gets a Hold in its place. */
+async function holdingUnread(db: Db, workspace: string, now: Ms, work: () => Promise<void>): Promise<void> {
   const unread = await findUnread(db, workspace, now)
   if (unread.length === 0) return work()
   const before = await findOpenSlos(db, workspace)
@@ -42,4 +44,47 @@ export async function holdingClosed(db: Db, workspace: string, now: Ms, work: ()
       db,
     )
   }
+}
+
+interface LateReport {
+  readonly id: string
+  readonly toldIn: string
+}
+
+/** The outages and suggestions that only count for everybody because their channel or their SLO has opened since they were told. */
+async function findLateReports(db: Db, workspace: string): Promise<LateReport[]> {
+  const isLate = sql`workspace = ${workspace} and audience = 'place' and told_in in ${openPlacesOf(workspace)}`
+  const isOnOpenSlo = sql`is_removed = 0 and slo in (select id from ${openSlosOf(workspace)})`
+  const { rows } = await sql<LateReport>`
+    select id, told_in from review_incidents where ${isLate} and is_logged = 0 and ${isOnOpenSlo}
+    union all select id, told_in from suggestions where ${isLate}
+      and incident in (select id from review_incidents where workspace = ${workspace} and ${isOnOpenSlo})`.execute(db)
+  return rows
+}
+
+async function keepCounting(db: Db, workspace: string, reports: readonly LateReport[]): Promise<void> {
+  const home = sql`(select place from slos where workspace = ${workspace} and id = slo)`
+  for (const { id } of reports) {
+    const isIt = sql`workspace = ${workspace} and id = ${id}`
+    await sql`update review_incidents set audience = 'public', place = coalesce(${home}, place) where ${isIt}`.execute(
+      db,
+    )
+    await sql`update suggestions set audience = 'public' where ${isIt}`.execute(db)
+  }
+}
+
+/** For a channel that is about to be deleted. Call it in a transaction. */
+export async function keepReportsFrom(db: Db, workspace: string, place: string): Promise<void> {
+  const fromThere = (await findLateReports(db, workspace)).filter(({ toldIn }) => toldIn === place)
+  await keepCounting(db, workspace, fromThere)
+}
+
+/** Does some work that may close SLOs or channels. Call it in a transaction. */
+export async function holdingClosed(db: Db, workspace: string, now: Ms, work: () => Promise<void>): Promise<void> {
+  const before = await findLateReports(db, workspace)
+  await holdingUnread(db, workspace, now, work)
+  if (before.length === 0) return
+  const stillCounted = new Set((await findLateReports(db, workspace)).map(({ id }) => id))
+  const lost = before.filter(({ id }) => !stillCounted.has(id))
+  await keepCounting(db, workspace, lost)
 }

@@ -91,9 +91,12 @@ export function placeStates(db: Db, engine: Engine) {
     },
     /** Stores what the platform has said. `unknown` only makes a row for the sweep, so the last known state stands. */
     note: ({ workspace, place }: InPlace, facts: Facts, at: Ms): Promise<void> =>
-      db
-        .transaction()
-        .execute((step) => holdingClosed(step, workspace, at, () => note(step, { workspace, place }, facts, at))),
+      db.transaction().execute(async (step) => {
+        const noting = (): Promise<void> => note(step, { workspace, place }, facts, at)
+        // A sweep notes every channel, and most are as they were.
+        const before = await table(step, 'places').find({ workspace, place })
+        await (before && before.visibility !== facts.visibility ? holdingClosed(step, workspace, at, noting) : noting())
+      }),
     /** The workspaces that have a channel which hasn't been checked since then. */
     async due(before: Ms): Promise<string[]> {
       const rows = db.selectFrom('places').select('workspace').distinct().where('checkedAt', '<=', before)

@@ -2,6 +2,7 @@
 
 import { type RawBuilder, sql } from 'kysely'
 import { IS_OPEN, WORKSPACE } from './audience.ts'
+import { keepReportsFrom } from './closing-slos.ts'
 import { keepQuotes } from './postmortem-quotes.ts'
 import {
   deleteIncidents,
@@ -80,6 +81,7 @@ export async function shareIfOpen(db: Db, workspace: string, place: string): Pro
     db,
   )
   if (!rows[0]) return
+  await keepReportsFrom(db, workspace, place)
   const until = rows[0].missedAt ?? Number.MAX_SAFE_INTEGER
   const isReadable = {
     lines: sql`kind <> 'unsorted' and added_at <= ${until}`,

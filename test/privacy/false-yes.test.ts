@@ -88,3 +88,79 @@ test('an outage counts if it is told again in a closed channel once its SLO is o
   await team.send({ say }, { ...INCIDENT, thread: 'later' })
   expect(await team.verdict()).toBe('no')
 })
+
+describe('a report that only counts because its channel or its SLO opened later', () => {
+  const SECURITY = { place: 'x-security' }
+  const TELL = '/slo tell name=checkout when=14:00-16:00 share=100'
+
+  async function openLater() {
+    const team = await openCompany()
+    await team.say(TELL, SECURITY)
+    expect(await team.verdict()).toBe('yes')
+    await team.press(await team.say('/slo share reviews', SECURITY), 'Yes')
+    expect(await team.verdict()).toBe('no')
+    return team
+  }
+
+  test.each([
+    ['/slo share off', SECURITY],
+    ['/slo set checkout shared=no', PAY],
+  ])('goes on counting after %s, and a later one stays in its channel', async (command, where) => {
+    const team = await openLater()
+    await team.say(command, where)
+    expect(await team.verdict()).toBe('no')
+    await team.say('/slo tell name=checkout when=10:00-11:00 share=100', { ...SECURITY, thread: 'later' })
+    expect((await team.say('/slo incidents', PAY)).text).not.toContain('#2')
+  })
+
+  test('goes on counting if its channel turns public, and then private again', async () => {
+    const team = await openCompany()
+    await team.say(TELL, SECURITY)
+    await team.turn(SECURITY.place, 'public')
+    await team.turn(SECURITY.place, 'private')
+    expect(await team.verdict()).toBe('no')
+  })
+
+  test('goes on counting if its channel is deleted', async () => {
+    const team = await openLater()
+    await (await team.parts.store()).places.remove('acme', SECURITY.place)
+    expect(await team.verdict()).toBe('no')
+  })
+})
+
+describe('an outage without an SLO that was first told in #random', () => {
+  const SAY = 'we were completely down from 14:00 to 16:00 today'
+
+  async function takeUp(where = INCIDENT) {
+    const team = await openCompany()
+    await team.send({ say: SAY }, { place: 'random', thread: 'r' })
+    await team.say('/slo review 1', where)
+    expect(await team.verdict()).toBe('yes')
+    return team
+  }
+
+  test.each([SAY, '/slo tell when=14:00-16:00', '/slo edit 1 end=16:30', 'cause: a bad deploy'])(
+    'holds the teams after “%s” in an incident channel',
+    async (say) => {
+      const team = await takeUp()
+      await team.send({ say }, INCIDENT)
+      expect(await team.verdict()).toBe('depends')
+      await team.say('/slo edit 1 service=website', { place: 'random' })
+      expect(await team.verdict()).toBe('depends')
+    },
+  )
+
+  test('says that a correction holds them, and lets them go with Undo', async () => {
+    const team = await takeUp()
+    const added = await team.say('/slo edit 1 end=16:30', INCIDENT)
+    expect(added.text).toContain("counts in other teams' worst case")
+    await team.press(added, 'Undo')
+    expect(await team.verdict()).toBe('yes')
+  })
+
+  test.each(['leads', 'x-incidents'])('holds nobody if it goes on in #%s', async (place) => {
+    const team = await takeUp({ place, thread: 't' })
+    await team.say('/slo edit 1 end=16:30', { place, thread: 't' })
+    expect(await team.verdict()).toBe('yes')
+  })
+})

@@ -2,6 +2,7 @@
 
 import { unlessBug } from '../../core/refusal.ts'
 import { saveChange } from '../../record/change.ts'
+import { reachIfTakenUp } from '../../record/other-teams.ts'
 import type { Reader } from '../../record/reader.ts'
 import { changed } from '../../record/rows.ts'
 import { isRunning } from '../../record/size.ts'
@@ -11,8 +12,11 @@ import type { Figures, Incident } from '../../store/record.ts'
 export async function keepLastSign(known: Incident, report: Figures, reader: Reader): Promise<void> {
   const last = known.phases.at(-1)
   const goesOn = known.counts === 'yes' && isRunning(report) && last?.kind === 'timed' && last.isRunning
-  if (!goesOn || reader.context.screen) return
-  const phases = known.phases.with(-1, { ...last, end: { ...last.end, low: Math.max(last.end.low, reader.now) } })
-  const edits = [changed('incident', known, { phases })]
+  const reach = reachIfTakenUp(known, reader)
+  if (!(goesOn || reach) || reader.context.screen) return
+  const phases = goesOn
+    ? known.phases.with(-1, { ...last, end: { ...last.end, low: Math.max(last.end.low, reader.now) } })
+    : known.phases
+  const edits = [changed('incident', known, { phases, ...reach })]
   await saveChange({ edits, summary: 'keep that it goes on', purpose: 'last-sign' }, reader).catch(unlessBug)
 }

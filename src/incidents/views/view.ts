@@ -8,6 +8,7 @@ import { listText } from '../../format/text.ts'
 import { type Elsewhere, elsewhereText, findElsewhere } from '../../record/elsewhere.ts'
 import { mayWriteIncident, mayWriteLine } from '../../record/permissions.ts'
 import {
+  hasOutageOutOfSight,
   hereOf,
   openReader,
   type ReadContext,
@@ -38,7 +39,7 @@ export interface View<R extends Reader = Reader> {
   readonly detectedAt: Ms | undefined
   readonly costs: readonly Cost[]
   readonly history: History
-  /** It was written where this reader can't read it, so a line that isn't here may still exist. */
+  /** It was written where this reader can't read it, or its SLO has closed. So what isn't here may still exist. */
   readonly isHidden: boolean
   /** What other public channels have for it, and this reader can't read. */
   readonly elsewhere: readonly Elsewhere[]
@@ -82,11 +83,12 @@ export async function viewOf<R extends Reader>(seen: SeenReview, reader: R): Pro
   const { review, incidents } = seen
   const { clock } = reader
   const lines = seen.lines.filter(({ kind }) => !FIELDS.includes(kind)).sort((a, b) => a.addedAt - b.addedAt)
-  const [costs, history, elsewhere, isHidden] = await Promise.all([
+  const [costs, history, elsewhere, isPartHidden, isOutageHidden] = await Promise.all([
     loadCosts(incidents, reader),
     loadHistory(lines, reader),
     findElsewhere(incidents.length > 0 ? [review.id] : [], reader),
     hasHiddenPart(seen, reader),
+    hasOutageOutOfSight(seen, reader),
   ])
   // A cost has its incidents with the times and the share that Prometheus shows for them.
   const measured = new Map(costs.flatMap((cost) => cost.incidents).map((each) => [each.id, each]))
@@ -100,7 +102,7 @@ export async function viewOf<R extends Reader>(seen: SeenReview, reader: R): Pro
     costs,
     history,
     elsewhere,
-    isHidden,
+    isHidden: isPartHidden || isOutageHidden,
     reader:
       review.zone === clock.zone
         ? reader
