@@ -1,6 +1,7 @@
 // Finds a review's current postmortem: the latest one that the asker may read.
 
-import { mayRead } from '../../core/access/rules.ts'
+import { seesPublished } from '../../core/access/checks.ts'
+import { mayRead, reachBeyond } from '../../core/access/rules.ts'
 import { compact } from '../../core/reply.ts'
 import { loadIsWorkspaces, readableRows } from '../../documents/readable.ts'
 import { listText } from '../../format/text.ts'
@@ -68,10 +69,14 @@ async function isPublished({ review, text }: Postmortem, { context }: Turn): Pro
 const isTurnedOff = ({ isWorded }: Postmortem, { context }: Turn): boolean =>
   isWorded && context.model?.mayWrite === false
 
+/** A model may have put label values in it. Those are for members, also in the channel where it was written. */
+const seesItsSeries = async ({ sources }: Postmortem, { context: { asker } }: Turn): Promise<boolean> =>
+  !sources.hasSeries || ((await seesPublished(asker)) && reachBeyond(asker))
+
 /** Undefined if the asker may not read it. Once it's published, anybody who has that document may. */
 async function asReadable(row: Postmortem, reader: Turn): Promise<Postmortem | undefined> {
   if (isTurnedOff(row, reader)) return undefined
-  if (mayRead(reader.viewer, row)) return row
+  if (mayRead(reader.viewer, row) && (await seesItsSeries(row, reader))) return row
   return (await isPublished(row, reader)) ? { ...row, sources: NO_SOURCES } : undefined
 }
 
@@ -96,7 +101,8 @@ async function loadHidden(review: string, reader: Reader): Promise<Set<string>> 
 export async function loadOwnPostmortems(reader: Turn): Promise<Postmortem[]> {
   const rows = await reader.queries.find('postmortem', { workspace: reader.workspace, place: reader.viewer.place })
   const own = rows.filter((row) => isFromHere(row, reader) && !isTurnedOff(row, reader))
-  return own.sort((a, b) => b.writtenAt - a.writtenAt)
+  const areSeen = await Promise.all(own.map((row) => seesItsSeries(row, reader)))
+  return own.filter((_, at) => areSeen[at]).sort((a, b) => b.writtenAt - a.writtenAt)
 }
 
 export async function loadKept({ review, reader }: Pick<View<Turn>, 'review' | 'reader'>): Promise<Kept> {
