@@ -118,7 +118,7 @@ async function logElsewhere({ say }: Office, spot: Spot): Promise<Shown[]> {
 }
 
 /** These refusals are questions, if they come with buttons. */
-const QUESTIONS = ['confirm', 'which']
+const QUESTIONS = ['confirm', 'which', 'which-outage']
 /** With these, Nines says what it needs. */
 const NEEDS = ['missing', 'unknown-zone', 'no-prometheus']
 /** Only buttons and forms lead to these, so the crawl has to. */

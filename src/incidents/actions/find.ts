@@ -4,6 +4,7 @@ import { type Call, withArguments } from '../../core/call.ts'
 import { Refusal } from '../../core/refusal.ts'
 import { mention } from '../../format/mentions.ts'
 import { shortened } from '../../format/text.ts'
+import { mayWriteLine } from '../../record/permissions.ts'
 import { threadReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import type { Line } from '../../store/record.ts'
@@ -87,7 +88,11 @@ async function loadFits(name: ActionName, which: Which, call: Call, turn: Turn):
 export async function findActions(name: ActionName, which: Which, call: Call, turn: Turn): Promise<readonly Line[]> {
   const { actions: all, incidents, isGuess } = await loadFits(name, which, call, turn)
   const fits = likeliest(all, call)
-  if (fits.length > 0 && isGuess) throw whichLine(fits, incidents, call, turn)
+  if (isGuess) {
+    const offered = fits.filter((each) => mayWriteLine(each, turn, incidents.get(each.review)))
+    if (offered.length === 0) return []
+    throw whichLine(offered, incidents, call, turn)
+  }
   if (name.numbers.length < 2) {
     if (fits.length > 1) throw whichLine(fits, incidents, call, turn)
     return fits

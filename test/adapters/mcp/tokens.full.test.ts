@@ -109,6 +109,7 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     const client = await connect(await token())
     const calls: [string, Record<string, unknown>][] = [
       ['slo_status', {}],
+      ['slo_status', { slo: 'search' }],
       ['list_incidents', { period: 'all' }],
       ['list_incidents', { slo: 'search' }],
       ['list_actions', {}],
@@ -126,11 +127,12 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     ]
     const read = (await Promise.all(calls.map((call) => callTool(client, ...call)))).map(({ text }) => text).join('\n')
 
-    for (const seen of ['the ours disk', 'feed the ours', 'ask the ours', 'search:']) expect(read).toContain(seen)
+    for (const seen of ['the ours disk', 'feed the ours', 'ask the ours', '211 minutes left'])
+      expect(read).toContain(seen)
     expect(read).not.toMatch(/walrus|okapi|tapir/)
   })
 
-  test("it loses the operator's documents once its channel is shared, or isn't listed", async () => {
+  test("it only has the operator's documents if its channel is listed", async () => {
     const { folder } = await openArchive(undefined, { channels: ['C1'] })
     const { token, connect, platforms, setClock } = await open({ folder })
     const reads = async (mine: string) =>
@@ -139,9 +141,10 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     platforms.slack = { member: async () => INSIDE }
 
     expect([await reads(listed), await reads(other)]).toEqual([true, false])
+    // Only its owner reads the answer, so another company in that channel changes nothing.
     platforms.slack = { member: async () => ({ hasOutsiders: async () => true }) }
     setClock(FRIDAY.now.add({ minutes: 1 }))
-    expect(await reads(listed)).toBe(false)
+    expect(await reads(listed)).toBe(true)
   })
 
   test('it ends after a year, and is then deleted', async () => {
