@@ -104,8 +104,8 @@ test("an option's labels aren't counted, unless they're regular expressions", ()
 })
 
 test('the English patterns of the whole source stay under their cap', () => {
-  // The shapes of secrets read no sentence, and nor do the patterns that find an SLO's field in stored JSON.
-  const notEnglish = ['/secrets.ts', '/store/slo-names.ts', '/store/migrate-slo-ids.ts']
+  // The shapes of secrets read no sentence, and nor do the patterns that find an SLO's field in stored JSON, or take a stored key apart.
+  const notEnglish = ['/secrets.ts', '/store/slo-names.ts', '/store/migrate-slo-ids.ts', '/store/migrate-watches.ts']
   const files = globSync(join(import.meta.dirname, '../../{src,adapters}/**/*.ts')).filter(
     (file) => !notEnglish.some((each) => file.endsWith(each)),
   )

@@ -22,7 +22,11 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     model.says({ text: 'Ask @2.' })
     await chat.send({ say: `why Zanzibar, ${mention('U2')}?` }, { messageId: 'm1' })
     const rows = async () =>
-      (await direct(config, 'select text, reply from messages order by nth')).map((row) => ({ ...row }))
+      (await direct(config, 'select text, reply from messages order by nth')).map(({ text, reply }) => ({
+        text,
+        // Its first line says what it rests on.
+        reply: `${reply}`.split('\n').at(-1),
+      }))
     const isKept = async () => JSON.stringify(await rows()).includes('Zanzibar')
     return { bot, chat, rows, isKept, store: await parts.store() }
   }

@@ -64,11 +64,11 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
   test("it isn't shared", async () => {
     const { say, press, config } = await open('C2')
     await say('log it')
-    const asked = await press((await say('/slo review')).tokenOf('Share lines'))
+    const asked = await press((await say('/slo review')).tokenOf('Share with the workspace'))
     await press(asked.tokenOf(asked.labels[0] ?? ''))
 
     expect(await direct(config, 'select kind from lines where shared_with is not null')).toEqual([{ kind: 'cause' }])
-    expect((await say('/slo review')).labels).not.toContain('Share lines')
+    expect((await say('/slo review')).labels).not.toContain('Share with the workspace')
   })
 
   test("it isn't published", async () => {

@@ -51,7 +51,7 @@ async function askToShare(incident: string, isPostmortem: boolean, context: Cont
 
 export const share = subcommand({
   about: 'Open this channel to the workspace, or close it',
-  assistant: { kind: 'ask', usage: '[reviews|off] (opens or closes this channel)' },
+  assistant: { kind: 'ask', usage: 'reviews (opens this channel) or off (closes it)' },
   hidden: 'askable',
   changes: true,
   isForMembers: ({ what, incident }) => (what !== undefined && what !== 'off') || incident !== undefined,

@@ -52,7 +52,8 @@ test('a channel closes as soon as Discord says that it is private', async () => 
   const office = await withCause(at('other', 'review'))
   await office.makePrivate('other')
 
-  expect(await readersOf(office)).toEqual(['other'])
+  // Nobody waits for an event, so the first question may overtake it. No sweep runs here.
+  await expect.poll(() => readersOf(office)).toEqual(['other'])
 })
 
 test.each([

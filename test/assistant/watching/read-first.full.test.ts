@@ -65,7 +65,7 @@ test("a model that answers in another channel knows of the team's outage", async
 
 test("another team's talk is only read if the call or a lookup is about that team", async () => {
   const team = await withUnreadOutage(FOUND)
-  await team.send('/slo set wiki 99 30d', { place: 'random' })
+  await team.send('/slo set wiki 99 30d private', { place: 'random' })
   await team.send('/slo incidents', { place: 'random' })
   expect(team.model.readings).toEqual([])
 
