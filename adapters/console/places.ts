@@ -43,7 +43,8 @@ export function createPlaces(): Places {
     of,
     locate,
     note(where, said) {
-      const [old, before] = [of(where), locate(where)]
+      const old = of(where)
+      const before = locate(where)
       const { name = old.name, isDirect = old.isDirect, isPrivate = old.isPrivate } = said
       known.set(keyOf(where.workspace, where.place), { name, isDirect, isPrivate })
       // A direct chat is no news, unless it was a channel.

@@ -72,7 +72,8 @@ export async function closeChannel(turn: Turn): Promise<SharingReply> {
 }
 
 function openingQuestion(isPrivate: boolean, { viewer: { place }, storedSlos }: Turn): string {
-  const [following, kept] = [slosOf(place, storedSlos), slosOf(place, storedSlos, PRIVATE)]
+  const following = slosOf(place, storedSlos)
+  const kept = slosOf(place, storedSlos, PRIVATE)
   return compact([
     `Should I open this ${isPrivate ? 'private ' : ''}channel to the workspace?`,
     `Any full member could then read and change what I store here, from anywhere: ${WHAT_OPENS}.`,

@@ -71,7 +71,8 @@ function checkFindable({ incidents }: Shown, reader: Reader): void {
 
 function sharedText(change: Pick<Change, 'edits'>): string {
   if (editsOf('postmortem', change).length > 0) return 'this version of the postmortem'
-  const [lines, notes] = [editsOf('line', change).length, editsOf('incident', change).length]
+  const lines = editsOf('line', change).length
+  const notes = editsOf('incident', change).length
   const parts = compact([lines > 0 && plural(lines, 'line'), notes > 0 && (notes > 1 ? `${notes} notes` : 'the note')])
   return `${listText(parts)} of this review`
 }

@@ -106,7 +106,8 @@ export async function openScene(typed: string, split: Split, context: Context): 
   const review = seen && seen.incidents.length + seen.lines.length > 0 ? seen : undefined
   const inStatement = namesakesIn(split.stated, turn)
   const namesakes = inStatement.length > 0 ? inStatement : namesakesIn(split.asked, turn, sloNamesIn)
-  const [own, named] = [inStatement.flat(), namesakes.flat()]
+  const own = inStatement.flat()
+  const named = namesakes.flat()
   const incidents = (review?.incidents ?? []).filter(
     (each) => own.length === 0 || own.some(({ id, plainKey }) => id === each.slo || plainKey === each.service),
   )

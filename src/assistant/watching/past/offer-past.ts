@@ -98,7 +98,7 @@ export async function withPastOffer(
   return { ...reply, blocks }
 }
 
-/** A channel's new reading, and its last one if that has looked for all the same SLOs. */
+/** A channel's new reading, and the one before it if that covered the same SLOs. */
 interface Planned {
   readonly next: PastReadingRow
   readonly last: PastReadingRow | undefined
