@@ -1,10 +1,9 @@
 // Reads the first report of an outage. It takes one clear range or length, or the times that cue words pick, and leaves the rest open.
 
-import { hasAnyOf } from '../../features/documents/terms.ts'
 import { retimed } from '../../features/incidents/corrected-phases.ts'
 import type { NewOutage } from '../../features/incidents/findings/finding.ts'
 import type { Affected } from '../../features/incidents/log/affected.ts'
-import { isPart } from '../../features/incidents/log/extent.ts'
+import { isPart, saysPartFailed, withoutNames } from '../../features/incidents/log/extent.ts'
 import { failingServiceIn } from '../../features/incidents/log/failing-service.ts'
 import { figuresOf } from '../../features/incidents/log/given.ts'
 import { isLowerBound, leastOf } from '../../features/incidents/lower-bound.ts'
@@ -32,7 +31,7 @@ import type { Clock } from '../../values/types.ts'
 import { blankOut, hasTime, isShare, namesDay, valuesIn } from '../../values/values.ts'
 import { chanceOfMeaning, surelyMeans } from '../meanings/review.ts'
 import { GOES_ON, OURS, OUTAGE, PAST, UNSURE } from './cues.ts'
-import { clausesOf, type Edge, edgesIn, inPartOfDay, isAfterNoon, lastedIn } from './edges.ts'
+import { type Edge, edgesIn, inPartOfDay, isAfterNoon, lastedIn } from './edges.ts'
 import { inParts, phasesByClauses } from './parts.ts'
 import type { Scene } from './scene.ts'
 import { hasReadDay, isDayOfOutage, namesEarlierDay, onDay, toldDay } from './told-day.ts'
@@ -40,21 +39,22 @@ import { deniedSuccess, saysDown } from './told-share.ts'
 import { deniesTrouble, isAboutUs, isPresent, tellsOfTrouble } from './trouble.ts'
 import { hitsEverybody } from './unmarked-share.ts'
 
-const namesPart = hasAnyOf('region, zone, az, shard')
-
-/** In "the EU region was down", only a part was. */
-const isOfPart = (stated: string): boolean =>
-  clausesOf(stated).some((clause) => saysDown(clause) && namesPart(clause)) && !EVERYBODY.test(stated)
+/** In "the EU region was down" and "down for most users", only a part was. */
+function isOfPart({ stated, turn }: Scene): boolean {
+  const names = turn.slos.map(({ name }) => name)
+  return saysPartFailed(withoutNames(stated, names)) && !EVERYBODY.test(stated)
+}
 
 /** "Down" means everybody, unless some share stands beside it. */
-function shareIn({ stated, report, asksToLog }: Scene): Share {
+function shareIn(scene: Scene): Share {
+  const { stated, report, asksToLog } = scene
   const { percent, of } = { ...deniedSuccess(stated), ...report.change }
   const shares = valuesIn(stated).filter((value) => isShare(value) && !report.aside.includes(value.text))
   const isRange = shares.some((each) => leastOf(each, stated) !== undefined)
   if (shares.length > 1 || isRange || vagueShares(stated).length > 0) return UNKNOWN_SHARE
   if (percent !== undefined && percent > 0 && percent <= 100) return shareOf({ percent, ...(of && { of }) })
   const isTotal = asksToLog || saysDown(stated) || EVERYBODY.test(stated) || hitsEverybody(stated)
-  return shares.length === 0 && isTotal && !isOfPart(stated) ? shareOf({}) : UNKNOWN_SHARE
+  return shares.length === 0 && isTotal && !isOfPart(scene) ? shareOf({}) : UNKNOWN_SHARE
 }
 
 /** Beside an earlier day, the present tense only tells of a running outage with a word such as "since" or "still". */

@@ -25,3 +25,41 @@ test.each([
 
   expect((await team.say(report, IN_THREAD)).text).toContain(figures)
 })
+
+async function firstReply(report: string, slo = 'checkout'): Promise<string> {
+  const team = await openTeam()
+  await team.say(`/slo set "${slo}" 99.9`)
+  return (await team.say(report, IN_THREAD)).text
+}
+
+test.each([
+  'checkout was down for some users yesterday 14:00-14:30',
+  'checkout was down yesterday 14:00-14:30 for some users',
+  'checkout was down for most users on Sunday 14:00-14:30',
+  'checkout was down for many of our customers yesterday 14:00-14:30',
+  'checkout was down for a few people yesterday 14:00-14:30',
+  'checkout was down for EU customers yesterday 14:00-14:30',
+  'checkout was down for logged-in users yesterday 14:00-14:30',
+  'checkout was down in eu-west-1 yesterday 14:00-14:30',
+])('"%s" is not counted for everybody', { tags: 'guessing' }, async (report) => {
+  expect(await firstReply(report)).toContain('impact unknown')
+})
+
+test.each([
+  ['checkout was down for all of our users yesterday 14:00-14:30', 'checkout'],
+  ['checkout was down for customers yesterday 14:00-14:30', 'checkout'],
+  ['checkout was down yesterday 14:00-14:30 for 30% of EU and US users', 'checkout'],
+  ['checkout was down yesterday for half an hour and customers noticed', 'checkout'],
+  ['payments eu was down yesterday 14:00-14:30', 'payments eu'],
+])('"%s" has a known impact', { tags: 'guessing' }, async (report, slo) => {
+  const reply = await firstReply(report, slo)
+
+  expect(reply).toMatch(/^#1 on .* 30 minutes/)
+  expect(reply).not.toContain('impact unknown')
+})
+
+test('a pasted outage of some users is not counted for everybody', { tags: 'guessing' }, async () => {
+  const timeline = '13:00 checkout is down for android users\n13:10 paged\n14:00 recovered'
+
+  expect(await firstReply(timeline)).toContain('impact unknown')
+})

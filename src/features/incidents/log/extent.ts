@@ -10,6 +10,7 @@ import { wordSet } from '../../../values/scan/words-beside.ts'
 import { nameKey } from '../../../values/slo-names.ts'
 import { sloNamesIn } from '../../../values/slo-names-in.ts'
 import { replaceRange } from '../../../values/spots.ts'
+import { hasTime } from '../../../values/values.ts'
 import { cuesOf, START } from '../timeline/cues.ts'
 import { failingServiceIn } from './failing-service.ts'
 
@@ -28,12 +29,26 @@ const isGroup = (word: string, text: string): boolean =>
   !isCommonWord(word) &&
   ['users', 'customers'].some((who) => text.toLowerCase().includes(`for ${word.toLowerCase()} ${who}`))
 
+const PEOPLE = wordSet('users customers people')
+const OF_EVERYBODY = wordSet('all of our the')
+const LONGEST_QUALIFIER = 3
+
+/** "For most users" and "for many of our customers" leave some out, whatever the words between are. "For all our users" doesn't. */
+function limitsPeople(phrase: string): boolean {
+  const all = words(phrase)
+  return all.some((word, at) => {
+    if (!PEOPLE.has(word)) return false
+    const before = all.slice(Math.max(0, at - LONGEST_QUALIFIER - 1), at)
+    const qualifier = before.includes('for') ? before.slice(before.lastIndexOf('for') + 1) : []
+    return !hasTime(qualifier.join(' ')) && !qualifier.every((each) => OF_EVERYBODY.has(each))
+  })
+}
+
 type Extent = 'whole' | 'part' | 'symptom' | undefined
 
 function extentOf(phrase: string): Extent {
   const isTrouble = cuesOf(phrase).start >= START.fault
-  const isOfSome =
-    PARTIAL.test(phrase) || words(phrase).some((word) => isGroup(word, phrase)) || vagueShares(phrase).length > 0
+  const isOfSome = PARTIAL.test(phrase) || limitsPeople(phrase) || vagueShares(phrase).length > 0
   if (isTrouble && (isOfSome || has(phrase, PARTS))) return 'part'
   if (isTrouble && (EVERYBODY.test(phrase) || words(phrase).join(' ').startsWith('all fail'))) return 'whole'
   if (isTrouble && has(phrase, DOWN)) {
@@ -54,6 +69,9 @@ export function withoutNames(text: string, names: readonly string[]): string {
     .map((name) => ({ name, key: nameKey(name) }))
   return sloNamesIn(text, slos).reduceRight((rest, range) => replaceRange(rest, range, 'it'), text)
 }
+
+/** Whether it says that only some users or a part of the service were hit. */
+export const saysPartFailed = (text: string): boolean => extentsIn(text).includes('part')
 
 /** Whether some line says that the whole service was down, and none that only a part was. */
 export function saysAllFailed(lines: readonly string[]): boolean {

@@ -9,9 +9,9 @@ import { words } from '../../../values/scan/words.ts'
 import { stampsIn } from '../../../values/stamps.ts'
 import type { Clock } from '../../../values/types.ts'
 import { isShare, valuesIn } from '../../../values/values.ts'
-import { shareOf } from '../../record/phases.ts'
-import { EVERYTHING, NOTHING } from '../../record/size.ts'
+import { shareOf, UNKNOWN_SHARE } from '../../record/phases.ts'
 import { type LineToKeep, linesToKeep } from '../lines/parse/labels.ts'
+import { saysPartFailed } from '../log/extent.ts'
 import { readPostmortem } from '../postmortem/parse/postmortem.ts'
 import { type Layout, readLayout } from '../timeline/layout.ts'
 import type { Roles } from '../timeline/roles.ts'
@@ -48,8 +48,6 @@ export function readPaste(text: string): Paste {
 /** The shares of users or requests that these texts name. */
 export const sharesIn = (texts: readonly string[]): string[] => [...new Set(compact(texts.map(shareOfAlert)))]
 
-export const UNKNOWN_SHARE: Share = { low: NOTHING, high: EVERYTHING, isStated: false }
-
 /** A timed line's share may only hold for that moment, so it's offered and never taken. */
 export function shareIn({ text, summary }: Paste, { lines }: Roles, clock: Clock): Share {
   const all = sharesIn(text.split('\n'))
@@ -58,6 +56,7 @@ export function shareIn({ text, summary }: Paste, { lines }: Roles, clock: Clock
   if (stated && all.length === 1) return shareOf(readImpact(stated, clock))
   const mayBePartial = PARTIAL.test(text) || lines.some((line) => valuesIn(line.text).some(isShare))
   const start = lines.find(({ role }) => role === 'start') ?? lines.find(({ role }) => role === 'detected')
-  const isDown = words(start?.text ?? '').some((word) => word === 'down' || word === 'outage')
+  const began = start?.text ?? ''
+  const isDown = words(began).some((word) => word === 'down' || word === 'outage') && !saysPartFailed(began)
   return isDown && !mayBePartial && all.length === 0 ? shareOf({}) : UNKNOWN_SHARE
 }

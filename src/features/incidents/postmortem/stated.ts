@@ -17,7 +17,7 @@ import { clockText } from '../../../values/time-text.ts'
 import type { Clock } from '../../../values/types.ts'
 import { isShare, valuesIn } from '../../../values/values.ts'
 import { checkTimes, endOf } from '../../record/phases.ts'
-import { extentsIn } from '../log/extent.ts'
+import { extentsIn, saysPartFailed } from '../log/extent.ts'
 import { IMPACT_COLUMNS, NO_IMPACT, NOT_PRODUCTION } from '../no-outage.ts'
 import type { TimedLine } from '../timeline/instants.ts'
 import { readLayout } from '../timeline/layout.ts'
@@ -189,8 +189,7 @@ function isBound({ from }: Mention, { text, mentions }: Sentence): boolean {
 /** Without any share, it hit everybody if it says that the service was down, and nowhere that only a part was. */
 function statedWithoutShare(sentences: readonly Sentence[]): StatedValue {
   const partial = sentences.filter(
-    (each) =>
-      PARTIAL.test(each.text) || extentsIn(each.text).includes('part') || (each.isSummary && limitsAudience(each)),
+    (each) => PARTIAL.test(each.text) || saysPartFailed(each.text) || (each.isSummary && limitsAudience(each)),
   )
   if (partial.length > 0) return { quotes: textsOf(partial) }
   const summaries = textsOf(summariesIn(sentences))
