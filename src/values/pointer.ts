@@ -4,8 +4,6 @@ import { MONTH } from './scan/times.ts'
 import { NAME } from './slo-names.ts'
 
 const NUMBERED = /(?:\b(?:incident|outage|entry|number) #?|#)(\d{1,6})\b(?![:.]\d| ?(?:%|min|hours?|sec|[mhs]\b))/i
-// "U3", "incident U3"
-const UNCONFIRMED = /(?<![^\s(])(?:incident |outage )?#?(u\d{1,6})(?![\w-])/i
 const LAST = /\b(?:last|latest|previous|most recent) (?:theservice |logged )?(?:one|entry|incident|outage)\b/i
 const DAY = String.raw`(?:last )?\w+day|last night|this morning`
 const DATED = new RegExp(
@@ -29,7 +27,7 @@ export interface Pointer {
 }
 
 export function pointerIn(text: string): Pointer {
-  const match = NUMBERED.exec(text) ?? UNCONFIRMED.exec(text) ?? LAST.exec(text) ?? DATED.exec(text)
+  const match = NUMBERED.exec(text) ?? LAST.exec(text) ?? DATED.exec(text)
   if (match) return { incident: match.slice(1).find(Boolean) ?? 'last', rest: text.replace(match[0], 'it') }
   const [words, ...named] = ORDINAL.exec(text) ?? []
   if (words === undefined) return { rest: text, isPlural: /\b(?:both|each|all of them)\b/i.test(text) }
@@ -38,10 +36,3 @@ export function pointerIn(text: string): Pointer {
     rest: text.replace(words, 'it'),
   }
 }
-
-/** The 3 of "U3", which is how an unconfirmed outage is numbered. Undefined for any other text. */
-export const outageNumberIn = (text = ''): number | undefined => Number(/^#?u(\d{1,9})$/i.exec(text)?.[1]) || undefined
-
-/** Whether a pointer's `incident` is a number such as "3" or "U3", and not a day or "last". */
-export const isOutageNumber = (incident: string | undefined): boolean =>
-  Number(incident) > 0 || outageNumberIn(incident) !== undefined

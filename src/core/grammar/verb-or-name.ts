@@ -19,7 +19,7 @@ interface Picked {
   readonly values: string
 }
 
-const NUMBER_OR_SWITCH = /^(?:[#u]?\d{1,3}|off|on$)(?!\S)/i
+const NUMBER_OR_SWITCH = /^(?:#?\d{1,3}|off|on$)(?!\S)/i
 /** The sign in "api (#billing)" belongs to that name. */
 const CHANNEL = /(?<!\()#|\*/
 

@@ -2,8 +2,6 @@
 
 import { type Call, sloCall } from '../../core/call.ts'
 import type { Overwrite } from '../../core/command.ts'
-import { leadingName } from '../../core/grammar/saved-names.ts'
-import { firstWord } from '../../core/grammar/tokenize.ts'
 import { optional } from '../../core/option.ts'
 import type { Reply } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
@@ -12,7 +10,6 @@ import type { Incident, TimedPhase } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { readChange } from '../../values/outage/options.ts'
 import { badWhen } from '../../values/outage/report.ts'
-import { outageNumberIn } from '../../values/pointer.ts'
 import { findName, nameKey } from '../../values/slo-names.ts'
 import { DAY_MS, readRange, readTimeOption } from '../../values/time.ts'
 import { timeText } from '../../values/time-text.ts'
@@ -104,9 +101,6 @@ export const end = subcommand({
   job: 'Record outages',
   verbs: ['end', 'back'],
   unnamed(words): Call {
-    const [incident, end] = firstWord(words.text)
-    // /slo edit refuses 1.14's "U3", where /slo end would skip it and end another incident.
-    if (outageNumberIn(incident) && !leadingName(words.text, words.saved)) return sloCall('edit', { incident, end })
     const [name, when] = nameFirst(words)
     return sloCall('end', { name, when })
   },

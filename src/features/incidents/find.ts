@@ -1,6 +1,5 @@
 // Finds the incident or the review that a command means: the one that it names, or else the thread's, or else the latest.
 
-import { expiredButton } from '../../core/buttons.ts'
 import { type Call, sloCall, withArguments } from '../../core/call.ts'
 import { optional } from '../../core/option.ts'
 import { MOST_BUTTONS } from '../../core/replies/layout.ts'
@@ -10,7 +9,6 @@ import type { Incident } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { readPeriod } from '../../values/asked-period.ts'
 import { count } from '../../values/literals.ts'
-import { outageNumberIn } from '../../values/pointer.ts'
 import { findName, nameKey } from '../../values/slo-names.ts'
 import { HOUR_MS } from '../../values/time.ts'
 import { namesDay, valuesIn } from '../../values/values.ts'
@@ -131,14 +129,6 @@ export async function latestToHappen(name: string | undefined, reader: Reader): 
 
 /** The incidents that a value of `incident` may mean. Throws a Refusal if there are none. */
 export async function incidentsNamed(given: string, name: string | undefined, turn: Turn): Promise<Incident[]> {
-  if (outageNumberIn(given) !== undefined)
-    throw new Refusal(
-      'no-incident',
-      "U numbers are gone, so I've changed nothing. Every incident has a number such as #3 now, logged or not.",
-      EXAMPLE,
-    )
-  // Buttons of 1.14 named an unconfirmed outage like this.
-  if (given.startsWith('review:')) throw expiredButton()
   const number = numberIn(given)
   let found: Incident[]
   if (given.startsWith(BY_ID)) found = await findIncidents(turn, { id: idIn(given) })

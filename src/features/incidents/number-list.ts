@@ -11,6 +11,6 @@ export function listedNumbers(text: string): string[] | undefined {
   const numbers = withRangesListed(text.replaceAll('#', ''))
     .split(/[\s,&]+/)
     .filter((word) => word !== '' && word !== 'and')
-  const isList = numbers.length > 0 && numbers.every((word) => /^u?\d{1,9}$/i.test(word))
+  const isList = numbers.length > 0 && numbers.every((word) => /^\d{1,9}$/.test(word))
   return isList ? [...new Set(numbers)] : undefined
 }

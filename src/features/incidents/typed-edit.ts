@@ -19,7 +19,7 @@ import { ENDED_WORDS, RUNNING_WORDS, readValuesAndNote, withSeverity } from './t
 /**
  * Matches the incident at the start of a line. A number with a unit, such as "57 minutes", isn't an incident's number.
  */
-const INCIDENT = /^(?:last|[#u]?\d+)(?=\s|$)(?! (?:%|(?:m|mins?|minutes?|h|hours?|s|seconds?)\b))/i
+const INCIDENT = /^(?:last|#?\d+)(?=\s|$)(?! (?:%|(?:m|mins?|minutes?|h|hours?|s|seconds?)\b))/i
 
 const LIST_JOINTS = ['', 'and', 'or']
 

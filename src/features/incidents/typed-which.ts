@@ -27,8 +27,8 @@ export function incidentFirst(text: string): { readonly incident: string | undef
   return { incident, rest }
 }
 
-// "3", "#1, #2 and #4", "last". 1.14's "U3" is taken too, so that it's refused and doesn't pass for the reason.
-const NUMBERS = /^(?:last|[#u]?\d{1,9}(?:(?:,? and |, ?| (?=[#u]))[#u]?\d{1,9})*)(?![^\s:,])/i
+// "3", "#1, #2 and #4", "last"
+const NUMBERS = /^(?:last|#?\d{1,9}(?:(?:,? and |, ?| (?=#))#?\d{1,9})*)(?![^\s:,])/i
 
 const beginsWithLength = (text: string): boolean => scan(text).some(({ from, kind }) => from === 0 && kind === 'length')
 

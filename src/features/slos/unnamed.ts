@@ -6,7 +6,6 @@ import { noPlaceFor } from '../../core/grammar/unnamed-values.ts'
 import { isPeriod, PERIOD_WORD, startsWithValue } from '../../values/first-value.ts'
 import type { LeadingValue, Taken, UnnamedWords } from '../../values/kind.ts'
 import { qualifiedPeriodIn } from '../../values/period-part.ts'
-import { outageNumberIn } from '../../values/pointer.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { findName } from '../../values/slo-names.ts'
 import { hasTime, namesDay, valuesIn } from '../../values/values.ts'
@@ -16,7 +15,7 @@ export const unquote = (text: string): string => text.trim().replace(/^"(.*)"$/,
 /** A number, "last" or a day. */
 export function leadingIncident(text: string): LeadingValue | undefined {
   const [day] = valuesIn(text).filter(({ from, kind }) => from === 0 && (kind === 'day' || kind === 'period'))
-  const [found] = day ? [text.slice(0, day.to)] : (/^(?:last|none|[#u]?\d+)(?![^\s,])/i.exec(text) ?? [])
+  const [found] = day ? [text.slice(0, day.to)] : (/^(?:last|none|#?\d+)(?![^\s,])/i.exec(text) ?? [])
   return found === undefined ? undefined : { text: found, isSure: !/^(?:,| and | &)/.test(text.slice(found.length)) }
 }
 
@@ -28,7 +27,7 @@ export function takeName(words: UnnamedWords, later: readonly string[]): Taken {
 
 export function takeIncident({ text, isTail }: UnnamedWords, later: readonly string[]): Taken {
   if (later.length > 0) return firstWord(text)
-  const isIncident = (): boolean => /^(?:last$|[#u]?\d)/i.test(text) || valuesIn(text).some(namesDay)
+  const isIncident = (): boolean => /^(?:last$|#?\d)/i.test(text) || valuesIn(text).some(namesDay)
   if (isTail && text !== '' && !isIncident()) throw noPlaceFor(text)
   return [text, '']
 }
@@ -60,7 +59,6 @@ export function nameFirst({ text, given, isTail, saved }: UnnamedWords): Taken {
   const [first = ''] = text.split(/\s/, 1)
   const isValue =
     first === '' ||
-    outageNumberIn(first) !== undefined ||
     /^[\d~@#(-]|\(/.test(first) ||
     startsWithValue(text) ||
     PERIOD_WORD.test(text) ||

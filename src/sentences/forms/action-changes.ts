@@ -89,8 +89,8 @@ const POINTING = ['that', 'this', 'its']
 const EARLIER = ['the old action', 'the earlier action']
 
 export function pointsAtAction(phrase: string): boolean {
-  const { isLabelled, keywords, numbers, incident, id, people } = readActionName(phrase)
-  const hasName = [...keywords, ...numbers, ...people].length > 0 || (incident ?? id) !== undefined
+  const { isLabelled, keywords, numbers, incident, people } = readActionName(phrase)
+  const hasName = [...keywords, ...numbers, ...people].length > 0 || incident !== undefined
   return (
     [...BARE, ...EARLIER].includes(phrase.toLowerCase()) ||
     (isLabelled && !hasName && POINTING.includes(words(phrase)[0] ?? ''))

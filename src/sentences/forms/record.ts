@@ -9,7 +9,7 @@ import { utcText } from '../../features/incidents/instants.ts'
 import { shownRefOf } from '../../features/record/refs.ts'
 import { isRunning } from '../../features/record/size.ts'
 import { outagesText } from '../../values/outage/print.ts'
-import { isOutageNumber, pointerIn } from '../../values/pointer.ts'
+import { pointerIn } from '../../values/pointer.ts'
 import { words } from '../../values/scan/words.ts'
 import type { Scene } from '../message.ts'
 import { hasOutage } from '../thread.ts'
@@ -186,7 +186,7 @@ export const RECORD_FORMS: readonly PlainForm[] = [
       // It can't run without a start, and a question for that would leave the gate open. So what goes on counts from now.
       if (known?.phases.some(({ kind }) => kind === 'untimed') && thread.subject?.slo)
         return sloCall('tell', { name: thread.subject.slo, when: 'since now' })
-      return isOutageNumber(incident) ? sloCall('edit', { incident, end: 'running' }) : undefined
+      return Number(incident) > 0 ? sloCall('edit', { incident, end: 'running' }) : undefined
     },
   },
   {

@@ -50,8 +50,6 @@ test("a number alone means the thread's action, and elsewhere Nines asks which",
   expect((await say('/slo action #2 done 1')).answer.lines).toMatchObject([{ text: 'add a probe', done: true }])
   expect((await say('/slo action done 1')).answer.code).toBe('which')
   expect((await say('/slo action done 1', THREAD)).answer.lines).toMatchObject([{ text: 'add fencing', done: true }])
-  expect((await say('/slo action done A17')).text).toContain('A numbers are gone')
-  expect((await say('/slo end U1 15:00')).text).toContain('U numbers are gone')
 })
 
 test('a verb finds an action by its words, and postpones it from its due day', async () => {

@@ -63,15 +63,6 @@ test("a ticket's number beside times stays a note", async () => {
   expect((await say('/slo log #4512 failover 10:00-10:05')).text).toMatch(/Logged #2 on checkout: 5 minutes.*#4512/)
 })
 
-test.each(['/slo log U1', '/slo log U1 30%', '/slo end U1'])(
-  '%s says at once that U numbers are gone',
-  async (line) => {
-    const { say } = await withUnconfirmed()
-
-    expect((await say(line)).text).toContain('U numbers are gone')
-  },
-)
-
 test('/slo end with a number asks in plain words', async () => {
   const { say, press } = await withUnconfirmed('since 14:00')
   const asked = await say('/slo end 1')

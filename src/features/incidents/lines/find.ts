@@ -83,12 +83,6 @@ async function byName(
   { isAction }: Expected,
 ): Promise<readonly Line[]> {
   const name = readActionName(phrase)
-  if (name.id !== undefined)
-    throw new Refusal(
-      'no-action',
-      `A numbers are gone, so I've changed nothing. An action has a name such as "#3, action 1" now.`,
-      '/slo actions',
-    )
   if (name.isByPlace || timeOfDayIn(phrase))
     return inReview(phrase, name.incident ? { ...which, incident: `${name.incident}` } : which, call, turn)
   if (isAction || name.numbers.length > 0 || namesNoIncident(which)) return findActions(name, which, call, turn)

@@ -19,7 +19,6 @@ import { type Call, sloCall } from '../../../core/call.ts'
 import { usageCall } from '../../../core/grammar/aliases.ts'
 import { quoted } from '../../../lib/refusal.ts'
 import { FIELD_NAMES } from '../../../store/incident-fields.ts'
-import { outageNumberIn } from '../../../values/pointer.ts'
 import { prioritiesIn, severitiesIn } from '../../../values/severity.ts'
 import { valuesIn } from '../../../values/values.ts'
 import { ENDED_WORDS } from '../../incidents/typed-outage.ts'
@@ -43,13 +42,10 @@ const mayStart = (name: string, rest = ''): Guess => ({
 const logKnown = (name: string, incident: string, share: string): Call =>
   sloCall('confirm', { name, incident, share: share.replace('share=', '') })
 
-/** 1.14's "U3" can only be refused, so it needs no question. */
-function mayEnd(incident: string): Call | Guess {
-  const call = sloCall('edit', { incident, end: 'now' })
-  return outageNumberIn(incident)
-    ? call
-    : { confirm: call, question: `Should I end #${incident.replace('#', '')} now?` }
-}
+const mayEnd = (incident: string): Guess => ({
+  confirm: sloCall('edit', { incident, end: 'now' }),
+  question: `Should I end #${incident.replace('#', '')} now?`,
+})
 
 const INCIDENT = ['incident', 'incidents', 'outage']
 const OR_INCIDENT = [...INCIDENT, '']

@@ -21,7 +21,7 @@ export const SLO = slot(
     ) !== undefined,
 )
 export const unlessSlo = ({ fits }: Slot): Slot => slot((text, known) => fits(text, known) && !SLO.fits(text, known))
-export const NUMBER = slot((text) => /^[#uU]?\d{1,9}$/.test(text))
+export const NUMBER = slot((text) => /^#?\d{1,9}$/.test(text))
 /** Before a text, it may be an incident's number or the first word. */
 export const SMALL_NUMBER = slot((text) => /^\d{1,2}$/.test(text))
 /** Text that is stored needn't begin with a capital, but a verb before it never does. "Add retries" is all text. */

@@ -13,7 +13,7 @@ import { daysMeant, todayOf } from '../../../values/day.ts'
 import { dueDaysMeant } from '../../../values/due-day.ts'
 import { isCommonWord } from '../../../values/outage/vocabulary.ts'
 import { periodIn } from '../../../values/period.ts'
-import { isOutageNumber, pointerIn } from '../../../values/pointer.ts'
+import { pointerIn } from '../../../values/pointer.ts'
 import { matchesOf } from '../../../values/scan/patterns.ts'
 import { scan } from '../../../values/scan/scan.ts'
 import { words } from '../../../values/scan/words.ts'
@@ -68,7 +68,7 @@ const isIncident = (text: string): boolean =>
 
 function isOnlyNumber(text: string): boolean {
   const { incident, rest } = pointerIn(text)
-  return rest === 'it' && isOutageNumber(incident)
+  return rest === 'it' && Number(incident) > 0
 }
 
 const NAME_OR_TEAM = /^(?:me|\p{Lu}\p{Ll}+(?: \p{Lu}\p{Ll}+)?|(?:the )?\S+ team)$/u

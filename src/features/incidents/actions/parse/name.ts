@@ -1,4 +1,4 @@
-// Reads what people call an action: "action 2", "#3, action 1", "A17", "the one about fencing" or "Mia's".
+// Reads what people call an action: "action 2", "#3, action 1", "the one about fencing" or "Mia's".
 
 import { mentionsIn, withoutMentions } from '../../../../lib/format/mentions.ts'
 import { keywords } from '../../../../values/keywords.ts'
@@ -7,8 +7,6 @@ import { wordSet } from '../../../../values/scan/words-beside.ts'
 import { limitsNumbers, ORDINALS, withRangesListed } from '../../lines/parse/line-name.ts'
 
 export interface ActionName {
-  /** The line's id, which is all that tells the actions of unlogged reviews apart. */
-  readonly id?: number
   readonly incident?: number
   /** A number counts within one review. There are none if the name has words. */
   readonly numbers: readonly number[]
@@ -57,8 +55,6 @@ export function readActionName(phrase: string): ActionName {
     isLabelled: all.some((word) => LABELS.has(word)),
     isByPlace: all.some((word) => PLACES.has(word)) && terms.length === 0,
   }
-  const [only = '', other] = terms
-  if (!other && only.startsWith('a') && isNumber(only.slice(1))) return { ...name, id: Number(only.slice(1)) }
   if (/^#\d+$/.test(said)) return { ...name, numbers: [Number(incident)], mayBeIncident: true }
   // As keywords, the words of "all but 2" fit no action.
   const ofNumbers = limitsNumbers(rest) ? { keywords: all, isByPlace: false } : { numbers: terms.map(Number) }
