@@ -92,6 +92,16 @@ export function lastedIn(stated: string): Ms | undefined {
   return saysHowLong(clause) && !hasOtherTopic(clause) ? 1000 * length.value : undefined
 }
 
+/** The length in "down for 20 minutes between 9 and 10", where the range only says roughly when that was. */
+export function lengthWithinRange(stated: string): ScannedValue | undefined {
+  const [first, second, third] = valuesIn(stated).filter(({ kind }) => ['length', 'range', 'time'].includes(kind))
+  if (!first || !second || third) return undefined
+  const [length, range] = first.kind === 'length' ? [first, second] : [second, first]
+  const gap = words(stated.slice(first.to, second.from)).join(' ')
+  const isBetween = range.kind === 'range' && words(stated.slice(0, range.from)).at(-1) === 'between'
+  return length.kind === 'length' && isBetween && ['between', 'for'].includes(gap) ? length : undefined
+}
+
 const isEarly = hasAnyOf('morning, midnight')
 /** The first hour that each part of the day can have. At night, an earlier one lies after midnight. */
 const FIRST_HOURS = [

@@ -20,6 +20,7 @@ import { isSaidToBeDown, isSaidToFail, neighboursOf } from '../../values/outage/
 import { PLANNED } from '../../values/outage/planned.ts'
 import { EVERYBODY } from '../../values/outage/share.ts'
 import { SYMPTOM } from '../../values/outage/timeline-words.ts'
+import type { Outage } from '../../values/outage/types.ts'
 import { hasOtherTopic, mayNameService, withoutValues } from '../../values/outage/vocabulary.ts'
 import { isStop, words } from '../../values/scan/words.ts'
 import { severityIn } from '../../values/severity.ts'
@@ -31,7 +32,7 @@ import type { Clock } from '../../values/types.ts'
 import { blankOut, hasTime, isShare, namesDay, valuesIn } from '../../values/values.ts'
 import { chanceOfMeaning, surelyMeans } from '../meanings/review.ts'
 import { GOES_ON, OURS, OUTAGE, PAST, UNSURE } from './cues.ts'
-import { type Edge, edgesIn, inPartOfDay, isAfterNoon, lastedIn } from './edges.ts'
+import { type Edge, edgesIn, inPartOfDay, isAfterNoon, lastedIn, lengthWithinRange } from './edges.ts'
 import { inParts, phasesByClauses } from './parts.ts'
 import type { Scene } from './scene.ts'
 import { hasReadDay, isDayOfOutage, namesEarlierDay, onDay, toldDay } from './told-day.ts'
@@ -61,9 +62,18 @@ function shareIn(scene: Scene): Share {
 const isGoingOn = (stated: string, clock: Clock): boolean =>
   isPresent(stated) && (!namesEarlierDay(stated, clock) || GOES_ON.test(stated) || words(stated).includes('since'))
 
+/** An outage that's only known to lie within a range has its length, and that range's day. */
+function withinRange({ stated, report }: Scene): Outage | undefined {
+  const length = lengthWithinRange(stated)
+  const around = length && report.outages.find(({ from, seconds }) => from !== undefined && seconds > length.value)
+  return length && around?.day !== undefined ? { seconds: length.value, day: around.day } : undefined
+}
+
 /** The outages whose times leave no doubt. One that has a share of its own keeps it. */
 function clearFigures(scene: Scene): Figures[] {
-  const { report, turn, stated } = scene
+  const { turn, stated } = scene
+  const within = withinRange(scene)
+  const report = within ? { ...scene.report, outages: [within], doubts: [] } : scene.report
   const hasOtherTimes = stampsIn(stated).length > 2 * report.outages.length
   const hasOpenTime = hasOtherTimes || report.problem !== undefined || report.doubts.some(hasTime)
   const isGuessedRunning = report.outages.some(({ running }) => running) && !isGoingOn(stated, turn.clock)

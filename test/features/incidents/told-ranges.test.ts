@@ -63,3 +63,17 @@ test('a pasted outage of some users is not counted for everybody', { tags: 'gues
 
   expect(await firstReply(timeline)).toContain('impact unknown')
 })
+
+test.each([
+  'checkout was down 20 minutes between 9 and 10',
+  'checkout was down for 20 minutes between 9:00 and 10:00',
+  'checkout was down for 20 minutes between 9am and 10am yesterday',
+  'checkout was down yesterday between 9:00 and 10:00 for 20 minutes',
+])('"%s" is one outage of that length', { tags: 'guessing' }, async (report) => {
+  const reply = await firstReply(report)
+
+  expect(reply).toMatch(
+    new RegExp(`^#1 on checkout is unconfirmed: 20 minutes, ${report.includes('yesterday') ? 'yesterday' : 'today'}`),
+  )
+  expect(reply).not.toContain('#2')
+})

@@ -21,6 +21,7 @@ import { isShare, namesDay, valuesIn } from '../../../values/values.ts'
 import { partOfDayIn } from '../../interview/assumed.ts'
 import type { Setting } from '../../interview/setting.ts'
 import { surelyMeans } from '../../meanings/review.ts'
+import { lengthWithinRange } from '../../trouble/edges.ts'
 import { unplacedValues } from '../../trouble/unplaced.ts'
 import type { Statements } from '../reader/read.ts'
 import { type Sorted, sortMessage } from './sort.ts'
@@ -101,6 +102,8 @@ export async function completeReport(told: Statements, text: string, context: Co
   if (!first || !leadsReviews(context) || outages.some(({ figures }) => figures !== first.figures)) return told
   // Its values are then of the planned part too, which the small reader has taken off.
   if (PLANNED.test(text)) return told
+  // The ends of that range aren't the outage's.
+  if (first.figures.phases[0]?.kind === 'untimed' && lengthWithinRange(text)) return told
   const turn = await openReader(context)
   const placed = onNamedDay(withoutLoneLength(first.figures, text, turn), text, turn)
   const sorted = sortMessage(text, settingFor(placed, text, turn))
