@@ -125,6 +125,9 @@ interface Streak {
 /** How many posts of a place a streak is counted over. */
 const MAX_DAYS = 1500
 
+/** Each answer ranks everybody anew, so the work for a crowd would grow with its square. */
+const MAX_RANKED_ANSWERS = 1000
+
 /** Such as "Your streak is 4 days, and you're in place 2 of 6 over the last 7 days." Empty if there's neither. Only its player may see it. */
 export async function standingText(
   store: QuizStore,
@@ -133,11 +136,12 @@ export async function standingText(
   now: Temporal.Instant,
 ): Promise<string> {
   const at = now.epochMilliseconds
-  const [streak, scores] = await Promise.all([
+  const since = at - 7 * DAY_MS
+  const [streak, isCrowded] = await Promise.all([
     getStreak(store, who, place),
-    store.answers.scores(who.workspace, place, at - 7 * DAY_MS, at + 1),
+    store.answers.exceed(who.workspace, place, since, MAX_RANKED_ANSWERS),
   ])
-  const ranks = rankPlayers(scores)
+  const ranks = isCrowded ? undefined : rankPlayers(await store.answers.scores(who.workspace, place, since, at + 1))
   const own = ranks?.find(({ person, right }) => person === who.person && right > 0)
   const isTied = ranks?.some((each) => each !== own && each.rank === own?.rank)
   const parts = compact([

@@ -1,7 +1,9 @@
 // Ten thousand people press a button of one post within a minute.
 
+import pLimit from 'p-limit'
 import { expect, test } from 'vitest'
 import { createBot } from '../../../src/cli/bot.ts'
+import { plainReply } from '../../../src/core/replies/plain-text.ts'
 import type { BlockOf } from '../../../src/core/reply.ts'
 import { createTicker } from '../../../src/lib/runtime/ticker.ts'
 import { library } from '../../support/library.ts'
@@ -9,6 +11,8 @@ import { asker, remembering } from '../../support/world.ts'
 import { NINE, openPlatform, PLACE, plus, SECOND, WORKSPACE } from './fake-platform.ts'
 
 const PEOPLE = 10_000
+/** With a whole second's presses at once, the last would time out on a slow machine. */
+const AT_ONCE = 16
 
 test('ten thousand answers in a minute are stored once each, counted right, and shown within what platforms allow', async () => {
   const platform = openPlatform()
@@ -22,18 +26,21 @@ test('ten thousand answers in a minute are stored once each, counted right, and 
   const tokens = (buttons?.buttons ?? []).slice(0, 4).map(({ token }) => token)
   const edits: number[] = []
   const replies: string[] = []
+  let ranked = 0
   const press = async (n: number, second: number): Promise<void> => {
     const { reply, to } = await bot.answer(
       { press: tokens[n % 4] ?? '', on: 'public' },
       asker({ workspace: WORKSPACE, place: PLACE, person: `U${n}`, name: `U${n}`, now: plus(second * SECOND) }),
     )
     replies.push(`${reply.answer.type} ${to}`)
+    if (plainReply(reply).includes('over the last 7 days')) ranked++
   }
 
   for (let second = 1; second <= 90; second++) {
     const due = second <= 60 ? Array.from({ length: PEOPLE }, (_, n) => n).filter((n) => n % 60 === second - 1) : []
     // One in ten presses twice, or the press is delivered twice.
-    await Promise.all([...due, ...due.filter((n) => n % 10 === 0)].map((n) => press(n, second)))
+    const presses = due.flatMap((n) => (n % 10 === 0 ? [n, n] : n))
+    await pLimit(AT_ONCE).map(presses, (n) => press(n, second))
     const before = platform.edits.length
     await scheduler.tick(plus(second * SECOND))
     edits.push(...Array(platform.edits.length - before).fill(second))
@@ -43,6 +50,9 @@ test('ten thousand answers in a minute are stored once each, counted right, and 
   const counts = await store.answers.counts(WORKSPACE, id)
   expect(counts).toEqual([0, 1, 2, 3].map((option) => ({ option, count: PEOPLE / 4 })))
   expect(new Set(replies)).toEqual(new Set(['quiz-mark asker']))
+  // Only the first thousand answers are ranked, and a quarter of them are right.
+  expect(ranked).toBeGreaterThan(0)
+  expect(ranked).toBeLessThan(500)
   expect(platform.messages[0]?.text).toMatch(/10[,. ]?000 people have answered/)
   const within = (seconds: number): number =>
     Math.max(...edits.map((from) => edits.filter((at) => at >= from && at < from + seconds).length))

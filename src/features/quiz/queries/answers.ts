@@ -68,6 +68,11 @@ export function storedAnswers(db: Db) {
         .where('person', 'not in', table(db, 'people').select({ workspace, hidden: 1 }).clearSelect().select('person'))
         .groupBy('person')
         .execute(),
+    /** Whether the place has had more than `most` answers since then. It reads no more than that many. */
+    async exceed(workspace: string, place: string, since: Ms, most: number): Promise<boolean> {
+      const recent = answers.select({ workspace, place }).clearSelect().select('at').where('at', '>=', since)
+      return (await recent.limit(1).offset(most).executeTakeFirst()) !== undefined
+    },
     /** Every answer to these posts. `hidden`: the person has left the scoreboards. */
     async toPosts(workspace: string, posts: readonly string[]): Promise<PostAnswer[]> {
       if (posts.length === 0) return []
