@@ -81,8 +81,10 @@ function leadText(found: Found, { isInPeriod }: Scope): string {
   const more = incidents.length > MOST_SHOWN ? ` (${MOST_SHOWN} of ${incidents.length})` : ''
   if (incidents[0]?.isRecorded) return `Yes, it repeats #${incidents[0].incident.number}${more}:`
   if (hasCloseMatch(found)) return `This is what I found for ${quoted(words, 100)}${more}:`
-  const none = `I found no incident like ${quoted(words, 100)}${isInPeriod ? ' in that period' : ''}.`
-  return incidents.length + documents.length > 0 ? `${none} These have some of the words${more}:` : none
+  const sought = `${quoted(words, 100)}${isInPeriod ? ' in that period' : ''}`
+  if (incidents.length + documents.length === 0) return `I found no incident like ${sought}.`
+  // The same failure is often told in other words, so this isn't a no.
+  return `I found no close match for ${sought}. These have some of the words, and may be the same${more}:`
 }
 
 /** Names the SLOs whose reviews weren't searched, so that finding nothing doesn't pass for a no. */
