@@ -77,3 +77,11 @@ test.each([
   )
   expect(reply).not.toContain('#2')
 })
+
+test("times that don't fit a known length aren't dropped for their day", { tags: 'guessing' }, async () => {
+  const team = await openTeam()
+  await team.say('/slo set checkout 99.9')
+  await team.say('we had 55 minutes of downtime on checkout, how much is left?', IN_THREAD)
+
+  expect((await team.say('checkout was down on Monday from 05:00 to 07:00', IN_THREAD)).text).toContain('2 hours')
+})

@@ -180,12 +180,15 @@ function halfIn(clauses: readonly Clause[], { asked, lacks }: Setting): 'am' | '
   return part || said.includes('am') || hour >= 0 ? 'am' : undefined
 }
 
-/** Whether a start or an end differs from one that people have stated. */
+/** Whether a start, an end or the length between them differs from one that people have stated. */
 function corrects({ start, end }: ToldTimes, outage: Figures): boolean {
   const last = outage.phases.at(-1)
   const isOtherStart = start !== undefined && hasStart(outage) && start !== startOf(outage)
   const isOtherEnd = end !== undefined && last?.kind === 'timed' && hasEnd(outage) && end !== endOf(last)
-  return isOtherStart || isOtherEnd
+  const length = start !== undefined && end !== undefined ? end - start : undefined
+  const known = last?.kind === 'untimed' ? last.length : undefined
+  const isOtherLength = length !== undefined && known && (length < known.low || length > (known.high ?? length))
+  return isOtherStart || isOtherEnd || isOtherLength === true
 }
 
 /** Without a day they're the thread's for now, or else the last time that the clocks showed them. */
@@ -239,7 +242,7 @@ export function figuresIn(clauses: readonly Clause[], message: string, given: Se
   }).flatMap(([what, isAssumed]) => (isAssumed ? what : []))
   // A day beside other times is another outage's, or a part of a correction.
   const keepsDay = dated.used.every((clause) => !hasTimeOfDay(clause) || times.used.includes(clause))
-  if (outage && !keepsDay && !given.lacks('day')) return { assumed: [], used: [] }
+  if (outage && !keepsDay && (!given.lacks('day') || hasEnd(outage))) return { assumed: [], used: [] }
   const ofHalf = half && given.asked === 'half' ? clauses.slice(0, 1) : []
   return { ...times, ...shared, day, half, assumed, used: [...dated.used, ...times.used, ...shared.used, ...ofHalf] }
 }
