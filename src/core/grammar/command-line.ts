@@ -283,7 +283,7 @@ export function writeLine(call: Call, commands: Commands): string {
 }
 
 /** Values that only we write: a pinned date ("2026-11@UTC"), an exact share, or JSON. */
-const WRITTEN_BY_US = /\d@|\dT\d|\.\d{6,}%|[{[]"/
+const WRITTEN_BY_US = /\d@|\dT\d|\.\d{6,}%|\.\d{5}% used|[{[]"/
 
 /** The line of a call, if a person would type it. Undefined for a hidden subcommand, or with a value that only we write. */
 export function typableLine(call: Call, commands: Commands): string | undefined {
