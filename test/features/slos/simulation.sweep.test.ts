@@ -129,8 +129,9 @@ const STEPS: Record<string, (world: World, dice: Dice, outage: Outage) => Promis
   },
   async 'correct its end'(world, dice, outage) {
     const last = outage.phases.at(-1) as Stretch
-    // Planned work that grows counts again, which the reference doesn't know.
-    const longest = outage.planned ? last.to - last.from : 200
+    // The reference doesn't know that planned work counts again if it grows, or that a count only covers twice its length.
+    const length = last.to - last.from
+    const longest = outage.planned ? length : Math.min(200, outage.failed === undefined ? Infinity : 2 * length)
     outage.phases = outage.phases.with(-1, { ...last, to: last.from + dice.between(1, longest) })
     await world.say(`edit ${outage.id} end="${utc(endOf(outage))}"`)
   },
