@@ -50,6 +50,7 @@ test.each([
   ['checkout was down for customers yesterday 14:00-14:30', 'checkout'],
   ['checkout was down yesterday 14:00-14:30 for 30% of EU and US users', 'checkout'],
   ['checkout was down yesterday for half an hour and customers noticed', 'checkout'],
+  ['checkout was down yesterday 14:00-14:30 Europe/Berlin', 'checkout'],
   ['payments eu was down yesterday 14:00-14:30', 'payments eu'],
 ])('"%s" has a known impact', { tags: 'guessing' }, async (report, slo) => {
   const reply = await firstReply(report, slo)

@@ -4,7 +4,7 @@ import { phrasesIn } from '../../../values/outage/clauses.ts'
 import { vagueShares } from '../../../values/outage/doubts.ts'
 import { EVERYBODY } from '../../../values/outage/share.ts'
 import { COMPONENT, PARTIAL, SERVICE } from '../../../values/outage/timeline-words.ts'
-import { isCommonWord, strangerIn } from '../../../values/outage/vocabulary.ts'
+import { isCommonWord, strangerIn, withoutValues } from '../../../values/outage/vocabulary.ts'
 import { words } from '../../../values/scan/words.ts'
 import { wordSet } from '../../../values/scan/words-beside.ts'
 import { nameKey } from '../../../values/slo-names.ts'
@@ -49,7 +49,8 @@ type Extent = 'whole' | 'part' | 'symptom' | undefined
 function extentOf(phrase: string): Extent {
   const isTrouble = cuesOf(phrase).start >= START.fault
   const isOfSome = PARTIAL.test(phrase) || limitsPeople(phrase) || vagueShares(phrase).length > 0
-  if (isTrouble && (isOfSome || has(phrase, PARTS))) return 'part'
+  // The zone in "14:00 Europe/Berlin" is no region.
+  if (isTrouble && (isOfSome || has(withoutValues(phrase), PARTS))) return 'part'
   if (isTrouble && (EVERYBODY.test(phrase) || words(phrase).join(' ').startsWith('all fail'))) return 'whole'
   if (isTrouble && has(phrase, DOWN)) {
     // A database or a host that is down may leave the service up.
