@@ -176,8 +176,9 @@ test.each<[string, Spot, string]>([
     return scenesAt(spot, office)
   })
 
-  // These forms work with other values than the crawl's.
-  const hasOtherValues = (fault: string): boolean => /^\/slo (?:edit|import|log|tell)\b.*\(send\):/.test(fault)
+  // These forms and choices work with other values than the crawl's.
+  const hasOtherValues = (fault: string): boolean =>
+    /^\/slo (?:edit|import|log|tell)\b.*(?:\(send\)|: bad-when):/.test(fault)
   // A member has pressed the public button before it, so that member may take it back.
   const isMembers = (fault: string): boolean => fault.includes('(send) > Take back: not-yours')
   expect(faults.filter((each) => !hasOtherValues(each) && !isMembers(each))).toEqual([])

@@ -35,7 +35,7 @@ const INCIDENT = { ...WHICH.incident, about: 'Such as 3, or "3, 4"' }
 const NAME = optional(sloName, 'Which SLO')
 
 function findEach({ incident, name }: Which, call: Call, turn: Turn, fits: Fits = () => true): Promise<Incident[]> {
-  const all = /^[#u\d, ]+$/i.test(incident ?? '') ? (incident ?? '').split(/[, ]+/).filter(Boolean) : [incident]
+  const all = /^[#\d, ]+$/.test(incident ?? '') ? (incident ?? '').split(/[, ]+/).filter(Boolean) : [incident]
   return Promise.all(
     [...new Set(all)].map((each) => findIncident({ incident: each, name }, call, turn, { isChange: true, fits })),
   )
@@ -71,7 +71,9 @@ export const exclude = subcommand({
   overwrites: (args, context): Promise<Overwrite | undefined> => overwriteFor('exclude', args, context),
   async run(args, context, raw): Promise<Reply> {
     const turn = await openReader(context)
-    const incidents = (await findEach(args, sloCall('exclude', raw), turn)).filter(
+    // Excluding a logged incident is its own team's decision.
+    const mayExclude: Fits = ({ isLogged, place }) => !isLogged || place === turn.viewer.place
+    const incidents = (await findEach(args, sloCall('exclude', raw), turn, mayExclude)).filter(
       ({ counts }) => counts !== 'excluded',
     )
     if (incidents.length === 0) throw new Refusal('changed-since', "That's excluded already.")

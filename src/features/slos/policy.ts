@@ -3,6 +3,7 @@
 import { type Call, sloCall } from '../../core/call.ts'
 import { beginsWithOption } from '../../core/grammar/subcommand-values.ts'
 import { optional } from '../../core/option.ts'
+import { isAdmin } from '../../core/people.ts'
 import { type Button, buttons, compact, type Maybe, type Reply, text } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { quoted, Refusal } from '../../lib/refusal.ts'
@@ -88,11 +89,11 @@ function shownReply([first, ...others]: readonly [Policy, ...Policy[]], turn: Tu
   return { blocks: [text(lead, words), ...buttons(policyButtons(first, turn))], answer: policyJson(first, turn) }
 }
 
-function bindsNobody(raw: Readonly<Record<string, string | undefined>>): Refusal {
+async function bindsNobody(raw: Readonly<Record<string, string | undefined>>, { context }: Turn): Promise<Refusal> {
   const message =
     "There's no SLO here, so a policy wouldn't bind anybody, and I haven't saved it. Save an SLO first, or set it for all teams if you're an admin."
   const forAll = { label: 'Set it for all teams', call: sloCall('policy', { ...raw, teams: 'all' }) }
-  return new Refusal('no-slo', message, SET_EXAMPLE).offering([forAll])
+  return new Refusal('no-slo', message, SET_EXAMPLE).offering((await isAdmin(context.asker)) ? [forAll] : [])
 }
 
 async function savePolicy(
@@ -156,7 +157,7 @@ export const policy = subcommand({
       return shownReply(wider && !hasSlos ? [wider] : [stored, ...compact([wider])], turn)
     }
     const wanted = changedPolicy(stored, given, min)
-    if (!teams && !hasSlos && !isEmpty(wanted)) throw bindsNobody(raw)
+    if (!teams && !hasSlos && !isEmpty(wanted)) throw await bindsNobody(raw, turn)
     return savePolicy({ ...wanted, place }, before, given !== undefined, turn)
   },
 })

@@ -14,6 +14,7 @@ import { readImpact } from '../../../values/outage/options.ts'
 import { findName, nameKey, rivalsFor } from '../../../values/slo-names.ts'
 import { type Draft, saveChange } from '../../record/change.ts'
 import { figuresText, incidentName } from '../../record/describe.ts'
+import { mayWriteIncident } from '../../record/permissions.ts'
 import { inSequence, shareOf } from '../../record/phases.ts'
 import { findIncidents, openReader, sloOf } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
@@ -102,14 +103,16 @@ export async function loggingDraft(incidents: readonly Incident[], args: LogArgs
 }
 
 /** For an outage without an SLO, a name says where to log it. */
-const findMeant = (which: Which, call: Call, turn: Turn): Promise<readonly Incident[]> =>
-  candidatesToChange(which, call, turn).catch(async (error: unknown) => {
+function findMeant(which: Which, call: Call, turn: Turn): Promise<readonly Incident[]> {
+  const mayLog = (each: Incident): boolean => !each.isLogged && mayWriteIncident(each, turn)
+  return candidatesToChange(which, call, turn, mayLog).catch(async (error: unknown) => {
     const all =
       error instanceof Refusal && which.name ? await candidatesToChange({ ...which, name: undefined }, call, turn) : []
     const isUnplaced = (each: Incident): boolean => isOnAnySlo(each) || rivalsFor(each.service, turn.slos).length > 0
     if (all.length > 0 && all.every(isUnplaced)) return all
     throw error
   })
+}
 
 /** What the same outage did to other SLOs, as far as that can be logged as it stands. */
 async function onOtherSlos(incident: Incident, turn: Turn): Promise<Incident[]> {
