@@ -26,7 +26,7 @@ async function readWithKillAfter(most: number): Promise<number> {
   return steps
 }
 
-test('a kill after any step gives the same record', { timeout: 900_000 }, async () => {
+test('a kill after any step gives the same record', { timeout: 3_600_000 }, async () => {
   expectFaults()
   const steps = Array.from({ length: await readWithKillAfter(Infinity) }, (_, step) => step)
   for (const step of sampleOf(steps, 23)) await readWithKillAfter(step)

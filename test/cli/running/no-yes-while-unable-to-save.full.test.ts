@@ -69,7 +69,7 @@ async function serve({ env }: Database) {
     if (acknowledged.text) return JSON.stringify(acknowledged)
     // The bot's lookups of the channel come before its reply.
     const replies = () => slack.sent.slice(before).filter(({ via }) => via !== 'api')
-    await expect.poll(() => replies().length, { timeout: 10_000 }).toBeGreaterThan(0)
+    await expect.poll(() => replies().length).toBeGreaterThan(0)
     return JSON.stringify(replies())
   }
 
@@ -86,7 +86,7 @@ async function serve({ env }: Database) {
 describe.each([
   ...(hasPrlimit ? [{ name: "SQLite whose files can't grow", open: sqliteWithSizeLimit }] : []),
   ...(hasPostgres ? [{ name: 'a read-only PostgreSQL', open: readOnlyPostgres }] : []),
-])('on $name', { timeout: 45_000 }, ({ open }) => {
+])('on $name', ({ open }) => {
   test('the gate and /readyz answer 503, and deploys wait for a word on the lost report', async () => {
     const database = await open()
     const { program, type, readyz, gate } = await serve(database)
@@ -96,7 +96,7 @@ describe.each([
     expect([await gate(token), await readyz()]).toEqual([200, 200])
 
     await database.setWritable(false, program)
-    await expect.poll(readyz, { timeout: 10_000 }).toBe(503)
+    await expect.poll(readyz).toBe(503)
     expect(await gate(token)).toBe(503)
     expect(await type('/slo', 'log shop 2h')).toContain("I haven't saved that")
     expect(await type('/slo', 'deploy')).toContain('I may have missed an outage')
@@ -104,7 +104,7 @@ describe.each([
     expect([await gate(token), await readyz()]).toEqual([503, 503])
 
     await database.setWritable(true, program)
-    await expect.poll(readyz, { timeout: 10_000 }).toBe(200)
+    await expect.poll(readyz).toBe(200)
     expect(await gate(token)).toBe(409)
     expect(await type('/slo', 'deploy')).toContain('It was nothing')
     expect(await type('/slo', 'log shop 2h')).toContain('Logged')
