@@ -67,7 +67,7 @@ test.each([
 describe('/slo edit', () => {
   const LOGGED = '/slo log checkout 10:00-10:10 dns || ^/slo log checkout 11:00-11:10'
 
-  test.each(['#1 and #2', '#1 #2', '#1, #2', '1 and 2', '1,2', '#1 & U2'])('refuses %j', async (list) => {
+  test.each(['#1 and #2', '#1 #2', '#1, #2', '1 and 2', '1,2', '#1 & #2'])('refuses %j', async (list) => {
     const { chat, reply } = await withSlos(`${LOGGED} || ^/slo edit ${list} 50%`)
 
     expect(reply.text).toContain('one incident at a time')

@@ -36,16 +36,17 @@ describe('an exclusion', () => {
   })
 
   describe.each([
-    ['/slo log checkout since 16:50', '#1'],
-    ['checkout fell over at 16:50', 'U1'],
-    ['checkout fell over at 16:00', 'U1'],
-    ['checkout fell over at 16:50 || it is still down', 'U1'],
-  ])('after “%s”', (lines, number) => {
+    ['/slo log checkout since 16:50', true],
+    ['checkout fell over at 16:50', false],
+    ['checkout fell over at 16:00', false],
+    ['checkout fell over at 16:50 || it is still down', true],
+  ])('after “%s”', { tags: 'guessing' }, (lines, isRunning) => {
     async function excludedAs(reason: string) {
       const team = await teamAfter('/slo set search 99 30d')
       const thread = team.thread()
       for (const line of lines.split(' || ')) await thread.say(line)
-      await team.aside(`/slo exclude ${number} ${reason}`)
+      await team.aside(`/slo exclude 1 ${reason}`)
+      expect(await actsOf(team)).toContain('exclude')
       await team.wait(0.25)
       return { team, thread }
     }
@@ -56,8 +57,13 @@ describe('an exclusion', () => {
       expect(await team.gate()).not.toBe('enough')
     })
 
+    test('as “planned” only outlasts “checkout is still down” if the work was running', async () => {
+      const { team, thread } = await excludedAs('planned')
+      await thread.say('checkout is still down')
+      expect((await actsOf(team)).includes('include')).toBe(!isRunning)
+    })
+
     test.each([
-      ['planned', 'checkout is still down'],
       ['nothing failed', 'search is still down'],
       ['nothing failed', 'is checkout still down?'],
       ['nothing failed', 'it ended at 16:55'],
