@@ -22,6 +22,9 @@ const OTHER_COMPANY = 'T0009'
 const teamOf = ({ place }: Spot): string => (place === 'foreign' ? 'T0002' : 'T0001')
 const isDirect = ({ place }: Spot): boolean => place === 'direct' || place === 'bobs'
 
+/** Stands for the actor of scheduled posts, so one that goes to an unknown place counts as a leak. */
+const SCHEDULER: Spot = { place: 'foreign', who: 'bob' }
+
 async function setUpDirectory(api: WebApi): Promise<Directory> {
   const { members } = await api.act<{ members: { id: string; name: string }[] }>('users.list', {})
   const idOf = (name: string): string => members.find((each) => each.name === name)?.id ?? ''
@@ -80,6 +83,8 @@ function followSent(slack: Slack, { people, channels }: Directory, threads: Read
     const { body } = sent
     const place = keyWith(channels, sent.via === 'api' ? (body.channel ?? body.channel_id) : sent.origin.channel)
     if (sent.via === 'api' && sent.method === 'views.publish') return { place: 'home', who: actor.who }
+    // A reminder by direct message names its person in place of a channel.
+    if (actor === SCHEDULER && body.channel === people.bob) return { place: 'bobs', who: 'bob' }
     if (!place) return actor
     // An edit doesn't name its thread.
     const posted = slack.calls('chat.postMessage').find(({ answer }) => answer.ts === body.ts)
@@ -245,7 +250,7 @@ export async function officeOnSlack(env: NodeJS.ProcessEnv = {}): Promise<SlackO
       }),
     openHome: (who = 'bob') =>
       notify({ place: 'home', who }, 'app-home-opened', { channel: channels[who === 'ada' ? 'direct' : 'bobs'] }),
-    tick: (time) => opened.parts.tick(setClock(time)).then(() => news({ place: 'foreign', who: 'bob' })),
+    tick: (time) => opened.parts.tick(setClock(time)).then(() => news(SCHEDULER)),
     makePrivate: async (place) => slack.api.setChannel(channels[place] ?? '', { is_private: true }),
     renameBob(name, options) {
       for (const id of options?.hasNamesake ? [people.bob, people.guest] : [people.bob])
