@@ -32,11 +32,12 @@ function audiencesIn({ platform }: Office, { open, withGuest, withOutsider }: St
   /** A person's own page shows what the channels that they're in may see. */
   const isIn = (place: Place, reader: Reader): boolean =>
     reader.place === place || (reader.place === 'home' && isMemberOf(place, reader.who))
-  // On Discord, direct messages belong to no server.
-  const apart = platform === 'discord' ? ['foreign', 'direct', 'bobs'] : ['foreign']
+  // On Discord, direct messages belong to no server, but a server's reminders go to its members there.
+  const isApart = ({ place, isScheduled }: Reader): boolean =>
+    place === 'foreign' || (platform === 'discord' && ['direct', 'bobs'].includes(place) && !isScheduled)
   const isPosted = ({ to, place }: Reader): boolean => to === 'place' && place !== 'home'
   const company: Audience = (reader) =>
-    !apart.includes(reader.place) && (isPosted(reader) ? !withOutsider.has(reader.place) : reader.who !== 'outsider')
+    !isApart(reader) && (isPosted(reader) ? !withOutsider.has(reader.place) : reader.who !== 'outsider')
   const members: Audience = (reader) =>
     company(reader) && (isPosted(reader) ? !withGuest.has(reader.place) : reader.who !== 'guest')
   return {

@@ -164,7 +164,7 @@ describe.each([
     for (const place of ['team', 'other'] as const) await tryTools(office, marks, place)
     await office.say({ ...at('team', 'ada'), thread: 'settings' }, '/slo set checkout 99.95')
     for (const time of ['05-06T18:00', '05-07T09:01', '05-10T09:01', '06-01T09:01'])
-      marks.checkShown(await office.tick(time), time)
+      marks.checkShown(await office.tick(time), time, true)
 
     expect(marks.leaks).toEqual([])
     expect(marks.shownBy('05-07T09:01')).toContain('zqprivate7action')

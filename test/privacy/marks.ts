@@ -5,6 +5,7 @@ import type { Place, Shown, Spot } from '../adapters/office.ts'
 /** Who gets a text: a spot, and whether everybody there does. */
 export interface Reader extends Spot {
   readonly to: Shown['to']
+  readonly isScheduled?: boolean
 }
 
 export type Audience = (reader: Reader) => boolean
@@ -42,11 +43,11 @@ export function createMarks() {
     hasLogged: (place: Place, share: string): boolean => logged.has(`${place} ${share}`),
     /** Called whenever the record has been put back. */
     forgetLogged: (): void => logged.clear(),
-    checkShown(shown: readonly Shown[], how: string): void {
+    checkShown(shown: readonly Shown[], how: string, isScheduled = false): void {
       for (const { text, spot } of shown)
         for (const [, share] of text.matchAll(/(?:^Logged|, and logged) .*?([\d.]+%) affected/gm))
           logged.add(`${spot.place} ${share}`)
-      for (const { payload, spot, to } of shown) check(payload, { ...spot, to }, how)
+      for (const { payload, spot, to } of shown) check(payload, { ...spot, to, isScheduled }, how)
     },
     /** The markers that a step has shown to their audience. */
     shownBy: (step: string): string[] => rightlyShown.filter(({ how }) => how === step).map(({ marker }) => marker),
