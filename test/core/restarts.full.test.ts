@@ -338,6 +338,17 @@ describe('a delivery', () => {
     expect(won.filter(Boolean)).toHaveLength(1)
     await store.close()
   })
+
+  test('is taken on by one replica while the database is busy', async () => {
+    const store = await opened(IN_MEMORY)
+    const busy = () => new Promise((resolve) => setTimeout(resolve, 500)).then(store)
+    const replicas = [1, 2].map(() => createSharedClaims(busy, () => {}))
+
+    const won = await Promise.all(replicas.map((claims) => claims.claim('slack/1', asker().now)))
+
+    expect(won.filter(Boolean)).toHaveLength(1)
+    await store.close()
+  })
 })
 
 describe('a lazy store', () => {

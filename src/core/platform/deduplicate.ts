@@ -20,7 +20,8 @@ export const createClaims = (): { claim(key: string): boolean } => ({ claim: cre
 
 /** Stands in for the workspace, which isn't known yet when a delivery is claimed. */
 const DELIVERIES = 'deliveries'
-const PATIENCE_MS = 300
+/** Giving up risks a second answer, and a busy database can take several hundred milliseconds. Only messages and events wait for this. */
+const PATIENCE_MS = 1500
 
 /**
  * Keeps claims in memory and in the store until they expire, so they hold across replicas and restarts. If the store is
