@@ -27,8 +27,8 @@ export function incidentFirst(text: string): { readonly incident: string | undef
   return { incident, rest }
 }
 
-// "3", "#1, #2 and #4", "last"
-const NUMBERS = /^(?:last|#?\d{1,9}(?:(?:,? and |, ?| (?=#))#?\d{1,9})*)(?![^\s:,])/i
+// "3", "#1, #2 and #4", "last". An old number such as "U3" is refused later. As a reason, it would exclude the latest incident.
+const NUMBERS = /^(?:last|[#u]?\d{1,9}(?:(?:,? and |, ?| (?=[#u]))[#u]?\d{1,9})*)(?![^\s:,])/i
 
 const beginsWithLength = (text: string): boolean => scan(text).some(({ from, kind }) => from === 0 && kind === 'length')
 

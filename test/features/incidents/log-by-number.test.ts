@@ -82,3 +82,9 @@ test.each([
   expect(asked.text).toContain(`Is that ${length}?`)
   expect((await press(asked, length)).text).not.toContain('Note')
 })
+
+test.each(['/slo exclude U2 the CDN', '/slo exclude U1, U2 the CDN'])('%s excludes nothing', async (line) => {
+  const { say } = await withUnconfirmed()
+
+  expect((await say(line)).text).toContain("I can't tell which incident")
+})
