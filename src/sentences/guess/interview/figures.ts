@@ -187,8 +187,9 @@ function corrects({ start, end }: ToldTimes, outage: Figures): boolean {
   const isOtherEnd = end !== undefined && last?.kind === 'timed' && hasEnd(outage) && end !== endOf(last)
   const length = start !== undefined && end !== undefined ? end - start : undefined
   const known = last?.kind === 'untimed' ? last.length : undefined
-  const isOtherLength = length !== undefined && known && (length < known.low || length > (known.high ?? length))
-  return isOtherStart || isOtherEnd || isOtherLength === true
+  const isOtherLength =
+    length !== undefined && known !== undefined && (length < known.low || length > (known.high ?? length))
+  return isOtherStart || isOtherEnd || isOtherLength
 }
 
 /** Without a day they're the thread's for now, or else the last time that the clocks showed them. */
