@@ -3,7 +3,7 @@
 import { retimed } from '../../features/incidents/corrected-phases.ts'
 import type { NewOutage } from '../../features/incidents/findings/finding.ts'
 import type { Affected } from '../../features/incidents/log/affected.ts'
-import { isPart, saysPartFailed, withoutNames } from '../../features/incidents/log/extent.ts'
+import { isPart, leavesSomeOut, saysPartFailed, withoutNames } from '../../features/incidents/log/extent.ts'
 import { failingServiceIn } from '../../features/incidents/log/failing-service.ts'
 import { figuresOf } from '../../features/incidents/log/given.ts'
 import { isLowerBound, leastOf } from '../../features/incidents/lower-bound.ts'
@@ -40,10 +40,11 @@ import { deniedSuccess, saysDown } from './told-share.ts'
 import { deniesTrouble, isAboutUs, isPresent, tellsOfTrouble } from './trouble.ts'
 import { hitsEverybody } from './unmarked-share.ts'
 
-/** In "the EU region was down" and "down for most users", only a part was. */
-function isOfPart({ stated, turn }: Scene): boolean {
+/** In "the EU region was down" and "down for most users", only a part was. An order to log needs no word for trouble. */
+function isOfPart({ stated, asksToLog, turn }: Scene): boolean {
   const names = turn.slos.map(({ name }) => name)
-  return saysPartFailed(withoutNames(stated, names)) && !EVERYBODY.test(stated)
+  const text = withoutNames(stated, names)
+  return (saysPartFailed(text) || (asksToLog && leavesSomeOut(text))) && !EVERYBODY.test(stated)
 }
 
 /** "Down" means everybody, unless some share stands beside it. */

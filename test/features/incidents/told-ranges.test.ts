@@ -41,6 +41,7 @@ test.each([
   'checkout was down for EU customers yesterday 14:00-14:30',
   'checkout was down for logged-in users yesterday 14:00-14:30',
   'checkout was down in eu-west-1 yesterday 14:00-14:30',
+  'log checkout 14:00-14:30 yesterday for some users',
 ])('"%s" is not counted for everybody', { tags: 'guessing' }, async (report) => {
   expect(await firstReply(report)).toContain('impact unknown')
 })
@@ -85,4 +86,27 @@ test("times that don't fit a known length aren't dropped for their day", { tags:
   await team.say('we had 55 minutes of downtime on checkout, how much is left?', IN_THREAD)
 
   expect((await team.say('checkout was down on Monday from 05:00 to 07:00', IN_THREAD)).text).toContain('2 hours')
+})
+
+test.each(['for some users', 'for EU customers', ': login broke for android users'])(
+  '/slo log with "%s" and no share asks for one',
+  async (words) => {
+    const team = await openTeam()
+    await team.say('/slo set checkout 99.9')
+
+    const asked = await team.say(`/slo log checkout yesterday 14:00-14:30 ${words}`)
+
+    expect((await team.say('/slo checkout')).text).toContain('nothing spent')
+    expect((await team.press(asked, '50%')).text).toContain('15 spent')
+  },
+)
+
+test.each([
+  ['20% for some users', '6 spent'],
+  ['for some users share=20%', '6 spent'],
+  ['for all our users', '30 spent'],
+  ['eu-west failover', '30 spent'],
+  ['note="for some users"', '30 spent'],
+])('/slo log with "%s" logs at once', async (words, cost) => {
+  expect(await firstReply(`/slo log checkout yesterday 14:00-14:30 ${words}`)).toContain(cost)
 })

@@ -44,13 +44,16 @@ function limitsPeople(phrase: string): boolean {
   })
 }
 
+/** Whether it says that only some users were hit, with or without a word for the trouble. */
+export const leavesSomeOut = (phrase: string): boolean =>
+  PARTIAL.test(phrase) || limitsPeople(phrase) || vagueShares(phrase).length > 0
+
 type Extent = 'whole' | 'part' | 'symptom' | undefined
 
 function extentOf(phrase: string): Extent {
   const isTrouble = cuesOf(phrase).start >= START.fault
-  const isOfSome = PARTIAL.test(phrase) || limitsPeople(phrase) || vagueShares(phrase).length > 0
   // The zone in "14:00 Europe/Berlin" is no region.
-  if (isTrouble && (isOfSome || has(withoutValues(phrase), PARTS))) return 'part'
+  if (isTrouble && (leavesSomeOut(phrase) || has(withoutValues(phrase), PARTS))) return 'part'
   if (isTrouble && (EVERYBODY.test(phrase) || words(phrase).join(' ').startsWith('all fail'))) return 'whole'
   if (isTrouble && has(phrase, DOWN)) {
     // A database or a host that is down may leave the service up.

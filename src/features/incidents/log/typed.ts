@@ -1,6 +1,8 @@
 // Reads the unnamed values of /slo log, such as "checkout 14:02-14:49 30% database failover".
 
-import { Refusal } from '../../../lib/refusal.ts'
+import type { Call, Raw } from '../../../core/call.ts'
+import { quoted, Refusal } from '../../../lib/refusal.ts'
+import { badShare } from '../../../values/outage/share.ts'
 import type { Outage } from '../../../values/outage/types.ts'
 import type { Clock } from '../../../values/types.ts'
 import { valuesIn } from '../../../values/values.ts'
@@ -8,6 +10,7 @@ import { figuresText } from '../../record/describe.ts'
 import { nameFirst } from '../../slos/unnamed.ts'
 import { isLowerBound } from '../lower-bound.ts'
 import { readValuesAndNote, withSeverity } from '../typed-outage.ts'
+import { leavesSomeOut } from './extent.ts'
 import { figuresOf } from './given.ts'
 import { checkOneSlo, logCall } from './log-call.ts'
 
@@ -21,6 +24,7 @@ export const readLog = withSeverity((words) => {
   const call = readValuesAndNote(values, words.clock, (report) => logCall(name, report, words.clock, describeOutages))
   checkOneSlo(call, values, words.saved)
   checkExactLength(values)
+  checkShareInNote(call, words.given)
   return call
 })
 
@@ -30,4 +34,14 @@ function checkExactLength(typed: string): void {
   if (first?.kind !== 'length' || !isLowerBound(first, typed.slice(0, first.to))) return
   const question = "I can only log an exact length, so I haven't logged that. From when to when was it?"
   throw new Refusal('bad-when', question, '/slo log checkout 14:02-14:49')
+}
+
+/** Without a share an outage counts for everybody, which a trailing "for some users" contradicts. A named note is only a note. */
+function checkShareInNote(call: Call, given: Raw): void {
+  const { note = '' } = call.raw
+  const { share, failed, phases, planned, when = '' } = { ...call.raw, ...given }
+  const hasSize = Boolean(share ?? failed ?? phases) || when.includes('%') || planned === 'yes'
+  if (hasSize || when === '' || !leavesSomeOut(note)) return
+  const question = `I haven't logged that yet, because of ${quoted(note)}. What share of users did it hit?`
+  throw badShare(question).offering([], { call })
 }
