@@ -36,7 +36,7 @@ function checkExactLength(typed: string): void {
   throw new Refusal('bad-when', question, '/slo log checkout 14:02-14:49')
 }
 
-/** Without a share an outage counts for everybody, which a trailing "for some users" contradicts. A named note is only a note. */
+/** The impact is 100% by default, which would be wrong after "for some users". Text in `note=` isn't checked, since programs send it. */
 function checkShareInNote(call: Call, given: Raw): void {
   const { note = '' } = call.raw
   const { share, failed, phases, planned, when = '' } = { ...call.raw, ...given }
