@@ -46,6 +46,7 @@ export const STEPS: readonly Step[] = [
   company,
   oneWatchForEachChannel,
   owedWork,
+  sloService,
 ]
 
 /** The version of the schema that this program reads and writes. */
@@ -755,4 +756,8 @@ async function basesAndCountedTimes(db: Db): Promise<void> {
   await db.schema.alterTable('reviewIncidents').addColumn('counted', 'text').execute()
   await db.schema.alterTable('suggestions').addColumn('counted', 'text').execute()
   await db.schema.alterTable('suggestions').addColumn('basis', 'text').execute()
+}
+
+async function sloService(db: Db): Promise<void> {
+  await db.schema.alterTable('slos').addColumn('service', 'text').execute()
 }

@@ -178,6 +178,8 @@ export interface SloRow extends InPlace, RevisedRow {
   readonly isOthers?: true
   /** As the team writes it. */
   readonly name: string
+  /** What it's an objective of, as the team writes it, such as 'orders' for 'orders-availability'. That finds it too. */
+  readonly service?: string | null | undefined
   /** Percent, such as '99.9'. */
   readonly target: string
   /** '30d' is rolling; 'month' and the like are of the calendar in `zone`. */
