@@ -5,6 +5,7 @@ import { company } from './migrate-company.ts'
 import { oneRowForEachOutage } from './migrate-outages.ts'
 import { owedWork } from './migrate-owed-work.ts'
 import { record } from './migrate-record.ts'
+import { formerSharers } from './migrate-sharers.ts'
 import { sloIds } from './migrate-slo-ids.ts'
 import { oneWatchForEachChannel } from './migrate-watches.ts'
 import type { Db, Types } from './schema.ts'
@@ -47,6 +48,7 @@ export const STEPS: readonly Step[] = [
   oneWatchForEachChannel,
   owedWork,
   sloService,
+  formerSharers,
 ]
 
 /** The version of the schema that this program reads and writes. */

@@ -394,8 +394,11 @@ export interface PlaceRow extends InPlace {
   readonly checkedAt: Ms
   /** It had no SLO when its watch began, so it's an incident channel whatever its name. */
   readonly isForIncidents: Flag
-  /** It hasn't been told yet that it has stayed closed in the upgrade to 3.0, has closed by turning private, or was opened by an admin. */
-  readonly owedNotice: 'upgrade' | 'closed' | 'opened' | null
+  /**
+   * What it hasn't been told yet: it's closed since the `upgrade` to 3.0, has `closed` by turning private, or was `opened` by an admin. Or
+   * 3.0.0 has `widened` its sharing of reviews to all that it stores.
+   */
+  readonly owedNotice: 'upgrade' | 'closed' | 'opened' | 'widened' | null
   /** When it went missing, if it was open until then. The event of its deletion may still be on its way. */
   readonly missedAt?: Ms | null | undefined
 }

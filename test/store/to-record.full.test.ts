@@ -30,8 +30,8 @@ import {
 
 const VIEWS = linesOf<View>('every-kind.jsonl')
 
-async function openEveryKind({ isPrivate = false } = {}) {
-  const { bot, parts } = await openBotOn(copyOf('every-kind.db'), { isPrivate })
+async function openEveryKind() {
+  const { bot, parts } = await openBotOn(copyOf('every-kind.db'))
   const door: Door = {
     say: async (command, asker) => said((await bot.answer({ command }, asker)).reply),
     gate: async (slo, asker) => said(await bot.read({ command: 'slo', form: 'gate', raw: { slo } }, asker)),
@@ -86,11 +86,11 @@ describe('a store with every kind of outage', { timeout: 200_000 }, () => {
     },
   )
 
-  test.each([false, true])('a channel that shared its reviews is open unless it is private (%s)', async (isPrivate) => {
-    const { parts } = await openEveryKind({ isPrivate })
+  test('no channel is open, not even one that shared its reviews', async () => {
+    const { parts } = await openEveryKind()
     await parts.tick(nowAfter(0))
 
-    expect([...(await (await parts.store()).use(placeStates).open('W1'))]).toEqual(isPrivate ? [] : ['checkout'])
+    expect([...(await (await parts.store()).use(placeStates).open('W1'))]).toEqual([])
   })
 
   test("teams' copies become one review, and an unconfirmed outage gets the next number", async () => {

@@ -6,7 +6,7 @@ import { promisify } from 'node:util'
 import { describe, expect, test } from 'vitest'
 import { checkOut } from '../../bench/beside.ts'
 import { ROOT } from '../../src/lib/runtime/paths.ts'
-import { ENGINES } from '../support/stores.ts'
+import { direct, ENGINES } from '../support/stores.ts'
 import type { Order, Survey } from './upgrade-office.ts'
 
 const RELEASES = { '2.0.0': '3220f4415', '2.0.1': 'dbaa7f610' }
@@ -48,18 +48,30 @@ function brokenPromises(then: Survey[string], now: Survey[string]): string[] {
   return [...ofViewers, ...ofGates]
 }
 
+/** No sharing of 2.0 has covered an upload, or the reason for an override. */
+const widenings = (then: Survey[string], now: Survey[string]): string[] =>
+  Object.entries(now.markers).flatMap(([viewer, has]) =>
+    has.filter((each) => /^mark(upload|override)/.test(each) && !then.markers[viewer]?.includes(each)),
+  )
+
+const OPEN_SHARERS = `update sharing set state = null
+  where (workspace, place) in (select workspace, place from changes where kind = 'sharing')`
+
 describe.each(ENGINES)('in $name', ({ fresh }) => {
   test.for(Object.entries(RELEASES))(
-    'after %s, nobody gains or loses a word, and no worst case gets better',
+    'after %s, nobody gains a word, or loses one once the channels that shared are opened, and no worst case gets better',
     async ([, commit]) => {
       const seeds = Array.from({ length: WORKSPACES }, (_, at) => FIRST_SEED * 100 + at)
       const store = await fresh()
       const then = await survey({ root: checkOut(commit), store, seeds, fills: true })
+      const closed = await survey({ root: ROOT, store, seeds, fills: false })
+      await direct(store, OPEN_SHARERS)
       const now = await survey({ root: ROOT, store, seeds, fills: false })
       const seen = Object.values(then).flatMap(({ markers }) => Object.values(markers).flat())
 
       for (const kind of ['log', 'line', 'postmortem', 'upload', 'override', 'talk'])
         expect(seen.join(), kind).toContain(`mark${kind}`)
+      expect(Object.entries(then).flatMap(([name, old]) => widenings(old, closed[name] as Survey[string]))).toEqual([])
       expect(
         Object.entries(then).flatMap(([name, old]) =>
           brokenPromises(old, now[name] as Survey[string]).map((each) => `${name}: ${each}`),

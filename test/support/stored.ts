@@ -102,15 +102,20 @@ export const memberIn = (workspace: string, place: string, thread: string, now: 
   ...{ direct: false, manager: true, zone: async () => 'UTC', now: Temporal.Instant.from(now) },
 })
 
-/** The bot on a store. By default, all channels are public. */
-export async function openBotOn(store: StoreConfig, { isPrivate = false } = {}) {
+/** The bot on a store, whose channels are all public. */
+export async function openBotOn(store: StoreConfig) {
   const sent: { readonly ref: string | undefined; readonly text: string }[] = []
   function note(reply: Reply, ref?: string) {
     sent.push({ ref, text: plainReply(reply) })
     return { outcome: 'posted', reference: ref ?? 'new' }
   }
-  const describe = async (_: string, id: string) => ({ id, name: id, isPrivate, isShared: id === SHARED_CHANNEL })
-  const visibilityOf = (id: string) => (/^dm|-private/.test(id) ? 'missing' : isPrivate ? 'private' : 'public')
+  const describe = async (_: string, id: string) => ({
+    id,
+    name: id,
+    isPrivate: false,
+    isShared: id === SHARED_CHANNEL,
+  })
+  const visibilityOf = (id: string) => (/^dm|-private/.test(id) ? 'missing' : 'public')
   const locate = async (_: string, ids: readonly string[]) =>
     new Map(ids.map((name) => [name, { name, visibility: visibilityOf(name) }]))
   const poster = {

@@ -1,4 +1,4 @@
-// Tells a team once if its channel has stayed closed in the upgrade, has closed by turning private, or was opened by an admin.
+// Tells a team once if its channel was closed or opened by an upgrade, has closed by turning private, or was opened by an admin.
 
 import { sql } from 'kysely'
 import { sloCall } from '../../../core/call.ts'
@@ -12,7 +12,7 @@ import type { Store } from '../../../store/store.ts'
 import { table } from '../../../store/table.ts'
 import { recordQueries } from '../../record/queries.ts'
 import type { SharingReply } from './channel.ts'
-import { closedSlosText, openSlosText, slosOf } from './texts.ts'
+import { closedSlosText, openSlosText, slosOf, WHAT_OPENS } from './texts.ts'
 
 interface Sender {
   readonly store: Store
@@ -24,7 +24,7 @@ interface Sender {
 const MOST_A_TICK = 10
 
 /** A notice waits until the channel is known to be as it says. */
-const IS_DUE = sql<boolean>`((owed_notice in ('upgrade', 'opened') and visibility = 'public')
+const IS_DUE = sql<boolean>`((owed_notice in ('upgrade', 'opened', 'widened') and visibility = 'public')
   or (owed_notice = 'closed' and visibility = 'private'))`
 
 const noticeQueries = (db: Db) => ({
@@ -54,7 +54,11 @@ function notice(lines: readonly string[], on: boolean, offersAll = false): Shari
 
 const UPGRADED = [
   "I now keep one record for the whole workspace, so any full member can read a public channel's reviews and report outages on its SLOs.",
-  "This channel stays closed until one of you opens it. I'll say what that shows before I do it.",
+  "This channel is closed until one of you opens it. I'll say what that shows before I do it.",
+]
+const WIDENED = [
+  'This channel shared its reviews, and my upgrade to 3.0 has opened all of it without asking you. Sorry about that.',
+  `Any full member can read and change what I store here, even on a private SLO: ${WHAT_OPENS}.`,
 ]
 const OPENED = "An admin has opened this channel, so any full member can read what I've stored here, from anywhere."
 const CLOSED = "This channel has turned private, so I've closed it. What I store here stays here."
@@ -67,6 +71,7 @@ async function writeNotice(row: PlaceRow, store: Store): Promise<SharingReply | 
   const following = slosOf(place, slos)
   if (state !== (owedNotice === 'upgrade' ? 'upgraded' : null)) return undefined
   if (owedNotice === 'upgrade') return notice(UPGRADED, false, true)
+  if (owedNotice === 'widened') return notice(WIDENED, true)
   if (owedNotice === 'opened') return slos.length > 0 ? notice([OPENED, openSlosText(following)], true) : undefined
   return following.length > 0 ? notice([CLOSED, closedSlosText(following)], false) : undefined
 }
