@@ -4,6 +4,7 @@ import { webApi } from '@slack/bolt'
 import { operator } from '../adapters/console/receive.ts'
 import { createChannelSource } from '../adapters/slack/channel-source.ts'
 import { createGuests } from '../adapters/slack/guests.ts'
+import { createInfos } from '../adapters/slack/locate.ts'
 import { createReadLimits } from '../adapters/slack/read-limit.ts'
 import { readEnvironment } from '../src/cli/config.ts'
 import { demoConfig } from '../src/cli/demo-team.ts'
@@ -36,7 +37,13 @@ const { bot, parts } = await open({ core, model, store: demoConfig().store }, { 
 const client = new webApi.WebClient('xoxb-bench', { slackApiUrl: `${url}/slack/` })
 const limits = createReadLimits(undefined, () => elapsed)
 const claims = createSharedClaims(parts.store, console.error)
-const source = createChannelSource(async () => client, limits, claims, createGuests(new AbortController().signal))
+const source = createChannelSource(
+  async () => client,
+  limits,
+  claims,
+  createGuests(async () => client, new AbortController().signal),
+  createInfos(),
+)
 
 const pastReadings = (await parts.store()).use(storedPastReadings)
 const asker = {

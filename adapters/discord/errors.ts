@@ -30,6 +30,6 @@ export function failureOf(error: unknown): Failure {
   return { outcome: 'unknown', reason: reasonOf(error) }
 }
 
-/** Whether Discord has said no for this reason. */
-export const isRefused = (error: unknown, code: RESTJSONErrorCodes): boolean =>
-  error instanceof DiscordAPIError && error.code === code
+/** Whether Discord has said no for one of these reasons. */
+export const isRefused = (error: unknown, ...codes: RESTJSONErrorCodes[]): boolean =>
+  error instanceof DiscordAPIError && codes.some((code) => code === error.code)

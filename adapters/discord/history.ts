@@ -116,9 +116,13 @@ export const oldestFirst = (messages: Iterable<Message>): Message[] =>
 
 const isRefusal = (error: unknown): boolean => failureOf(error).outcome === 'refused'
 
+const NO_ANSWER = "Discord doesn't answer right now. Ask me again in a few minutes."
+
 /** The SDK waits out rate limits by itself. */
 export async function readThread(client: Client, place: string, since?: number): Promise<History> {
-  const thread = await client.channels.fetch(place).catch(() => null)
+  const thread = await client.channels.fetch(place).catch((error: unknown) => {
+    if (!isRefusal(error)) throw cannotRead(NO_ANSWER)
+  })
   if (!thread?.isThread()) throw notInThread()
   let [count, emptied] = [0, 0]
 
@@ -129,7 +133,7 @@ export async function readThread(client: Client, place: string, since?: number):
     const page = await thread.messages.fetch({ after: after || '0', limit: PAGE, cache: false })
     const all = oldestFirst(page.values())
     // A thread's first message stands in its channel, except in a forum.
-    const first = after || page.has(thread.id) ? null : await firstMessageIn(thread).catch(() => null)
+    const first = after || page.has(thread.id) ? null : await firstMessageIn(thread)
     const talk = [first ?? [], all].flat().filter(isTalk)
     count += all.length
     emptied += talk.filter(isEmptied).length
@@ -142,9 +146,7 @@ export async function readThread(client: Client, place: string, since?: number):
       next: all.length === PAGE ? last?.id : undefined,
     }
   }).catch((error: unknown) => {
-    throw cannotRead(
-      isRefusal(error) ? NO_PERMISSION : "Discord doesn't answer right now. Ask me again in a few minutes.",
-    )
+    throw cannotRead(isRefusal(error) ? NO_PERMISSION : NO_ANSWER)
   })
   if (count === 0 && !since && (thread.messageCount ?? 0) > 0) throw cannotRead(NO_PERMISSION)
   if (emptied > 0 && history.messages.length === 0) throw cannotRead(NO_INTENT)
@@ -251,7 +253,8 @@ export function channelReaderFor(asker: Asker, guild: Guild): ChannelReader | un
       return visibility === 'missing' ? undefined : { name, isPrivate: visibility === 'private' }
     },
     async readThread(id) {
-      const thread = await guild.channels.fetch(id).catch(() => undefined)
+      const thread = await guild.channels.fetch(id).catch((error: unknown) => (isRefusal(error) ? null : undefined))
+      if (thread === undefined) return { messages: [], missing: 'part' }
       const isOpen = thread?.isThread() && thread.parentId === channel.id && thread.type !== ChannelType.PrivateThread
       return isOpen ? readRecent(guild.client, id) : { messages: [] }
     },

@@ -1,12 +1,24 @@
 // Looks up what Discord doesn't say with a message: what people are called in the server, and whether the bot may post in the channel.
 
-import { ChannelType, type Client, type Guild, PermissionFlagsBits, type PermissionsBitField, Routes } from 'discord.js'
+import {
+  ChannelType,
+  type Client,
+  type Guild,
+  PermissionFlagsBits,
+  type PermissionsBitField,
+  RESTJSONErrorCodes,
+  Routes,
+} from 'discord.js'
 import type { Asker } from '../../src/core/asker.ts'
 import type { Role } from '../../src/core/platform/adapter.ts'
 import { ifAnswered } from '../../src/lib/runtime/timeout.ts'
-import { failureOf } from './errors.ts'
+import { isRefused } from './errors.ts'
 import { channelReaderFor, readRecent, readThread } from './history.ts'
 import { isPublic } from './public.ts'
+
+/** Any other error says nothing about the person, and a no may end their tokens for good. */
+const NO_MEMBER = [RESTJSONErrorCodes.UnknownMember, RESTJSONErrorCodes.UnknownUser]
+const NO_CHANNEL = [RESTJSONErrorCodes.UnknownChannel, RESTJSONErrorCodes.MissingAccess]
 
 /**
  * @param guild the server, if the bot is a member of it
@@ -53,7 +65,7 @@ async function isLeftOut(
   if (permissions?.has(PermissionFlagsBits.ManageThreads)) return false
   const refused = client.rest.get(Routes.threadMembers(thread, client.user?.id)).then(
     () => false,
-    (error: unknown) => failureOf(error).outcome === 'refused',
+    (error: unknown) => isRefused(error, ...NO_MEMBER, ...NO_CHANNEL),
   )
   return (await ifAnswered(refused)) ?? false
 }
@@ -100,7 +112,7 @@ export async function canRead(
       await client.rest.get(Routes.threadMembers(place, user))
     return true
   } catch (error) {
-    if (failureOf(error).outcome === 'refused') return false
+    if (isRefused(error, ...NO_MEMBER, ...NO_CHANNEL)) return false
     throw error
   }
 }
@@ -118,7 +130,7 @@ export async function fetchRole(guild: Guild | null, user: string): Promise<Role
     const { permissions } = await guild.members.fetch({ user, force: true })
     return permissions.has(PermissionFlagsBits.ManageGuild) ? 'manager' : 'member'
   } catch (error) {
-    if (failureOf(error).outcome === 'refused') return 'other'
+    if (isRefused(error, ...NO_MEMBER)) return 'other'
     throw error
   }
 }

@@ -16,7 +16,7 @@ import { createServers } from './app.ts'
 export const LIMITS = { bodyBytes: 64 * 1024, atOnce: 20 }
 
 /** The codes of refusals that aren't the request's fault. */
-const UNAVAILABLE = ['no-data', 'not-now']
+const UNAVAILABLE = ['no-data', 'not-now', 'unchecked']
 
 const WRITE_CHECK_MS = 5000
 

@@ -24,11 +24,13 @@ import type { Channels, Delivery } from './channels.ts'
 import { failureOf } from './errors.ts'
 import { hasUploads, uploadFiles } from './files.ts'
 import { FORM_VIEW, renderForm, renderRefused } from './forms.ts'
+import type { Guests } from './guests.ts'
 import { msOf } from './history.ts'
 import { type ButtonPress, openedIn, readAction, readShortcut, readSubmission, type Source } from './interactions.ts'
 import { isPerson, linkTo } from './profiles.ts'
 import {
   DIRECT,
+  eventWorkspace,
   readAppAuthor,
   readCommand,
   readDeletion,
@@ -69,6 +71,7 @@ export interface ListenerServices {
   readonly forgetMessages: Bot['forgetMessages']
   readonly locate: Channels['locate']
   readonly home: Channels['home']
+  readonly fetchUser: Guests['fetchUser']
   readonly respond: Respond
   readonly claims: Claims
   readonly links: ThreadLinks
@@ -192,7 +195,7 @@ async function showRefused(client: webApi.WebClient, { input, asker, view }: Sen
 /** Registers the handlers for messages, buttons, shortcuts and forms. Commands go to `createCommandListener`. */
 export function addListeners(
   app: App,
-  { answer, publishHome, forgetMessages, locate, home, respond, claims, links }: ListenerServices,
+  { answer, publishHome, forgetMessages, locate, home, fetchUser, respond, claims, links }: ListenerServices,
 ): void {
   const handleMessage = createMessageHandler(claims)
   // A submission doesn't bring the message whose button opened the form. If another replica gets it, that button stays.
@@ -226,7 +229,9 @@ export function addListeners(
       return forgetMessages?.({ workspace: await home(context, workspace, place), place }, [ts], now(), [msOf(ts)])
     }
     const appAuthor = readAppAuthor(event)
-    const isKnownPerson = appAuthor !== undefined && (await isPerson(client, appAuthor))
+    const lookUp = (person: string) => fetchUser(client, eventWorkspace(body), person)
+    // If in doubt it's an app, since two bots could answer each other forever.
+    const isKnownPerson = appAuthor !== undefined && (await isPerson(lookUp, appAuthor).catch(() => false))
     const message = readMessage(event, body, context.botUserId, now(), isKnownPerson)
     if (!message) return
     const { asker, replyThread, currentThread } = message

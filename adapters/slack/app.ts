@@ -14,13 +14,13 @@ import { createChannels, isInChannel, isShared } from './channels.ts'
 import { isGuestUser } from './company.ts'
 import type { SlackConfig } from './config.ts'
 import { createBoltLogger } from './connection.ts'
-import { isRefused, reasonOf, tokenProblem } from './errors.ts'
+import { isHidden, reasonOf, tokenProblem } from './errors.ts'
 import { createFetch } from './fetch.ts'
 import { downloadFiles, postWithPictures } from './files.ts'
 import { addJoins, createGuests, listMembers } from './guests.ts'
 import { createHomePublisher } from './home.ts'
 import { connectByHttp } from './http.ts'
-import { addPlaceChanges, isChannelId } from './locate.ts'
+import { addPlaceChanges, createInfos, isChannelId } from './locate.ts'
 import { scopesOf } from './manifest.ts'
 import { addGreetings, addRemovals, keepIfInstalled } from './membership.ts'
 import { createInstall } from './oauth/install.ts'
@@ -76,8 +76,9 @@ export function createSlackAdapter(options: SlackOptions): SlackAdapter {
   app.error(async (error) => log('error', 'a listener failed', error))
 
   const stopping = new AbortController()
-  const guests = createGuests(stopping.signal)
-  const lookUp = createProfiles(guests)
+  const guests = createGuests(clientOf, stopping.signal)
+  const infos = createInfos()
+  const lookUp = createProfiles(guests, infos)
   const links = createThreadLinks(store)
   /** Adds what the payload lacks (the conversation, the files' contents and profile lookups), and asks the bot. */
   const answer: AnswerInput = async (client, input, sender, files) => {
@@ -86,7 +87,7 @@ export function createSlackAdapter(options: SlackOptions): SlackAdapter {
     const whole = files ? { ...input, files: await downloadFiles(client, files) } : input
     return bot.answer(whole, { ...sender, ...linked, ...lookUp(client, sender) })
   }
-  const channels = createChannels(store, !install, log)
+  const channels = createChannels(store, !install, { guests, infos }, log)
   const { forgetMessages } = bot
   const publishHome = createHomePublisher(bot, answer, (client, sender) => ({ ...sender, ...lookUp(client, sender) }))
   const listening = {
@@ -95,6 +96,7 @@ export function createSlackAdapter(options: SlackOptions): SlackAdapter {
     forgetMessages,
     locate: channels.locate,
     home: channels.home,
+    fetchUser: guests.fetchUser,
     respond,
     claims,
     links,
@@ -103,9 +105,9 @@ export function createSlackAdapter(options: SlackOptions): SlackAdapter {
   const inFlight = createInFlight()
   // Commands are answered here because Bolt would first ask every listener whether it wants them.
   app.use((args) => inFlight.run(() => ('command' in args ? onCommand(args) : args.next())))
-  addJoins(app, guests)
-  addPlaceChanges(app, bot, channels.home)
-  addWatching(app, bot.watching, channels.home, claims)
+  addJoins(app, guests, infos)
+  addPlaceChanges(app, bot, channels.home, infos)
+  addWatching(app, bot.watching, channels.home, claims, infos)
   addListeners(app, listening)
   addGreetings(app, answer, claims, publishHome)
   if (store) addRemovals(app, store, install?.installations, claims, channels)
@@ -130,7 +132,7 @@ export function createSlackAdapter(options: SlackOptions): SlackAdapter {
     port: () => connection.port(),
     idle: () => inFlight.idle(),
     connected: () => connection.connected(),
-    channels: createChannelSource(clientOf, channels.limitOf, claims, guests),
+    channels: createChannelSource(clientOf, channels.limitOf, claims, guests, infos),
 
     async start() {
       // First, so that the health pages are up while the database is away.
@@ -159,10 +161,10 @@ export function createSlackAdapter(options: SlackOptions): SlackAdapter {
     roleOf: async (workspace, person) => fetchRole(await clientOf(workspace), workspace, person),
     async hasOutsiders(workspace, place) {
       if (!isInChannel({ place, person: '' })) return false
-      return about(workspace, '', (_, client) => client.conversations.info({ channel: place })).then(
-        ({ channel }) => channel && isShared(channel),
+      return about(workspace, '', (_, client) => infos.recent(client, workspace, place)).then(
+        isShared,
         // Asking again wouldn't clear a channel that Slack refuses to describe.
-        (error: unknown) => isRefused(error) || undefined,
+        (error: unknown) => isHidden(error) || undefined,
       )
     },
     hasGuests: async (workspace, place) =>

@@ -6,11 +6,11 @@ import { lookUpChannel } from '../../src/core/platform/channel-source.ts'
 import type { Claims } from '../../src/core/platform/deduplicate.ts'
 import type { ChannelSource, FoundChannel, WatchedChannel } from '../../src/core/platform/watching.ts'
 import { DAY_MS } from '../../src/values/time.ts'
-import { isShared } from './channels.ts'
-import { isGuestUser, isOfOtherCompany } from './company.ts'
+import { authorLookups, isShared } from './channels.ts'
+import { isGuestUser } from './company.ts'
 import type { Guests } from './guests.ts'
 import type { Reader } from './history.ts'
-import { fetchInfo, listChannels, locateChannels, type SlackChannel } from './locate.ts'
+import { type Infos, listChannels, locateChannels, type SlackChannel } from './locate.ts'
 import type { ReadLimit } from './read-limit.ts'
 import { type Progress, readActivity, readReplies, readTopLevel } from './watched-talk.ts'
 
@@ -36,17 +36,12 @@ const asWatched = (channel: SlackChannel): WatchedChannel => ({
   ...(channel.is_archived && { isArchived: true }),
 })
 
-/** Undefined if the bot can't see it, or if it's archived. */
-export async function fetchChannel(client: webApi.WebClient, id: string): Promise<SlackChannel | undefined> {
-  const channel = await fetchInfo(client, id)
-  return channel?.is_archived ? undefined : channel
-}
-
 export function createChannelSource(
   clientOf: (workspace: string) => Promise<webApi.WebClient>,
   limitOf: (workspace: string) => ReadLimit,
   claims: Claims,
   guests: Guests,
+  infos: Infos,
 ): ChannelSource {
   const contexts = new LRUCache<string, Context>(CACHE)
   const progress = new LRUCache<string, Progress>({
@@ -65,12 +60,14 @@ export function createChannelSource(
       return found
     }
     const context = contexts.get(workspace) ?? (await identify())
-    const company = { workspace, enterpriseId: context.enterpriseId }
-    const isOutside: Reader['isOutside'] = (author) =>
-      isOfOtherCompany(author, company, (person) => guests.fetchUser(client, workspace, person))
     const limit = limitOf(workspace)
     const takeUnasked: ReadLimit['takeUnasked'] = (method) => limit.takeUnasked(method, canWait)
-    return { client, context, isOutside, limit: { ...limit, takeUnasked } }
+    return {
+      client,
+      context,
+      ...authorLookups({ client, context }, workspace, guests),
+      limit: { ...limit, takeUnasked },
+    }
   }
 
   async function find(workspace: string, prefix: string, withArchived = false): Promise<FoundChannel[]> {
@@ -83,7 +80,8 @@ export function createChannelSource(
 
   return {
     find,
-    locate: async (workspace, places) => locateChannels(await clientOf(workspace), workspace, places),
+    locate: async (workspace, places, stored) =>
+      locateChannels({ client: await clientOf(workspace), infos }, workspace, places, stored),
     isGuest: async (workspace, person) =>
       isGuestUser(await guests.fetchUser(await clientOf(workspace), workspace, person), workspace),
     peopleNamed: async (workspace, name, readers) => guests.named(await clientOf(workspace), workspace, name, readers),
@@ -103,7 +101,7 @@ export function createChannelSource(
 
     async describe(workspace, place) {
       const client = await clientOf(workspace)
-      const channel = await fetchInfo(client, place)
+      const channel = await infos.current(client, workspace, place)
       if (!channel || !(channel.is_member || isShared(channel))) return undefined
       return asWatched(channel)
     },
@@ -117,13 +115,16 @@ export function createChannelSource(
 
     async lookUp(workspace, given) {
       const client = await clientOf(workspace)
-      const byId = (id: string) => fetchChannel(client, id).then((channel) => channel && asFound(channel))
+      async function byId(id: string): Promise<FoundChannel | undefined> {
+        const channel = await infos.current(client, workspace, id)
+        return channel && !channel.is_archived ? asFound(channel) : undefined
+      }
       return lookUpChannel(given, byId, (prefix) => find(workspace, prefix))
     },
 
     async join(workspace, place) {
       const client = await clientOf(workspace)
-      const channel = await fetchInfo(client, place)
+      const channel = await infos.current(client, workspace, place)
       if (channel && isShared(channel)) return
       await claims.claim(joinKey(place), Temporal.Now.instant())
       await client.conversations.join({ channel: place })

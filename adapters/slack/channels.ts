@@ -4,14 +4,15 @@
 import type { Context, webApi } from '@slack/bolt'
 import { LRUCache } from 'lru-cache'
 import type { ChannelFacts, ChannelReader } from '../../src/core/platform/history.ts'
-import { storeIsDown } from '../../src/core/refusals.ts'
+import { storeIsDown, UNCHECKED, unchecked } from '../../src/core/refusals.ts'
 import type { LogProblem } from '../../src/lib/log.ts'
-import { Refusal } from '../../src/lib/refusal.ts'
 import { ifAnswered } from '../../src/lib/runtime/timeout.ts'
 import type { Store } from '../../src/store/store.ts'
-import { isOfOtherCompany, type SlackUser } from './company.ts'
+import { isOfOtherCompany } from './company.ts'
 import { reasonOf } from './errors.ts'
+import type { Guests } from './guests.ts'
 import { type Reader, readChannelPart, readParent, readRecent, readThread } from './history.ts'
+import type { Infos, SlackChannel } from './locate.ts'
 import { createReadLimits, type ReadLimit } from './read-limit.ts'
 import { type Sender, threadOf, workspaceOf } from './receive.ts'
 import { createStatusWarning, showWaiting } from './send.ts'
@@ -34,7 +35,12 @@ export interface Channels {
 /** The fields that tell who is from where, of events and of interactions. */
 interface Body {
   readonly is_ext_shared_channel?: boolean
-  readonly event?: { readonly user_team?: string; readonly team?: string; readonly ts?: string }
+  readonly event?: {
+    readonly user_team?: string
+    readonly team?: string
+    readonly ts?: string
+    readonly channel?: string
+  }
   readonly user?: { readonly team_id?: string }
   readonly team?: unknown
 }
@@ -43,12 +49,15 @@ const OUTSIDER = {
   isOutsider: true,
   readOnly: 'Only people from the workspace that added me can change that.',
 } as const
+/** A reply that takes longer asks again before it's posted. */
+const INFO_FRESH_MS = 5000
 const CACHE = { max: 5000, ttl: 10 * 60 * 1000 }
 
 /** @param hasOneToken the app has a single installation, so all that is stored belongs to it */
 export function createChannels(
   store: (() => Promise<Store>) | undefined,
   hasOneToken: boolean,
+  { guests, infos }: { readonly guests: Guests; readonly infos: Infos },
   log: LogProblem,
 ): Channels {
   const warnOfStatus = createStatusWarning(log)
@@ -77,8 +86,10 @@ export function createChannels(
   }
 
   /** Commands and buttons also come from direct messages between two people, and look the same there. Undefined if Slack fails. */
-  async function isWithBot({ client }: Delivery, workspace: string, place: string): Promise<boolean | undefined> {
+  async function isWithBot({ client, body }: Delivery, workspace: string, place: string): Promise<boolean | undefined> {
     const key = `${workspace}/${place}`
+    // Only the bot's own have events. That saves a call of which some apps get one a minute.
+    if ((body as Body).event?.channel === place) withBot.set(key, true)
     // Asks for messages from 1970, so it reads none. conversations.info would need another scope.
     if (!withBot.has(key))
       withBot.set(
@@ -97,28 +108,26 @@ export function createChannels(
   async function isDirect(delivery: Delivery, { workspace, person }: Sender, place: string): Promise<boolean> {
     if (!place.startsWith('D')) return place === person
     const found = await isWithBot(delivery, workspace, place)
-    if (found === undefined)
-      throw new Refusal('not-now', "Slack didn't answer, so I changed nothing. Try again in a minute.")
+    if (found === undefined) throw unchecked("Slack didn't answer, so I changed nothing. Try again in a minute.")
     return found
   }
 
-  /**
-   * Slack doesn't tell us when a channel turns private or gets another company, so each input asks again, once for each channel. If Slack
-   * fails, the last answer stands, so that an incident's channel stays one conversation.
-   */
-  function createDescribe({ client }: Delivery, sender: Sender): ChannelReader['describe'] {
-    const asked = new Map<string, Promise<ChannelFacts | undefined>>()
+  /** Slack doesn't tell us when a channel turns private or invites another company, so each input asks again. */
+  function createInfoOf({ client, body }: Delivery, sender: Sender): InfoOf {
+    const arrivedAt = performance.now()
+    if ((body as Body).is_ext_shared_channel) infos.forget(sender.place)
+    return (place) =>
+      infos.recent(client, sender.workspace, place, Math.min(performance.now() - arrivedAt, INFO_FRESH_MS))
+  }
+
+  /** If Slack fails, the last answer stands however old it is, so that an incident's channel stays one conversation. */
+  function createDescribe(infoOf: InfoOf, sender: Sender): ChannelReader['describe'] {
     return async (place = sender.place, mayBeStale = false) => {
       const key = `${sender.workspace}/${place}`
-      async function ask(): Promise<ChannelFacts | undefined> {
-        const { channel } = (await ifAnswered(client.conversations.info({ channel: place }))) ?? {}
-        if (!channel?.name) return undefined
-        const facts = { name: channel.name, isPrivate: channel.is_private !== false, isShared: isShared(channel) }
-        described.set(key, facts)
-        return facts
-      }
-      if (!asked.has(place) && !(mayBeStale && described.has(key))) asked.set(place, ask())
-      return (await asked.get(place)) ?? described.get(key, { allowStale: true })
+      const channel = mayBeStale && described.has(key) ? undefined : await ifAnswered(infoOf(place))
+      if (channel?.name)
+        described.set(key, { name: channel.name, isPrivate: channel.is_private !== false, isShared: isShared(channel) })
+      return described.get(key, { allowStale: true })
     }
   }
 
@@ -127,26 +136,45 @@ export function createChannels(
     limitOf,
     async locate(delivery, sender) {
       const { context, body } = delivery
-      const [workspace, isOutside, direct = true] = await Promise.all([
+      const infoOf = createInfoOf(delivery, sender)
+      const authors = authorLookups(delivery, sender.workspace, guests)
+      const [workspace, isOutside, withBotAlone] = await Promise.all([
         hasSiblings(context) ? ifAnswered(home(context, sender.workspace, sender.place)) : sender.workspace,
-        isOutsider(delivery, sender),
-        sender.direct && ('event' in body || 'view' in body || isWithBot(delivery, sender.workspace, sender.place)),
+        isOutsider(delivery, sender, { ...authors, infoOf }).catch(() => undefined),
+        sender.direct && ('view' in body || isWithBot(delivery, sender.workspace, sender.place)),
       ])
+      const direct = withBotAlone === true
       // A change under the wrong workspace would split the channel's ledger.
       const stored = workspace === undefined ? { readOnly: storeIsDown().message } : { workspace }
       const showWorking = () => showWaiting(delivery.client, sender, (body as Body).event?.ts, warnOfStatus)
+      const reader = { ...delivery, ...authors, limit: limitOf(sender.workspace) }
       const lookups = {
-        ...threadReaders(delivery, { ...sender, direct }, limitOf(sender.workspace), createDescribe(delivery, sender)),
+        ...threadReaders(reader, body, { ...sender, direct }, createDescribe(infoOf, sender)),
         showWorking,
         isDirect: (place: string) => isDirect(delivery, sender, place),
         async hasOutsiders(otherChannel?: string) {
-          if (otherChannel) return !otherChannel.startsWith('D') && mayBeShared({ ...delivery, body: {} }, otherChannel)
-          return isOutside || (!direct && mayBeShared(delivery, sender.place))
+          if (otherChannel) return !otherChannel.startsWith('D') && isShared(await infoOf(otherChannel))
+          if (isOutside || direct) return isOutside === true
+          // Only events say whether their channel is shared, and they don't tell of an invitation. So only Slack's answer can clear it.
+          return (body as Body).is_ext_shared_channel || isShared(await infoOf(sender.place))
         },
       }
-      return { ...sender, ...stored, direct, ...lookups, ...(isOutside && OUTSIDER) }
+      const located = { ...sender, ...stored, direct, ...lookups }
+      if (isOutside === undefined) return { ...located, isOutsider: true, isUnsure: true, readOnly: UNCHECKED }
+      if (isOutside) return { ...located, ...OUTSIDER }
+      return withBotAlone === undefined ? { ...located, readOnly: UNCHECKED } : located
     },
   }
+}
+
+type InfoOf = (place: string) => Promise<SlackChannel>
+type Authors = Pick<Reader, 'fetchUser' | 'isOutside'>
+
+/** Both reject if Slack fails. */
+export function authorLookups({ client, context }: Omit<Delivery, 'body'>, workspace: string, guests: Guests): Authors {
+  const fetchUser = (person: string) => guests.fetchUser(client, workspace, person)
+  const company = { workspace, enterpriseId: context.enterpriseId }
+  return { fetchUser, isOutside: (author) => isOfOtherCompany(author, company, fetchUser) }
 }
 
 /** False in anybody's direct messages, and for a view that names no channel. */
@@ -154,18 +182,11 @@ export const isInChannel = ({ place, person }: Pick<Sender, 'place' | 'person'>)
   !place.startsWith('D') && place !== person
 
 function threadReaders(
-  delivery: Delivery,
+  reader: Reader,
+  { event }: Body,
   sender: Sender,
-  limit: ReadLimit,
   describe: ChannelReader['describe'],
 ): Partial<Sender> {
-  const { event } = delivery.body as Body
-  const company = { workspace: sender.workspace, enterpriseId: delivery.context.enterpriseId }
-  const reader: Reader = {
-    ...delivery,
-    limit,
-    isOutside: (author) => isOfOtherCompany(author, company, (person) => lookUpUser(delivery, person)),
-  }
   const thread = threadOf(sender)
   // A mention in the channel begins its thread, and in direct messages everything is said to the bot.
   const hasTalk = thread !== undefined && thread !== event?.ts && !sender.direct
@@ -187,39 +208,25 @@ function threadReaders(
 }
 
 /** Whether the channel is shared with another company, or one is invited, which will see its history. */
-export const isShared = (channel: NonNullable<webApi.ConversationsInfoResponse['channel']>): boolean =>
+export const isShared = (channel: SlackChannel): boolean =>
   channel.is_ext_shared === true || channel.is_pending_ext_shared === true
 
-/** Undefined if Slack doesn't answer. */
-const lookUpShared = ({ client }: Delivery, place: string): Promise<boolean | undefined> =>
-  ifAnswered(client.conversations.info({ channel: place }).then(({ channel }) => channel && isShared(channel)))
-
-/** Only events say whether their channel is shared, and they don't tell of an invitation. So only Slack's answer can clear a channel. */
-async function mayBeShared(delivery: Delivery, place: string): Promise<boolean> {
-  const said = (delivery.body as Body).is_ext_shared_channel
-  return said || ((await lookUpShared(delivery, place)) ?? true)
-}
-
-const lookUpUser = async ({ client }: Delivery, user: string): Promise<SlackUser | undefined> =>
-  (await ifAnswered(client.users.info({ user })))?.user
-
-/** If Slack doesn't answer, somebody from another workspace counts as an outsider. Outsiders can't use slash commands. */
+/** Rejects if it depends on a call that fails. Outsiders can't use slash commands. */
 async function isOutsider(
-  delivery: Delivery,
+  { body, context }: Delivery,
   { workspace, place, person }: Pick<Sender, 'workspace' | 'place' | 'person'>,
+  { fetchUser, isOutside, infoOf }: Authors & { readonly infoOf: InfoOf },
 ): Promise<boolean> {
-  const { body, context } = delivery
   const { event, user, team, is_ext_shared_channel } = body as Body
   const theirs = event?.user_team ?? event?.team ?? user?.team_id
   // A message with a file may name no workspace.
-  if (theirs === undefined && is_ext_shared_channel) {
-    const profile = await lookUpUser(delivery, person)
-    const company = { workspace, enterpriseId: context.enterpriseId }
-    return !profile || isOfOtherCompany({ person, team: undefined }, company, async () => profile)
-  }
+  if (theirs === undefined && is_ext_shared_channel)
+    return !(await fetchUser(person)) || isOutside({ person, team: undefined })
   // If an organisation installed the app, an interaction names no workspace but the sender's own.
   if (theirs === undefined || place === person || (workspaceOf(theirs) === workspace && team !== null)) return false
-  if ((is_ext_shared_channel ?? (await lookUpShared(delivery, place))) === false) return false
-  if (!context.enterpriseId) return true
-  return (await lookUpUser(delivery, person))?.enterprise_user?.enterprise_id !== context.enterpriseId
+  const mayBeShared = is_ext_shared_channel ?? (await infoOf(place).then(isShared, () => true))
+  if (mayBeShared === false) return false
+  if (context.enterpriseId) return (await fetchUser(person))?.enterprise_user?.enterprise_id !== context.enterpriseId
+  // Outside Enterprise Grid, any other workspace is another company.
+  return true
 }

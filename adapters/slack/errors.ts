@@ -52,6 +52,11 @@ export const CHANNEL_ERRORS = new Set([
   'restricted_action_non_threadable_channel',
   'team_access_not_granted',
 ])
+/** A group message gives `missing_scope`. */
+const HIDDEN = new Set(['channel_not_found', 'not_in_channel', 'missing_scope', 'team_access_not_granted'])
+/** Whether Slack has answered that the bot can't see a channel, which asking again wouldn't change. */
+export const isHidden = (error: unknown): boolean => HIDDEN.has(reasonOf(error))
+
 /** Errors of an edit that only a new message can get around. */
 const GONE_ERRORS = new Set(['message_not_found', 'cant_update_message', 'edit_window_closed'])
 /** Errors of the blocks of a message: other blocks, or none, may do. */

@@ -21,7 +21,7 @@ import {
 } from '../../src/core/platform/history.ts'
 import { mention } from '../../src/lib/format/mentions.ts'
 import { within } from '../../src/lib/runtime/timeout.ts'
-import type { Author } from './company.ts'
+import type { Author, SlackUser } from './company.ts'
 import { isRefused, reasonOf } from './errors.ts'
 import { HISTORY_SCOPES } from './manifest.ts'
 import { decodeByAuthor, hasPicture, messageUrl, WRITTEN } from './markup.ts'
@@ -58,6 +58,7 @@ export const msOf = (ts: string): number => Math.floor(Number(ts) * 1000)
 export const tsOf = (ms: number): string => (ms / 1000).toFixed(6)
 
 export interface Reader extends Pick<AllMiddlewareArgs, 'client' | 'context'> {
+  fetchUser(person: string): Promise<SlackUser | undefined>
   /** Whether a person or an app is from another company. */
   isOutside(author: Author): Promise<boolean>
   readonly limit: ReadLimit
@@ -94,11 +95,11 @@ function ownMessages(all: readonly SlackMessage[], thread: string, reader: Reade
 }
 
 /** Makes a function that decodes a message. It looks each author up once. */
-export function createMessageDecoder({ client, isOutside }: Reader, link: (ts: string) => string) {
+export function createMessageDecoder({ fetchUser, isOutside }: Reader, link: (ts: string) => string) {
   const authors = new Map<string, Promise<{ isApp: boolean; isOutsider: boolean }>>()
   async function lookUp(message: SlackMessage) {
     const team = message.user_team ?? message.team ?? message.bot_profile?.team_id
-    const isApp = !(await isPerson(client, message))
+    const isApp = !(await isPerson(fetchUser, message))
     return { isApp, isOutsider: await isOutside({ person: message.user, team }) }
   }
 

@@ -2,30 +2,49 @@
 
 import type { App, Context, webApi } from '@slack/bolt'
 import type { Bot } from '../../src/core/bot.ts'
-import { MOST_ASKED_ALONE, type PlaceFacts } from '../../src/core/platform/watching.ts'
-import { reasonOf } from './errors.ts'
+import { MOST_ASKED_ALONE, type PlaceFacts, type StoredVisibility } from '../../src/core/platform/watching.ts'
+import { isHidden } from './errors.ts'
+import { createLastKnown } from './last-known.ts'
 import { eventWorkspace, teamOf } from './receive.ts'
 
 export type SlackChannel = NonNullable<webApi.ConversationsInfoResponse['channel']>
 
 const MISSING: PlaceFacts = { visibility: 'missing', name: '' }
 /** conversations.info allows about 50 a minute, and questions need most of them. */
-const MOST_ASKED_AFTER_FAILURE = 15
-/** A group message gives `missing_scope`. */
-const HIDDEN = ['channel_not_found', 'not_in_channel', 'missing_scope', 'team_access_not_granted']
+const MOST_ASKED = { beforeListing: 10, afterFailure: 15, ofMissing: 5 }
+/** The most that Slack gives on one page of a list. */
+export const PAGE = 999
+/** While Slack fails, what it last said of a channel's readers stands for so long, or until somebody joins. */
+export const READERS_KEPT_MS = 10 * 60_000
+const INFO_WAITS_MS = 1500
 
 export const isChannelId = (place: string): boolean => /^[CG][A-Z0-9]+$/.test(place)
 
-/** Undefined unless it's a channel that the bot can see. */
-export async function fetchInfo(client: webApi.WebClient, id: string): Promise<SlackChannel | undefined> {
-  if (!isChannelId(id)) return undefined
-  try {
-    const { channel } = await client.conversations.info({ channel: id })
-    if (!channel) throw new Error("Slack didn't describe the channel")
-    return channel.is_mpim ? undefined : channel
-  } catch (error) {
-    if (HIDDEN.includes(reasonOf(error))) return undefined
-    throw error
+async function askForInfo(client: webApi.WebClient, id: string): Promise<SlackChannel> {
+  const { channel } = await client.conversations.info({ channel: id })
+  if (!channel) throw new Error("Slack didn't describe the channel")
+  return channel
+}
+
+export type Infos = ReturnType<typeof createInfos>
+
+/** What conversations.info says. All steps of a reply share one call. */
+export function createInfos() {
+  const known = createLastKnown<SlackChannel>(READERS_KEPT_MS)
+  return {
+    /** An answer that is at most `freshMs` old, or the last one if Slack fails. It also rejects if the bot can't see the channel. */
+    recent: (client: webApi.WebClient, workspace: string, id: string, freshMs = 0): Promise<SlackChannel> =>
+      known.get(`${workspace}/${id}`, () => askForInfo(client, id), { freshMs, waitsMs: INFO_WAITS_MS }),
+
+    /** Never from memory. Undefined unless it's a channel that the bot can see. */
+    async current(client: webApi.WebClient, workspace: string, id: string): Promise<SlackChannel | undefined> {
+      if (!isChannelId(id)) return undefined
+      const asking = known.refresh(`${workspace}/${id}`, () => askForInfo(client, id))
+      const channel = await asking.catch((error: unknown) => (isHidden(error) ? undefined : Promise.reject(error)))
+      return channel?.is_mpim ? undefined : channel
+    },
+
+    forget: (id: string): void => known.forget((key) => key.endsWith(`/${id}`)),
   }
 }
 
@@ -38,7 +57,7 @@ export async function* listChannels(
 ): AsyncGenerator<SlackChannel> {
   const types = withPrivate ? 'public_channel,private_channel' : 'public_channel'
   // An organisation's token needs the team to list anything, and other tokens ignore it.
-  const request = { types, exclude_archived: !withArchived, limit: 999, team_id: teamOf(workspace) }
+  const request = { types, exclude_archived: !withArchived, limit: PAGE, team_id: teamOf(workspace) }
   for await (const page of client.paginate(method, { ...request, ...(user && { user }) })) {
     const { channels } = page as { readonly channels?: readonly SlackChannel[] }
     if (!channels) throw new Error("Slack didn't list the channels")
@@ -60,8 +79,8 @@ function factsOf(channel: SlackChannel | undefined, workspace: string): PlaceFac
 }
 
 /** If only some can be asked about, each gets its turn sooner or later. */
-const shuffled = (places: ReadonlySet<string>): string[] =>
-  [...places]
+const shuffled = (places: readonly string[]): string[] =>
+  places
     .map((place) => ({ place, turn: Math.random() }))
     .sort((a, b) => a.turn - b.turn)
     .map(({ place }) => place)
@@ -71,9 +90,10 @@ const shuffled = (places: ReadonlySet<string>): string[] =>
  * public channels may have more pages than a minute allows.
  */
 export async function locateChannels(
-  client: webApi.WebClient,
+  { client, infos }: { readonly client: webApi.WebClient; readonly infos: Infos },
   workspace: string,
   places: readonly string[],
+  stored?: StoredVisibility,
 ): Promise<ReadonlyMap<string, PlaceFacts>> {
   const located = new Map(places.filter((place) => !isChannelId(place)).map((place) => [place, MISSING]))
   const left = new Set(places.filter(isChannelId))
@@ -84,7 +104,6 @@ export async function locateChannels(
 
   /** Resolves to whether it has read the whole list. */
   async function search(list: AsyncIterable<SlackChannel>): Promise<boolean> {
-    if (left.size <= MOST_ASKED_ALONE) return false
     try {
       for await (const channel of list) {
         settle(channel.id ?? '', channel)
@@ -96,12 +115,21 @@ export async function locateChannels(
     }
   }
 
+  // Group chats and private channels without the bot are in no list, so they're no reason to read one.
+  const isMissing = (place: string): boolean => stored?.get(place) === 'missing'
+  const sought = (): string[] => [...left].filter((place) => !isMissing(place))
   const own = listChannels(client, workspace, 'users.conversations', { withPrivate: true, withArchived: true })
-  const hasAllOwn = await search(own)
-  const hasAllPublic = await search(listChannels(client, workspace, 'conversations.list', { withArchived: true }))
-  const asked = hasAllOwn && hasAllPublic ? [] : shuffled(left).slice(0, MOST_ASKED_AFTER_FAILURE)
-  await Promise.allSettled(asked.map(async (place) => settle(place, await fetchInfo(client, place))))
-  if (hasAllPublic) for (const place of left) settle(place, undefined)
+  const hasAllOwn = left.size > MOST_ASKED_ALONE && (await search(own))
+  const all = listChannels(client, workspace, 'conversations.list', { withArchived: true })
+  const hasAllPublic = sought().length > MOST_ASKED.beforeListing && (await search(all))
+  if (hasAllOwn && hasAllPublic) for (const place of left) settle(place, undefined)
+  const asked = [
+    ...shuffled(sought()).slice(0, MOST_ASKED.afterFailure),
+    ...shuffled([...left].filter(isMissing)).slice(0, MOST_ASKED.ofMissing),
+  ]
+  await Promise.allSettled(asked.map(async (place) => settle(place, await infos.current(client, workspace, place))))
+  // The public list only proves that the others aren't public. A private one stays as it was.
+  if (hasAllPublic) for (const place of left) if (stored?.get(place) === 'public') settle(place, undefined)
   return located
 }
 
@@ -128,7 +156,7 @@ function changedChannel({ type, subtype, user, channel }: ChannelEvent, botUser?
 type Home = (context: Context, workspace: string, place: string) => Promise<string>
 
 /** Tells the core of a change before its next sweep would. Events can come late or twice, so Slack is asked how things stand now. */
-export function addPlaceChanges(app: App, { notePlace }: Bot, home: Home): void {
+export function addPlaceChanges(app: App, { notePlace }: Bot, home: Home, infos: Infos): void {
   app.use(async ({ body, context, client, next }) => {
     const { event = {} } = body as { readonly event?: ChannelEvent }
     const place = changedChannel(event, context.botUserId)
@@ -136,7 +164,7 @@ export function addPlaceChanges(app: App, { notePlace }: Bot, home: Home): void 
     try {
       const workspace = await home(context, eventWorkspace(body), place)
       const told = event.subtype === TURNED_PRIVATE ? ({ visibility: 'private', name: '' } as const) : undefined
-      const facts = (await locateChannels(client, workspace, [place])).get(place) ?? told
+      const facts = (await locateChannels({ client, infos }, workspace, [place])).get(place) ?? told
       if (facts) await notePlace({ workspace, place }, facts, Temporal.Now.instant())
     } finally {
       await next()

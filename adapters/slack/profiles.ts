@@ -1,26 +1,18 @@
 // Looks up what a payload doesn't say: time zone, names, who is an admin, and whether the bot may post in the channel.
 
 import type { webApi } from '@slack/bolt'
-import { LRUCache } from 'lru-cache'
 import type { Asker } from '../../src/core/asker.ts'
 import type { Role } from '../../src/core/platform/adapter.ts'
 import { ifAnswered } from '../../src/lib/runtime/timeout.ts'
-import { isGuestUser, isOfOtherCompany } from './company.ts'
-import { CHANNEL_ERRORS, isRefused, reasonOf } from './errors.ts'
+import { isGuestUser, isOfOtherCompany, type SlackUser } from './company.ts'
+import { CHANNEL_ERRORS, isHidden, reasonOf } from './errors.ts'
 import { type Guests, listMembers } from './guests.ts'
-import { listChannels } from './locate.ts'
-import { type Sender, workspaceOf } from './receive.ts'
+import { type Infos, listChannels } from './locate.ts'
+import { isSystemUser, type Sender, workspaceOf } from './receive.ts'
 
-/** A command must be acknowledged within 3 s, so a slow profile counts as the last known one, or an empty one. */
+/** A command must be acknowledged within 3 s. */
 const TIMEOUT_MS = 1500
-/** People travel, and Slack changes their zone with them. */
-const CACHED_MS = 10 * 60 * 1000
-
-interface Profile {
-  readonly zone: string | undefined
-  readonly name: string | undefined
-  readonly isRestricted?: boolean
-}
+const NAME_FRESH_MS = 10 * 60 * 1000
 
 type Lookups = Required<
   Pick<
@@ -32,46 +24,34 @@ type Lookups = Required<
 /** Time zones and names are cached; who is an admin is asked each time, since it may change any day. */
 export function createProfiles(
   guests: Guests,
+  infos: Infos,
 ): (client: webApi.WebClient, sender: Pick<Sender, 'workspace' | 'person' | 'place' | 'direct'>) => Lookups {
-  // A person's id is unique within their workspace only, so the key has both.
-  const cache = new LRUCache<string, Profile>({ max: 5000, ttl: CACHED_MS, allowStale: true, noDeleteOnStaleGet: true })
-
   return (client, { workspace, person: sender, place, direct }) => {
-    const keyOf = (person: string): string => `${workspace}/${person}`
-    const fetchUser = async (person: string) => {
-      const { user } = await client.users.info({ user: person })
-      const name = user?.profile?.display_name || user?.real_name || user?.name
-      cache.set(keyOf(person), {
-        zone: user?.tz,
-        name,
-        isRestricted: isGuestUser(user, workspace),
-      })
-      return user
-    }
-    const fetchChannel = async (id: string): Promise<void> => {
-      const { channel } = await client.conversations.info({ channel: id.slice(1) })
-      // Its name is only for its members.
-      cache.set(keyOf(id), { zone: undefined, name: channel?.is_private ? undefined : channel?.name })
-    }
-    const profileOf = async (person: string): Promise<Profile | undefined> => {
+    const fetchUser = (person: string, freshMs?: number) => guests.fetchUser(client, workspace, person, freshMs)
+    async function nameOf(id: string): Promise<string | undefined> {
       // A user group's name would take another scope.
-      if (person.startsWith('&')) return undefined
-      if (!cache.has(keyOf(person))) await inTime<unknown>((person.startsWith('#') ? fetchChannel : fetchUser)(person))
-      return cache.get(keyOf(person))
+      if (id.startsWith('&')) return undefined
+      if (id.startsWith('#')) {
+        const channel = await infos.recent(client, workspace, id.slice(1), NAME_FRESH_MS)
+        // Its name is only for its members.
+        return channel.is_private ? undefined : channel.name
+      }
+      const user = await fetchUser(id)
+      return user?.profile?.display_name || user?.real_name || user?.name
     }
 
     let ownChannels: Promise<ReadonlySet<string>> | undefined
 
     return {
-      zone: async () => (await profileOf(sender))?.zone,
-      isRestricted: async (person = sender) => (await profileOf(person))?.isRestricted ?? true,
+      zone: async () => (await fetchUser(sender).catch(() => undefined))?.tz,
+      isRestricted: async (person = sender) => isGuestUser(await fetchUser(person), workspace),
       hasGuests: async () => !direct && guests.areIn(client, workspace, place),
       async manages() {
-        const user = await inTime(fetchUser(sender))
+        const user = await fetchUser(sender, 0)
         return user?.is_admin === true || user?.is_owner === true
       },
       async names(people) {
-        const found = await Promise.all(people.map(async (each) => [each, (await profileOf(each))?.name] as const))
+        const found = await Promise.all(people.map(async (each) => [each, await inTime(nameOf(each))] as const))
         return new Map(found.flatMap(([each, name]) => (name === undefined ? [] : [[each, name] as const])))
       },
       isIn: (channel, person = sender) => isMember(client, channel, person),
@@ -153,7 +133,7 @@ async function isOpenTo(
     const isOwn = user?.enterprise_user !== undefined || workspaceOf(user?.team_id ?? '') === workspace
     return isOwn && !isGuestUser(user, workspace) && !user?.deleted
   } catch (error) {
-    if (isRefused(error)) return false
+    if (isHidden(error) || reasonOf(error) === 'user_not_found') return false
     throw error
   }
 }
@@ -163,13 +143,13 @@ export const linkTo = async (client: webApi.WebClient, channel: string, ts: stri
 
 /**
  * Whether a person wrote a message. One who posts through an app has its `bot_id` beside their own id, just like the app's bot user,
- * so only their profile tells. If Slack doesn't answer, it's an app.
+ * so only their profile tells. It rejects if that can't be had.
  */
 export async function isPerson(
-  client: webApi.WebClient,
+  fetchUser: (person: string) => Promise<SlackUser | undefined>,
   { user, bot_id, subtype }: { readonly user?: string; readonly bot_id?: string; readonly subtype?: string },
 ): Promise<boolean> {
   if (bot_id === undefined) return true
-  if (user === undefined || user === 'USLACKBOT' || subtype === 'bot_message') return false
-  return (await ifAnswered(client.users.info({ user })))?.user?.is_bot === false
+  if (user === undefined || isSystemUser(user) || subtype === 'bot_message') return false
+  return (await fetchUser(user))?.is_bot === false
 }

@@ -20,6 +20,9 @@ export const threadOf = ({ conversation }: Sender): string | undefined =>
 export const workspaceOf = (team: string): string => `slack:${team}`
 export const teamOf = (workspace: string): string => workspace.replace(workspaceOf(''), '')
 
+/** Slackbot, and the user that Slack's own notices come from. Neither is marked as a bot. */
+export const isSystemUser = (id: string): boolean => id === 'USLACKBOT' || id === 'USLACK'
+
 const assumeSo = async (): Promise<boolean> => true
 /** Until channels.ts and profiles.ts have looked them up, strangers may be asking or reading along. */
 const UNKNOWN = { ...INSIDER, hasOutsiders: assumeSo, isRestricted: assumeSo }
@@ -188,7 +191,7 @@ export function readMessage(
   const it = read.data
   const direct = it.channel_type === 'im'
   if (it.type === 'message' && !direct) return undefined
-  if ((it.bot_id !== undefined && !isKnownPerson) || it.user === botUser || it.user === 'USLACKBOT') return undefined
+  if ((it.bot_id !== undefined && !isKnownPerson) || it.user === botUser || isSystemUser(it.user)) return undefined
   // A join isn't a question; a message with a file, or one that is also sent to the channel, may be.
   if (it.subtype !== undefined && it.subtype !== 'file_share' && it.subtype !== 'thread_broadcast') return undefined
   const text = botUser === undefined ? it.text : it.text.replaceAll(new RegExp(`<@${botUser}(?:\\|[^>]*)?>`, 'g'), ' ')

@@ -5,10 +5,10 @@ import type { App } from '@slack/bolt'
 import { z } from 'zod'
 import type { Claims } from '../../src/core/platform/deduplicate.ts'
 import { isWanted, type TalkEvent, type Watching } from '../../src/core/platform/watching.ts'
-import { asFound, fetchChannel, joinKey } from './channel-source.ts'
+import { asFound, joinKey } from './channel-source.ts'
 import type { Channels, Delivery } from './channels.ts'
 import { msOf } from './history.ts'
-import { CONVERSIONS } from './locate.ts'
+import { CONVERSIONS, type Infos } from './locate.ts'
 import { decodeByAuthor } from './markup.ts'
 import { eventWorkspace, readDeletion } from './receive.ts'
 import { isWatchedTalk } from './watched-talk.ts'
@@ -56,7 +56,13 @@ function readChange({ body, context }: Delivery): Omit<TalkEvent, 'workspace' | 
  * Keeps channels' messages from the listeners that answer, even if `watching` is off and the app still has the events. A deletion
  * does reach them, since its message may have been kept for the model.
  */
-export function addWatching(app: App, watching: Watching | undefined, home: Channels['home'], claims: Claims): void {
+export function addWatching(
+  app: App,
+  watching: Watching | undefined,
+  home: Channels['home'],
+  claims: Claims,
+  infos: Infos,
+): void {
   // Bolt looks up the workspace's token before it runs any middleware.
   const processEvent = app.processEvent.bind(app)
   app.processEvent = (received) => {
@@ -88,8 +94,8 @@ export function addWatching(app: App, watching: Watching | undefined, home: Chan
   })
 
   const noteChannel = async ({ client, body }: Delivery, id: string): Promise<void> => {
-    const channel = await fetchChannel(client, id)
-    if (channel?.is_private === false)
+    const channel = await infos.current(client, eventWorkspace(body), id)
+    if (channel?.is_private === false && !channel.is_archived)
       await watching.noteChannel(eventWorkspace(body), asFound(channel), Temporal.Now.instant())
   }
   for (const name of ['channel_created', 'channel_rename'] as const)

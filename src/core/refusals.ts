@@ -31,6 +31,7 @@ const WITHOUT_EXAMPLE = new Set([
   'other-version',
   'quiz',
   'over-limit',
+  'unchecked',
   'unknown-button',
   'unknown-question',
   'unread-file',
@@ -54,6 +55,11 @@ export const storeIsDown = (lasting?: keyof typeof LASTING_PROBLEMS): Refusal =>
       ? `I haven't saved that, because ${LASTING_PROBLEMS[lasting]}. Send it again once whoever runs me has fixed that. Terms and calculations still work.`
       : "I can't reach my database, so I haven't done that. Terms and calculations still work. Try this again in a minute.",
   )
+
+export const UNCHECKED = "I couldn't check who is here, so I haven't done that. Try again in a minute."
+
+/** The reply if the platform hasn't said what an answer depends on. With `not-now`, a change would count as lost, and hold deploys. */
+export const unchecked = (message = UNCHECKED): Refusal => new Refusal('unchecked', message)
 
 export const confirmation = (question: string, call: Call, others: readonly Choice[] = []): Refusal =>
   new Refusal('confirm', question, `/${call.command}`).offering([{ label: 'Yes', call }, ...others], { call })

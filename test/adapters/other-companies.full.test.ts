@@ -1,7 +1,9 @@
 // What a channel's readers get to see once it has another company or has turned private, through Bolt and discord.js.
 
 import { describe, expect, test } from 'vitest'
+import { READERS_KEPT_MS } from '../../adapters/slack/locate.ts'
 import { finds } from '../support/readings.ts'
+import { skipAhead } from '../support/skip-ahead.ts'
 import { openWorkspace, PLATFORMS } from './channels.ts'
 import type { Seen } from './contract.ts'
 import { startModel } from './whole-bot.ts'
@@ -241,6 +243,8 @@ describe('a review in a public incident channel', () => {
   test.each(['shared', 'invited', 'unknown'] as const)("isn't posted in a team's channel that is %s", async (state) => {
     await using team = await openReviewed('Slack')
     await team.turn('team', state)
+    // Until then, what Slack last said would stand.
+    if (state === 'unknown') skipAhead(READERS_KEPT_MS)
     const seen = [...(await team.ask('incident', 'action: feed the okapi')), ...(await team.summary())]
 
     expect(inPublic(seen.filter((each) => team.whereIs(each) === 'team'))).not.toContain('okapi')

@@ -183,16 +183,16 @@ describe('on Slack', () => {
     expect([edited === asker, edited.messageId, edited.hasPicture]).toEqual([false, ts, undefined])
   })
 
-  test('a channel has outsiders while Slack is slow to say, and no longer', async () => {
+  test("it's unknown whether a channel has outsiders while Slack is slow to say, and no longer", async () => {
     await using thread = await open([])
     const inChannel = async () => (await thread.ask({}, { is_ext_shared_channel: false })).hasOutsiders?.()
     const held = thread.api.hold('conversations.info')
-    expect(await inChannel()).toBe(true)
+    await expect(inChannel()).rejects.toThrow()
     held.release()
     expect(await inChannel()).toBe(false)
   })
 
-  test('a channel has outsiders if Slack says so, or fails to say', async () => {
+  test('a channel has outsiders if Slack says so, or has last said so', async () => {
     await using thread = await open([])
     const inChannel = async (is_ext_shared_channel?: boolean) =>
       (await thread.ask({}, { is_ext_shared_channel })).hasOutsiders?.()
@@ -206,7 +206,7 @@ describe('on Slack', () => {
 
     await thread.slack.command('/concept quorum')
     thread.api.next('conversations.info', { body: { ok: false, error: 'missing_scope' } })
-    expect(await thread.last().hasOutsiders?.()).toBe(true)
+    await expect(thread.last().hasOutsiders?.()).rejects.toThrow()
     await thread.slack.event('message-im', { text: 'what is a lease?', channel: thread.api.direct })
     expect(await thread.last().hasOutsiders?.()).toBe(false)
   })

@@ -5,6 +5,7 @@ import { isGuest, strangersIn } from '../../core/access/viewer.ts'
 import type { Context } from '../../core/context.ts'
 import { question as asking, bookkeeping, note, type Part, ranked, withParts } from '../../core/parts.ts'
 import { isAtTopLevel, isBlank, type ThreadMessage } from '../../core/platform/history.ts'
+import { unlessBug } from '../../core/refusals.ts'
 import { withoutButtons } from '../../core/replies/layout.ts'
 import type { Maybe, Reply } from '../../core/reply.ts'
 import { checkedReply, withFreshReach } from '../../core/run/outsiders.ts'
@@ -101,15 +102,20 @@ interface Heard extends Messages {
 async function loadHeard(turn: Turn, asked: Context): Promise<Heard> {
   const { asker, overhears, thread } = asked
   const { messages = [], missing } = (overhears && (await asker.recent?.())) || {}
-  const talk = await toOverheard(
-    messages.filter((each) => !isBlank(each)),
-    asked,
-  )
+  const written = messages.filter((each) => !isBlank(each))
+  // While the platform doesn't say who the authors are, the thread stays unread.
+  const heard = await toOverheard(written, asked).catch(unlessBug)
+  const talk = heard ?? []
   const isWatched = watchedTest(talk, turn)
   const { fresh = [], earlier = [] } = Object.groupBy(talk, (each) =>
     changedAt(each) > (thread.readUntil ?? 0) && !isWatched(each) ? 'fresh' : 'earlier',
   )
-  return { fresh, earlier, until: Math.max(0, ...talk.map(changedAt)), isWhole: missing === undefined }
+  return {
+    fresh,
+    earlier,
+    until: Math.max(0, ...talk.map(changedAt)),
+    isWhole: heard !== undefined && missing === undefined,
+  }
 }
 
 const MOST_KEPT = 10

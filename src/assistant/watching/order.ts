@@ -143,7 +143,7 @@ async function asOrder(
     throw cannot(`Watching is off. Whoever runs me can turn it on with NINES_READ_THREADS=watch.${needsModel}`)
   return work(scope).catch((error: unknown) => {
     if (error instanceof Refusal || isStoreDown(error) || error instanceof TypeError) throw error
-    throw new Refusal('not-now', "I couldn't look that channel up just now. Try again in a minute.", EXAMPLE)
+    throw new Refusal('unchecked', "I couldn't look that channel up just now. Try again in a minute.", EXAMPLE)
   })
 }
 

@@ -6,6 +6,7 @@ import { type PlaceState, placeStates } from '../../store/place-states.ts'
 import type { InPlace, Ms, PlaceRow } from '../../store/schema.ts'
 import type { Store } from '../../store/store.ts'
 import type { ChannelSource } from '../platform/watching.ts'
+import { UNCHECKED } from '../refusals.ts'
 
 const MINUTE_MS = 60_000
 /** With a tick's delay and one retry, a channel that has turned private is closed within five minutes. */
@@ -14,7 +15,7 @@ const SWEEP_WAITS_MS = 20_000
 const SWEEPS_AT_ONCE = 20
 
 interface Visit {
-  readonly asker: { readonly now: Temporal.Instant; readonly direct: boolean }
+  readonly asker: { readonly now: Temporal.Instant; readonly direct: boolean; readonly readOnly?: string | undefined }
   readonly channels?: ChannelSource | undefined
 }
 
@@ -32,7 +33,9 @@ export async function loadPlace(
   const states = store.use(placeStates)
   const stored = await states.find(where)
   const isKnown = stored !== undefined && stored.visibility !== 'unknown'
-  if (isKnown || !channels?.locate || askedAt(asker.now).has(`${workspace} ${place}`)) return stored
+  // A place that couldn't be checked may be a direct chat, which has no state.
+  if (isKnown || asker.readOnly === UNCHECKED || !channels?.locate || askedAt(asker.now).has(`${workspace} ${place}`))
+    return stored
   const facts = (await ifAnswered(channels.locate(workspace, [place])))?.get(place)
   askedAt(asker.now).add(`${workspace} ${place}`)
   const now = asker.now.epochMilliseconds
@@ -51,15 +54,15 @@ async function sweep(
   const states = store.use(placeStates)
   const [first] = rows
   if (!first || !channels?.locate) return
-  const ids = rows.map(({ place }) => place)
-  const found = await ifAnswered(channels.locate(first.workspace, ids), SWEEP_WAITS_MS)
+  const stored = new Map(rows.map(({ place, visibility }) => [place, visibility]))
+  const found = await ifAnswered(channels.locate(first.workspace, [...stored.keys()], stored), SWEEP_WAITS_MS)
   for (const row of rows) {
     const facts = found?.get(row.place)
     const isSame = facts?.visibility === row.visibility && [row.name, ''].includes(facts.name)
     if (facts && !isSame) await states.note(row, facts, now)
   }
   // One channel that is due brings all of its workspace along.
-  const unanswered = rows.find(({ place }) => !found?.has(place))
+  const unanswered = rows.find(({ place, visibility }) => !found?.has(place) && visibility !== 'missing')
   if (unanswered) await states.retry(unanswered, now, now - SWEEP_MS + MINUTE_MS)
 }
 

@@ -1,11 +1,13 @@
 // Who asks and who reads along. Only this file reads what an adapter says about that, and rules.ts decides what follows from it.
 //
-// If the platform doesn't say who somebody is or who reads along, they count as strangers.
+// If the platform doesn't say who somebody is or who reads along, they count as strangers for that answer. The reply says so, and
+// nothing is stored as a stranger's.
 
 import type { Audience } from '../../store/audience.ts'
 import { type PlaceState, placeStates } from '../../store/place-states.ts'
 import type { OpenStore } from '../../store/store.ts'
 import type { ChannelSource } from '../platform/watching.ts'
+import { UNCHECKED, unchecked } from '../refusals.ts'
 import { loadPlace } from './places.ts'
 
 /** What an adapter says of an asker and their place. */
@@ -21,15 +23,17 @@ export interface Standing {
   readonly readOnly?: string | undefined
   /** Another company's user in a shared channel, who may only read what belongs to that channel. */
   readonly isOutsider: boolean
-  /** Whether people of another company can read the place, or else that channel. True if that's unknown. */
+  /** Whether people of another company can read the place, or else that channel. Rejects if that's unknown. */
   readonly hasOutsiders: (otherChannel?: string) => Promise<boolean>
   /** Whether a guest of the workspace is in the place's channel. Rejects if that's unknown. It's missing where there are no guests. */
   readonly hasGuests?: () => Promise<boolean>
-  /** Whether the asker, or another person, is only a guest of the workspace. True if that's unknown. */
+  /** Whether the asker, or another person, is only a guest of the workspace. Rejects if that's unknown. */
   readonly isRestricted: (person?: string) => Promise<boolean>
   /** No adapter sets this. See `asAnyReader`. */
   readonly isConfined?: true | undefined
-  /** No adapter sets this either. The runner gives each input its own. */
+  /** They only count as an outsider because the platform hasn't said who is there. */
+  readonly isUnsure?: true | undefined
+  /** No adapter sets this. The runner gives each input its own. */
   readonly reach?: Reach | undefined
 }
 
@@ -73,6 +77,35 @@ export function viewerOf({ workspace, place, channel = place, conversation, isPr
 export const isGuest = (asker: Standing, person?: string): Promise<boolean> =>
   asker.isRestricted(person).catch(() => true)
 
+/** The same, for what will be stored. Throws a Refusal if the platform can't tell. */
+export const isSurelyGuest = (asker: Standing, person?: string): Promise<boolean> =>
+  asker.isRestricted(person).catch(() => Promise.reject(unchecked()))
+
+/** Whether the platform can't tell if the asker is a guest. */
+export const isRoleUnknown = (asker: Standing): Promise<boolean> =>
+  asker.isRestricted().then(
+    () => false,
+    () => true,
+  )
+
+/** An asker who has one role for a whole input, and a test of whether the platform has failed to say something about them. */
+export function checkingOnce<A extends Standing & { readonly person: string; manages?(): Promise<boolean> }>(asker: A) {
+  let hasFailed = asker.readOnly === UNCHECKED
+  let own: Promise<boolean> | undefined
+  function noting(answer: Promise<boolean>): Promise<boolean> {
+    answer.catch(() => (hasFailed = true))
+    return answer
+  }
+  function isRestricted(person = asker.person): Promise<boolean> {
+    if (person !== asker.person) return asker.isRestricted(person)
+    own ??= noting(asker.isRestricted())
+    return own
+  }
+  const { manages } = asker
+  const checked: A = { ...asker, isRestricted, ...(manages && { manages: () => noting(manages()) }) }
+  return { checked, hasFailed: () => hasFailed }
+}
+
 /** Whether another company reads the asker's place, or else that channel. It does if the platform can't tell. */
 export const hasOtherCompany = (asker: Standing, channel?: string): Promise<boolean> =>
   asker.hasOutsiders(channel).catch(() => true)
@@ -94,13 +127,15 @@ export async function loadViewer(visit: Visit): Promise<Viewer> {
   return { ...where, role, readsWorkspace, open, here, reach }
 }
 
-export type Strangers = 'guests' | 'other-companies'
+export type Strangers = 'guests' | 'other-companies' | 'unknown'
 
 /** Who reads along that may only have the channel's own. Guests don't count where a member has said to always answer. */
 export async function strangersIn({ asker, store }: Visit): Promise<Strangers | undefined> {
-  if (asker.isOutsider || (await hasOtherCompany(asker))) return 'other-companies'
+  if (asker.isUnsure) return 'unknown'
+  const hasOutsiders = asker.isOutsider || (await asker.hasOutsiders().catch(() => 'unknown' as const))
+  if (hasOutsiders) return hasOutsiders === 'unknown' ? 'unknown' : 'other-companies'
   const hasGuests = await asker.hasGuests?.().catch(() => 'unknown' as const)
-  if (hasGuests === 'unknown') return 'other-companies'
+  if (hasGuests === 'unknown') return 'unknown'
   if (!hasGuests) return undefined
   const here = await store()
     .then((opened) => opened.use(placeStates).find(viewerOf(asker)))
@@ -109,8 +144,23 @@ export async function strangersIn({ asker, store }: Visit): Promise<Strangers | 
 }
 
 /** The asker with no more than those strangers may read. */
-export const confined = <A extends Standing>(asker: A, strangers: Strangers): A =>
-  strangers === 'guests' ? { ...asker, isConfined: true } : { ...asker, isOutsider: true }
+export function confined<A extends Standing>(asker: A, strangers: Strangers): A {
+  if (strangers === 'guests') return { ...asker, isConfined: true }
+  return { ...asker, isOutsider: true, ...(strangers === 'unknown' && { isUnsure: true }) }
+}
+
+/** Whom a confined asker is confined for. */
+export function confinedFor({ isUnsure, isOutsider }: Standing): Strangers {
+  if (isUnsure) return 'unknown'
+  return isOutsider ? 'other-companies' : 'guests'
+}
+
+/** To follow "because". */
+export const WHO_READS_ALONG: Readonly<Record<Strangers, string>> = {
+  guests: 'guests read along',
+  'other-companies': 'another company may be reading along',
+  unknown: "I couldn't check who is here",
+}
 
 /** Whether they only get the channel's own because of who reads along. */
 export const isConfined = (asker: Standing): boolean => asker.isConfined === true || asker.isOutsider
@@ -134,6 +184,7 @@ export const asMemberAlone = <A extends Standing>(asker: A): A => ({
   ...asSoleReader(asker),
   isOutsider: false,
   isConfined: undefined,
+  isUnsure: undefined,
   isRestricted: async () => false,
 })
 

@@ -23,6 +23,9 @@ export interface PlaceFacts {
   readonly name: string
 }
 
+/** What was last known of each channel, by its id. */
+export type StoredVisibility = ReadonlyMap<string, PlaceFacts['visibility'] | 'unknown'>
+
 export interface ThreadActivity {
   /** Empty for the top level. */
   readonly thread: string
@@ -45,8 +48,13 @@ export interface ChannelSource {
   /**
    * Says who can read these channels now, never from a cache, and whether or not the bot is a member. A channel is public if every full
    * member can read its history. One that the platform didn't answer about is left out. Many channels take few requests.
+   * @param stored with it, some of those that were missing may be left out too, to save requests
    */
-  locate?(workspace: string, places: readonly string[]): Promise<ReadonlyMap<string, PlaceFacts>>
+  locate?(
+    workspace: string,
+    places: readonly string[],
+    stored?: StoredVisibility,
+  ): Promise<ReadonlyMap<string, PlaceFacts>>
   /**
    * Describes a channel as it is now, never from a cache. Undefined if it's gone, if it's a direct chat or a thread, or if
    * the bot can't read its history and it isn't shared. It's private if some members of the workspace can't read it.

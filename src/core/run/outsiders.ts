@@ -6,7 +6,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { Refusal } from '../../lib/refusal.ts'
 import { isMember, seesChannel } from '../access/checks.ts'
-import { confined, isConfined, type Strangers, strangersIn, withOwnReach } from '../access/viewer.ts'
+import { confined, isConfined, type Strangers, strangersIn, WHO_READS_ALONG, withOwnReach } from '../access/viewer.ts'
 import { ONLY_READS } from '../bot.ts'
 import type { CallPress } from '../buttons.ts'
 import { type Call, sloCall } from '../call.ts'
@@ -21,10 +21,6 @@ import { shareButtonFor, visibleOf } from './delivery.ts'
 import { dispatch } from './dispatch.ts'
 import type { Turn } from './turn.ts'
 
-const WHY: Readonly<Record<Strangers, string>> = {
-  guests: "it's from outside this channel, and guests read along",
-  'other-companies': "it's from outside this channel, and another company may be reading along",
-}
 /** With room for a term's id. Looking up longer texts would only cost time. */
 const LONGEST_NAME = 80
 /** The library is cached by its array of terms, so the empty one always has to be the same. */
@@ -160,7 +156,7 @@ export function toMember(
   strangers: Strangers,
   { input, context }: Turn,
 ): Outcome {
-  const why = WHY[strangers]
+  const why = `it's from outside this channel, and ${WHO_READS_ALONG[strangers]}`
   const always = strangers === 'guests' && alwaysButton(context)
   const withheld = (words: string): Outcome => {
     const blocks = [text(words), ...buttons([always])]

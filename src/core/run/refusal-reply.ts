@@ -158,7 +158,7 @@ export async function refusalOutcome(
   const asksBack = isInChat && buttonsOf(whole).length > 0
   const shown = withUsage(
     asksBack ? questionBack(whole, context.asker.direct, fill) : whole,
-    !['no-data', 'not-now'].includes(refusal.code) && usage,
+    !['no-data', 'not-now', 'unchecked'].includes(refusal.code) && usage,
     context,
   )
   const reply = refusal.link ? withParts(shown, note(link('The message', refusal.link))) : shown

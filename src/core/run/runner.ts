@@ -6,10 +6,10 @@ import { ifAnswered, within } from '../../lib/runtime/timeout.ts'
 import { createStoreBreaker, STORE_TIMEOUT_MS } from '../../store/lazy-store.ts'
 import type { Change } from '../../store/record.ts'
 import { isOfCompany, seesWorkspace } from '../access/checks.ts'
-import { withOwnReach } from '../access/viewer.ts'
+import { checkingOnce, withOwnReach } from '../access/viewer.ts'
 import type { Asker } from '../asker.ts'
 import { type Bot, ONLY_READS } from '../bot.ts'
-import { type Commands, findSubcommand } from '../command.ts'
+import { type Commands, findSubcommand, isCalculation } from '../command.ts'
 import type { Context, Services } from '../context.ts'
 import { type Input, readableFiles } from '../input.ts'
 import { withNames } from '../names.ts'
@@ -17,7 +17,9 @@ import { type Outcome, privateOutcome } from '../outcome.ts'
 import { caveat, withParts } from '../parts.ts'
 import { namesOf } from '../people.ts'
 import type { Poster } from '../platform/adapter.ts'
+import { UNCHECKED } from '../refusals.ts'
 import { layOut } from '../replies/layout.ts'
+import { plainReply } from '../replies/plain-text.ts'
 import type { Notice, Reply } from '../reply.ts'
 import { type Model, WITHOUT_MODEL, type WithModel } from '../services/model.ts'
 import { type Answered, bugEvent, type OpenTurn } from './answer.ts'
@@ -32,10 +34,10 @@ import { type ButtonMaker, createButtonMaker } from './stored-calls.ts'
 import { loadThread, saveThread, threadKey } from './thread.ts'
 import { controlsFor } from './turn.ts'
 import { namingUnread } from './unread-files.ts'
+import { createWorked } from './worked-examples.ts'
 
 const WITHOUT_THREAD = "I couldn't load all that I know of this thread, so I've only gone by your last message."
-
-import { createWorked } from './worked-examples.ts'
+const WITHOUT_ROLE = "I couldn't check who is here, so I've only done what I'd do for anybody. Try again in a minute."
 
 export interface RunnerOptions
   extends Omit<Services, 'library'>,
@@ -154,11 +156,10 @@ export function createRunner(options: RunnerOptions): Omit<Bot, 'fromMemory'> {
   async function answer(input: Input, asker: Asker, model: Model | undefined, isWhole = false): Promise<Outcome> {
     const began = performance.now()
     try {
-      const turn = {
-        ...(await openTurn(input, withOwnReach(readingOnce(asker)), model)),
-        isWhole,
-      }
-      const answered = await route(turn)
+      const { checked, hasFailed } = checkingOnce(readingOnce(asker))
+      const turn = { ...(await openTurn(input, withOwnReach(checked), model)), isWhole }
+      const routed = await route(turn)
+      const answered = hasFailed() ? sayingUnchecked(routed, commands) : routed
       // A program presses no buttons, and isn't part of any thread's talk.
       const outcome = isWhole ? answered.outcome : await finishTurn(answered, turn)
       const reply = await withNames(outcome.reply, (people) => namesOf(asker, people))
@@ -195,6 +196,16 @@ const onlyDeclared = (buttons: ButtonMaker, commands: Commands): ButtonMaker => 
   button: (label, press) =>
     'call' in press && !findSubcommand(commands, press.call) ? undefined : buttons.button(label, press),
 })
+
+/** Says why a member may have got less than usual. A sum is the same for everybody. */
+function sayingUnchecked(answered: Answered, commands: Commands): Answered {
+  const { outcome, event } = answered
+  const { command = '', form = '', code } = event
+  const isSum = event.outcome !== 'refusal' && isCalculation(commands, { command, form, raw: {} })
+  const hasSaidSo = code === 'unchecked' || plainReply(outcome.reply).includes(UNCHECKED)
+  if (isSum || hasSaidSo || outcome.reply.answer.type === 'quiet') return answered
+  return { ...answered, outcome: { ...outcome, reply: withParts(outcome.reply, caveat(WITHOUT_ROLE)) } }
+}
 
 function isUnsaved(commands: Commands, { code, command, form = '' }: Event): boolean {
   if (code !== 'not-now') return false

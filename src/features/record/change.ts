@@ -1,11 +1,11 @@
 // Saves a change to the record, keeps one until a Yes, or takes one back. Each is checked and logged.
 
 import { isDeepStrictEqual } from 'node:util'
-import { isGuest } from '../../core/access/viewer.ts'
+import { isGuest, isRoleUnknown } from '../../core/access/viewer.ts'
 import { expiredButton } from '../../core/buttons.ts'
 import { type Call, type Choice, sloCall } from '../../core/call.ts'
 import { isAdmin, nameOf } from '../../core/people.ts'
-import { confirmation } from '../../core/refusals.ts'
+import { confirmation, unchecked } from '../../core/refusals.ts'
 import { compact } from '../../core/reply.ts'
 import { Refusal } from '../../lib/refusal.ts'
 import type { Change, Edit, Entry, Figures, Incident, Purpose, Suggestion } from '../../store/record.ts'
@@ -106,6 +106,8 @@ async function keepWaiting(edits: readonly Edit[], terms: Terms, reader: Reader)
 async function checkAllowed(edits: readonly Edit[], reader: Reader): Promise<void> {
   const { asker } = reader.context
   if (asker.readOnly) throw new Refusal('not-yours', asker.readOnly)
+  // Its rows would be a guest's for good, and may then count for nobody else.
+  if (await isRoleUnknown(asker)) throw unchecked()
   if (edits.length === 0) throw new Refusal('changed-since', "That's how it is already, so I've changed nothing.")
   // A watch writes for all the teams that have ordered it, wherever their rows are.
   if (asker.isUnasked) return

@@ -1,6 +1,7 @@
 // Holds an open SLO if a guest tells of trouble with it by its name. They can't see it, so their reply says nothing of this.
+// It also holds what somebody reports while the platform doesn't say who they are, since their report isn't saved then.
 
-import { asFullMember, isGuest } from '../../core/access/viewer.ts'
+import { asFullMember, isGuest, isRoleUnknown } from '../../core/access/viewer.ts'
 import type { Context } from '../../core/context.ts'
 import type { Finding } from '../../features/incidents/findings/finding.ts'
 import { holdEdits } from '../../features/incidents/hold-question.ts'
@@ -26,11 +27,22 @@ async function untouched(slos: readonly SloRow[], member: Reader): Promise<SloRo
 
 type ReadFindings = (text: string, context: Context) => Promise<readonly Finding[]>
 
+async function holdUnchecked(text: string, context: Context, readFindings: ReadFindings): Promise<void> {
+  const asMember = { ...context, asker: asFullMember(context.asker) }
+  const findings = (await readFindings(text, asMember)).filter(({ kind }) =>
+    ['outage', 'figures', 'trouble'].includes(kind),
+  )
+  const member = await openReader(asMember)
+  const edits = [...new Set(findings.map(sloIdOf))].flatMap((slo) => holdEdits({ kind: 'trouble', slo }, member))
+  if (edits.length > 0) await saveChange({ edits, summary: 'block deploys' }, member)
+}
+
 /** Reads the message as a member's, once it's answered. */
 export async function holdUnseen(text: string, context: Context, readFindings: ReadFindings): Promise<void> {
   const { asker, library } = context
-  if (asker.readOnly || asker.direct || library.asksMeaning(text)) return
-  const named = (await isGuest(asker)) ? namedUnseen(await openReader(context)) : []
+  if (asker.readOnly || library.asksMeaning(text)) return
+  if (await isRoleUnknown(asker)) return holdUnchecked(text, context, readFindings)
+  const named = !asker.direct && (await isGuest(asker)) ? namedUnseen(await openReader(context)) : []
   if (named.length === 0) return
   const asMember = { ...context, asker: asFullMember(asker), thread: {} }
   const findings = await readFindings(text, asMember)

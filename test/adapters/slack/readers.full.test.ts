@@ -1,9 +1,10 @@
 // What the adapter says of a channel's readers: whether it's public, and whether a guest is in it.
 
-import { describe, expect, onTestFinished, test, vi } from 'vitest'
+import { describe, expect, onTestFinished, test } from 'vitest'
 import type { Asker } from '../../../src/core/asker.ts'
 import type { Bot } from '../../../src/core/bot.ts'
 import type { PlaceFacts, Watching } from '../../../src/core/platform/watching.ts'
+import { skipAhead } from '../../support/skip-ahead.ts'
 import { openBot } from '../../support/world.ts'
 import { mentioned, run } from './run-bot.ts'
 import { RATE_LIMITED } from './watching-team.ts'
@@ -59,12 +60,6 @@ async function open() {
       }
     },
   }
-}
-
-function skipAhead(ms: number): void {
-  const real = performance.now.bind(performance)
-  const clock = vi.spyOn(performance, 'now').mockImplementation(() => real() + ms)
-  onTestFinished(() => clock.mockRestore())
 }
 
 describe('a channel', () => {
@@ -129,12 +124,25 @@ describe('a channel', () => {
     expect(slack.calls('conversations.info').length).toBeLessThan(25)
   })
 
-  test('that the public list lacks is never left as it was, whatever else fails', async () => {
-    const { api, locate } = await open()
+  test("that the public list lacks doesn't stay public, and a private one stays as it was, whatever else fails", async () => {
+    const { adapter, api } = await open()
     api.next('users.conversations', FAILURE)
     for (const _ of ids('', 50)) api.next('conversations.info', RATE_LIMITED)
+    const stored = new Map(ids('C', 50).map((place) => [place, place === 'C7' ? 'public' : 'private'] as const))
 
-    expect(Object.values(await locate(...ids('C', 50)))).toEqual(ids('C', 50).map(() => MISSING))
+    expect(await adapter().channels?.locate?.(WORKSPACE, [...stored.keys()], stored)).toEqual(
+      new Map([['C7', MISSING]]),
+    )
+  })
+
+  test("that is in no list, like a group chat, doesn't make a sweep list the workspace", async () => {
+    const { adapter, api, slack } = await open()
+    const stored = new Map(ids('C', 40).map((place) => [place, 'missing'] as const))
+    const located = await adapter().channels?.locate?.(WORKSPACE, [api.channel, ...stored.keys()], stored)
+
+    expect(located?.get(api.channel)?.visibility).toBe('public')
+    expect(slack.calls('conversations.list')).toEqual([])
+    expect(slack.calls('conversations.info').length).toBeLessThan(10)
   })
 
   test("is noted as it is now when it's converted, renamed, left or joined, even if it isn't watched", async () => {

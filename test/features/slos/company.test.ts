@@ -252,14 +252,14 @@ describe("while the platform doesn't say whether a channel is public", () => {
     expect((await team.gate('checkout', PAY)).verdict).not.toBe('yes')
   })
 
-  test("a member who's taken for a guest still holds the team", { tags: 'guessing' }, async () => {
+  test("somebody whom it can't tell about either still holds the team", { tags: 'guessing' }, async () => {
     const silent = new Set(['fresh'])
     const team = await openCompany(silent)
     const isRestricted = () => Promise.reject(new Error('No answer'))
     await team.say('checkout was down today 09:00-11:00', { place: 'fresh', thread: 't', isRestricted })
     expect(await verdictOf(team, 'checkout', PAY)).toBe('depends')
     silent.clear()
-    await team.wait(25 * 60)
+    await team.wait(23 * 60)
     expect(await verdictOf(team, 'checkout', PAY)).toBe('depends')
   })
 })

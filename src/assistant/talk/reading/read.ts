@@ -1,7 +1,7 @@
 // The one reading that turns a team's talk into changes of its record. It stores nothing.
 
 import { randomUUID } from 'node:crypto'
-import { isGuest } from '../../../core/access/viewer.ts'
+import { isSurelyGuest } from '../../../core/access/viewer.ts'
 import type { Asker } from '../../../core/asker.ts'
 import type { ThreadMessage } from '../../../core/platform/history.ts'
 import { groupBySize } from '../../../core/replies/plain-text.ts'
@@ -52,13 +52,13 @@ const FEW_MESSAGES = 5
 
 const QUOTED = /```[\s\S]*?(?:```|$)|`[^`\n]*`|^\s*>.*|"[^"\n]*"|“[^”\n]*”/gm
 
-/** Splits messages into the items that a reading can name, without their secrets, and notes whose words each has. */
+/** Splits messages into the items that a reading can name, without their secrets, and notes whose words each has. It rejects if that's unknown. */
 export async function toSaid(
   messages: readonly ThreadMessage[],
   { asker }: { readonly asker: Asker },
 ): Promise<Said[]> {
   const people = [...new Set(messages.flatMap(({ author }) => personOf(author) ?? []))]
-  const areGuests = await Promise.all(people.map((person) => isGuest(asker, person)))
+  const areGuests = await Promise.all(people.map((person) => isSurelyGuest(asker, person)))
   const marked = messages.map(({ text, forwarded, ...message }) => ({
     ...message,
     text: maskSecrets(text),

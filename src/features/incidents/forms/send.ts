@@ -76,7 +76,9 @@ export function besideField(error: unknown): unknown {
   if (['not-here', 'no-slo', 'has-slo', 'bad-name'].includes(code))
     return new Refusal(code, message, example, [], 'name')
   if (code === 'bad-share') return new Refusal(code, message, example, likely, 'share')
-  return ['not-yours', 'not-now'].includes(code) ? error : new Refusal(code, message, example, likely, 'when')
+  return ['not-yours', 'not-now', 'unchecked'].includes(code)
+    ? error
+    : new Refusal(code, message, example, likely, 'when')
 }
 
 async function logNew(sent: Sent, raw: Raw, boxes: Boxes, turn: Turn): Promise<Reply> {

@@ -28,7 +28,7 @@ async function byId(id: string, turn: Turn): Promise<readonly Line[]> {
   const readable = await findLines(turn, { id: ids })
   const own = readable.length > 0 ? undefined : await loadOwnActions(turn, { id })
   if (own?.isUnchecked)
-    throw new Refusal('not-now', "I can't check which channels you're in right now. Ask again in a minute.")
+    throw new Refusal('unchecked', "I can't check which channels you're in right now. Ask again in a minute.")
   const found = own?.actions ?? readable
   if (found.length < ids.length || new Set(found.map(({ review }) => review)).size > 1)
     throw new Refusal('changed-since', "I can't find that entry here any more.")

@@ -88,7 +88,7 @@ export async function openChannel(turn: Turn): Promise<SharingReply> {
   if (isOpen(viewer)) return statusReply(turn)
   await checkDecider(turn)
   const obstacle = obstacleOf(viewer)
-  if (obstacle) throw new Refusal('not-now', obstacle)
+  if (obstacle) throw new Refusal('unchecked', obstacle)
   const isPrivate = viewer.here?.visibility === 'private'
   const edits = [await choosing({ state: isPrivate ? 'opened' : null }, turn)]
   throw await askFirst({ edits, summary: 'open this channel' }, turn, openingQuestion(isPrivate, turn))
