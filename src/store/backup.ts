@@ -1,17 +1,36 @@
 // Backs up the SQLite file while the bot runs.
 
-import { closeSync, existsSync, openSync, renameSync, rmSync } from 'node:fs'
+import { closeSync, existsSync, lstatSync, openSync, renameSync, rmSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { backup, DatabaseSync } from 'node:sqlite'
+import { pathToFileURL } from 'node:url'
 import { describeStore, type StoreConfig } from './config.ts'
 import { StoreError } from './errors.ts'
 
 /** More than a SQLite file can have. */
 const ALL_PAGES = 2 ** 31 - 1
 
+/** Whether writing over this path loses nothing but an earlier backup. */
+function isReplaceable(target: string): boolean {
+  const found = lstatSync(target)
+  if (!found.isFile()) return false
+  if (found.size === 0) return true
+  let earlier: DatabaseSync | undefined
+  try {
+    // Unless it's opened as immutable, SQLite leaves a -wal file beside it.
+    earlier = new DatabaseSync(new URL('?immutable=1', pathToFileURL(target)), { readOnly: true })
+    return earlier.prepare('select version from nines_schema').get() !== undefined
+  } catch {
+    return false
+  } finally {
+    earlier?.close()
+  }
+}
+
 /**
- * Copies the SQLite file to `target`: a consistent snapshot between two transactions, or nothing at all. An existing file is replaced;
- * only this user can read the copy. Throws a StoreError for PostgreSQL, which has its own tool, and if the file can't be copied.
+ * Copies the SQLite file to `target`: a consistent snapshot between two transactions, or nothing at all. An earlier backup is replaced;
+ * only this user can read the copy. Throws a StoreError for PostgreSQL, which has its own tool, if `target` is any other file, and if the
+ * file can't be copied.
  */
 export async function backupStore(config: StoreConfig, target: string): Promise<void> {
   if (config.engine === 'postgres') {
@@ -25,6 +44,8 @@ export async function backupStore(config: StoreConfig, target: string): Promise<
   if (resolve(file) === resolve(target)) throw new StoreError(`${target} is the database itself`)
   if (existsSync(`${target}-wal`))
     throw new StoreError(`${target} is a database in use (${target}-wal exists). Choose another name`)
+  if (existsSync(target) && !isReplaceable(target))
+    throw new StoreError(`${target} exists and isn't a backup of Nines, so I've left it alone. Choose another name`)
   const draft = `${target}.part`
   rmSync(draft, { force: true })
   try {

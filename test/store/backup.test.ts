@@ -1,6 +1,16 @@
 // A copy of the store, made while it is in use.
 
-import { chmodSync, copyFileSync, existsSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import {
+  chmodSync,
+  copyFileSync,
+  existsSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
@@ -131,6 +141,21 @@ describe('a copy', () => {
       'is a database in use',
     )
     await inUse.close()
+  })
+
+  test("never replaces a file that's no backup", async () => {
+    const [notes, other] = [join(folder, '.env'), join(folder, 'other.db')]
+    writeFileSync(notes, 'DATA_DIR=data')
+    const database = new DatabaseSync(other)
+    database.exec('pragma journal_mode = wal; create table orders (id)')
+    database.close()
+
+    for (const target of [notes, other]) {
+      const before = readFileSync(target)
+      await expect(backupStore({ engine: 'sqlite', file }, target)).rejects.toThrow("isn't a backup")
+      expect(readFileSync(target)).toEqual(before)
+    }
+    expect(readdirSync(folder).sort()).toEqual(['.env', 'not', 'other.db'])
   })
 
   test('that can not be written is refused with the reason, and nothing is left behind', async () => {
