@@ -2,10 +2,11 @@
 
 import type { PlaceRow } from './schema.ts'
 
-const INCIDENT_WORDS = new Set(['inc', 'incident', 'incidents', 'outage', 'outages', 'sev', 'warroom'])
+const INCIDENT_WORDS = new Set(['inc', 'incident', 'incidents', 'outage', 'outages', 'sev', 'warroom', 'warrooms'])
 
-/** Such as #inc-42, #inc42 or #payments-outages, or a channel that had no SLO when its watch began. It may be private. */
+/** Such as #inc-42, #inc42, #war-room or #payments-outages, or a channel that had no SLO when its watch began. It may be private. */
 export function isIncidentChannel({ name, isForIncidents }: Pick<PlaceRow, 'name' | 'isForIncidents'>): boolean {
   const words = name.toLowerCase().split(/\P{L}+/u)
-  return isForIncidents === 1 || words.some((word) => INCIDENT_WORDS.has(word))
+  const isWarRoom = words.some((word, at) => word === 'war' && words[at + 1]?.startsWith('room'))
+  return isForIncidents === 1 || isWarRoom || words.some((word) => INCIDENT_WORDS.has(word))
 }

@@ -354,3 +354,14 @@ test('an SLO follows its channel until somebody says otherwise, and can go back 
   await set('refunds shared=default')
   expect((await team.say('/slo deploy refunds', FIND)).answer.verdict).toBe('yes')
 })
+
+test.each([
+  ['war-room', 'depends'],
+  ['payments_war_room_2', 'depends'],
+  ['star-wars-room', 'yes'],
+])('after an outage without an SLO in #%s, the verdict is “%s”', async (place, verdict) => {
+  const team = await openCompany()
+  await team.say('we are down since 14:00', { place, thread: 't' })
+
+  expect(await verdictOf(team, 'checkout', PAY)).toBe(verdict)
+})
