@@ -12,7 +12,7 @@ const REPEATS = wordSet('per every each')
 const LIMITS = wordSet('after before beyond until till up first')
 const EXCEPTS = wordSet('not except excluding without minus')
 const RHYTHMS = wordSet('hourly daily nightly weekly monthly')
-const UP = wordSet('up uptime online')
+const UP = wordSet('up uptime online available')
 /** These may stand between a cue and its unit: "after the first day". */
 const BETWEEN = wordSet('the to on at other single full first second third last')
 const UNITS = wordSet(
@@ -58,6 +58,8 @@ export interface NotDown {
   readonly text: string
 }
 
+export const saysTimeUp = ({ text }: NotDown): boolean => tokensIn(text).some((token) => UP.has(token.text))
+
 export function notDownIn(text: string): NotDown[] {
   const tokens = tokensIn(text)
   const quantities = quantitiesIn(text)
@@ -65,10 +67,12 @@ export function notDownIn(text: string): NotDown[] {
   // In "99.9% uptime 47m" and "47m uptime 99.9", the word belongs to the target.
   const isBesideOther = (word: TextRange): boolean =>
     others.some(({ from, to }) => to + 1 === word.from || word.to + 1 === from)
-  const saysUp = (word: Qualifier): boolean => UP.has(word.text) && !(word.text === 'uptime' && isBesideOther(word))
+  const isDenied = (word: Qualifier): boolean => tokens[tokens.indexOf(word) - 1]?.text === 'not'
+  const saysUp = (word: Qualifier): boolean =>
+    UP.has(word.text) && !isDenied(word) && !(['uptime', 'available'].includes(word.text) && isBesideOther(word))
   return quantities.flatMap(({ kind, from, to, text: length }) => {
     if (kind !== 'duration') return []
-    const before = tokens.findLast((token) => token.to <= from)
+    const before = tokens.findLast((token) => token.to <= from && token.text !== 'for')
     if (before && (EXCEPTS.has(before.text) || saysUp(before))) return { length, text: text.slice(before.from, to) }
     const after = tokens.find((token) => token.from >= to)
     return after && saysUp(after) ? { length, text: text.slice(from, after.to) } : []

@@ -19,6 +19,8 @@ import { offer } from './offers.ts'
 import { budgetOfLine } from './outage-words.ts'
 import { dropsPeriod, overOwnPeriod } from './period.ts'
 import { TOLD } from './plain-words.ts'
+import { notDownIn, saysTimeUp } from './qualifiers.ts'
+import { askIfUp, asTimeUp } from './time-up.ts'
 import { askAboutWords } from './unsure-order.ts'
 
 interface Reading extends Candidate {
@@ -36,7 +38,12 @@ export function readCalculation(text: string, clock: Clock, grammar: Grammar): C
   const reading = read(line.values)
   if (!reading || reading.ask) return reading
   const { doubt, ...candidate } = reading
-  const question = askAboutQualifiers(line.values, candidate.call, { commands, read }) ?? doubt
+  const timeUp = asTimeUp(candidate.call)
+  if (timeUp && !doubt && notDownIn(line.values).some(saysTimeUp)) return { ...candidate, call: timeUp }
+  const question =
+    askAboutQualifiers(line.values, candidate.call, { commands, read }) ??
+    doubt ??
+    (timeUp && askIfUp(candidate, timeUp))
   if (question && line.hasSlash) throw question
   // Without the slash, such a line is plain words.
   return question ? undefined : candidate

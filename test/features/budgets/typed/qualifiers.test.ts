@@ -12,7 +12,8 @@ test.each([
   ['/budget 99.9 30d not 47m', 'not 47m'],
   ['/budget 99.9 30d 719.5h up', '719.5h up'],
   ['/availability 10m a week for a year', 'per week'],
-  ['/availability uptime 718h in 30d', 'uptime 718h'],
+  ['/budget 99.9 30d available 718h', 'available 718h'],
+  ['/availability uptime 47m in 30d', 'uptime 47m'],
   ['/calc sla-credit 5% per day after the first day, down 3 days', 'after the first day'],
   ['/calc sla-credit 5% per day up to the third day, down 5 days', 'up to the third day'],
 ])('“%s” gets no figure without “%s”', async (line, words) => {
@@ -45,4 +46,21 @@ test.each(['5m every day last week', '5m per day'])('an outage of “%s” is no
 
   expect((await team.say(`/slo log portal ${when}`)).answer.type).toBe('refusal')
   expect((await team.say('/slo show portal')).answer.spentSeconds).toBe(0)
+})
+
+test.each(['available 718h', '718h available', 'uptime 718h', 'up for 718h', 'not available 2h', 'unavailable 2h'])(
+  '“%s” in 30 days is two hours down',
+  async (words) => {
+    const { answer } = await (await openTeam()).say(`/availability ${words} in 30d`)
+
+    expect(answer.downSeconds).toBe(7200)
+  },
+)
+
+test('beside an unknown word, a length that fills most of the window may be the time up', async () => {
+  const { say, press } = await openTeam()
+  const asked = await say('/availability healthy 718h in 30d')
+
+  expect((await press(asked, 'Up')).answer.downSeconds).toBe(2 * 3600)
+  expect((await press(asked, 'Down')).answer.downSeconds).toBe(718 * 3600)
 })
