@@ -18,6 +18,14 @@ const NAMES: readonly (readonly [RegExp, readonly Day[]])[] = [
   [/^(?:(?:on |at )?(?:the )?weekends?)$/, WEEKEND],
 ]
 const DAY = new RegExp(`^(?:on )?${WEEKDAY}s?$`)
+const SHORT_DAY = '(?:mo?|tu|we?|th|fr?|sa|su)'
+/** "m-f" or "mo,we,fr". By itself, such a short name is more likely another word. */
+const SHORT_DAYS = String.raw`\b${SHORT_DAY}(?:[-–,/]${SHORT_DAY}){1,6}\b`
+
+const withDaysSpelled = (text: string): string =>
+  text.replace(new RegExp(SHORT_DAYS, 'g'), (list) =>
+    list.replace(/[a-z]+/g, (short) => DAYS.find((day) => day.startsWith(short)) ?? short),
+  )
 
 /**
  * The days that a text names, from Monday to Sunday, each once. Undefined where it is no list of days.
@@ -26,7 +34,7 @@ const DAY = new RegExp(`^(?:on )?${WEEKDAY}s?$`)
  * "weekends", joined by commas, spaces, "and", "&", "+" or "/". Case does not count.
  */
 export function readDays(text: string): readonly Day[] | undefined {
-  const low = text.trim().toLowerCase().replace(/\s+/g, ' ')
+  const low = withDaysSpelled(text.trim().toLowerCase().replace(/\s+/g, ' '))
   const whole = daysNamed(low)
   if (whole) return whole
   const joined = low.replace(/\s*(?:[-–—]|\bto\b|\bthrough\b|\buntil\b)\s*/g, '-')
@@ -74,7 +82,8 @@ const DAY_WORD = '(?:mon|tue|tues|wed|wednes|thu|thur|thurs|fri|sat|satur|sun)(?
 const GROUP =
   'every ?day|each day|all days|(?:every )?(?:week|work|working|business) ?days?|every (?:week|work)day|weekends?'
 const JOIN = String.raw`\s*(?:,|;|&|\+|/|-|–|\band\b|\bto\b|\b(?:through|until)\b|,\s*and\b)\s*(?:on )?|\s+`
-const LIST = `(?:${GROUP}|${DAY_WORD})(?:(?:${JOIN})(?:${GROUP}|${DAY_WORD}))*`
+const LISTED = `(?:${GROUP}|${DAY_WORD}|${SHORT_DAYS})`
+const LIST = `${LISTED}(?:(?:${JOIN})${LISTED})*`
 const EXCEPT =
   'except(?: for)?|but not|but(?! on| only| every)|not|no|without|excluding|minus|other than|apart from|skipping|instead of'
 const ALSO = 'plus|also|add'

@@ -11,3 +11,13 @@ test('a correction keeps the rest of the offer', { tags: 'guessing' }, async () 
 
   expect((await team.press(corrected, 'Yes')).text).toContain('Set. One question at 09:00 Berlin time, daily')
 })
+
+test.each([
+  ['m-f', 'weekdays'],
+  ['Mo-Th', 'mon-thu'],
+  ['m,w,f', 'mon,wed,fri'],
+])('“%s” sets the same days as “%s”', async (short, usual) => {
+  const scheduleOf = async (days: string) => (await (await openTeam()).say(`/quiz daily ${days} 10:30`)).text
+
+  expect(await scheduleOf(short)).toBe(await scheduleOf(usual))
+})
