@@ -94,3 +94,15 @@ test("a search finds an open channel's cause from anywhere, but no closed one's 
   expect([await found('TLS certificate'), await found('walrus leak')]).toEqual([1, 0])
   expect([await found('TLS certificate', GUEST), await found('walrus leak', { place: 'security' })]).toEqual([0, 1])
 })
+
+const SPELLINGS = ['OutOfMemoryError', 'java.lang.OutOfMemoryError', 'outofmemory']
+
+test.each(SPELLINGS)('a cause with %s is found by each of its spellings, and not by its package', async (cause) => {
+  const team = await openTeam()
+  await team.say('/slo set checkout 99.9 30d')
+  await team.say(`/slo log checkout 2027-05-04 10:00-10:10 note="${cause} in the worker"`)
+  const found = async (words: string) => (await team.say(`/slo similar ${words}`)).answer.incidents
+
+  for (const words of SPELLINGS) expect(await found(words)).toMatchObject([{ close: true }])
+  expect(await found('java.lang.NullPointerException')).toEqual([])
+})

@@ -17,11 +17,19 @@ const COMMON = ASKING.union(
   ),
 )
 const MOST_WORDS = 12
+/** The "java.lang." of "java.lang.OutOfMemoryError", which people leave out as often as not. */
+const PACKAGE = /(?<![\w.])(?:[a-z]\w*\.)+(?=[A-Z]\w*(?:Error|Exception)\b)/g
+
+/**
+ * What a long keyword has in common with its other spellings: "outofmemory" for "OutOfMemoryError". A short name such as
+ * "ConnectionError" stays whole, since its first part is an everyday word. Stemming turns a final y into an i, so that goes too.
+ */
+const coreOf = (keyword: string): string => keyword.replace(/(?<=.{11})(?:error|except(?:ion)?)$|(?<=.{9})i$/, '')
 
 /** The words of a text that can tell one incident from another. */
 export function searchWords(text: string, slos: readonly SloRow[]): readonly string[] {
   const names = new Set(slos.flatMap(({ name }) => keywords(name)))
-  return [...new Set(keywords(text))]
+  return [...new Set(keywords(text.replace(PACKAGE, '')))]
     .filter((word) => word.length > 1 && !/^\d\d?$/.test(word) && !COMMON.has(word) && !names.has(word))
     .slice(0, MOST_WORDS)
 }
@@ -49,7 +57,7 @@ function matchLine(text: string, wanted: readonly string[], entries: readonly Na
   const lower = text.toLowerCase()
   // "Autovacuum" is found by "vacuum", and "SocketTimeoutException" by "sockettimeout".
   const isPart = (word: string): boolean =>
-    (word.length > 4 && joined.includes(`${word} `)) || (word.length > 8 && lower.includes(word))
+    (word.length > 4 && joined.includes(`${word} `)) || (word.length > 8 && lower.includes(coreOf(word)))
   const shared = wanted.filter((word) => joined.includes(` ${word} `) || isPart(word))
   const named = entries.filter(({ names }) => names.some((name) => joined.includes(` ${name.join(' ')} `)))
   return { text, shared, named, fit: shared.length + named.length }
@@ -60,7 +68,7 @@ export function fitsTest(wanted: readonly string[], entries: readonly NamedEntry
   const ofNames = entries.flatMap(({ names }) =>
     names.flatMap((name) => name.toSorted((a, b) => b.length - a.length)[0] ?? []),
   )
-  const traces = [...new Set([...wanted, ...ofNames].flatMap(tracesOf))]
+  const traces = [...new Set([...wanted, ...wanted.map(coreOf), ...ofNames].flatMap(tracesOf))]
   return (text) => {
     const lower = text.toLowerCase()
     return traces.some((trace) => lower.includes(trace)) && matchLine(text, wanted, entries).fit > 0
