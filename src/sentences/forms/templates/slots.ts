@@ -2,6 +2,7 @@
 
 import type { ReaderContext } from '../../../core/context.ts'
 import type { Message } from '../../../core/message.ts'
+import { isCapitalName } from '../../../features/incidents/actions/parse/owner.ts'
 import { peopleIn } from '../../../features/incidents/actions/parse/owner-list.ts'
 import { namesIncident } from '../../../features/incidents/lines/parse/label-scope.ts'
 import { levelNamed } from '../../../features/quiz/levels.ts'
@@ -10,13 +11,13 @@ import { kindOfLabel } from '../../../features/record/line-kinds.ts'
 import { MENTION } from '../../../lib/format/mentions.ts'
 import { cachePerObject } from '../../../lib/runtime/recent.ts'
 import { daysMeant, todayOf } from '../../../values/day.ts'
-import { dueDaysMeant } from '../../../values/due-day.ts'
+import { dueDaysMeant, isDayAndNoName } from '../../../values/due-day.ts'
 import { isCommonWord } from '../../../values/outage/vocabulary.ts'
 import { periodIn } from '../../../values/period.ts'
 import { pointerIn } from '../../../values/pointer.ts'
 import { matchesOf } from '../../../values/scan/patterns.ts'
 import { scan } from '../../../values/scan/scan.ts'
-import { words } from '../../../values/scan/words.ts'
+import { isStop, words } from '../../../values/scan/words.ts'
 import { readDays, readTimeOfDay } from '../../../values/schedule.ts'
 import { nameKey } from '../../../values/slo-names.ts'
 import { spanIn } from '../../../values/span-in-sentence.ts'
@@ -75,6 +76,24 @@ const NAME_OR_TEAM = /^(?:me|\p{Lu}\p{Ll}+(?: \p{Lu}\p{Ll}+)?|(?:the )?\S+ team)
 /** A name after an @ that the platform hasn't turned into a mention. */
 const isTypedMention = (text: string): boolean => text.startsWith('@') && !text.includes(' ') && !GROUPS.includes(text)
 const GROUPS = ['@here', '@channel', '@everyone']
+
+/** Where a sentence expects a person, a name may also have a third word or a bare initial: "Mary Jane Watson", "Lee K". */
+function isLongerName(text: string): boolean {
+  const [, start = '', last = ''] = /^(.+) (\p{Lu}\p{L}*)$/u.exec(text) ?? []
+  const isOrdinary = last.length > 1 && (isStop(last.toLowerCase()) || isCommonWord(last) || isDayAndNoName(last))
+  return !isOrdinary && isCapitalName(start)
+}
+
+const isPerson = (text: string): boolean =>
+  isTypedMention(text) ||
+  NAME_OR_TEAM.test(text.replace(MENTION, 'me')) ||
+  (/\p{Ll}/u.test(text) && (isCapitalName(text) || isLongerName(text)))
+
+const people = phrase('a mention, a name or a team', 5, (text) => peopleIn(text).every(isPerson))
+
+/** The stop of an initial, as in "Lee K.", belongs to the name. */
+const withInitialsStop = (to: number, { text }: Message): number =>
+  text[to] === '.' && / \p{Lu}$/u.test(text.slice(0, to)) ? to + 1 : to
 
 const SMALL_NUMBERS = [
   'one',
@@ -137,9 +156,11 @@ export const SLOTS = {
   date: phrase('tomorrow, 1 Jan or Christmas Eve', 4, dateIn),
   ahead: phrase('Friday, 7 Jan or January', 5, (text, { clock }) => daysMeant(text, todayOf(clock), 'future')[0]),
   zone: phrase('Europe/Berlin', 2, (text) => zoneNamed(text)),
-  person: phrase('a mention, a name or a team', 5, (text) =>
-    peopleIn(text).every((each) => isTypedMention(each) || NAME_OR_TEAM.test(each.replace(MENTION, 'me'))),
-  ),
+  person: {
+    takes: people.takes,
+    ends: (from, message, readerContext) =>
+      people.ends(from, message, readerContext).map((to) => withInitialsStop(to, message)),
+  },
   topic: phrase('a topic of the quiz', 3, (text, { context }) => topicNamed(text, context.library)),
   subjects: phrase('topics or terms', 8, areSubjects),
   that: phrase('that, this or it', 4, (text) => POINTERS.includes(text.toLowerCase())),

@@ -139,3 +139,24 @@ test("a name stays while the platform doesn't answer, and its reminder then ping
   expect(takeReminders(team)).toMatchObject([{ pings: ['kai'] }])
   expect((await team.say('/slo actions')).answer.actions).toMatchObject([{ owner: '@kai' }])
 })
+
+test.each(['Lee K.', 'Lee K', 'J. Smith', 'Mary Jane Watson', 'Jan van der Berg', "Pat O'Neill", 'Ian McKay'])(
+  'an action can be assigned to %s',
+  async (name) => {
+    const { say } = await openCompany()
+    await say(noteFor('Yuki'))
+
+    expect((await say(`assign action 1 to ${name}`)).text).toContain(`(${name}`)
+    expect((await say('/slo actions')).answer.actions[0].owners).toEqual([name])
+  },
+)
+
+test.each([
+  ['add an alert (Lee K.)', ['Lee K.']],
+  ['Lee K. will add an alert', ['Lee K.']],
+  ['add a replica (Region B)', undefined],
+])('the action “%s” has the owners %j', async (text, owners) => {
+  const { say } = await openCompany()
+
+  expect((await say(`/slo note #1 action: ${text}`)).answer.lines[0].owners).toEqual(owners)
+})

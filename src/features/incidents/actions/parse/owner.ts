@@ -37,7 +37,9 @@ function isNoName(who: string): boolean {
   return THING.test(who) || (isStop(first) && !NAMES_TOO.has(first))
 }
 
-const NAME = String.raw`\p{Lu}[\p{L}'-]+(?: \p{Lu}[\p{L}'-]+)?`
+const NAME_WORD = String.raw`\p{Lu}[\p{L}'’-]+`
+/** Such as "Lee", "Lee Kim", "Lee K.", "L. Kim" or "Jan van der Berg". An initial needs its stop, because "Region A" is nobody. */
+const NAME = String.raw`(?:\p{Lu}\. ){0,2}${NAME_WORD}(?: \p{Lu}\.)?(?:(?: (?:van|von|de[lnr]?|d[ai]|dos|la|al|el|bin)){0,2} ${NAME_WORD})?`
 const HANDLE = String.raw`${MENTION.source}|@[\p{L}\d._-]+`
 /** Whatever this is, it's an owner. */
 const SURE = String.raw`${HANDLE}|[Mm]e|(?:the )?[\p{L}-]+ [Tt]eam`
