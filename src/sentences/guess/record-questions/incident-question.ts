@@ -5,6 +5,7 @@ import { type Candidate, questionCandidate } from '../../../core/grammar/candida
 import type { Message } from '../../../core/message.ts'
 import { hasAnyOf } from '../../../features/documents/terms.ts'
 import { Refusal } from '../../../lib/refusal.ts'
+import { neighboursOf, standsAsUnknownName } from '../../../values/outage/name-place.ts'
 import { words } from '../../../values/scan/words.ts'
 import { wordSet } from '../../../values/scan/words-beside.ts'
 import { splitPeriods } from '../../../values/split-periods.ts'
@@ -163,6 +164,13 @@ function onlyPoints(question: string): boolean {
   return said.at(-1) === 'it' && said.length <= (said.at(-2) === 'about' ? 5 : 4)
 }
 
+/** In checkout's review, "how is billing doing?" doesn't ask for checkout's budget, even if billing has no SLO. */
+function asksOfStranger({ name, names, text }: Message, { review }: Scene): boolean {
+  if (name === undefined || names.length > 0 || !review?.incidents.every(({ slo }) => slo !== null)) return false
+  const from = text.indexOf(name)
+  return standsAsUnknownName(neighboursOf(text, { from, to: from + name.length }))
+}
+
 const pointsBack = hasAnyOf('did that, did this, did it')
 
 /** "What did that cost?" in a thread of which Nines knows nothing is about an outage that it hasn't been told of. */
@@ -194,6 +202,7 @@ export const INCIDENT_QUESTION: Intent<Scene> = {
     const call = found && withValues(found, rest, message, scene)
     // Words in quotes are searched for as they are.
     if (!call || (call.form === 'similar' && (which.incident || message.text.includes('"')))) return undefined
+    if (call.raw.what === 'left' && asksOfStranger(message, scene)) return undefined
     // A search of the past and general advice still compete with the team's documents.
     if (call.form === 'similar') return { call: withArguments(call, { text: subjectIn(rest), cause: 'yes' }) }
     return {

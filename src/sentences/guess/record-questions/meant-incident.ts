@@ -2,12 +2,13 @@
 
 import type { Arguments } from '../../../core/call.ts'
 import type { Message } from '../../../core/message.ts'
-import { latestToHappen, refOf } from '../../../features/incidents/find.ts'
+import { incidentsNamed, latestToHappen, refOf } from '../../../features/incidents/find.ts'
 import { findSimilar } from '../../../features/incidents/views/search.ts'
-import { incidentName } from '../../../features/record/describe.ts'
+import { incidentName, serviceOf } from '../../../features/record/describe.ts'
 import { openReader } from '../../../features/record/reader.ts'
 import { keywords } from '../../../values/keywords.ts'
 import { words } from '../../../values/scan/words.ts'
+import { findName } from '../../../values/slo-names.ts'
 import { listPointerIn } from '../../forms/list-pointer.ts'
 import type { Scene } from '../../message.ts'
 
@@ -45,11 +46,20 @@ async function describedBy(naming: string, rest: string, { context, review }: Sc
   return { which: { incident: refOf(first) }, rest, reading: `That's about ${incidentName(first, reader)}.` }
 }
 
+/** After a list with checkout's one incident, "how is api doing?" isn't about that. */
+async function namesOtherService({ name, names }: Message, ref: string, { context }: Scene): Promise<boolean> {
+  if (name === undefined) return false
+  const reader = await openReader(context)
+  const services = (await incidentsNamed(ref, undefined, reader)).map((incident) => serviceOf(incident, reader))
+  return [name, ...names].some((each) => !services.includes(findName(each, reader.slos)?.name ?? each))
+}
+
 /** The answers besides a list that may show incidents. */
 const SEARCHES = ['similar-incidents', 'documents']
 
 /** Undefined if the message points at no incident, and the thread has none. */
-export async function incidentMeant({ masked, names }: Message, scene: Scene): Promise<Meant | undefined> {
+export async function incidentMeant(message: Message, scene: Scene): Promise<Meant | undefined> {
+  const { masked, names } = message
   const { review, thread } = scene
   const { incident, ordinal, rest } = listPointerIn(masked)
   const name = names.length === 1 ? names[0] : undefined
@@ -64,7 +74,9 @@ export async function incidentMeant({ masked, names }: Message, scene: Scene): P
   const naming = namingWords(masked)
   if (naming.length > 0 && ordinal === undefined) return describedBy(naming.join(' '), masked, scene)
   const wasListed = thread.answered === 'incident-list' || (!review && SEARCHES.includes(thread.answered ?? ''))
-  if (shown.length === 1 && wasListed) return { which: { incident: shown[0] }, rest }
+  const [only, other] = wasListed ? shown : []
+  if (only && !other)
+    return (await namesOtherService(message, only, scene)) ? undefined : { which: { incident: only }, rest }
   return review && { which: { name }, rest: masked }
 }
 
