@@ -30,6 +30,8 @@ const MAX_TRIES = 50
 const MAX_STATEMENTS = 200
 /** So many queries or transactions may run before the event loop gets a turn. */
 const QUERIES_PER_TURN = 32
+/** Inside a transaction, the event loop gets a turn after statements with so many values. Only an import or the like has that many. */
+const VALUES_PER_TURN = 4000
 const QUERY = /^select\b/i
 /**
  * What nearly every message writes: its claim, its thread and the state of a card. Those survive a crash of the
@@ -116,6 +118,7 @@ class SqliteConnection implements DatabaseConnection {
   database: DatabaseSync
   #change: (() => Promise<DatabaseSync>) | undefined
   #flushes = true
+  #valuesSinceTurn = 0
   readonly #prepared = new LRUCache<string, Prepared>({ max: MAX_STATEMENTS })
 
   constructor(database: DatabaseSync, change?: () => Promise<DatabaseSync>) {
@@ -126,6 +129,7 @@ class SqliteConnection implements DatabaseConnection {
   async executeQuery<R>({ sql, parameters }: CompiledQuery): Promise<QueryResult<R>> {
     if (this.#change && !QUERY.test(sql)) await this.#exchange(this.#change)
     const values = parameters as SQLInputValue[]
+    if (this.#isTurnDue(values.length)) await turn()
     for (let tries = 1; ; tries++) {
       try {
         const { statement, width, toRow, flushes = this.#flushes } = this.#prepare(sql)
@@ -147,6 +151,13 @@ class SqliteConnection implements DatabaseConnection {
   // biome-ignore lint/correctness/useYield: the interface asks for it, and nothing here needs it
   async *streamQuery<R>(): AsyncIterableIterator<QueryResult<R>> {
     throw new Error('Queries are not streamed')
+  }
+
+  /** The transaction keeps the connection meanwhile, so other queries still wait for its end. */
+  #isTurnDue(values: number): boolean {
+    const isDue = this.#valuesSinceTurn >= VALUES_PER_TURN
+    this.#valuesSinceTurn = this.database.isTransaction && !isDue ? this.#valuesSinceTurn + values : 0
+    return isDue
   }
 
   async #exchange(change: () => Promise<DatabaseSync>): Promise<void> {

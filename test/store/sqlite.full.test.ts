@@ -234,3 +234,22 @@ describe('a queue of queries', () => {
     expect(turns).toBeLessThan(10)
   })
 })
+
+test('a long transaction gives the event loop turns, but nobody sees its rows unless it commits', async () => {
+  const db = new Kysely<{ rows: { id: number } }>({ dialect: sqliteDialect(openSqlite(':memory:')) })
+  await sql`create table rows (id integer)`.execute(db)
+  const batch = Array.from({ length: 1000 }, (_, id) => ({ id }))
+  let batches = 0
+  let meanwhile: Promise<unknown> | undefined
+  const importing = db.transaction().execute(async (step) => {
+    setImmediate(() => {
+      meanwhile = Promise.all([batches, db.selectFrom('rows').selectAll().execute()])
+    })
+    for (; batches < 20; batches++) await step.insertInto('rows').values(batch).execute()
+    throw new Error('the last row is faulty')
+  })
+
+  await expect(importing).rejects.toThrow('faulty')
+  expect(await meanwhile).toEqual([expect.toSatisfy((done) => done < 10), []])
+  await db.destroy()
+})

@@ -4,6 +4,7 @@ import { type Block, bold, compact, list, spans, text } from '../../core/reply.t
 import { plural } from '../../lib/format/numbers.ts'
 import { listText } from '../../lib/format/text.ts'
 import { Refusal } from '../../lib/refusal.ts'
+import { createPause, mapInSlices } from '../../lib/runtime/time-slices.ts'
 import { fieldsOf } from '../../store/incident-fields.ts'
 import type { Edit, Incident, Origin } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
@@ -55,8 +56,8 @@ async function additionsOf(rows: readonly NewIncident[], slo: SloRow | undefined
   const outages = Map.groupBy(rows, (row) => row.outage || row)
   return {
     count: rows.length,
-    edits: [...outages.values()].flatMap((outage) => outageEdits(outage, origin, reader)),
-    lines: rows.toReversed().map((row) => `${sloOf(row, reader)?.name}: ${rowText(row, reader)}`),
+    edits: (await mapInSlices([...outages.values()], (outage) => outageEdits(outage, origin, reader))).flat(),
+    lines: await mapInSlices(rows.toReversed(), (row) => `${sloOf(row, reader)?.name}: ${rowText(row, reader)}`),
   }
 }
 
@@ -75,7 +76,9 @@ async function updatesOf({ updates, logged }: Compared, table: ParsedIncidentTab
     table.incidents.flatMap(({ planned, slo, startsAt }) => (planned ? `${slo} ${startsAt}` : [])),
   )
   const edits: Edit[] = []
+  const pause = createPause()
   for (const { updated } of updates) {
+    await pause()
     const before = logged.get(updated.number) as Incident
     const { phases, failed, counts } = figuresOfRow(updated, reader.now)
     const staysPlanned = before.counts === 'planned' && plannedStarts.has(`${updated.slo} ${updated.startsAt}`)
@@ -86,7 +89,7 @@ async function updatesOf({ updates, logged }: Compared, table: ParsedIncidentTab
     }
     edits.push(...(await revise(before, values, reader, ALL_FIGURES)))
   }
-  const lines = editsOf('incident', { edits }).map((edit) => updateLine(edit, reader, 'becomes'))
+  const lines = await mapInSlices(editsOf('incident', { edits }), (edit) => updateLine(edit, reader, 'becomes'))
   return { count: updates.length, edits, lines }
 }
 

@@ -1,5 +1,6 @@
 // Applies a change's edits and logs them, all or nothing. Only change.ts calls `write`.
 
+import { setImmediate as letOthersRun } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
 import { sql } from 'kysely'
 import { firstIdOf, isProgress, PROGRESS } from '../../store/action-progress.ts'
@@ -98,9 +99,12 @@ async function checkUnchanged(db: Db, workspace: string, kind: RowKind, found: r
   const [first = ''] = TABLES[kind].key
   const rows = await findRows(db, kind, { workspace, [first]: found.map((row) => (row as Stored)[first]) })
   const stored = new Map(rows.map((row) => [JSON.stringify(keyOf(kind, row)), row]))
-  for (const row of found)
+  for (const [at, row] of found.entries()) {
+    // The Undo of an import may have thousands.
+    if (at > 0 && at % ROWS_AT_ONCE === 0) await letOthersRun()
     if (!isDeepStrictEqual(comparable(row), comparable(stored.get(JSON.stringify(keyOf(kind, row))))))
       throw new Conflict()
+  }
 }
 
 async function apply(db: Db, workspace: string, kind: RowKind, edits: readonly Edit[]): Promise<void> {
