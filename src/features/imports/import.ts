@@ -12,13 +12,13 @@ import { plural } from '../../lib/format/numbers.ts'
 import { listText } from '../../lib/format/text.ts'
 import { Refusal } from '../../lib/refusal.ts'
 import { storedUploads } from '../../store/uploads.ts'
-import { isPostmortem } from '../incidents/postmortem/parse/postmortem.ts'
 import { saveChange } from '../record/change.ts'
 import { openReader } from '../record/reader.ts'
 import type { Turn } from '../record/receipt.ts'
 import { buttonsOrMenu, placeKey } from '../slos/choose.ts'
 import { note } from '../slos/options.ts'
 import { importAnswer, NOTHING } from './answers.ts'
+import { isDocumentFile } from './documents/document-file.ts'
 import { importDocuments } from './documents/import.ts'
 import type { Batch, Plan } from './plan.ts'
 import { planIncidents } from './plan-incidents.ts'
@@ -179,7 +179,7 @@ export const importFile = subcommand({
   },
   run({ text: pasted, as, file, ...decided }, context): Promise<Reply> {
     if (file !== undefined) return goOn(file, decided, context)
-    const hasOnlyDocuments = pasted === undefined && context.files.length > 0 && context.files.every(isPostmortem)
+    const hasOnlyDocuments = pasted === undefined && context.files.length > 0 && context.files.every(isDocumentFile)
     return as === 'documents' || hasOnlyDocuments
       ? importDocuments(context)
       : begin(pasted, context, { isAsked: as !== 'preview' })

@@ -121,3 +121,34 @@ test('the states that mean down can be typed', async () => {
   await press(await send({ say: 'CRIT and WARN' }, who), 'Import')
   expect((await csv()).match(/,60,/g)).toHaveLength(2)
 })
+
+const UNKNOWN_SERVICES = ['Orders', 'Finder', 'Mailer', 'orders']
+  .map((name, at) => `${name},2027-05-0${at + 1} 10:00,2027-05-0${at + 1} 10:10`)
+  .join('\n')
+
+test.each([
+  [['checkout', 'search', 'Leave them out'], { checkout: 2, search: 1 }],
+  [['checkout', 'Leave out all others too'], { checkout: 2, search: 0 }],
+  [['search', 'All others on search too'], { checkout: 0, search: 4 }],
+])('each unknown service gets its own answer: %j', async (labels, counts) => {
+  const { say, upload, press, csv } = await openImports()
+  await say('/slo set search 99.9 30d')
+  let reply = await upload(`service,start,end\n${UNKNOWN_SERVICES}`)
+  for (const label of [...labels, 'Import']) reply = await press(reply, label)
+
+  const rows = (await csv()).split('\n')
+  for (const [name, count] of Object.entries(counts))
+    expect(rows.filter((row) => row.includes(name))).toHaveLength(count)
+})
+
+test.each([
+  [
+    'postmortem.html',
+    '<html><title>Disk outage</title><body><h2>Root cause</h2><p>The disk filled up.</p></body></html>',
+  ],
+  ['runbook.md', '# Drain the spool\n\nRun zebractl, and wait for it to finish.'],
+])('/slo import keeps %s as a document', async (name, text) => {
+  const { send } = await openImports()
+
+  expect((await send({ command: '/slo import', files: [{ name, text }] })).text).toContain('I kept')
+})

@@ -1,5 +1,6 @@
 // Works out which of the channel's SLOs a row is about.
 
+import { plural } from '../../../lib/format/numbers.ts'
 import { listText } from '../../../lib/format/text.ts'
 import { quoted } from '../../../lib/refusal.ts'
 import type { SloRow } from '../../../store/schema.ts'
@@ -7,7 +8,7 @@ import { findName, isCalled, mentionsIn, nameKey } from '../../../values/slo-nam
 import { cuesOf, START } from '../../incidents/timeline/cues.ts'
 import { stripFormulaGuard } from '../csv.ts'
 import { withRole } from '../table/columns.ts'
-import { badFile, ImportQuestion } from '../table/problems.ts'
+import { type Answers, badFile, ImportQuestion } from '../table/problems.ts'
 import type { Row } from '../table/table.ts'
 import type { Cell, Sheet } from './sheet.ts'
 import { DOWN, NO, UP, YES } from './states.ts'
@@ -18,6 +19,41 @@ const [ABOVE, LEAVE_OUT] = ['ABOVE', 'NONE']
 
 /** The SLOs of a row, or the reason why it's left out. */
 type SlosOrReason = readonly SloRow[] | string
+
+/** Stands for all services that have no answer of their own. */
+const REST = 'rest'
+
+/**
+ * For a table none of whose services is called like an SLO. Returns a function that gives the SLO which the asker has picked for a
+ * service, or none if it's to be left out. That throws an ImportQuestion until they have answered.
+ */
+function pickedSlos(names: readonly string[], slos: readonly SloRow[], { services }: Answers) {
+  const keys = new Set(names.map(nameKey))
+  const numbers = new Map([...keys].map((key, at) => [key, String(at)]))
+  // It has an SLO's key for each service's number, so that a button stays short.
+  const picks = new URLSearchParams(services)
+  const answer = (number: string, key: string): string => `${new URLSearchParams([...picks, [number, key]])}`
+
+  function ask(name: string, number: string): ImportQuestion {
+    const more = keys.size - picks.size - 1
+    const likely = slos.length === 1 ? slos[0] : slos.find(({ key }) => key === [...picks.values()].at(-1))
+    const others = more > 0 ? ` The file has ${plural(more, 'more such service')}.` : ''
+    const question = `There's no SLO called ${quoted(name)} here. Which SLO should its rows count against?${others}`
+    return new ImportQuestion('services', question, {
+      ...Object.fromEntries(slos.map((slo) => [answer(number, slo.key), slo.name])),
+      ...(keys.size > 1 && { [answer(number, LEAVE_OUT)]: 'Leave them out' }),
+      ...(more > 0 && likely && { [answer(REST, likely.key)]: `All others on ${likely.name} too` }),
+      ...(more > 0 && picks.size > 0 && { [answer(REST, LEAVE_OUT)]: 'Leave out all others too' }),
+    })
+  }
+
+  return (name: string): readonly SloRow[] => {
+    const number = numbers.get(nameKey(name)) ?? REST
+    const picked = picks.get(number) ?? picks.get(REST)
+    if (picked === null) throw ask(name, number)
+    return slos.filter(({ key }) => key === picked)
+  }
+}
 
 /**
  * Makes the finder for a row's SLOs, which can throw a Doubt or a Refusal. Call the finder on the rows in their order,
@@ -44,6 +80,7 @@ export function createSloFinder(
   // If the table also has "Checkout" itself, then "Checkout staging" is another service.
   const exact = new Set([...names].map(nameKey))
   const chosen = slos.filter(({ key }) => key === sheet.answers.name)
+  const picked = pickedSlos([...names], slos, sheet.answers)
   const ask = (why: string, more = {}): ImportQuestion =>
     new ImportQuestion('name', `${why} Which SLO should such rows count against?`, {
       ...Object.fromEntries(slos.map(({ key, name }) => [key, name])),
@@ -52,7 +89,7 @@ export function createSloFinder(
 
   // A row without a service only counts against the channel's one SLO if the table has no other services. Otherwise the
   // empty cell may be part of a merged cell that names another service.
-  const isOnly = slos.length === 1 && [...services.values()].every((found) => found.length > 0 || !isAnyKnown)
+  const isOnly = slos.length === 1 && (exact.size <= 1 || [...services.values()].every((found) => found.length > 0))
   let above: readonly Cell[] = []
 
   // Without a service column, the titles may name the service. If only some name the SLO, the rest may be other monitors.
@@ -77,9 +114,10 @@ export function createSloFinder(
   function matchSlos({ column, text }: Cell): readonly SloRow[] {
     sheet.used.add(column)
     const listed = [stripFormulaGuard(text), ...text.split(/[,;&+]| and |\.$/)].map(nameKey)
-    const found = isAnyKnown
-      ? (services.get(text) ?? []).filter((slo) => listed.some((name) => isCalled(slo, name)) || !exact.has(slo.key))
-      : chosen
+    const found =
+      isAnyKnown || isNinesCsv
+        ? (services.get(text) ?? []).filter((slo) => listed.some((name) => isCalled(slo, name)) || !exact.has(slo.key))
+        : picked(text)
     for (const { key, name } of found)
       if (!listed.includes(key)) sheet.assumptions.add(`I read ${quoted(text)} as ${name}.`)
     return found
@@ -98,9 +136,7 @@ export function createSloFinder(
   function byServiceCells(first: Cell, cells: readonly Cell[]): SlosOrReason {
     const found = new Set(cells.flatMap(matchSlos))
     if (found.size > 0) return [...found]
-    const unknown = `There's no SLO called ${quoted(first.text)} here.`
-    if (isNinesCsv) throw badFile(`${unknown} Save it first.`)
-    if (!isAnyKnown) throw ask(unknown)
+    if (isNinesCsv) throw badFile(`There's no SLO called ${quoted(first.text)} here. Save it first.`)
     return `no SLO called ${quoted(first.text)}`
   }
 
@@ -113,8 +149,8 @@ export function createSloFinder(
     if (!found && sheet.answers.name === LEAVE_OUT) return 'no service'
     if (!found)
       throw ask(`${row.where} names no service.`, {
-        ...(isAnyKnown && { [ABOVE]: 'The service above' }),
-        ...((isAnyKnown || slos.length > 1) && { [LEAVE_OUT]: 'Leave them out' }),
+        ...(names.size > 0 && { [ABOVE]: 'The service above' }),
+        ...((names.size > 0 || slos.length > 1) && { [LEAVE_OUT]: 'Leave them out' }),
       })
     sheet.assumptions.add(
       `Rows without a service count against ${isOnly || found === chosen ? found[0]?.name : 'the SLOs that their notes name'}.`,

@@ -14,6 +14,7 @@ export const DOUBTS = [
   'running',
   'long',
   'name',
+  'services',
   'state',
   'open',
   'blank',
