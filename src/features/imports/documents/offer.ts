@@ -13,6 +13,7 @@ import { nearby } from '../../incidents/log/known.ts'
 import { differenceParts, findDifference } from '../../incidents/postmortem/difference.ts'
 import { openTexts, sourceTexts } from '../../incidents/postmortem/sources.ts'
 import type { StatedOutage } from '../../incidents/postmortem/stated.ts'
+import { isDetectionField } from '../../incidents/timeline/cues.ts'
 import { figuresText, incidentName } from '../../record/describe.ts'
 import { shareOf } from '../../record/phases.ts'
 import { openReader, threadReview } from '../../record/reader.ts'
@@ -40,6 +41,12 @@ function outagesText({ times, share }: StatedOutage, { clock }: Turn): string {
   return texts.join('; ')
 }
 
+function detectionCaveat({ times }: StatedOutage): Maybe<Part> {
+  const atStart = times?.timeline.lines.filter(({ at }) => at === times.phases[0]?.start.high) ?? []
+  const isDetection = atStart.length > 0 && atStart.every(({ text }) => isDetectionField(text))
+  return isDetection && caveat('That counts from when it was detected, so it may have begun earlier.')
+}
+
 function askToLog({ version, stated }: Found, turn: Turn): Maybe<Part>[] {
   const { name, when, share } = stated
   const { button } = turn.context
@@ -51,12 +58,18 @@ function askToLog({ version, stated }: Found, turn: Turn): Maybe<Part>[] {
   if (isPlaced && share.value !== undefined) {
     const everybody = share.value === '100%' && ', all users'
     const words = bold(`Should I log this on ${name.value}: ${outagesText(stated, turn)}${everybody || ''}?`)
-    return [question(words), sources, ranked('answer', logWith('Yes', share.value), button('Other values…', form))]
+    return [
+      question(words),
+      detectionCaveat(stated),
+      sources,
+      ranked('answer', logWith('Yes', share.value), button('Other values…', form)),
+    ]
   }
   const found = isPlaced ? ` It describes ${outagesText(stated, turn)}, on ${name.value}.` : ''
   const hasNoShare = isPlaced && share.quotes.length === 0
   return [
     question(`${NOT_LOGGED}${found} ${openTexts(stated).join(' ')}`),
+    isPlaced && detectionCaveat(stated),
     isPlaced && sources,
     ranked('answer', hasNoShare && logWith('All users', '100%'), button('Log as incident', form)),
   ]

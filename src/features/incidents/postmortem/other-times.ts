@@ -8,6 +8,7 @@ import type { TimedPhase } from '../../../store/record.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { daysMeant } from '../../../values/day.ts'
 import { TROUBLE } from '../../../values/outage/roles.ts'
+import { words } from '../../../values/scan/words.ts'
 import { daysIn, daysLaterIn } from '../../../values/stamps.ts'
 import { findMentions, isOfBudget, isOfTrouble, type Mention, sentencesIn } from '../../../values/stated-values.ts'
 import { localOf, readRange, readTimeOption } from '../../../values/time.ts'
@@ -150,11 +151,21 @@ export interface OtherTimes {
 
 const tellsOfTrouble = (text: string): boolean => TROUBLE.test(text) || cuesOf(text).start >= START.symptom
 
+/** How strongly a field such as "Repaired: 2027-05-04 10:40" says that it's over. A sentence that goes on after its time is no field. */
+function endOfField({ text, mentions }: Sentence): number {
+  const isField = mentions.length > 0 && words(text.slice(mentions.at(-1)?.to)).length <= 1
+  const label = text.slice(0, mentions[0]?.from)
+  return isField && words(label).length <= 2 ? cuesOf(label).end : END.none
+}
+
 /** The sentences with a value that these phases don't account for. */
 export function otherTimes(sentences: readonly Sentence[], outage: Outage): OtherTimes {
+  const hasRepair = sentences.some((each) => endOfField(each) >= END.service && !hasUnused(each, outage))
+  // After "Repaired: 10:40", "Resolved: 12:00" only says when the ticket was closed.
+  const isClosing = (sentence: Sentence): boolean => hasRepair && endOfField(sentence) === END.closed
   const { disputing = [], aside = [] } = Object.groupBy(
     sentences.filter((sentence) => hasUnused(sentence, outage)),
-    ({ text, isSummary }) => (isSummary || tellsOfTrouble(text) ? 'disputing' : 'aside'),
+    (each) => (!isClosing(each) && (each.isSummary || tellsOfTrouble(each.text)) ? 'disputing' : 'aside'),
   )
   return { disputing: disputing.map(({ text }) => text), aside: aside.map(({ text }) => text) }
 }

@@ -5,7 +5,7 @@ import { DAY_MS, dateTimeText } from '../../../values/time.ts'
 import type { Clock } from '../../../values/types.ts'
 import { UNKNOWN_SHARE } from '../../record/phases.ts'
 import { phasesOf } from '../paste/phases.ts'
-import { cuesOf, END, START } from '../timeline/cues.ts'
+import { cuesOf, END, isDetectionField, START } from '../timeline/cues.ts'
 import { type Layout, readLayout } from '../timeline/layout.ts'
 import { openQuestions } from '../timeline/questions.ts'
 import { readTimeline, type Timeline, zoneNameOf } from '../timeline/timeline.ts'
@@ -32,7 +32,9 @@ function looksBack(text: string): boolean {
 
 /** An alert or a deploy only suggests a start, and a fix an end. */
 function isStatedBy({ lines }: Timeline, { start, end }: TimedPhase): boolean {
-  const saysStart = lines.some(({ at, text }) => at === start.high && cuesOf(text).start >= START.symptom)
+  const saysStart = lines.some(
+    ({ at, text }) => at === start.high && (cuesOf(text).start >= START.symptom || isDetectionField(text)),
+  )
   const saysEnd = lines.some(
     ({ at, until, text }) => until === end.low || (at === end.low && cuesOf(text).end >= END.closed),
   )

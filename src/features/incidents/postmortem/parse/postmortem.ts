@@ -23,7 +23,15 @@ import {
   unescapeMarkdown,
 } from './sections.ts'
 import { type Passage, summariesOf } from './stated-share.ts'
-import { type KnownSection, labelledValue, latestDay, passagesOf, timedSections, timelineText } from './summary.ts'
+import {
+  hasTimedFields,
+  type KnownSection,
+  labelledValue,
+  latestDay,
+  passagesOf,
+  timedSections,
+  timelineText,
+} from './summary.ts'
 
 export interface Postmortem {
   /** The whole document. */
@@ -300,7 +308,8 @@ function outline(text: string, isKnown = false) {
   const named = fields.get('title') || top?.heading || ''
   const sections = withKinds(all, top)
   const kinds = new Set(sections.flatMap(({ kind }) => kind ?? []))
-  const tellsStory = (): boolean => kinds.has('cause') || (all.length > 2 && timedSections(sections).length > 0)
+  const tellsStory = (): boolean =>
+    kinds.has('cause') || (all.length > 2 && timedSections(sections).length > 0) || hasTimedFields(all.slice(0, 2))
   return isKnown || kinds.size > 1 || (named && (kinds.has('timeline') || tellsStory()))
     ? { fields, named, sections }
     : undefined

@@ -3,6 +3,7 @@
 import { daysMeant } from '../../../../values/day.ts'
 import { dayIn, stampsIn } from '../../../../values/stamps.ts'
 import { kindOfLabel, type LineKind } from '../../../record/line-kinds.ts'
+import { cuesOf, END, isDetectionField, START } from '../../timeline/cues.ts'
 import { type Section, type SectionPart, splitLabel, splitParts, unescapeMarkdown } from './sections.ts'
 import { type Passage, summariesOf } from './stated-share.ts'
 
@@ -88,6 +89,18 @@ export function labelledValue(fields: readonly string[], labels: readonly string
     return isName && labels.includes(label.toLowerCase()) ? text.trim() : []
   })
   return new Set(values).size === 1 ? values[0] : undefined
+}
+
+const LONGEST_LABEL = 25
+
+/** Whether fields such as "First detected: 10:15" and "Repaired 10:41" give both ends of an outage. */
+export function hasTimedFields(sections: readonly Section[]): boolean {
+  const labels = sections.flatMap(textsIn).flatMap((text) => {
+    const [stamp] = stampsIn(text.slice(0, 3 * LONGEST_LABEL))
+    return stamp && stamp.from <= LONGEST_LABEL ? text.slice(0, stamp.from) : []
+  })
+  const isStart = (label: string): boolean => isDetectionField(label) || cuesOf(label).start === START.stated
+  return labels.some(isStart) && labels.some((label) => cuesOf(label).end >= END.closed)
 }
 
 /** Without a section for its timeline, the times of a postmortem stand in its summary, or under a heading of another name. */
