@@ -2,6 +2,7 @@
 
 import { z } from 'zod'
 import type { Reply } from '../../core/reply.ts'
+import { documentsField } from '../documents/document.ts'
 import { termAnswer, termsAnswer } from './team-terms.ts'
 
 export const modelWordsAnswer = z.strictObject({ type: z.literal('model-words'), text: z.string() })
@@ -22,6 +23,7 @@ export const answer = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('comparison'), ids: z.array(id).min(2).max(4) }),
   z.strictObject({ type: z.literal('choice'), ids: z.array(id).min(2).max(3) }),
   z.strictObject({ type: z.literal('unknown'), suggestions: z.array(id).max(5) }),
+  z.strictObject({ type: z.literal('documents'), documents: documentsField }),
   termAnswer,
   termsAnswer,
   modelWordsAnswer,

@@ -6,6 +6,7 @@ import { randomInt } from 'node:crypto'
 import { command } from '../../core/command.ts'
 import type { Context } from '../../core/context.ts'
 import { needed, optional, otherwise } from '../../core/option.ts'
+import { unlessStoreDown } from '../../core/refusals.ts'
 import { withRunInHeading } from '../../core/replies/layout.ts'
 import { type Block, bold, buttons, list, type Span, text } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
@@ -14,6 +15,7 @@ import { LONGEST_PASTE, listText } from '../../lib/format/text.ts'
 import { Refusal } from '../../lib/refusal.ts'
 import { choice } from '../../values/choice.ts'
 import { count, plainText } from '../../values/literals.ts'
+import { glossaryReply } from '../documents/glossary.ts'
 import { ALIASES, USAGE } from './aliases.ts'
 import { findAnswer, toldIn } from './answer.ts'
 import { answerReply, noAnswer } from './answer-reply.ts'
@@ -204,7 +206,7 @@ const ask = (query: string, context: Context): Promise<ConceptReply> =>
  * Builds the reply to a lookup. A question that names a real system looks in that one's entry first.
  * @param wanted the page to show, or 'answer' if the text is known to be a question
  */
-function show(
+async function show(
   typed: string,
   found: LookupResult,
   wanted: EntryPart | 'answer',
@@ -213,10 +215,20 @@ function show(
   const general = (instead?: string): Promise<ConceptReply> =>
     showFound(instead ?? typed, instead ? context.library.look(instead) : found, wanted, context)
   const isName = found.type === 'entry' && found.matched !== 'search'
+  const ofGlossary = !isName && ['card', 'answer'].includes(wanted) && (await definedInDocuments(typed, context))
+  if (ofGlossary) return ofGlossary
   const isQuestion = wanted === 'answer' || (wanted === 'card' && !isName)
   return isQuestion
     ? systemReply(typed, wanted === 'answer' ? toldIn(context) : undefined, context, general)
     : general()
+}
+
+/** A glossary's own definition is better than a guess from the library, which still answers if the store is down. */
+async function definedInDocuments(typed: string, context: Context): Promise<ConceptReply | undefined> {
+  const { library } = context
+  const name = library.newName(typed)
+  if (name === undefined || library.isName(name)) return undefined
+  return glossaryReply(name, context).catch(unlessStoreDown)
 }
 
 /** A page for a name, the passages that answer a question, or the team's own definition. */
