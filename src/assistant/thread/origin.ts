@@ -5,6 +5,7 @@ import type { Context } from '../../core/context.ts'
 import type { ThreadMessage } from '../../core/platform/history.ts'
 import type { Reader } from '../../features/record/reader.ts'
 import { ifAnswered } from '../../lib/runtime/timeout.ts'
+import { placeStates } from '../../store/place-states.ts'
 import type { Review } from '../../store/record.ts'
 import type { KeptMessage } from '../../store/schema.ts'
 import { readableIn } from '../watching/readable.ts'
@@ -36,6 +37,20 @@ async function loadWatched(place: string, thread: string, context: Context): Pro
   return { wholeTalk, talk: readable.map(({ text, body = text, ...message }) => ({ ...message, text: body })) }
 }
 
+/**
+ * Whether it was all written in the open. Opening a channel passes on its record, and not its messages. One earlier message rules out the
+ * whole thread, since any later answer may repeat it.
+ */
+async function wasInPublic({ kept, wholeTalk }: Origin, place: string, reader: Reader): Promise<boolean> {
+  const { store, queries, workspace } = reader
+  const [state, openings] = await Promise.all([
+    store.use(placeStates).find({ workspace, place }),
+    queries.find('entry', { workspace, place, kind: 'sharing', act: 'share', isWaiting: false }),
+  ])
+  const openedAt = Math.max(0, ...openings.map(({ at }) => at))
+  return state?.visibility === 'public' && [...kept, ...wholeTalk].every(({ at }) => at > openedAt)
+}
+
 /** Empty unless that thread is the workspace's, and the reader may have that. */
 export async function loadOrigin(review: Review | undefined, reader: Reader<Context>): Promise<Origin> {
   const { viewer, context, store, workspace, now } = reader
@@ -48,5 +63,6 @@ export async function loadOrigin(review: Review | undefined, reader: Reader<Cont
     place === viewer.place ? NO_ORIGIN : loadWatched(place, thread, context),
     ...rooms.map((room) => store.use(storedMessages).latest({ workspace, place, room, thread }, MOST_KEPT, now)),
   ])
-  return { ...watched, kept: kept.flat() }
+  const origin = { ...watched, kept: kept.flat() }
+  return place === viewer.place || (await wasInPublic(origin, place, reader)) ? origin : NO_ORIGIN
 }

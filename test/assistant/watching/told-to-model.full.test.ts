@@ -135,6 +135,39 @@ describe("a postmortem's model", () => {
     expect(team.model.requests.slice(before).flat().join('\n')).not.toMatch(/quokka|wombat/)
   })
 
+  test('gets no thread from before its channel was opened, not even a later answer there', async () => {
+    const team = await openReviewed()
+    await team.send('/slo share off', HOME)
+    await sentFor(team, 'was it the numbat?', HOME)
+    team.setClock('05-03 11:00')
+    await team.press(await team.send('/slo share reviews', HOME), 'Yes', HOME)
+    team.setClock('05-03 11:05')
+    await sentFor(team, 'what did I ask?', HOME, 'You asked about the numbat.')
+    const sent = await sentFor(team, ORDER, RETRO)
+
+    expect(sent).toContain('The outage at hand')
+    expect(sent).not.toMatch(/quokka|wombat|numbat/)
+  })
+
+  test.each([
+    ['public', true],
+    ['private', false],
+  ])('gets a thread that began after a %s channel was opened: %s', async (kind, isSent) => {
+    const team = await openTeam()
+    const top = { place: 'security' }
+    const there = { ...top, thread: 't2' }
+    team.facts.security = { isPrivate: kind === 'private' }
+    await team.send('/slo share off', top)
+    await team.press(await team.send('/slo share reviews', top), 'Yes', top)
+    team.setClock('05-03 11:00')
+    await team.send('/slo log checkout 08:00-08:20', there)
+    await sentFor(team, 'was it the numbat?', there)
+    const sent = await sentFor(team, ORDER, RETRO)
+
+    expect(sent).toContain('The outage at hand')
+    expect(sent.includes('numbat')).toBe(isSent)
+  })
+
   test("doesn't get the talk of a channel that is no longer watched", async () => {
     const team = await openReviewed()
     await team.send('/slo watch off', HOME)
