@@ -118,3 +118,27 @@ test("a report on another team's SLO counts from a channel with guests, which ge
   expect((await team.gate('checkout')).verdict).toBe('no')
   expect(team.posts.filter(({ place }) => place === 'vendors')).toEqual([])
 })
+
+test.each([
+  ['members', true, true],
+  ['guests', false, true],
+  ['guests', true, false],
+  ['another company', true, false],
+  ['unknown', true, false],
+] as const)(
+  'beside %s, with a change from a private channel (%s), its author is named: %s',
+  async (readers, isPrivate, isNamed) => {
+    const team = await openCompany(readers)
+    team.state.isReviewsPrivate = isPrivate
+    await team.wait(4)
+    await team.say('/slo log portal 15:00-15:10', { place: 'reviews', person: 'zoe', name: 'Zoe' })
+    await team.wait(1)
+    const notice = team.inVendors().find(({ text }) => text.includes('Logged #2'))
+    const names = async () => new Map([['zoe', 'Zoe']])
+    const audit = await team.say('/slo audit', { ...VENDORS, names, isGuest: readers !== 'members' })
+
+    expect(notice?.text).toMatch(isNamed ? /^@Zoe, from another channel/ : /^From another channel/)
+    expect(audit.text).toContain('#2')
+    expect(audit.text.includes('Zoe')).toBe(isNamed)
+  },
+)

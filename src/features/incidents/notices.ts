@@ -1,6 +1,7 @@
 // Tells a team who has changed its figures or its actions from elsewhere, or settled its postmortem. Every saved change comes through here.
 //
 // Guests may read along there. So a notice is about that channel's own SLOs, and never says where the change was made.
+// Nor does it tell them who made it in a closed place.
 
 import { isFromHere, isWorkspaces } from '../../core/access/rules.ts'
 import { isConfined, viewerOf } from '../../core/access/viewer.ts'
@@ -178,23 +179,31 @@ function noticeButtons(change: Change, hasFigures: boolean, home: Reader): Maybe
   return [postButton('Read it', homeCall('read', { id: published.document })), hasFigures && undo(UNDO_LOGGING)]
 }
 
-async function noticeFor(place: string, news: News, context: Context): Promise<Notice | undefined> {
+/** Reads as a guest in that channel would. Its asker is whoever made the change, or nobody if they mustn't be named there. */
+async function openHome(place: string, { poster }: News, context: Context): Promise<Reader> {
   const { workspace, now, person } = context.asker
-  const asker = { ...nobodyIn({ workspace, place }, now), person, isConfined: true } as const
+  const asker = { ...nobodyIn({ workspace, place }, now), isConfined: true } as const
   const home = await openReader({ ...context, asker, thread: {}, channels: undefined })
+  const mayName = home.viewer.open.has(hereOf(viewerOf(context.asker))) || (await isAmongMembers(home, poster))
+  return { ...home, context: { ...home.context, asker: { ...asker, person: mayName ? person : '' } } }
+}
+
+function leadOf({ purpose }: Change, { context: { asker } }: Reader): string {
+  // Whoever asked when the talk was read didn't make the change.
+  if (purpose === 'reading') return 'From messages in another channel: '
+  return asker.person ? `${mention(asker.person)}, from another channel: ` : 'From another channel: '
+}
+
+async function noticeFor(place: string, news: News, context: Context): Promise<Notice | undefined> {
+  const home = await openHome(place, news, context)
   const from = viewerOf(context.asker).place
   const others = [...(await actionSentences(news, home)), ...suggestionSentences(news, home, from)].join(' ')
   const figures = (await figureSpans(news, home)).filter(({ length }) => length > 0)
   const postmortem = spans(postmortemSentences(news, home).join(' '))
   const paragraphs = [postmortem, ...figures, spans(others)].filter(({ length }) => length > 0)
   if (paragraphs.length === 0) return undefined
-  // Whoever asked when the talk was read didn't make the change.
-  const lead =
-    news.change.purpose === 'reading'
-      ? 'From messages in another channel: '
-      : `${mention(person)}, from another channel: `
   const blocks = [
-    text(lead, ...paragraphs.flatMap((each, at) => spans(at > 0 && '\n', ...each))),
+    text(leadOf(news.change, home), ...paragraphs.flatMap((each, at) => spans(at > 0 && '\n', ...each))),
     ...buttons(noticeButtons(news.change, figures.length > 0, home)),
   ]
   return { place, blocks, answer: { type: 'incident' } }

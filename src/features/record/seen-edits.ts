@@ -1,6 +1,6 @@
 // Cuts an edit or an entry of the log down to what a viewer may see of it, for receipts, notices and the audit log. It's all pure.
 
-import { mayRead } from '../../core/access/rules.ts'
+import { mayRead, reachBeyond } from '../../core/access/rules.ts'
 import type { Edit, Entry, Incident } from '../../store/record.ts'
 import { hereOf, type Reader, seesIncident, withReadableNote } from './reader.ts'
 
@@ -26,11 +26,17 @@ export function asSeenBy(edit: Edit<'incident'>, reader: Reader): IncidentEdit |
   return after ? { kind: 'incident', before, after } : undefined
 }
 
-/** Its reason stays where the change was made. Its author is also known wherever its row's channel is read, since that was told. */
+/**
+ * Its reason stays where the change was made. Its author is also known wherever its row's channel is read, since that was told. But
+ * only members learn who has made it in a closed place.
+ */
 export function withReadableAuthor<E extends Pick<Entry, 'place' | 'madeIn' | 'person' | 'reason'>>(
   entry: E,
   { viewer }: Reader,
 ): E {
   if (entry.madeIn === hereOf(viewer) || mayRead(viewer, { place: entry.madeIn })) return entry
-  return { ...entry, reason: '', person: mayRead(viewer, { place: entry.place }) ? entry.person : '' }
+  const isNamed =
+    mayRead(viewer, { place: entry.place }) &&
+    (viewer.open.has(entry.madeIn) || (viewer.readsWorkspace && reachBeyond(viewer)))
+  return { ...entry, reason: '', person: isNamed ? entry.person : '' }
 }
