@@ -2,6 +2,7 @@
 
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Asker } from '../core/asker.ts'
+import { withoutPrintedNames } from '../core/people.ts'
 import type { Model, ModelRequest, WithModel } from '../core/services/model.ts'
 import { maskSecrets } from '../lib/format/secrets.ts'
 import type { Event } from '../lib/log.ts'
@@ -122,7 +123,7 @@ export async function openModel(options: ModelOptions): Promise<WithModel> {
       fallback ??= await obstacleFor(asker)
       if (fallback) return undefined
       stopWorking ??= asker.showWorking?.()
-      const turns = request.turns.map((turn) => people.hide(maskSecrets(turn)))
+      const turns = request.turns.map((turn) => people.hide(maskSecrets(withoutPrintedNames(turn, asker))))
       await deletions.add([...people.ids, ...(request.authors ?? [])])
       const done = await send({ ...request, turns }, deadlineFor(request), breakerOf(asker))
       await deletions.check()

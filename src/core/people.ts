@@ -1,7 +1,8 @@
 // Asks the platform about people: their names, and whether the asker may change what somebody else has set up.
 
-import { mentionsIn, mentionText, replaceMentions } from '../lib/format/mentions.ts'
+import { mention, mentionsIn, mentionText, replaceMentions } from '../lib/format/mentions.ts'
 import { Refusal } from '../lib/refusal.ts'
+import { cachePerObject } from '../lib/runtime/recent.ts'
 import { ifAnswered } from '../lib/runtime/timeout.ts'
 import type { Asker } from './asker.ts'
 
@@ -15,7 +16,7 @@ export const isAdmin = async (asker: Asker): Promise<boolean> =>
  */
 export async function checkOwner(asker: Asker, owner: string, did: string, example: string): Promise<void> {
   if (owner === '' || owner === asker.person || (await isAdmin(asker))) return
-  const who = (await namesOf(asker, [owner])).get(owner) ?? 'Somebody else'
+  const who = (await namesOf(asker, [owner])).has(owner) ? mention(owner) : 'Somebody else'
   throw new Refusal('not-yours', `${who} ${did}, so only they or an admin can change it.`, example)
 }
 
@@ -33,11 +34,32 @@ export async function namesOf(asker: Asker, people: readonly string[]): Promise<
 export const nameOf = async (asker: Asker): Promise<string> =>
   (await namesOf(asker, [asker.person])).get(asker.person) ?? 'somebody'
 
+const printedAt = cachePerObject((_now: Temporal.Instant) => new Map<string, Map<string, Set<string>>>())
+
+/** The ids behind each "@Mia" that the work on an input has printed. All copies of its asker have the same `now`, but so has a whole tick. */
+const printedFor = ({ now, workspace }: Asker): Map<string, Set<string>> =>
+  printedAt(now).getOrInsert(workspace, new Map())
+
 /**
  * Looks up who these texts mention, and gives a function that puts "@Mia" in place of each mention. The bot does that to every reply, so
  * only a text that has to be escaped or measured afterwards needs it.
  */
 export async function loadMentionReplacer(asker: Asker, texts: readonly string[]): Promise<(text: string) => string> {
   const names = await namesOf(asker, mentionsIn(texts.join(' ')))
-  return (text) => replaceMentions(text, (id) => mentionText(id, names))
+  const printed = printedFor(asker)
+  return (text) =>
+    replaceMentions(text, (id) => {
+      const name = mentionText(id, names)
+      if (name.startsWith('@')) printed.set(name, new Set(printed.get(name)).add(id))
+      return name
+    })
+}
+
+/** Takes back all that `loadMentionReplacer` has done for this input, also in escaped Markdown. Namesakes become "somebody". */
+export function withoutPrintedNames(text: string, asker: Asker): string {
+  const longestFirst = [...printedFor(asker)].sort(([a], [b]) => b.length - a.length)
+  return longestFirst.reduce((rest, [name, [id = '', other]]) => {
+    const letters = Array.from(name, (letter) => RegExp.escape(letter)).join('\\\\?')
+    return rest.replace(new RegExp(`${letters}(?![\\p{L}\\p{N}])`, 'gu'), other ? 'somebody' : mention(id))
+  }, text)
 }

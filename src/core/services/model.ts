@@ -40,7 +40,7 @@ export interface Model {
   /** How long an answer may take. */
   readonly answerMs: number
   /**
-   * Sends a request within the workspace's limits, with people's ids hidden and secrets masked, and logs its use. Resolves to undefined
+   * Sends a request within the workspace's limits, with people's ids and names hidden and secrets masked, and logs its use. Resolves to undefined
    * if the model may not be used now, or if this or an earlier request of the input has failed. Throws a Refusal if somebody in the
    * request has deleted their data meanwhile.
    */

@@ -196,6 +196,22 @@ describe('a short text', () => {
     ])
   })
 
+  test.each([
+    ['Marcus_K (SRE)', 'Ada', /limit.*@2/],
+    ['Ada Byron', 'Ada', /limit.*@2/],
+    ['Ada', 'Ada', /limit.*somebody/],
+  ])('on a period gets its report without the names of %s and %s', async (owner, asker, action) => {
+    const chat = await openReview({ names: async () => new Map(Object.entries({ U1: asker, U2: owner })) })
+    await chat.say(`/slo confirm 1 || /slo note action: add a probe (${mention('U1')})`)
+    await chat.say(`/slo note action: add a limit (${mention('U2')})`)
+    model.says({ text: 'We had one outage.' })
+    await chat.say('/slo write for=managers period=November')
+    const [, report] = lastRequest().split("THE PERIOD'S REPORT")
+
+    expect(report).toMatch(action)
+    expect(lastRequest()).not.toMatch(/Marcus|Ada|Byron/)
+  })
+
   test('on a period that has no report is written from its incidents', async () => {
     const chat = await openReview()
     await chat.say('/slo confirm 1')
