@@ -1,6 +1,6 @@
 // /slo set, /slo rename and /slo forget, which save and change a channel's SLOs.
 
-import { FOLLOWS_CHANNEL, OPEN, reachBeyond, sharingOf } from '../../core/access/rules.ts'
+import { FOLLOWS_CHANNEL, OPEN, PRIVATE, reachBeyond, sharingOf } from '../../core/access/rules.ts'
 import { type Raw, sloCall } from '../../core/call.ts'
 import { type Args, needed, optional } from '../../core/option.ts'
 import { bold, type Reply, text } from '../../core/reply.ts'
@@ -64,6 +64,13 @@ export function sloEdit(name: string, change: SloChange, reader: Reader): Edit<'
 
 const OPEN_TEXT = "Other channels can see its figures and log outages on it, and I'll post each change here."
 
+const WORDS_STAY_OPEN =
+  '\nThis channel is still open, so every member can read its actions, other review entries, postmortems, uploads and decisions.'
+
+/** Whoever makes an SLO private may expect that to cover people's words, which go by the channel. */
+const keepsWordsOpen = (slo: SloRow, before: SloRow | undefined, { open }: Reader['viewer']): boolean =>
+  slo.shared === PRIVATE && before?.shared !== PRIVATE && open.has(slo.place)
+
 /** Only for a new SLO or a new setting. A direct chat has no channel to follow. */
 function sharingText(slo: SloRow, before: SloRow | undefined, { viewer }: Reader): string {
   const sharing = sharingOf(slo, viewer.open)
@@ -72,7 +79,8 @@ function sharingText(slo: SloRow, before: SloRow | undefined, { viewer }: Reader
   if (sharing > 0) return sharing === OPEN ? ` ${OPEN_TEXT}` : ' Other channels can see its figures.'
   const state = slo.shared === FOLLOWS_CHANNEL ? " It's private, because this channel isn't open." : " It's private."
   const hasClosed = before && sharingOf(before, viewer.open) > 0
-  return hasClosed ? `${state} Other channels don't see it any more, and their new reports don't count.` : state
+  const closed = hasClosed ? " Other channels don't see its figures any more, and their new reports don't count." : ''
+  return `${state}${closed}${keepsWordsOpen(slo, before, viewer) ? WORDS_STAY_OPEN : ''}`
 }
 
 function hoursText(slo: SloRow, before: SloRow | undefined, { now, clock }: Reader): string {
@@ -147,7 +155,10 @@ export function sloReceipt(change: Change, turn: Turn): Reply {
     ...details,
     !before && namesakeText(slo, turn),
   )
-  return receipt(change, [saved], buildSloAnswer(effective, before ? 'changed' : 'new', now), turn)
+  const close =
+    keepsWordsOpen(slo, before, turn.viewer) &&
+    turn.context.button('Close this channel', sloCall('share', { what: 'off' }))
+  return receipt(change, [saved], buildSloAnswer(effective, before ? 'changed' : 'new', now), turn, close)
 }
 
 const OPTIONS = {

@@ -108,6 +108,28 @@ describe('/slo share', () => {
   })
 })
 
+describe('/slo set … private', () => {
+  test('says that the words of an open channel stay readable, and its button closes that', async () => {
+    const team = await openOffice()
+    await team.say('/slo set checkout 99.9 30d')
+    await team.say('/slo log checkout today 14:00-14:10')
+    await team.say('/slo note #1 action: renew the zebra key')
+    const listed = async () => (await team.say('/slo actions teams=all', LEADS)).text
+    const saved = await team.say('/slo set checkout 99.9 private')
+
+    expect(saved.text).toContain('still open, so every member can read its actions')
+    expect(await listed()).toContain('zebra')
+    await team.press(saved, 'Close this channel')
+    expect(await listed()).not.toContain('zebra')
+  })
+
+  test("doesn't say that in a closed channel", async () => {
+    const { text, buttons } = await (await openOffice()).say('/slo set vault 99.9 30d private', SECURITY)
+
+    expect(`${text} ${buttons.map(({ label }) => label)}`).not.toMatch(/still open|Close/)
+  })
+})
+
 describe('notices', () => {
   async function upgraded() {
     const team = await openOffice()
