@@ -32,7 +32,7 @@ import { replyButtons, sameButton } from './buttons.ts'
 import { closedGateText } from './closed-gate.ts'
 import { costText, loadCosts } from './cost.ts'
 import { hasSameFigures } from './log/known.ts'
-import { joinedPostmortemsText } from './postmortem/along.ts'
+import { joinedPostmortemsText, stayingPostmortemText } from './postmortem/along.ts'
 import { repeatText } from './repeats.ts'
 import { heldTeamsCaveat, rivalQuestion } from './rivals.ts'
 
@@ -209,7 +209,7 @@ function othersText(change: Change, reader: Reader): string {
     repeat && !change.purpose && repeatText(repeat),
     kept > 0 && `I've kept ${plural(kept, 'review entry', 'review entries')} with it.`,
     dropped > 0 && `${capitalized(plural(dropped, 'entry', 'entries'))} of its review went too.`,
-    editsOf('postmortem', change).some(({ after }) => !after) && 'Its postmortem is removed with it.',
+    editsOf('postmortem', change).some(({ after }) => !after) && "Its postmortem's draft is removed with it.",
     answered.length > 0 && `That settles the suggested figures (${answered.join('; ')}).`,
   ]).join(' ')
 }
@@ -241,7 +241,11 @@ export async function incidentReceipt(change: Change, given: Turn): Promise<Repl
   const parts = await Promise.all(
     byService.map(async (all) => ({ edits: all, budget: await loadBudgetOf((all[0] as IncidentEdit).after, turn) })),
   )
-  const others = compact([othersText(change, turn), await joinedPostmortemsText(change, turn)]).join(' ')
+  const others = compact([
+    othersText(change, turn),
+    await joinedPostmortemsText(change, turn),
+    await stayingPostmortemText(change.edits, turn),
+  ]).join(' ')
   const fresh = edits.flatMap(({ before, after }) => (before ? [] : after))
   const rivals = rivalQuestion(fresh, turn)
   // A conversation only shows a reply's first block, and all of a receipt has to be seen.

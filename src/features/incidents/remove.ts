@@ -4,7 +4,7 @@ import { type Call, sloCall } from '../../core/call.ts'
 import type { Overwrite } from '../../core/command.ts'
 import { optional } from '../../core/option.ts'
 import { MOST_BUTTONS } from '../../core/replies/layout.ts'
-import { type Reply, text } from '../../core/reply.ts'
+import { compact, type Reply, text } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { plural } from '../../lib/format/numbers.ts'
 import { listText } from '../../lib/format/text.ts'
@@ -23,7 +23,7 @@ import { revise, revisionSummary, saveRevision } from './figure-edits.ts'
 import { findIncident, NTH, WHICH } from './find.ts'
 import { listedNumbers } from './number-list.ts'
 import { freeText } from './options.ts'
-import { droppedPostmortems } from './postmortem/along.ts'
+import { droppedPostmortems, stayingPostmortemText } from './postmortem/along.ts'
 import { overwriteFor } from './stale-buttons.ts'
 import { isSpacedOption } from './typed-outage.ts'
 import { nameAndIncident } from './typed-which.ts'
@@ -93,14 +93,14 @@ export const remove = subcommand({
 })
 
 /** Words the deletion of a whole review, after which its thread has none. */
-export function deletionReceipt(change: Change, turn: Turn): Reply {
+export async function deletionReceipt(change: Change, turn: Turn): Promise<Reply> {
   const [incidents, lines] = [editsOf('incident', change).length, editsOf('line', change).length]
   const gone = listText([plural(incidents, 'outage'), plural(lines, 'entry', 'entries')])
   const isStartOver = change.purpose === 'start-over'
   const words = `${isStartOver ? "I've started over, and removed this review" : "I've deleted this review"}, with ${gone}. Undo works for 30 days.`
   const reply = receipt(
     change,
-    [text(words)],
+    [text(compact([words, await stayingPostmortemText(change.edits, turn)]).join(' '))],
     { type: 'review-lines', change: isStartOver ? 'none' : 'dropped', lines: [] },
     turn,
   )
@@ -170,11 +170,10 @@ export const deleteReview = subcommand({
     const parts = [
       ...seen.incidents.map((each) => incidentName(each, turn)),
       plural(editsOf('line', { edits }).length, 'entry', 'entries'),
-      ...(edits.some(({ kind }) => kind === 'postmortem') ? ['its postmortem'] : []),
+      ...(edits.some(({ kind }) => kind === 'postmortem') ? ["its postmortem's draft"] : []),
     ]
-    throw await askFirst(
-      { edits, summary: `delete this review, with ${listText(parts)}`, purpose: 'delete-review' },
-      turn,
-    )
+    const summary = `delete this review, with ${listText(parts)}`
+    const question = compact([`Should I ${summary}?`, await stayingPostmortemText(edits, turn)]).join(' ')
+    throw await askFirst({ edits, summary, purpose: 'delete-review' }, turn, question)
   },
 })

@@ -1,16 +1,35 @@
 // What happens to a postmortem if its review is removed, or joined with another.
 
+import { mayRead } from '../../../core/access/rules.ts'
+import { linkedDocuments, namesIncident } from '../../../store/document-reviews.ts'
 import type { Edit } from '../../../store/record.ts'
+import type { Db } from '../../../store/schema.ts'
 import type { Change } from '../../record/change.ts'
 import type { Reader } from '../../record/reader.ts'
 import { editsOf } from '../../record/receipt.ts'
 import { changed, deleted } from '../../record/rows.ts'
 import { isFromHere } from './kept.ts'
 
+const documentQueries = (db: Db) => ({ linked: (workspace: string) => linkedDocuments(db, workspace) })
+
 /** Drops those that were written here. Another channel's stays in that channel's list. */
 export async function droppedPostmortems(review: string, reader: Reader): Promise<Edit[]> {
   const rows = await reader.queries.find('postmortem', { workspace: reader.workspace, review })
   return rows.filter((row) => isFromHere(row, reader)).map((row) => deleted('postmortem', row))
+}
+
+/** Says so if a removed outage has a document as its postmortem, since only /nines documents deletes that. Empty otherwise. */
+export async function stayingPostmortemText(edits: readonly Edit[], reader: Reader): Promise<string> {
+  const removed = editsOf('incident', { edits }).flatMap(({ before, after }) =>
+    before && !before.isRemoved && after?.isRemoved && !after.joinedInto ? before : [],
+  )
+  if (removed.length === 0) return ''
+  const documents = (await reader.store.use(documentQueries).linked(reader.workspace)).filter((document) =>
+    removed.some((incident) => document.review === incident.review || namesIncident(document, incident)),
+  )
+  const isPublished = documents.some((document) => document.isPublished)
+  if (!isPublished && !documents.some((document) => mayRead(reader.viewer, document))) return ''
+  return `The ${isPublished ? 'published' : 'uploaded'} postmortem stays, until somebody removes it under /nines documents.`
 }
 
 /** The review that stays gets them all, and its readers get the latest. */

@@ -44,6 +44,26 @@ test('Publish is only offered while it would change something', async () => {
   expect(await offers('/slo postmortem 1')).toBe(true)
 })
 
+test.each([true, false])('removing an outage says that its published postmortem stays: %s', async (isPublished) => {
+  const team = await withOutage()
+  if (isPublished) await team.press(await team.say('/slo publish 1'), 'Yes')
+  const removed = await team.say('/slo remove 1')
+
+  expect(removed.text).toContain('Removed #1')
+  expect(removed.text.includes('published postmortem stays')).toBe(isPublished)
+  expect((await team.say('/nines documents')).text.includes('checkout')).toBe(isPublished)
+})
+
+test('deleting a review says that its published postmortem stays, before and after the Yes', async () => {
+  const team = await withOutage()
+  const thread = { thread: 'a' }
+  await team.say('/slo log checkout 12:00-12:30', thread)
+  await team.press(await team.say('/slo publish 2', thread), 'Yes')
+  const asked = await team.say('/slo delete-review', thread)
+
+  for (const { text } of [asked, await team.press(asked, 'Yes')]) expect(text).toContain('published postmortem stays')
+})
+
 test('undoing the logging in a private channel says that the outage is hidden again', async () => {
   const team = await withOutage()
   const secret = { place: 'x-secret', thread: 'a' }
