@@ -2,7 +2,7 @@
 
 import { WORKSPACE } from '../../store/audience.ts'
 import type { Edit } from '../../store/record.ts'
-import { countsOn } from '../record/counts-on.ts'
+import { countsAtHome, countsOn } from '../record/counts-on.ts'
 import type { Reader } from '../record/reader.ts'
 import { type Budget, computeBudget, mayTouch } from '../slos/budget.ts'
 import { loadPolicies, quotedPolicy, stricter } from '../slos/policies.ts'
@@ -10,6 +10,11 @@ import { EXAMPLE_POLICY } from '../slos/policy-words.ts'
 import { leavesEnough } from '../slos/verdict.ts'
 
 const CLOSED = '\nThat leaves too little budget for a deploy.'
+const CLOSED_HERE =
+  "\nThat would leave too little budget for a deploy. But it only counts here until it's logged, so it doesn't close the gate yet."
+
+const budgetAtHome = (budget: Budget, reader: Reader): Budget =>
+  computeBudget({ ...budget, incidents: budget.incidents.filter((each) => countsAtHome(each, budget.slo, reader)) })
 
 function budgetBefore(edits: readonly Edit<'incident'>[], budget: Budget, reader: Reader): Budget {
   const others = budget.incidents.filter(({ id }) => !edits.some(({ after }) => after?.id === id))
@@ -33,7 +38,11 @@ export async function closedGateText(
   const policy = stricter((await loadPolicies([slo], reader))(slo))
   const isEnough = (each: Budget): boolean => leavesEnough(each, each.spent.certain, policy.minimum)
   if (isEnough(budget)) return ''
-  if (counted.every(({ before }) => before) && !isEnough(budgetBefore(edits, budget, reader))) return ''
+  const isOnlyHere = isEnough(budgetAtHome(budget, reader))
+  const earlier = budgetBefore(edits, budget, reader)
+  const wasClosed = !isEnough(isOnlyHere ? earlier : budgetAtHome(earlier, reader))
+  if (wasClosed && counted.every(({ before }) => before)) return ''
+  if (isOnlyHere) return CLOSED_HERE
   if (policy.place === WORKSPACE) return `${CLOSED} The workspace's policy needs ${policy.minimum}% left.`
   if (slo.place !== reader.viewer.place) return CLOSED
   return `${CLOSED} ${quotedPolicy(policy, reader.viewer) ?? (policy.minimum === null ? EXAMPLE_POLICY : '')}`.trimEnd()

@@ -58,6 +58,10 @@ function holdCountsOn({ place, slo: id, onlyIn }: Hold, slo: SloRow, viewer: Vie
 export const countsOn = (told: Incident | Hold, slo: SloRow, from: Standpoint): boolean =>
   'phases' in told ? outageCountsOn(told, slo, from) : holdCountsOn(told, slo, from.viewer)
 
+/** Whether the team's gate counts it too. What's told in a closed place only counts there, until it's logged. */
+export const countsAtHome = (incident: Incident, slo: SloRow, { viewer, now }: Standpoint): boolean =>
+  countsOn(incident, slo, { viewer: { ...viewer, place: slo.place, thread: undefined, isPrivate: false }, now })
+
 /** Whether it would count if its channel turned out to be public, which the platform hasn't said yet. */
 export function waitsOn(told: Incident | Hold, slo: SloRow, from: Standpoint): boolean {
   if (told.audience !== 'unknown' || countsOn(told, slo, from)) return false

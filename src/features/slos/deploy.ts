@@ -23,6 +23,7 @@ import {
 import { subcommand } from '../../core/subcommand.ts'
 import { mention } from '../../lib/format/mentions.ts'
 import { shareBeside } from '../../lib/format/numbers.ts'
+import { listText } from '../../lib/format/text.ts'
 import { div, ratio, sign } from '../../lib/math/rational.ts'
 import { Refusal } from '../../lib/refusal.ts'
 import { isStoreDown } from '../../store/errors.ts'
@@ -31,7 +32,7 @@ import type { ValueKind } from '../../values/kind.ts'
 import { count } from '../../values/literals.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { clockText, shortTimeText } from '../../values/time-text.ts'
-import { countsOn } from '../record/counts-on.ts'
+import { countsAtHome, countsOn } from '../record/counts-on.ts'
 import { incidentsOn, openReader, type Reader, seesIncident } from '../record/reader.ts'
 import type { Turn } from '../record/receipt.ts'
 import { shownRefOf } from '../record/refs.ts'
@@ -226,6 +227,16 @@ async function uncountedText(verdicts: readonly Verdict[], turn: Turn): Promise<
   return left ? `I haven't counted #${left.number}, because nobody has said which SLO it hit.` : ''
 }
 
+/** A no mustn't look as if it had closed the gate, if that doesn't know of an outage. */
+function onlyHereText(verdicts: readonly Verdict[], turn: Turn): string {
+  const numbers = verdicts
+    .filter(({ answer }) => answer !== 'yes')
+    .flatMap(({ budget: { unconfirmed, slo } }) => unconfirmed.filter((each) => !countsAtHome(each, slo, turn)))
+    .map(({ number }) => `#${number}`)
+  const names = listText([...new Set(numbers)])
+  return names && `The team's gate leaves out ${names}, since a report from here only counts here until it's logged.`
+}
+
 async function verdictReply(question: keyof typeof LEADS, name: string | undefined, context: Context): Promise<Reply> {
   const turn: Turn = await openReader(context)
   await refuseUnlessSaving(turn)
@@ -269,7 +280,12 @@ async function verdictReply(question: keyof typeof LEADS, name: string | undefin
     blocks: [...body, ...(policy && !turnsOnPolicy ? [text(policy)] : []), ...buttons(row)],
     answer: Object.assign(json, { verdict: answer }),
   }
-  return withParts<Reply>(reply, caveat(turnsOnPolicy && policy), caveat(await uncountedText(verdicts, turn)))
+  return withParts<Reply>(
+    reply,
+    caveat(turnsOnPolicy && policy),
+    caveat(await uncountedText(verdicts, turn)),
+    caveat(onlyHereText(verdicts, turn)),
+  )
 }
 
 const OPTIONS = { name: optional(sloName, 'Which SLO') }

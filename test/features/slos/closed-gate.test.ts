@@ -75,3 +75,27 @@ test.each([['50%', false]])(
     expect(said.includes('I kept its share'), said).toBe(isUnused)
   },
 )
+
+test.each([
+  ['a private channel', 'secret/a'],
+  ['a direct chat', 'dm'],
+])("%s is told that its report doesn't close the gate until it's logged", async (_, place) => {
+  const company = await openCompany()
+  company.team.facts.secret = { isPrivate: true }
+  const told = await company.ask(place, '/slo tell name=checkout when="today 09:00-10:00" share=100%')
+
+  expect(told).toContain("only counts here until it's logged")
+  expect(told).not.toContain(CLOSED)
+  expect(await company.ask(place, '/slo deploy checkout')).toMatch(/^No.*gate leaves out #1/s)
+  expect(await company.mayDeploy('red')).toEqual(['red'])
+  const logged = await company.ask(place, '/slo confirm 1')
+  expect(logged).toContain(CLOSED)
+  expect(await company.mayDeploy('red')).toEqual([])
+})
+
+test('a report in a public channel says that it closed the gate', async () => {
+  const company = await openCompany()
+
+  expect(await company.ask('green/a', '/slo tell name=checkout when="today 09:00-10:00" share=100%')).toContain(CLOSED)
+  expect(await company.mayDeploy('red')).toEqual([])
+})
