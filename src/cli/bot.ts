@@ -15,6 +15,7 @@ import { noticesOf } from '../features/incidents/notices.ts'
 import { commands as ALL_COMMANDS } from '../features/index.ts'
 import { homePage } from '../features/slo-command/home.ts'
 import { createOpening } from '../features/slo-command/open-outages.ts'
+import { settingNotices } from '../features/slo-command/setting-notices.ts'
 import { createLostMessages, type LostMessages } from '../features/slos/lost-messages.ts'
 import { policyNotices } from '../features/slos/policy-notices.ts'
 import { within } from '../lib/runtime/timeout.ts'
@@ -36,6 +37,7 @@ export function createBot(options: BotOptions): Bot {
     noticesOf: async (change, context) => [
       ...(await noticesOf(change, context, options.poster)),
       ...(options.poster ? await policyNotices(change, context, options.poster) : []),
+      ...(options.poster ? await settingNotices(change, context, options.poster) : []),
     ],
     termCache: createTermCache(async (workspace) =>
       store.isEmpty?.() ? [] : (await store()).use(storedTerms).ofWorkspace(workspace),

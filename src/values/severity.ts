@@ -20,6 +20,9 @@ export function readSeverity(given: string): string {
   ])
 }
 
+/** SEV1 and P2 are grades, and not the team's own words. */
+export const isNumberedSeverity = (severity: string): boolean => /^(?:SEV|P|S)\d$/.test(severity)
+
 /** Where a text names numbered severities: "sev 3", "SEV1s". */
 export const severitiesIn = (text: string): readonly TextRange[] =>
   matchesOf(text, /\bsev(?:erity)?[ -]?\d(?=s?\b)/gi).map(({ 0: word, index }) => ({

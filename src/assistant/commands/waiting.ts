@@ -4,11 +4,12 @@ import { type Call, homeCall, printJson, withArguments } from '../../core/call.t
 import { findSubcommand, type Subcommand } from '../../core/command.ts'
 import type { Context, ScreenedChange } from '../../core/context.ts'
 import { planText } from '../../core/replies/values-text.ts'
-import { type Block, code, compact, list, spans, type Text, text } from '../../core/reply.ts'
+import { type Block, code, compact, list, type Span, spans, type Text, text } from '../../core/reply.ts'
 import { dispatch } from '../../core/run/dispatch.ts'
 import { lineText } from '../../features/incidents/lines/json.ts'
 import { keepForYes, NO } from '../../features/record/change.ts'
 import { incidentName } from '../../features/record/describe.ts'
+import { exposureText } from '../../features/record/exposure.ts'
 import { changedFields, changesOnly } from '../../features/record/permissions.ts'
 import { openReader, type Reader } from '../../features/record/reader.ts'
 import { keyOf } from '../../features/record/tables.ts'
@@ -158,11 +159,14 @@ export async function askAbout(
   const reader = await openReader(context)
   const calls: Call[] = compact([ofDraft])
   for (const { call, change } of waiting) calls.push(change ? await keepForYes(change, reader) : call)
+  const edits = waiting.flatMap(({ change }) => change?.edits ?? [])
+  const exposure = exposureText(edits, reader)
+  const asking = (...question: readonly (string | Span)[]): Block => text(...question, exposure && ` ${exposure}`)
   const blocks =
     calls.length === 1
-      ? [first.question ? text(first.question) : text('Should I ', ...itemOf(first), '?')]
+      ? [first.question ? asking(first.question) : asking('Should I ', ...itemOf(first), '?')]
       : [
-          text(ofDraft ? 'Should I keep it, and make these changes?' : 'Should I make these changes?'),
+          asking(ofDraft ? 'Should I keep it, and make these changes?' : 'Should I make these changes?'),
           list(waiting.map((each) => itemOf({ ...each, words: capitalized(each.words) }))),
         ]
   const no = waiting.some(({ call, change }) => call.form === 'exclude' || change?.edits.some(isReplanning))

@@ -36,6 +36,9 @@ export function isWorkspaces({ open }: Pick<Viewer, 'open'>, { place, privateTo,
   return sharedWith === WORKSPACE || (!privateTo && open.has(place)) || (!!sharedWith && open.has(sharedWith))
 }
 
+/** Whether what's written there stays there. A direct chat and a private thread are closed too. */
+export const isClosed = ({ isPrivate, open, place }: Viewer): boolean => isPrivate === true || !open.has(place)
+
 /** Notes that an answer may have more than its channel's own, so that it isn't posted beside guests. */
 export function reachBeyond({ reach }: Pick<Viewer, 'reach'>): true {
   if (reach) Object.assign(reach, { hasReadWorkspace: true, isBeyondPlace: true })

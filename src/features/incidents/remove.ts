@@ -9,7 +9,7 @@ import { subcommand } from '../../core/subcommand.ts'
 import { plural } from '../../lib/format/numbers.ts'
 import { listText } from '../../lib/format/text.ts'
 import { Refusal } from '../../lib/refusal.ts'
-import type { Edit } from '../../store/record.ts'
+import type { Edit, Incident } from '../../store/record.ts'
 import { askFirst, type Change, saveChange } from '../record/change.ts'
 import { incidentName } from '../record/describe.ts'
 import { isWrittenHere } from '../record/permissions.ts'
@@ -28,9 +28,22 @@ import { overwriteFor } from './stale-buttons.ts'
 import { isSpacedOption } from './typed-outage.ts'
 import { nameAndIncident } from './typed-which.ts'
 
-/** Nobody has asked to drop another channel's lines, so those stay. */
-const droppedLines = ({ lines }: SeenReview, reader: Reader): Edit[] =>
-  lines.filter((line) => isWrittenHere(line, reader)).map((line) => changed('line', line, { isRemoved: true }))
+/**
+ * Drops this channel's entries and postmortems of a review, unless it keeps an incident, which may be one that can't be seen here.
+ * Nobody has asked to drop another channel's, so those stay.
+ */
+async function droppedWith(
+  removed: readonly Incident[],
+  { review, lines }: SeenReview,
+  reader: Reader,
+): Promise<Edit[]> {
+  const { queries, workspace } = reader
+  const all = await queries.find('incident', { workspace, review: review.id, isRemoved: false })
+  if (all.some(({ id }) => !removed.some((each) => each.id === id))) return []
+  const own = lines.filter((line) => isWrittenHere(line, reader))
+  const dropped = own.map((line) => changed('line', line, { isRemoved: true }))
+  return [...dropped, ...(await droppedPostmortems(review.id, reader))]
+}
 
 /** Each takes its review along, so each gets its own receipt and Undo. */
 function refuseSeveralRemovals(name: string | undefined, given = ''): void {
@@ -86,8 +99,7 @@ export const remove = subcommand({
 
     const edits = await revise(incident, { isRemoved: true }, turn, isAsShown ? ['removal'] : [])
     const seen = (await loadReview(turn, incident.review)) as SeenReview
-    const isLast = seen.incidents.length === 1
-    const written = isLast ? [...droppedLines(seen, turn), ...(await droppedPostmortems(incident.review, turn))] : []
+    const written = await droppedWith([incident], seen, turn)
     return revisionReceipt(await saveRevision([...edits, ...written], turn), turn)
   },
 })
@@ -117,7 +129,7 @@ const FORGOTTEN = {
 
 async function removalOf(seen: SeenReview, turn: Turn): Promise<Edit[]> {
   const incidents = await Promise.all(seen.incidents.map((each) => revise(each, { isRemoved: true }, turn)))
-  return [...incidents.flat(), ...droppedLines(seen, turn), ...(await droppedPostmortems(seen.review.id, turn))]
+  return [...incidents.flat(), ...(await droppedWith(seen.incidents, seen, turn))]
 }
 
 export const startOver = subcommand({

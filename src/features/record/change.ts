@@ -13,6 +13,7 @@ import type { Ms } from '../../store/schema.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { onStoredRows, tidied } from './complete.ts'
 import { figuresText, revisionText } from './describe.ts'
+import { exposureText } from './exposure.ts'
 import { findUnnamed } from './guard.ts'
 import { FIELDS } from './line-kinds.ts'
 import { mayBeForIncidents, reachIfTakenUp } from './other-teams.ts'
@@ -20,7 +21,7 @@ import { allowedAmong, checkPlace, isNoCheaper, isWorkspacesPolicy, needsMember 
 import { LostRace } from './races.ts'
 import { findIncidents, hereOf, type Reader, sloOf, suggestionsFor } from './reader.ts'
 import { changed, deleted, newId, originOf, suggesting } from './rows.ts'
-import { asSeenBy, withReadableNotes } from './seen-edits.ts'
+import { asSeenBy, withReadableEdit } from './seen-edits.ts'
 import { mayOverlap } from './size.ts'
 import { type Heading, recordWrites } from './writes.ts'
 
@@ -37,6 +38,8 @@ export interface Draft {
   readonly question?: string | undefined
   /** The answers to that question besides Yes. */
   readonly otherwise?: readonly Choice[]
+  /** A member has just agreed that the workspace reads its words. */
+  readonly isShared?: boolean
 }
 
 export type { Change }
@@ -73,7 +76,11 @@ async function loadSurroundings(edits: readonly Edit[], reader: Reader): Promise
   return [...ofReviews, ...ofSuggestions, ...arriving]
 }
 
-type Terms = Omit<Draft, 'edits'> & { readonly undoes?: string | null; readonly approves?: string }
+interface Terms extends Omit<Draft, 'edits'> {
+  readonly undoes?: string | null
+  /** The first entry of the change that has been waiting. */
+  readonly approves?: Entry
+}
 
 function headingOf(
   { reason = '', purpose = null, undoes = null, approves }: Terms,
@@ -81,7 +88,7 @@ function headingOf(
   reader: Reader,
 ): Heading {
   const { workspace, now, viewer, context } = reader
-  const change = approves ?? newId()
+  const change = approves?.change ?? newId()
   return {
     workspace,
     change,
@@ -100,6 +107,12 @@ async function keepWaiting(edits: readonly Edit[], terms: Terms, reader: Reader)
   const heading = headingOf(terms, true, reader)
   await reader.store.use(recordWrites).write(heading, edits)
   return approveCall(heading.change)
+}
+
+/** Keeps the edits for a Yes. The question says who else would get their words. */
+async function askAbout(edits: readonly Edit[], terms: Terms, reader: Reader, question: string): Promise<Refusal> {
+  const words = compact([question, exposureText(edits, reader)]).join(' ')
+  return confirmation(words, await keepWaiting(edits, terms, reader))
 }
 
 /** Throws a Refusal unless these edits may be made where the asker is. */
@@ -131,7 +144,7 @@ async function check(edits: readonly Edit[], terms: Terms, reader: Reader): Prom
   if (!edits.some((edit) => needsMember(edit, reader)) || !(await isGuest(asker))) return
   if (terms.approves) throw new Refusal('not-yours', 'Only a member of this workspace can agree to that.')
   const question = `${await nameOf(asker)} wants to ${terms.summary}. That needs a member's Yes, so I haven't changed anything yet.`
-  throw confirmation(question, await keepWaiting(edits, terms, reader)).forEverybody()
+  throw (await askAbout(edits, terms, reader, question)).forEverybody()
 }
 
 /** An Undo or a late Yes may give an SLO a name that another one has taken since. */
@@ -162,14 +175,14 @@ async function commit(edits: readonly Edit[], terms: Terms, reader: Reader, ifCh
   if (edits.some((edit) => takesUsedName(edit, reader))) throw new Refusal('changed-since', ifChanged)
   await check(edits, terms, reader)
   const heading = headingOf(terms, false, reader)
-  const conditions = { approves: terms.approves !== undefined, lastSeen: reader.lastSeen }
+  const conditions = { askedAt: terms.approves?.at, lastSeen: reader.lastSeen }
   const saved = await reader.store.use(recordWrites).write(heading, edits, conditions)
   if (!saved) throw new LostRace(ifChanged)
   await takeUpOutages(saved, reader)
   const { change: id, reason, purpose, undoes } = heading
   const change = { id, edits: saved, reason, purpose, isUndo: undoes !== null }
   await reader.context.onSaved?.(change)
-  return { ...change, edits: saved.map((edit) => withReadableNotes(edit, reader)) }
+  return { ...change, edits: saved.map((edit) => withReadableEdit(edit, reader)) }
 }
 
 const isEditedBy = (edits: readonly Edit[], { id }: Suggestion): boolean =>
@@ -213,7 +226,7 @@ async function guarded(draft: Draft, reader: Reader): Promise<Draft & { readonly
 async function waitForYes(draft: Draft, reader: Reader, question: string): Promise<Refusal> {
   const edits = await screened(draft, reader, question)
   await check(edits, draft, reader)
-  return confirmation(question, await keepWaiting(edits, draft, reader))
+  return askAbout(edits, draft, reader, question)
 }
 
 /** Suggests the new figures wherever they tell of more trouble, and resolves to the edits that answer those suggestions. */
@@ -264,11 +277,13 @@ const JUST_CHANGED = "Somebody has just changed that, so I haven't. Check it, an
 
 /**
  * Throws a Refusal if the asker may not make the change, or if somebody else has changed one of its rows since it was read. If it makes
- * an outage cheaper beyond what its edits name, that Refusal asks first.
+ * an outage cheaper beyond what its edits name, or takes words out of a closed place, that Refusal asks first.
  */
 export async function saveChange(draft: Draft, reader: Reader): Promise<Change> {
   const { unasked, ...checked } = await guarded(draft, reader)
   if (unasked) throw await askMeanwhile(draft, reader)
+  if (!draft.isShared && exposureText(checked.edits, reader))
+    throw await waitForYes(checked, reader, `Should I ${draft.summary}?`)
   return commit(await screened(checked, reader), checked, reader, JUST_CHANGED)
 }
 
@@ -282,7 +297,10 @@ export async function askFirst(
   return waitForYes(checked, reader, question.includes(unasked) ? question : `That would ${unasked}. ${question}`)
 }
 
-/** Keeps a change that a screen has stopped, and resolves to the call that makes it. That call checks who may. */
+/**
+ * Keeps a change that a screen has stopped, and resolves to the call that makes it. That call checks who may. The question above
+ * it has to have the change's `exposureText`.
+ */
 export const keepForYes = async (draft: Draft, reader: Reader): Promise<Call> =>
   keepWaiting(await tidied(draft.edits, reader), draft, reader)
 
@@ -315,7 +333,7 @@ export async function approveChange(id: string, reader: Reader): Promise<Change>
   const [first] = entries
   if (!first.isWaiting) throw new Refusal('changed-since', 'Somebody has agreed to that already.')
   if (first.madeIn !== hereOf(reader.viewer)) throw expiredButton()
-  const terms = { summary: '', reason: first.reason, purpose: first.purpose, undoes: first.undoes, approves: id }
+  const terms = { summary: '', reason: first.reason, purpose: first.purpose, undoes: first.undoes, approves: first }
   const edits = entries.map(editOf)
   const ifChanged = "That has changed since I asked, so I've changed nothing. Ask again."
   const [lost, joined] = await Promise.all([findLostSuggestions(edits, reader), findJoinedSince(first, edits, reader)])

@@ -163,7 +163,8 @@ export function revisionText(before: Incident, after: Incident, reader: Reader):
   if (after.isRemoved) return `remove ${name} (${was})`
   const isMoved = after.slo !== before.slo || after.service !== before.service
   const moved = isMoved ? `, as ${incidentName({ ...after, number: 0 }, reader)}` : ''
-  return `change ${name} from ${was} to ${figuresText(after, reader.clock)}${moved}`
+  const now = figuresText(after, reader.clock)
+  return now === was && !isMoved ? `change ${name} (${was})` : `change ${name} from ${was} to ${now}${moved}`
 }
 
 /** Such as "19:02–23:20 at 100%" or "since 01:00 at 10%". */

@@ -5,7 +5,7 @@ import { FIELD_NAMES } from '../../store/incident-fields.ts'
 import type { Edit, RowKind, Rows } from '../../store/record.ts'
 
 /** A title is a line. A tracker's address is left out, because it has to work as a link. */
-const FREE_TEXT: { readonly [Kind in RowKind]?: readonly (keyof Rows[Kind])[] } = {
+export const FREE_TEXT: { readonly [Kind in RowKind]?: readonly (keyof Rows[Kind])[] } = {
   incident: ['note', 'service', ...FIELD_NAMES],
   line: ['text', 'owner', 'ticket'],
   postmortem: ['text'],

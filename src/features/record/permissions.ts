@@ -1,7 +1,7 @@
 // Decides who may make an edit: where it has to be made, and whether a guest's waits for a member. It's all pure.
 
 import { isDeepStrictEqual } from 'node:util'
-import { isFromHere, isWorkspaces, mayRead, OPEN, type Row, takesIncidents } from '../../core/access/rules.ts'
+import { isClosed, isFromHere, isWorkspaces, mayRead, OPEN, type Row, takesIncidents } from '../../core/access/rules.ts'
 import { mention } from '../../lib/format/mentions.ts'
 import { ownersOf } from '../../lib/format/owners.ts'
 import { Refusal, unlessRefused } from '../../lib/refusal.ts'
@@ -79,12 +79,9 @@ export function mayWriteLine(line: Line, reader: Reader, incidents: readonly Inc
   return viewer.role === 'member' && mayRead(viewer, line) && !isTeamsAlone(line, incidents, reader)
 }
 
-/** A direct chat and a private thread are closed too. */
-const isClosed = ({ viewer }: Reader): boolean => viewer.isPrivate === true || !viewer.open.has(viewer.place)
-
 /** Whether a line has the readers that one written here would get. Only such a line gives way to a new one. */
 export const hasReadersOfHere = (line: Line, reader: Reader): boolean =>
-  isClosed(reader) ? isWrittenHere(line, reader) : isWorkspaces(reader.viewer, line)
+  isClosed(reader.viewer) ? isWrittenHere(line, reader) : isWorkspaces(reader.viewer, line)
 
 /** Whether an edit gives an incident a note that is read beyond the viewer's place. A corrected note keeps its readers. */
 export const spreadsNote = ({ before, after }: Edit<'incident'>, { viewer }: Reader): boolean =>
@@ -92,7 +89,7 @@ export const spreadsNote = ({ before, after }: Edit<'incident'>, { viewer }: Rea
 
 /** Whether an edit is made in a closed place, and changes a row that is read outside it. */
 export function reachesOthers(edit: Edit, reader: Reader): boolean {
-  if (!isClosed(reader)) return false
+  if (!isClosed(reader.viewer)) return false
   const { viewer } = reader
   const { kind, before, after } = edit
   switch (kind) {

@@ -42,6 +42,27 @@ export async function findRows<K extends TableKind>(db: Db, kind: K, filter: Fil
   return decode(kind, await untyped(db).selectFrom(TABLES[kind].name).selectAll().where(matching(filter)).execute())
 }
 
+/** The review that has an emptied one's outage now, after one join or several. Undefined if it wasn't joined, or that outage is gone. */
+export async function findSuccessor(db: Db, workspace: string, emptied: string): Promise<string | undefined> {
+  const purpose = ['join-reviews', 'join', 'same'] as const
+  const joins = await findRows(db, 'entry', { workspace, purpose, kind: 'incident', isWaiting: false, undoes: null })
+  const movedFrom = Map.groupBy(joins, ({ before }) => (before as Incident | null)?.review)
+  // A set's loop also visits what's added to it meanwhile.
+  const reviews = new Set([emptied])
+  for (const review of reviews) {
+    const id = movedFrom.get(review)?.flatMap(({ incident }) => incident ?? []) ?? []
+    for (const incident of id.length > 0 ? await findRows(db, 'incident', { workspace, id }) : []) {
+      if (!incident.isRemoved && incident.review !== emptied) return incident.review
+      if (incident.isRemoved && incident.joinedInto) {
+        const [live] = await findRows(db, 'incident', { workspace, review: incident.joinedInto, isRemoved: false })
+        if (live) return live.review
+        reviews.add(incident.joinedInto)
+      }
+    }
+  }
+  return undefined
+}
+
 /** That a public channel has something for a review, without its words. */
 export interface ReviewPart extends Pick<Line, 'review' | 'place'> {
   readonly kind: Line['kind'] | 'postmortem'
@@ -194,6 +215,8 @@ export function recordQueries(db: Db) {
       const actions = linesBeyond(audience).where(matching({ kind: 'action', isDone: false }))
       return inPublicChannels(workspace, actions.where(hasIncident(workspace, incidents)))
     },
+    successorOf: (workspace: string, review: string): Promise<string | undefined> =>
+      findSuccessor(db, workspace, review),
     /** 0 if the workspace has had none. */
     async lastChange(workspace: string): Promise<number> {
       const last = select('entry', workspace).clearSelect().select('sequence').orderBy('sequence', 'desc')

@@ -11,6 +11,7 @@ import type { Incident, Line, Origin, Review, Suggestion } from '../../store/rec
 import type { Ms, SloRow } from '../../store/schema.ts'
 import type { Store } from '../../store/store.ts'
 import { clockOf } from '../../values/asker-zone.ts'
+import { slosCalled } from '../../values/slo-names.ts'
 import type { Clock } from '../../values/types.ts'
 import { countsOn, reaches } from './counts-on.ts'
 import { type Filter, type RecordQueries, recordQueries } from './queries.ts'
@@ -100,12 +101,20 @@ export const noteRow = (notedIn: string): Row => ({ place: notedIn, sharedWith: 
 export const hidesNote = ({ note, notedIn }: Incident, { viewer }: Reader): boolean =>
   note !== '' && !!notedIn && notedIn !== hereOf(viewer) && !mayRead(viewer, noteRow(notedIn))
 
-export const withReadableNote = (incident: Incident, reader: Reader): Incident =>
-  hidesNote(incident, reader) ? { ...incident, note: '' } : incident
+/** An outage from a closed incident channel counts for other teams, but the name that it gave the service is that channel's. */
+function hidesService({ slo, service, toldIn }: Incident, { viewer, slos }: Reader): boolean {
+  if (slo !== null || service === null || toldIn === viewer.place) return false
+  return !mayRead(viewer, { place: toldIn }) && slosCalled(service, slos).length === 0
+}
+
+export function withReadableWords(incident: Incident, reader: Reader): Incident {
+  const noted = hidesNote(incident, reader) ? { ...incident, note: '' } : incident
+  return hidesService(incident, reader) ? { ...noted, service: 'another service' } : noted
+}
 
 /** Those that the viewer may see, as far as they may, in order. */
 export const asSeen = (incidents: readonly Incident[], reader: Reader): Incident[] =>
-  inOrder(incidents.filter((each) => seesIncident(each, reader)).map((each) => withReadableNote(each, reader)))
+  inOrder(incidents.filter((each) => seesIncident(each, reader)).map((each) => withReadableWords(each, reader)))
 
 export const seesSuggestion = (suggestion: Suggestion, incident: Incident, reader: Reader): boolean =>
   seesTold(suggestion, sloOf(incident, reader), reader.viewer)
@@ -180,22 +189,16 @@ export async function hasOutageOutOfSight({ review, incidents }: SeenReview, rea
   return stored.some((each) => seesTold(each, undefined, viewer))
 }
 
-/** The review that has this one's incidents now, if it was joined with another SLO's. */
-async function loadSuccessor(reader: Reader, id: string): Promise<SeenReview | undefined> {
-  const { queries, workspace } = reader
-  const moves = await queries.find('entry', { workspace, purpose: 'join-reviews', kind: 'incident', isWaiting: false })
-  const moved = moves.flatMap(({ before, incident }) => ((before as Incident).review === id && incident) || [])
-  const [incident] = moved.length > 0 ? await findIncidents(reader, { id: moved }) : []
-  return incident && loadReview(reader, incident.review)
-}
-
 /** A review whose incident was joined with another one is empty, so its thread goes on with the one that now has those times. */
 export async function loadFollowed(reader: Reader, id: string): Promise<SeenReview | undefined> {
   const seen = await loadReview(reader, id)
   if (!seen || seen.incidents.length + seen.lines.length > 0) return seen
+  const successor = await reader.queries.successorOf(reader.workspace, id)
+  const followed = successor === undefined ? undefined : await loadReview(reader, successor)
+  if (followed?.incidents.length) return followed
+  // A join from before 3.0 didn't store where its incident went.
   const [gone] = await findIncidents(reader, { review: id, isRemoved: true })
-  if (!gone) return (await loadSuccessor(reader, id)) ?? seen
-  const slo = sloOf(gone, reader)
+  const slo = gone && sloOf(gone, reader)
   if (!slo) return seen
   const spells = gone.phases.map(widestOf)
   const near = await incidentsOn(reader, [slo], startOf(gone), startOf(gone) + 1)

@@ -2,16 +2,16 @@
 
 import { mayRead, reachBeyond } from '../../core/access/rules.ts'
 import type { Edit, Entry, Incident } from '../../store/record.ts'
-import { hereOf, type Reader, seesIncident, withReadableNote } from './reader.ts'
+import { hereOf, type Reader, seesIncident, withReadableWords } from './reader.ts'
 
 /** Without a note that its reader couldn't have asked for. */
-export function withReadableNotes(edit: Edit, reader: Reader): Edit {
+export function withReadableEdit(edit: Edit, reader: Reader): Edit {
   if (edit.kind !== 'incident') return edit
   const { before, after } = edit
   return {
     ...edit,
-    before: before && withReadableNote(before, reader),
-    after: after && withReadableNote(after, reader),
+    before: before && withReadableWords(before, reader),
+    after: after && withReadableWords(after, reader),
   }
 }
 
@@ -20,7 +20,7 @@ export type IncidentEdit = Edit<'incident'> & { readonly after: Incident }
 /** An incident that comes into sight is new there, and one that leaves it is removed. Undefined if they see neither version. */
 export function asSeenBy(edit: Edit<'incident'>, reader: Reader): IncidentEdit | undefined {
   const seen = (version: Incident | null): Incident | null =>
-    version && seesIncident(version, reader) ? withReadableNote(version, reader) : null
+    version && seesIncident(version, reader) ? withReadableWords(version, reader) : null
   const before = seen(edit.before)
   const after = seen(edit.after) ?? (before && { ...before, isRemoved: true })
   return after ? { kind: 'incident', before, after } : undefined

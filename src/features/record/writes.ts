@@ -7,9 +7,10 @@ import { firstIdOf, isProgress, PROGRESS } from '../../store/action-progress.ts'
 import { holdingClosed } from '../../store/closing-slos.ts'
 import type { Edit, Entry, Incident, Line, RowKind } from '../../store/record.ts'
 import { IS_APART } from '../../store/record-rows.ts'
-import type { Db, Engine } from '../../store/schema.ts'
+import type { Db, Engine, Ms } from '../../store/schema.ts'
 import { Conflict } from '../../store/table.ts'
 import { markCards } from './cards.ts'
+import { checkNothingLeft, followJoins } from './emptied-reviews.ts'
 import { findRows, matching } from './queries.ts'
 import { mayRepeat } from './races.ts'
 import { decode, encode, keyOf, type Stored, TABLES, type TableKind, untyped } from './tables.ts'
@@ -190,8 +191,8 @@ async function checkNoRepeat(db: Db, workspace: string, edits: readonly Edit[], 
 }
 
 interface Conditions {
-  /** The change has been waiting, and only one Yes may apply it. */
-  readonly approves?: boolean
+  /** Since when the change has been waiting, if it has. Only one Yes may apply it. */
+  readonly askedAt?: Ms | undefined
   readonly lastSeen?: number | undefined
 }
 
@@ -199,22 +200,24 @@ async function write(
   db: Db,
   heading: Heading,
   given: readonly Edit[],
-  { approves, lastSeen }: Conditions,
+  { askedAt, lastSeen }: Conditions,
 ): Promise<Edit[]> {
   const { workspace, change, isWaiting } = heading
   if (lastSeen !== undefined) await checkNoRepeat(db, workspace, given, lastSeen)
-  if (approves) {
+  if (askedAt !== undefined) {
     const waiting = untyped(db)
       .deleteFrom('changes')
       .where(matching({ workspace, change, isWaiting: true }))
     if ((await waiting.executeTakeFirst()).numDeletedRows === 0n) throw new Conflict()
   }
-  const edits = isWaiting ? [...given] : await numbered(db, workspace, given)
+  const edits = isWaiting ? [...given] : await numbered(db, workspace, await followJoins(db, workspace, given))
   if (!isWaiting) {
     for (const [kind, ofKind] of Map.groupBy(edits, (edit) => edit.kind)) {
       const applying = (): Promise<void> => apply(db, workspace, kind, ofKind)
       await (kind === 'slo' || kind === 'sharing' ? holdingClosed(db, workspace, heading.at, applying) : applying())
     }
+    // A transcript's reading may drop an entry beside one of several outages.
+    await checkNothingLeft(db, workspace, edits, heading.purpose === 'reading' ? undefined : askedAt)
     await markCards(db, workspace, edits, heading.at)
   }
   const sequence = await nextSequence(db, workspace)

@@ -6,7 +6,7 @@ import type { Context } from '../../core/context.ts'
 import type { Reply } from '../../core/reply.ts'
 import type { Edit } from '../../store/record.ts'
 import { openReader, type Reader, seesIncident } from '../record/reader.ts'
-import { withReadableNotes } from '../record/seen-edits.ts'
+import { withReadableEdit } from '../record/seen-edits.ts'
 import { receiptOf } from './changes.ts'
 
 function isReadable(edit: Edit, reader: Reader): boolean {
@@ -26,7 +26,7 @@ export async function retell({ raw: { change: id = '' } }: Call, context: Contex
   if (!first || !edits.every((edit) => isReadable(edit, turn))) return undefined
   const { reason, purpose } = first
   return receiptOf(
-    { id, edits: edits.map((edit) => withReadableNotes(edit, turn)), reason, purpose, isUndo: false },
+    { id, edits: edits.map((edit) => withReadableEdit(edit, turn)), reason, purpose, isUndo: false },
     turn,
   )
 }

@@ -5,12 +5,13 @@
 import * as fc from 'fast-check'
 import { expect, inject, test } from 'vitest'
 import { hasPostgres } from '../../support/postgres.ts'
-import { openTeam, type Team, type Who } from '../../support/team.ts'
+import { GUEST, openTeam, type Team, type Who } from '../../support/team.ts'
 import { checkChange, type Intent, MINUTE, type Outage, outageOf, Reference, type State } from './reference.ts'
 
 const KINDS = [
   ...['log', 'log', 'tell', 'running', 'say-end', 'say-end', 'say-share', 'say-share', 'say-start', 'say-back'],
   ...['end', 'share', 'relapse', 'count', 'planned-part', 'stop', 'exclude', 'include', 'remove', 'join', 'start-over'],
+  ...['join', 'undo', 'undo', 'undo', 'drop', 'guest-join', 'guest-cause', 'cause', 'lesson'],
   ...['override', 'action', 'cause', 'postmortem', 'wait', 'deploy', 'card'],
   ...['press', 'press', 'press', 'press', 'press', 'press', 'press', 'press', 'press', 'press'],
 ] as const
@@ -45,8 +46,8 @@ interface History {
   readonly shown: Shown[]
   /** The thread in which each incident began. */
   readonly threads: Map<number, string>
-  /** The words that have been saved and that nobody has dropped, each with its thread. */
-  readonly markers: Map<string, string>
+  /** The words that have been saved and that nobody has dropped. */
+  readonly markers: Set<string>
   readonly transcript: string[]
 }
 
@@ -102,7 +103,12 @@ function plan(step: Step, state: State, marker: string): [line: string, intent: 
       return [`/slo include ${id}`, { id, names: ['counts'] }]
     case 'remove':
       return [`/slo remove ${id}`, { id, names: ['removal'] }]
+    case 'drop':
+      return [`/slo line line="cause 1" to=drop incident=${id}`, { id }]
+    case 'guest-cause':
+      return [`/slo note #${id} cause: ${marker}`, { id }]
     case 'join':
+    case 'guest-join':
       return [`/slo join ${id}, ${ids[(pick + 1) % ids.length]}`, { id, joins: true }]
     case 'start-over':
       return ['start over', { id }]
@@ -133,42 +139,43 @@ function forgetDropped({ markers }: History, got: Got, label: string, lost: read
   if (saysSo.test(got.text) || label === 'Undo' || label === 'Redo') for (const marker of lost) markers.delete(marker)
 }
 
-/** The saved words that no list, review or postmortem has. */
-async function findLost({ team, who, markers }: History, state: State): Promise<string[]> {
-  const places = [
-    ['/slo actions'],
-    ['/slo postmortems'],
-    ...[...state.keys()].flatMap((id) => [[`/slo review ${id}`], [`/slo postmortem ${id}`]]),
-    ...[...new Set(markers.values())].map((thread) => ['/slo review', thread]),
-  ]
-  let lost = [...markers.keys()]
-  for (const [line = '', thread] of places) {
+/** The saved words that no incident and no list leads to. A thread doesn't count, since nobody may find that again. */
+async function findLost({ team, who, markers }: History, state: State, lists: readonly string[]): Promise<string[]> {
+  const lines = [...lists, ...[...state.keys()].flatMap((id) => [`/slo review ${id}`, `/slo postmortem ${id}`])]
+  let lost = [...markers]
+  for (const line of lines) {
     if (lost.length === 0) break
-    const { answer, text } = await team.say(line, { ...who, ...(thread && { thread }) })
-    const shown = answer.type === 'refusal' ? '' : text + JSON.stringify(answer)
+    const got = await team.say(line, who)
+    const more = got.buttons.some(({ label }) => label === APART) ? await team.press(got, APART) : got
+    const shown = got.answer.type === 'refusal' ? '' : got.text + JSON.stringify(got.answer) + more.text
     lost = lost.filter((marker) => !shown.includes(marker))
   }
   return lost
 }
 
+const APART = 'Entries without an incident'
+const LISTS = ['/slo actions', '/slo postmortems']
+
 async function take(step: Step, nth: number, before: State, history: History) {
   const { team, who, shown, threads, transcript } = history
-  if (step.kind === 'press') {
+  if (step.kind === 'press' || step.kind === 'undo') {
+    const fitting = shown.filter(({ label }) => step.kind === 'press' || label === 'Undo' || label === 'Redo')
     // Half of the presses are of a recent button.
-    const button = shown.at(-1 - (step.pick % Math.min(shown.length, step.pick % 2 ? 3 : Infinity)))
+    const button = fitting.at(-1 - (step.pick % Math.min(fitting.length, step.pick % 2 ? 3 : Infinity)))
     if (!button) return undefined
     transcript.push(`[${button.label}] under: ${button.got.text.split('\n')[0]}`)
     const got = await team.press(button.got, button.label, who)
+    for (const [marker] of got.text.matchAll(/(?<=^Added .*)marker\d+x/gm)) history.markers.add(marker)
     return { got, intent: intentOf(button), pressed: button }
   }
   const marker = `marker${nth}x`
   const [line, intent] = plan(step, before, marker) ?? []
   if (!line || !intent) return undefined
   const thread = threads.get(intent.id ?? 0) ?? `t${nth}`
-  const asker = { ...who, thread, person: step.pick % 2 ? 'mia' : 'bob' }
+  const asker = { ...who, thread, person: step.pick % 2 ? 'mia' : 'bob', ...(step.kind.startsWith('guest') && GUEST) }
   transcript.push(`${thread}: ${line}`)
   const got = await team.send(line.startsWith('/') ? { command: line } : { say: line }, asker)
-  if (line.includes(marker) && got.answer.type !== 'refusal') history.markers.set(marker, thread)
+  if (line.includes(marker) && got.answer.type !== 'refusal') history.markers.add(marker)
   // A sentence names no incident, so its reply has to.
   const named = intent.said && /#(\d+)/.exec(got.text)?.[1]
   return { got, intent: named ? { ...intent, id: Number(named) } : intent, pressed: undefined }
@@ -177,6 +184,7 @@ async function take(step: Step, nth: number, before: State, history: History) {
 async function play(steps: readonly Step[], history: History, counts: Record<string, number>): Promise<void> {
   const { team, who, reference, shown, threads, transcript } = history
   let before: State = new Map()
+  let attached: string[] = []
   for (const [nth, step] of steps.entries()) {
     if (step.kind === 'wait') await team.wait(1)
     const taken = step.kind === 'wait' ? undefined : await take(step, nth, before, history)
@@ -192,7 +200,13 @@ async function play(steps: readonly Step[], history: History, counts: Record<str
     // What a report had beyond the incident that it's taken for becomes a suggestion, which the list doesn't show.
     const counted = pressed?.label.startsWith('Same as') ? before : after
     if (verdict === 'yes') expect(reference.objections(counted), transcript.join('\n')).toEqual([])
-    const lost = await findLost(history, after)
+    // A join takes every entry along, and so does whatever is added to a joined review.
+    const isJoin = /^(?:Joined|Added) |is part of/.test(got.text)
+    const wasAttached = attached
+    const apart = await findLost(history, after, [])
+    attached = [...history.markers].filter((marker) => !apart.includes(marker))
+    if (isJoin) expect(attached, transcript.join('\n')).toEqual(expect.arrayContaining(wasAttached))
+    const lost = apart.length > 0 ? await findLost(history, after, LISTS) : []
     forgetDropped(history, got, pressed?.label ?? '', lost)
     expect(
       lost.filter((marker) => history.markers.has(marker)),
@@ -230,7 +244,15 @@ test.for(ENGINES)(
           who,
         )
         const reference = new Reference()
-        const history = { team, who, reference, shown: [], threads: new Map(), markers: new Map(), transcript: [] }
+        const history = {
+          team,
+          who,
+          reference,
+          shown: [],
+          threads: new Map(),
+          markers: new Set<string>(),
+          transcript: [],
+        }
         await play(steps, history, counts)
       }),
       { numRuns: process.env.THOROUGH ? 4 * runs : runs, endOnFailure: true },

@@ -8,6 +8,7 @@ import type { Edit, Figures, Origin, Review, RowKind } from '../../../store/reco
 import { type Change, saveChange } from '../../record/change.ts'
 import { changesAnything } from '../../record/complete.ts'
 import { countsAfter } from '../../record/coverage.ts'
+import { withoutExposedWords } from '../../record/exposure.ts'
 import { findUnnamed } from '../../record/guard.ts'
 import { withPeople } from '../../record/named-owners.ts'
 import { changedFields } from '../../record/permissions.ts'
@@ -145,13 +146,14 @@ export async function findingEdits(
   findings: readonly Finding[],
   turn: Reader,
   { isReading }: Pick<Saving, 'isReading'>,
-): Promise<Edit[]> {
+): Promise<readonly Edit[]> {
   const saving: Saving = { turn, isReading, reviews: new Map() }
   const found = await editsForAll(findings, saving)
   if (found.length === 0) return []
-  return [...found, ...[...new Set(saving.reviews.values())].flatMap((review) => review.edits)].sort(
+  const edits = [...found, ...[...new Set(saving.reviews.values())].flatMap((review) => review.edits)].sort(
     (a, b) => BY_WEIGHT.indexOf(a.kind) - BY_WEIGHT.indexOf(b.kind),
   )
+  return isReading ? withoutExposedWords(edits, turn) : edits
 }
 
 /** Resolves to undefined if the record has all of them already. Throws a Refusal if the asker may not save them. */

@@ -160,7 +160,7 @@ async function planPublishing(which: Which, raw: Raw, context: Context): Promise
 /** The postmortem is out by now, so the reply and the notices follow whatever becomes of this. */
 async function logQuietly({ draft }: Logging, turn: Turn): Promise<Change | undefined> {
   const quiet = { ...turn, context: { ...turn.context, onSaved: undefined } }
-  return draft && saveChange(draft, quiet).catch(unlessBug)
+  return draft && saveChange({ ...draft, isShared: true }, quiet).catch(unlessBug)
 }
 
 async function publishReview({ view, document, logging, what }: Plan): Promise<Reply> {

@@ -156,8 +156,9 @@ describe('in a closed place', () => {
     await team.say('/slo note #1 cause: a full disk')
     await team.say('/slo edit 1 note=failover')
 
-    expect((await team.say('/slo line #1 cause 1: a leaked key', SECURITY)).text).toContain('Other channels can read')
-    expect((await team.say('/slo edit 1 note=breach', SECURITY)).text).toMatch(/Other channels can see.* note\./)
+    const agreed = async (line: string) => (await team.press(await team.say(line, SECURITY), 'Yes')).text
+    expect(await agreed('/slo line #1 cause 1: a leaked key')).toContain('Other channels can read')
+    expect(await agreed('/slo edit 1 note=breach')).toMatch(/Other channels can see.* note\./)
     expect((await team.say('/slo note #1 fix: a new key', SECURITY)).text).not.toContain('Other channels')
   })
 

@@ -1,0 +1,103 @@
+// Finds what a change in a closed place would give to people outside it, so that saving can ask first.
+//
+// A private channel's `/slo edit 1 note=…` replaces a note that the whole workspace reads, for example. Times, impacts and counts on an
+// open SLO need no question, since its budget is only true with them.
+
+import { isClosed, type Row, sharingOf } from '../../core/access/rules.ts'
+import { compact } from '../../core/reply.ts'
+import { listText } from '../../lib/format/text.ts'
+import { quoted } from '../../lib/refusal.ts'
+import type { Audience } from '../../store/audience.ts'
+import { FIELD_NAMES } from '../../store/incident-fields.ts'
+import type { Edit, Incident, RowKind, Rows } from '../../store/record.ts'
+import type { SloRow } from '../../store/schema.ts'
+import { isNumberedSeverity } from '../../values/severity.ts'
+import { changesAnything, tidied } from './complete.ts'
+import { FREE_TEXT } from './masked.ts'
+import { isWrittenHere } from './permissions.ts'
+import { hereOf, type Reader, sloOf } from './reader.ts'
+
+type Words = readonly [field: string, text: string]
+
+const wordsIn = (row: object, fields: readonly string[]): Words[] =>
+  Object.entries(row).filter(([field, text]) => text && fields.includes(field))
+
+function incidentWordsOutside(incident: Incident, reader: Reader): Words[] {
+  const { place, mayBeOn, notedIn, severity } = incident
+  const here = hereOf(reader.viewer)
+  const slo = sloOf(incident, reader)
+  const isSeenOutside = place !== here || !!mayBeOn || (slo?.place === here && slo.shared > 0)
+  if (!isSeenOutside || incident.isRemoved) return []
+  const fields = FIELD_NAMES.filter((name) => name !== 'severity' || !isNumberedSeverity(severity ?? ''))
+  // The service of an outage that was told here stays here, since `withReadableWords` hides it.
+  const isServiceRead = incident.slo === null && place !== here
+  return wordsIn(incident, compact([...fields, notedIn !== here && 'note', isServiceRead && 'service']))
+}
+
+/** The words of a row that somebody outside the reader's closed place can read. */
+function wordsOutside(kind: RowKind, row: Rows[RowKind] | null, reader: Reader): Words[] {
+  if (!row) return []
+  switch (kind) {
+    case 'incident':
+      return incidentWordsOutside(row as Incident, reader)
+    case 'line':
+    case 'postmortem':
+      return (row as Row).sharedWith || !isWrittenHere(row, reader) ? wordsIn(row, FREE_TEXT[kind] ?? []) : []
+    case 'slo':
+      return sharingOf(row as SloRow, reader.viewer.open) > 0 ? wordsIn(row, ['name', 'service']) : []
+    default:
+      return []
+  }
+}
+
+/** Whoever types `open` or `shared` for an SLO, or presses **Share**, has said who should read it. */
+function isOrderToShare({ kind, before, after }: Edit): boolean {
+  if (kind === 'slo') return before?.shared !== after?.shared || before?.removed !== after?.removed
+  if (kind === 'incident') return !!before?.note && before.note === after?.note && before.notedIn !== after.notedIn
+  return (kind === 'line' || kind === 'postmortem') && !!before && before.sharedWith !== after?.sharedWith
+}
+
+/** For each edit, the words that it shows outside for the first time. A join only moves words, and so has none. */
+function exposedWords(edits: readonly Edit[], reader: Reader): Words[][] {
+  const known = new Set(edits.flatMap(({ kind, before }) => wordsOutside(kind, before, reader)).map(([, text]) => text))
+  return edits.map((edit) =>
+    isOrderToShare(edit) ? [] : wordsOutside(edit.kind, edit.after, reader).filter(([, text]) => !known.has(text)),
+  )
+}
+
+export const isChannelSetting = ({ kind }: Edit): boolean => kind === 'slo' || kind === 'policy' || kind === 'tracker'
+
+/** A private thread has no settings of its own, so these are the whole channel's. */
+export const changesChannelSetting = (edits: readonly Edit[], { isPrivate }: Audience): boolean =>
+  isPrivate === true && edits.some(isChannelSetting)
+
+const MOST_QUOTED = 3
+
+/** Says who else would get what these edits have. Empty if nobody new would. */
+export function exposureText(edits: readonly Edit[], reader: Reader): string {
+  if (!isClosed(reader.viewer) || reader.context.asker.isAlone) return ''
+  const texts = [...new Set(exposedWords(edits, reader).flatMap((words) => words.map(([, text]) => text)))]
+  const quotes = texts.slice(0, MOST_QUOTED).map((text) => quoted(text, 200))
+  const what = listText(compact([...quotes, texts.length > MOST_QUOTED && `${texts.length - MOST_QUOTED} more`]))
+  const who = reader.viewer.isPrivate ? 'People outside this thread' : 'Other channels'
+  return compact([
+    changesChannelSetting(edits, reader.viewer) && "That's for the whole channel, so I'd post it outside this thread.",
+    texts.length > 0 && `${who} could then read ${what}.`,
+  ]).join(' ')
+}
+
+/** The edits without the words that they'd show outside, for a model's reading, which has nobody to ask. */
+export async function withoutExposedWords(given: readonly Edit[], reader: Reader): Promise<readonly Edit[]> {
+  if (!isClosed(reader.viewer)) return given
+  const edits = await tidied(given, reader)
+  const exposed = exposedWords(edits, reader)
+  const cleared = edits.flatMap((edit, nth) => {
+    const fields = exposed[nth]?.map(([field]) => field) ?? []
+    if (fields.length === 0) return edit
+    if (edit.kind !== 'incident') return []
+    const earlier: Record<string, unknown> = { note: '', ...edit.before }
+    const kept = Object.fromEntries(fields.map((field) => [field, earlier[field] ?? null]))
+    return { ...edit, after: { ...edit.after, ...kept } } as Edit
+  })
+  return cleared.filter(changesAnything)
+}
