@@ -15,7 +15,7 @@ export interface KnownCalls {
     'term-offer': 'name' | 'meaning'
     'term-random': never
     'term-remove': 'name'
-    'term-save': 'name' | 'meaning'
+    'term-save': 'name' | 'meaning' | 'agreed'
     'topic-entries': 'topic' | 'page'
   }
   availability: {
@@ -65,7 +65,7 @@ export interface KnownCalls {
     'gate': 'slo' | 'min' | 'wait' | 'override'
     'graph': 'incident' | 'name' | 'period'
     'hours': 'name' | 'hours' | 'maintenance' | 'holidays' | 'zone'
-    'import': 'text' | 'as' | 'file' | 'ok' | 'updates' | 'dates' | 'zone' | 'length' | 'trust' | 'end' | 'share' | 'running' | 'long' | 'name' | 'state' | 'open' | 'blank' | 'also' | 'noted' | 'phases' | 'columns' | 'degraded' | 'probes' | 'states' | 'checks' | 'window' | 'same'
+    'import': 'text' | 'as' | 'file' | 'ok' | 'updates' | 'dates' | 'zone' | 'length' | 'trust' | 'end' | 'share' | 'running' | 'long' | 'name' | 'services' | 'state' | 'open' | 'blank' | 'also' | 'noted' | 'phases' | 'columns' | 'degraded' | 'probes' | 'states' | 'checks' | 'window' | 'same'
     'incidents': 'name' | 'period' | 'severity' | 'lead' | 'about' | 'missing' | 'running' | 'length' | 'teams' | 'compare' | 'figure'
     'include': 'incident' | 'name'
     'interview': 'skip' | 'unclear' | 'stop' | 'form' | 'name'

@@ -39,7 +39,7 @@ describe("a team's term", () => {
   test.each([
     ['P&L means profit and loss', 'P&L: profit and loss'],
     ['R&D means research and development', 'R&D: research and development'],
-  ])('“%s” is saved', async (said, term) => expect((await say(said)).text).toContain(`Saved. ${term}\n`))
+  ])('“%s” is saved', async (said, term) => expect((await say(`${said} || yes`)).text).toContain(`Saved. ${term}\n`))
 })
 
 describe('an earlier uptime', () => {

@@ -206,7 +206,8 @@ describe.each(ENGINES)('on $name', ({ fresh }) => {
     ['remember that ZBR means our zebra service', 'forget ZBR', 'terms', 'zebra'],
   ])('what %s stores, %s removes', async (set, remove, table, word) => {
     const rows = async () => JSON.stringify(await direct(config, `select * from ${table}`))
-    await say(set)
+    const reply = await say(set)
+    if (reply.answer.type === 'refusal') await pressFirst(reply)
     expect(await rows()).toContain(word)
     await say(remove)
     expect(await rows()).not.toContain(word)

@@ -1,9 +1,10 @@
 // The verbs of /concept: list, search, random, add and remove. The first alias that matches wins.
 
-import { ADD, type Alias, alias, EDIT, type Guess, REMOVE, slot, TEXT, WORD } from '../../core/alias.ts'
+import { ADD, type Alias, alias, EDIT, REMOVE, slot, TEXT, WORD } from '../../core/alias.ts'
 import { conceptCall } from '../../core/call.ts'
 import { usageCall } from '../../core/grammar/aliases.ts'
 import { firstWord, labelsIn, tokenize } from '../../core/grammar/tokenize.ts'
+import { oneAtATime } from './definitions.ts'
 import { isTermName } from './team-entries.ts'
 
 export const USAGE = [
@@ -40,16 +41,6 @@ function splitDefinition(text: string): { readonly name: string; readonly meanin
 const listedDefinitions = (text: string) =>
   text.split('\n').flatMap((line) => splitDefinition(line.trim().replace(/^(?:[-*•]|\d+[.)]) /, '')) ?? [])
 
-const MOST_OFFERED = 4
-
-function offerEach(list: string): Guess {
-  const offered = listedDefinitions(list).slice(0, MOST_OFFERED)
-  return {
-    question: "I save terms one at a time, so I haven't saved these. Which one should I start with?",
-    choices: Object.fromEntries(offered.map((term) => [term.name, conceptCall('term-offer', term)])),
-  }
-}
-
 const DEFINITIONS = slot((text) => listedDefinitions(text).length > 1)
 const DEFINITION = slot((text) => splitDefinition(text) !== undefined)
 /** `term=PDP definition=…` has options that don't exist, so what it would save is shown first. */
@@ -73,7 +64,7 @@ export const ALIASES: readonly Alias[] = [
   alias([['list', 'share'], ENTRY], (term) => conceptCall('show', { term })),
   alias([['search', 'find', 'lookup'], ['for', ''], TEXT], (term) => `/concept ${term}`),
   alias(['random'], () => conceptCall('term-random')),
-  alias([['define', ...ADD], DEFINITIONS], offerEach),
+  alias([['define', ...ADD], DEFINITIONS], (list) => oneAtATime(listedDefinitions(list))),
   alias([['add', 'define'], NEW_DEFINITION], (text) => conceptCall('term-save', splitDefinition(text))),
   alias([['define', ...ADD, ...EDIT], DEFINITION], (text) => conceptCall('term-offer', splitDefinition(text))),
   alias([ADD, slot((text) => /^[\p{Lu}\d]{2,}$/u.test(text)), ['means', 'is', ''], TEXT], (name, meaning) =>

@@ -10,11 +10,14 @@ interface Definition {
   readonly name: string
   readonly meaning: string
   readonly isSure: boolean
+  /** It begins with an order, such as "remember that". */
+  readonly isRequested?: true
 }
 
 const REQUEST = /^(?:please )?(?:remember(?: that)?|define|the (?:term|word))[:,]? /i
 const ASIDE = /^(?:(?:btw|fyi|nines|no|actually|for us|in our team)[:,]? )(?!means )/i
-const SENTENCE = /^(.{1,60}?) (means|now means|stands for|is short for|is our (?:name|word|term) for):? (.+)$/i
+const SENTENCE =
+  /^(.{1,60}?) (means|now means|also means|stands for|also stands for|is short for|is our (?:name|word|term) for):? (.+)$/i
 const QUOTED = /^["'`*_]{1,3}(.+?)["'`*_]{1,3}$/
 /** A number or a length of time, which P1 and 2FA are not. */
 const FIGURE = /(?:^| )[-+~]?[\d.,:]+(?:%|[smhdwx]|xx|ms|mins?)?(?= |$)/i
@@ -27,8 +30,8 @@ const WRITTEN_AS_NAME = /\p{L}&?[\p{Lu}\d]/u
 /** "Means" far more often states a consequence ("that means we're over budget"), so only what clearly names something is sure. */
 export function parseDefinition(said: string, library: Library): Definition | undefined {
   const line = oneLine(said).replace(ASIDE, '')
-  const [, subject, verb = '', meaning] = SENTENCE.exec(line.replace(REQUEST, '')) ?? []
-  if (subject === undefined || meaning === undefined || /\?(?!\w)/.test(meaning)) return undefined
+  const [, subject, verb = '', given] = SENTENCE.exec(line.replace(REQUEST, '')) ?? []
+  if (subject === undefined || given === undefined || /\?(?!\w)/.test(given)) return undefined
   const inQuotes = QUOTED.exec(subject)?.[1]
   const name = inQuotes ?? subject.replace(/^the /i, '')
   // "R&D" is one word.
@@ -38,8 +41,10 @@ export function parseDefinition(said: string, library: Library): Definition | un
   if (inQuotes === undefined && [list[0], list.at(-1)].some((word) => isStop(word ?? ''))) return undefined
   // "Tier 1" is a name, "47 minutes" isn't.
   if (FIGURE.test(name.replace(/ \d$/, ''))) return undefined
-  const isOurs = library.isName(name) && !library.teamTerm(name)
-  if (isRequested) return { name, meaning, isSure: !isOurs }
+  const known = library.teamTerm(name)
+  const meaning = known && /^also/i.test(verb) ? `${known.text}, or ${given}` : given
+  const isOurs = library.isName(name) && !known
+  if (isRequested) return { name, meaning, isSure: !isOurs, isRequested }
   const isMarked = inQuotes !== undefined || WRITTEN_AS_NAME.test(name) || !/means/i.test(verb)
   if (CLAUSE.test(meaning) || FIGURE.test(meaning))
     return isMarked && !isOurs && !/^(?:what|how|which)\b/i.test(meaning) ? { name, meaning, isSure: false } : undefined
@@ -51,6 +56,28 @@ export function parseDefinition(said: string, library: Library): Definition | un
   if (isOurs || !/^(?:our|the|an?) /i.test(meaning)) return undefined
   return { name, meaning, isSure: /^our /i.test(meaning) && list.some((word) => !library.search.knows(word)) }
 }
+
+const BEFORE_DEFINITION = /(?:[,;.]? and |[,;.] |\n)(?=(?:\S+ ){1,4}(?:means|stands for|is short for)\b)/i
+
+/** The definitions of a text that has nothing else, as in "FOO means our shop, and BAR means our till". */
+export function parseDefinitions(said: string, library: Library): Definition[] {
+  const all = said.split(BEFORE_DEFINITION).map((part) => parseDefinition(part, library))
+  return all.every((each) => each !== undefined) ? all : []
+}
+
+const MOST_OFFERED = 4
+
+/** The question for several definitions in one message, with a button's call for each by its label. */
+export function oneAtATime(all: readonly Pick<Definition, 'name' | 'meaning'>[]) {
+  const offers = all
+    .slice(0, MOST_OFFERED)
+    .map(({ name, meaning }) => [name, conceptCall('term-offer', { name, meaning })])
+  return {
+    question: "I save terms one at a time, so I haven't saved these. Which one should I start with?",
+    choices: Object.fromEntries(offers) as Record<string, Call>,
+  }
+}
+
 export const OUR_TERMS =
   /^(?:(?:what are|list|show|show me) )?(?:our|our own|our team's|team) (?:terms|words|glossary)\W*$/i
 

@@ -2,18 +2,22 @@
 
 import { z } from 'zod'
 import { isOfCompany } from '../../core/access/checks.ts'
-import { isConfined } from '../../core/access/viewer.ts'
-import { conceptCall } from '../../core/call.ts'
+import { isClosed } from '../../core/access/rules.ts'
+import { isConfined, loadViewer } from '../../core/access/viewer.ts'
+import { type Call, conceptCall } from '../../core/call.ts'
 import type { Overwrite } from '../../core/command.ts'
 import type { Context } from '../../core/context.ts'
-import { needed } from '../../core/option.ts'
+import { needed, optional } from '../../core/option.ts'
 import { checkOwner, namesOf } from '../../core/people.ts'
+import { confirmation } from '../../core/refusals.ts'
 import { type Block, bold, buttons, code, person, type Reply, text } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { plural } from '../../lib/format/numbers.ts'
+import { maskSecrets } from '../../lib/format/secrets.ts'
 import { oneLine } from '../../lib/format/text.ts'
 import { quoted, Refusal } from '../../lib/refusal.ts'
 import type { TermRow } from '../../store/schema.ts'
+import { yesOrNo } from '../../values/choice.ts'
 import type { ValueKind } from '../../values/kind.ts'
 import { plainText } from '../../values/literals.ts'
 import { defineCall, showCall } from './calls.ts'
@@ -47,10 +51,14 @@ const termName: ValueKind<string> = {
   },
 }
 const nameOption = needed(termName, 'The term')
+const definition = plainText('definition', LONGEST_MEANING, EXAMPLE)
 const meaningOption = needed<string>(
-  { ...plainText('definition', LONGEST_MEANING, EXAMPLE), prose: true },
+  { ...definition, prose: true, read: (given, context) => maskSecrets(definition.read(given, context)) },
   'What it means',
 )
+
+/** Saves a term whose readers somebody has agreed to. */
+const agreedCall = (name: string, meaning: string): Call => conceptCall('term-save', { name, meaning, agreed: 'yes' })
 
 const audience = ({ asker }: Context): string =>
   asker.isAlone
@@ -65,6 +73,13 @@ async function openTerm(name: string, { asker, store }: Context) {
   const before = all.find(({ key }) => key === nameKey(name))
   if (before) await checkOwner(asker, before.setBy, `defined ${before.title}`, EXAMPLE)
   return { terms, before, isFull: !before && all.length >= MOST_TERMS }
+}
+
+/** Throws a Refusal that asks first if the term would take words out of a closed place. */
+async function askInClosedPlace(name: string, meaning: string, context: Context): Promise<void> {
+  if (context.asker.isAlone || !isClosed(await loadViewer(context))) return
+  const question = `Should I save ${name} as a term? Every member of this workspace could then read ${quoted(meaning, LONGEST_MEANING)}.`
+  throw confirmation(question, agreedCall(name, meaning))
 }
 
 export const termSubcommands = {
@@ -82,8 +97,8 @@ export const termSubcommands = {
     run: ({ name, meaning }, context): TermReply => ({
       private: true,
       blocks: [
-        text('Should I save this as a term for your team?\n', bold(name), `: ${meaning}`),
-        ...buttons([context.button('Save it', conceptCall('term-save', { name, meaning }))]),
+        text(`Should I save this as a term for your team? ${audience(context)}\n`, bold(name), `: ${meaning}`),
+        ...buttons([context.button('Save it', agreedCall(name, meaning))]),
       ],
       answer: { type: 'team-term', act: 'asked', name },
     }),
@@ -105,7 +120,7 @@ export const termSubcommands = {
             'Define a term',
             about,
             [field],
-            conceptCall('term-save', { name }),
+            conceptCall('term-save', { name, agreed: 'yes' }),
             conceptCall('term-edit', { name }),
           ),
         ],
@@ -120,12 +135,13 @@ export const termSubcommands = {
     hidden: 'askable',
     changes: true,
     options: { name: nameOption, meaning: meaningOption },
+    plumbing: { agreed: optional(yesOrNo, 'The question has said who can look it up') },
     async overwrites({ name, meaning }, context): Promise<Overwrite | undefined> {
       const { before } = await openTerm(name, context)
       if (!before || before.text === oneLine(meaning)) return undefined
       return { values: [before.text], question: `Should I replace ${quoted(before.text)} with ${quoted(meaning)}?` }
     },
-    async run({ name, meaning }, context): Promise<TermReply> {
+    async run({ name, meaning, agreed }, context): Promise<TermReply> {
       const { workspace, person: setBy, now } = context.asker
       const { terms, before, isFull } = await openTerm(name, context)
       if (isFull)
@@ -134,6 +150,7 @@ export const termSubcommands = {
           `I can keep ${MOST_TERMS} terms for your team. Remove one first.`,
           '/concept our terms',
         )
+      if (agreed !== 'yes') await askInClosedPlace(name, meaning, context)
       const row = {
         workspace,
         key: nameKey(name),
@@ -176,7 +193,7 @@ export const termSubcommands = {
         throw new Refusal('unknown-term', `Your team has no term called ${quoted(name)}.`, '/concept our terms')
       await terms.remove(before.workspace, before.key)
       context.termCache.invalidate(before.workspace)
-      const undo = context.button('Undo', conceptCall('term-save', { name: before.title, meaning: before.text }))
+      const undo = context.button('Undo', agreedCall(before.title, before.text))
       return {
         private: true,
         blocks: [text("I've removed ", bold(before.title), " from your team's terms."), ...buttons([undo])],

@@ -15,6 +15,7 @@ import {
   withReceipt,
   writeFor,
 } from '../../core/run/answer.ts'
+import { parseDefinition } from '../../features/concepts/definitions.ts'
 import { asReport } from '../forms/announcement.ts'
 import { isReportWithoutSlo } from '../forms/answer.ts'
 import { hasChoices, quotesNothing } from '../interview/next.ts'
@@ -75,6 +76,9 @@ async function answerIn(text: string, context: Context): Promise<Answer | undefi
 
 /** Words without a value only answer the open question if they ask for nothing else. */
 async function answerUnlessRequest(answer: Answer, text: string, turn: AnswerTurn): Promise<Answered> {
+  // A term is for the whole workspace, and "TITAN means our plan to buy Acme" may only explain a cause.
+  const definition = parseDefinition(text, turn.context.library)
+  if (definition && !definition.isRequested) return answerInterview(answer, text, turn)
   const asRequest = await answerBy([readPlainForm, ...REQUESTS], text, turn)
   // "We should test release builds" only looks like a question about an SLO.
   const isAction = answer.call.raw.actions && asRequest?.event.code === 'which-slo'

@@ -2,6 +2,7 @@
 
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { openBot, remembering } from '../../support/world.ts'
+import type { Seen } from '../contract.ts'
 import { payload } from './payloads.ts'
 import { mentioned, type Running, run } from './run-bot.ts'
 import type { Fields } from './web-api.ts'
@@ -97,7 +98,8 @@ test("another company reads the channel's own SLOs and nothing else, and changes
 }, async () => {
   for (const line of ['/slo set billing 99.9 30d shared', '/slo log billing 5m'])
     await command(line, { channel_id: 'C2', user_id: slack.slack.api.people.ada })
-  await mention('remember that ZBR means our zebra service', {}, {})
+  const [asked] = await slack.command('/concept add ZBR = our zebra service')
+  await slack.press(asked as Seen, 'Yes', slack.slack.api.people.ada)
   const from = (user_team: string, text: string) => mention(text, { user_team }, { is_ext_shared_channel: true })
 
   for (const [asked, found] of [

@@ -59,6 +59,7 @@ test("with another company in the channel, it gets no other channel's SLO and no
   await chat.say('/slo set name=vault target=99 shared=yes || /slo log vault 09:00-09:37', elsewhere)
   const raw = { name: 'ledgerd', meaning: 'our billing daemon' }
   await chat.send({ call: { command: 'concept', form: 'term-save', raw } }, elsewhere)
+  await chat.say('yes', elsewhere)
   async function ask(more: Partial<Asker>): Promise<string> {
     model.says({ commands: ['/slo incidents name=vault', '/concept ledgerd'] }, { text: 'No.' })
     await chat.say('anything on vault or ledgerd?', more)

@@ -66,7 +66,7 @@ describe('help', () => {
 
   test.each(commands.flatMap(({ usage = [] }) => usage))('shows %s, which works', async (line) => {
     const team = await openTeam()
-    await team.say('/concept add PDP = a page')
+    await team.agree('/concept add PDP = a page')
     if (line.includes(' answer ')) await team.say('/quiz now')
     if (line.includes(' end ')) await team.say('/slo log checkout since 16:50')
     expect((await team.agree(line)).answer.type).not.toBe('refusal')
@@ -140,9 +140,9 @@ describe('a verb', () => {
     ['/incident declare sev1 checkout || /slo incidents sev1', /#2/],
     ['/concept status page', /^Status page/],
     ['/concept search cache', /^Cach/],
-    ['/concept add PDP = product detail page || /concept pdp', /PDP: product detail page/],
-    ['/concept add list price = before discounts || /concept list price', /before discounts/],
-    ['/concept add PDP: a page || /concept remove PDP', /removed PDP/],
+    ['/concept add PDP = product detail page || yes || /concept pdp', /PDP: product detail page/],
+    ['/concept add list price = before discounts || yes || /concept list price', /before discounts/],
+    ['/concept add PDP: a page || yes || /concept remove PDP', /removed PDP/],
     ['/quiz status', /09:00/],
     ['/quiz time 10:30', /10:30 Berlin time, weekdays/],
     ['/quiz kubernetes', /You can use.*practice/],

@@ -32,8 +32,11 @@ test.each([
     expect(await chat.press(card, label, 'another')).toMatchObject([
       { to: 'asker', text: expect.stringContaining('only they or an admin') },
     ])
-  for (const name of ['**FOO**', '_FOO_'])
-    expect((await first(chat.mention(`${name} means our shop`))).text).toMatch(/^Saved. FOO: our shop/)
+  // This bot doesn't know that its channel is public.
+  for (const name of ['**FOO**', '_FOO_']) {
+    const asked = await first(chat.mention(`${name} means our shop`))
+    expect((await chat.press(asked, 'Yes')).map(({ text }) => text).join('\n')).toMatch(/^Saved. FOO: our shop/m)
+  }
 
   const again = await first(chat.press(card, 'Remove'))
   expect(again.text).toContain('Should I remove FOO, “our shop”?')
@@ -56,7 +59,7 @@ test('on Slack a definition stays text, loses no mention unannounced, and stays 
   )
   const saved = await say('FOO means our shop* <!channel> <#C123|shop> <http://example.org|example.org>')
   expect(JSON.stringify((saved.handle as Handle).blocks)).toContain(
-    '{"type":"text","text":": our shop* @channel #shop example.org',
+    'could then read “our shop* @channel #shop example.org',
   )
   expect((await say('what is FOO?', { team_id: 'T2', context_team_id: 'T2' })).text).toContain("don't know")
 })

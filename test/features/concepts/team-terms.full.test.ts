@@ -4,6 +4,7 @@ import { beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import type { Asker } from '../../../src/core/asker.ts'
 import { formOf } from '../../../src/core/reply.ts'
 import { storedTerms } from '../../../src/features/concepts/queries.ts'
+import { placeStates } from '../../../src/store/place-states.ts'
 import { asker, openBot } from '../../support/world.ts'
 import { labelsOf, openQuizWorld, type QuizWorld } from '../quiz/world.ts'
 
@@ -15,8 +16,9 @@ let count = 0
 beforeAll(async () => {
   world = await openQuizWorld()
 })
-beforeEach(() => {
+beforeEach(async () => {
   here = { workspace: `W${++count}`, conversation: { id: 'T' }, names: async () => new Map([['U1', 'Ada']]) }
+  await (await world.parts.store()).use(placeStates).note(asker(here), { visibility: 'public', name: 'team' }, 0)
 })
 const say = (line: string, who: Partial<Asker> = {}) => world.say(line, { ...here, ...who })
 const stored = async (): Promise<string[]> =>
@@ -31,10 +33,26 @@ describe('a sentence', () => {
     ['remember: blue button means the page that drains a region', 'blue button: the page that drains a region'],
     ['remember that tier 1 means we page at night', 'tier 1: we page at night'],
     ['gandalf means our login proxy', 'gandalf: our login proxy'],
+    ['DBX means our database with password=hunter2secret99', 'DBX: our database with password=<masked-secret>'],
   ])('defines a term: %s', async (line, saved) => {
     await say(line)
     expect(await stored()).toEqual([saved])
   })
+
+  test('adds a second meaning to the first', async () => {
+    await say('AD means Active Directory')
+    await say('AD also means application delivery')
+    expect(await stored()).toEqual(['AD: Active Directory, or application delivery'])
+  })
+
+  test.each([', and ', '. ', '\n'])(
+    'with two terms parted by %j saves neither as a part of the other',
+    async (between) => {
+      const asked = await say(`PDX means parcel dispatch exchange${between}TLR means tariff ledger reconciler`)
+      expect(labelsOf(asked.reply)).toEqual(['PDX', 'TLR'])
+      expect(await stored()).toEqual([])
+    },
+  )
 
   test.each([
     "that means we're over budget",
