@@ -16,6 +16,8 @@ const again = (dice: number): number => Math.floor(dice / 101)
 export const seesTeam = ({ markers }: Company, team: Channel, place: Place, isMember = true): boolean =>
   !team.isDeleted && markers.some((each) => each.word === team.slo && maySee(each, place, isMember))
 
+export const termFor = (word: string): string => `${word.slice(-3).toUpperCase()}X`
+
 const isWholeChannel = ({ channel, privateThread }: Place): boolean => channel.id !== 'direct' && !privateThread
 
 async function expectSaved(saving: ReturnType<Company['order']>, { story }: Company): Promise<void> {
@@ -98,6 +100,55 @@ const decide =
     await expectSaved(company.order(lineFor(word, place.channel, on?.number), place), company)
   }
 
+/**
+ * Somebody types words for other readers, mostly in a closed place, and agrees to half of the questions. Those words are only others'
+ * if they were typed in the open, or after a Yes that has said so.
+ * @param lineFor the line to type. It may prepare a row in #base, whose readers the words would get.
+ */
+const forOthers =
+  (kind: string, lineFor: (word: string, company: Company, base: Place) => Promise<string>): Step =>
+  async (company, dice) => {
+    const [base, ...others] = company.living() as [Place, ...Place[]]
+    const closed = others.filter(({ channel, privateThread }) => privateThread || !isOpen(channel))
+    const place = pick(dice % 4 > 0 ? closed : others, again(dice))
+    const marker = company.mark('draft', place)
+    const say = await lineFor(marker.word, company, base)
+    const got = await company.send({ say }, place)
+    company.story.push(`${got.who.place}> ${say}`)
+    const warns = got.text.includes('could then read') && got.text.includes(marker.word)
+    const isAgreed = warns && again(again(dice)) % 2 === 0 && (await agreeing(company, place)(got))
+    const isSaved = isAgreed || (!closed.includes(place) && got.answer.type !== 'refusal')
+    const on = { number: Number(/incident=(\d+)/.exec(say)?.[1]), team: base.channel }
+    if (isSaved) Object.assign(marker, { ...base, privateThread: undefined, kind, ...(on.number && { on }) })
+    // A term is no channel's, so even its own guests don't get it.
+    if (isSaved && kind === 'term') Object.assign(marker, { channel: { id: 'workspace', isPrivate: false } })
+  }
+
+/** Corrects what #base has written on a new incident. */
+const correcting =
+  (first: string, correction: (word: string) => string) =>
+  async (word: string, company: Company, base: Place): Promise<string> => {
+    const on = await logIncident(company, base, base.channel)
+    await expectSaved(company.order(`${first} incident=${on?.number}`, base), company)
+    return `${correction(word)} incident=${on?.number}`
+  }
+
+/** A private thread's setting is its channel's, so it stays in the thread until a Yes that says so. */
+const setInPrivateThread =
+  (lineFor: (word: string) => string): Step =>
+  async (company, dice) => {
+    const place = company.living().find(({ privateThread }) => privateThread)
+    if (!place) return
+    const marker = company.mark('draft', place)
+    const got = await company.send({ say: lineFor(marker.word) }, place)
+    company.story.push(`${got.who.place}> ${lineFor(marker.word)}`)
+    const isAgreed = got.text.includes('whole channel') && dice % 2 === 0 && (await agreeing(company, place)(got))
+    if (!isAgreed) return
+    for (const older of company.markers.filter((each) => each.kind === 'policy' && each.channel === place.channel))
+      Object.assign(older, { kind: 'setting' })
+    Object.assign(marker, { kind: 'setting', privateThread: undefined })
+  }
+
 export const WRITES: Readonly<Record<string, Step>> = {
   ...Object.fromEntries([...LINE_KINDS, 'title'].map((kind) => [`${kind} line`, addLine(kind)])),
   note: addNote,
@@ -106,6 +157,23 @@ export const WRITES: Readonly<Record<string, Step>> = {
   override: decide('override', (word, { slo }) => `/slo override ${slo} 30m the llama ${word} hotfix`),
   exclusion: decide('exclusion', (word, _, number) => `/slo exclude ${number} the llama ${word} contract`),
   policy: decide('policy', (word) => `/slo policy Below 99% of the budget left, only ${word} fixes ship.`),
+  term: forOthers('term', async (word) => `${termFor(word)} means our ${word} plan`),
+  'corrected note': forOthers(
+    'incident note',
+    correcting('/slo edit note=investigating', (word) => `/slo edit note="the llama ${word} pool"`),
+  ),
+  'corrected line': forOthers(
+    'cause',
+    correcting('/slo note kind=cause text="unknown"', (word) => `/slo line line="cause 1" text="the ${word} pool"`),
+  ),
+  lead: forOthers(
+    'lead',
+    correcting('/slo edit severity=SEV3', (word) => `/slo edit lead=${word}`),
+  ),
+  "a thread's policy": setInPrivateThread(
+    (word) => `/slo policy Below 99% of the budget left, only ${word} fixes ship.`,
+  ),
+  "a thread's tracker": setInPrivateThread((word) => `/slo tracker https://github.com/acme/${word}`),
 }
 
 /** #base stays as it is, so that there's always an SLO to log on. */
@@ -138,6 +206,8 @@ export const EVENTS: Readonly<Record<string, Step>> = {
     company.story.push(`${channel.id} turns ${channel.isPrivate ? 'private' : 'public'}`)
     // Only the sweep finds that out.
     await company.wait(4)
+    // If that has failed, it tries again a minute later.
+    await company.wait(1)
   }),
   close: onChannel(async (channel, company) => {
     await company.order('/slo share off', { channel })

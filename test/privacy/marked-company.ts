@@ -3,8 +3,10 @@
 import { expect } from 'vitest'
 import type { Input } from '../../src/core/input.ts'
 import type { Button } from '../../src/core/reply.ts'
-import { GUEST, openTeam, type Who } from '../support/team.ts'
+import { GUEST, openTeam, type Team, type Who } from '../support/team.ts'
 import { type Channel, isAmongMembers, type Marker, maySee, type Place } from './rules.ts'
+
+type Got = Awaited<ReturnType<Team['send']>> & { readonly thread: string }
 
 export type Role = 'member' | 'guest' | 'outsider'
 
@@ -32,7 +34,27 @@ const newChannels = (): Channel[] => [
   { id: 'connect', slo: wordFor(5), isPrivate: false, hasOtherCompany: true },
 ]
 
+export const PLATFORM_FAILED = 'The platform has failed.'
+
+/** Fails one call to the platform when it's told to. */
+function createOutage() {
+  let callsLeft = Number.POSITIVE_INFINITY
+  let failures = 0
+  return {
+    failAfter(calls: number): void {
+      callsLeft = calls
+    },
+    failures: (): number => failures,
+    async call<T>(answer: T): Promise<T> {
+      if (callsLeft-- !== 0) return answer
+      failures++
+      throw new Error(PLATFORM_FAILED)
+    },
+  }
+}
+
 export async function openCompany() {
+  const platform = createOutage()
   const channels = newChannels()
   const direct: Channel = { id: 'direct', isPrivate: true }
   const channelOf = (id: string): Channel => channels.find((each) => each.id === id) ?? direct
@@ -46,12 +68,12 @@ export async function openCompany() {
       channels: {
         async describe(_, id) {
           const channel = channels.find((each) => each.id === id && !each.isDeleted)
-          return channel && { id, name: id, isPrivate: channel.isPrivate }
+          return platform.call(channel && { id, name: id, isPrivate: channel.isPrivate })
         },
       },
       readers: {
-        hasGuests: async (_, id) => channelOf(id).hasGuests === true,
-        hasOutsiders: async (_, id) => channelOf(id).hasOtherCompany === true,
+        hasGuests: (_, id) => platform.call(channelOf(id).hasGuests === true),
+        hasOutsiders: (_, id) => platform.call(channelOf(id).hasOtherCompany === true),
       },
     },
   )
@@ -85,21 +107,26 @@ export async function openCompany() {
         ? { place: privateThread, channel: channel.id, isPrivateThread: true, thread: privateThread }
         : { place: channel.id, thread }),
       direct: channel === direct,
-      hasGuests: async () => channel.hasGuests === true,
-      hasOutsiders: async (other) => (other ? channelOf(other) : channel).hasOtherCompany === true,
+      isRestricted: (person) => platform.call(person === undefined ? role === 'guest' : person === GUEST.person),
+      hasGuests: () => platform.call(channel.hasGuests === true),
+      hasOutsiders: (other) => platform.call((other ? channelOf(other) : channel).hasOtherCompany === true),
     }
   }
 
-  async function send(input: Input, place: Place, role: Role = 'member', thread = `thread-${threads++}`) {
+  /** Whoever is refused because the platform has failed tries again. */
+  async function send(input: Input, place: Place, role: Role = 'member', thread = `thread-${threads++}`): Promise<Got> {
+    const failures = platform.failures()
     const got = await team.send(input, whoOf(place, role, thread))
+    const hasFailed = platform.failures() > failures
     const isForMembers = role === 'member' && (got.to === 'asker' || isAmongMembers(place.channel))
     const what = `The ${got.to}'s answer to a ${role}'s ${JSON.stringify(input)} in ${got.who.place}`
     expectNoLeak(got.reply, place, isForMembers, what, wordsIn(input))
-    if (isAmongMembers(place.channel)) expect(got.text, what).not.toContain('Only you see this')
+    if (hasFailed) story.push(`The platform fails during ${JSON.stringify(input)}: ${got.text}`)
+    if (hasFailed && got.answer.type === 'refusal') return send(input, place, role, thread)
+    if (!hasFailed && isAmongMembers(place.channel)) expect(got.text, what).not.toContain('Only you see this')
     shownButtons.push(...got.buttons.map((button) => ({ ...button, place })))
     return { ...got, thread }
   }
-  type Got = Awaited<ReturnType<typeof send>>
 
   /** Undefined if there's no such button. */
   async function press(got: Got | undefined, label: RegExp, place: Place): Promise<Got | undefined> {
@@ -154,7 +181,22 @@ export async function openCompany() {
   }
 
   const living = (): Place[] => places.filter(({ channel }) => !channel.isDeleted)
-  return { team, markers, story, shownButtons, living, mark, describe, send, press, order, wait, checkCards, read }
+  return {
+    team,
+    platform,
+    markers,
+    story,
+    shownButtons,
+    living,
+    mark,
+    describe,
+    send,
+    press,
+    order,
+    wait,
+    checkCards,
+    read,
+  }
 }
 
 export type Company = Awaited<ReturnType<typeof openCompany>>

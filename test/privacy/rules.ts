@@ -35,7 +35,7 @@ export const isSamePlace = (one: Place, other: Place): boolean =>
 
 export function maySee(marker: Marker, place: Place, isMember: boolean): boolean {
   // A private thread uses its channel's SLOs, with their policy.
-  const isFromHere = ['slo', 'policy'].includes(marker.kind)
+  const isFromHere = ['slo', 'policy', 'setting'].includes(marker.kind)
     ? marker.channel === place.channel
     : isSamePlace(marker, place)
   const isWorkspaces = marker.isShared || (isOpen(marker.channel) && !marker.privateThread)

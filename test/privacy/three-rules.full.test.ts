@@ -1,18 +1,21 @@
-// Nobody gets a row that the three rules keep from them, and everybody else does, whatever has happened to its channel. SEED=7 tries
-// other companies.
+// Nobody gets a row that the three rules keep from them, and everybody else does, whatever has happened to its channel and whichever
+// call to the platform has failed. SEED=7 tries other companies.
 
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { LESSONS, NOTES } from '../../src/features/record/line-kinds.ts'
+import { takeFaults } from '../support/faults.ts'
 import '../support/seed.ts'
-import { EVENTS, type Step, seesTeam, WRITES } from './company-steps.ts'
-import { type Company, openCompany, type Role, wordsIn } from './marked-company.ts'
+import { EVENTS, type Step, seesTeam, termFor, WRITES } from './company-steps.ts'
+import { type Company, openCompany, PLATFORM_FAILED, type Role, wordsIn } from './marked-company.ts'
 import { type Marker, maySee, type Place } from './rules.ts'
 
 const QUESTIONS = [
   '/slo',
   '/slo deploy',
   '/slo policy',
+  '/slo tracker',
+  '/concept our plan',
   '/slo incidents',
   '/slo incidents teams=all',
   '/slo actions teams=all',
@@ -46,6 +49,8 @@ const MOST_CHANGED = 4
 /** These buttons are a member's way to show more people something. */
 const SHARES = /^(Share|Always answer here)$/
 const MOST_PRESSES = 25
+/** One of this many calls to the platform fails in each step, which makes fewer than that. */
+const MOST_CALLS = 41
 
 /** Beside another company, a member only gets more if the reply's words differ, and a summary has no lessons or notes. */
 function partWith(kind: string): string {
@@ -56,6 +61,8 @@ function partWith(kind: string): string {
 /** The question that has to show a marker to somebody who may see it. Undefined if they can't find what it's about. */
 function questionFor(marker: Marker, company: Company, place: Place, isMember: boolean): string | undefined {
   const { kind, on, channel } = marker
+  if (kind === 'draft' || kind === 'setting') return undefined
+  if (kind === 'term') return `/concept ${termFor(marker.word)}`
   if (kind === 'upload') return '/nines documents'
   if (!seesTeam(company, on?.team ?? channel, place, isMember)) return undefined
   if (kind === 'slo') return '/slo teams=all'
@@ -74,8 +81,9 @@ async function askEverything(company: Company, place: Place, role: Role): Promis
   const ofIncidents = markers.flatMap(({ on }) =>
     on ? [`/slo review ${on.number}`, `/slo postmortem ${on.number}`] : [],
   )
+  const ofDrafts = markers.flatMap(({ kind, word }) => (kind === 'draft' ? `/concept ${termFor(word)}` : []))
   const got = new Map<string, string[]>()
-  for (const say of new Set([...QUESTIONS, ...ofIncidents, ...questions.values()]))
+  for (const say of new Set([...QUESTIONS, ...ofIncidents, ...ofDrafts, ...questions.values()]))
     if (say) got.set(say, wordsIn((await company.send({ say }, place, role)).reply))
   const missed = [...questions].filter(([{ word }, say]) => say && !got.get(say)?.includes(word))
   const who = `A ${role} in ${place.privateThread ?? place.channel.id}`
@@ -125,14 +133,18 @@ const history = fc
   .map((parts) => parts.flat())
 
 test('everybody gets the rows that they may read, and nobody gets any other', { timeout: 600_000 }, async () => {
-  const property = fc.property(history, async (steps) => {
+  const property = fc.asyncProperty(history, async (steps) => {
     const company = await openCompany()
     for (const place of company.living().slice(0, -2))
       for (const line of ['/slo weekly mon 09:00', '/slo monthly on']) await company.order(line, place)
     for (const [name, roll] of steps) {
+      company.platform.failAfter(roll % MOST_CALLS)
       await ((WRITES[name] ?? EVENTS[name]) as Step)(company, roll)
       await company.wait(1)
     }
+    expect(company.platform.failures()).toBeGreaterThan(0)
+    company.platform.failAfter(Number.POSITIVE_INFINITY)
+    expect(takeFaults().filter((fault) => !String(fault).includes(PLATFORM_FAILED))).toEqual([])
     // An override hides its policy's words until it ends.
     await company.wait(30)
     company.checkCards()
