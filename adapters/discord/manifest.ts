@@ -4,7 +4,10 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import {
+  type APIApplication,
+  ApplicationIntegrationType,
   DiscordAPIError,
+  OAuth2Scopes,
   PermissionsBitField,
   REST,
   type RESTPutAPIApplicationCommandsJSONBody,
@@ -27,6 +30,7 @@ import { MESSAGE_MENU } from '../../src/core/platform/message-menu.ts'
 import { cut } from '../../src/lib/format/text.ts'
 import { ConfigError } from '../../src/lib/runtime/config.ts'
 import { type DiscordConfig, TOKEN_REJECTED } from './config.ts'
+import { reasonOf } from './errors.ts'
 import { LIMITS } from './limits.ts'
 
 // Numbers of the API: interactions/application-commands.
@@ -145,13 +149,13 @@ function toOption(name: string, { kind, about, needed, none }: Option<unknown>):
   }
 }
 
+const restFor = ({ token, apiUrl }: DiscordConfig): REST =>
+  new REST({ version: '10', api: apiUrl, retries: 1, timeout: 15_000 }).setToken(token)
+
 /** Uploads the list if it differs from Discord's. An upload replaces the whole list. Resolves to a line that says what was done. */
-export async function uploadCommands(
-  { token, applicationId, apiUrl }: DiscordConfig,
-  commands: Commands,
-  prefix: string,
-): Promise<string> {
-  const rest = new REST({ version: '10', api: apiUrl, retries: 1, timeout: 15_000 }).setToken(token)
+export async function uploadCommands(config: DiscordConfig, commands: Commands, prefix: string): Promise<string> {
+  const { applicationId, apiUrl } = config
+  const rest = restFor(config)
   const route = Routes.applicationCommands(applicationId)
   const wanted = commandList(commands, prefix)
   try {
@@ -182,6 +186,28 @@ const PERMISSIONS = new PermissionsBitField([
   'AttachFiles',
   'ReadMessageHistory',
 ])
+
+/**
+ * By default, "Add App" on the bot's profile only installs its commands. This makes it add the bot too, and keeps what else is set.
+ * Resolves to a line that says what was done, if anything.
+ */
+export async function setDefaultInstall(config: DiscordConfig): Promise<string | undefined> {
+  const rest = restFor(config)
+  try {
+    const { integration_types_config: types = {} } = (await rest.get(Routes.currentApplication())) as APIApplication
+    const { scopes = [], permissions = '0' } =
+      types[ApplicationIntegrationType.GuildInstall]?.oauth2_install_params ?? {}
+    const needed = [OAuth2Scopes.Bot, OAuth2Scopes.ApplicationsCommands]
+    const granted = new PermissionsBitField(BigInt(permissions))
+    if (needed.every((scope) => scopes.includes(scope)) && granted.has(PERMISSIONS)) return undefined
+    const params = { scopes: [...new Set([...scopes, ...needed])], permissions: `${granted.add(PERMISSIONS).bitfield}` }
+    const forServers = { [ApplicationIntegrationType.GuildInstall]: { oauth2_install_params: params } }
+    await rest.patch(Routes.currentApplication(), { body: { integration_types_config: { ...types, ...forServers } } })
+    return '"Add App" on the bot\'s profile now adds it to a server.'
+  } catch (error) {
+    return `I couldn't make "Add App" on the bot's profile add it to a server (${reasonOf(error).replaceAll('\n', ' ')}). Add the scope "bot" under "Default Install Settings", on the application's "Installation" page.`
+  }
+}
 
 /** Adds the bot to a server, with the scopes and permissions that it needs. */
 export const installLink = ({ applicationId }: DiscordConfig): string =>

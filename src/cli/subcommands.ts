@@ -116,9 +116,11 @@ const subcommands: Readonly<Record<string, CliSubcommand>> = {
       const { core, discord } = read()
       if (!discord)
         throw new ConfigError(['DISCORD_TOKEN and DISCORD_APPLICATION_ID: set both first. See docs/install.md'])
-      const { installLink, uploadCommands } = await import('../../adapters/discord/manifest.ts')
+      const { installLink, setDefaultInstall, uploadCommands } = await import('../../adapters/discord/manifest.ts')
       const { commands } = await import('../features/index.ts')
       process.stdout.write(`${await uploadCommands(discord, commands, core.prefix)}\n`)
+      const aboutInstall = await setDefaultInstall(discord)
+      if (aboutInstall) process.stdout.write(`${aboutInstall}\n`)
       process.stdout.write(`To add the bot to a server, open ${installLink(discord)}\n`)
       return 0
     },

@@ -207,9 +207,17 @@ export function createRoutes({ messages, fault, gatewayUrl, tell }: Parts): Rout
     return ok(found.reverse())
   }
 
+  const onlyCommands = { oauth2_install_params: { scopes: ['applications.commands'], permissions: '0' } }
+  const application = {
+    id: APPLICATION,
+    name: 'Nines',
+    flags: 0,
+    integration_types_config: { 0: onlyCommands, 1: onlyCommands },
+  }
   const table: readonly [string, RegExp, (request: Request, ...parts: string[]) => Answer][] = [
     ['GET', /^\/users\/@me$/, () => ok(user(BOT))],
-    ['GET', /^\/applications\/@me$/, () => ok({ id: APPLICATION, name: 'Nines', flags: 0 })],
+    ['GET', /^\/applications\/@me$/, () => ok(application)],
+    ['PATCH', /^\/applications\/@me$/, ({ body }) => ok(Object.assign(application, body))],
     ['GET', /^\/gateway\/bot$/, () => ok({ url: gatewayUrl(), shards: 1, session_start_limit: LIMIT })],
     [
       'POST',
@@ -331,8 +339,8 @@ export function createRoutes({ messages, fault, gatewayUrl, tell }: Parts): Rout
       try {
         const open = /^\/(?:interactions|webhooks)\//.test(request.path)
         if (!open && request.token !== TOKEN) throw new ApiError(401, 0, '401: Unauthorized')
-        const [, application] = /^\/applications\/(\d+)/.exec(request.path) ?? []
-        if (application !== undefined && application !== APPLICATION)
+        const [, id] = /^\/applications\/(\d+)/.exec(request.path) ?? []
+        if (id !== undefined && id !== APPLICATION)
           throw new ApiError(403, 20012, 'You are not authorized to perform this action on this application')
         for (const [method, path, run] of table) {
           const [found, ...parts] = path.exec(request.path) ?? []

@@ -3,7 +3,7 @@
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { uploadCommands } from '../../../adapters/discord/manifest.ts'
+import { setDefaultInstall, uploadCommands } from '../../../adapters/discord/manifest.ts'
 import type { Commands } from '../../../src/core/command.ts'
 import { commands } from '../../../src/features/index.ts'
 import { ConfigError } from '../../../src/lib/runtime/config.ts'
@@ -23,7 +23,7 @@ const [first, ...others] = commands
 if (!first) throw new Error('there are no commands')
 
 describe('register', () => {
-  test('prints the link that installs the bot', async () => {
+  test('prints the link that installs the bot, and makes its profile do the same', async () => {
     const { token, applicationId, apiUrl } = configFor(discord)
     const env = { DISCORD_TOKEN: token, DISCORD_APPLICATION_ID: applicationId, DISCORD_API_URL: apiUrl }
     const { stdout } = await promisify(execFile)(process.execPath, ['../../../src/main.ts', 'register'], {
@@ -34,6 +34,15 @@ describe('register', () => {
     expect(stdout).toContain(
       `https://discord.com/oauth2/authorize?client_id=${applicationId}&scope=bot+applications.commands&permissions=274878024704`,
     )
+    expect(await setDefaultInstall(configFor(discord))).toBeUndefined()
+    expect(discord.requests.filter(({ method }) => method === 'PATCH').map(({ body }) => body)).toEqual([
+      {
+        integration_types_config: {
+          0: { oauth2_install_params: { scopes: ['applications.commands', 'bot'], permissions: '274878024704' } },
+          1: { oauth2_install_params: { scopes: ['applications.commands'], permissions: '0' } },
+        },
+      },
+    ])
   })
 
   test('uploads once, and nothing while nothing changed', async () => {
