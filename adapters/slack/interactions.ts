@@ -9,7 +9,17 @@ import type { SlackBlock } from './blocks.ts'
 import { BUTTON_ID } from './blocks.ts'
 import { FORM_VIEW, inputState, inputText } from './forms.ts'
 import { decodeMessage, messageUrl } from './markup.ts'
-import { DIRECT, files, filesOf, type ReceivedInput, type Sender, senderOf, type WithFiles } from './receive.ts'
+import {
+  DIRECT,
+  files,
+  filesOf,
+  isTeamId,
+  type ReceivedInput,
+  type Sender,
+  senderOf,
+  teamOf,
+  type WithFiles,
+} from './receive.ts'
 import type { SlackMessage } from './render.ts'
 
 /** The workspace stands beside the user, or in the user if an organisation has installed the app. Bolt reads the last two fields. */
@@ -28,7 +38,12 @@ const interaction = z
   .refine(({ team, user }) => team?.id !== undefined || user.team_id !== undefined)
 
 interface Interaction extends z.infer<typeof interaction> {
-  readonly view?: { readonly app_installed_team_id?: string | null | undefined } | undefined
+  readonly view?:
+    | {
+        readonly app_installed_team_id?: string | null | undefined
+        readonly private_metadata?: z.infer<typeof metadata> | undefined
+      }
+    | undefined
 }
 
 const isDirectChannel = (id: string): boolean => id.startsWith('D')
@@ -40,7 +55,8 @@ const senderOfInteraction = (
   conversationId: string | undefined,
   now: Temporal.Instant,
 ): Sender => {
-  const teamId = (view?.app_installed_team_id || team?.id) ?? user.team_id ?? ''
+  const teamId =
+    [view?.app_installed_team_id, view?.private_metadata?.team, team?.id].find(isTeamId) ?? user.team_id ?? ''
   return senderOf(teamId, user.id, place, now, {
     name: user.username ?? user.name ?? '',
     // A view that names no channel has the person's id as its place.
@@ -56,13 +72,13 @@ export interface Source {
   readonly ts: string
 }
 
-/** Slack doesn't say which channel and thread a modal was opened in, nor from which message, so the first line of its metadata does. */
+/** Slack doesn't say which workspace, channel and thread a modal was opened in, nor from which message, so the first line of its metadata does. */
 export function openedIn<View extends { private_metadata?: string }>(
-  { place, person, conversation }: Sender,
+  { workspace, place, person, conversation }: Sender,
   view: View,
   source?: Source,
 ): View {
-  const line = `#${place}${conversation ? `/${conversation.id}` : ''}${source ? ` ${source.look} ${source.ts}` : ''}`
+  const line = `#${place}@${teamOf(workspace)}${conversation ? `/${conversation.id}` : ''}${source ? ` ${source.look} ${source.ts}` : ''}`
   return place === person ? view : { ...view, private_metadata: `${line}\n${view.private_metadata ?? ''}` }
 }
 
@@ -70,8 +86,9 @@ const sourceOf = (look: string | undefined, ts: string | undefined): Source | un
   (look === 'card' || look === 'question') && ts ? { look, ts } : undefined
 
 const metadata = z.string().transform((text) => {
-  const [line = '', place, conversation, look, ts] = /^#(\w+)(?:\/(\S+))?(?: (\w+) (\S+))?\n?/.exec(text) ?? []
-  return { place, conversation, source: sourceOf(look, ts), tokens: text.slice(line.length) }
+  const [line = '', place, team, conversation, look, ts] =
+    /^#(\w+)(?:@(\w+))?(?:\/(\S+))?(?: (\w+) (\S+))?\n?/.exec(text) ?? []
+  return { place, team, conversation, source: sourceOf(look, ts), tokens: text.slice(line.length) }
 })
 
 export const action = interaction.safeExtend({

@@ -18,6 +18,8 @@ export const threadOf = ({ conversation }: Sender): string | undefined =>
   conversation?.id === DIRECT ? undefined : conversation?.id
 
 export const workspaceOf = (team: string): string => `slack:${team}`
+/** Where a workspace's id belongs, Enterprise Grid may give the organisation's, which begins with E (bolt-js#1720). */
+export const isTeamId = (id: string | null | undefined): id is string => Boolean(id) && !id?.startsWith('E')
 export const teamOf = (workspace: string): string => workspace.replace(workspaceOf(''), '')
 
 /** Slackbot, and the user that Slack's own notices come from. Neither is marked as a bot. */
@@ -135,7 +137,8 @@ export const eventTeam = z
     authorizations: z.array(z.object({ team_id: z.string().nullish() })).nullish(),
   })
   .transform(
-    ({ team_id, context_team_id, authorizations }) => context_team_id ?? authorizations?.[0]?.team_id ?? team_id,
+    ({ team_id, context_team_id, authorizations }) =>
+      [context_team_id, authorizations?.[0]?.team_id].find(isTeamId) ?? team_id,
   )
 
 export const eventWorkspace = (body: unknown): string => workspaceOf(eventTeam.safeParse(body).data ?? '')

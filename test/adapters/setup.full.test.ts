@@ -118,3 +118,14 @@ test("on Discord, nobody starts posts in a channel where they can't post", { tag
   expect(textOf(refused)).toContain("I've changed nothing")
   expect(toldOf('has asked me to post here', await pressLabel(office, refused, 'Start the posts'))).toEqual(['other'])
 })
+
+test('on Slack, a form is saved in its workspace if Enterprise Grid only names the organisation', async () => {
+  const office = await officeOnSlack()
+  office.installForOrganisation()
+  const first = await pressLabel(office, await office.say(TEAM, 'help'), 'Set up')
+  const form = formIn(await pressLabel(office, first, 'Add SLOs here'))
+  const saved = await office.fill(form, { slos: 'checkout 99.9' })
+
+  expect(textOf(await pressLabel(office, saved, 'Continue setup'))).toContain('checkout in this channel')
+  expect(textOf(await office.say(TEAM, '/slo'))).toContain('43 minutes')
+})

@@ -115,6 +115,8 @@ function followSent(slack: Slack, { people, channels }: Directory, threads: Read
 interface SlackOffice extends Office {
   readonly slack: Slack
   deleteChannel(place: Place): Promise<unknown>
+  /** From now on a view names the organisation in place of its workspace. */
+  installForOrganisation(): void
 }
 
 export async function officeOnSlack(env: NodeJS.ProcessEnv = {}): Promise<SlackOffice> {
@@ -175,11 +177,12 @@ export async function officeOnSlack(env: NodeJS.ProcessEnv = {}): Promise<SlackO
     return request('interaction', spot, from, payload(name, { user, team: { id: teamOf(spot) }, ...fields }))
   }
 
+  let organisation: string | undefined
   /** The emulator only knows one workspace, and would put every view there. */
   const viewIn = (spot: Spot, { view, origin }: Handle): Fields => ({
     ...view,
     id: origin.view,
-    app_installed_team_id: teamOf(spot),
+    app_installed_team_id: organisation ?? teamOf(spot),
   })
 
   async function notify(spot: Spot, name: string, fields: Fields): Promise<Shown[]> {
@@ -264,6 +267,9 @@ export async function officeOnSlack(env: NodeJS.ProcessEnv = {}): Promise<SlackO
       return slack.api.act('conversations.kick', { channel: channels[place] ?? '', user: people[who] })
     },
     inviteCompany,
+    installForOrganisation() {
+      organisation = 'E0001'
+    },
     deleteChannel(place) {
       // The emulator can't delete one, and a group message is no channel either.
       slack.api.setChannel(channels[place] ?? '', { is_mpim: true, is_private: true })

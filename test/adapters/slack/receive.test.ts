@@ -106,6 +106,7 @@ describe('a message', () => {
     ['mentions the bot in the name of an app', 'app-mention', { bot_id: 'B19LU7CSY' }],
     ['is the bot’s own', 'message-im', { user: BOT }],
     ['is from Slackbot', 'message-im', { user: 'USLACKBOT' }],
+    ['is a notice from Slack itself', 'message-im', { user: 'USLACK' }],
     ['says that somebody has joined', 'message-im', { subtype: 'channel_join' }],
     ['stands in a channel', 'message-im', { channel: 'C2147483705', channel_type: 'channel' }],
     ['stands in a group', 'message-im', { channel: 'G024BE91L', channel_type: 'mpim' }],
