@@ -31,6 +31,7 @@ const BENCHES: Readonly<Record<string, Bench>> = {
     const { benchWatch } = await import('./watch.ts')
     return whole ? smaller(await benchWatch(SHORT), LONG) : benchWatch()
   },
+  large: async () => (await import('./large-workspace.ts')).benchLargeWorkspace(),
   past: async () => (await import('./past.ts')).benchPast(),
   async discord(whole) {
     const { benchDiscord } = await import('./discord.ts')

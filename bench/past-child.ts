@@ -37,13 +37,9 @@ const { bot, parts } = await open({ core, model, store: demoConfig().store }, { 
 const client = new webApi.WebClient('xoxb-bench', { slackApiUrl: `${url}/slack/` })
 const limits = createReadLimits(undefined, () => elapsed)
 const claims = createSharedClaims(parts.store, console.error)
-const source = createChannelSource(
-  async () => client,
-  limits,
-  claims,
-  createGuests(async () => client, new AbortController().signal),
-  createInfos(),
-)
+const { signal } = new AbortController()
+const known = { guests: createGuests(async () => client, signal), infos: createInfos() }
+const source = createChannelSource(async () => client, limits, claims, known, signal)
 
 const pastReadings = (await parts.store()).use(storedPastReadings)
 const asker = {

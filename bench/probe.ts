@@ -1,6 +1,14 @@
 // Loaded into a measured process before it starts. For each message, it tells its memory and CPU time, after a collection if that's exposed.
 
-process.on('message', () => {
+function skipAhead(ms: number): void {
+  const [dateNow, performanceNow] = [Date.now, performance.now.bind(performance)]
+  Date.now = () => dateNow() + ms
+  performance.now = () => performanceNow() + ms
+  Temporal.Now.instant = () => Temporal.Instant.fromEpochMilliseconds(Date.now())
+}
+
+process.on('message', ({ skipMs }: { readonly skipMs?: number }) => {
+  if (skipMs) skipAhead(skipMs)
   globalThis.gc?.()
   const { rss, heapUsed, external } = process.memoryUsage()
   const { user, system } = process.cpuUsage()

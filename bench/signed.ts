@@ -16,12 +16,13 @@ export interface Sender {
 /** Shorter than the 5 s after which the other side closes: a request on its way just then would be lost. */
 const IDLE_MS = 2000
 
-export function createSender(): Sender {
+/** @param now the receiver's clock, since it refuses an old signature */
+export function createSender(now = Date.now): Sender {
   const agent = new Agent({ keepAlive: true, timeout: IDLE_MS })
   return {
     close: () => agent.destroy(),
     send(port, body, type = FORM) {
-      const timestamp = String(Math.floor(Date.now() / 1000))
+      const timestamp = String(Math.floor(now() / 1000))
       const signature = `v0=${createHmac('sha256', SECRET).update(`v0:${timestamp}:${body}`).digest('hex')}`
       const headers = {
         'content-type': type,

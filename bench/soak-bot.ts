@@ -1,6 +1,7 @@
 // The bot of the soak: the program as it runs, with its own limits and its store on the disk, in a process of its own.
 
 import { spawn } from 'node:child_process'
+import { once } from 'node:events'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -22,6 +23,8 @@ export interface SoakedBot {
   alive(): boolean
   /** Rejects where it is gone. */
   measure(): Promise<Sizes>
+  /** Moves its clocks ahead. No timer fires for that, so it has had no chance to prepare. */
+  skipAhead(ms: number): Promise<unknown>
   /** Ends it as an operator would. Throws where it does not end well. */
   stop(): Promise<void>
 }
@@ -43,7 +46,7 @@ const told = ({ msg, limit, message = '', trace = '' }: Line): string =>
 const WARNING = 40
 
 export interface BotSetup {
-  readonly apis: { readonly slack: string; readonly discord: string }
+  readonly apis: { readonly slack: string; readonly discord?: string }
   readonly documents?: { readonly dir: string; readonly workspaces: readonly string[] } | undefined
   /** Without it, the bot has a SQLite file of its own. */
   readonly databaseUrl?: string | undefined
@@ -67,9 +70,7 @@ export async function startBot({ apis, documents, databaseUrl, onProblem, onOutc
       SLACK_BOT_TOKEN: 'xoxb-0-soak',
       SLACK_SIGNING_SECRET: SECRET,
       SLACK_API_URL: apis.slack,
-      DISCORD_TOKEN: TOKEN,
-      DISCORD_APPLICATION_ID: APPLICATION,
-      DISCORD_API_URL: apis.discord,
+      ...(apis.discord && { DISCORD_TOKEN: TOKEN, DISCORD_APPLICATION_ID: APPLICATION, DISCORD_API_URL: apis.discord }),
       ...(databaseUrl && { DATABASE_URL: databaseUrl }),
       ...(documents && { NINES_DOCS_DIR: documents.dir, NINES_DOCS_WORKSPACES: documents.workspaces.join(',') }),
     },
@@ -94,6 +95,10 @@ export async function startBot({ apis, documents, databaseUrl, onProblem, onOutc
         child.send('measure', (error) => error && reject(error))
         ended.then(() => reject(new Error('the bot ended before it was measured')))
       }),
+    skipAhead(skipMs) {
+      child.send({ skipMs })
+      return once(child, 'message')
+    },
     async stop() {
       child.kill('SIGTERM')
       const code = await ended

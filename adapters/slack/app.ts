@@ -8,6 +8,7 @@ import { reportingRateLimits } from '../../src/core/platform/resend.ts'
 import type { AdapterOptions } from '../../src/core/platform/respond.ts'
 import { createThreadLinks } from '../../src/core/platform/thread-links.ts'
 import { ConfigError } from '../../src/lib/runtime/config.ts'
+import { placeStates } from '../../src/store/place-states.ts'
 import { type AnswerInput, addListeners, createCommandListener } from './answer.ts'
 import { createChannelSource } from './channel-source.ts'
 import { createChannels, isInChannel, isShared } from './channels.ts'
@@ -17,7 +18,7 @@ import { createBoltLogger } from './connection.ts'
 import { isHidden, reasonOf, tokenProblem } from './errors.ts'
 import { createFetch } from './fetch.ts'
 import { downloadFiles, postWithPictures } from './files.ts'
-import { addJoins, createGuests, listMembers } from './guests.ts'
+import { addJoins, createGuests, keepPeopleFresh, listMembers } from './guests.ts'
 import { createHomePublisher } from './home.ts'
 import { connectByHttp } from './http.ts'
 import { addPlaceChanges, createInfos, isChannelId } from './locate.ts'
@@ -26,7 +27,7 @@ import { addGreetings, addRemovals, keepIfInstalled } from './membership.ts'
 import { createInstall } from './oauth/install.ts'
 import { createWithClient, type WithClient } from './oauth/tokens.ts'
 import { createProfiles, fetchRole } from './profiles.ts'
-import { threadOf } from './receive.ts'
+import { isTeamId, threadOf, workspaceOf } from './receive.ts'
 import { createRespond, post, updateIn } from './send.ts'
 import { connectBySocket } from './socket.ts'
 import { addWatching } from './watching.ts'
@@ -34,6 +35,8 @@ import { addWatching } from './watching.ts'
 /** The port and its pages are only served if Slack's requests come by HTTP. */
 interface SlackOptions extends AdapterOptions, HttpOptions {
   readonly config: SlackConfig
+  /** Lists each workspace's people from the start. Otherwise the first answer that needs them does. */
+  readonly preloadsPeople?: boolean
 }
 
 export interface SlackAdapter extends Adapter {
@@ -118,6 +121,13 @@ export function createSlackAdapter(options: SlackOptions): SlackAdapter {
     const token = await install?.installations.token(workspace)
     return token === undefined ? app.client : new webApi.WebClient(token, clientOptions)
   }
+  /** Those with a stored channel. Before the first one, that of the app's only token. */
+  async function workspacesInUse(): Promise<string[]> {
+    const stored = (await (await store?.())?.use(placeStates).due(Number.MAX_SAFE_INTEGER)) ?? []
+    const own = stored.filter((workspace) => workspace.startsWith(workspaceOf('')))
+    if (install || own.length > 0) return own
+    return [(await app.client.auth.test()).team_id].filter(isTeamId).map(workspaceOf)
+  }
   /** Looks something up when nobody is asking. */
   async function about<T>(
     workspace: string,
@@ -132,7 +142,7 @@ export function createSlackAdapter(options: SlackOptions): SlackAdapter {
     port: () => connection.port(),
     idle: () => inFlight.idle(),
     connected: () => connection.connected(),
-    channels: createChannelSource(clientOf, channels.limitOf, claims, guests, infos),
+    channels: createChannelSource(clientOf, channels.limitOf, claims, { guests, infos }, stopping.signal),
 
     async start() {
       // First, so that the health pages are up while the database is away.
@@ -142,6 +152,7 @@ export function createSlackAdapter(options: SlackOptions): SlackAdapter {
         await app.init()
         await connection.open()
         if (store && !install) void keepIfInstalled(app.client, store, stopping.signal)
+        if (options.preloadsPeople) void keepPeopleFresh(guests, workspacesInUse, stopping.signal)
       } catch (error) {
         const problem = tokenProblem(error, 'SLACK_BOT_TOKEN')
         if (problem !== undefined) throw new ConfigError([problem])

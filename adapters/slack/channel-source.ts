@@ -10,11 +10,15 @@ import { authorLookups, isShared } from './channels.ts'
 import { isGuestUser } from './company.ts'
 import type { Guests } from './guests.ts'
 import type { Reader } from './history.ts'
-import { type Infos, listChannels, locateChannels, type SlackChannel } from './locate.ts'
+import { createListings } from './listings.ts'
+import { type Infos, listChannels, locateChannels, PAGE, pageOfChannels, type SlackChannel } from './locate.ts'
 import type { ReadLimit } from './read-limit.ts'
 import { type Progress, readActivity, readReplies, readTopLevel } from './watched-talk.ts'
 
 const CACHE = { max: 5000, ttl: 10 * 60 * 1000 }
+/** A list of one page is always loaded again, and each further page keeps it for so long. */
+const LIST_FRESH_MS = 30_000
+const LIST_WAITS_MS = { ifNeeded: 8000, forHints: 1500 }
 
 /** Claimed by whoever makes the bot join, so that it doesn't greet a channel that gets a notice anyway. */
 export const joinKey = (place: string): string => `slack/joined/${place}`
@@ -40,8 +44,8 @@ export function createChannelSource(
   clientOf: (workspace: string) => Promise<webApi.WebClient>,
   limitOf: (workspace: string) => ReadLimit,
   claims: Claims,
-  guests: Guests,
-  infos: Infos,
+  { guests, infos }: { readonly guests: Guests; readonly infos: Infos },
+  signal: AbortSignal,
 ): ChannelSource {
   const contexts = new LRUCache<string, Context>(CACHE)
   const progress = new LRUCache<string, Progress>({
@@ -70,16 +74,37 @@ export function createChannelSource(
     }
   }
 
+  const listsOf = (withArchived: boolean) =>
+    createListings(
+      async (workspace, cursor) => {
+        const page = await pageOfChannels(await clientOf(workspace), workspace, 'conversations.list', cursor, {
+          withArchived,
+        })
+        const items = page.items.map((each) => ({
+          id: each.id ?? '',
+          found: { ...asFound(each), ...(each.is_archived && { isArchived: true as const }) },
+        }))
+        return { ...page, items }
+      },
+      (length) => Math.floor(length / PAGE) * LIST_FRESH_MS,
+      signal,
+    )
+  const lists = { inUse: listsOf(false), all: listsOf(true) }
+
+  /** A long list goes on loading, so the same call works a little later. */
   async function find(workspace: string, prefix: string, withArchived = false): Promise<FoundChannel[]> {
-    const all = listChannels(await clientOf(workspace), workspace, 'conversations.list', { withArchived })
-    const found: FoundChannel[] = []
-    for await (const channel of all)
-      found.push({ ...asFound(channel), ...(channel.is_archived && { isArchived: true }) })
-    return found.filter(({ name }) => name.startsWith(prefix.toLowerCase()))
+    const { ifNeeded } = LIST_WAITS_MS
+    const { items, isFresh } = await lists[withArchived ? 'all' : 'inUse'].get(workspace, ifNeeded, ifNeeded)
+    if (!isFresh) throw new Error("Slack didn't list the channels")
+    return Array.from(items.values(), ({ found }) => found).filter(({ name }) => name.startsWith(prefix.toLowerCase()))
   }
 
   return {
     find,
+    async lastListed(workspace) {
+      const { items, isWhole } = await lists.inUse.get(workspace, LIST_WAITS_MS.forHints)
+      return isWhole ? Array.from(items.values(), ({ found }) => found) : undefined
+    },
     locate: async (workspace, places, stored) =>
       locateChannels({ client: await clientOf(workspace), infos }, workspace, places, stored),
     isGuest: async (workspace, person) =>

@@ -9,7 +9,7 @@ import type { LogProblem } from '../../src/lib/log.ts'
 import { ifAnswered } from '../../src/lib/runtime/timeout.ts'
 import type { Store } from '../../src/store/store.ts'
 import { isOfOtherCompany } from './company.ts'
-import { reasonOf } from './errors.ts'
+import { reasonOf, retryAfterOf } from './errors.ts'
 import type { Guests } from './guests.ts'
 import { type Reader, readChannelPart, readParent, readRecent, readThread } from './history.ts'
 import type { Infos, SlackChannel } from './locate.ts'
@@ -155,8 +155,7 @@ export function createChannels(
         async hasOutsiders(otherChannel?: string) {
           if (otherChannel) return !otherChannel.startsWith('D') && isShared(await infoOf(otherChannel))
           if (isOutside || direct) return isOutside === true
-          // Only events say whether their channel is shared, and they don't tell of an invitation. So only Slack's answer can clear it.
-          return (body as Body).is_ext_shared_channel || isShared(await infoOf(sender.place))
+          return mayBeShared(body, () => infoOf(sender.place))
         },
       }
       const located = { ...sender, ...stored, direct, ...lookups }
@@ -210,6 +209,19 @@ function threadReaders(
 /** Whether the channel is shared with another company, or one is invited, which will see its history. */
 export const isShared = (channel: SlackChannel): boolean =>
   channel.is_ext_shared === true || channel.is_pending_ext_shared === true
+
+/**
+ * Only events say whether their channel is shared, and they don't tell of an invitation. So Slack is asked, and an event's no only
+ * stands if a burst has used up the rate limit.
+ */
+async function mayBeShared({ is_ext_shared_channel: said }: Body, ask: () => Promise<SlackChannel>): Promise<boolean> {
+  try {
+    return said || isShared(await ask())
+  } catch (error) {
+    if (said === false && retryAfterOf(error) !== undefined) return false
+    throw error
+  }
+}
 
 /** Rejects if it depends on a call that fails. Outsiders can't use slash commands. */
 async function isOutsider(

@@ -1,6 +1,7 @@
 // Finds out who somebody is, whether a guest is in a channel, and who goes by a name. Slack has no call for the last two, so they use a
 // list of the workspace's people.
 
+import { setTimeout as pause } from 'node:timers/promises'
 import type { App, webApi } from '@slack/bolt'
 import { LRUCache } from 'lru-cache'
 import { goesBy, type Person, personWith, type Readers } from '../../src/core/platform/people.ts'
@@ -36,6 +37,8 @@ export interface Guests {
   /** See `ChannelSource.peopleNamed`. */
   named(client: webApi.WebClient, workspace: string, name: string, readers: Readers): Promise<Person[]>
   noteJoin(channel: string, person: string): void
+  /** Begins to load the workspace's people, unless their list is fresh. */
+  preload(workspace: string): void
 }
 
 /** A profile is a few kilobytes, and a workspace may have 100,000. */
@@ -144,6 +147,7 @@ export function createGuests(clientOf: (workspace: string) => Promise<webApi.Web
 
   return {
     fetchUser,
+    preload: (workspace) => void people.get(workspace, 0, 0),
 
     noteJoin(channel, person) {
       members.forget((key) => key.endsWith(`/${channel}`))
@@ -183,6 +187,23 @@ export function createGuests(clientOf: (workspace: string) => Promise<webApi.Web
       const readers = [...list.items.values(), ...others].filter(canRead).map(asPerson)
       return readers.filter((person) => goesBy(person, name))
     },
+  }
+}
+
+const PRELOAD_EVERY_MS = 60_000
+/** The others' lists are loaded when they're needed. */
+const MOST_PRELOADED = 100
+
+/** Loads the lists of people until `signal` aborts, so that no answer has to wait for one. */
+export async function keepPeopleFresh(
+  guests: Guests,
+  workspacesInUse: () => Promise<readonly string[]>,
+  signal: AbortSignal,
+): Promise<void> {
+  while (!signal.aborted) {
+    const workspaces = await workspacesInUse().catch(() => [])
+    for (const workspace of workspaces.slice(0, MOST_PRELOADED)) guests.preload(workspace)
+    await pause(PRELOAD_EVERY_MS, undefined, { signal, ref: false }).catch(() => {})
   }
 }
 

@@ -17,6 +17,8 @@ export interface Listing<T> {
   readonly items: ReadonlyMap<string, T>
   /** If not, it has the pages that have arrived so far. */
   readonly isWhole: boolean
+  /** It isn't an earlier list that only stands in for one that's due. */
+  readonly isFresh: boolean
 }
 
 interface Progress<T> {
@@ -76,32 +78,31 @@ export function createListings<T extends { readonly id?: string }>(
 
   const ageOf = ({ whole }: Progress<T>): number => performance.now() - (whole?.began ?? -Infinity)
 
-  function loadIfDue(workspace: string, progress: Progress<T>): void {
-    if (progress.loading || ageOf(progress) < freshMs(progress.whole?.items.size ?? 0)) return
-    const answer = load(workspace, progress).then(() => (progress.loading = undefined))
-    progress.loading = { began: performance.now(), answer }
-  }
-
   return {
-    /** Never rejects. While a new list loads or Slack fails, the last one stands for a day. Without one, it waits for `waitsMs`. */
-    async get(workspace: string, waitsMs: number): Promise<Listing<T>> {
+    /**
+     * Never rejects. While a new list loads or Slack fails, the last one stands for a day.
+     * @param waitsMs how long after its start to wait for a list if there's no earlier one, and `patienceMs` if there is
+     */
+    async get(workspace: string, waitsMs: number, patienceMs = PATIENCE_MS): Promise<Listing<T>> {
       const progress = all.memo(workspace)
+      const before = progress.whole
+      const isDue = ageOf(progress) >= freshMs(before?.items.size ?? 0)
+      if (isDue)
+        progress.loading ??= {
+          began: performance.now(),
+          answer: load(workspace, progress).then(() => (progress.loading = undefined)),
+        }
       const lastWhole = () => (ageOf(progress) < DAY_MS ? progress.whole?.items : undefined)
-      loadIfDue(workspace, progress)
-      if (progress.loading) await waitFor(progress.loading, lastWhole() ? PATIENCE_MS : waitsMs).catch(() => {})
+      if (progress.loading) await waitFor(progress.loading, lastWhole() ? patienceMs : waitsMs).catch(() => {})
       const items = lastWhole()
-      return { items: items ?? progress.next?.items ?? new Map(), isWhole: items !== undefined }
+      const isFresh = !isDue || progress.whole !== before
+      return { items: items ?? progress.next?.items ?? new Map(), isWhole: items !== undefined, isFresh }
     },
 
     /** Neither asks Slack nor waits. */
     find(workspace: string, id: string): T | undefined {
       const { next, whole } = all.get(workspace) ?? {}
       return next?.items.get(id) ?? whole?.items.get(id)
-    },
-
-    /** Begins to load the lists that are due, among those in use. */
-    refresh(): void {
-      for (const [workspace, progress] of all.entries()) loadIfDue(workspace, progress)
     },
   }
 }

@@ -5,6 +5,7 @@ import type { Bot } from '../../src/core/bot.ts'
 import { MOST_ASKED_ALONE, type PlaceFacts, type StoredVisibility } from '../../src/core/platform/watching.ts'
 import { isHidden } from './errors.ts'
 import { createLastKnown } from './last-known.ts'
+import type { Page } from './listings.ts'
 import { eventWorkspace, teamOf } from './receive.ts'
 
 export type SlackChannel = NonNullable<webApi.ConversationsInfoResponse['channel']>
@@ -49,20 +50,42 @@ export function createInfos() {
 }
 
 /** conversations.list has the workspace's channels, and users.conversations those that the bot, or else `user`, is in and the bot can see. */
-export async function* listChannels(
+type ListMethod = 'conversations.list' | 'users.conversations'
+
+interface Wanted {
+  readonly withPrivate?: boolean
+  readonly withArchived?: boolean
+  readonly user?: string
+}
+
+export async function pageOfChannels(
   client: webApi.WebClient,
   workspace: string,
-  method: 'conversations.list' | 'users.conversations',
-  { withPrivate = false, withArchived = false, user = '' } = {},
-): AsyncGenerator<SlackChannel> {
+  method: ListMethod,
+  cursor: string,
+  { withPrivate, withArchived, user }: Wanted,
+): Promise<Page<SlackChannel>> {
   const types = withPrivate ? 'public_channel,private_channel' : 'public_channel'
   // An organisation's token needs the team to list anything, and other tokens ignore it.
   const request = { types, exclude_archived: !withArchived, limit: PAGE, team_id: teamOf(workspace) }
-  for await (const page of client.paginate(method, { ...request, ...(user && { user }) })) {
-    const { channels } = page as { readonly channels?: readonly SlackChannel[] }
-    if (!channels) throw new Error("Slack didn't list the channels")
-    yield* channels
-  }
+  const page = await client.apiCall(method, { ...request, ...(user && { user }), ...(cursor && { cursor }) })
+  const { channels } = page as { readonly channels?: readonly SlackChannel[] }
+  if (!channels) throw new Error("Slack didn't list the channels")
+  return { items: channels, cursor: page.response_metadata?.next_cursor ?? '' }
+}
+
+export async function* listChannels(
+  client: webApi.WebClient,
+  workspace: string,
+  method: ListMethod,
+  wanted: Wanted,
+): AsyncGenerator<SlackChannel> {
+  let cursor = ''
+  do {
+    const page = await pageOfChannels(client, workspace, method, cursor, wanted)
+    yield* page.items
+    cursor = page.cursor
+  } while (cursor)
 }
 
 /** In Enterprise Grid the bot may see a channel that is only public in sister workspaces. */

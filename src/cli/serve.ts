@@ -98,7 +98,7 @@ export async function serve(config: Config): Promise<number> {
   if (slack) {
     const { createSlackAdapter } = await import('../../adapters/slack/app.ts')
     const onLimited = metrics.rateLimitedBy('slack')
-    const adapter = createSlackAdapter({ ...shared, ...address, config: slack, onLimited })
+    const adapter = createSlackAdapter({ ...shared, ...address, config: slack, onLimited, preloadsPeople: true })
     adapters.slack = adapter
     server ??= adapter
   }

@@ -70,6 +70,8 @@ export interface ChannelSource {
   lookUp(workspace: string, given: string): Promise<FoundChannel | undefined>
   /** The public channels whose name begins with this, by default without the archived ones. */
   find(workspace: string, prefix: string, withArchived?: boolean): Promise<readonly FoundChannel[]>
+  /** All public channels as they were last listed, or undefined if that takes too long. It's missing where `find` is quick. */
+  lastListed?(workspace: string): Promise<readonly FoundChannel[] | undefined>
   /** Joins a public channel, unless another company can read it. It's missing if the platform needs no joining. */
   join?(workspace: string, place: string): Promise<void>
   /**

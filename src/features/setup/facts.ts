@@ -151,7 +151,9 @@ export async function loadSetup(context: Context): Promise<Setup> {
   const seesOthers = viewer.readsWorkspace && reachBeyond(viewer)
   const [known, listed, barred, zone, manages] = await Promise.all([
     seesOthers ? store.use(setupQueries).publicPlaces(workspace) : [],
-    seesOthers ? ifAnswered(channels?.find?.(workspace, ''), LIST_WAITS_MS) : undefined,
+    seesOthers
+      ? ifAnswered(channels?.lastListed?.(workspace) ?? channels?.find?.(workspace, ''), LIST_WAITS_MS)
+      : undefined,
     ifAnswered(asker.barred?.()),
     context.zones.get(),
     isAdmin(asker),

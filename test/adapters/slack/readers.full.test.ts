@@ -277,3 +277,21 @@ describe('guests', () => {
     await expect(hasGuests(api.channel)).rejects.toThrow()
   })
 })
+
+test('a list of people goes on at the page that has failed', async () => {
+  const { api, hasGuests, nextPages, slack } = await open()
+  const [first, second] = [ids('U', 50), ids('W', 50)]
+  nextPages('conversations.members', 'members', [...first, ...second])
+  const response_metadata = { next_cursor: 'second' }
+  api.next('users.list', { body: { ok: true, members: first.map((id) => ({ id })), response_metadata } })
+  api.next('users.list', FAILURE)
+  nextPages(
+    'users.list',
+    'members',
+    second.map((id) => ({ id })),
+  )
+
+  await expect(hasGuests(api.channel)).rejects.toThrow()
+  expect(await hasGuests(api.channel)).toBe(false)
+  expect(slack.calls('users.list').map(({ body }) => body.cursor)).toEqual([undefined, 'second', 'second'])
+})
