@@ -57,6 +57,21 @@ async function namesOtherService({ name, names }: Message, ref: string, { contex
 /** The answers besides a list that may show incidents. */
 const SEARCHES = ['similar-incidents', 'documents']
 
+/** For a message that points at none: the only incident that was just listed, or else the review's. */
+async function threadsIncident(
+  message: Message,
+  rest: string,
+  shown: readonly string[],
+  scene: Scene,
+): Promise<Meant | undefined> {
+  const { review, thread } = scene
+  const { masked, names } = message
+  const wasListed = thread.answered === 'incident-list' || (!review && SEARCHES.includes(thread.answered ?? ''))
+  const [only, other] = wasListed ? shown : []
+  if (!only || other) return review && { which: { name: names.length === 1 ? names[0] : undefined }, rest: masked }
+  return (await namesOtherService(message, only, scene)) ? undefined : { which: { incident: only }, rest }
+}
+
 /** Undefined if the message points at no incident, and the thread has none. */
 export async function incidentMeant(message: Message, scene: Scene): Promise<Meant | undefined> {
   const { masked, names } = message
@@ -73,11 +88,7 @@ export async function incidentMeant(message: Message, scene: Scene): Promise<Mea
   }
   const naming = namingWords(masked)
   if (naming.length > 0 && ordinal === undefined) return describedBy(naming.join(' '), masked, scene)
-  const wasListed = thread.answered === 'incident-list' || (!review && SEARCHES.includes(thread.answered ?? ''))
-  const [only, other] = wasListed ? shown : []
-  if (only && !other)
-    return (await namesOtherService(message, only, scene)) ? undefined : { which: { incident: only }, rest }
-  return review && { which: { name }, rest: masked }
+  return threadsIncident(message, rest, shown, scene)
 }
 
 /** In a review, "this month" loosely means the saved SLO's own window. The calendar month would leave out what that still counts. */
