@@ -11,7 +11,6 @@ test.each([
   ['/budget burn 99.9 8% errors over 50m', '/budget burn 99.9 8% errors'],
   ['/budget alert #3 says 14.4x and it has been going 2h', '/budget rate 14.4x for 2h'],
   ['/budget 99.9 30d 5m per day', '/budget 99.9 30d 150m'],
-  ['/availability uptime 718h in 30d', '/availability 2h in 30d'],
   ['/availability 5 services at 99.9', '/availability 99.9 x5 need 5'],
   ['/availability ten services at 99.9 each, any down counts', '/availability 99.9 x10 need 10'],
   ['/availability 9720 ok 280 failed', '/availability 280 of 10000'],

@@ -10,11 +10,11 @@ import { parseQuery } from './query.ts'
 import { loadCorpus } from './readable.ts'
 import { searchDocuments } from './search.ts'
 import { showExcerpt } from './show.ts'
-import { wordsIn } from './terms.ts'
+import { hasAnyOf, wordsIn } from './terms.ts'
 
 /** Only a title, a heading or a table's first column with such a word makes a glossary, since "Owner: Ana" defines nothing. */
-const GLOSSARY =
-  /\b(?:glossary|(?<!(?:short|medium|mid|long|longer|near)[ -])terms?(?=[* ]*(?:$|\|))|terminology|acronyms?|abbreviations?|definitions|jargon|vocabulary)/im
+const namesGlossary = hasAnyOf('glossary, terms, terminology, acronyms, abbreviations, definitions, jargon, vocabulary')
+const namesTermColumn = hasAnyOf('term, acronym, abbreviation')
 const AFTER_TERM = /:[*_]* | [-–—=] /
 
 const cellsOf = (row: string): string[] =>
@@ -24,9 +24,8 @@ const cellsOf = (row: string): string[] =>
     .filter(Boolean)
 
 function isInGlossary({ kind, text: rows, section }: Piece, { title, path }: Document): boolean {
-  const column = kind === 'table' ? cellsOf(rows).slice(0, 1) : []
-  const names = [title, path, ...column, ...trailOf(section).map(({ heading }) => heading)]
-  return names.some((name) => GLOSSARY.test(name))
+  if (kind === 'table' && namesTermColumn(cellsOf(rows)[0] ?? '')) return true
+  return [title, path, ...trailOf(section).map(({ heading }) => heading)].some(namesGlossary)
 }
 
 interface Definition {
@@ -56,10 +55,13 @@ function definitionsIn(piece: Piece, outline: Outline): Definition[] {
 
 /** Taking a document apart is slow, so that's only done if it has such a word at all. */
 const glossaryOf = cachePerObject((document: Document): Definition[] => {
-  if (![document.title, document.path, document.text].some((each) => GLOSSARY.test(each))) return []
+  const all = [document.title, document.path, document.text].join('\n')
+  if (!namesGlossary(all) && !namesTermColumn(all)) return []
   const outline = outlineOf(document)
-  const all = outline.filter((piece) => isInGlossary(piece, document)).flatMap((piece) => definitionsIn(piece, outline))
-  return all.filter(({ meaning }) => meaning !== '')
+  const found = outline
+    .filter((piece) => isInGlossary(piece, document))
+    .flatMap((piece) => definitionsIn(piece, outline))
+  return found.filter(({ meaning }) => meaning !== '')
 })
 
 const keyOf = (name: string): string => wordsIn(name).join(' ').toLowerCase()

@@ -35,7 +35,7 @@ export const STATED_START = any(
   `(?:${TROUBLE}) (?:window |period )?(?:${BEGINS})`,
   `(?:start|beginning|onset) of (?:\\S+ ){0,2}(?:${TROUBLE})`,
   `^(?:it )?(?:${BEGINS}|onset|(?:customer |user )?impact|duration|downtime)(?: time| at| from| window)?$`,
-  'first (?:customer |user )?impact|^first occurred$|^(?:it |this )?(?:started|began) (?:at|around) \\d+',
+  'first (?:customer |user )?impact|^(?:it |this )?(?:started|began) (?:at|around) \\d+',
 )
 export const STATED_END = any(
   `(?:${IMPACT}) (?:window |period |is |was |has )?(?:end(?:s|ed)?|over|stops)`,
@@ -101,7 +101,7 @@ export const NO_EFFECT = any(
 
 /** Says outright that it works. */
 export const RECOVERED = any(
-  'recover(?:s|ed)?|^recovery$|^(?:time |incident )?repaired(?: at| on)?$|(?:full|complete|confirm\\w*) recovery|recovery (?:is )?(?:complete|confirm|observ|verif)\\w*|restor(?:ed|es|ing(?= (?:service|access|traffic)))|mitigat(?:ed|es)|normal\\w*|baseline|nominal|(?:usual|expected|pre-incident|typical|regular) (?:levels?|rates?|range)|healthy|operational|stable(?! (?:release|version|build|branch))|stabili[sz]e[sd]?|(?<!/|^|to )green|re-?establish\\w+|reconnect\\w*|regain\\w*|rebound\\w*|unblocked|in sync|resume[sd]?|reopen(?:s|ed)|caught up|catches up',
+  'recover(?:s|ed)?|^(?:time )?(?:recovery|repaired)$|(?:full|complete|confirm\\w*) recovery|recovery (?:is )?(?:complete|confirm|observ|verif)\\w*|restor(?:ed|es|ing(?= (?:service|access|traffic)))|mitigat(?:ed|es)|normal\\w*|baseline|nominal|(?:usual|expected|pre-incident|typical|regular) (?:levels?|rates?|range)|healthy|operational|stable(?! (?:release|version|build|branch))|stabili[sz]e[sd]?|(?<!/|^|to )green|re-?establish\\w+|reconnect\\w*|regain\\w*|rebound\\w*|unblocked|in sync|resume[sd]?|reopen(?:s|ed)|caught up|catches up',
   "back (?:up|on-?line|in (?:service|business)|(?:to|at) (?:zero|~?\\d)|above|below|under|within|on its own|where)|(?:is|are|was|were|comes?|came|'s|'re|site|service|api|app|host|everything|all|now|be) (?:back|up)(?! (?:to|by|down|\\d))|^(?:back|up)$",
   nearPattern(
     BAD,

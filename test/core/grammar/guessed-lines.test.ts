@@ -75,7 +75,7 @@ test.each([
   ['/budget 99.9 1999500/2000000', 'succeed or fail?'],
   ['/availability 700 of 1000', 'succeed or fail?'],
   ['/availability 9720 of 10000 failed', '2.8% succeeded'],
-  ['/availability uptime 719h total 720h', 'How long was it down'],
+  ['/availability uptime 719h total 720h', '1 hour down'],
   ['/budget 99.9 1h at 50', '“50”'],
   ['/budget 99.9 01:22:00', 'a length or a time of day'],
   ['/calc 95% parallel 8 workers', 'times as fast'],

@@ -111,9 +111,16 @@ const isNeutral = ({ text, start, end, still }: Clause): boolean =>
   text.includes(' ') &&
   ![words.NOT_YET, words.UNDER_WAY, words.PARTLY, words.REMEDY].some((cue) => cue.test(text))
 
+const DETECTION_FIELDS = ['detected', 'detected at', 'first detected', 'time detected', 'detection', 'detection time']
+
 /** Many templates have a field such as "First detected", and none for the start. */
 export const isDetectionField = (text: string): boolean =>
-  /^\W*(?:(?:first|time|incident) )?detect(?:ed|ion)(?: at| on| time)?\W*$/i.test(text)
+  DETECTION_FIELDS.includes(
+    text
+      .toLowerCase()
+      .replace(/\P{L}+/gu, ' ')
+      .trim(),
+  )
 
 export function cuesOf(line: string): Cues {
   const text = line.slice(0, LONGEST_READ).replaceAll('’', "'").replace(EMPHASIS, '')

@@ -18,13 +18,19 @@ const COMMON = ASKING.union(
 )
 const MOST_WORDS = 12
 /** The "java.lang." of "java.lang.OutOfMemoryError", which people leave out as often as not. */
-const PACKAGE = /(?<![\w.])(?:[a-z]\w*\.)+(?=[A-Z]\w*(?:Error|Exception)\b)/g
+const PACKAGE = /(?<![\w.])(?:[a-z]\w*\.)+(?=[A-Z]\w*[A-Z][a-z])/g
 
-/**
- * What a long keyword has in common with its other spellings: "outofmemory" for "OutOfMemoryError". A short name such as
- * "ConnectionError" stays whole, since its first part is an everyday word. Stemming turns a final y into an i, so that goes too.
- */
-const coreOf = (keyword: string): string => keyword.replace(/(?<=.{11})(?:error|except(?:ion)?)$|(?<=.{9})i$/, '')
+/** As they're stemmed, which also turns a final y into an i. */
+const ENDINGS = ['error', 'except', 'i']
+/** A start of up to so many letters may be an everyday word, as in "ConnectionError". */
+const EVERYDAY_LENGTH = 10
+
+/** What a long keyword has in common with its other spellings: "outofmemory" for "OutOfMemoryError". */
+function coreOf(keyword: string): string {
+  const ending = ENDINGS.find((each) => keyword.endsWith(each)) ?? ''
+  const core = keyword.slice(0, keyword.length - ending.length)
+  return core.length > EVERYDAY_LENGTH || ending === 'i' ? core : keyword
+}
 
 /** The words of a text that can tell one incident from another. */
 export function searchWords(text: string, slos: readonly SloRow[]): readonly string[] {
@@ -68,7 +74,9 @@ export function fitsTest(wanted: readonly string[], entries: readonly NamedEntry
   const ofNames = entries.flatMap(({ names }) =>
     names.flatMap((name) => name.toSorted((a, b) => b.length - a.length)[0] ?? []),
   )
-  const traces = [...new Set([...wanted, ...wanted.map(coreOf), ...ofNames].flatMap(tracesOf))]
+  const traces = [
+    ...new Set([...wanted, ...wanted.filter((word) => word.length > 8).map(coreOf), ...ofNames].flatMap(tracesOf)),
+  ]
   return (text) => {
     const lower = text.toLowerCase()
     return traces.some((trace) => lower.includes(trace)) && matchLine(text, wanted, entries).fit > 0

@@ -77,11 +77,14 @@ const NAME_OR_TEAM = /^(?:me|\p{Lu}\p{Ll}+(?: \p{Lu}\p{Ll}+)?|(?:the )?\S+ team)
 const isTypedMention = (text: string): boolean => text.startsWith('@') && !text.includes(' ') && !GROUPS.includes(text)
 const GROUPS = ['@here', '@channel', '@everyone']
 
-/** Where a sentence expects a person, a name may also have a third word or a bare initial: "Mary Jane Watson", "Lee K". */
+const isOrdinary = (word: string): boolean =>
+  word.length > 1 && (isStop(word.toLowerCase()) || isCommonWord(word) || isDayAndNoName(word))
+
+/** Where a sentence expects a person, a name may be longer or end in a bare initial: "Jan van der Berg", "Lee K". */
 function isLongerName(text: string): boolean {
-  const [, start = '', last = ''] = /^(.+) (\p{Lu}\p{L}*)$/u.exec(text) ?? []
-  const isOrdinary = last.length > 1 && (isStop(last.toLowerCase()) || isCommonWord(last) || isDayAndNoName(last))
-  return !isOrdinary && isCapitalName(start)
+  const [first = '', ...others] = text.split(' ')
+  const isNamePart = (word: string): boolean => /^(?:\p{Lu}\p{L}*|\p{Ll}{2,3})$/u.test(word) && !isOrdinary(word)
+  return isCapitalName(first) && /^\p{Lu}/u.test(others.at(-1) ?? '') && others.every(isNamePart)
 }
 
 const isPerson = (text: string): boolean =>

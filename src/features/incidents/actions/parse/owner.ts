@@ -38,8 +38,8 @@ function isNoName(who: string): boolean {
 }
 
 const NAME_WORD = String.raw`\p{Lu}[\p{L}'’-]+`
-/** Such as "Lee", "Lee Kim", "Lee K.", "L. Kim" or "Jan van der Berg". An initial needs its stop, because "Region A" is nobody. */
-const NAME = String.raw`(?:\p{Lu}\. ){0,2}${NAME_WORD}(?: \p{Lu}\.)?(?:(?: (?:van|von|de[lnr]?|d[ai]|dos|la|al|el|bin)){0,2} ${NAME_WORD})?`
+/** Such as "Lee", "Lee Kim", "Lee K." or "L. Kim". An initial needs its stop, because "Region A" is nobody. */
+const NAME = String.raw`(?:\p{Lu}\. ){0,2}${NAME_WORD}(?: \p{Lu}\.)?(?: ${NAME_WORD})?`
 const HANDLE = String.raw`${MENTION.source}|@[\p{L}\d._-]+`
 /** Whatever this is, it's an owner. */
 const SURE = String.raw`${HANDLE}|[Mm]e|(?:the )?[\p{L}-]+ [Tt]eam`

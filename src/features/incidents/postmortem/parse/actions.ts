@@ -16,7 +16,7 @@ const IS_DONE = new RegExp(String.raw`^\W*(?:(?:already )?(?:${DONE})\b(?!\?)|${
 /** A mark before or after an action. Without brackets or a separator the word is part of it: "alert when the backup is done". */
 const DONE_MARK = new RegExp(
   [
-    String.raw`^\[(?:x|${TICK})\] *|^(?:${TICK}) *|^[*_]*(?:[[(](?:${DONE})[\])]:?|(?:${DONE})[*_]*(?::| [-–—]))[*_]* +`,
+    String.raw`^\[x\] *|^(?:${TICK}) *|^[*_]*(?:[[(](?:${DONE})[\])]:?|(?:${DONE})[*_]*(?::| [-–—]))[*_]* +`,
     String.raw` *[*_]*[[(](?:status: |already )?(?:${DONE})(?:[:,]| on| in| by| \d)?(?:(?<=[:,\dny])[^\])]{0,60})?[\])][*_]*\.?$`,
     String.raw`(?:[.,;:]| [-–—]+) +[*_]*(?:status: |already )?(?:${DONE})[*_]*[.!]?$| *(?:${TICK})$| \*\*(?:${DONE})\*\*\.?$`,
   ].join('|'),
@@ -25,12 +25,20 @@ const DONE_MARK = new RegExp(
 const SHOUTED_DONE = / (?:DONE|COMPLETED?)\.?$/
 const DROPPED =
   "won['’]?t (?:do|fix)|wontfix|will not (?:do|fix)|not doing|cancell?ed|rejected|declined|dropped|abandoned|obsolete|(?:not|no longer) needed"
-const IS_DROPPED = new RegExp(String.raw`^\W*(?:closed\W+)?(?:${DROPPED})\b|^\[[-~]\]$`, 'i')
-/** As with the mark for done, it needs brackets or a separator: "alert when a job is cancelled". Obsidian's box for it is [-], and GitLab's [~]. */
+const IS_DROPPED = new RegExp(String.raw`^\W*(?:closed\W+)?(?:${DROPPED})\b`, 'i')
+/** As with the mark for done, it needs brackets or a separator: "alert when a job is cancelled". */
 const DROPPED_MARK = new RegExp(
-  String.raw`^\[[-~]\] |[[(](?:${DROPPED})(?:[:,][^\])]{0,60})?[\])]|^(?:${DROPPED}):|(?:~~|[.:]| [-–—]+) +[*_]*(?:${DROPPED})(?:\W*$|[:,] )`,
+  String.raw`[[(](?:${DROPPED})(?:[:,][^\])]{0,60})?[\])]|^(?:${DROPPED}):|(?:~~|[.:]| [-–—]+) +[*_]*(?:${DROPPED})(?:\W*$|[:,] )`,
   'i',
 )
+/** Obsidian has the first, and GitLab the second. */
+const DROPPED_BOX = /^\[[-~]\](?: |$)/
+
+const isDropped = (text: string, status = ''): boolean =>
+  matchesInAnyScript(IS_DROPPED, status) ||
+  matchesInAnyScript(DROPPED_MARK, text) ||
+  [text, status].some((each) => DROPPED_BOX.test(each))
+
 /** Besides the empty box, those for work that is under way, put off, in doubt or urgent. */
 const OPEN_MARK = /^\[[ /<>?!]?\] *|^(?:⬜|☐) */
 const BOX = /^\[\D?\](?!\()/
@@ -102,8 +110,7 @@ export function listedActions(items: readonly Item[], isDone: boolean): Listed[]
     if (isGroup && others.length > 0) return listedActions(others, isDone || saysDone(text))
     const { tasks = [], details = [] } = Object.groupBy(others, (child) => (BOX.test(child.text) ? 'tasks' : 'details'))
     const status = given('status')
-    if (matchesInAnyScript(IS_DROPPED, status ?? '') || matchesInAnyScript(DROPPED_MARK, text))
-      return [droppedText(text)]
+    if (isDropped(text, status)) return [droppedText(text)]
     const itemAction = actionOf(
       text,
       status === undefined
@@ -131,8 +138,7 @@ export function tabledActions([head = [], ...rows]: readonly (readonly string[])
   return rows.map((cells) => {
     const others = cells.filter((_, at) => ![owner, due, status].includes(at))
     const text = cells[task] ?? others.toSorted((a, b) => b.length - a.length)[0] ?? ''
-    if (matchesInAnyScript(IS_DROPPED, cells[status] ?? '') || matchesInAnyScript(DROPPED_MARK, text))
-      return droppedText(text)
+    if (isDropped(text, cells[status])) return droppedText(text)
     const isTicked = /^(?:yes|y|x|\[x\])$/i.test(cells[status] ?? '')
     const saysSo = (cell: string): boolean =>
       matchesInAnyScript(IS_DONE, cell) || SHOUTED_DONE.test(cell.replaceAll('*', '').replace(/NOT .*/, ''))
