@@ -71,11 +71,12 @@ export const minimumKind: ValueKind<number | null> = {
   },
 }
 
-/** The policy after a change. New words replace the minimum too, since it was the old words'. */
+/** The policy after a change. New words keep the minimum unless they plainly have another, since without one the gate may open. */
 export function changedPolicy(before: Policy, given: string | undefined, minimum: number | null | undefined): Policy {
   if (given === undefined) return { ...before, minimum: minimum ?? null }
   const words = given.toLowerCase() === DEFAULT ? null : given
   if (minimum !== undefined) return { text: words, minimum }
-  const kept = words !== null && words === before.text ? before.minimum : null
-  return { text: words, minimum: kept ?? (words === null ? null : plainMinimum(words)) }
+  if (words === null) return { text: null, minimum: null }
+  const kept = words === before.text ? before.minimum : null
+  return { text: words, minimum: kept ?? plainMinimum(words) ?? before.minimum }
 }

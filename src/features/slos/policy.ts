@@ -1,16 +1,18 @@
 // /slo policy: what a team or the whole workspace does when a budget runs low, and the share of each budget that a deploy needs.
 
 import { type Call, sloCall } from '../../core/call.ts'
+import { beginsWithName, savedName } from '../../core/grammar/saved-names.ts'
 import { beginsWithOption } from '../../core/grammar/subcommand-values.ts'
+import { firstWord, labelsIn } from '../../core/grammar/tokenize.ts'
 import { optional } from '../../core/option.ts'
 import { isAdmin } from '../../core/people.ts'
 import { type Button, buttons, compact, type Maybe, type Reply, text } from '../../core/reply.ts'
-import { subcommand } from '../../core/subcommand.ts'
+import { noSuchOption, subcommand } from '../../core/subcommand.ts'
 import { quoted, Refusal } from '../../lib/refusal.ts'
 import { WORKSPACE } from '../../store/audience.ts'
 import type { Edit } from '../../store/record.ts'
 import type { PolicyRow } from '../../store/schema.ts'
-import { UNSAID } from '../../values/kind.ts'
+import { UNSAID, type UnnamedWords } from '../../values/kind.ts'
 import { type Change, saveChange } from '../record/change.ts'
 import { openReader, type Reader } from '../record/reader.ts'
 import { editsOf, receipt, type Turn } from '../record/receipt.ts'
@@ -20,11 +22,13 @@ import { note, oneOf } from './options.ts'
 import { NO_POLICY, type Policy, policyWords, quotedPolicy } from './policies.ts'
 import {
   changedPolicy,
+  DEFAULT,
   EXAMPLE_POLICY,
   LONGEST_POLICY,
   likelyMinimums,
   minimumKind,
   minimumRule,
+  NONE,
   policyAnswer,
 } from './policy-words.ts'
 
@@ -47,14 +51,17 @@ function workspaceText(shown: Policy, { viewer }: Reader): string {
 const policyText = (shown: Policy, reader: Reader): string =>
   shown.place === WORKSPACE ? workspaceText(shown, reader) : teamText(shown, reader)
 
-/** A policy in words gets a button for each minimum that it may mean. */
-function policyButtons(shown: Policy, { context, viewer }: Turn): Maybe<Button>[] {
-  if (shown.minimum !== null || !quotedPolicy(shown, viewer)) return []
+/** A policy in words gets a button for each minimum that it may mean, unless it has one that was set for those words. */
+function policyButtons(shown: Policy, { context, viewer }: Turn, keepsMinimum = false): Maybe<Button>[] {
+  if ((shown.minimum !== null && !keepsMinimum) || !quotedPolicy(shown, viewer)) return []
   const setting = (min: string) => sloCall('policy', { min, teams: shown.place === WORKSPACE ? 'all' : undefined })
   const offers = likelyMinimums(shown.text ?? '').map((percent) =>
     context.button(`Say no below ${percent}% left`, setting(`${percent}`)),
   )
-  return offers.length > 0 ? offers : [context.button('Set a minimum', setting(UNSAID))]
+  if (offers.length > 0) return offers
+  return [
+    keepsMinimum ? context.button('Drop the minimum', setting(NONE)) : context.button('Set a minimum', setting(UNSAID)),
+  ]
 }
 
 const policyJson = (shown: Policy, { viewer }: Reader) => ({
@@ -69,11 +76,19 @@ function savedText(shown: Policy, { viewer }: Reader): string {
   return isHidden ? "Saved. Other channels can't read its words, because this place isn't open. " : 'Saved. '
 }
 
+/** Whether new words have left a minimum that they don't name. */
+const hasOlderMinimum = ({ text: words, minimum }: Policy, before: Policy | null): boolean =>
+  minimum !== null &&
+  minimum === before?.minimum &&
+  words !== before.text &&
+  !likelyMinimums(words ?? '').includes(minimum)
+
 export function policyReceipt(change: Change, turn: Turn): Reply {
   const [{ before, after }] = editsOf('policy', change) as [Edit<'policy'>]
   const shown = after ?? { ...NO_POLICY, place: (before as PolicyRow).place }
-  const words = text(savedText(shown, turn), policyText(shown, turn))
-  return receipt(change, [words], policyJson(shown, turn), turn, ...policyButtons(shown, turn))
+  const keepsMinimum = hasOlderMinimum(shown, before) && !change.isUndo
+  const words = text(savedText(shown, turn), policyText(shown, turn), keepsMinimum && " That minimum hasn't changed.")
+  return receipt(change, [words], policyJson(shown, turn), turn, ...policyButtons(shown, turn, keepsMinimum))
 }
 
 function summaryOf({ text: words, minimum, place }: Policy, before: Policy): string {
@@ -119,31 +134,57 @@ async function savePolicy(
   return policyReceipt(await saveChange({ edits, summary: summaryOf(after, stored) }, turn), turn)
 }
 
+const OPTIONS = {
+  text: optional(note, 'Your policy; "default" brings back the example'),
+  min: optional(minimumKind, 'The percentage of a budget that a deploy needs, or none'),
+  teams: optional(oneOf('scope', ['all']), "The workspace's policy, which only an admin can set"),
+}
+const EXAMPLE = '/slo policy Below 25% of the budget left, only fixes ship.'
+
+/** As the policy's words, "min 25" or "25%" would replace them and leave the minimum. */
+function policyCall(typed: string): Call {
+  const all = typed.split(' ')
+  const isLabelled = all.length === 2 && ['min', 'minimum'].includes(all[0]?.toLowerCase() ?? '')
+  const min = isLabelled || /^[\d.]+%?$/.test(typed) ? all.at(-1) : undefined
+  return sloCall('policy', min ? { min } : { text: typed.replace(/^"([^"]+)"$/, '$1') })
+}
+
+/** Throws a Refusal rather than take an unknown option, an SLO's name or a stray word for the policy's words. */
+function readPolicy({ text: typed, given, saved }: UnnamedWords): Call {
+  const asWords = { label: 'Part of the text', call: sloCall('policy', { text: typed }) }
+  const option = labelsIn(typed).find(({ sign, from, isSpaced }) => sign === '=' || (from === 0 && !isSpaced))
+  if (option) throw noSuchOption(option.name, OPTIONS, EXAMPLE).offering(option.from > 0 ? [asWords] : [])
+  const [name, rest = ''] = savedName(firstWord(typed)[0] === 'for' ? firstWord(typed)[1] : typed, saved) ?? []
+  if (name !== undefined && beginsWithName(name, saved)) {
+    const message = `A policy holds for all of a channel's SLOs, so I can't set one for ${name} alone. I've changed nothing.`
+    const forAll = { label: 'Set it for all SLOs', call: policyCall(rest) }
+    throw new Refusal('which', message, EXAMPLE).offering(rest.split(' ').length > 2 ? [forAll, asWords] : [forAll])
+  }
+  const call = policyCall(typed)
+  const isStray = /^[^\s"]+$/.test(typed) && call.raw.text !== undefined && typed.toLowerCase() !== DEFAULT
+  if (!isStray || given.min === undefined) return call
+  throw new Refusal('which', `Should ${quoted(typed)} be the policy's words? I've changed nothing.`, EXAMPLE).offering([
+    { label: 'Only set the minimum', call: sloCall('policy') },
+    asWords,
+  ])
+}
+
 export const policy = subcommand({
   about: 'What your team does when a budget runs low, and how much a deploy needs',
   assistant: { kind: 'edit', usage: '[text="…"] [min=] [teams=all]' },
   changes: true,
-  options: {
-    text: optional(note, 'Your policy; "default" brings back the example'),
-    min: optional(minimumKind, 'The percentage of a budget that a deploy needs, or none'),
-    teams: optional(oneOf('scope', ['all']), "The workspace's policy, which only an admin can set"),
-  },
+  options: OPTIONS,
   fields: ['min', 'teams'],
   wording: { order: 'Set the policy' },
-  example: '/slo policy Below 25% of the budget left, only fixes ship.',
+  example: EXAMPLE,
   job: 'Set up',
   verbs: ['policy'],
   isSetting: true,
   takesText: true,
-  unnamed({ text }): Call {
-    // As the policy's words, "min 25" would wipe out both them and the minimum.
-    const [label = '', min, more] = text.toLowerCase().split(' ')
-    if (['min', 'minimum'].includes(label) && min && !more) return sloCall('policy', { min })
-    return sloCall('policy', { text: text.replace(/^"([^"]+)"$/, '$1') })
-  },
+  unnamed: readPolicy,
   // A policy's words may have “text:” in them.
   isOption: ({ name }, values): false | undefined =>
-    name === 'text' && !beginsWithOption(values, policy.options) ? false : undefined,
+    name === 'text' && !beginsWithOption(values, OPTIONS) ? false : undefined,
   answers: [policyAnswer],
   async run({ text: given, min, teams }, context, raw): Promise<Reply> {
     const turn = await openReader(context)

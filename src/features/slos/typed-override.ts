@@ -4,11 +4,42 @@ import { SHOW } from '../../core/alias.ts'
 import { type Call, sloCall } from '../../core/call.ts'
 import { takeWord } from '../../core/grammar/saved-names.ts'
 import { firstWord } from '../../core/grammar/tokenize.ts'
+import { Refusal } from '../../lib/refusal.ts'
 import type { UnnamedWords } from '../../values/kind.ts'
+import { withoutValues } from '../../values/outage/vocabulary.ts'
 import { scan } from '../../values/scan/scan.ts'
+import { stem, words as wordsIn } from '../../values/scan/words.ts'
+import { wordSet } from '../../values/scan/words-beside.ts'
 import { asReason, splitName } from './unnamed.ts'
 
+const CLOSING = wordSet(
+  'close closed closes closing shut block blocked blocking freeze frozen freezing hold halt halted pause paused lock locked deny denied forbid forbidden',
+)
+/** These only turn a line round at its start, or before a word of shipping: "no deploys", but not "the fix has no risk". */
+const NEGATING = wordSet(
+  'no not don dont never nobody nothing false off end stop stopped cancel revoke undo remove disable disabled prevent suspend',
+)
+const SHIPPING = wordSet('deploy release ship open gate override'.split(' ').map(stem).join(' '))
+
+/** A needless question costs a press, and a needless override may cost an outage. */
+function mayAskToClose(text: string): boolean {
+  const all = wordsIn(withoutValues(text))
+  const isNearShipping = (at: number): boolean =>
+    all.slice(Math.max(0, at - 2), at + 4).some((word) => SHIPPING.has(stem(word)))
+  return all.some((word, at) => CLOSING.has(word) || (NEGATING.has(word) && (at === 0 || isNearShipping(at))))
+}
+
+/** Throws a Refusal that asks first if the words may mean the opposite, as in "checkout closed 2h migration". */
 export function readOverride(words: UnnamedWords): Call {
+  const call = overrideCall(words)
+  const opens = call.form === 'override' && call.raw.length !== 'off'
+  if (!opens || !mayAskToClose(splitName(words)[1])) return call
+  const message =
+    "An override can only open the gate, and you may want it closed, so I've changed nothing. To end an override, give “off” as its length."
+  throw new Refusal('which', message, '/slo override off').offering([{ label: 'Open the gate anyway', call }])
+}
+
+function overrideCall(words: UnnamedWords): Call {
   const [off, others] = takeWord(words, ['off', 'end', 'stop', 'cancel', 'remove'])
   if (off && splitName(others)[1] === '') return sloCall('override', { name: others.text, length: 'off' })
   const [name, text] = splitName(words)
@@ -17,6 +48,10 @@ export function readOverride(words: UnnamedWords): Call {
   if (SHOW.includes(text.toLowerCase()) || text.endsWith('?')) return sloCall('deploy', { name })
   const isOneWord = text !== '' && !text.includes(' ') && !scan(text)[0]
   if (isOneWord && !words.given.reason && !words.given.length) return sloCall('override', { name, draft: text })
+  return lengthAndReason(name, text)
+}
+
+function lengthAndReason(name: string | undefined, text: string): Call {
   const rest = text.replace(/^for /, '')
   const [value] = scan(rest)
   // "Until 18:00" stands where the length would, and the subcommand asks for that.
@@ -26,6 +61,9 @@ export function readOverride(words: UnnamedWords): Call {
   const lead = rest.slice(0, value?.from).trim()
   if (value?.kind === 'length' && !name && !lead.includes(' '))
     return sloCall('override', { name: lead, length: value.text, reason: asReason(rest.slice(value.to)) })
+  // In "checkout red 2h migration", an unknown word stands before the length, so the form shows what would happen.
+  if (value?.kind === 'length' && !lead.includes(' ') && value.to < rest.length)
+    return sloCall('override', { name, length: value.text, draft: `${lead}${rest.slice(value.to)}` })
   const isLast = value?.kind === 'length' && value.to === rest.length
   if (isLast) return sloCall('override', { name, length: value.text, reason: asReason(lead.replace(/ for$/, '')) })
   if (lead === 'until') return sloCall('override', { name, draft: asReason(text) })

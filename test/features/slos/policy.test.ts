@@ -128,3 +128,42 @@ test('the minimum holds for an SLO that counts events', { tags: 'guessing' }, as
   expect((await chat.say('^can we deploy?')).text).toMatch(/^No, hold releases\. Your policy needs 25%/)
   expect((await gate(chat)).answer).toMatchObject({ allowed: false, reason: 'budget' })
 })
+
+test.each([
+  ['We talk about it on Monday.', 'Drop the minimum', undefined],
+  ['Only fixes ship below 10% left.', 'Say no below 10% left', 0.1],
+])('the new words "%s" keep the minimum until somebody presses %s', async (words, label, minRatio) => {
+  const chat = openChat()
+  const { tokenOf } = await chat.say(`${SPENT} || ${PLAIN} || /slo policy ${words}`)
+  expect((await gate(chat)).answer).toMatchObject({ allowed: false, minRatio: 0.25 })
+
+  const { answer } = await chat.press(tokenOf(label))
+  expect([answer.text, answer.minRatio]).toEqual([words, minRatio])
+})
+
+test.each([
+  'api min=10',
+  'api 10',
+  'for api min 10',
+  'api Below 10% of the budget left, only fixes ship.',
+  'web min=10',
+  'slo=api min=10',
+  'minimum=10',
+  'Only fixes threshold=10',
+])('"/slo policy %s" changes nothing', async (line) => {
+  const chat = openChat()
+  const before = await chat.say(`${SPENT} || ${PLAIN}`)
+
+  expect((await chat.say(`/slo policy ${line}`)).answer.type).toBe('refusal')
+  expect((await chat.say('/slo policy')).answer).toEqual(before.answer)
+})
+
+test("a minimum for one SLO is a press away from being all SLOs'", async () => {
+  const chat = openChat()
+  const { tokenOf } = await chat.say(`${SPENT} || ${PLAIN} || /slo policy api min=10`)
+
+  expect((await chat.press(tokenOf('Set it for all SLOs'))).answer).toMatchObject({
+    minRatio: 0.1,
+    text: expect.stringContaining('only fixes'),
+  })
+})
