@@ -4,7 +4,7 @@ import { neighboursOf, standsAsName, standsAsNoun, standsAsReported } from './ou
 import { isCommonWord } from './outage/vocabulary.ts'
 import { isStop } from './scan/words.ts'
 import { wordSet } from './scan/words-beside.ts'
-import { findName, mentionsIn, nameKey, type SloName } from './slo-names.ts'
+import { findName, isOfService, mentionsIn, nameKey, type SloName } from './slo-names.ts'
 import type { TextRange } from './types.ts'
 
 /** People ask Nines for things in these words. Any other name means its SLO wherever it stands. */
@@ -23,7 +23,8 @@ export function sloNamesIn(text: string, slos: readonly SloName[]): readonly Tex
   const mentions = mentionsIn(text, slos)
   return mentions.filter((range, at) => {
     const word = nameKey(text.slice(range.from, range.to))
-    if (findName(word, slos)?.key !== word) return !isCommonWord(word)
+    const slo = findName(word, slos)
+    if (!slo || (slo.key !== word && !isOfService(slo, word))) return !isCommonWord(word)
     if (!REQUEST_WORDS.has(word) && !isStop(word)) return true
     if (isListed(mentions, at, text)) return true
     return standsAsName(neighboursOf(text, range))

@@ -1,7 +1,8 @@
-// Finds the SLO that a name means: without case and accents, and with one slip in a longer name if only one SLO is that near.
+// Finds the SLO that a name means, by its own name or else by its service's. Case and accents don't matter, and nor does one slip in a
+// longer name if only one name is that near.
 
 import { distance } from '../lib/format/distance.ts'
-import { cacheRecent } from '../lib/runtime/recent.ts'
+import { cachePerObject, cacheRecent } from '../lib/runtime/recent.ts'
 import type { SloRow } from '../store/schema.ts'
 import { matchesOf } from './scan/patterns.ts'
 
@@ -13,6 +14,8 @@ export interface SloName {
   readonly key: string
   readonly name: string
   readonly formerKeys?: string | null | undefined
+  readonly service?: string | null | undefined
+  readonly plainKey?: string
   readonly isOthers?: true
 }
 
@@ -20,6 +23,17 @@ export const formerKeysOf = ({ formerKeys }: SloName): string[] => (formerKeys ?
 
 /** Whether it has this very name, or had it before it was renamed. */
 export const isCalled = (slo: SloName, name: string): boolean => [slo.key, ...formerKeysOf(slo)].includes(nameKey(name))
+
+/** The names of these SLOs and of their services. */
+export const namesOfSlos = (slos: readonly SloName[]): string[] => [
+  ...new Set(slos.flatMap(({ name, service }) => (service ? [name, service] : name))),
+]
+
+/** Each word of a message is compared with each service. */
+const keyOfService = cachePerObject(({ service }: SloName) => nameKey(service ?? ''))
+const serviceKey = (slo: SloName): string => (slo.service ? keyOfService(slo) : '')
+
+export const isOfService = (slo: SloName, name: string): boolean => !!slo.service && serviceKey(slo) === nameKey(name)
 
 /** Whether two similar names differ in a number or a short tag, as "api-v2" and "api-v3" or "shop-us" and "shop-uk" do. */
 function areSiblings(key: string, other: string): boolean {
@@ -35,17 +49,37 @@ const lettersOf = (key: string): string => [...key].sort().join('')
 const mayBeOtherWord = (key: string, other: string): boolean =>
   key[0] !== other[0] || (key.length === other.length && lettersOf(key) !== lettersOf(other))
 
+const isSlipFor = (key: string, other: string): boolean =>
+  other.length >= FORGIVEN_FROM && distance(key, other, 1) <= 1 && !areSiblings(key, other)
+
+function ownFirst<T extends SloName>(slos: readonly T[]): readonly T[] {
+  const own = slos.filter(({ isOthers }) => !isOthers)
+  return own.length > 0 ? own : slos
+}
+
+/** The SLO with this very name, or else those of that service. A name wins even if several teams use it. */
+function withKey<T extends SloName>(key: string, slos: readonly T[]): readonly T[] {
+  const named = slos.find((slo) => slo.key === key) ?? slos.find((slo) => formerKeysOf(slo).includes(key))
+  if (named) return [named]
+  const served = ownFirst(slos.filter((slo) => slo.service && serviceKey(slo) === key))
+  return served.length > 0 && slos.some(({ plainKey }) => plainKey === key) ? [] : served
+}
+
 /** The channel's own SLOs come first for a slip, and among all teams' it forgives less. */
+function withSlip<T extends SloName>(key: string, slos: readonly T[]): readonly T[] {
+  const nearKeyOf = (slo: T): string | undefined => [slo.key, serviceKey(slo)].find((each) => isSlipFor(key, each))
+  const near = ownFirst(slos.filter(nearKeyOf))
+  const [only, other] = new Set(near.map(nearKeyOf))
+  if (!only || other || (near[0]?.isOthers && mayBeOtherWord(key, only))) return []
+  return withKey(only, slos)
+}
+
+/** Undefined if the name fits no SLO, or several. */
 export function findName<T extends SloName>(name: string, slos: readonly T[]): T | undefined {
   const key = nameKey(name)
-  const exact = slos.find((slo) => slo.key === key) ?? slos.find((slo) => formerKeysOf(slo).includes(key))
-  if (exact) return exact
-  const near = slos.filter(
-    (slo) => slo.key.length >= FORGIVEN_FROM && distance(key, slo.key, 1) <= 1 && !areSiblings(key, slo.key),
-  )
-  const own = near.filter(({ isOthers }) => !isOthers)
-  const [only, other] = own.length > 0 ? own : near
-  return other || (only?.isOthers && mayBeOtherWord(key, only.key)) ? undefined : only
+  const exact = withKey(key, slos)
+  const [only, other] = exact.length > 0 ? exact : withSlip(key, slos)
+  return other ? undefined : only
 }
 
 const WORD = /[\p{L}\p{N}]+(?:[-_./&][\p{L}\p{N}]+)*/gu
@@ -67,12 +101,21 @@ export function mentionsIn(text: string, slos: readonly SloName[]): readonly { f
   return found
 }
 
-const withPlainKey = (key: string | undefined, slos: readonly SloRow[]): SloRow[] =>
-  key === undefined ? [] : slos.filter(({ plainKey }) => plainKey === key)
+/** The SLOs that a name may mean, if it means no one of them: several teams' of that name, or several of that service. */
+export function rivalsFor(name: string | null | undefined, slos: readonly SloRow[]): readonly SloRow[] {
+  const key = name && !findName(name, slos) && findName(name, withSharedNames(slos))?.key
+  if (!key) return []
+  const namesakes = slos.filter(({ plainKey }) => plainKey === key)
+  return namesakes.length > 0 ? namesakes : withKey(key, slos)
+}
 
-/** The SLOs of other channels that a name may mean, if it means no one of them. */
-export const rivalsFor = (name: string | null | undefined, slos: readonly SloRow[]): readonly SloRow[] =>
-  name && !findName(name, slos) ? withPlainKey(findName(name, withPlainNames(slos))?.key, slos) : []
+export const areOfOneTeam = (slos: readonly SloRow[]): boolean => slos.every(({ place }) => place === slos[0]?.place)
+
+/** The name that these rivals have in common. */
+export function sharedNameOf([first, ...others]: readonly SloRow[]): string | undefined {
+  const areNamesakes = others.every(({ plainKey }) => plainKey === first?.plainKey)
+  return (areNamesakes && first?.plainKey) || (first?.service ?? undefined)
+}
 
 /** The SLO that a name means, or else all that it may mean. */
 export function slosCalled(name: string, slos: readonly SloRow[]): readonly SloRow[] {
@@ -80,15 +123,21 @@ export function slosCalled(name: string, slos: readonly SloRow[]): readonly SloR
   return found ? [found] : rivalsFor(name, slos)
 }
 
-/** Their names here, and those that several of them have at home. */
-export const withPlainNames = (slos: readonly SloRow[]): SloName[] => [
-  ...slos,
-  ...[...new Set(slos.flatMap(({ plainKey }) => plainKey ?? []))].map((key) => ({
-    key,
-    name: key,
-    isOthers: true as const,
-  })),
-]
+/** The same if there's no doubt about the team, so a service stands for all of its SLOs. Empty otherwise. */
+export function oneTeamsSlos(name: string, slos: readonly SloRow[]): readonly SloRow[] {
+  const all = slosCalled(name, slos)
+  return areOfOneTeam(all) ? all : []
+}
+
+/** Their names here, and those that stand for several of them: a name that they have at home, or their service. */
+export function withSharedNames(slos: readonly SloRow[]): SloName[] {
+  const plainKeys = [...new Set(slos.flatMap(({ plainKey }) => plainKey ?? []))]
+  const services = [...new Set(slos.flatMap((slo) => serviceKey(slo) || []))].flatMap((key) => {
+    const [first, other] = withKey(key, slos)
+    return other ? { key, name: key, ...(first?.isOthers && { isOthers: first.isOthers }) } : []
+  })
+  return [...slos, ...plainKeys.map((key) => ({ key, name: key, isOthers: true as const })), ...services]
+}
 
 export const nameKey = cacheRecent((name) =>
   name.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase().replace(/\s+/g, ' ').trim(),

@@ -11,6 +11,7 @@ import { lacksShare, mayBeEarlier, mayBeShorter, seenLength } from '../../featur
 import { type Budget, computeBudget, leftAfter, uptimeOf } from '../../features/slos/budget.ts'
 import { balanceSpans, isSettled, objectiveText, pendingText } from '../../features/slos/budget-text.ts'
 import { loadDecided } from '../../features/slos/decided.ts'
+import { nameWithService } from '../../features/slos/definition.ts'
 import { exclusionCaveat } from '../../features/slos/exclusions.ts'
 import { countsRequests } from '../../features/slos/measured/measure.ts'
 import { coveredText, troubleText } from '../../features/slos/measured/text.ts'
@@ -135,7 +136,7 @@ function partialDataText(budget: Budget): string {
 }
 
 function measuredText(budget: Budget, { clock }: Reader): string {
-  const what = `${budget.slo.name}, ${objectiveText(budget)}, whose failures Prometheus measures:`
+  const what = `${nameWithService(budget.slo)}, ${objectiveText(budget)}, whose failures Prometheus measures:`
   const more = budget.problem ? [] : [outlookText(budget, clock), partialDataText(budget)]
   return compact([what, plainText(balanceSpans(budget)), ...more]).join(' ')
 }
@@ -181,7 +182,7 @@ function rightNowLine(budget: Budget): string {
 
 function budgetRow({ budget }: Verdict, reader: Reader): string {
   if (budget.slo.indicator) return measuredText(budget, reader)
-  const allows = `${budget.slo.name}: ${objectiveText(budget)} allows ${amountOf(budget, budget.allowed)}.`
+  const allows = `${nameWithService(budget.slo)}: ${objectiveText(budget)} allows ${amountOf(budget, budget.allowed)}.`
   return `${allows} ${balanceText(budget, reader)}`
 }
 

@@ -13,7 +13,7 @@ import { filledFields } from '../../store/incident-fields.ts'
 import type { Figures, Incident, Phase, Range } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { PLANNED } from '../../values/outage/planned.ts'
-import { rivalsFor } from '../../values/slo-names.ts'
+import { rivalsFor, withSharedNames } from '../../values/slo-names.ts'
 import { toFigures, withRepeatsKept } from './figures.ts'
 import type { Link } from './links.ts'
 import { changedAt, isReadings, outageOf } from './load-record.ts'
@@ -53,11 +53,11 @@ function detailsOf(outage: TalkOutage, setting: Setting): NonNullable<NewOutage[
 const tellersOf = ({ sources, isForeign }: TalkOutage) =>
   sources.filter((each) => !each.isToNines && Boolean(each.isForeign) === Boolean(isForeign))
 
-/** Several teams may have an SLO of the name that people used. If the model can't tell which it was, the outage gets that name. */
+/** The name that people used may fit several SLOs. If the model can't tell which it was, the outage gets that name. */
 function withSharedName(found: TalkOutage, { record: { slos } }: Setting): TalkOutage {
   const isSaid = (name: string): boolean => found.sources.some(({ text }) => namesWhole(text, name))
-  const shared = slos.find(({ plainKey }) => plainKey && rivalsFor(plainKey, slos).length > 0 && isSaid(plainKey))
-  return { ...found, service: found.service ?? shared?.plainKey }
+  const shared = withSharedNames(slos).find(({ name }) => isSaid(name) && rivalsFor(name, slos).length > 0)
+  return { ...found, service: found.service ?? shared?.name }
 }
 
 function newOutages(found: TalkOutage, figures: Figures, story: Story, setting: Setting): NewOutage[] {
@@ -154,7 +154,9 @@ function otherFigures(found: TalkOutage, told: Figures, incident: Incident, sett
 }
 
 const isNamedIn = ({ sources }: TalkOutage, slo: SloRow): boolean =>
-  sources.some(({ ownWords = '' }) => ownWords.toLowerCase().includes(slo.name.toLowerCase()))
+  sources.some(({ ownWords = '' }) =>
+    [slo.name, slo.service].some((name) => name && ownWords.toLowerCase().includes(name.toLowerCase())),
+  )
 
 /** Whether the outage goes to the SLO that the model now names: it had none, or a member has named one that may take it. */
 function movesTo(slo: SloRow, found: TalkOutage, incident: Incident, setting: Setting): boolean {

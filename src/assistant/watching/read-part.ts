@@ -9,6 +9,7 @@ import { recordQueries } from '../../features/record/queries.ts'
 import { loadFollowed, openReader } from '../../features/record/reader.ts'
 import { isExact, isRunning } from '../../features/record/size.ts'
 import type { Line } from '../../store/record.ts'
+import { isOfService } from '../../values/slo-names.ts'
 import { askModel, type Messages, saveReading, toFindings } from '../talk/keep-reading.ts'
 import { joinLinked } from '../talk/links.ts'
 import { shownRecord } from '../talk/load-record.ts'
@@ -103,7 +104,8 @@ export async function askAbout(
   const mustQuote = hasOthers && (await strangersIn(scope.context)) !== undefined
   const talk = { ...messages, fresh: messages.fresh.map(marked) }
   const read = await askModel({ ...shown, remark: REMARK }, talk, { model, wantsLines: true, mustQuote }, reader)
-  return read && { ...read, outages: read.outages.filter(({ slo, service }) => slo || !service) }
+  const hasSlos = (service: string): boolean => record.slos.some((slo) => isOfService(slo, service))
+  return read && { ...read, outages: read.outages.filter(({ slo, service }) => slo || !service || hasSlos(service)) }
 }
 
 async function save(read: Findings, messages: Messages, { reviews, replies = [] }: About, scope: Watched) {

@@ -7,10 +7,10 @@ import type { Reply } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { Refusal } from '../../lib/refusal.ts'
 import type { Incident, TimedPhase } from '../../store/record.ts'
-import type { Ms } from '../../store/schema.ts'
+import type { Ms, SloRow } from '../../store/schema.ts'
 import { readChange } from '../../values/outage/options.ts'
 import { badWhen } from '../../values/outage/report.ts'
-import { findName, nameKey } from '../../values/slo-names.ts'
+import { nameKey, oneTeamsSlos } from '../../values/slo-names.ts'
 import { DAY_MS, readRange, readTimeOption } from '../../values/time.ts'
 import { timeText } from '../../values/time-text.ts'
 import type { Clock } from '../../values/types.ts'
@@ -65,12 +65,13 @@ export const hasNoEnd = ({ phases }: Incident): boolean =>
 
 /** The running incidents of one service: the thread's, or else the channel's. */
 async function findRunning(name: string | undefined, call: Call, turn: Turn): Promise<Incident[]> {
-  const isMeant = (each: Incident): boolean =>
-    hasNoEnd(each) &&
-    (name === undefined || nameKey(serviceOf(each, turn)) === nameKey(findName(name, turn.slos)?.name ?? name))
+  const named = name === undefined ? [] : oneTeamsSlos(name, turn.slos)
+  const isNamed = (each: Incident): boolean =>
+    [name ?? '', ...named.map((slo) => slo.name)].map(nameKey).includes(nameKey(serviceOf(each, turn)))
+  const isMeant = (each: Incident): boolean => hasNoEnd(each) && (name === undefined || isNamed(each))
   const ofThread = (await threadReview(turn))?.incidents.filter(isMeant) ?? []
-  const slos =
-    ofThread.length > 0 ? [...new Set(ofThread.flatMap((each) => sloOf(each, turn) ?? []))] : slosMeant(name, turn)
+  const meantSlos = (): readonly SloRow[] => (named.length > 0 ? named : slosMeant(name, turn))
+  const slos = ofThread.length > 0 ? [...new Set(ofThread.flatMap((each) => sloOf(each, turn) ?? []))] : meantSlos()
   const onSlos = (await incidentsOn(turn, slos, turn.now, turn.now)).filter(
     (each) => isMeant(each) && isFailing(each, turn.now),
   )

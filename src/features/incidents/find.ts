@@ -9,7 +9,7 @@ import type { Incident } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { readPeriod } from '../../values/asked-period.ts'
 import { count } from '../../values/literals.ts'
-import { findName, nameKey } from '../../values/slo-names.ts'
+import { nameKey, oneTeamsSlos } from '../../values/slo-names.ts'
 import { HOUR_MS } from '../../values/time.ts'
 import { namesDay, valuesIn } from '../../values/values.ts'
 import { figuresText, incidentName, serviceOf } from '../record/describe.ts'
@@ -77,8 +77,11 @@ const noIncident = (what: string): Refusal => new Refusal('no-incident', `I have
 /** Whether it's on the SLO or the service of this name. */
 function isOn(incident: Incident, name: string | undefined, reader: Reader): boolean {
   if (name === undefined) return true
-  const slo = findName(name, reader.slos)
-  return slo ? incident.slo === slo.id : nameKey(serviceOf(incident, reader)) === nameKey(name)
+  const slos = oneTeamsSlos(name, reader.slos)
+  return (
+    slos.some(({ id }) => id === incident.slo) ||
+    (slos.length !== 1 && nameKey(serviceOf(incident, reader)) === nameKey(name))
+  )
 }
 
 /**
@@ -100,7 +103,7 @@ export const numberIn = (given: string | undefined): number | undefined =>
   /^#?\d{1,9}$/.test(given ?? '') ? Number(given?.replace('#', '')) : undefined
 
 const slosFor = (name: string | undefined, reader: Reader): readonly SloRow[] =>
-  name === undefined ? usualSlos(reader.slos, reader.viewer.place) : [findName(name, reader.slos) ?? []].flat()
+  name === undefined ? usualSlos(reader.slos, reader.viewer.place) : oneTeamsSlos(name, reader.slos)
 
 async function byDay(given: string, name: string | undefined, turn: Turn): Promise<Incident[]> {
   const { from, to } = await readPeriod(given, turn.context, turn.clock.zone)

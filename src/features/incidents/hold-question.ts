@@ -12,20 +12,22 @@ import { rivalsFor } from '../../values/slo-names.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { countsOn } from '../record/counts-on.ts'
 import { figuresText, incidentName } from '../record/describe.ts'
-import { othersHeld, placedHold } from '../record/other-teams.ts'
+import { othersCalled, othersHeld, placedHold } from '../record/other-teams.ts'
 import { endOf } from '../record/phases.ts'
 import { type Reader, sloOf } from '../record/reader.ts'
 import type { Turn } from '../record/receipt.ts'
 import { added, newId, originOf } from '../record/rows.ts'
 import { isRunning, shareRatio } from '../record/size.ts'
+import { rivalsText } from '../slos/choose.ts'
 import { refOf } from './find.ts'
 import type { Reading, Trouble } from './findings/finding.ts'
 import { utcText } from './instants.ts'
-import { MOST_RIVALS } from './rivals.ts'
+import { anotherRivalLabel, MOST_RIVALS } from './rivals.ts'
 
-/** Unplaced trouble in an incident channel also gets a Hold for each team, which that team can answer for itself. */
+/** Unplaced trouble also gets a Hold for the team whose service it names, or from an incident channel for each, which that team can answer for itself. */
 function passedOn(own: Hold, service: string | null, turn: Reader): Hold[] {
-  return othersHeld(turn, service).map((slo) => ({
+  const named = othersCalled(service ? [service] : [], turn)
+  return (named.length > 0 ? named : othersHeld(turn, service)).map((slo) => ({
     ...own,
     ...placedHold(slo, turn),
     id: `${own.id}${PASSED_ON}${slo.id}`,
@@ -109,15 +111,17 @@ function asOutage({ figures, on, details }: Reading, { clock }: Turn): Answer {
 function rivalAnswers({ values: { service, ...values } }: Answer, { slos }: Turn): Answer[] {
   const rivals = rivalsFor(service, slos)
   const each = rivals.slice(0, MOST_RIVALS).map(({ name }) => ({ label: name, values: { ...values, name } }))
-  const another = { label: 'Another team…', values: { ...values, name: service ?? '' } }
+  const another = { label: anotherRivalLabel(rivals), values: { ...values, name: service ?? '' } }
   return rivals.length > MOST_RIVALS ? [...each.slice(0, -1), another] : each
 }
 
 function questionOn(name: string, reading: Reading | undefined, turn: Turn): Question {
   const outage = reading ? asOutage(reading, turn) : { label: "It's failing now", values: { failing: 'yes' } }
   const rivals = rivalAnswers(outage, turn)
-  if (rivals.length > 0)
-    return { words: `Several teams have an SLO called ${name}. Whose is failing?`, answers: [...rivals, NOTHING] }
+  if (rivals.length > 0) {
+    const why = rivalsText(name, rivalsFor(outage.values.service, turn.slos))
+    return { words: `${why} Which one is failing?`, answers: [...rivals, NOTHING] }
+  }
   if (!reading || isRunning(reading.figures))
     return { words: `Is ${name} failing right now?`, answers: [outage, NOTHING] }
   if (!reading.rival) return { words: `Did ${name} have an outage?`, answers: [outage, NOTHING] }

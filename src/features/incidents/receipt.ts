@@ -13,6 +13,7 @@ import { capitalized, listText } from '../../lib/format/text.ts'
 import { quoted } from '../../lib/refusal.ts'
 import { differingFields } from '../../store/incident-fields.ts'
 import type { Incident, Suggestion } from '../../store/record.ts'
+import { rivalsFor } from '../../values/slo-names.ts'
 import type { Change } from '../record/change.ts'
 import { figuresText, incidentFields, incidentJson, incidentName, serviceOf } from '../record/describe.ts'
 import { isDoubt } from '../record/doubts.ts'
@@ -151,7 +152,8 @@ async function partSpans(part: Part, change: Change, reader: Reader): Promise<re
   const { budget } = part
   const last = part.edits.at(-1) as IncidentEdit
   const headline = headlineOf(part.edits, change, reader)
-  if (!budget) return spans(headline, !last.after.isRemoved && " I have no target for it, so I can't say what it cost.")
+  const lacksTarget = !last.after.isRemoved && rivalsFor(last.after.service, reader.slos).length === 0
+  if (!budget) return spans(headline, lacksTarget && " I have no target for it, so I can't say what it cost.")
   const remarks = remarksOn(last.after, budget).map((remark) => ` ${remark}`)
   const cost = await measuredCostText(last.after, budget, reader)
   return spans(

@@ -1,18 +1,23 @@
-// Asks which SLO a report was about if several teams have one of its name, and says if it holds teams until somebody answers.
+// Asks which SLO a report was about if its name fits several, and says if it holds teams until somebody answers.
 
 import { sloCall } from '../../core/call.ts'
 import { caveat, type Part, question, ranked } from '../../core/parts.ts'
 import { compact } from '../../core/reply.ts'
 import type { Incident } from '../../store/record.ts'
+import type { SloRow } from '../../store/schema.ts'
 import { UNNAMED } from '../../store/settle-reports.ts'
-import { rivalsFor } from '../../values/slo-names.ts'
+import { areOfOneTeam, rivalsFor } from '../../values/slo-names.ts'
 import type { Turn } from '../record/receipt.ts'
+import { rivalsText } from '../slos/choose.ts'
 import { refOf } from './find.ts'
 
 export const MOST_RIVALS = 2
 
-export const whichRivalText = (name: string | null): string =>
-  `Several teams have an SLO called ${name}. Which one was it?`
+export const whichRivalText = (name: string | null, slos: readonly SloRow[]): string =>
+  `${rivalsText(name ?? '', rivalsFor(name, slos))} Which one was it?`
+
+export const anotherRivalLabel = (rivals: readonly SloRow[]): string =>
+  areOfOneTeam(rivals) ? 'Another SLO…' : 'Another team…'
 
 /** Empty unless one of these incidents is in that doubt. Until somebody answers, it's on no SLO. */
 export function rivalQuestion(told: readonly Incident[], { slos, context }: Turn): Part[] {
@@ -25,8 +30,8 @@ export function rivalQuestion(told: readonly Incident[], { slos, context }: Turn
   const another =
     rivals.length > MOST_RIVALS && sloCall('edit', { incident: refOf(doubted), move: doubted.service ?? '' })
   return compact([
-    question(whichRivalText(doubted.service)),
-    ranked('answer', ...row, another && context.button('Another team…', another)),
+    question(whichRivalText(doubted.service, slos)),
+    ranked('answer', ...row, another && context.button(anotherRivalLabel(rivals), another)),
   ])
 }
 

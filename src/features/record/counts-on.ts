@@ -5,7 +5,7 @@ import type { Viewer } from '../../core/access/viewer.ts'
 import type { Hold, Incident, Origin } from '../../store/record.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
 import { UNNAMED } from '../../store/settle-reports.ts'
-import { isCalled } from '../../values/slo-names.ts'
+import { isCalled, isOfService } from '../../values/slo-names.ts'
 import { DAY_MS } from '../../values/time.ts'
 
 /** Who asks, and when. A reader has both. */
@@ -44,7 +44,7 @@ export const asDecidedFor = (incident: Incident, { id }: SloRow): Incident =>
 function outageCountsOn(incident: Incident, slo: SloRow, { viewer, now }: Standpoint): boolean {
   const { toldIn, service } = incident
   if (incident.slo !== null) return incident.slo === slo.id && (incident.isLogged || reaches(incident, slo, viewer))
-  const isOwn = toldIn === slo.place && (service === null || isCalled(slo, service))
+  const isOwn = toldIn === slo.place && (service === null || isCalled(slo, service) || isOfService(slo, service))
   const mayBeAny = service === null && isToldInPrivate(toldIn, viewer)
   return (isOwn || mayBeAny || isPassedOnTo(incident, slo, now)) && reaches(incident, slo, viewer)
 }

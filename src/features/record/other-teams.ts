@@ -4,7 +4,7 @@ import { isIncidentChannel } from '../../store/incident-channel.ts'
 import type { Hold, Incident } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { UNNAMED } from '../../store/settle-reports.ts'
-import { findName, slosCalled } from '../../values/slo-names.ts'
+import { oneTeamsSlos, slosCalled, withSharedNames } from '../../values/slo-names.ts'
 import { sloNamesIn } from '../../values/slo-names-in.ts'
 import { type Reader, sloOf } from './reader.ts'
 import { audienceFor } from './rows.ts'
@@ -22,17 +22,17 @@ const isReached = (slo: SloRow, reader: Reader): boolean =>
 export const mayBeForIncidents = ({ viewer: { here } }: Pick<Reader, 'viewer'>): boolean =>
   here !== undefined && (here.visibility === 'unknown' || isIncidentChannel(here))
 
-/** The other teams' SLOs that one of these names means beyond doubt. */
-function othersCalled(names: readonly string[], reader: Reader): SloRow[] {
+/** The other teams' SLOs that these names mean, if there's no doubt about the team. */
+export function othersCalled(names: readonly string[], reader: Reader): SloRow[] {
   const all = membersSlos(reader)
-  return [...new Set(names.flatMap((name) => findName(name, all) ?? []))].filter((slo) => isReached(slo, reader))
+  return [...new Set(names.flatMap((name) => oneTeamsSlos(name, all)))].filter((slo) => isReached(slo, reader))
 }
 
 /** The SLOs that the asker's message names, although they can't see them. */
 export function namedUnseen(reader: Reader): SloRow[] {
   const { said = '' } = reader.context
   if (reader.viewer.readsWorkspace) return []
-  const names = sloNamesIn(said, membersSlos(reader)).map(({ from, to }) => said.slice(from, to))
+  const names = sloNamesIn(said, withSharedNames(membersSlos(reader))).map(({ from, to }) => said.slice(from, to))
   return othersCalled(names, reader)
 }
 

@@ -70,11 +70,13 @@ function laterTargetText({ scheduled }: SloRow, { clock }: Reader): string {
 function sloText(entry: Entry, { before, after }: Edit<'slo'>, reader: Reader): string {
   if (!after) return `changed ${sloName(entry.slo, reader) || 'an SLO'}`
   if (after.removed) return `removed the SLO ${after.name}`
-  if (!before || before.removed) return `saved ${after.name} (${objectiveText(after)})`
+  if (!before || before.removed)
+    return `saved ${after.name} (${objectiveText(after)}${after.service ? `, service ${after.service}` : ''})`
   if (before.name !== after.name) return `renamed ${before.name} to ${after.name}`
   const differs = (field: keyof SloRow): boolean => (before[field] ?? null) !== (after[field] ?? null)
   const details = compact([
     objectiveText(before) !== objectiveText(after) && `${objectiveText(before)} → ${objectiveText(after)}`,
+    differs('service') && `service ${after.service ?? 'removed'}`,
     differs('scheduled') && laterTargetText(after, reader),
     differs('schedule') && 'its hours',
     differs('zone') && 'its time zone',

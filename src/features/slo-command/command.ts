@@ -4,7 +4,7 @@ import { z } from 'zod'
 import { loadViewer } from '../../core/access/viewer.ts'
 import { type Command, command } from '../../core/command.ts'
 import { withStore } from '../../core/with-store.ts'
-import { formerKeysOf } from '../../values/slo-names.ts'
+import { formerKeysOf, namesOfSlos } from '../../values/slo-names.ts'
 import { loadSlos } from '../record/reader.ts'
 import { ALIASES, GROUPS, USAGE } from './aliases/aliases.ts'
 import { FIGURE_ALIASES } from './aliases/figures.ts'
@@ -41,7 +41,7 @@ export const slo: Command = command({
     const { slos } = await withStore(context, async (store) => {
       return loadSlos(await loadViewer(context), store, context.asker.now.epochMilliseconds)
     })
-    return [...slos.map(({ name }) => name), ...slos.flatMap(formerKeysOf)]
+    return [...namesOfSlos(slos), ...slos.flatMap(formerKeysOf)]
   },
   retell,
   asked: {},

@@ -47,6 +47,7 @@ export const listedFields = incidentFields.extend({ spentSeconds: z.number(), le
 export const budgetAnswer = z.strictObject({
   type: z.literal('error-budget'),
   name: z.string(),
+  service: z.string().optional(),
   target: z.number(),
   targetText: z.string(),
   windowSeconds: z.number(),
@@ -81,6 +82,7 @@ export const budgetsAnswer = z.strictObject({
   slos: z.array(
     z.strictObject({
       name: z.string(),
+      service: z.string().optional(),
       target: z.number(),
       windowSeconds: z.number(),
       spentRatio: orNull,
@@ -202,6 +204,7 @@ export function budgetJson(budget: Budget, taken: 'logged' | 'seen' = 'logged'):
   return {
     type: 'error-budget',
     name: slo.name,
+    ...(slo.service && { service: slo.service }),
     target: toNumber(targetAsRatio(target)),
     // Without a saved SLO it's the answer of /budget, which has the target as a ratio.
     targetText: slo.id === '' ? String(toNumber(targetAsRatio(target))) : target,
@@ -228,6 +231,7 @@ export function budgetJson(budget: Budget, taken: 'logged' | 'seen' = 'logged'):
 
 export const budgetRowJson = (budget: Budget): BudgetsJson['slos'][number] => ({
   name: budget.slo.name,
+  ...(budget.slo.service && { service: budget.slo.service }),
   target: toNumber(targetAsRatio(budget.target)),
   windowSeconds: (budget.period.to - budget.period.from) / 1000,
   ...balanceJson(budget),

@@ -42,7 +42,8 @@ export function refuseLimits(name: string, raw: Raw): void {
 }
 
 /** These can't begin on a later day. */
-export const changesAtOnce = ({ window, shared, traffic }: Raw): boolean => Boolean(window || shared || traffic)
+export const changesAtOnce = ({ window, shared, traffic, service }: Raw): boolean =>
+  Boolean(window || shared || traffic || service)
 
 export const changesMoreThanTarget = (raw: Raw): boolean => changesAtOnce(raw) || setsSchedule(raw) || Boolean(raw.zone)
 

@@ -38,9 +38,15 @@ export function usualSlos(slos: readonly SloRow[], place: string): readonly SloR
   return ofChannel.length > 0 ? ofChannel : slos
 }
 
-/** Says which SLO a mistyped name was taken for. */
+/** Says which SLO a service or a mistyped name was taken for. */
 export const correctedNameText = (name: string | undefined, slo: SloRow): string =>
   name === undefined || isCalled(slo, name) ? '' : ` I read ${quoted(name)} as ${slo.name}.`
+
+/** Says why a name isn't enough, as a sentence. */
+export function rivalsText(name: string, rivals: readonly SloRow[]): string {
+  const areNamesakes = rivals.every(({ plainKey }) => plainKey !== undefined && plainKey === rivals[0]?.plainKey)
+  return areNamesakes ? `Several teams have an SLO called ${name}.` : `The service ${name} has several SLOs.`
+}
 
 /**
  * The SLO that a name means; the only one if no name is given. Throws a Refusal that asks which one otherwise.
@@ -52,10 +58,11 @@ export function chooseSlo(name: string | undefined, slos: readonly SloRow[], off
   if (name === undefined && only && others.length === 0) return only
   const found = name === undefined ? undefined : findName(name, slos)
   if (found) return found
-  const rivals = rivalsFor(name, slos).map((slo) => slo.name)
+  const rivals = rivalsFor(name, slos)
   if (rivals.length > 0) {
-    const question = `Several teams have an SLO called ${quoted(name ?? '')}. Do you mean ${listText(rivals, 'or')}?`
-    throw new Refusal('which-slo', question, '/slo', rivals, 'name')
+    const names = rivals.map((slo) => slo.name)
+    const question = `${rivalsText(quoted(name ?? ''), rivals)} Do you mean ${listText(names, 'or')}?`
+    throw new Refusal('which-slo', question, '/slo', names, 'name')
   }
   const near = namesNear(name, offered)
   if (name === undefined) throw new Refusal('which-slo', 'Which SLO do you mean?', '/slo', near, 'name')

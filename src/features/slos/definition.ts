@@ -7,11 +7,12 @@ import { defined, type Raw, sloCall } from '../../core/call.ts'
 import type { Reply } from '../../core/reply.ts'
 import { withoutMentions } from '../../lib/format/mentions.ts'
 import { mul, ratio, toNumber, toPrecision } from '../../lib/math/rational.ts'
-import { quoted, Refusal } from '../../lib/refusal.ts'
+import { quoted, Refusal, unlessRefused } from '../../lib/refusal.ts'
 import { FIRST_REVISION, nextRevisionColumns, SLO_COLUMNS } from '../../store/revisions.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { daysInMonths } from '../../values/period.ts'
 import { scan } from '../../values/scan/scan.ts'
+import { words } from '../../values/scan/words.ts'
 import { LONGEST_NAME, nameKey } from '../../values/slo-names.ts'
 import type { Target } from '../../values/target.ts'
 import { SET_EXAMPLE } from './choose.ts'
@@ -23,6 +24,7 @@ import { eventsPerSecond, trafficText } from './traffic.ts'
 export const sloAnswer = z.strictObject({
   type: z.literal('slo'),
   name: z.string(),
+  service: z.string().optional(),
   target: z.number(),
   targetText: z.string(),
   windowSeconds: z.number(),
@@ -69,6 +71,18 @@ export function readWindow(given: string): string {
   )
 }
 
+/** The window that a text begins with, such as "28d", "28 days" or "calendar month". */
+export function leadingWindow(text: string): string | undefined {
+  const [first = '', second = ''] = text.split(' ', 2)
+  if (!/^\d/.test(first) && first.toLowerCase() !== 'calendar') return undefined
+  return [first, `${first} ${second}`].find((each) => unlessRefused(() => readWindow(each)))
+}
+
+export function windowIn(text: string): string | undefined {
+  const all = words(text)
+  return all.flatMap((_, at) => leadingWindow(all.slice(at, at + 2).join(' ')) ?? [])[0]
+}
+
 /** A threshold such as "under 300ms", which makes an SLO one of latency. */
 export function latencyIn(text: string): string | undefined {
   const limit = scan(text).find(({ kind, value }) => kind === 'length' && value < 60)
@@ -90,12 +104,18 @@ export function latencyRefusal(name: string, raw: Raw, latency: string): Refusal
   ).offering([{ label: `Save ${name} without it`, call: sloCall('set', { ...raw, name, window }) }])
 }
 
-export const readName = (given: string): string => {
+function checkedName(given: string, owner: string): string {
   const name = withoutMentions(given).trim().replace(/\s+/g, ' ')
   if (nameKey(name) === '' || name.length > LONGEST_NAME || !/[\p{L}\p{N}]/u.test(name))
-    throw new Refusal('bad-name', `An SLO needs a name of at most ${LONGEST_NAME} characters.`, SET_EXAMPLE)
+    throw new Refusal('bad-name', `${owner} needs a name of at most ${LONGEST_NAME} characters.`, SET_EXAMPLE)
   return name
 }
+
+export const readName = (given: string): string => checkedName(given, 'An SLO')
+export const readService = (given: string): string => checkedName(given, 'A service')
+
+/** Such as "orders-latency (service orders)". */
+export const nameWithService = ({ name, service }: SloRow): string => (service ? `${name} (service ${service})` : name)
 
 /** Writes a target in percent without trailing zeros, such as '99.9'. */
 export const targetToPercent = ({ ratio: share }: Target): string => toPrecision(ratio(share.n * 100n, share.d), 15)
@@ -131,6 +151,7 @@ export function nextRevision(
       key,
       name,
       window: '30d',
+      service: null,
       shared: 0,
       indicator: null,
       traffic,
@@ -155,7 +176,10 @@ export function unitText({ traffic, indicator }: SloRow, before: SloRow | undefi
 }
 
 export function buildSloAnswer(
-  row: Pick<SloRow, 'name' | 'target' | 'window' | 'zone' | 'shared' | 'indicator' | 'traffic' | 'schedule'>,
+  row: Pick<
+    SloRow,
+    'name' | 'service' | 'target' | 'window' | 'zone' | 'shared' | 'indicator' | 'traffic' | 'schedule'
+  >,
   saved: z.infer<typeof sloAnswer>['saved'],
   now: Temporal.Instant,
 ): Reply['answer'] {
@@ -165,6 +189,7 @@ export function buildSloAnswer(
   return {
     type: 'slo',
     name: row.name,
+    ...(row.service && { service: row.service }),
     target: toNumber(targetAsRatio(row.target)),
     targetText: row.target,
     windowSeconds: (to - from) / 1000,
@@ -178,5 +203,8 @@ export function buildSloAnswer(
 }
 
 export type SloChange = Partial<
-  Pick<SloRow, 'target' | 'window' | 'shared' | 'indicator' | 'traffic' | 'removed' | 'scheduled' | 'schedule' | 'zone'>
+  Pick<
+    SloRow,
+    'service' | 'target' | 'window' | 'shared' | 'indicator' | 'traffic' | 'removed' | 'scheduled' | 'schedule' | 'zone'
+  >
 >

@@ -1,9 +1,10 @@
-// Finds the SLO that a pipeline means. Nobody reads the answer, so it takes no slip and never a namesake of the one that was meant.
+// Finds the SLO that a pipeline means. Nobody reads the answer, so it takes no slip or service, and never a namesake of the one that was meant.
 
 import { seesSlo } from '../../core/access/rules.ts'
+import { listText } from '../../lib/format/text.ts'
 import { quoted, Refusal } from '../../lib/refusal.ts'
 import type { SloRow } from '../../store/schema.ts'
-import { findName, isCalled, nameKey } from '../../values/slo-names.ts'
+import { isCalled, nameKey, slosCalled } from '../../values/slo-names.ts'
 import type { Reader } from '../record/reader.ts'
 import { SET_EXAMPLE } from './choose.ts'
 
@@ -40,6 +41,6 @@ export function gateSlo(name: string | undefined, reader: Reader): SloRow {
   if (found) return found
   if (byKey)
     throw unclear(`${byKey.name} is another team's SLO, and may not be the one you mean. Use a token of its channel.`)
-  const near = findName(name, slos)
-  throw unclear(`There's no SLO of that name here.${near ? ` Do you mean ${near.name}?` : ''}`)
+  const near = slosCalled(name, slos).map((slo) => slo.name)
+  throw unclear(`There's no SLO of that name here.${near[0] ? ` Do you mean ${listText(near, 'or')}?` : ''}`)
 }

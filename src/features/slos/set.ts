@@ -14,7 +14,8 @@ import { withDueTarget } from '../../store/revisions.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { yesOrNo } from '../../values/choice.ts'
 import { todayOf } from '../../values/day.ts'
-import { findName, formerKeysOf, isCalled, nameKey } from '../../values/slo-names.ts'
+import type { ValueKind } from '../../values/kind.ts'
+import { formerKeysOf, isCalled, isOfService, nameKey, slosCalled } from '../../values/slo-names.ts'
 import { target } from '../../values/target.ts'
 import type { Clock } from '../../values/types.ts'
 import { askFirst, type Change, saveChange } from '../record/change.ts'
@@ -30,6 +31,7 @@ import {
   nextRevision,
   promiseText,
   readName,
+  readService,
   readWindow,
   type SloChange,
   sloAnswer,
@@ -37,7 +39,7 @@ import {
   unitText,
 } from './definition.ts'
 import { keepsZone, scheduleColumns } from './hours/change.ts'
-import { SCHEDULE_OPTIONS } from './hours/options.ts'
+import { NONE, SCHEDULE_OPTIONS } from './hours/options.ts'
 import { parseSchedule } from './hours/schedule.ts'
 import { holidaysText, scheduleText } from './hours/text.ts'
 import { firstDay, readFirstDay, scheduledText } from './later-target.ts'
@@ -112,6 +114,15 @@ function sourceText({ indicator }: SloRow, before: SloRow | undefined): string {
     : " It's disconnected from Prometheus, and goes by logged incidents again."
 }
 
+function serviceText({ id, service }: SloRow, before: SloRow | undefined, { slos }: Reader): string {
+  if ((service ?? null) === (before?.service ?? null)) return ''
+  if (!service) return ' It has no service any more.'
+  const isTaken = slos.some(
+    (other) => other.id !== id && (other.plainKey === nameKey(service) || isCalled(other, service)),
+  )
+  return ` Its service is ${service}${isTaken ? ', but another SLO has that name, and comes first' : ''}.`
+}
+
 /** The reader's SLOs are those from before the change. */
 function namesakeText(slo: SloRow, { slos, viewer }: Reader): string {
   const isTaken = slos.some((other) => other.place !== viewer.place && (other.plainKey ?? other.key) === slo.key)
@@ -141,6 +152,7 @@ export function sloReceipt(change: Change, turn: Turn): Reply {
     return receipt(change, [text(words)], { type: 'decision', act: 'rename', name: slo.name }, turn)
   }
   const details = [
+    serviceText(slo, before, turn),
     sourceText(slo, stored ?? undefined),
     sharingText(slo, before, turn),
     unitText(slo, before),
@@ -161,26 +173,39 @@ export function sloReceipt(change: Change, turn: Turn): Reply {
   return receipt(change, [saved], buildSloAnswer(effective, before ? 'changed' : 'new', now), turn, close)
 }
 
+const serviceName: ValueKind<string | null> = {
+  name: 'service',
+  expects: 'the name of a service, or none',
+  example: '/slo set orders-latency service=orders',
+  anyWords: true,
+  read: (given) => (given.toLowerCase() === NONE ? null : readService(given)),
+}
+
 const OPTIONS = {
   name: needed(sloName, 'What the SLO is for, such as checkout', "What's the SLO for?"),
   target: optional(target, 'Such as 99.9. A saved SLO keeps its own'),
   window: optional(window, 'Such as 30d, or "calendar month"; 30 days by default'),
   shared: optional(sharing, "Let other channels read it, or log on it too. By default it's open if its channel is"),
   traffic: optional(usualTraffic, 'To count events: 2M a day'),
+  service: optional(serviceName, 'Its service, whose name then finds it too, or none'),
   from: optional(firstDay, 'The day on which a change begins'),
   ...SCHEDULE_OPTIONS,
   reason: optional(reasonKind, 'Why'),
-  new: optional(yesOrNo, 'Whether a former name is for a new SLO'),
+  new: optional(yesOrNo, "Whether a former name or a service's is for a new SLO"),
 }
 type SetArgs = Args<typeof OPTIONS>
 
-/** Throws a Refusal that asks which is meant if the name is one that an SLO had before. */
-function askIfRenamed(name: string, raw: Raw, { slos, viewer }: Reader): void {
-  const slo = findName(name, slos)
-  if (slo?.place !== viewer.place || !formerKeysOf(slo).includes(nameKey(name))) return
-  const question = `${name} is now called ${slo.name}. Do you mean that, or a new SLO? Pipelines that still ask for ${name} would get the new one.`
+/** Throws a Refusal that asks which is meant if the name is a former one or a service's here, since a new SLO would take it over. */
+function askIfTaken(name: string, raw: Raw, { slos, viewer }: Reader): void {
+  const meant = slosCalled(name, slos).filter(({ key, place }) => place === viewer.place && key !== nameKey(name))
+  const [slo] = meant
+  const isRenamed = slo && isCalled(slo, name)
+  if (!slo || !(isRenamed || isOfService(slo, name))) return
+  const question = isRenamed
+    ? `${name} is now called ${slo.name}. Do you mean that, or a new SLO? Pipelines that still ask for ${name} would get the new one.`
+    : `${name} is the service of ${listText(meant.map((each) => each.name))}. Do you mean that, or a new SLO? Outages of ${name} would count on the new one.`
   throw new Refusal('which', question, SET_EXAMPLE).offering([
-    { label: `Change ${slo.name}`, call: sloCall('set', { ...raw, name: slo.name }) },
+    ...meant.map((each) => ({ label: `Change ${each.name}`, call: sloCall('set', { ...raw, name: each.name }) })),
     { label: 'Save a new SLO', call: sloCall('set', { ...raw, new: 'yes' }) },
   ])
 }
@@ -212,6 +237,7 @@ function changeFor(args: SetArgs, raw: Raw, slo: SloRow | undefined, clock: Cloc
     ...(args.target && { target: targetToPercent(args.target) }),
     ...(over && { window: over }),
     ...(args.shared !== undefined && { shared: args.shared }),
+    ...(args.service !== undefined && { service: args.service }),
     ...(args.traffic !== undefined && { traffic: args.traffic || null }),
     ...scheduleColumns(args, slo, clock, day, over),
   }
@@ -219,8 +245,8 @@ function changeFor(args: SetArgs, raw: Raw, slo: SloRow | undefined, clock: Cloc
 
 /** Says all that would change, since a member may have to agree to it. */
 function setSummary({ name, ...slo }: SloRow, raw: Raw): string {
-  const others = ['shared', 'traffic', 'from', 'hours', 'maintenance', 'holidays', 'zone'].flatMap((option) =>
-    raw[option] ? `${option} ${quoted(raw[option], 100)}` : [],
+  const others = ['service', 'shared', 'traffic', 'from', 'hours', 'maintenance', 'holidays', 'zone'].flatMap(
+    (option) => (raw[option] ? `${option} ${quoted(raw[option], 100)}` : []),
   )
   const promise = promiseText({
     ...slo,
@@ -231,7 +257,7 @@ function setSummary({ name, ...slo }: SloRow, raw: Raw): string {
 
 export const set = subcommand({
   about: 'Save an SLO for this channel',
-  assistant: { kind: 'edit', usage: 'NAME [target=] [window=] [hours=] [shared=]' },
+  assistant: { kind: 'edit', usage: 'NAME [target=] [window=] [hours=] [shared=] [service=]' },
   changes: true,
   options: OPTIONS,
   wording: { order: 'Save the SLO' },
@@ -244,7 +270,7 @@ export const set = subcommand({
   async run(args, context, raw): Promise<Reply> {
     const turn = await openReader(context)
     const name = readName(args.name)
-    if (args.new !== 'yes') askIfRenamed(name, raw, turn)
+    if (args.new !== 'yes') askIfTaken(name, raw, turn)
     const saved = turn.slos.find(({ key, place }) => key === nameKey(name) && place === turn.viewer.place)
     if (args.target) checkLeavesBudget(args.target)
     else if (!saved || !changesMoreThanTarget(raw))

@@ -20,6 +20,7 @@ import { balanceSpans } from './budget-text.ts'
 import { budgetChart } from './chart.ts'
 import { correctedNameText, ownSlos } from './choose.ts'
 import { loadDecided } from './decided.ts'
+import { nameWithService } from './definition.ts'
 import {
   comparedText,
   estimateText,
@@ -114,6 +115,7 @@ async function oneReply(shown: Shown, name: string, { figure }: Asked, turn: Tur
   const next = sentences(outlookUnder(minimum, budget, turn.clock), caveatsText(budget, turn.clock), decided)
   const rows = incidents.slice(-MOST_SHOWN).map((each) => spans(incidentLine(each, turn, { withService: false })))
   const notes = sentences(
+    !!slo.service && `Its service is ${slo.service}.`,
     incidents.length > MOST_SHOWN && `Those are the latest ${MOST_SHOWN} of ${incidents.length} incidents.`,
     incidents.length > 0 && youngRecordText(budget, turn.clock),
   )
@@ -144,7 +146,11 @@ async function overviewReply(all: readonly Shown[], asked: Asked, turn: Turn): P
   const listed = worstFirst.filter(({ budget }) => digest?.remarks.has(budget) ?? true)
   const rows = listed.map((each) => {
     const rest = sentences(rightNowText(each.budget, turn.clock), each.decided, digest?.remarks.get(each.budget))
-    return spans(`${each.budget.slo.name}: `, ...standingSpans(each, asked.figure, turn), rest && ` ${rest}`)
+    return spans(
+      `${nameWithService(each.budget.slo)}: `,
+      ...standingSpans(each, asked.figure, turn),
+      rest && ` ${rest}`,
+    )
   })
   const { button } = turn.context
   const showAll = digest && button('Show all', sloCall('show', { ...asked, teams: 'all' }))

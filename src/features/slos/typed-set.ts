@@ -1,30 +1,80 @@
 // Reads the unnamed values of /slo set and /slo rename, such as "order service 99.9 calendar month private".
 
 import { type Call, sloCall } from '../../core/call.ts'
+import { quotedName, savedName } from '../../core/grammar/saved-names.ts'
 import { firstWord } from '../../core/grammar/tokenize.ts'
 import { noPlaceFor } from '../../core/grammar/unnamed-values.ts'
-import { Refusal } from '../../lib/refusal.ts'
+import { quoted, Refusal, unlessRefused } from '../../lib/refusal.ts'
 import type { UnnamedWords } from '../../values/kind.ts'
 import { readDays } from '../../values/schedule.ts'
 import { findName } from '../../values/slo-names.ts'
+import { SET_EXAMPLE } from './choose.ts'
+import { leadingWindow, readWindow, windowIn } from './definition.ts'
 import { businessHoursIn } from './hours/business-hours.ts'
 import { firstDayIn } from './later-target.ts'
 import { splitName, unquote } from './unnamed.ts'
 
 const TARGET = /^(?:\d{2,3}(?:[.,]\d+)?\s?%?|0[.,]9\d*|(?:two|three|four|five|six|\d(?:\.5)?)[ -]nines)(?=\s|$)/i
 const SHARING = /\b(?:private|open|(?:not |un)?shared)$/i
-const WINDOW = /^(?:(?:over|per|in) )?(?:\d+ ?(?:d|days|w|weeks)|calendar \w+)\b/i
+const BEFORE_WINDOW = /^(?:over|per|in)\s+/i
+/** A number with a percent sign, or after a "less than" sign. */
+const LIMIT = /([<≤]=? ?)?(?<![\w.,])(\d*[.,]?\d+) ?(%)?(?!\S)/g
+
+/** The number in "28 days" is none. */
+const targetAt = (text: string): string | undefined => (leadingWindow(text) ? undefined : TARGET.exec(text)?.[0])
+
+/** The name in quotes or the saved one that a line begins with. It may have any words, such as "api errors" or "sync 7d". */
+function knownName({ text, given, saved }: UnnamedWords): string {
+  const [, rest = text] = (given.name ? undefined : (quotedName(text) ?? savedName(text, saved))) ?? []
+  return text.slice(0, text.length - rest.length)
+}
+
+/** In "30d 99.9", the window came first. */
+function withTargetFirst(text: string, from: number): string {
+  const window = leadingWindow(text.slice(from)) ?? ''
+  const after = text.slice(from + window.length).trim()
+  const target = window && targetAt(after)
+  return target ? `${target} ${window}${after.slice(target.length)}` : text.slice(from)
+}
 
 /** The name is everything before the first value, so that it may contain digits ("api-v2"). */
-function splitAtValues({ text: typed, given, isTail }: UnnamedWords): readonly [name: string, values: string] {
-  // In "30d 99.9", the window came first.
-  const text = typed.replace(/(?<!\S)(\d+[dw]) (\d\d(?:[.,]\d+)?%?)(?!\S)/, '$2 $1')
+function splitAtValues(words: UnnamedWords): readonly [name: string, values: string] {
+  const { given, isTail } = words
+  const text = words.text.replace(/(?<!\S)(?:>=?|≥) ?(?=\d)/, '')
+  const known = knownName(words)
+  const first = given.name || isTail ? known.length : Math.max(known.length, 1)
+  const starts = [...text.matchAll(/(?<!\S)\S/g)].map(({ index }) => index).filter((at) => at >= first)
   const startsValue = (rest: string): boolean =>
-    given.target ? WINDOW.test(rest) || SHARING.exec(rest)?.index === 0 : TARGET.test(rest)
-  const starts = [...text.matchAll(/(?<!\S)\S/g)].map(({ index }) => index)
-  const from = starts.slice(given.name || isTail ? 0 : 1).find((at) => startsValue(text.slice(at))) ?? text.length
-  if (isTail && given.name && from > 0) throw noPlaceFor(typed)
-  return [unquote(text.slice(0, from)), text.slice(from)]
+    leadingWindow(rest.replace(BEFORE_WINDOW, '')) !== undefined ||
+    (given.target ? SHARING.exec(rest)?.index === 0 : TARGET.test(rest))
+  // After a saved name, a word such as "monthly" is enough.
+  const isOnlyWindow = known !== '' && unlessRefused(() => readWindow(text.slice(known.length)))
+  const from = isOnlyWindow ? known.length : (starts.find((at) => startsValue(text.slice(at))) ?? text.length)
+  if (isTail && given.name && from > 0) throw noPlaceFor(words.text)
+  return [unquote(text.slice(0, from)), withTargetFirst(text, from)]
+}
+
+/** Throws a Refusal for a limit on failures, as in "api error rate < 1%", and offers the target that it would mean. */
+function refuseFailureLimit(words: UnnamedWords): void {
+  const known = knownName(words)
+  const rest = words.text.slice(known.length)
+  const limit = [...rest.matchAll(LIMIT)].find(([, bound, , sign]) => bound ?? sign)
+  const [whole = '', bound, digits = '', sign] = limit ?? []
+  const percent = Number(digits.replace(',', '.'))
+  const lead = `${known}${rest.slice(0, limit?.index)}`.trim()
+  const [name] = known ? [known.trim()] : firstWord(lead)
+  const isPlainTarget = !bound && (percent >= 50 || (lead === name && TARGET.test(whole)))
+  if (!limit || words.given.target || isPlainTarget || lead.split(' ').slice(1).some(targetAt)) return
+  const message = `A target is the percentage that has to succeed, so I haven't saved ${quoted(whole)}.`
+  if (!sign || percent >= 50) throw new Refusal('bad-target', message, SET_EXAMPLE)
+  const target = `${Number((100 - percent).toPrecision(12))}`
+  const after = rest.slice(limit.index + whole.length)
+  const terms = { target, window: windowIn(after), shared: sharedBy(SHARING.exec(after)?.[0] ?? '') }
+  const choices = [...new Set([name, lead].map(unquote))].map((each) => ({
+    label: `Save ${each || 'it'} at ${target}%`,
+    call: sloCall('set', { name: each, ...terms }),
+  }))
+  throw new Refusal('bad-target', `${message} Do you mean ${target}%?`, SET_EXAMPLE).offering(choices)
 }
 
 /** In "web business hours 99.9", the hours aren't a part of a new name. */
@@ -39,9 +89,10 @@ function sharedBy(word: string): string {
 }
 
 export function readSet(words: UnnamedWords): Call {
+  refuseFailureLimit(words)
   const [lead, values] = splitAtValues(words)
   const [name, hours] = splitHours(lead, words)
-  const target = words.given.target ? '' : (TARGET.exec(values)?.[0] ?? '')
+  const target = words.given.target ? '' : (targetAt(values) ?? '')
   const terms = values.slice(target.length).trim()
   const { rest: over = terms, day } = firstDayIn(terms) ?? {}
   // In "calendar week starting Sunday", that's the week's first day and not the target's.
@@ -52,7 +103,7 @@ export function readSet(words: UnnamedWords): Call {
       '/slo set checkout 99.9 calendar week',
     )
   const [sharing = ''] = SHARING.exec(over) ?? []
-  const window = over.replace(SHARING, '').replace(/^(?:over|per|in)\s+/i, '')
+  const window = over.replace(SHARING, '').replace(BEFORE_WINDOW, '')
   return sloCall('set', {
     name,
     target: target.trim(),

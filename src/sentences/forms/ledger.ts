@@ -7,6 +7,7 @@ import { businessHoursIn } from '../../features/slos/hours/business-hours.ts'
 import { printOutages } from '../../values/outage/print.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { words } from '../../values/scan/words.ts'
+import { rivalsFor } from '../../values/slo-names.ts'
 import type { ScannedValue } from '../../values/types.ts'
 import { targetsIn, typedTarget } from '../../values/values.ts'
 import { ANOTHER } from '../cues.ts'
@@ -99,6 +100,8 @@ export const LEDGER_FORMS: readonly PlainForm[] = [
     after: SAVED,
     async read({ service, time = 'now', text }, _, scene) {
       const name = service ?? threadSlo(scene.thread)
+      // It has to block deploys while Nines asks which SLO, and a command that asks stores nothing.
+      if (rivalsFor(service, scene.slos).length > 0) return undefined
       // In a review it's most likely about the outage that is there already.
       const isKnown = scene.review?.incidents.some((each) => isOn(each, service, scene))
       // Another team's outage takes its name.

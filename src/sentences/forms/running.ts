@@ -1,13 +1,14 @@
 // Finds the incident that "it's back" or "it's down again" is about.
 
+import { placeOf } from '../../core/asker.ts'
 import { type Call, sloCall, withArguments } from '../../core/call.ts'
 import { hasNoEnd } from '../../features/incidents/end.ts'
 import { mayAnswerHold } from '../../features/record/permissions.ts'
 import { incidentsOn, openReader } from '../../features/record/reader.ts'
 import { extentOf, isRunning } from '../../features/record/size.ts'
-import { slosMeant } from '../../features/slos/meant.ts'
+import { usualSlos } from '../../features/slos/choose.ts'
 import type { Incident } from '../../store/record.ts'
-import { findName, nameKey } from '../../values/slo-names.ts'
+import { findName, nameKey, oneTeamsSlos } from '../../values/slo-names.ts'
 import { HOUR_MS } from '../../values/time.ts'
 import type { Scene } from '../message.ts'
 
@@ -17,14 +18,15 @@ const RELAPSE_MS = 4 * HOUR_MS
 /** Without a name, any incident is. "Mia is back" names no service. */
 export function isOn({ slo, service }: Incident, name: string | undefined, { slos }: Scene): boolean {
   if (name === undefined) return true
-  return slo === null ? nameKey(service ?? '') === nameKey(name) : findName(name, slos)?.id === slo
+  return slo === null ? nameKey(service ?? '') === nameKey(name) : oneTeamsSlos(name, slos).some(({ id }) => id === slo)
 }
 
 /** Those of the last hours on the SLO of this name, or else on the channel's. */
 async function recentOn(name: string | undefined, { slos, context }: Scene): Promise<Incident[]> {
-  if (slos.length === 0 || (name !== undefined && !findName(name, slos))) return []
+  const meant = name === undefined ? usualSlos(slos, placeOf(context.asker)) : oneTeamsSlos(name, slos)
+  if (meant.length === 0) return []
   const reader = await openReader(context)
-  return incidentsOn(reader, slosMeant(name, reader), reader.now - RELAPSE_MS, reader.now)
+  return incidentsOn(reader, meant, reader.now - RELAPSE_MS, reader.now)
 }
 
 export const runningOn = async (name: string | undefined, scene: Scene): Promise<Incident[]> =>

@@ -24,7 +24,7 @@ import type { Outage } from '../../values/outage/types.ts'
 import { hasOtherTopic, mayNameService, withoutValues } from '../../values/outage/vocabulary.ts'
 import { isStop, words } from '../../values/scan/words.ts'
 import { severityIn } from '../../values/severity.ts'
-import { withPlainNames } from '../../values/slo-names.ts'
+import { namesOfSlos, withSharedNames } from '../../values/slo-names.ts'
 import { sloNamesIn } from '../../values/slo-names-in.ts'
 import { stampsIn } from '../../values/stamps.ts'
 import { HOUR_MS, localOf, readTimeOption } from '../../values/time.ts'
@@ -42,8 +42,7 @@ import { hitsEverybody } from './unmarked-share.ts'
 
 /** In "the EU region was down" and "down for most users", only a part was. An order to log needs no word for trouble. */
 function isOfPart({ stated, asksToLog, turn }: Scene): boolean {
-  const names = turn.slos.map(({ name }) => name)
-  const text = withoutNames(stated, names)
+  const text = withoutNames(stated, namesOfSlos(turn.slos))
   return (saysPartFailed(text) || (asksToLog && leavesSomeOut(text))) && !EVERYBODY.test(stated)
 }
 
@@ -159,7 +158,7 @@ const LIKELY = 0.7
 
 /** Whether it says so in so many words, of the team or of an SLO by its name. */
 function isPlainOutage({ stated, turn }: Scene): boolean {
-  const aroundNames = sloNamesIn(stated, withPlainNames(turn.slos)).map((name) => neighboursOf(stated, name))
+  const aroundNames = sloNamesIn(stated, withSharedNames(turn.slos)).map((name) => neighboursOf(stated, name))
   const isOfSlo = aroundNames.some(
     (around) => (isSaidToBeDown(around) || isSaidToFail(around)) && !around.after.includes('into'),
   )

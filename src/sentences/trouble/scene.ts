@@ -15,7 +15,7 @@ import { isSaidToBeDown, neighboursOf } from '../../values/outage/name-place.ts'
 import { readReport } from '../../values/outage/report.ts'
 import type { OutageReport } from '../../values/outage/types.ts'
 import { pointerIn } from '../../values/pointer.ts'
-import { slosCalled, withPlainNames } from '../../values/slo-names.ts'
+import { rivalsFor, sharedNameOf, slosCalled, withSharedNames } from '../../values/slo-names.ts'
 import { reportedNamesIn, sloNamesIn } from '../../values/slo-names-in.ts'
 import { DAY_MS, HOUR_MS } from '../../values/time.ts'
 import type { Clock, ScannedValue } from '../../values/types.ts'
@@ -31,7 +31,7 @@ export interface Scene extends Split {
   readonly review: SeenReview | undefined
   /** The SLOs that the statement names, or else those that the question beside it does. */
   readonly named: readonly SloRow[]
-  /** What it names: those SLOs, but a name that several teams have only as a service. */
+  /** What it names: those SLOs, but a name that fits several only as a service. */
   readonly affected: readonly Affected[]
   /** Whether it may be about a saved SLO. Seeing another team's isn't enough for that. */
   readonly hasSlo: boolean
@@ -45,14 +45,14 @@ export interface Scene extends Split {
 
 /** For each name, its SLO or all that it may mean. */
 function namesakesIn(text: string, { slos }: Turn, find = reportedNamesIn): (readonly SloRow[])[] {
-  const all = find(text, withPlainNames(slos)).map(({ from, to }) => slosCalled(text.slice(from, to), slos))
+  const all = find(text, withSharedNames(slos)).map(({ from, to }) => slosCalled(text.slice(from, to), slos))
   return [...new Map(all.flatMap((each) => (each[0] ? [[each[0], each] as const] : []))).values()]
 }
 
-const affectedBy = ([slo, rival]: readonly SloRow[]): Affected =>
-  rival
-    ? { slo: null, service: rival.plainKey ?? null, objective: null }
-    : { slo: slo?.id ?? null, service: null, objective: null }
+const affectedBy = (slos: readonly SloRow[]): Affected =>
+  slos.length > 1
+    ? { slo: null, service: sharedNameOf(slos) ?? null, objective: null }
+    : { slo: slos[0]?.id ?? null, service: null, objective: null }
 
 /** "We were down because checkout was" is the channel's own outage too. */
 function ownBeside(stated: string, named: readonly SloRow[], turn: Turn): Affected[] {
@@ -108,12 +108,12 @@ export async function openScene(typed: string, split: Split, context: Context): 
   const namesakes = inStatement.length > 0 ? inStatement : namesakesIn(split.asked, turn, sloNamesIn)
   const own = inStatement.flat()
   const named = namesakes.flat()
-  const incidents = (review?.incidents ?? []).filter(
-    (each) => own.length === 0 || own.some(({ id, plainKey }) => id === each.slo || plainKey === each.service),
-  )
+  const isOnNamed = ({ slo, service }: Incident): boolean =>
+    own.some((each) => each.id === slo || rivalsFor(service, turn.slos).includes(each))
+  const incidents = (review?.incidents ?? []).filter((each) => own.length === 0 || isOnNamed(each))
   const stated = withEvenings(split.stated, incidents, turn.clock)
   const report = readReport(stated, turn.clock, [
-    ...sloNamesIn(stated, withPlainNames(turn.slos)),
+    ...sloNamesIn(stated, withSharedNames(turn.slos)),
     ...objectiveIn(stated),
   ])
   const isByGuest = review?.incidents.some(isGuests) === true && (await isGuest(context.asker))

@@ -9,12 +9,21 @@ import { saveChange } from '../../features/record/change.ts'
 import { countsOn } from '../../features/record/counts-on.ts'
 import { namedUnseen } from '../../features/record/other-teams.ts'
 import { incidentsOn, openReader, type Reader } from '../../features/record/reader.ts'
+import type { Incident } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
+import { oneTeamsSlos } from '../../values/slo-names.ts'
 
-function sloIdOf(finding: Finding): string | null {
-  if (finding.kind === 'outage') return finding.on.slo
-  if (finding.kind === 'figures') return finding.incident.slo
-  return finding.kind === 'trouble' ? finding.slo : null
+function affectedIn(finding: Finding): Pick<Incident, 'slo' | 'service'> | undefined {
+  if (finding.kind === 'outage') return finding.on
+  if (finding.kind === 'figures') return finding.incident
+  return finding.kind === 'trouble' ? { slo: finding.slo, service: finding.reading?.on.service ?? null } : undefined
+}
+
+/** Null stands for trouble that's on no SLO yet. If that's of a service with several, they're all meant. */
+function troubledIds(findings: readonly Finding[], { slos }: Reader): (string | null)[] {
+  const affected = findings.flatMap((finding) => affectedIn(finding) ?? [])
+  const ofServices = affected.flatMap(({ service }) => (service ? oneTeamsSlos(service, slos) : []))
+  return [...new Set([...affected.map(({ slo }) => slo), ...ofServices.map(({ id }) => id)])]
 }
 
 /** Those that the guest's own reading has left no trace on. */
@@ -29,11 +38,9 @@ type ReadFindings = (text: string, context: Context) => Promise<readonly Finding
 
 async function holdUnchecked(text: string, context: Context, readFindings: ReadFindings): Promise<void> {
   const asMember = { ...context, asker: asFullMember(context.asker) }
-  const findings = (await readFindings(text, asMember)).filter(({ kind }) =>
-    ['outage', 'figures', 'trouble'].includes(kind),
-  )
+  const findings = await readFindings(text, asMember)
   const member = await openReader(asMember)
-  const edits = [...new Set(findings.map(sloIdOf))].flatMap((slo) => holdEdits({ kind: 'trouble', slo }, member))
+  const edits = troubledIds(findings, member).flatMap((slo) => holdEdits({ kind: 'trouble', slo }, member))
   if (edits.length > 0) await saveChange({ edits, summary: 'block deploys' }, member)
 }
 
@@ -46,8 +53,8 @@ export async function holdUnseen(text: string, context: Context, readFindings: R
   if (named.length === 0) return
   const asMember = { ...context, asker: asFullMember(asker), thread: {} }
   const findings = await readFindings(text, asMember)
-  const troubled = findings.map(sloIdOf)
   const member = await openReader(asMember)
+  const troubled = troubledIds(findings, member)
   const slos = await untouched(
     named.filter(({ id }) => troubled.includes(id)),
     member,

@@ -336,7 +336,10 @@ export function printRequest(
     `SLOs: ${slos.join(', ') || 'none'}`,
     ...sloRows
       .filter(({ name }) => slos.includes(name))
-      .flatMap((slo) => formerKeysOf(slo).map((old) => `${old} is now called ${slo.name}.`)),
+      .flatMap((slo) => [
+        ...formerKeysOf(slo).map((old) => `${old} is now called ${slo.name}.`),
+        slo.service && `${slo.name} is an SLO of the service ${slo.service}.`,
+      ]),
     `\nRECORD${outages[0] || lines[0] ? '' : '\nEmpty.'}`,
     ...outages.flatMap((each, at) => [
       outageText(each, `o${at + 1}`, clock, names.get(each.with)),

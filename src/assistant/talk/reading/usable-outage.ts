@@ -7,7 +7,7 @@ import { oneLine } from '../../../lib/format/text.ts'
 import { unlessRefused } from '../../../lib/refusal.ts'
 import { type FieldKind, LONGEST_FIELD, mapFields } from '../../../store/incident-fields.ts'
 import { readSeverity } from '../../../values/severity.ts'
-import { formerKeysOf, nameKey } from '../../../values/slo-names.ts'
+import { findName, formerKeysOf, nameKey } from '../../../values/slo-names.ts'
 import { findUnbacked, findUnbackedObjective, hasCount, isShareStated } from './backing.ts'
 import { withGuessesMarked } from './guesses.ts'
 import type { Figures, Said, TalkOutage, TalkPhase } from './items.ts'
@@ -79,6 +79,11 @@ function readService(
   const renamed = sloRows.find((each) => slos.includes(each.name) && findSlo(name, formerKeysOf(each)))
   const slo = findSlo(name, slos) ?? renamed?.name
   if (slo) return { slo }
+  const shown = sloRows.filter((each) => slos.includes(each.name))
+  const served = findSlo(name, [...new Set(shown.flatMap((each) => each.service ?? []))])
+  const only = served && findName(served, shown)
+  // Nines asks people which of a service's several SLOs it was.
+  if (served) return only ? { slo: only.name } : { slo: '', service: served }
   const service = !isUntold(name) && hasWhole(material, name) && !hasMention(name) ? name : undefined
   const given = { target: Number.parseFloat(written.target) || undefined, window: written.window || undefined }
   const hasOwnTarget = given.target && given.target < 100 && !findUnbackedObjective(given, [], items)[0]

@@ -68,7 +68,7 @@ function lacksSlo({ incident: { slo, service, objective }, turn }: Subject): boo
 }
 
 function sloQuestion({ incident: { service }, turn: { slos, viewer } }: Subject): string {
-  if (service !== null) return whichRivalText(service)
+  if (service !== null) return whichRivalText(service, slos)
   return usualSlos(slos, viewer.place).length > 1 ? 'Which service was it?' : 'Does it count against an SLO here?'
 }
 

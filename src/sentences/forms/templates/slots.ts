@@ -19,7 +19,7 @@ import { matchesOf } from '../../../values/scan/patterns.ts'
 import { scan } from '../../../values/scan/scan.ts'
 import { isStop, words } from '../../../values/scan/words.ts'
 import { readDays, readTimeOfDay } from '../../../values/schedule.ts'
-import { nameKey } from '../../../values/slo-names.ts'
+import { isOfService, nameKey } from '../../../values/slo-names.ts'
 import { spanIn } from '../../../values/span-in-sentence.ts'
 import { dateIn } from '../../../values/talk.ts'
 import { zoneNamed } from '../../../values/time-zones.ts'
@@ -60,7 +60,8 @@ const pattern = (takes: string, start: RegExp): Slot => ({
 
 const isTarget = ({ text }: ScannedValue): boolean => targetsIn(`SLO ${text}`).length > 0
 const isName = (text: string): boolean => /^[\p{L}\d_./& -]+$/u.test(text) && !text.split(' ').some(isCommonWord)
-const isSaved = (text: string, { slos }: ReaderContext): boolean => slos.some(({ key }) => key === nameKey(text))
+const isSaved = (text: string, { slos }: ReaderContext): boolean =>
+  slos.some((slo) => slo.key === nameKey(text) || isOfService(slo, text))
 /** After "an action to", "review the outage" is the action itself. */
 const isIncident = (text: string): boolean =>
   (['the', 'our', 'this', 'that', 'last'].includes(words(text)[0] ?? '') || text.split(' ', 1).join().endsWith("'s")) &&

@@ -31,7 +31,7 @@ import { leadingZone } from '../../../values/loose-zones.ts'
 import { hasOtherTopic, withoutValues } from '../../../values/outage/vocabulary.ts'
 import { words } from '../../../values/scan/words.ts'
 import { wordSet } from '../../../values/scan/words-beside.ts'
-import { slosCalled, withPlainNames } from '../../../values/slo-names.ts'
+import { slosCalled, withSharedNames } from '../../../values/slo-names.ts'
 import { sloNamesIn } from '../../../values/slo-names-in.ts'
 import { dateOf, readTime } from '../../../values/time.ts'
 import { clockText } from '../../../values/time-text.ts'
@@ -72,7 +72,7 @@ export async function openSetting(interview: Interview, context: Context): Promi
 }
 
 export const slosIn = (text: string, { slos }: Turn): SloRow[] =>
-  sloNamesIn(text, withPlainNames(slos)).flatMap(({ from, to }) => slosCalled(text.slice(from, to), slos))
+  sloNamesIn(text, withSharedNames(slos)).flatMap(({ from, to }) => slosCalled(text.slice(from, to), slos))
 
 /** Once the outage's day is settled, a whole report with another day is of another outage. */
 function reportsOtherDay(sentence: string, { turn, incident, missing }: Open): boolean {

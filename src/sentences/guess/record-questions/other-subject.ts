@@ -5,7 +5,7 @@ import { keywords } from '../../../values/keywords.ts'
 import { COMPONENT } from '../../../values/outage/timeline-words.ts'
 import { isCommonWord, withoutValues } from '../../../values/outage/vocabulary.ts'
 import { wordSet } from '../../../values/scan/words-beside.ts'
-import { NAME } from '../../../values/slo-names.ts'
+import { NAME, namesOfSlos } from '../../../values/slo-names.ts'
 import type { Scene } from '../../message.ts'
 
 const WORD = String.raw`\p{L}[\p{L}\d-]*`
@@ -29,7 +29,7 @@ export function otherSubjectIn({ masked }: Message, { review, slos }: Scene): st
   const text = withoutValues(masked)
   const lines = (review?.lines ?? []).map((line) => line.text)
   const told = (review?.incidents ?? []).flatMap(({ note, service }) => [note, service])
-  const names = slos.map(({ name }) => name)
+  const names = namesOfSlos(slos)
   const isAmong = (word: string, texts: readonly unknown[]): boolean =>
     keywords(word).every((each) => keywords(texts.join('. ')).includes(each))
   const isName = (word: string): boolean =>
