@@ -4,10 +4,11 @@ import { hash } from 'node:crypto'
 import { type Call, type Raw, sloCall } from '../../core/call.ts'
 import type { Overwrite } from '../../core/command.ts'
 import type { Context } from '../../core/context.ts'
-import { type Option, optional } from '../../core/option.ts'
+import { labelsIn } from '../../core/grammar/tokenize.ts'
+import { type Args, type Option, optional } from '../../core/option.ts'
 import { unlessBug } from '../../core/refusals.ts'
 import { type Block, buttons, type Reply, text } from '../../core/reply.ts'
-import { subcommand } from '../../core/subcommand.ts'
+import { noSuchOption, subcommand } from '../../core/subcommand.ts'
 import { plural } from '../../lib/format/numbers.ts'
 import { listText } from '../../lib/format/text.ts'
 import { Refusal } from '../../lib/refusal.ts'
@@ -16,7 +17,8 @@ import { saveChange } from '../record/change.ts'
 import { openReader } from '../record/reader.ts'
 import type { Turn } from '../record/receipt.ts'
 import { buttonsOrMenu, placeKey } from '../slos/choose.ts'
-import { note } from '../slos/options.ts'
+import { windowIn } from '../slos/definition.ts'
+import { note, window as windowKind } from '../slos/options.ts'
 import { importAnswer, NOTHING } from './answers.ts'
 import { isDocumentFile } from './documents/document-file.ts'
 import { importDocuments } from './documents/import.ts'
@@ -24,14 +26,17 @@ import type { Batch, Plan } from './plan.ts'
 import { planIncidents } from './plan-incidents.ts'
 import { planSlos } from './plan-slos.ts'
 import { firstFew, SHOWN } from './read/first-few.ts'
-import { askForColumns, fileText, refuseOtherFormats } from './read/sent-file.ts'
-import { isSloFile } from './read/slo-files.ts'
+import { definesSlos } from './read/recognise.ts'
+import { askForColumns, fileText, leftOutText, refuseOtherFormats } from './read/sent-file.ts'
 import { meanings } from './read/state-question.ts'
 import { type ImportReply, importReceipt, knownText } from './receipts.ts'
-import { type Answers, DOUBTS, ImportQuestion, UnknownLayout } from './table/problems.ts'
+import { type Answers, badFile, DOUBTS, ImportQuestion, UnknownLayout } from './table/problems.ts'
 
 /** A file's times don't go by the zone of the thread that it was sent in. */
 const openTurn = (context: Context): Promise<Turn> => openReader({ ...context, thread: {} })
+
+/** What the asker has said about a file. */
+type Given = Answers & { readonly window?: string | undefined }
 
 const fileId = (file: string): string => hash('sha256', file, 'base64url').slice(0, 16)
 const fileKey = (id: string, { context }: Turn) => ({ ...placeKey(context.asker), id })
@@ -47,7 +52,7 @@ async function waitingFile(id: string, turn: Turn): Promise<string> {
 }
 
 /** Keeps the file for a day, and returns a maker of the calls that go on with it. */
-async function keepWaiting(file: string, answers: Answers, turn: Turn): Promise<(more: Raw) => Call> {
+async function keepWaiting(file: string, answers: Given, turn: Turn): Promise<(more: Raw) => Call> {
   const id = fileId(file)
   await turn.store.use(storedUploads).hold({ ...fileKey(id, turn), text: file, at: turn.now })
   const given = Object.fromEntries(Object.entries(answers).flatMap(([name, value]) => (value ? [[name, value]] : [])))
@@ -55,10 +60,12 @@ async function keepWaiting(file: string, answers: Answers, turn: Turn): Promise<
 }
 
 /** Resolves to the question that has to be answered first, if there is one. Throws a Refusal for a faulty file. */
-async function readFile(file: string, answers: Answers, turn: Turn): Promise<Plan | ImportQuestion> {
+async function readFile(file: string, answers: Given, turn: Turn): Promise<Plan | ImportQuestion> {
   refuseOtherFormats(file, turn.context)
+  if (definesSlos(file)) return planSlos(file, answers.window, turn)
+  if (answers.window) throw badFile("A window is only for a file of SLOs, so I haven't imported anything.")
   try {
-    return await (isSloFile(file) ? planSlos(file, turn) : planIncidents(file, answers, turn))
+    return await planIncidents(file, answers, turn)
   } catch (error) {
     const question = error instanceof UnknownLayout && !answers.columns ? askForColumns(error, file, {}) : error
     if (question instanceof ImportQuestion) return question
@@ -69,7 +76,7 @@ async function readFile(file: string, answers: Answers, turn: Turn): Promise<Pla
 async function ask(
   { about, message, choices, unanswered }: ImportQuestion,
   file: string,
-  answers: Answers,
+  answers: Given,
   turn: Turn,
 ): Promise<ImportReply> {
   const callWith = await keepWaiting(file, answers, turn)
@@ -82,7 +89,7 @@ async function ask(
   }
 }
 
-async function showPreview(plan: Plan, file: string, answers: Answers, turn: Turn): Promise<ImportReply> {
+async function showPreview(plan: Plan, file: string, answers: Given, turn: Turn): Promise<ImportReply> {
   const { additions, updates, read } = plan
   const waiting = additions.count + updates.count
   const answer = { ...NOTHING, known: read - waiting, waiting }
@@ -113,28 +120,48 @@ async function save({ noun, read }: Plan, batches: readonly Batch[], turn: Turn)
   return importReceipt(change, turn, read - lines.length)
 }
 
-function pasteForm(context: Context): ImportReply {
+function pasteForm(window: string | undefined, context: Context): ImportReply {
   const about =
     "Send me a file or paste it: incidents as CSV, JSON or copied cells, or SLOs as OpenSLO, Sloth or Pyrra. I skip what's already here."
   const field = { name: 'text', label: 'Paste it here', long: true, optional: true } as const
-  const form = context.form('Import', about, [field], sloCall('import', {}))
+  const form = context.form('Import', about, [field], sloCall('import', { window }))
   return { private: true, blocks: [{ ...form, takesFile: true } as Block], answer: NOTHING }
 }
 
-async function begin(pasted: string | undefined, context: Context, { isAsked = false } = {}): Promise<ImportReply> {
+/** The window in the words that are typed beside a file. Throws a Refusal for an option there, which would get lost. */
+function windowBeside(typed: string, file: string, { files }: Context): string | undefined {
+  if (files.length === 0) return undefined
+  const option = labelsIn(typed).find(({ sign }) => sign === '=')
+  if (option) throw noSuchOption(option.name, OPTIONS, '/slo import')
+  return definesSlos(file) ? windowIn(typed) : undefined
+}
+
+async function begin(
+  { text: pasted, window }: Args<typeof OPTIONS>,
+  context: Context,
+  { isAsked = false } = {},
+): Promise<ImportReply> {
   const file = fileText(pasted, context)
-  if (file === undefined) return pasteForm(context)
+  if (file === undefined) return pasteForm(window, context)
   const turn = await openTurn(context)
-  const plan = await readFile(file, {}, turn)
-  if (plan instanceof ImportQuestion) return ask(plan, file, {}, turn)
-  return isAsked && plan.isCertain ? save(plan, [plan.additions], turn) : showPreview(plan, file, {}, turn)
+  const given = { window: window ?? windowBeside(pasted ?? '', file, context) }
+  const plan = await readFile(file, given, turn)
+  if (plan instanceof ImportQuestion) return ask(plan, file, given, turn)
+  const leftOut = leftOutText(context)
+  if (isAsked && plan.isCertain && !leftOut) return save(plan, [plan.additions], turn)
+  return showPreview({ ...plan, preview: [...plan.preview, ...(leftOut ? [text(leftOut)] : [])] }, file, given, turn)
+}
+
+const OPTIONS = {
+  text: optional(note, 'The text to import. Leave it out to paste or upload it'),
+  window: optional(windowKind, "For SLOs: their window, in place of the file's"),
 }
 
 const ANSWERS = Object.fromEntries(
   DOUBTS.map((name) => [name, optional(note, 'The answer to a question about the file')]),
 ) as Record<keyof Answers, Option<string | undefined>>
 
-type Decided = Answers & { readonly ok: string | undefined; readonly updates: string | undefined }
+type Decided = Given & { readonly ok: string | undefined; readonly updates: string | undefined }
 
 /** Goes on with a file that waits, when somebody presses one of its buttons. */
 async function goOn(id: string, { ok, updates, ...answers }: Decided, context: Context): Promise<ImportReply> {
@@ -153,7 +180,7 @@ export const importFile = subcommand({
   about: 'Import incidents from CSV or JSON, or SLOs from OpenSLO, Sloth or Pyrra',
   changes: true,
   readsFiles: true,
-  options: { text: optional(note, 'The text to import. Leave it out to paste or upload it') },
+  options: OPTIONS,
   plumbing: {
     as: optional(note, '"preview" if nobody has asked for the import, or "documents"'),
     file: optional(note, 'The id of the file that waits'),
@@ -168,13 +195,15 @@ export const importFile = subcommand({
   verbs: ['import'],
   takesText: true,
   unnamed: ['text'],
+  // A pasted file may have anything in it.
+  isOption: ({ from }, values): false | undefined => (values.slice(0, from).includes('\n') ? false : undefined),
   answers: [importAnswer],
-  async overwrites({ file: id = '', ok }, context): Promise<Overwrite | undefined> {
+  async overwrites({ file: id = '', ok, window }, context): Promise<Overwrite | undefined> {
     if (!ok) return undefined
     const turn = await openTurn(context)
     const file = await waitingFile(id, turn)
-    if (!isSloFile(file)) return undefined
-    const { lines } = (await planSlos(file, turn)).updates
+    if (!definesSlos(file)) return undefined
+    const { lines } = (await planSlos(file, window, turn)).updates
     return { values: lines, question: `Should I still import the file? Then ${listText(firstFew(lines))}.` }
   },
   run({ text: pasted, as, file, ...decided }, context): Promise<Reply> {
@@ -182,6 +211,6 @@ export const importFile = subcommand({
     const hasOnlyDocuments = pasted === undefined && context.files.length > 0 && context.files.every(isDocumentFile)
     return as === 'documents' || hasOnlyDocuments
       ? importDocuments(context)
-      : begin(pasted, context, { isAsked: as !== 'preview' })
+      : begin({ text: pasted, window: decided.window }, context, { isAsked: as !== 'preview' })
   },
 })

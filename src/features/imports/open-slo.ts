@@ -7,6 +7,7 @@ import { type Indicator, parseIndicator } from '../prometheus/indicator.ts'
 import { allHoursText } from '../slos/hours/all-hours.ts'
 import { isCalendar, targetAsRatio, windowDays } from '../slos/objective.ts'
 import { TRAFFIC_ANNOTATION } from '../slos/traffic.ts'
+import { SERVICE_ANNOTATION } from './read/slo-files.ts'
 import { slug } from './slug.ts'
 
 const UNITS: Readonly<Record<string, string>> = { week: '1w', month: '1M', quarter: '1Q', year: '1Y' }
@@ -30,9 +31,14 @@ export async function openSlo(slos: readonly SloRow[]): Promise<string> {
   // Different names can have the same slug, such as "web shop" and "web-shop" or two without Latin letters, so repeats get a number.
   const ids = slos.map(({ name }) => slug(name)).map((id, at, all) => (all.indexOf(id) === at ? id : `${id}-${at + 1}`))
   const documents = slos.map((slo, at) => {
-    const { name, target, window, zone, traffic } = slo
+    const { name, service, target, window, zone, traffic } = slo
     const indicator = parseIndicator(slo)
     const weighsTime = indicator ? indicator.total === undefined : !traffic
+    const serviceId = service ? slug(service) : ids[at]
+    const annotations = {
+      ...(traffic && { [TRAFFIC_ANNOTATION]: traffic }),
+      ...(service && service !== serviceId && { [SERVICE_ANNOTATION]: service }),
+    }
     const sli = `${ids[at]}-sli`
     return stringify(
       {
@@ -41,10 +47,10 @@ export async function openSlo(slos: readonly SloRow[]): Promise<string> {
         metadata: {
           name: ids[at],
           displayName: name,
-          ...(traffic && { annotations: { [TRAFFIC_ANNOTATION]: traffic } }),
+          ...(Object.keys(annotations).length > 0 && { annotations }),
         },
         spec: {
-          service: ids[at],
+          service: serviceId,
           ...(indicator
             ? { indicator: { metadata: { name: sli }, spec: { ratioMetric: ratioMetric(indicator) } } }
             : { indicatorRef: sli }),

@@ -2,15 +2,15 @@
 
 import type { Edit } from '../../store/record.ts'
 import { withDueTarget } from '../../store/revisions.ts'
+import type { SloRow } from '../../store/schema.ts'
 import { nameKey } from '../../values/slo-names.ts'
 import type { Turn } from '../record/receipt.ts'
+import { readWindow } from '../slos/definition.ts'
 import { sloEdit } from '../slos/set.ts'
 import { usualTraffic } from '../slos/traffic.ts'
 import type { Batch, Plan } from './plan.ts'
-import { unknownKinds } from './read/slo-files.ts'
-import { isRenamed, objectiveText, readDistinctSlos, sloPreview } from './read/slo-preview.ts'
-
-type Defined = Awaited<ReturnType<typeof readDistinctSlos>>[number]
+import type { WrittenSlo } from './read/slo-files.ts'
+import { isRenamed, objectiveText, readFileSlos, sloPreview } from './read/slo-preview.ts'
 
 /** Such as "checkout is 99.9% over 30 days (was 99.5% over 30 days)". */
 export function sloLine({ before, after }: Edit<'slo'>, now: number): string {
@@ -19,12 +19,20 @@ export function sloLine({ before, after }: Edit<'slo'>, now: number): string {
   return `${after.name} is ${objectiveText(withDueTarget(after, now))}${was}`
 }
 
+/** The channel's SLO that an entry of the file is about, even a forgotten one. */
+function storedAs({ name, title, service }: WrittenSlo, { storedSlos, viewer }: Turn): SloRow | undefined {
+  const own = storedSlos.filter(({ place }) => place === viewer.place)
+  const hasTitle = (slo: SloRow): boolean => !!title && isRenamed(slo, title) && (slo.service ?? service) === service
+  return own.find(({ key }) => key === nameKey(name)) ?? own.find((slo) => isRenamed(slo, name)) ?? own.find(hasTitle)
+}
+
 /** Empty if the SLO is like that already. */
-function editsFor({ name, target, window, traffic, zone }: Defined, turn: Turn): Edit<'slo'>[] {
-  const own = turn.storedSlos.filter(({ place }) => place === turn.viewer.place)
-  const stored = own.find(({ key }) => key === nameKey(name)) ?? own.find((slo) => isRenamed(slo, name))
+function editsFor(written: WrittenSlo, turn: Turn): Edit<'slo'>[] {
+  const { name, service, percent, window, traffic, zone } = written
+  const stored = storedAs(written, turn)
   const change = {
-    target,
+    target: String(percent),
+    ...(service && nameKey(service) !== nameKey(name) && { service }),
     ...(window && { window }),
     ...(traffic && { traffic: usualTraffic.read(traffic, turn.context) || null }),
   }
@@ -35,15 +43,14 @@ function editsFor({ name, target, window, traffic, zone }: Defined, turn: Turn):
 }
 
 /** Throws a Refusal for a faulty file. */
-export async function planSlos(file: string, turn: Turn): Promise<Plan> {
-  const defined = await readDistinctSlos(file)
+export async function planSlos(file: string, window: string | undefined, turn: Turn): Promise<Plan> {
+  const { slos: defined, remarks } = await readFileSlos(file, window && readWindow(window))
   const all = defined.flatMap((slo) => editsFor(slo, turn))
   const batchOf = (edits: readonly Edit<'slo'>[]): Batch => ({
     count: edits.length,
     edits,
     lines: edits.map((edit) => sloLine(edit, turn.now)),
   })
-  const remarks = [...new Set(defined.flatMap((slo) => slo.remarks ?? [])), ...unknownKinds(file)]
   return {
     noun: 'SLO',
     read: defined.length,

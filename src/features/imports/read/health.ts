@@ -118,7 +118,7 @@ export function withDurationSettled(table: Table, { checks: answer }: Answers): 
  * Monitors flag the rows in a maintenance window with a column such as "in_downtime", but elsewhere that name means an outage.
  * Throws an ImportQuestion until the asker has said which.
  */
-export function withWindowSettled(table: Table, { window: answer }: Answers): Table {
+export function withWindowSettled(table: Table, { marked: answer }: Answers): Table {
   const flag = table.columns.find(
     (column) =>
       !column.role &&
@@ -128,7 +128,7 @@ export function withWindowSettled(table: Table, { window: answer }: Answers): Ta
   )
   if (!flag || answer === 'no') return table
   if (answer === 'planned' || answer === 'down') return withColumnAs(table, flag, answer)
-  throw new ImportQuestion('window', `Some rows are marked under ${quoted(flag.name)}. What does that mean?`, {
+  throw new ImportQuestion('marked', `Some rows are marked under ${quoted(flag.name)}. What does that mean?`, {
     planned: "It's planned work",
     ...(!findStateColumn(table) && { down: 'Only those were down' }),
     no: 'Ignore that column',

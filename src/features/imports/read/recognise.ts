@@ -5,11 +5,14 @@ import { hasTimes } from '../table/columns.ts'
 import { findHeader, readTable, type Table } from '../table/table.ts'
 import { isJson, readJson } from './json.ts'
 import { isSloFile } from './slo-files.ts'
+import { isSloTable } from './slo-table.ts'
 import { isLog } from './states.ts'
 import { withUnnamed } from './unnamed.ts'
 
+export const definesSlos = (text: string): boolean => isSloFile(text) || (!isJson(text) && isSloTable(text))
+
 export const isImportable = (text: string): boolean =>
-  isSloFile(text) || isJson(text) || hasTimes(findHeader(text)?.columns ?? [])
+  definesSlos(text) || isJson(text) || hasTimes(findHeader(text)?.columns ?? [])
 
 /** Whether the text is a monitor's log. This reads the rows too, because the header alone doesn't show that. */
 export const isLogFile = (text: string): boolean =>
@@ -21,7 +24,7 @@ export const parseTable = (text: string, takesAny: boolean): Table =>
 
 /** Whether the text is a table whose column names don't say when an incident started and ended. */
 export function isUnknownTable(text: string): boolean {
-  const table = isSloFile(text) || unsupportedFormat(text) ? undefined : unlessRefused(() => parseTable(text, true))
+  const table = definesSlos(text) || unsupportedFormat(text) ? undefined : unlessRefused(() => parseTable(text, true))
   return table !== undefined && table.rows.length > 0 && !hasTimes(table.columns) && !isLog(withUnnamed(table, []))
 }
 

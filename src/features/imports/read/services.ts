@@ -4,8 +4,9 @@ import { plural } from '../../../lib/format/numbers.ts'
 import { listText } from '../../../lib/format/text.ts'
 import { quoted } from '../../../lib/refusal.ts'
 import type { SloRow } from '../../../store/schema.ts'
-import { findName, isCalled, mentionsIn, nameKey } from '../../../values/slo-names.ts'
+import { findName, isCalled, isOfService, mentionsIn, nameKey, rivalsFor } from '../../../values/slo-names.ts'
 import { cuesOf, START } from '../../incidents/timeline/cues.ts'
+import { rivalsText } from '../../slos/choose.ts'
 import { stripFormulaGuard } from '../csv.ts'
 import { withRole } from '../table/columns.ts'
 import { type Answers, badFile, ImportQuestion } from '../table/problems.ts'
@@ -24,8 +25,8 @@ type SlosOrReason = readonly SloRow[] | string
 const REST = 'rest'
 
 /**
- * For a table none of whose services is called like an SLO. Returns a function that gives the SLO which the asker has picked for a
- * service, or none if it's to be left out. That throws an ImportQuestion until they have answered.
+ * For a service with several SLOs, or a table none of whose services has one. Returns a function that gives the SLO which the asker has
+ * picked for a service, or none if it's to be left out. That throws an ImportQuestion until they have answered.
  */
 function pickedSlos(names: readonly string[], slos: readonly SloRow[], { services }: Answers) {
   const keys = new Set(names.map(nameKey))
@@ -35,12 +36,21 @@ function pickedSlos(names: readonly string[], slos: readonly SloRow[], { service
   const answer = (number: string, key: string): string => `${new URLSearchParams([...picks, [number, key]])}`
 
   function ask(name: string, number: string): ImportQuestion {
+    const rivals = rivalsFor(name, slos)
+    const choicesOf = (all: readonly SloRow[]) =>
+      Object.fromEntries(all.map((slo) => [answer(number, slo.key), slo.name]))
+    if (rivals.length > 0)
+      return new ImportQuestion(
+        'services',
+        `${rivalsText(quoted(name), rivals)} Which should its rows count against?`,
+        choicesOf(rivals),
+      )
     const more = keys.size - picks.size - 1
     const likely = slos.length === 1 ? slos[0] : slos.find(({ key }) => key === [...picks.values()].at(-1))
     const others = more > 0 ? ` The file has ${plural(more, 'more such service')}.` : ''
     const question = `There's no SLO called ${quoted(name)} here. Which SLO should its rows count against?${others}`
     return new ImportQuestion('services', question, {
-      ...Object.fromEntries(slos.map((slo) => [answer(number, slo.key), slo.name])),
+      ...choicesOf(slos),
       ...(keys.size > 1 && { [answer(number, LEAVE_OUT)]: 'Leave them out' }),
       ...(more > 0 && likely && { [answer(REST, likely.key)]: `All others on ${likely.name} too` }),
       ...(more > 0 && picks.size > 0 && { [answer(REST, LEAVE_OUT)]: 'Leave out all others too' }),
@@ -69,18 +79,21 @@ export function createSloFinder(
   ]
   const named = (name: string): readonly SloRow[] => {
     const slo = findName(stripFormulaGuard(name), slos)
+    if (rivalsFor(name, slos).length > 0) return picked(name)
     return slo ? [slo] : isNinesCsv ? [] : mentioned(name.slice(0, 200))
   }
   /** The cells of the best service column. Jira repeats that column for each further value. */
   const serviceCells = (row: Row): readonly Cell[] =>
     sheet.cells(row, 'slo').filter(({ column }, _, [best]) => column.name === best?.column.name)
   const names = new Set(sheet.rows.flatMap((row) => serviceCells(row).map(({ text }) => text)))
+  const picked = pickedSlos([...names], slos, sheet.answers)
   const services = new Map([...names].map((name) => [name, named(name)]))
   const isAnyKnown = [...services.values()].some((found) => found.length > 0)
   // If the table also has "Checkout" itself, then "Checkout staging" is another service.
-  const exact = new Set([...names].map(nameKey))
+  const standsFor = (name: string, slo: SloRow): boolean => isCalled(slo, name) || isOfService(slo, name)
+  const keys = new Set([...names].map(nameKey))
+  const exact = new Set(slos.filter(({ key, service }) => keys.has(key) || (service && keys.has(nameKey(service)))))
   const chosen = slos.filter(({ key }) => key === sheet.answers.name)
-  const picked = pickedSlos([...names], slos, sheet.answers)
   const ask = (why: string, more = {}): ImportQuestion =>
     new ImportQuestion('name', `${why} Which SLO should such rows count against?`, {
       ...Object.fromEntries(slos.map(({ key, name }) => [key, name])),
@@ -116,7 +129,7 @@ export function createSloFinder(
     const listed = [stripFormulaGuard(text), ...text.split(/[,;&+]| and |\.$/)].map(nameKey)
     const found =
       isAnyKnown || isNinesCsv
-        ? (services.get(text) ?? []).filter((slo) => listed.some((name) => isCalled(slo, name)) || !exact.has(slo.key))
+        ? (services.get(text) ?? []).filter((slo) => listed.some((name) => standsFor(name, slo)) || !exact.has(slo))
         : picked(text)
     for (const { key, name } of found)
       if (!listed.includes(key)) sheet.assumptions.add(`I read ${quoted(text)} as ${name}.`)

@@ -1,24 +1,30 @@
-// Reads the names, targets and windows of SLOs from OpenSLO, Sloth and Pyrra files.
+// Reads the names, services, targets and windows of SLOs from OpenSLO, Sloth and Pyrra files.
 
 import { z } from 'zod'
 import { listText } from '../../../lib/format/text.ts'
 import { quoted, Refusal } from '../../../lib/refusal.ts'
 import { zoneNamed } from '../../../values/time-zones.ts'
-import { readName, readWindow } from '../../slos/definition.ts'
+import { readName, readService, readWindow } from '../../slos/definition.ts'
 import { TRAFFIC_ANNOTATION } from '../../slos/traffic.ts'
+import { slug } from '../slug.ts'
 import { at, badFile } from '../table/problems.ts'
 
-export interface DefinedSlo {
+/** An SLO as its file has it, before its name and its target are checked. */
+export interface WrittenSlo {
   readonly name: string
-  /** In percent. */
-  readonly target: string
+  /** Its name if another SLO of the file has the same `name`. */
+  readonly id?: string
+  /** The file's name for it, if that says too little to be its `name`. An earlier import may have saved it by that. */
+  readonly title?: string | undefined
+  readonly service?: string | undefined
+  readonly percent: number
   /** The window. Undefined for Sloth, whose files have none. */
   readonly window?: string | undefined
   /** The time zone of a calendar window. */
   readonly zone?: string | undefined
   /** The usual traffic, as it's written in a file that Nines exported. */
   readonly traffic?: string | undefined
-  /** What the file says about the window that Nines can't follow. */
+  /** What the file says that Nines can't follow. */
   readonly remarks?: readonly string[]
 }
 
@@ -29,14 +35,20 @@ export const isSloFile = (text: string): boolean =>
 const LONGEST = 300_000
 /** The most keys, items and brackets in a file. The parser's time and memory grow faster than their number. */
 const MOST_VALUES = 15_000
-const MOST_SLOS = 100
+
+/** Has the service as the team writes it, if OpenSLO doesn't allow that spelling. */
+export const SERVICE_ANNOTATION = 'nines/service'
 
 const number = z.union([z.number(), z.string()]).transform((value) => Number(String(value).replace(/%$/, '')))
 const metadata = z.object({
   name: z.string(),
   displayName: z.string().optional(),
   annotations: z
-    .object({ [TRAFFIC_ANNOTATION]: z.string().optional() })
+    .object({ [TRAFFIC_ANNOTATION]: z.string().optional(), [SERVICE_ANNOTATION]: z.string().optional() })
+    .optional()
+    .catch(undefined),
+  labels: z
+    .object({ 'pyrra.dev/service': z.string().optional(), service: z.string().optional() })
     .optional()
     .catch(undefined),
 })
@@ -56,6 +68,7 @@ const timeWindows = z
 const openSlo = z.object({
   metadata,
   spec: z.object({
+    service: z.string().optional().catch(undefined),
     timeWindow: timeWindows,
     timeWindows,
     objectives: z
@@ -66,7 +79,10 @@ const openSlo = z.object({
   }),
 })
 const sloth = z.object({ service: z.string(), slos: z.array(z.object({ name: z.string(), objective: number })) })
-const pyrra = z.object({ metadata, spec: z.object({ target: number, window: z.string() }) })
+const pyrra = z.object({
+  metadata,
+  spec: z.object({ target: number, window: z.string(), indicator: z.unknown().optional() }),
+})
 
 const UNITS: Readonly<Record<string, string>> = {
   h: 'hour',
@@ -111,15 +127,12 @@ function startRemark(name: string, window = '', startTime?: string): string | un
 /** Matches a template's placeholder, but not Sloth's {{.window}} or an alert's {{ $labels }}, which a rendered file still has. */
 const PLACEHOLDER = /\{\{(?!\s*(?:\.window|\$))|\$\{\w/
 
-function toDefinedSlo(name: string, percent: number): DefinedSlo {
-  if (PLACEHOLDER.test(name)) throw badFile(`${quoted(name)} isn't a name.`)
-  // A percentage of 0.999 is a mistake for 99.9, not an SLO of under 1%.
-  if (!(percent > 1 && percent < 100)) throw badFile(`The target of ${quoted(name)} has to be between 1% and 100%.`)
-  return { name: readName(name), target: String(Number(percent.toPrecision(12))) }
-}
-
 /** OpenSLO's target is a share, but people write 99.9 there too. */
-const asPercent = (target: number): number => (target > 1 ? target : target * 100)
+export const asPercent = (target: number): number => (target > 1 ? target : target * 100)
+
+/** Such as "orders-latency" for "latency". */
+export const inService = (name: string, service: string): string =>
+  name.includes(service) ? name : `${service}-${name}`
 
 function validate<T>(schema: z.ZodType<T>, document: unknown): T {
   const { data, error } = schema.safeParse(document)
@@ -127,22 +140,42 @@ function validate<T>(schema: z.ZodType<T>, document: unknown): T {
   return data
 }
 
+/** Pyrra has no field for a service, so it's in a label of the SLO, or else of its metrics. */
+function readPyrra(document: unknown): WrittenSlo {
+  const { metadata, spec } = validate(pyrra, document)
+  const matchers = JSON.stringify(spec.indicator ?? '').matchAll(/(\w+)=\\"([^\\]+)\\"/g)
+  const [measured, other] = new Set([...matchers].flatMap(([, label, value]) => (label === 'service' ? [value] : [])))
+  const service = metadata.labels?.['pyrra.dev/service'] ?? metadata.labels?.service ?? (other ? undefined : measured)
+  return { name: metadata.name, service, percent: spec.target, window: readFileWindow(spec.window) }
+}
+
+function openSloNames({ metadata, spec }: z.infer<typeof openSlo>): Pick<WrittenSlo, 'name' | 'title' | 'service'> {
+  const { name: id, displayName = id, annotations } = metadata
+  const service = annotations?.[SERVICE_ANNOTATION] ?? spec.service
+  // Nines exports the name as the team writes it in displayName, and the id in place of a service that it doesn't know.
+  const spellsId = [id, id.replace(/-\d+$/, '')].includes(slug(displayName))
+  const isPlaceholder = spellsId && service === id && spec.objectives.length === 1
+  if (isPlaceholder) return { name: displayName }
+  // Other files have a sentence there, or only "Availability" for "orders-availability".
+  if (displayName.split(' ').length > id.split('-').length) return { name: id, service }
+  const lacksService = service && id.includes(slug(service)) && !slug(displayName).includes(slug(service))
+  return lacksService && !spellsId ? { name: id, title: displayName, service } : { name: displayName, service }
+}
+
 /** The SLOs that a YAML document defines. It's empty for another kind, such as a Service or an SLI. */
-function readSlos(document: unknown): readonly DefinedSlo[] {
+function readSlos(document: unknown): readonly WrittenSlo[] {
   if (Array.isArray(document)) return document.flatMap(readSlos)
   const { kind, version, items, spec: inner } = (document ?? {}) as Record<string, unknown>
   if (Array.isArray(items)) return readSlos(items)
-  if (kind === 'ServiceLevelObjective') {
-    const { metadata, spec } = validate(pyrra, document)
-    return [{ ...toDefinedSlo(metadata.name, spec.target), window: readFileWindow(spec.window) }]
-  }
+  if (kind === 'ServiceLevelObjective') return [readPyrra(document)]
   if (kind === 'PrometheusServiceLevel' || version === 'prometheus/v1') {
     const { service, slos } = validate(sloth, inner ?? document)
-    return slos.map(({ name, objective }) =>
-      toDefinedSlo(name.includes(service) ? name : `${service}-${name}`, objective),
-    )
+    return slos.map(({ name, objective }) => ({ name: inService(name, service), service, percent: objective }))
   }
-  if (kind !== 'SLO') return []
+  return kind === 'SLO' ? readOpenSlo(document) : []
+}
+
+function readOpenSlo(document: unknown): WrittenSlo[] {
   const { metadata, spec } = validate(openSlo, document)
   const [over, second] = spec.timeWindow ?? spec.timeWindows ?? []
   const window =
@@ -150,24 +183,41 @@ function readSlos(document: unknown): readonly DefinedSlo[] {
     readFileWindow(over.duration ?? [over.count, over.unit].join(' ').trim(), !(over.isRolling ?? !over.calendar))
   const { timeZone, startTime } = over?.calendar ?? {}
   const zone = zoneNamed(timeZone?.replace('Etc/UTC', 'UTC') ?? '')
-  // Nines exports the name as the team writes it in displayName. Other files have a sentence there.
-  const { name: id, displayName = id } = metadata
-  const name = displayName.split(' ').length <= id.split('-').length ? displayName : id
+  const { name, title, service } = openSloNames({ metadata, spec })
   const remarks = [
     startRemark(name, window, startTime),
     timeZone && !zone && `I don't know the time zone ${quoted(timeZone)}, so ${name} gets yours.`,
     second && `I only took the first window of ${name}.`,
   ].flatMap((remark) => remark || [])
-  return spec.objectives.map((objective, index, { length }) => ({
-    ...toDefinedSlo(
-      length > 1 ? `${name} ${objective.displayName ?? index + 1}` : name,
-      objective.targetPercent ?? asPercent(objective.target ?? 0),
-    ),
-    window,
-    zone,
-    traffic: metadata.annotations?.[TRAFFIC_ANNOTATION],
-    remarks,
-  }))
+  return spec.objectives.map((objective, index, { length }) => {
+    const suffix = length > 1 ? ` ${objective.displayName ?? index + 1}` : ''
+    return {
+      name: name + suffix,
+      id: metadata.name + suffix,
+      title: title && title + suffix,
+      service,
+      percent: objective.targetPercent ?? asPercent(objective.target ?? 0),
+      window,
+      zone,
+      traffic: metadata.annotations?.[TRAFFIC_ANNOTATION],
+      remarks,
+    }
+  })
+}
+
+/** Throws a Refusal for a name or a target that can't be meant. */
+export function checkedSlo(slo: WrittenSlo): WrittenSlo {
+  const { name, service, percent } = slo
+  const placeholder = [name, service].find((each) => PLACEHOLDER.test(each ?? ''))
+  if (placeholder) throw badFile(`${quoted(placeholder)} isn't a name.`)
+  // A percentage of 0.999 is a mistake for 99.9, not an SLO of under 1%.
+  if (!(percent > 1 && percent <= 100)) throw badFile(`The target of ${quoted(name)} has to be between 1% and 100%.`)
+  return {
+    ...slo,
+    name: readName(name),
+    service: service ? readService(service) : undefined,
+    percent: Number(percent.toPrecision(12)),
+  }
 }
 
 const SLO_KINDS = ['SLO', 'PrometheusServiceLevel', 'ServiceLevelObjective']
@@ -186,7 +236,7 @@ export const unknownKinds = (text: string): readonly string[] =>
  * Reads the SLOs that a YAML file defines. Throws a Refusal if the file is too large, invalid or an unrendered
  * template.
  */
-export async function readSloFile(text: string): Promise<readonly DefinedSlo[]> {
+export async function readSloFile(text: string): Promise<readonly WrittenSlo[]> {
   if (text.length > LONGEST || text.split(/[[\]{},]|[-:?]\s/, MOST_VALUES + 1).length > MOST_VALUES)
     throw badFile('I can read at most 300 kB of YAML at once, with 15,000 keys, items and brackets. Split the file.')
   return readDocuments(text).catch((error: unknown) => {
@@ -198,7 +248,7 @@ export async function readSloFile(text: string): Promise<readonly DefinedSlo[]> 
   })
 }
 
-async function readDocuments(text: string): Promise<readonly DefinedSlo[]> {
+async function readDocuments(text: string): Promise<readonly WrittenSlo[]> {
   const { parseAllDocuments } = await import('yaml')
   // The parser's warnings would put text of the file into the log, so they're turned off.
   const options = { merge: true, logLevel: 'error', prettyErrors: false } as const
@@ -216,7 +266,7 @@ async function readDocuments(text: string): Promise<readonly DefinedSlo[]> {
     } catch {
       throw badFile("I can't resolve the aliases in that YAML.")
     }
-    return at(`Document ${index + 1}`, () => readSlos(data))
+    return at(`Document ${index + 1}`, () => readSlos(data).map(checkedSlo))
   })
   if (slos.length === 0)
     throw badFile(
@@ -226,6 +276,5 @@ async function readDocuments(text: string): Promise<readonly DefinedSlo[]> {
         `The kind has to be ${listText(SLO_KINDS, 'or')}.`,
       ].join(' '),
     )
-  if (slos.length > MOST_SLOS) throw badFile(`I can import at most ${MOST_SLOS} SLOs at once. Split the file.`)
   return slos
 }

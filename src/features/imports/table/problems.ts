@@ -26,7 +26,7 @@ export const DOUBTS = [
   'probes',
   'states',
   'checks',
-  'window',
+  'marked',
   'same',
 ] as const
 export type Answers = { readonly [About in (typeof DOUBTS)[number]]?: string | undefined }

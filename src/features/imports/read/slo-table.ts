@@ -1,0 +1,62 @@
+// Reads SLOs from a table with a name or a service, a target and perhaps a window, as teams keep them in a spreadsheet.
+
+import { listText } from '../../../lib/format/text.ts'
+import { quoted, unlessRefused } from '../../../lib/refusal.ts'
+import { readWindow } from '../../slos/definition.ts'
+import { hasTimes } from '../table/columns.ts'
+import { at, badFile } from '../table/problems.ts'
+import { readTable, refuseWideRows, type Table } from '../table/table.ts'
+import { asPercent, checkedSlo, inService, type WrittenSlo } from './slo-files.ts'
+
+/** The better names come first. A column called "SLO" is the target unless another one is. */
+const HEADERS = {
+  target: ['target', 'slo target', 'objective', 'availability target', 'uptime target', 'slo'],
+  name: ['name', 'slo name', 'slo', 'sli'],
+  service: ['service', 'service name', 'system', 'component', 'application', 'app'],
+  window: ['window', 'slo window', 'time window', 'rolling window', 'period'],
+} as const
+
+function columnsOf({ columns }: Table) {
+  const find = (names: readonly string[], among = columns) =>
+    names.flatMap((name) => among.find(({ words }) => words === name) ?? [])[0]
+  const target = find(HEADERS.target)
+  const others = columns.filter((column) => column !== target)
+  return { target, name: find(HEADERS.name, others), service: find(HEADERS.service), window: find(HEADERS.window) }
+}
+
+/** NaN unless the cell is a number, such as "99.9%", "99,9" or "0.999". */
+function percentIn(cell: string): number {
+  const [, digits, sign] = /^(?:>=?|≥)? ?(\d+(?:[.,]\d+)?) ?(%?)$/.exec(cell) ?? []
+  const number = Number(digits?.replace(',', '.'))
+  return sign ? number : asPercent(number)
+}
+
+/** Enough for a title, the header and some rows. */
+const FIRST_LINES = 10
+
+export function isSloTable(text: string): boolean {
+  const table = unlessRefused(() => readTable(text.slice(0, 10_000).split('\n', FIRST_LINES).join('\n'), true))
+  if (!table || hasTimes(table.columns)) return false
+  const { target, name, service } = columnsOf(table)
+  return !!target && !!(name ?? service) && table.rows.some(({ cells }) => percentIn(cells[target.index] ?? '') > 0)
+}
+
+/** Throws a Refusal for a faulty row. */
+export function readSloTable(text: string): WrittenSlo[] {
+  const table = readTable(text, true)
+  refuseWideRows(table)
+  const columns = columnsOf(table)
+  const unread = table.columns.filter((column) => column.name && !Object.values(columns).includes(column))
+  const remarks = unread.length > 0 ? [`I didn't read ${listText(unread.map(({ name }) => quoted(name)))}.`] : []
+  return table.rows.map(({ where, cells }) =>
+    at(where, () => {
+      const cell = (role: keyof typeof HEADERS): string => cells[columns[role]?.index ?? -1] ?? ''
+      const [name, service] = [cell('name') || cell('service'), cell('service')]
+      const percent = percentIn(cell('target'))
+      if (Number.isNaN(percent)) throw badFile(`I need a target such as 99.9%, not ${quoted(cell('target'))}.`)
+      const unit = /^\d+$/.test(cell('window')) && columns.window?.unit === 'days' ? 'd' : ''
+      const window = cell('window') === '' ? undefined : readWindow(cell('window') + unit)
+      return checkedSlo({ name, id: inService(name, service), service, percent, window, remarks })
+    }),
+  )
+}
