@@ -67,6 +67,36 @@ describe.each(CLOSED)('from %s', (_, who) => {
 })
 
 test.each([
+  [['/slo log checkout 12:00-13:00 lead=zebra']],
+  [['/slo edit 1 end=11:00 severity=zebra']],
+  [['/slo tell name=checkout when=12:00-13:00 share=100%', '/slo edit 2 lead=zebra', '/slo confirm 2']],
+])('an outage can count without the words that came with it: %j', async (lines) => {
+  const team = await openWithOutage()
+  for (const line of lines.slice(0, -1)) await team.say(line, SECRET)
+  const asked = await team.say(lines.at(-1) ?? '', SECRET)
+  expect(asked.text).toMatch(/“zebra” as the (?:lead|severity)/i)
+
+  await team.press(asked, 'Leave those words out')
+
+  expect((await team.gate()).allowed).toBe(false)
+  expect((await team.press(asked, 'Yes')).text).toContain('changed nothing')
+  expect((await seenByTeam(team)) + (await team.say('/slo review 2')).text).not.toMatch(/zebra/i)
+})
+
+test('a change that only has words offers no answer without them', async () => {
+  const team = await openWithOutage()
+
+  expect((await team.say('/slo edit 1 lead=zebra', SECRET)).buttons.map(({ label }) => label)).toEqual(['Yes'])
+})
+
+test('a join of two public notes needs no Yes', async () => {
+  const team = await openWithOutage()
+  await team.say('/slo log checkout 10:25-10:30 relapse', { thread: 'again' })
+
+  expect((await team.say('/slo join 1, 2', DIRECT)).text).toContain('Joined #2')
+})
+
+test.each([
   ['/slo policy Only zebra fixes ship.', /Only zebra fixes ship/],
   ['/slo set checkout 99', /checkout is 99%/],
   ['/slo tracker https://github.com/acme/zebra', /acme\/zebra/],
@@ -127,6 +157,17 @@ test("an outage in a closed incident channel counts for the teams, without its s
   expect(seen.join()).not.toContain('zebra')
 })
 
+test("a team can change a review that has an outage whose service it can't read", async () => {
+  const team = await openWithOutage()
+  const room = { place: 'incidents', thread: 'down' }
+  await team.say('/slo share off', room)
+  await team.say('/slo tell service=zebra when="since 10:05"', room)
+  await team.say('/slo join 1, 2', room)
+
+  expect((await team.say('/slo edit 1 severity=SEV1')).text).toContain('SEV1')
+  expect((await team.say('/slo review 2', room)).text).toContain('zebra')
+})
+
 test('an answer to "What caused it?" is never a term', { tags: 'guessing' }, async () => {
   const team = await openWithOutage()
   const who = { thread: 'review' }
@@ -137,4 +178,12 @@ test('an answer to "What caused it?" is never a term', { tags: 'guessing' }, asy
 
   expect(answered.text).toContain('cause')
   expect((await team.say('/concept our terms')).answer.names).toEqual([])
+})
+
+test("two terms in one /concept don't become one", async () => {
+  const team = await openWithOutage()
+
+  const asked = await team.say('/concept FOO means our shop, BAR means our till', SECRET)
+
+  expect(asked.buttons.map(({ label }) => label)).toEqual(['FOO', 'BAR'])
 })

@@ -2,6 +2,7 @@
 
 import { type Call, conceptCall } from '../../core/call.ts'
 import { oneLine } from '../../lib/format/text.ts'
+import { Refusal } from '../../lib/refusal.ts'
 import { isStop, words } from '../../values/scan/words.ts'
 import type { Library } from './library.ts'
 import { isTermName } from './team-entries.ts'
@@ -59,10 +60,12 @@ export function parseDefinition(said: string, library: Library): Definition | un
 
 const BEFORE_DEFINITION = /(?:[,;.]? and |[,;.] |\n)(?=(?:\S+ ){1,4}(?:means|stands for|is short for)\b)/i
 
-/** The definitions of a text that has nothing else, as in "FOO means our shop, and BAR means our till". */
-export function parseDefinitions(said: string, library: Library): Definition[] {
+/** Throws a Refusal that offers each if a text only has definitions, as in "FOO means our shop, and BAR means our till". */
+export function refuseSeveralDefinitions(said: string, library: Library): void {
   const all = said.split(BEFORE_DEFINITION).map((part) => parseDefinition(part, library))
-  return all.every((each) => each !== undefined) ? all : []
+  if (all.length < 2 || !all.every((each) => each !== undefined)) return
+  const { question, choices } = oneAtATime(all)
+  throw new Refusal('guess', question).offering(Object.entries(choices).map(([label, call]) => ({ label, call })))
 }
 
 const MOST_OFFERED = 4
@@ -84,6 +87,7 @@ export const OUR_TERMS =
 /** `/concept our terms` and `/concept FOO means our order service` look nothing up. */
 export function withTeamTerms(call: Call, library: Library): Call {
   const typed = call.command === 'concept' && call.form === 'show' ? (call.raw.term ?? '') : ''
+  refuseSeveralDefinitions(typed, library)
   const { name, meaning = '' } = parseDefinition(typed, library) ?? {}
   return name
     ? conceptCall('term-offer', { name, meaning })

@@ -7,11 +7,10 @@ import type { Reader } from '../record/reader.ts'
 import { type Budget, computeBudget, mayTouch } from '../slos/budget.ts'
 import { loadPolicies, quotedPolicy, stricter } from '../slos/policies.ts'
 import { EXAMPLE_POLICY } from '../slos/policy-words.ts'
-import { leavesEnough } from '../slos/verdict.ts'
+import { leavesEnough, onlyHereText } from '../slos/verdict.ts'
 
 const CLOSED = '\nThat leaves too little budget for a deploy.'
-const CLOSED_HERE =
-  "\nThat would leave too little budget for a deploy. But it only counts here until it's logged, so it doesn't close the gate yet."
+const CLOSED_HERE = '\nThat would leave too little budget for a deploy.'
 
 const budgetAtHome = (budget: Budget, reader: Reader): Budget =>
   computeBudget({ ...budget, incidents: budget.incidents.filter((each) => countsAtHome(each, budget.slo, reader)) })
@@ -42,7 +41,7 @@ export async function closedGateText(
   const earlier = budgetBefore(edits, budget, reader)
   const wasClosed = !isEnough(isOnlyHere ? earlier : budgetAtHome(earlier, reader))
   if (wasClosed && counted.every(({ before }) => before)) return ''
-  if (isOnlyHere) return CLOSED_HERE
+  if (isOnlyHere) return `${CLOSED_HERE} ${onlyHereText([budget], reader)}`
   if (policy.place === WORKSPACE) return `${CLOSED} The workspace's policy needs ${policy.minimum}% left.`
   if (slo.place !== reader.viewer.place) return CLOSED
   return `${CLOSED} ${quotedPolicy(policy, reader.viewer) ?? (policy.minimum === null ? EXAMPLE_POLICY : '')}`.trimEnd()

@@ -13,11 +13,11 @@ import type { Ms } from '../../store/schema.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { onStoredRows, tidied } from './complete.ts'
 import { figuresText, revisionText } from './describe.ts'
-import { exposureText } from './exposure.ts'
+import { exposureText, withoutExposedWords } from './exposure.ts'
 import { findUnnamed } from './guard.ts'
 import { FIELDS } from './line-kinds.ts'
 import { mayBeForIncidents, reachIfTakenUp } from './other-teams.ts'
-import { allowedAmong, checkPlace, isNoCheaper, isWorkspacesPolicy, needsMember } from './permissions.ts'
+import { allowedAmong, changedFields, checkPlace, isNoCheaper, isWorkspacesPolicy, needsMember } from './permissions.ts'
 import { LostRace } from './races.ts'
 import { findIncidents, hereOf, type Reader, sloOf, suggestionsFor } from './reader.ts'
 import { changed, deleted, newId, originOf, suggesting } from './rows.ts'
@@ -273,6 +273,19 @@ export async function askMeanwhile(draft: Draft, reader: Reader, lead = ''): Pro
   return asking.offering([...asking.choices, ...others], asking.understood)
 }
 
+const bearsOnBudget = ({ kind, before, after }: Edit): boolean =>
+  kind === 'incident' &&
+  (!before || !after || changedFields(before, after).some((name) => ['phases', 'failed', 'isLogged'].includes(name)))
+
+/** An outage mustn't go uncounted over its lead's name, so a second answer saves it without the words. */
+async function askAboutWords(draft: Draft, reader: Reader): Promise<Refusal> {
+  const asking = await waitForYes(draft, reader, `Should I ${draft.summary}?`)
+  const rest = await withoutExposedWords(draft.edits, reader)
+  if (rest.length < draft.edits.length || !rest.some(bearsOnBudget) || exposureText(rest, reader)) return asking
+  const without = { label: 'Leave those words out', call: await keepWaiting(rest, draft, reader) }
+  return asking.offering([...asking.choices, without], asking.understood)
+}
+
 const JUST_CHANGED = "Somebody has just changed that, so I haven't. Check it, and try again."
 
 /**
@@ -282,8 +295,7 @@ const JUST_CHANGED = "Somebody has just changed that, so I haven't. Check it, an
 export async function saveChange(draft: Draft, reader: Reader): Promise<Change> {
   const { unasked, ...checked } = await guarded(draft, reader)
   if (unasked) throw await askMeanwhile(draft, reader)
-  if (!draft.isShared && exposureText(checked.edits, reader))
-    throw await waitForYes(checked, reader, `Should I ${draft.summary}?`)
+  if (!draft.isShared && exposureText(checked.edits, reader)) throw await askAboutWords(checked, reader)
   return commit(await screened(checked, reader), checked, reader, JUST_CHANGED)
 }
 

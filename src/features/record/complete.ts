@@ -9,7 +9,7 @@ import { withMaskedSecrets } from './masked.ts'
 import { withPeople } from './named-owners.ts'
 import { reachOf } from './other-teams.ts'
 import { changedFields } from './permissions.ts'
-import { hereOf, hidesNote, type Reader } from './reader.ts'
+import { HIDDEN_SERVICE, hereOf, hidesNote, type Reader } from './reader.ts'
 import { extentOf } from './size.ts'
 import { outgrowsWaiver } from './waiver.ts'
 
@@ -73,11 +73,14 @@ function completed(given: Incident, before: Incident | null, slos: readonly SloR
   }
 }
 
-/** The asker has read some incidents without their notes, and suggestions with today's figures. So their edits go to the stored rows. */
+const mayLackWords = ({ note, notedIn, service }: Incident): boolean =>
+  (!!notedIn && note === '') || service === HIDDEN_SERVICE
+
+/** The asker has read some incidents without their words, and suggestions with today's figures. So their edits go to the stored rows. */
 export async function onStoredRows(edits: readonly Edit[], reader: Reader): Promise<readonly Edit[]> {
   const { queries, workspace } = reader
   const incidentIds = edits.flatMap(({ kind, before }) =>
-    kind === 'incident' && before && before.notedIn && before.note === '' ? before.id : [],
+    kind === 'incident' && before && mayLackWords(before) ? before.id : [],
   )
   const suggestionIds = edits.flatMap(({ kind, before }) => (kind === 'suggestion' && before ? before.id : []))
   if (incidentIds.length + suggestionIds.length === 0) return edits

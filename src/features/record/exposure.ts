@@ -57,12 +57,14 @@ function isOrderToShare({ kind, before, after }: Edit): boolean {
   return (kind === 'line' || kind === 'postmortem') && !!before && before.sharedWith !== after?.sharedWith
 }
 
+/** A join strings its incidents' notes together. */
+const partsOf = ([field, text]: Words): string[] => (field === 'note' ? text.split('; ') : [text])
+
 /** For each edit, the words that it shows outside for the first time. A join only moves words, and so has none. */
 function exposedWords(edits: readonly Edit[], reader: Reader): Words[][] {
-  const known = new Set(edits.flatMap(({ kind, before }) => wordsOutside(kind, before, reader)).map(([, text]) => text))
-  return edits.map((edit) =>
-    isOrderToShare(edit) ? [] : wordsOutside(edit.kind, edit.after, reader).filter(([, text]) => !known.has(text)),
-  )
+  const known = new Set(edits.flatMap(({ kind, before }) => wordsOutside(kind, before, reader)).flatMap(partsOf))
+  const isNew = (words: Words): boolean => partsOf(words).some((part) => !known.has(part))
+  return edits.map((edit) => (isOrderToShare(edit) ? [] : wordsOutside(edit.kind, edit.after, reader).filter(isNew)))
 }
 
 export const isChannelSetting = ({ kind }: Edit): boolean => kind === 'slo' || kind === 'policy' || kind === 'tracker'
@@ -73,20 +75,22 @@ export const changesChannelSetting = (edits: readonly Edit[], { isPrivate }: Aud
 
 const MOST_QUOTED = 3
 
+const quoteOf = ([field, text]: Words): string => `${quoted(text, 200)}${field === 'text' ? '' : ` as the ${field}`}`
+
 /** Says who else would get what these edits have. Empty if nobody new would. */
 export function exposureText(edits: readonly Edit[], reader: Reader): string {
   if (!isClosed(reader.viewer) || reader.context.asker.isAlone) return ''
-  const texts = [...new Set(exposedWords(edits, reader).flatMap((words) => words.map(([, text]) => text)))]
-  const quotes = texts.slice(0, MOST_QUOTED).map((text) => quoted(text, 200))
-  const what = listText(compact([...quotes, texts.length > MOST_QUOTED && `${texts.length - MOST_QUOTED} more`]))
+  const quotes = [...new Set(exposedWords(edits, reader).flat().map(quoteOf))]
+  const more = quotes.length - MOST_QUOTED
+  const what = listText(compact([...quotes.slice(0, MOST_QUOTED), more > 0 && `${more} more`]))
   const who = reader.viewer.isPrivate ? 'People outside this thread' : 'Other channels'
   return compact([
     changesChannelSetting(edits, reader.viewer) && "That's for the whole channel, so I'd post it outside this thread.",
-    texts.length > 0 && `${who} could then read ${what}.`,
+    quotes.length > 0 && `${who} could then read ${what}.`,
   ]).join(' ')
 }
 
-/** The edits without the words that they'd show outside, for a model's reading, which has nobody to ask. */
+/** The edits without the words that they'd show outside. A model's reading is saved like that, since it has nobody to ask. */
 export async function withoutExposedWords(given: readonly Edit[], reader: Reader): Promise<readonly Edit[]> {
   if (!isClosed(reader.viewer)) return given
   const edits = await tidied(given, reader)
@@ -95,7 +99,11 @@ export async function withoutExposedWords(given: readonly Edit[], reader: Reader
     const fields = exposed[nth]?.map(([field]) => field) ?? []
     if (fields.length === 0) return edit
     if (edit.kind !== 'incident') return []
-    const earlier: Record<string, unknown> = { note: '', ...edit.before }
+    // An incident that only now comes into sight can't keep its earlier words either.
+    const earlier: Record<string, string> = {
+      note: '',
+      ...Object.fromEntries(wordsOutside('incident', edit.before, reader)),
+    }
     const kept = Object.fromEntries(fields.map((field) => [field, earlier[field] ?? null]))
     return { ...edit, after: { ...edit.after, ...kept } } as Edit
   })

@@ -107,9 +107,11 @@ function hidesService({ slo, service, toldIn }: Incident, { viewer, slos }: Read
   return !mayRead(viewer, { place: toldIn }) && slosCalled(service, slos).length === 0
 }
 
+export const HIDDEN_SERVICE = 'another service'
+
 export function withReadableWords(incident: Incident, reader: Reader): Incident {
   const noted = hidesNote(incident, reader) ? { ...incident, note: '' } : incident
-  return hidesService(incident, reader) ? { ...noted, service: 'another service' } : noted
+  return hidesService(incident, reader) ? { ...noted, service: HIDDEN_SERVICE } : noted
 }
 
 /** Those that the viewer may see, as far as they may, in order. */

@@ -4,7 +4,7 @@ import { mayRead, reachBeyond } from '../../core/access/rules.ts'
 import type { Edit, Entry, Incident } from '../../store/record.ts'
 import { hereOf, type Reader, seesIncident, withReadableWords } from './reader.ts'
 
-/** Without a note that its reader couldn't have asked for. */
+/** Without the words that its reader couldn't have asked for. */
 export function withReadableEdit(edit: Edit, reader: Reader): Edit {
   if (edit.kind !== 'incident') return edit
   const { before, after } = edit

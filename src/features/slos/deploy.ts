@@ -23,7 +23,6 @@ import {
 import { subcommand } from '../../core/subcommand.ts'
 import { mention } from '../../lib/format/mentions.ts'
 import { shareBeside } from '../../lib/format/numbers.ts'
-import { listText } from '../../lib/format/text.ts'
 import { div, ratio, sign } from '../../lib/math/rational.ts'
 import { Refusal } from '../../lib/refusal.ts'
 import { isStoreDown } from '../../store/errors.ts'
@@ -32,7 +31,7 @@ import type { ValueKind } from '../../values/kind.ts'
 import { count } from '../../values/literals.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { clockText, shortTimeText } from '../../values/time-text.ts'
-import { countsAtHome, countsOn } from '../record/counts-on.ts'
+import { countsOn } from '../record/counts-on.ts'
 import { incidentsOn, openReader, type Reader, seesIncident } from '../record/reader.ts'
 import type { Turn } from '../record/receipt.ts'
 import { shownRefOf } from '../record/refs.ts'
@@ -53,7 +52,7 @@ import { hasNewTrouble } from './override-cover.ts'
 import { onlyInWords, type Policy, policyName, policyWords, quotedPolicy, stricter } from './policies.ts'
 import { EXAMPLE_POLICY } from './policy-words.ts'
 import { agreeButtons, backButton, goAheadButton, suggestedText } from './vague-buttons.ts'
-import { decide, leavesEnough, loadStandings, type Standing, type Verdict } from './verdict.ts'
+import { decide, leavesEnough, loadStandings, onlyHereText, type Standing, type Verdict } from './verdict.ts'
 
 const EXAMPLE = '/slo deploy'
 
@@ -227,16 +226,6 @@ async function uncountedText(verdicts: readonly Verdict[], turn: Turn): Promise<
   return left ? `I haven't counted #${left.number}, because nobody has said which SLO it hit.` : ''
 }
 
-/** A no mustn't look as if it had closed the gate, if that doesn't know of an outage. */
-function onlyHereText(verdicts: readonly Verdict[], turn: Turn): string {
-  const numbers = verdicts
-    .filter(({ answer }) => answer !== 'yes')
-    .flatMap(({ budget: { unconfirmed, slo } }) => unconfirmed.filter((each) => !countsAtHome(each, slo, turn)))
-    .map(({ number }) => `#${number}`)
-  const names = listText([...new Set(numbers)])
-  return names && `The team's gate leaves out ${names}, since a report from here only counts here until it's logged.`
-}
-
 async function verdictReply(question: keyof typeof LEADS, name: string | undefined, context: Context): Promise<Reply> {
   const turn: Turn = await openReader(context)
   await refuseUnlessSaving(turn)
@@ -284,7 +273,12 @@ async function verdictReply(question: keyof typeof LEADS, name: string | undefin
     reply,
     caveat(turnsOnPolicy && policy),
     caveat(await uncountedText(verdicts, turn)),
-    caveat(onlyHereText(verdicts, turn)),
+    caveat(
+      onlyHereText(
+        verdicts.flatMap(({ answer, budget }) => (answer === 'yes' ? [] : budget)),
+        turn,
+      ),
+    ),
   )
 }
 

@@ -1,9 +1,10 @@
 // Decides whether an SLO allows a deploy. Chat and the gate both go by `decide`, whose rules are in docs/reference/counting.md.
 
+import { listText } from '../../lib/format/text.ts'
 import { mul, type Ratio, ratio, sign, sub } from '../../lib/math/rational.ts'
 import type { Hold, Incident, Override } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
-import { countsOn } from '../record/counts-on.ts'
+import { countsAtHome, countsOn } from '../record/counts-on.ts'
 import type { Reader } from '../record/reader.ts'
 import { isFailing } from '../record/size.ts'
 import { type Budget, isOnAnySlo, leftAfter, staysInMaintenance, tryBudgets } from './budget.ts'
@@ -157,4 +158,13 @@ export async function loadStandings(
     unended: unendedIn(budget),
     replanned: replannedIn(budget),
   }))
+}
+
+/** A no mustn't look as if it had closed the gate, if that doesn't know of an outage. Empty if it knows of all. */
+export function onlyHereText(budgets: readonly Budget[], reader: Reader): string {
+  const outages = budgets.flatMap(({ unconfirmed, slo }) =>
+    unconfirmed.filter((each) => !countsAtHome(each, slo, reader)),
+  )
+  const names = listText([...new Set(outages.map(({ number }) => `#${number}`))])
+  return names && `The team's gate leaves out ${names}, since a report from here only counts here until it's logged.`
 }

@@ -5,7 +5,7 @@ import type { ReaderContext } from '../../core/context.ts'
 import type { Candidate } from '../../core/grammar/candidate.ts'
 import type { Message } from '../../core/message.ts'
 import { nameKey } from '../../features/concepts/content/entry.ts'
-import { OUR_TERMS, oneAtATime, parseDefinition, parseDefinitions } from '../../features/concepts/definitions.ts'
+import { OUR_TERMS, parseDefinition, refuseSeveralDefinitions } from '../../features/concepts/definitions.ts'
 import { EXAMPLE } from '../../features/concepts/team-terms.ts'
 import { oneLine } from '../../lib/format/text.ts'
 import { Refusal } from '../../lib/refusal.ts'
@@ -20,11 +20,7 @@ export function proposeTerm(
   { context: { library }, slos }: ReaderContext,
 ): Candidate | undefined {
   const line = oneLine(said)
-  const several = parseDefinitions(said, library)
-  if (several.length > 1) {
-    const { question, choices } = oneAtATime(several)
-    throw new Refusal('guess', question).offering(Object.entries(choices).map(([label, call]) => ({ label, call })))
-  }
+  refuseSeveralDefinitions(said, library)
   const definition = parseDefinition(line, library)
   if (definition?.isSure && hasGaps)
     throw new Refusal(

@@ -93,6 +93,14 @@ test.each([
   expect(await company.mayDeploy('red')).toEqual([])
 })
 
+test("a logged outage isn't said to wait for its logging, if another one does", async () => {
+  const company = await openCompany()
+  company.team.facts.secret = { isPrivate: true }
+  await company.say('secret/a', '/slo tell name=checkout when="today 09:00-09:25" share=100%')
+
+  expect(await company.ask('secret/b', '/slo log checkout today 12:00-12:25')).toContain('gate leaves out #1,')
+})
+
 test('a report in a public channel says that it closed the gate', async () => {
   const company = await openCompany()
 
