@@ -102,7 +102,7 @@ export function createSloFinder(
 
   // A row without a service only counts against the channel's one SLO if the table has no other services. Otherwise the
   // empty cell may be part of a merged cell that names another service.
-  const isOnly = slos.length === 1 && (exact.size <= 1 || [...services.values()].every((found) => found.length > 0))
+  const isOnly = slos.length === 1 && (keys.size <= 1 || [...services.values()].every((found) => found.length > 0))
   let above: readonly Cell[] = []
 
   // Without a service column, the titles may name the service. If only some name the SLO, the rest may be other monitors.
