@@ -72,7 +72,7 @@ describe('the documentation', () => {
       if ('code' in answer && answer.code === 'no-history') continue
       // These need a platform.
       if ('code' in answer && answer.code === 'not-here' && /^\/slo (watch|share)/.test(line)) continue
-      if ('code' in answer && answer.code === 'not-now' && line === '/slo share reviews') continue
+      if ('code' in answer && answer.code === 'unchecked' && line === '/slo share reviews') continue
       // These need a store from 2.0, or a channel with guests.
       if ('code' in answer && answer.code === 'changed-since' && /^\/slo share (all|no-guests)$/.test(line)) continue
       if ('code' in answer && answer.code === 'confirm' && /^\/slo (forget|publish)/.test(line)) continue

@@ -17,8 +17,7 @@ interface Definition {
 
 const REQUEST = /^(?:please )?(?:remember(?: that)?|define|the (?:term|word))[:,]? /i
 const ASIDE = /^(?:(?:btw|fyi|nines|no|actually|for us|in our team)[:,]? )(?!means )/i
-const SENTENCE =
-  /^(.{1,60}?) (means|now means|also means|stands for|also stands for|is short for|is our (?:name|word|term) for):? (.+)$/i
+const SENTENCE = /^(.{1,60}?) ((?:now |also )?means|stands for|is short for|is our (?:name|word|term) for):? (.+)$/i
 const QUOTED = /^["'`*_]{1,3}(.+?)["'`*_]{1,3}$/
 /** A number or a length of time, which P1 and 2FA are not. */
 const FIGURE = /(?:^| )[-+~]?[\d.,:]+(?:%|[smhdwx]|xx|ms|mins?)?(?= |$)/i
@@ -31,7 +30,8 @@ const WRITTEN_AS_NAME = /\p{L}&?[\p{Lu}\d]/u
 /** "Means" far more often states a consequence ("that means we're over budget"), so only what clearly names something is sure. */
 export function parseDefinition(said: string, library: Library): Definition | undefined {
   const line = oneLine(said).replace(ASIDE, '')
-  const [, subject, verb = '', given] = SENTENCE.exec(line.replace(REQUEST, '')) ?? []
+  const [, subject, typedVerb = '', given] = SENTENCE.exec(line.replace(REQUEST, '')) ?? []
+  const verb = typedVerb.toLowerCase()
   if (subject === undefined || given === undefined || /\?(?!\w)/.test(given)) return undefined
   const inQuotes = QUOTED.exec(subject)?.[1]
   const name = inQuotes ?? subject.replace(/^the /i, '')
@@ -43,10 +43,10 @@ export function parseDefinition(said: string, library: Library): Definition | un
   // "Tier 1" is a name, "47 minutes" isn't.
   if (FIGURE.test(name.replace(/ \d$/, ''))) return undefined
   const known = library.teamTerm(name)
-  const meaning = known && /^also/i.test(verb) ? `${known.text}, or ${given}` : given
+  const meaning = known && verb.startsWith('also') ? `${known.text}, or ${given}` : given
   const isOurs = library.isName(name) && !known
   if (isRequested) return { name, meaning, isSure: !isOurs, isRequested }
-  const isMarked = inQuotes !== undefined || WRITTEN_AS_NAME.test(name) || !/means/i.test(verb)
+  const isMarked = inQuotes !== undefined || WRITTEN_AS_NAME.test(name) || !verb.endsWith('means')
   if (CLAUSE.test(meaning) || FIGURE.test(meaning))
     return isMarked && !isOurs && !/^(?:what|how|which)\b/i.test(meaning) ? { name, meaning, isSure: false } : undefined
   // "CLBO means the pod crashed" explains an event.
@@ -58,11 +58,16 @@ export function parseDefinition(said: string, library: Library): Definition | un
   return { name, meaning, isSure: /^our /i.test(meaning) && list.some((word) => !library.search.knows(word)) }
 }
 
-const BEFORE_DEFINITION = /(?:[,;.]? and |[,;.] |\n)(?=(?:\S+ ){1,4}(?:means|stands for|is short for)\b)/i
-
 /** Throws a Refusal that offers each if a text only has definitions, as in "FOO means our shop, and BAR means our till". */
 export function refuseSeveralDefinitions(said: string, library: Library): void {
-  const all = said.split(BEFORE_DEFINITION).map((part) => parseDefinition(part, library))
+  // A clause that is no definition by itself belongs to the meaning before it.
+  const sentences: string[] = []
+  for (const part of said.split(/(?<=[,;.] |\n)/))
+    for (const [nth, clause] of ` ${part}`.split(' and ').entries()) {
+      const isNew = sentences.length === 0 || parseDefinition(clause, library)
+      sentences.push(isNew ? clause : `${sentences.pop()}${nth > 0 ? ' and ' : ''}${clause}`)
+    }
+  const all = sentences.map((sentence) => parseDefinition(sentence.trim().replace(/[,;.]$/, ''), library))
   if (all.length < 2 || !all.every((each) => each !== undefined)) return
   const { question, choices } = oneAtATime(all)
   throw new Refusal('guess', question).offering(Object.entries(choices).map(([label, call]) => ({ label, call })))

@@ -111,7 +111,7 @@ export const CHANNEL_FORMS: readonly PlainForm[] = [
   },
   {
     does: "Saves a team's term",
-    templates: ['[remember [that|:]] {term} [also] (means|stands for|is short for) [:] {text}'],
+    templates: ['[remember [that|:]] {term} (means|also means|stands for|is short for) [:] {text}'],
     examples: ['FOO means our order service'],
     read: ({ term = '' }, message, readerContext) =>
       termCall(message.text.slice(message.text.indexOf(term)), message, readerContext, 'term-save'),

@@ -45,7 +45,7 @@ describe('a sentence', () => {
     expect(await stored()).toEqual(['AD: Active Directory, or application delivery'])
   })
 
-  test.each([', and ', '. ', '\n'])(
+  test.each([', and ', ' and ', '. ', '\n'])(
     'with two terms parted by %j saves neither as a part of the other',
     async (between) => {
       const asked = await say(`PDX means parcel dispatch exchange${between}TLR means tariff ledger reconciler`)

@@ -11,19 +11,28 @@ import { checkChange, type Intent, MINUTE, type Outage, outageOf, Reference, typ
 const KINDS = [
   ...['log', 'log', 'tell', 'running', 'say-end', 'say-end', 'say-share', 'say-share', 'say-start', 'say-back'],
   ...['end', 'share', 'relapse', 'count', 'planned-part', 'stop', 'exclude', 'include', 'remove', 'join', 'start-over'],
-  ...['join', 'undo', 'undo', 'undo', 'drop', 'guest-join', 'guest-cause', 'cause', 'lesson'],
   ...['override', 'action', 'cause', 'postmortem', 'wait', 'deploy', 'card'],
   ...['press', 'press', 'press', 'press', 'press', 'press', 'press', 'press', 'press', 'press'],
 ] as const
 
-const anyStep = fc.record({
-  kind: fc.constantFrom(...KINDS),
-  pick: fc.noBias(fc.nat(999)),
-  start: fc.constantFrom(600, 610, 720, 840),
-  length: fc.constantFrom(5, 20, 30, 120),
-  percent: fc.constantFrom(10, 10, 30, 100),
-})
-type Step = typeof anyStep extends fc.Arbitrary<infer T> ? T : never
+/** Among all the other steps, an entry would rarely come between a join's question and its Yes. A guest's changes wait for one. */
+const KINDS_ON_ENTRIES = [
+  ...['log', 'log', 'log', 'join', 'guest-join', 'guest-join', 'remove', 'drop'],
+  ...['cause', 'cause', 'lesson', 'action', 'postmortem', 'guest-cause', 'yes', 'yes', 'yes', 'undo', 'undo', 'undo'],
+] as const
+
+/** The labels that each kind of press looks for. */
+const PRESSES: Readonly<Record<string, RegExp>> = { press: /./, yes: /^Yes$/, undo: /^(?:Undo|Redo)$/ }
+
+const stepOf = (kinds: readonly string[]) =>
+  fc.record({
+    kind: fc.constantFrom(...kinds),
+    pick: fc.noBias(fc.nat(999)),
+    start: fc.constantFrom(600, 610, 720, 840),
+    length: fc.constantFrom(5, 20, 30, 120),
+    percent: fc.constantFrom(10, 10, 30, 100),
+  })
+type Step = ReturnType<typeof stepOf> extends fc.Arbitrary<infer T> ? T : never
 type Got = Awaited<ReturnType<Team['say']>>
 
 const MIDNIGHT = Date.parse('2027-05-06T00:00Z')
@@ -111,7 +120,8 @@ function plan(step: Step, state: State, marker: string): [line: string, intent: 
     case 'guest-join':
       return [`/slo join ${id}, ${ids[(pick + 1) % ids.length]}`, { id, joins: true }]
     case 'start-over':
-      return ['start over', { id }]
+      // It only asks first if that gives budget back.
+      return ['start over', { id, ...(!state.get(id)?.counts && { names: ['removal'] }) }]
     case 'card':
       return [`/slo review ${id} card`, { id }]
     case 'postmortem':
@@ -129,6 +139,7 @@ function intentOf({ got, label, intent, before, after }: Shown): Intent {
     return { id: intent.id, said: intent.said, ifStill: after }
   if (label.startsWith('Update to')) return { names: ['start', 'end', 'share'], id: intent.id, ifStill: after }
   if (label === 'Yes') return { names: 'all', asked: got.text, ifStill: after, adds: true }
+  if (label === 'The whole outage') return { ...intent, ifStill: after }
   if (label.startsWith('Same as')) return { names: ['removal'] }
   return { id: intent.id, adds: true }
 }
@@ -158,8 +169,9 @@ const LISTS = ['/slo actions', '/slo postmortems']
 
 async function take(step: Step, nth: number, before: State, history: History) {
   const { team, who, shown, threads, transcript } = history
-  if (step.kind === 'press' || step.kind === 'undo') {
-    const fitting = shown.filter(({ label }) => step.kind === 'press' || label === 'Undo' || label === 'Redo')
+  const labels = PRESSES[step.kind]
+  if (labels) {
+    const fitting = shown.filter(({ label }) => labels.test(label))
     // Half of the presses are of a recent button.
     const button = fitting.at(-1 - (step.pick % Math.min(fitting.length, step.pick % 2 ? 3 : Infinity)))
     if (!button) return undefined
@@ -215,14 +227,15 @@ async function play(steps: readonly Step[], history: History, counts: Record<str
 
     for (const { label } of got.buttons) shown.push({ got, label, intent: pressed?.intent ?? intent, before, after })
     const isLate = pressed !== undefined && JSON.stringify([...pressed.after]) !== JSON.stringify([...before])
-    for (const name of [verdict, isLate && 'late']) if (name) counts[name] = (counts[name] ?? 0) + 1
+    for (const name of [verdict, isLate && 'late', pressed?.label, /^Joined/.exec(got.text)?.[0]])
+      if (name) counts[name] = (counts[name] ?? 0) + 1
     before = after
   }
 }
 
 const ENGINES = [
-  { name: 'SQLite', runs: 60, env: async () => ({}) },
-  ...(hasPostgres ? [{ name: 'PostgreSQL', runs: 12, env: async () => ({ DATABASE_URL: await postgresUrl() }) }] : []),
+  { name: 'SQLite', runs: 90, env: async () => ({}) },
+  ...(hasPostgres ? [{ name: 'PostgreSQL', runs: 18, env: async () => ({ DATABASE_URL: await postgresUrl() }) }] : []),
 ]
 const postgresUrl = async (): Promise<string> => (await fetch(inject('postgres'))).text()
 
@@ -233,7 +246,8 @@ test.for(ENGINES)(
     const settings = await env()
     const counts: Record<string, number> = {}
     let workspaces = 0
-    const histories = fc.array(fc.noBias(anyStep), { minLength: 25, maxLength: 35 })
+    const historyOf = (kinds: readonly string[]) => fc.array(fc.noBias(stepOf(kinds)), { minLength: 25, maxLength: 35 })
+    const histories = fc.noBias(fc.oneof({ arbitrary: historyOf(KINDS), weight: 2 }, historyOf(KINDS_ON_ENTRIES)))
 
     await fc.assert(
       fc.asyncProperty(histories, fc.boolean(), async (steps, countsEvents) => {
@@ -259,5 +273,6 @@ test.for(ENGINES)(
     )
 
     for (const name of ['yes', 'no', 'late']) expect(counts[name], name).toBeGreaterThan(runs)
+    for (const name of ['Joined', 'Undo', 'Redo']) expect(counts[name], name).toBeGreaterThan(0)
   },
 )
