@@ -50,15 +50,11 @@ export async function findSuccessor(db: Db, workspace: string, emptied: string):
   // A set's loop also visits what's added to it meanwhile.
   const reviews = new Set([emptied])
   for (const review of reviews) {
+    const [live] = await findRows(db, 'incident', { workspace, review, isRemoved: false })
+    if (live) return review === emptied ? undefined : review
     const id = movedFrom.get(review)?.flatMap(({ incident }) => incident ?? []) ?? []
-    for (const incident of id.length > 0 ? await findRows(db, 'incident', { workspace, id }) : []) {
-      if (!incident.isRemoved && incident.review !== emptied) return incident.review
-      if (incident.isRemoved && incident.joinedInto) {
-        const [live] = await findRows(db, 'incident', { workspace, review: incident.joinedInto, isRemoved: false })
-        if (live) return live.review
-        reviews.add(incident.joinedInto)
-      }
-    }
+    for (const { isRemoved, joinedInto, review: now } of await findRows(db, 'incident', { workspace, id }))
+      reviews.add((isRemoved && joinedInto) || now)
   }
   return undefined
 }
