@@ -355,6 +355,19 @@ describe.each(ENGINES)('a store on $name', ({ fresh }) => {
   })
 
   test.each([
+    ['slack:T1', 'C95'],
+    ['discord:1001', '3095'],
+  ])('finds an SLO of %s by its service, in schema-36', async (workspace, place) => {
+    const world = await openBotIn(await restore('schema-36', await fresh()))
+    onTestFinished(() => world.parts.close())
+    const who = { workspace, place, now: Temporal.Instant.from('2026-11-25T12:15:00Z') }
+
+    const { reply } = await world.say('/slo incidents parcels', who)
+
+    expect(plainReply(reply)).toMatch(/parcels-availability.*10 minutes.*a label printer/s)
+  })
+
+  test.each([
     ['slack:T1', 'U1', 'C80'],
     ['discord:1001', '2001', '3080'],
   ])('knows what a count and a suggestion of %s were made for, in schema-31', async (workspace, person, place) => {
