@@ -49,6 +49,8 @@ const channel = (nth: number) => ({
   name: nth % 20 === 19 ? `inc-${nth}` : `team-${nth}`,
   is_channel: true,
   is_private: false,
+  is_ext_shared: false,
+  is_pending_ext_shared: false,
   is_member: nth < BOTS_CHANNELS,
   purpose: { value: 'x'.repeat(500) },
 })

@@ -11,7 +11,7 @@ import { ConfigError } from '../../src/lib/runtime/config.ts'
 import { placeStates } from '../../src/store/place-states.ts'
 import { type AnswerInput, addListeners, createCommandListener } from './answer.ts'
 import { createChannelSource } from './channel-source.ts'
-import { createChannels, isInChannel, isShared } from './channels.ts'
+import { createChannels, isInChannel } from './channels.ts'
 import { isGuestUser } from './company.ts'
 import type { SlackConfig } from './config.ts'
 import { createBoltLogger } from './connection.ts'
@@ -21,7 +21,7 @@ import { downloadFiles, postWithPictures } from './files.ts'
 import { addJoins, createGuests, keepPeopleFresh, listMembers } from './guests.ts'
 import { createHomePublisher } from './home.ts'
 import { connectByHttp } from './http.ts'
-import { addPlaceChanges, createInfos, isChannelId } from './locate.ts'
+import { addPlaceChanges, createInfos, isChannelId, isShared } from './locate.ts'
 import { scopesOf } from './manifest.ts'
 import { addGreetings, addRemovals, keepIfInstalled } from './membership.ts'
 import { createInstall } from './oauth/install.ts'
@@ -172,7 +172,7 @@ export function createSlackAdapter(options: SlackOptions): SlackAdapter {
     roleOf: async (workspace, person) => fetchRole(await clientOf(workspace), workspace, person),
     async hasOutsiders(workspace, place) {
       if (!isInChannel({ place, person: '' })) return false
-      return about(workspace, '', (_, client) => infos.recent(client, workspace, place)).then(
+      return about(workspace, '', (_, client) => infos.forPost(client, workspace, place)).then(
         isShared,
         // Asking again wouldn't clear a channel that Slack refuses to describe.
         (error: unknown) => isHidden(error) || undefined,
@@ -183,12 +183,12 @@ export function createSlackAdapter(options: SlackOptions): SlackAdapter {
     member: (workspace, place, person) =>
       about(workspace, person, async ({ zone, names }, client) => {
         // A no ends the person's tokens for good, and `isIn` also gives one if the bot can't see the channel.
-        const [{ channel }, { user }, members] = await Promise.all([
-          client.conversations.info({ channel: place }),
+        const [channel, { user }, members] = await Promise.all([
+          infos.refresh(client, workspace, place),
           client.users.info({ user: person }),
           listMembers(client, place),
         ])
-        if (!channel || !user) throw new Error("Slack didn't say who is in the channel")
+        if (!user) throw new Error("Slack didn't say who is in the channel")
         if (!members.includes(person) || user.deleted || isGuestUser(user, workspace)) return undefined
         return {
           zone,

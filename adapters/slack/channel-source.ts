@@ -6,12 +6,20 @@ import { lookUpChannel } from '../../src/core/platform/channel-source.ts'
 import type { Claims } from '../../src/core/platform/deduplicate.ts'
 import type { ChannelSource, FoundChannel, WatchedChannel } from '../../src/core/platform/watching.ts'
 import { DAY_MS } from '../../src/values/time.ts'
-import { authorLookups, isShared } from './channels.ts'
+import { authorLookups } from './channels.ts'
 import { isGuestUser } from './company.ts'
 import type { Guests } from './guests.ts'
 import type { Reader } from './history.ts'
 import { createListings } from './listings.ts'
-import { type Infos, listChannels, locateChannels, PAGE, pageOfChannels, type SlackChannel } from './locate.ts'
+import {
+  type Infos,
+  isShared,
+  listChannels,
+  locateChannels,
+  PAGE,
+  pageOfChannels,
+  type SlackChannel,
+} from './locate.ts'
 import type { ReadLimit } from './read-limit.ts'
 import { type Progress, readActivity, readReplies, readTopLevel } from './watched-talk.ts'
 

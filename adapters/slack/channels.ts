@@ -12,7 +12,7 @@ import { isOfOtherCompany } from './company.ts'
 import { reasonOf, retryAfterOf } from './errors.ts'
 import type { Guests } from './guests.ts'
 import { type Reader, readChannelPart, readParent, readRecent, readThread } from './history.ts'
-import type { Infos, SlackChannel } from './locate.ts'
+import { type Infos, isShared, type SlackChannel } from './locate.ts'
 import { createReadLimits, type ReadLimit } from './read-limit.ts'
 import { type Sender, threadOf, workspaceOf } from './receive.ts'
 import { createStatusWarning, showWaiting } from './send.ts'
@@ -205,10 +205,6 @@ function threadReaders(
     }),
   }
 }
-
-/** Whether the channel is shared with another company, or one is invited, which will see its history. */
-export const isShared = (channel: SlackChannel): boolean =>
-  channel.is_ext_shared === true || channel.is_pending_ext_shared === true
 
 /**
  * Only events say whether their channel is shared, and they don't tell of an invitation. So Slack is asked, and an event's no only

@@ -8,7 +8,7 @@ import { goesBy, type Person, personWith, type Readers } from '../../src/core/pl
 import { DAY_MS } from '../../src/values/time.ts'
 import { isGuestUser, type SlackUser } from './company.ts'
 import { reasonOf } from './errors.ts'
-import { createLastKnown } from './last-known.ts'
+import { createLastKnown, type Known } from './last-known.ts'
 import { createListings, type Listing, type Page } from './listings.ts'
 import { type Infos, isChannelId, PAGE, READERS_KEPT_MS } from './locate.ts'
 import { isSystemUser, teamOf } from './receive.ts'
@@ -117,10 +117,19 @@ export function createGuests(clientOf: (workspace: string) => Promise<webApi.Web
     memoMethod: () => ({ left: MOST_ASKED.inAMinute }),
   })
 
-  const fetchUser: Guests['fetchUser'] = (client, workspace, person, freshMs = PEOPLE_FRESH_MS) =>
-    users
+  /** What Slack has said of them last, in their profile or in the list. */
+  function lastKnown(workspace: string, person: string): Known<SlackUser | undefined> | undefined {
+    const [asked, listed] = [users.peek(`${workspace}/${person}`), people.find(workspace, person)]
+    return asked && listed && listed.at > asked.at ? listed : (asked ?? listed)
+  }
+
+  const fetchUser: Guests['fetchUser'] = async (client, workspace, person, freshMs = PEOPLE_FRESH_MS) => {
+    const user = await users
       .get(`${workspace}/${person}`, () => askForUser(client, person), { freshMs, waitsMs: WAITS_MS })
-      .catch((error: unknown) => people.find(workspace, person) ?? Promise.reject(error))
+      .catch((error: unknown) => people.find(workspace, person)?.value ?? Promise.reject(error))
+    const last = lastKnown(workspace, person)?.value
+    return last && isGuestUser(last, workspace) ? last : user
+  }
 
   function membersOf(client: webApi.WebClient, workspace: string, channel: string): Promise<readonly string[]> {
     const key = `${workspace}/${channel}`
@@ -151,7 +160,8 @@ export function createGuests(clientOf: (workspace: string) => Promise<webApi.Web
 
     noteJoin(channel, person) {
       members.forget((key) => key.endsWith(`/${channel}`))
-      users.forget((key) => key.endsWith(`/${person}`))
+      // A guest's profile stays, since the list may still have them as a member.
+      users.forget((key) => key.endsWith(`/${person}`) && !users.peek(key)?.value?.is_restricted)
     },
 
     async areIn(client, workspace, channel) {
@@ -160,9 +170,8 @@ export function createGuests(clientOf: (workspace: string) => Promise<webApi.Web
         people.get(workspace, WAITS_MS),
       ])
       function isKnownGuest(person: string): boolean {
-        const listed = list.items.get(person)
-        const asked = users.peek(`${workspace}/${person}`, listed && PEOPLE_FRESH_MS)
-        return Boolean((listed && readsAsGuest(listed, workspace)) || (asked && readsAsGuest(asked.value, workspace)))
+        const [listed, last] = [list.items.get(person), lastKnown(workspace, person)]
+        return Boolean((listed && readsAsGuest(listed, workspace)) || (last && readsAsGuest(last.value, workspace)))
       }
       const unlisted = present.filter((person) => !list.items.has(person))
       if (present.some((person) => list.items.has(person) && isKnownGuest(person))) return true

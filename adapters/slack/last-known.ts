@@ -14,6 +14,12 @@ interface Wishes {
   readonly waitsMs: number
 }
 
+export interface Known<T> {
+  readonly value: T
+  /** When Slack was asked, by `performance.now`. */
+  readonly at: number
+}
+
 interface Request<T> {
   readonly began: number
   readonly answer: Promise<T>
@@ -25,22 +31,24 @@ export const waitFor = <T>({ began, answer }: Request<T>, ms: number): Promise<T
 
 /** @param keptMs an answer that is older no longer stands */
 export function createLastKnown<T>(keptMs: number) {
-  const known = new LRUCache<string, { readonly value: T; readonly at: number }>({ max: 5000, ttl: keptMs })
+  const known = new LRUCache<string, Known<T>>({ max: 5000, ttl: keptMs })
   const running = new Map<string, Request<T>>()
 
   function start(key: string, ask: () => Promise<T>): Request<T> {
     const request = { began: performance.now(), answer: ask() }
     running.set(key, request)
     const isLatest = (): boolean => running.get(key) === request && running.delete(key)
+    // An answer that has been overtaken isn't kept, but an even older one mustn't stand in its place.
+    const dropOlder = (): boolean => (known.get(key)?.at ?? 0) < request.began && known.delete(key)
     request.answer.then(
-      (value) => isLatest() && known.set(key, { value, at: request.began }),
+      (value) => (isLatest() ? known.set(key, { value, at: request.began }) : dropOlder()),
       // That the bot can't see a channel any more is an answer too.
       (error: unknown) => isLatest() && isHidden(error) && known.delete(key),
     )
     return request
   }
 
-  function peek(key: string, freshMs = keptMs): { readonly value: T } | undefined {
+  function peek(key: string, freshMs = keptMs): Known<T> | undefined {
     const last = known.get(key)
     return last && performance.now() - last.at < freshMs ? last : undefined
   }

@@ -4,7 +4,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { LRUCache } from 'lru-cache'
 import { DAY_MS } from '../../src/values/time.ts'
 import { reasonOf, retryAfterOf } from './errors.ts'
-import { PATIENCE_MS, waitFor } from './last-known.ts'
+import { type Known, PATIENCE_MS, waitFor } from './last-known.ts'
 
 export interface Page<T> {
   readonly items: readonly T[]
@@ -99,10 +99,12 @@ export function createListings<T extends { readonly id?: string }>(
       return { items: items ?? progress.next?.items ?? new Map(), isWhole: items !== undefined, isFresh }
     },
 
-    /** Neither asks Slack nor waits. */
-    find(workspace: string, id: string): T | undefined {
+    /** What a list of the last day has. Neither asks Slack nor waits. */
+    find(workspace: string, id: string): Known<T> | undefined {
       const { next, whole } = all.get(workspace) ?? {}
-      return next?.items.get(id) ?? whole?.items.get(id)
+      const list = next?.items.has(id) ? next : whole
+      const value = list?.items.get(id)
+      return list && value && performance.now() - list.began < DAY_MS ? { value, at: list.began } : undefined
     },
   }
 }

@@ -1,8 +1,10 @@
 // Finds out which channels are public: when the core asks, and when an event says that one has changed.
 
 import type { App, Context, webApi } from '@slack/bolt'
+import { LRUCache } from 'lru-cache'
 import type { Bot } from '../../src/core/bot.ts'
 import { MOST_ASKED_ALONE, type PlaceFacts, type StoredVisibility } from '../../src/core/platform/watching.ts'
+import { ifAnswered } from '../../src/lib/runtime/timeout.ts'
 import { isHidden } from './errors.ts'
 import { createLastKnown } from './last-known.ts'
 import type { Page } from './listings.ts'
@@ -18,8 +20,16 @@ export const PAGE = 999
 /** While Slack fails, what it last said of a channel's readers stands for so long, or until somebody joins. */
 export const READERS_KEPT_MS = 10 * 60_000
 const INFO_WAITS_MS = 1500
+/** After so many calls of conversations.info in a minute, the rest is left to those who ask something. */
+const BUSY_AFTER = 20
+/** The cards that one change redraws share a list. */
+const OWN_FRESH_MS = 1000
 
 export const isChannelId = (place: string): boolean => /^[CG][A-Z0-9]+$/.test(place)
+
+/** Whether the channel is shared with another company, or one is invited, which will see its history. */
+export const isShared = (channel: SlackChannel): boolean =>
+  channel.is_ext_shared === true || channel.is_pending_ext_shared === true
 
 async function askForInfo(client: webApi.WebClient, id: string): Promise<SlackChannel> {
   const { channel } = await client.conversations.info({ channel: id })
@@ -32,20 +42,61 @@ export type Infos = ReturnType<typeof createInfos>
 /** What conversations.info says. All steps of a reply share one call. */
 export function createInfos() {
   const known = createLastKnown<SlackChannel>(READERS_KEPT_MS)
+  const lastCalls = new LRUCache<string, readonly number[]>({ max: 500 })
+  const ownLists = new LRUCache<string, Promise<Page<SlackChannel> | undefined>>({ max: 20, ttl: OWN_FRESH_MS })
+
+  function ask(client: webApi.WebClient, workspace: string, id: string): Promise<SlackChannel> {
+    lastCalls.set(workspace, [performance.now(), ...(lastCalls.get(workspace) ?? [])].slice(0, BUSY_AFTER))
+    return askForInfo(client, id)
+  }
+
+  const isBusy = (workspace: string): boolean =>
+    performance.now() - (lastCalls.get(workspace)?.[BUSY_AFTER - 1] ?? -Infinity) < 60_000
+
+  /** Looks on the first page of the bot's own channels, which has a rate limit of its own. */
+  async function findInOwn(client: webApi.WebClient, workspace: string, id: string): Promise<SlackChannel | undefined> {
+    let page = ownLists.get(workspace)
+    if (!page) {
+      page = ifAnswered(pageOfChannels(client, workspace, 'users.conversations', '', { withPrivate: true }))
+      ownLists.set(workspace, page)
+    }
+    return (await page)?.items.find((channel) => channel.id === id)
+  }
+
+  /** An answer that is at most `freshMs` old, or the last one if Slack fails. It also rejects if the bot can't see the channel. */
+  const recent = (client: webApi.WebClient, workspace: string, id: string, freshMs = 0): Promise<SlackChannel> =>
+    known.get(`${workspace}/${id}`, () => ask(client, workspace, id), { freshMs, waitsMs: INFO_WAITS_MS })
+
+  /** Never from memory, and rejects if Slack fails. */
+  const refresh = (client: webApi.WebClient, workspace: string, id: string): Promise<SlackChannel> =>
+    known.refresh(`${workspace}/${id}`, () => ask(client, workspace, id))
+
   return {
-    /** An answer that is at most `freshMs` old, or the last one if Slack fails. It also rejects if the bot can't see the channel. */
-    recent: (client: webApi.WebClient, workspace: string, id: string, freshMs = 0): Promise<SlackChannel> =>
-      known.get(`${workspace}/${id}`, () => askForInfo(client, id), { freshMs, waitsMs: INFO_WAITS_MS }),
+    recent,
+    refresh,
+
+    /** Like `recent`, before a post that nobody has asked for. One outage redraws the cards of many channels. */
+    async forPost(client: webApi.WebClient, workspace: string, id: string): Promise<SlackChannel> {
+      const key = `${workspace}/${id}`
+      const listed = isBusy(workspace) ? await findInOwn(client, workspace, id) : undefined
+      // An earlier no mustn't stand if the call fails.
+      if (listed && isShared(listed)) known.forget((each) => each === key)
+      else if (listed?.is_pending_ext_shared === false && !isShared(known.peek(key)?.value ?? listed)) return listed
+      return recent(client, workspace, id)
+    },
 
     /** Never from memory. Undefined unless it's a channel that the bot can see. */
     async current(client: webApi.WebClient, workspace: string, id: string): Promise<SlackChannel | undefined> {
       if (!isChannelId(id)) return undefined
-      const asking = known.refresh(`${workspace}/${id}`, () => askForInfo(client, id))
+      const asking = refresh(client, workspace, id)
       const channel = await asking.catch((error: unknown) => (isHidden(error) ? undefined : Promise.reject(error)))
       return channel?.is_mpim ? undefined : channel
     },
 
-    forget: (id: string): void => known.forget((key) => key.endsWith(`/${id}`)),
+    forget(id: string): void {
+      known.forget((key) => key.endsWith(`/${id}`))
+      ownLists.clear()
+    },
   }
 }
 

@@ -7,12 +7,14 @@ import { ifAnswered } from '../../src/lib/runtime/timeout.ts'
 import { isGuestUser, isOfOtherCompany, type SlackUser } from './company.ts'
 import { CHANNEL_ERRORS, isHidden, reasonOf } from './errors.ts'
 import { type Guests, listMembers } from './guests.ts'
-import { type Infos, listChannels } from './locate.ts'
+import { type Infos, listChannels, type SlackChannel } from './locate.ts'
 import { isSystemUser, type Sender, workspaceOf } from './receive.ts'
 
 /** A command must be acknowledged within 3 s. */
 const TIMEOUT_MS = 1500
 const NAME_FRESH_MS = 10 * 60 * 1000
+
+type Describe = (channel: string) => Promise<SlackChannel>
 
 type Lookups = Required<
   Pick<
@@ -28,6 +30,7 @@ export function createProfiles(
 ): (client: webApi.WebClient, sender: Pick<Sender, 'workspace' | 'person' | 'place' | 'direct'>) => Lookups {
   return (client, { workspace, person: sender, place, direct }) => {
     const fetchUser = (person: string, freshMs?: number) => guests.fetchUser(client, workspace, person, freshMs)
+    const describe: Describe = (channel) => infos.refresh(client, workspace, channel)
     async function nameOf(id: string): Promise<string | undefined> {
       // A user group's name would take another scope.
       if (id.startsWith('&')) return undefined
@@ -58,12 +61,12 @@ export function createProfiles(
       ownChannels: () => (ownChannels ??= listOwn(client, workspace, sender)),
       async canOpen(channel, person = sender) {
         const isIn = await isMember(client, channel, person)
-        return isIn === false ? isOpenTo(client, { workspace, place: channel }, person) : isIn
+        return isIn === false ? isOpenTo(client, { workspace, place: channel }, person, describe) : isIn
       },
       async barred() {
         if (place.startsWith('D') && !direct)
           return "I can't post in other people's direct messages. Use a channel, or message me directly."
-        return (await inTime(isOutside(client, place))) ? INVITE : undefined
+        return (await inTime(isOutside(place, describe))) ? INVITE : undefined
       },
     }
   }
@@ -97,11 +100,10 @@ const inTime = <T>(work: Promise<T>): Promise<T | undefined> => ifAnswered(work,
 const INVITE = "I'm not in this channel. Type /invite @nines to add me."
 
 /** Whether the place is a channel that the bot isn't in. */
-async function isOutside(client: webApi.WebClient, channel: string): Promise<boolean> {
+async function isOutside(channel: string, describe: Describe): Promise<boolean> {
   if (!/^[CG]/.test(channel)) return false
   try {
-    const { channel: found } = await client.conversations.info({ channel })
-    return found?.is_member === false
+    return (await describe(channel)).is_member === false
   } catch (error) {
     return reasonOf(error) === 'channel_not_found'
   }
@@ -125,10 +127,10 @@ async function isOpenTo(
   client: webApi.WebClient,
   { workspace, place }: Pick<Sender, 'workspace' | 'place'>,
   person: string,
+  describe: Describe,
 ): Promise<boolean> {
   try {
-    const { channel } = await client.conversations.info({ channel: place })
-    if (channel?.is_private !== false) return false
+    if ((await describe(place)).is_private !== false) return false
     const { user } = await client.users.info({ user: person })
     const isOwn = user?.enterprise_user !== undefined || workspaceOf(user?.team_id ?? '') === workspace
     return isOwn && !isGuestUser(user, workspace) && !user?.deleted

@@ -27,10 +27,10 @@ async function open() {
       await waitFor(() => slack.hasListed('users.list'))
     },
     /** Asks in 25 channels that are new to the bot, and resolves to the calls by their method. */
-    async burst() {
+    async burst(wordsOf = (_nth: number) => '/slo checkout') {
       const before = slack.calls.length
       for (let nth = 1; nth <= 25; nth++) {
-        await sender.send(adapter.port(), mentionIn(`C${nth}`, `${before}.${nth}`, '/slo checkout'), 'application/json')
+        await sender.send(adapter.port(), mentionIn(`C${nth}`, `${before}.${nth}`, wordsOf(nth)), 'application/json')
         await adapter.idle()
       }
       return Object.groupBy(slack.calls.slice(before), ({ method }) => method)
@@ -51,6 +51,18 @@ test('25 mentions stay within the rate limits and are all posted, also after an 
     expect(calls['users.info']).toHaveLength(25)
     expect(calls['conversations.members']?.length).toBeLessThan(40)
   }
+})
+
+test('the cards that outages redraw in other channels leave conversations.info to those who ask', async () => {
+  const { burst, finishListing } = await open()
+  await finishListing()
+  const calls = await burst((nth) =>
+    nth % 2 ? '/slo checkout' : `/slo log checkout yesterday ${24 - nth}:00-${24 - nth}:02`,
+  )
+
+  expect(calls['chat.update']?.length).toBeGreaterThan(25)
+  expect(calls['conversations.info']?.length).toBeLessThan(42)
+  expect(calls['users.conversations']?.length).toBeLessThan(25)
 })
 
 test('they are also posted once conversations.info is used up', async () => {
