@@ -1,9 +1,15 @@
-// Every sentence that the docs of a release have shown still does what they said, without a press.
+// Every sentence that the docs of a release have shown still does what they said, without a press in a public channel.
 
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
+import type { ChannelSource } from '../../src/core/platform/watching.ts'
 import { openChat } from '../support/channel.ts'
+import { openBot } from '../support/world.ts'
+
+const locate: ChannelSource['locate'] = async (_, places) =>
+  new Map(places.map((place) => [place, { visibility: 'public', name: 'team' }]))
+const bot = await openBot({ channels: () => ({ locate }) as ChannelSource })
 
 let opening = ''
 const dialogues = readFileSync(join(import.meta.dirname, 'documented.txt'), 'utf8')
@@ -14,7 +20,7 @@ const dialogues = readFileSync(join(import.meta.dirname, 'documented.txt'), 'utf
   })
 
 test.each(dialogues)('%s', async (line, before) => {
-  const chat = openChat()
+  const chat = openChat({}, bot)
   if (before) await chat.say(before.replaceAll('\\n', '\n'))
   for (const turn of line.split(' || ')) {
     const [said = '', expected = ''] = turn.split(' => ')

@@ -85,7 +85,7 @@ test.each([
   [['what is redis', 'what is a network partition?'], /^Network partition: /],
   [['what are isolation levels?', 'what about mysql?'], /MySQL.*repeatable read/i],
   [['is s3 encrypted at rest by default?', 'what about sqlite?'], /I have nothing on SQLite for that/],
-  [['/concept define Aurora: our billing service', 'what is aurora?'], /^Aurora: our billing service/],
+  [['/concept define Aurora: our billing service', 'yes', 'what is aurora?'], /^Aurora: our billing service/],
 ])('%j', { tags: 'guessing' }, async (messages, expected) => {
   expect((await lastReply(...messages)).text).toMatch(expected)
 })

@@ -214,7 +214,7 @@ describe('Share with the workspace', () => {
       expect(await team.read()).toContain('zebra')
 
       await team.say('/slo note #1 fix: the walrus restart', where)
-      await team.say('/slo line incident=1 line=cause text="the okapi certificate"', where)
+      await team.press(await team.say('/slo line incident=1 line=cause text="the okapi certificate"', where), 'Yes')
       expect(await team.read()).toContain('okapi')
       expect(await team.read()).not.toContain('walrus')
     },
