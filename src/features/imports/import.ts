@@ -17,7 +17,6 @@ import { saveChange } from '../record/change.ts'
 import { openReader } from '../record/reader.ts'
 import type { Turn } from '../record/receipt.ts'
 import { buttonsOrMenu, placeKey } from '../slos/choose.ts'
-import { windowIn } from '../slos/definition.ts'
 import { note, window as windowKind } from '../slos/options.ts'
 import { importAnswer, NOTHING } from './answers.ts'
 import { isDocumentFile } from './documents/document-file.ts'
@@ -27,6 +26,7 @@ import { planIncidents } from './plan-incidents.ts'
 import { planSlos } from './plan-slos.ts'
 import { firstFew, SHOWN } from './read/first-few.ts'
 import { definesSlos } from './read/recognise.ts'
+import { askedWindow } from './read/requests.ts'
 import { askForColumns, fileText, leftOutText, refuseOtherFormats } from './read/sent-file.ts'
 import { meanings } from './read/state-question.ts'
 import { type ImportReply, importReceipt, knownText } from './receipts.ts'
@@ -133,7 +133,7 @@ function windowBeside(typed: string, file: string, { files }: Context): string |
   if (files.length === 0) return undefined
   const option = labelsIn(typed).find(({ sign }) => sign === '=')
   if (option) throw noSuchOption(option.name, OPTIONS, '/slo import')
-  return definesSlos(file) ? windowIn(typed) : undefined
+  return definesSlos(file) ? askedWindow(typed) : undefined
 }
 
 async function begin(

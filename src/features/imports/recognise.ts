@@ -7,10 +7,9 @@ import { isWebPage } from '../../lib/format/decode.ts'
 import { hasQuestionMark } from '../../lib/format/text.ts'
 import { readPastedTimeline } from '../incidents/paste/recognise.ts'
 import { isMostlyTimed, isPostmortem } from '../incidents/postmortem/parse/postmortem.ts'
-import { windowIn } from '../slos/definition.ts'
 import { isDocumentFile } from './documents/document-file.ts'
 import { definesSlos, isCalendarFile, isImportable, isLogFile, unsupportedFormat } from './read/recognise.ts'
-import { ASKS_RECOVERY, ASKS_TO_IMPORT, ONLY_ASKS } from './read/requests.ts'
+import { ASKS_RECOVERY, ASKS_TO_IMPORT, askedWindow, ONLY_ASKS } from './read/requests.ts'
 import { isSloFile } from './read/slo-files.ts'
 import { findHeader } from './table/table.ts'
 
@@ -29,7 +28,7 @@ function readFiles(text: string, { files, thread }: Pick<Context, 'files' | 'thr
   const isAsked = ASKS_TO_IMPORT.test(text)
   if (files.length === 1 && files.every(isTimeline)) return undefined
   const hasSlos = files.some((file) => definesSlos(file.text) && !isDocumentFile(file))
-  if (hasSlos && (isAsked || !files.some(isDocumentFile))) return importOf(undefined, isAsked, windowIn(text))
+  if (hasSlos && (isAsked || !files.some(isDocumentFile))) return importOf(undefined, isAsked, askedWindow(text))
   if (files.some(isDocumentFile)) {
     // In a review's thread, its timeline adds to that review. Anywhere else it would count before anybody has said Yes.
     const isNewOutage = !thread.review && !hasQuestionMark(text) && readPastedTimeline(text, { files }) !== undefined
@@ -49,6 +48,6 @@ export function readImport(text: string, context: Pick<Context, 'files' | 'threa
   const unfenced = paste.replace(/^```\w*\n/, '')
   if (!hasQuestionMark(paste) && isLogFile(unfenced)) return importOf(paste, isAsked)
   const isBare = isSloFile(unfenced) || (!hasQuestionMark(paste) && findHeader(unfenced)?.line === 0)
-  const window = isAsked && definesSlos(unfenced) ? windowIn(text.slice(0, -paste.length)) : undefined
+  const window = isAsked && definesSlos(unfenced) ? askedWindow(text.slice(0, -paste.length)) : undefined
   return (isAsked || isBare) && isImportable(unfenced) ? importOf(paste, isAsked, window) : undefined
 }

@@ -46,6 +46,7 @@ test.each([
   ["Pyrra's label", pyrra({ 'pyrra.dev/service': 'orders' }, 'calls{service="x"}'), 'api-errors orders 0.99 14'],
   ["Pyrra's metric", pyrra({}, 'calls{job="web",service="orders"}'), 'api-errors orders 0.99 14'],
   ['no other label', pyrra({}, 'calls{grpc_service="Store",service=~"a|b"}'), 'api-errors - 0.99 14'],
+  ['no label that is too long', pyrra({}, `calls{service="${'a'.repeat(70)}"}`), 'api-errors - 0.99 14'],
 ])('the service comes from %s', async (_, text, slo) => {
   expect((await imported({ 'slos.yaml': text })).slos).toEqual([slo])
 })
@@ -96,6 +97,13 @@ test.each(['/slo import window=28d', '/slo import 4w', 'import this with a 28-da
   },
 )
 
+test.each(['import this. I will check it in 3 days', 'import our SLOs for the next 6 months'])(
+  '"%s" sets no window',
+  async (say) => {
+    expect((await imported({ 'slos.yaml': pyrra({}, 'calls') }, say)).slos).toEqual(['api-errors - 0.99 14'])
+  },
+)
+
 test.each([
   ['/slo import zone=Berlin', 'no option “zone”'],
   ['/slo import window=28d', 'only for a file of SLOs'],
@@ -112,6 +120,9 @@ test.each([
   ['Service;SLO;Window (days)\norders;99,9;7', ['orders - 0.999 7']],
   ['| name | service | objective |\n|---|---|---|\n| cart | shop | 99 |', ['cart shop 0.99 30']],
   ['service,slo,target\na,uptime,99\nb,uptime,99', ['a-uptime a 0.99 30', 'b-uptime b 0.99 30']],
+  ['service,sli,target\na,Uptime,99\nb,Latency p95,99', ['a-Uptime a 0.99 30', 'b-Latency p95 b 0.99 30']],
+  ['Our SLOs,,\r\n,,\r\nname,service,target\r\ncart,shop,99', ['cart shop 0.99 30']],
+  ['name,service,target\ncart,-,99', ['cart - 0.99 30']],
 ])('the table %j has SLOs', async (table, slos) => {
   expect((await imported({ 'slos.csv': table })).slos).toEqual(slos)
 })
@@ -122,6 +133,7 @@ test("a table's other columns are named, and a bad target stops it", async () =>
 
   expect(await send('service,target,hours\norders,99.9,9-17')).toContain("I didn't read “hours”")
   expect(await send('service,target\norders,99.9\nsearch,soon')).toMatch(/^Line 3: I need a target/)
+  expect(await send('service,target\norders,99.9\nsearch,2%')).toMatch(/^Line 3: I need a target/)
 })
 
 test.each([

@@ -2,7 +2,7 @@
 
 import { z } from 'zod'
 import { listText } from '../../../lib/format/text.ts'
-import { quoted, Refusal } from '../../../lib/refusal.ts'
+import { quoted, Refusal, unlessRefused } from '../../../lib/refusal.ts'
 import { zoneNamed } from '../../../values/time-zones.ts'
 import { readName, readService, readWindow } from '../../slos/definition.ts'
 import { TRAFFIC_ANNOTATION } from '../../slos/traffic.ts'
@@ -215,7 +215,8 @@ export function checkedSlo(slo: WrittenSlo): WrittenSlo {
   return {
     ...slo,
     name: readName(name),
-    service: service ? readService(service) : undefined,
+    // A metric's label or a table's dash may be no name, and the SLO does without.
+    service: service && unlessRefused(() => readService(service)),
     percent: Number(percent.toPrecision(12)),
   }
 }

@@ -2,6 +2,8 @@
 
 import { listText } from '../../../lib/format/text.ts'
 import { quoted, unlessRefused } from '../../../lib/refusal.ts'
+import { words } from '../../../values/scan/words.ts'
+import { wordSet } from '../../../values/scan/words-beside.ts'
 import { readWindow } from '../../slos/definition.ts'
 import { hasTimes } from '../table/columns.ts'
 import { at, badFile } from '../table/problems.ts'
@@ -34,16 +36,36 @@ function percentIn(cell: string): number {
 /** Enough for a title, the header and some rows. */
 const FIRST_LINES = 10
 
+/** A spreadsheet pads a title with empty cells, so that it would pass for the header. The lines keep their numbers. */
+function withoutTitle(text: string): string {
+  const lines = text.split('\n')
+  const header = lines
+    .slice(0, FIRST_LINES)
+    .findIndex((line) => line.split(/[,;\t|]/).filter((cell) => cell.trim()).length > 1)
+  return lines.fill('', 0, Math.max(header, 0)).join('\n')
+}
+
 export function isSloTable(text: string): boolean {
-  const table = unlessRefused(() => readTable(text.slice(0, 10_000).split('\n', FIRST_LINES).join('\n'), true))
+  const table = unlessRefused(() =>
+    readTable(withoutTitle(text.slice(0, 10_000)).split('\n', FIRST_LINES).join('\n'), true),
+  )
   if (!table || hasTimes(table.columns)) return false
   const { target, name, service } = columnsOf(table)
   return !!target && !!(name ?? service) && table.rows.some(({ cells }) => percentIn(cells[target.index] ?? '') > 0)
 }
 
+const MEASURES = wordSet('availability uptime latency freshness durability correctness throughput success error errors')
+
+/** Any service may have an SLO called "Latency", so another table would overwrite it. */
+const fullName = (name: string, service: string): string =>
+  service && MEASURES.has(words(name)[0] ?? '') ? inService(name, service) : name
+
+/** A lower figure is rather a limit on errors. */
+const LOWEST_TARGET = 50
+
 /** Throws a Refusal for a faulty row. */
 export function readSloTable(text: string): WrittenSlo[] {
-  const table = readTable(text, true)
+  const table = readTable(withoutTitle(text), true)
   refuseWideRows(table)
   const columns = columnsOf(table)
   const unread = table.columns.filter((column) => column.name && !Object.values(columns).includes(column))
@@ -51,9 +73,10 @@ export function readSloTable(text: string): WrittenSlo[] {
   return table.rows.map(({ where, cells }) =>
     at(where, () => {
       const cell = (role: keyof typeof HEADERS): string => cells[columns[role]?.index ?? -1] ?? ''
-      const [name, service] = [cell('name') || cell('service'), cell('service')]
+      const [name, service] = [fullName(cell('name'), cell('service')) || cell('service'), cell('service')]
       const percent = percentIn(cell('target'))
-      if (Number.isNaN(percent)) throw badFile(`I need a target such as 99.9%, not ${quoted(cell('target'))}.`)
+      if (Number.isNaN(percent) || percent < LOWEST_TARGET)
+        throw badFile(`I need a target such as 99.9%, not ${quoted(cell('target'))}.`)
       const unit = /^\d+$/.test(cell('window')) && columns.window?.unit === 'days' ? 'd' : ''
       const window = cell('window') === '' ? undefined : readWindow(cell('window') + unit)
       return checkedSlo({ name, id: inService(name, service), service, percent, window, remarks })
