@@ -1,6 +1,7 @@
 // /slo policy: what a team or the whole workspace does when a budget runs low, and the share of each budget that a deploy needs.
 
 import { type Call, sloCall } from '../../core/call.ts'
+import type { Overwrite } from '../../core/command.ts'
 import { beginsWithName, savedName } from '../../core/grammar/saved-names.ts'
 import { beginsWithOption } from '../../core/grammar/subcommand-values.ts'
 import { firstWord, labelsIn } from '../../core/grammar/tokenize.ts'
@@ -186,6 +187,13 @@ export const policy = subcommand({
   isOption: ({ name }, values): false | undefined =>
     name === 'text' && !beginsWithOption(values, OPTIONS) ? false : undefined,
   answers: [policyAnswer],
+  async overwrites({ min, teams }, context): Promise<Overwrite | undefined> {
+    if (min === undefined) return undefined
+    const { queries, workspace, viewer } = await openReader(context)
+    const [stored] = await queries.policies(workspace, [teams ? WORKSPACE : viewer.place])
+    if (!stored || stored.minimum === null || stored.minimum === min) return undefined
+    return { values: [stored.minimum], question: `The minimum is ${stored.minimum}% now. Should I still change it?` }
+  },
   async run({ text: given, min, teams }, context, raw): Promise<Reply> {
     const turn = await openReader(context)
     const place = teams ? WORKSPACE : turn.viewer.place

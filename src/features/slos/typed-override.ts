@@ -12,21 +12,20 @@ import { stem, words as wordsIn } from '../../values/scan/words.ts'
 import { wordSet } from '../../values/scan/words-beside.ts'
 import { asReason, splitName } from './unnamed.ts'
 
-const CLOSING = wordSet(
-  'close closed closes closing shut block blocked blocking freeze frozen freezing hold halt halted pause paused lock locked deny denied forbid forbidden',
-)
+const stemsOf = (list: string): ReadonlySet<string> => new Set(list.split(' ').map(stem))
+const CLOSING = stemsOf('close shut block freeze frozen hold halt pause lock deny forbid forbidden disallow prohibit')
 /** These only turn a line round at its start, or before a word of shipping: "no deploys", but not "the fix has no risk". */
 const NEGATING = wordSet(
   'no not don dont never nobody nothing false off end stop stopped cancel revoke undo remove disable disabled prevent suspend',
 )
-const SHIPPING = wordSet('deploy release ship open gate override'.split(' ').map(stem).join(' '))
+const SHIPPING = stemsOf('deploy deployment release ship open gate override')
 
 /** A needless question costs a press, and a needless override may cost an outage. */
 function mayAskToClose(text: string): boolean {
   const all = wordsIn(withoutValues(text))
   const isNearShipping = (at: number): boolean =>
     all.slice(Math.max(0, at - 2), at + 4).some((word) => SHIPPING.has(stem(word)))
-  return all.some((word, at) => CLOSING.has(word) || (NEGATING.has(word) && (at === 0 || isNearShipping(at))))
+  return all.some((word, at) => CLOSING.has(stem(word)) || (NEGATING.has(word) && (at === 0 || isNearShipping(at))))
 }
 
 /** Throws a Refusal that asks first if the words may mean the opposite, as in "checkout closed 2h migration". */

@@ -47,9 +47,10 @@ function splitAtValues(words: UnnamedWords): readonly [name: string, values: str
   const startsValue = (rest: string): boolean =>
     leadingWindow(rest.replace(BEFORE_WINDOW, '')) !== undefined ||
     (given.target ? SHARING.exec(rest)?.index === 0 : TARGET.test(rest))
-  // After a saved name, a word such as "monthly" is enough.
-  const isOnlyWindow = known !== '' && unlessRefused(() => readWindow(text.slice(known.length)))
-  const from = isOnlyWindow ? known.length : (starts.find((at) => startsValue(text.slice(at))) ?? text.length)
+  // After a saved name, a word such as "monthly" or "private" is enough.
+  const window = text.slice(known.length).replace(SHARING, '').trim()
+  const hasOnlyTerms = known !== '' && (window === '' || unlessRefused(() => readWindow(window)))
+  const from = hasOnlyTerms ? known.length : (starts.find((at) => startsValue(text.slice(at))) ?? text.length)
   if (isTail && given.name && from > 0) throw noPlaceFor(words.text)
   return [unquote(text.slice(0, from)), withTargetFirst(text, from)]
 }

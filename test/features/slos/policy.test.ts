@@ -167,3 +167,12 @@ test("a minimum for one SLO is a press away from being all SLOs'", async () => {
     text: expect.stringContaining('only fixes'),
   })
 })
+
+test('an old button asks before it drops a newer minimum', async () => {
+  const chat = openChat()
+  const { tokenOf } = await chat.say(`${SPENT} || ${PLAIN} || /slo policy We talk about it on Monday.`)
+  await chat.say('/slo policy min=40')
+
+  expect((await chat.press(tokenOf('Drop the minimum'))).text).toContain('The minimum is 40% now.')
+  expect((await gate(chat)).answer).toMatchObject({ allowed: false, minRatio: 0.4 })
+})

@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { openChat } from '../../support/channel.ts'
+import { openTeam } from '../../support/team.ts'
 
 test.each([
   ['traffic="2M a day"', { eventsPerDay: 2_000_000, windowSeconds: 28 * 86_400 }],
@@ -65,4 +66,18 @@ test.each(['error rate < 0.01', 'error rate < 99%'])('the limit "%s" is no targe
 
   expect(text).toContain('the percentage that has to succeed')
   expect(labels.join()).not.toContain('Save')
+})
+
+test.each([
+  ['private', false],
+  ['not shared', false],
+  ['monthly private', false],
+  ['shared', true],
+])('"/slo set api %s" changes who sees it, without a question', async (words, isShared) => {
+  const team = await openTeam()
+  await team.say('/slo set api 99.5')
+  const { answer } = await team.say(`/slo set api ${words}`)
+
+  expect(answer).toMatchObject({ name: 'api', saved: 'changed', targetText: '99.5' })
+  expect(answer.shared ?? false).toBe(isShared)
 })

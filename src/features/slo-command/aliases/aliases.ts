@@ -135,9 +135,9 @@ const TARGET = slot((text) => /^9\d(?:[.,]\d+%?)?$/.test(text))
 const WINDOW = slot((text) => /^\d+[dw]$/.test(text))
 const VIEW = unlessSlo(wordOf(['actions', 'incidents', 'policy', 'weekly', 'tracker', 'report', 'postmortem']))
 
-/** "/slo set slo 99.9" more likely lacks its name, so Nines asks before it saves one of these. */
 const SHARED_BY_WORD: Readonly<Record<string, string>> = { open: 'open', shared: 'yes', private: 'no' }
 
+/** "/slo set slo 99.9" more likely lacks its name, so Nines asks before it saves one of these. */
 const HARDLY_NAMES = ['target', 'default', 'slo', 'budget', 'all', 'last', 'it', 'this', 'the']
 
 const SLOS: readonly Alias[] = [
@@ -149,7 +149,7 @@ const SLOS: readonly Alias[] = [
   alias(['set', unlessSlo(wordOf(HARDLY_NAMES)), TARGET, REST], (...words) => ({
     confirm: `/slo set ${words.join(' ')}`,
   })),
-  alias([['set', ...EDIT], SLO, wordOf(Object.keys(SHARED_BY_WORD))], (name, word) => ({
+  alias([EDIT, SLO, wordOf(Object.keys(SHARED_BY_WORD))], (name, word) => ({
     confirm: sloCall('set', { name, shared: SHARED_BY_WORD[word.toLowerCase()] }),
   })),
   alias([['set', ...EDIT], SLO, 'window', TEXT], (name, window) => ({ confirm: sloCall('set', { name, window }) })),
