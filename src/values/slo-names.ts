@@ -29,7 +29,6 @@ export const namesOfSlos = (slos: readonly SloName[]): string[] => [
   ...new Set(slos.flatMap(({ name, service }) => (service ? [name, service] : name))),
 ]
 
-/** Each word of a message is compared with each service. */
 const keyOfService = cachePerObject(({ service }: SloName) => nameKey(service ?? ''))
 const serviceKey = (slo: SloName): string => (slo.service ? keyOfService(slo) : '')
 
@@ -49,25 +48,38 @@ const lettersOf = (key: string): string => [...key].sort().join('')
 const mayBeOtherWord = (key: string, other: string): boolean =>
   key[0] !== other[0] || (key.length === other.length && lettersOf(key) !== lettersOf(other))
 
+/** One slip can't change both ends of a name, which is quick to see. */
 const isSlipFor = (key: string, other: string): boolean =>
-  other.length >= FORGIVEN_FROM && distance(key, other, 1) <= 1 && !areSiblings(key, other)
+  other.length >= FORGIVEN_FROM &&
+  (key[0] === other[0] || key.at(-1) === other.at(-1)) &&
+  distance(key, other, 1) <= 1 &&
+  !areSiblings(key, other)
+
+/** Each word of a message is looked up in the same list. */
+const byService = cachePerObject((slos: readonly SloName[]) => Map.groupBy(slos.filter(serviceKey), serviceKey))
+const allKeysOf = cachePerObject((slos: readonly SloName[]) => [
+  ...slos.map(({ key }) => key),
+  ...byService(slos).keys(),
+])
 
 function ownFirst<T extends SloName>(slos: readonly T[]): readonly T[] {
   const own = slos.filter(({ isOthers }) => !isOthers)
   return own.length > 0 ? own : slos
 }
 
-/** The SLO with this very name, or else those of that service. A name wins even if several teams use it. */
+/** The SLO with this very name, or else those of that service. A name that several teams use wins over another team's service. */
 function withKey<T extends SloName>(key: string, slos: readonly T[]): readonly T[] {
   const named = slos.find((slo) => slo.key === key) ?? slos.find((slo) => formerKeysOf(slo).includes(key))
   if (named) return [named]
-  const served = ownFirst(slos.filter((slo) => slo.service && serviceKey(slo) === key))
-  return served.length > 0 && slos.some(({ plainKey }) => plainKey === key) ? [] : served
+  const served = ownFirst((byService(slos).get(key) ?? []) as T[])
+  return served[0]?.isOthers && slos.some(({ plainKey }) => plainKey === key) ? [] : served
 }
 
 /** The channel's own SLOs come first for a slip, and among all teams' it forgives less. */
 function withSlip<T extends SloName>(key: string, slos: readonly T[]): readonly T[] {
-  const nearKeyOf = (slo: T): string | undefined => [slo.key, serviceKey(slo)].find((each) => isSlipFor(key, each))
+  const nearKeys = allKeysOf(slos).filter((each) => isSlipFor(key, each))
+  if (nearKeys.length === 0) return []
+  const nearKeyOf = (slo: T): string | undefined => [slo.key, serviceKey(slo)].find((each) => nearKeys.includes(each))
   const near = ownFirst(slos.filter(nearKeyOf))
   const [only, other] = new Set(near.map(nearKeyOf))
   if (!only || other || (near[0]?.isOthers && mayBeOtherWord(key, only))) return []
@@ -105,8 +117,8 @@ export function mentionsIn(text: string, slos: readonly SloName[]): readonly { f
 export function rivalsFor(name: string | null | undefined, slos: readonly SloRow[]): readonly SloRow[] {
   const key = name && !findName(name, slos) && findName(name, withSharedNames(slos))?.key
   if (!key) return []
-  const namesakes = slos.filter(({ plainKey }) => plainKey === key)
-  return namesakes.length > 0 ? namesakes : withKey(key, slos)
+  const served = withKey(key, slos)
+  return served.length > 0 ? served : slos.filter(({ plainKey }) => plainKey === key)
 }
 
 export const areOfOneTeam = (slos: readonly SloRow[]): boolean => slos.every(({ place }) => place === slos[0]?.place)
@@ -131,8 +143,10 @@ export function oneTeamsSlos(name: string, slos: readonly SloRow[]): readonly Sl
 
 /** Their names here, and those that stand for several of them: a name that they have at home, or their service. */
 export function withSharedNames(slos: readonly SloRow[]): SloName[] {
-  const plainKeys = [...new Set(slos.flatMap(({ plainKey }) => plainKey ?? []))]
-  const services = [...new Set(slos.flatMap((slo) => serviceKey(slo) || []))].flatMap((key) => {
+  const plainKeys = [...new Set(slos.flatMap(({ plainKey }) => plainKey ?? []))].filter(
+    (key) => withKey(key, slos).length === 0,
+  )
+  const services = [...byService(slos).keys()].flatMap((key) => {
     const [first, other] = withKey(key, slos)
     return other ? { key, name: key, ...(first?.isOthers && { isOthers: first.isOthers }) } : []
   })

@@ -8,7 +8,7 @@ import { toNumber } from '../../lib/math/rational.ts'
 import type { Edit, Figures, Hold, Share, TimedPhase } from '../../store/record.ts'
 import { PASSED_ON } from '../../store/settle-reports.ts'
 import { printImpact } from '../../values/outage/print.ts'
-import { rivalsFor } from '../../values/slo-names.ts'
+import { isOfService, rivalsFor } from '../../values/slo-names.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { countsOn } from '../record/counts-on.ts'
 import { figuresText, incidentName } from '../record/describe.ts'
@@ -17,6 +17,7 @@ import { endOf } from '../record/phases.ts'
 import { type Reader, sloOf } from '../record/reader.ts'
 import type { Turn } from '../record/receipt.ts'
 import { added, newId, originOf } from '../record/rows.ts'
+import { serviceMark } from '../record/service-hold.ts'
 import { isRunning, shareRatio } from '../record/size.ts'
 import { rivalsText } from '../slos/choose.ts'
 import { refOf } from './find.ts'
@@ -36,6 +37,12 @@ function passedOn(own: Hold, service: string | null, turn: Reader): Hold[] {
 
 export const isPassedOn = ({ id }: Hold): boolean => id.includes(PASSED_ON)
 
+function holdId(service: string | null, { slos }: Reader): string {
+  const rivals = rivalsFor(service, slos)
+  const isOfSeveral = service && rivals.length > 0 && rivals.every((slo) => isOfService(slo, service))
+  return isOfSeveral ? newId() + serviceMark(service) : newId()
+}
+
 export function holdEdits({ slo: id, link = null, reading }: Trouble, turn: Reader): Edit[] {
   const { workspace, viewer, now } = turn
   const slo = sloOf({ slo: id }, turn)
@@ -43,9 +50,10 @@ export function holdEdits({ slo: id, link = null, reading }: Trouble, turn: Read
   const onlyIn = isOfThread ? viewer.thread : null
   if (onlyIn === undefined) return []
   const where = slo && !isOfThread ? placedHold(slo, turn) : { slo: id, place: viewer.place }
+  const service = reading?.on.service ?? null
   const hold: Hold = {
     workspace,
-    id: newId(),
+    id: holdId(service, turn),
     ...where,
     reason: 'trouble',
     onlyIn,
@@ -53,7 +61,7 @@ export function holdEdits({ slo: id, link = null, reading }: Trouble, turn: Read
     since: now,
     until: now + DAY_MS,
   }
-  const others = id === null && !isOfThread ? passedOn(hold, reading?.on.service ?? null, turn) : []
+  const others = id === null && !isOfThread ? passedOn(hold, service, turn) : []
   return [hold, ...others].map((each) => added('hold', each))
 }
 

@@ -10,6 +10,7 @@ import type { Edit, Hold, Incident, Phase } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { yesOrNo } from '../../values/choice.ts'
 import { readImpact } from '../../values/outage/options.ts'
+import { findName } from '../../values/slo-names.ts'
 import { shortTimeText } from '../../values/time-text.ts'
 import { type Change, saveChange } from '../record/change.ts'
 import { figuresText } from '../record/describe.ts'
@@ -27,6 +28,7 @@ import {
 import { openReader, sloOf, threadReview } from '../record/reader.ts'
 import { editsOf, receipt, type Turn } from '../record/receipt.ts'
 import { added, deleted, newIncident, originOf } from '../record/rows.ts'
+import { isForOtherService, markOf } from '../record/service-hold.ts'
 import { ownSlos } from '../slos/choose.ts'
 import { sloMeant } from '../slos/meant.ts'
 import { incidentNumber, sloName, words } from '../slos/options.ts'
@@ -45,7 +47,8 @@ import { passUnread } from './pass-unread.ts'
 export function holdReceipt(change: Change, turn: Turn): Reply {
   const [{ before, after }] = editsOf('hold', change) as [Edit<'hold'>]
   const hold = (after ?? before) as Hold
-  const what = sloOf(hold, turn)?.name ?? 'this channel'
+  const service = markOf(hold) && turn.slos.find((slo) => !isForOtherService(hold, slo))?.service
+  const what = sloOf(hold, turn)?.name ?? (service || 'this channel')
   const words = after
     ? `Deploys for ${what} wait for an answer on that, until ${shortTimeText(after.until, turn.clock)}.`
     : `OK, that no longer blocks deploys for ${what}.`
@@ -70,9 +73,11 @@ type Answer = Args<typeof OPTIONS>
 /** The Holds, and the other signs of the same trouble that haven't lapsed and may be answered here. */
 async function withSameTrouble(holds: readonly Hold[], { queries, workspace, viewer, now }: Turn): Promise<Hold[]> {
   const isSame = (other: Hold): boolean =>
-    holds.some(({ reason, slo, onlyIn, place }) => {
+    holds.some((hold) => {
+      const { reason, slo, onlyIn, place } = hold
       const areSigns = reason === 'trouble' && other.reason === 'trouble'
-      return areSigns && slo === other.slo && onlyIn === other.onlyIn && place === other.place
+      const areOnSame = slo === other.slo && markOf(hold) === markOf(other)
+      return areSigns && areOnSame && onlyIn === other.onlyIn && place === other.place
     })
   const open = (await queries.holds(workspace, now)).filter((each) => mayAnswerHold(each, viewer.place))
   return [...holds, ...open.filter((each) => isSame(each) && holds.every(({ id }) => id !== each.id))]
@@ -134,8 +139,10 @@ async function saveOutage(holds: readonly Hold[], answer: Answer, turn: Turn): P
 /** The Holds that the same message has put on other teams. */
 async function raisedAlong(holds: readonly Hold[], { queries, workspace, viewer, now }: Turn): Promise<Hold[]> {
   const told = holds.filter(({ slo, place }) => slo === null && place === viewer.place)
+  const isWith = (other: Hold, { id, since }: Hold): boolean =>
+    isPassedOn(other) ? other.id.startsWith(id) : since === other.since
   const isAlong = (other: Hold): boolean =>
-    other.toldIn === viewer.place && other.slo !== null && told.some(({ since }) => since === other.since)
+    other.toldIn === viewer.place && other.slo !== null && told.some((hold) => isWith(other, hold))
   const all = told.length > 0 ? await queries.holds(workspace, now) : []
   return all.filter((each) => isAlong(each) && holds.every(({ id }) => id !== each.id))
 }
@@ -160,6 +167,13 @@ async function dismiss(holds: readonly Hold[], turn: Turn): Promise<Reply> {
   return holdReceipt(await saveChange({ edits, summary: 'dismiss a sign of trouble' }, turn), turn)
 }
 
+/** After "orders and mail are down", an outage on an SLO of orders says nothing of mail. */
+function answeredBy({ name }: Answer, holds: readonly Hold[], { slos }: Turn): readonly Hold[] {
+  const slo = name === undefined ? undefined : findName(name, slos)
+  const answered = holds.filter((hold) => (slo ? !isForOtherService(hold, slo) : markOf(hold) === ''))
+  return answered.length > 0 ? answered : holds
+}
+
 export const answerHold = subcommand({
   about: 'Say whether a sign of trouble is an outage, or let deploys go ahead despite unread messages',
   hidden: 'plumbing',
@@ -176,6 +190,7 @@ export const answerHold = subcommand({
       throw new Refusal('not-running', message, '/slo log checkout since 14:02')
     }
     if (answer.failing === 'no') return dismiss(holds, turn)
-    return answer.incident ? saveCorrection(holds, answer, turn) : saveOutage(holds, answer, turn)
+    const answered = answeredBy(answer, holds, turn)
+    return answer.incident ? saveCorrection(answered, answer, turn) : saveOutage(answered, answer, turn)
   },
 })

@@ -7,6 +7,7 @@ import type { Ms, SloRow } from '../../store/schema.ts'
 import { UNNAMED } from '../../store/settle-reports.ts'
 import { isCalled, isOfService } from '../../values/slo-names.ts'
 import { DAY_MS } from '../../values/time.ts'
+import { isForOtherService } from './service-hold.ts'
 
 /** Who asks, and when. A reader has both. */
 export interface Standpoint {
@@ -49,9 +50,10 @@ function outageCountsOn(incident: Incident, slo: SloRow, { viewer, now }: Standp
   return (isOwn || mayBeAny || isPassedOnTo(incident, slo, now)) && reaches(incident, slo, viewer)
 }
 
-function holdCountsOn({ place, slo: id, onlyIn }: Hold, slo: SloRow, viewer: Viewer): boolean {
+function holdCountsOn(hold: Hold, slo: SloRow, viewer: Viewer): boolean {
+  const { place, slo: id, onlyIn } = hold
   if (onlyIn !== null && onlyIn !== viewer.thread) return false
-  if (id === null) return place === slo.place || isToldInPrivate(place, viewer)
+  if (id === null) return (place === slo.place || isToldInPrivate(place, viewer)) && !isForOtherService(hold, slo)
   return id === slo.id && (onlyIn !== null || place === slo.place || place === viewer.place)
 }
 

@@ -45,7 +45,7 @@ export interface Reader<C extends ReadContext = ReadContext> {
 /** It only looks up channels' names if two teams' SLOs have the same name. */
 export async function loadSlos(viewer: Viewer, store: Store, now: Ms): Promise<Pick<Reader, 'slos' | 'storedSlos'>> {
   const storedSlos = await store.use(recordQueries).slos(viewer)
-  const places = placesOfNamesakes(storedSlos)
+  const places = placesOfNamesakes(storedSlos, viewer.place)
   const names = places.length > 0 ? await store.use(placeStates).publicNames(viewer.workspace, places) : undefined
   return { slos: readableBy(viewer, storedSlos, now, names), storedSlos }
 }

@@ -20,25 +20,32 @@ export function readableBy(
 
 const namesakesIn = (slos: readonly SloRow[]): Map<string, SloRow[]> => Map.groupBy(slos, ({ key }) => key)
 
-/** The channels that have an SLO whose name another one uses too. */
-export const placesOfNamesakes = (slos: readonly SloRow[]): string[] =>
-  [...namesakesIn(slos).values()].flatMap((all) => (all.length > 1 ? all.map(({ place }) => place) : []))
+/** Those whose name another SLO has too, and the other teams' that are called like a service of this place. */
+function withTakenName(slos: readonly SloRow[], here: string): SloRow[] {
+  const byKey = namesakesIn(slos)
+  const services = new Set(slos.flatMap(({ place, service }) => (place === here && service ? nameKey(service) : [])))
+  return slos.filter(({ key, place }) => byKey.get(key)?.length !== 1 || (place !== here && services.has(key)))
+}
+
+export const placesOfNamesakes = (slos: readonly SloRow[], here: string): string[] =>
+  withTakenName(slos, here).map(({ place }) => place)
 
 /** Such as "api (#billing)" and "api #billing". Empty if its channel can't be named. */
 const namesWith = ({ name }: SloRow, channel: string | undefined): string[] =>
   channel ? [`${name} (#${channel})`, `${name} #${channel}`] : []
 
 /**
- * Puts a channel's own SLOs first. Each name means one SLO. The channel's own keeps its name, and others with that name get their
- * channel's, as in "api (#billing)". They also answer to a number, as in "api/2", which is all that a private channel's gets.
+ * Puts a channel's own SLOs first. Each name means one SLO. The channel's own keeps its name and its service's, and others with that
+ * name get their channel's, as in "api (#billing)". They also answer to a number, as in "api/2", which is all that a private channel's gets.
  */
 function withDistinctNames(slos: readonly SloRow[], place: string, channels: ReadonlyMap<string, string>): SloRow[] {
   const own = slos.filter((slo) => slo.place === place)
   const others = slos.flatMap((slo) => (slo.place === place ? [] : { ...slo, isOthers: true as const }))
   const byKey = namesakesIn([...own, ...others])
+  const taken = new Set(withTakenName([...own, ...others], place))
   function withOwnName(slo: SloRow): SloRow {
+    if (!taken.has(slo)) return slo
     const namesakes = byKey.get(slo.key) ?? []
-    if (namesakes.length === 1) return slo
     const channel = channels.get(slo.place)
     // On some platforms, two channels can have one name.
     const isUnique = namesakes.every((other) => other === slo || channels.get(other.place) !== channel)

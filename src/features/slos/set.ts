@@ -114,13 +114,11 @@ function sourceText({ indicator }: SloRow, before: SloRow | undefined): string {
     : " It's disconnected from Prometheus, and goes by logged incidents again."
 }
 
-function serviceText({ id, service }: SloRow, before: SloRow | undefined, { slos }: Reader): string {
+function serviceText({ id, service, place }: SloRow, before: SloRow | undefined, { slos }: Reader): string {
   if ((service ?? null) === (before?.service ?? null)) return ''
   if (!service) return ' It has no service any more.'
-  const isTaken = slos.some(
-    (other) => other.id !== id && (other.plainKey === nameKey(service) || isCalled(other, service)),
-  )
-  return ` Its service is ${service}${isTaken ? ', but another SLO has that name, and comes first' : ''}.`
+  const isTaken = slos.some((other) => other.id !== id && other.place === place && isCalled(other, service))
+  return ` Its service is ${service}${isTaken ? ', but another SLO here has that name, and comes first' : ''}.`
 }
 
 /** The reader's SLOs are those from before the change. */

@@ -72,6 +72,7 @@ describe('a service with several SLOs', () => {
 
   test.each([
     ['orders is down', SUPPORT],
+    ['orders is down', { thread: 'report' }],
     ['orders was down today 10:00-12:00', SUPPORT],
     ['orders was down today 10:00-12:00', { thread: 'report' }],
   ])('blocks all of them after "%s" in %o, until somebody says which', { tags: 'guessing' }, async (said, who) => {
@@ -84,6 +85,23 @@ describe('a service with several SLOs', () => {
 
     await team.press(asked, 'orders-latency')
     expect(await allowed()).toEqual([true, false, true])
+  })
+
+  test.each([
+    [['orders and mail are down'], 'team'],
+    [['orders and mail are down'], 'support'],
+    [['orders is down', 'mail is down'], 'team'],
+    [['orders is down', 'mail is down'], 'support'],
+  ])('after %j in #%s, an answer on one service lets no other go', { tags: 'guessing' }, async (said, place) => {
+    const team = await open()
+    for (const name of ['mail-a', 'mail-b']) await team.say(`/slo set ${name} 99 service=mail`)
+    const asked = await tell(team, said[0] ?? '', { place, thread: 'first' })
+    if (said[1]) await tell(team, said[1], { place, thread: 'second' })
+    await team.press(asked, 'orders-latency')
+
+    expect(await team.gate('orders-availability')).toMatchObject({ allowed: true })
+    expect(await team.gate('mail-a')).toMatchObject({ allowed: false })
+    expect((await team.say('/slo orders-latency')).answer.unconfirmed).toMatchObject({ count: 1 })
   })
 
   test.each(['orders is down', 'orders was down today 10:00-12:00'])(
@@ -117,6 +135,20 @@ describe('a service with several SLOs', () => {
     for (const name of ['orders-latency', 'mail-b', 'search']) expect(text).toContain(`${name}: 20 minutes`)
   })
 })
+
+test.each([[['availability']], [['availability', 'latency']]])(
+  "a channel's service with the SLOs %j comes before another team's SLO of that name",
+  { tags: 'guessing' },
+  async (objectives) => {
+    const team = await openOrders(...objectives)
+    await team.say('/slo set orders 99', { place: 'europe' })
+    await tell(team, 'orders is down', { thread: 'report' })
+
+    expect(await team.gate('orders-availability')).toMatchObject({ allowed: false })
+    expect((await team.say('/slo deploy orders (#europe)')).text).toMatch(/^Yes/)
+    expect((await team.say('/slo orders', SUPPORT)).answer).toMatchObject({ name: 'orders', target: 0.99 })
+  },
+)
 
 test("a private SLO's service changes no reply in another channel", { tags: 'guessing' }, async () => {
   async function repliesWith(option: string): Promise<string[]> {
