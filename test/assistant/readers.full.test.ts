@@ -135,7 +135,9 @@ describe('from a closed place', () => {
     const team = await openCompany()
     await team.say('/slo share off', SECRET)
     const reword = running('/slo line incident=1 line="cause 1" text="the merger"')
-    expect((await team.ask('cause 1 is the merger', reword, SECRET)).labels).toContain('Yes')
+    const asked = await team.ask('cause 1 is the merger', reword, SECRET)
+    expect(asked.labels).toContain('Yes')
+    expect(asked.text).toContain('Other channels could then read “the merger”')
     const added = await team.ask(
       'add the merger',
       running('/slo note incident=1 kind=lesson text="the merger"'),
@@ -155,6 +157,18 @@ describe('from a closed place', () => {
     await team.talk('the wombat of ledger is retired', SECRET)
     await team.askThere('so?', team.inThread('S', 'secret'))
     expect((await team.say('/slo actions', BOOKS)).text.includes('retire the wombat')).toBe(!isOpen)
+  })
+
+  test.each([true, false])('a reading only gives an outage its lead in an open one: %o', async (isOpen) => {
+    const team = await openCompany()
+    if (!isOpen) await team.say('/slo share off', SECRET)
+    team.model.reads(finding('down', { phases: [phase('14:00', '15:00')], severity: 'sev2', lead: '@1' }))
+
+    await team.ask("checkout was down 14:00-15:00. sev2, i'm on point", [{ text: 'Noted.' }], SECRET)
+
+    const { text } = await team.say('/slo review 2', BOOKS)
+    expect(text).toMatch(/SEV2.*60 minutes/s)
+    expect(text.includes('led by')).toBe(isOpen)
   })
 
   test("nothing gets into a draft that's kept in an open one", async () => {
