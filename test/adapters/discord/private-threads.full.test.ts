@@ -176,7 +176,8 @@ test('none of its buttons shows or changes a line outside, and no mention joins 
 test('whoever changes what the channel can see is told so', async () => {
   await using world = await open()
   await reviewInPrivate(world)
-  for (const text of ['/slo edit severity=SEV1', '/slo edit lead=Mia', '/slo edit note="a leak"'])
+  expect(wholeText(await world.say('/slo edit lead=Mia'))).toContain('outside this thread could then read')
+  for (const text of ['yes', '/slo edit severity=SEV1', '/slo edit note="a leak"'])
     expect(wholeText(await world.say(text)), text).toContain('outside this thread can see')
 })
 

@@ -176,7 +176,8 @@ describe.each(FIELD_NAMES)("an incident's %s", (name) => {
   test('is named among what other channels see', async () => {
     const team = await teamAfter(LOG)
 
-    const { text } = await team.say(`/slo edit 1 ${given}`, { direct: true, place: 'dm', manager: true })
+    const got = await team.say(`/slo edit 1 ${given}`, { direct: true, place: 'dm', manager: true })
+    const { text } = got.text.includes(`as the ${name}`) ? await team.press(got, 'Yes') : got
 
     expect(text).toMatch(new RegExp(`can see the incident's .*${name}`))
   })

@@ -228,7 +228,7 @@ test("renaming an SLO in an outage's thread doesn't count as a change of that ou
 }, async () => {
   const team = await teamAfter()
   const thread = team.thread()
-  for (const words of [TOLD, '/slo rename checkout pay']) await thread.say(words)
+  for (const words of [TOLD, '/slo rename checkout pay', 'yes']) await thread.say(words)
   expect(await actsOf(team)).toEqual(['set', 'report', 'rename'])
 })
 
