@@ -68,7 +68,7 @@ describe('of a closed team', () => {
     ['shared', 1],
   ])('a saved SLO can be set to %s without its target', async (word, visible) => {
     const company = await openCompany({ slos: [['search', 'green']] })
-    await company.press(await company.say('green', `/slo set search ${word}`), /^Yes/)
+    await company.say('green', `/slo set search ${word}`)
 
     expect((await company.ask('leads', '/slo search')).match(/45 minutes left|44\S* minutes left/g) ?? []).toHaveLength(
       visible,
