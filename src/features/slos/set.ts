@@ -174,7 +174,7 @@ export function sloReceipt(change: Change, turn: Turn): Reply {
 const serviceName: ValueKind<string | null> = {
   name: 'service',
   expects: 'the name of a service, or none',
-  example: '/slo set orders-latency service=orders',
+  example: '/slo set orders-latency 99.5 service=orders',
   anyWords: true,
   read: (given) => (given.toLowerCase() === NONE ? null : readService(given)),
 }

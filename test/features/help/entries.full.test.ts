@@ -35,6 +35,7 @@ test.each(ENTRIES.filter((entry) => chatLinesOf(entry).length > 0))(
     await chat.say(TEAM)
     if (entry.id === 'examples') await chat.say('^/slo list')
     if (['join', 'similar'].includes(entry.id)) await chat.say('/slo log checkout 2026-11-17 15:02-15:12')
+    if (entry.id === 'own-terms') await chat.agree('FOO means our order service')
     if (entry.id === 'finish') await chat.say('^checkout was down yesterday from 03:00 to 03:10')
     for (const [seconds, line] of chatLinesOf(entry).entries()) {
       const { answer, text } = await chat.say(line, { now: FRIDAY.now.add({ seconds }) })
