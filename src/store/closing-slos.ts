@@ -51,13 +51,13 @@ interface LateReport {
   readonly toldIn: string
 }
 
-/** The outages and suggestions that only count for everybody because their channel or their SLO has opened since they were told. */
+/** The outages and the bad news that only count for everybody because their channel or their SLO has opened since they were told. */
 async function findLateReports(db: Db, workspace: string): Promise<LateReport[]> {
   const isLate = sql`workspace = ${workspace} and audience = 'place' and told_in in ${openPlacesOf(workspace)}`
   const isOnOpenSlo = sql`is_removed = 0 and slo in (select id from ${openSlosOf(workspace)})`
   const { rows } = await sql<LateReport>`
     select id, told_in from review_incidents where ${isLate} and is_logged = 0 and ${isOnOpenSlo}
-    union all select id, told_in from suggestions where ${isLate}
+    union all select id, told_in from bad_news where ${isLate}
       and incident in (select id from review_incidents where workspace = ${workspace} and ${isOnOpenSlo})`.execute(db)
   return rows
 }
@@ -69,7 +69,7 @@ async function keepCounting(db: Db, workspace: string, reports: readonly LateRep
     await sql`update review_incidents set audience = 'public', place = coalesce(${home}, place) where ${isIt}`.execute(
       db,
     )
-    await sql`update suggestions set audience = 'public' where ${isIt}`.execute(db)
+    await sql`update bad_news set audience = 'public' where ${isIt}`.execute(db)
   }
 }
 

@@ -2,6 +2,7 @@
 
 import { type CreateTableBuilder, type RawBuilder, sql } from 'kysely'
 import { company } from './migrate-company.ts'
+import { oneKindOfDoubt } from './migrate-doubts.ts'
 import { oneRowForEachOutage } from './migrate-outages.ts'
 import { owedWork } from './migrate-owed-work.ts'
 import { record } from './migrate-record.ts'
@@ -49,6 +50,7 @@ export const STEPS: readonly Step[] = [
   owedWork,
   sloService,
   formerSharers,
+  oneKindOfDoubt,
 ]
 
 /** The version of the schema that this program reads and writes. */

@@ -4,6 +4,7 @@ import { type RawBuilder, sql } from 'kysely'
 import { PROGRESS } from './action-progress.ts'
 import { DAY_MS } from './expiring.ts'
 import { eraseQuotes } from './postmortem-quotes.ts'
+import type { Phase } from './record.ts'
 import { ERASED_LINE } from './record-person.ts'
 import {
   deleteIncidents,
@@ -17,7 +18,6 @@ import {
 } from './record-rows.ts'
 import { emptyLog, REMOVED_TEXT_RETENTION_MS } from './removed-text.ts'
 import type { Db, Engine, Ms } from './schema.ts'
-import { extentOf } from './to-record/phases.ts'
 
 /** Deletes those of these reviews that have nothing left, and marks the cards of all. */
 async function tidyReviews(db: Db, workspace: string, reviews: readonly string[]): Promise<void> {
@@ -57,25 +57,27 @@ const CALENDAR_DAYS: Readonly<Record<string, number>> = { week: 7, month: 31, qu
 /** The longest that something can stay in an SLO's window, and a day more. */
 export const windowMs = (window: string): Ms => ((CALENDAR_DAYS[window] ?? Number.parseInt(window, 10)) + 1) * DAY_MS
 
-/** A suggestion goes once it and its incident have left the window, but never before Undo has had its time. */
-async function expireSuggestions(db: Db, now: Ms): Promise<void> {
+const endOf = (phase: Phase): Ms => (phase.kind === 'timed' ? phase.end : phase.day + (phase.length ?? 0))
+
+/** Bad news goes once it and its incident have left the window, but never before Undo has had its time. */
+async function expireBadNews(db: Db, now: Ms): Promise<void> {
   const candidates = await recordOf(db)
-    .selectFrom('suggestions as s')
+    .selectFrom('badNews as s')
     .innerJoin('reviewIncidents as i', (join) =>
       join.onRef('i.workspace', '=', 's.workspace').onRef('i.id', '=', 's.incident'),
     )
-    .select(['s.workspace', 's.id', 's.phases', 's.expiresAt', 'i.review', 'i.endsAt', 'i.objective'])
+    .select(['s.workspace', 's.id', 's.phases', 'i.review', 'i.endsAt', 'i.objective'])
     .select(
       sql<string | null>`(select o.window from slos o where o.workspace = i.workspace and o.id = i.slo)`.as('span'),
     )
-    .where((eb) => eb('s.toldAt', '<', now - REMOVED_TEXT_RETENTION_MS).or('s.expiresAt', '<=', now))
+    .where('s.toldAt', '<', now - REMOVED_TEXT_RETENTION_MS)
     .execute()
-  for (const { workspace, id, phases, expiresAt, review, endsAt, objective, span } of candidates) {
+  for (const { workspace, id, phases, review, endsAt, objective, span } of candidates) {
     const window = span ?? JSON.parse(objective ?? '{}').window ?? 'year'
-    const lastEnd = Math.max(endsAt ?? Infinity, extentOf(JSON.parse(phases ?? '[]')).endsAt ?? Infinity)
-    if (Math.min(lastEnd + windowMs(window), expiresAt ?? Infinity) > now) continue
+    const lastEnd = Math.max(endsAt ?? Infinity, ...JSON.parse(phases ?? '[]').map(endOf))
+    if (lastEnd + windowMs(window) > now) continue
     await recordOf(db)
-      .deleteFrom('suggestions')
+      .deleteFrom('badNews')
       .where((eb) => eb.and({ workspace, id }))
       .execute()
     await markReviewCards(db, workspace, [review])
@@ -86,7 +88,7 @@ async function expireSuggestions(db: Db, now: Ms): Promise<void> {
 export async function expireRecord(db: Db, now: Ms, limit: number): Promise<number> {
   const record = recordOf(db)
   for (const name of ['holds', 'overrides'] as const) await record.deleteFrom(name).where('until', '<=', now).execute()
-  await expireSuggestions(db, now)
+  await expireBadNews(db, now)
   const due = await record
     .selectFrom('reviewIncidents')
     .select(['workspace', 'id'])

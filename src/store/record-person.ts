@@ -22,7 +22,7 @@ import { updateRows } from './update-rows.ts'
 export const RECORD_AUTHORS = [
   ['reviewIncidents', 'author', 'place'],
   ['reviewIncidents', 'author', 'toldIn'],
-  ['suggestions', 'author', 'toldIn'],
+  ['badNews', 'author', 'toldIn'],
   ['lines', 'setBy', 'place'],
   ['postmortems', 'setBy', 'place'],
 ] as const
@@ -30,7 +30,7 @@ export const RECORD_AUTHORS = [
 /** The columns that may have a person's id. */
 const NAMING = {
   reviewIncidents: ['author', 'note', 'service', ...FIELD_NAMES],
-  suggestions: ['author'],
+  badNews: ['author'],
   lines: ['setBy', 'author', 'owner', 'text', 'reading'],
   postmortems: ['setBy', 'text'],
   overrides: ['person', 'reason'],

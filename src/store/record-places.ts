@@ -24,7 +24,7 @@ const NAMING = [
   ['holds', 'toldIn'],
   ['lines', 'sharedWith'],
   ['reviewIncidents', 'toldIn'],
-  ['suggestions', 'toldIn'],
+  ['badNews', 'toldIn'],
   ['changes', 'madeIn'],
   ['policies', 'setIn'],
 ] as const
@@ -99,7 +99,7 @@ export async function shareIfOpen(db: Db, workspace: string, place: string): Pro
 async function removeRest(db: Db, workspace: string, place: string): Promise<void> {
   const beganHere = sql`(place = ${place} or (is_private = 1 and thread = ${place}))`
   const conditions = {
-    suggestions: sql`(place = ${place} or ${wasToldIn(place)}) and audience <> 'public'`,
+    badNews: sql`(place = ${place} or ${wasToldIn(place)}) and audience <> 'public'`,
     postmortems: sql`${wasWrittenIn(place)} and shared_with is null`,
     holds: sql`place = ${place} or only_in = ${place}`,
     overrides: sql`place = ${place}`,

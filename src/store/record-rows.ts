@@ -1,7 +1,7 @@
 // The record's rows as its tables hold them, for deletion and expiry, which work on all of them and log nothing.
 
 import { type Kysely, type RawBuilder, sql } from 'kysely'
-import type { Entry, Hold, Incident, Line, Override, Postmortem, Review, Suggestion } from './record.ts'
+import type { BadNews, Entry, Hold, Incident, Line, Override, Postmortem, Review } from './record.ts'
 import type { Db } from './schema.ts'
 import { inBatches, updateRows } from './update-rows.ts'
 
@@ -17,7 +17,7 @@ type Encoded<Row> = {
 export interface RecordTables {
   readonly reviews: Encoded<Review>
   readonly reviewIncidents: Encoded<Required<Incident>>
-  readonly suggestions: Encoded<Required<Suggestion>>
+  readonly badNews: Encoded<Required<BadNews>>
   readonly lines: Encoded<Required<Line>>
   readonly postmortems: Encoded<Postmortem>
   readonly holds: Encoded<Hold>
@@ -28,7 +28,7 @@ export interface RecordTables {
 export const RECORD_TABLES = [
   'reviews',
   'reviewIncidents',
-  'suggestions',
+  'badNews',
   'lines',
   'postmortems',
   'holds',
@@ -97,7 +97,7 @@ export async function deleteLines(
   return lines
 }
 
-/** Deletes the incidents that fit, with their suggestions. The log keeps their numbers and figures, but no note. */
+/** Deletes the incidents that fit, with their bad news. The log keeps their numbers and figures, but no note. */
 export async function deleteIncidents(
   db: Db,
   workspace: string,
@@ -108,7 +108,7 @@ export async function deleteIncidents(
   const entries = record.selectFrom('changes').selectAll().where('workspace', '=', workspace)
   const noted = await entries.where('kind', '=', 'incident').where('incident', 'in', ids).execute()
   await rewriteEntries(db, noted, (row) => ({ ...row, note: '' }))
-  await record.deleteFrom('suggestions').where('workspace', '=', workspace).where('incident', 'in', ids).execute()
+  await record.deleteFrom('badNews').where('workspace', '=', workspace).where('incident', 'in', ids).execute()
   return record
     .deleteFrom('reviewIncidents')
     .where('workspace', '=', workspace)

@@ -4,34 +4,27 @@ import type { FieldValues } from './incident-fields.ts'
 import type { LineKind } from './line-groups.ts'
 import type { InPlace, Ms, PolicyRow, SharingRow, SloRow, TrackerRow } from './schema.ts'
 
-/** The ends of a value that may not be known exactly. An exact value has no width. */
-export interface Range<Low, High = Low> {
-  readonly low: Low
-  readonly high: High
-  /** People stated it. Otherwise it's a guess, which never becomes a length or an all-clear. */
-  readonly isStated: boolean
-  /** Only in a suggestion: the values, as they were typed, that may change this one in a way that nobody has told yet. */
-  readonly doubt?: readonly string[]
-}
-
 /** A part of all users or requests, as a fraction such as '3/10'. */
 export type Fraction = string
 
-export interface Share extends Range<Fraction> {
+/** An impact that somebody has stated. */
+export interface Share {
+  readonly value: Fraction
   readonly of?: 'users' | 'requests' | undefined
 }
 
+/** A stretch of an outage as people saw it. */
 export interface TimedPhase {
   readonly kind: 'timed'
-  /** From its earliest possible start to the first sign of trouble. */
-  readonly start: Range<Ms>
-  /** Nobody wrote while it was going on, so a start that isn't stated wasn't reported then either. */
-  readonly isUnseen?: true
-  /** From the last sign of trouble to the first sign that it's over, if there was one. */
-  readonly end: Range<Ms, Ms | null>
-  /** People said that it's going on, so it lasts until somebody ends it. */
-  readonly isRunning: boolean
-  readonly share: Share
+  readonly start: Ms
+  /** Nobody has said when it began, so `start` is only when it was first reported. */
+  readonly lacksStart?: true
+  /** Its end if that's known, and otherwise the last sign of trouble. */
+  readonly end: Ms
+  /** `none` until somebody says that it's over, and `unknown` if they have, but nobody knows since when. */
+  readonly ending: 'known' | 'unknown' | 'none'
+  /** Null if nobody has stated it. */
+  readonly share: Share | null
 }
 
 /** It has no time of day, so it counts on its day and overlaps nothing. */
@@ -39,10 +32,9 @@ export interface UntimedPhase {
   readonly kind: 'untimed'
   /** Stands for its day: noon, or the time of its report if that's earlier. */
   readonly day: Ms
-  readonly length: Range<Ms, Ms | null>
-  /** The times between which it began, if people have hinted at those. They only help to find it in Prometheus. */
-  readonly began?: readonly [from: Ms, to: Ms]
-  readonly share: Share
+  /** Null if nobody has stated it. */
+  readonly length: Ms | null
+  readonly share: Share | null
 }
 
 export type Phase = TimedPhase | UntimedPhase
@@ -117,13 +109,11 @@ export interface Incident extends InPlace, Figures, Origin, FieldValues {
   /** A logged incident has an SLO, and exact figures. */
   readonly isLogged: boolean
   readonly isRemoved: boolean
-  /** A member has decided that deploys go by what's certain of it. New figures end that. */
-  readonly isWaived: boolean
   /** Set if a member has decided that it needs no postmortem. The log has who did, and why. */
   readonly postmortemWaiver?: 'waived' | null | undefined
   /** The review that took over its own when it was joined with another incident. Its documents are that review's now. */
   readonly joinedInto?: string | null | undefined
-  /** Its earliest start and latest end, for queries. Saving sets them. */
+  /** Its start and its end, for queries. Saving sets them. */
   readonly startsAt: Ms
   readonly endsAt: Ms | null
   readonly expiresAt: Ms | null
@@ -131,14 +121,10 @@ export interface Incident extends InPlace, Figures, Origin, FieldValues {
   readonly remindAt: Ms | null
 }
 
-/** Other figures for an incident, which no member has answered. */
-export interface Suggestion extends InPlace, Figures, Origin {
+/** An unconfirmed outage that says an incident was worse than its figures. It has no number, and goes wherever that incident goes. */
+export interface BadNews extends InPlace, Figures, Origin {
   readonly id: string
   readonly incident: string
-  /** The incident's figures when it was made. It only suggests the values that differ from those. Unknown for one from 2.0.0. */
-  readonly basis?: Figures | null | undefined
-  /** Only one from before the upgrade has a date. Any other goes once its incident has left the window. */
-  readonly expiresAt?: Ms | null
 }
 
 /** A cause, an action, an event and so on. Its `place` is the channel that wrote it. */
@@ -211,13 +197,13 @@ export interface Postmortem extends InPlace {
   readonly writtenAt: Ms
 }
 
-/** Something that may tell of an outage, and wasn't read. Its `place` is the channel whose deploys it holds. */
+/** Something that may tell of an outage, and wasn't read or saved. Its `place` is the channel whose deploys it holds. */
 export interface Hold extends InPlace {
   readonly id: string
   /** Null if it may be about any SLO of the channel. */
   readonly slo: string | null
-  /** Talk that couldn't be read, a sign of trouble that may be no outage, or a message that couldn't be saved. `unsettled` is never stored. */
-  readonly reason: 'unread' | 'trouble' | 'unsaved' | 'unsettled'
+  /** Talk that couldn't be read, or a message that couldn't be saved. `unsettled` is never stored. */
+  readonly reason: 'unread' | 'unsaved' | 'unsettled'
   /** Set if it only holds in this conversation. */
   readonly onlyIn: string | null
   /** The channel where it was raised, if that's another one. It can be answered there too. */
@@ -229,11 +215,11 @@ export interface Hold extends InPlace {
   readonly until: Ms
 }
 
-/** The most that an incident could be when an override was made. */
+/** What was known of an incident when an override was made. */
 export interface Known {
   readonly incident: string
   readonly from: Ms
-  /** Both are null if it had no bound. */
+  /** Both are null if it had no end. */
   readonly to: Ms | null
   readonly length: Ms | null
   readonly share: Fraction
@@ -257,7 +243,7 @@ export interface Override extends InPlace {
 export interface Rows {
   readonly review: Review
   readonly incident: Incident
-  readonly suggestion: Suggestion
+  readonly news: BadNews
   readonly line: Line
   readonly postmortem: Postmortem
   readonly hold: Hold

@@ -28,6 +28,6 @@ export async function settleReports(db: Db, { workspace, place }: InPlace, found
   }
   await sql`update review_incidents set audience = ${audience}, place = coalesce(${home}, place)
     where ${isWaiting} and is_logged = 0`.execute(db)
-  await sql`update suggestions set audience = ${audience} where ${isWaiting}`.execute(db)
+  await sql`update bad_news set audience = ${audience} where ${isWaiting}`.execute(db)
   await sql`update holds set audience = null, place = coalesce(${home}, place) where ${isWaiting}`.execute(db)
 }

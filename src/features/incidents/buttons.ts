@@ -5,12 +5,10 @@ import type { Context } from '../../core/context.ts'
 import type { Button } from '../../core/reply.ts'
 import type { Incident } from '../../store/record.ts'
 import { mayWriteIncident } from '../record/permissions.ts'
-import { type ReadContext, type Reader, sloOf } from '../record/reader.ts'
+import type { ReadContext, Reader } from '../record/reader.ts'
 import type { Turn } from '../record/receipt.ts'
-import { shownRefOf } from '../record/refs.ts'
-import { hasExactLength } from '../record/seen.ts'
-import { isExact, mayOverlap } from '../record/size.ts'
-import { mayLog } from '../slos/choose.ts'
+import { hasTimes, mayOverlap } from '../record/size.ts'
+import { awaitsLogging, isLoggable, logButton } from '../slos/unconfirmed.ts'
 import { refOf } from './find.ts'
 
 type Maker = Pick<Context, 'button'>
@@ -18,45 +16,22 @@ type Maker = Pick<Context, 'button'>
 /** The call behind **Change**. */
 export const changeCall = (incident: Incident): Call => sloCall('log-form', { incident: refOf(incident) })
 
-export const awaitsLogging = ({ isLogged, isRemoved, counts }: Incident): boolean =>
-  !isLogged && !isRemoved && counts === 'yes'
-
-/** Whether the viewer's channel may log it. */
-export function isLoggable(incident: Incident, reader: Reader): boolean {
-  const slo = sloOf(incident, reader)
-  return awaitsLogging(incident) && mayWriteIncident(incident, reader) && (!slo || mayLog(slo, reader.context.asker))
-}
-
-const hasAllValues = ({ phases, failed }: Incident): boolean => phases.every(failed === null ? isExact : hasExactLength)
-
-/** An outage that lacks a value can only be logged through the form. */
-export function logButton(incident: Incident, { button }: Maker): Button | undefined {
-  if (!hasAllValues(incident)) return button('Log…', changeCall(incident))
-  return button('Log it', sloCall('confirm', { incident: shownRefOf(incident) }))
-}
-
-export const dismissButton = (incident: Incident, { button }: Maker): Button | undefined =>
-  button("Don't count it", sloCall('exclude', { incident: shownRefOf(incident) }))
-
-/** **Log it** and **Change**. Both would open the same form if a value is missing, so that gets one. */
-export function settlingButtons(incident: Incident, reader: Reader<ReadContext & Maker>): (Button | undefined)[] {
+/** **Log it** and **Change**. Both would open the same form if a time is missing, so that gets one. */
+export function settlingButtons(
+  incident: Incident,
+  reader: Reader<ReadContext & Maker>,
+  whole?: 'yes',
+): (Button | undefined)[] {
   // The form of an unconfirmed outage logs it too.
   if (awaitsLogging(incident) ? !isLoggable(incident, reader) : !mayWriteIncident(incident, reader)) return []
-  const maker = reader.context
-  const change = maker.button('Change', changeCall(incident))
+  const change = reader.context.button('Change', changeCall(incident))
   if (!awaitsLogging(incident)) return [change]
-  return hasAllValues(incident) ? [logButton(incident, maker), change] : [logButton(incident, maker)]
+  return [logButton(incident, reader, whole), hasTimes(incident, reader.now) ? change : undefined]
 }
 
 /** The same for a reply, whose **Log it** logs the outage on all the SLOs that it hit. */
-export function replyButtons(incident: Incident, turn: Turn): (Button | undefined)[] {
-  const usual = settlingButtons(incident, turn)
-  if (!isLoggable(incident, turn) || !hasAllValues(incident)) return usual
-  return [
-    turn.context.button('Log it', sloCall('confirm', { incident: shownRefOf(incident), whole: 'yes' })),
-    ...usual.slice(1),
-  ]
-}
+export const replyButtons = (incident: Incident, turn: Turn): (Button | undefined)[] =>
+  settlingButtons(incident, turn, 'yes')
 
 /** Whether a known incident counts wherever a report does, so that nothing is lost if the report is taken for it. */
 export function mayStandFor(known: Incident, report: Incident): boolean {

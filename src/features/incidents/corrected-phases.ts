@@ -330,23 +330,15 @@ export function correctedPhases(
  */
 export function exactPhases(phases: readonly Phase[], now: Ms, number?: number): Phase[] {
   const which = number === undefined ? '' : ` #${number}`
-  const spells = sizeOf({ phases }, 'seen', now)
-  return phases.map((phase, at) => {
-    const { low, high, isStated } = phase.share
-    if (low !== high || !(isStated || high === EVERYTHING))
-      throw new Refusal(
-        'missing',
-        'What share of users or requests did it hit? For example 30%.',
-        `/slo log${which} share=30%`,
-        ['100%'],
-        'share',
-      )
-    const { from, to } = spells[at] as { from: Ms; to: Ms }
-    const share = { ...phase.share, isStated: true }
-    if (phase.kind === 'untimed' && phase.length.low === phase.length.high) return { ...phase, share }
-    const isSeen =
-      phase.kind === 'timed' && phase.start.isStated && (phase.isRunning || (phase.end.isStated && to > from))
-    if (isSeen) return timedPhase(from, phase.isRunning ? null : to, share, now)
+  if (!hasTimes({ phases }, now))
     throw new Refusal('missing', 'When did it start and end? I need both to log it.', `/slo edit${which} 14:02-14:49`)
-  })
+  if (phases.some(({ share }) => share === null))
+    throw new Refusal(
+      'missing',
+      'What share of users or requests did it hit? For example 30%.',
+      `/slo log${which} share=30%`,
+      ['100%', '50%', '10%'],
+      'share',
+    )
+  return phases.map((phase) => (phase.kind === 'timed' ? startingAt(phase, phase.start) : phase))
 }

@@ -271,25 +271,21 @@ export function fieldsReceipt(change: Change, turn: Turn): Reply {
   )
 }
 
-function suggestionText(figures: Figures, was: 'made' | 'dropped', name: string, { clock }: Turn): string {
-  if (isDoubt(figures))
-    return was === 'made' ? `The figures of ${name} are in question again.` : `${name} stays as it is.`
-  const words = figuresText(figures, clock)
-  return was === 'made'
-    ? `I've suggested that for ${name}: ${words}. It stays as it is until a member agrees.`
-    : `${name} stays as it is, without the suggested ${words}.`
-}
-
-/** Words suggestions that were made or answered, without a change to their incident. */
-export async function suggestionReceipt(change: Change, turn: Turn): Promise<Reply> {
-  const edits = editsOf('suggestion', change)
+/** Words bad news that was kept or dropped, without a change to its incident. */
+export async function newsReceipt(change: Change, turn: Turn): Promise<Reply> {
+  const edits = editsOf('news', change)
   const incidents = await findIncidents(turn, {
-    id: edits.map(({ before, after }) => (after ?? before)?.incident ?? ''),
+    id: edits.flatMap(({ before, after }) => (after ?? before)?.incident ?? []),
   })
   const sentences = edits.flatMap(({ before, after }) => {
-    const figures = (after ?? before) as NonNullable<typeof after>
-    const incident = incidents.find(({ id }) => id === figures.incident)
-    return incident ? suggestionText(figures, after ? 'made' : 'dropped', incidentName(incident, turn), turn) : []
+    const news = after ?? before
+    const incident = incidents.find(({ id }) => id === news?.incident)
+    if (!news || !incident) return []
+    const name = incidentName(incident, turn)
+    const figures = figuresText(news, turn.clock)
+    return after
+      ? `I've kept that as an unconfirmed report on ${name}: ${figures}. A member can update it.`
+      : `${name} stays as it is, without the reported ${figures}.`
   })
   return receipt(change, [text(sentences.join(' '))], { type: 'review-lines', change: 'none', lines: [] }, turn)
 }
@@ -298,7 +294,7 @@ export async function suggestionReceipt(change: Change, turn: Turn): Promise<Rep
 export function revisionReceipt(change: Change, turn: Turn): Reply | Promise<Reply> {
   const kinds = new Set(change.edits.map(({ kind }) => kind))
   if (kinds.has('incident')) return incidentReceipt(change, turn)
-  return kinds.has('suggestion') ? suggestionReceipt(change, turn) : fieldsReceipt(change, turn)
+  return kinds.has('suggestion') ? newsReceipt(change, turn) : fieldsReceipt(change, turn)
 }
 
 export const edit = subcommand({

@@ -6,20 +6,19 @@ import { sloCall } from '../../core/call.ts'
 import { countText } from '../../lib/format/numbers.ts'
 import { possessive } from '../../lib/format/text.ts'
 import { Refusal } from '../../lib/refusal.ts'
-import type { Edit, Incident, Named, Suggestion } from '../../store/record.ts'
+import type { BadNews, Edit, Incident, Named } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { DAY_MS, HOUR_MS } from '../../values/time.ts'
+import { inStepWith, isNoCheaper, isWorse } from '../record/bad-news.ts'
 import { askFirst, askMeanwhile, type Change, type Draft, saveChange } from '../record/change.ts'
 import { countsAfter } from '../record/coverage.ts'
 import { figuresText, lengthText, revisionText } from '../record/describe.ts'
-import { isDoubt } from '../record/doubts.ts'
-import { isNoCheaper, mayAnswerSuggestion } from '../record/permissions.ts'
+import { mayDropNews } from '../record/permissions.ts'
 import { checkTimes } from '../record/phases.ts'
-import { type Reader, sloOf, suggestionsFor } from '../record/reader.ts'
+import { badNewsFor, type Reader, sloOf } from '../record/reader.ts'
 import { editsOf } from '../record/receipt.ts'
 import { changed, deleted, naming, originOf } from '../record/rows.ts'
-import { isExact, isRunning, lengthOf, sizeOf, widestOf } from '../record/size.ts'
-import { applySuggestion, figuresOnly } from '../record/suggested.ts'
+import { fullSizeOf, isExact, isRunning, lengthOf, sizeOf } from '../record/size.ts'
 import { tooManyText } from '../slos/checks.ts'
 import { isReplanning } from '../slos/replanned.ts'
 import { TRAFFIC_EXAMPLE } from '../slos/traffic.ts'
@@ -47,17 +46,26 @@ async function vouchedFor(incident: Incident, reader: Reader): Promise<Partial<I
   return { toldBy: 'member', audience, expiresAt: null }
 }
 
-/** Whether new figures answer a suggestion: they have its values, or others in their place that cost no less. */
-function answers(after: Incident, suggestion: Suggestion, now: number): boolean {
-  const { figures, isConflict } = applySuggestion(suggestion, after, now)
-  // A doubt has no figures of its own, so any new ones for what it's about will do.
-  if (isDoubt(suggestion)) return isConflict || suggestion.phases.length !== after.phases.length
-  const isAbout = isConflict || isDeepStrictEqual(figures, figuresOnly(after))
-  return suggestion.counts === 'yes' && isAbout && isNoCheaper(figures, after, now)
+/** Bad news about an incident's times repeats its impact, so a new impact goes for both. */
+function withImpactOf(after: Incident, before: Incident, news: BadNews): BadNews {
+  const [old, ...others] = new Set(before.phases.map(({ share }) => share?.value))
+  const share = after.phases[0]?.share ?? null
+  if (others.length > 0 || after.phases.some((phase) => phase.share?.value !== share?.value)) return news
+  return { ...news, phases: news.phases.map((phase) => (phase.share?.value === old ? { ...phase, share } : phase)) }
+}
+
+/** Drops the bad news that an incident has caught up with, and gives the rest its new impact. */
+async function newsEdits(before: Incident, after: Incident, reader: Reader): Promise<Edit[]> {
+  const all = (await badNewsFor(reader, [before])).filter((news) => mayDropNews(news, before, reader))
+  return all.flatMap((news) => {
+    const updated = withImpactOf(after, before, news)
+    if (!isWorse(inStepWith(after, updated, reader.now), after, reader.now)) return deleted('news', news)
+    return isDeepStrictEqual(updated, news) ? [] : changed('news', news, updated)
+  })
 }
 
 /**
- * Whoever states figures has touched the incident, so no reading changes it any more, and it answers the suggestions that they cover.
+ * Whoever states figures has touched the incident, so no reading changes it any more.
  * @param named what they've asked to change. Saving asks first if the incident gets cheaper by anything else.
  */
 export async function revise(
@@ -73,30 +81,25 @@ export async function revise(
   const isByMember = values.phases !== undefined && !(await isGuest(reader.context.asker))
   // A guest's lower figures wait for a member anyway, whose Yes then answers for them.
   const getsMember = isByMember || (values.phases !== undefined && !isNoCheaper(before, after, reader.now))
-  const covered = (getsMember ? await suggestionsFor(reader, [before]) : []).filter(
-    (each) => mayAnswerSuggestion(each, before, reader) && answers(after, each, reader.now),
-  )
   const isTouched = before.toldBy === 'model' && { toldBy: 'member' as const }
   const origin = isByMember ? await vouchedFor(after, reader) : isTouched
   const edit = naming(named, changed('incident', before, { ...after, ...origin }))
-  return [edit, ...covered.map((each) => deleted('suggestion', each))]
+  return getsMember ? [edit, ...(await newsEdits(before, after, reader))] : [edit]
 }
 
 /** A typo in a day or an hour makes an outage this many times as long. */
 const DRASTIC = 10
 
 function isDrastic({ kind, before, after }: Edit, now: number): boolean {
-  if (kind !== 'incident' || !before || !after || isRunning(before) || isRunning(after) || after.counts === 'planned')
-    return false
-  const old = lengthOf(sizeOf(before, 'most', now) ?? before.phases.map(widestOf))
-  return lengthOf(sizeOf(after, 'seen', now)) >= DRASTIC * old
+  if (kind !== 'incident' || !before || !after || isRunning(after, now) || after.counts === 'planned') return false
+  return lengthOf(sizeOf(after, now)) >= DRASTIC * lengthOf(fullSizeOf(before, now))
 }
 
 /** How long people saw trouble in a reading's vague outage, if this edit makes it shorter than that. */
 function undercutLength({ kind, before, after }: Edit, now: number): number | undefined {
   if (kind !== 'incident' || before?.toldBy !== 'model' || before.phases.every(isExact) || !after) return undefined
-  const least = lengthOf(sizeOf(before, 'least', now))
-  return lengthOf(sizeOf(after, 'seen', now)) < least ? least : undefined
+  const least = lengthOf(sizeOf(before, now))
+  return lengthOf(sizeOf(after, now)) < least ? least : undefined
 }
 
 /** Says what a revision would do, for the question before it. */
@@ -130,7 +133,7 @@ export async function saveRevision(edits: readonly Edit[], reader: Reader): Prom
   if (drastic.length === 0) return saveChange(draft, reader)
   const lead = "That's over ten times as long."
   // A longer outage may be no typo, but one that gains a whole day nearly always has a wrong date.
-  const mayBeTrue = drastic.every(({ after }) => lengthOf(sizeOf(after as Incident, 'seen', reader.now)) < DAY_MS)
+  const mayBeTrue = drastic.every(({ after }) => lengthOf(sizeOf(after as Incident, reader.now)) < DAY_MS)
   throw await (mayBeTrue
     ? askMeanwhile(draft, reader, lead)
     : askFirst(draft, reader, `${lead} Should I ${draft.summary}?`))

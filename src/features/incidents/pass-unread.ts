@@ -1,4 +1,4 @@
-// **Go ahead**: a member lets their team's deploys pass over the watched talk that is unread so far. Later talk holds them again.
+// **Don't count it**: a member lets their team's deploys pass over the watched talk that is unread so far. Later talk holds them again.
 
 import { type Reply, text } from '../../core/reply.ts'
 import { Refusal } from '../../lib/refusal.ts'

@@ -12,17 +12,15 @@ import { plural } from '../../lib/format/numbers.ts'
 import { capitalized, listText } from '../../lib/format/text.ts'
 import { quoted } from '../../lib/refusal.ts'
 import { differingFields } from '../../store/incident-fields.ts'
-import type { Incident, Suggestion } from '../../store/record.ts'
+import type { BadNews, Incident } from '../../store/record.ts'
 import { rivalsFor } from '../../values/slo-names.ts'
 import type { Change } from '../record/change.ts'
 import { figuresText, incidentFields, incidentJson, incidentName, serviceOf } from '../record/describe.ts'
-import { isDoubt } from '../record/doubts.ts'
 import { changedFields } from '../record/permissions.ts'
 import { findIncidents, openReader, type Reader, seesIncident } from '../record/reader.ts'
 import { editsOf, receipt, type Turn } from '../record/receipt.ts'
 import type { IncidentEdit } from '../record/seen-edits.ts'
 import { isRunning, mayOverlap } from '../record/size.ts'
-import { applySuggestion } from '../record/suggested.ts'
 import { actOf } from '../record/writes.ts'
 import { type Budget, mayTouch } from '../slos/budget.ts'
 import { balanceFields, balanceJson, budgetJson } from '../slos/budget-json.ts'
@@ -68,7 +66,8 @@ function editSentence({ before, after }: IncidentEdit, name: string, reader: Rea
   if (!before) return ''
   const hasNewFigures = changedFields(before, after).some((field) => ['phases', 'failed', 'counts'].includes(field))
   const was = figuresText(before, reader.clock)
-  if (isRunning(before) && !isRunning(after) && before.counts === after.counts) return `Ended ${name}: ${now}.`
+  if (isRunning(before, reader.now) && !isRunning(after, reader.now) && before.counts === after.counts)
+    return `Ended ${name}: ${now}.`
   const countsAgain =
     before.counts !== 'yes' && after.counts === 'yes' && changedFields(before, after).includes('phases')
   return compact([
@@ -199,12 +198,10 @@ function othersText(change: Change, reader: Reader): string {
   const repeat = readable.find(({ after }) => after?.kind === 'repeats' && !after.isRemoved)?.after
   const dropped = lines.filter(({ before, after }) => after?.isRemoved && !before?.isRemoved).length
   const kept = lines.filter(({ before, after }) => !after?.isRemoved && (!before || before.isRemoved)).length
-  const isTaken = (suggested: Suggestion): boolean =>
-    editsOf('incident', change).some(
-      ({ after }) => after && hasSameFigures(after, applySuggestion(suggested, after, reader.now).figures, reader.now),
-    )
-  const answered = editsOf('suggestion', change).flatMap(({ before, after }) =>
-    before && !after && !isDoubt(before) && !isTaken(before) ? figuresText(before, reader.clock) : [],
+  const isTaken = (news: BadNews): boolean =>
+    editsOf('incident', change).some(({ after }) => after && hasSameFigures(after, news, reader.now))
+  const answered = editsOf('news', change).flatMap(({ before, after }) =>
+    before && !after && !isTaken(before) ? figuresText(before, reader.clock) : [],
   )
   return compact([
     slos.length > 0 && `I've saved ${listText(slos)}.`,
@@ -212,7 +209,7 @@ function othersText(change: Change, reader: Reader): string {
     kept > 0 && `I've kept ${plural(kept, 'review entry', 'review entries')} with it.`,
     dropped > 0 && `${capitalized(plural(dropped, 'entry', 'entries'))} of its review went too.`,
     editsOf('postmortem', change).some(({ after }) => !after) && "Its postmortem's draft is removed with it.",
-    answered.length > 0 && `That settles the suggested figures (${answered.join('; ')}).`,
+    answered.length > 0 && `That settles the reported figures (${answered.join('; ')}).`,
   ]).join(' ')
 }
 

@@ -1,34 +1,35 @@
-// **Same as #3**: a report turns out to be of a known incident. Its lines go to that review, and its figures become a suggestion.
+// **Same as #3**: a report turns out to be of a known incident. Its lines go to that review, and worse figures become bad news about it.
 
 import { needed } from '../../core/option.ts'
-import { question, ranked, withParts } from '../../core/parts.ts'
+import { withParts } from '../../core/parts.ts'
+import { partsOfReply } from '../../core/replies/layout.ts'
 import { type Reply, text } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { Refusal } from '../../lib/refusal.ts'
 import type { Edit, Incident } from '../../store/record.ts'
+import { isWorse } from '../record/bad-news.ts'
 import { type Change, saveChange } from '../record/change.ts'
 import { figuresText, incidentName } from '../record/describe.ts'
-import { isNoCheaper } from '../record/permissions.ts'
 import { findIncidents, openReader } from '../record/reader.ts'
 import { editsOf, receipt, type Turn } from '../record/receipt.ts'
-import { changed, naming, suggesting } from '../record/rows.ts'
+import { addedNews, changed, naming } from '../record/rows.ts'
 import { incidentNumber } from '../slos/options.ts'
 import { mayStandFor } from './buttons.ts'
 import { incidentsNamed } from './find.ts'
 import { movedAlong } from './join.ts'
+import { askToUpdate } from './other-figures.ts'
 import { joinedPostmortemsText } from './postmortem/along.ts'
-import { suggestionQuestion } from './suggestions.ts'
 
-/** The suggestion keeps the report's origin, so it counts wherever the report did. */
-const suggestionEdits = (report: Incident, known: Incident, { now }: Turn): Edit[] =>
-  isNoCheaper(report, known, now) ? [] : [suggesting(known, report, report)]
+/** The bad news keeps the report's origin, so it counts wherever the report did. */
+const newsEdits = (report: Incident, known: Incident, { now }: Turn): Edit[] =>
+  isWorse(report, known, now) ? [addedNews(known, report, report)] : []
 
 /** The first edit removes the report, and leaves it in the known incident's review. */
 export async function sameReceipt(change: Change, turn: Turn): Promise<Reply> {
   const report = editsOf('incident', change)[0]?.after as Incident
-  const suggestion = editsOf('suggestion', change).find(({ before }) => !before)?.after
+  const news = editsOf('news', change).find(({ before }) => !before)?.after
   const all = await findIncidents(turn, { review: report.review })
-  const known = all.find(({ id }) => id === suggestion?.incident) ?? all.find(({ slo }) => slo === report.slo) ?? report
+  const known = all.find(({ id }) => id === news?.incident) ?? all.find(({ slo }) => slo === report.slo) ?? report
   const words = `#${report.number} is part of ${incidentName(known, turn)} now (${figuresText(known, turn.clock)}).`
   const texts = await joinedPostmortemsText(change, turn)
   const reply = receipt(
@@ -38,9 +39,7 @@ export async function sameReceipt(change: Change, turn: Turn): Promise<Reply> {
     turn,
   )
   const bound = { ...reply, thread: { ...reply.thread, review: known.review, hasUnsavedReport: true as const } }
-  if (!suggestion) return bound
-  const asked = suggestionQuestion(suggestion, known, turn)
-  return withParts(bound, question(asked.words), ranked('answer', ...asked.buttons))
+  return news ? withParts(bound, ...partsOfReply(askToUpdate(known, news, turn), 'change', 'usual')) : bound
 }
 
 export const sameAs = subcommand({
@@ -62,7 +61,7 @@ export const sameAs = subcommand({
         ['removal'],
         changed('incident', report, { isRemoved: true, review: known.review, joinedInto: known.review }),
       ),
-      ...suggestionEdits(report, known, turn),
+      ...newsEdits(report, known, turn),
       ...(await movedAlong(known, [report], turn)),
     ]
     const summary = `take ${incidentName(report, turn)} for ${incidentName(known, turn)}`

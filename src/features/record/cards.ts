@@ -16,15 +16,15 @@ function reviewsOf({ kind, before, after }: Edit): (string | undefined)[] {
   return kind === 'incident' || kind === 'line' || kind === 'postmortem' ? [before?.review, after?.review] : []
 }
 
-/** A query for the reviews whose cards show a suggestion or a balance that these edits change. */
+/** A query for the reviews whose cards show bad news or a balance that these edits change. */
 function showingChange(workspace: string, edits: readonly Edit[]): RawBuilder<unknown> {
-  const suggested = edits.map((it) => (it.kind === 'suggestion' ? (it.after ?? it.before)?.incident : null))
+  const disputed = edits.map((it) => (it.kind === 'news' ? (it.after ?? it.before)?.incident : null))
   const redefined = edits.map((it) => (it.kind === 'slo' ? it.before?.id : null))
   const versions = edits.flatMap((it) => (it.kind === 'incident' ? [it.before ?? [], it.after ?? []].flat() : []))
   const earliest = versions.reduce((first, { startsAt }) => Math.min(first, startsAt), Number.MAX_SAFE_INTEGER)
   const spentOn = distinct(versions.map(({ slo }) => slo))
   const conditions = [
-    matching({ id: distinct(suggested) }),
+    matching({ id: distinct(disputed) }),
     matching({ slo: distinct(redefined) }),
     sql`${matching({ slo: spentOn })} and (ends_at is null or ends_at >= ${earliest})`,
   ]

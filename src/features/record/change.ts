@@ -8,19 +8,20 @@ import { isAdmin, nameOf } from '../../core/people.ts'
 import { confirmation, unchecked } from '../../core/refusals.ts'
 import { compact } from '../../core/reply.ts'
 import { Refusal } from '../../lib/refusal.ts'
-import type { Change, Edit, Entry, Figures, Incident, Purpose, Suggestion } from '../../store/record.ts'
+import type { BadNews, Change, Edit, Entry, Incident, Purpose } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { DAY_MS } from '../../values/time.ts'
+import { dismissCall, isWorse } from './bad-news.ts'
 import { onStoredRows, tidied } from './complete.ts'
 import { figuresText, revisionText } from './describe.ts'
 import { exposureText, withoutExposedWords } from './exposure.ts'
 import { findUnnamed } from './guard.ts'
 import { FIELDS } from './line-kinds.ts'
 import { mayBeForIncidents, reachIfTakenUp } from './other-teams.ts'
-import { allowedAmong, changedFields, checkPlace, isNoCheaper, isWorkspacesPolicy, needsMember } from './permissions.ts'
+import { allowedAmong, changedFields, checkPlace, isWorkspacesPolicy, needsMember } from './permissions.ts'
 import { LostRace } from './races.ts'
-import { findIncidents, hereOf, type Reader, sloOf, suggestionsFor } from './reader.ts'
-import { changed, deleted, newId, originOf, suggesting } from './rows.ts'
+import { badNewsFor, findIncidents, hereOf, type Reader, sloOf } from './reader.ts'
+import { addedNews, changed, deleted, newId, originOf } from './rows.ts'
 import { asSeenBy, withReadableEdit } from './seen-edits.ts'
 import { mayOverlap } from './size.ts'
 import { type Heading, recordWrites } from './writes.ts'
@@ -58,22 +59,18 @@ function decidingReview({ kind, before, after }: Edit, place: string): string | 
   return (kind === 'incident' || kind === 'line') && before?.place !== place ? before?.review : undefined
 }
 
-/** Loads the incidents that decide whether an edit may be made here: those of its review, and a suggestion's. */
+/** Loads the incidents that decide whether an edit may be made here: those of its review, and the one that bad news points to. */
 async function loadSurroundings(edits: readonly Edit[], reader: Reader): Promise<Incident[]> {
   const { queries, workspace, viewer } = reader
   const reviews = new Set(edits.flatMap((edit) => decidingReview(edit, viewer.place) ?? []))
-  const suggested = new Set(
-    edits.flatMap(({ kind, before, after }) => (kind === 'suggestion' && (before ?? after)?.incident) || []),
+  const disputed = new Set(
+    edits.flatMap(({ kind, before, after }) => (kind === 'news' && (before ?? after)?.incident) || []),
   )
-  const [ofReviews, ofSuggestions] = await Promise.all([
+  const [ofReviews, ofNews] = await Promise.all([
     reviews.size > 0 ? queries.find('incident', { workspace, review: [...reviews], isRemoved: false }) : [],
-    suggested.size > 0 ? queries.find('incident', { workspace, id: [...suggested] }) : [],
+    disputed.size > 0 ? queries.find('incident', { workspace, id: [...disputed] }) : [],
   ])
-  // A suggestion may be for an incident that comes with it.
-  const arriving = edits.flatMap(({ kind, before, after }) =>
-    kind === 'incident' && !before && after && suggested.has(after.id) ? after : [],
-  )
-  return [...ofReviews, ...ofSuggestions, ...arriving]
+  return [...ofReviews, ...ofNews]
 }
 
 interface Terms extends Omit<Draft, 'edits'> {
@@ -152,13 +149,13 @@ const takesUsedName = ({ kind, after }: Edit, { storedSlos }: Reader): boolean =
   kind === 'slo' &&
   storedSlos.some(({ id, place, key }) => id !== after?.id && place === after?.place && key === after.key)
 
-/** A new line or suggestion goes on with its outages. That's a change of its own, so the first one's Undo lets no team go. */
+/** A new line or bad news goes on with its outages. That's a change of its own, so the first one's Undo lets no team go. */
 async function takeUpOutages(saved: readonly Edit[], reader: Reader): Promise<void> {
   if (!mayBeForIncidents(reader)) return
   const { queries, workspace } = reader
   const added = saved.filter(({ before }) => !before)
   const review = [...new Set(added.flatMap(({ kind, after }) => (kind === 'line' && after?.review) || []))]
-  const id = added.flatMap(({ kind, after }) => (kind === 'suggestion' && after?.incident) || [])
+  const id = added.flatMap(({ kind, after }) => (kind === 'news' && after?.incident) || [])
   const found = await Promise.all([
     review.length > 0 ? queries.find('incident', { workspace, review, slo: null }) : [],
     id.length > 0 ? queries.find('incident', { workspace, id, slo: null }) : [],
@@ -185,16 +182,23 @@ async function commit(edits: readonly Edit[], terms: Terms, reader: Reader, ifCh
   return { ...change, edits: saved.map((edit) => withReadableEdit(edit, reader)) }
 }
 
-const isEditedBy = (edits: readonly Edit[], { id }: Suggestion): boolean =>
-  edits.some(({ kind, before }) => kind === 'suggestion' && before?.id === id)
+const isEditedBy = (edits: readonly Edit[], { id }: BadNews): boolean =>
+  edits.some(({ kind, before }) => kind === 'news' && before?.id === id)
 
-/** The open suggestions that tell of more trouble, and that these edits would remove with their incidents. */
-async function findLostSuggestions(edits: readonly Edit[], reader: Reader): Promise<Suggestion[]> {
-  const removed = edits.flatMap(({ kind, before, after }) =>
-    kind === 'incident' && before && !before.isRemoved && after?.isRemoved ? before : [],
+const isStruck = ({ isRemoved, counts }: Incident): boolean => isRemoved || counts === 'excluded'
+
+/** The bad news that goes with the incidents which these edits remove or exclude. */
+async function findLostNews(edits: readonly Edit[], reader: Reader): Promise<BadNews[]> {
+  const struck = edits.flatMap(({ kind, before, after }) =>
+    kind === 'incident' &&
+    before &&
+    after &&
+    isStruck(after) &&
+    (!isStruck(before) || after.isRemoved !== before.isRemoved)
+      ? before
+      : [],
   )
-  const isWorse = (each: Suggestion): boolean => !isNoCheaper(each, each.basis as Figures, reader.now)
-  return (await suggestionsFor(reader, removed)).filter((each) => isWorse(each) && !isEditedBy(edits, each))
+  return (await badNewsFor(reader, struck)).filter((each) => !isEditedBy(edits, each))
 }
 
 const MOST_NAMED = 5
@@ -211,13 +215,13 @@ async function guarded(draft: Draft, reader: Reader): Promise<Draft & { readonly
   const kept = [...edits, ...draft.edits].flatMap(({ kind, before, after }) =>
     kind === 'incident' && before && after && !after.isRemoved ? after : [],
   )
-  const lost = await findLostSuggestions(edits, reader)
+  const lost = await findLostNews(edits, reader)
   const unasked = [
     ...findUnnamed(edits, reader.now, kept).map(({ before, after }) => revisionText(before, after, reader)),
-    ...lost.map((each) => `drop the figures that somebody has suggested since (${figuresText(each, reader.clock)})`),
+    ...lost.map((each) => `drop the figures that somebody has reported since (${figuresText(each, reader.clock)})`),
   ]
   const dropped = await onStoredRows(
-    lost.map((each) => deleted('suggestion', each)),
+    lost.map((each) => deleted('news', each)),
     reader,
   )
   return { ...draft, edits: [...edits, ...dropped], unasked: firstFew(unasked) }
@@ -229,33 +233,31 @@ async function waitForYes(draft: Draft, reader: Reader, question: string): Promi
   return askAbout(edits, draft, reader, question)
 }
 
-/** Suggests the new figures wherever they tell of more trouble, and resolves to the edits that answer those suggestions. */
-async function suggestMeanwhile({ edits, summary }: Draft, reader: Reader): Promise<readonly Edit[]> {
+/** Keeps the new figures as bad news wherever they tell of more trouble, and resolves to the edits that drop that again. */
+async function keepMeanwhile({ edits, summary }: Draft, reader: Reader): Promise<readonly Edit[]> {
   if (reader.context.screen || (await isGuest(reader.context.asker))) return []
   await checkAllowed(edits, reader)
-  const open: Suggestion[] = []
+  const kept: BadNews[] = []
   const fresh: Edit[] = []
   for (const { kind, before, after } of edits) {
-    if (kind !== 'incident' || !before || !after || after.isRemoved || isNoCheaper(after, before, reader.now)) continue
-    const known = (await suggestionsFor(reader, [before])).find(({ phases }) => isDeepStrictEqual(phases, after.phases))
-    if (known) open.push(known)
-    else fresh.push(suggesting(before, after, originOf(sloOf(before, reader), reader)))
+    if (kind !== 'incident' || !before || !after || after.isRemoved || !isWorse(after, before, reader.now)) continue
+    const known = (await badNewsFor(reader, [before])).find(({ phases }) => isDeepStrictEqual(phases, after.phases))
+    if (known) kept.push(known)
+    else fresh.push(addedNews(before, after, originOf(sloOf(before, reader), reader)))
   }
   const saved = fresh.length > 0 ? (await commit(fresh, { summary }, reader, JUST_CHANGED)).edits : []
-  const answered = [...open, ...saved.map(({ after }) => after as Suggestion)].filter(
-    (each) => !isEditedBy(edits, each),
-  )
+  const answered = [...kept, ...saved.map(({ after }) => after as BadNews)].filter((each) => !isEditedBy(edits, each))
   return onStoredRows(
-    answered.map((each) => deleted('suggestion', each)),
+    answered.map((each) => deleted('news', each)),
     reader,
   )
 }
 
-/** Like `askFirst`, but until somebody answers, the worst case counts whatever trouble the change would add. */
+/** Like `askFirst`, but until somebody answers, a verdict counts whatever trouble the change would add. */
 export async function askMeanwhile(draft: Draft, reader: Reader, lead = ''): Promise<Refusal> {
   const { unasked, ...checked } = await guarded(draft, reader)
-  const answering = await suggestMeanwhile(checked, reader)
-  const meanwhile = answering.length > 0 && 'Until somebody answers, the worst case counts that.'
+  const answering = await keepMeanwhile(checked, reader)
+  const meanwhile = answering.length > 0 && 'Until somebody answers, I go by the costlier of the two.'
   const isPlain = draft.summary.includes(unasked)
   const sentences = draft.question
     ? [draft.question, meanwhile]
@@ -264,11 +266,8 @@ export async function askMeanwhile(draft: Draft, reader: Reader, lead = ''): Pro
   const summary = isPlain ? draft.summary : `${draft.summary}, which would ${unasked}`
   const waiting = { ...checked, summary, edits: [...checked.edits, ...answering] }
   const asking = await waitForYes(waiting, reader, compact(sentences).join(' '))
-  // A plain No would leave the suggestion in the worst case.
-  const keep = answering.map(({ before }) => ({
-    label: 'Keep it',
-    call: sloCall('answer-suggestion', { suggestion: (before as Suggestion).id, update: 'no' }),
-  }))
+  // A plain No would leave the bad news.
+  const keep = answering.map(({ before }) => ({ label: 'Keep it', call: dismissCall(before as BadNews) }))
   const others = draft.otherwise ?? (keep.length > 1 ? [] : [keep[0] ?? NO])
   return asking.offering([...asking.choices, ...others], asking.understood)
 }
@@ -348,7 +347,7 @@ export async function approveChange(id: string, reader: Reader): Promise<Change>
   const terms = { summary: '', reason: first.reason, purpose: first.purpose, undoes: first.undoes, approves: first }
   const edits = entries.map(editOf)
   const ifChanged = "That has changed since I asked, so I've changed nothing. Ask again."
-  const [lost, joined] = await Promise.all([findLostSuggestions(edits, reader), findJoinedSince(first, edits, reader)])
+  const [lost, joined] = await Promise.all([findLostNews(edits, reader), findJoinedSince(first, edits, reader)])
   if (lost.length + joined.length > 0) throw new Refusal('changed-since', ifChanged)
   return commit(edits, terms, reader, ifChanged)
 }
@@ -395,10 +394,7 @@ export async function undoChange(id: string, reader: Reader): Promise<Change> {
   const undoes = entries[0].undoes === null ? id : null
   const terms = { summary: 'take back that change', undoes, purpose }
   const ifChanged = "I can't undo that, because it has changed since."
-  const [lost, joined] = await Promise.all([
-    findLostSuggestions(edits, reader),
-    findJoinedSince(entries[0], edits, reader),
-  ])
+  const [lost, joined] = await Promise.all([findLostNews(edits, reader), findJoinedSince(entries[0], edits, reader)])
   if (lost.length + joined.length > 0) throw new Refusal('changed-since', ifChanged)
   return commit(edits, terms, reader, ifChanged)
 }

@@ -66,7 +66,6 @@ function completed(given: Incident, before: Incident | null, slos: readonly SloR
     counted: countedAfter(before, incident, reader.now),
     place,
     notedIn: notedInOf(incident, before, reader),
-    isWaived: incident.isWaived && !hasNewFigures && (before ?? incident).slo === incident.slo,
     ...(before && outgrowsWaiver(before, incident, reader.now) && { postmortemWaiver: null }),
     remindAt: before ? incident.remindAt : (incident.remindAt ?? reminderFor(incident, reader)),
     expiresAt: expiryOf(incident, before === null, hasNewFigures, reader.now),
@@ -76,21 +75,21 @@ function completed(given: Incident, before: Incident | null, slos: readonly SloR
 const mayLackWords = ({ note, notedIn, service }: Incident): boolean =>
   (!!notedIn && note === '') || service === HIDDEN_SERVICE
 
-/** The asker has read some incidents without their words, and suggestions with today's figures. So their edits go to the stored rows. */
+/** The asker has read some incidents without their words, and bad news in step with its incident. So their edits go to the stored rows. */
 export async function onStoredRows(edits: readonly Edit[], reader: Reader): Promise<readonly Edit[]> {
   const { queries, workspace } = reader
   const incidentIds = edits.flatMap(({ kind, before }) =>
     kind === 'incident' && before && mayLackWords(before) ? before.id : [],
   )
-  const suggestionIds = edits.flatMap(({ kind, before }) => (kind === 'suggestion' && before ? before.id : []))
-  if (incidentIds.length + suggestionIds.length === 0) return edits
+  const newsIds = edits.flatMap(({ kind, before }) => (kind === 'news' && before ? before.id : []))
+  if (incidentIds.length + newsIds.length === 0) return edits
   const stored = await Promise.all([
     incidentIds.length > 0 ? queries.find('incident', { workspace, id: incidentIds }) : [],
-    suggestionIds.length > 0 ? queries.find('suggestion', { workspace, id: suggestionIds }) : [],
+    newsIds.length > 0 ? queries.find('news', { workspace, id: newsIds }) : [],
   ])
   const byId = new Map(stored.flat().map((row) => [row.id, row]))
   return edits.map((edit) => {
-    if ((edit.kind !== 'incident' && edit.kind !== 'suggestion') || !edit.before) return edit
+    if ((edit.kind !== 'incident' && edit.kind !== 'news') || !edit.before) return edit
     const { before: read, after } = edit
     const before = byId.get(read.id)
     if (!before) return edit

@@ -28,7 +28,7 @@ const isToldInPrivate = (place: string, { place: here, here: channel, isPrivate 
   place === here && (isPrivate || channel?.visibility !== 'public')
 
 function lastHeardOf({ toldAt, phases }: Incident): Ms {
-  return Math.max(toldAt, ...phases.map((phase) => (phase.kind === 'timed' ? phase.end.low : 0)))
+  return Math.max(toldAt, ...phases.map((phase) => (phase.kind === 'timed' ? phase.end : 0)))
 }
 
 /** Whether saving has passed it on to this SLO of another team. If nobody has named that, it lasts a day. */
@@ -37,10 +37,6 @@ function isPassedOnTo(incident: Incident, { id }: SloRow, now: Ms): boolean {
   const isNamed = ids[0] !== UNNAMED
   return ids.includes(id) && (isNamed || now - lastHeardOf(incident) <= DAY_MS)
 }
-
-/** A team's **Go ahead** decides nothing for the other teams that its outage holds. */
-export const asDecidedFor = (incident: Incident, { id }: SloRow): Incident =>
-  incident.isWaived && incident.mayBeOn?.includes(id) ? { ...incident, isWaived: false } : incident
 
 function outageCountsOn(incident: Incident, slo: SloRow, { viewer, now }: Standpoint): boolean {
   const { toldIn, service } = incident

@@ -5,17 +5,17 @@ import type { Counted, Figures } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { endOf } from './phases.ts'
 import {
-  extentOf,
-  isRunning,
+  isOpen,
   largerShare,
   lengthOf,
   liesWithin,
   mayOverlap,
   NOTHING,
+  openSpellOf,
   type Spell,
   shareRatio,
-  sizeOf,
-  widestOf,
+  spellOf,
+  startOf,
 } from './size.ts'
 
 type Phases = Pick<Figures, 'phases'>
@@ -23,7 +23,7 @@ type Phases = Pick<Figures, 'phases'>
 /** A plan or an exclusion only covers what the incident had. If it gains time, a phase, a share or failed events, all of it counts again. */
 export function countsAfter(before: Figures, after: Pick<Figures, 'phases' | 'failed'>): Figures['counts'] {
   const hasMoreFailed = before.failed !== null && (after.failed ?? 0) > before.failed
-  const isWithin = liesWithin(after.phases.map(widestOf), before.phases.map(widestOf))
+  const isWithin = liesWithin(after.phases.map(openSpellOf), before.phases.map(openSpellOf))
   return isWithin && !hasMoreFailed && after.phases.length <= before.phases.length ? before.counts : 'yes'
 }
 
@@ -31,27 +31,31 @@ export function countsAfter(before: Figures, after: Pick<Figures, 'phases' | 'fa
 const onsetsOf = ({ phases }: Phases): number =>
   phases.filter((phase, at) => {
     const previous = phases[at - 1]
-    return phase.kind !== 'timed' || previous?.kind !== 'timed' || endOf(previous) < phase.start.high
+    return phase.kind !== 'timed' || previous?.kind !== 'timed' || endOf(previous) < phase.start
   }).length
 
 /** A correction that makes an outage more than this many times as long, or as large, tells of trouble that nobody has counted. */
 const MOST_STRETCH = 2
 
-function outgrows(before: Figures, after: Figures, now: Ms): boolean {
-  if (isRunning(before) || isRunning(after)) return true
+function outgrows(before: Figures, after: Figures): boolean {
+  if (before.phases.some(isOpen) || after.phases.some(isOpen)) return true
   const isNewPhase = (phase: Figures['phases'][number]): boolean => !mayOverlap({ phases: [phase] }, before)
   if (onsetsOf(after) > onsetsOf(before) && after.phases.some(isNewPhase)) return true
-  return lengthOf(sizeOf(after, 'seen', now)) > MOST_STRETCH * lengthOf(before.phases.map(widestOf))
+  return lengthOf(after.phases.map(spellOf)) > MOST_STRETCH * lengthOf(before.phases.map(openSpellOf))
 }
 
 const largestShare = (spells: readonly Spell[]): Ratio =>
   shareRatio(spells.map(({ share }) => share).reduce(largerShare, NOTHING))
 
 /** Whether the time that was counted now has a far larger share, so that the count can't have been all of it. */
-function outgrowsShare(before: Figures, after: Figures, now: Ms): boolean {
-  const { from, to } = before.counted ?? { from: extentOf(before).startsAt, to: extentOf(before).endsAt ?? Infinity }
-  const counted = sizeOf(after, 'least', now).filter((spell) => !spell.isTimed || (spell.from < to && from < spell.to))
-  return compare(largestShare(counted), mul(largestShare(before.phases.map(widestOf)), ratio(MOST_STRETCH))) > 0
+function outgrowsShare(before: Figures, after: Figures): boolean {
+  const { from, to } = before.counted ?? {
+    from: startOf(before),
+    to: Math.max(...before.phases.map((phase) => openSpellOf(phase).to)),
+  }
+  const stated = after.phases.filter(({ share }) => share !== null).map(spellOf)
+  const counted = stated.filter((spell) => !spell.isTimed || (spell.from < to && from < spell.to))
+  return compare(largestShare(counted), mul(largestShare(before.phases.map(openSpellOf)), ratio(MOST_STRETCH))) > 0
 }
 
 /** The part of an outage that its count stands for after a change. Null if that's all of it. */
@@ -60,10 +64,9 @@ export function countedAfter(before: Figures | null, after: Figures, now: Ms): C
   if (!before && after.counted) return after.counted
   const isRecounted = before?.failed !== after.failed || (before.counted && !after.counted)
   // A count can't include what is still to fail.
-  if (isRecounted) return isRunning(after) ? { from: extentOf(after).startsAt, to: now } : null
-  const { startsAt, endsAt } = extentOf(before)
-  if (outgrowsShare(before, after, now)) return { from: startsAt, to: startsAt }
-  if (before.counted || !outgrows(before, after, now)) return before.counted ?? null
-  const lastSign = Math.max(...sizeOf({ phases: before.phases }, 'least', now).map(({ to }) => to))
-  return { from: startsAt, to: endsAt ?? lastSign }
+  if (isRecounted) return after.phases.some(isOpen) ? { from: startOf(after), to: now } : null
+  const from = startOf(before)
+  if (outgrowsShare(before, after)) return { from, to: from }
+  if (before.counted || !outgrows(before, after)) return before.counted ?? null
+  return { from, to: Math.max(...before.phases.map((phase) => spellOf(phase).to)) }
 }

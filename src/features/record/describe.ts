@@ -5,14 +5,29 @@ import { compact } from '../../core/reply.ts'
 import { aboutText, plural, shareText } from '../../lib/format/numbers.ts'
 import { mul, ratio, sum, toNumber } from '../../lib/math/rational.ts'
 import { filledFields, mapFields } from '../../store/incident-fields.ts'
-import type { Counted, Figures, Incident, Phase, Share } from '../../store/record.ts'
+import type { Counted, Figures, Incident, Phase, Share, TimedPhase } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { dayText, localOf } from '../../values/time.ts'
 import { clockText, isoText, timeText } from '../../values/time-text.ts'
 import type { Clock } from '../../values/types.ts'
 import { type Reader, sloOf } from './reader.ts'
-import { hasExactLength, hasStatedLeast, isShareUnknown, mayBeEarlier, orMoreText, seenLength } from './seen.ts'
-import { EVERYTHING, extentOf, isRunning, lengthOf, type Spell, shareRatio, sizeOf, startOf } from './size.ts'
+import {
+  EVERYTHING,
+  hasExactLength,
+  isExact,
+  isOpen,
+  isRunning,
+  lacksEnd,
+  lacksLength,
+  lacksShare,
+  lengthOf,
+  openSpellOf,
+  type Sized,
+  type Spell,
+  shareRatio,
+  sizeOf,
+  startOf,
+} from './size.ts'
 
 export const incidentFields = z.strictObject({
   id: z.number(),
@@ -25,7 +40,7 @@ export const incidentFields = z.strictObject({
   excluded: z.literal(true).optional(),
   running: z.literal(true).optional(),
   unconfirmed: z.literal(true).optional(),
-  /** Its length or its share is a range, so `seconds` and `share` are what people saw. */
+  /** A figure is missing, so `seconds` goes up to its last sign, and an unknown `share` is 1. */
   vague: z.literal(true).optional(),
   note: z.string(),
   phases: z.array(z.strictObject({ from: z.string(), to: z.string().optional(), share: z.number() })).optional(),
@@ -58,8 +73,8 @@ export const countedInText = ({ from, to }: Counted): string => `${isoText(from)
 
 export function incidentJson(incident: Incident, name: string, now: Ms): IncidentJson {
   const { number, counts, note, failed, isLogged } = incident
-  const spells = sizeOf(incident, 'seen', now)
-  const running = isRunning(incident)
+  const spells = sizeOf(incident, now)
+  const running = isRunning(incident, now)
   const phases = spells.flatMap(({ from, to, share, isTimed }, at) => {
     const hasEnded = !running || at < spells.length - 1
     return isTimed
@@ -79,9 +94,7 @@ export function incidentJson(incident: Incident, name: string, now: Ms): Inciden
     ...(counts === 'excluded' && { excluded: true }),
     ...(running && { running }),
     ...(!isLogged && { unconfirmed: true }),
-    ...(incident.phases.some((phase) => !hasExactLength(phase) || phase.share.low !== phase.share.high) && {
-      vague: true,
-    }),
+    ...((!incident.phases.every(isExact) || lacksEnd(incident, now)) && { vague: true }),
     note,
     ...(first && { phases }),
     ...filledFields(incident),
@@ -92,43 +105,30 @@ export function incidentJson(incident: Incident, name: string, now: Ms): Inciden
 
 export const lengthText = (length: Ms): string => aboutText(ratio(Math.round(length), 1000))
 
-/** Such as "30% of users", "20% to 40%" or "an unknown percentage". */
-export function phaseShareText(share: Share): string {
-  if (isShareUnknown(share)) return 'an unknown percentage'
-  const { low, high, of } = share
-  const ends = [...new Set([low, high])].map((end) => shareText(shareRatio(end)))
-  return `${ends.join(' to ')}${of ? ` of ${of}` : ''}`
-}
+/** Such as "30% of users" or "an unknown percentage". */
+export const phaseShareText = (share: Share | null): string =>
+  share ? `${shareText(shareRatio(share.value))}${share.of ? ` of ${share.of}` : ''}` : 'an unknown percentage'
 
 /** Such as "at 30% of users". */
-export const atShareText = (share: Share): string =>
-  isShareUnknown(share) ? 'with unknown impact' : `at ${phaseShareText(share)}`
+export const atShareText = (share: Share | null): string =>
+  share ? `at ${phaseShareText(share)}` : 'with unknown impact'
 
 const MOST_SHARES = 4
 
 /** Empty for a full outage. */
 function extentText({ phases }: Pick<Figures, 'phases'>): string {
-  if (phases.every(({ share }) => share.low === EVERYTHING)) return ''
-  if (phases.every(({ share }) => isShareUnknown(share))) return 'impact unknown'
+  if (phases.every(({ share }) => share?.value === EVERYTHING)) return ''
+  if (phases.every(({ share }) => share === null)) return 'impact unknown'
   const shares = phases.map(({ share }) => phaseShareText(share)).filter((each, at, all) => each !== all[at - 1])
   if (shares.length > MOST_SHARES) return 'varying impact'
-  return `${shares.join(', then ')}${phases.some(({ share }) => share.of) ? '' : ' affected'}`
+  return `${shares.join(', then ')}${phases.some(({ share }) => share?.of) ? '' : ' affected'}`
 }
 
-/** A guessed time never becomes a length, and a range is worded as one. */
-function durationText(figures: Figures, now: Ms): string {
-  const { phases } = figures
-  const seen = lengthText(lengthOf(sizeOf(figures, 'seen', now)))
-  if (phases.every(hasExactLength)) return seen
-  const told = seenLength(figures, now)
-  if (told) return told.isPartial || mayBeEarlier(figures) ? `${orMoreText([figures])}${seen}` : seen
-  const [least, most] = [lengthOf(sizeOf(figures, 'least', now)), sizeOf(figures, 'most', now)]
-  const areStated = phases.every((it) =>
-    it.kind === 'timed' ? it.start.isStated && it.end.isStated : it.length.isStated,
-  )
-  if (areStated && most)
-    return least > 0 ? `${lengthText(least)} to ${lengthText(lengthOf(most))}` : `at most ${lengthText(lengthOf(most))}`
-  return least > 0 && phases.every(hasStatedLeast) ? `at least ${lengthText(least)}` : 'an unknown length'
+/** Such as "47 minutes", "at least 20 minutes" or "an unknown length". */
+export function durationText(outage: Sized, now: Ms): string {
+  if (lacksLength(outage)) return 'an unknown length'
+  const seen = lengthText(lengthOf(sizeOf(outage, now)))
+  return outage.phases.every(hasExactLength) && !lacksEnd(outage, now) ? seen : `at least ${seen}`
 }
 
 /** Such as "100 failed events", or "100 failed events until 16:05 and the rest estimated". Empty without a count. */
@@ -137,23 +137,45 @@ export function countedText({ phases, failed, counted }: Figures, clock: Clock):
   const events = plural(failed, 'failed event')
   if (!counted) return events
   if (counted.from === counted.to) return `${events} and the rest estimated`
-  const { startsAt, endsAt } = extentOf({ phases })
-  const from = startsAt < counted.from ? ` from ${clockText(counted.from, clock.zone)}` : ''
-  const until = (endsAt ?? Infinity) > counted.to ? ` until ${clockText(counted.to, clock.zone)}` : ''
+  const from = startOf({ phases }) < counted.from ? ` from ${clockText(counted.from, clock.zone)}` : ''
+  const goesOn = phases.some((phase) => openSpellOf(phase).to > counted.to)
+  const until = goesOn ? ` until ${clockText(counted.to, clock.zone)}` : ''
   return from || until ? `${events}${from}${until} and the rest estimated` : events
 }
 
 /** Such as "47 minutes, yesterday 14:02, 30% of users". */
-export function figuresText(figures: Figures, clock: Clock): string {
+export function figuresText(figures: Figures & Sized, clock: Clock): string {
+  const now = clock.now.epochMilliseconds
   const { phases, counts } = figures
   const [first] = phases
   const time = (first?.kind === 'timed' ? timeText : dayText)(startOf(figures), clock)
-  const start = first?.kind === 'timed' && first.start.low < first.start.high ? `${time} or earlier` : time
+  const start = first?.kind === 'timed' && first.lacksStart ? `${time} or earlier` : time
   const inPhases = phases.length > 1 ? ` in ${phases.length} phases` : ''
-  const times = isRunning(figures)
+  const times = isRunning(figures, now)
     ? [`down since ${start}${inPhases}`]
-    : [durationText(figures, clock.now.epochMilliseconds) + inPhases, start]
+    : [durationText(figures, now) + inPhases, start]
   return compact([...times, extentText(figures), countedText(figures, clock), counts !== 'yes' && counts]).join(', ')
+}
+
+/** Such as "end 08:42 → 08:47". With several phases, it gives all of both figures. */
+export function differenceText(before: Figures & Sized, after: Figures, clock: Clock): string {
+  const whole = `${figuresText(before, clock)} → ${figuresText(after, clock)}`
+  const [old] = before.phases
+  const [next] = after.phases
+  const areSingle = before.phases.length + after.phases.length === 2 && before.counts === after.counts
+  if (!areSingle || old?.kind !== 'timed' || next?.kind !== 'timed' || before.failed !== after.failed) return whole
+  const isOnItsDay = (at: Ms): boolean => dayText(at, clock) === dayText(old.start, clock)
+  const time = (at: Ms): string => (isOnItsDay(at) ? clockText(at, clock.zone) : timeText(at, clock))
+  const valuesOf = ({ start, end, ending, share }: TimedPhase): string[] => [
+    time(start),
+    { known: time(end), unknown: 'unknown', none: 'running' }[ending],
+    share ? phaseShareText(share) : 'unknown',
+  ]
+  const was = valuesOf(old)
+  const changes = valuesOf(next).flatMap((value, at) =>
+    value === was[at] ? [] : `${['start', 'end', 'impact'][at]} ${was[at]} → ${value}`,
+  )
+  return changes.join(', ') || whole
 }
 
 /** What a change does to an incident, with both figures, to follow "Should I". */
@@ -170,11 +192,23 @@ export function revisionText(before: Incident, after: Incident, reader: Reader):
 /** Such as "19:02–23:20 at 100%" or "since 01:00 at 10%". */
 export function phaseText(phase: Phase, clock: Clock): string {
   const share = ` ${atShareText(phase.share)}`
-  if (phase.kind === 'untimed') return `${durationText({ phases: [phase], failed: null, counts: 'yes' }, 0)}${share}`
-  const from = clockText(phase.start.high, clock.zone)
-  if (phase.isRunning || phase.end.high === null) return `${phase.isRunning ? 'since' : 'from'} ${from}${share}`
-  const isNextDay = localOf(phase.end.high, clock.zone).day !== localOf(phase.start.high, clock.zone).day
-  return `${from}–${isNextDay ? timeText(phase.end.high, clock) : clockText(phase.end.high, clock.zone)}${share}`
+  if (phase.kind === 'untimed') return `${durationText({ phases: [phase] }, 0)}${share}`
+  const from = clockText(phase.start, clock.zone)
+  if (isOpen(phase)) return `since ${from}${share}`
+  if (phase.ending === 'unknown') return `from ${from}${share}`
+  const isNextDay = localOf(phase.end, clock.zone).day !== localOf(phase.start, clock.zone).day
+  return `${from}–${isNextDay ? timeText(phase.end, clock) : clockText(phase.end, clock.zone)}${share}`
+}
+
+/** Asks for what an unconfirmed outage lacks. Undefined if it has all its figures. */
+export function questionOn(incident: Incident, now: Ms): string | undefined {
+  if (incident.slo === null) return 'Which service was it?'
+  if (isRunning(incident, now)) return 'Is it over?'
+  const hasLength = incident.phases.every(hasExactLength) && !lacksEnd(incident, now)
+  if (hasLength) return lacksShare(incident) ? 'What percentage of requests failed?' : undefined
+  return lacksShare(incident)
+    ? 'How long did it last, and what percentage of requests failed?'
+    : 'How long did it last?'
 }
 
 /** A row of a list, such as "#3 on checkout: 47 minutes, yesterday 14:02, unconfirmed – database failover". */

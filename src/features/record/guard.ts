@@ -6,14 +6,16 @@ import type { Edit, Figures, Incident, Named, Phase } from '../../store/record.t
 import type { Ms } from '../../store/schema.ts'
 import {
   EVERYTHING,
-  isFailing,
+  isRunning,
+  lacksLength,
   largerShare,
   lengthOf,
   liesWithin,
   mayOverlap,
+  NOTHING,
+  openSpellOf,
   type Spell,
-  sizeOf,
-  widestOf,
+  spellOf,
 } from './size.ts'
 
 /** For a change whose question has shown all of an incident's figures. */
@@ -22,17 +24,23 @@ export const ALL_FIGURES: readonly Named[] = ['start', 'end', 'share', 'failed',
 /** One value by which an outage gets cheaper. */
 interface Lowering {
   readonly value: Named
-  /** Only its worst case gets better, because nobody had stated that value. */
+  /** Nobody had stated that value, so it only counted for a verdict. */
   readonly wasUnknown?: boolean
   /** It's of a phase that is still failing. */
   readonly wasFailing?: boolean
 }
 
-/** A running phase has no end here, so that the time of a comparison doesn't matter. */
-function statedOf(phase: Phase, now: Ms): Spell {
-  const [spell] = sizeOf({ phases: [phase] }, 'certain', now) as [Spell]
-  return phase.kind === 'timed' && phase.isRunning ? { ...spell, to: Infinity } : spell
+/** What people have stated of a phase. A running one has no end here, so that the time of a comparison doesn't matter. */
+function statedOf(phase: Phase, { isLogged }: Incident, now: Ms): Spell {
+  const spell = isRunning({ phases: [phase], isLogged }, now) ? openSpellOf(phase) : spellOf(phase)
+  return phase.share ? spell : { ...spell, share: NOTHING }
 }
+
+/** What a verdict takes a phase for. */
+const fearedOf = (phase: Phase, incident: Incident, now: Ms): Spell =>
+  lacksLength(incident)
+    ? { ...spellOf(phase), to: Infinity }
+    : { ...statedOf(phase, incident, now), share: spellOf(phase).share }
 
 const isSmaller = (a: Spell, b: Spell): boolean => largerShare(a.share, b.share) !== a.share
 const atFullShare = (spell: Spell): Spell => ({ ...spell, share: EVERYTHING })
@@ -58,23 +66,23 @@ function lostInAll(old: readonly Spell[], spells: readonly Spell[]): Named[] {
   return (['end', 'share'] as const).filter((value) => lost[value])
 }
 
-function loweredPhases(before: Figures, after: Figures, now: Ms): Lowering[] {
+function loweredPhases(before: Incident, after: Incident, now: Ms): Lowering[] {
   const areTimed = [...before.phases, ...after.phases].every(({ kind }) => kind === 'timed')
   const parts = areTimed ? before.phases.map((phase) => [phase]) : [before.phases]
   const lowered = parts.flatMap((phases) => {
-    const lostBy = (size: (phase: Phase) => Spell): Named[] => {
-      const old = phases.map(size)
-      const spells = after.phases.map(size)
+    const lostBy = (size: typeof statedOf): Named[] => {
+      const old = phases.map((phase) => size(phase, before, now))
+      const spells = after.phases.map((phase) => size(phase, after, now))
       return areTimed ? old.flatMap((each) => lostOf(each, spells)) : lostInAll(old, spells)
     }
-    const wasFailing = isFailing({ phases }, now)
+    const wasFailing = isRunning({ phases, isLogged: before.isLogged }, now)
     return [
-      ...lostBy((phase) => statedOf(phase, now)).map((value) => ({ value, wasFailing })),
-      ...lostBy(widestOf).map((value) => ({ value, wasFailing, wasUnknown: true })),
+      ...lostBy(statedOf).map((value) => ({ value, wasFailing })),
+      ...lostBy(fearedOf).map((value) => ({ value, wasFailing, wasUnknown: true })),
     ]
   })
   if (!areTimed && !mayOverlap(before, after)) lowered.push({ value: 'start', wasFailing: false })
-  if (isFailing(before, now) && !isFailing(after, now)) lowered.push({ value: 'end', wasFailing: true })
+  if (isRunning(before, now) && !isRunning(after, now)) lowered.push({ value: 'end', wasFailing: true })
   return lowered
 }
 

@@ -71,7 +71,7 @@ export function reachIfTakenUp(incident: Incident, reader: Reader): Reach | unde
   const holdsNobody = slo === null && objective === null && !mayBeOn && !incident.isRemoved && incident.counts === 'yes'
   const isFromOpenChannel = toldIn !== viewer.place && audience !== 'thread' && viewer.open.has(toldIn)
   if (!holdsNobody || !isFromOpenChannel || viewer.here?.visibility === 'unknown') return undefined
-  // Its own channel's SLOs count it already, and in more than their worst case.
+  // Its own channel's SLOs count it already.
   const others = othersHeld(reader, service).filter(({ place }) => place !== toldIn)
   const ids = [UNNAMED, ...others.map(({ id }) => id)]
   return others.length > 0 ? { audience: 'public', mayBeOn: ids.join(' ') } : undefined

@@ -7,13 +7,13 @@ import { ownersOf } from '../../lib/format/owners.ts'
 import { Refusal, unlessRefused } from '../../lib/refusal.ts'
 import { WORKSPACE } from '../../store/audience.ts'
 import { FIELD_NAMES } from '../../store/incident-fields.ts'
-import type { Edit, Figures, Hold, Incident, Line, Suggestion } from '../../store/record.ts'
+import type { BadNews, Edit, Hold, Incident, Line } from '../../store/record.ts'
 import { withDueTarget } from '../../store/revisions.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
 import { findName } from '../../values/slo-names.ts'
+import { isNoCheaper } from './bad-news.ts'
 import { FIELDS } from './line-kinds.ts'
-import { hereOf, type Reader, seesIncident, seesSuggestion, sloOf } from './reader.ts'
-import { isFailing, liesWithin, sizeOf, widestOf } from './size.ts'
+import { hereOf, type Reader, seesIncident, seesNews, sloOf } from './reader.ts'
 import { changesWaiver } from './waiver.ts'
 
 /** The fields that differ between two versions of a row. */
@@ -24,19 +24,6 @@ export function changedFields<T extends object>(before: T, after: T): (keyof T)[
 
 export const changesOnly = <T extends object>(before: T, after: T, fields: readonly (keyof T)[]): boolean =>
   changedFields(before, after).every((name) => fields.includes(name))
-
-/** Whether the new figures spend at least as much at every moment, both for certain and at their most. */
-export function isNoCheaper(before: Figures, after: Figures, now: Ms): boolean {
-  if (before.counts !== 'yes') return true
-  if (after.counts !== 'yes' || (isFailing(before, now) && !isFailing(after, now))) return false
-  // A first count replaces the estimate, and may be lower than that. Other times move a count out of a window.
-  if (before.failed !== null || after.failed !== null)
-    return (after.failed ?? 0) >= (before.failed ?? Infinity) && isDeepStrictEqual(before.phases, after.phases)
-  return (
-    liesWithin(before.phases.map(widestOf), after.phases.map(widestOf)) &&
-    liesWithin(sizeOf(before, 'certain', now), sizeOf(after, 'certain', now))
-  )
-}
 
 const notHere = (what: string, place: string): Refusal =>
   new Refusal('not-here', `${what} belongs to another channel. Change it there.`, '/slo').sendingTo(place)
@@ -127,10 +114,9 @@ function checkIncident({ before, after }: Edit<'incident'>, reader: Reader, hasO
   }
 }
 
-/** Excluding or replanning a logged incident is a decision, and so is **Go ahead**. Saying that a report was no outage isn't. */
+/** Excluding or replanning a logged incident is a decision. Saying that a report was no outage isn't. */
 function isDecision({ before, after }: Edit<'incident'>, edits: readonly Edit[]): boolean {
   if (!after) return false
-  if (after.isWaived && !before?.isWaived) return true
   if (!after.isLogged || after.counts === 'yes' || after.counts === before?.counts) return false
   if (before) return before.isLogged || after.counts === 'excluded'
   const isPartOfLogged = edits.some(
@@ -192,8 +178,7 @@ function checkPostmortem(edit: Edit<'postmortem'>, { viewer }: Reader): void {
 
 /** A guest's report only counts in its own thread, so without one nobody would ever see it. */
 function checkCountsSomewhere({ kind, before, after }: Edit): void {
-  if (before || (kind !== 'incident' && kind !== 'suggestion') || !after || ('isLogged' in after && after.isLogged))
-    return
+  if (before || (kind !== 'incident' && kind !== 'news') || !after || ('isLogged' in after && after.isLogged)) return
   if (after.audience === 'thread' && after.thread === null)
     throw new Refusal(
       'not-here',
@@ -220,8 +205,8 @@ function checkerFor(edits: readonly Edit[], reader: Reader, incidents: readonly 
         return checkDecision(edit, edits, reader)
       case 'line':
         return followsJoin(edit, edits) ? undefined : checkLine(edit, siblings, reader)
-      case 'suggestion':
-        return checkSuggestion(edit, incidents, reader)
+      case 'news':
+        return checkNews(edit, incidents, reader)
       case 'postmortem':
         return checkPostmortem(edit, reader)
     }
@@ -231,7 +216,7 @@ function checkerFor(edits: readonly Edit[], reader: Reader, incidents: readonly 
 
 /**
  * Throws a Refusal unless each edit may be made where the viewer is.
- * @param incidents all those of the reviews and suggestions that the edits touch
+ * @param incidents all those of the reviews and the bad news that the edits touch
  */
 export function checkPlace(edits: readonly Edit[], reader: Reader, incidents: readonly Incident[]): void {
   edits.forEach(checkerFor(edits, reader, incidents))
@@ -248,17 +233,16 @@ export function allowedAmong(edits: readonly Edit[], reader: Reader, incidents: 
   )
 }
 
-/** Whoever may change an incident answers its suggestions, and so does the place that has made one. */
-export const mayAnswerSuggestion = (suggestion: Suggestion, incident: Incident, reader: Reader): boolean =>
-  seesSuggestion(suggestion, incident, reader) &&
-  (suggestion.toldIn === reader.viewer.place || mayWriteIncident(incident, reader))
+/** Whoever may change an incident may drop its bad news, and so may the place where that was told. */
+export const mayDropNews = (news: BadNews, incident: Incident, reader: Reader): boolean =>
+  seesNews(news, incident, reader) && (news.toldIn === reader.viewer.place || mayWriteIncident(incident, reader))
 
-/** Whoever sees an incident may suggest. */
-function checkSuggestion({ before, after }: Edit<'suggestion'>, incidents: readonly Incident[], reader: Reader): void {
-  const suggestion = (before ?? after) as Suggestion
-  const incident = incidents.find(({ id }) => id === suggestion.incident)
-  if (!incident || !seesIncident(incident, reader)) throw notHere('That incident', suggestion.place)
-  if (before && !mayAnswerSuggestion(before, incident, reader)) throw notHere('That suggestion', incident.place)
+/** Whoever sees an incident may tell bad news of it. */
+function checkNews({ before, after }: Edit<'news'>, incidents: readonly Incident[], reader: Reader): void {
+  const news = (before ?? after) as BadNews
+  const incident = incidents.find(({ id }) => id === news.incident)
+  if (!incident || !seesIncident(incident, reader)) throw notHere('That incident', news.place)
+  if (before && !mayDropNews(before, incident, reader)) throw notHere('That report', incident.place)
 }
 
 /** Whoever has raised a Hold in another channel may answer it there. */
@@ -270,7 +254,7 @@ export const isWorkspacesPolicy = ({ kind, before, after }: Edit): boolean =>
 
 function mayChangeSetting(edit: Edit, { viewer }: Reader): boolean {
   const { kind, before, after } = edit
-  // Anybody may hold up another channel's deploys with a report, so they may with a sign of trouble too.
+  // Anybody may hold up another channel's deploys with a report, so they may with a message that wasn't read too.
   if (kind === 'hold' && (before === null || mayAnswerHold(before, viewer.place))) return true
   if (isWorkspacesPolicy(edit)) return true
   const isDecision = kind === 'override' || kind === 'sharing'
@@ -284,7 +268,7 @@ function onlyEnlarges({ before, after }: Edit<'incident'>, now: Ms): boolean {
   if (!before || before.isRemoved) return after.counts === 'yes'
   const isKept = !after.isRemoved && after.slo === before.slo && after.service === before.service
   const isAsWidelySeen = after.isLogged || (!before.isLogged && after.audience === before.audience)
-  if (!isKept || !isAsWidelySeen || (after.isWaived && !before.isWaived)) return false
+  if (!isKept || !isAsWidelySeen) return false
   if (before.counts === 'yes') return isNoCheaper(before, after, now)
   // Planned and excluded time is left out of a measured budget, so all of it is a decision.
   return after.counts === before.counts && changesOnly(before, after, [...OF_OUTAGE, 'note', 'expiresAt'])
@@ -326,7 +310,7 @@ export function needsMember(edit: Edit, reader: Reader): boolean {
       const { before, after } = edit
       return (after?.minimum ?? -1) < (before?.minimum ?? Infinity) || after?.text !== before?.text
     }
-    case 'suggestion':
+    case 'news':
     case 'hold':
       return edit.before !== null
     case 'line':

@@ -3,7 +3,7 @@
 import { type RawBuilder, sql } from 'kysely'
 import { type Audience, openPlacesOf, readableIn } from '../../store/audience.ts'
 import { prepared } from '../../store/prepared.ts'
-import type { Entry, Hold, Incident, Line, Override, Suggestion } from '../../store/record.ts'
+import type { BadNews, Entry, Hold, Incident, Line, Override } from '../../store/record.ts'
 import { contains, IS_APART } from '../../store/record-rows.ts'
 import type { Db, InPlace, Ms, PolicyRow, SloRow } from '../../store/schema.ts'
 import { decode, type RowOf, type Stored, TABLES, type TableKind, untyped } from './tables.ts'
@@ -124,7 +124,7 @@ export function recordQueries(db: Db) {
       where workspace = ${workspace} and places.place = parts.place and visibility = 'public'`.execute(db)
     return rows.map(partOf)
   }
-  const suggestions = prepared(db, (workspace: string) => select('suggestion', workspace))
+  const badNews = prepared(db, (workspace: string) => select('news', workspace))
   const unsettled = prepared(db, (workspace: string) =>
     select('incident', workspace).where(sql<boolean>`audience = 'unknown' and is_logged = 0 and is_removed = 0`),
   )
@@ -164,11 +164,11 @@ export function recordQueries(db: Db) {
     /** The ids of the reviews that began in a channel, outside its private threads. */
     reviewsOf: async (workspace: string, place: string): Promise<string[]> =>
       (await reviewIds(workspace, place)).map(({ id }) => id as string),
-    /** A workspace has few, since each waits for an answer. */
-    suggestions: async (workspace: string): Promise<Suggestion[]> => decode('suggestion', await suggestions(workspace)),
+    /** A workspace has little, since it waits for an answer. */
+    badNews: async (workspace: string): Promise<BadNews[]> => decode('news', await badNews(workspace)),
     /** Those that were told in a channel which the platform hasn't described yet. */
     unsettled: async (workspace: string): Promise<Incident[]> => decode('incident', await unsettled(workspace)),
-    /** The latest first, since its answer also settles the earlier signs of trouble. */
+    /** The latest first. */
     holds: async (workspace: string, now: Ms): Promise<Hold[]> => decode('hold', await holds(workspace, now)),
     overrides: async (workspace: string, now: Ms): Promise<Override[]> =>
       decode('override', await overrides(workspace, now)),

@@ -1,7 +1,7 @@
 // Plans a change again if somebody else's was saved first, on this replica or another. So neither is lost, and no outage is added twice.
 
 import { Refusal } from '../../lib/refusal.ts'
-import type { Edit, Entry, Incident, Line, Suggestion } from '../../store/record.ts'
+import type { BadNews, Edit, Entry, Incident, Line } from '../../store/record.ts'
 import type { Reader } from './reader.ts'
 import { mayOverlap } from './size.ts'
 
@@ -21,8 +21,8 @@ export function mayRepeat(edit: Edit, { kind, after: saved }: Entry): boolean {
   switch (edit.kind) {
     case 'incident':
       return mayBeSame(edit.after, saved as Incident)
-    case 'suggestion':
-      return edit.after.incident === (saved as Suggestion).incident
+    case 'news':
+      return edit.after.incident === (saved as BadNews).incident
     case 'line':
       return edit.after.review === (saved as Line).review
     default:

@@ -7,16 +7,16 @@ import type { Context } from '../../core/context.ts'
 import type { Audience } from '../../store/audience.ts'
 import { cardQueue } from '../../store/card-queue.ts'
 import { placeStates } from '../../store/place-states.ts'
-import type { Incident, Line, Origin, Review, Suggestion } from '../../store/record.ts'
+import type { BadNews, Incident, Line, Origin, Review } from '../../store/record.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
 import type { Store } from '../../store/store.ts'
 import { clockOf } from '../../values/asker-zone.ts'
 import { slosCalled } from '../../values/slo-names.ts'
 import type { Clock } from '../../values/types.ts'
+import { inStepWith, isWorse } from './bad-news.ts'
 import { countsOn, reaches } from './counts-on.ts'
 import { type Filter, type RecordQueries, recordQueries } from './queries.ts'
-import { liesWithin, startOf, widestOf } from './size.ts'
-import { rebased } from './suggested.ts'
+import { liesWithin, openSpellOf, startOf } from './size.ts'
 import { placesOfNamesakes, readableBy } from './visible-slos.ts'
 
 export type ReadContext = Pick<
@@ -75,7 +75,7 @@ function seesTold(origin: Origin, slo: SloRow | undefined, viewer: Viewer): bool
     : mayRead(viewer, { place: toldIn })
 }
 
-/** A guest has told it, so it only counts in the worst case, and can't stand for a member's report. */
+/** A guest has told it, so it only bears on a verdict, and can't stand for a member's report. */
 export const isGuests = ({ toldBy, isLogged }: Incident): boolean => toldBy === 'guest' && !isLogged
 
 /** Whoever sees an SLO gets the figures of an outage without one that counts on it. */
@@ -118,8 +118,8 @@ export function withReadableWords(incident: Incident, reader: Reader): Incident 
 export const asSeen = (incidents: readonly Incident[], reader: Reader): Incident[] =>
   inOrder(incidents.filter((each) => seesIncident(each, reader)).map((each) => withReadableWords(each, reader)))
 
-export const seesSuggestion = (suggestion: Suggestion, incident: Incident, reader: Reader): boolean =>
-  seesTold(suggestion, sloOf(incident, reader), reader.viewer)
+export const seesNews = (news: BadNews, incident: Incident, reader: Reader): boolean =>
+  seesTold(news, sloOf(incident, reader), reader.viewer)
 
 /** By their starts. Of two that start together, the one that was told first comes first. */
 export const inOrder = (incidents: readonly Incident[]): Incident[] =>
@@ -145,13 +145,16 @@ export async function incidentsOn(reader: Reader, slos: readonly SloRow[], from:
   return asSeen(all.filter(mayLieOnOne), reader)
 }
 
-/** The suggestions for these incidents, the latest last. Each has the figures that its Yes would give the incident now. */
-export async function suggestionsFor(reader: Reader, incidents: readonly Incident[]): Promise<Suggestion[]> {
-  const all = incidents.length > 0 ? await reader.queries.suggestions(reader.workspace) : []
+/** The bad news that these incidents haven't caught up with, the latest last. */
+export async function badNewsFor(reader: Reader, incidents: readonly Incident[]): Promise<BadNews[]> {
+  const { queries, workspace, now } = reader
+  const all = incidents.length > 0 ? await queries.badNews(workspace) : []
   const byId = new Map(all.length > 0 ? incidents.map((each) => [each.id, each]) : [])
-  const seen = all.flatMap((suggestion) => {
-    const incident = byId.get(suggestion.incident)
-    return incident && seesSuggestion(suggestion, incident, reader) ? rebased(suggestion, incident, reader.now) : []
+  const seen = all.flatMap((stored) => {
+    const incident = byId.get(stored.incident)
+    if (!incident || !seesNews(stored, incident, reader)) return []
+    const news = inStepWith(incident, stored, now)
+    return isWorse(news, incident, now) ? news : []
   })
   return seen.sort((a, b) => a.toldAt - b.toldAt)
 }
@@ -202,9 +205,9 @@ export async function loadFollowed(reader: Reader, id: string): Promise<SeenRevi
   const [gone] = await findIncidents(reader, { review: id, isRemoved: true })
   const slo = gone && sloOf(gone, reader)
   if (!slo) return seen
-  const spells = gone.phases.map(widestOf)
+  const spells = gone.phases.map(openSpellOf)
   const near = await incidentsOn(reader, [slo], startOf(gone), startOf(gone) + 1)
-  const kept = near.find(({ phases }) => phases.length > 1 && liesWithin(spells, phases.map(widestOf)))
+  const kept = near.find(({ phases }) => phases.length > 1 && liesWithin(spells, phases.map(openSpellOf)))
   return kept ? loadReview(reader, kept.review) : seen
 }
 

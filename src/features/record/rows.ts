@@ -8,9 +8,9 @@ import { NO_FIELDS } from '../../store/incident-fields.ts'
 import type { Edit, Figures, Incident, Line, Named, Origin, Review, RowKind, Rows } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { DAY_MS } from '../../values/time.ts'
+import { figuresOnly } from './phases.ts'
 import { hereOf, type Reader } from './reader.ts'
 import { extentOf } from './size.ts'
-import { figuresOnly } from './suggested.ts'
 
 /** Short enough for a button. */
 export const newId = (): string => randomBytes(9).toString('base64url')
@@ -72,23 +72,21 @@ export const newIncident = (given: Given, { workspace, viewer }: Reader): Incide
   note: '',
   isLogged: false,
   isRemoved: false,
-  isWaived: false,
   expiresAt: null,
   remindAt: null,
   ...extentOf(given),
   ...given,
 })
 
-/** The edit that suggests other figures for an incident. */
-export function suggesting(incident: Incident, figures: Figures, origin: Origin): Edit {
+/** The edit that keeps bad news about an incident. */
+export function addedNews(incident: Incident, figures: Figures, origin: Origin): Edit {
   const { toldIn, thread, audience, toldBy, author, toldAt } = origin
-  return added('suggestion', {
+  return added('news', {
     workspace: incident.workspace,
     place: toldIn,
     id: newId(),
     incident: incident.id,
     ...figuresOnly(figures),
-    basis: figuresOnly(incident),
     toldIn,
     thread,
     audience,

@@ -19,18 +19,16 @@ const levelOf = ({ severity }: Incident): number => SEVERE.get(severity) ?? Infi
 const termsOf = ({ slo, severity, phases, failed }: Incident): unknown[] => [slo, severity, phases, failed]
 
 /** Its time, weighed by its share. */
-function weightOf(incident: Incident, taken: 'seen' | 'most', now: Ms): number {
-  const weights = sizeOf(incident, taken, now)?.map(({ from, to, share }) => (to - from) * toNumber(shareRatio(share)))
-  return weights?.reduce((total, weight) => total + weight, 0) ?? Infinity
-}
+const weightOf = (incident: Incident, now: Ms): number =>
+  sizeOf(incident, now).reduce((total, { from, to, share }) => total + (to - from) * toNumber(shareRatio(share)), 0)
 
 /** Nobody knew the size of an outage that was still running, so its end counts as growth. */
 export function outgrowsWaiver(before: Incident, after: Incident, now: Ms): boolean {
   if (!before.postmortemWaiver) return false
   if (levelOf(after) < levelOf(before) || after.slo !== before.slo) return true
-  if (isRunning(before)) return !isRunning(after)
-  const hasGrown = (taken: 'seen' | 'most'): boolean => weightOf(after, taken, now) > weightOf(before, taken, now)
-  return hasGrown('seen') || hasGrown('most') || (after.failed ?? 0) > (before.failed ?? 0)
+  if (isRunning(before, now)) return !isRunning(after, now)
+  const hasGrown = isRunning(after, now) || weightOf(after, now) > weightOf(before, now)
+  return hasGrown || (after.failed ?? 0) > (before.failed ?? 0)
 }
 
 /** Somebody has decided that. One that lapses with other figures is no decision. */

@@ -40,8 +40,6 @@ function actOfIncident({ before, after }: Edit<'incident'>): string {
     return after.counts === 'excluded' ? 'exclude' : 'include'
   if (after.isLogged && !before?.isLogged) return 'log'
   if (before && changesWaiver({ before, after })) return after.postmortemWaiver ? 'waive' : 'unwaive'
-  if (before && before.isWaived !== after.isWaived && isDeepStrictEqual(before.phases, after.phases))
-    return after.isWaived ? 'go-ahead' : 'hold'
   return before ? 'edit' : 'report'
 }
 
@@ -60,7 +58,7 @@ export function actOf(edit: Edit): string {
   if (kind === 'override') return after ? 'override' : 'end-override'
   if (kind === 'sharing') return actOfSharing(edit)
   if (kind === 'hold') return after ? 'hold' : 'go-ahead'
-  if (kind === 'suggestion') return after ? 'suggest' : 'settle'
+  if (kind === 'news') return after ? 'suggest' : 'settle'
   return kind
 }
 

@@ -8,7 +8,7 @@ import { yesOrNo } from '../../values/choice.ts'
 import { importReceipt, unimportReceipt } from '../imports/receipts.ts'
 import { mutedReceipt } from '../incidents/actions/reminders.ts'
 import { trackerReceipt } from '../incidents/actions/tracker.ts'
-import { fieldsReceipt, suggestionReceipt } from '../incidents/edit.ts'
+import { fieldsReceipt, newsReceipt } from '../incidents/edit.ts'
 import { holdReceipt } from '../incidents/holds.ts'
 import { joinedReviewsReceipt } from '../incidents/join.ts'
 import { linesReceipt } from '../incidents/lines/receipt.ts'
@@ -33,7 +33,7 @@ const RECEIPTS: Readonly<Record<string, Receipt>> = {
   'delete-review': deletionReceipt,
   'join-reviews': joinedReviewsReceipt,
   incident: incidentReceipt,
-  suggestion: suggestionReceipt,
+  news: newsReceipt,
   review: fieldsReceipt,
   line: linesReceipt,
   slo: sloReceipt,

@@ -5,7 +5,6 @@ import { write } from '../../assistant/drafts/write.ts'
 import { catchUp } from '../../assistant/talk/catch-up.ts'
 import { watch } from '../../assistant/watching/order.ts'
 import { tidy } from '../../assistant/watching/past/tidy.ts'
-import { settle } from '../../assistant/watching/settle.ts'
 import type { Command } from '../../core/command.ts'
 import { burns } from '../burns/burns.ts'
 import { logDocument } from '../imports/documents/log.ts'
@@ -16,6 +15,7 @@ import { listActions, myActions } from '../incidents/actions/list.ts'
 import { remind } from '../incidents/actions/remind-now.ts'
 import { reminders } from '../incidents/actions/reminders.ts'
 import { tracker } from '../incidents/actions/tracker.ts'
+import { settle } from '../incidents/all-clear.ts'
 import { edit } from '../incidents/edit.ts'
 import { end } from '../incidents/end.ts'
 import { exclude, include } from '../incidents/exclude.ts'
@@ -36,6 +36,7 @@ import { linesWithoutIncident } from '../incidents/lines/without-incident.ts'
 import { confirm } from '../incidents/log/confirm.ts'
 import { log } from '../incidents/log/log.ts'
 import { tell } from '../incidents/log/tell.ts'
+import { dropNews, takeFigures } from '../incidents/other-figures.ts'
 import { keepTimeline } from '../incidents/paste/keep.ts'
 import { dropPostmortem, postmortems } from '../incidents/postmortem/list.ts'
 import { waive } from '../incidents/postmortem/waive.ts'
@@ -44,7 +45,6 @@ import { whatIf } from '../incidents/questions/what-if.ts'
 import { deleteReview, moveOn, remove, startOver } from '../incidents/remove.ts'
 import { sameAs } from '../incidents/same.ts'
 import { share } from '../incidents/sharing/command.ts'
-import { answerSuggestion } from '../incidents/suggestions.ts'
 import { breakdown } from '../incidents/views/breakdown.ts'
 import { graph } from '../incidents/views/graph.ts'
 import { postmortem } from '../incidents/views/postmortem.ts'
@@ -148,7 +148,8 @@ export const SUBCOMMANDS: Command['subcommands'] = {
   'log-form': logForm,
   same: sameAs,
   'send-form': sendForm,
-  'answer-suggestion': answerSuggestion,
+  'take-figures': takeFigures,
+  'drop-news': dropNews,
   'answer-hold': answerHold,
   tidy,
   settle,

@@ -1,4 +1,4 @@
-// Writes a budget as the JSON of an answer. Its plain fields are those of the logged incidents, and `unconfirmed` has the other cases.
+// Writes a budget as the JSON of an answer. Its plain fields are those of the logged incidents, and `unconfirmed` has what the other outages add.
 
 import { z } from 'zod'
 import { div, most, mul, ONE, type Ratio, ratio, sign, sub, toNumber, ZERO } from '../../lib/math/rational.ts'
@@ -7,10 +7,17 @@ import type { Ms } from '../../store/schema.ts'
 import type { Period } from '../../values/budget-period.ts'
 import { isoText } from '../../values/time-text.ts'
 import { incidentFields, incidentJson } from '../record/describe.ts'
-import { doubtText, isDoubt } from '../record/doubts.ts'
-import { questionOn } from '../record/seen.ts'
-import { isExact, isRunning, sizeOf } from '../record/size.ts'
-import { type Budget, incidentCosts, isUntracked, leftAfter, overWholePeriod, uptimeOf, withData } from './budget.ts'
+import { isRunning, sizeOf } from '../record/size.ts'
+import {
+  type Budget,
+  incidentCosts,
+  isMet,
+  isUntracked,
+  leftAfter,
+  overWholePeriod,
+  uptimeOf,
+  withData,
+} from './budget.ts'
 import { hasEstimatedEvents } from './budget-text.ts'
 import { countsRequests } from './measured/measure.ts'
 import { countedSeconds, targetAsRatio } from './objective.ts'
@@ -25,14 +32,10 @@ export const balanceFields = z.strictObject({
   unconfirmed: z
     .strictObject({
       count: z.number(),
-      bestRemainingSeconds: z.number(),
       remainingSeconds: z.number(),
-      estimatedRemainingSeconds: orNull,
       worstRemainingSeconds: orNull,
     })
     .optional(),
-  /** The open questions that may still change an outage's figures. */
-  doubts: z.array(z.strictObject({ incident: z.number().optional(), text: z.string() })).optional(),
   basis: z.literal('events').optional(),
   budgetEvents: z.number().optional(),
   badEvents: z.number().optional(),
@@ -115,39 +118,19 @@ function eventFields(budget: Budget, spent: Ratio): Partial<BalanceJson> {
   }
 }
 
-/** An unconfirmed outage has none if its figures are exact, and nobody has said otherwise. */
-function doubtsJson({ incidents, unconfirmed, suggestions }: Budget): NonNullable<BalanceJson['doubts']> {
-  const vague = unconfirmed.filter(({ phases }) => !phases.every(isExact))
-  const lacking = vague.map((each) => ({ incident: each.number, text: questionOn(each) ?? 'What are its figures?' }))
-  const numbers = new Map(incidents.map(({ id, number }) => [id, number]))
-  const disputed = suggestions.map((each) => ({
-    incident: numbers.get(each.incident) ?? 0,
-    text: `Should ${isDoubt(each) ? doubtText([each]) : 'the suggested figures'} change it?`,
-  }))
-  return [...lacking, ...disputed].slice(-MOST_LISTED)
-}
-
 export function balanceJson(budget: Budget, spent = budget.spent.logged): BalanceJson {
   if (budget.problem) return { budgetSeconds: null, spentSeconds: null, remainingSeconds: null }
-  const { least, seen, estimate, most: worst } = budget.spent
+  const { seen, feared } = budget.spent
   const left = (after: Ratio): number => toNumber(leftAfter(budget, after))
-  const count = budget.unconfirmed.length + budget.suggestions.length + budget.unseen.length
-  const doubts = count > 0 ? doubtsJson(budget) : []
+  const count = budget.unconfirmed.length + budget.badNews.length + budget.unseen.length
   return {
     budgetSeconds: toNumber(budget.allowed),
     spentSeconds: toNumber(spent),
     remainingSeconds: left(spent),
     ...eventFields(budget, spent),
     ...(count > 0 && {
-      unconfirmed: {
-        count,
-        bestRemainingSeconds: left(least),
-        remainingSeconds: left(seen),
-        estimatedRemainingSeconds: estimate ? left(estimate) : null,
-        worstRemainingSeconds: worst ? left(worst) : null,
-      },
+      unconfirmed: { count, remainingSeconds: left(seen), worstRemainingSeconds: feared ? left(feared) : null },
     }),
-    ...(doubts.length > 0 && { doubts }),
   }
 }
 
@@ -158,8 +141,8 @@ export const shareOfBudget = (
 
 /** When an incident is out of a rolling window. Undefined if it's running, or the window doesn't roll. */
 export function leavesAt(incident: Incident, { from, to, kind }: Period, now: Ms): Ms | undefined {
-  const last = sizeOf(incident, 'seen', now).at(-1)
-  if (!last || kind === 'calendar' || isRunning(incident)) return undefined
+  const last = sizeOf(incident, now).at(-1)
+  if (!last || kind === 'calendar' || isRunning(incident, now)) return undefined
   return (last.isTimed ? last.to : last.from) + to - from
 }
 
@@ -175,14 +158,6 @@ function listedJson(budget: Budget, incidents: readonly Incident[]): z.infer<typ
       ...(leaves !== undefined && { leaves: isoText(leaves) }),
     }
   })
-}
-
-/** It counts whatever is unconfirmed, and is null if that could go either way. */
-function isMet(budget: Budget): boolean | null {
-  if (isUntracked(budget)) return null
-  const { certain, most: worst } = budget.spent
-  if (sign(leftAfter(budget, certain)) < 0) return false
-  return worst && sign(leftAfter(budget, worst)) >= 0 ? true : null
 }
 
 /** Where a budget's figures come from. */
@@ -221,7 +196,7 @@ export function budgetJson(budget: Budget, taken: 'logged' | 'seen' = 'logged'):
     remainingRatio: shareOfBudget(budget, left),
     availability: isUntracked(budget) ? null : toNumber(most(ZERO, sub(ONE, div(spent, whole)))),
     uptime: isUntracked(budget) ? null : toNumber(uptimeOf(budget, spent)),
-    met: isMet(budget),
+    met: isUntracked(budget) ? null : (isMet(budget) ?? null),
     incidents: listedJson(
       budget,
       budget.incidents.filter(({ isLogged }) => isLogged || taken === 'seen'),

@@ -1,27 +1,17 @@
-// Works out an SLO's budget for a period: what the logged incidents spend, and the cases with whatever is unconfirmed.
+// Works out an SLO's budget for a period: what the logged incidents spend, and what the unconfirmed outages add.
 
-import { div, most, ONE, type Ratio, ratio, sub, sum, ZERO } from '../../lib/math/rational.ts'
-import type { Figures, Incident, Suggestion } from '../../store/record.ts'
+import { compare, div, most, ONE, type Ratio, ratio, sub, ZERO } from '../../lib/math/rational.ts'
+import type { BadNews, Figures, Incident } from '../../store/record.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
 import type { Period } from '../../values/budget-period.ts'
 import { countedBetween, countedLength, isInMaintenance } from '../../values/hours/counted.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { budgetOf } from '../budgets/math/error-budget.ts'
 import { NoData } from '../prometheus/client.ts'
-import { asDecidedFor, countsOn } from '../record/counts-on.ts'
-import { incidentsOn, type Reader, suggestionsFor } from '../record/reader.ts'
-import {
-  type Case,
-  extentOf,
-  isExact,
-  isFailing,
-  isRunning,
-  mayOverlap,
-  type Sized,
-  sizeOf,
-  widestOf,
-} from '../record/size.ts'
-import { outcomesOf } from '../record/suggested.ts'
+import { asOutage } from '../record/bad-news.ts'
+import { countsOn } from '../record/counts-on.ts'
+import { badNewsFor, incidentsOn, type Reader } from '../record/reader.ts'
+import { hasSize, isExact, isRunning, lacksLength, mayOverlap, type Sized, sizeOf, startOf } from '../record/size.ts'
 import { type Account, asMeasured, costsOf, type Ledger, type Spent, spentBy, touches } from './ledger.ts'
 import { type Measured, measure } from './measured/measure.ts'
 import { BRIEF_WAIT_MS, loadSeries, type Problem, type Series } from './measured/series.ts'
@@ -34,7 +24,7 @@ export interface Basis {
   readonly period: Period
   /** In order, also planned and excluded ones. */
   readonly incidents: readonly Incident[]
-  readonly suggestions: readonly Suggestion[]
+  readonly badNews: readonly BadNews[]
   readonly now: Ms
   /** A connected SLO needs this, for at least its period. */
   readonly series?: Series | Problem | undefined
@@ -51,21 +41,22 @@ export interface Budget extends Basis, Ledger {
   readonly spent: Spent
   /** The counted incidents that aren't logged. */
   readonly unconfirmed: readonly Incident[]
+  /** Those of them that `spent.seen` has. */
+  readonly sized: readonly Incident[]
   /** A model's older findings without an SLO, which are only mentioned. */
   readonly lapsed: readonly Incident[]
   readonly measured?: Measured | undefined
-  /** The logged incidents that only the worst case has, because Prometheus doesn't show them. */
+  /** The logged incidents that only bear on a verdict, because Prometheus doesn't show them. */
   readonly unseen: readonly Incident[]
   /** Why it has no figures, as a sentence. Anything may have been spent then. */
   readonly problem?: string | undefined
 }
 
-export function accountOf(outage: Figures & Sized, taken: 'certain' | 'least' | 'seen', now: Ms): Account
-export function accountOf(outage: Figures & Sized, taken: Case, now: Ms): Account | undefined
-export function accountOf(outage: Figures & Sized, taken: Case, now: Ms): Account | undefined {
-  const spells = sizeOf(outage, taken, now)
-  return spells && { spells, failed: outage.failed, counted: outage.counted }
-}
+export const accountOf = (outage: Figures & Sized, now: Ms): Account => ({
+  spells: sizeOf(outage, now),
+  failed: outage.failed,
+  counted: outage.counted,
+})
 
 /** Nobody has said what it was on. */
 export const isOnAnySlo = ({ slo, service }: Incident): boolean => slo === null && service === null
@@ -74,13 +65,12 @@ export const isOnAnySlo = ({ slo, service }: Incident): boolean => slo === null 
 const hasLapsed = (incident: Incident, now: Ms): boolean =>
   isOnAnySlo(incident) &&
   incident.toldBy === 'model' &&
-  !isRunning(incident) &&
-  now - Math.max(incident.toldAt, ...sizeOf(incident, 'least', now).map(({ to }) => to)) > DAY_MS
+  now - Math.max(incident.toldAt, ...sizeOf(incident, now).map(({ to }) => to)) > DAY_MS
 
 /** Whether an outage began in the maintenance window that is still going on. */
 export function staysInMaintenance(outage: Figures, { schedule }: Period, now: Ms): boolean {
-  const hasStatedStart = outage.phases.every((phase) => phase.kind === 'timed' && phase.start.isStated)
-  return Boolean(schedule && hasStatedStart && isInMaintenance({ from: extentOf(outage).startsAt, to: now, schedule }))
+  const hasStatedStart = outage.phases.every((phase) => phase.kind === 'timed' && !phase.lacksStart)
+  return Boolean(schedule && hasStatedStart && isInMaintenance({ from: startOf(outage), to: now, schedule }))
 }
 
 const isUntimed = ({ phases }: Figures): boolean => phases.some(({ kind }) => kind === 'untimed')
@@ -91,91 +81,60 @@ function mayRepeat(incident: Incident, others: readonly Incident[], { traffic }:
   return others.some((other) => (addsUp(incident) || addsUp(other)) && mayOverlap(incident, other))
 }
 
-/** The most that some incidents spend, each with the accounts of all its versions. Undefined if one has no bound. */
-function worstOf(incidents: readonly (readonly (Account | undefined)[])[], ledger: Ledger): Ratio | undefined {
-  const addsUp = ({ spells, failed }: Account): boolean =>
-    (ledger.traffic !== undefined && failed !== null) || spells.some(({ isTimed }) => !isTimed)
-  const together: Account[] = []
-  const apart: Ratio[] = []
-  for (const versions of incidents) {
-    if (!versions.every((each) => each !== undefined)) return undefined
-    if (versions.length < 2 || !versions.some(addsUp)) {
-      together.push(...versions)
-      continue
-    }
-    // The costliest is charged in full. If it hid behind another outage, a suggestion could lower the worst case.
-    const timed = versions.filter((each) => !addsUp(each))
-    const costs = versions.filter(addsUp).map((each) => spentBy([each], ledger))
-    apart.push(costs.reduce((a, b) => most(a, b), spentBy(timed, ledger)))
-  }
-  return sum([spentBy(together, ledger), ...apart])
-}
+/** Each piece of bad news as an outage with its incident's number. */
+export const newsAsOutages = ({ incidents, badNews }: Pick<Basis, 'incidents' | 'badNews'>): Incident[] =>
+  badNews.flatMap((news) => incidents.filter(({ id }) => id === news.incident).map((each) => asOutage(news, each)))
 
-function totalOf(accounts: readonly (readonly Account[] | Account | undefined)[], ledger: Ledger): Ratio | undefined {
-  return accounts.every((each) => each !== undefined) ? spentBy(accounts.flat(), ledger) : undefined
-}
-
-function spentIn({ incidents, suggestions, now, slo }: Basis, unconfirmed: readonly Incident[], ledger: Ledger): Spent {
+/** The unconfirmed outages that a budget counts. A guest's figures may be wrong, and one that nobody has placed may be another SLO's. */
+function findSized({ incidents, slo }: Basis, unconfirmed: readonly Incident[], ledger: Ledger): Incident[] {
   const logged = incidents.filter(({ isLogged, counts }) => isLogged && counts === 'yes')
-  const accounts = logged.map((each) => accountOf(each, 'seen', now))
-  const total = spentBy(accounts, ledger)
-  if (unconfirmed.length + suggestions.length === 0)
-    return { logged: total, certain: total, least: total, seen: total, estimate: total, most: total, forDeploy: total }
+  const isOnIt = (each: Incident): boolean => slo.id === '' || !(isOnAnySlo(each) || each.mayBeOn?.includes(slo.id))
+  const own = unconfirmed.filter((each) => isOnIt(each) && each.toldBy !== 'guest' && hasSize(each))
+  return own.filter((each, at) => !mayRepeat(each, [...logged, ...own.slice(0, at)], ledger))
+}
 
-  // What has only been passed on to this SLO may not be on it at all.
-  const isOnIt = (each: Incident): boolean => !isOnAnySlo(each) && !each.mayBeOn?.includes(slo.id)
-  const own = unconfirmed.filter((each) => slo.id === '' || isOnIt(each))
-  const distinct = own.filter((each, at) => !mayRepeat(each, [...logged, ...own.slice(0, at)], ledger))
-  // A guest's figures may be wrong, and a length without a time of day may lie outside the hours.
-  const firm = distinct.filter((each) => each.toldBy !== 'guest' && !(ledger.period.schedule && isUntimed(each)))
-  const withLogged = (some: readonly Incident[], taken: 'certain' | 'least' | 'seen'): Ratio =>
-    spentBy([...accounts, ...some.map((each) => accountOf(each, taken, now))], ledger)
+/** Whether an outage has no length that could bound its cost. A count of failed events does as well. */
+export const isUnbounded = (outage: Incident, { traffic, period }: Ledger, now: Ms): boolean =>
+  lacksLength(outage) && !(traffic && outage.failed !== null) && !staysInMaintenance(outage, period, now)
 
-  const byIncident = Map.groupBy(suggestions, ({ incident }) => incident)
-  const versionsOf = (each: Incident): (Account | undefined)[] =>
-    outcomesOf(each, byIncident.get(each.id) ?? [], now)
-      ?.filter(({ counts }) => counts === 'yes')
-      .map((version) => accountOf(version, staysInMaintenance(version, ledger.period, now) ? 'seen' : 'most', now)) ?? [
-      undefined,
-    ]
-  const waivedOf = (each: Incident): (Account | undefined)[] =>
-    each.isWaived && each.counts === 'yes' && !byIncident.has(each.id)
-      ? [accountOf(each, 'certain', now)]
-      : versionsOf(each)
-  const seen = withLogged(distinct, 'seen')
-  const estimate = totalOf([accounts, ...distinct.map((each) => accountOf(each, 'estimate', now))], ledger)
-  // A count is spread over its outage's time, so at the edge of a period its longest version has the least inside.
-  const widest = worstOf(incidents.map(versionsOf), ledger)
-  const worst = widest && most(widest, most(seen, estimate ?? ZERO))
-  return {
-    logged: total,
-    certain: withLogged(firm, 'certain'),
-    least: withLogged(firm, 'least'),
-    seen,
-    estimate,
-    most: worst,
-    forDeploy: incidents.some(({ isWaived }) => isWaived) ? worstOf(incidents.map(waivedOf), ledger) : worst,
+/** What all of a budget's outages spend, each by the costlier of its own figures and its bad news. */
+export function fearedIn(basis: Pick<Basis, 'incidents' | 'badNews' | 'now'>, ledger: Ledger): Ratio | undefined {
+  const { now } = basis
+  const counted = basis.incidents.filter(({ counts }) => counts === 'yes')
+  const news = newsAsOutages(basis)
+  if ([...counted, ...news].some((each) => isUnbounded(each, ledger, now))) return undefined
+  let accounts = new Map(counted.map((each) => [each.id, accountOf(each, now)]))
+  let feared = spentBy([...accounts.values()], ledger)
+  for (const outage of news) {
+    const updated = new Map(accounts).set(outage.id, accountOf(outage, now))
+    const spent = spentBy([...updated.values()], ledger)
+    if (compare(spent, feared) <= 0) continue
+    accounts = updated
+    feared = spent
   }
+  return feared
+}
+
+function spentIn(budget: Omit<Budget, 'spent'>): Spent {
+  const { incidents, unconfirmed, sized, badNews, now } = budget
+  const accounts = incidents
+    .filter(({ isLogged, counts }) => isLogged && counts === 'yes')
+    .map((each) => accountOf(each, now))
+  const logged = spentBy(accounts, budget)
+  if (unconfirmed.length + badNews.length === 0) return { logged, seen: logged, feared: logged }
+  const seen = spentBy([...accounts, ...sized.map((each) => accountOf(each, now))], budget)
+  return { logged, seen, feared: fearedIn(budget, budget) }
 }
 
 /** Whether an outage may have been in a period. */
 export function mayTouch(outage: Figures & Sized, period: Period, now: Ms): boolean {
   // An outage without an all-clear holds deploys, even if a new month has begun since its last sign.
-  if (period.from <= now && now <= period.to && outage.counts === 'yes' && isFailing(outage, now)) return true
-  const spells = sizeOf(outage, 'most', now) ?? outage.phases.map(widestOf)
-  return spells.some((spell) => touches(spell, period))
+  if (period.from <= now && now <= period.to && outage.counts === 'yes' && isRunning(outage, now)) return true
+  return sizeOf(outage, now).some((spell) => touches(spell, period))
 }
 
 const NOT_READ: Problem = { problem: "I haven't asked Prometheus for that time." }
-const UNKNOWN: Spent = {
-  logged: ZERO,
-  certain: ZERO,
-  least: ZERO,
-  seen: ZERO,
-  estimate: undefined,
-  most: undefined,
-  forDeploy: undefined,
-}
+const UNKNOWN: Spent = { logged: ZERO, seen: ZERO, feared: undefined }
 
 function withMeasurement(budget: Budget, series: Series | Problem): Budget {
   const { slo, target, withTimeToCome = false } = budget
@@ -191,29 +150,30 @@ export function computeBudget(given: Basis): Budget {
   const { slo, now } = given
   const period = withSchedule(slo, given.period, now)
   const ledger = { period, traffic: periodTraffic(slo, period, now) }
-  const suggested = new Set(given.suggestions.flatMap((each) => (mayTouch(each, period, now) ? each.incident : [])))
-  const touching = given.incidents.filter((each) => suggested.has(each.id) || mayTouch(each, period, now))
+  const disputed = new Set(given.badNews.flatMap((each) => (mayTouch(each, period, now) ? each.incident : [])))
+  const touching = given.incidents.filter((each) => disputed.has(each.id) || mayTouch(each, period, now))
   const { incidents = [], lapsed = [] } = Object.groupBy(touching, (each) =>
-    slo.id !== '' && !suggested.has(each.id) && hasLapsed(each, now) ? 'lapsed' : 'incidents',
+    slo.id !== '' && !disputed.has(each.id) && hasLapsed(each, now) ? 'lapsed' : 'incidents',
   )
-  const ids = new Set(given.suggestions.length > 0 ? incidents.map(({ id }) => id) : [])
+  const ids = new Set(given.badNews.length > 0 ? incidents.map(({ id }) => id) : [])
   const basis = {
     slo,
     period,
     now,
     incidents,
-    suggestions: given.suggestions.filter(({ incident }) => ids.has(incident)),
+    badNews: given.badNews.filter(({ incident }) => ids.has(incident)),
   }
   const { target } = objectiveUntil(slo, period.to, now)
   const whole = ratio(Math.max(1, countedLength(period)), 1000)
   const unconfirmed = incidents.filter(({ isLogged, counts }) => !isLogged && counts === 'yes')
   const allowed = budgetOf(targetAsRatio(target), whole)
-  const budget = { ...basis, ...ledger, target, whole, allowed, unconfirmed, lapsed, unseen: [] }
+  const sized = findSized(basis, unconfirmed, ledger)
+  const budget = { ...basis, ...ledger, target, whole, allowed, unconfirmed, sized, lapsed, unseen: [] }
   if (period.schedule && countedLength(period) === 0) {
     const problem = `It has no budget ${period.text}, because its hours, maintenance and holidays leave no time that counts.`
     return { ...budget, spent: UNKNOWN, problem }
   }
-  if (!slo.indicator) return { ...budget, spent: spentIn(basis, unconfirmed, ledger) }
+  if (!slo.indicator) return { ...budget, spent: spentIn(budget) }
   const { series = NOT_READ, withTimeToCome = false } = given
   return withMeasurement({ ...budget, series, withTimeToCome, spent: UNKNOWN }, series)
 }
@@ -244,19 +204,19 @@ export async function tryBudgets(
 ): Promise<Budget[]> {
   const periods = slos.map(periodOf)
   const [from, to] = [Math.min(...periods.map((it) => it.from)), Math.max(...periods.map((it) => it.to))]
-  // An incident from just before a period may reach into it, by a suggestion or for want of an all-clear.
+  // An incident from just before a period may reach into it, by its bad news or for want of an all-clear.
   const [all, series] = await Promise.all([
     incidentsOn(reader, slos, from - DAY_MS, to),
     Promise.all(slos.map((slo, at) => loadSeries(slo, periods[at] as Period, reader, waitMs))),
   ])
-  const suggestions = await suggestionsFor(reader, all)
+  const badNews = await badNewsFor(reader, all)
   return slos.map((slo, at) => {
-    const incidents = all.filter((each) => countsOn(each, slo, reader)).map((each) => asDecidedFor(each, slo))
+    const incidents = all.filter((each) => countsOn(each, slo, reader))
     return computeBudget({
       slo,
       period: periods[at] as Period,
       incidents,
-      suggestions,
+      badNews,
       now: reader.now,
       series: series[at],
     })
@@ -281,6 +241,13 @@ export async function loadBudget(reader: Reader, slo: SloRow, period?: Period): 
 /** Below zero if it's overspent. */
 export const leftAfter = ({ allowed }: Pick<Budget, 'allowed'>, spent: Ratio): Ratio => sub(allowed, spent)
 
+/** By the outages that the budget counts. Undefined if it would be missed with the other unconfirmed ones. */
+export function isMet(budget: Budget): boolean | undefined {
+  const { seen, feared } = budget.spent
+  if (compare(seen, budget.allowed) > 0) return false
+  return feared && compare(feared, budget.allowed) <= 0 ? true : undefined
+}
+
 /** The availability over the time that has passed. */
 export function uptimeOf({ period, whole, now, measured }: Budget, spent: Ratio): Ratio {
   if (measured) return most(ZERO, sub(ONE, div(spent, measured.wholeSoFar)))
@@ -300,7 +267,7 @@ export function incidentCosts(incidents: readonly Incident[], ledger: Ledger, no
   const rank = ({ isLogged, phases }: Incident): number => (isLogged ? 0 : phases.every(isExact) ? 1 : 2)
   const counted = incidents.filter(({ counts }) => counts === 'yes').sort((a, b) => rank(a) - rank(b))
   const costAt = costsOf(
-    counted.map((each) => accountOf(asMeasured(each, ledger), 'seen', now)),
+    counted.map((each) => accountOf(asMeasured(each, ledger), now)),
     ledger,
   )
   const places = new Map(counted.map(({ id }, at) => [id, at]))

@@ -20,7 +20,7 @@ function stepsOf(budget: Budget, span: number, zone: string): Steps {
   const { period, traffic, now } = budget
   const counted = budget.incidents.filter(({ counts }) => counts === 'yes')
   const costAt = costsOf(
-    counted.map((each) => accountOf(each, 'seen', now)),
+    counted.map((each) => accountOf(each, now)),
     budget,
   )
   const size = Math.ceil(counted.length / MOST_STEPS)
@@ -38,10 +38,10 @@ function stepsOf(budget: Budget, span: number, zone: string): Steps {
   return steps
 }
 
-/** Empty if nothing was spent. A budget with a range has none either, since one line would show it as known. */
+/** Empty if nothing was spent. One that leaves out an outage has none either, since one line would show it as known. */
 export function budgetChart(budget: Budget, zone: string): Block[] {
   const { slo, period, allowed, traffic, now } = budget
-  const { least: spent } = budget.spent
+  const { seen: spent } = budget.spent
   if (sign(allowed) <= 0 || sign(spent) === 0 || !isSettled(budget)) return []
   const span = Math.max(1, Math.min(period.to - 1, now) - period.from)
   if (budget.measured) return [measuredChart(budget, budget.measured, span, zone)]

@@ -30,16 +30,13 @@ import type { Hold, Incident } from '../../store/record.ts'
 import type { ValueKind } from '../../values/kind.ts'
 import { count } from '../../values/literals.ts'
 import { DAY_MS } from '../../values/time.ts'
-import { clockText, shortTimeText } from '../../values/time-text.ts'
+import { shortTimeText } from '../../values/time-text.ts'
 import { countsOn } from '../record/counts-on.ts'
-import { incidentsOn, openReader, type Reader, seesIncident } from '../record/reader.ts'
+import { incidentsOn, openReader, type Reader } from '../record/reader.ts'
 import type { Turn } from '../record/receipt.ts'
-import { shownRefOf } from '../record/refs.ts'
-import { lacksShare, mayBeEarlier, questionOn, seenLength } from '../record/seen.ts'
-import { isExact, isRunning, startOf } from '../record/size.ts'
 import { type Budget, leftAfter, withData } from './budget.ts'
 import { balanceFields, balanceJson, budgetJson, budgetRowJson, shareOfBudget } from './budget-json.ts'
-import { balanceSpans, goesByShare, isSettled, pendingText } from './budget-text.ts'
+import { balanceSpans, goesByShare, isSettled } from './budget-text.ts'
 import { correctedNameText } from './choose.ts'
 import { exclusionCaveat, exclusionsJson } from './exclusions.ts'
 import { gateSlo } from './gate-slo.ts'
@@ -51,14 +48,13 @@ import { sloName } from './options.ts'
 import { hasNewTrouble } from './override-cover.ts'
 import { onlyInWords, type Policy, policyName, policyWords, quotedPolicy, stricter } from './policies.ts'
 import { EXAMPLE_POLICY } from './policy-words.ts'
-import { agreeButtons, backButton, goAheadButton, suggestedText } from './vague-buttons.ts'
+import { dependsText, settleButtons } from './unconfirmed.ts'
 import { decide, leavesEnough, loadStandings, onlyHereText, type Standing, type Verdict } from './verdict.ts'
 
 const EXAMPLE = '/slo deploy'
 
 const HOLD_TEXTS: Readonly<Record<Exclude<Hold['reason'], 'unsettled'>, string>> = {
   unread: "there are messages that I couldn't read",
-  trouble: 'somebody has reported trouble, and nobody has said whether it was an outage',
   unsaved: "I couldn't save a message, which may have reported an outage",
 }
 
@@ -67,24 +63,9 @@ function minimumText(budget: Budget, policy: Policy, { viewer }: Reader): string
   const { minimum } = policy
   if (minimum === null) return ''
   const needs = `${policyName(policy, viewer)} needs ${minimum}% of the budget left`
-  const left = leftAfter(budget, budget.spent.certain)
+  const left = leftAfter(budget, budget.spent.logged)
   if (!goesByShare(budget) || !isSettled(budget) || sign(left) <= 0) return `${needs}.`
   return `${needs}, and you have ${shareBeside(div(left, budget.allowed), ratio(minimum, 100))}.`
-}
-
-/** Empty unless what people saw of the one open outage fits, and it may have begun earlier. */
-function earlierStartText(budget: Budget, minimum: number | null, { clock, now }: Reader): string {
-  const [only] = budget.unconfirmed
-  if (!only || budget.unconfirmed.length > 1 || budget.suggestions.length > 0 || budget.measured) return ''
-  const isSeenWhole = seenLength(only, now)?.isPartial === false && !lacksShare(only)
-  if (!isSeenWhole || !mayBeEarlier(only) || !leavesEnough(budget, budget.spent.seen, minimum)) return ''
-  return ` What people saw fits the budget, but it may have begun before ${clockText(startOf(only), clock.zone)}.`
-}
-
-/** Asks for what the one open outage lacks, with a space before it. */
-function missingText({ unconfirmed, suggestions }: Budget): string {
-  const [question, ...others] = compact(unconfirmed.map(questionOn))
-  return question && others.length + suggestions.length === 0 ? ` ${question}` : ''
 }
 
 /** Why the verdict is what it is, as a sentence. Empty if the balance says it all. */
@@ -93,10 +74,8 @@ function groundText(verdict: Verdict, reader: Reader): string {
   const policy = stricter(verdict)
   const { name } = budget.slo
   switch (ground.kind) {
-    case 'failing': {
-      const state = isRunning(ground.incident) ? 'is still down' : 'has had no all-clear'
-      return `${name} ${state} (#${ground.incident.number}), so only deploy the fix.`
-    }
+    case 'failing':
+      return `${name} is still down (#${ground.incident.number}), so only deploy the fix.`
     case 'burning':
       return `${name} ${troubleText(ground, reader.clock)}, so only deploy the fix.`
     case 'silent':
@@ -112,7 +91,7 @@ function groundText(verdict: Verdict, reader: Reader): string {
       return `Nobody has ended the ${what} on ${name} (#${number}) for over a day, so it may still be down.`
     }
     case 'unsure':
-      return `It turns on ${pendingText(budget)}.${earlierStartText(budget, policy.minimum, reader) || missingText(budget)}`
+      return ground.outage ? dependsText(ground.outage, budget, policy.minimum, reader) : ''
     case 'override': {
       const { person, reason, until } = ground.override
       const isNamed = mayRead(reader.viewer, budget.slo) && person !== ''
@@ -135,15 +114,22 @@ function verdictSpans(verdict: Verdict, reader: Reader): readonly Span[] {
     hasEnded && !budget.problem && "The override doesn't cover what has come up since.",
   ])
   const gaps = gapsText(budget, reader.clock)
-  const suggested = (ground.kind === 'spent' || ground.kind === 'unsure') && suggestedText(budget, reader)
   const after = compact([gaps, exclusionCaveat(verdict)]).map((sentence) => ` ${sentence}`)
-  return spans(why.length > 0 && `${why.join(' ')} `, ...balanceSpans(budget), suggested, ...after)
+  return spans(why.length > 0 && `${why.join(' ')} `, ...balanceSpans(budget), ...after)
 }
 
 const LEADS = {
   deploy: { yes: 'Yes, you can deploy.', no: 'No, hold releases.', depends: 'That depends.' },
   freeze: { yes: "You don't need a freeze.", no: 'Freeze releases.', depends: 'That depends.' },
 } as const
+
+/** A verdict that depends on one outage names it. */
+function leadText(question: keyof typeof LEADS, answer: Verdict['answer'], verdicts: readonly Verdict[]): string {
+  const open = verdicts.filter((each) => each.answer === 'depends')
+  const numbers = new Set(open.map(({ ground }) => (ground.kind === 'unsure' ? ground.outage?.number : undefined)))
+  const [only] = numbers
+  return answer === 'depends' && only && numbers.size === 1 ? `That depends on #${only}.` : LEADS[question][answer]
+}
 
 /** Several SLOs get the worst of their answers. */
 const overall = (verdicts: readonly Verdict[]): Verdict['answer'] =>
@@ -163,48 +149,21 @@ function policyText(verdicts: readonly Verdict[], { viewer }: Reader): string {
   return [...new Set(all)].join(' ')
 }
 
-const isOpenlyVague = ({ isWaived, phases }: Incident): boolean => !isWaived && !phases.every(isExact)
-
-/** A No may only rest on one report, such as a drill's. */
-function dismissButtons({ unconfirmed, slo }: Budget, { context, viewer }: Turn): Button[] {
-  const [only] = unconfirmed
-  if (!only || unconfirmed.length > 1 || slo.place !== viewer.place) return []
-  return compact([context.button(`Don't count #${only.number}`, sloCall('exclude', { incident: shownRefOf(only) }))])
-}
-
 const mayEnd = ({ slo }: Budget, { viewer }: Reader): boolean => takesIncidents(viewer, slo)
 
 /** Lead to where a "that depends" can be settled. */
-function settleButtons({ ground, budget }: Verdict, turn: Turn): Maybe<Button>[] {
-  if (ground.kind === 'held') return holdButtons(ground.hold, turn, budget.incidents)
-  if (ground.kind === 'failing') return mayEnd(budget, turn) ? compact([backButton(ground.incident, turn)]) : []
+function groundButtons({ ground, budget }: Verdict, turn: Turn): Maybe<Button>[] {
+  if (ground.kind === 'held') return holdButtons(ground.hold, turn)
   if (ground.kind === 'unended') {
     const end = sloCall('log-form', { incident: `id:${ground.incident.id}`, ends: 'yes' })
     return mayEnd(budget, turn) ? [turn.context.button("It's over", end)] : []
   }
-  const agreeing = ground.kind === 'spent' || ground.kind === 'unsure' ? agreeButtons(budget, turn) : []
-  if (agreeing.length > 0) return agreeing
-  if (ground.kind === 'spent') return dismissButtons(budget, turn)
-  return ground.kind === 'unsure' ? unsureButtons(budget, turn) : []
+  return ground.kind === 'unsure' && ground.outage ? settleButtons(ground.outage, budget, turn) : []
 }
 
-function unsureButtons(budget: Budget, turn: Turn): Maybe<Button>[] {
-  const id =
-    budget.suggestions.at(-1)?.incident ??
-    (budget.unconfirmed.findLast(isOpenlyVague) ?? budget.unconfirmed.at(-1) ?? budget.unseen.at(-1))?.id
-  const open = budget.incidents.find((each) => each.id === id)
-  if (!open || !seesIncident(open, turn)) return []
-  const show = turn.context.button(
-    `Show #${open.number}`,
-    sloCall('review', { part: 'card', incident: `id:${open.id}` }),
-  )
-  const isSuggested = budget.suggestions.length > 0
-  if (isSuggested || !mayEnd(budget, turn)) return [show]
-  return [show, backButton(open, turn) ?? goAheadButton(open, [budget.slo], turn)]
-}
-
-/** Work that really is still going on can't be ended. */
-const mayNeedOverride = ({ answer, ground }: Verdict): boolean => answer === 'no' || ground.kind === 'unended'
+/** Work that really is still going on can't be ended, and an outage may take longer to settle than a fix can wait. */
+const mayNeedOverride = ({ answer, ground }: Verdict): boolean =>
+  answer === 'no' || ground.kind === 'unended' || ground.kind === 'unsure'
 
 /** An outage that somebody has just told may be missing. */
 async function refuseUnlessSaving({ store }: Turn): Promise<void> {
@@ -234,7 +193,7 @@ async function verdictReply(question: keyof typeof LEADS, name: string | undefin
   const [first] = verdicts as [Verdict]
   if (verdicts.length === 1) withData(first.budget)
   const answer = overall(verdicts)
-  const lead = bold(LEADS[question][answer])
+  const lead = bold(leadText(question, answer, verdicts))
   const rows = verdicts.map((each) => spans(`${each.budget.slo.name}: `, ...verdictSpans(each, turn)))
   const body: Block[] =
     verdicts.length > 1
@@ -243,7 +202,7 @@ async function verdictReply(question: keyof typeof LEADS, name: string | undefin
   const closed = verdicts.find((each) => mayNeedOverride(each) && isFromHere(turn.viewer, each.budget.slo))
   const policy = policyText(verdicts, turn)
   const row = [
-    ...(verdicts.map((each) => settleButtons(each, turn)).find(({ length }) => length > 0) ?? []),
+    ...(verdicts.map((each) => groundButtons(each, turn)).find(({ length }) => length > 0) ?? []),
     closed &&
       context.allowsOverrides &&
       context.button('Override…', sloCall('override', { name: closed.budget.slo.name })),
@@ -318,11 +277,10 @@ export const gateAnswer = z.strictObject({
 })
 type GateJson = z.infer<typeof gateAnswer>
 
-/** A No that only rests on chat is `unconfirmed`, like a verdict that depends on something. */
 function gateReason(verdict: Verdict): GateJson['reason'] {
   const { ground, budget } = verdict
   if (ground.kind === 'enough' || ground.kind === 'override') return ground.kind
-  if (troubleOf(budget) || (ground.kind === 'failing' && ground.incident.isLogged)) return 'running'
+  if (troubleOf(budget) || ground.kind === 'failing') return 'running'
   return leavesEnough(budget, budget.spent.logged, stricter(verdict).minimum) ? 'unconfirmed' : 'budget'
 }
 
@@ -373,7 +331,7 @@ export const gate = subcommand({
     const { answer } = verdict
     const policy = stricter(verdict)
     const budget = withData(verdict.budget)
-    const message = plainBlock(text(LEADS.deploy[answer], ' ', ...verdictSpans(verdict, reader)))
+    const message = plainBlock(text(leadText('deploy', answer, [verdict]), ' ', ...verdictSpans(verdict, reader)))
     return {
       blocks: [text(message)],
       answer: {

@@ -3,27 +3,15 @@
 import { compact } from '../../core/reply.ts'
 import { plural } from '../../lib/format/numbers.ts'
 import { listText } from '../../lib/format/text.ts'
-import { sign } from '../../lib/math/rational.ts'
-import type { Incident, Phase } from '../../store/record.ts'
-import type { Ms } from '../../store/schema.ts'
-import { DAY_MS } from '../../values/time.ts'
-import { type Budget, computeBudget, leftAfter } from './budget.ts'
+import type { Incident } from '../../store/record.ts'
+import { type Budget, computeBudget, isMet } from './budget.ts'
 import { decide, type Verdict } from './verdict.ts'
 
 const MOST_NAMED = 5
 
 export const excludedIn = ({ incidents }: Budget): Incident[] => incidents.filter(({ counts }) => counts === 'excluded')
 
-function endedAtLastSign(phase: Phase): Phase {
-  if (phase.kind === 'untimed' || (!phase.isRunning && phase.end.high !== null)) return phase
-  return { ...phase, isRunning: false, end: { ...phase.end, high: phase.end.low } }
-}
-
-/** Nobody ends a report that they've dismissed. After a day it ends at its last sign, so that later results no longer rest on it. */
-export function asCounted(incident: Incident, now: Ms): Incident {
-  const isLeft = !incident.isLogged && now - incident.toldAt > DAY_MS
-  return { ...incident, counts: 'yes', phases: isLeft ? incident.phases.map(endedAtLastSign) : incident.phases }
-}
+export const asCounted = (incident: Incident): Incident => ({ ...incident, counts: 'yes' })
 
 /** A budget with the outages in it that were marked as planned afterwards. */
 export type Lowered = Pick<Verdict, 'budget' | 'replanned'>
@@ -35,14 +23,13 @@ function withExclusionsCounted(lowered: Lowered): Budget | undefined {
   const { budget } = lowered
   const leftOut = leftOutOf(lowered)
   if (leftOut.length === 0) return undefined
-  const incidents = budget.incidents.map((each) => (leftOut.includes(each) ? asCounted(each, budget.now) : each))
+  const incidents = budget.incidents.map((each) => (leftOut.includes(each) ? asCounted(each) : each))
   return computeBudget({ ...budget, incidents })
 }
 
-export const isOverspent = (budget: Budget): boolean => sign(leftAfter(budget, budget.spent.certain)) < 0
+export const isOverspent = (budget: Budget): boolean => isMet(budget) === false
 
-export const mayBeOverspent = (budget: Budget): boolean =>
-  budget.spent.most === undefined || sign(leftAfter(budget, budget.spent.most)) < 0
+export const mayBeOverspent = (budget: Budget): boolean => !isMet(budget)
 
 /** Such as "the excluded #1 and #2". */
 export function excludedText(names: readonly string[]): string {

@@ -1,7 +1,7 @@
-// Words the figures of a budget other than what's left: the uptime, the share used, the burn rate and the pace. A range stays a range.
+// Words the figures of a budget other than what's left: the uptime, the share used, the burn rate and the pace.
 
 import { aboutShare, achievedText, numberText } from '../../lib/format/numbers.ts'
-import { capitalized, uncapitalized } from '../../lib/format/text.ts'
+import { capitalized } from '../../lib/format/text.ts'
 import { add, compare, div, most, mul, ONE, type Ratio, ratio, sign, sub, ZERO } from '../../lib/math/rational.ts'
 import type { Ms } from '../../store/schema.ts'
 import { pastDayText } from '../../values/day.ts'
@@ -10,41 +10,30 @@ import { soFarText } from '../../values/period-before.ts'
 import { DAY_MS } from '../../values/time.ts'
 import type { Clock } from '../../values/types.ts'
 import { startOf } from '../record/size.ts'
-import { type Budget, isUntracked, leftAfter, uptimeOf } from './budget.ts'
-import { goesByShare, isSettled, leftText, objectiveText, shownLeast, spentText } from './budget-text.ts'
+import { type Budget, isMet, isUntracked, leftAfter, uptimeOf } from './budget.ts'
+import { isSettled, objectiveText } from './budget-text.ts'
 import { savedAt, targetAsRatio } from './objective.ts'
 import { isCurrent } from './outlook.ts'
 
 export const FIGURES = ['uptime', 'used', 'left', 'burn', 'pace', 'track', 'target'] as const
 export type Figure = (typeof FIGURES)[number]
 
-/** A figure that follows what was spent, from its lower end to its higher. */
-export function rangeText(budget: Budget, goes: 'up' | 'down', figureOf: (spent: Ratio) => string): string {
-  const { spent } = budget
-  const best = figureOf(isSettled(budget) ? spent.least : shownLeast(budget))
-  if (!spent.most) return `${goes === 'up' ? 'at least' : 'at most'} ${best}`
-  const worst = figureOf(spent.most)
-  if (worst === best) return best
-  return goes === 'up' ? `${best} to ${worst}` : `${worst} to ${best}`
+/** A figure that follows what was spent. It's only a bound if the budget leaves out an outage. */
+export function boundText(budget: Budget, goes: 'up' | 'down', figureOf: (spent: Ratio) => string): string {
+  const figure = figureOf(budget.spent.seen)
+  return isSettled(budget) ? figure : `${goes === 'up' ? 'at least' : 'at most'} ${figure}`
 }
 
 export const uptimeText = (budget: Budget): string =>
-  rangeText(budget, 'down', (spent) => achievedText(uptimeOf(budget, spent), targetAsRatio(budget.target)))
+  boundText(budget, 'down', (spent) => achievedText(uptimeOf(budget, spent), targetAsRatio(budget.target)))
 
 export const uptimeSentence = (budget: Budget): string =>
   `Uptime ${budget.period.to < budget.now ? 'was' : 'is'} ${uptimeText(budget)}`
 
-const usedText = (budget: Budget): string => rangeText(budget, 'up', (spent) => aboutShare(div(spent, budget.allowed)))
+const usedText = (budget: Budget): string => boundText(budget, 'up', (spent) => aboutShare(div(spent, budget.allowed)))
 
 const leftShareText = (budget: Budget): string =>
-  rangeText(budget, 'down', (spent) => aboutShare(most(ZERO, div(leftAfter(budget, spent), budget.allowed))))
-
-/** Undefined if that depends on what's unconfirmed. */
-export function isMet(budget: Budget): boolean | undefined {
-  const { certain, most: worst } = budget.spent
-  if (sign(leftAfter(budget, certain)) < 0) return false
-  return worst && sign(leftAfter(budget, worst)) >= 0 ? true : undefined
-}
+  boundText(budget, 'down', (spent) => aboutShare(most(ZERO, div(leftAfter(budget, spent), budget.allowed))))
 
 /** When the record begins, if that's inside the period. */
 function recordStart({ slo, period, incidents }: Budget): Ms | undefined {
@@ -77,7 +66,7 @@ function burnText(budget: Budget): string {
   const recorded = recordedSeconds(budget)
   if (!recorded) return 'I need a day on record for a burn rate'
   const allowed = mul(recorded, sub(ONE, targetAsRatio(budget.target)))
-  return `The average burn rate is ${rangeText(budget, 'up', (spent) => numberText(div(spent, allowed), 2))}`
+  return `The average burn rate is ${boundText(budget, 'up', (spent) => numberText(div(spent, allowed), 2))}`
 }
 
 function paceText(budget: Budget): string {
@@ -89,9 +78,9 @@ function paceText(budget: Budget): string {
   const ahead = ratio(countedBetween(now, period.to, period.schedule), 1000)
   const span = period.kind === 'rolling' || budget.measured ? whole : add(recorded, ahead)
   const shareAtEnd = (soFar: Ratio): Ratio => div(mul(div(soFar, recorded), span), allowed)
-  const used = `${rangeText(budget, 'up', (soFar) => aboutShare(shareAtEnd(soFar)))} of the budget`
-  if (compare(shareAtEnd(spent.least), ONE) > 0) return `At this pace you'll miss ${target}%, with ${used}`
-  if (spent.most && compare(shareAtEnd(spent.most), ONE) <= 0)
+  const used = `${boundText(budget, 'up', (soFar) => aboutShare(shareAtEnd(soFar)))} of the budget`
+  if (compare(shareAtEnd(spent.seen), ONE) > 0) return `At this pace you'll miss ${target}%, with ${used}`
+  if (spent.feared && compare(shareAtEnd(spent.feared), ONE) <= 0)
     return `At this pace you'll meet ${target}%, with ${used}`
   return `At this pace you'll use ${used}, so I can't tell whether you'll meet ${target}%`
 }
@@ -108,23 +97,12 @@ export function figureText(budget: Budget, figure: Figure): string {
   return figure === 'burn' ? burnText(budget) : paceText(budget)
 }
 
-/** What was spent. Undefined if the figures are exact, or too little is known. */
-export const estimateOf = (budget: Budget): Ratio | undefined =>
-  isSettled(budget) || budget.unseen.length > 0 ? undefined : budget.spent.estimate
-
-export function estimateText(budget: Budget): string {
-  const estimate = estimateOf(budget)
-  if (!estimate) return ''
-  const parts = goesByShare(budget) ? '' : ` (${spentText(budget, estimate)})`
-  return `By my estimate, it's ${uncapitalized(leftText(budget, estimate))}${parts}.`
-}
-
 export const untrackedText = ({ period, slo }: Budget, clock: Clock): string =>
   `I have no record ${period.text}, because you only saved ${slo.name} on ${pastDayText(savedAt(slo), clock)}.`
 
-/** Whether the first period is better in every case. */
+/** Whether the first period is better, whatever its unconfirmed outages cost. */
 const beats = (a: Budget, b: Budget): boolean =>
-  a.spent.most !== undefined && compare(uptimeOf(a, a.spent.most), uptimeOf(b, b.spent.least)) > 0
+  a.spent.feared !== undefined && compare(uptimeOf(a, a.spent.feared), uptimeOf(b, b.spent.seen)) > 0
 
 /** Sets a period's uptime beside another's. */
 export function comparedText(budget: Budget, other: Budget, clock: Clock): string {

@@ -2,7 +2,7 @@
 
 import { type Call, sloCall } from '../../core/call.ts'
 import { type Button, compact } from '../../core/reply.ts'
-import type { Hold, Incident } from '../../store/record.ts'
+import type { Hold } from '../../store/record.ts'
 import { PASSED_ON } from '../../store/settle-reports.ts'
 import { mayAnswerHold } from '../record/permissions.ts'
 import type { Turn } from '../record/receipt.ts'
@@ -13,19 +13,15 @@ function answerCall({ id, toldIn }: Hold, failing: 'yes' | 'no', here: string): 
   return sloCall('answer-hold', { hold: toldIn === here ? id.split(PASSED_ON)[0] : id, failing })
 }
 
-/** An outage that was logged since may be what a sign of trouble was about, but only a person can tell. */
-function dismissLabel({ reason, slo, since }: Hold, incidents: readonly Incident[]): string {
-  const logged = incidents.findLast((each) => each.isLogged && each.slo === slo && each.toldAt > since)
-  return logged && reason === 'trouble' ? `It was #${logged.number}` : 'It was nothing'
-}
-
 /** Only its own channel can answer it, or the one where it was told. */
-export function holdButtons(hold: Hold, { context, viewer }: Turn, incidents: readonly Incident[] = []): Button[] {
+export function holdButtons(hold: Hold, { context, viewer }: Turn): Button[] {
   if (hold.reason === 'unsettled' || !mayAnswerHold(hold, viewer.place)) return []
   if (isOfWatch(hold))
-    return compact([context.button('Go ahead', sloCall('answer-hold', { failing: 'no', until: `${hold.since}` }))])
+    return compact([
+      context.button("Don't count it", sloCall('answer-hold', { failing: 'no', until: `${hold.since}` })),
+    ])
   return compact([
     context.button("It's failing now", answerCall(hold, 'yes', viewer.place)),
-    context.button(dismissLabel(hold, incidents), answerCall(hold, 'no', viewer.place)),
+    context.button('It was nothing', answerCall(hold, 'no', viewer.place)),
   ])
 }

@@ -22,7 +22,7 @@ const REMARKS: Readonly<Record<Verdict['answer'], string>> = {
 /** Today that's whatever keeps a gate from being open by its budget. In another period, it's a budget that may have been spent. */
 async function findTroubles(budgets: readonly Budget[], isToday: boolean, turn: Turn): Promise<Digest['remarks']> {
   if (!isToday) {
-    const spent = budgets.filter((each) => !isUntracked(each) && !leavesEnough(each, each.spent.most, null))
+    const spent = budgets.filter((each) => !isUntracked(each) && !leavesEnough(each, each.spent.feared, null))
     return new Map(spent.map((each) => [each, '']))
   }
   const slos = budgets.map(({ slo }) => slo)

@@ -15,7 +15,7 @@ import { countsDuring } from '../prometheus/counts.ts'
 import { lengthOf, type Spell, shareRatio } from '../record/size.ts'
 import { exclusiveEnd } from './objective.ts'
 
-/** One outage at one size. */
+/** One outage as it counts. */
 export interface Account {
   readonly spells: readonly Spell[]
   readonly failed: number | null
@@ -56,14 +56,14 @@ export const partsIn = (spells: readonly Spell[], spans: readonly TimeSpan[]): S
     )
     .filter(({ from, to }) => from < to)
 
-/** The seconds of a budget that are spent. The cases are those of size.ts, and all include the logged incidents. */
-export interface Spent extends Record<'logged' | 'certain' | 'least' | 'seen', Ratio> {
-  /** Undefined if too little is known of an outage. */
-  readonly estimate: Ratio | undefined
-  /** Undefined if it has no bound. It covers every suggestion. */
-  readonly most: Ratio | undefined
-  /** The most, but only what's certain of an outage on which a member has decided to go ahead. */
-  readonly forDeploy: Ratio | undefined
+/** The seconds of a budget that are spent. Each includes the one before. */
+export interface Spent {
+  /** By logged incidents, or as Prometheus has measured it. Only this gives a No. */
+  readonly logged: Ratio
+  /** With the unconfirmed outages that have a length and an impact. Budgets and reports show this. */
+  readonly seen: Ratio
+  /** With all of them, at 100% if the impact is unknown. Undefined if one has no length, which counts as too long. */
+  readonly feared: Ratio | undefined
 }
 
 const beginsIn = ({ from }: Spell, period: Period): boolean => from >= period.from && from < exclusiveEnd(period)

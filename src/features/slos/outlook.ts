@@ -7,7 +7,7 @@ import { dateText } from '../../values/day.ts'
 import { clockText } from '../../values/time-text.ts'
 import type { Clock } from '../../values/types.ts'
 import { budgetOf } from '../budgets/math/error-budget.ts'
-import { isFailing, isRunning } from '../record/size.ts'
+import { isRunning } from '../record/size.ts'
 import { accountOf, type Budget, leftAfter } from './budget.ts'
 import { leavesAt } from './budget-json.ts'
 import { amountText, isSettled } from './budget-text.ts'
@@ -18,11 +18,13 @@ import { countedSeconds, targetAsRatio } from './objective.ts'
 
 const counted = ({ incidents }: Budget): Incident[] => incidents.filter(({ counts }) => counts === 'yes')
 
+const hasRunning = (budget: Budget): boolean => counted(budget).some((each) => isRunning(each, budget.now))
+
 /** A rolling window moves along, and whatever is running goes on. */
 function balanceAt(budget: Budget, at: Ms): { readonly spent: Ratio; readonly left: Ratio } {
   const { period: today, traffic, target } = budget
   const period = today.kind === 'rolling' ? { ...today, from: today.from + at - today.to, to: at } : today
-  const accounts = counted(budget).map((each) => accountOf(each, 'seen', at))
+  const accounts = counted(budget).map((each) => accountOf({ ...each, isLogged: isRunning(each, budget.now) }, at))
   const spent = spentBy(accounts, { period, traffic })
   return { spent, left: sub(budgetOf(targetAsRatio(target), countedSeconds(period)), spent) }
 }
@@ -52,7 +54,8 @@ const horizonOf = ({ period, now }: Budget): Ms =>
 export function runsOutText(budget: Budget, { zone }: Clock): string {
   const { now, spent, traffic } = budget
   // A count says nothing of how fast events are failing now.
-  const goesByCount = traffic !== undefined && counted(budget).some((each) => isRunning(each) && each.failed !== null)
+  const goesByCount =
+    traffic !== undefined && counted(budget).some((each) => isRunning(each, now) && each.failed !== null)
   if (goesByCount || sign(leftAfter(budget, spent.seen)) <= 0) return ''
   const at = firstTime(now, horizonOf(budget), (then) => sign(balanceAt(budget, then).left) <= 0)
   if (at === undefined) return ''
@@ -75,16 +78,16 @@ function comesBackText(budget: Budget, { zone }: Clock): string {
 
 function measuredOutlookText(budget: Budget, measured: Measured, clock: Clock): string {
   const isOver = isSettled(budget) && sign(leftAfter(budget, budget.spent.seen)) < 0
-  const hasRecovery = isOver && !counted(budget).some(isRunning)
+  const hasRecovery = isOver && !hasRunning(budget)
   return rightNowText(budget, clock) || (hasRecovery ? measuredRecoveryText(budget, measured, clock) : '')
 }
 
-/** What happens next to a budget. Empty if its period is over, nothing is spent, or its outages are ranges. */
+/** What happens next to a budget. Empty if its period is over, nothing is spent, or an outage lacks a figure. */
 export function outlookText(budget: Budget, clock: Clock): string {
   if (!isCurrent(budget) || budget.problem) return ''
   if (budget.measured) return measuredOutlookText(budget, budget.measured, clock)
   if (!isSettled(budget)) return ''
-  if (counted(budget).some(isRunning)) return runsOutText(budget, clock)
+  if (hasRunning(budget)) return runsOutText(budget, clock)
   if (sign(budget.spent.seen) === 0) return ''
   if (budget.period.kind === 'rolling') return comesBackText(budget, clock)
   return `You get a new budget on ${dateText(budget.period.to, budget.slo.zone)}.`
@@ -94,7 +97,7 @@ export function outlookText(budget: Budget, clock: Clock): string {
 export function recoveryText(budget: Budget, clock: Clock): string {
   const { now, period } = budget
   if (!isCurrent(budget)) return "That period isn't running, so no budget comes back in it."
-  if (counted(budget).some((each) => isFailing(asMeasured(each, budget), now)))
+  if (counted(budget).some((each) => isRunning(asMeasured(each, budget), now)))
     return `I can't tell until the outage is over. ${outlookText(budget, clock)}`.trim()
   if (!isSettled(budget)) return "I can't tell without knowing the outages' sizes."
   if (sign(budget.spent.seen) === 0) return 'You have the whole budget already.'
@@ -118,7 +121,7 @@ export function outlookUnder(minimum: number | null, budget: Budget, clock: Cloc
 /** When a policy's minimum is left again. Empty if it is today, or if no day can be told. */
 export function minimumBackText(budget: Budget, minimum: number, { zone }: Clock): string {
   const { now, period, allowed, measured } = budget
-  const isKnown = isCurrent(budget) && isSettled(budget) && !measured && !counted(budget).some(isRunning)
+  const isKnown = isCurrent(budget) && isSettled(budget) && !measured && !hasRunning(budget)
   const hasMinimum = (at: Ms): boolean => sign(sub(balanceAt(budget, at).left, mul(allowed, ratio(minimum, 100)))) >= 0
   if (!isKnown || period.kind !== 'rolling' || hasMinimum(now)) return ''
   const at = firstTime(now, horizonOf(budget) + 1, hasMinimum)

@@ -1,27 +1,16 @@
 // Works out whether an override still covers a budget. It covers the trouble that was known when it was made, and nothing new. It's all pure.
 
-import type { Figures, Known, Override } from '../../store/record.ts'
+import type { Figures, Incident, Known, Override } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { endOf, LEEWAY_MS } from '../record/phases.ts'
-import {
-  EVERYTHING,
-  isFailing,
-  isRunning,
-  largerShare,
-  lengthOf,
-  liesWithin,
-  type Spell,
-  widestOf,
-} from '../record/size.ts'
-import type { Budget } from './budget.ts'
+import { EVERYTHING, fullSizeOf, isRunning, largerShare, lengthOf, liesWithin, type Spell } from '../record/size.ts'
+import { type Budget, newsAsOutages } from './budget.ts'
 import { LAG_MS } from './measured/match.ts'
 import { hasTroubleSince, notableBurns, runningBurnOf } from './measured/trouble.ts'
 
 const orNull = (value: number): number | null => (Number.isFinite(value) ? value : null)
 
-/** The most that an outage can be. */
-function knownOf(incident: string, { phases, failed }: Figures): Known {
-  const spells = phases.map(widestOf)
+function knownOf(incident: string, spells: readonly Spell[], failed: number | null): Known {
   return {
     incident,
     from: Math.min(...spells.map(({ from }) => from)),
@@ -33,12 +22,9 @@ function knownOf(incident: string, { phases, failed }: Figures): Known {
   }
 }
 
-/** Each counted incident and each suggestion, with the id of its incident. */
-const versionsIn = ({ incidents, suggestions }: Budget): (readonly [string, Figures])[] =>
-  [
-    ...incidents.map((each) => [each.id, each] as const),
-    ...suggestions.map((each) => [each.incident, each] as const),
-  ].filter(([, { counts }]) => counts === 'yes')
+/** The counted incidents, and their bad news under the same ids. */
+const versionsIn = (budget: Budget): Incident[] =>
+  [...budget.incidents, ...newsAsOutages(budget)].filter(({ counts }) => counts === 'yes')
 
 /** The larger burns that Prometheus shows, so that logging one later is no news. One that is running has no end. */
 function knownBurns(budget: Budget): Known[] {
@@ -52,10 +38,10 @@ function knownBurns(budget: Budget): Known[] {
 
 /** Each phase is known by itself, so that neither a gap nor another phase's share covers anything. */
 export const knownTrouble = (budget: Budget): Known[] => [
-  ...versionsIn(budget).flatMap(([id, figures]) =>
-    figures.phases.map((phase) => ({
-      ...knownOf(id, { ...figures, phases: [phase] }),
-      ...(!isFailing(figures, budget.now) && { overBy: budget.now }),
+  ...versionsIn(budget).flatMap((outage) =>
+    fullSizeOf(outage, budget.now).map((spell) => ({
+      ...knownOf(outage.id, [spell], outage.failed),
+      ...(!isRunning(outage, budget.now) && { overBy: budget.now }),
     })),
   ),
   ...knownBurns(budget),
@@ -64,13 +50,13 @@ export const knownTrouble = (budget: Budget): Known[] => [
 /** When it began, or last came back. A change of share goes on from the phase before. */
 function lastStartOf({ phases }: Figures): Ms {
   const timed = phases.filter((phase) => phase.kind === 'timed')
-  const afterGap = timed.filter((phase, at) => timed.slice(0, at).every((earlier) => endOf(earlier) < phase.start.high))
-  return afterGap.at(-1)?.start.high ?? 0
+  const afterGap = timed.filter((phase, at) => timed.slice(0, at).every((earlier) => endOf(earlier) < phase.start))
+  return afterGap.at(-1)?.start ?? 0
 }
 
-/** When people last saw it fail. Infinity while it's running. */
-const lastSignOf = ({ phases }: Figures): Ms =>
-  isRunning({ phases }) ? Infinity : Math.max(0, ...phases.map((phase) => (phase.kind === 'timed' ? phase.end.low : 0)))
+/** When people last saw it fail. A logged incident fails until somebody ends it. */
+const lastSignOf = ({ phases, isLogged }: Incident): Ms =>
+  Math.max(0, ...phases.map((phase) => (phase.kind === 'untimed' ? 0 : isLogged ? endOf(phase) : phase.end)))
 
 /** Until when an incident's trouble is covered. */
 const coveredUntil = (own: readonly Known[]): Ms =>
@@ -83,7 +69,7 @@ function isNoWorse(now: Known, then: Known, since: Ms): boolean {
   return !isLonger && !hasComeBack && largerShare(then.share, now.share) === then.share
 }
 
-/** Counts add up and replace the estimate, so only a known count covers one. An outage without a bound covers its first. */
+/** Counts add up and replace the estimate, so only a known count covers one. An outage without an end covers its first. */
 function hasKnownCount(failed: number | null, own: readonly Known[]): boolean {
   if (failed === null) return own.length === 0 || own.some((then) => then.failed === null)
   return own.some((then) => (then.failed === null ? then.length === null : failed <= then.failed))
@@ -101,13 +87,14 @@ export function hasNewTrouble(budget: Budget, { known, since }: Override): boole
   if (hasTroubleSince(budget, since)) return true
   const byIncident = Map.groupBy(known, ({ incident }) => incident)
   const down = spellsOf(known)
-  return versionsIn(budget).some(([id, figures]) => {
-    const own = byIncident.get(id) ?? []
+  return versionsIn(budget).some((outage) => {
+    const own = byIncident.get(outage.id) ?? []
     const until = coveredUntil(own)
-    if (lastStartOf(figures) > since || lastSignOf(figures) > until + LEEWAY_MS) return true
-    if (budget.traffic && !hasKnownCount(figures.failed, own)) return true
-    const now = knownOf(id, figures)
-    const spells = figures.phases.map(widestOf).map((spell) => ({ ...spell, to: Math.min(spell.to, until) }))
+    if (lastStartOf(outage) > since || lastSignOf(outage) > until + LEEWAY_MS) return true
+    if (budget.traffic && !hasKnownCount(outage.failed, own)) return true
+    const all = fullSizeOf(outage, budget.now)
+    const now = knownOf(outage.id, all, outage.failed)
+    const spells = all.map((spell) => ({ ...spell, to: Math.min(spell.to, until) }))
     return !own.some((then) => isNoWorse(now, then, since)) && !liesWithin(spells, down)
   })
 }

@@ -85,10 +85,10 @@ async function beginOverride(slo: SloRow, lengthMs: Ms, reason: string, turn: Tu
   )
 }
 
-/** A form may be sent long after it was opened. Throws a Refusal that asks first if an outage or a sign of one has been told since. */
+/** A form may be sent long after it was opened. Throws a Refusal that asks first if an outage has been told since, or a message is unread. */
 async function checkNoNews(slo: SloRow, opened: Ms, call: Call, turn: Turn): Promise<void> {
-  const [{ incidents, suggestions }, holds] = await Promise.all([tryBudget(turn, slo), loadHolds(turn)])
-  const isToldSince = [...incidents, ...suggestions].some(({ counts, toldAt }) => counts === 'yes' && toldAt > opened)
+  const [{ incidents, badNews }, holds] = await Promise.all([tryBudget(turn, slo), loadHolds(turn)])
+  const isToldSince = [...incidents, ...badNews].some(({ counts, toldAt }) => counts === 'yes' && toldAt > opened)
   const isHeldSince = holds.some((hold) => hold.since > opened && countsOn(hold, slo, turn))
   if (isToldSince || isHeldSince)
     throw confirmation(

@@ -3,15 +3,15 @@
 import type { Edit, Entry, Known, Override } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import type { Reader } from '../record/reader.ts'
-import { isFailing } from '../record/size.ts'
+import { isOpen, isRunning, lacksLength } from '../record/size.ts'
 
 /** Whether a change has ended an outage, or taken it off its SLO. */
 function endsTrouble(entry: Entry): boolean {
   const { before, after } = entry as Edit<'incident'>
   if (!before || !after) return false
   if (after.isRemoved || after.slo !== (before.slo ?? after.slo)) return true
-  const hadNoEnd = before.phases.some((phase) => phase.kind === 'timed' && phase.end.high === null)
-  return hadNoEnd && !isFailing(after, entry.at)
+  const hadNoEnd = before.phases.some(isOpen) || lacksLength(before)
+  return hadNoEnd && !isRunning(after, entry.at)
 }
 
 const wasGoingOn = ({ to, overBy }: Known): boolean => to === null && overBy === undefined

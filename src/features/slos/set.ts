@@ -94,7 +94,7 @@ function hoursText(slo: SloRow, before: SloRow | undefined, { now, clock }: Read
     slo,
     period: periodAt(slo, clock.now),
     incidents: [],
-    suggestions: [],
+    badNews: [],
     now,
   })
   return `${counts}, so it has ${problem ? 'no budget' : `a budget of ${aboutText(allowed)}`} ${period.text}.`

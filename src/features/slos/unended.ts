@@ -17,7 +17,7 @@ export interface Unended {
 /** A report that was dismissed is no outage, so nobody has to end it. */
 function needsEnd(incident: Incident, now: Ms): boolean {
   const isLeftOut = incident.counts === 'planned' || (incident.counts === 'excluded' && incident.isLogged)
-  return isLeftOut && isRunning(incident) && now - startOf(incident) > DAY_MS
+  return isLeftOut && isRunning(incident, now) && now - startOf(incident) > DAY_MS
 }
 
 function statesFigures(entry: Entry): boolean {

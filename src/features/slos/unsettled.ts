@@ -9,14 +9,14 @@ function holdSince(since: Ms, { workspace, place, id }: SloRow): Hold {
   return { workspace, place, id, slo: id, reason: 'unsettled', onlyIn: null, link: null, since, until: Infinity }
 }
 
-/** Takes two queries, and a third if such a report is a correction. */
+/** Takes two queries, and a third if such a report is bad news. */
 export async function loadUnsettled(holds: readonly Hold[], reader: Reader): Promise<(slo: SloRow) => Hold[]> {
   const { queries, workspace } = reader
-  const [incidents, all] = await Promise.all([queries.unsettled(workspace), queries.suggestions(workspace)])
-  const suggestions = all.filter(({ audience }) => audience === 'unknown')
-  const id = suggestions.map(({ incident }) => incident)
+  const [incidents, all] = await Promise.all([queries.unsettled(workspace), queries.badNews(workspace)])
+  const badNews = all.filter(({ audience }) => audience === 'unknown')
+  const id = badNews.map(({ incident }) => incident)
   const corrected = id.length > 0 ? await queries.find('incident', { workspace, id, isRemoved: false }) : []
-  const asCorrected = suggestions.flatMap(({ incident, toldIn, thread, audience, toldAt }) =>
+  const asCorrected = badNews.flatMap(({ incident, toldIn, thread, audience, toldAt }) =>
     corrected
       .filter((each) => each.id === incident)
       .map((each) => ({ ...each, toldIn, thread, audience, toldAt, isLogged: false })),

@@ -1,15 +1,23 @@
 // Decides whether an SLO allows a deploy. Chat and the gate both go by `decide`, whose rules are in docs/reference/counting.md.
 
 import { listText } from '../../lib/format/text.ts'
-import { mul, type Ratio, ratio, sign, sub } from '../../lib/math/rational.ts'
+import { compare, mul, type Ratio, ratio, sign, sub } from '../../lib/math/rational.ts'
 import type { Hold, Incident, Override } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { countsAtHome, countsOn } from '../record/counts-on.ts'
 import type { Reader } from '../record/reader.ts'
-import { isFailing } from '../record/size.ts'
-import { type Budget, isOnAnySlo, leftAfter, staysInMaintenance, tryBudgets } from './budget.ts'
-import { asMeasured } from './ledger.ts'
-import { runningBurnOf, type Trouble, troubleOf } from './measured/trouble.ts'
+import { isRunning } from '../record/size.ts'
+import {
+  accountOf,
+  type Budget,
+  isUnbounded,
+  leftAfter,
+  newsAsOutages,
+  staysInMaintenance,
+  tryBudgets,
+} from './budget.ts'
+import { asMeasured, spentBy } from './ledger.ts'
+import { type Trouble, troubleOf } from './measured/trouble.ts'
 import { hasNewTrouble } from './override-cover.ts'
 import { loadOverrides } from './overrides-in-force.ts'
 import { loadPolicies, onlyInWords, type Policies, stricter } from './policies.ts'
@@ -31,18 +39,19 @@ export interface Standing extends Policies {
 
 /** What decides a verdict. The first that fits does, unless an override covers it. */
 export type Ground =
+  /** A logged incident is running. */
   | { readonly kind: 'failing'; readonly incident: Incident }
   /** Prometheus shows a burn rate of 6 or more, or has gone silent. */
   | Trouble
   /** Prometheus gave no figures, which no override covers. */
   | { readonly kind: 'unmeasured' }
-  /** Even what's certain leaves too little. */
+  /** The logged incidents, or what Prometheus has measured, leave too little. */
   | { readonly kind: 'spent' }
   | { readonly kind: 'held'; readonly hold: Hold }
   /** Planned work or an excluded outage has been left running for a day. */
   | { readonly kind: 'unended'; readonly incident: Incident }
-  /** The most leaves too little, or has no bound. */
-  | { readonly kind: 'unsure' }
+  /** Counting the unconfirmed outages would close the gate, and this one most of all. */
+  | { readonly kind: 'unsure'; readonly outage: Incident | undefined }
   | { readonly kind: 'override'; readonly override: Override }
   /** Enough is left for the budget, but only people can say what the words of a policy allow. */
   | { readonly kind: 'words' }
@@ -77,19 +86,19 @@ export function leavesEnough(budget: Budget, spent: Ratio | undefined, minimum: 
 /** An outage holds deploys outside the service hours too, but not while it has stayed in one maintenance window. */
 function isFailingNow(incident: Incident, budget: Budget): boolean {
   const { now } = budget
-  if (incident.counts !== 'yes' || !isFailing(asMeasured(incident, budget), now)) return false
+  if (incident.counts !== 'yes' || !isRunning(asMeasured(incident, budget), now)) return false
   return !staysInMaintenance(incident, budget.period, now)
 }
 
-/** Nobody has said what it's on, or a guest has told it to people who may not have seen that. */
-const isOnlyFeared = (incident: Incident): boolean =>
-  isOnAnySlo(incident) || Boolean(incident.mayBeOn) || (incident.toldBy === 'guest' && incident.audience === 'public')
-
-/** People may say that it's still down while Prometheus shows healthy requests. Unless they've logged that, it's only a doubt. */
-function findFailing(budget: Budget, trouble: Trouble | undefined): Incident | undefined {
-  const isDoubted = budget.measured !== undefined && !trouble && !runningBurnOf(budget)
-  const isBelieved = (each: Incident): boolean => each.isLogged || !(isDoubted || isOnlyFeared(each))
-  return budget.incidents.find((each) => isBelieved(each) && isFailingNow(each, budget))
+/** The unconfirmed outage that weighs most: a running one, one without a length, or else the costliest. */
+function findWeightiest(doubted: readonly Incident[], budget: Budget): Incident | undefined {
+  const { period, traffic, now } = budget
+  const costOf = (each: Incident): Ratio => spentBy([accountOf(each, now)], { period, traffic })
+  return (
+    doubted.findLast((each) => isFailingNow(each, budget)) ??
+    doubted.findLast((each) => isUnbounded(each, budget, now)) ??
+    doubted.toSorted((a, b) => compare(costOf(a), costOf(b))).at(-1)
+  )
 }
 
 function groundOf(standing: Standing): Ground {
@@ -100,18 +109,17 @@ function groundOf(standing: Standing): Ground {
   } = standing
   const { minimum } = stricter(standing)
   const trouble = troubleOf(budget)
-  const incident = findFailing(budget, trouble)
+  const incident = budget.incidents.find((each) => each.isLogged && isFailingNow(each, budget))
   if (incident) return { kind: 'failing', incident }
   if (budget.problem) return { kind: 'unmeasured' }
   if (trouble?.kind === 'burning') return trouble
-  if (!leavesEnough(budget, budget.spent.certain, minimum)) return { kind: 'spent' }
+  if (!leavesEnough(budget, budget.spent.logged, minimum)) return { kind: 'spent' }
   if (trouble) return trouble
   if (hold) return { kind: 'held', hold }
   if (unended) return { kind: 'unended', incident: unended.incident }
-  const mayBeFailing =
-    budget.unconfirmed.some((each) => isFailingNow(each, budget)) ||
-    budget.suggestions.some((each) => each.counts === 'yes' && isFailing(each, budget.now))
-  if (mayBeFailing || !leavesEnough(budget, budget.spent.forDeploy, minimum)) return { kind: 'unsure' }
+  const doubted = [...budget.unseen, ...budget.unconfirmed, ...newsAsOutages(budget)]
+  if (doubted.some((each) => isFailingNow(each, budget)) || !leavesEnough(budget, budget.spent.feared, minimum))
+    return { kind: 'unsure', outage: findWeightiest(doubted, budget) }
   return onlyInWords(standing).length > 0 ? { kind: 'words' } : { kind: 'enough' }
 }
 
@@ -160,7 +168,7 @@ export async function loadStandings(
   }))
 }
 
-/** A no mustn't look as if it had closed the gate, if that doesn't know of an outage. Empty if it knows of all. */
+/** A verdict mustn't look as if it had closed the gate, if that doesn't know of an outage. Empty if it knows of all. */
 export function onlyHereText(budgets: readonly Budget[], reader: Reader): string {
   const outages = budgets.flatMap(({ unconfirmed, slo }) =>
     unconfirmed.filter((each) => !countsAtHome(each, slo, reader)),

@@ -57,8 +57,8 @@ export async function withoutReply(
 ): Promise<Reply> {
   const gone = await leftOut(given, real, turn)
   const incidents = real.incidents.filter((each) => !gone.includes(each))
-  const suggestions = real.suggestions.filter(({ incident }) => incidents.some(({ id }) => id === incident))
-  const budget = computeWhatIf(real, { ...real, incidents, suggestions })
+  const badNews = real.badNews.filter(({ incident }) => incidents.some(({ id }) => id === incident))
+  const budget = computeWhatIf(real, { ...real, incidents, badNews })
   const names =
     gone.length > MOST_NAMED ? plural(gone.length, 'incident') : listText(gone.map(({ number }) => `#${number}`))
   const young = youngRecordText(real, turn.clock)

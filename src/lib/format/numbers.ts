@@ -182,6 +182,13 @@ export function aboutBalance(spent: Ratio, allowed: Ratio): { spent: string; all
   }
 }
 
+/** A length to two digits of its seconds, its minutes or, from ten hours on, its hours. */
+export function roughly(seconds: Ratio): Ratio {
+  const size = abs(seconds)
+  const unit = ratio(isBelow(size, 60) ? 1 : isBelow(size, 36_000) ? 60 : 3600)
+  return mul(decimal(toPrecision(div(seconds, unit), 2)), unit)
+}
+
 /** Words a part of an allowance, as in "60 of 43 minutes". Both are rounded like the balance, so that they add up with it. */
 export function aboutPart(part: Ratio, allowed: Ratio): string {
   const { down, most, last, inMinutes } = roundedBalance(part, allowed)

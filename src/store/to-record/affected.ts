@@ -1,6 +1,7 @@
 // Works out which SLO a row of a channel's list was on, and who could see it.
 
-import type { Hold, Origin } from '../record.ts'
+import type { Hold } from '../ranges.ts'
+import type { Origin } from '../record.ts'
 import { windowMs } from '../record-expiry.ts'
 import type { Ms, SloRow } from '../schema.ts'
 import type { Incident } from './incident.ts'

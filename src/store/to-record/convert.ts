@@ -23,13 +23,13 @@ function encoded(value: unknown): unknown {
   return value instanceof Object ? JSON.stringify(value) : value
 }
 
-async function insert(db: Db, name: keyof RecordTables, rows: readonly object[]): Promise<void> {
+async function insert(db: Db, name: keyof RecordTables | 'suggestions', rows: readonly object[]): Promise<void> {
   const stored = rows.map((row) =>
     Object.fromEntries(Object.entries(row).map(([column, value]) => [column, encoded(value)])),
   )
   for (let at = 0; at < stored.length; at += ROWS_AT_ONCE)
     await recordOf(db)
-      .insertInto(name)
+      .insertInto(name as never)
       .values(stored.slice(at, at + ROWS_AT_ONCE) as never)
       .execute()
 }

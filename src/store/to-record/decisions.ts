@@ -1,6 +1,7 @@
 // Converts the audit log.
 
-import type { Entry, Figures } from '../record.ts'
+import type { Figures } from '../ranges.ts'
+import type { Entry } from '../record.ts'
 import type { PolicyRow, SloRow } from '../schema.ts'
 import type { Incident } from './incident.ts'
 import { blankIncident, idFor, type LoggedFigures, loggedFigures, type Named } from './logged.ts'
@@ -101,7 +102,7 @@ function sidesOf(row: DecisionRow, incident: Incident | undefined, old: Old): Si
     case 'unshare':
       return { kind: 'sharing', before: null, after: null }
     case 'settle':
-      return { kind: 'suggestion', before: null, after: null }
+      return { kind: 'suggestion' as Entry['kind'], before: null, after: null }
     case 'watch':
     case 'unwatch':
       return { kind: 'watch', before: null, after: null }

@@ -1,6 +1,6 @@
 // Converts the logged incidents, which keep their numbers.
 
-import type { Figures } from '../record.ts'
+import type { Figures } from '../ranges.ts'
 import type { InPlace, Ms } from '../schema.ts'
 import type { Incident } from './incident.ts'
 import { loggedName, type Old } from './old.ts'

@@ -1,6 +1,6 @@
 // Reads what people had told of an outage that lacked a start or an end. Schema 29 only had that in a review's `facts` line.
 
-import type { Phase, Range } from '../record.ts'
+import type { Phase, Range } from '../ranges.ts'
 import type { Ms } from '../schema.ts'
 import { keyOf } from './affected.ts'
 import { DAY_MS, type Old, type OldFacts, type OldMoment, type OldOutage, reviewName } from './old.ts'

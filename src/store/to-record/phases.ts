@@ -1,7 +1,8 @@
 // Turns a phase of schema 29, whether it's exact or has ranges, into one of the record.
 
 import { fractionOf } from '../../lib/math/fraction.ts'
-import type { Fraction, Phase, Range, Share } from '../record.ts'
+import type { Phase, Range, Share } from '../ranges.ts'
+import type { Fraction } from '../record.ts'
 import type { Ms } from '../schema.ts'
 import { DAY_MS, type OldFacts, type OldRange } from './old.ts'
 import type { OldPhase } from './old-tables.ts'

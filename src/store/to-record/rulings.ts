@@ -1,6 +1,6 @@
 // Finds what members have decided on an unconfirmed outage: a go-ahead, or an exclusion by the team whose SLO it's on.
 
-import type { Figures } from '../record.ts'
+import type { Figures } from '../ranges.ts'
 import type { SloRow } from '../schema.ts'
 import { type Affected, originOf } from './affected.ts'
 import type { Old, OldOutage } from './old.ts'

@@ -2,7 +2,7 @@
 
 import { hash } from 'node:crypto'
 import { fractionOf } from '../../lib/math/fraction.ts'
-import type { Figures, Phase } from '../record.ts'
+import type { Figures, Phase } from '../ranges.ts'
 import type { Ms } from '../schema.ts'
 import type { OldTold } from './old.ts'
 import type { OldPhase } from './old-tables.ts'

@@ -1,6 +1,7 @@
 // Converts a channel's list: outages become incidents, amendments suggestions, and unread talk Holds.
 
-import type { Figures, Hold, Origin, Suggestion } from '../record.ts'
+import type { Figures, Hold, Suggestion } from '../ranges.ts'
+import type { Origin } from '../record.ts'
 import type { Ms } from '../schema.ts'
 import { type Affected, affectedBy, holdFor, holdsForOthers, originOf } from './affected.ts'
 import type { Incident } from './incident.ts'

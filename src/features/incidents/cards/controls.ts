@@ -6,15 +6,13 @@ import { type Block, type Button, buttons, link, type Maybe, menu, smallText, te
 import { placeStates } from '../../../store/place-states.ts'
 import type { Incident } from '../../../store/record.ts'
 import { figuresText, incidentName } from '../../record/describe.ts'
-import { isDoubt } from '../../record/doubts.ts'
 import { mayWriteIncident } from '../../record/permissions.ts'
-import { type ReadContext, type Reader, type SeenReview, suggestionsFor } from '../../record/reader.ts'
-import { backButton } from '../../slos/vague-buttons.ts'
-import { awaitsLogging, changeCall, dismissButton, settlingButtons } from '../buttons.ts'
+import { badNewsFor, type ReadContext, type Reader, type SeenReview } from '../../record/reader.ts'
+import { awaitsLogging, backButton, dismissButton, newsButtons } from '../../slos/unconfirmed.ts'
+import { changeCall, settlingButtons } from '../buttons.ts'
 import { refOf } from '../find.ts'
 import { editableLines } from '../lines/form.ts'
 import { shareChoice } from '../sharing/review.ts'
-import { suggestionButtons, suggestionQuestion } from '../suggestions.ts'
 import type { Card } from '../views/card.ts'
 import { breakdownChoice } from '../views/measured.ts'
 import { pointerTo, publishButton } from '../views/view.ts'
@@ -79,18 +77,16 @@ function usualControls(seen: SeenReview, isOut: boolean, reader: CardReader): Bl
   ]
 }
 
-/** While a suggestion waits, the card asks about the latest one instead. */
+/** While bad news waits, the card asks about the latest instead. */
 export async function cardControls(
   seen: SeenReview,
   { costs, isOut }: Pick<Card, 'costs' | 'isOut'>,
   reader: CardReader,
 ): Promise<Block[]> {
-  const latest = (await suggestionsFor(reader, seen.incidents)).at(-1)
+  const latest = (await badNewsFor(reader, seen.incidents)).at(-1)
   const incident = seen.incidents.find(({ id }) => id === latest?.incident)
   if (!latest || !incident)
     return [...burnChoice(costs, reader), ...(await sourceLink(seen, reader)), ...usualControls(seen, isOut, reader)]
-  const words = isDoubt(latest)
-    ? suggestionQuestion(latest, incident, reader).words
-    : `Somebody suggests this for ${incidentName(incident, reader)}: ${figuresText(latest, reader.clock)}.`
-  return [text(words), ...buttons(suggestionButtons(latest, incident, reader))]
+  const words = `Somebody reports other figures for ${incidentName(incident, reader)}: ${figuresText(latest, reader.clock)}.`
+  return [text(words), ...buttons(newsButtons(latest, incident, reader))]
 }

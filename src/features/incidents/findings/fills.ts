@@ -3,25 +3,18 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Figures, Phase } from '../../../store/record.ts'
 import { DAY_MS } from '../../../values/time.ts'
+import { isOpen } from '../../record/size.ts'
 
-interface Range {
-  readonly isStated: boolean
-}
-
-const keeps = (old: Range, next: Range): boolean => !old.isStated || isDeepStrictEqual(old, next)
+const keeps = <T>(old: T | null, next: T | null): boolean => old === null || isDeepStrictEqual(old, next)
 
 function fillsPhase(old: Phase, next: Phase | undefined): boolean {
   if (!next || !keeps(old.share, next.share)) return false
   if (old.kind === 'untimed' && next.kind === 'untimed') return old.day === next.day && keeps(old.length, next.length)
   if (old.kind === 'untimed')
-    return next.kind === 'timed' && !old.length.isStated && Math.abs(next.start.high - old.day) < DAY_MS
+    return next.kind === 'timed' && old.length === null && Math.abs(next.start - old.day) < DAY_MS
   // An all-clear lets deploys go on, so it always asks.
-  return (
-    next.kind === 'timed' &&
-    old.isRunning === next.isRunning &&
-    keeps(old.start, next.start) &&
-    keeps(old.end, next.end)
-  )
+  if (next.kind !== 'timed' || isOpen(old) !== isOpen(next)) return false
+  return (old.lacksStart || old.start === next.start) && (old.ending !== 'known' || old.end === next.end)
 }
 
 export const onlyFills = (old: Figures, next: Figures): boolean =>

@@ -5,7 +5,7 @@ import type { FieldValues } from '../../../store/incident-fields.ts'
 import type { Figures, Incident, Line, Origin, Review } from '../../../store/record.ts'
 import type { Affected } from '../log/affected.ts'
 
-/** An outage that the record may not have yet. Whatever nobody has said is a range without a bound. */
+/** An outage that the record may not have yet. */
 export interface NewOutage {
   readonly kind: 'outage'
   readonly on: Affected
@@ -17,8 +17,6 @@ export interface NewOutage {
   readonly begins?: Partial<Review> | undefined
   /** Where it was told, if that wasn't by the asker and here. */
   readonly origin?: Origin | undefined
-  /** Only the model calls it planned, so it counts until a member agrees. */
-  readonly isPlanGuessed?: boolean
   /** The corrections that its report may have meant. They become buttons once there's an incident for them to name. */
   readonly readings?: readonly Choice[]
 }
@@ -32,7 +30,7 @@ export interface OtherFigures {
   readonly isBacked: boolean
   /** A sentence for before the question, if its figures don't show what a Yes would do. */
   readonly why?: string | undefined
-  /** A member has given them as an answer, so from then on a reading can only suggest others. */
+  /** A member has given them as an answer, so from then on no reading replaces them. */
   readonly settles?: boolean
   /** Only an incident that a reading may change takes another SLO, and the details that it lacks. */
   readonly on?: Affected

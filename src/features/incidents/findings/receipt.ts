@@ -1,25 +1,29 @@
-// Words what findings have become, with the buttons that settle each: a new outage, a suggestion, a Hold and lines.
+// Words what findings have become, with the buttons that settle each: a new outage, bad news, a Hold and lines.
 
-import { bookkeeping, question, ranked, withParts } from '../../../core/parts.ts'
+import { bookkeeping, ranked, withParts } from '../../../core/parts.ts'
 import { buttonsOf, partsOfReply, withoutButtons } from '../../../core/replies/layout.ts'
 import { type Button, compact, type Maybe, type Reply } from '../../../core/reply.ts'
 import { plural } from '../../../lib/format/numbers.ts'
 import { cut } from '../../../lib/format/text.ts'
 import { sourcesOf } from '../../../store/line-sources.ts'
-import type { Edit, Incident, Suggestion } from '../../../store/record.ts'
+import type { Edit, Incident } from '../../../store/record.ts'
 import { rivalsFor } from '../../../values/slo-names.ts'
+import { isWorse } from '../../record/bad-news.ts'
 import { type Change, undoCall } from '../../record/change.ts'
 import { figuresText, incidentName } from '../../record/describe.ts'
 import { FIELDS } from '../../record/line-kinds.ts'
+import { changedFields } from '../../record/permissions.ts'
+import { figuresOnly } from '../../record/phases.ts'
 import { findIncidents } from '../../record/reader.ts'
 import { editsOf, type Turn } from '../../record/receipt.ts'
-import { dismissButton, replyButtons } from '../buttons.ts'
+import { dismissButton } from '../../slos/unconfirmed.ts'
+import { replyButtons } from '../buttons.ts'
 import { askAboutHolds } from '../hold-question.ts'
 import { withOpenFigure } from '../interview/ask.ts'
 import { linesReceipt } from '../lines/receipt.ts'
+import { askToUpdate } from '../other-figures.ts'
 import { incidentReceipt } from '../receipt.ts'
-import { suggestionQuestion } from '../suggestions.ts'
-import type { Reading } from './finding.ts'
+import type { Finding, Reading } from './finding.ts'
 
 const NO_LINES = { type: 'review-lines', change: 'none', lines: [] } as const
 
@@ -79,16 +83,27 @@ async function linesReply(change: Change, turn: Turn, isBrief: boolean): Promise
   return withParts({ ...bare, blocks: [] }, { role: 'bookkeeping', blocks: bare.blocks }, ranked('first', undo))
 }
 
-async function suggestionReply(change: Change, turn: Turn): Promise<Reply | undefined> {
-  const latest = editsOf('suggestion', change).at(-1)?.after
+async function badNewsReply(change: Change, turn: Turn): Promise<Reply | undefined> {
+  const latest = editsOf('news', change).at(-1)?.after
   const [incident] = latest ? await findIncidents(turn, { id: latest.incident }) : []
-  return latest && incident ? askAbout(latest, incident, turn) : undefined
+  return latest && incident ? askToUpdate(incident, latest, turn) : undefined
 }
 
-export function askAbout(suggestion: Suggestion, incident: Incident, turn: Turn): Reply {
-  const { words, buttons } = suggestionQuestion(suggestion, incident, turn)
-  const thread = { review: incident.review }
-  return withParts<Reply>({ blocks: [], answer: NO_LINES, thread }, question(words), ranked('answer', ...buttons))
+/** Asks about the latest figures that were found and not saved, since they'd make an incident cheaper. Undefined if there are none. */
+export function goodNewsReply(findings: readonly Finding[], change: Change | undefined, turn: Turn): Reply | undefined {
+  const edits = change?.edits ?? []
+  const isSaved = ({ id }: Incident): boolean =>
+    edits.some(({ kind, after }) =>
+      kind === 'incident' ? after?.id === id : kind === 'news' && after?.incident === id,
+    )
+  const latest = findings
+    .filter((each) => each.kind === 'figures')
+    .findLast(({ incident, figures }) => {
+      const isNew =
+        changedFields(figuresOnly(incident), figuresOnly({ ...figures, counted: incident.counted })).length > 0
+      return isNew && !isSaved(incident) && !isWorse(figures, incident, turn.now)
+    })
+  return latest && askToUpdate(latest.incident, latest.figures, turn)
 }
 
 function holdReply(change: Change, reading: Reading | undefined, turn: Turn): Reply | undefined {
@@ -114,7 +129,7 @@ export async function findingsReceipt(
   const [first = { blocks: [], answer: NO_LINES }, ...others] = compact<Reply>([
     await outageReply(change, turn, isBrief),
     !hasOutage && hasLines && (await linesReply(change, turn, isBrief)),
-    await suggestionReply(change, turn),
+    await badNewsReply(change, turn),
     holdReply(change, reading, turn),
   ])
   const reply = withParts<Reply>(first, ...others.flatMap((other) => partsOfReply(other, 'change', 'usual')))

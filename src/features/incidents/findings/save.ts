@@ -2,9 +2,9 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { isGuest } from '../../../core/access/viewer.ts'
-import { compact } from '../../../core/reply.ts'
 import { mapFields } from '../../../store/incident-fields.ts'
-import type { Edit, Figures, Origin, Review, RowKind } from '../../../store/record.ts'
+import type { Edit, Origin, Review, RowKind } from '../../../store/record.ts'
+import { isWorse } from '../../record/bad-news.ts'
 import { type Change, saveChange } from '../../record/change.ts'
 import { changesAnything } from '../../record/complete.ts'
 import { countsAfter } from '../../record/coverage.ts'
@@ -12,9 +12,9 @@ import { withoutExposedWords } from '../../record/exposure.ts'
 import { findUnnamed } from '../../record/guard.ts'
 import { withPeople } from '../../record/named-owners.ts'
 import { changedFields } from '../../record/permissions.ts'
-import { loadReview, type Reader, type SeenReview, sloOf, suggestionsFor, threadReview } from '../../record/reader.ts'
-import { added, changed, naming, newIncident, originOf, suggesting } from '../../record/rows.ts'
-import { figuresOnly } from '../../record/suggested.ts'
+import { figuresOnly } from '../../record/phases.ts'
+import { badNewsFor, loadReview, type Reader, type SeenReview, sloOf, threadReview } from '../../record/reader.ts'
+import { added, addedNews, changed, naming, newIncident, originOf } from '../../record/rows.ts'
 import { sizedByPrometheus } from '../../slos/measured/size.ts'
 import { revise } from '../figure-edits.ts'
 import { holdEdits } from '../hold-question.ts'
@@ -51,9 +51,7 @@ async function outageEdits(found: NewOutage, saving: Saving): Promise<Edit[]> {
   const told = found.origin ?? originOf(sloOf(on, turn), turn)
   const origin = isReading && told.toldBy === 'member' ? { ...told, toldBy: 'model' as const } : told
   const { id: review } = await destinationOf(found.review, saving, found.begins)
-  const counts = found.isPlanGuessed ? 'yes' : figures.counts
-  const incident = newIncident({ ...figures, counts, ...on, ...origin, ...details, review }, turn)
-  return compact([added('incident', incident), found.isPlanGuessed && suggesting(incident, figures, origin)])
+  return [added('incident', newIncident({ ...figures, ...on, ...origin, ...details, review }, turn))]
 }
 
 /** Talk that fewer people see, or a guest's, mustn't rewrite what a channel counts. */
@@ -100,14 +98,14 @@ async function figuresEdits(found: OtherFigures, saving: Saving): Promise<Edit[]
   const measured = await sizedByPrometheus(found.figures, slo, turn, incident.id)
   const sized = figuresOnly({ ...measured, counted: incident.counted })
   const replacing = mayReplace(found, saving) && replacement({ ...found, figures: sized })
-  // Nobody is there to ask, so what the guard would stop becomes a suggestion.
+  // Nobody is there to ask, so what the guard would stop is bad news at most.
   if (replacing && findUnnamed(replacing, turn.now).length === 0) return replacing
   const figures = sized.counts === incident.counts ? { ...sized, counts: countsAfter(incident, sized) } : sized
-  const hasThem = (other: Figures): boolean =>
-    isDeepStrictEqual(figuresOnly({ ...other, counted: incident.counted }), figures)
-  if (hasThem(incident)) return []
-  if ((await suggestionsFor(turn, [incident])).some(hasThem)) return []
-  return [suggesting(incident, figures, found.origin ?? originOf(sloOf(incident, turn), turn))]
+  if (!isWorse(figures, incident, turn.now)) return []
+  const known = await badNewsFor(turn, [incident])
+  if (known.some(({ phases, failed }) => isDeepStrictEqual([phases, failed], [figures.phases, figures.failed])))
+    return []
+  return [addedNews(incident, figures, found.origin ?? originOf(sloOf(incident, turn), turn))]
 }
 
 async function lineEdits({ values, known, review: key }: FoundLine, saving: Saving): Promise<Edit[]> {
@@ -139,7 +137,7 @@ async function editsForAll(findings: readonly Finding[], saving: Saving): Promis
 }
 
 /** The first edit picks the receipt of an Undo. */
-const BY_WEIGHT: readonly RowKind[] = ['incident', 'suggestion', 'hold', 'line', 'review']
+const BY_WEIGHT: readonly RowKind[] = ['incident', 'news', 'hold', 'line', 'review']
 
 /** Empty if the record has all of them already. */
 export async function findingEdits(

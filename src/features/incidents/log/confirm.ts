@@ -20,7 +20,6 @@ import { findIncidents, openReader, sloOf } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { isOutdated, shownRefOf } from '../../record/refs.ts'
 import { changed, naming } from '../../record/rows.ts'
-import { isShareUnknown } from '../../record/seen.ts'
 import { isExact, mayOverlap } from '../../record/size.ts'
 import { isOnAnySlo } from '../../slos/budget.ts'
 import { writableSlo } from '../../slos/choose.ts'
@@ -28,7 +27,7 @@ import { sloMeant } from '../../slos/meant.ts'
 import { phasesAsMeasured } from '../../slos/measured/size.ts'
 import { incidentNumber } from '../../slos/options.ts'
 import { sloEdit } from '../../slos/set.ts'
-import { isLoggable } from '../buttons.ts'
+import { isLoggable } from '../../slos/unconfirmed.ts'
 import { exactPhases } from '../corrected-phases.ts'
 import type { Which } from '../find.ts'
 import { candidatesToChange, whichIncident } from '../find.ts'
@@ -62,7 +61,7 @@ async function loggedFigures(incident: Incident, args: LogArgs, turn: Turn): Pro
   // A count of failed events is the cost, so it needs no share.
   const hasCount = incident.failed !== null && Boolean(sloOf(incident, turn)?.traffic)
   const phases = known.map((phase) => {
-    const share = given ?? (hasCount && isShareUnknown(phase.share) ? shareOf({}) : phase.share)
+    const share = given ?? phase.share ?? (hasCount ? shareOf({}) : null)
     return { ...phase, share }
   })
   const isPlanned = args.planned === undefined ? incident.counts === 'planned' : args.planned === 'yes'
@@ -73,7 +72,7 @@ async function loggedFigures(incident: Incident, args: LogArgs, turn: Turn): Pro
   }
 }
 
-/** Logging narrows an outage to what people saw. That takes no question if its button showed those figures, or Prometheus gives them. */
+/** Logging fills in what nobody had stated. That takes no question if its button showed those figures, or Prometheus gives them. */
 function namedIn(args: LogArgs & Which, incident: Incident, turn: Turn): Named[] {
   if (isOutdated(args.incident, incident)) return []
   const isShown = args.incident === shownRefOf(incident)

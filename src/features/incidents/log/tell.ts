@@ -11,7 +11,7 @@ import { readImpact } from '../../../values/outage/options.ts'
 import { valuesIn } from '../../../values/values.ts'
 import { saveChange } from '../../record/change.ts'
 import { figuresText } from '../../record/describe.ts'
-import { checkTimes, noonOf, shareOf, UNKNOWN_SHARE } from '../../record/phases.ts'
+import { checkTimes, noonOf, shareOf } from '../../record/phases.ts'
 import { untilSaved } from '../../record/races.ts'
 import { findIncidents, openReader, sloOf, threadReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
@@ -48,14 +48,13 @@ const OPTIONS = {
 }
 type TellArgs = Args<typeof OPTIONS>
 
-/** A report may give nothing but its day, so its length has no bound. */
+/** A report may give nothing but its day. */
 function onlyOnDay({ when = '', share }: TellArgs, { clock, now }: Turn): Figures[] | undefined {
   const day = isOnlyDay(when) && dayOf(when, clock)
   if (!day) return undefined
-  const length = { low: 0, high: null, isStated: false }
-  const hit = share ? shareOf(readImpact(share, clock)) : UNKNOWN_SHARE
+  const hit = share ? shareOf(readImpact(share, clock)) : null
   const figures: Figures = {
-    phases: [{ kind: 'untimed', day: noonOf(day, clock), length, share: hit }],
+    phases: [{ kind: 'untimed', day: noonOf(day, clock), length: null, share: hit }],
     failed: null,
     counts: 'yes',
   }

@@ -1,0 +1,134 @@
+// Asks whether an incident should get other figures that somebody has mentioned, and takes the answer.
+
+import { z } from 'zod'
+import { expiredButton } from '../../core/buttons.ts'
+import type { Context } from '../../core/context.ts'
+import { needed } from '../../core/option.ts'
+import { question, ranked, withParts } from '../../core/parts.ts'
+import type { Reply } from '../../core/reply.ts'
+import { subcommand } from '../../core/subcommand.ts'
+import { Refusal } from '../../lib/refusal.ts'
+import type { BadNews, Edit, Figures, Incident } from '../../store/record.ts'
+import { dismissCall, updateCall } from '../record/bad-news.ts'
+import { askFirst, saveChange } from '../record/change.ts'
+import { differenceText, figuresText, incidentName } from '../record/describe.ts'
+import { ALL_FIGURES } from '../record/guard.ts'
+import { findIncidents, openReader, type ReadContext, type Reader, seesNews } from '../record/reader.ts'
+import type { Turn } from '../record/receipt.ts'
+import { idIn, isOutdated } from '../record/refs.ts'
+import { deleted } from '../record/rows.ts'
+import { hasTimes, lacksShare } from '../record/size.ts'
+import { incidentNumber, words } from '../slos/options.ts'
+import { isLoggable } from '../slos/unconfirmed.ts'
+import { changeCall } from './buttons.ts'
+import { exactPhases } from './corrected-phases.ts'
+import { revisionReceipt } from './edit.ts'
+import { revise, revisionSummary, saveRevision } from './figure-edits.ts'
+
+const NO_LINES = { type: 'review-lines', change: 'none', lines: [] } as const
+
+const isComplete = (figures: Figures, now: number): boolean => hasTimes(figures, now) && !lacksShare(figures)
+
+/** A Yes to all of an outage's figures is as good as **Log it**. */
+const logsIt = (incident: Incident, figures: Figures, reader: Reader): boolean =>
+  incident.slo !== null &&
+  reader.viewer.role === 'member' &&
+  isLoggable(incident, reader) &&
+  figures.counts === 'yes' &&
+  isComplete(figures, reader.now)
+
+function questionText(incident: Incident, figures: Figures, reader: Reader): string {
+  const name = incidentName(incident, reader)
+  if (figures.counts === 'excluded') return `Should I stop counting ${name} (${figuresText(incident, reader.clock)})?`
+  const difference = differenceText(incident, figures, reader.clock)
+  return `Should I change ${name}${logsIt(incident, figures, reader) ? ' and log it' : ''}: ${difference}?`
+}
+
+/** Bad news has been stored, and counts until somebody answers. Good news is only this question. */
+export function askToUpdate(
+  incident: Incident,
+  figures: Figures | BadNews,
+  reader: Reader<ReadContext & Pick<Context, 'button'>>,
+): Reply {
+  const { context, clock, now } = reader
+  const keep = 'incident' in figures && context.button('Keep it', dismissCall(figures))
+  const reply = { blocks: [], answer: NO_LINES, thread: { review: incident.review } }
+  if (incident.isLogged && !isComplete(figures, now)) {
+    const words = `What are the right figures for ${incidentName(incident, reader)}? I have ${figuresText(incident, clock)}.`
+    return withParts<Reply>(
+      reply,
+      question(words),
+      ranked('answer', context.button('Update…', changeCall(incident)), keep),
+    )
+  }
+  const yes = context.button('Yes', updateCall(incident, figures))
+  return withParts<Reply>(reply, question(questionText(incident, figures, reader)), ranked('answer', yes, keep))
+}
+
+const share = z
+  .object({ value: z.string().regex(/^\d+\/[1-9]\d*$/), of: z.enum(['users', 'requests']).optional() })
+  .nullable()
+const timed = z.object({
+  kind: z.literal('timed'),
+  start: z.number(),
+  lacksStart: z.literal(true).exactOptional(),
+  end: z.number(),
+  ending: z.enum(['known', 'unknown', 'none']),
+  share,
+})
+const untimed = z.object({ kind: z.literal('untimed'), day: z.number(), length: z.number().nullable(), share })
+const carried = z.object({
+  phases: z.array(z.union([timed, untimed])).min(1),
+  failed: z.number().nullable(),
+  counts: z.enum(['yes', 'planned', 'excluded']),
+})
+
+function parseFigures(json: string): Figures {
+  try {
+    return carried.parse(JSON.parse(json))
+  } catch {
+    throw expiredButton()
+  }
+}
+
+function updateEdits(incident: Incident, figures: Figures, turn: Turn): Promise<Edit[]> {
+  if (figures.counts === 'excluded') return revise(incident, { counts: 'excluded' }, turn, ['counts'])
+  const isLogged = incident.isLogged || logsIt(incident, figures, turn)
+  const phases = isLogged ? exactPhases(figures.phases, turn.now, incident.number) : figures.phases
+  return revise(incident, { ...figures, phases, isLogged }, turn, ALL_FIGURES)
+}
+
+export const takeFigures = subcommand({
+  about: 'Give an incident the figures that somebody has mentioned',
+  hidden: 'plumbing',
+  changes: true,
+  options: {
+    incident: needed(incidentNumber, 'Which incident, with the figures that it had'),
+    figures: needed(words('figures', "an outage's figures"), 'Its new figures'),
+  },
+  async run(args, context): Promise<Reply> {
+    const turn = await openReader(context)
+    const [incident] = await findIncidents(turn, { id: idIn(args.incident) })
+    if (!incident) throw new Refusal('changed-since', "That incident is gone, so I've changed nothing.")
+    const edits = await updateEdits(incident, parseFigures(args.figures), turn)
+    if (!isOutdated(args.incident, incident)) return revisionReceipt(await saveRevision(edits, turn), turn)
+    const summary = revisionSummary(edits, turn)
+    throw await askFirst({ edits, summary }, turn, `That has changed since I asked. Should I ${summary}?`)
+  },
+})
+
+export const dropNews = subcommand({
+  about: 'Keep an incident as it is, despite bad news about it',
+  hidden: 'plumbing',
+  changes: true,
+  options: { news: needed(words('news', 'the id of a report'), 'Which report') },
+  async run({ news: id }, context): Promise<Reply> {
+    const turn = await openReader(context)
+    const [news] = await turn.queries.find('news', { workspace: turn.workspace, id })
+    const [incident] = news ? await findIncidents(turn, { id: news.incident }) : []
+    if (!news || !incident || !seesNews(news, incident, turn))
+      throw new Refusal('changed-since', 'Somebody has answered that already, or its incident is gone.')
+    const summary = `keep ${incidentName(incident, turn)} as it is, without the reported ${figuresText(news, turn.clock)}`
+    return revisionReceipt(await saveChange({ edits: [deleted('news', news)], summary }, turn), turn)
+  },
+})

@@ -1,0 +1,133 @@
+// Words a verdict that depends on an unconfirmed outage, and makes the buttons that settle such an outage.
+
+import { sloCall } from '../../core/call.ts'
+import type { Context } from '../../core/context.ts'
+import { type Button, compact } from '../../core/reply.ts'
+import { cut } from '../../lib/format/text.ts'
+import { div, equal, floor, mul, ratio, sub } from '../../lib/math/rational.ts'
+import type { BadNews, Figures, Incident } from '../../store/record.ts'
+import { dayText } from '../../values/time.ts'
+import { clockText, timeText } from '../../values/time-text.ts'
+import { dismissCall, updateCall } from '../record/bad-news.ts'
+import { differenceText, durationText, figuresText, questionOn } from '../record/describe.ts'
+import { mayDropNews, mayWriteIncident } from '../record/permissions.ts'
+import { type ReadContext, type Reader, seesIncident, sloOf } from '../record/reader.ts'
+import { BY_ID, shownRefOf } from '../record/refs.ts'
+import { hasTimes, isRunning, lacksLength, lacksShare, startOf } from '../record/size.ts'
+import { accountOf, type Budget, fearedIn, leftAfter } from './budget.ts'
+import { mayLog } from './choose.ts'
+import { spentBy } from './ledger.ts'
+import { leavesEnough } from './verdict.ts'
+
+type Maker = Reader<ReadContext & Pick<Context, 'button'>>
+
+export const awaitsLogging = ({ isLogged, isRemoved, counts }: Incident): boolean =>
+  !isLogged && !isRemoved && counts === 'yes'
+
+/** Whether the viewer's channel may log it. */
+export function isLoggable(incident: Incident, reader: Reader): boolean {
+  const slo = sloOf(incident, reader)
+  return awaitsLogging(incident) && mayWriteIncident(incident, reader) && (!slo || mayLog(slo, reader.context.asker))
+}
+
+/**
+ * **Log it** logs the figures as they stand. **Log it…** first asks for a missing impact, or opens the form for missing times.
+ * @param whole whether the outage is logged on its other SLOs too
+ */
+export function logButton(incident: Incident, { context, now }: Maker, whole?: 'yes'): Button | undefined {
+  if (!hasTimes(incident, now)) return context.button('Log it…', sloCall('log-form', { incident: BY_ID + incident.id }))
+  const label = lacksShare(incident) ? 'Log it…' : 'Log it'
+  return context.button(label, sloCall('confirm', { incident: shownRefOf(incident), whole }))
+}
+
+export const dismissButton = (incident: Incident, { button }: Pick<Context, 'button'>): Button | undefined =>
+  button("Don't count it", sloCall('exclude', { incident: shownRefOf(incident) }))
+
+/** For an unconfirmed outage that nobody has given an all-clear for. */
+export function backButton(incident: Incident, { context, now }: Maker): Button | undefined {
+  if (!awaitsLogging(incident) || !isRunning(incident, now)) return undefined
+  return context.button("It's back", sloCall('settle', { incident: shownRefOf(incident) }))
+}
+
+const LONGEST_LABEL = 75
+
+/** Its label has both figures. Those that can't be logged as they stand get the form. */
+export function updateButton(incident: Incident, figures: Figures, { context, clock, now }: Maker): Button | undefined {
+  if (incident.isLogged && (!hasTimes(figures, now) || lacksShare(figures)))
+    return context.button(`Update #${incident.number}…`, sloCall('log-form', { incident: BY_ID + incident.id }))
+  const label = `Update #${incident.number}: ${differenceText(incident, figures, clock)}`
+  return context.button(cut(label, LONGEST_LABEL), updateCall(incident, figures))
+}
+
+export const newsButtons = (news: BadNews, incident: Incident, maker: Maker): Button[] =>
+  compact([
+    mayWriteIncident(incident, maker) && updateButton(incident, news, maker),
+    mayDropNews(news, incident, maker) && maker.context.button('Keep it', dismissCall(news)),
+  ])
+
+/** The bad news that an outage of a verdict stands for, with its incident. */
+function findNews(outage: Incident, budget: Budget): { news: BadNews; incident: Incident } | undefined {
+  const incident = budget.incidents.find(({ id }) => id === outage.id)
+  const news = budget.badNews.find((each) => each.incident === outage.id && each.phases === outage.phases)
+  return news && incident && { news, incident }
+}
+
+/** What settles the outage that a verdict depends on. */
+export function settleButtons(outage: Incident, budget: Budget, maker: Maker): Button[] {
+  if (!seesIncident(outage, maker)) return []
+  const { context } = maker
+  const found = findNews(outage, budget)
+  const settling = found
+    ? newsButtons(found.news, found.incident, maker)
+    : compact(
+        isLoggable(outage, maker)
+          ? [logButton(outage, maker), backButton(outage, maker) ?? dismissButton(outage, context)]
+          : [],
+      )
+  if (settling.length > 0) return settling
+  return compact([
+    context.button(`Show #${outage.number}`, sloCall('review', { part: 'card', incident: BY_ID + outage.id })),
+  ])
+}
+
+/** Such as "yesterday 14:05 to 15:20". */
+function whenText(outage: Incident, { clock, now }: Reader): string {
+  const last = outage.phases.at(-1)
+  if (last?.kind !== 'timed') return `(${dayText(startOf(outage), clock)}, ${durationText(outage, now)})`
+  const start = timeText(startOf(outage), clock)
+  if (lacksLength(outage)) return `(${start})`
+  const isSameDay = dayText(last.end, clock) === dayText(startOf(outage), clock)
+  const end = isSameDay ? clockText(last.end, clock.zone) : timeText(last.end, clock)
+  return `from ${start} ${last.ending === 'known' ? 'to' : 'until at least'} ${end}`
+}
+
+/** The impact in whole percent above which an outage leaves too little. Undefined unless that's all it turns on. */
+function criticalShare(outage: Incident, budget: Budget, minimum: number | null): bigint | undefined {
+  const { spent, now, measured } = budget
+  if (measured || !spent.feared || outage.failed !== null || outage.phases.some(({ share }) => share)) return undefined
+  const rest = fearedIn({ ...budget, incidents: budget.incidents.filter((each) => each !== outage) }, budget)
+  const cost = spentBy([accountOf(outage, now)], budget)
+  // An overlap counts once, so the cost then doesn't grow with the impact.
+  if (!rest || !leavesEnough(budget, rest, minimum) || !equal(sub(spent.feared, rest), cost)) return undefined
+  const room = sub(leftAfter(budget, rest), mul(budget.allowed, ratio(minimum ?? 0, 100)))
+  const percent = floor(mul(div(room, cost), ratio(100)))
+  return percent > 0n ? percent : undefined
+}
+
+/** Says what the outage is, and what would have to be true of it to close the gate. */
+export function dependsText(outage: Incident, budget: Budget, minimum: number | null, reader: Reader): string {
+  const { clock, now } = reader
+  const { name } = budget.slo
+  if (outage.isLogged) return `Prometheus doesn't show that outage of ${name} (${figuresText(outage, clock)}).`
+  const found = findNews(outage, budget)
+  if (found)
+    return `I have it as ${figuresText(found.incident, clock)}, and somebody says ${figuresText(outage, clock)}.`
+  const subject = outage.slo === null ? (outage.service ?? 'Something') : name
+  if (isRunning(outage, now))
+    return `${subject} seems to be failing since ${timeText(startOf(outage), clock)}. Is it over?`
+  const seen = `${subject} seems to have failed ${whenText(outage, reader)}.`
+  const result = minimum === null ? 'the budget is gone' : `less than ${minimum}% of the budget is left`
+  const percent = criticalShare(outage, budget, minimum)
+  if (percent) return `${seen} If over ${percent}% of requests failed, ${result}.`
+  return `${seen} ${questionOn(outage, now) ?? `If that counts, ${result}.`}`
+}
