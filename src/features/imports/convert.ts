@@ -3,8 +3,8 @@
 import { fieldsOf } from '../../store/incident-fields.ts'
 import type { Figures, Incident, Phase } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
-import { exactly, timedPhase } from '../record/phases.ts'
-import { EVERYTHING, startOf } from '../record/size.ts'
+import { timedPhase } from '../record/phases.ts'
+import { EVERYTHING, isOpen, spellOf } from '../record/size.ts'
 import type { Phase as FlatPhase } from './flat-incident.ts'
 import { type FlatIncident, withPhases } from './flat-incident.ts'
 
@@ -12,18 +12,17 @@ const PLANNED = { yes: 0, planned: 1, excluded: 2 } as const
 const COUNTS = ['yes', 'planned', 'excluded'] as const
 
 function flatPhase(phase: Phase): FlatPhase {
-  const share = { share: phase.share.high, shareOf: phase.share.of ?? '' } as const
-  if (phase.kind === 'untimed')
-    return { startsAt: phase.day, endsAt: phase.day + phase.length.low, clocked: 0, ...share }
+  const { from, to, share, isTimed } = spellOf(phase)
   return {
-    startsAt: startOf({ phases: [phase] }),
-    endsAt: phase.isRunning ? null : phase.end.low,
-    clocked: 1,
-    ...share,
+    startsAt: from,
+    endsAt: isOpen(phase) ? null : to,
+    clocked: isTimed ? 1 : 0,
+    share,
+    shareOf: phase.share?.of ?? '',
   }
 }
 
-/** Only for a logged incident, since its ranges have no width. */
+/** Only for a logged incident, since a row has all its figures. */
 export function flatten(incident: Incident): FlatIncident {
   const { number, slo, note, failed, counted, counts, phases } = incident
   const all = phases.map(flatPhase)
@@ -41,9 +40,9 @@ export function flatten(incident: Incident): FlatIncident {
 }
 
 function recordPhase({ startsAt, endsAt, clocked, share: fraction, shareOf }: FlatPhase, now: Ms): Phase {
-  const share = { ...exactly(fraction), ...(shareOf && fraction !== EVERYTHING && { of: shareOf }) }
+  const share = { value: fraction, ...(shareOf && fraction !== EVERYTHING && { of: shareOf }) }
   if (clocked || endsAt === null) return timedPhase(startsAt, endsAt, share, now)
-  return { kind: 'untimed', day: startsAt, length: exactly(endsAt - startsAt), share }
+  return { kind: 'untimed', day: startsAt, length: endsAt - startsAt, share }
 }
 
 export const figuresOfRow = (row: Omit<FlatIncident, 'number'>, now: Ms): Figures => ({

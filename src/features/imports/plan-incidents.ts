@@ -69,9 +69,9 @@ export function updateLine({ before, after }: Edit<'incident'>, reader: Reader, 
 }
 
 async function updatesOf({ updates, logged }: Compared, table: ParsedIncidentTable, given: Reader): Promise<Batch> {
-  // Each revision looks at the suggestions, so they're loaded once for all.
-  const suggestions = updates.length > 0 ? await given.queries.suggestions(given.workspace) : []
-  const reader = { ...given, queries: { ...given.queries, suggestions: async () => suggestions } }
+  // Each revision looks at the bad news, so that's loaded once for all.
+  const badNews = updates.length > 0 ? await given.queries.badNews(given.workspace) : []
+  const reader = { ...given, queries: { ...given.queries, badNews: async () => badNews } }
   const plannedStarts = new Set(
     table.incidents.flatMap(({ planned, slo, startsAt }) => (planned ? `${slo} ${startsAt}` : [])),
   )

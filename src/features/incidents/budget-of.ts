@@ -4,7 +4,7 @@ import type { Incident } from '../../store/record.ts'
 import { FIRST_REVISION } from '../../store/revisions.ts'
 import type { SloRow } from '../../store/schema.ts'
 import type { Period } from '../../values/budget-period.ts'
-import { findIncidents, type Reader, sloOf, suggestionsFor } from '../record/reader.ts'
+import { badNewsFor, findIncidents, type Reader, sloOf } from '../record/reader.ts'
 import { type Budget, computeBudget, loadBudget, tryBudget } from '../slos/budget.ts'
 import { periodAt } from '../slos/objective.ts'
 
@@ -33,12 +33,6 @@ export async function loadBudgetOf(incident: Incident, reader: Reader, period?: 
   const slo = objectiveOf(incident, reader)
   if (slo?.id !== '') return slo && (period ? loadBudget(reader, slo, period) : tryBudget(reader, slo))
   const incidents = await findIncidents(reader, { review: incident.review, slo: null, service: incident.service })
-  const suggestions = await suggestionsFor(reader, incidents)
-  return computeBudget({
-    slo,
-    period: period ?? periodAt(slo, reader.clock.now),
-    incidents,
-    suggestions,
-    now: reader.now,
-  })
+  const badNews = await badNewsFor(reader, incidents)
+  return computeBudget({ slo, period: period ?? periodAt(slo, reader.clock.now), incidents, badNews, now: reader.now })
 }

@@ -2,18 +2,14 @@
 
 import { WORKSPACE } from '../../store/audience.ts'
 import type { Edit } from '../../store/record.ts'
-import { countsAtHome, countsOn } from '../record/counts-on.ts'
+import { countsOn } from '../record/counts-on.ts'
 import type { Reader } from '../record/reader.ts'
 import { type Budget, computeBudget, mayTouch } from '../slos/budget.ts'
 import { loadPolicies, quotedPolicy, stricter } from '../slos/policies.ts'
 import { EXAMPLE_POLICY } from '../slos/policy-words.ts'
-import { leavesEnough, onlyHereText } from '../slos/verdict.ts'
+import { leavesEnough } from '../slos/verdict.ts'
 
 const CLOSED = '\nThat leaves too little budget for a deploy.'
-const CLOSED_HERE = '\nThat would leave too little budget for a deploy.'
-
-const budgetAtHome = (budget: Budget, reader: Reader): Budget =>
-  computeBudget({ ...budget, incidents: budget.incidents.filter((each) => countsAtHome(each, budget.slo, reader)) })
 
 function budgetBefore(edits: readonly Edit<'incident'>[], budget: Budget, reader: Reader): Budget {
   const others = budget.incidents.filter(({ id }) => !edits.some(({ after }) => after?.id === id))
@@ -23,7 +19,7 @@ function budgetBefore(edits: readonly Edit<'incident'>[], budget: Budget, reader
   return computeBudget({ ...budget, incidents: [...others, ...earlier] })
 }
 
-/** Empty unless the gate is closed, and the edits have closed it or added an outage. Only the SLO's own channel gets its policy. */
+/** Empty unless the gate is closed, and the edits have closed it or logged an outage. Only the SLO's own channel gets its policy. */
 export async function closedGateText(
   edits: readonly Edit<'incident'>[],
   budget: Budget,
@@ -31,17 +27,14 @@ export async function closedGateText(
 ): Promise<string> {
   const { slo, period, now } = budget
   const counted = edits.filter(
-    ({ after }) => after?.counts === 'yes' && !after.isRemoved && mayTouch(after, period, now),
+    ({ after }) => after?.isLogged && after.counts === 'yes' && !after.isRemoved && mayTouch(after, period, now),
   )
   if (slo.id === '' || budget.problem || counted.length === 0) return ''
   const policy = stricter((await loadPolicies([slo], reader))(slo))
-  const isEnough = (each: Budget): boolean => leavesEnough(each, each.spent.certain, policy.minimum)
+  const isEnough = (each: Budget): boolean => leavesEnough(each, each.spent.logged, policy.minimum)
   if (isEnough(budget)) return ''
-  const isOnlyHere = isEnough(budgetAtHome(budget, reader))
-  const earlier = budgetBefore(edits, budget, reader)
-  const wasClosed = !isEnough(isOnlyHere ? earlier : budgetAtHome(earlier, reader))
-  if (wasClosed && counted.every(({ before }) => before)) return ''
-  if (isOnlyHere) return `${CLOSED_HERE} ${onlyHereText([budget], reader)}`
+  const wasClosed = !isEnough(budgetBefore(edits, budget, reader))
+  if (wasClosed && counted.every(({ before }) => before?.isLogged)) return ''
   if (policy.place === WORKSPACE) return `${CLOSED} The workspace's policy needs ${policy.minimum}% left.`
   if (slo.place !== reader.viewer.place) return CLOSED
   return `${CLOSED} ${quotedPolicy(policy, reader.viewer) ?? (policy.minimum === null ? EXAMPLE_POLICY : '')}`.trimEnd()

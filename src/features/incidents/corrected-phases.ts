@@ -4,7 +4,7 @@ import { type Call, type Choice, withArguments } from '../../core/call.ts'
 import { optional } from '../../core/option.ts'
 import { omitUndefined } from '../../lib/omit-undefined.ts'
 import { amendingRefusal, quoted, Refusal } from '../../lib/refusal.ts'
-import type { Phase, TimedPhase } from '../../store/record.ts'
+import type { Figures, Phase, TimedPhase } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { applyChange } from '../../values/outage/change.ts'
 import { readCorrection, readImpact, readNewLength } from '../../values/outage/options.ts'
@@ -17,8 +17,8 @@ import { valuesIn } from '../../values/values.ts'
 import { phaseText } from '../record/describe.ts'
 import {
   allTimed,
+  endingAt,
   endOf,
-  exactly,
   inSequence,
   LEEWAY_MS,
   noonOf,
@@ -26,9 +26,9 @@ import {
   phaseOf,
   phasesBetween,
   shareOf,
-  timedPhase,
+  startingAt,
 } from '../record/phases.ts'
-import { EVERYTHING, sizeOf } from '../record/size.ts'
+import { hasTimes, isOpen, lacksShare, type Sized, sizeOf } from '../record/size.ts'
 import { impact, when } from '../slos/options.ts'
 import { readInstant, utcText } from './instants.ts'
 import { meansRunning, namesPhase } from './option-words.ts'
@@ -59,14 +59,13 @@ const ALL = 'all'
 
 /** The phases from their first start to their last end, as the readers of values take an outage. */
 function asOutage(phases: readonly Phase[], clock: Clock): Outage {
-  const spells = sizeOf({ phases }, 'seen', clock.now.epochMilliseconds)
+  const spells = sizeOf({ phases, isLogged: true }, clock.now.epochMilliseconds)
   const { from = 0, isTimed } = spells[0] ?? {}
-  const last = phases.at(-1)
   return {
     seconds: ((spells.at(-1)?.to ?? from) - from) / 1000,
     day: localOf(from, clock.zone).toPlainDate().toString(),
     ...(isTimed && { from }),
-    ...(last?.kind === 'timed' && last.isRunning && { running: true }),
+    ...(phases.some(isOpen) && { running: true }),
   }
 }
 
@@ -104,19 +103,17 @@ function checkAgreement(values: NewValues, next: Outage, clock: Clock): void {
   }
 }
 
-/** Moves every time by the same rule, and keeps each range's width and source. */
+/** Moves every time by the same rule. A report that it's still going on keeps its time. */
 export function retimed(phase: TimedPhase, moved: (at: Ms) => Ms): TimedPhase {
-  const { start, end } = phase
-  return {
-    ...phase,
-    start: { ...start, low: moved(start.low), high: moved(start.high) },
-    end: phase.isRunning ? end : { ...end, low: moved(end.low), high: end.high && moved(end.high) },
-  }
+  const start = moved(phase.start)
+  const goesOn = isOpen(phase) && phase.end > phase.start
+  return { ...phase, start, end: goesOn ? Math.max(start, phase.end) : moved(phase.end) }
 }
 
-/** Gives timed phases the start and the end of `next`. An edge that the change doesn't state keeps its range. */
+/** Gives timed phases the start and the end of `next`. An edge that nobody has stated stays unknown. */
 function withEdges(phases: readonly TimedPhase[], old: Outage, next: Outage, change: OutageChange): TimedPhase[] {
-  const [oldFrom, from] = [old.from as Ms, next.from as Ms]
+  const oldFrom = old.from as Ms
+  const from = next.from as Ms
   const to = from + Math.round(next.seconds * 1000)
   const statesStart = (change.start ?? change.at) !== undefined
   const statesEnd =
@@ -129,15 +126,18 @@ function withEdges(phases: readonly TimedPhase[], old: Outage, next: Outage, cha
       : phases
   const hasNewStart = statesStart || (!movesWhole && from !== oldFrom)
   const hasNewEnd = !next.running && (statesEnd || old.running || (!movesWhole && to !== oldFrom + old.seconds * 1000))
-  const stretched = moved.map((phase, at) => ({
-    ...phase,
-    ...(at === 0 && hasNewStart && { start: exactly(from) }),
-    ...(at === moved.length - 1 && hasNewEnd && { end: exactly(to), isRunning: false }),
-  }))
+  const stretched = moved.map((phase, at) => {
+    const begun = at === 0 && hasNewStart ? startingAt(phase, from) : phase
+    if (at === moved.length - 1 && hasNewEnd) return endingAt(begun, to)
+    return begun.ending === 'known' ? begun : { ...begun, end: Math.max(begun.start, begun.end) }
+  })
   return stretched.length === 1
     ? stretched
     : phasesBetween(stretched, hasNewStart ? from : -Infinity, hasNewEnd ? to : Infinity)
 }
+
+/** A new start keeps the old end, which may only be a last sign of trouble. */
+const withoutEnd = ({ end: _, ...change }: OutageChange): OutageChange => change
 
 /** Changes the times of some phases as a whole, and the share of each. */
 function changedWhole(phases: readonly Phase[], values: NewValues, clock: Clock): Phase[] {
@@ -149,8 +149,7 @@ function changedWhole(phases: readonly Phase[], values: NewValues, clock: Clock)
   const { percent, of, planned: _, ...times } = change
   let all: readonly Phase[] = phases
   if (first.kind === 'untimed' && Object.keys(times).length > 0) {
-    const hasLength =
-      first.length.low === first.length.high || next.seconds !== old.seconds || change.seconds !== undefined
+    const hasLength = first.length !== null || next.seconds !== old.seconds || change.seconds !== undefined
     if (next.from !== undefined && !hasLength) throw badWhen('Tell me both its start and its end.')
     const day = noonOf(Temporal.PlainDate.from(next.day as string), clock)
     const placed = hasLength ? phaseOf(next, clock) : { ...first, day }
@@ -158,11 +157,11 @@ function changedWhole(phases: readonly Phase[], values: NewValues, clock: Clock)
       { ...placed, ...(placed.kind === 'untimed' && next.day === old.day && { day: first.day }), share: first.share },
     ]
   } else if (first.kind === 'timed') {
-    const hasVagueStart = first.start.low !== first.start.high && Object.keys(times).join() === 'seconds'
+    const hasVagueStart = first.lacksStart && Object.keys(times).join() === 'seconds'
     // A length says nothing of when it began, and no start is made up from one.
     if (hasVagueStart)
       all = [{ ...phaseOf({ seconds: next.seconds, day: old.day as string }, clock), share: first.share }]
-    else all = withEdges(allTimed(phases), old, next, change)
+    else all = withEdges(allTimed(phases), old, next, values.end || values.when ? change : withoutEnd(change))
   }
   const shared =
     percent === undefined ? all : all.map((phase) => ({ ...phase, share: shareOf(omitUndefined({ percent, of })) }))
@@ -172,10 +171,7 @@ function changedWhole(phases: readonly Phase[], values: NewValues, clock: Clock)
 function reopened(phases: readonly Phase[], clock: Clock): Phase[] {
   const last = phases.at(-1)
   if (last?.kind !== 'timed') throw badWhen('At what time did it start? I count a running outage from then.')
-  return phases.with(-1, {
-    ...timedPhase(last.start.high, null, last.share, clock.now.epochMilliseconds),
-    start: last.start,
-  })
+  return phases.with(-1, { ...last, end: Math.max(last.start, clock.now.epochMilliseconds), ending: 'none' })
 }
 
 /** Turns a phase's number or "last" into its index. Throws a Refusal if there's no such phase. */
@@ -198,8 +194,8 @@ function changedOne(phases: readonly Phase[], index: number, values: NewValues, 
   if (old.kind !== 'timed' || next.kind !== 'timed') return phases.with(index, next)
   return allTimed(phases).map((phase, at) => {
     if (at === index) return next
-    if (endOf(phase) === old.start.high) return { ...phase, end: exactly(next.start.high) }
-    return phase.start.high === endOf(old) && !next.isRunning ? { ...phase, start: exactly(endOf(next)) } : phase
+    if (endOf(phase) === old.start) return endingAt(phase, next.start)
+    return phase.start === endOf(old) && !isOpen(next) ? startingAt(phase, next.end) : phase
   })
 }
 
@@ -207,10 +203,10 @@ function changedOne(phases: readonly Phase[], index: number, values: NewValues, 
 function lasting(phases: readonly TimedPhase[], length: Ms): TimedPhase[] {
   let left = Math.round(length)
   return phases.flatMap((phase, at) => {
-    const from = phase.start.high
+    const from = phase.start
     const part = at === phases.length - 1 ? left : Math.min(left, endOf(phase) - from)
     left -= part
-    return part > 0 ? { ...phase, end: exactly(from + part), isRunning: false } : []
+    return part > 0 ? endingAt(phase, from + part) : []
   })
 }
 
@@ -247,7 +243,7 @@ function changedSeveral(phases: readonly Phase[], values: NewValues, call: Call,
   const next = changedWhole(phases, values, clock)
   const timed = allTimed(phases)
   // An outage without a break has only one start and one end, so moving one of those is clear.
-  const isUnbroken = timed.every((phase, at) => at === 0 || endOf(timed[at - 1] as TimedPhase) === phase.start.high)
+  const isUnbroken = timed.every((phase, at) => at === 0 || endOf(timed[at - 1] as TimedPhase) === phase.start)
   const isClear =
     isForAll || next.length === phases.length || (isUnbroken && !values.when && !(values.start && values.end))
   if (isClear || next.length === 0) return next
@@ -272,7 +268,7 @@ function withStretch(phases: readonly Phase[], text: string, share: string | und
   const timed = allTimed(phases)
   const end = endOf(timed.at(-1) as TimedPhase)
   const latest = allTimed(readPhaseList(text, share, clock))
-  const isLive = end === Infinity || latest.some(({ isRunning }) => isRunning)
+  const isLive = end === Infinity || latest.some(isOpen)
   return (isLive ? latest : allTimed(readPhaseList(text, share, clock, end))).reduce(overlaid, [...timed])
 }
 
@@ -305,11 +301,11 @@ function corrected(phases: readonly Phase[], values: NewValues, call: Call, cloc
 /** A length that would take an ended outage into the future counts back from its end, so this adds that end to the values. */
 export function keepingEnd(phases: readonly Phase[], values: NewValues, clock: Clock): NewValues {
   const [phase] = phases
-  if (phases.length > 1 || phase?.kind !== 'timed' || phase.isRunning || !phase.end.isStated) return values
+  if (phases.length > 1 || phase?.kind !== 'timed' || phase.ending !== 'known') return values
   if (values.end || values.phases || values.phase || values.when?.includes(';')) return values
   const { seconds, percent: _, of: __, ...others } = readTimes(values, asOutage(phases, clock), clock)
   if (seconds === undefined || Object.keys(others).length > 0) return values
-  const endsAhead = phase.start.high + seconds * 1000 > clock.now.epochMilliseconds + LEEWAY_MS
+  const endsAhead = phase.start + seconds * 1000 > clock.now.epochMilliseconds + LEEWAY_MS
   return endsAhead ? { ...values, end: utcText(endOf(phase)) } : values
 }
 
@@ -328,11 +324,11 @@ export function correctedPhases(
  * The phases at what people saw, as logging needs them. Throws a Refusal that asks for whatever nobody has stated.
  * @param number their incident's, so that the line to try doesn't change the latest one instead
  */
-export function exactPhases(phases: readonly Phase[], now: Ms, number?: number): Phase[] {
+export function exactPhases(outage: Sized & Pick<Figures, 'failed'>, now: Ms, number?: number): Phase[] {
   const which = number === undefined ? '' : ` #${number}`
-  if (!hasTimes({ phases }, now))
+  if (!hasTimes(outage, now))
     throw new Refusal('missing', 'When did it start and end? I need both to log it.', `/slo edit${which} 14:02-14:49`)
-  if (phases.some(({ share }) => share === null))
+  if (lacksShare(outage))
     throw new Refusal(
       'missing',
       'What share of users or requests did it hit? For example 30%.',
@@ -340,5 +336,8 @@ export function exactPhases(phases: readonly Phase[], now: Ms, number?: number):
       ['100%', '50%', '10%'],
       'share',
     )
-  return phases.map((phase) => (phase.kind === 'timed' ? startingAt(phase, phase.start) : phase))
+  // A count of failed events is the cost, so it needs no share.
+  return outage.phases
+    .map((phase) => (phase.kind === 'timed' ? startingAt(phase, phase.start) : phase))
+    .map((phase) => ({ ...phase, share: phase.share ?? shareOf({}) }))
 }

@@ -1,10 +1,12 @@
 // What an incident cost of its SLO's budget, as figures, as JSON and as a sentence. docs/reference/counting.md has the rules.
 
 import { z } from 'zod'
-import { aboutPart, aboutShare, countText, plural } from '../../lib/format/numbers.ts'
-import { uncapitalized } from '../../lib/format/text.ts'
+import { compact } from '../../core/reply.ts'
+import { aboutPart, aboutShare, countText, plural, roughly } from '../../lib/format/numbers.ts'
+import { listText, uncapitalized } from '../../lib/format/text.ts'
 import {
   ceil,
+  decimal,
   div,
   equal,
   floor,
@@ -12,22 +14,20 @@ import {
   mul,
   type Ratio,
   sign,
-  sub,
   sum,
   toNumber,
+  toPrecision,
   ZERO,
 } from '../../lib/math/rational.ts'
-import type { Incident, Suggestion } from '../../store/record.ts'
+import type { BadNews, Incident } from '../../store/record.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
 import type { Period } from '../../values/budget-period.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { isoText } from '../../values/time-text.ts'
 import type { Burn } from '../prometheus/burns.ts'
 import { countsOn } from '../record/counts-on.ts'
-import { doubtText, isDoubt } from '../record/doubts.ts'
-import { incidentsOn, inOrder, type Reader, suggestionsFor } from '../record/reader.ts'
-import { orMoreText } from '../record/seen.ts'
-import { isExact, isRunning, sizeOf, startOf } from '../record/size.ts'
+import { badNewsFor, incidentsOn, inOrder, type Reader } from '../record/reader.ts'
+import { hasKnownLength, hasSize, isRunning, lacksLength, lacksShare, sizeOf, startOf } from '../record/size.ts'
 import { accountOf, type Budget, computeBudget, incidentCosts, leftAfter } from '../slos/budget.ts'
 import { shareOfBudget } from '../slos/budget-json.ts'
 import { goesByShare, leftText } from '../slos/budget-text.ts'
@@ -35,26 +35,25 @@ import { asMeasured, spentBy } from '../slos/ledger.ts'
 import { incidentOfBurn, measuredUntil, scrapedBy, sightOf, sightText } from '../slos/measured/cost.ts'
 import { fittingBurns, hasExactTimes, LAG_MS } from '../slos/measured/match.ts'
 import { BRIEF_WAIT_MS, loadSeries, type Problem, type Series } from '../slos/measured/series.ts'
-import { worstAdded } from '../slos/measured/spent.ts'
 import { coveredText } from '../slos/measured/text.ts'
 import { isCalendar, objectiveUntil, periodAt, targetAsRatio } from '../slos/objective.ts'
 import { objectiveOf } from './budget-of.ts'
-import { noShareText, seenCostOf } from './seen-cost.ts'
 
 /** What one review's incidents on one SLO cost in one window. Every amount is in seconds. */
 export interface Cost {
   readonly incidents: readonly Incident[]
   /** The whole window, as it's known today. */
   readonly budget: Budget
-  /** As people saw it, at the high end of its share. */
+  /** As people saw it, at 100% if its impact is unknown. */
   readonly spent: Ratio
-  /** The ends of its ranges. `most` is undefined if it has no bound. */
-  readonly least: Ratio
-  readonly most: Ratio | undefined
-  /** What the window had spent on all outages when it began, and when it ended. */
+  /** False if a figure is missing, or Prometheus can't tell its errors from others. */
+  readonly isKnown: boolean
+  /** It's above `spent` if Prometheus doesn't show a logged incident. Undefined if nothing limits the cost. */
+  readonly atMost: Ratio | undefined
+  /** What the window had spent on the outages that it counts when it began, and when it ended. */
   readonly spentAtStart: Ratio
   readonly spentAtEnd: Ratio
-  /** No outage in those two is vague. */
+  /** Those two leave out no outage. */
   readonly isBalanceExact: boolean
   /** The burns that its one vague outage may have been. */
   readonly fitting?: readonly Burn[]
@@ -66,7 +65,7 @@ export interface CostBasis {
   /** Those whose cost is wanted. They replace any of `others` with the same id, so they can be a what-if. */
   readonly incidents: readonly Incident[]
   readonly others: readonly Incident[]
-  readonly suggestions: readonly Suggestion[]
+  readonly badNews: readonly BadNews[]
   readonly now: Ms
   /** For a connected SLO, over `spanToRead`. */
   readonly series?: Series | Problem | undefined
@@ -75,13 +74,13 @@ export interface CostBasis {
 const firstStart = (incidents: readonly Incident[]): Ms => Math.min(...incidents.map(startOf))
 
 function lastEnd(incidents: readonly Incident[], now: Ms): Ms {
-  const ends = incidents.flatMap((each) => sizeOf(each, 'seen', now).map(({ to }) => to))
+  const ends = incidents.flatMap((each) => sizeOf(each, now).map(({ to }) => to))
   return Math.max(firstStart(incidents), Math.min(now, Math.max(...ends)))
 }
 
 /** An outage with a break at the turn of a month ends before it in the one, and starts after it in the other. */
 function edgesIn(period: Period, incidents: readonly Incident[], now: Ms): { readonly start: Ms; readonly end: Ms } {
-  const spells = incidents.flatMap((each) => sizeOf(each, 'seen', now))
+  const spells = incidents.flatMap((each) => sizeOf(each, now))
   const inside = spells.filter(({ from, to }) => from < period.to && to > period.from)
   if (inside.length === 0 || inside.length === spells.length)
     return { start: firstStart(incidents), end: lastEnd(incidents, now) }
@@ -102,7 +101,7 @@ function windowsOf(slo: SloRow, incidents: readonly Incident[], now: Ms): Period
   const at = (time: Ms): Period => periodAt(then, Temporal.Instant.fromEpochMilliseconds(Math.round(time)))
   if (!isCalendar(then.window)) return [at(lastEnd(incidents, now))]
   const windows = new Map<Ms, Period>()
-  for (const { from, to, isTimed } of incidents.flatMap((each) => sizeOf(each, 'seen', now))) {
+  for (const { from, to, isTimed } of incidents.flatMap((each) => sizeOf(each, now))) {
     let window = at(from)
     windows.set(window.from, window)
     while (isTimed && window.to < to) {
@@ -120,27 +119,18 @@ function windowAtStart(period: Period, incidents: readonly Incident[]): Period {
 }
 
 const isCounted = ({ counts }: Incident): boolean => counts === 'yes'
-const hasExactFigures = ({ phases }: Incident): boolean => phases.every(isExact)
 
 function spentUntil(at: Ms, incidents: readonly Incident[], { period, traffic, now }: Budget): Ratio {
   const to = Math.max(period.from, Math.min(at, period.to))
   return spentBy(
-    incidents.map((each) => accountOf(each, 'seen', now)),
+    incidents.map((each) => accountOf(each, now)),
     { period: { ...period, to }, traffic },
   )
 }
 
-/** What vague incidents add to the exact ones, at one end of their ranges. */
-function addedIn(taken: 'least' | 'most', own: readonly Incident[], others: readonly Incident[], budget: Budget) {
-  const accounts = own.map((each) => accountOf(each, taken, budget.now))
-  if (!accounts.every((each) => each !== undefined)) return undefined
-  const exact = others.filter(hasExactFigures).map((each) => accountOf(each, 'seen', budget.now))
-  // A rolling window ends where people saw the outage end, and its most may lie beyond that.
-  const { period } = budget
-  const ends = period.kind === 'rolling' ? accounts.flatMap(({ spells }) => spells.map(({ to }) => to)) : []
-  const ledger = { ...budget, period: { ...period, to: Math.max(period.to, ...ends) } }
-  return sub(spentBy([...exact, ...accounts], ledger), spentBy(exact, ledger))
-}
+/** Whether a budget's figure has an outage. */
+const isIn = ({ sized, measured }: Budget, { id, isLogged, counts }: Incident): boolean =>
+  counts === 'yes' && (isLogged || sized.some((each) => each.id === id) || Boolean(measured?.matched.has(id)))
 
 function costIn(budget: Budget, incidents: readonly Incident[]): Cost {
   const { now } = budget
@@ -148,45 +138,49 @@ function costIn(budget: Budget, incidents: readonly Incident[]): Cost {
   const { start, end } = edgesIn(budget.period, incidents, now)
   const isOwn = ({ id }: Incident): boolean => incidents.some((each) => each.id === id)
   const around = budget.incidents.filter((each) => isCounted(each) && !isOwn(each))
-  const others = around.filter(({ slo }) => slo !== null)
+  const others = around.filter((each) => isIn(budget, each))
   const charged = incidentCosts(inOrder([...others, ...own]), budget, now)
   const spent = sum(own.map(({ id }) => charged(id)))
-  const isOwnExact = own.every(hasExactFigures)
-  // Without a time of day, an unconfirmed outage may be a second account of another.
-  const isFirm = (each: Incident): boolean =>
-    each.isLogged || (each.slo !== null && each.phases.every((phase) => phase.kind === 'timed' && isExact(phase)))
+  const lacksTime = own.some((each) => lacksLength(each) && !(budget.traffic && each.failed !== null))
   return {
     incidents,
     budget,
     spent,
-    least: isOwnExact ? spent : (addedIn('least', own, others, budget) ?? ZERO),
-    most: isOwnExact ? spent : addedIn('most', own, others, budget),
+    isKnown: !lacksTime && !own.some(lacksShare),
+    atMost: lacksTime ? undefined : spent,
     spentAtStart: spentUntil(start, others, budget),
     spentAtEnd: spentUntil(end, [...others, ...own], budget),
-    isBalanceExact: isOwnExact && around.every((each) => each.startsAt > end || isFirm(each)),
+    isBalanceExact: [...around, ...own].every((each) => each.startsAt > end || isIn(budget, each)),
   }
 }
 
 /** Its time's errors are only its own if its times are known, and Prometheus may not show it at all. */
 function measuredCostIn(budget: Budget, incidents: readonly Incident[]): Cost {
-  const { measured, now } = budget
+  const { measured, period, now } = budget
   const cost = costIn(budget, incidents)
-  if (!measured) return { ...cost, spent: ZERO, least: ZERO, most: undefined, isBalanceExact: false }
+  if (!measured) return { ...cost, spent: ZERO, isKnown: false, atMost: undefined, isBalanceExact: false }
   const own = incidents.filter(isCounted)
   const { kind } = sightOf(own, measured, now)
   const unseen = budget.unseen.filter(({ id }) => own.some((each) => each.id === id))
-  const added = worstAdded(unseen, { ...budget, measured, suggestions: [] })
-  const isUnknown = kind === 'untimed' && unseen.length === 0
+  const byOwnFigures = spentBy(
+    unseen.map((each) => accountOf(each, now)),
+    { period },
+  )
+  const isLost = kind === 'untimed' && unseen.length === 0
   const all = budget.incidents.filter(isCounted).map((each) => asMeasured(each, budget))
   return {
     ...cost,
-    least: kind === 'unscraped' ? ZERO : cost.least,
-    most: isUnknown || !added ? undefined : cost.most && most(cost.most, added),
+    isKnown: kind === 'gap' ? own.every(hasSize) : kind !== 'unscraped' && !isLost && !own.some(lacksLength),
+    atMost: isLost ? undefined : cost.atMost && most(cost.atMost, byOwnFigures),
     spentAtStart: measuredUntil(firstStart(incidents), 'start', all, { ...budget, measured }),
     spentAtEnd: measuredUntil(lastEnd(incidents, now), 'end', all, { ...budget, measured }),
     isBalanceExact: cost.isBalanceExact && budget.unseen.length === 0,
   }
 }
+
+/** Undefined if it may have been more or less. */
+export const knownCost = ({ spent, isKnown, atMost }: Cost): Ratio | undefined =>
+  isKnown && atMost && equal(spent, atMost) ? spent : undefined
 
 /** An outage's burn may lie this far outside the times that people gave. */
 const MARGIN_MS = DAY_MS
@@ -201,52 +195,45 @@ function spanToRead(slo: SloRow, incidents: readonly Incident[], now: Ms): Perio
 function burnsFor(incidents: readonly Incident[], around: Budget): Burn[] {
   const [only] = incidents
   if (!only || incidents.length > 1 || !around.measured) return []
-  if (only.isLogged || !isCounted(only) || hasExactTimes(only) || isRunning(only)) return []
+  if (only.isLogged || !isCounted(only) || hasExactTimes(only) || isRunning(only, around.now)) return []
   return fittingBurns(only.phases, around.measured).filter(
     (burn) => burn.to < around.now - LAG_MS && (incidentOfBurn(burn, around)?.id ?? only.id) === only.id,
   )
 }
 
 /** A vague outage first gets the times of its burn, since its window ends with that. */
-function measuredCosts({ slo, incidents, suggestions, now, series }: CostBasis, all: readonly Incident[]): Cost[] {
-  const around = computeBudget({
-    slo,
-    period: spanToRead(slo, incidents, now),
-    incidents: all,
-    suggestions,
-    now,
-    series,
-  })
+function measuredCosts({ slo, incidents, badNews, now, series }: CostBasis, all: readonly Incident[]): Cost[] {
+  const around = computeBudget({ slo, period: spanToRead(slo, incidents, now), incidents: all, badNews, now, series })
   const { measured } = around
   const own = incidents.map((each) => asMeasured(each, around))
   const known = measured ? { indicator: measured.indicator, steps: measured.steps, matched: measured.matched } : series
   return windowsOf(slo, own, now).map((window) => {
     const later = measured && window.kind === 'rolling' ? Math.min(now, scrapedBy(window.to, measured)) - window.to : 0
     const period = { ...window, from: window.from + later, to: window.to + later }
-    const basis = { slo, period, incidents: all, suggestions, now, series: known, withTimeToCome: true }
+    const basis = { slo, period, incidents: all, badNews, now, series: known, withTimeToCome: true }
     return { ...measuredCostIn(computeBudget(basis), own), fitting: burnsFor(own, around) }
   })
 }
 
 /** One cost for each window, the earliest first. Pure. */
 export function computeCosts(basis: CostBasis): Cost[] {
-  const { slo, incidents, others, suggestions, now } = basis
+  const { slo, incidents, others, badNews, now } = basis
   const ids = new Set(incidents.map(({ id }) => id))
   const all = inOrder([...others.filter((each) => !ids.has(each.id)), ...incidents])
   if (slo.indicator) return measuredCosts(basis, all)
-  const budgetFor = (period: Period): Budget => computeBudget({ slo, period, incidents: all, suggestions, now })
+  const budgetFor = (period: Period): Budget => computeBudget({ slo, period, incidents: all, badNews, now })
   return windowsOf(slo, incidents, now).map((period) => {
     const cost = costIn(budgetFor(period), incidents)
     if (period.kind !== 'rolling') return cost
     const before = budgetFor(windowAtStart(period, incidents))
-    const earlier = before.incidents.filter((each) => isCounted(each) && each.slo !== null && !ids.has(each.id))
+    const earlier = before.incidents.filter((each) => isIn(before, each) && !ids.has(each.id))
     return { ...cost, spentAtStart: spentUntil(firstStart(incidents), earlier, before) }
   })
 }
 
 /**
  * One cost for each review, SLO and window, in a fixed number of queries. An incident has none if it has no target. If Prometheus
- * gives no figures, its budget has a `problem` and its cost no bound.
+ * gives no figures, its budget has a `problem` and its cost is unknown.
  */
 export async function loadCosts(incidents: readonly Incident[], reader: Reader): Promise<Cost[]> {
   const { now } = reader
@@ -263,13 +250,13 @@ export async function loadCosts(incidents: readonly Incident[], reader: Reader):
   const to = Math.max(...windows.map((it) => it.to))
   const slos = [...new Set(saved.map(({ slo }) => slo))]
   const others = slos.length > 0 ? await incidentsOn(reader, slos, from, to) : []
-  const suggestions = await suggestionsFor(reader, [...others, ...incidents])
+  const badNews = await badNewsFor(reader, [...others, ...incidents])
   const series = await Promise.all(
     groups.map(({ slo, incidents: own }) => loadSeries(slo, spanToRead(slo, own, now), reader, BRIEF_WAIT_MS)),
   )
   const othersOn = (slo: SloRow): Incident[] => (slo.id ? others.filter((each) => countsOn(each, slo, reader)) : [])
   return groups.flatMap((group, at) =>
-    computeCosts({ ...group, others: othersOn(group.slo), suggestions, now, series: series[at] }),
+    computeCosts({ ...group, others: othersOn(group.slo), badNews, now, series: series[at] }),
   )
 }
 
@@ -291,7 +278,7 @@ export const costFields = z.strictObject({
   remainingAtEndEvents: z.number().optional(),
   /** An incident has no count, so its events come from its length, its share and the traffic. */
   estimated: z.literal(true).optional(),
-  /** A share isn't known exactly, so it's taken at its high end. */
+  /** Its impact is unknown, so it's taken at 100%. */
   upperBound: z.literal(true).optional(),
   /** Of the whole window, as it's known today. */
   met: z.boolean(),
@@ -304,8 +291,8 @@ const isEstimated = ({ budget, incidents }: Cost): boolean =>
 export function costJson(cost: Cost): CostJson {
   const { budget, incidents, spent } = cost
   const { period, traffic, allowed } = budget
-  const [leftAtStart, leftAtEnd] = [leftAfter(budget, cost.spentAtStart), leftAfter(budget, cost.spentAtEnd)]
-  const hasOpenShare = incidents.some(({ phases }) => phases.some(({ share }) => share.low !== share.high))
+  const leftAtStart = leftAfter(budget, cost.spentAtStart)
+  const leftAtEnd = leftAfter(budget, cost.spentAtEnd)
   return {
     name: budget.slo.name,
     incidents: incidents.map(({ number }) => number),
@@ -325,55 +312,65 @@ export function costJson(cost: Cost): CostJson {
       remainingAtEndEvents: toNumber(mul(leftAtEnd, traffic)),
     }),
     ...(isEstimated(cost) && { estimated: true }),
-    ...(hasOpenShare && { upperBound: true }),
+    ...(incidents.some(lacksShare) && { upperBound: true }),
     met: sign(leftAfter(budget, budget.spent.seen)) >= 0,
   }
 }
 
 /** Such as "42% of the budget (18 of 43 minutes)". A calendar window is named. */
-export function partText(budget: Budget, seconds: Ratio): string {
+export function partText(budget: Budget, seconds: Ratio, incidents: readonly Incident[] = []): string {
   const { allowed, traffic, period } = budget
-  const which = `${period.kind === 'calendar' ? ` ${period.text}` : ''}${coveredText(budget)}`
-  if (goesByShare(budget)) return `${aboutShare(div(seconds, allowed))} of the budget${which}`
+  const isRough = incidents.some(({ isLogged }) => !isLogged)
+  const about = isRough ? 'about ' : ''
   const amounts = traffic
     ? `${countText(ceil(mul(seconds, traffic)))} of ${plural(floor(mul(allowed, traffic)), 'event')}`
-    : aboutPart(seconds, allowed)
-  if (sign(allowed) === 0) return amounts
-  return `${aboutShare(div(seconds, allowed))} of the budget${which} (${amounts})`
+    : aboutPart(isRough ? roughly(seconds) : seconds, allowed)
+  if (sign(allowed) === 0) return about + amounts
+  const share = isRough ? decimal(toPrecision(div(seconds, allowed), 2)) : div(seconds, allowed)
+  const which = `${period.kind === 'calendar' ? ` ${period.text}` : ''}${coveredText(budget)}`
+  return `${about}${aboutShare(share)} of the budget${which}${goesByShare(budget) ? '' : ` (${amounts})`}`
 }
 
-function rangeText({ budget, least, most }: Cost): string {
-  if (budget.problem) return `I can't tell what it cost. ${budget.problem}`
-  const hasLeast = sign(least) > 0
-  if (!most) return hasLeast ? `It took at least ${partText(budget, least)}.` : "I can't tell yet what it cost."
-  if (!hasLeast) return `It took at most ${partText(budget, most)}.`
-  return `It took at least ${partText(budget, least)}, and at most ${partText(budget, most)}.`
+/** What was left when the incidents began or ended, such as "25 minutes left". */
+export function leftThenText({ budget, incidents }: Cost, spent: Ratio): string {
+  const end = lastEnd(incidents, budget.now)
+  const countsUnconfirmed = budget.sized.some(({ startsAt }) => startsAt <= end)
+  return leftText(budget, spent, countsUnconfirmed)
 }
 
-function balanceText({ budget, incidents, spentAtEnd, isBalanceExact }: Cost): string {
-  if (!isBalanceExact) return ''
-  const left = uncapitalized(leftText(budget, spentAtEnd))
+function balanceText(cost: Cost): string {
+  const { budget, incidents, spentAtEnd } = cost
+  if (!cost.isBalanceExact) return ''
+  const left = uncapitalized(leftThenText(cost, spentAtEnd))
   const isOver = sign(leftAfter(budget, spentAtEnd)) < 0
-  if (incidents.some(isRunning)) return isOver ? `, and you're ${left}` : `, with ${left}`
+  if (incidents.some((each) => isRunning(each, budget.now))) return isOver ? `, and you're ${left}` : `, with ${left}`
   return isOver ? `, and you were ${left} after it` : `, with ${left} after it`
 }
 
+const AS_SEEN = ' in the time that people saw it fail'
+
+function unknownText({ budget, isKnown, atMost }: Cost, counted: readonly Incident[]): string {
+  if (budget.problem) return `I can't tell what it cost. ${budget.problem}`
+  const missing = compact([counted.some(lacksLength) && 'its length', counted.some(lacksShare) && 'its impact'])
+  const part = atMost && partText(budget, atMost, counted)
+  if (isKnown || missing.length === 0) return part ? `It took at most ${part}.` : "I can't tell yet what it cost."
+  const lead = `I can't tell what it cost without ${listText(missing)}.`
+  const isWhole = counted.every((each) => hasKnownLength(each, budget.now))
+  return part ? `${lead} If everything failed, it took ${part}${isWhole ? '' : AS_SEEN}.` : lead
+}
+
 function sizeText(cost: Cost): string {
-  const { budget, incidents, least, most } = cost
+  const { budget, incidents } = cost
   const counted = incidents.filter(isCounted)
   if (counted.length === 0) return `It's ${incidents[0]?.counts}, so it costs no budget.`
-  const seen = counted.every(hasExactFigures) ? undefined : seenCostOf(cost)
-  if (seen?.kind === 'no-share') return noShareText(seen.seconds, cost)
-  if (seen) {
-    const part = `${seen.isPartial ? orMoreText(counted) : ''}${partText(budget, seen.spent)}`
-    return `It took ${part}${seen.isIfAllFailed ? ', if everything failed' : ''}.`
-  }
-  if (!most || !equal(least, most)) return rangeText(cost)
-  const part = `${isEstimated(cost) ? 'an estimated ' : ''}${partText(budget, most)}`
-  if (counted.some(isRunning)) return `So far it has taken ${part}${balanceText(cost)}.`
-  const isCovered = !budget.measured && sign(most) === 0 && sign(spentUntil(budget.period.to, counted, budget)) > 0
+  const spent = knownCost(cost)
+  if (!spent) return unknownText(cost, counted)
+  const isRough = counted.some(({ isLogged }) => !isLogged)
+  const part = `${isEstimated(cost) && !isRough ? 'an estimated ' : ''}${partText(budget, spent, counted)}`
+  if (counted.some((each) => isRunning(each, budget.now))) return `So far it has taken ${part}${balanceText(cost)}.`
+  const isCovered = !budget.measured && sign(spent) === 0 && sign(spentUntil(budget.period.to, counted, budget)) > 0
   if (isCovered) return `It took no more of the budget, because another outage already counts that time.`
-  return `It took ${part}${balanceText(cost)}.`
+  return `It took ${part}${counted.every((each) => hasKnownLength(each, budget.now)) ? balanceText(cost) : AS_SEEN}.`
 }
 
 /** Says whose figures a cost on a connected SLO has, with a space before it. */
@@ -381,7 +378,7 @@ function sourceText({ budget: { measured, series, now }, incidents, fitting = []
   const counted = incidents.filter(isCounted)
   if (!measured || counted.length === 0) return ''
   if (fitting.length > 1) return ' It may be one of several burns in Prometheus.'
-  const hasCounts = counted.every((each) => hasExactTimes(each) || (each.isLogged && isRunning(each)))
+  const hasCounts = counted.every((each) => hasExactTimes(each) || (each.isLogged && isRunning(each, now)))
   // Its window ends with it, and only the steps after that tell its last errors from everyday ones.
   const { steps } = series && 'steps' in series ? series : measured
   return ` ${sightText(sightOf(counted, { ...measured, steps }, now), measured, { isExact: hasCounts })}`
@@ -389,12 +386,9 @@ function sourceText({ budget: { measured, series, now }, incidents, fitting = []
 
 /** Says what may still change a cost, with a space before it. */
 function disputeText({ budget, incidents }: Cost): string {
-  const own = budget.suggestions.filter(({ incident }) => incidents.some(({ id }) => id === incident))
-  if (own.length === 0) return ''
-  return own.every(isDoubt)
-    ? ` That's without ${doubtText(own)}, so it may change.`
-    : ' Other figures have been suggested for it, so that may change.'
+  const isDisputed = budget.badNews.some(({ incident }) => incidents.some(({ id }) => id === incident))
+  return isDisputed ? ' Somebody reports that it was worse, so that may change.' : ''
 }
 
-/** Such as "It took 42% of the budget (18 of 43 minutes), with 25 minutes left after it." A range is worded as a range. */
+/** Such as "It took 42% of the budget (18 of 43 minutes), with 25 minutes left after it." */
 export const costText = (cost: Cost): string => `${sizeText(cost)}${sourceText(cost)}${disputeText(cost)}`

@@ -10,7 +10,7 @@ import { subcommand } from '../../core/subcommand.ts'
 import { zoneLabel } from '../../lib/format/zone.ts'
 import { quoted, Refusal } from '../../lib/refusal.ts'
 import { FIELD_NAMES, FIELDS_USAGE } from '../../store/incident-fields.ts'
-import type { Edit, Figures, Incident, Line, Named } from '../../store/record.ts'
+import type { Edit, Incident, Line, Named } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { yesOrNo } from '../../values/choice.ts'
 import { readChange } from '../../values/outage/options.ts'
@@ -19,7 +19,6 @@ import { timeText } from '../../values/time-text.ts'
 import type { Clock } from '../../values/types.ts'
 import type { Change } from '../record/change.ts'
 import { figuresText, incidentName, serviceOf } from '../record/describe.ts'
-import { isDoubt } from '../record/doubts.ts'
 import { changesOnly, mayWriteLine } from '../record/permissions.ts'
 import { untilSaved } from '../record/races.ts'
 import { findIncidents, loadReview, openReader, type Reader, type SeenReview, sloOf } from '../record/reader.ts'
@@ -33,7 +32,7 @@ import { sloMeant } from '../slos/meant.ts'
 import { hasExactTimes } from '../slos/measured/match.ts'
 import { phasesAsMeasured } from '../slos/measured/size.ts'
 import { incidentNumber, note, sloName, when } from '../slos/options.ts'
-import { correctedPhases, exactPhases, keepingEnd, NEW_VALUES, timesIn } from './corrected-phases.ts'
+import { correctedPhases, keepingEnd, NEW_VALUES, timesIn } from './corrected-phases.ts'
 import { latestOf } from './detection.ts'
 import { givenFields, INCIDENT_OPTIONS, REVIEW_OPTIONS } from './fields.ts'
 import { revise, saveRevision } from './figure-edits.ts'
@@ -171,7 +170,7 @@ async function incidentValues(args: EditArgs, incident: Incident, call: Call, tu
   const shown = isOnlyShare ? await phasesAsMeasured(incident, turn) : incident.phases
   const phases = correctedPhases(hasExactTimes({ phases: shown }) ? shown : incident.phases, values, call, turn.clock)
   return {
-    ...(phases !== incident.phases && { phases: incident.isLogged ? exactPhases(phases, turn.now) : phases }),
+    ...(phases !== incident.phases && { phases }),
     ...(planned && { counts: 'planned' }),
     ...(planned === false && incident.counts === 'planned' && { counts: 'yes' }),
     ...(args.failed !== undefined && { failed: args.failed ? Number(args.failed) : null, counted: null }),
@@ -294,7 +293,7 @@ export async function newsReceipt(change: Change, turn: Turn): Promise<Reply> {
 export function revisionReceipt(change: Change, turn: Turn): Reply | Promise<Reply> {
   const kinds = new Set(change.edits.map(({ kind }) => kind))
   if (kinds.has('incident')) return incidentReceipt(change, turn)
-  return kinds.has('suggestion') ? newsReceipt(change, turn) : fieldsReceipt(change, turn)
+  return kinds.has('news') ? newsReceipt(change, turn) : fieldsReceipt(change, turn)
 }
 
 export const edit = subcommand({

@@ -16,10 +16,9 @@ import { timeText } from '../../values/time-text.ts'
 import type { Clock } from '../../values/types.ts'
 import { valuesIn } from '../../values/values.ts'
 import { serviceOf } from '../record/describe.ts'
-import { endOf } from '../record/phases.ts'
 import { incidentsOn, openReader, sloOf, threadReview } from '../record/reader.ts'
 import type { Turn } from '../record/receipt.ts'
-import { isFailing, startOf } from '../record/size.ts'
+import { isOpen, isRunning, startOf } from '../record/size.ts'
 import { clockForTimes } from '../slos/ask-zone.ts'
 import { slosMeant } from '../slos/meant.ts'
 import { sloName, when } from '../slos/options.ts'
@@ -48,7 +47,7 @@ function readEnd(words: string, incident: Incident, clock: Clock): Ms {
     time.kind === 'range'
       ? readRange(time.parts ?? {}, clock, { day }).to
       : readTimeOption(time, 'when', clock, { day, near })
-  const lastStart = (incident.phases.at(-1) as TimedPhase).start.high
+  const lastStart = (incident.phases.at(-1) as TimedPhase).start
   if (end <= lastStart)
     throw badWhen(`It was still down ${timeText(lastStart, clock)}. At what time was it back after that?`, ['now'])
   if (end - start <= DAY_MS || !/^(?:until |since )?[\d:]+ ?(?:[ap]m)?$/i.test(words)) return end
@@ -60,10 +59,24 @@ function readEnd(words: string, incident: Incident, clock: Clock): Ms {
 }
 
 /** Nobody has said that it's over. */
-export const hasNoEnd = ({ phases }: Incident): boolean =>
-  phases.some((phase) => phase.kind === 'timed' && (endOf(phase) === Infinity || phase.end.high === null))
+export const hasNoEnd = ({ phases }: Incident): boolean => phases.some(isOpen)
 
-/** The running incidents of one service: the thread's, or else the channel's. */
+/** Without a time it's back now, unless it has gone quiet and may have been back for hours. */
+function usualEnd(incident: Incident, { clock, now }: Turn): Ms {
+  if (isRunning(incident, now)) return now
+  const lastSign = timeText((incident.phases.at(-1) as TimedPhase).end, clock)
+  throw badWhen(`When was it back? #${incident.number} was last seen failing ${lastSign}.`, ['now'])
+}
+
+/** Without a running one, each service's latest that has gone quiet. */
+function likeliestOf(open: readonly Incident[], ofThread: readonly Incident[], turn: Turn): Incident[] {
+  const running = open.filter((each) => isRunning(each, turn.now))
+  if (running.length > 0) return running
+  const quiet = ofThread.length > 0 ? ofThread : open
+  return [...new Map(quiet.map((each) => [serviceOf(each, turn), each])).values()]
+}
+
+/** The incidents of one service that nobody has ended: the thread's, or else the channel's. */
 async function findRunning(name: string | undefined, call: Call, turn: Turn): Promise<Incident[]> {
   const named = name === undefined ? [] : oneTeamsSlos(name, turn.slos)
   const isNamed = (each: Incident): boolean =>
@@ -72,10 +85,9 @@ async function findRunning(name: string | undefined, call: Call, turn: Turn): Pr
   const ofThread = (await threadReview(turn))?.incidents.filter(isMeant) ?? []
   const meantSlos = (): readonly SloRow[] => (named.length > 0 ? named : slosMeant(name, turn))
   const slos = ofThread.length > 0 ? [...new Set(ofThread.flatMap((each) => sloOf(each, turn) ?? []))] : meantSlos()
-  const onSlos = (await incidentsOn(turn, slos, turn.now, turn.now)).filter(
-    (each) => isMeant(each) && isFailing(each, turn.now),
-  )
-  const all = [...new Map([...ofThread, ...onSlos].map((each) => [each.id, each])).values()]
+  const onSlos = (await incidentsOn(turn, slos, turn.now - DAY_MS, turn.now)).filter(isMeant)
+  const open = [...new Map([...ofThread, ...onSlos].map((each) => [each.id, each])).values()]
+  const all = likeliestOf(open, ofThread, turn)
   if (all.length === 0)
     throw new Refusal(
       'not-running',
@@ -114,7 +126,7 @@ export const end = subcommand({
     const turn = { ...(await openReader(context)), clock: await clockForTimes(words, call, context) }
     // An outage that got worse may be two running incidents, and "back" ends both.
     const edits = (await findRunning(name, call, turn)).map((incident) => {
-      const at = words === undefined ? turn.now : readEnd(words, incident, turn.clock)
+      const at = words === undefined ? usualEnd(incident, turn) : readEnd(words, incident, turn.clock)
       return revise(
         incident,
         { phases: correctedPhases(incident.phases, { end: utcText(at), phase: 'last' }, call, turn.clock) },

@@ -81,7 +81,10 @@ export const exclude = subcommand({
       incidents.map(async (each) => {
         // Leaving errors out of a measured budget takes exact times.
         const logging = sloOf(each, turn)?.indicator &&
-          !each.isLogged && { phases: exactPhases(await phasesAsMeasured(each, turn), turn.now), isLogged: true }
+          !each.isLogged && {
+            phases: exactPhases({ ...each, phases: await phasesAsMeasured(each, turn) }, turn.now),
+            isLogged: true,
+          }
         return revise(each, { counts: 'excluded', ...logging }, turn, isOutdated(args.incident, each) ? [] : ['counts'])
       }),
     )

@@ -13,15 +13,18 @@ import { inStepWith, isNoCheaper, isWorse } from '../record/bad-news.ts'
 import { askFirst, askMeanwhile, type Change, type Draft, saveChange } from '../record/change.ts'
 import { countsAfter } from '../record/coverage.ts'
 import { figuresText, lengthText, revisionText } from '../record/describe.ts'
+import { findUnnamed } from '../record/guard.ts'
 import { mayDropNews } from '../record/permissions.ts'
 import { checkTimes } from '../record/phases.ts'
 import { badNewsFor, type Reader, sloOf } from '../record/reader.ts'
 import { editsOf } from '../record/receipt.ts'
 import { changed, deleted, naming, originOf } from '../record/rows.ts'
-import { fullSizeOf, isExact, isRunning, lengthOf, sizeOf } from '../record/size.ts'
+import { hasKnownLength, isComplete, isExact, isRunning, lengthOf, sizeOf } from '../record/size.ts'
 import { tooManyText } from '../slos/checks.ts'
 import { isReplanning } from '../slos/replanned.ts'
 import { TRAFFIC_EXAMPLE } from '../slos/traffic.ts'
+import { isLoggable } from '../slos/unconfirmed.ts'
+import { exactPhases } from './corrected-phases.ts'
 import { askIfResultTurns } from './exclusion-effect.ts'
 
 /** Throws a Refusal if a count of failed events has no traffic to be measured against, or is more than all of it. */
@@ -92,12 +95,14 @@ const DRASTIC = 10
 
 function isDrastic({ kind, before, after }: Edit, now: number): boolean {
   if (kind !== 'incident' || !before || !after || isRunning(after, now) || after.counts === 'planned') return false
-  return lengthOf(sizeOf(after, now)) >= DRASTIC * lengthOf(fullSizeOf(before, now))
+  if (isRunning(before, now) || !hasKnownLength(before, now)) return false
+  return lengthOf(sizeOf(after, now)) >= DRASTIC * lengthOf(sizeOf(before, now))
 }
 
 /** How long people saw trouble in a reading's vague outage, if this edit makes it shorter than that. */
 function undercutLength({ kind, before, after }: Edit, now: number): number | undefined {
-  if (kind !== 'incident' || before?.toldBy !== 'model' || before.phases.every(isExact) || !after) return undefined
+  if (kind !== 'incident' || before?.toldBy !== 'model' || !after) return undefined
+  if (before.phases.every(isExact) && hasKnownLength(before, now)) return undefined
   const least = lengthOf(sizeOf(before, now))
   return lengthOf(sizeOf(after, now)) < least ? least : undefined
 }
@@ -106,7 +111,8 @@ function undercutLength({ kind, before, after }: Edit, now: number): number | un
 export function revisionSummary(edits: readonly Edit[], reader: Reader): string {
   const parts = editsOf('incident', { edits }).flatMap(({ before, after }) => {
     if (!after) return []
-    return before ? revisionText(before, after, reader) : `add ${figuresText(after, reader.clock)} by itself`
+    if (!before) return `add ${figuresText(after, reader.clock)} by itself`
+    return `${revisionText(before, after, reader)}${after.isLogged && !before.isLogged ? ', and log it' : ''}`
   })
   return parts.join(', and ') || 'change that review'
 }
@@ -117,13 +123,25 @@ function plannedLate(edits: readonly Edit[], now: number): Incident[] {
   return replanned.filter(({ toldAt }) => now - toldAt > HOUR_MS)
 }
 
+/** A member's Yes to all of an unconfirmed outage's figures is as good as **Log it**. */
+export const yesLogs = (outage: Incident, reader: Reader): boolean =>
+  outage.slo !== null && reader.viewer.role === 'member' && isLoggable(outage, reader) && isComplete(outage, reader.now)
+
+function loggedByYes(edit: Edit, reader: Reader): Edit {
+  if (edit.kind !== 'incident' || !edit.before || !edit.after) return edit
+  if (edit.after.phases === edit.before.phases || !yesLogs(edit.after, reader)) return edit
+  return { ...edit, after: { ...edit.after, phases: exactPhases(edit.after, reader.now), isLogged: true } }
+}
+
 /** Saves a revision. Throws a Refusal that asks first if it makes an incident ten times as long, or if planning one turns a result. */
-export async function saveRevision(edits: readonly Edit[], reader: Reader): Promise<Change> {
+export async function saveRevision(given: readonly Edit[], reader: Reader): Promise<Change> {
+  const drastic = given.filter((edit) => isDrastic(edit, reader.now))
+  const shown = given.map((edit) => undercutLength(edit, reader.now)).find(Boolean)
+  const asks = shown || drastic.length > 0 || findUnnamed(given, reader.now).length > 0
+  const edits = asks ? given.map((edit) => loggedByYes(edit, reader)) : given
   const plansPart = editsOf('incident', { edits }).some(({ before, after }) => !before && after?.counts === 'planned')
   const draft: Draft = { edits, summary: revisionSummary(edits, reader), purpose: plansPart ? 'planned-part' : null }
   await askIfResultTurns(draft, plannedLate(edits, reader.now), reader)
-  const drastic = edits.filter((edit) => isDrastic(edit, reader.now))
-  const shown = edits.map((edit) => undercutLength(edit, reader.now)).find(Boolean)
   if (shown)
     throw await askFirst(
       draft,

@@ -4,19 +4,18 @@ import { type Call, sloCall } from '../../core/call.ts'
 import { compact, type Reply, text } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { listText } from '../../lib/format/text.ts'
-import { Refusal } from '../../lib/refusal.ts'
+import { Refusal, unlessRefused } from '../../lib/refusal.ts'
 import { WORKSPACE } from '../../store/audience.ts'
 import { mapFields } from '../../store/incident-fields.ts'
-import type { Edit, Incident } from '../../store/record.ts'
+import type { Edit, Figures, Incident } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { type Change, saveChange } from '../record/change.ts'
 import { incidentName, serviceOf } from '../record/describe.ts'
 import { merged } from '../record/phases.ts'
-import { findIncidents, inOrder, openReader, type Reader, suggestionsFor } from '../record/reader.ts'
+import { badNewsFor, findIncidents, inOrder, openReader, type Reader } from '../record/reader.ts'
 import { editsOf, receipt, type Turn } from '../record/receipt.ts'
 import { changed } from '../record/rows.ts'
-import { exactPhases } from './corrected-phases.ts'
 import { revisionReceipt } from './edit.ts'
 import { candidatesToChange, incidentsNamed, refOf, WHICH, whichIncident } from './find.ts'
 import { listedNumbers } from './number-list.ts'
@@ -89,20 +88,32 @@ async function movedInto(
   ]
 }
 
-/** Gives the incident that stays all that belongs to those that go. */
+/** Gives the incident that stays the lines, postmortems and repeats of those that go. */
 export async function movedAlong(kept: Incident, gone: readonly Incident[], reader: Reader): Promise<Edit[]> {
   const { queries, workspace } = reader
   const review = otherReviews(kept, gone)
-  const [moved, suggestions, repeats] = await Promise.all([
+  const [moved, repeats] = await Promise.all([
     movedInto(kept, review, gone, reader),
-    suggestionsFor(reader, gone),
     queries.find('line', { workspace, kind: 'repeats', repeats: gone.map(({ id }) => id), isRemoved: false }),
   ])
   return [
     ...moved,
-    ...suggestions.map((each) => changed('suggestion', each, { incident: kept.id })),
     ...repeats.filter((line) => !review.includes(line.review)).map((line) => changed('line', line, repeatOf(kept))),
   ]
+}
+
+/** Bad news about a part becomes bad news about the whole, so that taking it loses no other part. */
+async function joinedNews(
+  parts: readonly Incident[],
+  whole: Figures & Pick<Incident, 'id'>,
+  turn: Turn,
+): Promise<Edit[]> {
+  return (await badNewsFor(turn, parts)).map((news) => {
+    const phases = unlessRefused(() => merged([...whole.phases, ...news.phases])) ?? news.phases
+    const own = parts.find(({ id }) => id === news.incident)?.failed ?? 0
+    const failed = news.failed === null ? null : news.failed - own + (whole.failed ?? 0)
+    return changed('news', news, { incident: whole.id, phases, failed })
+  })
 }
 
 export const areDaysApart = (first: Incident, last: Incident, now: Ms): boolean =>
@@ -181,9 +192,8 @@ export const join = subcommand({
     const obstacle = obstacleTo(incidents)
     if (obstacle) throw new Refusal('missing', obstacle, '/slo join 1, 2')
     const [kept, ...gone] = incidents as [Incident, ...Incident[]]
-    const phases = merged(incidents.flatMap((each) => each.phases))
     const values = {
-      phases: kept.isLogged ? exactPhases(phases, turn.now) : phases,
+      phases: merged(incidents.flatMap((each) => each.phases)),
       failed: kept.failed === null ? null : incidents.reduce((total, { failed }) => total + (failed ?? 0), 0),
       ...mapFields((name) => incidents.find((each) => each[name])?.[name] ?? null),
       postmortemWaiver: incidents.every((each) => each.postmortemWaiver) ? kept.postmortemWaiver : null,
@@ -192,6 +202,7 @@ export const join = subcommand({
     const edits = [
       changed('incident', kept, values),
       ...gone.map((each) => changed('incident', each, { isRemoved: true, joinedInto: kept.review })),
+      ...(await joinedNews(incidents, { ...kept, ...values }, turn)),
       ...(await movedAlong(kept, gone, turn)),
     ]
     const summary = `join ${listText(incidents.map((each) => incidentName(each, turn)))} into one`

@@ -18,13 +18,12 @@ import { listText } from '../../lib/format/text.ts'
 import { quoted } from '../../lib/refusal.ts'
 import { ifAnswered } from '../../lib/runtime/timeout.ts'
 import { firstIdOf } from '../../store/action-progress.ts'
-import type { Edit, Incident, Line, Suggestion } from '../../store/record.ts'
+import type { BadNews, Edit, Incident, Line } from '../../store/record.ts'
 import { type Change, undoCall } from '../record/change.ts'
 import { figuresText, incidentName } from '../record/describe.ts'
-import { isDoubt } from '../record/doubts.ts'
 import { changesOnly } from '../record/permissions.ts'
 import { recordQueries } from '../record/queries.ts'
-import { hereOf, openReader, type Reader, seesIncident, seesSuggestion, sloOf } from '../record/reader.ts'
+import { hereOf, openReader, type Reader, seesIncident, seesNews, sloOf } from '../record/reader.ts'
 import { editsOf } from '../record/receipt.ts'
 import { asSeenBy, type IncidentEdit } from '../record/seen-edits.ts'
 import { changesWaiver } from '../record/waiver.ts'
@@ -41,44 +40,42 @@ const MOST_ACTIONS = 3
 export const UNDO_LOGGING = 'Undo the logging'
 
 /** What a change has that a team may have to hear of. */
-interface News {
+interface Tidings {
   readonly change: Change
   /** Tells who reads along in a channel. */
   readonly poster: Poster | undefined
   readonly actions: readonly ActionEdit[]
-  /** Those that were dropped without a change to their incident. */
-  readonly suggestions: readonly Suggestion[]
+  /** The bad news that was dropped without a change to its incident. */
+  readonly dropped: readonly BadNews[]
   /** The incidents of those two. */
   readonly incidents: readonly Incident[]
   /** Those whose postmortem was published. */
   readonly published: readonly Incident[]
 }
 
-async function loadNews(
+async function loadTidings(
   change: Change,
   { asker: { workspace }, store }: Context,
   poster: Poster | undefined,
-): Promise<News> {
+): Promise<Tidings> {
   const actions = editsOf('line', change).filter(
     (edit): edit is ActionEdit =>
       edit.before?.kind === 'action' &&
       !!edit.after &&
       !changesOnly(edit.before, edit.after, ['review', 'number', 'sharedWith']),
   )
-  const answered = editsOf('incident', change).length > 0 ? [] : editsOf('suggestion', change)
-  const suggestions = answered.flatMap(({ before, after }) => (before && !after && !isDoubt(before) ? before : []))
+  const answered = editsOf('incident', change).length > 0 ? [] : editsOf('news', change)
+  const dropped = answered.flatMap(({ before, after }) => (!after && before) || [])
   const queries = (await store()).use(recordQueries)
   const found = await Promise.all([
     actions.length > 0
       ? queries.find('incident', { workspace, review: actions.map(({ before }) => before.review) })
       : [],
-    suggestions.length > 0
-      ? queries.find('incident', { workspace, id: suggestions.map(({ incident }) => incident) })
-      : [],
+    dropped.length > 0 ? queries.find('incident', { workspace, id: dropped.map(({ incident }) => incident) }) : [],
   ])
   const { review } = change.published ?? {}
   const published = review ? await queries.find('incident', { workspace, review, isRemoved: false }) : []
-  return { change, poster, actions, suggestions, incidents: found.flat(), published }
+  return { change, poster, actions, dropped, incidents: found.flat(), published }
 }
 
 /** An edit that only tidies up, or whose one new value is hidden there, is no news. */
@@ -86,7 +83,7 @@ const isNews = ({ before, after }: IncidentEdit): boolean =>
   !before || !changesOnly(before, after, ['review', 'notedIn', 'toldBy', 'expiresAt', 'remindAt', 'postmortemWaiver'])
 
 /** What has become of the incidents on each of the team's SLOs, and what's left of its budget. */
-async function figureSpans({ change }: News, home: Reader): Promise<Span[][]> {
+async function figureSpans({ change }: Tidings, home: Reader): Promise<Span[][]> {
   const edits = editsOf('incident', change)
     .flatMap((edit) => asSeenBy(edit, home) ?? [])
     .filter(isNews)
@@ -115,7 +112,7 @@ async function isAmongMembers({ viewer, store, clock }: Reader, poster: Poster |
   return reader !== undefined && !isConfined(reader)
 }
 
-async function actionSentences({ change, actions, incidents, poster }: News, home: Reader): Promise<string[]> {
+async function actionSentences({ change, actions, incidents, poster }: Tidings, home: Reader): Promise<string[]> {
   const { viewer } = home
   const byReview: IncidentsByReview = Map.groupBy(incidents, ({ review }) => review)
   const told = actions.filter((edit) => concerns(edit, byReview, home))
@@ -134,17 +131,17 @@ async function actionSentences({ change, actions, incidents, poster }: News, hom
   ])
 }
 
-/** Such a suggestion has counted in the team's worst case. A place that takes back its own isn't worth a post. */
-function suggestionSentences({ suggestions, incidents }: News, home: Reader, from: string): string[] {
-  return suggestions.flatMap((suggestion) => {
-    const incident = incidents.find(({ id }) => id === suggestion.incident)
-    if (!incident || suggestion.toldIn === from) return []
-    if (!isTeams(incident, home) || !seesSuggestion(suggestion, incident, home)) return []
-    return `Dropped the figures that were suggested for ${incidentName(incident, home)} (${figuresText(suggestion, home.clock)}).`
+/** That news may have held the team's deploys. A place that takes back its own isn't worth a post. */
+function droppedSentences({ dropped, incidents }: Tidings, home: Reader, from: string): string[] {
+  return dropped.flatMap((news) => {
+    const incident = incidents.find(({ id }) => id === news.incident)
+    if (!incident || news.toldIn === from) return []
+    if (!isTeams(incident, home) || !seesNews(news, incident, home)) return []
+    return `Dropped the figures that were reported for ${incidentName(incident, home)} (${figuresText(news, home.clock)}).`
   })
 }
 
-function postmortemSentences({ change, published }: News, home: Reader): string[] {
+function postmortemSentences({ change, published }: Tidings, home: Reader): string[] {
   const waivers = change.purpose === 'waiver' ? editsOf('incident', change).filter(changesWaiver) : []
   const decided = waivers.flatMap(({ after }) => after ?? [])
   const byVerb = {
@@ -180,7 +177,7 @@ function noticeButtons(change: Change, hasFigures: boolean, home: Reader): Maybe
 }
 
 /** Reads as a guest in that channel would. Its asker is whoever made the change, or nobody if they mustn't be named there. */
-async function openHome(place: string, { poster }: News, context: Context): Promise<Reader> {
+async function openHome(place: string, { poster }: Tidings, context: Context): Promise<Reader> {
   const { workspace, now, person } = context.asker
   const asker = { ...nobodyIn({ workspace, place }, now), isConfined: true } as const
   const home = await openReader({ ...context, asker, thread: {}, channels: undefined })
@@ -194,17 +191,17 @@ function leadOf({ purpose }: Change, { context: { asker } }: Reader): string {
   return asker.person ? `${mention(asker.person)}, from another channel: ` : 'From another channel: '
 }
 
-async function noticeFor(place: string, news: News, context: Context): Promise<Notice | undefined> {
-  const home = await openHome(place, news, context)
+async function noticeFor(place: string, tidings: Tidings, context: Context): Promise<Notice | undefined> {
+  const home = await openHome(place, tidings, context)
   const from = viewerOf(context.asker).place
-  const others = [...(await actionSentences(news, home)), ...suggestionSentences(news, home, from)].join(' ')
-  const figures = (await figureSpans(news, home)).filter(({ length }) => length > 0)
-  const postmortem = spans(postmortemSentences(news, home).join(' '))
+  const others = [...(await actionSentences(tidings, home)), ...droppedSentences(tidings, home, from)].join(' ')
+  const figures = (await figureSpans(tidings, home)).filter(({ length }) => length > 0)
+  const postmortem = spans(postmortemSentences(tidings, home).join(' '))
   const paragraphs = [postmortem, ...figures, spans(others)].filter(({ length }) => length > 0)
   if (paragraphs.length === 0) return undefined
   const blocks = [
-    text(leadOf(news.change, home), ...paragraphs.flatMap((each, at) => spans(at > 0 && '\n', ...each))),
-    ...buttons(noticeButtons(news.change, figures.length > 0, home)),
+    text(leadOf(tidings.change, home), ...paragraphs.flatMap((each, at) => spans(at > 0 && '\n', ...each))),
+    ...buttons(noticeButtons(tidings.change, figures.length > 0, home)),
   ]
   return { place, blocks, answer: { type: 'incident' } }
 }
@@ -212,12 +209,14 @@ async function noticeFor(place: string, news: News, context: Context): Promise<N
 /** One for each channel whose SLOs or actions the change is about, apart from where it was made. */
 export async function noticesOf(change: Change, context: Context, poster: Poster | undefined): Promise<Notice[]> {
   if (change.purpose === 'last-sign' || change.purpose === 'share-lines') return []
-  const news = await loadNews(change, context, poster)
+  const tidings = await loadTidings(change, context, poster)
   const versions = editsOf('incident', change).flatMap(({ before, after }) => compact([before, after]))
   const places = new Set([
-    ...[...versions, ...news.incidents, ...news.published].flatMap(({ slo, place }) => (slo === null ? [] : place)),
-    ...news.actions.map(({ before }) => before.place),
+    ...[...versions, ...tidings.incidents, ...tidings.published].flatMap(({ slo, place }) =>
+      slo === null ? [] : place,
+    ),
+    ...tidings.actions.map(({ before }) => before.place),
   ])
   places.delete(hereOf(viewerOf(context.asker)))
-  return compact(await Promise.all([...places].map((place) => noticeFor(place, news, context))))
+  return compact(await Promise.all([...places].map((place) => noticeFor(place, tidings, context))))
 }

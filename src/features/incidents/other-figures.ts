@@ -13,35 +13,31 @@ import { dismissCall, updateCall } from '../record/bad-news.ts'
 import { askFirst, saveChange } from '../record/change.ts'
 import { differenceText, figuresText, incidentName } from '../record/describe.ts'
 import { ALL_FIGURES } from '../record/guard.ts'
+import { figuresOnly } from '../record/phases.ts'
 import { findIncidents, openReader, type ReadContext, type Reader, seesNews } from '../record/reader.ts'
 import type { Turn } from '../record/receipt.ts'
 import { idIn, isOutdated } from '../record/refs.ts'
 import { deleted } from '../record/rows.ts'
-import { hasTimes, lacksShare } from '../record/size.ts'
+import { isComplete, isRunning, type Sized } from '../record/size.ts'
 import { incidentNumber, words } from '../slos/options.ts'
-import { isLoggable } from '../slos/unconfirmed.ts'
 import { changeCall } from './buttons.ts'
 import { exactPhases } from './corrected-phases.ts'
 import { revisionReceipt } from './edit.ts'
-import { revise, revisionSummary, saveRevision } from './figure-edits.ts'
+import { revise, revisionSummary, saveRevision, yesLogs } from './figure-edits.ts'
 
 const NO_LINES = { type: 'review-lines', change: 'none', lines: [] } as const
 
-const isComplete = (figures: Figures, now: number): boolean => hasTimes(figures, now) && !lacksShare(figures)
-
-/** A Yes to all of an outage's figures is as good as **Log it**. */
-const logsIt = (incident: Incident, figures: Figures, reader: Reader): boolean =>
-  incident.slo !== null &&
-  reader.viewer.role === 'member' &&
-  isLoggable(incident, reader) &&
-  figures.counts === 'yes' &&
-  isComplete(figures, reader.now)
+/** Figures without an end run for as long as their logged incident does. */
+const standingFor = (incident: Incident, figures: Figures, now: number): Figures & Sized => ({
+  ...figures,
+  isLogged: incident.isLogged && isRunning(incident, now),
+})
 
 function questionText(incident: Incident, figures: Figures, reader: Reader): string {
   const name = incidentName(incident, reader)
   if (figures.counts === 'excluded') return `Should I stop counting ${name} (${figuresText(incident, reader.clock)})?`
   const difference = differenceText(incident, figures, reader.clock)
-  return `Should I change ${name}${logsIt(incident, figures, reader) ? ' and log it' : ''}: ${difference}?`
+  return `Should I change ${name}${yesLogs({ ...incident, ...figuresOnly(figures) }, reader) ? ' and log it' : ''}: ${difference}?`
 }
 
 /** Bad news has been stored, and counts until somebody answers. Good news is only this question. */
@@ -53,7 +49,7 @@ export function askToUpdate(
   const { context, clock, now } = reader
   const keep = 'incident' in figures && context.button('Keep it', dismissCall(figures))
   const reply = { blocks: [], answer: NO_LINES, thread: { review: incident.review } }
-  if (incident.isLogged && !isComplete(figures, now)) {
+  if (incident.isLogged && !isComplete(standingFor(incident, figures, now), now)) {
     const words = `What are the right figures for ${incidentName(incident, reader)}? I have ${figuresText(incident, clock)}.`
     return withParts<Reply>(
       reply,
@@ -93,8 +89,10 @@ function parseFigures(json: string): Figures {
 
 function updateEdits(incident: Incident, figures: Figures, turn: Turn): Promise<Edit[]> {
   if (figures.counts === 'excluded') return revise(incident, { counts: 'excluded' }, turn, ['counts'])
-  const isLogged = incident.isLogged || logsIt(incident, figures, turn)
-  const phases = isLogged ? exactPhases(figures.phases, turn.now, incident.number) : figures.phases
+  const isLogged = incident.isLogged || yesLogs({ ...incident, ...figures }, turn)
+  const phases = isLogged
+    ? exactPhases(standingFor(incident, figures, turn.now), turn.now, incident.number)
+    : figures.phases
   return revise(incident, { ...figures, phases, isLogged }, turn, ALL_FIGURES)
 }
 

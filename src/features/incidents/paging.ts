@@ -12,7 +12,7 @@ import { targetAsRatio, windowDays } from '../slos/objective.ts'
 
 /** The phases of an incident whose size is exact. A count of failed events gives their share, if the SLO counts events. */
 export function failingSpells(incident: Incident, { traffic, now, measured }: Budget): Spell[] {
-  const spells = sizeOf(incident, 'seen', now)
+  const spells = sizeOf(incident, now)
   if (measured) return spells.map((spell) => atMeasuredShare(spell, measured))
   const length = lengthOf(spells)
   if (!traffic || incident.failed === null || length === 0) return spells

@@ -5,7 +5,7 @@ import { badWhen } from '../../values/outage/report.ts'
 import { allTimed, checkTimes, endOf, phasesBetween } from '../record/phases.ts'
 import type { Turn } from '../record/receipt.ts'
 import { added, newId, newIncident } from '../record/rows.ts'
-import { hasExactLength } from '../record/seen.ts'
+import { hasExactLength } from '../record/size.ts'
 import { type NewValues, phaseIndex, readPhaseList } from './corrected-phases.ts'
 import { revise } from './figure-edits.ts'
 import { namesPhase } from './option-words.ts'
@@ -17,13 +17,13 @@ const OF_PART = ['incident', 'name', 'nth', 'phase', 'planned']
 /** The phase of this number, or the stretch of these times. A stretch keeps the shares that the incident has then. */
 function partOf(phase: string, phases: readonly TimedPhase[], { clock }: Turn): readonly TimedPhase[] {
   if (namesPhase(phase)) return [phases[phaseIndex(phase, phases)] as TimedPhase]
-  const told = allTimed(readPhaseList(phase, undefined, clock, phases[0]?.start.high))
-  const inside = told.flatMap((each) => phasesBetween(phases, each.start.high, endOf(each)))
+  const told = allTimed(readPhaseList(phase, undefined, clock, phases[0]?.start))
+  const inside = told.flatMap((each) => phasesBetween(phases, each.start, endOf(each)))
   return inside.length > 0 ? inside : told
 }
 
 const without = (phases: readonly TimedPhase[], part: TimedPhase): TimedPhase[] => [
-  ...phasesBetween(phases, -Infinity, part.start.high),
+  ...phasesBetween(phases, -Infinity, part.start),
   ...phasesBetween(phases, endOf(part), Infinity),
 ]
 

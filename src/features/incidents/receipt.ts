@@ -199,7 +199,7 @@ function othersText(change: Change, reader: Reader): string {
   const dropped = lines.filter(({ before, after }) => after?.isRemoved && !before?.isRemoved).length
   const kept = lines.filter(({ before, after }) => !after?.isRemoved && (!before || before.isRemoved)).length
   const isTaken = (news: BadNews): boolean =>
-    editsOf('incident', change).some(({ after }) => after && hasSameFigures(after, news, reader.now))
+    editsOf('incident', change).some(({ after }) => after && hasSameFigures(after, news))
   const answered = editsOf('news', change).flatMap(({ before, after }) =>
     before && !after && !isTaken(before) ? figuresText(before, reader.clock) : [],
   )

@@ -38,6 +38,6 @@ export function rivalQuestion(told: readonly Incident[], { slos, context }: Turn
 /** A guest mustn't learn from it whether other teams have SLOs. */
 export function heldTeamsCaveat(told: readonly Incident[], { viewer }: Turn): Part | undefined {
   const holdsTeams = told.some(({ mayBeOn, audience }) => mayBeOn?.startsWith(UNNAMED) && audience === 'public')
-  const words = "Until somebody says which SLO it hit, it counts in other teams' worst case for a day."
+  const words = "Until somebody says which SLO it hit, it may hold other teams' deploys for a day."
   return caveat(holdsTeams && viewer.readsWorkspace && words)
 }

@@ -10,7 +10,7 @@ import type { Edit, Incident } from '../../store/record.ts'
 import { isWorse } from '../record/bad-news.ts'
 import { type Change, saveChange } from '../record/change.ts'
 import { figuresText, incidentName } from '../record/describe.ts'
-import { findIncidents, openReader } from '../record/reader.ts'
+import { badNewsFor, findIncidents, openReader } from '../record/reader.ts'
 import { editsOf, receipt, type Turn } from '../record/receipt.ts'
 import { addedNews, changed, naming } from '../record/rows.ts'
 import { incidentNumber } from '../slos/options.ts'
@@ -21,8 +21,10 @@ import { askToUpdate } from './other-figures.ts'
 import { joinedPostmortemsText } from './postmortem/along.ts'
 
 /** The bad news keeps the report's origin, so it counts wherever the report did. */
-const newsEdits = (report: Incident, known: Incident, { now }: Turn): Edit[] =>
-  isWorse(report, known, now) ? [addedNews(known, report, report)] : []
+async function newsEdits(report: Incident, known: Incident, turn: Turn): Promise<Edit[]> {
+  const moved = (await badNewsFor(turn, [report])).map((news) => changed('news', news, { incident: known.id }))
+  return isWorse(report, known, turn.now) ? [addedNews(known, report, report), ...moved] : moved
+}
 
 /** The first edit removes the report, and leaves it in the known incident's review. */
 export async function sameReceipt(change: Change, turn: Turn): Promise<Reply> {
@@ -61,7 +63,7 @@ export const sameAs = subcommand({
         ['removal'],
         changed('incident', report, { isRemoved: true, review: known.review, joinedInto: known.review }),
       ),
-      ...newsEdits(report, known, turn),
+      ...(await newsEdits(report, known, turn)),
       ...(await movedAlong(known, [report], turn)),
     ]
     const summary = `take ${incidentName(report, turn)} for ${incidentName(known, turn)}`

@@ -93,9 +93,17 @@ export const lacksEnd = (outage: Sized, now: Ms): boolean =>
   outage.phases.some((phase) => phase.kind === 'timed' && phase.ending === 'unknown') ||
   (outage.phases.some(isOpen) && !isRunning(outage, now))
 
+/** Whether people have stated how long it lasted, or since when it's running. */
+export const hasKnownLength = (outage: Sized, now: Ms): boolean =>
+  outage.phases.every(hasExactLength) && !lacksLength(outage) && !lacksEnd(outage, now)
+
 /** Whether its times are enough to log it. Its first report then stands for its start. */
 export const hasTimes = (outage: Sized, now: Ms): boolean =>
   !lacksEnd(outage, now) && (isRunning(outage, now) || !lacksLength(outage))
+
+/** Whether it can be logged as it stands. */
+export const isComplete = (outage: Sized & Pick<Figures, 'failed'>, now: Ms): boolean =>
+  hasTimes(outage, now) && !lacksShare(outage)
 
 /** The first sign of trouble, or its day. */
 export function startOf({ phases: [first] }: Pick<Figures, 'phases'>): Ms {

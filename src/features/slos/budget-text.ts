@@ -29,8 +29,8 @@ export const roughAmountText = (budget: Parameters<typeof amountText>[0], second
 const isRough = (budget: Budget, spent: Ratio): boolean => !equal(spent, budget.spent.logged)
 
 /** Such a figure gets two digits, unless those would turn its result. */
-function asShown(budget: Budget, spent: Ratio): Ratio {
-  if (!isRough(budget, spent) || budget.traffic || budget.measured) return spent
+function asShown(budget: Budget, spent: Ratio, isRounded = isRough(budget, spent)): Ratio {
+  if (!isRounded || budget.traffic || budget.measured) return spent
   return sign(leftAfter(budget, roughly(spent))) === sign(leftAfter(budget, spent)) ? roughly(spent) : spent
 }
 
@@ -46,8 +46,8 @@ export function balanceParts({ allowed, traffic }: Budget, spent: Ratio): Return
 }
 
 /** Such as "29 minutes left" or "Over budget by 4 minutes". */
-export function leftText(budget: Budget, spent: Ratio): string {
-  const shown = balanceParts(budget, asShown(budget, spent)).gap
+export function leftText(budget: Budget, spent: Ratio, isRounded?: boolean): string {
+  const shown = balanceParts(budget, asShown(budget, spent, isRounded)).gap
   const gap = shown === balanceParts(budget, spent).gap ? shown : `about ${shown}`
   const side = sign(leftAfter(budget, spent))
   if (side === 0) return 'No budget left'

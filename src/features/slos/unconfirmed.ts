@@ -34,7 +34,11 @@ export function isLoggable(incident: Incident, reader: Reader): boolean {
  * **Log it** logs the figures as they stand. **Log it…** first asks for a missing impact, or opens the form for missing times.
  * @param whole whether the outage is logged on its other SLOs too
  */
-export function logButton(incident: Incident, { context, now }: Maker, whole?: 'yes'): Button | undefined {
+export function logButton(
+  incident: Incident,
+  { context, now }: { readonly context: Pick<Context, 'button'>; readonly now: number },
+  whole?: 'yes',
+): Button | undefined {
   if (!hasTimes(incident, now)) return context.button('Log it…', sloCall('log-form', { incident: BY_ID + incident.id }))
   const label = lacksShare(incident) ? 'Log it…' : 'Log it'
   return context.button(label, sloCall('confirm', { incident: shownRefOf(incident), whole }))

@@ -42,7 +42,7 @@ function outagesText({ times, share }: StatedOutage, { clock }: Turn): string {
 }
 
 function detectionCaveat({ times }: StatedOutage): Maybe<Part> {
-  const atStart = times?.timeline.lines.filter(({ at }) => at === times.phases[0]?.start.high) ?? []
+  const atStart = times?.timeline.lines.filter(({ at }) => at === times.phases[0]?.start) ?? []
   const isDetection = atStart.length > 0 && atStart.every(({ text }) => isDetectionField(text))
   return isDetection && caveat('That counts from when it was detected, so it may have begun earlier.')
 }

@@ -11,8 +11,8 @@ import type { Store } from '../../../store/store.ts'
 import { DAY_MS, HOUR_MS } from '../../../values/time.ts'
 import { figuresText, incidentName, lengthText } from '../../record/describe.ts'
 import { openReader, type Reader, sloOf } from '../../record/reader.ts'
-import { isRunning, startOf } from '../../record/size.ts'
-import { awaitsLogging, changeCall, dismissButton, logButton } from '../buttons.ts'
+import { startOf } from '../../record/size.ts'
+import { awaitsLogging, dismissButton, logButton } from '../../slos/unconfirmed.ts'
 import { refOf } from '../find.ts'
 import { ASKED_IF_OVER, followUpQueries } from './queries.ts'
 
@@ -51,8 +51,7 @@ const questionOf = (type: 'reminder' | 'still-down', ...blocks: readonly Block[]
 })
 
 function loggingQuestion(incident: Incident, reader: Reader): Reply {
-  // By now, "still down" is most likely out of date.
-  const log = isRunning(incident) ? postButton('Log…', changeCall(incident)) : logButton(incident, MAKER)
+  const log = logButton(incident, { context: MAKER, now: reader.now })
   const facts = `${incidentName(incident, reader)} is still unconfirmed: ${figuresText(incident, reader.clock)}`
   const words = text(bold('Should I log this outage?'), ` ${facts}. I won't ask again.`)
   return questionOf('reminder', words, ...buttons([log, dismissButton(incident, MAKER)]))

@@ -7,7 +7,7 @@ import type { Incident } from '../../../store/record.ts'
 import { figuresText, incidentName } from '../../record/describe.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { shownRefOf } from '../../record/refs.ts'
-import { isRunning } from '../../record/size.ts'
+import { isOpen } from '../../record/size.ts'
 import { incidentsNamed, refOf } from '../find.ts'
 import { zoneText } from './open.ts'
 
@@ -29,7 +29,7 @@ export function endFormReply(incident: Incident, turn: Turn, end?: string): Repl
 
 export async function openEndForm(which: string, turn: Turn): Promise<Reply> {
   const [incident] = (await incidentsNamed(which, undefined, turn)) as [Incident]
-  if (isRunning(incident)) return endFormReply(incident, turn)
+  if (incident.phases.some(isOpen)) return endFormReply(incident, turn)
   const message = `${incidentName(incident, turn)} has ended already: ${figuresText(incident, turn.clock)}.`
   throw new Refusal('changed-since', message)
 }

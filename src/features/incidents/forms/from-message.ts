@@ -17,6 +17,7 @@ import {
 import { readAlert } from '../../../values/alert-names.ts'
 import { findName } from '../../../values/slo-names.ts'
 import { sloNamesIn } from '../../../values/slo-names-in.ts'
+import { DAY_MS } from '../../../values/time.ts'
 import { clockText } from '../../../values/time-text.ts'
 import type { Clock } from '../../../values/types.ts'
 import { incidentsOn } from '../../record/reader.ts'
@@ -41,7 +42,7 @@ const namedIn = (text: string, { slos }: Turn): SloRow | undefined =>
 
 /** A resolved alert is about the incident that's still running, if there's just one. */
 async function endForm(end: number, slos: readonly SloRow[], turn: Turn): Promise<Reply | undefined> {
-  const running = (await incidentsOn(turn, slos, end, end)).filter(isRunning)
+  const running = (await incidentsOn(turn, slos, end - DAY_MS, end)).filter((each) => isRunning(each, end))
   const [down] = running
   return down && running.length === 1 ? endFormReply(down, turn, localText(end, turn.clock.zone)) : undefined
 }

@@ -10,7 +10,7 @@ import { Refusal } from '../../../lib/refusal.ts'
 import type { Incident } from '../../../store/record.ts'
 import type { Clock } from '../../../values/types.ts'
 import { toLocalTimesText } from '../../../values/unpinned.ts'
-import { incidentName, serviceOf } from '../../record/describe.ts'
+import { figuresText, incidentName, serviceOf } from '../../record/describe.ts'
 import { openReader, threadReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { shownRefOf } from '../../record/refs.ts'
@@ -108,7 +108,8 @@ export async function newOutageForm(raw: Raw, turn: Turn): Promise<Reply['blocks
 export function changeForm(incident: Incident, turn: Turn): Reply['blocks'][number] {
   const values = valuesOf(incident, turn)
   const does = incident.isLogged ? 'corrects' : 'logs'
-  const about = `Sending this ${does} ${incidentName(incident, turn)}. ${zoneText(turn.clock)}`
+  const known = values.when ? '' : ` (${figuresText(incident, turn.clock)})`
+  const about = `Sending this ${does} ${incidentName(incident, turn)}${known}. ${zoneText(turn.clock)}`
   const send = sendCall({ incident: shownRefOf(incident), shown: digestOf(values) })
   const title = incident.isLogged ? 'Change the incident' : 'Log the incident'
   return turn.context.form(title, about, fieldsFor(values, incident, turn), send, changeCall(incident))

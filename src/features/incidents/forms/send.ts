@@ -119,13 +119,13 @@ function newFigures(sent: Sent, edited: ReadonlySet<string>, incident: Incident,
 /** Makes an incident's edit log it too. A service that only has a target gets its SLO. */
 function logging(edit: Edit, name: string | undefined, turn: Turn): Edit[] {
   if (edit.kind !== 'incident' || !edit.after) return [edit]
-  const { objective, phases, counts } = edit.after
+  const { objective, counts } = edit.after
   const isNew = name !== undefined && objective !== null && !findName(name, turn.slos)
   const saved = isNew ? sloEdit(readName(name), objective, turn) : undefined
   const slo = saved?.after ?? writableSlo(sloOf(edit.after, turn) ?? sloMeant(name, turn), turn.context.asker)
   const after: Incident = {
     ...edit.after,
-    phases: inSequence(exactPhases(phases, turn.now)),
+    phases: inSequence(exactPhases(edit.after, turn.now)),
     counts: counts === 'planned' ? 'planned' : 'yes',
     slo: slo.id,
     service: null,

@@ -11,30 +11,22 @@ import { localOf } from '../../../values/time.ts'
 import type { Clock } from '../../../values/types.ts'
 import { serviceOf } from '../../record/describe.ts'
 import type { Reader } from '../../record/reader.ts'
-import { EVERYTHING, shareRatio } from '../../record/size.ts'
+import { hasTimes, isOpen, shareRatio } from '../../record/size.ts'
 
 const FIELDS = ['name', 'when', 'share'] as const
 type FieldName = (typeof FIELDS)[number]
 export type Values = { readonly [F in FieldName]?: string | undefined }
 
-/** Empty for a range or a guess, which sending the form would turn into a fact. */
-function shareValue({ low, high, isStated, of }: Share): string {
-  if (low !== high || !(isStated || high === EVERYTHING)) return ''
-  return printImpact(omitUndefined({ percent: toNumber(mul(shareRatio(high), ratio(100))), of })) ?? ''
+function shareValue(share: Share | null): string {
+  if (!share) return ''
+  return printImpact(omitUndefined({ percent: toNumber(mul(shareRatio(share.value), ratio(100))), of: share.of })) ?? ''
 }
 
-/** Empty unless people have stated its times, or its exact length. */
 function timeValue(phase: Phase, { zone, isAssumed }: Clock): string {
-  if (phase.kind === 'untimed') {
-    const { low, high } = phase.length
-    const day = localOf(phase.day, zone).toPlainDate().toString()
-    return low === high ? printChange({ day, seconds: low / 1000 }) : ''
-  }
-  const { start, end, isRunning } = phase
-  const hasStatedEnd = end.isStated && end.high !== null && end.high > start.high
-  if (!start.isStated || !(isRunning || hasStatedEnd)) return ''
-  const outage = { from: start.high, seconds: ((end.high ?? start.high) - start.high) / 1000 }
-  return printPhase({ ...outage, ...(isRunning && { running: true }) }, zone, isAssumed ? ' UTC' : '')
+  if (phase.kind === 'untimed')
+    return printChange({ day: localOf(phase.day, zone).toPlainDate().toString(), seconds: (phase.length ?? 0) / 1000 })
+  const length = isOpen(phase) ? { seconds: 0, running: true } : { seconds: (phase.end - phase.start) / 1000 }
+  return printPhase({ from: phase.start, ...length }, zone, isAssumed ? ' UTC' : '')
 }
 
 export function valuesOf(incident: Incident, reader: Reader): Values {
@@ -44,12 +36,13 @@ export function valuesOf(incident: Incident, reader: Reader): Values {
   const phases = hasOneShare ? times : times.map((time, at) => `${time} ${shares[at]}`.trim())
   return {
     name: serviceOf(incident, reader),
-    when: times.includes('') ? '' : phases.join('; '),
+    // Sending the form would turn a last sign of trouble into an end.
+    when: hasTimes(incident, reader.now) ? phases.join('; ') : '',
     share: hasOneShare ? shares[0] : '',
   }
 }
 
-export const hasUnknownShare = ({ phases }: Incident): boolean => phases.some(({ share }) => shareValue(share) === '')
+export const hasUnknownShare = ({ phases }: Incident): boolean => phases.some(({ share }) => share === null)
 
 const checksum = (value = ''): string => crc32(clean(value).trim()).toString(36)
 

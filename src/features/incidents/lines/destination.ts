@@ -36,7 +36,7 @@ const recentIncident = (seen: SeenReview | undefined, { now }: Reader): Incident
 /** Whether the channel has had to do with it in the last day. Some platforms have no slash commands in threads. */
 function isAtHand({ incidents, lines }: SeenReview, reader: Reader): boolean {
   const { now, viewer } = reader
-  const isFresh = (incident: Incident): boolean => isRunning(incident) || now - incident.toldAt < DAY_MS
+  const isFresh = (incident: Incident): boolean => isRunning(incident, now) || now - incident.toldAt < DAY_MS
   return (
     incidents.some((incident) => isChannels(incident, reader) && isFresh(incident)) ||
     lines.some(({ place, addedAt }) => place === viewer.place && now - addedAt < DAY_MS)

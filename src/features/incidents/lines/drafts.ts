@@ -44,7 +44,7 @@ function nearOutage(given: string, seen: SeenReview, reader: Reader): Ms {
   const clock = clockIn(seen, reader)
   const readings = seen.incidents.map((incident) => {
     const at = readInstant(given, 'time', startOf(incident), clock)
-    const gaps = sizeOf(incident, 'seen', reader.now).map(({ from, to }) => Math.max(from - at, at - to, 0))
+    const gaps = sizeOf(incident, reader.now).map(({ from, to }) => Math.max(from - at, at - to, 0))
     return { at, gap: Math.min(...gaps) }
   })
   return readings.sort((a, b) => a.gap - b.gap)[0]?.at ?? readInstant(given, 'time', undefined, clock)
@@ -140,6 +140,6 @@ export function draftsOf(line: LineToKeep, values: LineValues, seen: SeenReview,
     const happenedAt = readLineTime(values.time, undefined, seen, turn)
     return [{ kind, text, happenedAt, role: kind === 'timeline' ? roleOf(text) : null }]
   }
-  const happenedAt = kind !== 'title' && seen.incidents.some(isRunning) ? turn.now : null
+  const happenedAt = kind !== 'title' && seen.incidents.some((each) => isRunning(each, turn.now)) ? turn.now : null
   return [{ happenedAt, ...(kind === 'timeline' ? eventOf(text, seen, turn) : { kind, text }) }]
 }

@@ -6,7 +6,7 @@ import type { Reply } from '../../../core/reply.ts'
 import { compact } from '../../../core/reply.ts'
 import { subcommand } from '../../../core/subcommand.ts'
 import { listText } from '../../../lib/format/text.ts'
-import { Refusal } from '../../../lib/refusal.ts'
+import { amendingRefusal, Refusal } from '../../../lib/refusal.ts'
 import type { Edit, Figures, Incident, Named } from '../../../store/record.ts'
 import type { SloRow } from '../../../store/schema.ts'
 import { yesOrNo } from '../../../values/choice.ts'
@@ -20,7 +20,7 @@ import { findIncidents, openReader, sloOf } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { isOutdated, shownRefOf } from '../../record/refs.ts'
 import { changed, naming } from '../../record/rows.ts'
-import { isExact, mayOverlap } from '../../record/size.ts'
+import { isComplete, lacksShare, mayOverlap } from '../../record/size.ts'
 import { isOnAnySlo } from '../../slos/budget.ts'
 import { writableSlo } from '../../slos/choose.ts'
 import { sloMeant } from '../../slos/meant.ts'
@@ -28,6 +28,7 @@ import { phasesAsMeasured } from '../../slos/measured/size.ts'
 import { incidentNumber } from '../../slos/options.ts'
 import { sloEdit } from '../../slos/set.ts'
 import { isLoggable } from '../../slos/unconfirmed.ts'
+import { changeCall } from '../buttons.ts'
 import { exactPhases } from '../corrected-phases.ts'
 import type { Which } from '../find.ts'
 import { candidatesToChange, whichIncident } from '../find.ts'
@@ -55,21 +56,21 @@ function sloToLogOn(incident: Incident, name: string | undefined, newSlos: NewSl
   return edit.after
 }
 
-async function loggedFigures(incident: Incident, args: LogArgs, turn: Turn): Promise<Figures> {
-  const known = await phasesAsMeasured(incident, turn)
-  const given = args.share === undefined ? undefined : shareOf(readImpact(args.share, turn.clock))
-  // A count of failed events is the cost, so it needs no share.
-  const hasCount = incident.failed !== null && Boolean(sloOf(incident, turn)?.traffic)
-  const phases = known.map((phase) => {
-    const share = given ?? phase.share ?? (hasCount ? shareOf({}) : null)
-    return { ...phase, share }
-  })
+/** @param fillsIn a given share then answers the question for one, so it leaves the stated ones alone */
+async function loggedFigures(incident: Incident, args: LogArgs, fillsIn: boolean, turn: Turn): Promise<Figures> {
+  const given = args.share === undefined ? null : shareOf(readImpact(args.share, turn.clock))
+  const phases = (await phasesAsMeasured(incident, turn)).map((phase) => ({
+    ...phase,
+    share: fillsIn ? (phase.share ?? given) : (given ?? phase.share),
+  }))
+  const failed = args.failed ? Number(args.failed) : incident.failed
+  const form = { label: 'Log it…', call: changeCall(incident) }
+  const exact = amendingRefusal(
+    () => exactPhases({ phases, failed }, turn.now, incident.number),
+    (refusal) => (refusal.option ? refusal : refusal.offering([form])),
+  )
   const isPlanned = args.planned === undefined ? incident.counts === 'planned' : args.planned === 'yes'
-  return {
-    phases: inSequence(exactPhases(phases, turn.now, incident.number)),
-    counts: isPlanned ? 'planned' : 'yes',
-    failed: args.failed ? Number(args.failed) : incident.failed,
-  }
+  return { phases: inSequence(exact), counts: isPlanned ? 'planned' : 'yes', failed }
 }
 
 /** Logging fills in what nobody had stated. That takes no question if its button showed those figures, or Prometheus gives them. */
@@ -91,8 +92,9 @@ export async function loggingDraft(incidents: readonly Incident[], args: LogArgs
   const newSlos: NewSlos = new Map()
   const edits: Edit[] = []
   const named: string[] = []
+  const fillsIn = incidents.some((each) => lacksShare(each) && !sloOf(each, turn)?.indicator)
   for (const incident of incidents) {
-    const figures = await loggedFigures(incident, args, turn)
+    const figures = await loggedFigures(incident, args, fillsIn, turn)
     const { id } = sloToLogOn(incident, args.name, newSlos, turn)
     const values = { ...figures, ...detailsOf(args), slo: id, service: null, objective: null, isLogged: true }
     edits.push(naming(namedIn(args, incident, turn), changed('incident', incident, values)))
@@ -118,7 +120,7 @@ async function onOtherSlos(incident: Incident, turn: Turn): Promise<Incident[]> 
   const ofReview = await findIncidents(turn, { review: incident.review })
   const isSameOutage = (each: Incident): boolean =>
     each.slo !== null && each.slo !== incident.slo && mayOverlap(each, incident)
-  return ofReview.filter((each) => isSameOutage(each) && isLoggable(each, turn) && each.phases.every(isExact))
+  return ofReview.filter((each) => isSameOutage(each) && isLoggable(each, turn) && isComplete(each, turn.now))
 }
 
 export const confirm = subcommand({

@@ -15,14 +15,17 @@ import { audienceFor } from '../../record/rows.ts'
 import {
   EVERYTHING,
   extentOf,
+  fullSizeOf,
+  isOpen,
   isRunning,
   lengthOf,
   liesWithin,
   mayOverlap,
+  openSpellOf,
+  type Sized,
   type Spell,
   sizeOf,
   startOf,
-  widestOf,
 } from '../../record/size.ts'
 import { changeCall } from '../buttons.ts'
 import type { OtherFigures } from '../findings/finding.ts'
@@ -41,21 +44,24 @@ export async function nearby(slo: SloRow, all: readonly Figures[], reader: Reade
   return (await incidentsOn(reader, [slo], from, to)).filter((each) => each.slo === slo.id)
 }
 
-export const hasSameFigures = (a: Figures, b: Figures, now: Ms): boolean =>
-  a.counts === b.counts &&
-  isRunning(a) === isRunning(b) &&
-  isDeepStrictEqual(sizeOf(a, 'seen', now), sizeOf(b, 'seen', now))
+export const hasSameFigures = (a: Figures, b: Figures): boolean =>
+  a.counts === b.counts && isDeepStrictEqual(a.phases.map(openSpellOf), b.phases.map(openSpellOf))
 
 /** What people saw of it, whatever its share. */
-export const timesOf = (figures: Figures, now: Ms): Spell[] =>
-  sizeOf(figures, 'seen', now).map((spell) => ({ ...spell, share: EVERYTHING }))
+export const timesOf = (outage: Sized, now: Ms): Spell[] =>
+  sizeOf(outage, now).map((spell) => ({ ...spell, share: EVERYTHING }))
+
+/** Only the phases whose impact somebody has stated. */
+export const statedSizeOf = (outage: Sized, now: Ms): Spell[] =>
+  sizeOf({ ...outage, phases: outage.phases.filter(({ share }) => share) }, now)
 
 /** Whether the logged times take in all that people saw of an unconfirmed outage. A length does if it's that day's only outage and no shorter. */
 export function covers(logged: Figures, known: Figures, now: Ms): boolean {
-  const ours = timesOf(logged, now)
+  const ours = timesOf({ ...logged, isLogged: true }, now)
   const theirs = timesOf(known, now)
+  if (!mayOverlap(logged, known)) return false
   if (theirs.every(({ isTimed }) => isTimed)) return liesWithin(theirs, ours)
-  return mayOverlap(logged, known) && theirs.every(({ from, to }) => to - from <= lengthOf(ours))
+  return theirs.every(({ from, to }) => to - from <= lengthOf(ours))
 }
 
 /** Somebody may have forgotten to end it, and then it mustn't hide every later outage. */
@@ -63,17 +69,19 @@ const LONGEST_UNSEEN_MS = 4 * HOUR_MS
 
 /** The time that a planned or excluded incident stands for. */
 function coveredBy(known: Incident, now: Ms): Spell[] {
-  const lastSigns = known.phases.flatMap((phase) => (phase.kind === 'timed' ? phase.end.low : []))
-  const until = isRunning(known) ? Math.min(now, Math.max(...lastSigns) + LONGEST_UNSEEN_MS) : now
-  return sizeOf(known, 'certain', until)
+  const lastSigns = known.phases.flatMap((phase) => (phase.kind === 'timed' ? phase.end : []))
+  return statedSizeOf(known, Math.min(now, Math.max(...lastSigns) + LONGEST_UNSEEN_MS))
 }
 
 function swallows(known: Incident, report: Figures, now: Ms): boolean {
   if ((report.failed ?? 0) > (known.failed ?? 0)) return false
-  const reported = report.phases.map(widestOf)
-  if (known.counts !== 'yes') return !isRunning(report) && liesWithin(reported, coveredBy(known, now))
+  const goesOn = report.phases.some(isOpen)
+  const reported = goesOn ? report.phases.map(openSpellOf) : fullSizeOf(report, now)
+  if (known.counts !== 'yes') return liesWithin(reported, coveredBy(known, now))
   if (known.phases[0]?.kind !== 'timed') return false
-  return liesWithin(reported, isRunning(known) ? known.phases.map(widestOf) : sizeOf(known, 'certain', now))
+  // An unconfirmed outage may go quiet, and then only counts until its last sign.
+  const isEndless = isRunning(known, now) && (known.isLogged || isRunning(report, now))
+  return liesWithin(reported, isEndless ? known.phases.map(openSpellOf) : statedSizeOf(known, now))
 }
 
 /** What only a thread, a direct chat or a third team's private channel has mustn't swallow a report that more people would see. */
@@ -112,31 +120,30 @@ export async function findMeant(
   const same = await findSame(figures, on, reader)
   if (same || !slo) return same
   const mayEnd = (known: Incident): boolean => {
-    const isOneRun = isRunning(known) && known.phases.length === 1 && known.counts === 'yes'
+    const isOneRun = known.phases.some(isOpen) && known.phases.length === 1 && known.counts === 'yes'
     const isNear = Math.abs(startOf(known) - startOf(figures)) <= SAME_START_MS
-    return isOneRun && isNear && figures.failed === null && retoldFigures(known, figures, reader.now) !== undefined
+    return isOneRun && isNear && figures.failed === null && retoldFigures(known, figures) !== undefined
   }
   return (await nearby(slo, [figures], reader)).find(
     (each) => standsFor(each, slo, reader.viewer.place, reader) && mayEnd(each),
   )
 }
 
-function retoldFigures(known: Incident, report: Figures, now: Ms): Figures | undefined {
+function retoldFigures(known: Incident, report: Figures): Figures | undefined {
   const [told, other] = report.phases
   const last = known.phases.at(-1)
-  const hasTimes = told?.kind === 'timed' && told.start.isStated && told.end.isStated
+  const hasTimes = told?.kind === 'timed' && !told.lacksStart && told.ending === 'known'
   if (!hasTimes || other || last?.kind !== 'timed' || report.counts !== 'yes') return undefined
-  const ofSeveral = isRunning(known) ? phasesBetween(allTimed(known.phases), -Infinity, endOf(told)) : known.phases
-  const phases =
-    known.phases.length > 1 ? ofSeveral : [{ ...told, share: told.share.isStated ? told.share : last.share }]
+  const ofSeveral = isOpen(last) ? phasesBetween(allTimed(known.phases), -Infinity, endOf(told)) : known.phases
+  const phases = known.phases.length > 1 ? ofSeveral : [{ ...told, share: told.share ?? last.share }]
   const figures = { phases, failed: known.failed, counts: known.counts }
   // Only the same outage again stays planned or excluded.
-  return hasSameFigures(figures, known, now) ? undefined : { ...figures, counts: 'yes' }
+  return hasSameFigures(figures, known) ? undefined : { ...figures, counts: 'yes' }
 }
 
-/** Suggests what a report that lies within a known incident would make of that. Undefined if it tells nothing new. */
+/** What a report that lies within a known incident would make of that. Undefined if it tells nothing new. */
 export function findRetold(incident: Incident, report: Figures, reader: Reader): OtherFigures | undefined {
-  const figures = retoldFigures(incident, report, reader.now)
+  const figures = retoldFigures(incident, report)
   const counting = incident.counts === 'yes' ? '' : ', and a Yes makes that count'
   const why = `That lies within #${incident.number} (${figuresText(incident, reader.clock)})${counting}.`
   return figures && { kind: 'figures', incident, figures, isBacked: true, why }
@@ -150,7 +157,7 @@ export async function knownReply(
   reader: Turn,
 ): Promise<Reply> {
   await keepLastSign(known, report, reader)
-  const isOwnAgain = isRunning(report) && own?.review.id === known.review
+  const isOwnAgain = isRunning(report, reader.now) && own?.review.id === known.review
   const message = `That lies within ${incidentName(known, reader)} (${figuresText(known, reader.clock)}), so I've added nothing.`
   return {
     blocks: [

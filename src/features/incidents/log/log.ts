@@ -15,10 +15,10 @@ import { askFirst, type Draft, saveChange } from '../../record/change.ts'
 import { figuresText, incidentName } from '../../record/describe.ts'
 import { mayWriteIncident } from '../../record/permissions.ts'
 import { untilSaved } from '../../record/races.ts'
-import { openReader, type Reader, type SeenReview, sloOf, suggestionsFor, threadReview } from '../../record/reader.ts'
+import { badNewsFor, openReader, type Reader, type SeenReview, sloOf, threadReview } from '../../record/reader.ts'
 import { editsOf, type Turn } from '../../record/receipt.ts'
 import { added, changed, deleted, naming, newIncident, originOf } from '../../record/rows.ts'
-import { isRunning, liesWithin, mayOverlap, widestOf } from '../../record/size.ts'
+import { isOpen, liesWithin, mayOverlap, openSpellOf } from '../../record/size.ts'
 import { writableSlo } from '../../slos/choose.ts'
 import { sloMeant } from '../../slos/meant.ts'
 import { checkFailed } from '../figure-edits.ts'
@@ -48,7 +48,7 @@ function sloForThread(name: string | undefined, own: SeenReview | undefined, rea
 
 /** Throws a Refusal if one of these outages is logged already. */
 function checkNew(all: readonly Figures[], known: readonly Incident[], reader: Reader): void {
-  const repeat = known.find((each) => each.isLogged && all.some((figures) => hasSameFigures(each, figures, reader.now)))
+  const repeat = known.find((each) => each.isLogged && all.some((figures) => hasSameFigures(each, figures)))
   if (repeat) throw alreadyKnown(`That's logged already, as ${incidentName(repeat, reader)}.`)
 }
 
@@ -75,11 +75,10 @@ function matchesOf(
     const single = all.length === 1 ? overlapping : []
     const ofThread = single.find(({ review }) => review === own?.review.id)
     const around = single.find(
-      ({ phases, isWaived, audience }) =>
-        !isWaived &&
+      ({ phases, audience }) =>
         audience !== 'thread' &&
         figures.failed === null &&
-        liesWithin(figures.phases.map(widestOf), phases.map(widestOf)),
+        liesWithin(figures.phases.map(openSpellOf), phases.map(openSpellOf)),
     )
     const same = overlapping.find((each) => covers(figures, each, now)) ?? ofThread ?? around
     open = open.filter((each) => each !== same)
@@ -118,10 +117,10 @@ function sameQuestion(matches: readonly Match[], raw: Raw, turn: Turn): Pick<Dra
   return { question: questions.join(' '), otherwise: [apart] }
 }
 
-/** While that question was open, its figures were a suggestion for the other incident. */
+/** While that question was open, its figures were bad news about the other incident. */
 async function answeredApart(all: readonly Figures[], known: readonly Incident[], turn: Turn): Promise<Edit[]> {
-  const isLoggedNow = (suggestion: Figures): boolean => all.some((each) => hasSameFigures(each, suggestion, turn.now))
-  return (await suggestionsFor(turn, known)).filter(isLoggedNow).map((each) => deleted('suggestion', each))
+  const isLoggedNow = (news: Figures): boolean => all.some((each) => hasSameFigures(each, news))
+  return (await badNewsFor(turn, known)).filter(isLoggedNow).map((each) => deleted('news', each))
 }
 
 async function tryLogging(args: LogArgs, raw: Raw, turn: Turn, options: LogOptions): Promise<Reply> {
@@ -130,7 +129,7 @@ async function tryLogging(args: LogArgs, raw: Raw, turn: Turn, options: LogOptio
   const all = await readFigures(args, sloCall('log', raw), turn)
   checkFailed(all[0]?.failed, slo)
   const known = await nearby(slo, all, turn)
-  checkNew(options.isOnce ? all : all.filter(isRunning), known, turn)
+  checkNew(options.isOnce ? all : all.filter(({ phases }) => phases.some(isOpen)), known, turn)
 
   const matches = matchesOf(all, options.isApart ? [] : known, own, turn)
   const edits = (await Promise.all(matches.map((match) => editsFor(match, { slo, own, args }, turn)))).flat()

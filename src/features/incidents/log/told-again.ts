@@ -4,6 +4,7 @@ import type { Reply } from '../../../core/reply.ts'
 import type { Figures, Incident, TimedPhase } from '../../../store/record.ts'
 import { readOutages } from '../../../values/outage/options.ts'
 import { mayWriteIncident } from '../../record/permissions.ts'
+import { endOf } from '../../record/phases.ts'
 import type { SeenReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { revisionReceipt } from '../edit.ts'
@@ -36,12 +37,12 @@ export async function tellAgain(
     mayWriteIncident(each, turn) &&
     each.slo === told.slo &&
     each.service === told.service &&
-    onlyPhase(each)?.start.high === phase?.start.high
+    onlyPhase(each)?.start === phase?.start
   const known = phase && own.incidents.find(isMeant)
   const old = known && onlyPhase(known)
   if (!phase || !known || !old) return undefined
   const hasShare = namesShare(args, turn)
-  if (old.end.high === null && phase.end.high !== null) {
+  if (old.ending !== 'known' && phase.ending === 'known') {
     const phases = [{ ...phase, share: hasShare ? phase.share : old.share }]
     return revisionReceipt(
       await saveRevision(
@@ -51,11 +52,11 @@ export async function tellAgain(
       turn,
     )
   }
-  const hasSameEnd = old.end.high === phase.end.high && old.isRunning === phase.isRunning
+  const hasSameEnd = endOf(old) === endOf(phase)
   return hasSameEnd && !hasShare ? knownReply(known, told, own, turn) : undefined
 }
 
-/** Other figures become a suggestion. */
+/** Other figures get a question. */
 export async function answerRetold(
   known: Incident,
   told: Figures,

@@ -2,7 +2,8 @@
 
 import { isGuest } from '../../../core/access/viewer.ts'
 import { needed, optional } from '../../../core/option.ts'
-import { caveat, question, ranked, withParts } from '../../../core/parts.ts'
+import { caveat, ranked, withParts } from '../../../core/parts.ts'
+import { partsOfReply } from '../../../core/replies/layout.ts'
 import type { Reply } from '../../../core/reply.ts'
 import { subcommand } from '../../../core/subcommand.ts'
 import { plural } from '../../../lib/format/numbers.ts'
@@ -12,30 +13,32 @@ import { zoneName } from '../../../lib/format/zone.ts'
 import { quoted, Refusal } from '../../../lib/refusal.ts'
 import type { Edit, Figures, Incident } from '../../../store/record.ts'
 import { NAMES_A_SERVICE } from '../../../values/alert.ts'
+import { yesOrNo } from '../../../values/choice.ts'
 import { findName } from '../../../values/slo-names.ts'
 import { reportedNamesIn } from '../../../values/slo-names-in.ts'
 import { targetsIn } from '../../../values/values.ts'
+import { isWorse } from '../../record/bad-news.ts'
 import { askFirst, type Change, saveChange } from '../../record/change.ts'
-import { figuresText, incidentName } from '../../record/describe.ts'
+import { figuresText } from '../../record/describe.ts'
 import { checkTimes, inSequence, noonOf } from '../../record/phases.ts'
 import { loadReview, openReader, type SeenReview, sloOf, threadReview } from '../../record/reader.ts'
 import { editsOf, type Turn } from '../../record/receipt.ts'
-import { added, newIncident, newReview, originOf, suggesting } from '../../record/rows.ts'
-import { isExact, liesWithin, mayOverlap, sizeOf, startOf } from '../../record/size.ts'
+import { added, addedNews, newIncident, newReview, originOf } from '../../record/rows.ts'
+import { isComplete, isRunning, lacksLength, liesWithin, mayOverlap, sizeOf, startOf } from '../../record/size.ts'
 import { ownSlos } from '../../slos/choose.ts'
+import { newsButtons } from '../../slos/unconfirmed.ts'
 import { revise } from '../figure-edits.ts'
 import { withOpenFigure } from '../interview/ask.ts'
-import { hasEnd, hasStart } from '../interview/phases.ts'
 import { draftsOf } from '../lines/drafts.ts'
 import { linesReceipt } from '../lines/receipt.ts'
 import { checkRoom } from '../lines/save.ts'
 import { type Affected, affectedBy } from '../log/affected.ts'
-import { findSame, timesOf } from '../log/known.ts'
+import { findSame, statedSizeOf, timesOf } from '../log/known.ts'
 import { reviewFor, takesTold } from '../log/review-for.ts'
-import { freeText, instant, NOTE_EXAMPLE, prose } from '../options.ts'
+import { instant, NOTE_EXAMPLE, prose } from '../options.ts'
+import { askToUpdate } from '../other-figures.ts'
 import { checkPasted } from '../postmortem/pasted.ts'
 import { incidentReceipt } from '../receipt.ts'
-import { suggestionButtons } from '../suggestions.ts'
 import { readTimeline, zoneNameOf } from '../timeline/timeline.ts'
 import { eventsOf, newLines } from './lines.ts'
 import { type Misfit, misfitsIn } from './misfits.ts'
@@ -70,43 +73,44 @@ interface Home {
   readonly seen: SeenReview
   readonly edits: readonly Edit[]
   readonly known?: Incident
+  /** What the timeline would make of that incident. */
+  readonly update?: Figures | undefined
 }
 
-/** The known incident keeps its figures. The timeline's are suggested if they go beyond those, or make them exact. */
-async function suggestionEdits(figures: Figures, known: Incident, turn: Turn): Promise<Edit[]> {
-  const [{ share }] = known.phases as [Incident['phases'][number]]
-  const hasOneShare = known.phases.every((each) => each.share.high === share.high)
-  const phases = figures.phases.map((each) => (hasOneShare && !each.share.isStated ? { ...each, share } : each))
-  const isInside = liesWithin(timesOf(figures, turn.now), timesOf(known, turn.now))
-  const isSharper = phases.every(isExact) && (!known.phases.every(isExact) || known.endsAt === null)
-  const isLarger = !liesWithin(sizeOf({ phases }, 'certain', turn.now), sizeOf(known, 'seen', turn.now))
-  if (isInside && !isSharper && !isLarger) return []
-  return [suggesting(known, { ...figures, phases, failed: known.failed }, originOf(sloOf(known, turn), turn))]
+/** Undefined unless the timeline goes beyond the known incident's figures, or has one that it lacks. */
+function updateFor(known: Incident, figures: Figures, { now }: Turn): Figures | undefined {
+  const share = known.phases[0]?.share ?? null
+  const hasOneShare = known.phases.every((each) => each.share?.value === share?.value)
+  const phases = figures.phases.map((each) => (hasOneShare && !each.share ? { ...each, share } : each))
+  const update = { ...figures, phases, failed: known.failed }
+  const isInside =
+    liesWithin(timesOf(update, now), timesOf(known, now)) && liesWithin(statedSizeOf(update, now), sizeOf(known, now))
+  const isSettled = (outage: Figures): boolean => isComplete(outage, now) && !isRunning(outage, now)
+  return isInside && (isSettled(known) || !isSettled(update)) ? undefined : update
 }
 
 /** The thread has only named its day, so a timeline is the answer to when it was. */
 const awaitsTimes = (known: Incident, { review }: SeenReview): boolean =>
-  known.review === review.id &&
-  known.toldBy === 'member' &&
-  !hasStart(known) &&
-  !hasEnd(known) &&
-  known.phases[0]?.kind === 'untimed'
+  known.review === review.id && known.toldBy === 'member' && known.phases[0]?.kind === 'untimed' && lacksLength(known)
 
-/** The review that a paste's lines go to. Its outage becomes a suggestion if the record has it already, and else a new incident. */
+const newsOn = (incident: Incident, figures: Figures, turn: Turn): Edit =>
+  addedNews(incident, figures, originOf(sloOf(incident, turn), turn))
+
+/** The review that a paste's lines go to. If the record has its outage already, that keeps its figures until somebody says Yes. */
 async function findHome(paste: Paste, figures: Figures, thread: SeenReview | undefined, turn: Turn): Promise<Home> {
   const own = thread && takesTold(thread, figures) ? thread : undefined
   const affected = affectedIn(paste, own, turn)
   const isMeant = (each: Incident): boolean => [each.slo, null].includes(affected.slo) && mayOverlap(each, figures)
   const known = own?.incidents.find(isMeant) ?? (await findSame(figures, affected, turn))
   if (own && known && awaitsTimes(known, own)) {
-    const phases = figures.phases.map((phase) =>
-      phase.share.isStated ? phase : { ...phase, share: known.phases[0]?.share ?? phase.share },
-    )
+    const phases = figures.phases.map((phase) => ({ ...phase, share: phase.share ?? known.phases[0]?.share ?? null }))
     return { seen: own, edits: await revise(known, { phases }, turn, ['unknown']) }
   }
   if (known) {
     const seen = (await loadReview(turn, known.review)) as SeenReview
-    return { seen, known, edits: await suggestionEdits(figures, known, turn) }
+    const update = updateFor(known, figures, turn)
+    const isBadNews = update && isWorse(update, known, turn.now)
+    return { seen, known, update, edits: isBadNews ? [newsOn(known, update, turn)] : [] }
   }
   const { id, edits } = await reviewFor(own, turn)
   const origin = originOf(sloOf(affected, turn), turn)
@@ -115,13 +119,12 @@ async function findHome(paste: Paste, figures: Figures, thread: SeenReview | und
   return { seen: { review, incidents: [], lines: own?.lines ?? [] }, edits: [added('incident', incident), ...edits] }
 }
 
-/** The worst case covers a longer outage that the summary tells of, until somebody says which is right. */
-async function misfitEdits(misfits: readonly Misfit[], { edits }: Home, turn: Turn): Promise<Edit[]> {
+/** A longer outage that the summary tells of is bad news, until somebody says which is right. */
+function misfitEdits(misfits: readonly Misfit[], { edits }: Home, turn: Turn): Edit[] {
   const incident = editsOf('incident', { edits })[0]?.after
   if (!incident) return []
-  const origin = originOf(sloOf(incident, turn), turn)
   return misfits.flatMap(({ longer }) =>
-    longer ? suggesting(incident, { ...incident, phases: inSequence(longer) }, origin) : [],
+    longer ? newsOn(incident, { ...incident, phases: inSequence(longer) }, turn) : [],
   )
 }
 
@@ -129,19 +132,18 @@ function withMisfits(receipt: Reply, misfits: readonly Misfit[], change: Change,
   const incident = editsOf('incident', change)[0]?.after
   if (!incident || misfits.length === 0) return receipt
   const words = `I went by its timeline, but it also says ${listText(misfits.map(({ text }) => quoted(text)))}.`
-  const suggestion = editsOf('suggestion', change)[0]?.after
-  const choices = suggestion ? suggestionButtons(suggestion, incident, turn) : []
+  const news = editsOf('news', change)[0]?.after
+  const choices = news ? newsButtons(news, incident, turn) : []
   return withParts(receipt, caveat(words), ranked('answer', ...choices))
 }
 
-async function pasteReceipt(change: Change, { known }: Home, turn: Turn): Promise<Reply> {
+async function pasteReceipt(change: Change, { known, update }: Home, turn: Turn): Promise<Reply> {
   if (!known) return withOpenFigure(await incidentReceipt(change, turn), turn)
   const reply = await linesReceipt(change, turn)
   const bound = { ...reply, thread: { ...reply.thread, review: known.review, hasUnsavedReport: true as const } }
-  const suggestion = editsOf('suggestion', change)[0]?.after
-  if (!suggestion) return bound
-  const words = `The timeline says ${figuresText(suggestion, turn.clock)}, but ${incidentName(known, turn)} has ${figuresText(known, turn.clock)}. Should I update it?`
-  return withParts(bound, question(words), ranked('answer', ...suggestionButtons(suggestion, known, turn)))
+  if (!update) return bound
+  const asking = askToUpdate(known, editsOf('news', change)[0]?.after ?? update, turn)
+  return withParts(bound, ...partsOfReply(asking, 'change', 'usual'))
 }
 
 /** People go on in the times of their timeline. A direct chat doesn't, since it has no end. */
@@ -158,7 +160,7 @@ const keep = subcommand({
   options: {
     text: needed(prose, 'The timeline'),
     later: optional(instant, 'From when on its times are those after the clocks went back'),
-    hold: optional(freeText, 'The possible outage that waits for its times'),
+    real: optional(yesOrNo, 'Whether somebody has said that it was no drill'),
   },
   async run({ text, later }, context, raw): Promise<Reply> {
     const opened = await openReader(context)
@@ -169,7 +171,7 @@ const keep = subcommand({
     const named = context.thread.namedDay?.day
     const near = first ? startOf(first) : named && noonOf(Temporal.PlainDate.from(named), opened.clock)
     const setting = { ...opened.clock, near: near || undefined, secondPassFrom: later }
-    const lifted = await settleTimes(paste, setting, { ...raw, text: paste.text }, opened)
+    await settleTimes(paste, setting, { ...raw, text: paste.text }, opened)
     const timeline = readTimeline(paste.layout, setting)
     if (!timeline) throw new Refusal('bad-when', "I can't read the times of that timeline.", NOTE_EXAMPLE)
 
@@ -186,9 +188,9 @@ const keep = subcommand({
     if (home.known && lines.length === 0)
       throw new Refusal('changed-since', "The review has that already, so I've added nothing.")
 
-    const edits = home.known ? [...lines, ...home.edits, ...lifted] : [...home.edits, ...lines, ...lifted]
-    const doubts = await misfitEdits(misfits, home, turn)
-    const draft = { edits: [...edits, ...doubts], summary: `keep this timeline (${figuresText(figures, turn.clock)})` }
+    const edits = home.known ? [...lines, ...home.edits] : [...home.edits, ...lines]
+    const news = misfitEdits(misfits, home, turn)
+    const draft = { edits: [...edits, ...news], summary: `keep this timeline (${figuresText(figures, turn.clock)})` }
     if (await isGuest(context.asker)) throw await askFirst(draft, turn)
     const skipped = timeline.unread > 0 && `I left out ${plural(timeline.unread, 'line')} whose time doesn't exist.`
     const change = await saveChange(draft, turn)

@@ -9,6 +9,7 @@ import type { Clock } from '../../../values/types.ts'
 import { isUsed } from '../../../values/unused.ts'
 import { valuesIn } from '../../../values/values.ts'
 import { endOf, overlaid, timedPhase } from '../../record/phases.ts'
+import { isOpen } from '../../record/size.ts'
 
 export interface Misfit {
   readonly text: string
@@ -28,11 +29,11 @@ const OF_WHOLE = ['duration', 'downtime', 'lasted', 'down for']
 
 function rangeMisfit({ text, parts = {} }: Value, phases: Phases, clock: Clock): Misfit | undefined {
   const [first] = phases
-  const day = localOf(first.start.high, clock.zone).toPlainDate().toString()
+  const day = localOf(first.start, clock.zone).toPlainDate().toString()
   const range = unlessRefused(() => readRange(parts, clock, { day }))
   if (!range) return undefined
   const { from, to } = range
-  const whole = [first.start.low, endOf(phases.at(-1) ?? first)] as const
+  const whole = [first.start, endOf(phases.at(-1) ?? first)] as const
   if (isUsed({ text, instants: [from, to], leeway: TIME_LEEWAY }, { instants: [whole] })) return undefined
   return { text, longer: overlaid(phases, timedPhase(from, to, first.share, clock.now.epochMilliseconds)) }
 }
@@ -40,21 +41,21 @@ function rangeMisfit({ text, parts = {} }: Value, phases: Phases, clock: Clock):
 function lengthMisfit({ text, value }: Value, phases: Phases, clock: Clock): Misfit | undefined {
   const last = phases.at(-1) ?? phases[0]
   const stated = value * 1000
-  const down = phases.reduce((total, each) => total + endOf(each) - each.start.high, 0)
-  const extent = endOf(last) - phases[0].start.low
+  const down = phases.reduce((total, each) => total + endOf(each) - each.start, 0)
+  const extent = endOf(last) - phases[0].start
   const meaning = { text, seconds: [value], leeway: lengthLeeway(value) }
   if (isUsed(meaning, { seconds: [[down / 1000, extent / 1000]] })) return undefined
   if (stated < down) return { text }
   const now = clock.now.epochMilliseconds
   const end = Math.min(now, endOf(last) + stated - down)
-  return { text, longer: phases.with(-1, timedPhase(last.start.high, end, last.share, now)) }
+  return { text, longer: phases.with(-1, timedPhase(last.start, end, last.share, now)) }
 }
 
 function dayMisfit({ text }: Value, phases: Phases, clock: Clock): Misfit | undefined {
   const day = unlessRefused(() => dayOf(text, clock))?.toString()
   if (!day || !/\d/.test(text)) return undefined
   const days = phases
-    .flatMap((each) => [each.start.high, endOf(each)])
+    .flatMap((each) => [each.start, endOf(each)])
     .map((at) => localOf(at, clock.zone).toPlainDate().toString())
   return isUsed({ text, day }, { days }) ? undefined : { text }
 }
@@ -62,7 +63,7 @@ function dayMisfit({ text }: Value, phases: Phases, clock: Clock): Misfit | unde
 /** @param clock in the timeline's zone */
 export function misfitsIn(summary: string, all: readonly TimedPhase[], clock: Clock): Misfit[] {
   const [first, ...later] = all
-  if (!first || all.some(({ end, isRunning }) => isRunning || end.high === null)) return []
+  if (!first || all.some(isOpen)) return []
   const phases: Phases = [first, ...later]
   return summary.split('\n').flatMap((row) =>
     valuesIn(row).flatMap((value) => {

@@ -1,21 +1,17 @@
-// Asks what a timeline's times mean, if they can be read in two ways, or may be those of a drill. A Hold stands in for the outage meanwhile.
+// Asks what a timeline's times mean, if they can be read in two ways, or may be those of a drill.
 
-import { isGuest } from '../../../core/access/viewer.ts'
 import { type Call, type Raw, sloCall } from '../../../core/call.ts'
 import { confirmation } from '../../../core/refusals.ts'
 import { Refusal } from '../../../lib/refusal.ts'
-import { privateTo } from '../../../store/audience.ts'
-import type { Edit, Hold } from '../../../store/record.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { dateText } from '../../../values/day.ts'
 import { DAY_MS, dayText } from '../../../values/time.ts'
 import { clockText } from '../../../values/time-text.ts'
 import { namesDay, valuesIn } from '../../../values/values.ts'
-import { saveChange } from '../../record/change.ts'
+import { NO } from '../../record/change.ts'
 import { figuresText, incidentName } from '../../record/describe.ts'
 import { incidentsOn } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
-import { added, deleted, newId } from '../../record/rows.ts'
 import { startOf } from '../../record/size.ts'
 import { clockForTimes } from '../../slos/ask-zone.ts'
 import { usualSlos } from '../../slos/choose.ts'
@@ -55,37 +51,17 @@ async function askIfKnown({ text, layout }: Paste, setting: TimelineContext, raw
 }
 
 function askIfReal({ summary }: Paste, raw: Raw): void {
-  if (!REHEARSAL.test(summary)) return
-  const choices = [
-    { label: 'It was nothing', call: sloCall('answer-hold', { hold: raw.hold, failing: 'no' }) },
-    { label: 'Count it', call: sloCall('timeline', raw) },
-  ]
-  throw new Refusal('which', "That looks like a drill or a test, so I haven't kept it. Was it a real outage?").offering(
-    choices,
-  )
+  if (raw.real || !REHEARSAL.test(summary)) return
+  const question = "That looks like a drill or a test, so I haven't kept it. Was it a real outage?"
+  throw new Refusal('which', question).offering([
+    { ...NO, label: 'It was nothing' },
+    { label: 'Count it', call: sloCall('timeline', { ...raw, real: 'yes' }) },
+  ])
 }
 
-async function saveHold(id: string, turn: Turn): Promise<void> {
-  const { workspace, viewer, now, slos, context } = turn
-  if (!slos.some(({ place }) => place === viewer.place) || (await isGuest(context.asker))) return
-  const where = { workspace, place: viewer.place, onlyIn: privateTo(viewer), slo: null, link: null }
-  const hold: Hold = { ...where, id, reason: 'unread', since: now, until: now + DAY_MS }
-  await saveChange({ edits: [added('hold', hold)], summary: 'wait for the times of a timeline' }, turn)
-}
-
-/** Throws a Refusal that asks, if the times are open. Otherwise it resolves to the edit that lifts an earlier question's Hold. */
-export async function settleTimes(paste: Paste, setting: TimelineContext, raw: Raw, turn: Turn): Promise<Edit[]> {
-  const id = raw.hold ?? newId()
-  try {
-    const waiting = { ...raw, hold: id }
-    if (raw.hold === undefined) askIfReal(paste, waiting)
-    await askAboutTimes(paste, setting, waiting, turn)
-    await askIfKnown(paste, setting, waiting, turn)
-  } catch (error) {
-    if (error instanceof Refusal && raw.hold === undefined) await saveHold(id, turn)
-    throw error
-  }
-  if (raw.hold === undefined) return []
-  const holds = await turn.queries.find('hold', { workspace: turn.workspace, place: turn.viewer.place, id })
-  return holds.map((hold) => deleted('hold', hold))
+/** Throws a Refusal that asks, if the times are open. */
+export async function settleTimes(paste: Paste, setting: TimelineContext, raw: Raw, turn: Turn): Promise<void> {
+  askIfReal(paste, raw)
+  await askAboutTimes(paste, setting, raw, turn)
+  await askIfKnown(paste, setting, raw, turn)
 }

@@ -1,8 +1,8 @@
-// Turns a timeline into an outage's phases. An edge that its lines don't state clearly stays a range. It's all pure.
+// Turns a timeline into an outage's phases. An edge that its lines don't state clearly stays unknown. It's all pure.
 
 import type { Share, TimedPhase } from '../../../store/record.ts'
 import type { Ms } from '../../../store/schema.ts'
-import { exactly } from '../../record/phases.ts'
+import { LATE_MS } from '../../record/size.ts'
 import { cuesOf, END, START } from '../timeline/cues.ts'
 import type { TimedLine } from '../timeline/instants.ts'
 import type { Roles } from '../timeline/roles.ts'
@@ -20,31 +20,28 @@ function showsTrouble({ text }: TimedLine): boolean {
 
 const showsRecovery = ({ text }: Pick<TimedLine, 'text'>): boolean => cuesOf(text).end >= END.closed
 
-/** From the earliest line that may be the start to the first one that tells of trouble. */
-function firstStart({ from, to = Infinity }: Outline, { lines, doubt, guessed }: Roles): TimedPhase['start'] {
+type Start = Pick<TimedPhase, 'start' | 'lacksStart'>
+type End = Pick<TimedPhase, 'end' | 'ending'>
+
+/** If several lines may be the start, the first that tells of trouble is its first report. */
+function firstStart({ from, to = Infinity }: Outline, { lines, doubt, guessed }: Roles): Start {
   const choices = doubt?.about === 'start' ? doubt.choices : guessed.filter(({ at }) => at === from)
-  if (choices.length === 0) return exactly(from)
-  const times = choices.map(({ at }) => at)
-  const low = Math.min(from, ...times)
-  const latest = Math.max(...times.filter((at) => at < to), low)
-  const later = lines.filter(({ at }) => at >= latest && at < to)
-  const high = (later.find(showsTrouble) ?? later.find(({ at }) => at > low))?.at ?? latest
-  return { low, high, isStated: false }
+  if (choices.length === 0) return { start: from }
+  const earliest = Math.min(from, ...choices.map(({ at }) => at))
+  const during = lines.filter(({ at }) => at >= earliest && at < to)
+  const first = during.find(showsTrouble) ?? during.find(({ at }) => at > earliest)
+  return { start: first?.at ?? earliest, lacksStart: true }
 }
 
-/** From the last line that tells of trouble to the last one that tells of a recovery. */
-function openEnd(
-  { to }: Outline,
-  firstSign: Ms,
-  since: readonly TimedLine[],
-  doubted: Ms | undefined,
-): TimedPhase['end'] {
-  const lastTrouble = Math.max(since.findLast(showsTrouble)?.at ?? firstSign, doubted ?? firstSign)
-  const recovery = since.findLast((line) => line.at > lastTrouble && showsRecovery(line))?.at
-  // Trouble after a first recovery may be a relapse, so the time between them isn't certain.
-  const firstRecovery = since.find(showsRecovery)?.at ?? to ?? Infinity
-  const low = since.findLast((line) => line.at < firstRecovery && showsTrouble(line))?.at ?? firstSign
-  return { low, high: recovery ?? null, isStated: false }
+/** The work on an outage shows that it was going on, up to the first recovery after its last trouble. */
+function unclearEnd(lastTrouble: Ms, since: readonly TimedLine[]): End {
+  const later = since.filter(({ at }) => at > lastTrouble)
+  const recovery = later.find(showsRecovery)?.at
+  const isSign = ({ at, text }: TimedLine): boolean =>
+    recovery === undefined ? cuesOf(text).responded || cuesOf(text).end > END.none : at < recovery
+  const lastSign = later.findLast(isSign)?.at ?? lastTrouble
+  if (recovery === undefined) return { end: lastSign, ending: 'none' }
+  return { end: recovery - lastSign <= LATE_MS ? recovery : lastSign, ending: 'unknown' }
 }
 
 /** The times outside all outages at which a line tells of trouble: just before a relapse, or after an end. */
@@ -56,26 +53,27 @@ function strayTrouble({ lines, stretches }: Roles): Record<'earlyStarts' | 'afte
   return { earlyStarts: earlyStarts.map(({ line }) => line.at), afterEnds: afterEnds.map(({ line }) => line.at) }
 }
 
-function laterStart({ from }: Outline, lastEnd: Ms, earlyStarts: readonly Ms[]): TimedPhase['start'] {
-  const low = earlyStarts.find((at) => at >= lastEnd && at < from)
-  return low === undefined ? exactly(from) : { low, high: from, isStated: false }
+function laterStart({ from }: Outline, lastEnd: Ms, earlyStarts: readonly Ms[]): Start {
+  const early = earlyStarts.find((at) => at >= lastEnd && at < from)
+  return early === undefined ? { start: from } : { start: early, lacksStart: true }
 }
 
-export function phasesOf(timeline: Roles, share: Share): TimedPhase[] {
+export function phasesOf(timeline: Roles, share: Share | null): TimedPhase[] {
   const outlines: readonly Outline[] = timeline.unsettled ?? timeline.stretches
   const { earlyStarts, afterEnds } = strayTrouble(timeline)
-  return outlines.map((outline, nth) => {
-    const { to } = outline
+  const starts = outlines.map((outline, nth) => {
     const last = outlines[nth - 1]
-    const nextStart = outlines[nth + 1]?.from
-    const isBeforeNext = (at: Ms): boolean => at < (nextStart ?? Infinity)
-    const start = last ? laterStart(outline, last.to ?? last.from, earlyStarts) : firstStart(outline, timeline)
-    const phase = { kind: 'timed', start, isRunning: false, share } as const
-    const doubted = afterEnds.findLast((at) => at > start.high && isBeforeNext(at))
+    return last ? laterStart(outline, last.to ?? last.from, earlyStarts) : firstStart(outline, timeline)
+  })
+  return outlines.map(({ to }, nth) => {
+    const phase = { kind: 'timed', ...(starts[nth] as Start), share } as const
+    const next = starts[nth + 1]
+    const isDuring = (at: Ms): boolean => at > phase.start && at < (next?.start ?? Infinity)
+    const stray = afterEnds.findLast(isDuring)
     const isGuessed = timeline.guessed.some(({ at, until = at }) => until === to)
-    if (to !== undefined && !isGuessed && doubted === undefined) return { ...phase, end: exactly(to) }
-    const since = timeline.lines.filter(({ at }) => at > start.high && isBeforeNext(at))
-    const end = openEnd(outline, start.high, since, doubted)
-    return { ...phase, end: { ...end, high: end.high ?? nextStart ?? null } }
+    if (to !== undefined && !isGuessed && stray === undefined) return { ...phase, end: to, ending: 'known' }
+    const since = timeline.lines.filter(({ at }) => isDuring(at))
+    const { end, ending } = unclearEnd(Math.max(since.findLast(showsTrouble)?.at ?? phase.start, stray ?? 0), since)
+    return { ...phase, end, ending: next ? 'unknown' : ending }
   })
 }

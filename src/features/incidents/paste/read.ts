@@ -9,7 +9,7 @@ import { words } from '../../../values/scan/words.ts'
 import { stampsIn } from '../../../values/stamps.ts'
 import type { Clock } from '../../../values/types.ts'
 import { isShare, valuesIn } from '../../../values/values.ts'
-import { shareOf, UNKNOWN_SHARE } from '../../record/phases.ts'
+import { shareOf } from '../../record/phases.ts'
 import { type LineToKeep, linesToKeep } from '../lines/parse/labels.ts'
 import { saysPartFailed } from '../log/extent.ts'
 import { readPostmortem } from '../postmortem/parse/postmortem.ts'
@@ -49,7 +49,7 @@ export function readPaste(text: string): Paste {
 export const sharesIn = (texts: readonly string[]): string[] => [...new Set(compact(texts.map(shareOfAlert)))]
 
 /** A timed line's share may only hold for that moment, so it's offered and never taken. */
-export function shareIn({ text, summary }: Paste, { lines }: Roles, clock: Clock): Share {
+export function shareIn({ text, summary }: Paste, { lines }: Roles, clock: Clock): Share | null {
   const all = sharesIn(text.split('\n'))
   const untimed = text.split('\n').filter((row) => stampsIn(row).length === 0)
   const [stated] = sharesIn([...summary.split('\n'), ...untimed])
@@ -58,5 +58,5 @@ export function shareIn({ text, summary }: Paste, { lines }: Roles, clock: Clock
   const start = lines.find(({ role }) => role === 'start') ?? lines.find(({ role }) => role === 'detected')
   const began = start?.text ?? ''
   const isDown = words(began).some((word) => word === 'down' || word === 'outage') && !saysPartFailed(began)
-  return isDown && !mayBePartial && all.length === 0 ? shareOf({}) : UNKNOWN_SHARE
+  return isDown && !mayBePartial && all.length === 0 ? shareOf({}) : null
 }

@@ -2,7 +2,7 @@
 
 import type { Phase, TimedPhase } from '../../../store/record.ts'
 import type { Ms } from '../../../store/schema.ts'
-import { exactly, shareOf } from '../../record/phases.ts'
+import { endingAt, shareOf, startingAt } from '../../record/phases.ts'
 
 export interface ShareFrom {
   readonly at: Ms
@@ -14,15 +14,11 @@ export function steppedPhases(phases: readonly Phase[], steps: readonly ShareFro
   const [whole, other] = phases
   if (whole?.kind !== 'timed' || other || steps.length === 0) return undefined
   const cuts = steps.slice(1).map(({ at }) => at)
-  const isInside = cuts.every((at, nth) => at > (cuts[nth - 1] ?? whole.start.high) && at < whole.end.low)
+  const isInside = cuts.every((at, nth) => at > (cuts[nth - 1] ?? whole.start) && at < whole.end)
   if (!isInside) return undefined
   return steps.map(({ at, percent }, nth) => {
     const next = cuts[nth]
-    return {
-      ...whole,
-      share: shareOf({ percent }),
-      ...(nth > 0 && { start: exactly(at) }),
-      ...(next !== undefined && { end: exactly(next), isRunning: false }),
-    }
+    const phase = { ...(nth > 0 ? startingAt(whole, at) : whole), share: shareOf({ percent }) }
+    return next === undefined ? phase : endingAt(phase, next)
   })
 }

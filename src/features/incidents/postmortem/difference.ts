@@ -10,7 +10,7 @@ import { figuresText, incidentName, serviceOf } from '../../record/describe.ts'
 import { endOf, LEEWAY_MS, shareOf } from '../../record/phases.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { shownRefOf } from '../../record/refs.ts'
-import { isExact, isRunning } from '../../record/size.ts'
+import { isExact, isOpen } from '../../record/size.ts'
 import { changeCall } from '../buttons.ts'
 import { otherTimes } from './other-times.ts'
 import { quotesText } from './sources.ts'
@@ -32,7 +32,7 @@ const isTimed = (phase: Phase): phase is TimedPhase => phase.kind === 'timed'
 
 /** When it was down, without the cuts at which only its share changed. */
 function edgesOf(phases: readonly TimedPhase[]): number[] {
-  const edges = phases.flatMap((phase) => [phase.start.high, endOf(phase)]).sort((a, b) => a - b)
+  const edges = phases.flatMap((phase) => [phase.start, endOf(phase)]).sort((a, b) => a - b)
   return edges.filter((at) => edges.indexOf(at) === edges.lastIndexOf(at))
 }
 
@@ -46,7 +46,7 @@ function haveSameTimes(stated: readonly TimedPhase[], known: readonly Phase[]): 
 function otherShare({ share, hasShares }: StatedOutage, { phases }: Incident, turn: Turn): Share | undefined {
   const { value } = share
   const stated = value && hasShares ? unlessRefused(() => shareOf(readImpact(value, turn.clock))) : undefined
-  return phases.some((phase) => phase.share.isStated && phase.share.high === stated?.high) ? undefined : stated
+  return phases.some((phase) => phase.share?.value === stated?.value) ? undefined : stated
 }
 
 /** The call that changes only what differs. Undefined if that takes a form, since a share or a phase would be a guess. */
@@ -86,8 +86,8 @@ function unusedDifference(
   turn: Turn,
 ): Difference | undefined {
   const known = all.flatMap(({ phases }) => phases)
-  if (all.some(isRunning) || !known.every(isTimed) || !known.every(isExact)) return undefined
-  const phases = known.toSorted((a, b) => a.start.high - b.start.high)
+  if (known.some(isOpen) || !known.every(isTimed) || !known.every(isExact)) return undefined
+  const phases = known.toSorted((a, b) => a.start - b.start)
   const clock = { ...turn.clock, zone: stated.zone }
   const { disputing } = otherTimes(stated.sentences, { phases, clock })
   if (disputing.length === 0) return undefined

@@ -9,12 +9,11 @@ import { THREAD_RETENTION_MS } from '../../../store/threads.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import type { Draft } from '../../record/change.ts'
 import { figuresText, incidentName } from '../../record/describe.ts'
-import { shareOf } from '../../record/phases.ts'
-import { incidentsOn, type SeenReview, sloOf, suggestionsFor } from '../../record/reader.ts'
+import { badNewsFor, incidentsOn, type SeenReview } from '../../record/reader.ts'
 import { editsOf, type Turn } from '../../record/receipt.ts'
 import { changed } from '../../record/rows.ts'
-import { EVERYTHING, isExact, isRunning, mayOverlap } from '../../record/size.ts'
-import { awaitsLogging, isLoggable } from '../buttons.ts'
+import { EVERYTHING, hasKnownLength, isRunning, lacksShare, mayOverlap } from '../../record/size.ts'
+import { awaitsLogging, isLoggable } from '../../slos/unconfirmed.ts'
 import { ASSUMED } from '../interview/ask.ts'
 import { assumable } from '../interview/phases.ts'
 import { loggingDraft } from '../log/confirm.ts'
@@ -29,13 +28,6 @@ export interface Logging {
   readonly logged: string
   /** A sentence for each reason why some stay unconfirmed. */
   readonly left: readonly string[]
-}
-
-/** A count of failed events is the cost, so it needs no share. */
-function hasExactFigures(incident: Incident, turn: Turn): boolean {
-  const hasCount = incident.failed !== null && Boolean(sloOf(incident, turn)?.traffic)
-  const phases = incident.phases.map((phase) => (hasCount ? { ...phase, share: shareOf({}) } : phase))
-  return phases.every((phase) => isExact(phase) && phase.share.isStated)
 }
 
 /** The values that Nines has filled in and asked about, such as "its day". Only the thread where it was told knows those. */
@@ -62,9 +54,9 @@ async function findOtherAccount(incident: Incident, turn: Turn): Promise<Inciden
 /** Why it stays unconfirmed, to follow "because". Undefined if it can be logged. */
 async function obstacleTo(incident: Incident, { review }: SeenReview, turn: Turn): Promise<string | undefined> {
   if (incident.slo === null) return "it isn't on a saved SLO"
-  if (isRunning(incident)) return "it hasn't ended"
-  if (!hasExactFigures(incident, turn)) return "its figures aren't exact"
-  if ((await suggestionsFor(turn, [incident])).length > 0) return 'other figures have been suggested'
+  if (isRunning(incident, turn.now)) return "it hasn't ended"
+  if (!hasKnownLength(incident, turn.now) || lacksShare(incident)) return "its figures aren't exact"
+  if ((await badNewsFor(turn, [incident])).length > 0) return 'somebody reports that it was worse'
   const other = await findOtherAccount(incident, turn)
   if (other) return `it may be the same outage as #${other.number}`
   const assumed = await loadAssumed(incident, turn, review.zone)
@@ -76,7 +68,7 @@ async function obstacleTo(incident: Incident, { review }: SeenReview, turn: Turn
 
 /** A report that names no share stands for everybody, which the member has to see before their Yes. */
 function loggedText(incident: Incident, turn: Turn): string {
-  const isTotal = incident.failed === null && incident.phases.every(({ share }) => share.low === EVERYTHING)
+  const isTotal = incident.failed === null && incident.phases.every(({ share }) => share?.value === EVERYTHING)
   return `${incidentName(incident, turn)} (${figuresText(incident, turn.clock)}${isTotal ? ', all users' : ''})`
 }
 

@@ -40,13 +40,13 @@ export interface Outage {
   readonly clock: Clock
 }
 
-const edgesOf = ({ phases }: Outage): Ms[] => phases.flatMap((phase) => [phase.start.high, endOf(phase)])
+const edgesOf = ({ phases }: Outage): Ms[] => phases.flatMap((phase) => [phase.start, endOf(phase)])
 const daysOf = (outage: Outage): Temporal.PlainDate[] =>
   edgesOf(outage).map((at) => localOf(at, outage.clock.zone).toPlainDate())
 const extentOf = (outage: Outage): Ms => Math.max(...edgesOf(outage)) - Math.min(...edgesOf(outage))
 
 const spansOf = ({ phases }: Outage): Result => ({
-  instants: phases.map((phase) => [phase.start.high, endOf(phase)]),
+  instants: phases.map((phase) => [phase.start, endOf(phase)]),
 })
 
 export const isDuring = ({ at, text }: TimedLine, outage: Outage): boolean =>

@@ -2,16 +2,10 @@
 
 import type { TimedPhase } from '../../../store/record.ts'
 import { localOf } from '../../../values/time.ts'
-import { UNKNOWN_SHARE } from '../../record/phases.ts'
 import type { Reader } from '../../record/reader.ts'
 import type { Misfit } from '../paste/misfits.ts'
 import { readPostmortem } from './parse/postmortem.ts'
 import { readStatedOutage } from './stated.ts'
-
-const withOpenEnd = (phase: TimedPhase): TimedPhase => ({
-  ...phase,
-  end: { ...phase.end, high: null, isStated: false },
-})
 
 interface Read {
   readonly phases: readonly TimedPhase[]
@@ -27,14 +21,14 @@ export function checkPasted(
   const postmortem = readPostmortem(text)
   const last = read.at(-1)
   if (!postmortem || !last) return { phases: read, misfits }
-  const day = localOf(last.start.high, reader.clock.zone).toPlainDate().toString()
+  const day = localOf(last.start, reader.clock.zone).toPlainDate().toString()
   const { share, disputing } = readStatedOutage(postmortem, day, reader)
-  // A misfit says how long the outage may have been, and the worst case counts that.
+  // A misfit says how long the outage may have been, which becomes bad news.
   const unexplained = misfits.length === 0 ? disputing.slice(0, 1) : []
-  const timed = unexplained.length > 0 ? read.with(-1, withOpenEnd(last)) : read
+  const timed = unexplained.length > 0 ? read.with(-1, { ...last, ending: 'unknown' }) : read
   const isShareOpen = share.value === undefined && share.quotes.length > 0
   return {
-    phases: isShareOpen ? timed.map((phase) => ({ ...phase, share: UNKNOWN_SHARE })) : timed,
+    phases: isShareOpen ? timed.map((phase) => ({ ...phase, share: null })) : timed,
     misfits: [...misfits, ...unexplained.map((words) => ({ text: words }))],
   }
 }

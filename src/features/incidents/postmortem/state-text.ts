@@ -2,8 +2,7 @@
 
 import { z } from 'zod'
 import { aboutShare } from '../../../lib/format/numbers.ts'
-import { sign } from '../../../lib/math/rational.ts'
-import { isRunning } from '../../record/size.ts'
+import { equal, sign } from '../../../lib/math/rational.ts'
 import type { Ground } from './owed.ts'
 import { isOwed, type PostmortemState } from './state.ts'
 
@@ -21,14 +20,13 @@ export const stateJson = (state: PostmortemState): z.infer<typeof stateFields> =
   ...(state.need === 'waived' && { waived: true }),
 })
 
-/** Such as "SEV1", "69% of the budget" or "10% to 40% of the budget". */
+/** Such as "SEV1", "69% of the budget" or "cost unknown". */
 export function groundText({ part, incidents, isCertain }: Ground): string {
   if (!part) return `${incidents[0]?.severity}${isCertain ? '' : ' by a guest'}`
-  const least = sign(part.least) > 0 && aboutShare(part.least)
-  if (!part.most) return least ? `at least ${least} of the budget` : 'cost unknown'
-  const most = aboutShare(part.most)
-  if (least === most) return `${most} of the budget`
-  return `${least ? `${least} to` : 'up to'} ${most} of the budget`
+  const { seen, feared } = part
+  if (sign(seen) === 0) return 'cost unknown'
+  const about = incidents.every(({ isLogged }) => isLogged) ? '' : 'about '
+  return `${feared && equal(seen, feared) ? about : 'at least '}${aboutShare(seen)} of the budget`
 }
 
 export const draftText = ({ progress }: PostmortemState): string =>
@@ -42,8 +40,7 @@ export function stateText(state: PostmortemState | undefined): string {
     return `The postmortem is published${hasLaterDraft ? ", but its latest draft isn't" : ''}.`
   if (need === 'waived') return `The postmortem is waived${progress === 'draft' ? `, and ${draftText(state)}` : ''}.`
   // Nobody wants to hear of paperwork during an outage.
-  if (need === 'none' || state.incidents.some(isRunning))
-    return progress === 'draft' ? 'The postmortem is a draft.' : ''
+  if (need === 'none' || state.isRunning) return progress === 'draft' ? 'The postmortem is a draft.' : ''
   const owed = need === 'certain' ? 'A postmortem is owed' : 'A postmortem may be owed'
   return progress === 'draft' ? `${owed}, and its draft isn't published.` : `${owed}.`
 }

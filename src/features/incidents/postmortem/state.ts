@@ -9,7 +9,8 @@ import type { Incident } from '../../../store/record.ts'
 import { recordOf } from '../../../store/record-rows.ts'
 import type { Db, Ms } from '../../../store/schema.ts'
 import { inParts, matching } from '../../record/queries.ts'
-import { findIncidents, type Reader, suggestionsFor } from '../../record/reader.ts'
+import { badNewsFor, findIncidents, type Reader } from '../../record/reader.ts'
+import { isRunning } from '../../record/size.ts'
 import { type Basis, type Ground, groundsOf, type Measure } from './owed.ts'
 
 export interface PostmortemState {
@@ -24,6 +25,8 @@ export interface PostmortemState {
   /** The latest one that is published. */
   readonly published: LinkedDocument | undefined
   readonly hasLaterDraft: boolean
+  /** One of its outages is still running. */
+  readonly isRunning: boolean
 }
 
 /** By the ids of their reviews. */
@@ -95,13 +98,14 @@ export async function loadPostmortemStates(
     queries.documents(reader.workspace),
     inParts(review, (part) => queries.drafts(reader.viewer, part)),
   ])
-  const suggestions = await suggestionsFor(reader, incidents)
-  const basis = { reader, measure, suggested: new Map(suggestions.map((each) => [each.incident, each])) }
+  const basis = { reader, measure, badNews: await badNewsFor(reader, incidents) }
   const documentsOf = byReview(documents, incidents)
   const draftsOf = Map.groupBy(drafts, (each) => each.review)
   const states = [...Map.groupBy(incidents, (each) => each.review)].map(([id, own]): [string, PostmortemState] => {
     const linked = (documentsOf.get(id) ?? []).filter((each) => tellsOf(each, own))
-    return [id, { incidents: own, ...needOf(own, basis), ...progressOf(linked, draftsOf.get(id) ?? [], reader) }]
+    const progress = progressOf(linked, draftsOf.get(id) ?? [], reader)
+    const running = own.some((each) => isRunning(each, reader.now))
+    return [id, { incidents: own, isRunning: running, ...needOf(own, basis), ...progress }]
   })
   return new Map(states)
 }

@@ -90,7 +90,7 @@ function statedName(sentences: readonly Sentence[], slos: readonly SloName[]): S
 }
 
 const isAtEdge = ({ at, until }: TimedLine, { phases }: FoundTimes): boolean =>
-  phases.some((phase) => at === phase.start.high || (until ?? at) === endOf(phase))
+  phases.some((phase) => at === phase.start || (until ?? at) === endOf(phase))
 
 /** The lines of a timeline have lost their times. */
 const withTime = ({ at, text }: TimedLine, { timeline }: FoundTimes): string =>
@@ -180,11 +180,9 @@ const limitsAudience = ({ text, mentions }: Sentence): boolean =>
   !EVERYBODY.test(text) &&
   (words(text).includes('only') || mentions.some(({ kind, phrase }) => kind === 'count' && AUDIENCE.test(phrase)))
 
-/** "10-40%" and "at least 5%" are only bounds. */
-function isBound({ from }: Mention, { text, mentions }: Sentence): boolean {
-  const isUpperEnd = mentions.some(({ kind, to }) => kind === 'count' && to <= from && from - to <= ' and '.length)
-  return isUpperEnd || ['least', 'than', 'over'].includes(words(text.slice(0, from)).at(-1) ?? '')
-}
+/** "At least 5%" may be far more. A range such as "10-40%" counts at its high end. */
+const isLeast = ({ from }: Mention, { text }: Sentence): boolean =>
+  ['least', 'than', 'over'].includes(words(text.slice(0, from)).at(-1) ?? '')
 
 /** Without any share, it hit everybody if it says that the service was down, and nowhere that only a part was. */
 function statedWithoutShare(sentences: readonly Sentence[]): StatedValue {
@@ -218,7 +216,7 @@ function statedShare(
   const summary = summariesOf(postmortem.passages).join('\n')
   const stated = shares.find(({ mention, sentence }) => summary.includes(sentence.text) && isOutageShare(mention))
   if (!stated || new Set(shares.map(({ mention }) => percentHit(mention))).size > 1) return { quotes }
-  if (isBound(stated.mention, stated.sentence)) return { quotes }
+  if (isLeast(stated.mention, stated.sentence)) return { quotes }
   const others = percentHit(stated.mention) === 100 ? [] : otherExtents(stated.sentence, sentences, postmortem, outage)
   if (others.length > 0) return { quotes: [...new Set([...quotes, ...others])] }
   return { value: printImpact(shareIn(stated.mention, clock)), quotes: [stated.sentence.text] }

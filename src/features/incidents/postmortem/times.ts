@@ -3,7 +3,6 @@
 import type { TimedPhase } from '../../../store/record.ts'
 import { DAY_MS, dateTimeText } from '../../../values/time.ts'
 import type { Clock } from '../../../values/types.ts'
-import { UNKNOWN_SHARE } from '../../record/phases.ts'
 import { phasesOf } from '../paste/phases.ts'
 import { cuesOf, END, isDetectionField, START } from '../timeline/cues.ts'
 import { type Layout, readLayout } from '../timeline/layout.ts'
@@ -31,16 +30,14 @@ function looksBack(text: string): boolean {
 }
 
 /** An alert or a deploy only suggests a start, and a fix an end. */
-function isStatedBy({ lines }: Timeline, { start, end }: TimedPhase): boolean {
+function isStatedBy({ lines }: Timeline, { start, lacksStart, end, ending }: TimedPhase): boolean {
   const saysStart = lines.some(
-    ({ at, text }) => at === start.high && (cuesOf(text).start >= START.symptom || isDetectionField(text)),
+    ({ at, text }) => at === start && (cuesOf(text).start >= START.symptom || isDetectionField(text)),
   )
-  const saysEnd = lines.some(
-    ({ at, until, text }) => until === end.low || (at === end.low && cuesOf(text).end >= END.closed),
-  )
-  const mayBeSequel = lines.some(({ at, role }) => role === 'end' && at < start.high)
-  if (mayBeSequel && lines.some(({ at, text }) => at === start.high && looksBack(text))) return false
-  return start.isStated && end.isStated && saysStart && saysEnd
+  const saysEnd = lines.some(({ at, until, text }) => until === end || (at === end && cuesOf(text).end >= END.closed))
+  const mayBeSequel = lines.some(({ at, role }) => role === 'end' && at < start)
+  if (mayBeSequel && lines.some(({ at, text }) => at === start && looksBack(text))) return false
+  return !lacksStart && ending === 'known' && saysStart && saysEnd
 }
 
 const hasOneReading = (layout: Layout, clock: Clock): boolean =>
@@ -56,15 +53,15 @@ export function findTimes(postmortem: Postmortem, date: string | undefined, cloc
   const setting = { ...clock, now: noon?.add({ months: 1 }).toInstant() ?? clock.now, near }
   const layout = readLayout(postmortem.timeline)
   const timeline = readTimeline(layout, setting)
-  const phases = timeline ? phasesOf(timeline, UNKNOWN_SHARE) : []
+  const phases = timeline ? phasesOf(timeline, null) : []
   if (!timeline || phases.length === 0 || phases.length > MOST_OUTAGES) return undefined
-  const isUsable = ({ start, end }: TimedPhase): boolean =>
-    end.high !== null && Math.abs(start.high - (near ?? start.high)) < FURTHEST_MS
+  const isUsable = ({ start, ending }: TimedPhase): boolean =>
+    ending !== 'none' && Math.abs(start - (near ?? start)) < FURTHEST_MS
   if (!phases.every(isUsable)) return undefined
 
   const { zone } = timeline
   const when = phases
-    .map(({ start, end }) => `${dateTimeText(start.high, zone)} to ${dateTimeText(end.high ?? 0, zone)} ${zone}`)
+    .map(({ start, end }) => `${dateTimeText(start, zone)} to ${dateTimeText(end, zone)} ${zone}`)
     .join('; ')
   if (!noon && !postmortem.timeline.includes(when.slice(0, 4))) return undefined
   // A page's own date may be when it was written, so the outage's day has to stand in its text.

@@ -14,8 +14,8 @@ import { badWhen } from '../../../values/outage/report.ts'
 import { targetKind } from '../../../values/target.ts'
 import { DAY_MS, HOUR_MS, localOf } from '../../../values/time.ts'
 import type { Clock } from '../../../values/types.ts'
-import { allTimed, endOf, exactly, noonOf, phaseOf, phasesBetween } from '../../record/phases.ts'
-import { isExact, isRunning, shareRatio, sizeOf, startOf } from '../../record/size.ts'
+import { allTimed, endOf, noonOf, phaseOf, phasesBetween } from '../../record/phases.ts'
+import { isExact, isOpen, isRunning, shareRatio, sizeOf, startOf } from '../../record/size.ts'
 import { oneOf, period, when } from '../../slos/options.ts'
 import { failedCount } from '../../slos/traffic.ts'
 import { correctedPhases, NEW_VALUES, phaseIndex, readPhaseList, retimed } from '../corrected-phases.ts'
@@ -65,7 +65,8 @@ function splitAt(given: string, { phases }: Figures, clock: Clock): Record<'name
   }
   const timed = allTimed(phases)
   const [stretch] = allTimed(readPhaseList(given, undefined, clock, startOf({ phases }))) as [TimedPhase]
-  const [from, to] = [stretch.start.high, endOf(stretch)]
+  const from = stretch.start
+  const to = endOf(stretch)
   const named = phasesBetween(timed, from, to)
   if (named.length === 0) throw badWhen("That time wasn't during the outage.")
   return { named, rest: [...phasesBetween(timed, -Infinity, from), ...phasesBetween(timed, to, Infinity)] }
@@ -94,7 +95,7 @@ function movedStep(asked: WhatIf, incident: Incident, story: Story, clock: Clock
 /** Every later step takes as long as it really did. */
 function withStepAt(phases: readonly Phase[], [real, imagined]: readonly [Ms, Ms]): Phase[] {
   const [timed, start] = [allTimed(phases), startOf({ phases })]
-  if (isRunning({ phases })) throw badWhen("It's still running, so I can't tell when it would have ended.")
+  if (phases.some(isOpen)) throw badWhen("It's still running, so I can't tell when it would have ended.")
   if (real > endOf(timed.at(-1) as TimedPhase))
     throw badWhen("That came after the outage, so I can't tell what moving it would change.")
   // A time that is still to come is read as yesterday's.
@@ -104,13 +105,13 @@ function withStepAt(phases: readonly Phase[], [real, imagined]: readonly [Ms, Ms
     if (at <= start) return at
     return at >= from ? at + to - from : Math.min(at, to)
   }
-  return timed.map((phase) => retimed(phase, moved)).filter((phase) => endOf(phase) > phase.start.low)
+  return timed.map((phase) => retimed(phase, moved)).filter((phase) => endOf(phase) > phase.start)
 }
 
 /** Unlike any other time of day, the imagined end of a running or recent outage may lie ahead. */
 function endAhead(given: string | undefined, incident: Incident, clock: Clock): string | undefined {
   const [now, start] = [clock.now.epochMilliseconds, startOf(incident)]
-  const isRecent = isRunning(incident) || (incident.phases[0]?.kind === 'timed' && now - start < DAY_MS / 2)
+  const isRecent = isRunning(incident, now) || (incident.phases[0]?.kind === 'timed' && now - start < DAY_MS / 2)
   if (!given || !isRecent || meansRunning(given) || meansNow(given)) return given
   const readings = [0, 4, 8, 12].map((hours) => readInstant(given, 'end', now + hours * HOUR_MS, clock))
   const at = readings.find((each) => each > start)
@@ -118,7 +119,9 @@ function endAhead(given: string | undefined, incident: Incident, clock: Clock): 
 }
 
 const weightOf = (phases: readonly Phase[], now: Ms): number =>
-  toNumber(sum(sizeOf({ phases }, 'seen', now).map(({ from, to, share }) => mul(shareRatio(share), ratio(to - from)))))
+  toNumber(
+    sum(sizeOf({ phases, isLogged: true }, now).map(({ from, to, share }) => mul(shareRatio(share), ratio(to - from)))),
+  )
 
 /** A count of failed events grows and shrinks with the outage. */
 function scaledCount({ phases: real, failed }: Figures, phases: readonly Phase[], clock: Clock): number | null {
@@ -155,7 +158,7 @@ export function imagined(asked: WhatIf, real: Incident, story: Story, call: Call
 /** Without its times of day it overlaps nothing, so all of it counts. */
 const withoutTimes = (phases: readonly Phase[], day: Ms): Phase[] =>
   phases.map((phase) => {
-    const length = phase.kind === 'timed' ? exactly(endOf(phase) - phase.start.high) : phase.length
+    const length = phase.kind === 'timed' ? phase.end - phase.start : phase.length
     return { kind: 'untimed', day, length, share: phase.share }
   })
 
@@ -173,7 +176,7 @@ function repeatOf(asked: WhatIf, incident: Incident, call: Call, clock: Clock): 
   const { named } = splitAt(repeatsPhase(asked) ? phase : 'all', incident, clock)
   const isChanged = repeatsPhase(asked) && (length ?? share) !== undefined
   const phases = isChanged ? correctedPhases(named, { length, share, phase: 'all' }, call, clock) : named
-  if (isRunning({ phases })) throw badWhen("It's still running, so I can't tell what it would cost again.")
+  if (phases.some(isOpen)) throw badWhen("It's still running, so I can't tell what it would cost again.")
   if (!phases.every(isExact)) throw sizeUnknown()
   const count = repeatsPhase(asked) ? givenCount(asked) : undefined
   return { phases, failed: count ?? scaledCount(incident, phases, clock), counts: 'yes' }

@@ -1,7 +1,7 @@
 // Finds the moment of an outage that a phrase names, such as "detected", "14:10" or "the rollback".
 
 import { quoted } from '../../../lib/refusal.ts'
-import type { Incident, Range } from '../../../store/record.ts'
+import type { Incident } from '../../../store/record.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { clockText } from '../../../values/time-text.ts'
 import type { Clock } from '../../../values/types.ts'
@@ -43,12 +43,12 @@ function momentOf({ kind, text, happenedAt: at }: TimedLine, { clock }: Story): 
 
 /** Undefined unless people have stated one exact time for it. */
 function edgeOf(edge: 'start' | 'end', { incidents, clock }: Story): Moment | undefined {
-  const ranges = incidents.map(({ phases }): Range<Ms, Ms | null> | undefined => {
+  const times = incidents.flatMap(({ phases }) => {
     const phase = phases.at(edge === 'start' ? 0 : -1)
-    return phase?.kind === 'timed' ? phase[edge] : undefined
+    const isStated = phase?.kind === 'timed' && (edge === 'start' ? !phase.lacksStart : phase.ending === 'known')
+    return isStated ? phase[edge] : []
   })
-  const times = ranges.flatMap((range) => (range?.isStated && range.low === range.high ? range.low : []))
-  if (times.length === 0 || times.length < ranges.length) return undefined
+  if (times.length === 0 || times.length < incidents.length) return undefined
   const at = edge === 'start' ? Math.min(...times) : Math.max(...times)
   return { at, label: `the ${edge} at ${clockText(at, clock.zone)}`, text: '' }
 }

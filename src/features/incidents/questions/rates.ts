@@ -33,7 +33,7 @@ import { isCurrent } from '../../slos/outlook.ts'
 import { type Cost, partText } from '../cost.ts'
 import { failingSpells, firstPage } from '../paging.ts'
 import { measured } from './answer.ts'
-import { hasExactSize, runningOutText, type Spending } from './spending.ts'
+import { haveExactSizes, runningOutText, type Spending } from './spending.ts'
 import { loadCostsOf, type Subject, withTerms } from './subject.ts'
 
 export const sizeUnknown = (): Refusal =>
@@ -44,7 +44,7 @@ export const sizeUnknown = (): Refusal =>
   )
 
 function exactSpells(incident: Incident, budget: Budget): Spell[] {
-  if (!hasExactSize(incident)) throw sizeUnknown()
+  if (!haveExactSizes([incident], budget.now)) throw sizeUnknown()
   return failingSpells(incident, budget)
 }
 
@@ -89,22 +89,22 @@ export async function pagedReply(spending: Spending): Promise<Reply> {
 /** What each phase would cost by itself, the costliest first. */
 export function compareReply(spending: Spending): Reply {
   const { incidents, costs, turn } = spending
-  if (!incidents.every(hasExactSize)) throw sizeUnknown()
+  if (!haveExactSizes(incidents, turn.now)) throw sizeUnknown()
   if (ownBudget(spending).traffic && incidents.some(({ failed, phases }) => failed !== null && phases.length > 1))
     return measured(
       { what: 'compare' },
       "I can't tell, because its failed events were counted for all phases together.",
     )
-  const parts = incidents.flatMap(({ phases, failed, number, counts }) =>
+  const parts = incidents.flatMap(({ phases, failed, number, counts, isLogged }) =>
     phases.flatMap((phase) => {
-      const account = { spells: sizeOf({ phases: [phase] }, 'seen', turn.now), failed }
+      const account = { spells: sizeOf({ phases: [phase], isLogged }, turn.now), failed }
       const name = `#${number}, ${phaseText(phase, turn.clock)}`
       return costs.map(({ budget }) => ({ name, budget, spent: counts === 'yes' ? spentBy([account], budget) : ZERO }))
     }),
   )
   const rows = parts
     .sort((a, b) => compare(b.spent, a.spent))
-    .map(({ name, budget, spent }) => `${name}, took ${partText(budget, spent)}.`)
+    .map(({ name, budget, spent }) => `${name}, took ${partText(budget, spent, incidents)}.`)
   return measured({ what: 'compare' }, rows.join('\n'))
 }
 

@@ -3,20 +3,28 @@
 import { bold, type Reply, text } from '../../../core/reply.ts'
 import { plural } from '../../../lib/format/numbers.ts'
 import { capitalized } from '../../../lib/format/text.ts'
-import { div, equal, floor, most, type Ratio, ratio, sign, sum, ZERO } from '../../../lib/math/rational.ts'
+import { div, floor, most, type Ratio, ratio, sign, sum, ZERO } from '../../../lib/math/rational.ts'
 import type { Incident } from '../../../store/record.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { dateText } from '../../../values/day.ts'
 import { lengthText } from '../../record/describe.ts'
-import { isExact, isFailing, isRunning, startOf } from '../../record/size.ts'
-import { type Budget, incidentCosts, isUntracked, leftAfter, overWholePeriod, withData } from '../../slos/budget.ts'
+import { hasKnownLength, isExact, isRunning, startOf } from '../../record/size.ts'
+import {
+  type Budget,
+  incidentCosts,
+  isMet,
+  isUntracked,
+  leftAfter,
+  overWholePeriod,
+  withData,
+} from '../../slos/budget.ts'
 import { balanceJson, leavesAt, loggedJson } from '../../slos/budget-json.ts'
-import { balanceSpans, isSettled, leftText, objectiveText } from '../../slos/budget-text.ts'
-import { figureText, isMet, untrackedText, youngRecordText } from '../../slos/figures.ts'
+import { balanceSpans, isSettled, objectiveText } from '../../slos/budget-text.ts'
+import { figureText, untrackedText, youngRecordText } from '../../slos/figures.ts'
 import { objectiveUntil, periodAt } from '../../slos/objective.ts'
 import { isCurrent, minimumBackText, outlookText, recoveryText, runsOutText } from '../../slos/outlook.ts'
 import { loadPolicies, stricter } from '../../slos/policies.ts'
-import { type Cost, costText, partText } from '../cost.ts'
+import { type Cost, costText, knownCost, leftThenText, partText } from '../cost.ts'
 import { measured, type Sentence } from './answer.ts'
 import { holdsSubject, loadBudgetFor, loadCostsOf, type Subject, subjectJson } from './subject.ts'
 
@@ -33,11 +41,12 @@ export async function loadSpending(subject: Subject, period: string | undefined)
   return { ...subject, budget, costs, hasPeriod: period !== undefined }
 }
 
-export const hasExactSize = ({ phases }: Incident): boolean => phases.every(isExact)
+export const haveExactSizes = (incidents: readonly Incident[], now: Ms): boolean =>
+  incidents.every((each) => each.phases.every(isExact) && hasKnownLength(each, now))
 
 /** Whether nothing is unknown but the end of a running outage. */
-const onlyLacksEnd = ({ incidents, measured: byMetric }: Budget): boolean =>
-  !byMetric && incidents.some(isRunning) && incidents.every(hasExactSize)
+const onlyLacksEnd = ({ incidents, measured: byMetric, now }: Budget): boolean =>
+  !byMetric && incidents.some((each) => isRunning(each, now)) && haveExactSizes(incidents, now)
 
 /** When a running outage will have used up the budget. */
 export const runningOutText = ({ budget, turn }: Spending): string =>
@@ -69,10 +78,11 @@ const balanceOf = (budget: Budget, subject: Subject): Sentence => [
 ]
 
 function costInPeriodText({ budget, incidents }: Spending): string {
-  if (!incidents.every(hasExactSize)) return "I can't tell what it cost in that period without knowing its size."
+  if (!haveExactSizes(incidents, budget.now))
+    return "I can't tell what it cost in that period without knowing its size."
   const whole = overWholePeriod(budget)
   const costOf = incidentCosts(budget.incidents, whole, budget.now)
-  return `It took ${partText(whole, sum(incidents.map(({ id }) => costOf(id))))}.`
+  return `It took ${partText(whole, sum(incidents.map(({ id }) => costOf(id))), incidents)}.`
 }
 
 export function costReply(spending: Spending): Reply {
@@ -105,11 +115,11 @@ export function availabilityReply(spending: Spending): Reply {
 }
 
 export function beforeReply(spending: Spending): Reply {
-  const sentence = spending.costs.flatMap(({ budget, spentAtStart, isBalanceExact }, at) => [
+  const sentence = spending.costs.flatMap((cost, at) => [
     at > 0 && ' ',
-    bold(leftText(budget, spentAtStart)),
-    ` before this incident (${objectiveText(budget)}).`,
-    !isBalanceExact && " That goes by what people saw, since not every outage's size is known.",
+    bold(leftThenText(cost, cost.spentAtStart)),
+    ` before this incident (${objectiveText(cost.budget)}).`,
+    !cost.isBalanceExact && ' That only counts the outages whose size is known.',
   ])
   return budgetReply('before', (spending.costs.at(-1) as Cost).budget, spending, ...sentence)
 }
@@ -126,7 +136,7 @@ function verdictText(what: Question, budget: Budget, { turn }: Subject): string 
   if (young) return young
   const stands = `${period.to < now ? 'you were' : "you're"} within ${target}%.`
   if (what === 'verdict') return capitalized(stands)
-  const isOpen = period.to > now || budget.incidents.some((each) => each.counts === 'yes' && isFailing(each, now))
+  const isOpen = period.to > now || budget.incidents.some((each) => each.counts === 'yes' && isRunning(each, now))
   if (isOpen) return `${what === 'breach' ? 'Not so far' : 'So far'}, ${stands}`
   return `${what === 'breach' ? 'No' : 'Yes'}, ${stands}`
 }
@@ -152,9 +162,9 @@ export function verdictReply(what: Question, spending: Spending, isOfIncident: b
   return budgetReply(what, budget, spending, lead, ' ', ...balanceOf(budget, spending), ...since)
 }
 
-/** Such as "2 more outages", or "at most 2 more outages" if the budget is a range. */
+/** Such as "2 more outages", or "at most 2 more outages" if the budget leaves one out. */
 function fittingText(budget: Budget, each: Ratio, noun: string): string {
-  const count = floor(most(ZERO, div(leftAfter(budget, budget.spent.least), each)))
+  const count = floor(most(ZERO, div(leftAfter(budget, budget.spent.seen), each)))
   if (count === 0n) return `You can't afford another ${noun}`
   return `You can afford ${isSettled(budget) ? '' : 'at most '}${plural(count, `more ${noun}`)}`
 }
@@ -165,10 +175,9 @@ export function fitsReply(length: Ms, { budget }: Spending): Reply {
 }
 
 function againText({ budget, costs, incidents, turn }: Spending): string {
-  if (!incidents.every(hasExactSize)) return "I can't tell without knowing this outage's size"
-  if (incidents.some((each) => isFailing(each, turn.now))) return "I can't tell while it's running"
-  if (costs.some(({ least, most: worst }) => !worst || !equal(least, worst)))
-    return "I can't tell without knowing what it cost"
+  if (!haveExactSizes(incidents, budget.now)) return "I can't tell without knowing this outage's size"
+  if (incidents.some((each) => isRunning(each, turn.now))) return "I can't tell while it's running"
+  if (!costs.every(knownCost)) return "I can't tell without knowing what it cost"
   const cost = sum(costs.map(({ spent }) => spent))
   return sign(cost) > 0 ? `${fittingText(budget, cost, 'outage')} like it` : 'This one took nothing of the budget'
 }
@@ -186,13 +195,13 @@ export function leavesReply({ incidents, costs, turn, slo }: Spending): Reply {
   const isSameWindow = objectiveUntil(slo, budget.period.to, now).window === slo.window
   const ended = Temporal.Instant.fromEpochMilliseconds(Math.max(...incidents.map(startOf)))
   const period = isSameWindow ? budget.period : periodAt(slo, ended)
-  if (incidents.some((each) => isFailing(each, now))) return measured({ what }, "I can't tell until it's over.")
+  if (incidents.some((each) => isRunning(each, now))) return measured({ what }, "I can't tell until it's over.")
   if (period.kind === 'calendar') {
     const lead = `It ${period.to > now ? 'stops' : 'stopped'} counting on ${dateText(period.to, slo.zone)}`
     return measured({ what }, bold(lead), ', when the next window begins.')
   }
   const at = Math.max(...incidents.flatMap((each) => leavesAt(each, period, now) ?? []))
-  const about = incidents.every(hasExactSize) ? '' : 'about '
+  const about = haveExactSizes(incidents, budget.now) ? '' : 'about '
   const lead = `It ${at > now ? 'stops' : 'stopped'} counting on ${about}${dateText(at, clock.zone)}`
   return measured({ what }, bold(lead), `, ${lengthText(period.to - period.from)} after it ended.`)
 }

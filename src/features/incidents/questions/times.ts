@@ -6,7 +6,7 @@ import { bold, type Reply, text } from '../../../core/reply.ts'
 import { capitalized, shortened, withStop } from '../../../lib/format/text.ts'
 import { zoneLabel } from '../../../lib/format/zone.ts'
 import { Refusal } from '../../../lib/refusal.ts'
-import type { Incident, Phase } from '../../../store/record.ts'
+import type { Incident } from '../../../store/record.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { dateText } from '../../../values/day.ts'
 import { readChange } from '../../../values/outage/options.ts'
@@ -14,7 +14,7 @@ import { clockText, isoText } from '../../../values/time-text.ts'
 import type { Clock } from '../../../values/types.ts'
 import { incidentLine, lengthText } from '../../record/describe.ts'
 import type { Turn } from '../../record/receipt.ts'
-import { EVERYTHING, isRunning, type Spell, sizeOf } from '../../record/size.ts'
+import { EVERYTHING, hasKnownLength, isRunning, type Spell, sizeOf } from '../../record/size.ts'
 import { downtime } from '../../slos/ledger.ts'
 import { measured } from './answer.ts'
 import { type Moment, milestoneOf, momentFor, type Story, stepsFor } from './moments.ts'
@@ -28,15 +28,12 @@ export function readLimit(given: string | undefined, clock: Clock): Ms {
   throw new Refusal('missing', 'How long? For example 30m.', '/slo review', ['5m', '30m', '1h'], 'length')
 }
 
-/** The least and the most of a measure. A running outage is measured up to now. */
-function boundsOf(incidents: readonly Incident[], now: Ms, measure: (spells: Spell[]) => Ms): [Ms, Ms | undefined] {
-  const sized = incidents.map(({ phases }) => ({ phases, isLogged: true }))
-  const most = sized.map((each) => sizeOf(each, 'most', now))
-  return [
-    measure(sized.flatMap((each) => sizeOf(each, 'least', now))),
-    most.every((each) => each !== undefined) ? measure(most.flat()) : undefined,
-  ]
-}
+/** A running outage is measured up to now, even if it's unconfirmed. */
+const spellsOf = (incidents: readonly Incident[], now: Ms): Spell[] =>
+  incidents.flatMap((each) => sizeOf({ phases: each.phases, isLogged: isRunning(each, now) }, now))
+
+const areKnown = ({ incidents }: Story, now: Ms): boolean => incidents.every((each) => hasKnownLength(each, now))
+const isGoingOn = ({ incidents }: Story, now: Ms): boolean => incidents.some((each) => isRunning(each, now))
 
 const timeDown = (spells: Spell[]): Ms => downtime(spells, { from: 0, to: Infinity, kind: 'calendar', text: '' })
 
@@ -50,16 +47,16 @@ const figuresOf = ({ incidents }: Story, turn: Turn): string =>
   incidents.map((each) => withStop(capitalized(incidentLine(each, turn)))).join('\n')
 
 export function lengthReply(what: string, story: Story, turn: Turn): Reply {
-  const [least, most] = boundsOf(story.incidents, turn.now, timeDown)
-  if (least !== most) return measured({ what }, "I don't know exactly how long it lasted.\n", figuresOf(story, turn))
-  const soFar = story.incidents.some(isRunning) ? ' so far' : ''
-  const lead = bold(`${capitalized(lengthText(least))}${soFar}.`)
-  return measured({ what, seconds: least / 1000 }, lead, '\n', figuresOf(story, turn))
+  if (!areKnown(story, turn.now))
+    return measured({ what }, "I don't know exactly how long it lasted.\n", figuresOf(story, turn))
+  const length = timeDown(spellsOf(story.incidents, turn.now))
+  const lead = bold(`${capitalized(lengthText(length))}${isGoingOn(story, turn.now) ? ' so far' : ''}.`)
+  return measured({ what, seconds: length / 1000 }, lead, '\n', figuresOf(story, turn))
 }
 
 export function extentReply(story: Story, turn: Turn): Reply {
   const isFull = story.incidents.every(
-    ({ phases, failed }) => failed === null && phases.every(({ share }) => share.low === EVERYTHING),
+    ({ phases, failed }) => failed === null && phases.every(({ share }) => share?.value === EVERYTHING),
   )
   const impact = story.lines.filter(({ kind }) => kind === 'impact').slice(0, MOST_IMPACT_LINES)
   return measured(
@@ -70,27 +67,19 @@ export function extentReply(story: Story, turn: Turn): Reply {
   )
 }
 
-/** A model's range bounds a verdict, but doesn't show how long an outage was. */
-function isSeenWhole(phase: Phase): boolean {
-  if (phase.kind === 'untimed') return phase.length.isStated
-  const { start, end, isRunning } = phase
-  return start.isStated && start.low === start.high && (isRunning || end.isStated)
-}
-
 export function withinReply(given: string | undefined, story: Story, turn: Turn): Reply {
   const limit = readLimit(given, turn.clock)
-  const [least, most] = boundsOf(story.incidents, turn.now, timeToRecover)
+  const length = timeToRecover(spellsOf(story.incidents, turn.now))
   const limitText = `the limit of ${lengthText(limit)}`
-  const met = least <= limit
-  const isSeen = story.incidents.every(({ phases }) => phases.every(isSeenWhole))
-  if (met && (!isSeen || most === undefined || most > limit))
+  const met = length <= limit
+  const isKnown = areKnown(story, turn.now)
+  if (met && !isKnown)
     return measured({ what: 'within' }, `I can't tell whether it was within ${limitText}.\n`, figuresOf(story, turn))
-  const isGoingOn = story.incidents.some(isRunning)
-  const bound = met ? `at most ${lengthText(most ?? least)}` : `at least ${lengthText(least)}`
-  const took = `${isGoingOn ? 'has lasted' : 'was over after'} ${least === most ? lengthText(least) : bound}`
-  const yes = isGoingOn ? 'So far' : 'Yes'
+  const goesOn = isGoingOn(story, turn.now)
+  const took = `${goesOn ? 'has lasted' : 'was over after'} ${isKnown ? '' : 'at least '}${lengthText(length)}`
+  const yes = goesOn ? 'So far' : 'Yes'
   return measured(
-    { what: 'within', met, ...(least === most && { seconds: least / 1000 }) },
+    { what: 'within', met, ...(isKnown && { seconds: length / 1000 }) },
     bold(met ? yes : 'No'),
     `. It ${took}, which is ${met ? 'within' : 'over'} ${limitText}.`,
   )

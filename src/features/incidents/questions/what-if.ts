@@ -21,7 +21,7 @@ import { type Budget, isUntracked, loadBudget } from '../../slos/budget.ts'
 import { balanceJson } from '../../slos/budget-json.ts'
 import { amountText, balanceSpans, isSettled } from '../../slos/budget-text.ts'
 import { targetToPercent } from '../../slos/definition.ts'
-import { estimateText, untrackedText, youngRecordText } from '../../slos/figures.ts'
+import { untrackedText, youngRecordText } from '../../slos/figures.ts'
 import { sloMeant } from '../../slos/meant.ts'
 import { computeWhatIf } from '../../slos/measured/what-if.ts'
 import { periodAt } from '../../slos/objective.ts'
@@ -97,7 +97,6 @@ function asIncident(figures: Figures, nth: number, { slo, turn }: Subject): Inci
     note: '',
     isLogged: true,
     isRemoved: false,
-    isWaived: false,
     toldIn: place,
     thread: null,
     audience: 'place',
@@ -113,7 +112,7 @@ function asIncident(figures: Figures, nth: number, { slo, turn }: Subject): Inci
 
 /** Now, or else when the last imagined outage is over. By then older ones may have left the window. */
 function timeOf({ next, extra }: Scenario, now: Ms): Ms {
-  const spells = compact([next, ...extra]).flatMap((each) => sizeOf(each, 'seen', now))
+  const spells = compact([next, ...extra]).flatMap((each) => sizeOf(each, now))
   return Math.max(now, ...spells.map(({ from, to, isTimed }) => (isTimed ? to : from)))
 }
 
@@ -130,18 +129,18 @@ function imaginedBudget(base: Budget, scenario: Scenario, subject: Subject, hasP
     slo: base.slo,
     period: movesOn ? periodAt(base.slo, Temporal.Instant.fromEpochMilliseconds(now)) : base.period,
     incidents: inOrder(incidents),
-    suggestions: base.suggestions.filter(({ incident }) => next || incident !== real?.id),
+    badNews: base.badNews.filter(({ incident }) => next || incident !== real?.id),
     now,
   })
 }
 
 function extraText(figures: Figures, hasDay: boolean, { clock, now }: Turn): string {
   const shares = figures.phases
-    .filter(({ share }) => share.low !== EVERYTHING)
+    .filter(({ share }) => share?.value !== EVERYTHING)
     .map(({ share }) => phaseShareText(share))
   const share = figures.phases.length > 1 ? 'varying percentages' : shares[0]
   const day = hasDay ? ` on ${dateText(startOf(figures), clock.zone)}` : ''
-  return `${lengthText(lengthOf(sizeOf(figures, 'seen', now)))}${shares.length > 0 ? ` at ${share}` : ''}${day}`
+  return `${lengthText(lengthOf(sizeOf({ ...figures, isLogged: true }, now)))}${shares.length > 0 ? ` at ${share}` : ''}${day}`
 }
 
 /** Says what was imagined, so that a misread option shows. */
@@ -159,7 +158,9 @@ function premiseText(asked: WhatIf, { real, next, extra }: Scenario, { slo, turn
 }
 
 function differenceText(base: Budget, budget: Budget, { real, extra }: Scenario): string {
-  const isRunningOn = budget.now > base.now && budget.incidents.some((each) => each.counts === 'yes' && isRunning(each))
+  const isRunningOn =
+    budget.now > base.now &&
+    budget.incidents.some((each) => each.counts === 'yes' && each.isLogged && isRunning(each, base.now))
   if (isRunningOn) return "That's if the running outage lasts until then."
   if (budget.now > base.now) return "That's if nothing else happens until then."
   if (!isSettled(base) || !isSettled(budget) || (!real && extra.length === 0)) return ''
@@ -217,7 +218,6 @@ export const whatIf = subcommand({
     const budget = imaginedBudget(base, scenario, subject, spending.hasPeriod)
     const { clock } = subject.turn
     const notes = compact([
-      estimateText(budget),
       differenceText(base, budget, scenario),
       !spending.hasPeriod && (await periodBeforeText(budget, scenario, subject)),
       deploy === 'yes' && (await deployText(budget, subject)),

@@ -8,7 +8,7 @@ import type { Incident } from '../../../store/record.ts'
 import { countedText, incidentName, serviceOf } from '../../record/describe.ts'
 import { LESSONS } from '../../record/line-kinds.ts'
 import type { Reader, SeenReview } from '../../record/reader.ts'
-import { isRunning } from '../../record/size.ts'
+import { isRunning, lacksEnd } from '../../record/size.ts'
 import { lineText } from '../lines/json.ts'
 import { stateText } from '../postmortem/state-text.ts'
 import { type ReviewJson, reviewJson } from './json.ts'
@@ -20,21 +20,19 @@ import {
   costSentences,
   detectionText,
   durationText,
-  earlierText,
   labelledText,
   sharesText,
   titleOf,
   whenText,
 } from './story.ts'
-import { gapsText, hasExactEnd, linesOf, unreadText, type View, viewOf } from './view.ts'
+import { gapsText, linesOf, unreadText, type View, viewOf } from './view.ts'
 
 const MOST_ACTIONS = 5
 const MOST_INCIDENTS = 10
 
-function stateOf(incident: Incident): string {
-  if (isRunning(incident)) return 'running'
-  const last = incident.phases.at(-1)
-  return last?.kind === 'timed' && !hasExactEnd(last) && !last.end.isStated ? 'end unknown' : 'ended'
+function stateOf(incident: Incident, now: number): string {
+  if (isRunning(incident, now)) return 'running'
+  return lacksEnd(incident, now) ? 'end unknown' : 'ended'
 }
 
 const BETWEEN = ' · '
@@ -50,13 +48,13 @@ function incidentText(incident: Incident, { reader }: View): string {
     severity,
     !isLogged && 'unconfirmed',
     counts !== 'yes' && counts,
-    stateOf(incident),
+    stateOf(incident, reader.now),
     // A standing card isn't edited as time passes, so a growing length would soon be wrong.
-    !isRunning(incident) && durationText(incident, reader.now),
+    !isRunning(incident, reader.now) && durationText(incident, reader.now),
     ...fieldFacts(others),
   ])
   const size = compact([`at ${sharesText(incident)}`, countedText(incident, reader.clock)])
-  return `${cardHead(incident, reader)}${facts.join(BETWEEN)}\n${capitalized(whenText(incident, reader.clock.zone))}, ${size.join(', ')}.${earlierText(incident)}`
+  return `${cardHead(incident, reader)}${facts.join(BETWEEN)}\n${capitalized(whenText(incident, reader.clock))}, ${size.join(', ')}.`
 }
 
 function actionBlocks(view: View): Block[] {

@@ -19,7 +19,7 @@ import type { SloBreakdown } from '../../../core/services/prometheus.ts'
 import { countText } from '../../../lib/format/numbers.ts'
 import { listText, oneLine } from '../../../lib/format/text.ts'
 import { zoneLabel } from '../../../lib/format/zone.ts'
-import { equal, type Ratio, toNumber } from '../../../lib/math/rational.ts'
+import { type Ratio, toNumber } from '../../../lib/math/rational.ts'
 import { fieldFacts } from '../../../store/incident-fields.ts'
 import type { LineKind } from '../../../store/line-groups.ts'
 import type { Incident, Line } from '../../../store/record.ts'
@@ -29,7 +29,7 @@ import { CAUSES, KINDS, LESSONS, lineTitle, NOTES, REMEDIES, SUSPECTS } from '..
 import { startOf } from '../../record/size.ts'
 import { goesByShare, objectiveText } from '../../slos/budget-text.ts'
 import { slipText } from '../actions/history.ts'
-import type { Cost } from '../cost.ts'
+import { type Cost, knownCost } from '../cost.ts'
 import { type Similar, similarText } from './search.ts'
 import {
   costSentences,
@@ -85,11 +85,13 @@ function caveatsOf({ incidents, lines }: View): string[] {
   ])
 }
 
-/** A sentence rounds to whole minutes, and a file also has them to one decimal. */
-function exactText({ budget, least, most }: Cost): string {
-  if (budget.traffic || goesByShare(budget) || !most || !equal(least, most)) return ''
+/** A sentence rounds to whole minutes, and a file also has a logged incident's to one decimal. */
+function exactText(cost: Cost): string {
+  const { budget, incidents } = cost
+  const spent = knownCost(cost)
+  if (budget.traffic || goesByShare(budget) || !spent || incidents.some(({ isLogged }) => !isLogged)) return ''
   const minutes = (seconds: Ratio): string => countText(Math.round(toNumber(seconds) / 6) / 10)
-  return `. That allows ${minutes(budget.allowed)} minutes, and this outage spent ${minutes(most)}.`
+  return `. That allows ${minutes(budget.allowed)} minutes, and this outage spent ${minutes(spent)}.`
 }
 
 function objectiveItem(cost: Cost): string {
@@ -103,7 +105,7 @@ function impactItems(view: View): (string | Text)[] {
   return [
     ...linesOf(view, 'impact').map(quote),
     ...incidents.flatMap((each) => [
-      `Duration${about(each)}: ${durationText(each, reader.now)}, ${whenText(each, reader.clock.zone)}`,
+      `Duration${about(each)}: ${durationText(each, reader.now)}, ${whenText(each, reader.clock)}`,
       `Share of ${serviceOf(each, reader) || 'the service'} that failed: ${sharesText(each)}`,
     ]),
     ...costs.map(objectiveItem),

@@ -33,7 +33,7 @@ import { localOf } from '../../../values/time.ts'
 import { incidentFields, incidentJson, incidentName, serviceOf } from '../../record/describe.ts'
 import { elsewhereText } from '../../record/elsewhere.ts'
 import type { Turn } from '../../record/receipt.ts'
-import { isExact, startOf } from '../../record/size.ts'
+import { startOf } from '../../record/size.ts'
 import { costFields, costJson } from '../cost.ts'
 import { WHICH } from '../find.ts'
 import { linesRef } from '../lines/names.ts'
@@ -42,6 +42,7 @@ import { changesSince } from '../postmortem/changes.ts'
 import { isPublished, type Kept, loadKept } from '../postmortem/kept.ts'
 import { stateFields, stateJson, stateText } from '../postmortem/state-text.ts'
 import { waiveCall } from '../postmortem/waive.ts'
+import { haveExactSizes } from '../questions/spending.ts'
 import { shareChoice } from '../sharing/review.ts'
 import { postmortemText, standaloneText } from './document.ts'
 import { incidentsJson, reviewedFields } from './json.ts'
@@ -121,7 +122,7 @@ export async function postmortemReply(view: View<Turn>): Promise<PostmortemReply
   const cost = costs.findLast((each) => each.incidents.includes(first))
   const balance = cost && costJson(cost)
   const page =
-    cost && first.phases.every(isExact) ? firstPage(failingSpells(first, cost.budget), cost.budget) : undefined
+    cost && haveExactSizes([first], reader.now) ? firstPage(failingSpells(first, cost.budget), cost.budget) : undefined
   const repeated = await findRepeated(view, { library: reader.context.library, isForTeam: true })
   const [named, earlier] = await withNames(view, repeated.slice(0, MOST_EARLIER))
   const outage = outageOf(view)

@@ -28,7 +28,7 @@ import { incidentName } from '../../record/describe.ts'
 import { noteRow, openReader, type SeenReview, threadReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { startOf } from '../../record/size.ts'
-import { isLoggable, logButton } from '../buttons.ts'
+import { isLoggable, logButton } from '../../slos/unconfirmed.ts'
 import { findReview, WHICH, type Which } from '../find.ts'
 import { UNDO_LOGGING } from '../notices.ts'
 import { freeText } from '../options.ts'
@@ -181,7 +181,7 @@ async function publishReview({ view, document, logging, what }: Plan): Promise<R
   return changeReply({ act: 'published', rows: [document], message }, context, [
     context.button('Remove', homeCall('remove-document', { id: document.id })),
     change && context.button(UNDO_LOGGING, undoCall(change)),
-    left && logButton(left, context),
+    left && logButton(left, reader),
   ])
 }
 

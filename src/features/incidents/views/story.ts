@@ -5,17 +5,26 @@ import { aboutText, countText, plural } from '../../../lib/format/numbers.ts'
 import { capitalized, listText, oneLine, shortened, withStop } from '../../../lib/format/text.ts'
 import { zoneLabel } from '../../../lib/format/zone.ts'
 import { ratio } from '../../../lib/math/rational.ts'
-import type { Incident, Line, Phase, TimedPhase } from '../../../store/record.ts'
+import type { Incident, Line, TimedPhase } from '../../../store/record.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { HOUR_MS, localOf, MINUTE_MS } from '../../../values/time.ts'
 import { clockText } from '../../../values/time-text.ts'
+import type { Clock } from '../../../values/types.ts'
 import { countedText, phaseShareText, serviceOf } from '../../record/describe.ts'
 import { CAUSES, lineTitle } from '../../record/line-kinds.ts'
-import { mayBeEarlier, orMoreText, seenEnd, seenLength } from '../../record/seen.ts'
-import { EVERYTHING, isRunning, lengthOf, sizeOf, startOf } from '../../record/size.ts'
+import {
+  EVERYTHING,
+  hasKnownLength,
+  isOpen,
+  isRunning,
+  lacksLength,
+  lengthOf,
+  sizeOf,
+  startOf,
+} from '../../record/size.ts'
 import { type Cost, costText } from '../cost.ts'
 import { timeBeside } from '../instants.ts'
-import { hasExactEnd, hasExactStart, linesOf, type View } from './view.ts'
+import { hasExactStart, linesOf, type View } from './view.ts'
 
 /** Up to three hours it's in minutes with one decimal, because people compare it with their budget. */
 export function minutesText(length: Ms): string {
@@ -27,48 +36,33 @@ export function minutesText(length: Ms): string {
 export const fullDateText = (at: Ms, zone: string): string =>
   localOf(at, zone).toPlainDate().toLocaleString('en-GB', { dateStyle: 'long' })
 
-/** Without the gaps between its phases. A guessed bound is never given. */
+/** Without the gaps between its phases. Only a logged incident's has parts of a minute. */
 export function durationText(incident: Incident, now: Ms): string {
-  const least = lengthOf(sizeOf(incident, isRunning(incident) ? 'seen' : 'least', now))
-  const isShown = least > 0 && incident.phases.every((phase) => phase.kind === 'timed' || phase.length.isStated)
-  const atLeast = isShown ? `at least ${minutesText(least)}` : 'an unknown time'
-  if (isRunning(incident)) return `${hasExactStart(incident.phases[0]) ? minutesText(least) : atLeast} so far`
-  const seen = seenLength(incident, now)
-  if (seen) return `${seen.isPartial ? orMoreText([incident]) : ''}${minutesText(seen.length)}`
-  const most = sizeOf(incident, 'most', now)
-  if (most && lengthOf(most) === least) return minutesText(least)
-  const isStated = (phase: Phase): boolean =>
-    phase.kind === 'timed' ? phase.start.isStated && phase.end.isStated : phase.length.isStated
-  if (!most || !incident.phases.every(isStated)) return atLeast
-  return `${least > 0 ? `${minutesText(least)} to` : 'at most'} ${minutesText(lengthOf(most))}`
+  if (lacksLength(incident)) return 'an unknown time'
+  const length = lengthOf(sizeOf(incident, now))
+  const shown = minutesText(incident.isLogged ? length : Math.round(length / MINUTE_MS) * MINUTE_MS || length)
+  return `${hasKnownLength(incident, now) ? '' : 'at least '}${shown}${isRunning(incident, now) ? ' so far' : ''}`
 }
 
 /** Such as "on 9 February 2027 from 14:02 to 14:49 UTC". It only has the times that people saw. */
-export function whenText(incident: Incident, zone: string): string {
-  const [start, first, last] = [startOf(incident), incident.phases[0], incident.phases.at(-1)]
-  const day = fullDateText(start, zone)
-  const from = hasExactStart(first) && clockText(start, zone)
-  if (isRunning(incident)) return from ? `since ${from} ${zoneLabel(zone)} on ${day}` : `since ${day} or earlier`
-  const times = first?.kind === 'timed' && last?.kind === 'timed' ? seenTimes(first, last, zone) : ''
-  return times ? `on ${day}${times} ${zoneLabel(zone)}` : `on ${day}`
+export function whenText(incident: Incident, { zone, now }: Clock): string {
+  const first = incident.phases[0]
+  const last = incident.phases.at(-1)
+  const day = fullDateText(startOf(incident), zone)
+  if (first?.kind !== 'timed' || last?.kind !== 'timed') return `on ${day}`
+  if (!isRunning(incident, now.epochMilliseconds)) return `on ${day}${seenTimes(first, last, zone)} ${zoneLabel(zone)}`
+  return `${first.lacksStart ? 'first reported at' : 'since'} ${clockText(first.start, zone)} ${zoneLabel(zone)} on ${day}`
 }
 
-/** Without a stated time, it has when somebody told of trouble, and when it was over at the latest. */
-function seenTimes({ start, isUnseen }: TimedPhase, last: TimedPhase, zone: string): string {
-  const time = (at: Ms): string => timeBeside(at, start.high, zone)
-  const { low: lastSign, high: over, isStated } = last.end
-  const end = seenEnd(last)
-  if (start.isStated && end !== undefined) return ` from ${time(start.high)} to ${time(end)}`
-  if (start.isStated)
-    return ` from ${time(start.high)}${lastSign > start.high ? ` until at least ${time(lastSign)}` : ''}`
-  if (end !== undefined && end === lastSign) return ` until ${time(end)}`
-  const isReported = start.low < start.high && !isUnseen
-  return `${isReported ? `, reported at ${time(start.high)}` : ''}${isStated && over !== null ? `, over by ${time(over)}` : ''}`
+function seenTimes({ start, lacksStart }: TimedPhase, { end, ending }: TimedPhase, zone: string): string {
+  const time = (at: Ms): string => timeBeside(at, start, zone)
+  const from = lacksStart ? `, first reported at ${time(start)}` : ` from ${time(start)}`
+  if (ending !== 'known') return end > start ? `${from}, last seen failing at ${time(end)}` : from
+  if (!lacksStart) return `${from} to ${time(end)}`
+  return end > start ? `${from}, over at ${time(end)}` : ` until ${time(end)}`
 }
 
-export const earlierText = (incident: Incident): string => (mayBeEarlier(incident) ? ' It may have begun earlier.' : '')
-
-const isFull = ({ phases }: Incident): boolean => phases.every(({ share }) => share.low === EVERYTHING)
+const isFull = ({ phases }: Incident): boolean => phases.every(({ share }) => share?.value === EVERYTHING)
 
 /** Such as "100%, then 30% of users". */
 export const sharesText = ({ phases }: Incident): string =>
@@ -79,9 +73,9 @@ export const sharesText = ({ phases }: Incident): string =>
 
 export const nameOf = (incident: Incident, { reader }: View): string => serviceOf(incident, reader) || 'The service'
 
-function failedText(incident: Incident): string {
+function failedText(incident: Incident, now: Ms): string {
   const state = isFull(incident) ? 'down' : 'failing'
-  return isRunning(incident) ? `has been ${state}` : `was ${state}`
+  return isRunning(incident, now) ? `has been ${state}` : `was ${state}`
 }
 
 /** Such as "checkout was failing for 47 minutes on 9 February 2027 from 14:02 to 14:49 UTC (30% of users)." */
@@ -96,21 +90,21 @@ export function outageText(incident: Incident, view: View): string {
     counts !== 'yes' && counts,
     !isLogged && 'unconfirmed',
   ])
-  const times = `for ${durationText(incident, now)}, ${whenText(incident, clock.zone)}`
-  return `${nameOf(incident, view)} ${failedText(incident)} ${times}${details.length > 0 ? ` (${details.join('; ')})` : ''}.${earlierText(incident)}`
+  const times = `for ${durationText(incident, now)}, ${whenText(incident, clock)}`
+  return `${nameOf(incident, view)} ${failedText(incident, now)} ${times}${details.length > 0 ? ` (${details.join('; ')})` : ''}.`
 }
 
 export function titleOf(view: View): string {
-  const { title, incidents } = view
+  const { title, incidents, reader } = view
   if (title !== undefined) return oneLine(title)
   const [first] = incidents
   if (!first) return 'Incident review'
   const names = [...new Set(incidents.map((each) => nameOf(each, view)))]
   // Without an all-clear, it may be going on.
-  const isOpen = !isRunning(first) && first.phases.some((phase) => phase.kind === 'timed' && !phase.end.isStated)
-  return incidents.length > 1 || (isOpen && serviceOf(first, view.reader))
+  const isQuiet = first.phases.some(isOpen) && !isRunning(first, reader.now)
+  return incidents.length > 1 || (isQuiet && serviceOf(first, reader))
     ? `Outage of ${listText(names)}`
-    : `${nameOf(first, view)} ${failedText(first)}`
+    : `${nameOf(first, view)} ${failedText(first, reader.now)}`
 }
 
 /** Empty if the start or the detection isn't known. An alert exactly at the start only dates the start. */
@@ -129,7 +123,9 @@ export function costSentences({ costs, incidents, reader }: View): string[] {
   const unpriced = new Set(incidents.flatMap((each) => (isPriced(each) ? [] : serviceOf(each, reader) || 'it')))
   const sentenceOf = (cost: Cost): string => `${isShared ? `${cost.budget.slo.name}: ` : ''}${costText(cost)}`
   const asOf =
-    costs.length > 0 && incidents.some(isRunning) && `That's as of ${clockText(reader.now, reader.clock.zone)}.`
+    costs.length > 0 &&
+    incidents.some((each) => each.isLogged && isRunning(each, reader.now)) &&
+    `That's as of ${clockText(reader.now, reader.clock.zone)}.`
   return [
     ...costs.map(sentenceOf),
     ...compact([asOf]),
@@ -187,29 +183,25 @@ export function summaryParagraphs(view: View): string[] {
 
 /** Empty if everybody was hit at some point, or may have been. */
 function whomText({ phases }: Incident): string {
-  if (phases.some(({ share }) => share.high === EVERYTHING)) return ''
-  return phases.every(({ share }) => share.of === 'users') ? ' for some users' : ' for some requests'
+  if (phases.some(({ share }) => !share || share.value === EVERYTHING)) return ''
+  return phases.every(({ share }) => share?.of === 'users') ? ' for some users' : ' for some requests'
 }
 
 /** It has no line, no note and no budget, since outsiders read it. Undefined until the outage's times are known. */
 export function customerText(view: View): string | undefined {
   const { incidents, reader } = view
-  const isKnown = (incident: Incident): boolean =>
-    incident.phases.every((phase) =>
-      phase.kind === 'untimed'
-        ? phase.length.low === phase.length.high
-        : hasExactStart(phase) && (phase.isRunning || hasExactEnd(phase)),
-    )
-  if (incidents.length === 0 || !incidents.every(isKnown)) return undefined
+  if (incidents.length === 0 || !incidents.every((each) => hasKnownLength(each, reader.now))) return undefined
   const sentences = incidents.map((each) => {
     const name = serviceOf(each, reader) || 'our service'
     const state = isFull(each) ? 'unavailable' : 'not working properly'
-    const when = capitalized(whenText(each, reader.clock.zone))
+    const when = capitalized(whenText(each, reader.clock))
     const whom = whomText(each)
-    if (isRunning(each)) return `${when}, ${name} has been ${state}${whom}.`
+    if (isRunning(each, reader.now)) return `${when}, ${name} has been ${state}${whom}.`
     const length = `${durationText(each, reader.now)}${each.phases.length > 1 ? ' in all' : ''}`
     return `${when}, ${name} was ${state}${whom ? `${whom}. That lasted` : ' for'} ${length}.`
   })
-  const state = incidents.some(isRunning) ? "We're working to restore it." : 'Service has been restored.'
+  const state = incidents.some((each) => isRunning(each, reader.now))
+    ? "We're working to restore it."
+    : 'Service has been restored.'
   return `${sentences.join(' ')} ${state} We're sorry for the disruption.`
 }

@@ -6,9 +6,9 @@ import type { Ms } from '../../../store/schema.ts'
 import { dateText } from '../../../values/day.ts'
 import { clockText } from '../../../values/time-text.ts'
 import { atShareText } from '../../record/describe.ts'
-import { EVERYTHING } from '../../record/size.ts'
+import { EVERYTHING, lacksEnd } from '../../record/size.ts'
 import { nameOf } from './story.ts'
-import { hasExactEnd, hasExactStart, linesOf, type View } from './view.ts'
+import { linesOf, type View } from './view.ts'
 
 interface Moment {
   readonly at: Ms
@@ -25,12 +25,15 @@ function edgesOf(incident: Incident, view: View): Moment[] {
   const name = nameOf(incident, view)
   const phases = incident.phases.filter((phase) => phase.kind === 'timed')
   return phases.flatMap((phase, nth) => {
-    const { start, end, share } = phase
-    const state = share.low === EVERYTHING ? 'down' : `failing, ${atShareText(share)}`
-    const isFollowed = phases[nth + 1]?.start.high === end.low
+    const { start, end, ending, share } = phase
+    const state = share?.value === EVERYTHING ? 'down' : `failing, ${atShareText(share)}`
+    const isFollowed = phases[nth + 1]?.start === end
     return compact<Moment>([
-      hasExactStart(phase) && { at: start.high, text: `${name} was ${state}` },
-      hasExactEnd(phase) && !isFollowed && { at: end.low, text: `${name} was back` },
+      !phase.lacksStart && { at: start, text: `${name} was ${state}` },
+      phase.lacksStart && (end > start || ending !== 'known') && { at: start, text: 'It was first reported' },
+      ending === 'known' && !isFollowed && { at: end, text: `${name} was back` },
+      lacksEnd({ ...incident, phases: [phase] }, view.reader.now) &&
+        end > start && { at: end, text: 'It was last seen failing' },
     ])
   })
 }

@@ -23,7 +23,6 @@ import {
   seesIncident,
 } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
-import { isRunning } from '../../record/size.ts'
 import { type History, loadHistory } from '../actions/history.ts'
 import { type Cost, loadCosts } from '../cost.ts'
 import { detectionOf, titleLineOf } from '../detection.ts'
@@ -61,11 +60,9 @@ const PARTLY_HIDDEN = "This review may have more that I can't show here."
 export const linesOf = ({ lines }: Pick<View, 'lines'>, ...kinds: readonly LineKind[]): Line[] =>
   kinds.flatMap((kind) => lines.filter((line) => line.kind === kind))
 
-export const hasExactStart = (phase: Phase | undefined): boolean =>
-  phase?.kind === 'timed' && phase.start.low === phase.start.high
+export const hasExactStart = (phase: Phase | undefined): boolean => phase?.kind === 'timed' && !phase.lacksStart
 
-export const hasExactEnd = (phase: Phase | undefined): boolean =>
-  phase?.kind === 'timed' && !phase.isRunning && phase.end.low === phase.end.high
+const hasExactEnd = (phase: Phase | undefined): boolean => phase?.kind === 'timed' && phase.ending === 'known'
 
 /** Whether it began in a place that the reader can't read, or one of its teams has written something there. */
 async function hasHiddenPart({ review, incidents, lines }: SeenReview, { viewer, queries }: Reader): Promise<boolean> {
@@ -160,8 +157,8 @@ export function gapsOf(view: View): Gap[] {
   const lacks = (kind: LineKind, what: string): Gap | false =>
     linesOf(view, kind).length === 0 && !isElsewhere(kind) && { what, example: `/slo note ${kind}: …` }
   const hasStart = incidents.length > 0 && incidents.every(({ phases }) => hasExactStart(phases[0]))
-  const hasEnd = incidents.every((each) => !isRunning(each) && hasExactEnd(each.phases.at(-1)))
-  const hasShare = incidents.every(({ phases }) => phases.every(({ share }) => share.low === share.high))
+  const hasEnd = incidents.every((each) => hasExactEnd(each.phases.at(-1)))
+  const hasShare = incidents.every(({ phases }) => phases.every(({ share }) => share !== null))
   return compact([
     !hasStart && {
       what: 'when it started and ended',
