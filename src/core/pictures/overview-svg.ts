@@ -2,7 +2,7 @@
 //
 // A phone shows it at half its width, so its text is large.
 
-import type { Overview, OverviewBar, OverviewDay, OverviewRow } from './overview.ts'
+import type { Overview, OverviewDay, OverviewRow } from './overview.ts'
 import { fittedText, literal, textWidth } from './svg.ts'
 
 const WIDTH = 720
@@ -55,50 +55,40 @@ const moved = (x: number, y: number, parts: readonly string[]): string =>
 
 const strong = (size: number, colour = BRIGHT): string => `font-size:${size}px;font-weight:600;fill:${colour}`
 
-const hasRange = ({ least, most }: OverviewBar): boolean => least !== most
-const usedOf = ({ least, estimate }: OverviewBar): number => estimate ?? least
-
-function scaleFor(bars: readonly OverviewBar[]): Scale {
-  const end = Math.min(LONGEST_SCALE, Math.max(SHORTEST_SCALE, ...bars.map(({ most }) => most ?? Infinity)))
+function scaleFor(bars: readonly number[]): Scale {
+  const end = Math.min(LONGEST_SCALE, Math.max(SHORTEST_SCALE, ...bars))
   return (share) => BAR_WIDTH * Math.min(1, share / end)
 }
 
 const MIDDLE = BAR_HEIGHT / 2
 const budgetMark = (x: number): string => box(x - 1.5, -6, 3, BAR_HEIGHT + 12, BRIGHT)
-const rangeEnd = (x: number): string => `<circle cx="${x}" cy="${MIDDLE}" r="4.5" fill="${BRIGHT}"/>`
-const rangeLine = (from: number, to: number): string => rangeEnd(from) + stroke(`M${from} ${MIDDLE}H${to}`, BRIGHT, 2)
 const stripes = (x: number, width: number): string => box(x, 0, width, BAR_HEIGHT, 'url(#stripes)')
 
-function barParts(bar: OverviewBar, colour: string, x: Scale): string[] {
-  const { least, most = Infinity } = bar
-  const used = usedOf(bar)
+function barParts(used: number, colour: string, x: Scale): string[] {
   const parts = [box(0, 0, x(1), BAR_HEIGHT, TRACK)]
   if (used > 0) parts.push(box(0, 0, Math.max(3, x(used)), BAR_HEIGHT, colour))
   if (used > 1) parts.push(stripes(x(1), x(used) - x(1)))
-  if (hasRange(bar) && least < LONGEST_SCALE) parts.push(rangeLine(x(least), x(most)))
-  if (most > LONGEST_SCALE) parts.push(stroke(`M${BAR_WIDTH + 4} ${MIDDLE - 8}l8 8-8 8`))
-  else if (hasRange(bar)) parts.push(rangeEnd(x(most)))
+  if (used > LONGEST_SCALE) parts.push(stroke(`M${BAR_WIDTH + 4} ${MIDDLE - 8}l8 8-8 8`))
   return [...parts, budgetMark(x(1))]
 }
 
-function rowParts({ name, result, tone, figures, bar }: OverviewRow, x: Scale): string[] {
+function rowParts({ name, result, tone, figures, used }: OverviewRow, x: Scale): string[] {
   const look = TONES[tone]
   const shownName = fittedText(name, NAME_SIZE, RIGHT - LEFT - textWidth(figures, TEXT_SIZE) - 14)
   return [
     `<text x="${LEFT}" y="22"><tspan style="${strong(NAME_SIZE)}">${literal(shownName)}</tspan><tspan dx="14">${literal(figures)}</tspan></text>`,
-    moved(LEFT, 36, bar ? barParts(bar, look.bar, x) : [stroke(`M0 ${MIDDLE}H${x(1)}`, TRACK, 2)]),
+    moved(LEFT, 36, used === undefined ? [stroke(`M0 ${MIDDLE}H${x(1)}`, TRACK, 2)] : barParts(used, look.bar, x)),
     moved(RESULT_LEFT, 39, [stroke(look.sign, look.text), label(26, 16, result, strong(22, look.text))]),
   ]
 }
 
 /** Only explains the marks that the picture has. */
-function legendParts(bars: readonly OverviewBar[]): string[] {
+function legendParts(bars: readonly number[]): string[] {
   const swatch = box(0, 0, 28, BAR_HEIGHT, '#9ca3af')
   const entries = [
-    { text: 'used', mark: swatch, isShown: bars.some((bar) => usedOf(bar) > 0) },
+    { text: 'used', mark: swatch, isShown: bars.some((used) => used > 0) },
     { text: 'budget', mark: box(0, 0, 26, BAR_HEIGHT, TRACK) + budgetMark(26), isShown: true },
-    { text: 'over budget', mark: swatch + stripes(0, 28), isShown: bars.some((bar) => usedOf(bar) > 1) },
-    { text: 'possible range', mark: rangeLine(3, 25) + rangeEnd(25), isShown: bars.some(hasRange) },
+    { text: 'over budget', mark: swatch + stripes(0, 28), isShown: bars.some((used) => used > 1) },
   ]
   const parts: string[] = []
   let left = 0
@@ -140,7 +130,7 @@ function stripParts({ days, daysTitle }: Overview): string[] {
 
 export function overviewSvg(overview: Overview): string {
   const { title, rows, rowsNote } = overview
-  const bars = rows.flatMap(({ bar }) => bar ?? [])
+  const bars = rows.flatMap(({ used }) => used ?? [])
   const x = scaleFor(bars)
   const rowsBottom = ROWS_TOP + rows.length * ROW_HEIGHT
   const stripTop = rowsBottom + (rowsNote ? 40 : 8)

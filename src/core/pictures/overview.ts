@@ -1,20 +1,13 @@
 // What the picture of a period shows: a bar for each SLO, and a strip of days.
 
-/** What was spent, where 1 is the whole budget. */
-export interface OverviewBar {
-  readonly least: number
-  readonly estimate: number | undefined
-  /** Undefined if it has no bound. */
-  readonly most: number | undefined
-}
-
 export interface OverviewRow {
   readonly name: string
   readonly result: string
   readonly tone: 'good' | 'unsure' | 'bad' | 'none'
   /** The bar in words. */
   readonly figures: string
-  readonly bar?: OverviewBar
+  /** What was spent, where 1 is the whole budget. A row without it has no bar. */
+  readonly used?: number
 }
 
 export interface OverviewDay {

@@ -19,7 +19,7 @@ import { openReader } from '../record/reader.ts'
 import type { Turn } from '../record/receipt.ts'
 import { buttonsOrMenu, correctedNameText } from '../slos/choose.ts'
 import { slosMeant } from '../slos/meant.ts'
-import { burnOptions, hasExactTimes } from '../slos/measured/match.ts'
+import { burnOptions, hasBothTimes } from '../slos/measured/match.ts'
 import { isGauge } from '../slos/measured/series.ts'
 import { coverageText, coveredText, gapsText, troubleText } from '../slos/measured/text.ts'
 import { troubleOf } from '../slos/measured/trouble.ts'
@@ -99,7 +99,7 @@ function logButton(label: string, row: Row, { context, viewer }: Turn): Button |
   const { incident } = row
   const { slo } = row.window
   if (slo.place !== viewer.place || incident?.isLogged) return undefined
-  if (incident && hasExactTimes(incident))
+  if (incident && hasBothTimes(incident))
     return context.button(`Log #${incident.number}`, sloCall('confirm', { incident: `id:${incident.id}` }))
   return context.button(
     label,

@@ -54,7 +54,7 @@ function thinned(
 }
 
 function edgeWords({ isRunning, isVague }: GraphFigures): readonly [start: string, end: string] {
-  const [start, end] = isVague ? ['earliest', 'latest'] : ['start', 'end']
+  const [start, end] = isVague ? ['from', 'to'] : ['start', 'end']
   return [start, isRunning ? 'now' : end]
 }
 

@@ -15,7 +15,7 @@ import { endText } from './spans.ts'
 export function whenText({ outage: { from, to }, isRunning, isVague, clock }: GraphFigures): string {
   const start = timeText(from, clock)
   const end = endText({ from, to }, clock)
-  if (isVague) return `some time between ${start} and ${isRunning ? 'now' : end}`
+  if (isVague) return `around its reports, from ${start} to ${isRunning ? 'now' : end}`
   return isRunning ? `since ${start}` : `${start} to ${end}`
 }
 
@@ -38,7 +38,7 @@ export function findingText(figures: GraphFigures, withPeak = true): string {
       ? gapText(figures)
       : 'Prometheus shows nothing unusual then, so the failure may have been in front of the service.'
   const { bad, total, peak } = seen
-  const when = (isVague && ' in all that time') || (isRunning ? ' so far' : '')
+  const when = (isVague && ' in that time') || (isRunning ? ' so far' : '')
   const counts = `${countedText(slo, { bad, total })}${when}`
   const worst = `a peak of ${percentText(shareOfStep(peak))} around ${clockText(peak.from, clock.zone)}`
   return compact([`Going by Prometheus, ${counts}${withPeak ? `, with ${worst}` : ''}.`, gapText(figures)]).join(' ')

@@ -2,38 +2,22 @@
 
 import { type Call, withArguments } from '../../core/call.ts'
 import { Refusal } from '../../lib/refusal.ts'
-import type { Incident, TimedPhase } from '../../store/record.ts'
-import type { Ms, SloRow } from '../../store/schema.ts'
-import { DAY_MS } from '../../values/time.ts'
-import type { TimeSpan } from '../../values/types.ts'
+import type { Incident } from '../../store/record.ts'
+import type { SloRow } from '../../store/schema.ts'
 import { CONNECT_EXAMPLE } from '../prometheus/promql.ts'
 import { type Reader, sloOf } from '../record/reader.ts'
+import { hasExactLength, isRunning, lacksEnd } from '../record/size.ts'
 import { slosMeant } from '../slos/meant.ts'
-import { LAG_MS } from '../slos/measured/match.ts'
+import { spanAround } from '../slos/measured/match.ts'
 import { joinSpans, NOT_CONNECTED, type OutageTimes } from './spans.ts'
 
 export interface MeasuredOutage extends OutageTimes {
   readonly incident: Incident
 }
 
-/** Nobody has seen its end, and its last sign of trouble is recent. */
-const goesOn = ({ end, isRunning }: TimedPhase, now: Ms): boolean =>
-  isRunning || (end.high === null && now - end.low < LAG_MS)
-
-/** All the time in which it may have run. */
-function spanOf(phase: TimedPhase, now: Ms): TimeSpan {
-  const { start, end } = phase
-  return { from: start.low, to: phase.isRunning ? now : Math.min(now, end.high ?? end.low + DAY_MS) }
-}
-
-function hasVagueTimes(phase: TimedPhase, now: Ms): boolean {
-  const { start, end } = phase
-  return start.low !== start.high || (!goesOn(phase, now) && end.low !== end.high)
-}
-
 /**
  * The outage on a review's first connected SLO, or on the given one. Otherwise it's a sentence that says why there's none.
- * @param incidents with the times that Prometheus has given to vague ones
+ * @param incidents with the times that Prometheus has given to unconfirmed ones
  */
 export function findMeasuredOutage(
   incidents: readonly Incident[],
@@ -47,12 +31,14 @@ export function findMeasuredOutage(
   const own = incidents.filter((each) => each.slo === slo.id && each.phases[0]?.kind === 'timed')
   const [incident] = own
   if (!incident) return "I don't know that outage's time of day."
-  const phases = own.flatMap((each) => each.phases.filter((phase) => phase.kind === 'timed'))
-  const spells = joinSpans(phases.map((phase) => spanOf(phase, now)).sort((a, b) => a.from - b.from))
+  const spans = own.flatMap((each) =>
+    each.phases.flatMap((phase) => (phase.kind === 'timed' ? spanAround(phase, each, now) : [])),
+  )
+  const spells = joinSpans(spans.sort((a, b) => a.from - b.from))
   const outage = { from: spells[0]?.from ?? now, to: spells.at(-1)?.to ?? now }
   if (outage.from > now) return "That hasn't begun yet."
-  const isVague = phases.some((phase) => hasVagueTimes(phase, now))
-  return { slo, incident, outage, spells, isVague, isRunning: phases.some((phase) => goesOn(phase, now)) }
+  const isVague = own.some((each) => !each.phases.every(hasExactLength) || lacksEnd(each, now))
+  return { slo, incident, outage, spells, isVague, isRunning: own.some((each) => isRunning(each, now)) }
 }
 
 /** The named SLO, or the usual ones, as far as Prometheus measures them. Throws a Refusal if it measures none. */

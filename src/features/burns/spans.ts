@@ -41,7 +41,7 @@ export interface OutageTimes {
   /** From the outage's start to its end, and each of its times without a recovery. */
   readonly outage: TimeSpan
   readonly spells: readonly TimeSpan[]
-  /** Its start or its end is only known as a range, so `outage` is all the time in which it may have run. */
+  /** Nobody saw its start or its end, so `outage` is the time around what people saw. */
   readonly isVague: boolean
   readonly isRunning: boolean
 }

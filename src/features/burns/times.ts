@@ -12,7 +12,7 @@ import type { Clock } from '../../values/types.ts'
 import { valuesIn } from '../../values/values.ts'
 import { lengthText } from '../record/describe.ts'
 import { phaseOf } from '../record/phases.ts'
-import { widestOf } from '../record/size.ts'
+import { openSpellOf } from '../record/size.ts'
 
 /** The hours at which each part of a day starts and ends. The night runs until 08:00 of the next day. */
 const PARTS_OF_DAY: Readonly<Record<string, readonly [number, number]>> = {
@@ -45,7 +45,7 @@ export async function readTimes(given: string, context: Context, clock: Clock): 
   if (found.some(({ kind }) => kind === 'time' || kind === 'range')) {
     // The parser for outages needs "since" before a single time, and then gives it no end.
     const [outage] = readOutages(isSince ? words : `since ${words}`, clock)
-    const { from: start, to: end } = widestOf(phaseOf(outage as Outage, clock))
+    const { from: start, to: end } = openSpellOf(phaseOf(outage as Outage, clock))
     if (isSince) return period(start, now, words)
     if (end !== Infinity) return period(start, end, `in the ${lengthText(end - start)} from ${timeText(start, clock)}`)
     return period(start - HOUR_MS, start + HOUR_MS, `within an hour of ${timeText(start, clock)}`)

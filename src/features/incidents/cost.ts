@@ -33,7 +33,7 @@ import { shareOfBudget } from '../slos/budget-json.ts'
 import { goesByShare, leftText } from '../slos/budget-text.ts'
 import { asMeasured, spentBy } from '../slos/ledger.ts'
 import { incidentOfBurn, measuredUntil, scrapedBy, sightOf, sightText } from '../slos/measured/cost.ts'
-import { fittingBurns, hasExactTimes, LAG_MS } from '../slos/measured/match.ts'
+import { fittingBurns, hasBothTimes, hasExactTimes, LAG_MS } from '../slos/measured/match.ts'
 import { BRIEF_WAIT_MS, loadSeries, type Problem, type Series } from '../slos/measured/series.ts'
 import { coveredText } from '../slos/measured/text.ts'
 import { isCalendar, objectiveUntil, periodAt, targetAsRatio } from '../slos/objective.ts'
@@ -196,7 +196,7 @@ function burnsFor(incidents: readonly Incident[], around: Budget): Burn[] {
   const [only] = incidents
   if (!only || incidents.length > 1 || !around.measured) return []
   if (only.isLogged || !isCounted(only) || hasExactTimes(only) || isRunning(only, around.now)) return []
-  return fittingBurns(only.phases, around.measured).filter(
+  return fittingBurns(only, around.measured).filter(
     (burn) => burn.to < around.now - LAG_MS && (incidentOfBurn(burn, around)?.id ?? only.id) === only.id,
   )
 }
@@ -335,7 +335,7 @@ export function partText(budget: Budget, seconds: Ratio, incidents: readonly Inc
 export function leftThenText({ budget, incidents }: Cost, spent: Ratio): string {
   const end = lastEnd(incidents, budget.now)
   const countsUnconfirmed = budget.sized.some(({ startsAt }) => startsAt <= end)
-  return leftText(budget, spent, countsUnconfirmed)
+  return leftText(budget, spent, { isRounded: countsUnconfirmed })
 }
 
 function balanceText(cost: Cost): string {
@@ -378,7 +378,7 @@ function sourceText({ budget: { measured, series, now }, incidents, fitting = []
   const counted = incidents.filter(isCounted)
   if (!measured || counted.length === 0) return ''
   if (fitting.length > 1) return ' It may be one of several burns in Prometheus.'
-  const hasCounts = counted.every((each) => hasExactTimes(each) || (each.isLogged && isRunning(each, now)))
+  const hasCounts = counted.every((each) => hasBothTimes(each) || (each.isLogged && isRunning(each, now)))
   // Its window ends with it, and only the steps after that tell its last errors from everyday ones.
   const { steps } = series && 'steps' in series ? series : measured
   return ` ${sightText(sightOf(counted, { ...measured, steps }, now), measured, { isExact: hasCounts })}`

@@ -29,7 +29,7 @@ import { extentOf, startOf } from '../record/size.ts'
 import { clockForTimes } from '../slos/ask-zone.ts'
 import { writableSlo } from '../slos/choose.ts'
 import { sloMeant } from '../slos/meant.ts'
-import { hasExactTimes } from '../slos/measured/match.ts'
+import { hasBothTimes } from '../slos/measured/match.ts'
 import { phasesAsMeasured } from '../slos/measured/size.ts'
 import { incidentNumber, note, sloName, when } from '../slos/options.ts'
 import { correctedPhases, keepingEnd, NEW_VALUES, timesIn } from './corrected-phases.ts'
@@ -168,7 +168,7 @@ async function incidentValues(args: EditArgs, incident: Incident, call: Call, tu
   // With its times left open, the burn's share would stand in for the corrected one.
   const isOnlyShare = args.share !== undefined && timesIn(args) === '' && args.end === undefined
   const shown = isOnlyShare ? await phasesAsMeasured(incident, turn) : incident.phases
-  const phases = correctedPhases(hasExactTimes({ phases: shown }) ? shown : incident.phases, values, call, turn.clock)
+  const phases = correctedPhases(hasBothTimes({ phases: shown }) ? shown : incident.phases, values, call, turn.clock)
   return {
     ...(phases !== incident.phases && { phases }),
     ...(planned && { counts: 'planned' }),

@@ -24,6 +24,7 @@ const INCIDENT_VERBS: Readonly<Record<string, string>> = {
   restore: 'brought back',
   exclude: 'excluded',
   include: 'stopped excluding',
+  // Only entries from before 4.0 have these two.
   'go-ahead': 'let deploys go ahead despite',
   hold: 'blocked deploys again for',
   waive: 'waived the postmortem for',
@@ -118,9 +119,9 @@ export function entryText(entry: AuditEntry, reader: Reader): string {
     case 'override':
       if (entry.act === 'end-override') return `ended the override for ${slo}`
       return `opened the gate for ${slo}${edit.after ? ` until ${timeText(edit.after.until, reader.clock)}` : ''}`
-    case 'suggestion':
-      if (!edit.after) return 'answered a suggestion of other figures'
-      return `suggested other figures for an incident (${figuresText(edit.after, reader.clock)})`
+    case 'news':
+      if (entry.act === 'settle') return 'answered a report of other figures'
+      return `reported other figures for an incident${edit.after ? ` (${figuresText(edit.after, reader.clock)})` : ''}`
     case 'hold':
       if (entry.act !== 'hold') return 'cleared a possible outage'
       return `${entry.purpose === 'reading' ? 'noted' : 'reported'} a possible outage`

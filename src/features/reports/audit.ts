@@ -9,14 +9,14 @@ import { caveat, note } from '../../core/parts.ts'
 import { buttons, compact, list, type Reply, spans, text } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { Refusal } from '../../lib/refusal.ts'
-import type { Edit, Entry, Incident, Suggestion } from '../../store/record.ts'
+import type { BadNews, Edit, Entry, Incident } from '../../store/record.ts'
 import { readPeriod } from '../../values/asked-period.ts'
 import { count } from '../../values/literals.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { findName } from '../../values/slo-names.ts'
 import { findIncident, numberIn, whichIncident, withNumber } from '../incidents/find.ts'
 import { nameAndIncident } from '../incidents/typed-which.ts'
-import { findIncidents, openReader, type Reader, seesSuggestion } from '../record/reader.ts'
+import { findIncidents, hereOf, openReader, type Reader, seesNews } from '../record/reader.ts'
 import type { Turn } from '../record/receipt.ts'
 import { BY_ID, idIn } from '../record/refs.ts'
 import { asSeenBy, withReadableAuthor } from '../record/seen-edits.ts'
@@ -108,19 +108,23 @@ async function loadEntries(query: AuditQuery, turn: Turn): Promise<AuditEntry[]>
   return all.flat().sort((a, b) => b.sequence - a.sequence || a.nth - b.nth)
 }
 
-function seesRow({ kind, before, after }: Edit, suggestedFor: readonly Incident[], reader: Reader): boolean {
+function seesRow({ kind, before, after }: Edit, disputed: readonly Incident[], reader: Reader): boolean {
   if (kind === 'hold') return [null, reader.viewer.thread].includes((after ?? before)?.onlyIn ?? null)
-  if (kind !== 'suggestion') return true
-  const suggestion = (after ?? before) as Suggestion
-  return suggestedFor.some((each) => each.id === suggestion.incident && seesSuggestion(suggestion, each, reader))
+  if (kind !== 'news') return true
+  const news = (after ?? before) as BadNews
+  return disputed.some((each) => each.id === news.incident && seesNews(news, each, reader))
 }
 
+/** Without its row, only the place where a report was made tells who could see it. */
+const seesEmptied = ({ kind, madeIn }: Entry, { viewer }: Reader): boolean =>
+  (kind !== 'news' && kind !== 'hold') || madeIn === hereOf(viewer) || mayRead(viewer, { place: madeIn })
+
 /** The log shows no more of a row than the viewer could see of that. */
-function asSeenEntry(entry: AuditEntry, suggestedFor: readonly Incident[], reader: Reader): AuditEntry | undefined {
+function asSeenEntry(entry: AuditEntry, disputed: readonly Incident[], reader: Reader): AuditEntry | undefined {
   const edit = entry as Edit
   const shown = withReadableAuthor(entry, reader)
-  if (!edit.before && !edit.after) return shown
-  if (edit.kind !== 'incident') return seesRow(edit, suggestedFor, reader) ? shown : undefined
+  if (!edit.before && !edit.after) return seesEmptied(entry, reader) ? shown : undefined
+  if (edit.kind !== 'incident') return seesRow(edit, disputed, reader) ? shown : undefined
   const seen = asSeenBy(edit, reader)
   const isWhole = Boolean(seen?.before) === Boolean(edit.before) && seen?.after.isRemoved === edit.after?.isRemoved
   return seen && { ...shown, ...seen, act: isWhole ? entry.act : actOf(seen) }
@@ -129,18 +133,18 @@ function asSeenEntry(entry: AuditEntry, suggestedFor: readonly Incident[], reade
 /** The entries of each change that the viewer may see. A setting from another channel gets that one's name. */
 async function seenChanges(changes: readonly (readonly AuditEntry[])[], reader: Reader): Promise<AuditEntry[][]> {
   const all = changes.flat()
-  const id = all.flatMap(({ kind, incident }) => (kind === 'suggestion' && incident) || [])
+  const id = all.flatMap(({ kind, incident }) => (kind === 'news' && incident) || [])
   const elsewhere = all.flatMap(({ place, slo, number }) =>
     place !== reader.viewer.place && !slo && !number ? place : [],
   )
-  const [suggestedFor, names] = await Promise.all([
+  const [disputed, names] = await Promise.all([
     id.length > 0 ? findIncidents(reader, { id, isRemoved: [true, false] }) : [],
     reader.store.use(logQueries).channelNames(reader.workspace, elsewhere),
   ])
   const channelOf = ({ place }: Entry): string | undefined =>
     place === reader.viewer.place ? undefined : (names.get(place) ?? 'another channel')
   const seen = changes.map((entries) =>
-    entries.flatMap((entry) => asSeenEntry({ ...entry, channel: channelOf(entry) }, suggestedFor, reader) ?? []),
+    entries.flatMap((entry) => asSeenEntry({ ...entry, channel: channelOf(entry) }, disputed, reader) ?? []),
   )
   return seen.filter(({ length }) => length > 0)
 }

@@ -11,7 +11,7 @@ import { budgetOf } from '../budgets/math/error-budget.ts'
 import { figuresText } from '../record/describe.ts'
 import { inOrder, type Reader, seesIncident } from '../record/reader.ts'
 import { withReadableAuthor } from '../record/seen-edits.ts'
-import { isRunning } from '../record/size.ts'
+import { hasSize, isRunning } from '../record/size.ts'
 import { accountOf, type Budget, computeBudget } from '../slos/budget.ts'
 import { asCounted, type Lowered } from '../slos/exclusions.ts'
 import { spentBy } from '../slos/ledger.ts'
@@ -34,9 +34,9 @@ interface GivenBack {
   readonly before: Incident
 }
 
-function costOf(incident: Incident | null | undefined, taken: 'least' | 'seen', budget: Budget): Ratio {
+function costOf(incident: Incident | null | undefined, budget: Budget): Ratio {
   if (!incident || incident.isRemoved || incident.counts !== 'yes' || incident.slo !== budget.slo.id) return ZERO
-  return spentBy([accountOf(incident, taken, budget.now)], { ...budget, measured: undefined })
+  return spentBy([accountOf(incident, budget.now)], { ...budget, measured: undefined })
 }
 
 /** The first late change of each incident that lowered its cost, if that's still lower. Exclusions in force are listed apart. */
@@ -46,13 +46,13 @@ function givenBack(entries: readonly Entry[], budget: Budget, reader: Reader): G
   for (const entry of entries) {
     const { kind, before, after } = entry as Edit
     if (kind !== 'incident' || !before || found.has(before.id) || !seesIncident(before, reader)) continue
-    const isEnding = isRunning(before) && after?.counts === 'yes' && !after.isRemoved
+    const isEnding = isRunning(before, entry.at) && after?.counts === 'yes' && !after.isRemoved
     const isListedApart = entry.act === 'exclude' && current.get(before.id)?.counts === 'excluded'
     const isPrompt = entry.at - before.toldAt <= HOUR_MS && !isReplanning(entry as Edit)
-    if (isPrompt || isEnding || isListedApart) continue
+    if (isPrompt || isEnding || isListedApart || !hasSize(before)) continue
     // A running outage had only lasted until the change.
-    const was = costOf(before, 'least', { ...budget, now: entry.at })
-    const isLower = (version: Incident | null | undefined): boolean => compare(costOf(version, 'seen', budget), was) < 0
+    const was = costOf(before, { ...budget, now: entry.at })
+    const isLower = (version: Incident | null | undefined): boolean => compare(costOf(version, budget), was) < 0
     if (isLower(after) && isLower(current.get(before.id))) found.set(before.id, { entry, before })
   }
   return [...found.values()]
@@ -109,9 +109,8 @@ function effectOf(
   const result = resultOf(budget)
   if (['missed', 'off-track', 'unmeasured', 'untracked'].includes(result)) return undefined
   const restored = new Map(budget.incidents.map((each) => [each.id, each]))
-  for (const each of budget.incidents)
-    if (each.counts === 'excluded') restored.set(each.id, asCounted(each, budget.now))
-  for (const before of earlier) if (!isRunning(before)) restored.set(before.id, before)
+  for (const each of budget.incidents) if (each.counts === 'excluded') restored.set(each.id, asCounted(each))
+  for (const before of earlier) if (!isRunning(before, budget.now)) restored.set(before.id, before)
   const hasNone =
     earlier.length === 0 && target === budget.target && budget.incidents.every((it) => it.counts !== 'excluded')
   if (hasNone && recounts.length === 0) return undefined
@@ -119,8 +118,8 @@ function effectOf(
   const effects = [budget.slo, ...recounts.map((entry) => countingBefore(entry, budget.slo))].map((slo) => {
     const { spent, whole } = computeBudget({ ...budget, slo, incidents })
     const without = { allowed: budgetOf(targetAsRatio(target), whole) }
-    if (isOver(without, spent.certain)) return 'changed'
-    return !spent.most || isOver(without, spent.most) ? 'may-have-changed' : undefined
+    if (isOver(without, spent.seen)) return 'changed'
+    return !spent.feared || isOver(without, spent.feared) ? 'may-have-changed' : undefined
   })
   if (effects.includes('changed')) return 'changed'
   return mayBeMissed(result) ? undefined : effects.find(Boolean)
@@ -128,8 +127,7 @@ function effectOf(
 
 /** The same for a budget's exclusions alone, with what was marked as planned afterwards. */
 export function exclusionsEffect({ budget, replanned = [] }: Lowered): Decisions['effect'] {
-  const counted = replanned.map((each) => asCounted(each, budget.now))
-  return effectOf(budget, budget.target, counted, [])
+  return effectOf(budget, budget.target, replanned.map(asCounted), [])
 }
 
 /** @param entries of the SLO's channel, since the period began. */
@@ -174,11 +172,6 @@ export function decisionsOn(budget: Budget, logged: readonly Entry[], reader: Re
     ...recounts.map((entry) => groundOf(`change of its ${hasChanged(entry, 'traffic') ? 'traffic' : 'hours'}`, entry)),
   ])
   const beforeExclusions = excluded.flatMap((each) => (exclusionOf(each) as Edit<'incident'> | undefined)?.before ?? [])
-  const earlier = [
-    ...beforeExclusions
-      .filter(({ counts }) => counts === 'yes')
-      .map((each) => (isRunning(each) ? each : asCounted(each, budget.now))),
-    ...late.map(({ before }) => before),
-  ]
+  const earlier = [...beforeExclusions.filter(({ counts }) => counts === 'yes'), ...late.map(({ before }) => before)]
   return { lines, effect: effectOf(budget, first, earlier, recounts), grounds: [...new Set(grounds)] }
 }

@@ -1,6 +1,8 @@
 // Words a period's figures, alone or beside those of the period before.
 
-import { countText, plural } from '../../lib/format/numbers.ts'
+import { aboutText, countText, plural, roughly } from '../../lib/format/numbers.ts'
+import { ratio } from '../../lib/math/rational.ts'
+import type { Ms } from '../../store/schema.ts'
 import { minutesText } from '../incidents/views/story.ts'
 import { lengthText } from '../record/describe.ts'
 import type { PeriodFigures } from './figures.ts'
@@ -16,10 +18,16 @@ export function outagesText({ outages, logged }: PeriodFigures): string {
   return `${incidentsText(outages.length)} (${countText(unconfirmed)} unconfirmed)`
 }
 
-/** Such as "47 minutes" or "at least 47 minutes". Empty if nothing was down. */
-export function downtimeText({ downtime, mayBeLonger }: PeriodFigures): string {
+/** A total that unconfirmed outages add to gets two digits. */
+function totalText(total: Ms, logged: Ms, mayBeMore: boolean, exactText: (length: Ms) => string): string {
+  if (mayBeMore) return `at least ${total === logged ? exactText(total) : lengthText(total)}`
+  return total === logged ? exactText(total) : `about ${aboutText(roughly(ratio(total, 1000)))}`
+}
+
+/** Such as "47 minutes", "about 50 minutes" or "at least 47 minutes". Empty if nothing was down. */
+export function downtimeText({ downtime, logged, mayBeLonger }: PeriodFigures): string {
   if (downtime === 0) return mayBeLonger ? 'an unknown time' : ''
-  return `${mayBeLonger ? 'at least ' : ''}${lengthText(downtime)}`
+  return totalText(downtime, logged.downtime, mayBeLonger, lengthText)
 }
 
 /** Such as " (47 minutes down)". */
@@ -27,14 +35,10 @@ export const downText = (figures: PeriodFigures): string => downtimeText(figures
 
 /** Such as "47 minutes down" or "the same as 14 minutes fully down". Empty if nothing was down. */
 export function weightedText(figures: PeriodFigures): string {
-  const { downtime, weighted, mayBeLonger } = figures
-  const { least, most } = weighted
-  if (least === downtime) return downtimeText(figures) && `${downtimeText(figures)} down`
-  if (least === 0 && (mayBeLonger || most === downtime))
-    return `${downtimeText(figures)} of trouble with unknown impact`
-  if (mayBeLonger) return `the same as at least ${minutesText(least)} fully down`
-  if (least === most) return `the same as ${minutesText(most)} fully down`
-  return `the same as ${least === 0 ? 'at most' : `${minutesText(least)} to`} ${minutesText(most)} fully down`
+  const { downtime, weighted, logged, mayBeLonger, isAllWeighed } = figures
+  if (weighted === downtime) return downtimeText(figures) && `${downtimeText(figures)} down`
+  if (weighted === 0 && !isAllWeighed) return `${downtimeText(figures)} of unconfirmed trouble`
+  return `the same as ${totalText(weighted, logged.weighted, mayBeLonger || !isAllWeighed, minutesText)} fully down`
 }
 
 /** Such as "Time to repair: mean 30 minutes, median 20 minutes, longest 1 hour (3 incidents)." */

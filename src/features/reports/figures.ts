@@ -4,12 +4,12 @@
 
 import type { z } from 'zod'
 import { add, type Ratio, sum, toNumber } from '../../lib/math/rational.ts'
-import type { Incident, Phase, Range } from '../../store/record.ts'
+import type { Incident } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import type { Period } from '../../values/budget-period.ts'
 import { detectionOf } from '../incidents/detection.ts'
-import { hasExactLength, hasStatedLeast, mayBeEarlier, seenLength } from '../record/seen.ts'
-import { isRunning, lengthOf, mayOverlap, PROMPT_MS, type Sized, type Spell, sizeOf, startOf } from '../record/size.ts'
+import { hasExactLength, hasSize, isOpen, lengthOf, mayOverlap, type Spell, sizeOf, startOf } from '../record/size.ts'
+import { accountOf, isOnAnySlo } from '../slos/budget.ts'
 import { downtime, spentBy, spentByTime } from '../slos/ledger.ts'
 import { hasHadSchedule, periodTraffic, withSchedule } from '../slos/objective.ts'
 import { inPeriod, isCounted, isLogged, type Listed } from './rows.ts'
@@ -23,10 +23,12 @@ interface Totals {
   readonly outages: readonly Outage[]
   /** How long anything was down in it, also because of an incident that began before. */
   readonly downtime: Ms
-  /** That time with each outage weighed by its share, from the lowest that the shares may have been to the highest. */
-  readonly weighted: { readonly least: Ms; readonly most: Ms }
+  /** That time with each outage weighed by its share. It only has the outages that a budget would count. */
+  readonly weighted: Ms
   /** Nobody saw all of some outage, so the downtime may be longer. */
   readonly mayBeLonger: boolean
+  /** Whether `weighted` has all outages. */
+  readonly isAllWeighed: boolean
   readonly repair: Spread | undefined
   readonly detect: Spread | undefined
 }
@@ -38,9 +40,9 @@ export interface PeriodFigures extends Totals {
   readonly logged: Totals
 }
 
-export const lengthSeen = ({ incident }: Listed, now: Ms): Ms => lengthOf(sizeOf(incident, 'seen', now))
+export const lengthSeen = ({ incident }: Listed, now: Ms): Ms => lengthOf(sizeOf(incident, now))
 
-export const endSeen = (incident: Incident, now: Ms): Ms => sizeOf(incident, 'seen', now).at(-1)?.to ?? now
+export const endSeen = (incident: Incident, now: Ms): Ms => sizeOf(incident, now).at(-1)?.to ?? now
 
 const isTimed = ({ phases }: Incident): boolean => phases[0]?.kind === 'timed'
 
@@ -53,19 +55,12 @@ export function asOutages(rows: readonly Listed[]): Outage[] {
   )
 }
 
-/** A mean only takes times that are known to ten minutes. */
-const isKnown = ({ low, high, isStated }: Range<Ms, Ms | null>): boolean =>
-  low === high || (isStated && high !== null && high - low <= PROMPT_MS)
-
-const hasKnownStart = (phase: Phase): boolean => phase.kind === 'timed' && phase.start.isStated && isKnown(phase.start)
-
-const hasKnownLength = (phase: Phase): boolean =>
-  phase.kind === 'untimed' ? isKnown(phase.length) : hasKnownStart(phase) && phase.end.isStated && isKnown(phase.end)
+/** Whether it's over, and people know how long it lasted. */
+export const hasKnownLength = ({ phases }: Incident): boolean =>
+  phases.every((phase) => hasExactLength(phase) && !isOpen(phase))
 
 function timeToRepair(outage: Outage, now: Ms): Ms | undefined {
-  const isOpen = ({ incident }: Listed): boolean =>
-    isRunning(incident) || !(incident.isLogged || incident.phases.every(hasKnownLength))
-  if (outage.some(isOpen)) return undefined
+  if (!outage.every(({ incident }) => hasKnownLength(incident))) return undefined
   // Without a time of day, its start only stands for the day.
   if (!outage.every(({ incident }) => isTimed(incident))) return Math.max(...outage.map((row) => lengthSeen(row, now)))
   return Math.max(...outage.map(({ incident }) => endSeen(incident, now))) - startOf(outage[0].incident)
@@ -74,8 +69,8 @@ function timeToRepair(outage: Outage, now: Ms): Ms | undefined {
 /** @param others the outages of the same review, since a detection belongs to the nearest */
 function timeToDetect(outage: Outage, others: readonly Outage[]): Ms | undefined {
   const [{ incident, lines }] = outage
-  if (!isTimed(incident) || lines.length === 0) return undefined
-  if (!incident.isLogged && !incident.phases.slice(0, 1).every(hasKnownStart)) return undefined
+  const [first] = incident.phases
+  if (first?.kind !== 'timed' || first.lacksStart || lines.length === 0) return undefined
   const start = startOf(incident)
   const incidentsOf = (rows: readonly Listed[]): Incident[] => rows.map((row) => row.incident)
   const at = detectionOf({ incidents: incidentsOf(outage), all: incidentsOf(others.flat()), lines })?.happenedAt
@@ -96,29 +91,18 @@ function spreadOf(events: readonly Outage[][], timeOf: (outage: Outage) => Ms | 
 }
 
 interface Down {
-  /** At their highest shares. */
   readonly spells: readonly Spell[]
-  /** The same times at their lowest. */
-  readonly mildest: readonly Spell[]
   readonly mayBeLonger: boolean
+  readonly isWeighed: boolean
 }
 
-const hasExactShare = ({ share }: Phase): boolean => share.low === share.high
-
-function downDuring(outage: Sized, taken: 'seen' | 'least', now: Ms): Pick<Down, 'spells' | 'mildest'> {
-  const all = sizeOf(outage, taken, now)
-  const at = (end: 'low' | 'high'): Spell[] =>
-    all.map((spell, nth) => ({ ...spell, share: outage.phases[nth]?.share[end] ?? spell.share }))
-  return outage.phases.every(hasExactShare) ? { spells: all, mildest: all } : { spells: at('high'), mildest: at('low') }
-}
-
-/** What people saw of an outage. A guessed time never becomes a length. */
 function downOf(incident: Incident, now: Ms): Down {
-  const { phases } = incident
-  if (phases.every(hasExactLength)) return { ...downDuring(incident, 'seen', now), mayBeLonger: false }
-  const seen = seenLength(incident, now)
-  if (seen) return { ...downDuring(incident, 'seen', now), mayBeLonger: seen.isPartial || mayBeEarlier(incident) }
-  return { ...downDuring({ phases: phases.filter(hasStatedLeast) }, 'least', now), mayBeLonger: true }
+  const { isLogged, toldBy } = incident
+  return {
+    spells: sizeOf(incident, now),
+    mayBeLonger: !isLogged && !hasKnownLength(incident),
+    isWeighed: isLogged || (hasSize(incident) && toldBy !== 'guest' && !isOnAnySlo(incident)),
+  }
 }
 
 /** Only times of day show an overlap. Without them, an unconfirmed outage may be a second account of another. */
@@ -130,25 +114,22 @@ function downIn(counted: readonly Listed[], now: Ms): Down[] {
         (other.isLogged || nth < at) && !(isTimed(incident) && isTimed(other)) && mayOverlap(incident, other),
     )
   return incidents.map((each, at) =>
-    !each.isLogged && mayRepeat(each, at) ? { spells: [], mildest: [], mayBeLonger: true } : downOf(each, now),
+    !each.isLogged && mayRepeat(each, at) ? { spells: [], mayBeLonger: true, isWeighed: false } : downOf(each, now),
   )
 }
 
 /** An outage with a count of failed events weighs what that count has cost, whatever its share is. */
-function weigh(rows: readonly Listed[], down: readonly Down[], period: Period, now: Ms): Totals['weighted'] {
-  const traffics = rows.map(({ incident, slo }) =>
-    slo && incident.failed !== null ? periodTraffic(slo, period, now) : undefined,
-  )
-  function total(end: 'spells' | 'mildest'): Ms {
-    const byShare = down.flatMap((each, at) => (traffics[at] ? [] : each[end]))
-    const byCount = rows.flatMap(({ incident: { failed, counted } }, at): Ratio[] => {
-      const [traffic, spells] = [traffics[at], down[at]?.[end] ?? []]
-      return traffic ? [spentBy([{ spells, failed, counted }], { period, traffic })] : []
-    })
-    return Math.round(1000 * toNumber(add(spentByTime(byShare, period), sum(byCount))))
+function weigh(rows: readonly Listed[], down: readonly Down[], period: Period, now: Ms): Ms {
+  const byShare: Spell[] = []
+  const byCount: Ratio[] = []
+  for (const [at, { incident, slo }] of rows.entries()) {
+    const { spells, isWeighed } = down[at] as Down
+    if (!isWeighed) continue
+    const traffic = slo && incident.failed !== null ? periodTraffic(slo, period, now) : undefined
+    if (traffic) byCount.push(spentBy([accountOf(incident, now)], { period, traffic }))
+    else byShare.push(...spells)
   }
-  const most = total('spells')
-  return { least: down.every(({ spells, mildest }) => spells === mildest) ? most : total('mildest'), most }
+  return Math.round(1000 * toNumber(add(spentByTime(byShare, period), sum(byCount))))
 }
 
 function totalsOf(counted: readonly Listed[], period: Period, now: Ms): Totals {
@@ -162,6 +143,7 @@ function totalsOf(counted: readonly Listed[], period: Period, now: Ms): Totals {
     downtime: downtime(spells, period),
     weighted: weigh(counted, down, period, now),
     mayBeLonger: down.some((each) => each.mayBeLonger),
+    isAllWeighed: down.every((each) => each.isWeighed),
     repair: spreadOf(events, (outage) => timeToRepair(outage, now)),
     detect: spreadOf(events, (outage) => timeToDetect(outage, byReview.get(outage[0].incident.review) ?? [])),
   }

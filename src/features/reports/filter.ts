@@ -8,10 +8,10 @@ import { FIELD_NAMES } from '../../store/incident-fields.ts'
 import type { Ms } from '../../store/schema.ts'
 import { yesOrNo } from '../../values/choice.ts'
 import { keywords } from '../../values/keywords.ts'
-import { hasNoEnd } from '../incidents/end.ts'
 import { CAUSES } from '../record/line-kinds.ts'
-import { isFailing, lengthOf, sizeOf } from '../record/size.ts'
+import { isOpen, isRunning } from '../record/size.ts'
 import { FIELD_FILTERS, lackingText } from './field-filters.ts'
+import { hasKnownLength, lengthSeen } from './figures.ts'
 import { type LengthBound, lengthBound, type Topic, topic } from './filter-options.ts'
 import { GAPS, type Gap, gap, POSTMORTEM } from './gaps.ts'
 import { isCounted, type Listed, textsOf } from './rows.ts'
@@ -38,16 +38,16 @@ function isAbout(row: Listed, { choices }: Topic): boolean {
   return choices.some((wanted) => wanted.every((word) => words.has(word)))
 }
 
-/** A length that is a range passes if either of its ends does. */
-function mayHaveLength({ incident }: Listed, { admits, now }: LengthBound): boolean {
-  const most = sizeOf(incident, 'most', now)
-  return admits(lengthOf(sizeOf(incident, 'least', now))) || admits(most ? lengthOf(most) : Infinity)
+/** An unconfirmed outage may have been longer than people saw. */
+function mayHaveLength(row: Listed, { admits, now }: LengthBound): boolean {
+  const mayBeLonger = !row.incident.isLogged && !hasKnownLength(row.incident)
+  return admits(lengthSeen(row, now)) || (mayBeLonger && admits(Infinity))
 }
 
 /** What's owed depends on more than a row, so the listing picks that itself. */
 export const passes = (row: Listed, { about, missing, running, length, ...fields }: Filter, now: Ms): boolean =>
   (!length || mayHaveLength(row, length)) &&
-  (!running || isFailing(row.incident, now) === (running === 'yes')) &&
+  (!running || isRunning(row.incident, now) === (running === 'yes')) &&
   FIELD_NAMES.every((name) => fields[name]?.admits(row.incident[name]) ?? true) &&
   (!missing || missing === POSTMORTEM || lacks(row, missing)) &&
   (!about || isAbout(row, about))
@@ -69,7 +69,7 @@ export function filterText(filter: Filter): string {
 /** Sentences on the incidents that the filter couldn't judge. */
 export function unjudgedTexts(all: readonly Listed[], filter: Filter, now: Ms): string[] {
   const { about, running } = filter
-  const quiet = running ? all.filter(({ incident }) => hasNoEnd(incident) && !isFailing(incident, now)) : []
+  const quiet = running ? all.filter(({ incident }) => incident.phases.some(isOpen) && !isRunning(incident, now)) : []
   const unexplained = about ? all.filter((row) => !row.isHidden && explanations(row).length === 0) : []
   return compact([
     ...FIELD_NAMES.flatMap((name) => filter[name]?.remarks(all.map(({ incident }) => incident[name]))),

@@ -3,7 +3,7 @@
 import { OPEN } from '../../core/access/rules.ts'
 import type { Context } from '../../core/context.ts'
 import { storedPastReadings } from '../../store/past-readings.ts'
-import type { Edit, Entry, Suggestion } from '../../store/record.ts'
+import type { BadNews, Edit, Entry } from '../../store/record.ts'
 import type { Ms, PastReadingRow, SloRow } from '../../store/schema.ts'
 import { watchQueries } from '../../store/watches.ts'
 import type { Period } from '../../values/budget-period.ts'
@@ -15,7 +15,7 @@ import { type History, loadHistory } from '../incidents/actions/history.ts'
 import type { PostmortemState } from '../incidents/postmortem/state.ts'
 import { loadRepeats, type Repeats, repeatedBy } from '../incidents/repeats.ts'
 import { countsOn } from '../record/counts-on.ts'
-import { findIncidents, inOrder, type Reader, suggestionsFor } from '../record/reader.ts'
+import { badNewsFor, findIncidents, inOrder, type Reader } from '../record/reader.ts'
 import { startOf } from '../record/size.ts'
 import { type Budget, computeBudget } from '../slos/budget.ts'
 import { shareOfBudget } from '../slos/budget-json.ts'
@@ -113,7 +113,7 @@ async function budgetsOf(
   slo: SloRow,
   request: ReportRequest,
   rows: readonly Listed[],
-  all: readonly Suggestion[],
+  badNews: readonly BadNews[],
   reader: Reader,
 ) {
   const { now } = reader
@@ -123,7 +123,7 @@ async function budgetsOf(
   const incidents = inOrder(rows.flatMap(({ incident }) => (countsOn(incident, slo, reader) ? incident : [])))
   const series = await loadSeries(slo, period, reader)
   const budgetIn = (each: Period): Budget =>
-    computeBudget({ slo, period: each, incidents, suggestions: all, now, series, withTimeToCome: true })
+    computeBudget({ slo, period: each, incidents, badNews, now, series, withTimeToCome: true })
   const hasMonths =
     request.unit !== 'month' &&
     (incidents.length > 0 || series !== undefined) &&
@@ -226,10 +226,10 @@ export async function gatherReport(request: ReportRequest, reader: Reader): Prom
     reader.store.use(watchQueries).hasUnreadTalk(workspace, places, hasOpenSlo, period),
   ])
   const incidents = loaded.map(({ incident }) => incident)
-  const suggestions = await suggestionsFor(reader, incidents)
+  const badNews = await badNewsFor(reader, incidents)
   const bySlo = Map.groupBy(loaded, ({ incident }) => incident.slo)
   const rowsOf = ({ id }: SloRow): Listed[] => [...(bySlo.get(id) ?? []), ...(bySlo.get(null) ?? [])]
-  const budgets = await Promise.all(slos.map((slo) => budgetsOf(slo, request, rowsOf(slo), suggestions, reader)))
+  const budgets = await Promise.all(slos.map((slo) => budgetsOf(slo, request, rowsOf(slo), badNews, reader)))
   const entriesIn = Map.groupBy(entries, ({ place }) => place)
   const standings = budgets.map(({ budget, months }) => {
     const all = entriesIn.get(budget.slo.place) ?? []

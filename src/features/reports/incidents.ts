@@ -24,7 +24,6 @@ import { toNumber } from '../../lib/math/rational.ts'
 import { omitUndefined } from '../../lib/omit-undefined.ts'
 import { FIELDS_USAGE, mapFields } from '../../store/incident-fields.ts'
 import { isoText } from '../../values/time-text.ts'
-import { isLoggable, logButton } from '../incidents/buttons.ts'
 import { titleLineOf } from '../incidents/detection.ts'
 import { refOf } from '../incidents/find.ts'
 import type { PostmortemState } from '../incidents/postmortem/state.ts'
@@ -36,6 +35,7 @@ import { leavesAt, listedFields, MOST_LISTED } from '../slos/budget-json.ts'
 import { usualSlos } from '../slos/choose.ts'
 import { periodAt } from '../slos/objective.ts'
 import { show } from '../slos/show.ts'
+import { isLoggable, logButton } from '../slos/unconfirmed.ts'
 import { withUnreadNote } from '../slos/unread-note.ts'
 import { isStandout } from './asked-figure.ts'
 import { figuresIn, figuresJson, trendJson } from './figures.ts'
@@ -136,7 +136,7 @@ function rowOf(row: Listed, { only, headings }: Listing, reader: Reader<Context>
     note: spans([...words].join(' · ')),
     buttons: [
       reader.context.button('Open', sloCall('review', { part: 'summary', ...which })),
-      isLoggable(incident, reader) ? logButton(incident, reader.context) : undefined,
+      isLoggable(incident, reader) ? logButton(incident, reader) : undefined,
     ],
   }
 }

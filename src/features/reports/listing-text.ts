@@ -7,13 +7,12 @@ import type { Ms } from '../../store/schema.ts'
 import { soFarText } from '../../values/period-before.ts'
 import { incidentLine, lengthText } from '../record/describe.ts'
 import type { Reader } from '../record/reader.ts'
-import { isExact } from '../record/size.ts'
 import { correctedNameText } from '../slos/choose.ts'
 import { isStandout } from './asked-figure.ts'
 import { countedDowntime, figuresIn } from './figures.ts'
 import { comparedText, countAndDowntimeText, downText, downtimeText, outagesText, spreadText } from './figures-text.ts'
 import { filterText, unjudgedTexts } from './filter.ts'
-import { type ListArgs, type Listing, standoutOf } from './listing.ts'
+import { hasRank, type ListArgs, type Listing, standoutOf } from './listing.ts'
 import { isCounted, isLogged, type Listed } from './rows.ts'
 import { namesText, unseenText } from './scope.ts'
 import { type ResponseMetric, TIMES } from './spread.ts'
@@ -97,7 +96,7 @@ export function summaryBlock({ figure: asked, name }: ListArgs, listing: Listing
 
 /** What the figures leave out, for the small print. */
 export function limitsText({ slos, filter, all, rows, figures, measurements }: Listing, reader: Reader): string {
-  const vague = unconfirmedIn(rows).filter(({ incident }) => !incident.phases.every(isExact))
+  const vague = unconfirmedIn(rows).filter((row) => !hasRank(row, reader.now))
   const hidden = [...new Set(all.flatMap(({ isHidden, name }) => (isHidden && name ? name : [])))]
   const needsReviews = Boolean(filter.about ?? filter.missing) && hidden.length > 0
   return compact([

@@ -11,7 +11,7 @@ import { findName, nameKey } from '../../values/slo-names.ts'
 import { othersFor } from '../incidents/actions/load.ts'
 import { mayBeOwed, type PostmortemState, type PostmortemStates } from '../incidents/postmortem/state.ts'
 import { findLines, type Reader } from '../record/reader.ts'
-import { isExact } from '../record/size.ts'
+import { isExact, lacksEnd } from '../record/size.ts'
 import { MOST_LISTED } from '../slos/budget-json.ts'
 import { keepsZone } from '../slos/hours/change.ts'
 import { isCalendar, windowAsTyped } from '../slos/objective.ts'
@@ -141,7 +141,10 @@ export async function loadListing(args: ListArgs, reader: Reader<Context>): Prom
   }
 }
 
-/** An outage whose size is a range has its place in time, but no rank. */
+/** An outage that lacks a figure has its place in time, but no rank. */
+export const hasRank = ({ incident }: Listed, now: Ms): boolean =>
+  incident.phases.every(isExact) && !lacksEnd(incident, now)
+
 export function standoutOf(standout: Standout, { rows, all, measurements }: Listing, now: Ms): Listed | undefined {
   const counted = rows.filter(isCounted)
   if (standout === 'latest') return counted.at(-1)
@@ -149,7 +152,7 @@ export function standoutOf(standout: Standout, { rows, all, measurements }: List
   const shareOf = budgetShares(all, measurements, now)
   const sizeOf = (row: Listed): number => (standout === 'worst' ? (shareOf(row) ?? 0) : lengthSeen(row, now))
   const ranked = counted
-    .filter(({ incident }) => incident.phases.every(isExact))
+    .filter((row) => hasRank(row, now))
     .map((row) => ({ row, size: sizeOf(row), length: lengthSeen(row, now) }))
     .sort((a, b) => b.size - a.size || b.length - a.length)
   return ranked.at(standout === 'shortest' ? -1 : 0)?.row

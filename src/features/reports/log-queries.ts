@@ -9,7 +9,7 @@ import { decode, untyped } from '../record/tables.ts'
 /** A review's own lines stay out, since each has readers of its own. audit-actions.ts adds the actions that have moved. */
 const AUDITED: readonly Entry['kind'][] = [
   'incident',
-  'suggestion',
+  'news',
   'hold',
   'override',
   'slo',

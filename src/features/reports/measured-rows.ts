@@ -18,6 +18,7 @@ import { sizeOf } from '../record/size.ts'
 import { type Budget, tryBudgets } from '../slos/budget.ts'
 import { asMeasured, spentInGaps } from '../slos/ledger.ts'
 import { incidentOfBurn } from '../slos/measured/cost.ts'
+import { hasExactTimes } from '../slos/measured/match.ts'
 import type { Measured } from '../slos/measured/measure.ts'
 import { shareOfWindow, type WindowShare } from '../slos/measured/window-share.ts'
 import { windowDays } from '../slos/objective.ts'
@@ -48,9 +49,10 @@ export interface Measurements {
 function costIn(told: Incident, budget: Budget, measured: Measured, since: number): WindowShare | undefined {
   const { now, period } = budget
   const incident = asMeasured(told, budget)
-  const spells = sizeOf(incident, 'seen', now)
+  const spells = sizeOf(incident, now)
   const end = spells.at(-1)?.to ?? 0
-  const isKnown = incident.phases.every((phase) => phase.kind === 'timed' && phase.start.low === phase.start.high)
+  const isLoggedWithTimes = incident.isLogged && spells.every(({ isTimed }) => isTimed)
+  const isKnown = isLoggedWithTimes || hasExactTimes(incident) || measured.matched.has(incident.id)
   if (!isKnown || end < since || budget.unseen.some(({ id }) => id === incident.id)) return undefined
   if (incident.counts !== 'yes') return { seconds: 0, share: 0, text: 'nothing' }
   const bad = Math.max(0, Math.round(countsDuring(measured.counted, spells).bad))

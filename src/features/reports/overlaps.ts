@@ -23,7 +23,7 @@ interface Timed {
 /** It only goes by the times of day that people saw. */
 function timesOf(outage: Outage, now: Ms): Timed | undefined {
   const timed = outage.filter(({ incident }) => incident.phases[0]?.kind === 'timed')
-  const spells = timed.flatMap(({ incident }) => sizeOf(incident, 'seen', now))
+  const spells = timed.flatMap(({ incident }) => sizeOf(incident, now))
   if (spells.length === 0) return undefined
   const [from, to] = [Math.min(...spells.map((each) => each.from)), Math.max(...spells.map((each) => each.to))]
   return { outage, spells, from, to }

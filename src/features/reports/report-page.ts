@@ -5,17 +5,22 @@ import { type Block, compact, heading, list, spans, text } from '../../core/repl
 import { countText, plural } from '../../lib/format/numbers.ts'
 import { uncapitalized } from '../../lib/format/text.ts'
 import { compare, type Ratio, sign, toNumber } from '../../lib/math/rational.ts'
-import type { Incident } from '../../store/record.ts'
-import type { Ms } from '../../store/schema.ts'
 import { titleLineOf } from '../incidents/detection.ts'
 import { figuresText, incidentName, lengthText } from '../record/describe.ts'
 import type { Reader } from '../record/reader.ts'
-import { mayBeEarlier, orMoreText, seenLength } from '../record/seen.ts'
-import { isExact } from '../record/size.ts'
+import { hasSize } from '../record/size.ts'
 import { type Budget, uptimeOf } from '../slos/budget.ts'
 import { MOST_LISTED } from '../slos/budget-json.ts'
-import { amountText, goesByShare, hasEstimatedEvents } from '../slos/budget-text.ts'
-import { estimateOf, rangeText, uptimeText } from '../slos/figures.ts'
+import {
+  amountText,
+  asShown,
+  goesByShare,
+  hasEstimatedEvents,
+  hedgeOf,
+  isSettled,
+  roughAmountText,
+} from '../slos/budget-text.ts'
+import { uptimeText } from '../slos/figures.ts'
 import { limitText } from '../slos/hours/text.ts'
 import { targetAsRatio } from '../slos/objective.ts'
 import type { Outage } from './figures.ts'
@@ -72,10 +77,9 @@ const cellText = (budget: Budget, amount: Ratio): string =>
     : `${(toNumber(amount) / 60).toLocaleString('en-US', { maximumFractionDigits: 2 })} min`
 
 function usedCell(budget: Budget): string {
-  const range = rangeText(budget, 'up', (spent) => cellText(budget, spent))
-  const estimate = estimateOf(budget)
-  if (estimate) return `an estimated ${cellText(budget, estimate)} (${range})`
-  return hasEstimatedEvents(budget) ? `${range} (estimated)` : range
+  const { seen } = budget.spent
+  if (sign(seen) === 0 && !isSettled(budget)) return 'unknown'
+  return `${hedgeOf(budget)}${cellText(budget, asShown(budget, seen))}${hasEstimatedEvents(budget) ? ' (estimated)' : ''}`
 }
 
 /** "Met so far" beside an uptime below the target would look like a mistake. */
@@ -105,32 +109,26 @@ function budgetTable(report: Report): Block[] {
   return [...table('Error budgets', head, rows), ...notes.map((note) => text(note))]
 }
 
-/** What stands before an incident's cost. Undefined unless people saw its length and stated its share. */
-function costBound(incident: Incident, now: Ms): string | undefined {
-  if (incident.phases.every(isExact)) return ''
-  const seen = seenLength(incident, now)
-  if (!seen || !incident.phases.every(({ share }) => share.isStated && share.low === share.high)) return undefined
-  return seen.isPartial || mayBeEarlier(incident) ? orMoreText([incident]) : ''
-}
-
 function incidentTable({ rows, standings, measurements }: Report, reader: Reader): Block[] {
   const bySlo = Map.groupBy(rows, ({ slo }) => slo?.id)
   const ledgers = new Map(
     standings.map(({ budget }) => {
-      const costOf = costsIn(bySlo.get(budget.slo.id) ?? [], budget.period, reader.now)
-      return [budget.slo.id, { budget, costOf }]
+      const sized = new Set(budget.sized.map(({ id }) => id))
+      const charged = (bySlo.get(budget.slo.id) ?? []).filter((row) => isLogged(row) || sized.has(row.incident.id))
+      return [budget.slo.id, { budget, sized, costOf: costsIn(charged, budget.period, reader.now) }]
     }),
   )
   function costText(row: Listed): string {
     const ledger = ledgers.get(row.slo?.id ?? '')
     const measured = measurements.costOf(row.incident)
     if (measured) return measured.share === 0 ? 'nothing' : measured.text
-    const bound = costBound(row.incident, reader.now)
-    if (!ledger || row.slo?.indicator || bound === undefined) return 'unknown'
+    if (!isCounted(row) && !row.slo?.indicator) return 'nothing'
+    if (!ledger || row.slo?.indicator || !hasSize(row.incident)) return 'unknown'
+    if (!isLogged(row) && !ledger.sized.has(row.incident.id)) return 'not counted'
     const cost = ledger.costOf(row)
-    if (sign(cost) === 0 && !bound) return 'nothing'
+    if (sign(cost) === 0) return 'nothing'
     const isEstimated = ledger.budget.traffic && row.incident.failed === null
-    return `${bound}${amountText(ledger.budget, cost)}${isEstimated ? ' (estimated)' : ''}`
+    return `${(isLogged(row) ? amountText : roughAmountText)(ledger.budget, cost)}${isEstimated ? ' (estimated)' : ''}`
   }
   const shown = rows.slice(-MOST_LISTED)
   const hasLogged = rows.some(isLogged)

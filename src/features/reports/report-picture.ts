@@ -3,9 +3,9 @@
 import type { Overview, OverviewDay, OverviewRow } from '../../core/pictures/overview.ts'
 import { canDraw } from '../../core/pictures/svg.ts'
 import { type Block, compact, smallText } from '../../core/reply.ts'
-import { percentText, plural } from '../../lib/format/numbers.ts'
+import { plural } from '../../lib/format/numbers.ts'
 import { listText, uncapitalized } from '../../lib/format/text.ts'
-import { equal, type Ratio, sign } from '../../lib/math/rational.ts'
+import { sign } from '../../lib/math/rational.ts'
 import type { Incident } from '../../store/record.ts'
 import type { Period } from '../../values/budget-period.ts'
 import { dateText } from '../../values/day.ts'
@@ -16,7 +16,6 @@ import type { Reader } from '../record/reader.ts'
 import { sizeOf } from '../record/size.ts'
 import type { Budget } from '../slos/budget.ts'
 import { shareOfBudget } from '../slos/budget-json.ts'
-import { shownLeast } from '../slos/budget-text.ts'
 import type { Lowered } from '../slos/exclusions.ts'
 import { touches } from '../slos/ledger.ts'
 import { notableBurns } from '../slos/measured/trouble.ts'
@@ -29,11 +28,8 @@ import { isCounted } from './rows.ts'
 
 const TONES: Readonly<Record<Result, OverviewRow['tone']>> = {
   missed: 'bad',
-  'probably-missed': 'bad',
   'off-track': 'unsure',
-  close: 'unsure',
   open: 'unsure',
-  'probably-met': 'unsure',
   met: 'good',
   unmeasured: 'none',
   untracked: 'none',
@@ -68,7 +64,6 @@ function monthsNote({ badMonths }: Standing): string {
 /** There's only room for a word or two beside a bar, so bad months go above it. */
 function rowOf(standing: Standing): OverviewRow {
   const { budget, result, badMonths, decisions } = standing
-  const share = (spent: Ratio): number => shareOfBudget(budget, spent) ?? sign(spent) * OFF_THE_SCALE
   const soFar = result === 'met' && budget.period.to > budget.now ? ' so far' : ''
   const row = {
     name: budget.slo.name,
@@ -76,16 +71,9 @@ function rowOf(standing: Standing): OverviewRow {
     tone: result === 'met' && badMonths.length > 0 ? 'unsure' : TONES[result],
   }
   if (row.tone === 'none') return { ...row, figures: '' }
-  const { estimate, most } = budget.spent
-  const least = shownLeast(budget)
-  // The bar is filled up to the estimate.
-  const isEstimated = estimate && !equal(estimate, least) && sign(budget.allowed) > 0
-  const probably = isEstimated && `probably ${percentText(share(estimate))}`
-  return {
-    ...row,
-    figures: compact([usedText(budget), probably, monthsNote(standing)]).join(', '),
-    bar: { least: share(least), estimate: estimate && share(estimate), most: most && share(most) },
-  }
+  const { seen } = budget.spent
+  const used = shareOfBudget(budget, seen) ?? sign(seen) * OFF_THE_SCALE
+  return { ...row, figures: compact([usedText(budget), monthsNote(standing)]).join(', '), used }
 }
 
 /** A connected SLO has a record of the days with data, and any other of those since it was saved. */
@@ -97,7 +85,7 @@ function hasRecord({ slo, measured }: Budget, day: TimeSpan): boolean {
 function daysOf({ standings, period, incidents, zone }: Pictured, { now }: Reader): OverviewDay[] {
   const budgets = standings.map(({ budget }) => budget)
   const burns = budgets.flatMap((budget) => notableBurns(budget))
-  const spells = incidents.flatMap((incident) => sizeOf(incident, 'seen', now))
+  const spells = incidents.flatMap((incident) => sizeOf(incident, now))
   const days: OverviewDay[] = []
   let day = localOf(period.from, zone)
   while (day.epochMilliseconds < period.to) {
@@ -130,7 +118,7 @@ function pictureBlocks(pictured: Pictured, reader: Reader): Block[] {
   const { name, title, standings } = pictured
   const shown = standings.slice(0, MOST_BARS)
   const rows = shown.map(rowOf)
-  if (!rows.some(({ bar }) => bar)) return []
+  if (rows.every(({ used }) => used === undefined)) return []
   const days = daysOf(pictured, reader)
   const badDays = badDaysOf(days).length
   const overview: Overview = {

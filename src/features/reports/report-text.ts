@@ -3,7 +3,7 @@
 import { compact } from '../../core/reply.ts'
 import { aboutShare, countText, plural } from '../../lib/format/numbers.ts'
 import { capitalized, listText, uncapitalized } from '../../lib/format/text.ts'
-import { div, type Ratio, sign } from '../../lib/math/rational.ts'
+import { div, sign } from '../../lib/math/rational.ts'
 import { quoted } from '../../lib/refusal.ts'
 import { recordFromOf } from '../../store/past-readings.ts'
 import { DAY_MS } from '../../values/time.ts'
@@ -11,7 +11,7 @@ import { incidentName } from '../record/describe.ts'
 import { pastRecordText } from '../record/past-text.ts'
 import type { Reader } from '../record/reader.ts'
 import type { Budget } from '../slos/budget.ts'
-import { amountText, isSettled, shownLeast } from '../slos/budget-text.ts'
+import { amountText, hedgeOf, isSettled, unconfirmedText, uncountedText } from '../slos/budget-text.ts'
 import { excludedIn, excludedText } from '../slos/exclusions.ts'
 import { countedTimeText } from '../slos/hours/text.ts'
 import { caveatsText, coverageText } from '../slos/measured/text.ts'
@@ -29,7 +29,7 @@ import { namesText, unseenText } from './scope.ts'
 const monthsText = (months: readonly Budget[]): string =>
   listText(months.map(({ period }) => (period.name ?? '').replace(/ \d{4}$/, '')))
 
-/** Such as "missed in May, too close to call in June". Empty without any. */
+/** Such as "missed in May, off track in June". Empty without any. */
 export const badMonthsText = (months: readonly Budget[]): string =>
   [...Map.groupBy(months, resultOf)]
     .map(([each, all]) => `${uncapitalized(LABELS[each])} in ${monthsText(all)}`)
@@ -40,19 +40,15 @@ export function resultText({ budget, result, badMonths, decisions }: Standing): 
   const star = decisions.effect ? '*' : ''
   const months = badMonthsText(badMonths)
   if (months && budget.slo.window === 'month') return `${capitalized(months)}${star}`
-  const soFar = budget.period.to > budget.now && (result === 'met' || result === 'probably-met') ? ' so far' : ''
+  const soFar = budget.period.to > budget.now && result === 'met' ? ' so far' : ''
   return `${LABELS[result]}${soFar}${star}${months && `, but ${months}`}`
 }
 
-/** Such as "33%" or "at least 20%". A range stays a range. */
+/** Such as "33%", "about 33%" or "at least 20%". */
 export function usedText(budget: Budget): string {
   const { spent, allowed } = budget
-  if (['unmeasured', 'untracked'].includes(resultOf(budget))) return 'unknown'
-  const part = (amount: Ratio): string =>
-    sign(allowed) === 0 ? amountText(budget, amount) : aboutShare(div(amount, allowed))
-  if (isSettled(budget)) return part(spent.least)
-  const least = part(shownLeast(budget))
-  return spent.most ? `${least} to ${part(spent.most)}` : `at least ${least}`
+  if (sign(spent.seen) === 0 && !isSettled(budget)) return 'unknown'
+  return hedgeOf(budget) + (sign(allowed) === 0 ? amountText(budget, spent.seen) : aboutShare(div(spent.seen, allowed)))
 }
 
 export const reportName = ({ figures: { period } }: Report, { now }: Reader): string =>
@@ -77,13 +73,22 @@ export function headline(report: Report, reader: Reader): string {
 }
 
 /** A report that somebody has dismissed was no outage, unless a result turns on it. */
-function uncountedText({ standings }: Report, reader: Reader): string {
+function exclusionsText({ standings }: Report, reader: Reader): string {
   const names = standings.flatMap(({ budget, decisions }) =>
     excludedIn(budget)
       .filter(({ isLogged }) => isLogged || decisions.effect)
       .map((each) => incidentName(each, reader)),
   )
   return names.length > 0 ? `That leaves out ${excludedText([...new Set(names)])}.` : ''
+}
+
+/** Says which unconfirmed outages the budgets count, and which they don't. */
+function pendingText({ standings }: Report): string {
+  const budgets = standings.flatMap(({ budget }) => (budget.problem ? [] : budget))
+  const counted = unconfirmedText(budgets.flatMap(({ sized }) => sized))
+  const leftOut = uncountedText(...budgets)
+  const clauses = compact([counted && `count ${counted}`, leftOut && `leave out ${leftOut}`])
+  return clauses.length > 0 ? `The results ${clauses.join(', and ')}.` : ''
 }
 
 export function incidentsSummary(report: Report, reader: Reader): string {
@@ -98,9 +103,12 @@ export function incidentsSummary(report: Report, reader: Reader): string {
     weightedText(figures),
     hasBefore && `against ${countAndDowntimeText({ ...before, period: whole }, earlier)}`,
   ])
-  return compact([`${clauses.join(', ')}.`, overlapsText(report.overlaps, reader), uncountedText(report, reader)]).join(
-    ' ',
-  )
+  return compact([
+    `${clauses.join(', ')}.`,
+    overlapsText(report.overlaps, reader),
+    exclusionsText(report, reader),
+    pendingText(report),
+  ]).join(' ')
 }
 
 /** Those that the report doesn't lead with. */

@@ -57,7 +57,7 @@ export const reportAnswer = figuresAnswer.extend({
     balanceFields.extend({
       name: z.string(),
       target: z.number(),
-      /** It's false if the period or one of its months was missed, and null unless the result is certain. */
+      /** It's false if the period or one of its months was missed, and null if Nines can't tell. */
       met: z.boolean().nullable(),
       source: z.enum(['ledger', 'prometheus']),
       /** The numbers of its excluded incidents, if its result rests on a decision. */
@@ -149,7 +149,7 @@ function reportJson(report: Report, markdown: string): ReportJson {
           report.history,
         ),
       })),
-    weightedSeconds: figures.logged.weighted.most / 1000,
+    weightedSeconds: figures.logged.weighted / 1000,
     overdue: report.actions.overdue.length,
     postponed: report.actions.postponed.length,
     unreviewed: report.unreviewed.filter(isLogged).length,

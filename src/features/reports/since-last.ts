@@ -12,12 +12,12 @@ import { todayOf } from '../../values/day.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { NOT_REMEMBERED, sourceText } from '../documents/document.ts'
 import { answerButton } from '../documents/show.ts'
-import { isLoggable, logButton } from '../incidents/buttons.ts'
 import { incidentLine } from '../record/describe.ts'
 import { openReader } from '../record/reader.ts'
 import type { Turn } from '../record/receipt.ts'
-import { isFailing, isRunning } from '../record/size.ts'
+import { isRunning } from '../record/size.ts'
 import { sloName } from '../slos/options.ts'
+import { isLoggable, logButton } from '../slos/unconfirmed.ts'
 import { endSeen } from './figures.ts'
 import { loadInScope } from './listing.ts'
 import { dayOf, loadPostmortems, type Postmortem } from './postmortems.ts'
@@ -30,8 +30,7 @@ type SinceLast = Reply<z.infer<typeof sinceLastAnswer>>
 const daysText = (days: number): string => (days > 0 ? plural(days, 'day') : 'Less than a day')
 
 function leadText(last: Incident, days: number, now: Ms): string {
-  if (isRunning(last)) return 'An incident is still going on.'
-  if (isFailing(last, now)) return 'An incident may still be going on.'
+  if (isRunning(last, now)) return `An incident ${last.isLogged ? 'is still' : 'may still be'} going on.`
   return `${daysText(days)} since the last ${last.isLogged ? 'logged' : 'reported'} incident.`
 }
 
@@ -67,7 +66,8 @@ export const sinceLast = subcommand({
     const written = args.name === undefined ? await latestPostmortem(reader) : undefined
     const rows = await loadInScope(args, { from: 0, to: now }, reader, { mayBeEmpty: written !== undefined })
     const all = rows.filter(isCounted).map(({ incident }) => incident)
-    const last = all.findLast(isRunning) ?? all.sort((a, b) => endSeen(a, now) - endSeen(b, now)).at(-1)
+    const last =
+      all.findLast((each) => isRunning(each, now)) ?? all.sort((a, b) => endSeen(a, now) - endSeen(b, now)).at(-1)
     if (written && (!last || written.date > dayOf(endSeen(last, now), reader.clock.zone)))
       return sincePostmortem(written, last, reader)
     if (!last) {
@@ -78,7 +78,7 @@ export const sinceLast = subcommand({
     return {
       blocks: [
         text(bold(leadText(last, days, now)), withStop(` That's ${incidentLine(last, reader)}`)),
-        ...buttons([isLoggable(last, reader) && logButton(last, context)]),
+        ...buttons([isLoggable(last, reader) && logButton(last, reader)]),
       ],
       answer: { type: 'since-last-incident', days },
     }

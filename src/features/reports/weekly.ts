@@ -11,12 +11,11 @@ import type { Incident } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { countsOn } from '../record/counts-on.ts'
-import { figuresText, incidentName } from '../record/describe.ts'
+import { figuresText } from '../record/describe.ts'
 import { incidentsOn, type Reader } from '../record/reader.ts'
-import { type Budget, mayTouch, tryBudgets } from '../slos/budget.ts'
+import { mayTouch, tryBudgets } from '../slos/budget.ts'
 import { balanceSpans } from '../slos/budget-text.ts'
 import { type Lowered, leftOutText } from '../slos/exclusions.ts'
-import { estimateText } from '../slos/figures.ts'
 import { caveatsText } from '../slos/measured/text.ts'
 import { periodAt } from '../slos/objective.ts'
 import { outlookUnder } from '../slos/outlook.ts'
@@ -54,22 +53,16 @@ function exclusionText(lowered: Lowered): string {
   return leftOutText(lowered, `${lowered.budget.slo.name} ${effect === 'changed' ? 'would' : 'might'} be over budget`)
 }
 
-function unconfirmedText(budgets: readonly Budget[], reader: Reader): string {
-  const names = new Set(budgets.flatMap(({ unconfirmed }) => unconfirmed.map((each) => incidentName(each, reader))))
-  return names.size > 0 ? `That includes what's still unconfirmed: ${namesText([...names])}.` : ''
-}
-
 function budgetLine(lowered: Lowered, policies: Policies, ofWeek: readonly Incident[], reader: Reader): Text {
   const { budget } = lowered
   const own = ofWeek.filter((each) => countsOn(each, budget.slo, reader))
   const sentences = compact([
-    estimateText(budget),
     exclusionText(lowered),
     weekText(own, reader),
     outlookUnder(stricter(policies).minimum, budget, reader.clock).trim(),
     caveatsText(budget, reader.clock),
   ])
-  return spans(`${budget.slo.name}: `, ...balanceSpans(budget, { isBrief: true }), ` ${sentences.join(' ')}`)
+  return spans(`${budget.slo.name}: `, ...balanceSpans(budget), ` ${sentences.join(' ')}`)
 }
 
 function actionBlocks(actions: OpenActions): Block[] {
@@ -115,7 +108,6 @@ async function weeklyBlocks({ reader, slos }: Posting): Promise<Block[]> {
   return [
     text(bold('Error budgets this week')),
     list(lines),
-    ...compact([unconfirmedText(worstFirst, reader)]).map((line) => text(line)),
     ...weeklyPicture(lowered, { period: week, incidents: ofWeek.filter(({ counts }) => counts === 'yes') }, reader),
     ...(await postmortemBlocks(slos, reader)),
     ...actionBlocks(actions),

@@ -2,12 +2,28 @@
 
 import { bold, compact, type Span, spans } from '../../core/reply.ts'
 import { aboutBalance, aboutShare, aboutText, countText, plural, roughly } from '../../lib/format/numbers.ts'
-import { capitalized, listText, uncapitalized } from '../../lib/format/text.ts'
-import { abs, add, ceil, div, equal, floor, mul, type Ratio, ratio, sign, sub, ZERO } from '../../lib/math/rational.ts'
+import { capitalized, listText } from '../../lib/format/text.ts'
+import {
+  abs,
+  add,
+  ceil,
+  decimal,
+  div,
+  equal,
+  floor,
+  mul,
+  type Ratio,
+  ratio,
+  sign,
+  sub,
+  toPrecision,
+  ZERO,
+} from '../../lib/math/rational.ts'
 import type { Incident } from '../../store/record.ts'
 import { lacksLength, lacksShare } from '../record/size.ts'
 import { type Budget, isMet, leftAfter, newsAsOutages } from './budget.ts'
 import { limitText } from './hours/text.ts'
+import { asMeasured } from './ledger.ts'
 import { countsRequests, type Measured } from './measured/measure.ts'
 import { countsText, sourceText } from './measured/text.ts'
 
@@ -21,17 +37,27 @@ export function amountText(budget: Pick<Budget, 'traffic' | 'measured' | 'allowe
   return budget.traffic ? plural(ceil(mul(abs(seconds), budget.traffic)), 'event') : aboutText(seconds)
 }
 
+type Unit = Parameters<typeof amountText>[0]
+
+/** Seconds of budget, to two digits of the SLO's own unit. A share has no more anyway. */
+function inTwoDigits(budget: Unit, seconds: Ratio): Ratio {
+  const { traffic } = budget
+  if (goesByShare(budget)) return seconds
+  return traffic ? div(decimal(toPrecision(mul(seconds, traffic), 2)), traffic) : roughly(seconds)
+}
+
 /** Like `amountText`, for what an unconfirmed outage costs. Such as "about 47 minutes". */
-export const roughAmountText = (budget: Parameters<typeof amountText>[0], seconds: Ratio): string =>
-  `about ${amountText(budget, budget.traffic || goesByShare(budget) ? seconds : roughly(seconds))}`
+export const roughAmountText = (budget: Unit, seconds: Ratio): string =>
+  `about ${amountText(budget, inTwoDigits(budget, seconds))}`
 
 /** Whether this figure counts unconfirmed outages. */
 const isRough = (budget: Budget, spent: Ratio): boolean => !equal(spent, budget.spent.logged)
 
 /** Such a figure gets two digits, unless those would turn its result. */
-function asShown(budget: Budget, spent: Ratio, isRounded = isRough(budget, spent)): Ratio {
-  if (!isRounded || budget.traffic || budget.measured) return spent
-  return sign(leftAfter(budget, roughly(spent))) === sign(leftAfter(budget, spent)) ? roughly(spent) : spent
+export function asShown(budget: Budget, spent: Ratio, isRounded = isRough(budget, spent)): Ratio {
+  if (!isRounded) return spent
+  const rough = inTwoDigits(budget, spent)
+  return sign(leftAfter(budget, rough)) === sign(leftAfter(budget, spent)) ? rough : spent
 }
 
 /** What was spent, what's allowed and the gap, rounded so that they add up. A part of an event can't fail. */
@@ -45,31 +71,38 @@ export function balanceParts({ allowed, traffic }: Budget, spent: Ratio): Return
   }
 }
 
-/** Such as "29 minutes left" or "Over budget by 4 minutes". */
-export function leftText(budget: Budget, spent: Ratio, isRounded?: boolean): string {
-  const shown = balanceParts(budget, asShown(budget, spent, isRounded)).gap
-  const gap = shown === balanceParts(budget, spent).gap ? shown : `about ${shown}`
-  const side = sign(leftAfter(budget, spent))
-  if (side === 0) return 'No budget left'
-  if (goesByShare(budget)) {
-    const left = leftAfter(budget, spent)
-    return side > 0
-      ? `${capitalized(amountText(budget, left))} left`
-      : `Over budget by ${aboutShare(div(abs(left), budget.allowed))}`
-  }
-  return side > 0 ? `${capitalized(gap)} left` : `Over budget by ${gap}`
+/**
+ * Such as "29 minutes left" or "Over budget by 4 minutes".
+ * @param mayBeMore whether the figure leaves out an outage
+ */
+export function leftText(
+  budget: Budget,
+  spent: Ratio,
+  { mayBeMore = false, isRounded = isRough(budget, spent) } = {},
+): string {
+  const left = leftAfter(budget, spent)
+  if (sign(left) === 0) return 'No budget left'
+  const isShare = goesByShare(budget)
+  const gap = isShare
+    ? aboutShare(div(abs(left), budget.allowed))
+    : balanceParts(budget, asShown(budget, spent, isRounded)).gap
+  const about = isShare || gap === balanceParts(budget, spent).gap ? '' : 'about '
+  if (sign(left) < 0) return `Over budget by ${mayBeMore ? 'at least ' : about}${gap}`
+  return capitalized(`${mayBeMore ? 'at most ' : about}${gap}${isShare ? ' of the budget' : ''} left`)
 }
 
 /** Whether an SLO that counts events has an incident without a count, whose events come from the usual traffic. */
-export const hasEstimatedEvents = ({ traffic, incidents }: Budget): boolean =>
+export const hasEstimatedEvents = ({ traffic, incidents, sized }: Budget): boolean =>
   traffic !== undefined &&
-  incidents.some(({ counts, failed, counted }) => counts === 'yes' && (failed === null || counted))
+  [...incidents.filter(({ isLogged }) => isLogged), ...sized].some(
+    ({ counts, failed, counted }) => counts === 'yes' && (failed === null || counted),
+  )
 
 /** Such as "47 spent, 43 allowed". */
 export function spentText(budget: Budget, spent: Ratio): string {
   if (budget.measured && goesByShare(budget)) return countsText(budget.measured, budget.measured)
   const parts = balanceParts(budget, asShown(budget, spent))
-  const hedge = hasEstimatedEvents(budget) ? 'an estimated ' : isRough(budget, spent) ? 'about ' : ''
+  const hedge = isRough(budget, spent) ? 'about ' : hasEstimatedEvents(budget) ? 'an estimated ' : ''
   const amount = sign(spent) === 0 ? 'nothing' : hedge + parts.spent
   return `${amount} spent, ${parts.allowed} allowed`
 }
@@ -87,32 +120,37 @@ function numbersText(outages: readonly Incident[], one: string): string {
   return all.length > MOST_NAMED ? plural(all.length, one) : listText(all.map((number) => `#${number}`))
 }
 
-interface Wording {
-  /** Its reply says elsewhere which outages are unconfirmed. */
-  readonly isBrief?: boolean
-}
-
 /** Such as "the unconfirmed #3 and #4". Empty if there are none. */
 export function unconfirmedText(outages: readonly Incident[]): string {
   const named = numbersText(outages, 'unconfirmed outage')
-  return named && outages.length <= MOST_NAMED ? `the unconfirmed ${named}` : named
+  return named.startsWith('#') ? `the unconfirmed ${named}` : named
 }
 
-/** Says why, if one outage is left out for want of a figure. */
-function lackText([only, ...others]: readonly Incident[]): string {
-  if (!only || others.length > 0) return ''
+/** Says why, if one outage is left out. */
+function lackText(outages: readonly Incident[], budgets: readonly Budget[]): string {
+  const [only] = outages
+  if (!only || outages.some(({ id }) => id !== only.id)) return ''
+  if (only.toldBy === 'guest') return " (a guest's report)"
+  if (only.slo === null && only.service === null) return ' (SLO unknown)'
   if (lacksLength(only)) return ' (length unknown)'
-  return lacksShare(only) ? ' (impact unknown)' : ''
+  if (lacksShare(only)) return ' (impact unknown)'
+  return budgets.some(({ slo, measured }) => measured && slo.id === only.slo) ? " (Prometheus doesn't show it)" : ''
 }
 
-/** What a budget's figure doesn't count, such as "the unconfirmed #3 (impact unknown)". Empty if it counts all. */
-export function uncountedText(budget: Budget): string {
-  const outages = budget.unconfirmed.filter((each) => !budget.sized.includes(each))
-  const news = numbersText(newsAsOutages(budget), 'incident')
-  const unseen = numbersText(budget.unseen, 'logged incident')
+export const uncountedIn = ({ unconfirmed, sized }: Budget): Incident[] =>
+  unconfirmed.filter((each) => !sized.includes(each))
+
+/** What these budgets' figures don't count, such as "the unconfirmed #3 (impact unknown)". Empty if they count all. */
+export function uncountedText(...budgets: readonly Budget[]): string {
+  const outages = budgets.flatMap((budget) => uncountedIn(budget).map((each) => asMeasured(each, budget)))
+  const news = numbersText(budgets.flatMap(newsAsOutages), 'incident')
+  const unseen = numbersText(
+    budgets.flatMap((budget) => budget.unseen),
+    'logged incident',
+  )
   return listText(
     compact([
-      outages.length > 0 && unconfirmedText(outages) + lackText(outages),
+      unconfirmedText(outages) + lackText(outages, budgets),
       news && `an unconfirmed report that ${news} cost more`,
       unseen && `${unseen}, which Prometheus doesn't show`,
     ]),
@@ -131,10 +169,16 @@ function lapsedText({ lapsed }: Budget): string {
 /** Whether the budget's figure counts all that may have been spent. */
 export const isSettled = ({ spent: { seen, feared } }: Budget): boolean => feared !== undefined && equal(seen, feared)
 
+/** The word before what a budget has spent: "at least " if that leaves out an outage, and "about " if it counts an unconfirmed one. */
+export function hedgeOf(budget: Budget): string {
+  if (!isSettled(budget)) return 'at least '
+  return isRough(budget, budget.spent.seen) ? 'about ' : ''
+}
+
 /** Says which unconfirmed outages a figure counts, and which it doesn't. */
-function pendingSentences(budget: Budget, { isBrief = false }: Wording): string[] {
-  const counted = !isBrief && !budget.measured && unconfirmedText(budget.sized)
-  const leftOut = !(budget.measured && isSettled(budget)) && uncountedText(budget)
+export function pendingSentences(budget: Budget): string[] {
+  const counted = unconfirmedText(budget.sized)
+  const leftOut = uncountedText(budget)
   const outcome = isMet(budget) === undefined ? ", so I can't tell whether the budget holds" : ''
   return compact([
     counted && `That counts ${counted}.`,
@@ -144,7 +188,7 @@ function pendingSentences(budget: Budget, { isBrief = false }: Wording): string[
 }
 
 /** Says what a measured balance has beyond the counters, with a space before it. */
-function estimateText(budget: Budget, { bad, secondsEach, imagined }: Measured): string {
+function addedText(budget: Budget, { bad, secondsEach, imagined }: Measured): string {
   const supposed = imagined?.seconds ?? ZERO
   const inGaps = sub(budget.spent.seen, add(mul(ratio(bad), secondsEach), supposed))
   return compact([
@@ -154,17 +198,14 @@ function estimateText(budget: Budget, { bad, secondsEach, imagined }: Measured):
 }
 
 /** Such as "**Over budget by 4 minutes**: 47 spent, 43 allowed (99.9% over 30 days)." */
-export function balanceSpans(budget: Budget, wording: Wording = {}): readonly Span[] {
+export function balanceSpans(budget: Budget): readonly Span[] {
   if (budget.problem) return spans(bold("I can't tell what's left"), `. ${budget.problem}`)
-  const source = budget.measured && ` ${sourceText(budget.measured)}${estimateText(budget, budget.measured)}`
+  const source = budget.measured && ` ${sourceText(budget.measured)}${addedText(budget, budget.measured)}`
   const { seen } = budget.spent
-  const left = leftText(budget, seen)
-  const isOver = sign(leftAfter(budget, seen)) <= 0
-  const bounded = isOver ? left.replace(/ by (?:about )?/, ' by at least ') : `At most ${uncapitalized(left)}`
   return spans(
-    bold(isSettled(budget) ? left : bounded),
+    bold(leftText(budget, seen, { mayBeMore: !isSettled(budget) })),
     `: ${spentText(budget, seen)} (${objectiveText(budget)}).`,
     source,
-    ...pendingSentences(budget, wording).map((sentence) => ` ${sentence}`),
+    ...pendingSentences(budget).map((sentence) => ` ${sentence}`),
   )
 }

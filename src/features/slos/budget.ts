@@ -12,10 +12,19 @@ import { asOutage } from '../record/bad-news.ts'
 import { countsOn } from '../record/counts-on.ts'
 import { badNewsFor, incidentsOn, type Reader } from '../record/reader.ts'
 import { hasSize, isExact, isRunning, lacksLength, mayOverlap, type Sized, sizeOf, startOf } from '../record/size.ts'
-import { type Account, asMeasured, costsOf, type Ledger, type Spent, spentBy, touches } from './ledger.ts'
+import {
+  type Account,
+  asMeasured,
+  costsOf,
+  type Ledger,
+  type Spent,
+  spentBy,
+  spentByCostliest,
+  touches,
+} from './ledger.ts'
 import { type Measured, measure } from './measured/measure.ts'
 import { BRIEF_WAIT_MS, loadSeries, type Problem, type Series } from './measured/series.ts'
-import { findUnseen, measuredSpent } from './measured/spent.ts'
+import { isAccountedFor, measuredSpent } from './measured/spent.ts'
 import { objectiveUntil, periodAt, periodTraffic, savedAt, targetAsRatio, withSchedule } from './objective.ts'
 
 /** What a budget is worked out from. */
@@ -41,7 +50,7 @@ export interface Budget extends Basis, Ledger {
   readonly spent: Spent
   /** The counted incidents that aren't logged. */
   readonly unconfirmed: readonly Incident[]
-  /** Those of them that `spent.seen` has. */
+  /** Those of them that `spent.seen` has. On a connected SLO, that takes a burn or a gap. */
   readonly sized: readonly Incident[]
   /** A model's older findings without an SLO, which are only mentioned. */
   readonly lapsed: readonly Incident[]
@@ -89,8 +98,9 @@ export const newsAsOutages = ({ incidents, badNews }: Pick<Basis, 'incidents' | 
 function findSized({ incidents, slo }: Basis, unconfirmed: readonly Incident[], ledger: Ledger): Incident[] {
   const logged = incidents.filter(({ isLogged, counts }) => isLogged && counts === 'yes')
   const isOnIt = (each: Incident): boolean => slo.id === '' || !(isOnAnySlo(each) || each.mayBeOn?.includes(slo.id))
-  const own = unconfirmed.filter((each) => isOnIt(each) && each.toldBy !== 'guest' && hasSize(each))
-  return own.filter((each, at) => !mayRepeat(each, [...logged, ...own.slice(0, at)], ledger))
+  const own = unconfirmed.filter((each) => isOnIt(each) && each.toldBy !== 'guest' && hasSize(asMeasured(each, ledger)))
+  // The counters have each error once, however many people report it.
+  return ledger.measured ? own : own.filter((each, at) => !mayRepeat(each, [...logged, ...own.slice(0, at)], ledger))
 }
 
 /** Whether an outage has no length that could bound its cost. A count of failed events does as well. */
@@ -100,19 +110,13 @@ export const isUnbounded = (outage: Incident, { traffic, period }: Ledger, now: 
 /** What all of a budget's outages spend, each by the costlier of its own figures and its bad news. */
 export function fearedIn(basis: Pick<Basis, 'incidents' | 'badNews' | 'now'>, ledger: Ledger): Ratio | undefined {
   const { now } = basis
-  const counted = basis.incidents.filter(({ counts }) => counts === 'yes')
-  const news = newsAsOutages(basis)
-  if ([...counted, ...news].some((each) => isUnbounded(each, ledger, now))) return undefined
-  let accounts = new Map(counted.map((each) => [each.id, accountOf(each, now)]))
-  let feared = spentBy([...accounts.values()], ledger)
-  for (const outage of news) {
-    const updated = new Map(accounts).set(outage.id, accountOf(outage, now))
-    const spent = spentBy([...updated.values()], ledger)
-    if (compare(spent, feared) <= 0) continue
-    accounts = updated
-    feared = spent
-  }
-  return feared
+  const outages = [...basis.incidents.filter(({ counts }) => counts === 'yes'), ...newsAsOutages(basis)]
+  if (outages.some((each) => isUnbounded(each, ledger, now))) return undefined
+  const versions = [...Map.groupBy(outages, ({ id }) => id).values()]
+  return spentByCostliest(
+    versions.map((all) => all.map((each) => accountOf(each, now))),
+    ledger,
+  )
 }
 
 function spentIn(budget: Omit<Budget, 'spent'>): Spent {
@@ -142,7 +146,11 @@ function withMeasurement(budget: Budget, series: Series | Problem): Budget {
   if ('problem' in measured) return { ...budget, problem: measured.problem }
   const { whole } = measured
   const known = { ...budget, measured, whole, allowed: budgetOf(targetAsRatio(target), whole) }
-  return { ...known, spent: measuredSpent(known), unseen: findUnseen(known) }
+  const sized = findSized(known, known.unconfirmed, known).filter((each) => isAccountedFor(each, known))
+  const unseen = known.incidents.filter(
+    (each) => each.isLogged && each.counts === 'yes' && !isAccountedFor(each, known),
+  )
+  return { ...known, sized, unseen, spent: measuredSpent(known, sized) }
 }
 
 /** The period gets the hours, the target and the traffic that the SLO had then. Incidents outside it are left out. Pure. */

@@ -52,6 +52,7 @@ import { dependsText, settleButtons } from './unconfirmed.ts'
 import { decide, leavesEnough, loadStandings, onlyHereText, type Standing, type Verdict } from './verdict.ts'
 
 const EXAMPLE = '/slo deploy'
+const MOST_BUTTONS = 3
 
 const HOLD_TEXTS: Readonly<Record<Exclude<Hold['reason'], 'unsettled'>, string>> = {
   unread: "there are messages that I couldn't read",
@@ -91,7 +92,7 @@ function groundText(verdict: Verdict, reader: Reader): string {
       return `Nobody has ended the ${what} on ${name} (#${number}) for over a day, so it may still be down.`
     }
     case 'unsure':
-      return ground.outage ? dependsText(ground.outage, budget, policy.minimum, reader) : ''
+      return dependsText(ground.outage, budget, policy.minimum, reader)
     case 'override': {
       const { person, reason, until } = ground.override
       const isNamed = mayRead(reader.viewer, budget.slo) && person !== ''
@@ -126,7 +127,7 @@ const LEADS = {
 /** A verdict that depends on one outage names it. */
 function leadText(question: keyof typeof LEADS, answer: Verdict['answer'], verdicts: readonly Verdict[]): string {
   const open = verdicts.filter((each) => each.answer === 'depends')
-  const numbers = new Set(open.map(({ ground }) => (ground.kind === 'unsure' ? ground.outage?.number : undefined)))
+  const numbers = new Set(open.map(({ ground }) => (ground.kind === 'unsure' ? ground.outage.number : undefined)))
   const [only] = numbers
   return answer === 'depends' && only && numbers.size === 1 ? `That depends on #${only}.` : LEADS[question][answer]
 }
@@ -158,7 +159,7 @@ function groundButtons({ ground, budget }: Verdict, turn: Turn): Maybe<Button>[]
     const end = sloCall('log-form', { incident: `id:${ground.incident.id}`, ends: 'yes' })
     return mayEnd(budget, turn) ? [turn.context.button("It's over", end)] : []
   }
-  return ground.kind === 'unsure' && ground.outage ? settleButtons(ground.outage, budget, turn) : []
+  return ground.kind === 'unsure' ? settleButtons(ground.outage, budget, turn) : []
 }
 
 /** Work that really is still going on can't be ended, and an outage may take longer to settle than a fix can wait. */
@@ -225,7 +226,11 @@ async function verdictReply(question: keyof typeof LEADS, name: string | undefin
   // A conversation only shows the first block and the parts, and an answer may turn on these two.
   const turnsOnPolicy = verdicts.some(({ ground }) => ground.kind === 'words')
   const reply = {
-    blocks: [...body, ...(policy && !turnsOnPolicy ? [text(policy)] : []), ...buttons(row)],
+    blocks: [
+      ...body,
+      ...(policy && !turnsOnPolicy ? [text(policy)] : []),
+      ...buttons(compact(row).slice(0, MOST_BUTTONS)),
+    ],
     answer: Object.assign(json, { verdict: answer }),
   }
   return withParts<Reply>(

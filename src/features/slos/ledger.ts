@@ -39,11 +39,11 @@ export interface Counters {
   readonly gaps: readonly TimeSpan[]
   /** What one failed request spends, or one second of a gauge's downtime. */
   readonly secondsEach: Ratio
-  /** The vague incidents that a burn or a gap has given times, by their ids. */
+  /** The unconfirmed outages that a burn or a gap has given times, by their ids. */
   readonly matched: ReadonlyMap<string, Incident>
 }
 
-/** The incident with the times that Prometheus shows for it, if its own are vague. */
+/** The incident with the times that Prometheus shows for it, unless a person has stated its own. */
 export const asMeasured = (incident: Incident, { measured }: Pick<Ledger, 'measured'>): Incident =>
   measured?.matched.get(incident.id) ?? incident
 
@@ -171,6 +171,26 @@ export function spentBy(accounts: readonly Account[], ledger: Ledger): Ratio {
   )
   if (!traffic) return byTime
   return add(byTime, div(sum(accounts.map((each) => failedIn(each, period))), traffic))
+}
+
+/**
+ * What some outages spend together, each by the version that costs most.
+ * @param outages each with its own figures first, and then its bad news
+ */
+export function spentByCostliest(outages: readonly (readonly Account[])[], ledger: Ledger): Ratio {
+  const counted = outages.filter(({ length }) => length > 0)
+  let accounts = counted.map(([own]) => own as Account)
+  let total = spentBy(accounts, ledger)
+  for (const [at, versions] of counted.entries()) {
+    for (const version of versions.slice(1)) {
+      const updated = accounts.with(at, version)
+      const spent = spentBy(updated, ledger)
+      if (compare(spent, total) <= 0) continue
+      accounts = updated
+      total = spent
+    }
+  }
+  return total
 }
 
 /** What each account adds to those before it, so that the costs add up to their total. Each is worked out when it's asked for. */

@@ -54,9 +54,11 @@ function lastStartOf({ phases }: Figures): Ms {
   return afterGap.at(-1)?.start ?? 0
 }
 
-/** When people last saw it fail. A logged incident fails until somebody ends it. */
-const lastSignOf = ({ phases, isLogged }: Incident): Ms =>
-  Math.max(0, ...phases.map((phase) => (phase.kind === 'untimed' ? 0 : isLogged ? endOf(phase) : phase.end)))
+/** When people last saw it fail. Infinity while it's running. */
+const lastSignOf = (outage: Incident, now: Ms): Ms =>
+  isRunning(outage, now)
+    ? Infinity
+    : Math.max(0, ...outage.phases.map((phase) => (phase.kind === 'timed' ? phase.end : 0)))
 
 /** Until when an incident's trouble is covered. */
 const coveredUntil = (own: readonly Known[]): Ms =>
@@ -90,7 +92,7 @@ export function hasNewTrouble(budget: Budget, { known, since }: Override): boole
   return versionsIn(budget).some((outage) => {
     const own = byIncident.get(outage.id) ?? []
     const until = coveredUntil(own)
-    if (lastStartOf(outage) > since || lastSignOf(outage) > until + LEEWAY_MS) return true
+    if (lastStartOf(outage) > since || lastSignOf(outage, budget.now) > until + LEEWAY_MS) return true
     if (budget.traffic && !hasKnownCount(outage.failed, own)) return true
     const all = fullSizeOf(outage, budget.now)
     const now = knownOf(outage.id, all, outage.failed)

@@ -23,7 +23,6 @@ import { loadDecided } from './decided.ts'
 import { nameWithService } from './definition.ts'
 import {
   comparedText,
-  estimateText,
   FIGURES,
   type Figure,
   figureText,
@@ -91,11 +90,12 @@ const sentences = (...all: readonly (string | false | undefined)[]): string => c
 function standingSpans({ budget, other }: Shown, figure: Figure | undefined, { clock }: Turn): Text {
   if (isUntracked(budget)) return spans(untrackedText(budget, clock))
   if (budget.problem) return balanceSpans(budget)
-  const running = budget.incidents.find((each) => each.counts === 'yes' && isRunning(asMeasured(each, budget)))
+  const running = budget.incidents.find(
+    (each) => each.counts === 'yes' && isRunning(asMeasured(each, budget), budget.now),
+  )
   const rest = sentences(
-    estimateText(budget),
     figure !== 'uptime' && hasBegun(budget) && `${uptimeSentence(budget)}.`,
-    running && `#${running.number} is still going on.`,
+    running && `#${running.number} ${running.isLogged ? 'is still' : 'may still be'} going on.`,
   )
   const compared = other && comparedText(budget, other, clock)
   return spans(

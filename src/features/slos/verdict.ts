@@ -6,7 +6,7 @@ import type { Hold, Incident, Override } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { countsAtHome, countsOn } from '../record/counts-on.ts'
 import type { Reader } from '../record/reader.ts'
-import { isRunning } from '../record/size.ts'
+import { isRunning, mayOverlap } from '../record/size.ts'
 import {
   accountOf,
   type Budget,
@@ -16,7 +16,8 @@ import {
   staysInMaintenance,
   tryBudgets,
 } from './budget.ts'
-import { asMeasured, spentBy } from './ledger.ts'
+import { asMeasured, spentBy, spentByTime } from './ledger.ts'
+import { fearedSpells } from './measured/spent.ts'
 import { type Trouble, troubleOf } from './measured/trouble.ts'
 import { hasNewTrouble } from './override-cover.ts'
 import { loadOverrides } from './overrides-in-force.ts'
@@ -51,7 +52,7 @@ export type Ground =
   /** Planned work or an excluded outage has been left running for a day. */
   | { readonly kind: 'unended'; readonly incident: Incident }
   /** Counting the unconfirmed outages would close the gate, and this one most of all. */
-  | { readonly kind: 'unsure'; readonly outage: Incident | undefined }
+  | { readonly kind: 'unsure'; readonly outage: Incident }
   | { readonly kind: 'override'; readonly override: Override }
   /** Enough is left for the budget, but only people can say what the words of a policy allow. */
   | { readonly kind: 'words' }
@@ -86,19 +87,41 @@ export function leavesEnough(budget: Budget, spent: Ratio | undefined, minimum: 
 /** An outage holds deploys outside the service hours too, but not while it has stayed in one maintenance window. */
 function isFailingNow(incident: Incident, budget: Budget): boolean {
   const { now } = budget
-  if (incident.counts !== 'yes' || !isRunning(asMeasured(incident, budget), now)) return false
+  if (incident.counts !== 'yes' || !isRunning(incident, now)) return false
   return !staysInMaintenance(incident, budget.period, now)
 }
 
-/** The unconfirmed outage that weighs most: a running one, one without a length, or else the costliest. */
-function findWeightiest(doubted: readonly Incident[], budget: Budget): Incident | undefined {
-  const { period, traffic, now } = budget
-  const costOf = (each: Incident): Ratio => spentBy([accountOf(each, now)], { period, traffic })
-  return (
-    doubted.findLast((each) => isFailingNow(each, budget)) ??
-    doubted.findLast((each) => isUnbounded(each, budget, now)) ??
-    doubted.toSorted((a, b) => compare(costOf(a), costOf(b))).at(-1)
+/** What an outage or a piece of bad news would add to the logged incidents. */
+function addedBy(outage: Incident, budget: Budget): Ratio {
+  const { incidents, measured, period, now } = budget
+  if (measured) {
+    const incident = incidents.find(({ id }) => id === outage.id) ?? outage
+    const version = outage === incident ? asMeasured(incident, budget) : outage
+    return spentByTime(fearedSpells(version, incident, { ...budget, measured }), period)
+  }
+  const costOf = (some: readonly Incident[]): Ratio =>
+    spentBy(
+      some.map((each) => accountOf(each, now)),
+      budget,
+    )
+  const near = incidents.filter(
+    (each) => each.isLogged && each.counts === 'yes' && (each.id === outage.id || mayOverlap(each, outage)),
   )
+  return sub(costOf([...near.filter(({ id }) => id !== outage.id), outage]), costOf(near))
+}
+
+/** The outage that a verdict depends on: a running one, one without a length, or else the costliest. Undefined if it's a yes with all. */
+function findDeciding(budget: Budget, minimum: number | null): Incident | undefined {
+  const { unconfirmed, spent, now } = budget
+  const news = newsAsOutages(budget)
+  const running =
+    news.findLast((each) => isFailingNow(each, budget)) ??
+    unconfirmed.findLast((each) => isFailingNow(asMeasured(each, budget), budget))
+  if (running || leavesEnough(budget, spent.feared, minimum)) return running
+  const doubted = [...budget.unseen, ...unconfirmed, ...news]
+  if (!spent.feared) return doubted.findLast((each) => isUnbounded(each, budget, now))
+  const weighed = doubted.map((outage) => ({ outage, cost: addedBy(outage, budget) }))
+  return weighed.sort((a, b) => compare(a.cost, b.cost)).at(-1)?.outage
 }
 
 function groundOf(standing: Standing): Ground {
@@ -117,9 +140,8 @@ function groundOf(standing: Standing): Ground {
   if (trouble) return trouble
   if (hold) return { kind: 'held', hold }
   if (unended) return { kind: 'unended', incident: unended.incident }
-  const doubted = [...budget.unseen, ...budget.unconfirmed, ...newsAsOutages(budget)]
-  if (doubted.some((each) => isFailingNow(each, budget)) || !leavesEnough(budget, budget.spent.feared, minimum))
-    return { kind: 'unsure', outage: findWeightiest(doubted, budget) }
+  const outage = findDeciding(budget, minimum)
+  if (outage) return { kind: 'unsure', outage }
   return onlyInWords(standing).length > 0 ? { kind: 'words' } : { kind: 'enough' }
 }
 

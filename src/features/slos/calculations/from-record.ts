@@ -27,7 +27,7 @@ import { canUseRecord } from '../../budgets/from-record.ts'
 import { openReader } from '../../record/reader.ts'
 import { startOf } from '../../record/size.ts'
 import { accountOf, type Budget, isUntracked, loadBudget } from '../budget.ts'
-import { isSettled, spentText } from '../budget-text.ts'
+import { isSettled, pendingSentences, spentText, uncountedText } from '../budget-text.ts'
 import { usualSlos } from '../choose.ts'
 import { hasBegun, uptimeText, youngRecordText } from '../figures.ts'
 import { downtime } from '../ledger.ts'
@@ -43,31 +43,30 @@ export interface SavedSlos {
 
 interface Source {
   readonly budget: Budget
-  /** With whatever is unconfirmed at its worst. */
   readonly spent: Ratio
   /** Says whose record that is, and what is unsure about it. */
   readonly text: string
 }
 
-/** Throws a Refusal if the record says nothing of the period, or has an outage that may have cost anything. */
+/** Throws a Refusal if the record says nothing of the period. */
 async function loadSource(slo: SloRow, period: string | undefined, context: Context): Promise<Source> {
   const turn = await openReader(context)
   const budget = await loadBudget(turn, slo, await periodFor(slo, period, turn))
   const when = budget.period.text
   if (!hasBegun(budget) || isUntracked(budget)) throw new Refusal('no-data', `I have no record of ${slo.name} ${when}.`)
-  const { most: spent } = budget.spent
-  if (!spent)
-    throw new Refusal(
-      'unknown-size',
-      `I can't work that out, because ${slo.name} has an unconfirmed outage whose size I don't know.`,
-      `/slo ${slo.name}`,
-    )
+  const spent = budget.spent.seen
   const text = compact([
     `That's from ${possessive(slo.name)} record ${when}${budget.period.to > budget.now ? ' so far' : ''}, with ${spentText(budget, spent)}.`,
-    !isSettled(budget) && "I took what's unconfirmed at its worst.",
+    ...pendingSentences(budget),
     youngRecordText(budget, turn.clock),
   ]).join(' ')
   return { budget, spent, text }
+}
+
+/** Throws a Refusal if the budget's figure leaves out an outage that may change it. */
+function checkSettled(budget: Budget): void {
+  if (!isSettled(budget))
+    throw new Refusal('unknown-size', `That depends on ${uncountedText(budget)}.`, `/slo ${budget.slo.name}`)
 }
 
 /** A burn rate, or repeated outages, would otherwise start from a full budget. */
@@ -86,8 +85,7 @@ async function withBalance(call: Call, slo: SloRow, context: Context): Promise<F
 /** Rounding down keeps a missed tier missed. A credit is owed or not, so it needs a figure that is settled. */
 async function withAvailability(call: Call, slo: SloRow, asked: string | undefined, context: Context): Promise<Filled> {
   const { budget, spent, text } = await loadSource(slo, call.raw.month ?? asked ?? 'this month', context)
-  if (!isSettled(budget))
-    throw new Refusal('unknown-size', `That depends on what's unconfirmed on ${slo.name}.`, `/slo ${slo.name}`)
+  checkSettled(budget)
   const { period, whole, now } = budget
   const percent = ratio(floor(mul(most(ZERO, sub(ONE, div(spent, whole))), ratio(10n ** 10n))), 10n ** 8n)
   const values = {
@@ -105,7 +103,7 @@ async function withFailures(call: Call, slo: SloRow, asked: string | undefined, 
   const { period, now } = budget
   const logged = budget.incidents.filter(({ isLogged, counts }) => isLogged && counts === 'yes')
   const down = downtime(
-    logged.flatMap((each) => accountOf(each, 'seen', now).spells),
+    logged.flatMap((each) => accountOf(each, now).spells),
     period,
   )
   if (down === 0)
@@ -152,6 +150,7 @@ export async function calculationOn(
 /** What an SLO stands for as a part of a system: its uptime in a period, or else its target. */
 export async function availabilityOfPart(slo: SloRow, period: string | undefined, context: Context): Promise<string> {
   if (period === undefined) return `${slo.target}%`
-  const { budget, spent } = await loadSource(slo, period, context)
-  return uptimeText({ ...budget, spent: { ...budget.spent, least: spent } })
+  const { budget } = await loadSource(slo, period, context)
+  checkSettled(budget)
+  return uptimeText(budget)
 }

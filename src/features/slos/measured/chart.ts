@@ -49,11 +49,11 @@ export function measuredChart(budget: Budget, measured: Measured, windowSpan: Ms
   const { slo, period, incidents, now } = budget
   const isShare = goesByShare(budget)
   const full = isShare ? 100 : toNumber(budget.allowed) / 60
-  const counted = incidents.filter(({ counts }) => counts === 'yes')
+  const counted = [...incidents.filter(({ isLogged, counts }) => isLogged && counts === 'yes'), ...budget.sized]
   const estimated = estimatedDrops(
     budget,
     measured,
-    counted.flatMap((each) => sizeOf(asMeasured(each, budget), 'seen', now)),
+    counted.flatMap((each) => sizeOf(asMeasured(each, budget), now)),
   )
   const from = Math.max(period.from, Math.min(measured.steps[0]?.from ?? period.from, ...estimated.map(({ at }) => at)))
   const span = Math.max(1, period.from + windowSpan - from)
@@ -69,7 +69,7 @@ export function measuredChart(budget: Budget, measured: Measured, windowSpan: Ms
       const label = isLabelled ? `${dateText(at, zone)} −${roundMinutes(drop)}${isShare ? '%' : ' min'}` : ''
       return { at: Math.max(0, Math.min(1, (at - from) / span)), value, label }
     })
-  const course = `full to ${uncapitalized(leftText(budget, budget.spent.least))}`
+  const course = `full to ${uncapitalized(leftText(budget, budget.spent.seen))}`
   const unit = isShare ? '% left' : 'minutes left'
   return budgetLine({ name: slo.name, from, span, zone, unit, full, steps, course })
 }

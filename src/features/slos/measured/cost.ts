@@ -10,14 +10,15 @@ import type { TimeSpan } from '../../../values/types.ts'
 import { countsDuring } from '../../prometheus/counts.ts'
 import { countedSpan, SCRAPE_MS } from '../../prometheus/gaps.ts'
 import { overlapOf, sumOf } from '../../prometheus/steps.ts'
-import { lengthOf, type Spell, sizeOf, widestOf } from '../../record/size.ts'
+import { lengthOf, type Spell, sizeOf, spellOf } from '../../record/size.ts'
 import type { Budget } from '../budget.ts'
 import { asMeasured, partsIn, spentInGaps } from '../ledger.ts'
+import { spanAround } from './match.ts'
 import type { Measured } from './measure.ts'
 import { countsText } from './text.ts'
 
 const timedSpells = (incidents: readonly Incident[], now: Ms): Spell[] =>
-  incidents.flatMap((each) => sizeOf(each, 'seen', now)).filter(({ isTimed }) => isTimed)
+  incidents.flatMap((each) => sizeOf(each, now)).filter(({ isTimed }) => isTimed)
 
 /** A burn up to this long belongs to any outage that overlaps it. */
 const SHORT_BURN_MS = 4 * HOUR_MS
@@ -73,15 +74,17 @@ export type Sight =
 
 export function sightOf(incidents: readonly Incident[], measured: Measured, now: Ms): Sight {
   const { steps, gaps, burns, allowedRate } = measured
-  const widest = incidents.flatMap(({ phases }) => phases.map(widestOf))
-  if (widest.some(({ isTimed }) => !isTimed)) return { kind: 'untimed' }
-  if (partsIn(widest, gaps).length > 0) return { kind: 'gap' }
+  const around = incidents.flatMap((each) =>
+    each.phases.map((phase) => ({ ...spellOf(phase), ...(phase.kind === 'timed' && spanAround(phase, each, now)) })),
+  )
+  if (around.some(({ isTimed }) => !isTimed)) return { kind: 'untimed' }
+  if (partsIn(around, gaps).length > 0) return { kind: 'gap' }
   const spells = timedSpells(incidents, now)
   if (partsIn(spells, measured.unscraped).length > 0) return { kind: 'unscraped' }
   const counts = countsDuring(steps, spells)
   const bad = Math.max(0, Math.round(counts.bad))
   const total = Math.max(bad, Math.round(counts.total))
-  const mayBeBurn = burns.some((burn) => widest.some((spell) => overlapOf(spell, burn) > 0))
+  const mayBeBurn = burns.some((burn) => around.some((spell) => overlapOf(spell, burn) > 0))
   return mayBeBurn || bad > allowedRate * total ? { kind: 'errors', bad, total } : { kind: 'nothing' }
 }
 

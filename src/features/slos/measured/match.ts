@@ -1,4 +1,4 @@
-// Finds the burn or the gap that an outage with vague times was, and gives the outage its times. It's all pure.
+// Finds the burn or the gap that an unconfirmed outage was, and gives the outage its times. It's all pure.
 //
 // A dead service counts no errors. So a match never ends an outage at a gap in the data, or well before the last sign of trouble.
 
@@ -9,12 +9,11 @@ import { DAY_MS, HOUR_MS, lengthAsTyped } from '../../../values/time.ts'
 import { isoText } from '../../../values/time-text.ts'
 import type { TimeSpan } from '../../../values/types.ts'
 import { type Burn, isFastBurn } from '../../prometheus/burns.ts'
-import { addUp } from '../../prometheus/counts.ts'
 import { findDataGaps } from '../../prometheus/gaps.ts'
 import { STEP_MS } from '../../prometheus/indicator.ts'
 import { overlapOf, sumOf } from '../../prometheus/steps.ts'
-import { exactly, phasesBetween, shareOf } from '../../record/phases.ts'
-import { widestOf } from '../../record/size.ts'
+import { phasesBetween, shareOf, startingAt } from '../../record/phases.ts'
+import { isRunning, type Sized, spellOf } from '../../record/size.ts'
 
 /** How far people's times may lag behind the counters, or run ahead of them. */
 export const LAG_MS = 10 * 60_000
@@ -22,8 +21,10 @@ export const LAG_MS = 10 * 60_000
 const UNNOTICED_MS = 30 * 60_000
 /** Errors only show at the next scrape, so this much calm at the end of the data is no recovery. */
 const UNSCRAPED_MS = 2 * 60_000
-/** A start that is vaguer than this says too little about which gap it was. */
-const PLACED_WITHIN_MS = 3 * HOUR_MS
+/** A reading has the times at which people noticed the trouble and the recovery. Each may have come this much earlier. */
+const NOTICING_MS = 20 * 60_000
+/** An outage whose start nobody has stated may have begun this long before its first report. */
+const UNREPORTED_MS = 3 * HOUR_MS
 
 /** What Prometheus has around some outages. */
 export interface Evidence {
@@ -35,6 +36,25 @@ export interface Evidence {
   readonly now: Ms
 }
 
+/** Without `toldBy`, its times are taken as a person has stated them. */
+export type Reported = Sized & Partial<Pick<Incident, 'toldBy'>>
+
+const isReading = ({ toldBy, isLogged }: Reported): boolean => toldBy === 'model' && !isLogged
+
+/** Whether it has a start and an end. */
+export const hasBothTimes = ({ phases }: Reported): boolean =>
+  phases.every((phase) => phase.kind === 'timed' && !phase.lacksStart && phase.ending === 'known')
+
+/** Whether a person has stated its start and its end, so that no burn replaces them. */
+export const hasExactTimes = (outage: Reported): boolean => hasBothTimes(outage) && !isReading(outage)
+
+/** Where to look for a phase in the data. It has a margin at an edge that nobody saw, so it's never a single moment. */
+export function spanAround(phase: TimedPhase, { isLogged = false }: Sized, now: Ms): TimeSpan {
+  const from = phase.start - (phase.lacksStart ? LAG_MS : 0)
+  if (isRunning({ phases: [phase], isLogged }, now)) return { from, to: now }
+  return { from, to: Math.min(now, phase.end + (phase.ending === 'known' ? 0 : LAG_MS)) }
+}
+
 /** An outage's times as people told them. */
 interface Told {
   /** When it may have begun. */
@@ -44,24 +64,27 @@ interface Told {
   /** Its latest end. */
   readonly until: Ms
   readonly hasAllClear: boolean
+  readonly hasExactEnd: boolean
 }
 
-export function toldOf(phases: readonly Phase[]): Told {
-  const first = phases[0] as Phase
-  const last = phases.at(-1) as Phase
-  if (first.kind === 'timed' && last.kind === 'timed')
-    return {
-      start: { from: first.start.low, to: first.start.high },
-      sure: { from: first.start.high, to: last.end.low },
-      until: last.isRunning ? Infinity : widestOf(last).to,
-      hasAllClear: last.end.isStated && !last.isRunning,
-    }
-  // Its day stands at noon in its teller's zone, or earlier if it was told before then.
-  const day = { from: widestOf(first).from - DAY_MS / 2, to: widestOf(last).from + DAY_MS / 2 }
-  const [from, to] = (first.kind === 'untimed' && first.began) || [day.from, day.to]
-  // Somebody may have corrected its day since.
-  const start = overlapOf({ from, to }, day) > 0 ? { from, to } : day
-  return { start, sure: undefined, until: widestOf(last).to + DAY_MS / 2, hasAllClear: true }
+export function toldOf(outage: Reported): Told {
+  const first = outage.phases[0] as Phase
+  const last = outage.phases.at(-1) as Phase
+  if (first.kind === 'untimed' || last.kind === 'untimed') {
+    // Its day stands at noon in its teller's zone, or earlier if it was told before then.
+    const { from: noon, to } = spellOf(first)
+    const start = { from: noon - DAY_MS / 2, to: noon + DAY_MS / 2 }
+    return { start, sure: undefined, until: to + DAY_MS / 2, hasAllClear: true, hasExactEnd: false }
+  }
+  const lag = isReading(outage) ? NOTICING_MS : 0
+  const hasEnd = last.ending === 'known'
+  return {
+    start: { from: first.start - (first.lacksStart ? UNREPORTED_MS : lag), to: first.start },
+    sure: { from: first.start, to: Math.max(last.start, last.end - (hasEnd ? lag : 0)) },
+    until: hasEnd ? last.end : Infinity,
+    hasAllClear: last.ending !== 'none',
+    hasExactEnd: hasEnd && !isReading(outage),
+  }
 }
 
 const timeBetween = (a: TimeSpan, b: TimeSpan): Ms => Math.max(0, a.from - b.to, b.from - a.to)
@@ -76,16 +99,13 @@ export const burnFits = (burn: Burn, { start, sure }: Told): boolean =>
 const MOST_TIMES_LONGER = 10
 
 /** Without a time of day, only its length ties an outage to a burn. */
-function fitsLength({ from, to }: Burn, phases: readonly Phase[]): boolean {
-  const lengths = phases.flatMap((phase) => (phase.kind === 'untimed' ? phase.length : []))
-  if (lengths.length === 0) return true
-  const least = addUp(lengths.map(({ low }) => low))
-  const most = addUp(lengths.map(({ high }) => high ?? Infinity))
-  return 2 * (to - from) >= least && to - from <= MOST_TIMES_LONGER * most
+function fitsLength({ from, to }: Burn, { phases: [first] }: Reported): boolean {
+  if (first?.kind !== 'untimed' || first.length === null) return true
+  return 2 * (to - from) >= first.length && to - from <= MOST_TIMES_LONGER * first.length
 }
 
-export const fittingBurns = (phases: readonly Phase[], { burns }: Pick<Evidence, 'burns'>): Burn[] =>
-  burns.filter((burn) => !burn.isInGap && burnFits(burn, toldOf(phases)) && fitsLength(burn, phases))
+export const fittingBurns = (outage: Reported, { burns }: Pick<Evidence, 'burns'>): Burn[] =>
+  burns.filter((burn) => !burn.isInGap && burnFits(burn, toldOf(outage)) && fitsLength(burn, outage))
 
 /** The options that give an incident a burn's times and share. */
 export function burnOptions(
@@ -127,9 +147,9 @@ function isOverBy(backAt: Ms, { sure }: Told, { steps, allowedRate }: Evidence):
 
 const phaseAt = ({ from, to }: TimeSpan, share: Phase['share']): TimedPhase => ({
   kind: 'timed',
-  start: exactly(from),
-  end: exactly(to),
-  isRunning: false,
+  start: from,
+  end: to,
+  ending: 'known',
   share,
 })
 
@@ -139,12 +159,10 @@ function restAfter(burn: Burn, phases: readonly TimedPhase[], told: Told, eviden
   const gap = findDataGaps(evidence.steps, evidence.span).find(
     (each) => each.to > burn.to && each.from < burn.to + LAG_MS,
   )
-  const hasExactEnd = told.hasAllClear && last.end.low === last.end.high
-  if (gap && !hasExactEnd && isOverBy(gap.to, told, evidence))
+  if (gap && !told.hasExactEnd && isOverBy(gap.to, told, evidence))
     return [phaseAt({ from: burn.to, to: gap.to }, last.share)]
   const rest = phasesBetween(phases, burn.to, Infinity)
-  if (rest.length > 0 || told.hasAllClear) return rest
-  return [{ ...last, start: exactly(burn.to), end: { low: burn.to, high: null, isStated: false } }]
+  return rest.length > 0 || last.ending === 'known' ? rest : [{ ...startingAt(last, burn.to), end: burn.to }]
 }
 
 function phasesWithBurn(burn: Burn, phases: readonly Phase[], told: Told, evidence: Evidence): Phase[] | undefined {
@@ -153,16 +171,14 @@ function phasesWithBurn(burn: Burn, phases: readonly Phase[], told: Told, eviden
   const goesOn = isSilentAfter(burn, told, evidence) || (told.sure?.to ?? 0) > burn.to + LAG_MS
   if (goesOn)
     return phases.every((each) => each.kind === 'timed') ? [own, ...restAfter(burn, phases, told, evidence)] : undefined
-  return isStillBurning(burn, told, evidence) ? [{ ...own, end: { low: burn.to, high: null, isStated: false } }] : [own]
+  return isStillBurning(burn, told, evidence) ? [{ ...own, ending: 'none' }] : [own]
 }
 
 /** Whether a gap agrees with all that people said of an outage's times. */
 function gapFits(gap: TimeSpan, told: Told, evidence: Evidence): boolean {
   const { start, until } = told
   const begins = gap.from >= start.from - LAG_MS && gap.from <= start.to + LAG_MS
-  return (
-    begins && start.to - start.from <= PLACED_WITHIN_MS && gap.to <= until + LAG_MS && isOverBy(gap.to, told, evidence)
-  )
+  return begins && gap.to <= until + LAG_MS && isOverBy(gap.to, told, evidence)
 }
 
 /** The phase with the times that people left open taken from the one gap that fits. */
@@ -172,31 +188,25 @@ function phaseInGap(phase: TimedPhase, told: Told, others: readonly TimeSpan[], 
   const fitting = gaps.filter((each) => gapFits(each, told, evidence))
   const [gap] = fitting
   if (!gap || fitting.length > 1 || others.some((each) => overlapOf(each, gap) > 0)) return undefined
-  const from = phase.start.low === phase.start.high ? phase.start.low : gap.from
-  const to = told.hasAllClear && phase.end.low === phase.end.high ? phase.end.low : gap.to
+  const from = told.start.from === phase.start ? phase.start : gap.from
+  const to = told.hasExactEnd ? phase.end : gap.to
   return from < to ? phaseAt({ from, to }, phase.share) : undefined
 }
 
-export const hasExactTimes = ({ phases }: Pick<Incident, 'phases'>): boolean =>
-  phases.every(
-    (phase) =>
-      phase.kind === 'timed' &&
-      !phase.isRunning &&
-      phase.start.low === phase.start.high &&
-      phase.end.low === phase.end.high,
-  )
+/** The times of the outages other than this one, whose burns and gaps it can't take. */
+export const takenTimes = (incidents: readonly Incident[], id: string | undefined): TimeSpan[] =>
+  incidents
+    .filter((each) => each.id !== id && each.counts === 'yes' && hasBothTimes(each))
+    .flatMap(({ phases }) => phases.map(spellOf))
 
 /**
  * An outage's phases going by the one burn or gap that fits. Undefined if there's none, or several.
  * @param others the times of the SLO's other outages, whose burns aren't taken
  */
-export function matchPhases(
-  phases: readonly Phase[],
-  others: readonly TimeSpan[],
-  evidence: Evidence,
-): Phase[] | undefined {
-  const told = toldOf(phases)
-  const fitting = fittingBurns(phases, evidence)
+export function matchPhases(outage: Reported, others: readonly TimeSpan[], evidence: Evidence): Phase[] | undefined {
+  const { phases } = outage
+  const told = toldOf(outage)
+  const fitting = fittingBurns(outage, evidence)
   const [burn] = fitting
   if (!burn) {
     const [phase] = phases
@@ -212,11 +222,9 @@ export function matchPhases(
 
 /** The unconfirmed incidents whose open times Prometheus settles, with those times, by their ids. */
 export function matchAll(incidents: readonly Incident[], evidence: Evidence): Map<string, Incident> {
-  const counted = incidents.filter(({ counts }) => counts === 'yes')
-  const taken: TimeSpan[] = counted.filter(hasExactTimes).flatMap(({ phases }) => phases.map(widestOf))
   const matched = new Map<string, Incident>()
-  for (const incident of counted.filter((each) => !each.isLogged && !hasExactTimes(each))) {
-    const phases = matchPhases(incident.phases, taken, evidence)
+  for (const incident of incidents.filter((each) => each.counts === 'yes' && !each.isLogged && !hasExactTimes(each))) {
+    const phases = matchPhases(incident, takenTimes(incidents, incident.id), evidence)
     if (phases) matched.set(incident.id, { ...incident, phases })
   }
   return matched

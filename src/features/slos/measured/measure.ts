@@ -79,7 +79,7 @@ function scaleOf(
     return { whole, wholeSoFar, secondsEach: div(wholeSoFar, ratio(total)) }
   }
   const logged = incidents.filter(({ isLogged, counts }) => isLogged && counts === 'yes')
-  const spells = logged.flatMap((each) => sizeOf(each, 'seen', now))
+  const spells = logged.flatMap((each) => sizeOf(each, now))
   const wholeSoFar = add(ratio(total), spentInGaps(spells, gaps, period))
   return { whole: add(wholeSoFar, ratio(aheadMs, 1000)), wholeSoFar, secondsEach: ONE }
 }

@@ -35,7 +35,7 @@ function returnsOf(steps: readonly Step[], measured: Measured, { period, inciden
     .map((incident) => asMeasured(incident, { measured }))
   const inGaps = measured.gaps.map((gap) => {
     const spells = partsIn(
-      counted.flatMap((incident) => sizeOf(incident, 'seen', now)),
+      counted.flatMap((incident) => sizeOf(incident, now)),
       [gap],
     )
     const end = Math.max(gap.from, ...spells.map(({ to }) => to))

@@ -5,14 +5,36 @@ import type { SloRow } from '../../../store/schema.ts'
 import type { Period } from '../../../values/budget-period.ts'
 import { DAY_MS } from '../../../values/time.ts'
 import { type Reader, sloOf } from '../../record/reader.ts'
-import { extentOf, widestOf } from '../../record/size.ts'
+import { extentOf } from '../../record/size.ts'
 import { tryBudgets } from '../budget.ts'
-import { hasExactTimes, matchPhases } from './match.ts'
+import { hasExactTimes, matchPhases, type Reported, takenTimes } from './match.ts'
 import { passedSpan } from './measure.ts'
 import { BRIEF_WAIT_MS } from './series.ts'
 
+/** Undefined unless the SLO is connected, Prometheus answers soon, and exactly one burn or gap fits. */
+async function loadMatch(
+  outage: Figures & Reported,
+  slo: SloRow | undefined,
+  reader: Reader,
+  id: string | undefined,
+): Promise<Phase[] | undefined> {
+  if (!slo?.indicator || outage.counts !== 'yes') return undefined
+  const { now } = reader
+  const { startsAt, endsAt } = extentOf(outage)
+  const period: Period = {
+    from: startsAt - DAY_MS,
+    to: Math.min(now, (endsAt ?? now) + DAY_MS),
+    kind: 'rolling',
+    text: '',
+  }
+  const [budget] = await tryBudgets(reader, [slo], { periodOf: () => period, waitMs: BRIEF_WAIT_MS })
+  if (!budget?.measured) return undefined
+  const evidence = { ...budget.measured, span: passedSpan(period, now), now }
+  return matchPhases(outage, takenTimes(budget.incidents, id), evidence)
+}
+
 /**
- * The figures stay as they are unless the SLO is connected, Prometheus answers soon, and exactly one burn or gap fits.
+ * A reading's figures, which stay as they are without a match.
  * @param id of the incident that they're for, if it's on the record already
  */
 export async function sizedByPrometheus(
@@ -21,25 +43,12 @@ export async function sizedByPrometheus(
   reader: Reader,
   id?: string,
 ): Promise<Figures> {
-  if (!slo?.indicator || figures.counts !== 'yes') return figures
-  const { now } = reader
-  const { startsAt, endsAt } = extentOf(figures)
-  const period: Period = {
-    from: startsAt - DAY_MS,
-    to: Math.min(now, (endsAt ?? now) + DAY_MS),
-    kind: 'rolling',
-    text: '',
-  }
-  const [budget] = await tryBudgets(reader, [slo], { periodOf: () => period, waitMs: BRIEF_WAIT_MS })
-  if (!budget?.measured) return figures
-  const others = budget.incidents.filter((each) => each.id !== id && each.counts === 'yes' && hasExactTimes(each))
-  const taken = others.flatMap(({ phases }) => phases.map(widestOf))
-  const phases = matchPhases(figures.phases, taken, { ...budget.measured, span: passedSpan(period, now), now })
+  const phases = await loadMatch({ ...figures, toldBy: 'model' }, slo, reader, id)
   return phases ? { ...figures, phases } : figures
 }
 
 /** An unconfirmed incident's phases as its card shows them. Times that people have stated exactly stay. */
 export async function phasesAsMeasured(incident: Incident, reader: Reader): Promise<readonly Phase[]> {
   if (incident.isLogged || hasExactTimes(incident)) return incident.phases
-  return (await sizedByPrometheus(incident, sloOf(incident, reader), reader, incident.id)).phases
+  return (await loadMatch(incident, sloOf(incident, reader), reader, incident.id)) ?? incident.phases
 }

@@ -75,7 +75,7 @@ export function stillBurningText(budget: Budget): string {
 /** The gaps in the middle of the data that no incident lies in, the longest first. The service may have been dead. */
 export function unexplainedGaps({ measured, period, incidents, now }: Budget): TimeSpan[] {
   const steps = measured?.steps ?? []
-  const spells = incidents.flatMap((each) => sizeOf(asMeasured(each, { measured }), 'seen', now))
+  const spells = incidents.flatMap((each) => sizeOf(asMeasured(each, { measured }), now))
   return findDataGaps(steps, { from: steps[0]?.from ?? 0, to: steps.at(-1)?.to ?? 0 })
     .filter((gap) => countedLength({ ...period, ...gap }) > SCRAPE_MS)
     .filter((gap) => !spells.some((spell) => spell.isTimed && overlapOf(spell, gap) > 0))
@@ -107,7 +107,7 @@ function recordedFigureText(budget: Budget): string {
   const { measured, allowed, spent } = budget
   if (measured?.recordedFigure === undefined || sign(allowed) === 0) return ''
   const { indicator, recordedFigure } = measured
-  const ours = toNumber(div(spent.least, allowed))
+  const ours = toNumber(div(spent.seen, allowed))
   const says = `${indicator.origin?.tool} says ${percentText(recordedFigure)} is spent`
   if (Math.abs(recordedFigure - ours) < AGREES_WITHIN) return indicator.kind === 'ratio' ? `${says}.` : ''
   return `${says} and I say ${percentText(ours)}, because ${differenceReason(measured, recordedFigure, budget)}.`

@@ -38,7 +38,7 @@ function failingIn(next: Incident, was: readonly Spell[], { steps }: Measured, n
   const during = countsDuring(steps, was)
   const isAsItWas = ({ share }: Spell): boolean =>
     during.bad > 0 && was.length > 0 && was.every((each) => each.share === share)
-  return sizeOf(next, 'seen', now).map((spell) => ({
+  return sizeOf(next, now).map((spell) => ({
     ...spell,
     rate: isAsItWas(spell) ? errorRate(during) : toNumber(shareRatio(spell.share)),
   }))
@@ -59,7 +59,7 @@ export function computeWhatIf(real: Budget, basis: Omit<Basis, 'series'>): Budge
   const gone = real.incidents.filter((each) => isCounted(each) && !incidents.includes(each))
   const added = incidents.filter((each) => isCounted(each) && !real.incidents.includes(each))
   const timesOf = (some: readonly Incident[]): Spell[] =>
-    some.flatMap((each) => sizeOf(asMeasured(each, real), 'seen', real.now)).filter(({ isTimed }) => isTimed)
+    some.flatMap((each) => sizeOf(asMeasured(each, real), real.now)).filter(({ isTimed }) => isTimed)
   const failing = added.flatMap((next) =>
     failingIn(next, timesOf(gone.filter(({ id }) => id === next.id)), measured, now),
   )

@@ -27,11 +27,10 @@ type Shown = Pick<Evidence, 'steps' | 'allowedRate'>
 /** Somebody may have forgotten to end it, so a running incident only covers the time until a new burn. An excluded one also ends once it gets far worse. */
 function coveredUntil({ phases, counts }: Incident, { steps, allowedRate }: Shown): Ms {
   const last = phases.at(-1)
-  if (last?.kind !== 'timed' || !last.isRunning) return Infinity
-  const known = Math.max(last.end.low + LAG_MS, counts === 'planned' ? last.start.high + LONGEST_WORK_MS : 0)
+  if (last?.kind !== 'timed' || last.ending !== 'none') return Infinity
+  const known = Math.max(last.end + LAG_MS, counts === 'planned' ? last.start + LONGEST_WORK_MS : 0)
   const next = findBurns(steps, allowedRate).find(({ from }) => from > known)
-  const worse =
-    counts === 'excluded' ? findWorsening(steps, { from: last.start.low, to: known }, allowedRate) : undefined
+  const worse = counts === 'excluded' ? findWorsening(steps, { from: last.start, to: known }, allowedRate) : undefined
   return Math.min(next?.from ?? Infinity, worse?.from ?? Infinity)
 }
 
@@ -40,7 +39,7 @@ export function workIn(incidents: readonly Incident[], shown: Shown, now: Ms): W
     .filter(({ isLogged, counts }) => isLogged && counts !== 'yes')
     .flatMap((incident) => {
       const until = coveredUntil(incident, shown)
-      const spans = sizeOf(incident, 'seen', now)
+      const spans = sizeOf(incident, now)
         .filter(({ isTimed }) => isTimed)
         .map(({ from, to, share }) => ({
           from,

@@ -16,7 +16,7 @@ import { unexplainedGaps } from './text.ts'
 
 function formulaOf(budget: Budget, { bad, total, secondsEach }: Measured): string[] {
   const { target, allowed } = budget
-  const spent = budget.spent.least
+  const spent = budget.spent.seen
   if (!goesByShare(budget))
     return [
       `budget = (1 − ${target}%) of the time that is known = ${durationText(allowed)}`,
@@ -36,7 +36,7 @@ function workingOf(budget: Budget, measured: Measured): Block[] {
       countsRequests(measured)
         ? 'I add up these queries at a step of 5 minutes, add what new or returning series counted before they were scraped, and count burns again from raw samples'
         : 'I add up this query at a step of 5 minutes, and all series weigh the same',
-      "a logged incident only counts where there's no data, and in the worst case if Prometheus doesn't show it",
+      "an incident only counts where there's no data, but a verdict also weighs a logged one that Prometheus doesn't show",
       'planned work is left out',
       ...countedTimeAssumed(budget.period),
     ],
@@ -46,7 +46,7 @@ function workingOf(budget: Budget, measured: Measured): Block[] {
   return [...blocks.slice(0, 1), queries, ...blocks.slice(1)]
 }
 
-/** An incident whose cost is a range may lie in the gap, and would then be logged twice. */
+/** An outage that the budget leaves out may lie in the gap, and would then be logged twice. */
 export function logGapButton(budget: Budget, { context, viewer }: Turn): Button | undefined {
   const [gap] = unexplainedGaps(budget)
   if (!gap || budget.slo.place !== viewer.place || !isSettled(budget)) return undefined
