@@ -4,8 +4,8 @@
 # A message is [day and time, channel or channel/thread, author, text].
 #
 # `truth` is what the record should have at the end. `minutes` are weighted by the share that failed. `causes`, `open` and `finished`
-# have a pattern for each cause or action, which one line has to match. With `isVague`, the chat doesn't give the minutes, so they only
-# have to lie in the record's range.
+# have a pattern for each cause or action, which one line has to match. An outage whose share nobody states has no
+# minutes, so a model that makes one up fails.
 
 - slo: checkout
   truth: { minutes: 34, outages: 1, causes: ['pool|connection'], open: ['load.?test'], finished: ['alert'] }
@@ -46,7 +46,7 @@
     - ['13 09:50', team/d, kim, 'auto-renewal has to wait for next sprint, sorry']
 
 - slo: exports
-  truth: { minutes: 71, isVague: true, outages: 2, causes: ['font', 'memory|oom'], open: ['alert'], finished: [] }
+  truth: { minutes: 0, outages: 2, causes: ['font', 'memory|oom'], open: ['alert'], finished: [] }
   messages:
     - ['16 17:40', team, ines, 'slimmer base image is live on the export workers. see you tomorrow']
     - ['17 08:50', incidents/a, sam, 'a handful of tickets since last night, PDF exports end in an error. CSV seems fine']
@@ -54,5 +54,5 @@
     - ['17 09:25', incidents/a, ines, 'oh no, the new image lacks the fallback fonts. building one that has them']
     - ['17 10:10', incidents/a, sam, 'customers say it works again']
     - ['17 10:14', incidents/a, kofi, "I'll add an alert on failed exports, we shouldn't hear this from tickets"]
-    - ['19 13:20', team/b, kofi, 'one of the four export workers keeps running out of memory, and its jobs fail']
+    - ['19 13:20', team/b, kofi, 'an export worker keeps running out of memory, and its jobs fail']
     - ['19 13:52', team/b, kofi, 'gave it a higher limit. looks ok now']

@@ -25,7 +25,6 @@ const team = z.strictObject({
   slo: z.string(),
   truth: z.strictObject({
     minutes: z.number(),
-    isVague: z.boolean().optional(),
     outages: z.number(),
     causes: patterns,
     open: patterns,
@@ -34,10 +33,9 @@ const team = z.strictObject({
   messages: z.array(z.tuple([time, z.string(), z.string(), z.string()])),
 })
 type Team = z.infer<typeof team>
-const left = z.number().nullable().optional()
 const budget = z.object({
   budgetSeconds: z.number(),
-  unconfirmed: z.object({ bestRemainingSeconds: left, remainingSeconds: left, worstRemainingSeconds: left }).optional(),
+  unconfirmed: z.object({ remainingSeconds: z.number() }).optional(),
 })
 
 const BEGIN = time.parse('01 09:00')
@@ -76,12 +74,7 @@ async function play({ slo, messages }: Team, core: Config['core'], model: ModelC
     }
     const asker = askerAt((messages.at(-1)?.[0] ?? BEGIN) + READ_AFTER_MS)
     const { unconfirmed, budgetSeconds } = budget.parse((await bot.answer({ say: `/slo ${slo}` }, asker)).reply.answer)
-    const spent = (left: number | null = budgetSeconds): number => (budgetSeconds - (left ?? -Infinity)) / 60
-    const minutes = {
-      least: spent(unconfirmed?.bestRemainingSeconds),
-      likely: spent(unconfirmed?.remainingSeconds),
-      most: spent(unconfirmed?.worstRemainingSeconds),
-    }
+    const minutes = (budgetSeconds - (unconfirmed?.remainingSeconds ?? budgetSeconds)) / 60
     const reader = await openReader({ asker, store: parts.store, thread: {}, zones: { get: async () => 'UTC' } })
     const found = await findIncidents(reader, { isLogged: false })
     const lines = await findLines(reader, { review: found.map(({ review }) => review) })
@@ -104,17 +97,8 @@ function compare({ truth }: Team, { minutes, outages, lines }: Awaited<ReturnTyp
       length === wanted.length && extra <= 0,
     ] as const
   }
-  const { least, likely, most } = minutes
-  const isInRange = least - 1 <= truth.minutes && truth.minutes <= most + 1
-  const range = Number.isFinite(most) ? `${Math.round(least)} to ${Math.round(most)}` : `${Math.round(least)} or more`
   return [
-    truth.isVague
-      ? (['Minutes spent', `${range} of ${truth.minutes}`, isInRange] as const)
-      : ([
-          'Minutes spent',
-          `${Math.round(likely)} of ${truth.minutes}`,
-          Math.abs(likely - truth.minutes) <= 1,
-        ] as const),
+    ['Minutes spent', `${Math.round(minutes)} of ${truth.minutes}`, Math.abs(minutes - truth.minutes) <= 1],
     ['Outages', `${outages} of ${truth.outages}`, outages === truth.outages],
     found('Causes', truth.causes, 'cause'),
     found('Open actions', truth.open, 'action'),

@@ -7,9 +7,8 @@ import { sumOf } from '../../features/prometheus/steps.ts'
 import { lengthText } from '../../features/record/describe.ts'
 import type { Reader } from '../../features/record/reader.ts'
 import type { Turn } from '../../features/record/receipt.ts'
-import { lacksShare, mayBeEarlier, mayBeShorter, seenLength } from '../../features/record/seen.ts'
-import { type Budget, computeBudget, leftAfter, uptimeOf } from '../../features/slos/budget.ts'
-import { balanceSpans, isSettled, objectiveText, pendingText } from '../../features/slos/budget-text.ts'
+import { type Budget, leftAfter, uptimeOf } from '../../features/slos/budget.ts'
+import { balanceSpans, isSettled, objectiveText } from '../../features/slos/budget-text.ts'
 import { loadDecided } from '../../features/slos/decided.ts'
 import { nameWithService } from '../../features/slos/definition.ts'
 import { exclusionCaveat } from '../../features/slos/exclusions.ts'
@@ -19,68 +18,32 @@ import { notableBurns, runningBurnOf, troubleOf } from '../../features/slos/meas
 import { savedAt, targetAsRatio } from '../../features/slos/objective.ts'
 import { minimumBackText, outlookText } from '../../features/slos/outlook.ts'
 import { type Policy, quotedPolicy, stricter } from '../../features/slos/policies.ts'
+import { dependsText } from '../../features/slos/unconfirmed.ts'
 import type { Verdict } from '../../features/slos/verdict.ts'
 import { achievedText, countText, percentText, plural } from '../../lib/format/numbers.ts'
 import { listText } from '../../lib/format/text.ts'
-import { compare, div, mul, type Ratio, ratio, sign, toNumber } from '../../lib/math/rational.ts'
+import { div, mul, ratio, sign, toNumber } from '../../lib/math/rational.ts'
 import { WORKSPACE } from '../../store/audience.ts'
-import type { Incident } from '../../store/record.ts'
 import { periodIn } from '../../values/period.ts'
 import { withTitle } from '../size.ts'
 import { amountOf, dayStamp, leftOf, partOf, stamp } from './outage.ts'
 import { type RelevantSlos, slosOf, type Topic } from './relevant.ts'
-
-/** Only the ends are open, and by minutes. What people saw is then no lower bound. */
-function isSeenWhole({ unconfirmed, suggestions, now }: Budget): boolean {
-  const hasEnds = (incident: Incident): boolean =>
-    incident.toldBy === 'model' && seenLength(incident, now)?.isPartial === false && !mayBeEarlier(incident)
-  return suggestions.length === 0 && unconfirmed.length > 0 && unconfirmed.every(hasEnds)
-}
-
-const hasShares = ({ phases }: Incident): boolean =>
-  phases.every(({ share }) => share.isStated && share.low === share.high)
-
-/** An incident with its shares is priced by what people saw, so the total has it at that price too. */
-function leastSpent(budget: Budget): Ratio {
-  const { incidents, unconfirmed, measured, spent } = budget
-  if (measured || unconfirmed.some(mayBeShorter)) return spent.certain
-  if (unconfirmed.every(hasShares)) return spent.seen
-  const priced = incidents.filter((each) => hasShares(each) || !unconfirmed.includes(each))
-  const { seen } = computeBudget({ ...budget, incidents: priced, suggestions: [] }).spent
-  return compare(seen, spent.certain) > 0 ? seen : spent.certain
-}
-
-function rangeText(budget: Budget): string {
-  const { seen, most } = budget.spent
-  const least = leastSpent(budget)
-  if (budget.unconfirmed.every(hasShares) && !budget.measured && isSeenWhole(budget))
-    return `From the first sign of trouble to the all-clear, ${partOf(budget, seen)} spent, ${leftOf(budget, seen)}.`
-  const open = `that turns on ${pendingText(budget)}`
-  if (budget.unconfirmed.some(lacksShare) && sign(least) === 0) return `What's left is unknown: ${open}.`
-  // The far ends of a reading's ranges are only its guesses.
-  const isGuessed = budget.unconfirmed.some((each) => lacksShare(each) || each.toldBy === 'model')
-  const worst = most && !isGuessed && ` At worst it's ${leftOf(budget, most)}.`
-  return `At least ${amountOf(budget, least)} spent, so ${leftOf(budget, least, true)}: ${open}.${worst || ''}`
-}
 
 function balanceText(budget: Budget, { clock }: Reader): string {
   const { slo, period, spent } = budget
   const isYoung = savedAt(slo) > period.from
   const begins =
     isYoung && `That assumes no other outage before ${dayStamp(savedAt(slo), clock.zone)}, when the SLO was saved.`
-  if (!isSettled(budget)) return compact([rangeText(budget), begins]).join(' ')
-  if (sign(spent.least) === 0) return compact(['Nothing is spent.', begins]).join(' ')
-  const uptime = achievedText(uptimeOf(budget, spent.least), targetAsRatio(budget.target))
-  const balance = `${partOf(budget, spent.least)} spent, ${leftOf(budget, spent.least)}.`
+  if (!isSettled(budget) || budget.sized.length > 0) return compact([plainText(balanceSpans(budget)), begins]).join(' ')
+  if (sign(spent.logged) === 0) return compact(['Nothing is spent.', begins]).join(' ')
+  const uptime = achievedText(uptimeOf(budget, spent.logged), targetAsRatio(budget.target))
+  const balance = `${partOf(budget, spent.logged)} spent, ${leftOf(budget, spent.logged)}.`
   return compact([balance, `Its uptime is ${uptime}.`, begins, outlookText(budget, clock)]).join(' ')
 }
 
 /** A bare yes would contradict a balance that is unknown. */
-function yesText(budget: Budget): string {
-  if (isSettled(budget)) return 'yes.'
-  const isWaived = budget.incidents.some((each) => each.isWaived)
-  return isWaived ? 'yes, since a member has said to go ahead.' : 'yes, since enough is left even in the worst case.'
-}
+const yesText = (budget: Budget): string =>
+  isSettled(budget) ? 'yes.' : 'yes, since enough is left even if the unconfirmed outages count.'
 
 /** Being back within the SLO doesn't end a freeze under a policy's minimum. */
 function spentText(verdict: Verdict, { clock }: Reader): string {
@@ -104,11 +67,12 @@ function verdictText(verdict: Verdict, reader: Reader): string {
       return spentText(verdict, reader)
     case 'held':
       if (ground.hold.reason === 'unsettled') return "that depends, because Nines can't be sure yet."
-      return "that depends on a sign of trouble that nobody has answered, or on talk that Nines couldn't read."
+      return "that depends on a message that Nines couldn't read or save."
     case 'unended':
       return `that depends, because nobody has ended the ${ground.incident.counts} #${ground.incident.number} for over a day.`
     case 'unsure':
-      return `that depends on the size of ${pendingText(budget)}.`
+      if (!ground.outage) return 'that depends on the unconfirmed outages.'
+      return `that depends on #${ground.outage.number}. ${dependsText(ground.outage, budget, stricter(verdict).minimum, reader)}`
     case 'override':
       return `yes, because a member has overridden the gate until ${stamp(ground.override.until, clock.zone)}.`
     case 'words':

@@ -148,7 +148,7 @@ export function recordForOutsiders(view: View | undefined, reader: Reader): Reco
   const setting = {
     reader,
     costs: [],
-    suggestions: [],
+    badNews: [],
     history: NO_HISTORY,
     repeats: new Map(),
     postmortems: new Map(),

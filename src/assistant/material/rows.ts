@@ -16,13 +16,13 @@ import type { View } from '../../features/incidents/views/view.ts'
 import { incidentName } from '../../features/record/describe.ts'
 import { elsewhereText } from '../../features/record/elsewhere.ts'
 import { NOTES } from '../../features/record/line-kinds.ts'
-import { type Reader, sloOf, suggestionsFor } from '../../features/record/reader.ts'
+import { badNewsFor, type Reader, sloOf } from '../../features/record/reader.ts'
 import type { Listed } from '../../features/reports/rows.ts'
 import { oneLine, shortened } from '../../lib/format/text.ts'
 import { fieldFacts } from '../../store/incident-fields.ts'
 import type { LineKind } from '../../store/line-groups.ts'
 import { isAsRead, sourcesOf } from '../../store/line-sources.ts'
-import type { Incident, Line, Suggestion } from '../../store/record.ts'
+import type { BadNews, Incident, Line } from '../../store/record.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { authorText } from './authors.ts'
 import type { OtherRow } from './others.ts'
@@ -38,7 +38,7 @@ const ALWAYS_GIVEN: readonly LineKind[] = ['cause', 'action']
 export interface Setting {
   readonly reader: Reader
   readonly costs: readonly Cost[]
-  readonly suggestions: readonly Suggestion[]
+  readonly badNews: readonly BadNews[]
   readonly history: History
   readonly repeats: Repeats
   readonly postmortems: PostmortemStates
@@ -58,14 +58,14 @@ export async function loadSetting(
   isDraft: boolean,
 ): Promise<Setting> {
   const reviews = isDraft ? [] : incidents.map(({ review }) => review)
-  const [suggestions, history, repeats, postmortems, waiting] = await Promise.all([
-    suggestionsFor(reader, incidents),
+  const [badNews, history, repeats, postmortems, waiting] = await Promise.all([
+    badNewsFor(reader, incidents),
     loadHistory(lines, reader),
     loadRepeats(reader),
     loadPostmortemStates(reviews, reader, measureByCosts(costs)),
     loadWaitingActions(isDraft ? [] : lines, reader),
   ])
-  return { reader, costs, suggestions, history, repeats, postmortems, waiting }
+  return { reader, costs, badNews, history, repeats, postmortems, waiting }
 }
 
 function actionState(action: Line, { reader, history, waiting }: Setting): string {
@@ -99,14 +99,14 @@ function postmortemMark(state: PostmortemState | undefined, isBrief: boolean): s
   return isBrief ? '' : 'no postmortem here'
 }
 
-/** The model would bring up another outage's old suggestion in every answer. */
-function suggestionText(suggestion: Suggestion, reader: Reader, isBrief: boolean): string {
-  if (isBrief && reader.now - suggestion.toldAt > DAY_MS) return 'its figures were once questioned'
-  return `nobody has answered these other figures for it: ${phaseLines(suggestion, reader, false).join('; ')}`
+/** The model would bring up another outage's old bad news in every answer. */
+function newsText(news: BadNews, reader: Reader, isBrief: boolean): string {
+  if (isBrief && reader.now - news.toldAt > DAY_MS) return 'its figures were once questioned'
+  return `somebody says that it was worse, which is unconfirmed: ${phaseLines(news, reader, false).join('; ')}`
 }
 
 function incidentRow(incident: Incident, title: string | undefined, setting: Setting, isBrief = false): string {
-  const { reader, costs, suggestions } = setting
+  const { reader, costs, badNews } = setting
   const { isLogged, note } = incident
   const repeated = setting.repeats.get(incident.review)
   const marks = compact([
@@ -116,11 +116,11 @@ function incidentRow(incident: Incident, title: string | undefined, setting: Set
     repeated && `repeats #${repeated.number}`,
     postmortemMark(setting.postmortems.get(incident.review), isBrief),
   ])
-  const suggested = suggestions.findLast((each) => each.incident === incident.id)
+  const news = badNews.findLast((each) => each.incident === incident.id)
   const details = [
     ...phaseLines(incident, reader, !sloOf(incident, reader)?.indicator),
     ...costLines(incident, costs, { isBrief }),
-    suggested && suggestionText(suggested, reader, isBrief),
+    news && newsText(news, reader, isBrief),
     note && `note: ${oneLine(note)}`,
   ]
   const head = [incidentName(incident, reader), ...marks].join(', ')

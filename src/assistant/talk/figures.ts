@@ -1,198 +1,57 @@
-// Converts between the phases that a language model reads and writes, and those of the record.
+// Keeps the stored values of an outage that a reading only repeats, or is vaguer about than people were.
 
-import { isDeepStrictEqual } from 'node:util'
-import { compact } from '../../core/reply.ts'
-import { noonOf } from '../../features/record/phases.ts'
-import { EVERYTHING, isFailing, NOTHING, shareRatio } from '../../features/record/size.ts'
-import { fractionOf } from '../../lib/math/fraction.ts'
-import { toNumber } from '../../lib/math/rational.ts'
-import type { Figures, Fraction, Phase, Range, Share, TimedPhase, UntimedPhase } from '../../store/record.ts'
+import { isOpen, lengthOf, spellOf } from '../../features/record/size.ts'
+import type { Figures, Incident, Phase, TimedPhase } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
-import { dateOf, localOf, MINUTE_MS } from '../../values/time.ts'
-import type { Clock } from '../../values/types.ts'
-import type { Figures as TalkFigures, TalkOutage, TalkPhase } from './reading/items.ts'
-import { isGuessed, isToldByLength } from './reading/seen.ts'
-import { WIDE_END_MS } from './reading/told-phase.ts'
-
-/** A member's words count as stating a value, even if only the model can read them. */
-const isGiven = (phase: TalkPhase, value: 'from' | 'seconds' | 'percent'): boolean =>
-  !isGuessed(phase, value) || phase.said?.includes(value) === true
-
-const ANY_SHARE: Share = { low: NOTHING, high: EVERYTHING, isStated: false }
-
-function shareIn(phase: TalkPhase): Share {
-  const { percent, shares, isEstimate, said } = phase
-  if (percent === undefined && !shares) return ANY_SHARE
-  const [low = 0, high = 100] = shares ?? [percent, percent]
-  const isStated = isGiven(phase, 'percent') && (!isEstimate || said?.includes('percent') === true)
-  // A single figure that nobody has stated would pass for exact, and could open the gate.
-  if (!isStated && low === high && high < 100) return ANY_SHARE
-  return { low: fractionOf(low / 100), high: fractionOf(high / 100), isStated }
-}
-
-function untimedPhase(phase: TalkPhase, seconds: number, clock: Clock): UntimedPhase {
-  const isStated = isGiven(phase, 'seconds')
-  const least = phase.shortest ?? (isStated ? seconds : 0)
-  const isBound = !isGuessed(phase, 'seconds') || phase.shortest !== undefined
-  const length = { low: Math.round(1000 * least), high: isBound ? Math.round(1000 * seconds) : null, isStated }
-  const day = noonOf(Temporal.PlainDate.from(phase.day), clock)
-  return { kind: 'untimed', day, length, share: shareIn(phase), ...(phase.began && { began: phase.began }) }
-}
-
-/** The model may only have guessed how long the trouble went on, and then the last message from that time stands in. */
-function lastSeen(phase: TalkPhase, lastSign: Ms, firstSign: Ms, signs: readonly Ms[]): Ms {
-  const isSeen = !isGuessed(phase, phase.lastSign === undefined ? 'to' : 'lastSign') || phase.said?.includes('to')
-  const minutes = signs.map((at) => at - (at % MINUTE_MS))
-  return isSeen ? lastSign : Math.max(firstSign, ...minutes.filter((at) => at <= lastSign))
-}
-
-/** Otherwise it's only the model's word that it was over by then. For a length, the model's range has to do. */
-function hasBoundEnd(phase: TalkPhase): boolean {
-  if (isToldByLength(phase)) return !isGuessed(phase, 'seconds') || phase.lastSign !== undefined
-  return !isGuessed(phase, 'to') || phase.settlesAt !== undefined
-}
-
-/** A guessed end is no all-clear, but a message that soon looks back on the outage is. */
-function overOf(phase: TalkPhase): Pick<TimedPhase['end'], 'high' | 'isStated'> {
-  const { to, settlesAt, overBy, latest } = phase
-  if (!to) return { high: null, isStated: false }
-  if (overBy !== undefined && overBy - to <= WIDE_END_MS) return { high: overBy, isStated: true }
-  if (!hasBoundEnd(phase)) {
-    const bounds = compact([overBy, latest])
-    return { high: bounds.length > 0 ? Math.min(...bounds) : null, isStated: false }
-  }
-  return { high: settlesAt ?? to, isStated: !settlesAt && !isGuessed(phase, isToldByLength(phase) ? 'seconds' : 'to') }
-}
-
-function timedPhase(phase: TalkPhase, signs: readonly Ms[], { now, zone }: Clock): TimedPhase {
-  const { earliest, from, to, reportedAt } = phase
-  const lastSign = phase.lastSign ?? to ?? from ?? now.epochMilliseconds
-  const isStartGiven = from !== undefined && isGiven(phase, 'from')
-  // A guessed start is no sign of trouble, but its first report is.
-  const firstSign = isStartGiven ? from : Math.min(lastSign, reportedAt ?? from ?? lastSign)
-  // Nobody wrote at that time if a guessed end has come before the report.
-  const isReported = (earliest ?? reportedAt) !== undefined && firstSign === (reportedAt ?? from)
-  const isUnseen = from !== undefined && !isStartGiven && !isReported
-  // A single time that nobody has stated would pass for a bound, and could open the gate.
-  const low =
-    from !== undefined && !isGuessed(phase, 'from')
-      ? from
-      : localOf(from ?? lastSign, zone).startOfDay().epochMilliseconds
-  return {
-    kind: 'timed',
-    start: { low: earliest ?? low, high: firstSign, isStated: isStartGiven },
-    ...(isUnseen && { isUnseen }),
-    end: { low: lastSeen(phase, lastSign, firstSign, signs), ...overOf(phase) },
-    isRunning: false,
-    share: shareIn(phase),
-  }
-}
-
-/** Somebody has said how long it was, and the model has only guessed when. */
-function statedSeconds(phase: TalkPhase): number | undefined {
-  const { from, to, earliest, lastSign } = phase
-  const hasGuessedTime = isGuessed(phase, 'from') || isGuessed(phase, 'to')
-  const isExact = (earliest ?? lastSign) === undefined
-  return from && to && hasGuessedTime && isExact && !isGuessed(phase, 'seconds') ? (to - from) / 1000 : undefined
-}
-
-/** @param staysRunning somebody has told Nines that it's still down, so it lasts until somebody ends it */
-export function toFigures(
-  { phases, isPlanned, failed, sources }: TalkOutage,
-  clock: Clock,
-  staysRunning = false,
-): Figures {
-  const signs = sources.flatMap(({ at, isToNines }) => (isToNines ? [] : at))
-  function convert(phase: TalkPhase): Phase {
-    const seconds = phase.seconds ?? (phases.length === 1 ? statedSeconds(phase) : undefined)
-    if (seconds !== undefined) return untimedPhase(phase, seconds, clock)
-    return { ...timedPhase(phase, signs, clock), isRunning: staysRunning && phase.to === null }
-  }
-  return { phases: phases.map(convert), failed: failed ? Number(failed) : null, counts: isPlanned ? 'planned' : 'yes' }
-}
-
-const percentOf = (share: Fraction): number => Number((100 * toNumber(shareRatio(share))).toPrecision(4))
-
-function talkShare({ low, high, isStated }: Share): Partial<TalkPhase> {
-  if (low === NOTHING && high === EVERYTHING) return {}
-  const values = low === high ? { percent: percentOf(high) } : { shares: [percentOf(low), percentOf(high)] as const }
-  return isStated ? values : { ...values, isEstimate: true }
-}
-
-function talkPhase(phase: Phase, clock: Clock): TalkPhase {
-  const day = `${dateOf(phase.kind === 'timed' ? phase.start.high : phase.day, clock.zone)}`
-  const common = { day, ...talkShare(phase.share) }
-  const guessedShare = phase.share.isStated ? [] : (['percent'] as const)
-  if (phase.kind === 'untimed') {
-    const { low, high, isStated } = phase.length
-    if (high === null) return { ...common, guessed: guessedShare }
-    const guessed = isStated ? guessedShare : (['shortest', 'seconds', ...guessedShare] as const)
-    return { ...common, seconds: high / 1000, ...(low < high && { shortest: low / 1000 }), guessed }
-  }
-  const { start, end } = phase
-  const withoutEnd = isFailing({ phases: [phase] }, clock.now.epochMilliseconds) ? null : undefined
-  const guessedTimes = compact([!start.isStated && 'from', !end.isStated && end.high !== null && 'to'] as const)
-  return {
-    ...common,
-    from: start.high,
-    to: end.high ?? withoutEnd,
-    ...(start.low < start.high && { earliest: start.low }),
-    ...(end.low !== end.high && { lastSign: end.low }),
-    guessed: [...guessedTimes, ...(guessedTimes.length > 0 ? (['seconds'] as const) : []), ...guessedShare],
-  }
-}
-
-export const toTalkFigures = ({ phases, failed, counts }: Figures, clock: Clock): TalkFigures => ({
-  phases: phases.map((phase) => talkPhase(phase, clock)),
-  isPlanned: counts === 'planned',
-  failed: failed === null ? undefined : `${failed}`,
-})
+import { dateOf, MINUTE_MS } from '../../values/time.ts'
+import { percentOf } from './reading/phases.ts'
 
 /** The model writes whole minutes. */
-const isSameValue = (one: unknown, other: unknown): boolean =>
-  typeof one === 'number' && typeof other === 'number' ? Math.abs(one - other) < MINUTE_MS : one === other
+const isSameMinute = (one: Ms, other: Ms): boolean => Math.floor(one / MINUTE_MS) === Math.floor(other / MINUTE_MS)
 
-function keptRange<R extends Range<unknown>>(range: R, known: R): R {
-  const isSame = isSameValue(range.low, known.low) && isSameValue(range.high, known.high)
-  return isSame ? { ...known, isStated: known.isStated || range.isStated } : range
+function withStartOf({ start, lacksStart }: TimedPhase, { lacksStart: _, ...phase }: TimedPhase): TimedPhase {
+  return { ...phase, start, ...(lacksStart && { lacksStart }) }
 }
 
-/** The model is only shown a share's first digits. */
-function keptShare(share: Share, known: Share): Share {
-  const isSame = percentOf(share.low) === percentOf(known.low) && percentOf(share.high) === percentOf(known.high)
-  return isSame ? { ...known, isStated: known.isStated || share.isStated } : share
+function withSameTimes(phase: TimedPhase, known: TimedPhase): TimedPhase {
+  const isStartNew = !isSameMinute(phase.start, known.start) || (known.lacksStart && !phase.lacksStart)
+  const started = isStartNew ? phase : withStartOf(known, phase)
+  if (!isSameMinute(phase.end, known.end)) return started
+  return { ...started, end: known.end, ending: phase.ending === 'known' || isOpen(known) ? phase.ending : known.ending }
 }
 
-function keptPhase(phase: Phase, known: Phase | undefined, { zone }: Clock): Phase {
-  if (!known) return phase
-  const share = keptShare(phase.share, known.share)
-  if (phase.kind === 'timed' && known.kind === 'timed') {
-    const isRunning = phase.isRunning || (known.isRunning && phase.end.high === null)
-    return {
-      ...phase,
-      ...(known.isUnseen && known.start.high === phase.start.high && { isUnseen: true }),
-      start: keptRange(phase.start, known.start),
-      end: keptRange(phase.end, known.end),
-      isRunning,
-      share,
-    }
-  }
+function withSameValues(phase: Phase, known: Phase, zone: string): Phase {
+  const isSameShare = phase.share && known.share && percentOf(phase.share) === percentOf(known.share)
+  const share = isSameShare ? known.share : phase.share
+  if (phase.kind === 'timed' && known.kind === 'timed') return { ...withSameTimes(phase, known), share }
   if (phase.kind === 'timed' || known.kind === 'timed') return { ...phase, share }
-  const day = dateOf(phase.day, zone).equals(dateOf(known.day, zone)) ? known.day : phase.day
-  const isSameLength = isDeepStrictEqual([phase.length.low, phase.length.high], [known.length.low, known.length.high])
-  // The model is only shown its day.
-  const began = day === known.day ? (phase.began ?? known.began) : phase.began
-  return {
-    ...phase,
-    ...(began && { began }),
-    day,
-    share,
-    length: isSameLength ? keptRange(phase.length, known.length) : phase.length,
-  }
+  return { ...phase, share, day: dateOf(phase.day, zone).equals(dateOf(known.day, zone)) ? known.day : phase.day }
+}
+
+function mapPhases(figures: Figures, known: Figures, combine: (phase: Phase, known: Phase) => Phase): Figures {
+  const phases = figures.phases.map((phase, nth) => (known.phases[nth] ? combine(phase, known.phases[nth]) : phase))
+  return { ...figures, phases }
 }
 
 /** A model gives an outage whole, so the values that it only repeats stay exactly as they're stored. */
-export const withRepeatsKept = (figures: Figures, known: Figures, clock: Clock): Figures => ({
-  ...figures,
-  phases: figures.phases.map((phase, nth) => keptPhase(phase, known.phases[nth], clock)),
-})
+export const withRepeatsKept = (figures: Figures, known: Figures, zone: string): Figures =>
+  mapPhases(figures, known, (phase, old) => withSameValues(phase, old, zone))
+
+/** A sign of trouble between the times that people have set says nothing against those. A logged incident that is running covers any. */
+function withPeoplesTimes(phase: TimedPhase, known: TimedPhase, isLogged: boolean): TimedPhase {
+  const started = phase.lacksStart && phase.start >= known.start ? withStartOf(known, phase) : phase
+  const isCovered = (phase.ending !== 'known' && phase.end <= known.end) || (isLogged && isOpen(known) && isOpen(phase))
+  const isAllClear = isOpen(known) && !isOpen(phase)
+  return isCovered && !isAllClear ? { ...started, end: known.end, ending: known.ending } : started
+}
+
+/** What people have set stays, wherever the talk is only vaguer. A share says nothing of a far longer outage. */
+export function withPeoples(figures: Figures, known: Figures, { isLogged }: Incident): Figures {
+  const merged = mapPhases(figures, known, (phase, old) => {
+    if (phase.kind === 'untimed' && phase.length === null) return { ...old, share: phase.share ?? old.share }
+    const placed = phase.kind === 'timed' && old.kind === 'timed' ? withPeoplesTimes(phase, old, isLogged) : phase
+    const isAsLong = isOpen(old) || lengthOf([spellOf(placed)]) <= 2 * lengthOf([spellOf(old)])
+    return placed.share === null && isAsLong ? { ...placed, share: old.share } : placed
+  })
+  return { ...merged, failed: figures.failed ?? known.failed }
+}

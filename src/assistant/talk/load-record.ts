@@ -4,13 +4,12 @@ import { isFromHere } from '../../core/access/rules.ts'
 import type { Viewer } from '../../core/access/viewer.ts'
 import { latestOf } from '../../features/incidents/detection.ts'
 import { mayBeForIncidents } from '../../features/record/other-teams.ts'
-import { findIncidents, findLines, inOrder, type Reader, suggestionsFor } from '../../features/record/reader.ts'
+import { badNewsFor, findIncidents, findLines, inOrder, type Reader } from '../../features/record/reader.ts'
 import { ownSlos } from '../../features/slos/choose.ts'
 import { filledFields } from '../../store/incident-fields.ts'
-import type { Entry, Incident, Line, Suggestion } from '../../store/record.ts'
+import type { BadNews, Entry, Figures, Incident, Line } from '../../store/record.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
 import type { Clock } from '../../values/types.ts'
-import { toTalkFigures } from './figures.ts'
 import type { Findings, TalkLine, TalkOutage } from './reading/items.ts'
 import { minuteText } from './reading/phases.ts'
 import type { Shown } from './reading/request.ts'
@@ -25,10 +24,10 @@ export interface TalkRecord {
   readonly incidents: readonly Incident[]
   /** Those of any age whose numbers the talk has. The model isn't shown them. */
   readonly numbered: readonly Incident[]
-  readonly suggestions: readonly Suggestion[]
+  readonly badNews: readonly BadNews[]
   /** With the dropped ones. */
   readonly lines: readonly Line[]
-  /** What the log has of those incidents and their suggestions. */
+  /** What the log has of those incidents and their bad news. */
   readonly entries: readonly Entry[]
   readonly relevance?: Shown['relevance']
 }
@@ -53,10 +52,10 @@ export async function loadTalkRecord(reader: Reader, around: Around, all = reade
   const { slos, recent, removed, actions, leftOut } = await loadRelevant(all, around, reader)
   const review = [...new Set([...around.reviews, ...[...recent, ...actions].map((each) => each.review)])]
   const incidents = inOrder(distinctRows([...recent, ...removed, ...(await findIncidents(reader, { review }))]))
-  const [kept, dropped, suggestions, entries, numbered] = await Promise.all([
+  const [kept, dropped, badNews, entries, numbered] = await Promise.all([
     findLines(reader, { review }),
     findLines(reader, { review, isRemoved: true }),
-    suggestionsFor(reader, incidents),
+    badNewsFor(reader, incidents),
     queries.find('entry', { workspace, incident: incidents.map(({ id }) => id), isWaiting: false }),
     loadNumbered(around.text ?? '', reader),
   ])
@@ -66,7 +65,7 @@ export async function loadTalkRecord(reader: Reader, around: Around, all = reade
     usualSlo: usualSloOf(all, reader),
     incidents,
     numbered,
-    suggestions,
+    badNews,
     lines: [...kept, ...dropped],
     entries,
     relevance,
@@ -83,10 +82,17 @@ export const withLinesFromHere = (record: TalkRecord, viewer: Viewer): TalkRecor
 export const isReadings = ({ toldBy, isLogged, counts }: Incident): boolean =>
   toldBy === 'model' && !isLogged && counts !== 'excluded'
 
-/** When the incident last changed, or somebody answered a suggestion for it. */
+/** When the incident last changed, or somebody answered bad news about it. */
 export function changedAt({ id, toldAt }: Incident, { entries }: TalkRecord): Ms {
   const own = entries.filter(({ incident, act }) => incident === id && act !== 'suggest')
   return Math.max(toldAt, ...own.map(({ at }) => at))
+}
+
+/** The figures that new talk builds on. For people's incident that's its latest bad news, which would otherwise be lost or found again. */
+export function latestFigures(incident: Incident, { badNews }: TalkRecord): Figures {
+  const news = isReadings(incident) ? undefined : badNews.findLast((each) => each.incident === incident.id)
+  const { phases, failed, counts } = news ?? incident
+  return { phases, failed, counts }
 }
 
 function remarkOn(incident: Incident, record: TalkRecord, { zone }: Clock): string | undefined {
@@ -100,7 +106,7 @@ export function outageOf(incident: Incident, record: TalkRecord, clock: Clock): 
   const field = (kind: Line['kind']): Line | undefined =>
     latestOf(record.lines.filter((line) => line.review === review && line.kind === kind && !line.isRemoved))
   return {
-    ...toTalkFigures(incident, clock),
+    ...latestFigures(incident, record),
     id,
     slo: record.slos.find((each) => each.id === slo)?.name ?? '',
     service: service ?? undefined,
@@ -108,10 +114,8 @@ export function outageOf(incident: Incident, record: TalkRecord, clock: Clock): 
     title: field('title')?.text,
     detected: field('detected')?.happenedAt ?? undefined,
     ...filledFields(incident),
-    isExcluded: incident.counts === 'excluded',
     remark: remarkOn(incident, record, clock),
     sources: [],
-    rough: [],
   }
 }
 

@@ -1,5 +1,6 @@
 // Tells a question about an outage from the report of one, which a language model may mix up.
 
+import { isOpen } from '../../features/record/size.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { isStop, words } from '../../values/scan/words.ts'
 import { valuesInTalk } from '../../values/talk.ts'
@@ -30,7 +31,7 @@ function onlyAsks(text: string, tellsOfTrouble: (text: string) => boolean): bool
 }
 
 /** The model has found that it's still going on, or has quoted words for its size. */
-const saysMore = ({ phases }: TalkOutage): boolean => phases.some(({ to, said }) => to === null || said?.[0])
+const saysMore = ({ phases, inWords = [] }: TalkOutage): boolean => phases.some(isOpen) || inWords.length > 0
 
 /** Leaves out the outages that only rest on such a question to Nines. */
 export function withoutAskedAbout(

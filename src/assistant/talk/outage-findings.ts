@@ -5,22 +5,22 @@ import { OPEN } from '../../core/access/rules.ts'
 import { namesWhole } from '../../core/platform/history.ts'
 import type { Finding, NewOutage, OtherFigures } from '../../features/incidents/findings/finding.ts'
 import type { Affected } from '../../features/incidents/log/affected.ts'
-import { isNoCheaper } from '../../features/record/permissions.ts'
-import { isExact, liesWithin, type Spell, widestOf } from '../../features/record/size.ts'
+import { isNoCheaper } from '../../features/record/bad-news.ts'
+import { isOpen, liesWithin, openSpellOf, type Spell, spellOf } from '../../features/record/size.ts'
 import { readWindow } from '../../features/slos/definition.ts'
 import { unlessRefused } from '../../lib/refusal.ts'
 import { filledFields } from '../../store/incident-fields.ts'
-import type { Figures, Incident, Phase, Range } from '../../store/record.ts'
+import type { Figures, Incident, Phase } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { PLANNED } from '../../values/outage/planned.ts'
 import { rivalsFor, withSharedNames } from '../../values/slo-names.ts'
-import { toFigures, withRepeatsKept } from './figures.ts'
+import { withPeoples, withRepeatsKept } from './figures.ts'
 import type { Link } from './links.ts'
-import { changedAt, isReadings, outageOf } from './load-record.ts'
+import { changedAt, isReadings, latestFigures } from './load-record.ts'
 import { areSameOutage, matchOutage, withoutRemoved } from './match-outage.ts'
 import { lastSourceAt, type TalkOutage } from './reading/items.ts'
-import { areTypedByMembers, isNarrowedByMembers } from './reading/member-backing.ts'
-import { sharePhase } from './reading/told-phase.ts'
+import { areGivenByMembers } from './reading/member-backing.ts'
+import { sharePhase } from './reading/same-item.ts'
 import type { Setting, Story } from './setting.ts'
 
 export interface OutageFindings {
@@ -61,10 +61,12 @@ function withSharedName(found: TalkOutage, { record: { slos } }: Setting): TalkO
 }
 
 function newOutages(found: TalkOutage, figures: Figures, story: Story, setting: Setting): NewOutage[] {
+  // If only the model calls it planned, it counts until a member agrees.
   const isPlanGuessed = figures.counts === 'planned' && !tellersOf(found).some(({ text }) => PLANNED.test(text))
   const slo = sloNamed(found, setting)
   const on = affectedBy(slo ? found : withSharedName(found, setting), slo)
-  const common = { on, figures, isPlanGuessed, details: detailsOf(found, setting), ...story }
+  const counted = isPlanGuessed ? { ...figures, counts: 'yes' as const } : figures
+  const common = { on, figures: counted, details: detailsOf(found, setting), ...story }
   return setting.originsOf(slo, tellersOf(found)).map((origin) => ({ kind: 'outage' as const, ...common, origin }))
 }
 
@@ -73,36 +75,17 @@ function newOutages(found: TalkOutage, figures: Figures, story: Story, setting: 
  * there, so the record mustn't depend on when the talk was read.
  */
 function isClearedUp({ sources }: TalkOutage, { phases, failed }: Incident, { isFresh }: Setting): boolean {
-  const hasSize = failed !== null || phases.some(({ share }) => share.isStated)
+  const hasSize = failed !== null || phases.some(({ share }) => share)
   return !hasSize && sources.filter(isFresh).every(({ text, ownWords }) => ownWords === text)
 }
 
 /** Whether a member's own words have the new values. Nothing backs that an outage was planned. */
 function isBacked(found: TalkOutage, incident: Incident, setting: Setting): boolean {
   const { record, clock } = setting
-  if (found.isPlanned || found.isForeign) return false
+  if (found.counts === 'planned' || found.isForeign) return false
   if (found.isWithdrawn) return isClearedUp(found, incident, setting)
-  const known = outageOf(incident, record, clock)
-  if (areTypedByMembers(found, known, found.sources, clock)) return true
-  return !incident.phases.every(isExact) && isNarrowedByMembers(found, known, incident.toldAt, clock)
-}
-
-const takesIn = ({ low, high }: Range<number, number | null>, known: Range<number, number | null>): boolean =>
-  low <= known.low && (known.high ?? Infinity) <= (high ?? Infinity) && low !== high
-
-/** What people have set stays, wherever the talk is only vaguer. A share says nothing of a far longer outage. */
-function withPeoples(phase: Phase, known: Phase): Phase {
-  const lengthOf = (each: Phase): number => widestOf(each).to - widestOf(each).from
-  const isTimed = phase.kind === 'timed' && known.kind === 'timed'
-  const placed = isTimed
-    ? {
-        ...phase,
-        start: takesIn(phase.start, known.start) ? known.start : phase.start,
-        ...(takesIn(phase.end, known.end) && { end: known.end, isRunning: known.isRunning }),
-      }
-    : phase
-  const isAsLong = lengthOf(placed) <= 2 * lengthOf(known)
-  return !phase.share.isStated && known.share.isStated && isAsLong ? { ...placed, share: known.share } : placed
+  const slos = record.slos.map(({ name }) => name)
+  return !found.hasLostTime && areGivenByMembers(found, incident, { clock, slos })
 }
 
 const figuresOnly = ({ phases, failed, counts }: Figures): Figures => ({ phases, failed, counts })
@@ -124,32 +107,27 @@ function isOvertaken(found: TalkOutage, figures: Figures, incident: Incident, { 
 
 /** A decision on an outage without an end only covers the trouble that people had seen by then. */
 function isInside(figures: Figures, decided: Incident, { record }: Setting): boolean {
-  const until = (phase: Phase, otherwise: number): Spell => {
-    const spell = widestOf(phase)
-    // Without a length, a single sign of trouble would lie inside anything.
-    return Number.isFinite(spell.to) ? spell : { ...spell, to: Math.max(otherwise, spell.from + 1) }
-  }
-  const told = figures.phases.map((phase) => until(phase, phase.kind === 'timed' ? phase.end.low : Infinity))
+  // A single sign of trouble would lie inside anything, and so would a day.
+  const seen = (phase: Phase): Spell =>
+    phase.kind === 'timed' ? { ...spellOf(phase), to: Math.max(phase.end, phase.start + 1) } : openSpellOf(phase)
   const covered = decided.phases.map((phase) =>
-    until(phase, phase.kind === 'timed' ? changedAt(decided, record) : Infinity),
+    isOpen(phase) ? { ...seen(phase), to: Math.max(seen(phase).to, changedAt(decided, record)) } : seen(phase),
   )
-  return liesWithin(told, covered)
+  return liesWithin(figures.phases.map(seen), covered)
 }
 
 function otherFigures(found: TalkOutage, told: Figures, incident: Incident, setting: Setting): Figures | undefined {
+  const known = latestFigures(incident, setting.record)
   const figures = found.isWithdrawn
     ? { ...figuresOnly(incident), counts: 'excluded' as const }
-    : withRepeatsKept(told, incident, setting.clock)
+    : withRepeatsKept(told, known, setting.clock.zone)
   if (isReadings(incident)) return figures
   if (incident.counts !== 'yes') {
     // People's decision only covers the time that they knew of, whatever state the model repeats.
     return isInside(figures, incident, setting) || found.isWithdrawn ? undefined : { ...figures, counts: 'yes' }
   }
-  const phases = figures.phases.map((phase, nth) => {
-    const known = incident.phases[nth]
-    return known ? withPeoples(phase, known) : phase
-  })
-  const merged = { ...figures, phases, failed: figures.failed ?? incident.failed }
+  // A time that failed its check may have been worse than theirs.
+  const merged = found.hasLostTime ? figures : withPeoples(figures, known, incident)
   return isOvertaken(found, merged, incident, setting) ? undefined : merged
 }
 
@@ -178,7 +156,7 @@ function onBoth(slo: SloRow, found: TalkOutage, told: Figures, incident: Inciden
     : added
 }
 
-/** An outage leaves its SLO with its own figures if the new ones would only become a suggestion, which can't move it. */
+/** An outage leaves its SLO with its own figures if the new ones are cheaper and need a Yes. */
 function movedFigures(found: TalkOutage, told: Figures, incident: Incident, setting: Setting): Figures {
   if (incident.slo === null || isBacked(found, incident, setting)) return told
   return isNoCheaper(incident, told, setting.clock.now.epochMilliseconds) ? told : figuresOnly(incident)
@@ -186,7 +164,7 @@ function movedFigures(found: TalkOutage, told: Figures, incident: Incident, sett
 
 function knownOutage(found: TalkOutage, told: Figures, incident: Incident, setting: Setting): Finding[] {
   if (!found.sources.some(setting.isFresh)) return []
-  // The assistant offers to remove it, where a suggestion could only exclude it.
+  // The assistant offers to remove it, where a reading could only offer to exclude it.
   if (found.isWithdrawn && !isReadings(incident) && found.sources.every(setting.isDirect)) return []
   const slo = sloNamed(found, setting)
   const isElsewhere = slo !== undefined && slo.id !== incident.slo && !found.isWithdrawn
@@ -213,12 +191,12 @@ const isTwin = (found: TalkOutage, other: TalkOutage): boolean =>
   !found.isWithdrawn && found.slo === other.slo && isDeepStrictEqual(found.phases, other.phases)
 
 /** For "wrong service", a model may withdraw the outage and give it again on the other SLO. That's one outage that moves. */
-function withMovesJoined(outages: readonly TalkOutage[], { record }: Setting): TalkOutage[] {
+function withMovesJoined(outages: readonly TalkOutage[], { record, clock }: Setting): TalkOutage[] {
   const isNew = ({ id, isWithdrawn }: TalkOutage): boolean =>
     !isWithdrawn && !record.incidents.some((each) => each.id === id)
   function replaces(found: TalkOutage, { isWithdrawn, ...old }: TalkOutage): boolean {
     const isOnOtherSlo = found.slo !== '' && found.slo !== old.slo
-    return isWithdrawn === true && isNew(found) && isOnOtherSlo && sharePhase(found.phases, old.phases)
+    return isWithdrawn === true && isNew(found) && isOnOtherSlo && sharePhase(found.phases, old.phases, clock.zone)
   }
   const moves = new Map(outages.map((old) => [outages.find((it) => replaces(it, old)), old]))
   const replaced = new Set(outages.map((each) => moves.get(each)))
@@ -246,19 +224,18 @@ export function outageFindings(outages: readonly TalkOutage[], setting: Setting)
   function storyOf(found: TalkOutage, figures: Figures): Story {
     // Either of two outages may name the other.
     const naming = outages.find((other) => other.with === found.id && stories.has(other.id))
-    const partners = [found.with, naming?.id, done.find((other) => areSameOutage(other, found))?.id]
+    const partners = [found.with, naming?.id, done.find((other) => areSameOutage(other, found, clock))?.id]
     const partner = partners.map((id) => stories.get(id ?? '')).find(Boolean)
     return partner ?? setting.reviewOf(found, figures, affectedBy(found, sloNamed(found, setting)))
   }
   function place(found: TalkOutage): Story | undefined {
-    const told = toFigures(found, clock, found.sources.some(setting.isDirect))
-    const known = matchOutage({ ...found, id: found.movesFrom ?? found.id }, told, record, clock)
+    const known = matchOutage({ ...found, id: found.movesFrom ?? found.id }, record, clock)
     if (known && !changed.has(known)) {
       changed.add(known)
-      findings.push(...knownOutage(found, told, known, setting))
+      findings.push(...knownOutage(found, figuresOnly(found), known, setting))
       return { review: known.review }
     }
-    const figures = found.isWithdrawn ? undefined : withoutRemoved(found, told, record, clock)
+    const figures = found.isWithdrawn ? undefined : withoutRemoved(found, record, clock)
     if (!figures) return undefined
     const story = storyOf(found, figures)
     const added = newOutages(found, figures, story, setting)

@@ -50,8 +50,8 @@ function incidentChange({ before, after }: Edit<'incident'>, turn: Turn): string
 function changeTexts(edits: readonly Edit[], turn: Turn): string[] {
   return compact([
     ...editsOf('incident', { edits }).map((edit) => incidentChange(edit, turn)),
-    ...editsOf('suggestion', { edits }).map(
-      ({ after }) => after && `Suggested figures: ${figuresText(after, turn.clock)}`,
+    ...editsOf('news', { edits }).map(
+      ({ after }) => after && `Other figures, unconfirmed: ${figuresText(after, turn.clock)}`,
     ),
     ...editsOf('line', { edits }).map((edit) => lineChange(edit, turn)),
   ])

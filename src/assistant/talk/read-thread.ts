@@ -6,7 +6,7 @@ import type { Context } from '../../core/context.ts'
 import { question as asking, bookkeeping, note, type Part, ranked, withParts } from '../../core/parts.ts'
 import { isAtTopLevel, isBlank, type ThreadMessage } from '../../core/platform/history.ts'
 import { unlessBug } from '../../core/refusals.ts'
-import { withoutButtons } from '../../core/replies/layout.ts'
+import { partsOfReply, withoutButtons } from '../../core/replies/layout.ts'
 import type { Maybe, Reply } from '../../core/reply.ts'
 import { checkedReply, withFreshReach } from '../../core/run/outsiders.ts'
 import type { Model } from '../../core/services/model.ts'
@@ -24,6 +24,7 @@ import type { Ms } from '../../store/schema.ts'
 import { mentionsIn } from '../../values/slo-names.ts'
 import { isMembersOwn, loadKept } from '../thread/kept.ts'
 import { speaksOfDeploying } from '../verdict.ts'
+import { goodNewsIn } from './good-news.ts'
 import type { Messages } from './keep-reading.ts'
 import { claimJoinQuestion, JOIN_LABEL, joinLinked, type Link } from './links.ts'
 import { isBareQuestion, onlyAsksWhich, withoutAskedAbout } from './mere-question.ts'
@@ -168,12 +169,13 @@ async function linkParts(links: readonly Link[], asked: Context): Promise<Maybe<
 }
 
 async function keep(read: Findings, talk: Talk, turn: Turn, asked: Context) {
-  const { change, about, links } = await keepFound(read, talk, turn)
+  const { change, about, links, findings } = await keepFound(read, talk, turn)
   const hasNewReview = change !== undefined && editsOf('review', change).length > 0
   const context = withFreshReach(asked)
   const { receipt: kept, review } = await conclude(change, hasNewReview ? undefined : about, context)
-  const linked = await linkParts(links, context)
-  const receipt = linked.length > 0 ? withParts(kept ?? NO_LINES, ...linked) : kept
+  const offer = goodNewsIn({ read, findings, change }, await openReader(context)).at(-1)
+  const parts = [...(offer ? partsOfReply(offer.reply, 'change', 'usual') : []), ...(await linkParts(links, context))]
+  const receipt = parts.length > 0 ? withParts(kept ?? NO_LINES, ...parts) : kept
   return { receipt: receipt && (await checkedReply(receipt, {}, context)), review }
 }
 

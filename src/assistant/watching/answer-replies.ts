@@ -1,35 +1,30 @@
 // Answers what members write below an outage's card: says what that has changed, or offers the decision that they've asked for.
+// Good news from any other talk gets its question here too.
 
 import { sloCall } from '../../core/call.ts'
-import type { Context } from '../../core/context.ts'
+import { layOut } from '../../core/replies/layout.ts'
 import { type Button, buttons, type Maybe, type Reply, text } from '../../core/reply.ts'
 import { createButtonMaker } from '../../core/run/stored-calls.ts'
-import { dismissButton } from '../../features/incidents/buttons.ts'
 import { exclusionEffect } from '../../features/incidents/exclusion-effect.ts'
-import { suggestionQuestion } from '../../features/incidents/suggestions.ts'
-import type { Change } from '../../features/record/change.ts'
-import { NO } from '../../features/record/change.ts'
+import { askToUpdate } from '../../features/incidents/other-figures.ts'
+import { type Change, NO } from '../../features/record/change.ts'
 import { figuresText, incidentName } from '../../features/record/describe.ts'
-import { findIncidents, type ReadContext, type Reader, sloOf } from '../../features/record/reader.ts'
+import { findIncidents, type Reader, seesNews, sloOf } from '../../features/record/reader.ts'
 import { editsOf } from '../../features/record/receipt.ts'
-import { shownRefOf } from '../../features/record/refs.ts'
-import { backButton, goAheadButton } from '../../features/slos/vague-buttons.ts'
+import { figuresDigest, shownRefOf } from '../../features/record/refs.ts'
+import { backButton, dismissButton, isLoggable, logButton } from '../../features/slos/unconfirmed.ts'
 import type { Incident } from '../../store/record.ts'
-import type { Findings, ReadReply, Said } from '../talk/reading/items.ts'
-import { openPosting, type Watched } from './scope.ts'
+import { DAY_MS } from '../../values/time.ts'
+import { type Asking, goodNewsIn, type Outcome } from '../talk/good-news.ts'
+import type { ReadReply, Said } from '../talk/reading/items.ts'
+import { RECORD_DAYS } from '../talk/reading/request.ts'
+import { openPosting, type Watched, watchAsker } from './scope.ts'
 import { conversationOf } from './watch-setting.ts'
 
 /** A member's message below the card of that review. */
 export interface CardReply {
   readonly message: Said
   readonly review: string
-}
-
-type Poster = Reader<ReadContext & Pick<Context, 'button'>>
-
-interface Answer {
-  readonly words: string
-  readonly buttons: readonly Maybe<Button>[]
 }
 
 const DISMISSING: readonly ReadReply['says'][] = ['planned', 'nothing-failed', 'exclude', 'not-us']
@@ -44,86 +39,129 @@ const REASONS: Partial<Record<ReadReply['says'], string>> = {
 const described = (incident: Incident, reader: Reader): string =>
   `${incidentName(incident, reader)} (${figuresText(incident, reader.clock)})`
 
-function changeAnswer(incident: Incident, change: Change, reader: Poster): Answer | undefined {
-  const suggestion = editsOf('suggestion', change).findLast(({ after }) => after?.incident === incident.id)?.after
-  if (suggestion) return suggestionQuestion(suggestion, incident, reader)
+const answer = (words: string, ...row: Maybe<Button>[]): Reply => ({
+  blocks: [text(words), ...buttons(row)],
+  answer: { type: 'reminder' },
+})
+
+function changeAnswer(incident: Incident, change: Change, reader: Asking): Reply | undefined {
+  const news = editsOf('news', change).findLast(({ after }) => after?.incident === incident.id)?.after
+  if (news && seesNews(news, incident, reader)) return askToUpdate(incident, news, reader)
   if (!editsOf('incident', change).some(({ after }) => after?.id === incident.id)) return undefined
-  return { words: `I've updated ${described(incident, reader)}.`, buttons: [] }
+  const log = isLoggable(incident, reader) && logButton(incident, reader)
+  return answer(`I've updated ${described(incident, reader)}.`, log)
 }
 
 /** Talk decides nothing by itself, so each of these takes a press. */
-async function decisionAnswer(
-  incident: Incident,
-  says: ReadReply['says'],
-  reader: Poster,
-): Promise<Answer | undefined> {
+async function decisionAnswer(incident: Incident, says: ReadReply['says'], reader: Asking): Promise<Reply | undefined> {
   const { button } = reader.context
   const which = { incident: shownRefOf(incident) }
   const name = described(incident, reader)
   if (says === 'include' && incident.counts !== 'yes')
-    return { words: `Should I count ${name} again?`, buttons: [button('Yes', sloCall('include', which))] }
+    return answer(`Should I count ${name} again?`, button('Yes', sloCall('include', which)))
   if (DISMISSING.includes(says) && incident.counts === 'yes') {
     const effect = await exclusionEffect([incident], reader)
     const call = sloCall('exclude', { ...which, reason: REASONS[says], explained: 'yes' })
-    return {
-      words: `Should I stop counting ${name}?${effect && ` That ${effect}.`}`,
-      buttons: [button('Yes', call), effect !== '' && button(NO.label, NO.call)],
-    }
+    const words = `Should I stop counting ${name}?${effect && ` That ${effect}.`}`
+    return answer(words, button('Yes', call), effect !== '' && button(NO.label, NO.call))
   }
   const slo = sloOf(incident, reader)
   if (says !== 'override' || !slo) return undefined
   const words = `To deploy ${slo.name} anyway, a member has to open its gate.`
-  return { words, buttons: [button('Override…', sloCall('override', { name: slo.name }))] }
+  return answer(words, button('Override…', sloCall('override', { name: slo.name })))
 }
 
-function unchangedAnswer(incident: Incident, reader: Poster): Answer {
-  const slo = sloOf(incident, reader)
+function unchangedAnswer(incident: Incident, reader: Asking): Reply {
   const mayDismiss = incident.counts === 'yes' && incident.place === reader.viewer.place
-  return {
-    words: `I've left ${described(incident, reader)} as it is.`,
-    buttons: [
-      backButton(incident, reader) ?? goAheadButton(incident, slo ? [slo] : reader.slos, reader),
-      mayDismiss && dismissButton(incident, reader.context),
-    ],
-  }
+  return answer(
+    `I've left ${described(incident, reader)} as it is.`,
+    backButton(incident, reader) ?? (isLoggable(incident, reader) && logButton(incident, reader)),
+    mayDismiss && dismissButton(incident, reader.context),
+  )
 }
 
-async function answerTo(
-  { message, review }: CardReply,
-  { replies = [] }: Findings,
-  change: Change | undefined,
-  reader: Poster,
-): Promise<Answer | undefined> {
+async function answerTo({ message, review }: CardReply, outcome: Outcome, reader: Asking): Promise<Reply | undefined> {
   const { store, workspace, viewer, now } = reader
+  const { read, change } = outcome
   const incidents = await findIncidents(reader, { review })
   const changed = change && incidents.map((each) => changeAnswer(each, change, reader)).findLast(Boolean)
   if (changed) return changed
   const own = incidents.findLast(({ place }) => place === viewer.place)
-  const says = replies.findLast((each) => each.message.in?.thread === message.in?.thread)?.says
+  const says = read.replies?.findLast((each) => each.message.in?.thread === message.in?.thread)?.says
   const decision = own && says && (await decisionAnswer(own, says, reader))
-  if (decision) return decision
+  const question = decision || goodNewsIn(outcome, reader).findLast((each) => each.incident.review === review)?.reply
+  if (question) return question
   // A retro may go on below a card, so only the first reply that changes nothing gets an answer.
   const incident = own ?? incidents.at(-1)
   const isFirst = incident && !change && (await store.claims.claim(workspace, `reply/${viewer.place}/${review}`, now))
   return isFirst ? unchangedAnswer(incident, reader) : undefined
 }
 
-/** Each card gets one answer, which only has what its own channel may see. */
-export async function answerReplies(
-  replies: readonly CardReply[],
-  read: Findings,
-  change: Change | undefined,
-  scope: Watched,
-): Promise<void> {
-  const { workspace, place, context, store } = scope
+type Within = { readonly thread: string; readonly conversation: string }
+
+/** Opens a channel for posts with buttons. They only have what everybody there may see. */
+async function openChannel(place: string, { workspace, context, store, watcher, now }: Watched) {
+  const asker = watchAsker({ workspace, place }, watcher, now)
+  const maker = createButtonMaker((_, query) => query(store), asker)
+  const button: Asking['context']['button'] = (label, call) => maker.button(label, { act: 'call', call })
+  return {
+    reader: await openPosting({ ...context, asker, button }),
+    async post(reply: Reply, key: string, within: Within | undefined): Promise<void> {
+      const { blocks } = layOut(reply)
+      await watcher.poster.post(
+        workspace,
+        place,
+        await maker.keep({ blocks, answer: { type: 'reminder' } }),
+        key,
+        within,
+      )
+    },
+  }
+}
+
+const threadOf = (message: Said, scope: Watched): Within => ({
+  thread: message.in?.thread ?? '',
+  conversation: conversationOf(message, scope) ?? '',
+})
+
+/** Each card gets one answer. */
+export async function answerReplies(replies: readonly CardReply[], outcome: Outcome, scope: Watched): Promise<void> {
   for (const reply of new Map(replies.map((each) => [each.review, each])).values()) {
-    const maker = createButtonMaker((_, query) => query(store), context.asker)
-    const button: Context['button'] = (label, call) => maker.button(label, { act: 'call', call })
-    const answer = await answerTo(reply, read, change, await openPosting({ ...context, button }))
-    if (!answer) continue
-    const { message, review } = reply
-    const post: Reply = { blocks: [text(answer.words), ...buttons(answer.buttons)], answer: { type: 'reminder' } }
-    const within = { thread: message.in?.thread ?? '', conversation: conversationOf(message, scope) ?? '' }
-    await scope.watcher.poster.post(workspace, place, await maker.keep(post), `reply-${review}-${message.at}`, within)
+    const { reader, post } = await openChannel(scope.place, scope)
+    const words = await answerTo(reply, outcome, reader)
+    if (words) await post(words, `reply-${reply.review}-${reply.message.at}`, threadOf(reply.message, scope))
+  }
+}
+
+/** The thread of the talk if that's in the incident's own channel, and otherwise the one below its card there, if it has one. */
+async function threadFor(
+  { id, place, review }: Incident,
+  { read }: Outcome,
+  scope: Watched,
+): Promise<Within | undefined> {
+  const message = (read.outages.find((each) => each.id === id) ?? read.outages[0])?.sources.at(-1)
+  if (place === scope.place && message) return threadOf(message, scope)
+  const cards = await scope.watches.cardsAtTopLevel({ workspace: scope.workspace, place })
+  const ref = cards.find((card) => card.id === review)?.ref
+  const thread = ref && scope.channels.threadBelow?.(ref)
+  return thread ? { thread, conversation: `card/${review}` } : undefined
+}
+
+/** Asks each incident's own channel once, since only that can answer. What a closed channel has said stays there. */
+export async function offerGoodNews(outcome: Outcome, replies: readonly CardReply[], scope: Watched): Promise<void> {
+  const { workspace, store, now } = scope
+  const added = editsOf('incident', { edits: outcome.change?.edits ?? [] }).flatMap(({ after }) => after ?? [])
+  const known = outcome.findings.flatMap((each) => (each.kind === 'figures' ? each.incident : []))
+  for (const place of new Set([...added, ...known].map((each) => each.place))) {
+    const { reader, post } = await openChannel(place, scope)
+    for (const { incident, figures, origin = incident, reply } of goodNewsIn(outcome, reader)) {
+      if (incident.place !== place || (place !== scope.place && origin.audience !== 'public')) continue
+      const key = `good-news-${incident.id}-${figures.counts}-${figuresDigest(figures)}`
+      // Dated ahead, because the model is shown the outage for that long, and may say the same again.
+      const isFirst = await store.claims.claim(workspace, key, now + RECORD_DAYS * DAY_MS)
+      const isAnswered = place === scope.place && replies.some(({ review }) => review === incident.review)
+      const isMuted = (await reader.queries.find('muted', { workspace, place })).length > 0
+      if (isFirst && !isAnswered && !isMuted) await post(reply, key, await threadFor(incident, outcome, scope))
+    }
   }
 }

@@ -5,9 +5,10 @@ import { saveThread } from '../../core/run/thread.ts'
 import type { Change } from '../../features/record/change.ts'
 import type { Reader } from '../../features/record/reader.ts'
 import { editsOf } from '../../features/record/receipt.ts'
+import { isOpen } from '../../features/record/size.ts'
 import { periodAt, withSchedule } from '../../features/slos/objective.ts'
 import { cardQueue } from '../../store/card-queue.ts'
-import type { Incident, Suggestion } from '../../store/record.ts'
+import type { BadNews, Incident } from '../../store/record.ts'
 import { isInMaintenance } from '../../values/hours/counted.ts'
 import type { Findings } from '../talk/reading/items.ts'
 import type { Watched } from './scope.ts'
@@ -34,19 +35,22 @@ async function wantCard(review: string, { place, room, conversation }: Spot, rea
 }
 
 /** It's over, and lay in one maintenance window. */
-function wasMaintenance({ slo: id, startsAt: from, endsAt: to }: Incident, { record, reader }: WatchSetting): boolean {
+function wasMaintenance(
+  { slo: id, startsAt: from, endsAt: to, phases }: Incident,
+  { record, reader }: WatchSetting,
+): boolean {
   const slo = record.slos.find((each) => each.id === id)
   const schedule = slo && withSchedule(slo, periodAt(slo, reader.clock.now), reader.now).schedule
-  return schedule !== undefined && to !== null && isInMaintenance({ from, to, schedule })
+  return schedule !== undefined && to !== null && !phases.some(isOpen) && isInMaintenance({ from, to, schedule })
 }
 
 /** What a private channel has told of another team's SLO is no news for that team. */
 function changedIncidents(change: Change, { record, reader }: WatchSetting): Incident[] {
-  const isNews = ({ audience, place }: Incident | Suggestion): boolean =>
+  const isNews = ({ audience, place }: Incident | BadNews): boolean =>
     audience === 'public' || place === reader.viewer.place
-  const suggested = editsOf('suggestion', change).map(({ after }) => after && isNews(after) && after.incident)
+  const disputed = editsOf('news', change).map(({ after }) => after && isNews(after) && after.incident)
   const edited = editsOf('incident', change).flatMap(({ after }) => (after && isNews(after) ? after : []))
-  return [...edited, ...record.incidents.filter(({ id }) => suggested.includes(id))].filter((each) => !each.isRemoved)
+  return [...edited, ...record.incidents.filter(({ id }) => disputed.includes(id))].filter((each) => !each.isRemoved)
 }
 
 /** `/slo reminders off` stops a channel's cards. */

@@ -4,7 +4,7 @@ import { type Call, withArguments } from '../../core/call.ts'
 import { confirmation } from '../../core/refusals.ts'
 import { type Reply, text } from '../../core/reply.ts'
 import { saveChange } from '../../features/record/change.ts'
-import { findIncidents, type Reader, suggestionsFor } from '../../features/record/reader.ts'
+import { badNewsFor, findIncidents, type Reader } from '../../features/record/reader.ts'
 import { changed, deleted, naming } from '../../features/record/rows.ts'
 import { plural } from '../../lib/format/numbers.ts'
 import { isAsRead } from '../../store/line-sources.ts'
@@ -62,7 +62,7 @@ export async function deleteUntouched({ incidents, lines }: Untouched, call: Cal
   const removed = { isRemoved: true, expiresAt: reader.now }
   const edits = [
     ...incidents.map((each) => naming(['removal'], changed('incident', each, removed))),
-    ...(await suggestionsFor(reader, incidents)).map((each) => deleted('suggestion', each)),
+    ...(await badNewsFor(reader, incidents)).map((each) => deleted('news', each)),
   ]
   if (edits.length > 0) await saveChange({ edits, summary: `delete ${outages}` }, reader)
   for (const line of lines) await reader.store.use(erasing).erase(line, reader.now)

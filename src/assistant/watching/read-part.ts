@@ -7,14 +7,14 @@ import type { Model } from '../../core/services/model.ts'
 import type { Finding } from '../../features/incidents/findings/finding.ts'
 import { recordQueries } from '../../features/record/queries.ts'
 import { loadFollowed, openReader } from '../../features/record/reader.ts'
-import { isExact, isRunning } from '../../features/record/size.ts'
+import { isExact, isOpen } from '../../features/record/size.ts'
 import type { Line } from '../../store/record.ts'
 import { isOfService } from '../../values/slo-names.ts'
 import { askModel, type Messages, saveReading, toFindings } from '../talk/keep-reading.ts'
 import { joinLinked } from '../talk/links.ts'
 import { shownRecord } from '../talk/load-record.ts'
 import type { Findings, Said } from '../talk/reading/items.ts'
-import { answerReplies, type CardReply } from './answer-replies.ts'
+import { answerReplies, type CardReply, offerGoodNews } from './answer-replies.ts'
 import { askFirst, askToJoin } from './ask-first.ts'
 import { wantCards } from './cards.ts'
 import { startCheck } from './check-watch.ts'
@@ -53,12 +53,12 @@ async function loadAbout({ fresh }: Messages, scope: Watched): Promise<Required<
   }
 }
 
-/** A member who gives all figures below a card has set them, so other talk can only suggest different ones. */
+/** A member who gives all figures below a card has set them, so no later reading replaces them. */
 function withSettling(finding: Finding, replies: readonly CardReply[]): Finding {
   if (finding.kind !== 'figures' || !finding.isBacked) return finding
   const { incident, figures } = finding
   const isAnswered = replies.some(({ review }) => review === incident.review)
-  return { ...finding, settles: isAnswered && figures.phases.every(isExact) && !isRunning(figures) }
+  return { ...finding, settles: isAnswered && figures.phases.every(isExact) && !figures.phases.some(isOpen) }
 }
 
 /** Throws an Overtaken if the watch has been stopped or may not go on, which can happen at any time while the model reads. */
@@ -109,7 +109,7 @@ export async function askAbout(
 }
 
 async function save(read: Findings, messages: Messages, { reviews, replies = [] }: About, scope: Watched) {
-  const { change, setting, unsaved, links } = await saveReading(await openReader(scope.context), async () => {
+  const { change, findings, setting, unsaved, links } = await saveReading(await openReader(scope.context), async () => {
     const setting = await loadWatchSetting(scope, messages, reviews)
     const { reader } = setting
     const own = reviews.length === 1 ? { review: reviews[0] } : undefined
@@ -124,7 +124,7 @@ async function save(read: Findings, messages: Messages, { reviews, replies = [] 
   for (const each of compact([change, ...joins])) await wantCards(each, read, setting, scope)
   await askToJoin(waiting, messages, scope)
   await askFirst(read, unsaved, setting, scope)
-  return change
+  return { change, findings }
 }
 
 export async function readPart(messages: Messages, model: Model, scope: Watched): Promise<'read' | 'failed'> {
@@ -133,7 +133,11 @@ export async function readPart(messages: Messages, model: Model, scope: Watched)
   if (!read) return 'failed'
   await checkOn(scope)
   const hasFindings = read.outages.length + read.lines.length + (read.repeats?.length ?? 0) > 0
-  const change = hasFindings ? await save(read, messages, about, scope) : undefined
-  await answerReplies(about.replies, read, change, scope)
+  const outcome = {
+    read,
+    ...(hasFindings ? await save(read, messages, about, scope) : { change: undefined, findings: [] }),
+  }
+  await answerReplies(about.replies, outcome, scope)
+  await offerGoodNews(outcome, about.replies, scope)
   return 'read'
 }

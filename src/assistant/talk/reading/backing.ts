@@ -4,20 +4,21 @@
 
 import type { ThreadMessage } from '../../../core/platform/history.ts'
 import { compact } from '../../../core/reply.ts'
+import { saysAllFailed, withoutNames } from '../../../features/incidents/log/extent.ts'
+import { spellOf } from '../../../features/record/size.ts'
 import { inDays, readWindow } from '../../../features/slos/definition.ts'
 import { unlessRefused } from '../../../lib/refusal.ts'
+import type { Figures, Phase } from '../../../store/record.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { dayOf, todayOf } from '../../../values/day.ts'
 import { scan } from '../../../values/scan/scan.ts'
 import { clockTimesOf, daysInTalk, lowerEndsIn, typedSecondsOf, valuesInTalk } from '../../../values/talk.ts'
-import { DAY_MS, dateOf, lengthAsTyped, localOf, MINUTE_MS } from '../../../values/time.ts'
+import { DAY_MS, dateOf, localOf, MINUTE_MS } from '../../../values/time.ts'
 import { clockText } from '../../../values/time-text.ts'
 import type { Clock } from '../../../values/types.ts'
 import { sharesIn } from '../../check/shares.ts'
-import type { Figures, Said, TalkPhase } from './items.ts'
-import { percentText } from './phases.ts'
-import { seenPhase } from './seen.ts'
-import { lengthOf } from './told-phase.ts'
+import type { Said, Value } from './items.ts'
+import { percentOf } from './phases.ts'
 
 const HALF_DAY = 720
 /** Of a longer message only this much is searched for values. It's a log, whose times are found as they're written. */
@@ -25,24 +26,19 @@ export const LONGEST_SCANNED = 2000
 
 const wordsOf = ({ text, forwarded = '' }: ThreadMessage): string => `${text}\n${forwarded}`
 const scannedOf = (message: ThreadMessage): string => wordsOf(message).slice(0, LONGEST_SCANNED)
-export const valuesOf = (message: ThreadMessage) => valuesInTalk(scannedOf(message))
-const isSameMinute = (a: Ms, b: Ms): boolean => Math.abs(a - b) < MINUTE_MS
+const valuesIn = (message: ThreadMessage) => valuesInTalk(scannedOf(message))
 
 interface Objective {
   readonly target?: string | number | undefined
   readonly window?: string | undefined
 }
 
-export interface Source {
-  readonly message: ThreadMessage
-  readonly values: ReturnType<typeof valuesOf>
-}
-
 /** Whether a message has this time of day. One without a zone may be on the team's clock, or a machine's. */
-export function isTyped(at: Ms, { values }: Source, zones: readonly string[]): boolean {
-  return values.flatMap(clockTimesOf).some((time) =>
-    (time.zone ? [time.zone] : zones).some((zone) => {
-      const { hour, minute } = localOf(at, zone)
+export function isTypedIn(at: Ms, talk: readonly ThreadMessage[], { zone }: Pick<Clock, 'zone'>): boolean {
+  const times = talk.flatMap(valuesIn).flatMap(clockTimesOf)
+  return times.some((time) =>
+    (time.zone ? [time.zone] : [zone, 'UTC']).some((each) => {
+      const { hour, minute } = localOf(at, each)
       const gap = Math.abs(60 * hour + minute - Math.floor(time.minutes))
       return time.mayBePm ? gap % HALF_DAY === 0 : gap === 0
     }),
@@ -56,32 +52,29 @@ function pastDateOf(day: string, clock: Clock): string | undefined {
 }
 
 /** The days that a message names, as dates. One that could be any, such as "last week", is undefined. */
-function daysNamedIn({ message, values }: Source, zone: string): (string | undefined)[] {
+function daysNamedIn(message: ThreadMessage, zone: string): (string | undefined)[] {
   const clock = { now: Temporal.Instant.fromEpochMilliseconds(message.at), zone }
   const isVague =
-    values.some((value) => 1000 * (typedSecondsOf(value) ?? 0) >= DAY_MS) ||
+    valuesIn(message).some((value) => 1000 * (typedSecondsOf(value) ?? 0) >= DAY_MS) ||
     scan(scannedOf(message)).some(({ kind }) => kind === 'period')
   const named = daysInTalk(scannedOf(message)).map(({ day }) => pastDateOf(day, clock))
   return isVague ? [undefined] : named
 }
 
 /**
- * Whether an outage may have begun on that day: the record or a message names it, or people wrote then. Messages after the last one that
+ * Whether an outage may have begun on that day: a message names it, or people wrote then. Messages after the last one that
  * has its time of day don't count, or a question on Monday would move Friday's outage.
  */
-function isOnKnownDay(at: Ms, sources: readonly Source[], recorded: readonly Ms[], zones: readonly string[]): boolean {
-  const [zone = 'UTC'] = zones
-  const typedAt = compact(sources.map((source) => isTyped(at, source, zones) && source.message.at))
+function isOnKnownDay(at: Ms, talk: readonly ThreadMessage[], zone: string): boolean {
+  const typedAt = talk.flatMap((message) => (isTypedIn(at, [message], { zone }) ? message.at : []))
   const until = typedAt.length > 0 ? Math.max(...typedAt) : Infinity
-  const written = sources.map(({ message }) => message.at).filter((each) => each <= until)
-  if (written.some((each) => at > each - DAY_MS && at < each + DAY_MS / 2)) return true
-  if (recorded.some((each) => Math.abs(each - at) < DAY_MS)) return true
+  if (talk.some((each) => each.at <= until && at > each.at - DAY_MS && at < each.at + DAY_MS / 2)) return true
   // "Thursday night" goes on after midnight.
-  const dates = [at, at - DAY_MS / 4].flatMap((each) => zones.map((one) => `${dateOf(each, one)}`))
-  return sources.some(
-    (source) =>
-      dates.some((date) => wordsOf(source.message).includes(date)) ||
-      daysNamedIn(source, zone).some((day) => day === undefined || dates.includes(day)),
+  const dates = [at, at - DAY_MS / 4].flatMap((each) => [zone, 'UTC'].map((one) => `${dateOf(each, one)}`))
+  return talk.some(
+    (message) =>
+      dates.some((date) => wordsOf(message).includes(date)) ||
+      daysNamedIn(message, zone).some((day) => day === undefined || dates.includes(day)),
   )
 }
 
@@ -99,16 +92,15 @@ export function mayBeThatOld(
   known: Figures | undefined,
   { zone }: Clock,
 ): boolean {
-  const recorded = (known?.phases ?? []).map(({ day }) => Date.parse(day))
+  const recorded = (known?.phases ?? []).map((phase) => spellOf(phase).from)
   const age = Math.min(...own.map((message) => message.at), ...recorded) - at
   if (age < NEEDS.dateAfterMs) return true
   const { year, day } = dateOf(at, zone)
   const says = (said: readonly Said[], pattern: string): boolean =>
     said.some((each) => new RegExp(pattern, 'i').test(wordsOf(each)))
   if (age > NEEDS.yearAfterMs) return says(talk, `${year}|last year|years? ago`)
-  const sources = talk.map((message): Source => ({ message, values: valuesOf(message) }))
   // The day's number alone is enough, as in "am 3. März", unless it's a part of a time or a share.
-  return says(own, `(?<![\\d:])0?${day}(?![\\d:%])`) || isOnKnownDay(at, sources, [], [zone, 'UTC'])
+  return says(own, `(?<![\\d:])0?${day}(?![\\d:%])`) || isOnKnownDay(at, talk, zone)
 }
 
 const wholeDays = (seconds: number): number => Math.round((seconds * 1000) / DAY_MS)
@@ -139,116 +131,69 @@ export function findUnbackedObjective(given: Objective, known: readonly Objectiv
   ])
 }
 
-export const typedLengthsIn = (sources: readonly Source[]): number[] =>
-  sources.flatMap(({ values }) => compact(values.map(typedSecondsOf)))
+export const valuesOf = (phases: readonly Phase[]): Value[] =>
+  phases.flatMap((phase) =>
+    compact<Value>([
+      ...(phase.kind === 'timed' ? [phase.start, phase.end].map((amount) => ({ kind: 'time' as const, amount })) : []),
+      phase.kind === 'untimed' && phase.length !== null && { kind: 'length', amount: phase.length },
+      phase.share && { kind: 'share', amount: percentOf(phase.share) },
+    ]),
+  )
 
-/** A time is backed if it's recorded, typed, a message's own, or a typed length away from one of those. */
-function timeTest(sources: readonly Source[], recorded: readonly Ms[], zones: readonly string[]): (at: Ms) => boolean {
-  const instants = [...recorded, ...compact(sources.flatMap(({ message }) => [message.at, message.editedAt]))]
-  const lengths = [...new Set(typedLengthsIn(sources))].filter((seconds) => seconds >= 60)
-  const isGiven = (at: Ms): boolean =>
-    instants.some((each) => isSameMinute(each, at)) || sources.some((source) => isTyped(at, source, zones))
-  return (at) =>
-    isGiven(at) ||
-    sources.some(({ message }) => zones.some((each) => wordsOf(message).includes(`${clockText(at, each)}:`))) ||
-    lengths.some((seconds) => isGiven(at - 1000 * seconds) || isGiven(at + 1000 * seconds))
+/** The model writes whole minutes. "33%" stands for a third, but "30%" doesn't. */
+export function isSameValue(given: Value, { kind, amount }: Value): boolean {
+  const leeway = { time: MINUTE_MS - 1, length: 0, share: Number.isInteger(amount) ? 0.5 : 0.05 }[kind]
+  return given.kind === kind && Math.abs(given.amount - amount) <= leeway
 }
 
-/** What a reading's messages, and the record before it, show of an outage's times and length. */
-export interface Backing {
-  hasTime(at: Ms): boolean
-  hasLength(seconds: number): boolean
+export interface Surroundings {
+  readonly clock: Clock
+  readonly slos: readonly string[]
 }
 
-/** @param known the record's phases. Their own guesses back nothing. */
-export function backingOf(talk: readonly ThreadMessage[], known: readonly TalkPhase[], { zone }: Clock): Backing {
-  const sources = talk.map((message): Source => ({ message, values: valuesOf(message) }))
-  const seen = (phase: TalkPhase, values: readonly ('from' | 'lastSign' | 'to')[]): Ms[] =>
-    compact(values.map((value) => !phase.guessed?.includes(value) && phase[value]))
-  const recorded = known.flatMap((phase) => seen(phase, ['from', 'lastSign', 'to']))
-  const lengths = [
-    ...typedLengthsIn(sources),
-    ...compact(talk.map(scannedOf).flatMap(lowerEndsIn).map(typedSecondsOf)),
-    ...known.flatMap((phase) => seenPhase({ ...phase, said: undefined }).length ?? []).map((ms) => ms / 1000),
+/** A share may be typed in any spelling, be the rest of one, or the quotient of two counts. "Down" states 100%. */
+function amountsIn(message: ThreadMessage, slos: readonly string[]): Value[] {
+  const text = scannedOf(message)
+  const lengths = compact([...valuesIn(message), ...lowerEndsIn(text)].map(typedSecondsOf))
+  const hasAllFailed = /\b100 ?%/.test(text) || saysAllFailed([withoutNames(text, slos)])
+  return [
+    ...lengths.map((seconds): Value => ({ kind: 'length', amount: Math.round(1000 * seconds) })),
+    ...[...sharesIn(text), ...(hasAllFailed ? [1] : [])].map((part): Value => ({ kind: 'share', amount: 100 * part })),
   ]
-  return {
-    hasTime: timeTest(sources, recorded, [...new Set([zone, 'UTC'])]),
-    hasLength: (seconds) => lengths.includes(seconds),
-  }
 }
 
 /**
- * Names the values that nothing backs. A share is backed if it's known, typed in some spelling, the rest of one, the quotient of typed
- * counts, or 100%.
- * @param written the shares as the model wrote them, between semicolons, since one may be a quotient
- * @param known the figures that the record has
+ * Returns a test of whether a value is known or in the talk. A time may also be a message's own, or a typed length away from another.
+ * @param since a message's own time only counts if it's later than this
  */
-export function findUnbacked(
-  figures: Figures,
-  written: string,
+export function backingOf(
   talk: readonly ThreadMessage[],
-  known: readonly Figures[],
-  { zone }: Clock,
-): string[] {
-  const { phases, failed } = figures
-  const old = known.flatMap((each) => each.phases)
-  const sources = talk.map((message): Source => ({ message, values: valuesOf(message) }))
-  const recorded = compact(old.flatMap(({ from, to }) => [from, to]))
-  const typedLengths = typedLengthsIn(sources)
-  const zones = [...new Set([zone, 'UTC'])]
-  const isTime = timeTest(sources, recorded, zones)
-
-  const everything = talk.map(wordsOf).join('\n').replaceAll(',', '')
-  const numbers = new Set(everything.match(/\d+(?:\.\d+)?/g))
-  const quotients = written.split(';').filter((part) => {
-    const counts = /([\d.]+)(?:\/| of )([\d.]+)/.exec(part.replaceAll(',', ''))?.slice(1)
-    return counts?.every((count) => numbers.has(count))
-  })
-  const shares = [
-    1,
-    ...old.map(({ percent = 100 }) => percent / 100),
-    ...[...sources.map(({ message }) => scannedOf(message)), ...quotients].flatMap(sharesIn),
-  ]
-  // "33%" stands for a third, but "30%" doesn't.
-  const isShare = (percent: number): boolean =>
-    shares.some((share) => Math.abs(100 * share - percent) <= (Number.isInteger(percent) ? 0.5 : 0.05))
-
-  const unbacked = compact([
-    ...phases.flatMap(({ from, to, seconds, percent }) => [
-      ...compact([from, to]).map((at) => !isTime(at) && clockText(at, zone)),
-      seconds !== undefined && ![...typedLengths, ...old.map(lengthOf)].includes(seconds) && lengthAsTyped(seconds),
-      percent !== undefined && !isShare(percent) && percentText(percent),
-    ]),
-    failed && !known.some((each) => each.failed === failed) && !hasCount(failed, talk) && `${failed} failed`,
-  ])
-  const start = phases[0]?.from
-  const days = [...recorded, ...old.map(({ day }) => Date.parse(`${day}T12:00Z`))]
-  if (start !== undefined && unbacked.length === 0 && !isOnKnownDay(start, sources, days, zones))
-    return [`the date ${dateOf(start, zone)}`]
-  return [...new Set(unbacked)]
+  known: readonly Value[],
+  { clock, slos }: Surroundings,
+  since: Ms = 0,
+): (value: Value) => boolean {
+  const written = talk.flatMap(({ at, editedAt = at }) => [at, editedAt]).filter((at) => at > since)
+  const typed = talk.flatMap((message) => amountsIn(message, slos))
+  const given = [...known, ...typed, ...written.map((amount): Value => ({ kind: 'time', amount }))]
+  const has = (value: Value): boolean => given.some((each) => isSameValue(each, value))
+  const hasTime = (amount: Ms): boolean => has({ kind: 'time', amount }) || isTypedIn(amount, talk, clock)
+  const isInLog = (at: Ms): boolean =>
+    talk.some((message) => [clock.zone, 'UTC'].some((zone) => wordsOf(message).includes(`${clockText(at, zone)}:`)))
+  const lengths = new Set(typed.flatMap(({ kind, amount }) => (kind === 'length' && amount >= MINUTE_MS ? amount : [])))
+  return (value) => {
+    const { kind, amount } = value
+    if (kind !== 'time') return has(value)
+    const isLengthAway = (length: Ms): boolean => hasTime(amount - length) || hasTime(amount + length)
+    return hasTime(amount) || isInLog(amount) || lengths.values().some(isLengthAway)
+  }
 }
 
 /** In any spelling, such as "21k". */
 export const hasCount = (count: string, talk: readonly ThreadMessage[]): boolean =>
   talk.some((message) => scan(scannedOf(message)).some(({ value }) => value === Number(count)))
 
-/** Whether people have given a phase's share, or both ends of its range. An unknown share is no estimate either. */
-export function isShareStated(
-  phase: TalkPhase,
-  written: string,
-  talk: readonly Said[],
-  known: Figures | undefined,
-  clock: Clock,
-): boolean {
-  // 100% passes without being typed, so any figure in the talk would back such a range.
-  if (phase.shares?.[1] === 100) return false
-  const valuesOfShare = ({ shares, percent }: TalkPhase): readonly number[] => shares ?? compact([percent])
-  const stated = (known?.phases ?? []).filter(({ isEstimate }) => !isEstimate).flatMap(valuesOfShare)
-  const phases = valuesOfShare(phase)
-    .filter((each) => !stated.includes(each))
-    .map((percent) => ({ day: phase.day, percent }))
-  // A single share may be a quotient or the rest of one. That way, the date "04/05" would back both ends of "20%..80%".
-  const hasAllEnds = (message: Said): boolean => phases.every(({ percent }) => wordsOf(message).includes(`${percent}`))
-  if (phase.shares && !talk.some(hasAllEnds)) return false
-  return findUnbacked({ phases, isPlanned: false }, written, talk, [], clock).length === 0
+/** Whether a share is written as "120 of 400", and the talk has both counts. */
+export function hasQuotient(written: string, talk: readonly ThreadMessage[]): boolean {
+  const counts = /^([\d.]+)(?:\/| of )([\d.]+)$/.exec(written.replaceAll(',', ''))?.slice(1)
+  return counts?.every((count) => hasCount(count, talk)) === true
 }

@@ -26,7 +26,6 @@ import {
 } from './material.ts'
 import { itemToProposal, saidAt } from './message-items.ts'
 import { FOR_MODEL, type Shown, type Written, type WrittenLine } from './request.ts'
-import { withQuotesInLines } from './said.ts'
 import { readOutage } from './usable-outage.ts'
 
 /** The part of a message that the model copied, or all of the message if it doesn't have that part. */
@@ -141,10 +140,10 @@ export function decodeReply(
   const idOf = (name: string): string => ids.get(name) ?? (ids.set(name, randomUUID()).get(name) as string)
   const words = [...shown.items.map(({ text, body = text }) => body), ...people].join('\n').toLowerCase()
   const isSaid = saidIn(words, shown.slos)
-  const material: Material = { ...shown, clock, mayWord, words, isSaid, idOf, problems: [], quotes: [] }
+  const material: Material = { ...shown, clock, mayWord, words, isSaid, idOf, problems: [] }
   const outages = written.outages.flatMap((each) => readOutage(each, material) ?? [])
   const read = withoutRepeats((written.lines ?? []).flatMap((each) => readLine(each, material) ?? []))
-  const lines = withQuotesInLines(withDecisionsKept(read, material), material)
+  const lines = withDecisionsKept(read, material)
   const about = [...shown.outages, ...outages].find(({ id }) => id === ids.get(written.about))?.id
   // Lists name a review's first cause, which shouldn't be a mere factor.
   const findings: Findings = {

@@ -1,9 +1,9 @@
 // The outages and lines that a language model is shown and returns, and the messages that they rest on.
 
 import type { SomeFields } from '../../../store/incident-fields.ts'
+import type { Figures } from '../../../store/record.ts'
 import type { Ms } from '../../../store/schema.ts'
 import type { Item, SuggestedLine } from './message-items.ts'
-import type { ToldPhase } from './told-phase.ts'
 
 /** A message, or a part of one, as a reading gets it. */
 export interface Said extends Item {
@@ -23,16 +23,10 @@ export interface Said extends Item {
   readonly answers?: string | undefined
 }
 
-export interface TalkPhase extends ToldPhase {
-  /** 'YYYY-MM-DD'. It's all that is known of the start if there's no `from`. */
-  readonly day: string
-}
-
-export interface Figures {
-  readonly phases: readonly TalkPhase[]
-  readonly isPlanned: boolean
-  /** The count of failed requests. */
-  readonly failed?: string | undefined
+/** One figure of an outage. A time and a length are in ms, and a share is in percent. */
+export interface Value {
+  readonly kind: 'time' | 'length' | 'share'
+  readonly amount: number
 }
 
 /** What one incident did to one SLO. */
@@ -47,8 +41,6 @@ export interface TalkOutage extends Figures, SomeFields {
   /** The id of the outage that the same incident caused on another SLO. */
   readonly with?: string | undefined
   readonly isWithdrawn?: boolean | undefined
-  /** It happened, but people don't count it. */
-  readonly isExcluded?: boolean | undefined
   readonly title?: string | undefined
   /** The watched messages beside its own that the title has a word from. */
   readonly titleSources?: readonly Said[] | undefined
@@ -57,27 +49,15 @@ export interface TalkOutage extends Figures, SomeFields {
   readonly remark?: string | undefined
   /** The messages that it rests on. The record's own items have none. */
   readonly sources: readonly Said[]
-  /** The values that those messages don't have, as they're printed. */
-  readonly rough: readonly string[]
+  /** The values that a member has put into words which only the model can read. */
+  readonly inWords?: readonly Value[] | undefined
   /** It only holds by the words of a guest, another company or a forward. */
   readonly isForeign?: boolean
-  /** The model gave a start, or an SLO, that couldn't be used. That's no sign that the talk lacks it. */
-  readonly hasLostStart?: true | undefined
+  /** The model gave a time, or an SLO, that couldn't be used. That's no sign that the talk lacks it. */
+  readonly hasLostTime?: boolean | undefined
   readonly hasLostSlo?: true | undefined
   /** The id of the withdrawn outage whose place it takes, on another SLO. */
   readonly movesFrom?: string | undefined
-  /** The outage whose id the model gave it, although their times don't touch. Its start may be a day. */
-  readonly mayRepeat?: { readonly slo: string; readonly start: Ms | string } | undefined
-}
-
-/** A member's words for a value that the scanner can't read. */
-export interface ValueQuote {
-  /** The id of its outage. */
-  readonly outage: string
-  /** The value, as its `saidKey`. */
-  readonly of: string
-  readonly words: string
-  readonly source: Said
 }
 
 export interface TalkLine extends SuggestedLine {
@@ -85,7 +65,6 @@ export interface TalkLine extends SuggestedLine {
   /** The id of its outage. Empty for the thread's own review. */
   readonly outage: string
   readonly isDropped?: boolean
-  readonly quotes?: readonly ValueQuote[] | undefined
   readonly sources: readonly Said[]
 }
 

@@ -9,7 +9,7 @@ import type { Ms } from '../../../store/schema.ts'
 import { scan } from '../../../values/scan/scan.ts'
 import type { Clock } from '../../../values/types.ts'
 import { type SaidTest, saidIn } from '../../check/said.ts'
-import type { Said, ValueQuote } from './items.ts'
+import type { Said } from './items.ts'
 import { saidAt } from './message-items.ts'
 import { parseTime } from './phases.ts'
 import { FOR_MODEL, pseudonym, type Shown } from './request.ts'
@@ -31,8 +31,6 @@ export interface Material extends Shown {
   readonly isSaid: SaidTest
   /** Collects what the model is asked for once more. */
   readonly problems: Problem[]
-  /** Collects the quotes that back a value. */
-  readonly quotes: ValueQuote[]
   /** The id of an item that the model has named, which may be a new one. */
   idOf(name: string): string
 }

@@ -1,15 +1,26 @@
-// Parses and prints a phase as a language model writes it. Its start, its end and its share may each be a range, as "A..B".
+// Parses and prints a phase as a language model writes it. A start of "?..T" is only the first sign of trouble, and an end of "A..B" is
+// the last sign and the all-clear.
 
-import { compact, type Maybe } from '../../../core/reply.ts'
+import { afterAllClear, inSequence, noonOf, shareOf, timedPhase } from '../../../features/record/phases.ts'
+import {
+  isOpen,
+  lacksLength,
+  largerShare,
+  lengthOf,
+  NOTHING,
+  shareRatio,
+  spellOf,
+  startOf,
+} from '../../../features/record/size.ts'
+import { toNumber } from '../../../lib/math/rational.ts'
 import { Refusal } from '../../../lib/refusal.ts'
+import type { Phase, Share, TimedPhase } from '../../../store/record.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { readImpact } from '../../../values/outage/options.ts'
 import { scan } from '../../../values/scan/scan.ts'
-import { DAY_MS, dateOf, dateTimeText, lengthAsTyped, MINUTE_MS } from '../../../values/time.ts'
+import { dateOf, dateTimeText, lengthAsTyped } from '../../../values/time.ts'
 import { zonesMeant } from '../../../values/time-zones.ts'
 import type { Clock } from '../../../values/types.ts'
-import type { TalkPhase } from './items.ts'
-import { CLOSE_ENOUGH_MS, lacksEnd, settledBy, type ToldPhase } from './told-phase.ts'
 
 export interface WrittenPhase {
   readonly start: string
@@ -19,16 +30,16 @@ export interface WrittenPhase {
   readonly said?: string | undefined
 }
 
-/** How long a remedy may take to work. */
-export const SETTLE_MINUTES = 10
+export const UNKNOWN = '?'
 
 const unreadable = (what: string): Refusal => new Refusal('bad-when', `I can't read ${JSON.stringify(what)}.`)
 
-export const isUntold = (value: string): boolean => ['', '?'].includes(value.trim())
-
-export const percentText = (percent: number): string => `${Number(percent.toPrecision(3))}%`
+export const isUntold = (value: string): boolean => ['', UNKNOWN].includes(value.trim())
 
 export const minuteText = (at: Ms, zone: string): string => dateTimeText(at, zone).slice(0, 16)
+
+/** The model is only shown a share's first digits. */
+export const percentOf = ({ value }: Share): number => Number((100 * toNumber(shareRatio(value))).toPrecision(4))
 
 /** Undefined unless it's a day with a time. */
 export function parseTime(written: string, clock: Clock): Ms | undefined {
@@ -49,7 +60,7 @@ export function inUsualSpelling(phase: WrittenPhase): WrittenPhase {
     value
       .trim()
       .replace(/^(?:about |around |~ ?)/i, '')
-      .replace(/\b(?:unknown|n\/a)$/i, '?')
+      .replace(/\b(?:unknown|n\/a)$/i, UNKNOWN)
       .replace(/\b(?:ongoing|running)$/i, 'running')
       // "9:05"
       .replace(/(?<=^|[ T.])\d:\d\d/g, '0$&')
@@ -63,169 +74,137 @@ export function inUsualSpelling(phase: WrittenPhase): WrittenPhase {
   const start = respelled(phase.start)
   const end = respelled(phase.end)
   const day = start.match(/\d{4}-\d\d-\d\d/g)?.at(-1)
-  return { start, end: day && /^\d\d:/.test(end) ? `${day} ${end}` : end, share: respelled(phase.share) }
+  return { ...phase, start, end: day && /^\d\d:/.test(end) ? `${day} ${end}` : end, share: respelled(phase.share) }
 }
 
-/** A single value is both ends. A second time may leave out its day, and a zone at the end holds for both. */
-function splitRange(written: string): readonly [string, string] {
-  const [low = '', high = low, ...more] = written.split('..').map((each) => each.trim())
-  if (more.length > 0) throw unreadable(written)
-  const zone = /:\d\d$/.test(low) ? (/:\d\d( \D.*)$/.exec(high)?.[1] ?? '') : ''
-  return [low + zone, /^\d\d:/.test(high) ? `${low.slice(0, 10)} ${high}` : high]
+/** A single value is both sides of "A..B". A second time may leave out its day, and a zone at the end holds for both. */
+export function sidesOf(written: string): readonly [string, string] {
+  const [first = '', second = first] = written.split('..').map((each) => each.trim())
+  const zone = /:\d\d$/.test(first) ? (/:\d\d( \D.*)$/.exec(second)?.[1] ?? '') : ''
+  return [first + zone, /^\d\d:/.test(second) ? `${first.slice(0, 10)} ${second}` : second]
 }
 
-function shareBetween(low: number, high: number): Pick<ToldPhase, 'percent' | 'shares'> {
-  if (low === high) return { percent: low }
-  return low === 0 && high === 100 ? {} : { shares: [low, high] }
-}
-
-export function parseShare(written: string, clock: Clock): Pick<ToldPhase, 'percent' | 'shares'> {
-  if (isUntold(written)) return {}
+/** In percent, and undefined if it's unknown. A range counts at its high end. */
+export function parsePercent(written: string, clock: Clock): number | undefined {
+  if (isUntold(written)) return undefined
+  const [low, high] = sidesOf(written)
   // "0.3..0.5" may be fractions or percentages.
-  const numbers = splitRange(written).map(Number)
-  if (Math.max(...numbers) > 0 && Math.max(...numbers) <= 1) throw unreadable(written)
-  const isRange = written.includes('..')
-  const [low = 100, high = 100] = splitRange(written).map((each) => {
-    if (Number.parseFloat(each) === 0) return 0
-    return readImpact(isRange && Number(each) ? `${each}%` : each, clock).percent
-  })
-  if (low > high) throw unreadable(written)
-  return shareBetween(low, high)
-}
-
-/** With only a day, it has that day's beginning as `earliest`, and no `from`. */
-export function parseStart(written: string, clock: Clock): { earliest: Ms; from: Ms | undefined } {
-  const [low, high] = splitRange(written)
-  const firstDay = isUntold(low) ? high.slice(0, 10) : low
-  const earliest = parseTime(low, clock) ?? parseTime(`${firstDay} 00:00`, clock)
-  if (earliest === undefined) throw unreadable(written)
-  if (low === high) return { earliest, from: parseTime(high, clock) }
-  const from = parseTime(high, clock) ?? parseTime(`${high} 23:59`, clock)
-  if (from === undefined || from < earliest) throw unreadable(written)
-  return { earliest, from: Math.max(earliest, Math.min(from, clock.now.epochMilliseconds - MINUTE_MS)) }
-}
-
-const parseSeconds = (written: string): number | undefined => scan(written).find(({ kind }) => kind === 'length')?.value
-
-export function parseEnd(
-  written: string,
-  clock: Clock,
-): Pick<ToldPhase, 'lastSign' | 'to' | 'settlesAt' | 'shortest' | 'seconds'> {
-  const [low, high] = splitRange(written)
-  const lastSign = parseTime(low, clock)
-  const to = high === 'running' ? null : parseTime(high, clock)
-  if (to === undefined && !isUntold(high)) {
-    const shortest = parseSeconds(low)
-    const seconds = parseSeconds(high)
-    if (shortest === undefined || !seconds || shortest > seconds) throw unreadable(written)
-    return { shortest, seconds }
-  }
-  if (low === high) return { lastSign, to }
-  if (lastSign === undefined ? !isUntold(low) : lastSign > (to ?? clock.now.epochMilliseconds))
+  if ((Number(high) > 0 && Number(high) <= 1) || Number.parseFloat(low) > Number.parseFloat(high))
     throw unreadable(written)
-  return { lastSign, ...endBy(to, clock.now.epochMilliseconds) }
+  if (Number.parseFloat(high) === 0) return 0
+  return readImpact(low !== high && Number(high) ? `${high}%` : high, clock).percent
 }
 
-/** An end can only lie ahead by the time that a remedy takes to work. */
-function endBy(to: ToldPhase['to'], now: Ms): Pick<ToldPhase, 'to' | 'settlesAt'> {
-  if (!to || to <= now + MINUTE_MS) return { to }
-  return to <= now + SETTLE_MINUTES * MINUTE_MS ? { to: now - (now % MINUTE_MS), settlesAt: to } : { to: undefined }
+interface Start {
+  /** Its time, or else the beginning of its day. */
+  readonly at: Ms
+  readonly kind: 'stated' | 'first-sign' | 'day'
 }
 
-/** What the messages' own times say of the last sign of trouble, if the model names none. */
-function assumedLastSign({ earliest = 0, from, to }: ToldPhase, toldAt: readonly Ms[]): Ms {
-  const minutes = toldAt.map((at) => at - (at % MINUTE_MS))
-  if (to === null) return Math.max(...minutes)
-  return from ?? to ?? Math.min(earliest + DAY_MS, ...minutes)
+export function parseStart(written: string, clock: Clock): Start {
+  const [first, second] = sidesOf(written)
+  const at = parseTime(second, clock)
+  if (at !== undefined) return { at, kind: first === second ? 'stated' : 'first-sign' }
+  const midnight = parseTime(`${second} 00:00`, clock)
+  if (midnight === undefined) throw unreadable(written)
+  return { at: midnight, kind: 'day' }
 }
 
-/** @param placedWithin a length only gets times of day if the range of its start is at most this wide */
-function parsePhase(
-  { start, end, share }: WrittenPhase,
-  placedWithin: Ms,
-  toldAt: readonly Ms[],
-  clock: Clock,
-): TalkPhase {
-  const { earliest, from } = parseStart(start, clock)
-  const { lastSign, to, settlesAt, seconds, shortest = 0 } = parseEnd(end, clock)
-  const common = { day: `${dateOf(from ?? earliest, clock.zone)}`, ...parseShare(share, clock) }
-  if (seconds === undefined) {
-    const phase = { ...common, earliest, from, to, ...(settlesAt && { settlesAt }) }
-    // Told afterwards, an outage's first sign may come after its end.
-    const firstSign = from && to && from >= to ? Math.max(earliest, to - MINUTE_MS) : from
-    const last = Math.max(to ? earliest : (firstSign ?? earliest), lastSign ?? assumedLastSign(phase, toldAt))
-    return { ...phase, from: firstSign, lastSign: Math.min(last, to ?? last) }
+interface End {
+  readonly length?: Ms
+  /** Its stated end, or else its last sign of trouble. */
+  readonly at?: Ms | undefined
+  /** `running` has no time of its own, and stands for that of the last message. */
+  readonly ending?: TimedPhase['ending'] | 'running'
+  /** When somebody first said that it's over. */
+  readonly allClear?: Ms
+}
+
+const ENDINGS: Readonly<Record<string, End['ending']>> = {
+  '': 'none',
+  '?': 'none',
+  running: 'running',
+  over: 'unknown',
+}
+
+export function parseEnd(written: string, clock: Clock): End {
+  const [first, second] = sidesOf(written)
+  const at = parseTime(first, clock)
+  const later = parseTime(second, clock)
+  const ending = Object.hasOwn(ENDINGS, second) && ENDINGS[second]
+  if (!ending && later === undefined) {
+    const seconds = scan(second).find(({ kind }) => kind === 'length')?.value
+    if (!seconds) throw unreadable(written)
+    return { length: Math.round(1000 * seconds) }
   }
-  const began = from !== undefined && from > earliest && { began: [earliest, from] as const }
-  // A stated length holds whenever it began. It only needs a time of day to stand among other phases.
-  if (from === undefined || from - earliest > placedWithin) return { ...common, ...began, seconds, shortest }
-  return { ...common, ...began, from: earliest, lastSign: earliest + 1000 * shortest, to: earliest + 1000 * seconds }
+  if (first === second) return { at, ending: ending || 'known' }
+  if (at === undefined ? !isUntold(first) : at > (later ?? at)) throw unreadable(written)
+  return { at, ending: ending || 'none', ...(later && { allClear: later }) }
 }
 
-/** A phase whose end is vague was over by the time that the next one began. */
-function endedBefore(phase: TalkPhase, next: TalkPhase | undefined): TalkPhase {
-  if (!next?.from || phase.lastSign === undefined || phase.lastSign === phase.to) return phase
-  const to = Math.min(phase.to ?? Infinity, next.from)
-  return { ...phase, to, lastSign: Math.min(phase.lastSign, to) }
+function parsePhase(written: WrittenPhase, toldAt: Ms, clock: Clock): Phase {
+  const start = parseStart(written.start, clock)
+  const { length, at, ending = 'none', allClear } = parseEnd(written.end, clock)
+  const percent = parsePercent(written.share, clock)
+  const share = percent === undefined ? null : shareOf({ percent })
+  const firstSign = start.kind === 'day' ? undefined : start.at
+  const end = at ?? (ending === 'running' ? Math.max(start.at, toldAt) : firstSign)
+  if (length && start.kind === 'stated') return timedPhase(start.at, start.at + length, share, toldAt)
+  if (length || end === undefined)
+    return { kind: 'untimed', day: noonOf(dateOf(start.at, clock.zone), clock), length: length ?? null, share }
+  const seen: TimedPhase = {
+    kind: 'timed',
+    // Told afterwards, an outage's first report comes after its end.
+    start: start.kind === 'stated' ? start.at : Math.min(firstSign ?? end, end),
+    ...(start.kind !== 'stated' && { lacksStart: true }),
+    end,
+    ending: ending === 'running' ? 'none' : ending,
+    share,
+  }
+  return allClear === undefined ? seen : afterAllClear(seen, allClear)
 }
 
-/** Leaves out the near end of a range that is a single value. */
-const withoutEmptyRanges = ({ earliest, lastSign, shortest, ...phase }: TalkPhase): TalkPhase => ({
-  ...phase,
-  ...(earliest !== phase.from && { earliest }),
-  ...(lastSign !== phase.to && { lastSign }),
-  ...(shortest !== phase.seconds && { shortest }),
-})
-
-/** Phases can't be put in order without their times of day, so they become one with their total length. */
-function asOneLength(phases: readonly TalkPhase[]): TalkPhase {
-  const total = (secondsOf: (phase: TalkPhase) => number): number =>
-    phases.reduce((sum, each) => sum + secondsOf(each), 0)
-  const percents = phases.flatMap(({ shares, percent }) => shares ?? [percent ?? 0, percent ?? 100])
+/** Phases can't be put in order without their times of day, so they become one with their total length and their largest share. */
+function asOneLength(phases: readonly Phase[], clock: Clock): Phase {
+  const spells = phases.map(spellOf)
+  const value = spells.map(({ share }) => share).reduce(largerShare, NOTHING)
   return {
-    day: phases[0]?.day ?? '',
-    ...(phases[0]?.began && { began: phases[0].began }),
-    shortest: total(({ shortest, lastSign = 0, from = lastSign }) => shortest ?? Math.max(0, lastSign - from) / 1000),
-    seconds: total(({ seconds, from = 0, earliest = from, to }) => seconds ?? (Number(to) - earliest) / 1000),
-    ...shareBetween(Math.min(...percents), Math.max(...percents)),
+    kind: 'untimed',
+    day: noonOf(dateOf(startOf({ phases }), clock.zone), clock),
+    length: phases.some((phase) => lacksLength({ phases: [phase] })) ? null : lengthOf(spells),
+    share: phases.every(({ share }) => share) ? { value } : null,
   }
 }
 
 /**
- * Throws a Refusal if a value can't be read.
- * @param toldAt when the messages that they rest on were written, at least one
+ * Throws a Refusal if a value can't be read, or if the phases can't be one outage.
+ * @param toldAt when the last message that they rest on was written
  */
-export function parsePhases(written: readonly WrittenPhase[], toldAt: readonly Ms[], clock: Clock): TalkPhase[] {
-  const haveEnded = !written.some(({ end }) => lacksEnd(parseEnd(end, clock)))
-  const closeEnough = written.length > 1 ? CLOSE_ENOUGH_MS : 0
-  const phases = written.map((each) => parsePhase(each, haveEnded ? closeEnough : Infinity, toldAt, clock))
-  const isUntimed = haveEnded && phases.some(({ seconds }) => seconds)
-  return (isUntimed ? [asOneLength(phases)] : phases)
-    .sort((a, b) => (a.from ?? 0) - (b.from ?? 0))
-    .map((phase, at, all) => withoutEmptyRanges(endedBefore(phase, all[at + 1])))
-    .filter(({ percent }) => percent !== 0)
+export function parsePhases(written: readonly WrittenPhase[], toldAt: Ms, clock: Clock): Phase[] {
+  const phases = written
+    .filter(({ share }) => parsePercent(share, clock) !== 0)
+    .map((each) => parsePhase(each, toldAt, clock))
+  const timed = phases.filter((phase) => phase.kind === 'timed').sort((a, b) => a.start - b.start)
+  if (timed.length < phases.length) return inSequence(phases.some(isOpen) ? phases : [asOneLength(phases, clock)])
+  // The next phase shows that one is over.
+  const ended = timed.map((phase, nth) => {
+    const next = timed[nth + 1]
+    return next && isOpen(phase) ? afterAllClear(phase, next.start) : phase
+  })
+  return inSequence(ended)
 }
 
-/** A phase whose times only stand in for a range and a length goes back to the model as that length. */
-function toldLength(phase: TalkPhase): Pick<ToldPhase, 'shortest' | 'seconds'> {
-  const { began, from, lastSign, to } = phase
-  if (!began || !from || !to) return phase
-  return { shortest: lastSign && (lastSign - from) / 1000, seconds: (to - from) / 1000 }
-}
-
-export function printPhase(phase: TalkPhase, zone: string): WrittenPhase {
-  const { day, began, percent, shares } = phase
-  const { lastSign, to } = settledBy(phase, Infinity)
-  const [earliest, from] = began ?? [phase.earliest, phase.from]
-  const { shortest, seconds } = toldLength(phase)
-  const range = (...ends: readonly Maybe<string>[]): string => compact(ends).join('..')
-  const time = (at: Ms | null | undefined): string => (at ? minuteText(at, zone) : '')
-  const over = to === null ? 'running' : time(to) || '?'
+export function printPhase(phase: Phase, zone: string): WrittenPhase {
+  const share = phase.share ? `${percentOf(phase.share)}%` : UNKNOWN
+  if (phase.kind === 'untimed')
+    return {
+      start: `${dateOf(phase.day, zone)}`,
+      end: phase.length ? lengthAsTyped(phase.length / 1000) : UNKNOWN,
+      share,
+    }
   return {
-    start: from ? range(time(earliest), time(from)) : day,
-    end: seconds
-      ? range(shortest !== undefined && lengthAsTyped(shortest), lengthAsTyped(seconds))
-      : range(time(lastSign), over),
-    share: range(...(shares ?? compact([percent])).map((each) => `${each}%`)) || '?',
+    start: `${phase.lacksStart ? '?..' : ''}${minuteText(phase.start, zone)}`,
+    end: `${minuteText(phase.end, zone)}${{ known: '', unknown: '..over', none: '..?' }[phase.ending]}`,
+    share,
   }
 }

@@ -31,7 +31,7 @@ import {
   type Wanted,
   type Written,
 } from './request.ts'
-import { mayBeAnother, pointTo } from './same-item.ts'
+import { mayBeAnother } from './same-item.ts'
 import { mergeReplies, problemText, secondTurns, withDistinctIds } from './second-try.ts'
 
 export interface Reader {
@@ -123,11 +123,10 @@ function withNamedSlos(findings: Findings, slos: readonly string[]): Findings {
 }
 
 /** A later part's outage mustn't replace another one that an earlier part has found under that id. */
-function keptApart(later: Findings, earlier: Findings): Findings {
+function keptApart(later: Findings, earlier: Findings, zone: string): Findings {
   const outages = later.outages.map((outage) => {
     const other = earlier.outages.find(({ id }) => id === outage.id)
-    if (other && mayBeAnother(outage, other)) return { ...outage, id: randomUUID(), mayRepeat: pointTo(other) }
-    return { ...outage, mayRepeat: other?.mayRepeat }
+    return other && mayBeAnother(outage, other, zone) ? { ...outage, id: randomUUID() } : outage
   })
   return { ...later, outages }
 }
@@ -150,7 +149,7 @@ export async function readTalk(
     const before = [...earlier, ...parts.slice(0, nth).flat().slice(-MOST_EARLIER)]
     const findings = await readPart(fitRequest(withFindings(record, changed), before, part, reader), reader)
     if (!findings) return undefined
-    changed = withFindings(changed, keptApart(withNamedSlos(findings, record.slos), changed))
+    changed = withFindings(changed, keptApart(withNamedSlos(findings, record.slos), changed, reader.clock.zone))
   }
   return changed
 }

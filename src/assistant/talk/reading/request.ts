@@ -14,7 +14,7 @@ import { localOf } from '../../../values/time.ts'
 import type { Clock } from '../../../values/types.ts'
 import type { Findings, Said, TalkLine, TalkOutage } from './items.ts'
 import { saidAt } from './message-items.ts'
-import { minuteText, printPhase, SETTLE_MINUTES } from './phases.ts'
+import { minuteText, printPhase } from './phases.ts'
 
 /** What a reading needs of a language model. */
 export interface ReadingModel {
@@ -64,12 +64,11 @@ const KIND_LIST = LINE_KINDS.map((kind) => (KINDS[kind].meaning ? `${kind} (${KI
 const OUTAGES = `An outage is a time in which one of the team's own production services failed for its users. Drills, staging, false alarms, imagined cases, one person's own trouble and other companies' outages that broke nothing here are none. Talk about a known outage, in any thread or channel, changes that item. Keep an item's id, and give a new item the next free one.
 - slo: one of the SLOs, "?" if it's unclear which, or the name of a service that is none of them. For such a service, add any target and window that people give, as "99.9" and "30d". If one incident hit several SLOs, give an outage for each, and put the first one's id into "with".
 - state: real, planned (announced work), or withdrawn if it has turned out to be none.
-- phases: all of them, in order. A relapse or a change of share is another phase, but flapping is one. A stated time wins over that of the first report or the all-clear, and a later correction over an estimate.
-People rarely tell exact figures. Give a value that somebody states as it is, also one with "about". Give any other as a range "A..B", from the least to the most that fits the talk. The truth must lie inside it.
-- start: "YYYY-MM-DD HH:MM", and a zone only if a message names one. A range goes from when it could have begun (the change that caused it, "overnight", the last sign that all was well) to the first sign of trouble. An alert comes minutes late, and a user's complaint can come hours late. Only the day if nothing shows more.
-- end: a time like that. A range goes from the last sign of trouble to the first sign that it's over, such as an all-clear, or talk of it in the past tense. A mere mention a day or more later is no such sign. A fix that is done is one, however late, but until somebody has seen it work, the range ends ${SETTLE_MINUTES} minutes after the fix, even if that's still to come. Once somebody has, it ends then. Until there's such a sign, give "A..running" if it's still failing, and otherwise "A..?". If the talk shows its length better than its times, give that: "20m", or "1m..15m" for a blip in the night.
-- share: of the SLO's requests that failed, on average over the phase, as "30%" or "120 of 400". A service that was simply down is "100%". For a range such as "2%..15%", go by what people say and by what broke, such as one node of three. "?" only if there's no hint at all. failed: the count of failed requests, only if people give that and no share.
-- said: if people state a phase's values in words, not digits, quote them as "start | end | share", such as " | | nothing goes through".
+- phases: all of them, in order. A relapse or a change of share is another phase, but flapping is one. Never estimate: each value is one that people state, or the time of a message. The latest correction wins, and a stated range counts at its costlier end.
+- start: "YYYY-MM-DD HH:MM" if people say when it began, or name the change that broke it. Add a zone only if a message names one. Otherwise "?..T", with T the first sign of trouble. Only the day if it's told afterwards without a time.
+- end: a time like that if people or an alert say when it ended, also with "just recovered". Or a stated length, as "20m". Otherwise "A..B". A is the last sign of trouble: the latest report or alert, people still working on it, or the fix going out. It only counts until A, so move A on with each such message. B is the first message that shows it's over, or "?" if none does. Just "?" if it's told afterwards without an end or a length.
+- share: of the SLO's requests that failed, as "30%" or "120 of 400". "Down" is "100%". "Errors", "some users" or one broken node state none, which is "?". failed: the count of failed requests, only if people give that and no share.
+- said: if people state a phase's values in words, not digits, quote them as "start | end | share", such as " | half an hour | nothing goes through".
 - detected: when the team first learned of it.
 - from: the numbers of all messages that its values come from.
 about: the id of the outage, known or new, that the message marked as the question is about, or else that its thread is about. "" if there's none.`
@@ -93,7 +92,7 @@ const TEXT = {
     'a few plain words that make sense alone: name the thing, never "it", and no person. Keep negations and hedges, add nothing, and leave out its time, owner and due day.',
 }
 
-const PHASE = '{"start":"2026-11-16 18:50..2026-11-16 19:02","end":"2026-11-16 19:40","share":"30%","said":""}'
+const PHASE = '{"start":"?..2026-11-16 19:02","end":"2026-11-16 19:34..2026-11-16 19:40","share":"30%","said":""}'
 const OUTAGE = `"id":"o1","slo":"checkout","target":"","window":"","with":"","state":"real","phases":[${PHASE}],"failed":"","detected":"2026-11-16 19:05"`
 const EMPTY_FIELDS = FIELD_NAMES.map((name) => `"${name}":""`).join(',')
 const DETAILS = `"title":"Checkout timed out",${EMPTY_FIELDS}`
@@ -221,16 +220,15 @@ function messageText(item: Said, nth: number, { zone, now }: Clock, asked: strin
 const printItem = (fields: object): string => JSON.stringify(fields, (_, value) => value || undefined)
 
 function outageText(outage: TalkOutage, id: string, { zone }: Clock, withId?: string): string {
-  const { slo, service, isWithdrawn, isPlanned, phases, failed, title, detected, remark } = outage
-  const counted = isPlanned ? 'planned' : 'real'
-  const state = outage.isExcluded ? 'excluded by people' : counted
+  const { slo, service, isWithdrawn, counts, phases, failed, title, detected, remark } = outage
+  const state = { yes: 'real', planned: 'planned', excluded: 'excluded by people' }[counts]
   return printItem({
     id,
     slo: slo || service || '?',
     with: withId,
     state: isWithdrawn ? 'withdrawn' : state,
     phases: phases.map((each) => printPhase(each, zone)),
-    failed,
+    failed: failed && `${failed}`,
     title,
     detected: detected && minuteText(detected, zone),
     ...filledFields(outage),

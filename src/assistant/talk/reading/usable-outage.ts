@@ -1,22 +1,20 @@
 // Turns an outage that a model has written into a finding. A slip never drops it: the value becomes unknown, and is noted as a problem.
 
 import { isDeepStrictEqual } from 'node:util'
-import { compact } from '../../../core/reply.ts'
 import { hasMention } from '../../../lib/format/mentions.ts'
 import { oneLine } from '../../../lib/format/text.ts'
 import { unlessRefused } from '../../../lib/refusal.ts'
 import { type FieldKind, LONGEST_FIELD, mapFields } from '../../../store/incident-fields.ts'
+import type { Figures } from '../../../store/record.ts'
 import { readSeverity } from '../../../values/severity.ts'
 import { findName, formerKeysOf, nameKey } from '../../../values/slo-names.ts'
-import { findUnbacked, findUnbackedObjective, hasCount, isShareStated } from './backing.ts'
-import { withGuessesMarked } from './guesses.ts'
-import type { Figures, Said, TalkOutage, TalkPhase } from './items.ts'
+import { backingOf, findUnbackedObjective, hasCount, valuesOf } from './backing.ts'
+import type { Said, TalkOutage } from './items.ts'
 import { acceptWording, hasWhole, isTimeTold, type Material, pastTime, readPerson, sourcesOf } from './material.ts'
 import { isUntold, printPhase } from './phases.ts'
 import type { WrittenOutage } from './request.ts'
-import { withSaidMarked } from './said.ts'
 import { findTitleSources } from './source-words.ts'
-import { type Evidence, isStillToCome, readPhases, withExactShare } from './usable-phases.ts'
+import { type Evidence, isStillToCome, readPhases } from './usable-phases.ts'
 
 /** "Severity: 1" and "sev-1" are both "sev1". */
 const squeezed = (text: string): string => text.toLowerCase().replace(/erity|[ :-]/g, '')
@@ -98,11 +96,12 @@ function readService(
 }
 
 /** A count takes the place of the share, so one that nobody gave could make any outage cheap. */
-function readCount(written: string, { known, material, complain }: Evidence): string | undefined {
+function readCount(written: string, { known, material, complain }: Evidence): number | null {
   const count = /^[1-9]\d{0,14}$/.exec(written.replaceAll(',', ''))?.[0]
-  if (!count || count === known?.failed || hasCount(count, material.items)) return count
+  if (!count) return null
+  if (Number(count) === known?.failed || hasCount(count, material.items)) return Number(count)
   complain(`No message has the count ${count}. Leave "failed" empty unless people give it.`)
-  return undefined
+  return null
 }
 
 /** If it names no message that exists, it may rest on any new one. Those then can't vouch for a lower cost. */
@@ -121,34 +120,28 @@ function findSources(written: WrittenOutage, { known, material, complain }: Omit
   return items.slice(earlier).flatMap(({ ownWords, ...item }) => (item.isToNines ? [] : item))
 }
 
-/** A value that an earlier reading couldn't find stays rough until a message has it. */
-function findRough(figures: Figures, shares: string, talk: readonly Said[], { known, material }: Evidence): string[] {
-  const fresh = findUnbacked(figures, shares, talk, compact([known]), material.clock)
-  const old = findUnbacked(figures, shares, talk, [], material.clock).filter((value) => known?.rough.includes(value))
-  return [...new Set([...fresh, ...old])]
+/** Whether a start, an end or an amount only has the words of a guest, another company or a forward. They may still give a last sign. */
+function restsOnForeign({ phases, failed }: Figures, { sources, known, material }: Evidence): boolean {
+  const ofMembers = sources.filter(({ isForeign }) => !isForeign)
+  if (ofMembers.length === sources.length) return false
+  const recorded = valuesOf(known?.phases ?? [])
+  const isInAll = backingOf(sources, recorded, material)
+  const isInMembers = backingOf(ofMembers, recorded, material)
+  const values = valuesOf(
+    phases.map((it) => (it.kind === 'timed' && it.ending !== 'known' ? { ...it, end: it.start } : it)),
+  )
+  const isCountForeign = failed !== null && failed !== known?.failed && !hasCount(`${failed}`, ofMembers)
+  return isCountForeign || values.some((value) => value.amount !== 100 && isInAll(value) && !isInMembers(value))
 }
 
-function readFigures(
-  written: WrittenOutage,
-  evidence: Evidence,
-): Figures & Pick<TalkOutage, 'rough' | 'isForeign' | 'hasLostStart'> {
-  const { known, sources, material } = evidence
-  const shares = written.phases.map(({ share }) => share).join(';')
-  const marked = (phase: TalkPhase): TalkPhase =>
-    isShareStated(phase, shares, sources, known, material.clock) ? phase : { ...phase, isEstimate: true }
-  const keepsPhases = known && written.phases.length === 0
-  const { phases, hasLostStart } = keepsPhases ? known : readPhases(written.phases, evidence)
+function readFigures(written: WrittenOutage, evidence: Evidence): Figures & Partial<TalkOutage> {
+  const { known, sources } = evidence
   const figures = {
-    phases: keepsPhases
-      ? phases
-      : withSaidMarked(withGuessesMarked(phases.map(marked), evidence), written.phases, evidence),
-    isPlanned: written.state === 'planned',
+    ...(known && written.phases.length === 0 ? { phases: known.phases } : readPhases(written.phases, evidence)),
     failed: readCount(written.failed, evidence),
+    counts: written.state === 'planned' ? ('planned' as const) : ('yes' as const),
   }
-  const rough = findRough(figures, shares, sources, evidence)
-  const ofMembers = sources.filter(({ isForeign }) => !isForeign)
-  const isForeign = areForeign(sources) || findRough(figures, shares, ofMembers, evidence).length > rough.length
-  return { ...figures, hasLostStart, rough, isForeign }
+  return { ...figures, isForeign: areForeign(sources) || restsOnForeign(figures, evidence) }
 }
 
 const areForeign = (sources: readonly Said[]): boolean => sources.every((each) => each.isForeign || each.isToNines)
@@ -159,16 +152,16 @@ export function readOutage(written: WrittenOutage, material: Material): TalkOuta
   const known = material.outages.find((each) => each.id === id)
   const complain = (sentence: string): void =>
     void material.problems.push({ id: written.id, part: 'figures', sentence })
-  const sources = findSources(written, { id, known, material, complain })
+  const sources = findSources(written, { known, material, complain })
   if (sources.length === 0) return undefined
   if (written.state === 'withdrawn')
     return known && { ...known, isWithdrawn: true, sources, isForeign: areForeign(sources) }
   if (written.state === 'planned' && isStillToCome(written.phases, material.clock)) return undefined
-  const evidence = { id, known, sources, material, complain }
+  const evidence = { known, sources, material, complain }
   return {
     id,
     sources,
-    ...readFigures({ ...written, phases: written.phases.map((each) => withExactShare(each, evidence)) }, evidence),
+    ...readFigures(written, evidence),
     ...readService(written, evidence),
     ...readDetails(written, known, material),
     titleSources: findTitleSources(written.title ?? '', sources, material.items),

@@ -1,23 +1,36 @@
-// Reads the phases that a model has written, and puts "unknown" in place of each value that is unreadable or can't be true.
+// Reads the phases that a model has written, and puts "unknown" in place of each value that is unreadable, can't be true or that nobody gave.
 
-import { shareRatio } from '../../../features/record/size.ts'
-import { fractionOf } from '../../../lib/math/fraction.ts'
+import { checkTimes, LEEWAY_MS } from '../../../features/record/phases.ts'
+import { LATE_MS, lacksLength, lengthOf, shareRatio, spellOf } from '../../../features/record/size.ts'
 import { ratio, toNumber } from '../../../lib/math/rational.ts'
 import { unlessRefused } from '../../../lib/refusal.ts'
+import type { Phase } from '../../../store/record.ts'
 import type { Ms } from '../../../store/schema.ts'
-import { MOST_PHASES } from '../../../values/outage/report.ts'
-import { DAY_MS, dateOf } from '../../../values/time.ts'
+import { dateOf, MINUTE_MS } from '../../../values/time.ts'
 import type { Clock } from '../../../values/types.ts'
 import { statedShares, withExactFractions } from '../../check/shares.ts'
-import { isShareStated, LONGEST_SCANNED, mayBeThatOld } from './backing.ts'
-import type { Said, TalkOutage, TalkPhase } from './items.ts'
+import { backingOf, hasQuotient, isSameValue, isTypedIn, LONGEST_SCANNED, mayBeThatOld, valuesOf } from './backing.ts'
+import type { Said, TalkOutage, Value } from './items.ts'
 import type { Material } from './material.ts'
 import { saidAt } from './message-items.ts'
-import { inUsualSpelling, parseEnd, parsePhases, parseShare, parseStart, type WrittenPhase } from './phases.ts'
+import {
+  inUsualSpelling,
+  isUntold,
+  parseEnd,
+  parsePercent,
+  parsePhases,
+  parseStart,
+  parseTime,
+  percentOf,
+  printPhase,
+  sidesOf,
+  UNKNOWN,
+  type WrittenPhase,
+} from './phases.ts'
+import { FIELDS, type Field, isQuoted } from './said.ts'
 
 /** What one outage's values are checked against. */
 export interface Evidence {
-  readonly id: string
   readonly material: Material
   readonly sources: readonly Said[]
   /** The record's outage with that id. */
@@ -26,18 +39,17 @@ export interface Evidence {
   complain(sentence: string): void
 }
 
-const UNKNOWN = '?'
-/** Clocks differ a little. */
-const LEEWAY_MS = 60_000
+type Checking = Evidence & { isBacked(value: Value): boolean }
 
-const toldAt = ({ sources }: Evidence): Ms[] => sources.filter(({ isToNines }) => !isToNines).map(saidAt)
+/** In whole minutes, as the model sees them. */
+const toldAt = ({ sources }: Evidence): Ms[] =>
+  sources.flatMap((message) => (message.isToNines ? [] : saidAt(message) - (saidAt(message) % MINUTE_MS)))
 
 export function isStillToCome(written: readonly WrittenPhase[], clock: Clock): boolean {
-  const now = clock.now.epochMilliseconds
   return written.map(inUsualSpelling).some(({ start, end }) => {
-    const { earliest = 0 } = unlessRefused(() => parseStart(start, clock)) ?? {}
-    const { to, seconds = 0 } = unlessRefused(() => parseEnd(end, clock)) ?? {}
-    return (to ?? earliest + 1000 * seconds) > now
+    const from = unlessRefused(() => parseStart(start, clock))?.at ?? 0
+    const { at = from, length = 0 } = unlessRefused(() => parseEnd(end, clock)) ?? {}
+    return at + length > clock.now.epochMilliseconds
   })
 }
 
@@ -45,13 +57,47 @@ export function isStillToCome(written: readonly WrittenPhase[], clock: Clock): b
 const THIRDS = [ratio(1, 3), ratio(2, 3)]
 
 /** Undoes the model's rounding of a fraction that people have stated, now or for the record. */
-export function withExactShare<T extends WrittenPhase>(phase: T, { sources, known }: Evidence): T {
-  const recorded = (known?.phases ?? []).flatMap(({ percent }) =>
-    percent ? shareRatio(fractionOf(percent / 100)) : [],
-  )
+function withExactShare(phase: WrittenPhase, { sources, known }: Evidence): WrittenPhase {
+  const recorded = (known?.phases ?? []).flatMap(({ share }) => (share ? shareRatio(share.value) : []))
   const typed = sources.flatMap(({ text }) => statedShares(text.slice(0, LONGEST_SCANNED)))
   const stated = [...typed, ...recorded, ...(phase.said ? THIRDS : [])]
   return { ...phase, share: withExactFractions(phase.share, stated, (fraction) => `${100 * toNumber(fraction)}%`) }
+}
+
+/** A range that people have typed, as in "from 8:00 or 8:10", counts at its longest. An all-clear only counts if somebody wrote then. */
+function withWidestTimes(phase: WrittenPhase, { material: { clock }, sources, isBacked }: Checking): WrittenPhase {
+  const [earliest] = sidesOf(phase.start)
+  const [lastSign, allClear] = sidesOf(phase.end)
+  const from = parseTime(earliest, clock)
+  const to = parseTime(allClear, clock)
+  const start = from && isTypedIn(from, sources, clock) ? earliest : phase.start
+  if (!to || lastSign === allClear) return { ...phase, start }
+  if (isTypedIn(to, sources, clock)) return { ...phase, start, end: allClear }
+  return { ...phase, start, end: isBacked({ kind: 'time', amount: to }) ? phase.end : `${lastSign}..${UNKNOWN}` }
+}
+
+/** The value that a field counts by. Undefined if it has none, and throws a Refusal if it can't be read. */
+function valueIn(field: Field, written: string, clock: Clock): Value | undefined {
+  if (field === 'share') {
+    const percent = parsePercent(written, clock)
+    return percent ? { kind: 'share', amount: percent } : undefined
+  }
+  if (field === 'start') {
+    const { at, kind } = parseStart(written, clock)
+    return kind === 'day' ? undefined : { kind: 'time', amount: at }
+  }
+  const { length, at, allClear } = parseEnd(written, clock)
+  if (length) return { kind: 'length', amount: length }
+  const amount = at && allClear && allClear - at <= LATE_MS ? allClear : at
+  return amount ? { kind: 'time', amount } : undefined
+}
+
+/** The values that only pass because the model quotes a member's words for them. */
+function valuesInWords(phase: WrittenPhase, { sources, material }: Evidence): Value[] {
+  return FIELDS.flatMap((field) => {
+    const value = unlessRefused(() => valueIn(field, phase[field], material.clock))
+    return value && isQuoted(phase, field, value, sources) ? value : []
+  })
 }
 
 function timeFault(at: Ms, { material, sources, known }: Evidence): string | undefined {
@@ -62,96 +108,92 @@ function timeFault(at: Ms, { material, sources, known }: Evidence): string | und
 
 function startFault(start: string, evidence: Evidence): string | undefined {
   const parsed = unlessRefused(() => parseStart(start, evidence.material.clock))
-  return parsed ? timeFault(parsed.from ?? parsed.earliest, evidence) : 'Give "YYYY-MM-DD HH:MM", a range or a day.'
+  return parsed ? timeFault(parsed.at, evidence) : 'Give "YYYY-MM-DD HH:MM" or a day.'
 }
 
 function endFault(end: string, evidence: Evidence): string | undefined {
   const parsed = unlessRefused(() => parseEnd(end, evidence.material.clock))
-  if (!parsed) return 'Give a past "YYYY-MM-DD HH:MM", a range or a length.'
-  const at = parsed.to ?? parsed.lastSign
-  return at === undefined ? undefined : timeFault(at, evidence)
+  if (!parsed) return 'Give a past "YYYY-MM-DD HH:MM" or a length.'
+  return parsed.at === undefined ? undefined : timeFault(parsed.at, evidence)
 }
 
-function shareFault(share: string, { material: { clock }, sources, known }: Evidence): string | undefined {
-  const parsed = unlessRefused(() => parseShare(share, clock))
-  if (!parsed) return 'Give it in percent, as "30%" or "2%..15%".'
-  const most = parsed.shares?.[1] ?? parsed.percent ?? 100
-  const isStated = (percent: number): boolean => isShareStated({ day: '', percent }, share, sources, known, clock)
-  const isFraction = most > 0 && most < 1 && !isStated(most) && isStated(100 * most)
-  return isFraction ? 'The messages have a hundred times that.' : undefined
+function shareFault(share: string, { material }: Evidence): string | undefined {
+  const isReadable = isUntold(share) || unlessRefused(() => parsePercent(share, material.clock)) !== undefined
+  return isReadable ? undefined : 'Give it in percent, as "30%".'
 }
 
 const FAULTS = { start: startFault, end: endFault, share: shareFault }
+const NOT_GIVEN = 'No message in "from" has it. Name that message, quote its words in "said", or give what people saw.'
 
-function withUsableValues(phase: WrittenPhase, evidence: Evidence): WrittenPhase {
-  function usable(field: keyof typeof FAULTS): string {
-    const fault = FAULTS[field](phase[field], evidence)
-    if (fault) evidence.complain(`I can't use the ${field} ${JSON.stringify(phase[field])}. ${fault}`)
-    return fault ? UNKNOWN : phase[field]
-  }
-  return { start: usable('start'), end: usable('end'), share: usable('share') }
+/** Whether a value would only make a known phase smaller. */
+function isInside(known: Phase, { kind, amount }: Value): boolean {
+  if (kind === 'share') return known.share !== null && amount <= percentOf(known.share)
+  if (kind === 'length') return amount <= lengthOf([spellOf(known)])
+  return known.kind === 'timed' && known.start <= amount && amount <= known.end
+}
+
+/** The field as it's written, or as the record has it if the model has made up less than that. Undefined if it can't be used. */
+function usableField(field: Field, written: string, known: Phase | undefined, checking: Checking): string | undefined {
+  const { material, sources, isBacked, complain } = checking
+  const fault = FAULTS[field](written, checking)
+  const value = fault ? undefined : valueIn(field, written, material.clock)
+  if (!fault && (!value || isBacked(value) || hasQuotient(written, sources))) return written
+  // An unknown share counts as 100% anyway.
+  if (written !== '100%') complain(`I can't use the ${field} ${JSON.stringify(written)}. ${fault ?? NOT_GIVEN}`)
+  return known && value && isInside(known, value) ? printPhase(known, material.clock.zone)[field] : undefined
 }
 
 /** A phase at 0% is a pause, but an outage can't be all pauses. */
 function withSomeShare(phases: readonly WrittenPhase[], { material, complain }: Evidence): readonly WrittenPhase[] {
-  if (phases.length === 0 || phases.some(({ share }) => parseShare(share, material.clock).percent !== 0)) return phases
-  complain('An outage has a share above 0%. Give a range if nobody states it.')
+  if (phases.length === 0 || phases.some(({ share }) => parsePercent(share, material.clock) !== 0)) return phases
+  complain('An outage has a share above 0%. Give "?" if nobody states it.')
   return phases.map((phase) => ({ ...phase, share: UNKNOWN }))
 }
 
-const OLDEST_MS = 5 * 366 * DAY_MS
-
-/** Whether each phase lies in the past, and ends after its start and before the next one. */
-function canHaveHappened(phases: readonly TalkPhase[], clock: Clock): boolean {
-  const now = clock.now.epochMilliseconds
-  if (phases[0]?.from === undefined && !phases[0]?.seconds) return true
-  function isPossible({ day, from, to, seconds = 0 }: TalkPhase, nth: number): boolean {
-    if (from === undefined) {
-      const isPast = day <= `${dateOf(now, clock.zone)}` && now - Date.parse(day) <= OLDEST_MS
-      return phases.length === 1 && seconds > 0 && isPast
-    }
-    const end = to ?? Infinity
-    const isPast = from <= now && (to ?? now) <= now + LEEWAY_MS && now - from <= OLDEST_MS
-    return isPast && from < end && end <= (phases[nth + 1]?.from ?? end)
-  }
-  return phases.length <= MOST_PHASES && phases.every(isPossible)
-}
-
 /** Undefined unless the phases can have happened together. */
-function parseTogether(written: readonly WrittenPhase[], evidence: Evidence): TalkPhase[] | undefined {
+function parseTogether(written: readonly WrittenPhase[], evidence: Evidence): Phase[] | undefined {
   const { clock } = evidence.material
-  const phases = unlessRefused(() => parsePhases(written, toldAt(evidence), clock)) ?? []
-  if (phases.length === 0 || phases.some(({ earliest = 0, to }) => to && to <= earliest)) return undefined
-  return canHaveHappened(phases, clock) ? phases : undefined
+  return unlessRefused(() => {
+    const phases = parsePhases(written, Math.max(...toldAt(evidence)), clock)
+    checkTimes({ phases, counts: 'yes' }, clock.now.epochMilliseconds)
+    return phases
+  })
 }
 
-/** One phase whose start is only a day. Several can't be put in order, so they also lose their ends and shares. */
-function withoutStart(phases: readonly WrittenPhase[], evidence: Evidence): TalkPhase[] {
+/** One phase whose start is only a day. It keeps an end that isn't in doubt, and a sign that it's still going on. */
+function withoutStart(usable: readonly WrittenPhase[], written: readonly WrittenPhase[], evidence: Evidence): Phase[] {
   const { clock } = evidence.material
-  const only = phases.length === 1 ? phases[0] : undefined
-  // If a start and an end contradict each other, either may be wrong.
-  const end = only?.start === UNKNOWN ? only.end : UNKNOWN
-  const { to } = parseEnd(end, clock)
-  const starts = phases.flatMap(({ start }) => (start === UNKNOWN ? [] : parseStart(start, clock).earliest))
-  // What ended in the morning may have begun the evening before.
-  const at = to ? to - DAY_MS / 2 : Math.min(...starts, ...toldAt(evidence))
-  return parsePhases(
-    [{ start: `${dateOf(at, clock.zone)}`, end, share: only?.share ?? UNKNOWN }],
-    toldAt(evidence),
-    clock,
-  )
+  const starts = written.flatMap(({ start }) => (startFault(start, evidence) ? [] : parseStart(start, clock).at))
+  const day = `${dateOf(Math.min(...starts, ...toldAt(evidence)), clock.zone)}`
+  const { start, end = UNKNOWN, share = UNKNOWN } = usable.at(-1) ?? {}
+  const isOnly = usable.length === 1
+  const keepsEnd = (isOnly && start === UNKNOWN) || /(?:\?|running)$/.test(end)
+  const phase = { start: day, end: keepsEnd ? end : UNKNOWN, share: isOnly ? share : UNKNOWN }
+  return parsePhases([phase], Math.max(...toldAt(evidence)), clock)
 }
 
-/** Returns at least one phase, whatever the model has written. */
+/** Returns at least one phase, whatever the model has written. An outage that loses a time has no length, so no yes rests on it. */
 export function readPhases(
-  written: readonly WrittenPhase[],
+  given: readonly WrittenPhase[],
   evidence: Evidence,
-): Pick<TalkOutage, 'phases' | 'hasLostStart'> {
-  const checked = written.map((phase) => withUsableValues(inUsualSpelling(phase), evidence))
-  const usable = withSomeShare(checked, evidence)
-  const phases = parseTogether(usable, evidence)
-  if (phases) return { phases }
-  if (usable.every(({ start }) => start !== UNKNOWN))
-    evidence.complain('Give at least one phase. Each ends after its start, before the next one, and not after now.')
-  return { phases: withoutStart(usable, evidence), hasLostStart: true }
+): Pick<TalkOutage, 'phases' | 'inWords' | 'hasLostTime'> {
+  const { sources, known, material, complain } = evidence
+  const spelled = given.map((phase) => withExactShare(inUsualSpelling(phase), evidence))
+  const inWords = spelled.flatMap((phase) => valuesInWords(phase, evidence))
+  const isShown = backingOf(sources, valuesOf(known?.phases ?? []), material)
+  const isBacked = (value: Value): boolean => isShown(value) || inWords.some((each) => isSameValue(each, value))
+  const checking = { ...evidence, isBacked }
+  const written = spelled.map((phase) => withWidestTimes(phase, checking))
+  const checked = written.map((phase, nth) =>
+    FIELDS.map((field) => usableField(field, phase[field], known?.phases[nth], checking)),
+  )
+  const isTimeLost = checked.some(([start, end]) => start === undefined || end === undefined)
+  const filled = checked.map(([start = UNKNOWN, end = UNKNOWN, share = UNKNOWN]) => ({ start, end, share }))
+  const usable = withSomeShare(filled, evidence)
+  // The other phases' lengths would hide that one has none.
+  const parsed = isTimeLost && usable.length > 1 ? undefined : parseTogether(usable, evidence)
+  if (!parsed && !isTimeLost)
+    complain('Give at least one phase. Each ends after its start, before the next one, and not after now.')
+  const phases = parsed ?? withoutStart(usable, written, evidence)
+  return { phases, inWords, hasLostTime: (isTimeLost || !parsed) && lacksLength({ phases }) }
 }

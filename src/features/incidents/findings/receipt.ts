@@ -90,7 +90,11 @@ async function badNewsReply(change: Change, turn: Turn): Promise<Reply | undefin
 }
 
 /** Asks about the latest figures that were found and not saved, since they'd make an incident cheaper. Undefined if there are none. */
-export function goodNewsReply(findings: readonly Finding[], change: Change | undefined, turn: Turn): Reply | undefined {
+export function goodNewsReply(
+  findings: readonly Finding[],
+  change: Change | undefined,
+  turn: Parameters<typeof askToUpdate>[2],
+): Reply | undefined {
   const edits = change?.edits ?? []
   const isSaved = ({ id }: Incident): boolean =>
     edits.some(({ kind, after }) =>
