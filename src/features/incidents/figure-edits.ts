@@ -7,9 +7,9 @@ import { countText } from '../../lib/format/numbers.ts'
 import { possessive } from '../../lib/format/text.ts'
 import { Refusal } from '../../lib/refusal.ts'
 import type { BadNews, Edit, Incident, Named } from '../../store/record.ts'
-import type { SloRow } from '../../store/schema.ts'
+import type { Ms, SloRow } from '../../store/schema.ts'
 import { DAY_MS, HOUR_MS } from '../../values/time.ts'
-import { inStepWith, isNoCheaper, isWorse } from '../record/bad-news.ts'
+import { correctedNews, inStepWith, isNoCheaper, isWorse } from '../record/bad-news.ts'
 import { askFirst, askMeanwhile, type Change, type Draft, saveChange } from '../record/change.ts'
 import { countsAfter } from '../record/coverage.ts'
 import { figuresText, lengthText, revisionText } from '../record/describe.ts'
@@ -49,21 +49,12 @@ async function vouchedFor(incident: Incident, reader: Reader): Promise<Partial<I
   return { toldBy: 'member', audience, expiresAt: null }
 }
 
-/** Bad news about an incident's times repeats its impact, so a new impact goes for both. */
-function withImpactOf(after: Incident, before: Incident, news: BadNews): BadNews {
-  const [old, ...others] = new Set(before.phases.map(({ share }) => share?.value))
-  const share = after.phases[0]?.share ?? null
-  if (others.length > 0 || after.phases.some((phase) => phase.share?.value !== share?.value)) return news
-  return { ...news, phases: news.phases.map((phase) => (phase.share?.value === old ? { ...phase, share } : phase)) }
-}
-
-/** Drops the bad news that an incident has caught up with, and gives the rest its new impact. */
-async function newsEdits(before: Incident, after: Incident, reader: Reader): Promise<Edit[]> {
-  const all = (await badNewsFor(reader, [before])).filter((news) => mayDropNews(news, before, reader))
+/** Drops the bad news that an incident has caught up with, and gives the rest its corrections. */
+function newsEdits(all: readonly BadNews[], before: Incident, after: Incident, now: Ms): Edit[] {
   return all.flatMap((news) => {
-    const updated = withImpactOf(after, before, news)
-    if (!isWorse(inStepWith(after, updated, reader.now), after, reader.now)) return deleted('news', news)
-    return isDeepStrictEqual(updated, news) ? [] : changed('news', news, updated)
+    const updated = inStepWith(after, { ...news, phases: correctedNews(news, before, after, now) }, now)
+    if (!isWorse(updated, after, now)) return deleted('news', news)
+    return isDeepStrictEqual(updated.phases, news.phases) ? [] : changed('news', news, { phases: updated.phases })
   })
 }
 
@@ -82,12 +73,16 @@ export async function revise(
   if (values.phases || values.counts === 'yes') checkTimes(after, reader.now)
   if (values.failed !== undefined || values.slo !== undefined) checkFailed(after.failed, sloOf(after, reader))
   const isByMember = values.phases !== undefined && !(await isGuest(reader.context.asker))
-  // A guest's lower figures wait for a member anyway, whose Yes then answers for them.
-  const getsMember = isByMember || (values.phases !== undefined && !isNoCheaper(before, after, reader.now))
   const isTouched = before.toldBy === 'model' && { toldBy: 'member' as const }
   const origin = isByMember ? await vouchedFor(after, reader) : isTouched
   const edit = naming(named, changed('incident', before, { ...after, ...origin }))
-  return getsMember ? [edit, ...(await newsEdits(before, after, reader))] : [edit]
+  if (values.phases === undefined && values.failed === undefined) return [edit]
+  const { now } = reader
+  const news = (await badNewsFor(reader, [before])).filter((each) => mayDropNews(each, before, reader))
+  const endsNews = news.some((each) => isRunning(each, now) && !isRunning(inStepWith(after, each, now), now))
+  // A guest's lower figures wait for a member, whose Yes then answers for them. So do those that would end bad news.
+  const getsMember = reader.viewer.role === 'member' || endsNews || !isNoCheaper(before, after, now)
+  return getsMember ? [edit, ...newsEdits(news, before, after, now)] : [edit]
 }
 
 /** A typo in a day or an hour makes an outage this many times as long. */

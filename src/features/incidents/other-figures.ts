@@ -9,12 +9,14 @@ import type { Reply } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { Refusal } from '../../lib/refusal.ts'
 import type { BadNews, Edit, Figures, Incident } from '../../store/record.ts'
-import { dismissCall, updateCall } from '../record/bad-news.ts'
+import { dismissCall, inStepWith, isWorse, updateCall } from '../record/bad-news.ts'
 import { askFirst, saveChange } from '../record/change.ts'
+import { countsAfter } from '../record/coverage.ts'
 import { differenceText, figuresText, incidentName } from '../record/describe.ts'
 import { ALL_FIGURES } from '../record/guard.ts'
-import { figuresOnly } from '../record/phases.ts'
-import { findIncidents, openReader, type ReadContext, type Reader, seesNews } from '../record/reader.ts'
+import { mayDropNews } from '../record/permissions.ts'
+import { figuresOnly, inSequence } from '../record/phases.ts'
+import { badNewsFor, findIncidents, openReader, type ReadContext, type Reader, seesNews } from '../record/reader.ts'
 import type { Turn } from '../record/receipt.ts'
 import { idIn, isOutdated } from '../record/refs.ts'
 import { deleted } from '../record/rows.ts'
@@ -66,29 +68,31 @@ const share = z
   .nullable()
 const timed = z.object({
   kind: z.literal('timed'),
-  start: z.number(),
+  start: z.int(),
   lacksStart: z.literal(true).exactOptional(),
-  end: z.number(),
+  end: z.int(),
   ending: z.enum(['known', 'unknown', 'none']),
   share,
 })
-const untimed = z.object({ kind: z.literal('untimed'), day: z.number(), length: z.number().nullable(), share })
+const untimed = z.object({ kind: z.literal('untimed'), day: z.int(), length: z.int().nullable(), share })
 const carried = z.object({
   phases: z.array(z.union([timed, untimed])).min(1),
-  failed: z.number().nullable(),
-  counts: z.enum(['yes', 'planned', 'excluded']),
+  failed: z.int().nonnegative().nullable(),
+  counts: z.enum(['yes', 'planned', 'excluded']).optional(),
 })
 
-function parseFigures(json: string): Figures {
+function parseFigures(json: string, incident: Incident): Figures {
   try {
-    return carried.parse(JSON.parse(json))
+    const { counts, ...figures } = carried.parse(JSON.parse(json))
+    return { ...figures, phases: inSequence(figures.phases), counts: counts ?? countsAfter(incident, figures) }
   } catch {
     throw expiredButton()
   }
 }
 
 function updateEdits(incident: Incident, figures: Figures, turn: Turn): Promise<Edit[]> {
-  if (figures.counts === 'excluded') return revise(incident, { counts: 'excluded' }, turn, ['counts'])
+  if (figures.counts === 'excluded' && incident.counts !== 'excluded')
+    return revise(incident, { counts: 'excluded' }, turn, ['counts'])
   const isLogged = incident.isLogged || yesLogs({ ...incident, ...figures }, turn)
   const phases = isLogged
     ? exactPhases(standingFor(incident, figures, turn.now), turn.now, incident.number)
@@ -108,7 +112,7 @@ export const takeFigures = subcommand({
     const turn = await openReader(context)
     const [incident] = await findIncidents(turn, { id: idIn(args.incident) })
     if (!incident) throw new Refusal('changed-since', "That incident is gone, so I've changed nothing.")
-    const edits = await updateEdits(incident, parseFigures(args.figures), turn)
+    const edits = await updateEdits(incident, parseFigures(args.figures, incident), turn)
     if (!isOutdated(args.incident, incident)) return revisionReceipt(await saveRevision(edits, turn), turn)
     const summary = revisionSummary(edits, turn)
     throw await askFirst({ edits, summary }, turn, `That has changed since I asked. Should I ${summary}?`)
@@ -126,7 +130,16 @@ export const dropNews = subcommand({
     const [incident] = news ? await findIncidents(turn, { id: news.incident }) : []
     if (!news || !incident || !seesNews(news, incident, turn))
       throw new Refusal('changed-since', 'Somebody has answered that already, or its incident is gone.')
-    const summary = `keep ${incidentName(incident, turn)} as it is, without the reported ${figuresText(news, turn.clock)}`
-    return revisionReceipt(await saveChange({ edits: [deleted('news', news)], summary }, turn), turn)
+    const shown = inStepWith(incident, news, turn.now)
+    // Each report repeats those before it, and one press answers them all.
+    const isRepeated = (each: BadNews): boolean =>
+      each.id !== id &&
+      each.toldAt <= news.toldAt &&
+      mayDropNews(each, incident, turn) &&
+      !isWorse(each, shown, turn.now)
+    const earlier = (await badNewsFor(turn, [incident])).filter(isRepeated)
+    const edits = [news, ...earlier].map((each) => deleted('news', each))
+    const summary = `keep ${incidentName(incident, turn)} as it is, without the reported ${figuresText(shown, turn.clock)}`
+    return revisionReceipt(await saveChange({ edits, summary }, turn), turn)
   },
 })

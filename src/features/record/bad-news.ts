@@ -2,13 +2,20 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { type Call, sloCall } from '../../core/call.ts'
+import { unlessRefused } from '../../lib/refusal.ts'
 import type { BadNews, Figures, Incident, Phase } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { countedAfter, countsAfter } from './coverage.ts'
+import { inSequence, merged, withQuietEnded } from './phases.ts'
 import { shownRefOf } from './refs.ts'
-import { fullSizeOf, isOpen, isRunning, liesWithin, type Sized } from './size.ts'
+import { extentOf, fullSizeOf, isOpen, isRunning, liesWithin, NOTHING, type Sized, sizeOf, spellOf } from './size.ts'
 
 type Outage = Figures & Sized
+
+/** An unconfirmed outage only counts up to its last sign once it has gone quiet, so it has to cover the other that way too. */
+const covers = (outer: Sized, inner: Sized, now: Ms): boolean =>
+  liesWithin(fullSizeOf(inner, now), fullSizeOf(outer, now)) &&
+  (outer.isLogged || liesWithin(inner.phases.map(spellOf), outer.phases.map(spellOf)))
 
 /** Whether the new figures spend at least as much at every moment. */
 export function isNoCheaper(before: Outage, after: Outage, now: Ms): boolean {
@@ -17,39 +24,73 @@ export function isNoCheaper(before: Outage, after: Outage, now: Ms): boolean {
   // A first count replaces the estimate, and may be lower than that. Other times move a count out of a window.
   if (before.failed !== null || after.failed !== null)
     return (after.failed ?? 0) >= (before.failed ?? Infinity) && isDeepStrictEqual(before.phases, after.phases)
-  return liesWithin(fullSizeOf(before, now), fullSizeOf(after, now))
+  return covers(after, before, now)
 }
 
-/** Whether these figures tell of any trouble that the incident lacks. A first count may, since it replaces an estimate. */
-export function isWorse(figures: Outage, incident: Incident, now: Ms): boolean {
+/** Whether these figures tell of any trouble that the outage lacks. A first count may, since it replaces an estimate. */
+export function isWorse(figures: Outage, outage: Outage, now: Ms): boolean {
   if (figures.counts !== 'yes') return false
-  if (incident.counts !== 'yes') return countsAfter(incident, figures) === 'yes'
-  if ((figures.failed ?? 0) > (incident.failed ?? 0)) return true
-  return !liesWithin(fullSizeOf(figures, now), fullSizeOf(incident, now))
+  if (outage.counts !== 'yes') return countsAfter(outage, figures) === 'yes'
+  return (figures.failed ?? 0) > (outage.failed ?? 0) || !covers(outage, figures, now)
 }
 
-/** Bad news that was told while its incident was running has no end of its own. */
+/** Bad news without an end lasts as long as its incident, if that went on beyond the news' last sign. */
 function withEndOf(incident: Incident, phases: readonly Phase[], now: Ms): readonly Phase[] {
   const last = phases.at(-1)
   const own = incident.phases.at(-1)
   if (last?.kind !== 'timed' || own?.kind !== 'timed' || !isOpen(last)) return phases
   const end = incident.isLogged && isOpen(own) ? now : own.end
-  return end < last.end ? phases : phases.with(-1, { ...last, end, ending: own.ending })
+  const sinceSign = { from: last.end, to: end, share: NOTHING, isTimed: true }
+  const goesOn = last.end < end && end <= now && liesWithin([sinceSign], sizeOf(incident, now))
+  return goesOn ? phases.with(-1, { ...last, end, ending: own.ending }) : phases
 }
 
-/** The news with the figures that it would give the incident now. */
+/** The news with the figures that it would give the incident now. Its count only matters if it's the higher one. */
 export function inStepWith(incident: Incident, news: BadNews, now: Ms): BadNews {
-  const figures = { ...news, phases: withEndOf(incident, news.phases, now), failed: news.failed ?? incident.failed }
+  const phases = withEndOf(incident, news.phases, now)
+  if ((news.failed ?? 0) > (incident.failed ?? 0))
+    return { ...news, phases, counted: countedAfter(incident, news, news.toldAt) }
+  const figures = { ...news, phases, failed: incident.failed, counted: incident.counted }
   return { ...figures, counted: countedAfter(incident, figures, now) }
+}
+
+/** A phase of bad news after its incident's phase has gone from `old` to `next`. */
+function withCorrection(phase: Phase, old: Phase, next: Phase, isLogged: boolean): Phase {
+  const share = phase.share?.value === old.share?.value ? next.share : phase.share
+  if (phase.kind !== 'timed' || old.kind !== 'timed' || next.kind !== 'timed')
+    return { ...(isDeepStrictEqual({ ...phase, share }, { ...old, share }) ? next : phase), share }
+  const repeatsEnd = phase.ending === old.ending && (phase.end === old.end || (isLogged && isOpen(old)))
+  const { end, ending } = repeatsEnd ? next : phase
+  return { ...(phase.start === old.start ? next : phase), end, ending, share }
+}
+
+/** The phases of bad news together with others of its incident. They stay as they are if one has no time of day. */
+export const withPhases = (news: BadNews, others: readonly Phase[], now: Ms): readonly Phase[] =>
+  unlessRefused(() => merged([...withQuietEnded(news, now), ...others])) ?? news.phases
+
+/**
+ * The phases of bad news after its incident was corrected. News repeats the figures that it doesn't dispute: if it says "all users", and
+ * the incident then gets a later end, that end goes for the news too.
+ */
+export function correctedNews(news: BadNews, before: Incident, after: Incident, now: Ms): readonly Phase[] {
+  if (before.phases.length !== after.phases.length) return withPhases(news, withQuietEnded(after, now), now)
+  const phases = news.phases.map((phase, at) => {
+    const old = before.phases[at]
+    return old ? withCorrection(phase, old, after.phases[at] as Phase, before.isLogged) : phase
+  })
+  return unlessRefused(() => inSequence(phases)) ?? news.phases
 }
 
 /** The news as the unconfirmed outage that it is. It has its incident's id, number and SLO. */
 export function asOutage(news: BadNews, incident: Incident): Incident {
-  return { ...incident, ...news, id: incident.id, place: incident.place, isLogged: false }
+  return { ...incident, ...news, ...extentOf(news), id: incident.id, place: incident.place, isLogged: false }
 }
 
 /** Gives an incident other figures, whether those are bad news or good. It remembers the figures that it was shown beside. */
-export const updateCall = (incident: Incident, { phases, failed, counts }: Figures): Call =>
-  sloCall('take-figures', { incident: shownRefOf(incident), figures: JSON.stringify({ phases, failed, counts }) })
+export function updateCall(incident: Incident, { phases, failed, counts }: Figures): Call {
+  // A late press mustn't bring back a plan or an exclusion that its question didn't mention.
+  const figures = { phases, failed, ...(counts !== incident.counts && { counts }) }
+  return sloCall('take-figures', { incident: shownRefOf(incident), figures: JSON.stringify(figures) })
+}
 
 export const dismissCall = ({ id }: BadNews): Call => sloCall('drop-news', { news: id })

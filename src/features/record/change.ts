@@ -185,18 +185,13 @@ async function commit(edits: readonly Edit[], terms: Terms, reader: Reader, ifCh
 const isEditedBy = (edits: readonly Edit[], { id }: BadNews): boolean =>
   edits.some(({ kind, before }) => kind === 'news' && before?.id === id)
 
-const isStruck = ({ isRemoved, counts }: Incident): boolean => isRemoved || counts === 'excluded'
+const strikes = (before: Incident, after: Incident): boolean =>
+  (after.isRemoved && !before.isRemoved) || (after.counts === 'excluded' && before.counts !== 'excluded')
 
 /** The bad news that goes with the incidents which these edits remove or exclude. */
 async function findLostNews(edits: readonly Edit[], reader: Reader): Promise<BadNews[]> {
   const struck = edits.flatMap(({ kind, before, after }) =>
-    kind === 'incident' &&
-    before &&
-    after &&
-    isStruck(after) &&
-    (!isStruck(before) || after.isRemoved !== before.isRemoved)
-      ? before
-      : [],
+    kind === 'incident' && before && after && strikes(before, after) ? before : [],
   )
   return (await badNewsFor(reader, struck)).filter((each) => !isEditedBy(edits, each))
 }

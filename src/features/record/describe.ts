@@ -175,7 +175,8 @@ export function differenceText(before: Figures & Sized, after: Figures, clock: C
   const changes = valuesOf(next).flatMap((value, at) =>
     value === was[at] ? [] : `${['start', 'end', 'impact'][at]} ${was[at]} → ${value}`,
   )
-  return changes.join(', ') || whole
+  const sign = !before.isLogged && old.end !== next.end && `last sign ${time(old.end)} → ${time(next.end)}`
+  return changes.join(', ') || sign || whole
 }
 
 /** What a change does to an incident, with both figures, to follow "Should I". */

@@ -2,12 +2,12 @@
 //
 // change.ts asks before it saves such a change. An edit names nothing unless it says so, so a new path can only err by asking.
 
-import type { Edit, Figures, Incident, Named, Phase } from '../../store/record.ts'
+import type { Edit, Figures, Incident, Named } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import {
   EVERYTHING,
+  fullSizeOf,
   isRunning,
-  lacksLength,
   largerShare,
   lengthOf,
   liesWithin,
@@ -30,17 +30,13 @@ interface Lowering {
   readonly wasFailing?: boolean
 }
 
-/** What people have stated of a phase. A running one has no end here, so that the time of a comparison doesn't matter. */
-function statedOf(phase: Phase, { isLogged }: Incident, now: Ms): Spell {
-  const spell = isRunning({ phases: [phase], isLogged }, now) ? openSpellOf(phase) : spellOf(phase)
-  return phase.share ? spell : { ...spell, share: NOTHING }
+/** What people have stated of each phase. A running one has no end here, so that the time of a comparison doesn't matter. */
+function statedOf({ phases, isLogged }: Incident, now: Ms): Spell[] {
+  return phases.map((phase) => {
+    const spell = isRunning({ phases: [phase], isLogged }, now) ? openSpellOf(phase) : spellOf(phase)
+    return phase.share ? spell : { ...spell, share: NOTHING }
+  })
 }
-
-/** What a verdict takes a phase for. */
-const fearedOf = (phase: Phase, incident: Incident, now: Ms): Spell =>
-  lacksLength(incident)
-    ? { ...spellOf(phase), to: Infinity }
-    : { ...statedOf(phase, incident, now), share: spellOf(phase).share }
 
 const isSmaller = (a: Spell, b: Spell): boolean => largerShare(a.share, b.share) !== a.share
 const atFullShare = (spell: Spell): Spell => ({ ...spell, share: EVERYTHING })
@@ -51,7 +47,7 @@ function lostOf(old: Spell, spells: readonly Spell[]): Named[] {
   const rest = { ...old, from: Math.max(old.from, start) }
   const lost = {
     start: old.from < start,
-    end: !liesWithin([atFullShare(rest)], spells.map(atFullShare)),
+    end: rest.from < rest.to && !liesWithin([atFullShare(rest)], spells.map(atFullShare)),
     share: spells.some((spell) => spell.from < old.to && old.from < spell.to && isSmaller(spell, old)),
   }
   return (['start', 'end', 'share'] as const).filter((value) => lost[value])
@@ -69,16 +65,15 @@ function lostInAll(old: readonly Spell[], spells: readonly Spell[]): Named[] {
 function loweredPhases(before: Incident, after: Incident, now: Ms): Lowering[] {
   const areTimed = [...before.phases, ...after.phases].every(({ kind }) => kind === 'timed')
   const parts = areTimed ? before.phases.map((phase) => [phase]) : [before.phases]
-  const lowered = parts.flatMap((phases) => {
+  const lowered = parts.flatMap((phases, at) => {
     const lostBy = (size: typeof statedOf): Named[] => {
-      const old = phases.map((phase) => size(phase, before, now))
-      const spells = after.phases.map((phase) => size(phase, after, now))
-      return areTimed ? old.flatMap((each) => lostOf(each, spells)) : lostInAll(old, spells)
+      const old = size(before, now)
+      return areTimed ? lostOf(old[at] as Spell, size(after, now)) : lostInAll(old, size(after, now))
     }
     const wasFailing = isRunning({ phases, isLogged: before.isLogged }, now)
     return [
       ...lostBy(statedOf).map((value) => ({ value, wasFailing })),
-      ...lostBy(fearedOf).map((value) => ({ value, wasFailing, wasUnknown: true })),
+      ...lostBy(fullSizeOf).map((value) => ({ value, wasFailing, wasUnknown: true })),
     ]
   })
   if (!areTimed && !mayOverlap(before, after)) lowered.push({ value: 'start', wasFailing: false })

@@ -9,7 +9,7 @@ import { fractionOf } from '../../values/outage/share.ts'
 import type { Outage } from '../../values/outage/types.ts'
 import { DAY_MS } from '../../values/time.ts'
 import type { Clock } from '../../values/types.ts'
-import { EVERYTHING, isOpen, LATE_MS, largerShare, spellOf, startOf } from './size.ts'
+import { EVERYTHING, isOpen, isRunning, LATE_MS, largerShare, type Sized, spellOf, startOf } from './size.ts'
 
 export function shareOf({ percent = 100, of }: Pick<Outage, 'percent' | 'of'>): Share {
   const value = fractionOf(percent / 100)
@@ -115,6 +115,12 @@ function bySize(a: TimedPhase, b: TimedPhase): number {
 /** The phases of several accounts as one, with the larger share at each moment. */
 export const merged = (phases: readonly Phase[]): Phase[] =>
   inSequence(allTimed(phases).toSorted(bySize).reduce(overlaid, []))
+
+/** An outage's phases for `merged`. One that has gone quiet ends at its last sign, so that it doesn't swallow a later one. */
+export const withQuietEnded = (outage: Sized, now: Ms): readonly Phase[] =>
+  isRunning(outage, now)
+    ? outage.phases
+    : outage.phases.map((phase) => (phase.kind === 'timed' && isOpen(phase) ? { ...phase, ending: 'unknown' } : phase))
 
 /** An end this far ahead still counts as now, since people round. */
 export const LEEWAY_MS = 60_000

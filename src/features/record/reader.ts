@@ -7,7 +7,7 @@ import type { Context } from '../../core/context.ts'
 import type { Audience } from '../../store/audience.ts'
 import { cardQueue } from '../../store/card-queue.ts'
 import { placeStates } from '../../store/place-states.ts'
-import type { BadNews, Incident, Line, Origin, Review } from '../../store/record.ts'
+import type { BadNews, Incident, Line, Origin, Phase, Review } from '../../store/record.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
 import type { Store } from '../../store/store.ts'
 import { clockOf } from '../../values/asker-zone.ts'
@@ -16,7 +16,7 @@ import type { Clock } from '../../values/types.ts'
 import { inStepWith, isWorse } from './bad-news.ts'
 import { countsOn, reaches } from './counts-on.ts'
 import { type Filter, type RecordQueries, recordQueries } from './queries.ts'
-import { liesWithin, openSpellOf, startOf } from './size.ts'
+import { liesWithin, openSpellOf, QUIET_MS, startOf } from './size.ts'
 import { placesOfNamesakes, readableBy } from './visible-slos.ts'
 
 export type ReadContext = Pick<
@@ -118,8 +118,11 @@ export function withReadableWords(incident: Incident, reader: Reader): Incident 
 export const asSeen = (incidents: readonly Incident[], reader: Reader): Incident[] =>
   inOrder(incidents.filter((each) => seesIncident(each, reader)).map((each) => withReadableWords(each, reader)))
 
-export const seesNews = (news: BadNews, incident: Incident, reader: Reader): boolean =>
-  seesTold(news, sloOf(incident, reader), reader.viewer)
+/** Whoever counts an outage without an SLO also counts the bad news from the channel that reported it. */
+export function seesNews(news: BadNews, incident: Incident, reader: Reader): boolean {
+  const goesAlong = !!incident.mayBeOn && news.toldIn === incident.toldIn && news.audience !== 'thread'
+  return (goesAlong && countsInSight(incident, reader)) || seesTold(news, sloOf(incident, reader), reader.viewer)
+}
 
 /** By their starts. Of two that start together, the one that was told first comes first. */
 export const inOrder = (incidents: readonly Incident[]): Incident[] =>
@@ -134,10 +137,14 @@ export async function findIncidents(
   return asSeen(all, reader)
 }
 
+const hasNoKnownEnd = (phase: Phase): boolean => phase.kind === 'timed' && phase.ending !== 'known'
+
 /** Those that may lie on these SLOs between two times, in order. So may one without an SLO that was told here, although it doesn't count yet. */
 export async function incidentsOn(reader: Reader, slos: readonly SloRow[], from: Ms, to: Ms): Promise<Incident[]> {
   const ids = slos.map(({ id }) => id)
-  const all = await reader.queries.incidentsOn(reader.viewer, ids, from, to)
+  const near = await reader.queries.incidentsOn(reader.viewer, ids, from - QUIET_MS, to)
+  // One that nobody saw end may have gone on after its last sign.
+  const all = near.filter((each) => (each.endsAt ?? from) >= from - (each.phases.some(hasNoKnownEnd) ? QUIET_MS : 0))
   const mayLieOnOne = (incident: Incident): boolean => {
     const isUnplacedHere = incident.service === null && incident.toldIn === reader.viewer.place
     return incident.slo !== null || isUnplacedHere || slos.some((slo) => countsOn(incident, slo, reader))

@@ -87,6 +87,8 @@ export function addedNews(incident: Incident, figures: Figures, origin: Origin):
     id: newId(),
     incident: incident.id,
     ...figuresOnly(figures),
+    // A count that it only repeats may be corrected later.
+    failed: figures.failed === incident.failed ? null : figures.failed,
     toldIn,
     thread,
     audience,

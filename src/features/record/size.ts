@@ -21,7 +21,7 @@ export const NOTHING: Fraction = '0/1'
 export const EVERYTHING: Fraction = '1/1'
 
 /** An unconfirmed outage without an end is running for this long after its last sign of trouble. */
-const QUIET_MS = 2 * HOUR_MS
+export const QUIET_MS = 2 * HOUR_MS
 /** An all-clear that comes later than this after the last sign of trouble doesn't tell when it ended. */
 export const LATE_MS = HOUR_MS
 
@@ -65,14 +65,24 @@ export function openSpellOf(phase: Phase): Spell {
 /** Without the gaps between them. */
 export const lengthOf = (spells: readonly Spell[]): Ms => spells.reduce((total, { from, to }) => total + to - from, 0)
 
-/** People only know of one moment, or of its day. */
+/** Whether people only know of one moment of a phase, or of its day. A change of impact has the length of its neighbour. */
+function isMoment(phase: Phase, phases: readonly Phase[]): boolean {
+  const { from, to } = spellOf(phase)
+  return (
+    from === to && !phases.map(spellOf).some((other) => other.from < other.to && other.from <= to && to <= other.to)
+  )
+}
+
+/** Whether it has no length, or a relapse that has none. */
 export const lacksLength = ({ phases, isLogged = false }: Sized): boolean =>
-  !isLogged && lengthOf(phases.map(spellOf)) === 0
+  !isLogged && phases.some((phase) => isMoment(phase, phases))
 
 /** An outage's spells for a comparison with another's. One that is running, or has no length, never ends. */
-export function fullSizeOf(outage: Sized, now: Ms): Spell[] {
-  if (lacksLength(outage)) return outage.phases.map((phase) => ({ ...spellOf(phase), to: Infinity }))
-  return outage.phases.map(isRunning(outage, now) ? openSpellOf : spellOf)
+export function fullSizeOf({ phases, isLogged = false }: Sized, now: Ms): Spell[] {
+  return phases.map((phase) => {
+    const isEndless = isRunning({ phases: [phase], isLogged }, now) || (!isLogged && isMoment(phase, phases))
+    return isEndless ? { ...spellOf(phase), to: Infinity } : spellOf(phase)
+  })
 }
 
 /** A count of failed events stands in for the impact. */
@@ -99,7 +109,7 @@ export const hasKnownLength = (outage: Sized, now: Ms): boolean =>
 
 /** Whether its times are enough to log it. Its first report then stands for its start. */
 export const hasTimes = (outage: Sized, now: Ms): boolean =>
-  !lacksEnd(outage, now) && (isRunning(outage, now) || !lacksLength(outage))
+  !lacksEnd(outage, now) && outage.phases.every((phase) => isOpen(phase) || !isMoment(phase, outage.phases))
 
 /** Whether it can be logged as it stands. */
 export const isComplete = (outage: Sized & Pick<Figures, 'failed'>, now: Ms): boolean =>
@@ -126,8 +136,8 @@ export function liesWithin(inner: readonly Spell[], outer: readonly Spell[]): bo
       ({ share, isTimed }) => isTimed === spell.isTimed && largerShare(share, spell.share) === share,
     )
     if (!spell.isTimed) return fitting.some(({ from, to }) => from === spell.from && to >= spell.to)
-    let covered = spell.from
-    for (const { from, to } of fitting) if (from <= covered) covered = Math.max(covered, to)
+    let covered = -Infinity
+    for (const { from, to } of fitting) if (from <= Math.max(covered, spell.from)) covered = Math.max(covered, to)
     return covered >= spell.to
   })
 }

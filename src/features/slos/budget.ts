@@ -103,9 +103,11 @@ function findSized({ incidents, slo }: Basis, unconfirmed: readonly Incident[], 
   return ledger.measured ? own : own.filter((each, at) => !mayRepeat(each, [...logged, ...own.slice(0, at)], ledger))
 }
 
-/** Whether an outage has no length that could bound its cost. A count of failed events does as well. */
-export const isUnbounded = (outage: Incident, { traffic, period }: Ledger, now: Ms): boolean =>
-  lacksLength(outage) && !(traffic && outage.failed !== null) && !staysInMaintenance(outage, period, now)
+/** Whether an outage has no length that could bound its cost. A count of failed events does as well, but not for a relapse. */
+export function isUnbounded(outage: Incident, { traffic, period }: Ledger, now: Ms): boolean {
+  const isCounted = traffic !== undefined && outage.failed !== null && outage.phases.length === 1
+  return lacksLength(outage) && !isCounted && !staysInMaintenance(outage, period, now)
+}
 
 /** What all of a budget's outages spend, each by the costlier of its own figures and its bad news. */
 export function fearedIn(basis: Pick<Basis, 'incidents' | 'badNews' | 'now'>, ledger: Ledger): Ratio | undefined {
