@@ -1,147 +1,199 @@
 // The migration that keeps what people saw of each outage, and ends ranges, suggestions, signs of trouble and Go ahead.
 
-import { hash, randomBytes } from 'node:crypto'
 import { sql } from 'kysely'
-import type * as Old from './ranges.ts'
-import type { Figures, Origin, Postmortem } from './record.ts'
-import { type Fields, recordOf, rewriteEntries } from './record-rows.ts'
+import type { Figures, Incident, Suggestion } from './ranges.ts'
+import type { Known, Postmortem } from './record.ts'
+import { type Fields, type RecordTables, recordOf, rewriteEntries } from './record-rows.ts'
 import type { Db } from './schema.ts'
-import { costsMore, doubtsIn, extentOf, figuresText, merged, statedRangesIn, toSeen } from './to-seen.ts'
-import { updateRows } from './update-rows.ts'
+import { extentOf, isWorse, knownAfter, type Told, toSeen } from './to-seen/figures.ts'
+import { type AddedLine, addNotes, type Note } from './to-seen/notes.ts'
+import { basisAfter } from './to-seen/postmortems.ts'
+import { applied, doubtsIn } from './to-seen/suggested.ts'
+import { noteOnBadNews, noteOnOutage, noteOnSuggestion } from './to-seen/wording.ts'
+import { inBatches, updateRows } from './update-rows.ts'
 
-/** A row with its flags and its JSON as they're stored. */
-type Stored = Readonly<Record<string, string | number | null>>
-
-const parsed = (json: Stored[string] | undefined) => JSON.parse(`${json ?? null}`)
-
-function oldFigures(row: Stored): Old.Figures {
-  const { failed, counts } = row as unknown as Old.Figures
-  return { phases: parsed(row.phases), failed, counts, counted: parsed(row.counted) }
+interface Workspace {
+  readonly db: Db
+  readonly workspace: string
+  /** As they were before the upgrade, by their ids. */
+  readonly incidents: ReadonlyMap<string, Incident>
+  /** By their reviews' ids. */
+  readonly zones: ReadonlyMap<string, string>
 }
 
-async function select(db: Db, table: string, workspace: string): Promise<Stored[]> {
-  const { rows } = await sql<Stored>`select * from ${sql.table(table)} where workspace = ${workspace}`.execute(db)
-  return rows
+const KEY = ['workspace', 'id']
+const JSON_COLUMNS = ['phases', 'counted', 'basis', 'known']
+const FLAGS = ['isLogged', 'isRemoved']
+
+/** A table's rows as the log has them. */
+async function load<Row>(db: Db, table: string, workspace: string): Promise<Row[]> {
+  const query = sql<Record<string, unknown>>`select * from ${sql.table(table)} where workspace = ${workspace}`
+  const { rows } = await query.execute(db)
+  for (const row of rows) {
+    for (const name of JSON_COLUMNS) if (row[name]) row[name] = JSON.parse(`${row[name]}`)
+    for (const name of FLAGS) if (name in row) row[name] = row[name] === 1
+  }
+  return rows as Row[]
 }
 
-/** Gives a review a note, which only those read who could see the report that it comes from. */
-async function addNote(db: Db, incident: Stored, told: Stored, text: string): Promise<void> {
-  const { workspace, review } = incident
-  const { toldIn, thread, audience, author, toldAt } = told as unknown as Origin
-  await sql`insert into lines
-      (workspace, place, id, review, private_to, kind, number, text, set_by, added_at, is_done, is_worded, is_removed)
-    select ${workspace}, ${toldIn}, ${randomBytes(9).toString('base64url')}, ${review}, ${audience === 'thread' ? thread : null},
-      'note', coalesce(max(number), 0) + 1, ${text}, ${author}, ${sql.lit(toldAt)}, 0, 0, 0
-    from lines where workspace = ${workspace} and review = ${review} and kind = 'note'`.execute(db)
+const zoneOf = ({ review }: Incident, { zones }: Workspace): string => zones.get(review) ?? 'UTC'
+
+/** What a suggestion makes of these figures. Nobody has confirmed the result, even if its incident is logged. */
+const outcomeOf = (suggestion: Suggestion, incident: Incident, figures: Figures = incident): Told => ({
+  ...applied(suggestion, suggestion.basis ?? incident, figures),
+  toldBy: suggestion.toldBy,
+})
+
+const isBadNews = (suggestion: Suggestion, incident: Incident): boolean =>
+  !doubtsIn(suggestion) && isWorse(toSeen(outcomeOf(suggestion, incident)), toSeen(incident), incident.isLogged)
+
+/** The same for suggestions that the same people see. */
+function readersKey({ audience, toldIn, thread }: Suggestion, { id, slo }: Incident): string {
+  if (audience === 'public' && slo !== null) return id
+  return [id, toldIn, audience === 'thread' && thread].join()
 }
 
-/** A doubt had no figures of its own, only the values that Nines had asked about. */
-function noteOn(old: Old.Figures, said: Figures, number: Stored[string] | undefined, zone: string): string {
-  const doubts = doubtsIn(old)
-  if (doubts) return `Somebody mentioned ${doubts} about #${number}, and nobody said what that changes.`
-  if (said.counts === 'yes') return `Somebody gave other figures for #${number}: ${figuresText(said, zone)}.`
-  return `Somebody said that #${number} was ${said.counts === 'planned' ? 'planned' : 'no outage'}.`
-}
-
-/** Suggestions counted together, so each piece of bad news builds on the one before it from the same place. */
-async function convertSuggestions(db: Db, workspace: string, incidents: readonly Stored[]): Promise<void> {
-  const suggestions = (await select(db, 'badNews', workspace)).sort((a, b) => Number(a.toldAt) - Number(b.toldAt))
-  const zones = new Map((await select(db, 'reviews', workspace)).map(({ id, zone }) => [id, `${zone}`]))
-  const byId = new Map(incidents.map((each) => [each.id, each]))
-  const latest = new Map<string, Figures>()
-  for (const row of suggestions) {
-    const incident = byId.get(row.incident) as Stored
-    const old = oldFigures(row)
-    const scope = [
-      row.incident,
-      row.audience === 'public' || [row.toldIn, row.audience === 'thread' && row.thread],
-    ].join()
-    const own = toSeen(oldFigures(incident), incident.isLogged === 1)
-    const basis = row.basis ? toSeen(parsed(row.basis)) : own
-    const said = merged(basis, toSeen(old), own)
-    const isIt = sql`workspace = ${workspace} and id = ${row.id}`
-    if (doubtsIn(old) || !costsMore(said, own)) {
-      await addNote(db, incident, row, noteOn(old, said, incident.number, zones.get(incident.review) ?? 'UTC'))
-      await sql`delete from bad_news where ${isIt}`.execute(db)
-      continue
-    }
-    const together = merged(basis, toSeen(old), latest.get(scope) ?? own)
-    const news = costsMore(together, said) ? together : said
-    latest.set(scope, news)
-    await sql`update bad_news set phases = ${JSON.stringify(news.phases)}, failed = ${sql.lit(news.failed)}, counts = 'yes'
-      where ${isIt}`.execute(db)
+/** Suggestions counted together, so each piece of bad news builds on the one before it, unless that would lose some of it. */
+async function keepAsBadNews(
+  suggestions: readonly Suggestion[],
+  { db, workspace, incidents }: Workspace,
+): Promise<void> {
+  const latest = new Map<string, Told>()
+  for (const suggestion of suggestions) {
+    const incident = incidents.get(suggestion.incident) as Incident
+    const key = readersKey(suggestion, incident)
+    const alone = outcomeOf(suggestion, incident)
+    const together = outcomeOf(suggestion, incident, latest.get(key))
+    const news = isWorse(toSeen(alone), toSeen(together)) ? alone : together
+    latest.set(key, news)
+    const { phases, failed, counted } = toSeen(news)
+    await recordOf(db)
+      .updateTable('badNews')
+      .set({ phases: JSON.stringify(phases), failed, counts: 'yes', counted: counted ? JSON.stringify(counted) : null })
+      .where((eb) => eb.and({ workspace, id: suggestion.id }))
+      .execute()
   }
 }
 
-/** An incident's digest in a postmortem's `basis`, as 3.0 and 4.0 work it out. */
-function digestOf(incident: Stored, phases: unknown, slo: unknown, length: number): string {
-  const { failed, counts, severity, lead, note, isLogged } = incident
-  const facts = [severity, lead && `led by ${lead}`, isLogged === 0 && 'unconfirmed', note]
-  return hash('sha256', JSON.stringify([phases, failed, counts, slo, facts]), 'base64url').slice(0, length)
-}
-
-/** A postmortem that was up to date stays so, although its incidents' phases are stored in another way. */
-function withNewDigests(basis: Postmortem['basis'], byId: ReadonlyMap<unknown, Stored>): Postmortem['basis'] {
-  const entries = Object.entries(basis).map(([id, [name, digest]]) => {
-    const incident = byId.get(id)
-    if (!incident) return [id, [name, digest]]
-    const old = oldFigures(incident)
-    const { phases } = toSeen(old, incident.isLogged === 1)
-    // Its writer may not have seen the note.
-    const versions = [incident, { ...incident, note: '' }]
-    const known = versions.find((each) => digestOf(each, old.phases, each.slo, digest.length) === digest)
-    return [id, [name, known ? digestOf(known, phases, known.slo, digest.length) : digest]]
+/** Resolves to the notes with what isn't kept as bad news. */
+async function convertSuggestions(old: Workspace): Promise<Note[]> {
+  const { db, workspace, incidents } = old
+  const suggestions = await load<Suggestion>(db, 'badNews', workspace)
+  suggestions.sort((a, b) => a.toldAt - b.toldAt || (a.id < b.id ? -1 : 1))
+  const incidentOf = ({ incident }: Suggestion): Incident => incidents.get(incident) as Incident
+  const bad = new Set(suggestions.filter((each) => isBadNews(each, incidentOf(each))))
+  await keepAsBadNews([...bad], old)
+  for (const ids of inBatches(suggestions.filter((each) => !bad.has(each)).map(({ id }) => id)))
+    await recordOf(db).deleteFrom('badNews').where('workspace', '=', workspace).where('id', 'in', ids).execute()
+  return suggestions.map((source) => {
+    const incident = incidentOf(source)
+    const suggested = { said: source, basis: source.basis ?? incident, own: incident }
+    const word = bad.has(source) ? noteOnBadNews : noteOnSuggestion
+    return { source, incident, text: word(suggested, `#${incident.number}`, zoneOf(incident, old)) }
   })
-  return Object.fromEntries(entries)
 }
 
-/** Undo compares a row with the log's version of it, so both have to change alike. */
-function convertLogged(row: Fields, kind: string, byId: ReadonlyMap<unknown, Stored>): Fields | null {
-  if (kind === 'hold') return row.reason === 'trouble' ? null : row
-  if (kind === 'postmortem') return { ...row, basis: withNewDigests(row.basis as Postmortem['basis'], byId) }
-  if (!row.phases) return row
-  const old = row as unknown as Old.Figures
-  const { phases } = toSeen(old, row.isLogged === true)
-  const { isWaived: _, basis: __, ...kept } = row
-  if (kind === 'incident') return { ...kept, phases, ...('startsAt' in row && extentOf(phases, row.isLogged === true)) }
-  return doubtsIn(old) ? null : { ...kept, phases, expiresAt: undefined }
+/** Resolves to the notes with what their figures don't keep. */
+async function convertIncidents(old: Workspace): Promise<Note[]> {
+  const { db, workspace } = old
+  const incidents = [...old.incidents.values()].sort((a, b) => a.number - b.number || (a.id < b.id ? -1 : 1))
+  const rows = incidents.map((incident) => {
+    const { phases } = toSeen(incident)
+    return { workspace, id: incident.id, phases: JSON.stringify(phases), ...extentOf(phases, incident.isLogged) }
+  })
+  // PostgreSQL would take a column of nulls for text.
+  const { ended = [], running = [] } = Object.groupBy(rows, ({ endsAt }) => (endsAt === null ? 'running' : 'ended'))
+  await updateRows(db, { table: 'reviewIncidents', key: KEY, columns: ['phases', 'startsAt', 'endsAt'] }, ended)
+  await updateRows(db, { table: 'reviewIncidents', key: KEY, columns: ['phases'] }, running)
+  return incidents
+    .filter(({ isLogged }) => !isLogged)
+    .map((incident) => {
+      const text = noteOnOutage(incident, `#${incident.number}`, zoneOf(incident, old))
+      return { source: incident, incident, text }
+    })
+}
+
+/** What becomes of a row, by its kind. The log's copies get the same as the tables, or Undo would find their rows changed. */
+function conversions({ incidents }: Workspace, added: readonly AddedLine[]) {
+  const addedTo = Map.groupBy(added, ({ review }) => review)
+  function knownOf(known: Known): Known {
+    const incident = incidents.get(known.incident)
+    return incident ? knownAfter(known, incident) : known
+  }
+  return {
+    incident({ isWaived: _, ...row }: Fields): Fields {
+      const { phases } = toSeen(row as unknown as Told)
+      return { ...row, phases, ...extentOf(phases, row.isLogged === true) }
+    },
+    news: ({ basis: _, expiresAt: __, ...row }: Fields): Fields => ({
+      ...row,
+      phases: toSeen(row as unknown as Told).phases,
+    }),
+    postmortem: (row: Fields): Fields => ({
+      ...row,
+      basis: basisAfter(row.basis as Postmortem['basis'], incidents, addedTo.get(`${row.review}`)),
+    }),
+    override: (row: Fields): Fields => ({ ...row, known: (row.known as Known[]).map(knownOf) }),
+  }
+}
+
+/** Whether an entry tells of a Go ahead, a sign of trouble, a doubt or a cheaper suggestion. None of those may come back. */
+function isOutdated({ kind, act, before, after }: RecordTables['changes'], { incidents }: Workspace): boolean {
+  if (kind === 'incident') return act === 'go-ahead' || act === 'hold'
+  if (kind !== 'hold' && kind !== 'news') return false
+  const row = JSON.parse(after ?? before ?? '{}')
+  if (kind === 'hold') return row.reason === 'trouble'
+  const incident = incidents.get(row.incident)
+  return !incident || !isBadNews(row, { ...incident, ...row.basis })
+}
+
+async function convertLog(old: Workspace, convert: ReturnType<typeof conversions>): Promise<void> {
+  const { db, workspace } = old
+  const log = recordOf(db).selectFrom('changes').selectAll().where('workspace', '=', workspace)
+  const entries = await log.where('kind', 'in', ['incident', 'news', 'postmortem', 'override', 'hold']).execute()
+  const converted = entries.filter(({ kind }) => kind in convert)
+  await rewriteEntries(db, converted, (row, kind) => convert[kind as keyof typeof convert](row))
+  // A change without an entry 0 has expired. Its rows have to stay, since they say who may see it in the audit log.
+  for (const changes of inBatches(entries.filter((each) => isOutdated(each, old)).map(({ change }) => change)))
+    await recordOf(db)
+      .updateTable('changes')
+      .set({ nth: -1 })
+      .where((eb) => eb.and({ workspace, nth: 0 }))
+      .where('change', 'in', changes)
+      .execute()
+}
+
+async function convertColumn(old: Workspace, table: string, column: string, convert: (row: Fields) => Fields) {
+  const rows = await load<Fields>(old.db, table, old.workspace)
+  const converted = rows.map((row) => ({ ...row, [column]: JSON.stringify(convert(row)[column]) }))
+  await updateRows(old.db, { table, key: KEY, columns: [column] }, converted)
 }
 
 async function convertWorkspace(db: Db, workspace: string): Promise<void> {
-  const incidents = await select(db, 'reviewIncidents', workspace)
-  const byId = new Map(incidents.map((each) => [each.id, each]))
-  await convertSuggestions(db, workspace, incidents)
-  for (const incident of incidents.filter(({ isRemoved }) => isRemoved === 0)) {
-    const ranges = statedRangesIn(oldFigures(incident))
-    if (ranges) await addNote(db, incident, incident, `#${incident.number} was reported as ${ranges}.`)
+  const incidents = await load<Incident>(db, 'reviewIncidents', workspace)
+  const reviews = await load<{ id: string; zone: string }>(db, 'reviews', workspace)
+  const old = {
+    db,
+    workspace,
+    incidents: new Map(incidents.map((each) => [each.id, each])),
+    zones: new Map(reviews.map(({ id, zone }) => [id, zone])),
   }
-  const converted = incidents.map((row) => {
-    const { phases } = toSeen(oldFigures(row), row.isLogged === 1)
-    return { workspace, id: row.id, phases: JSON.stringify(phases), ...extentOf(phases, row.isLogged === 1) }
-  })
-  const key = ['workspace', 'id']
-  await updateRows(db, { table: 'reviewIncidents', key, columns: ['phases', 'startsAt'] }, converted)
-  const ended = converted.filter(({ endsAt }) => endsAt !== null)
-  await updateRows(db, { table: 'reviewIncidents', key, columns: ['endsAt'] }, ended)
-  const postmortems = (await select(db, 'postmortems', workspace)).map((row) => ({
-    ...row,
-    basis: JSON.stringify(withNewDigests(parsed(row.basis), byId)),
-  }))
-  await updateRows(db, { table: 'postmortems', key, columns: ['basis'] }, postmortems)
-  const entries = await recordOf(db)
-    .selectFrom('changes')
-    .selectAll()
-    .where('workspace', '=', workspace)
-    .where('kind', 'in', ['incident', 'news', 'hold', 'postmortem'])
-    .execute()
-  await rewriteEntries(db, entries, (row, kind) => convertLogged(row, kind, byId))
+  const notes = [...(await convertIncidents(old)), ...(await convertSuggestions(old))]
+  const convert = conversions(old, await addNotes(db, workspace, notes))
+  await convertColumn(old, 'postmortems', 'basis', convert.postmortem)
+  await convertColumn(old, 'overrides', 'known', convert.override)
+  await convertLog(old, convert)
 }
 
 export async function oneKindOfDoubt(db: Db): Promise<void> {
+  // Their buttons and figures are of the old kind.
+  await sql`update review_cards set due_at = 0, revision = revision + 1 where (workspace, id) in
+    (select workspace, review from review_incidents where is_logged = 0 and is_removed = 0
+      union select i.workspace, i.review from review_incidents i
+        join suggestions s on s.workspace = i.workspace and s.incident = i.id)`.execute(db)
   await db.schema.alterTable('suggestions').renameTo('badNews').execute()
-  await sql`delete from bad_news where (workspace, incident) not in (select workspace, id from review_incidents)`.execute(
-    db,
-  )
+  await sql`delete from bad_news where not exists
+    (select 1 from review_incidents i where i.workspace = bad_news.workspace and i.id = bad_news.incident)`.execute(db)
   await sql`delete from holds where reason = 'trouble'`.execute(db)
   await sql`update changes set kind = 'news' where kind = 'suggestion'`.execute(db)
   const { rows } = await sql<{ workspace: string }>`
@@ -149,8 +201,4 @@ export async function oneKindOfDoubt(db: Db): Promise<void> {
   for (const { workspace } of rows) await convertWorkspace(db, workspace)
   await db.schema.alterTable('reviewIncidents').dropColumn('isWaived').execute()
   for (const name of ['basis', 'expiresAt']) await db.schema.alterTable('badNews').dropColumn(name).execute()
-  // Their buttons and figures are of the old kind.
-  await sql`update review_cards set due_at = 0, revision = revision + 1 where (workspace, id) in
-    (select workspace, review from review_incidents where is_logged = 0 and is_removed = 0
-      or (workspace, id) in (select workspace, incident from changes where kind = 'news'))`.execute(db)
 }

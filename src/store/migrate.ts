@@ -17,7 +17,7 @@ import { CLOCK, type Db, type Engine, type Tables, type Types } from './schema.t
 /** Any number that nobody else in the database locks. */
 const LOCK = 999_999_001
 
-/** The schema version that made each table. The steps are run without a database, to see what they create. */
+/** The schema version that gave each table its name. The steps are run without a database, to see what they create. */
 async function tableVersions(): Promise<Map<string, number>> {
   const versions = new Map<string, number>()
   let version = 0
@@ -30,7 +30,7 @@ async function tableVersions(): Promise<Map<string, number>> {
     },
     plugins: [new CamelCasePlugin()],
     log({ query }) {
-      const [, name] = /^create table "(\w+)"/.exec(query.sql) ?? []
+      const [, name] = /^(?:create table|alter table "\w+" rename to) "(\w+)"/.exec(query.sql) ?? []
       if (name && !versions.has(name)) versions.set(name, version)
     },
   })
