@@ -21,7 +21,6 @@ import {
   afterReceipt,
   answerCall,
   answerError,
-  answerReply,
   answerRequest,
   withReadParts,
   withReceipt,
@@ -57,7 +56,7 @@ import { rememberSum } from './sentences/remember.ts'
 import { readBy, type Step } from './sentences/step.ts'
 import { readRelapse, readTrouble, readTroubleInLine } from './sentences/trouble/read.ts'
 import { tellsOfTrouble } from './sentences/trouble/trouble.ts'
-import { holdUnseen } from './sentences/trouble/unseen.ts'
+import { holdUnchecked } from './sentences/trouble/unchecked.ts'
 import { valuesIn } from './values/values.ts'
 
 /** Commands and buttons never load what lies behind it. */
@@ -85,7 +84,7 @@ async function answerMessage(typed: string, given: AnswerTurn): Promise<Answered
   try {
     return withUnreadThread(await firstAnswer(typed, turn), turn.context)
   } finally {
-    if (!typed.startsWith('/')) await holdUnseen(typed, turn.context, readFindings).catch(unlessBug)
+    if (!typed.startsWith('/')) await holdUnchecked(typed, turn.context, readFindings).catch(unlessBug)
   }
 }
 
@@ -117,14 +116,14 @@ async function readCommandLine(typed: string, turn: AnswerTurn): Promise<Request
   return guess ? { act: 'call', ...guess } : request
 }
 
-/** "/slo note still down" is kept like any note, but mustn't leave the gate open. */
+/** "/slo note still down" is kept like any note, and gets the question whether it's failing. */
 async function answerTyped(request: Request, typed: string, turn: AnswerTurn): Promise<Answered> {
   const isNote = request.act === 'call' && request.call.form === 'note' && !request.ask
   const { text = '', kind = 'note' } = isNote ? request.call.raw : {}
   const signs = kind === 'note' && text !== '' ? await readRelapse(text, turn.context) : []
   if (signs.length === 0) return answerRequest(request, turn)
-  const hold = await keep(signs, typed, turn)
-  return withReceipt(await answerRequest(request, afterReceipt(turn, hold)), hold, turn)
+  const asked = await keep(signs, typed, turn)
+  return withReceipt(await answerRequest(request, afterReceipt(turn, asked)), asked, turn)
 }
 
 /** What needs no understanding, and so never reaches a language model. */
@@ -159,8 +158,8 @@ async function answerExact(exact: Candidate, text: string, turn: AnswerTurn): Pr
   const read = isPasted ? await confirmingWrite(exact, context) : exact
   const writes = isWrite(context.commands, read.call) && read === exact
   if (writes && ['note', 'timeline'].includes(read.call.form)) return answerLines(read, text, turn)
-  const hold = writes ? undefined : await holdTrouble(text, turn)
-  return withReceipt(await answerCall(read, afterReceipt(turn, hold)), hold, turn)
+  const asked = writes || context.model ? undefined : await keep(await readTrouble(text, context), text, turn)
+  return withReceipt(await answerCall(read, afterReceipt(turn, asked)), asked, turn)
 }
 
 /** Lines are kept as they are, but the record has to show what they say of the outage. */
@@ -173,20 +172,19 @@ async function answerLines(read: Candidate, text: string, turn: AnswerTurn): Pro
   const receipt = await keep(findings, text, turn)
   const answered = await withReceipt(await answerCall(read, afterReceipt(turn, receipt)), receipt, turn)
   if (receipt) return answered
-  const after = { ...turn, context: { ...context, thread: { ...context.thread, ...answered.changes } } }
+  const after = { ...context, thread: { ...context.thread, ...answered.changes } }
   return withReadParts(answered, await door.askAboutLine(text, after), turn)
 }
 
 async function withModel(text: string, turn: AnswerTurn, reading: ThreadReading): Promise<Answered> {
-  const { receipt, hasOutage, isOfMessage } = reading
-  const hold = hasOutage ? undefined : await holdTrouble(text, turn)
+  const { receipt, isOfMessage } = reading
   const recorded = receipt && isOfMessage ? plainReply(layOut(receipt)) : undefined
   const draft = await readFirstDraft(text, turn.context)
   const gist = { asksToDeploy: asksToDeploy(text), isGeneral: isGeneralQuestion(text), draft }
-  const answered =
+  return (
     (await askAssistant(text, turn, { gist, recorded })) ??
     withModelFailure(await withoutModel(text, turn).catch((error) => answerError(error, turn)), text, turn)
-  return withReceipt(answered, hold, turn)
+  )
 }
 
 async function withoutModel(text: string, turn: AnswerTurn): Promise<Answered> {
@@ -195,20 +193,11 @@ async function withoutModel(text: string, turn: AnswerTurn): Promise<Answered> {
   if (beforeForms) return beforeForms
   const byForm = await answerForm(text, turn)
   if (byForm && !isReportWithoutSlo(byForm)) return byForm
-  return (await door.answerAfterForms(text, turn, byForm)) ?? byForm ?? answerUnknown(text, turn)
+  return (await door.answerAfterForms(text, turn, byForm)) ?? byForm ?? answerCall({ call: homeCall('unsure') }, turn)
 }
-
-async function answerUnknown(text: string, turn: AnswerTurn): Promise<Answered> {
-  const hold = await holdTrouble(text, turn)
-  return hold ? answerReply(hold, turn, { writes: true }) : answerCall({ call: homeCall('unsure') }, turn)
-}
-
-/** Trouble leaves a trace, whoever answers the message and whatever they overlook. */
-const holdTrouble = async (text: string, turn: AnswerTurn): Promise<Reply | undefined> =>
-  keep(await readTrouble(text, turn.context), text, turn)
 
 const readFindings = async (text: string, context: Context): Promise<readonly Finding[]> =>
-  (await (await openDoor()).readFindings(text, context)) ?? readTrouble(text, context)
+  (await (await openDoor()).readFindings(text, context)) ?? []
 
 /** A program is part of no thread's talk, and a command outside a review begins none. */
 function mayLeadReview({ changes = {} }: Answered, { input, context, isWhole }: AnswerTurn): boolean {

@@ -39,7 +39,8 @@ export interface KnownCalls {
   slo: {
     'actions': 'as' | 'incident' | 'name' | 'overdue' | 'owner' | 'due' | 'page' | 'about' | 'teams'
     'add': 'text' | 'sent' | 'author' | 'link' | 'incident'
-    'answer-hold': 'failing' | 'hold' | 'until' | 'name' | 'service' | 'start' | 'end' | 'share' | 'phases' | 'severity' | 'incident'
+    'answer-hold': 'failing' | 'hold' | 'until' | 'name'
+    'answer-trouble': 'failing' | 'slos' | 'service' | 'name' | 'figures' | 'start' | 'end' | 'share' | 'severity'
     'answer-review': 'incident' | 'name' | 'day' | 'half' | 'start' | 'end' | 'length' | 'when' | 'share' | 'detected' | 'noticed' | 'cause' | 'fix' | 'tried' | 'unsorted' | 'actions' | 'assigned' | 'assumed' | 'skip' | 'filled'
     'take-figures': 'incident' | 'figures'
     'drop-news': 'news'

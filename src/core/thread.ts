@@ -2,6 +2,7 @@
 //
 // It holds numbers, names and ids. docs/reference/stored-data.md has to list whatever is added.
 
+import type { Figures } from '../store/record.ts'
 import type { Outage } from '../values/outage/types.ts'
 import type { Arguments, Call } from './call.ts'
 import type { Question } from './question.ts'
@@ -100,6 +101,17 @@ export interface Interview {
   readonly slo?: string | undefined
 }
 
+/** The outage that some words may have told of. */
+export interface AskedTrouble {
+  /** The ids of its SLOs. With neither those nor a service, it may be on any SLO of the channel. */
+  readonly slos: readonly string[]
+  readonly service: string | null
+  readonly figures: Figures
+  readonly severity?: string | undefined
+  /** In epoch milliseconds. */
+  readonly askedAt: number
+}
+
 export type PartOfDay = 'morning' | 'afternoon' | 'evening' | 'night'
 
 /** Stored as JSON, so a field keeps its name. In an update, `undefined` clears a field. */
@@ -118,8 +130,8 @@ export interface Thread {
   readonly question?: Question | undefined
   /** Its last report lay within a known incident and added nothing, so a change that names no incident asks first. */
   readonly hasUnsavedReport?: true | undefined
-  /** The first answer to its last question about trouble, so that "it's back" keeps what was told of that. */
-  readonly openTrouble?: Call | undefined
+  /** Trouble that nobody has confirmed or dismissed yet. Until they do, this thread gets no yes to deploying. */
+  readonly askedTrouble?: AskedTrouble | undefined
   /** A language model has read what people wrote in it until this time, in epoch milliseconds. */
   readonly readUntil?: number | undefined
   /** The last call of a calculator, so that a follow-up can change one value. */

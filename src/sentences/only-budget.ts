@@ -31,7 +31,7 @@ export function withOnlyBudget(read: Candidate, said: string, { button }: Contex
   const { finish = (reply) => reply, message, call } = read
   if (words(message?.masked ?? said).every((word) => HARMLESS.has(word) || DEPLOYS.test(word))) return read
   const isYes = ({ answer }: Reply): boolean => 'verdict' in answer && answer.verdict === 'yes'
-  const failing = () => button("It's failing now", sloCall('tell', { name: call.raw.name, when: 'since now' }))
+  const failing = () => button("It's failing now", sloCall('answer-trouble', { failing: 'yes', name: call.raw.name }))
   const qualified = (reply: Reply): Reply =>
     withParts(finish(withoutYes(reply)), caveat(ONLY_BUDGET), ranked('first', failing()))
   return { ...read, finish: (reply) => (isYes(reply) ? qualified(reply) : finish(reply)) }

@@ -3,9 +3,6 @@
 import { sql } from 'kysely'
 import type { Db, InPlace } from './schema.ts'
 
-/** Stands in the id of a Hold that only passes on its channel's unplaced trouble, behind the id of that channel's own. */
-export const PASSED_ON = '~'
-
 /** Begins an incident's `mayBeOn` if nobody has named those SLOs. */
 export const UNNAMED = '*'
 
@@ -24,7 +21,6 @@ export async function settleReports(db: Db, { workspace, place }: InPlace, found
   if (!isPublic || !isForIncidents) {
     const isKept = isPublic ? sql`may_be_on not like ${`${UNNAMED}%`}` : sql`false`
     await sql`update review_incidents set may_be_on = null where ${isWaiting} and not (${isKept})`.execute(db)
-    await sql`delete from holds where ${isWaiting} and id like ${`%${PASSED_ON}%`}`.execute(db)
   }
   await sql`update review_incidents set audience = ${audience}, place = coalesce(${home}, place)
     where ${isWaiting} and is_logged = 0`.execute(db)

@@ -81,10 +81,12 @@ const carried = z.object({
   counts: z.enum(['yes', 'planned', 'excluded']).optional(),
 })
 
-function parseFigures(json: string, incident: Incident): Figures {
+/** @param incident the one that they're for, unless they're a new outage's */
+export function parseFigures(json: string, incident?: Incident): Figures {
   try {
     const { counts, ...figures } = carried.parse(JSON.parse(json))
-    return { ...figures, phases: inSequence(figures.phases), counts: counts ?? countsAfter(incident, figures) }
+    const usual = incident ? countsAfter(incident, figures) : 'yes'
+    return { ...figures, phases: inSequence(figures.phases), counts: counts ?? usual }
   } catch {
     throw expiredButton()
   }

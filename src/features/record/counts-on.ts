@@ -7,7 +7,6 @@ import type { Ms, SloRow } from '../../store/schema.ts'
 import { UNNAMED } from '../../store/settle-reports.ts'
 import { isCalled, isOfService } from '../../values/slo-names.ts'
 import { DAY_MS } from '../../values/time.ts'
-import { isForOtherService } from './service-hold.ts'
 
 /** Who asks, and when. A reader has both. */
 export interface Standpoint {
@@ -49,7 +48,7 @@ function outageCountsOn(incident: Incident, slo: SloRow, { viewer, now }: Standp
 function holdCountsOn(hold: Hold, slo: SloRow, viewer: Viewer): boolean {
   const { place, slo: id, onlyIn } = hold
   if (onlyIn !== null && onlyIn !== viewer.thread) return false
-  if (id === null) return (place === slo.place || isToldInPrivate(place, viewer)) && !isForOtherService(hold, slo)
+  if (id === null) return place === slo.place || isToldInPrivate(place, viewer)
   return id === slo.id && (onlyIn !== null || place === slo.place || place === viewer.place)
 }
 

@@ -23,13 +23,13 @@ export const mayBeForIncidents = ({ viewer: { here } }: Pick<Reader, 'viewer'>):
   here !== undefined && (here.visibility === 'unknown' || isIncidentChannel(here))
 
 /** The other teams' SLOs that these names mean, if there's no doubt about the team. */
-export function othersCalled(names: readonly string[], reader: Reader): SloRow[] {
+function othersCalled(names: readonly string[], reader: Reader): SloRow[] {
   const all = membersSlos(reader)
   return [...new Set(names.flatMap((name) => oneTeamsSlos(name, all)))].filter((slo) => isReached(slo, reader))
 }
 
 /** The SLOs that the asker's message names, although they can't see them. */
-export function namedUnseen(reader: Reader): SloRow[] {
+function namedUnseen(reader: Reader): SloRow[] {
   const { said = '' } = reader.context
   if (reader.viewer.readsWorkspace) return []
   const names = sloNamesIn(said, withSharedNames(membersSlos(reader))).map(({ from, to }) => said.slice(from, to))
@@ -44,7 +44,7 @@ export function othersHeld(reader: Reader, service: string | null = null): SloRo
   return (namesakes.length > 0 ? namesakes : all).filter((slo) => isReached(slo, reader))
 }
 
-/** Where a sign of trouble on an SLO holds deploys: in that one's own channel if a report from here would, and otherwise here. */
+/** Where an unread or unsaved message about an SLO holds deploys: in that one's own channel if a report from here would, and otherwise here. */
 export function placedHold(slo: SloRow, reader: Reader): Pick<Hold, 'slo' | 'place' | 'toldIn' | 'audience'> {
   const { place: here } = reader.viewer
   if (!isReached(slo, reader)) return { slo: slo.id, place: here, toldIn: null, audience: null }

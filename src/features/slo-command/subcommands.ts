@@ -16,6 +16,7 @@ import { remind } from '../incidents/actions/remind-now.ts'
 import { reminders } from '../incidents/actions/reminders.ts'
 import { tracker } from '../incidents/actions/tracker.ts'
 import { settle } from '../incidents/all-clear.ts'
+import { answerTrouble } from '../incidents/answer-trouble.ts'
 import { edit } from '../incidents/edit.ts'
 import { end } from '../incidents/end.ts'
 import { exclude, include } from '../incidents/exclude.ts'
@@ -151,6 +152,7 @@ export const SUBCOMMANDS: Command['subcommands'] = {
   'take-figures': takeFigures,
   'drop-news': dropNews,
   'answer-hold': answerHold,
+  'answer-trouble': answerTrouble,
   tidy,
   settle,
 }

@@ -34,6 +34,7 @@ import { shortTimeText } from '../../values/time-text.ts'
 import { countsOn } from '../record/counts-on.ts'
 import { incidentsOn, openReader, type Reader } from '../record/reader.ts'
 import type { Turn } from '../record/receipt.ts'
+import { troubleAgainst, troubleQuestion } from './asked-trouble.ts'
 import { type Budget, leftAfter, withData } from './budget.ts'
 import { balanceFields, balanceJson, budgetJson, budgetRowJson, shareOfBudget } from './budget-json.ts'
 import { balanceSpans, goesByShare, isSettled } from './budget-text.ts'
@@ -190,7 +191,10 @@ async function verdictReply(question: keyof typeof LEADS, name: string | undefin
   const turn: Turn = await openReader(context)
   await refuseUnlessSaving(turn)
   const slos = slosToJudge(name, turn)
-  const verdicts = (await loadStandings(turn, slos, context.allowsOverrides)).map(decide)
+  const decided = (await loadStandings(turn, slos, context.allowsOverrides)).map(decide)
+  const asked = decided.map((each) => troubleAgainst(each, turn))
+  const verdicts = decided.map((each, at): Verdict => (asked[at] ? { ...each, answer: 'depends' } : each))
+  const trouble = asked.find(Boolean)
   const [first] = verdicts as [Verdict]
   if (verdicts.length === 1) withData(first.budget)
   const answer = overall(verdicts)
@@ -235,6 +239,7 @@ async function verdictReply(question: keyof typeof LEADS, name: string | undefin
   }
   return withParts<Reply>(
     reply,
+    ...(trouble ? troubleQuestion(trouble, turn) : []),
     caveat(turnsOnPolicy && policy),
     caveat(await uncountedText(verdicts, turn)),
     caveat(

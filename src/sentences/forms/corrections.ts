@@ -29,9 +29,8 @@ function whichIn({ text }: Message, { review, thread, slos }: Scene): { incident
 function bareLength({ text }: Message, { review, clock }: Scene): string | undefined {
   const number = words(pointerIn(text).rest).findLast((word) => Number(word) > 0)
   const [incident] = review?.incidents ?? []
-  const before = incident && lengthOf(sizeOf(incident, 'seen', clock.now.epochMilliseconds))
-  const mayBeShare =
-    Number(number) < 100 && incident?.phases.some(({ share }) => share.isStated && share.low !== EVERYTHING)
+  const before = incident && lengthOf(sizeOf(incident, clock.now.epochMilliseconds))
+  const mayBeShare = Number(number) < 100 && incident?.phases.some(({ share }) => share && share.value !== EVERYTHING)
   return number && !mayBeShare && before && before < IN_MINUTES_MS && review?.incidents.length === 1
     ? `${number}m`
     : undefined
@@ -78,7 +77,7 @@ export const removeIncident: PlainForm['read'] = ({ number, length }, { values }
   const now = clock.now.epochMilliseconds
   const own = review?.incidents ?? []
   const fitting = length
-    ? own.filter((each) => lengthOf(sizeOf(each, 'seen', now)) === 1000 * (values[0]?.value ?? 0))
+    ? own.filter((each) => lengthOf(sizeOf(each, now)) === 1000 * (values[0]?.value ?? 0))
     : own.toSorted((a, b) => b.toldAt - a.toldAt).slice(0, 1)
   if (fitting.length === 1) return sloCall('remove', { incident: fitting.map(shownRefOf).join() })
   return !length && slos.length > 0 && !thread.question ? sloCall('remove', { incident: 'last' }) : undefined

@@ -1,9 +1,12 @@
 // The plain forms for SLOs and incidents.
 
-import { homeCall, sloCall, withArguments } from '../../core/call.ts'
+import { homeCall, sloCall } from '../../core/call.ts'
+import { utcText } from '../../features/incidents/instants.ts'
 import { logCall } from '../../features/incidents/log/log-call.ts'
+import { EVERYTHING, spellOf, startOf } from '../../features/record/size.ts'
 import { chooseSlo, requireChannelSlo } from '../../features/slos/choose.ts'
 import { businessHoursIn } from '../../features/slos/hours/business-hours.ts'
+import type { Incident } from '../../store/record.ts'
 import { printOutages } from '../../values/outage/print.ts'
 import { scan } from '../../values/scan/scan.ts'
 import { words } from '../../values/scan/words.ts'
@@ -14,8 +17,12 @@ import { ANOTHER } from '../cues.ts'
 import { hasOwnTarget, threadSlo } from '../thread.ts'
 import { correctShare, correctTimes, countAgain, removeIncident } from './corrections.ts'
 import { LOGGED, leftToGuessing, type PlainForm, SAVED } from './form.ts'
-import { isOn, openTrouble, runningOn } from './running.ts'
+import { isOn, runningOn } from './running.ts'
 import { weeklyCall } from './weekly-post.ts'
+
+/** "Checkout is down" confirms such an outage as it stands. */
+const mayBeFull = ({ isLogged, slo, phases }: Incident): boolean =>
+  !isLogged && slo !== null && phases.length === 1 && phases.every((phase) => spellOf(phase).share === EVERYTHING)
 
 export const LEDGER_FORMS: readonly PlainForm[] = [
   {
@@ -100,17 +107,16 @@ export const LEDGER_FORMS: readonly PlainForm[] = [
     after: SAVED,
     async read({ service, time = 'now', text }, _, scene) {
       const name = service ?? threadSlo(scene.thread)
-      // It has to block deploys while Nines asks which SLO, and a command that asks stores nothing.
-      if (rivalsFor(service, scene.slos).length > 0) return undefined
+      // It has to count while Nines asks which SLO, and a command that asks stores nothing.
+      if (rivalsFor(service, scene.slos).length > 0) return sloCall('tell', { name, when: `since ${time}` })
       // In a review it's most likely about the outage that is there already.
       const isKnown = scene.review?.incidents.some((each) => isOn(each, service, scene))
       // Another team's outage takes its name.
       const hasSlo = scene.slos.some(({ isOthers }) => !isOthers || name !== undefined)
-      if (!hasSlo || isKnown || (await runningOn(name, scene)).length > 0) return undefined
-      // It answers the thread's question whether it's failing.
-      const trouble = scene.thread.openTrouble && text === undefined && (await openTrouble(name, scene))
-      if (trouble && !trouble.raw.share && !trouble.raw.phases)
-        return withArguments(trouble, { share: '100%', ...(time !== 'now' && { start: time }) })
+      const [running, other] = hasSlo ? await runningOn(name, scene) : []
+      if (running && !other && time === 'now' && mayBeFull(running))
+        return sloCall('log', { name, when: `since ${utcText(startOf(running))}`, note: text })
+      if (!hasSlo || isKnown || running) return undefined
       return sloCall('log', { name, when: `since ${time}`, note: text })
     },
   },

@@ -7,14 +7,14 @@ import { isTicket } from '../../features/incidents/actions/parse/ticket.ts'
 import { hasNoEnd } from '../../features/incidents/end.ts'
 import { utcText } from '../../features/incidents/instants.ts'
 import { shownRefOf } from '../../features/record/refs.ts'
-import { isRunning } from '../../features/record/size.ts'
+import { isOpen } from '../../features/record/size.ts'
 import { outagesText } from '../../values/outage/print.ts'
 import { pointerIn } from '../../values/pointer.ts'
 import { words } from '../../values/scan/words.ts'
 import type { Scene } from '../message.ts'
 import { hasOutage } from '../thread.ts'
 import { LOGGED, leftToGuessing, type PlainForm, SAVED } from './form.ts'
-import { isOn, justEnded, openTrouble, runningOn } from './running.ts'
+import { isOn, justEnded, runningOn, yesToTrouble } from './running.ts'
 
 const ENDED = `${SAVED} || checkout went down at 16:02 || checkout is back`
 
@@ -50,9 +50,9 @@ export const RECORD_FORMS: readonly PlainForm[] = [
     examples: ['since 14:20, 30% of users'],
     after: `${SAVED} || checkout is throwing errors`,
     async read({ time: start, share: said }, { text }, scene) {
-      const trouble = await openTrouble(undefined, scene)
+      const trouble = await yesToTrouble(undefined, scene)
       const share = said && text.slice(text.lastIndexOf(said)).replace(/[.!]+$/, '')
-      return trouble && !trouble.raw.phases ? withArguments(trouble, defined({ start, share })) : undefined
+      return trouble && withArguments(trouble, defined({ start, share }))
     },
   },
   {
@@ -61,8 +61,8 @@ export const RECORD_FORMS: readonly PlainForm[] = [
     examples: ['false alarm'],
     after: `${SAVED} || checkout is throwing errors`,
     async read(_, __, scene) {
-      const trouble = await openTrouble(undefined, scene)
-      return trouble && sloCall('answer-hold', { hold: trouble.raw.hold, failing: 'no' })
+      const trouble = await yesToTrouble(undefined, scene)
+      return trouble && sloCall('answer-trouble', { failing: 'no' })
     },
   },
   {
@@ -80,7 +80,9 @@ export const RECORD_FORMS: readonly PlainForm[] = [
     async read({ name, time }, _, scene) {
       const open = scene.review?.incidents.filter((each) => hasNoEnd(each) && isOn(each, name, scene)) ?? []
       if (open.length > 0) return sloCall('end', { name, when: time })
-      const trouble = (await runningOn(name, scene)).length === 0 && (await openTrouble(name, scene))
+      // Without a time, it only ends trouble that was still going on.
+      const mayEnd = time !== undefined || scene.thread.askedTrouble?.figures.phases.some(isOpen)
+      const trouble = mayEnd && (await runningOn(name, scene)).length === 0 && (await yesToTrouble(name, scene))
       if (trouble) return withArguments(trouble, { end: time ?? utcText(scene.clock.now.epochMilliseconds) })
       return name || time ? undefined : endedSum(scene)
     },
@@ -104,14 +106,14 @@ export const RECORD_FORMS: readonly PlainForm[] = [
     },
   },
   {
-    does: 'Puts its length in doubt',
+    does: 'Asks for its right length',
     templates: ['[<sorry>] (it|the (outage|incident)) (was|lasted|went on) <much> (longer|shorter) <than-told>'],
     examples: ['it was longer than we thought'],
     after: LOGGED,
     read: leftToGuessing,
   },
   {
-    does: 'Puts its impact in doubt',
+    does: 'Asks for its right impact',
     templates: [
       '[<sorry>] (it|the (outage|incident)) was <much> (bigger|larger|wider|smaller) <than-told>',
       '[<sorry>] (it|the (outage|incident)) (hit|affected) <much> (more|fewer) (people|users|customers|requests) <than-told>',
@@ -127,7 +129,9 @@ export const RECORD_FORMS: readonly PlainForm[] = [
     after: LOGGED,
     read({ range, time }, { text, values }, { review }) {
       const share = text.slice(values.at(-1)?.from).replace(/[.!]$/, '')
-      const fits = review?.incidents.length === 1 && (range !== undefined || review.incidents.some(isRunning))
+      const fits =
+        review?.incidents.length === 1 &&
+        (range !== undefined || review.incidents.some(({ phases }) => phases.some(isOpen)))
       return fits ? sloCall('edit', { phase: range ?? `since ${time}`, share }) : undefined
     },
   },

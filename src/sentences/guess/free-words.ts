@@ -1,8 +1,6 @@
 // The path of free words without a language model: an answer to a review's question, a request, what they state, and what they ask.
 
 import type { Context } from '../../core/context.ts'
-import type { Part } from '../../core/parts.ts'
-import { unlessBug } from '../../core/refusals.ts'
 import { delegateTo } from '../../core/replies/delegate.ts'
 import {
   type Answered,
@@ -23,14 +21,14 @@ import type { Answer } from '../interview/setting.ts'
 import { keep } from '../keep.ts'
 import { withOnlyBudget } from '../only-budget.ts'
 import { readBy, type Step } from '../step.ts'
+import { onlyReported } from '../trouble/is-report.ts'
 import { saysNotOver } from '../trouble/not-over.ts'
 import { namesLine, readAboutLine } from './about-line/read.ts'
 import { readBeginning } from './interview/begin.ts'
 import { mayBeRhetorical } from './interview/clauses.ts'
 import { readAnswer } from './interview/read.ts'
 import { completeReport } from './interview/report.ts'
-import { type Doubt, keepDoubt } from './reader/keep-doubt.ts'
-import { readDoubt, readStatements, type Statements } from './reader/read.ts'
+import { readStatements, type Statements } from './reader/read.ts'
 import { takesLeave } from './reader/small-talk.ts'
 import { isSumApart, readOwnSum, readPlainForm, readPlan, readQuestion, readSum, readUnknown } from './steps.ts'
 
@@ -99,39 +97,36 @@ async function answerInterview(answer: Answer, text: string, turn: AnswerTurn): 
   return isOnlyReceipt ? answerReply(receipt, turn, { writes: true }) : withReceipt(answered, receipt, turn)
 }
 
+/** What a message states. An outage that it doesn't surely report has become a question. */
+export async function readWhole(text: string, context: Context): Promise<Statements> {
+  const told = await completeReport(await readStatements(await asReport(text, context), context), text, context)
+  if (!told.scene) return told
+  const findings = onlyReported(told.findings, told.scene)
+  // People get one question at a time.
+  return { ...told, findings, askBack: findings.some(({ kind }) => kind === 'trouble') ? [] : told.askBack }
+}
+
 /** @param asRequest the answer so far. It stands, unless it has left a report unsaved. */
 async function answerTheRest(text: string, turn: AnswerTurn, asRequest: Answered | undefined): Promise<Answered> {
   const { context } = turn
   if (asRequest && !isReportWithoutSlo(asRequest)) return asRequest
-  const told = await readStatements(await asReport(text, context), context)
+  const told = await readWhole(text, context)
   if (asRequest && told.findings.length === 0) return asRequest
   const beginning = await readBeginning(text, told, context)
   if (beginning) return answerInterview(beginning, text, turn)
-  return answerStatements(await completeReport(told, text, context), text, turn)
+  return answerStatements(told, text, turn)
 }
 
 /** What a message states is saved first, so that the answer to its question counts it. */
 async function answerStatements(told: Statements, text: string, turn: AnswerTurn): Promise<Answered> {
-  const { findings, write, rest, otherwise } = told
+  const { findings, write, rest, otherwise, askBack = [] } = told
   const receipt = await keep(findings, text, turn)
   const after = afterReceipt(turn, receipt)
   const asked = write || rest === '' ? undefined : await readBy(QUESTIONS, rest, after.context)
   const stated = asked ? undefined : (write ?? otherwise)
-  const doubt = await askAbout(told.doubt ?? stated?.doubt, text, after)
   const read = asked ?? stated
   const answered = read && (await answerCall(withOnlyBudget(read, rest, after.context), after))
-  if (answered) return withReadParts(await withReceipt(answered, receipt, turn), doubt, turn)
-  if (receipt) return withReadParts(await answerReply(receipt, turn, { writes: true }), doubt, turn)
-  return withReadParts(await answerCall(await readUnknown(text, turn.context), turn), doubt, turn)
-}
-
-/** Resolves to its question. That is asked even if the doubt can't be saved. */
-async function askAbout(doubt: Doubt | undefined, text: string, turn: AnswerTurn): Promise<Part[]> {
-  if (!doubt) return []
-  const kept = await writeFor(text, (context) => keepDoubt(doubt, context), turn).catch(unlessBug)
-  return [...(doubt.parts ?? []), ...(kept?.parts ?? [])]
-}
-
-export async function askAboutLine(text: string, turn: AnswerTurn): Promise<Part[]> {
-  return askAbout(await readDoubt(text, turn.context), text, turn)
+  if (answered) return withReadParts(await withReceipt(answered, receipt, turn), askBack, turn)
+  if (receipt) return withReadParts(await answerReply(receipt, turn, { writes: true }), askBack, turn)
+  return withReadParts(await answerCall(await readUnknown(text, turn.context), turn), askBack, turn)
 }

@@ -8,8 +8,8 @@ import type { Finding } from '../../features/incidents/findings/finding.ts'
 import type { Refusal } from '../../lib/refusal.ts'
 import type { Step } from '../step.ts'
 import { readNumberedLabel } from './about-line/read.ts'
-import { answerAfterForms, answerBeforeForms, askAboutLine } from './free-words.ts'
-import { readFiguresInLine, readStatements } from './reader/read.ts'
+import { answerAfterForms, answerBeforeForms, readWhole } from './free-words.ts'
+import { askAboutLine, readFiguresInLine } from './reader/read.ts'
 import { offerReading } from './refused-line.ts'
 import { readTermName } from './steps.ts'
 
@@ -29,7 +29,7 @@ export interface Door {
   /** The figures of an outage in a line that is kept as it is, such as "impact: down until 14:50". */
   readFiguresInLine(text: string, context: Context): Promise<readonly Finding[]>
   /** The question about such a line's values, if the record doesn't show them. */
-  askAboutLine(text: string, turn: AnswerTurn): Promise<readonly Part[]>
+  askAboutLine(text: string, context: Context): Promise<readonly Part[]>
 }
 
 export const door: Door = {
@@ -38,7 +38,7 @@ export const door: Door = {
   answerAfterForms,
   readTermName,
   readNumberedLabel,
-  readFindings: async (text, context) => (await readStatements(text, context)).findings,
+  readFindings: async (text, context) => (await readWhole(text, context)).findings,
   readFiguresInLine,
   askAboutLine,
 }

@@ -2,7 +2,7 @@
 
 import type { Assumed, PartOfDay, Thread } from '../../core/thread.ts'
 import { hasAnyOf } from '../../features/documents/terms.ts'
-import { EVERYTHING, isRunning, startOf } from '../../features/record/size.ts'
+import { EVERYTHING, isOpen, startOf } from '../../features/record/size.ts'
 import type { Figures } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { mayBePm } from '../../values/clock-time.ts'
@@ -64,7 +64,7 @@ export const isJustNow = (at: Ms, { now }: Clock): boolean => now.epochMilliseco
 
 export function isRecent(outage: Pick<Figures, 'phases'>, clock: Clock): boolean {
   const last = outage.phases.at(-1)
-  return isRunning(outage) || (last?.kind === 'timed' && isJustNow(last.end.low, clock))
+  return last?.kind === 'timed' && isJustNow(last.end, clock)
 }
 
 /** People write 2:10 for the afternoon too. From 8:00 on, they hardly mean the evening without saying so. */
@@ -97,9 +97,11 @@ export function assumedIn(text: string, outage: Figures, thread: Thread, clock: 
   const hasPart = (partOfDayIn(text) ?? thread.namedDay?.part) !== undefined
   const hasShare = values.some(isShare) || (namesAll(text) && !deniesAll(text))
   const assumed = {
-    day: !isRunning(outage) && (values.some(namesDay) ? !statesDay(text, outage, clock) : !isToday),
+    day:
+      !(outage.phases.some(isOpen) && isRecent(outage, clock)) &&
+      (values.some(namesDay) ? !statesDay(text, outage, clock) : !isToday),
     half: !hasPart && mayBeAfternoon(fromTime, outage, clock),
-    share: !hasShare && outage.phases.every(({ share }) => share.low === EVERYTHING),
+    share: !hasShare && outage.phases.every(({ share }) => share?.value === EVERYTHING),
   }
   return (['day', 'half', 'share'] as const).filter((what) => assumed[what])
 }

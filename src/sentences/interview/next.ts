@@ -11,8 +11,8 @@ import { replyButtons } from '../../features/incidents/buttons.ts'
 import { MOST_IGNORED, questionButtons, recordText, restButton } from '../../features/incidents/interview/ask.ts'
 import { countedIncidents, missingOf, type Question, unskipped } from '../../features/incidents/interview/questions.ts'
 import { lineRef } from '../../features/incidents/lines/names.ts'
-import { suggestionQuestion } from '../../features/incidents/suggestions.ts'
-import { type SeenReview, suggestionsFor } from '../../features/record/reader.ts'
+import { askToUpdate } from '../../features/incidents/other-figures.ts'
+import { badNewsFor, type SeenReview } from '../../features/record/reader.ts'
 import type { Turn } from '../../features/record/receipt.ts'
 import { isRunning } from '../../features/record/size.ts'
 import { quoted } from '../../lib/refusal.ts'
@@ -132,19 +132,17 @@ function asking(next: Question, leading: Leading): Step {
   return { parts, asked: next.key, skipped: compact([...(interview.skipped ?? []), asked.offered]) }
 }
 
-/** A correction that nobody has answered would be missing from the record, so it's asked once more before that's shown. */
+/** Bad news that nobody has answered would be missing from the record, so it's asked once more before that's shown. */
 async function closing(leading: Leading): Promise<Step> {
   const { interview, seen, turn } = leading
   const { skipped = [], missing } = interview
   const incidents = countedIncidents(seen)
   const last = incidents.at(-1)
   if (!seen || !last || missing === 0) return { missing: 0 }
-  const suggestion = (await suggestionsFor(turn, incidents)).findLast(({ thread }) => thread === turn.viewer.thread)
-  const incident = incidents.find(({ id }) => id === suggestion?.incident)
-  if (suggestion && incident && !skipped.includes(suggestion.id)) {
-    const { words, buttons: row } = suggestionQuestion(suggestion, incident, turn)
-    return { parts: questionParts(words, row, leading), skipped: [...skipped, suggestion.id] }
-  }
+  const news = (await badNewsFor(turn, incidents)).findLast(({ thread }) => thread === turn.viewer.thread)
+  const incident = incidents.find(({ id }) => id === news?.incident)
+  if (news && incident && !skipped.includes(news.id))
+    return { parts: askToUpdate(incident, news, turn).parts ?? [], skipped: [...skipped, news.id] }
   const row = { ...ranked('first', ...replyButtons(last, turn)), isKept: true as const }
   return { parts: [question(recordText(seen, interview, turn)), row], missing: 0 }
 }
@@ -169,7 +167,7 @@ async function nextStep(open: readonly Question[], leading: Leading): Promise<St
   const { answered, interview, seen, isMessage } = leading
   const [next] = open
   if (isMessage && (interview.ignored ?? 0) >= MOST_IGNORED) return {}
-  if (countedIncidents(seen).some(isRunning)) return { asked: undefined }
+  if (countedIncidents(seen).some((each) => isRunning(each, leading.turn.now))) return { asked: undefined }
   if (asksAlready(answered)) return {}
   const ignored = isIgnored(open, leading) ? (interview.ignored ?? 0) + 1 : 0
   if (next && ignored >= MOST_IGNORED) return { ...stopping(next, leading), ignored }

@@ -1,4 +1,4 @@
-// Reads other figures for the thread's incident out of a statement. They only become a suggestion, which a member's Yes applies.
+// Reads other figures for the thread's incident out of a statement. A member's Yes applies them.
 
 import { sloCall } from '../../core/call.ts'
 import { hasAnyOf } from '../../features/documents/terms.ts'
@@ -6,10 +6,10 @@ import { correctedPhases, type NewValues } from '../../features/incidents/correc
 import { readInstant, utcText } from '../../features/incidents/instants.ts'
 import { mayBeOfEach } from '../../features/incidents/lower-bound.ts'
 import { cuesOf, END } from '../../features/incidents/timeline/cues.ts'
-import { checkTimes, endOf } from '../../features/record/phases.ts'
-import { EVERYTHING, isExact, isFailing, isRunning, lengthOf, sizeOf, startOf } from '../../features/record/size.ts'
+import { checkTimes } from '../../features/record/phases.ts'
+import { isExact, isRunning, lengthOf, sizeOf, startOf } from '../../features/record/size.ts'
 import { unlessRefused } from '../../lib/refusal.ts'
-import type { Figures, Phase } from '../../store/record.ts'
+import type { Figures } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { dateText } from '../../values/day.ts'
 import { phrasesIn } from '../../values/outage/clauses.ts'
@@ -21,7 +21,7 @@ import { sloNamesIn } from '../../values/slo-names-in.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { blankOut, hasTime, isShare, isTimed, namesDay, valuesIn, withoutDenied } from '../../values/values.ts'
 import { chanceOfMeaning, surelyMeans } from '../meanings/review.ts'
-import { CORRECTS, DEPLOYS, LONGER, OURS, PAST, UNSURE, WIDER } from './cues.ts'
+import { CORRECTS, DEPLOYS, OURS, PAST, UNSURE } from './cues.ts'
 import { clausesOf, type Edge, edgesIn } from './edges.ts'
 import { phaseByEdges } from './first-report.ts'
 import { hasSeveralShares, inParts, phaseMeant, phasesByClauses, phasesByShares } from './parts.ts'
@@ -37,8 +37,8 @@ function statedEdges({ phases }: Figures): { readonly start: Ms | undefined; rea
   const [first] = phases
   const last = phases.at(-1)
   return {
-    start: first?.kind === 'timed' && first.start.isStated ? first.start.high : undefined,
-    end: last?.kind === 'timed' && last.end.isStated ? endOf(last) : undefined,
+    start: first?.kind === 'timed' && !first.lacksStart ? first.start : undefined,
+    end: last?.kind === 'timed' && last.ending === 'known' ? last.end : undefined,
   }
 }
 
@@ -88,8 +88,7 @@ function replacedValue({ stated, turn }: Scene, known: Figures): NewValues {
   const denied = valuesIn(stated).find(({ from, to }) => kept.slice(from, to).trim() === '')
   if (!value || other || !denied) return {}
   const seconds = denied.kind === 'length' ? denied.value : 60 * denied.value
-  if (value.kind === 'length' && 1000 * seconds === lengthOf(sizeOf(known, 'seen', turn.now)))
-    return { length: value.text }
+  if (value.kind === 'length' && 1000 * seconds === lengthOf(sizeOf(known, turn.now))) return { length: value.text }
   // "6h50" looks like a length, but it's a time of day if the record has that time.
   const timeIn = (text: string) => valuesIn(`at ${text.replace(/(?<=\d)h(?=\d)/, ':')}`)[0]
   const time = timeIn(value.text)
@@ -105,7 +104,7 @@ function replacedValue({ stated, turn }: Scene, known: Figures): NewValues {
 function replacedMinutes({ stated, turn }: Scene, known: Figures): number | undefined {
   const [first, second, other] = valuesIn(stated)
   if (first?.kind !== 'number' || second?.kind !== 'number' || other) return undefined
-  const old = lengthOf(sizeOf(known, 'seen', turn.now)) / 60_000
+  const old = lengthOf(sizeOf(known, turn.now)) / 60_000
   if (second.value === old) return first.value
   return first.value === old ? second.value : undefined
 }
@@ -149,7 +148,7 @@ function timeValues(scene: Scene, known: Figures): NewValues {
   const { endBy, startBy, factor } = report.change
   const old = statedEdges(known)
   if (startBy !== undefined && old.start !== undefined) return { start: utcText(old.start + startBy * 1000) }
-  const length = lengthOf(sizeOf(known, 'seen', scene.turn.now))
+  const length = lengthOf(sizeOf(known, scene.turn.now))
   if (factor && length > 0 && !hasTime(stated) && plainValues(scene).length === valuesIn(stated).length)
     return { length: `${(factor * length) / 1000}s` }
   const minutes = replacedMinutes(scene, known)
@@ -168,7 +167,7 @@ function shareValue({ stated, report }: Scene, known: Figures): string | undefin
   const old = known.phases.at(-1)?.share
   const { percent, of } = { ...deniedSuccess(stated), ...report.change }
   const shares = valuesIn(withoutDenied(stated)).filter(isShare)
-  const replacing = shares.length > 1 && replacingShare(stated, old?.isStated ? statedPercent(old) : undefined)
+  const replacing = shares.length > 1 && replacingShare(stated, old ? statedPercent(old) : undefined)
   if (replacing) return printImpact({ percent: replacing })
   if (percent === undefined || shares.length > 1) return unmarkedShare(stated, known)
   const isClear = shares.length === 1 || tellsOfTrouble(stated) || !hasOtherTopic(stated)
@@ -176,17 +175,17 @@ function shareValue({ stated, report }: Scene, known: Figures): string | undefin
 }
 
 /** "We're back" ends a running outage now. */
-function endsNow({ stated }: Scene, known: Figures): boolean {
-  if (!isRunning(known) || hasTime(stated) || cuesOf(stated).still || PAST.test(stated)) return false
+function endsNow({ stated, turn }: Scene, known: Figures): boolean {
+  if (!isRunning(known, turn.now) || hasTime(stated) || cuesOf(stated).still || PAST.test(stated)) return false
   const isAllClear = (text: string): boolean => cuesOf(text).end >= END.works || chanceOfMeaning(text, ['end']) > 0.5
   const isPartial = valuesIn(stated).some((value) => isShare(value) && value.value > 0 && value.value < 1)
   return !isPartial && !UNSURE.test(stated) && !surelyMeans(stated, 'share') && isAllClear(stated)
 }
 
 /** "It was yesterday, not today" moves the whole outage. */
-function onOtherDay({ stated, typed, turn: { clock } }: Scene, known: Figures): Figures | undefined {
+function onOtherDay({ stated, typed, turn: { clock, now } }: Scene, known: Figures): Figures | undefined {
   const day = toldDay(stated, clock)
-  if (!day || hasTime(stated) || isRunning(known) || day.equals(firstDayOf(known, clock))) return undefined
+  if (!day || hasTime(stated) || isRunning(known, now) || day.equals(firstDayOf(known, clock))) return undefined
   // A release's day is mostly still to come.
   if ((DEPLOYS.test(typed) || PLANNED.test(stated)) && !PAST.test(stated) && !CORRECTS.test(stated)) return undefined
   const isMeant = !hasOtherTopic(withoutDenied(stated)) || (CORRECTS.test(stated) && isDayOfOutage(stated))
@@ -207,14 +206,8 @@ const isFurther = (stated: string): boolean =>
 /** "Now it's at 70%" leaves the share until now as it was. */
 function isShareOfNow({ stated, turn }: Scene, known: Figures): boolean {
   const isOfNow = words(stated).includes('now') && !hasTime(stated) && !CORRECTS.test(stated)
-  return isOfNow && isFailing(known, turn.now) && known.phases.every((phase) => phase.share.isStated)
+  return isOfNow && isRunning(known, turn.now) && known.phases.every((phase) => phase.share !== null)
 }
-
-/** Whoever gives the share of now also says that an outage without an end has gone on. */
-const goingOn = (phases: readonly Phase[]): Phase[] =>
-  phases.map((phase, at) =>
-    phase.kind === 'timed' && at === phases.length - 1 ? { ...phase, isRunning: true } : phase,
-  )
 
 function newValues(scene: Scene, known: Figures): NewValues {
   if (endsNow(scene, known)) return { end: utcText(scene.turn.now) }
@@ -234,23 +227,6 @@ function newValues(scene: Scene, known: Figures): NewValues {
   // A range with a share of its own is a part of a known outage, and doesn't replace it.
   if (times.when && share && isWhole && !isCorrection) return { phase: times.when, share }
   return { ...times, share }
-}
-
-/** "It was longer than we thought" takes the bound off the end or the share. */
-function withoutBound(phases: readonly Phase[], stated: string): readonly Phase[] | undefined {
-  if (hasOtherTopic(stated.split(WIDER.test(stated) ? WIDER : LONGER)[0] ?? '')) return undefined
-  const isWhole = phases.every(({ share }) => share.low === EVERYTHING)
-  if (WIDER.test(stated) && !isWhole)
-    return phases.map((phase) => ({ ...phase, share: { ...phase.share, high: EVERYTHING, isStated: false } }))
-  const last = phases.at(-1)
-  if (!last || !LONGER.test(stated)) return undefined
-  const open = { high: null, isStated: false }
-  return phases.with(
-    -1,
-    last.kind === 'timed'
-      ? { ...last, end: { ...last.end, ...open } }
-      : { ...last, length: { ...last.length, ...open } },
-  )
 }
 
 export const plansPart = (stated: string): boolean =>
@@ -273,10 +249,9 @@ export function findCorrection(scene: Scene, known: Figures): Figures | undefine
     return { phases: listed, failed, counts }
   const [first] = known.phases
   // An outage that only has a day has no length that a first time of day could keep.
-  const day = first?.kind === 'untimed' && first.length.high === null && dateText(first.day, turn.clock.zone)
+  const day = first?.kind === 'untimed' && first.length === null && dateText(first.day, turn.clock.zone)
   const placed = day && phaseByEdges(scene, first.share, day)
-  if (placed && placed.end.low <= turn.now)
-    return inParts(scene, withShare(scene, { phases: [placed], failed, counts }))
+  if (placed && placed.end <= turn.now) return inParts(scene, withShare(scene, { phases: [placed], failed, counts }))
   if (isRelapse(stated)) return withRelapse(scene, known)
   const stepped = phasesByShares(scene, known)
   if (stepped) return { phases: stepped, failed, counts }
@@ -284,11 +259,10 @@ export function findCorrection(scene: Scene, known: Figures): Figures | undefine
   const moved = onOtherDay(scene, known)
   const values = newValues(scene, known)
   const hasValues = Object.values(values).some((value) => value !== undefined)
-  const old = values.phase && isShareOfNow(scene, known) ? goingOn(known.phases) : (moved ?? known).phases
   return unlessRefused(() => {
     const phases = hasValues
-      ? correctedPhases(old, values, sloCall('edit'), turn.clock)
-      : (moved?.phases ?? withoutBound(known.phases, stated))
+      ? correctedPhases((moved ?? known).phases, values, sloCall('edit'), turn.clock)
+      : moved?.phases
     if (phases) checkTimes({ phases, counts }, turn.now)
     return phases && { phases, failed, counts }
   })

@@ -38,6 +38,11 @@ export const FUTURE = any("will|\\p{L}+'ll|going to|plan(?:ning)? to|tomorrow|ne
 export const UNSURE = any('maybe|might|perhaps|possibly')
 export const DEPLOYS = any('deploy\\w*|ship\\w*|releas\\w+|push\\w*|roll(?:ing)? ?out|green light|go ahead')
 
+/** A person who is away is no outage. */
+export const AWAY = opening(
+  "(?:i|he|she)(?:'m|'s|'ve| am| is| was| have| has| went)(?: been)?(?: \\w+ly)? (?:down|out|off(?:line)?|unavailable|unreachable)",
+)
+
 /** The team's own service, without its name. */
 export const OURS = any(
   'we|our|us|prod(?:uction)?|(?:web)?site|everything|users|customers|nobody|^it|^had|^outage|^there',
@@ -74,9 +79,10 @@ export const ENDED = any(
 export const CORRECTS = any(
   'actually|correct(?:ion|ed)?|really|in fact|not \\d\\S*|rather than|instead of|my bad|wrong|typo|make (?:it|that)|^no|should (?:be|say)|more like',
 )
-/** The outage was larger, and nobody says by how much. */
-export const LONGER = any('(?:longer|earlier|later) than')
-export const WIDER = any('(?:worse|bigger|wider|more (?:people|users|customers|requests)) than')
+/** The outage had another size, and nobody says by how much. */
+export const OTHER_SIZE = any(
+  '(?:longer|earlier|later|worse|bigger|wider|more (?:people|users|customers|requests)) than',
+)
 
 /** The words after these are a line of that kind. */
 export const LEAD_INS = [

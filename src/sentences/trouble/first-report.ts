@@ -6,10 +6,10 @@ import type { Affected } from '../../features/incidents/log/affected.ts'
 import { isPart, leavesSomeOut, saysPartFailed, withoutNames } from '../../features/incidents/log/extent.ts'
 import { failingServiceIn } from '../../features/incidents/log/failing-service.ts'
 import { figuresOf } from '../../features/incidents/log/given.ts'
-import { isLowerBound, leastOf } from '../../features/incidents/lower-bound.ts'
+import { isLowerBound } from '../../features/incidents/lower-bound.ts'
 import { sentencesOf } from '../../features/incidents/timeline/lines.ts'
-import { checkTimes, exactly, failingPhase, noonOf, shareOf, UNKNOWN_SHARE } from '../../features/record/phases.ts'
-import { isRunning as goesOn, startOf } from '../../features/record/size.ts'
+import { checkTimes, failingPhase, noonOf, shareOf, timedPhase } from '../../features/record/phases.ts'
+import { isOpen, startOf } from '../../features/record/size.ts'
 import { ownSlos } from '../../features/slos/choose.ts'
 import { unlessRefused } from '../../lib/refusal.ts'
 import type { Figures, Phase, Share, TimedPhase } from '../../store/record.ts'
@@ -47,15 +47,14 @@ function isOfPart({ stated, asksToLog, turn }: Scene): boolean {
 }
 
 /** "Down" means everybody, unless some share stands beside it. */
-function shareIn(scene: Scene): Share {
+function shareIn(scene: Scene): Share | null {
   const { stated, report, asksToLog } = scene
   const { percent, of } = { ...deniedSuccess(stated), ...report.change }
   const shares = valuesIn(stated).filter((value) => isShare(value) && !report.aside.includes(value.text))
-  const isRange = shares.some((each) => leastOf(each, stated) !== undefined)
-  if (shares.length > 1 || isRange || vagueShares(stated).length > 0) return UNKNOWN_SHARE
+  if (shares.length > 1 || vagueShares(stated).length > 0) return null
   if (percent !== undefined && percent > 0 && percent <= 100) return shareOf({ percent, ...(of && { of }) })
   const isTotal = asksToLog || saysDown(stated) || EVERYBODY.test(stated) || hitsEverybody(stated)
-  return shares.length === 0 && isTotal && !isOfPart(scene) ? shareOf({}) : UNKNOWN_SHARE
+  return shares.length === 0 && isTotal && !isOfPart(scene) ? shareOf({}) : null
 }
 
 /** Beside an earlier day, the present tense only tells of a running outage with a word such as "since" or "still". */
@@ -91,24 +90,21 @@ function clearFigures(scene: Scene): Figures[] {
   return all.map((figures) => ({ ...figures, phases: figures.phases.map((phase) => ({ ...phase, share })) }))
 }
 
-/** "At least 20 minutes" has no most, and "5 to 30 minutes" stays a range. */
+/** "At least 20 minutes" isn't its length, so Nines asks for that. */
 function withOpenLength(figures: Figures, { stated }: Scene): Figures {
-  const lengths = valuesIn(stated).filter(({ kind }) => kind === 'length')
-  function opened(phase: Phase): Phase {
-    if (phase.kind !== 'untimed') return phase
-    const { length } = phase
-    const told = lengths.filter(({ value }) => 1000 * value === length.low)
-    if (told.some((each) => isLowerBound(each, stated))) return { ...phase, length: { ...length, high: null } }
-    const least = told[0] && leastOf(told[0], stated)
-    return least === undefined ? phase : { ...phase, length: { ...length, low: Math.round(1000 * least) } }
-  }
-  return { ...figures, phases: figures.phases.map(opened) }
+  const least = valuesIn(stated).filter((each) => each.kind === 'length' && isLowerBound(each, stated))
+  const phases = figures.phases.map((phase) =>
+    phase.kind === 'untimed' && least.some(({ value }) => 1000 * value === phase.length)
+      ? { ...phase, length: null }
+      : phase,
+  )
+  return { ...figures, phases }
 }
 
 /** A day that stands apart from the times goes for them too, if it's the outage's. */
 function onToldDay(figures: Figures, { stated, report, turn: { clock } }: Scene): Figures {
   const day = toldDay(stated, clock)
-  const hasDay = goesOn(figures) || hasReadDay(report)
+  const hasDay = figures.phases.some(isOpen) || hasReadDay(report)
   return day && !hasDay && isDayOfOutage(stated) ? onDay(figures, day, clock) : figures
 }
 
@@ -128,7 +124,7 @@ const RECENT_MS = HOUR_MS
 /** Undefined if no cue word gives either edge. */
 export function phaseByEdges(
   { stated, turn: { clock, now } }: Scene,
-  share: Share,
+  share: Share | null,
   knownDay?: string,
 ): TimedPhase | undefined {
   const edges = edgesIn(stated)
@@ -142,16 +138,11 @@ export function phaseByEdges(
   const lasted = lastedIn(stated)
   const afterLength = from !== undefined && lasted !== undefined && from + lasted <= now ? from + lasted : undefined
   const to = read(edges.end, from) ?? afterLength
-  if (from !== undefined && to !== undefined)
-    return to > from ? { kind: 'timed', start: exactly(from), end: exactly(to), isRunning: false, share } : undefined
-  if (from !== undefined) {
-    const isRunning = isGoingOn(stated, clock) || (now - from <= RECENT_MS && !PAST.test(stated))
-    const end = { low: isRunning ? now : from, high: null, isStated: false }
-    return { kind: 'timed', start: exactly(from), end, isRunning, share }
-  }
-  if (to === undefined) return undefined
-  const start = { low: localOf(to, clock.zone).startOfDay().epochMilliseconds, high: to, isStated: false }
-  return { kind: 'timed', start, end: exactly(to), isRunning: false, share }
+  if (from === undefined) return to === undefined ? undefined : { ...timedPhase(to, to, share, now), lacksStart: true }
+  if (to !== undefined) return to > from ? timedPhase(from, to, share, now) : undefined
+  const isRunning = isGoingOn(stated, clock) || (now - from <= RECENT_MS && !PAST.test(stated))
+  if (isRunning) return timedPhase(from, null, share, now)
+  return { kind: 'timed', start: from, end: from, ending: PAST.test(stated) ? 'unknown' : 'none', share }
 }
 
 const LIKELY = 0.7
@@ -192,20 +183,18 @@ function openPhase(scene: Scene): Phase | undefined {
   const share = shareIn(scene)
   const byEdges = phaseByEdges(scene, share)
   const isReport = soundsLikeReport(scene)
-  if (byEdges && (isReport || isAboutUs(scene) || (byEdges.start.isStated && byEdges.end.isStated))) return byEdges
+  if (byEdges && (isReport || isAboutUs(scene) || (!byEdges.lacksStart && byEdges.ending === 'known'))) return byEdges
   const isFeltOnDay = isAboutUs(scene) && !isPresent(stated) && toldDay(stated, turn.clock) && SYMPTOM.test(stated)
-  // A running outage is only offered, so any trouble will do.
+  // Without a time it's only asked about, so any trouble will do.
   const isFeltNow = scene.hasSlo && isAboutUs(scene) && isGoingOn(stated, turn.clock) && tellsOfTrouble(stated)
   if (!isPlainOutage(scene) && !isFeltOnDay && !isFeltNow && !isReport) return undefined
   // "It just went down" has no end.
   if (isGoingOn(stated, turn.clock) || (!PAST.test(stated) && valuesIn(stated).length === 0))
-    return { ...failingPhase(turn.now, turn.clock), share }
+    return { ...failingPhase(turn.now, turn.now), share }
   // Whoever gives a share and no period is in the middle of telling of one outage.
-  const isRecent = hasTime(stated) || (share.isStated && valuesIn(stated).length > 0 && valuesIn(stated).every(isShare))
+  const isRecent = hasTime(stated) || (share !== null && valuesIn(stated).length > 0 && valuesIn(stated).every(isShare))
   const day = toldDay(stated, turn.clock) ?? (isRecent ? todayOf(turn.clock) : undefined)
-  return (
-    day && { kind: 'untimed', day: noonOf(day, turn.clock), length: { low: 0, high: null, isStated: false }, share }
-  )
+  return day && { kind: 'untimed', day: noonOf(day, turn.clock), length: null, share }
 }
 
 /** "Search was down" may be about the channel's only SLO, or about something that has none. */
@@ -262,7 +251,7 @@ function mayBeReport(scene: Scene): boolean {
   return (named.length > 0 && tellsOfTrouble(stated)) || hasOnlyOutageTimes(scene) || soundsLikeReport(scene)
 }
 
-/** Without clear times it gets the phases that its clauses list, or else one with open ranges. */
+/** Without clear times it gets the phases that its clauses list, or else one with what is known. */
 function singleOutage(scene: Scene, clear: Figures | undefined): Figures[] {
   if (clear) return [inParts(scene, clear)]
   const { stated, turn } = scene

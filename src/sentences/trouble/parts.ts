@@ -2,8 +2,8 @@
 
 import { readInstant } from '../../features/incidents/instants.ts'
 import { type ShareFrom, steppedPhases } from '../../features/incidents/paste/shares.ts'
-import { exactly, shareOf, timedPhase, UNKNOWN_SHARE } from '../../features/record/phases.ts'
-import { startOf } from '../../features/record/size.ts'
+import { endingAt, shareOf, timedPhase } from '../../features/record/phases.ts'
+import { isOpen, startOf } from '../../features/record/size.ts'
 import { unlessRefused } from '../../lib/refusal.ts'
 import type { Figures, Phase, TimedPhase } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
@@ -93,7 +93,7 @@ export function phasesByShares(scene: Scene, known: Figures): readonly Phase[] |
     .split(' then ')
     .map((text, at) => (at === 0 ? openingPart(text, known, scene) : partOf(text)))
   const [whole, other] = known.phases
-  if (parts.length < 2 || whole?.kind !== 'timed' || other || !whole.start.isStated) return undefined
+  if (parts.length < 2 || whole?.kind !== 'timed' || other || whole.lacksStart) return undefined
   const steps: ShareFrom[] = []
   let end: Ms | undefined = startOf(known)
   for (const part of parts) {
@@ -103,7 +103,7 @@ export function phasesByShares(scene: Scene, known: Figures): readonly Phase[] |
     end = endOfPart(part, at, scene)
   }
   if (end === undefined) return steppedPhases([whole], steps)
-  return end > scene.turn.now ? undefined : steppedPhases([{ ...whole, end: exactly(end), isRunning: false }], steps)
+  return end > scene.turn.now ? undefined : steppedPhases([endingAt(whole, end)], steps)
 }
 
 /** Such as "fully down 06:00-06:10, then 25% until 06:50". Undefined unless each clause with a time has a share, and the first a range. */
@@ -114,7 +114,7 @@ export function phasesByClauses({ stated, turn: { clock, now } }: Scene, near: M
       clause,
       valuesIn(clause).filter((value) => isShare(value) || isTimed(value)),
     )
-    const lastEnd = phases.at(-1)?.end.low
+    const lastEnd = phases.at(-1)?.end
     if (!part?.extent || part.extent.kind === 'length' || part.isFrom) return undefined
     const times = instantsOf(part.extent, lastEnd ?? near, clock)
     const [from, to] = times.length === 1 ? [lastEnd, ...times] : times
@@ -133,12 +133,9 @@ export function inParts(scene: Scene, figures: Figures): Figures {
   if (stepped) return { ...figures, phases: stepped }
   const [, ...later] = stated.split(' then ')
   const goesFurther = later.some((text) => valuesIn(text).some((value) => !isShare(value)))
-  const open = goesFurther ? { high: null, isStated: false } : {}
-  const phase: Phase =
-    whole.kind === 'timed'
-      ? { ...whole, end: { ...whole.end, ...open } }
-      : { ...whole, length: { ...whole.length, ...open } }
-  return { ...figures, phases: [{ ...phase, share: UNKNOWN_SHARE }] }
+  const phase: Phase = { ...whole, share: null }
+  if (!goesFurther || isOpen(phase)) return { ...figures, phases: [phase] }
+  return { ...figures, phases: [phase.kind === 'timed' ? { ...phase, ending: 'unknown' } : { ...phase, length: null }] }
 }
 
 /** The index of the one phase that a share is for: by the share that it denies, by the phase's start, or by its place. */
@@ -152,8 +149,8 @@ export function phaseMeant(scene: Scene, known: Figures): number | undefined {
   const from = part.extent && readTime(part.extent, startOf(known), scene)
   const said = words(kept)
   const isMeant = (phase: Phase, at: number): boolean => {
-    if (part.extent) return phase.kind === 'timed' && phase.start.high === from
-    if (denied) return phase.share.isStated && statedPercent(phase.share) === percentOf(denied)
+    if (part.extent) return phase.kind === 'timed' && phase.start === from
+    if (denied) return phase.share !== null && statedPercent(phase.share) === percentOf(denied)
     return said.includes(['first', 'second', 'third'][at] ?? '')
   }
   const [index, other] = phases.flatMap((phase, at) => (isMeant(phase, at) ? at : []))

@@ -1,4 +1,4 @@
-// Reads the trouble that a message tells of, whoever answers it. This is the check for what a language model has overlooked.
+// Reads the trouble that a message tells of, for the question whether it's an outage.
 
 import type { Context } from '../../core/context.ts'
 import { unlessBug } from '../../core/refusals.ts'
@@ -40,14 +40,14 @@ export async function sceneOf(text: string, context: Context): Promise<Scene | u
   return mayHaveReview ? openScene(text, split, context).catch(unlessBug) : undefined
 }
 
-/** For words that are kept as they are: a sign of trouble, if they say that the thread's outage isn't over. */
+/** For words that are kept as they are: trouble, if they say that the thread's outage isn't over. */
 export async function readRelapse(text: string, context: Context): Promise<Finding[]> {
   const scene = isPresent(text) && !hasTime(text) ? await sceneOf(text, context) : undefined
   const found = scene && scene.incidents.length > 0 ? await findTrouble(scene) : []
   return found.filter(({ kind }) => kind === 'trouble')
 }
 
-/** Only the trouble that a message tells of, for when the assistant answers it and no reading has found anything. */
+/** Only the trouble that a message tells of, for one that is answered as something else, such as a pasted alert. */
 export async function readTrouble(text: string, context: Context): Promise<Finding[]> {
   const scene = await sceneOf(text, context)
   if (!scene || targetsIn(text).length > 0) return []

@@ -1,9 +1,9 @@
 // Reads an all-clear outside a review, such as "[OK] wallet probe recovered after 50 minutes". What recovers has been failing.
 
 import type { Finding } from '../../features/incidents/findings/finding.ts'
-import { exactly, timedPhase, UNKNOWN_SHARE } from '../../features/record/phases.ts'
+import { endingAt, timedPhase } from '../../features/record/phases.ts'
 import { incidentsOn } from '../../features/record/reader.ts'
-import { PROMPT_MS, startOf } from '../../features/record/size.ts'
+import { startOf } from '../../features/record/size.ts'
 import type { Incident } from '../../store/record.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
 import { stateOfAlert } from '../../values/alert.ts'
@@ -15,7 +15,9 @@ import { findCorrection } from './correction.ts'
 import { edgesIn } from './edges.ts'
 import { failingOn } from './running.ts'
 import type { Scene } from './scene.ts'
-import { doubtedEnds } from './second-thought.ts'
+
+/** An alert and a person's report of the same outage lie about this far apart. */
+const PROMPT_MS = 10 * 60_000
 
 /** The length in "recovered after 50 minutes", if that's the statement's only time. */
 export function lengthBeforeRecovery(stated: string): Ms | undefined {
@@ -26,16 +28,16 @@ export function lengthBeforeRecovery(stated: string): Ms | undefined {
   return isOver && words(before).slice(-2).includes('after') ? 1000 * length.value : undefined
 }
 
-function suggestEnd(incident: Incident, now: Ms): Finding[] {
+function endingNow(incident: Incident, now: Ms): Finding[] {
   const last = incident.phases.at(-1)
   if (last?.kind !== 'timed') return []
-  const phases = incident.phases.with(-1, { ...last, end: exactly(now), isRunning: false })
+  const phases = incident.phases.with(-1, endingAt(last, now))
   return [{ kind: 'figures', incident, figures: { ...incident, phases }, isBacked: true }]
 }
 
 const lacksEnd = ({ phases, counts }: Incident): boolean => {
   const last = phases.at(-1)
-  return counts === 'yes' && last?.kind === 'timed' && !last.end.isStated
+  return counts === 'yes' && last?.kind === 'timed' && last.ending !== 'known'
 }
 
 /** "Checkout came back yesterday at 18:05" is about the last outage that has no end. */
@@ -49,20 +51,19 @@ async function findEnd(scene: Scene, slo: SloRow): Promise<Finding[]> {
   return incident && figures ? [{ kind: 'figures', incident, figures, isBacked: true }] : []
 }
 
-/** Asks whether it was an outage, or whether it ends the one that is failing. In a review, it may take an all-clear back. */
+/** Asks whether it was an outage, or whether it ends the one that is failing. */
 export async function findRecovery(scene: Scene): Promise<Finding[]> {
   const { stated, named, review, turn } = scene
   const length = lengthBeforeRecovery(stated)
   const [slo, other] = named
-  if (review) return doubtedEnds(scene.typed, scene.incidents, turn).map((each) => ({ kind: 'trouble', slo: each.slo }))
-  if (!slo || other) return []
+  if (review || !slo || other) return []
   if (length === undefined) return findEnd(scene, slo)
   const from = turn.now - length
   const known = (await failingOn([slo], scene)).at(-1)
-  if (known) return suggestEnd(known, turn.now)
+  if (known) return endingNow(known, turn.now)
   const recent = await incidentsOn(turn, [slo], turn.now - PROMPT_MS, turn.now)
   if (recent.some((each) => each.counts === 'yes' && startOf(each) <= from + PROMPT_MS)) return []
-  const phases = [timedPhase(from, turn.now, UNKNOWN_SHARE, turn.now)]
+  const phases = [timedPhase(from, turn.now, null, turn.now)]
   const on = { slo: slo.id, service: null, objective: null }
-  return [{ kind: 'trouble', slo: slo.id, reading: { on, figures: { phases, failed: null, counts: 'yes' } } }]
+  return [{ kind: 'trouble', on, figures: { phases, failed: null, counts: 'yes' } }]
 }

@@ -2,7 +2,7 @@
 
 import { readInstant } from '../../features/incidents/instants.ts'
 import { cuesOf } from '../../features/incidents/timeline/cues.ts'
-import { checkTimes, endOf, exactly } from '../../features/record/phases.ts'
+import { checkTimes } from '../../features/record/phases.ts'
 import { unlessRefused } from '../../lib/refusal.ts'
 import type { Figures, TimedPhase } from '../../store/record.ts'
 import { words } from '../../values/scan/words.ts'
@@ -25,16 +25,15 @@ export function isRelapse(stated: string): boolean {
 export function withRelapse({ stated, turn }: Scene, known: Figures): Figures | undefined {
   const last = known.phases.at(-1)
   const time = valuesIn(stated).find(isTimed)
-  if (!time || last?.kind !== 'timed' || !last.end.isStated || valuesIn(stated).some(isShare)) return undefined
+  if (!time || last?.kind !== 'timed' || last.ending !== 'known' || valuesIn(stated).some(isShare)) return undefined
   return unlessRefused(() => {
-    const read = readInstant(time.text, 'when', endOf(last), turn.clock)
+    const read = readInstant(time.text, 'when', last.end, turn.clock)
     // After an end at 21:58, "10:15" is in the evening too.
-    const from = endOf(last) - read > HALF_DAY_MS - 3 * HOUR_MS ? read + HALF_DAY_MS : read
-    const isRunning = isPresent(stated.replace('again', ''))
-    const end = { low: isRunning ? turn.now : from, high: null, isStated: false }
-    const next: TimedPhase = { kind: 'timed', start: exactly(from), end, isRunning, share: last.share }
+    const from = last.end - read > HALF_DAY_MS - 3 * HOUR_MS ? read + HALF_DAY_MS : read
+    const lastSign = isPresent(stated.replace('again', '')) ? turn.now : from
+    const next: TimedPhase = { kind: 'timed', start: from, end: lastSign, ending: 'none', share: last.share }
     const figures = { phases: [...known.phases, next], failed: known.failed, counts: known.counts }
     checkTimes(figures, turn.now)
-    return from > endOf(last) ? figures : undefined
+    return from > last.end ? figures : undefined
   })
 }

@@ -2,10 +2,10 @@
 
 import type { Finding } from '../../features/incidents/findings/finding.ts'
 import { cuesOf } from '../../features/incidents/timeline/cues.ts'
-import { isDoubt } from '../../features/record/doubts.ts'
-import { allTimed, exactly, failingPhase, merged, shareOf } from '../../features/record/phases.ts'
-import { incidentsOn, suggestionsFor } from '../../features/record/reader.ts'
-import { EVERYTHING, isFailing, isRunning, liesWithin, widestOf } from '../../features/record/size.ts'
+import { isWorse } from '../../features/record/bad-news.ts'
+import { allTimed, failingPhase, merged, shareOf, startingAt } from '../../features/record/phases.ts'
+import { badNewsFor, incidentsOn } from '../../features/record/reader.ts'
+import { isOpen, isRunning } from '../../features/record/size.ts'
 import type { Figures, Incident, TimedPhase } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { hasOtherTopic } from '../../values/outage/vocabulary.ts'
@@ -16,55 +16,42 @@ import { saysDown } from './told-share.ts'
 
 export async function failingOn(slos: readonly SloRow[], { turn, mayStandFor }: Scene): Promise<Incident[]> {
   const current = await incidentsOn(turn, slos, turn.now, turn.now)
-  return current.filter((each) => each.counts === 'yes' && isFailing(each, turn.now) && mayStandFor(each))
+  return current.filter((each) => each.counts === 'yes' && isRunning(each, turn.now) && mayStandFor(each))
 }
 
-const covers = (known: Figures, told: TimedPhase): boolean =>
-  isRunning(known) && liesWithin([widestOf(told)], known.phases.map(widestOf))
-
-/**
- * Suggests what a running report adds to a failing incident: an earlier start, or a larger share. Without a start it counts from now,
- * and without a share it may be any from the known one up. If it adds nothing, the finding has the incident's own figures.
- */
-export async function withRunning(incident: Incident, report: TimedPhase, { turn }: Scene): Promise<Finding> {
-  const known = allTimed(incident.phases)
-  const last = known.at(-1) as TimedPhase
-  const atLeast = last.share.high === EVERYTHING ? last.share : { ...last.share, high: EVERYTHING, isStated: false }
-  const start = report.start.isStated ? report.start : exactly(turn.now)
-  const told = { ...report, start, share: report.share.isStated ? report.share : atLeast }
-  const asked = [incident, ...(await suggestionsFor(turn, [incident]))].find(
-    (each) => !isDoubt(each) && covers(each, told),
-  )
-  // Nobody has seen it end, so it has gone on.
-  const untilNow = known.with(-1, { ...last, end: report.end, isRunning: true })
-  const figures = asked ?? { ...incident, phases: merged([...untilNow, told]) }
-  return { kind: 'figures', incident, figures, isBacked: true }
+/** What a new statement about an incident builds on: its latest bad news, or else its own figures, which run until now if it does. */
+export async function latestFigures(incident: Incident, { turn }: Scene): Promise<Figures> {
+  const news = (await badNewsFor(turn, [incident])).at(-1)
+  if (news) return news
+  const last = incident.phases.at(-1)
+  if (!incident.isLogged || last?.kind !== 'timed' || !isOpen(last)) return incident
+  return { ...incident, phases: incident.phases.with(-1, { ...last, end: Math.max(last.end, turn.now) }) }
 }
 
 const unchanged = (incident: Incident): Finding => ({ kind: 'figures', incident, figures: incident, isBacked: true })
 
-/** A bare "still down" has no words to keep, and corrects nothing. */
-const onlySaysStill = ({ stated, asked, named, turn }: Scene): boolean =>
-  asked === '' &&
-  !turn.context.model &&
-  Boolean(cuesOf(stated).still) &&
-  !hasOtherTopic(blankOut(stated, sloNamesIn(stated, named)))
+/** What a running report adds to a failing incident: an earlier start, or a larger share. Without a start it counts from now. */
+export async function withRunning(incident: Incident, report: TimedPhase, scene: Scene): Promise<Finding> {
+  const latest = await latestFigures(incident, scene)
+  const known = allTimed(latest.phases)
+  const last = known.at(-1) as TimedPhase
+  const told = { ...startingAt(report, report.start), share: report.share ?? last.share }
+  const untilNow = isOpen(last) ? known.with(-1, { ...last, end: report.end }) : known
+  const figures = { ...latest, phases: merged([...untilNow, told]) }
+  if (isWorse(figures, { ...incident, phases: untilNow }, scene.turn.now))
+    return { kind: 'figures', incident, figures, isBacked: true }
+  return 'incident' in latest ? { kind: 'figures', incident, figures: latest, isBacked: true } : unchanged(incident)
+}
 
-/** For trouble without figures. A review's own talk is of its outage as it's known, unless that says more, or an override covers it. */
-export async function mayBeWorse(failing: readonly Incident[], scene: Scene): Promise<Finding[]> {
-  const { stated, asked, review, turn } = scene
-  const isTotal = saysDown(stated) && !cuesOf(stated).still
-  const overrides = await turn.queries.overrides(turn.workspace, turn.now)
-  const isNews = ({ review: own, slo }: Incident): boolean =>
-    isTotal || own !== review?.review.id || overrides.some(({ id }) => id === slo)
-  const hasWhole = failing.some(({ phases }) => phases.at(-1)?.share.high === EVERYTHING)
-  const incident = failing.findLast(isNews)
-  // Outside a review nothing else would answer it, unless there's a language model.
-  const needsReply = !review && asked === '' && !turn.context.model
-  const [own] = failing
-  if (own && (!incident || hasWhole) && onlySaysStill(scene) && isRunning(own)) return [unchanged(own)]
-  if (!incident || (hasWhole && !needsReply)) return []
-  if (hasWhole) return [unchanged(incident)]
-  const report = { ...failingPhase(turn.now, turn.clock), ...(isTotal && { share: shareOf({}) }) }
-  return [await withRunning(incident, report, scene)]
+/** For trouble without a time. "It's down" says that everything fails by now, and any other words only that it goes on. */
+export async function goesOn(incident: Incident, scene: Scene): Promise<Finding[]> {
+  const { stated, asked, named, review, turn } = scene
+  const { still } = cuesOf(stated)
+  const report = { ...failingPhase(turn.now, turn.now), share: saysDown(stated) && !still ? shareOf({}) : null }
+  const found = await withRunning(incident, report, scene)
+  const isNews = report.share !== null && found.kind === 'figures' && found.figures !== incident
+  // A review keeps any other words as a note, and a question has its own answer.
+  const onlySaysStill = still && !hasOtherTopic(blankOut(stated, sloNamesIn(stated, named)))
+  if (isNews) return [found]
+  return asked === '' && (!review || onlySaysStill) ? [unchanged(incident)] : []
 }

@@ -5,7 +5,7 @@ import type { Context } from '../../core/context.ts'
 import type { Affected } from '../../features/incidents/log/affected.ts'
 import { isGuests, openReader, type SeenReview, threadReview } from '../../features/record/reader.ts'
 import type { Turn } from '../../features/record/receipt.ts'
-import { isExact, isRunning } from '../../features/record/size.ts'
+import { isExact, isOpen } from '../../features/record/size.ts'
 import { ownSlos } from '../../features/slos/choose.ts'
 import { hasSloAtHand } from '../../features/slos/meant.ts'
 import type { Incident } from '../../store/record.ts'
@@ -78,7 +78,7 @@ export function incidentMeant({ incidents, stated }: Scene): Incident | undefine
   const { ordinal, incident } = pointerIn(stated)
   if (ordinal !== undefined) return incidents[ordinal]
   if (incident !== undefined) return incidents.find(({ number }) => String(number) === incident)
-  return incidents.findLast((each) => isRunning(each) || !each.phases.every(isExact))
+  return incidents.findLast((each) => each.phases.some(isOpen) || !each.phases.every(isExact))
 }
 
 /** A pasted log has hundreds. */

@@ -8,7 +8,7 @@ import { PLANNED } from '../../values/outage/planned.ts'
 import { words } from '../../values/scan/words.ts'
 import { wordSet } from '../../values/scan/words-beside.ts'
 import { hasTime, valuesIn } from '../../values/values.ts'
-import { ASKS, BEFORE_QUESTION, FUTURE, MEANWHILE, ORDERS, PAST, PRESENT, WHAT_IF } from './cues.ts'
+import { ASKS, AWAY, BEFORE_QUESTION, FUTURE, MEANWHILE, ORDERS, PAST, PRESENT, WHAT_IF } from './cues.ts'
 import { requestToLog } from './log-request.ts'
 
 export interface Split {
@@ -73,7 +73,9 @@ export function splitMessage(text: string): Split {
     imagined >= 0 && at >= imagined ? { stated: [], asked: [sentence] } : splitSentence(sentence),
   )
   const real = parts.map(({ stated }, at) =>
-    REHEARSAL.test(sentences[at] ?? '') ? [] : stated.filter((clause) => !liesAhead(clause, stated)),
+    REHEARSAL.test(sentences[at] ?? '')
+      ? []
+      : stated.filter((clause) => !liesAhead(clause, stated) && !AWAY.test(clause)),
   )
   const lines = real.map((clauses) => clauses.join(' ').trim()).filter(Boolean)
   return {

@@ -26,7 +26,7 @@ export function failedPercent(value: ScannedValue, stated: string): number {
   return isOfFine(value, stated) ? Number(exact(100 - percentOf(value))) : percentOf(value)
 }
 
-export const statedPercent = ({ low }: Share): number => Number(exact(100 * toNumber(shareRatio(low))))
+export const statedPercent = ({ value }: Share): number => Number(exact(100 * toNumber(shareRatio(value))))
 
 /** A corrected share is mostly within a quarter of the old one. */
 export const isNear = (a: number, b: number): boolean => Math.max(a, b) <= 1.25 * Math.min(a, b)

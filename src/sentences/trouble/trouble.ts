@@ -1,20 +1,24 @@
-// Tells whether a statement says that the team's own service is failing or has failed, and leaves a Hold if nothing else records that.
+// Tells whether a statement says that the team's own service is failing or has failed, so that Nines asks if nothing else records that.
 
+import { parseDefinition } from '../../features/concepts/definitions.ts'
 import { hasAnyOf } from '../../features/documents/terms.ts'
 import type { Finding } from '../../features/incidents/findings/finding.ts'
+import { phaseOnDay } from '../../features/incidents/interview/phases.ts'
+import type { Affected } from '../../features/incidents/log/affected.ts'
 import { cuesOf, END, START } from '../../features/incidents/timeline/cues.ts'
 import { incidentsOn } from '../../features/record/reader.ts'
-import { isFailing } from '../../features/record/size.ts'
+import { isRunning } from '../../features/record/size.ts'
+import { failingNow } from '../../features/slos/asked-trouble.ts'
 import { ownSlos, usualSlos } from '../../features/slos/choose.ts'
 import { hasSloAtHand } from '../../features/slos/meant.ts'
-import type { Incident } from '../../store/record.ts'
+import type { Figures, Incident } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { dayOf, todayOf } from '../../values/day.ts'
 import { keywords } from '../../values/keywords.ts'
 import { hasOtherTopic } from '../../values/outage/vocabulary.ts'
 import { words } from '../../values/scan/words.ts'
 import { wordSet } from '../../values/scan/words-beside.ts'
-import { severitiesIn } from '../../values/severity.ts'
+import { severitiesIn, severityIn } from '../../values/severity.ts'
 import { sloNamesIn } from '../../values/slo-names-in.ts'
 import { DAY_MS } from '../../values/time.ts'
 import type { Clock } from '../../values/types.ts'
@@ -23,19 +27,20 @@ import { chanceOfMeaning } from '../meanings/review.ts'
 import { DEPLOYS, DOWN, OURS, OUTAGE, PAST, PRESENT, WHAT_IF } from './cues.ts'
 import { clausesOf } from './edges.ts'
 import { saysNotOver } from './not-over.ts'
-import { failingOn, mayBeWorse } from './running.ts'
+import { failingOn, goesOn } from './running.ts'
 import type { Scene } from './scene.ts'
 
-const isUpToNow = hasAnyOf('since, ago, for the last, for the past')
+export const isUpToNow = hasAnyOf('since, ago, for the last, for the past')
 
 /** "Checkout timing out since 9:10" has no verb that gives its tense. */
-const goesOn = (stated: string): boolean =>
+const lastsUntilNow = (stated: string): boolean =>
   isUpToNow(stated) &&
   words(stated).some((word) => word.endsWith('ing')) &&
   cuesOf(stated).end < END.works &&
   tellsOfTrouble(stated)
 
-export const isPresent = (stated: string): boolean => (PRESENT.test(stated) || goesOn(stated)) && !PAST.test(stated)
+export const isPresent = (stated: string): boolean =>
+  (PRESENT.test(stated) || lastsUntilNow(stated)) && !PAST.test(stated)
 
 /** It may also say that the trouble is over. */
 export const tellsOfTrouble = (stated: string): boolean =>
@@ -71,7 +76,7 @@ function isOfAnotherDay(stated: string, clock: Clock): boolean {
   return days.length > 0 && !isPresent(stated) && days.every(({ text }) => !dayOf(text, clock)?.equals(todayOf(clock)))
 }
 
-const chanceOfOutage = (stated: string): number => chanceOfMeaning(stated, ['outage', 'start', 'share'])
+export const chanceOfOutage = (stated: string): number => chanceOfMeaning(stated, ['outage', 'start', 'share'])
 
 /** "Seeing timeouts" and "the db just crashed" have no present tense either. */
 function isOfNow(stated: string): boolean {
@@ -108,7 +113,7 @@ function soundsLikeOutage({ stated, turn }: Scene): boolean {
 async function failingMeant(scene: Scene): Promise<Incident[]> {
   const { named, turn } = scene
   // Another service's outage says nothing of the one that is meant.
-  const ids = slosMeant(scene)
+  const ids = affectedMeant(scene).map(({ slo }) => slo)
   const meant = ids.includes(null) ? ownSlos(turn) : turn.slos.filter(({ id }) => ids.includes(id))
   const failing = await failingOn(meant, scene)
   return named.every(({ id }) => failing.some(({ slo }) => slo === id)) ? failing : []
@@ -195,30 +200,41 @@ async function isNews(scene: Scene, isReport: boolean): Promise<boolean> {
   return !isOfAnotherDay(stated, turn.clock) && !isGoodNews
 }
 
-/** Null stands for any of the channel's. In a review, "again" means that review's service. */
-function slosMeant({ stated, affected, incidents, turn }: Scene): (string | null)[] {
-  if (affected.length > 0) return [...new Set(affected.map(({ slo }) => slo))]
-  if (incidents.length > 0 && words(stated).includes('again')) return [...new Set(incidents.map(({ slo }) => slo))]
+const onSlo = (slo: string | null): Affected => ({ slo, service: null, objective: null })
+
+/** One without an SLO may be on any of the channel's. In a review, "again" means that review's service. */
+function affectedMeant({ stated, affected, incidents, turn }: Scene): readonly Affected[] {
+  if (affected.length > 0) return affected
+  if (incidents.length > 0 && words(stated).includes('again')) return incidents
   const own = ownSlos(turn)
   const meant = own.length > 0 ? own : turn.slos.filter(({ id }) => incidents.some(({ slo }) => slo === id))
-  return [meant.length === 1 ? (meant[0]?.id ?? null) : null]
+  return [onSlo(meant.length === 1 ? (meant[0]?.id ?? null) : null)]
+}
+
+function troubleOn(all: readonly Affected[], figures: Figures, { stated }: Scene): Finding[] {
+  const severity = severityIn(stated)
+  return all.map((on) => ({ kind: 'trouble', on, figures, details: severity ? { severity } : {} }))
 }
 
 /** "It was down 16:00-16:10 and is down again" tells of more than its figures. */
 export function troubleBeside(found: readonly Finding[], scene: Scene): Finding[] {
-  const areOver = found.every(
-    (each) => each.kind === 'line' || (each.kind !== 'trouble' && !isFailing(each.figures, scene.turn.now)),
-  )
+  const { now } = scene.turn
+  const areOver = found.every((each) => each.kind === 'line' || !isRunning(each.figures, now))
   const isMore = areOver && scene.hasSlo && saysNotOver(scene.stated)
-  return isMore ? slosMeant(scene).map((slo) => ({ kind: 'trouble', slo })) : []
+  return isMore ? troubleOn(affectedMeant(scene), failingNow(now), scene) : []
 }
 
 /** @param isReport it would have been a new outage if its day had none yet, so it may be another one whatever its words are */
 export async function findTrouble(scene: Scene, isReport = false): Promise<Finding[]> {
-  if (!scene.hasSlo) return []
-  const signs = (slos: readonly (string | null)[]): Finding[] => slos.map((slo) => ({ kind: 'trouble', slo }))
-  if (!(await isNews(scene, isReport))) return signs(alsoHit(scene).map(({ id }) => id))
-  const failing = await failingMeant(scene)
-  if (failing.length === 0) return signs(slosMeant(scene))
-  return isOfNow(scene.stated) ? mayBeWorse(failing, scene) : []
+  const { stated, review, turn } = scene
+  if (!scene.hasSlo || parseDefinition(scene.typed, turn.context.library)) return []
+  if (!(await isNews(scene, isReport))) {
+    const others = alsoHit(scene).map(({ id }) => onSlo(id))
+    return troubleOn(others, review?.incidents.at(-1) ?? failingNow(turn.now), scene)
+  }
+  const failing = (await failingMeant(scene)).at(-1)
+  if (failing) return isOfNow(stated) && tellsOfTrouble(stated) ? goesOn(failing, scene) : []
+  const today: Figures = { phases: [phaseOnDay(todayOf(turn.clock), turn.clock)], failed: null, counts: 'yes' }
+  const isOver = PAST.test(stated) && !saysNotOver(stated)
+  return troubleOn(affectedMeant(scene), isOver ? today : failingNow(turn.now), scene)
 }

@@ -33,7 +33,7 @@ const isEntire = hasAnyOf('entirely, full, total')
 /** "100%" if it says in words that everything failed, and less had until then. */
 export function wholeShare(stated: string, { phases }: Figures): string | undefined {
   const last = phases.at(-1)?.share
-  const wasPartial = last?.isStated && last.low !== EVERYTHING
+  const wasPartial = last && last.value !== EVERYTHING
   const saysAll = (isOfAll(stated) || isEntire(stated)) && !hasException(stated) && cuesOf(stated).end < END.works
   return wasPartial && saysAll && !valuesIn(stated).some(isShare) ? '100%' : undefined
 }
@@ -43,7 +43,9 @@ function replacedNumber(stated: string, { phases }: Figures): string | undefined
   const [kept, other] = valuesIn(withoutDenied(stated))
   const denied = valuesIn(stated).find(({ text }) => text !== kept?.text)
   if (kept?.kind !== 'number' || other || denied?.kind !== 'number') return undefined
-  const isOld = phases.every(({ share }) => Math.abs(100 * toNumber(shareRatio(share.low)) - denied.value) < 0.5)
+  const isOld = phases.every(
+    ({ share }) => share && Math.abs(100 * toNumber(shareRatio(share.value)) - denied.value) < 0.5,
+  )
   return isOld ? `${kept.value}%` : undefined
 }
 

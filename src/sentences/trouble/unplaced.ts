@@ -2,7 +2,6 @@
 
 import { readPhaseList } from '../../features/incidents/corrected-phases.ts'
 import { readInstant } from '../../features/incidents/instants.ts'
-import { endOf } from '../../features/record/phases.ts'
 import { isRunning, lengthOf, sizeOf, startOf } from '../../features/record/size.ts'
 import { unlessRefused } from '../../lib/refusal.ts'
 import { cachePerObject } from '../../lib/runtime/recent.ts'
@@ -22,7 +21,7 @@ import { failedPercent, percentOf, statedPercent } from './told-share.ts'
 export const statedTimes = ({ phases }: Figures): Ms[] =>
   phases.flatMap((phase) => {
     if (phase.kind === 'untimed') return []
-    return [...(phase.start.isStated ? [phase.start.high] : []), ...(phase.end.isStated ? [endOf(phase)] : [])]
+    return [...(phase.lacksStart ? [] : [phase.start]), ...(phase.ending === 'known' ? [phase.end] : [])]
   })
 
 /** Several questions about one message ask for the same instants, and a pasted log has hundreds. */
@@ -68,7 +67,7 @@ function meaningOf(value: ScannedValue, stated: string, near: Ms, clock: Clock):
 
 /** A correction may name the old values and the difference too, and a report of several outages their sum. */
 function resultOf(all: readonly Figures[], { now, zone }: Clock): Result {
-  const sizes = all.map((figures) => sizeOf(figures, 'seen', now.epochMilliseconds))
+  const sizes = all.map((figures) => sizeOf(figures, now.epochMilliseconds))
   const totals = sizes.map(lengthOf)
   const lengths = [
     ...totals,
@@ -77,10 +76,10 @@ function resultOf(all: readonly Figures[], { now, zone }: Clock): Result {
     ...sizes.flat().map(({ from, to }) => to - from),
   ]
   const times = all.flatMap(statedTimes)
-  const ends = all.some(isRunning) ? [now.epochMilliseconds] : []
+  const ends = all.some((each) => isRunning(each, now.epochMilliseconds)) ? [now.epochMilliseconds] : []
   return {
     seconds: lengths.map((length) => length / 1000),
-    percents: all.flatMap(({ phases }) => phases.flatMap(({ share }) => (share.isStated ? statedPercent(share) : []))),
+    percents: all.flatMap(({ phases }) => phases.flatMap(({ share }) => (share ? statedPercent(share) : []))),
     times,
     days: [...all.map(startOf), ...times, ...ends].map((at) => localOf(at, zone).toPlainDate().toString()),
   }

@@ -3,6 +3,7 @@
 import { words } from '../scan/words.ts'
 import { wordSet } from '../scan/words-beside.ts'
 import type { TextRange } from '../types.ts'
+import { FAULT, SYMPTOM } from './timeline-words.ts'
 
 /** In characters, on either side. */
 const REACH = 40
@@ -94,11 +95,24 @@ const REPORT_LEADS = wordSet('in with log')
 export const standsAsNoun = ({ before, after: [next = ''] }: Neighbours): boolean =>
   before.slice(0, 2).some((word) => INDEFINITES.has(word)) && !BELONGINGS.has(next) && !isObject({ before, after: [] })
 
+/** "Nobody could use checkout" and "we broke checkout", but not "we were down because checkout was slow". */
+function isObjectOfFailure({ before, after: [next = ''] }: Neighbours): boolean {
+  const lead = before.slice(0, 3).toReversed().join(' ')
+  // Its words have lost the end of "couldn't".
+  const tellsOfFailure = before[1] === 'couldn' || SYMPTOM.test(lead) || FAULT.test(lead)
+  return tellsOfFailure && !ARTICLES.has(before[0] ?? '') && !LINKS.has(next)
+}
+
 /** Whether a report is of that name, and doesn't just mention it: "checkout 500s since 9", but not "the queue was full". */
 export function standsAsReported(around: Neighbours): boolean {
   const [lead] = around.before.filter((word) => /^\p{L}/u.test(word))
   const ownsOutage = BELONGINGS.has(around.after[0] ?? '')
-  return lead === undefined || ownsOutage || REPORT_LEADS.has(lead) || isSaidToFail(around) || standsAsName(around)
+  return (
+    lead === undefined ||
+    ownsOutage ||
+    REPORT_LEADS.has(lead) ||
+    [isSaidToFail, standsAsName, isObjectOfFailure].some((test) => test(around))
+  )
 }
 
 /** The same for a word that no SLO has as its name. That takes more, since "on status pages" names no service. */

@@ -30,6 +30,8 @@ export interface OtherFigures {
   readonly isBacked: boolean
   /** A sentence for before the question, if its figures don't show what a Yes would do. */
   readonly why?: string | undefined
+  /** What else its words may have meant, as buttons beside the question. */
+  readonly readings?: readonly Choice[]
   /** A member has given them as an answer, so from then on no reading replaces them. */
   readonly settles?: boolean
   /** Only an incident that a reading may change takes another SLO, and the details that it lacks. */
@@ -46,20 +48,9 @@ export interface FoundLine {
   readonly review?: string | undefined
 }
 
-/** The outage that the small reader takes a sign of trouble for. Only a press puts it on the record. */
-export interface Reading extends Pick<NewOutage, 'on' | 'figures' | 'details'> {
-  /** The incident whose times it may correct instead. */
-  readonly rival?: { readonly incident: Incident; readonly isLikelier: boolean }
-}
-
-/** A sign of trouble that may be no outage. */
-export interface Trouble {
+/** What may be an outage. It's only asked about, and never saved. */
+export interface Trouble extends Pick<NewOutage, 'on' | 'figures' | 'details'> {
   readonly kind: 'trouble'
-  /** The id of its SLO, or null if it may be about any of the channel's. */
-  readonly slo: string | null
-  /** The address of its message. */
-  readonly link?: string | null | undefined
-  readonly reading?: Reading | undefined
 }
 
 export type Finding = NewOutage | OtherFigures | FoundLine | Trouble

@@ -1,20 +1,25 @@
-// Saves what the small reader has found in a message, and words the receipt.
+// Saves what the small reader has found in a message, and words the receipt with whatever has to be asked.
 
 import { isDeepStrictEqual } from 'node:util'
 import { withArguments } from '../../../core/call.ts'
 import type { Context } from '../../../core/context.ts'
 import { caveat, type Part, premise, ranked, withParts } from '../../../core/parts.ts'
-import { type Reply, text } from '../../../core/reply.ts'
+import { partsOfReply } from '../../../core/replies/layout.ts'
+import { compact, type Reply, text } from '../../../core/reply.ts'
 import type { Incident } from '../../../store/record.ts'
 import type { Change } from '../../record/change.ts'
+import { figuresOnly } from '../../record/phases.ts'
 import { untilSaved } from '../../record/races.ts'
-import { openReader, suggestionsFor, threadReview } from '../../record/reader.ts'
+import { badNewsFor, openReader, threadReview } from '../../record/reader.ts'
 import { editsOf, type Turn } from '../../record/receipt.ts'
 import { shownRefOf } from '../../record/refs.ts'
+import { troubleQuestion } from '../../slos/asked-trouble.ts'
 import { linesText } from '../interview/answer.ts'
+import { NOTHING_SAVED } from '../interview/ask.ts'
 import { findSame, knownReply } from '../log/known.ts'
-import type { Finding } from './finding.ts'
-import { askAbout, findingsReceipt } from './receipt.ts'
+import { askToUpdate } from '../other-figures.ts'
+import type { Finding, Trouble } from './finding.ts'
+import { findingsReceipt, goodNewsReply } from './receipt.ts'
 import { saveFindings } from './save.ts'
 
 const KNOWN = "I have that on the record already, so I've changed nothing."
@@ -42,25 +47,27 @@ function linesCaveat(change: Change, turn: Turn): Part | undefined {
   return caveat(editsOf('incident', change).length > 0 && linesText(lines, turn))
 }
 
-export async function keepFindings(findings: readonly Finding[], context: Context): Promise<Reply> {
-  const turn = await openReader(context)
-  const change = await untilSaved(turn, (reader) => saveFindings(findings, reader, { isReading: false }))
+async function savedReply(findings: readonly Finding[], change: Change, turn: Turn): Promise<Reply> {
+  const goodNews = goodNewsReply(findings, change, turn)
+  return withParts(
+    await findingsReceipt(change, turn),
+    ...(goodNews ? partsOfReply(goodNews, 'change', 'usual') : []),
+    linesCaveat(change, turn),
+    readingButtons(findings, change, turn.context),
+  )
+}
+
+/** Good news is only a question, and bad news that is told twice still waits for its Yes. */
+async function unsavedQuestion(findings: readonly Finding[], turn: Turn): Promise<Reply | undefined> {
   const told = findings.find((finding) => finding.kind === 'figures')
-  const reading = findings.find((finding) => finding.kind === 'trouble')?.reading
-  if (change) {
-    const receipt = await findingsReceipt(change, turn, { reading })
-    const reply = withParts(
-      receipt,
-      premise(told?.why),
-      linesCaveat(change, turn),
-      readingButtons(findings, change, context),
-    )
-    return told ? withOwnReview(reply, told.incident, turn) : reply
-  }
-  // Figures that are told twice still wait for their Yes.
-  const waiting = told ? await suggestionsFor(turn, [told.incident]) : []
+  const waiting = told ? await badNewsFor(turn, [told.incident]) : []
   const repeated = waiting.find(({ phases }) => isDeepStrictEqual(phases, told?.figures.phases))
-  if (told && repeated) return askAbout(repeated, told.incident, turn)
+  const reply = told && repeated ? askToUpdate(told.incident, repeated, turn) : goodNewsReply(findings, undefined, turn)
+  return reply && { ...reply, public: true }
+}
+
+async function alreadyKnownReply(findings: readonly Finding[], turn: Turn): Promise<Reply> {
+  const told = findings.find((finding) => finding.kind === 'figures')
   const outage = findings.find((finding) => finding.kind === 'outage')
   const same = told?.incident ?? (outage && (await findSame(outage.figures, outage.on, turn)))
   const report = told ?? outage
@@ -69,4 +76,35 @@ export async function keepFindings(findings: readonly Finding[], context: Contex
     blocks: [text(KNOWN)],
     answer: { type: 'refusal', code: 'known', message: KNOWN, example: '/slo incidents' },
   }
+}
+
+/** Undefined if there's nothing to save or to ask about these figures. */
+async function saveAndAsk(findings: readonly Finding[], turn: Turn): Promise<Reply | undefined> {
+  const change = await untilSaved(turn, (reader) => saveFindings(findings, reader, { isReading: false }))
+  const reply = change ? await savedReply(findings, change, turn) : await unsavedQuestion(findings, turn)
+  const told = findings.find((finding) => finding.kind === 'figures')
+  if (!reply || !told) return reply
+  const row = (told.readings ?? []).map(({ label, call }) => turn.context.button(label, call))
+  return withOwnReview(withParts(reply, premise(told.why), ranked('answer', ...row)), told.incident, turn)
+}
+
+/** One question for all the trouble of a message. */
+function withTroubleAsked(reply: Reply, first: Trouble, all: readonly Trouble[], turn: Turn): Reply {
+  const askedTrouble = {
+    slos: [...new Set(compact(all.map(({ on }) => on.slo)))],
+    service: first.on.service,
+    figures: figuresOnly(first.figures),
+    severity: first.details?.severity ?? undefined,
+    askedAt: turn.now,
+  }
+  return { ...withParts(reply, ...troubleQuestion(askedTrouble, turn)), thread: { ...reply.thread, askedTrouble } }
+}
+
+export async function keepFindings(findings: readonly Finding[], context: Context): Promise<Reply> {
+  const turn = await openReader(context)
+  const reply = await saveAndAsk(findings, turn)
+  const troubles = findings.filter((finding) => finding.kind === 'trouble')
+  const [first] = troubles
+  if (!first) return reply ?? alreadyKnownReply(findings, turn)
+  return withTroubleAsked(reply ?? { public: true, blocks: [], answer: NOTHING_SAVED }, first, troubles, turn)
 }

@@ -1,4 +1,4 @@
-// Words what findings have become, with the buttons that settle each: a new outage, bad news, a Hold and lines.
+// Words what findings have become, with the buttons that settle each: a new outage, bad news and lines.
 
 import { bookkeeping, ranked, withParts } from '../../../core/parts.ts'
 import { buttonsOf, partsOfReply, withoutButtons } from '../../../core/replies/layout.ts'
@@ -18,12 +18,11 @@ import { findIncidents } from '../../record/reader.ts'
 import { editsOf, type Turn } from '../../record/receipt.ts'
 import { dismissButton } from '../../slos/unconfirmed.ts'
 import { replyButtons } from '../buttons.ts'
-import { askAboutHolds } from '../hold-question.ts'
 import { withOpenFigure } from '../interview/ask.ts'
 import { linesReceipt } from '../lines/receipt.ts'
 import { askToUpdate } from '../other-figures.ts'
 import { incidentReceipt } from '../receipt.ts'
-import type { Finding, Reading } from './finding.ts'
+import type { Finding } from './finding.ts'
 
 const NO_LINES = { type: 'review-lines', change: 'none', lines: [] } as const
 
@@ -110,23 +109,8 @@ export function goodNewsReply(
   return latest && askToUpdate(latest.incident, latest.figures, turn)
 }
 
-function holdReply(change: Change, reading: Reading | undefined, turn: Turn): Reply | undefined {
-  const holds = editsOf('hold', change).flatMap(({ after }) => after ?? [])
-  return holds.length > 0 ? askAboutHolds(holds, reading, turn) : undefined
-}
-
-interface Wording {
-  readonly isBrief?: boolean
-  /** What the change's Holds are taken for. */
-  readonly reading?: Reading | undefined
-}
-
 /** With `isBrief`, an outage and the lines from people's talk only add buttons to an answer. */
-export async function findingsReceipt(
-  change: Change,
-  turn: Turn,
-  { isBrief = false, reading }: Wording = {},
-): Promise<Reply> {
+export async function findingsReceipt(change: Change, turn: Turn, { isBrief = false } = {}): Promise<Reply> {
   const hasOutage = editsOf('incident', change).length > 0
   const hasLines = editsOf('line', change).length > 0
   // An outage's receipt counts the lines that came with it.
@@ -134,7 +118,6 @@ export async function findingsReceipt(
     await outageReply(change, turn, isBrief),
     !hasOutage && hasLines && (await linesReply(change, turn, isBrief)),
     await badNewsReply(change, turn),
-    holdReply(change, reading, turn),
   ])
   const reply = withParts<Reply>(first, ...others.flatMap((other) => partsOfReply(other, 'change', 'usual')))
   return { ...reply, public: true, thread: { ...others.at(-1)?.thread, ...reply.thread, undo: undoCall(change) } }

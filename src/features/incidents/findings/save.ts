@@ -17,7 +17,6 @@ import { badNewsFor, loadReview, type Reader, type SeenReview, sloOf, threadRevi
 import { added, addedNews, changed, naming, newIncident, originOf } from '../../record/rows.ts'
 import { sizedByPrometheus } from '../../slos/measured/size.ts'
 import { revise } from '../figure-edits.ts'
-import { holdEdits } from '../hold-question.ts'
 import { addedLine } from '../lines/save.ts'
 import { findSame } from '../log/known.ts'
 import { type Destination, reviewFor } from '../log/review-for.ts'
@@ -125,7 +124,7 @@ async function editsFor(finding: Finding, saving: Saving): Promise<Edit[]> {
     case 'line':
       return lineEdits(finding, saving)
     case 'trouble':
-      return holdEdits(finding, saving.turn)
+      return []
   }
 }
 
@@ -137,7 +136,7 @@ async function editsForAll(findings: readonly Finding[], saving: Saving): Promis
 }
 
 /** The first edit picks the receipt of an Undo. */
-const BY_WEIGHT: readonly RowKind[] = ['incident', 'news', 'hold', 'line', 'review']
+const BY_WEIGHT: readonly RowKind[] = ['incident', 'news', 'line', 'review']
 
 /** Empty if the record has all of them already. */
 export async function findingEdits(

@@ -30,7 +30,7 @@ import {
 import { editsOf, type Turn } from '../../record/receipt.ts'
 import { isOutdated } from '../../record/refs.ts'
 import { added, changed, newIncident, originOf } from '../../record/rows.ts'
-import { largerShare, mayOverlap, startOf } from '../../record/size.ts'
+import { largerShare, mayOverlap, spellOf, startOf } from '../../record/size.ts'
 import { ownSlos, usualSlos } from '../../slos/choose.ts'
 import { owners } from '../actions/parse/action.ts'
 import { readActions } from '../actions/read.ts'
@@ -127,8 +127,8 @@ function affectedFor({ name }: Answers, turn: Turn): Affected {
 
 /** Whether people have stated no time and no share beyond those of the incident. */
 function addsNothing(figures: Figures, recorded: Incident, now: number): boolean {
-  const largest = recorded.phases.map(({ share }) => share.high).reduce(largerShare)
-  const isNoLarger = figures.phases.every(({ share }) => largerShare(largest, share.low) === largest)
+  const largest = recorded.phases.map((phase) => spellOf(phase).share).reduce(largerShare)
+  const isNoLarger = figures.phases.every(({ share }) => !share || largerShare(largest, share.value) === largest)
   return isNoLarger && covers(recorded, figures, now)
 }
 
@@ -207,7 +207,7 @@ export function linesText(lines: readonly Line[], turn: Turn): string {
   return compact([...new Set(others), actions.length > 0 && actionsText(actions, turn)]).join(' ')
 }
 
-const BY_WEIGHT = ['incident', 'suggestion', 'line', 'review']
+const BY_WEIGHT = ['incident', 'news', 'line', 'review']
 
 async function save({ incident, edits: planned }: Planned, turn: Turn): Promise<Reply> {
   const edits = planned.toSorted((a, b) => BY_WEIGHT.indexOf(a.kind) - BY_WEIGHT.indexOf(b.kind))

@@ -14,12 +14,12 @@ import { shortTimeText } from '../../../values/time-text.ts'
 import { figuresText, incidentName } from '../../record/describe.ts'
 import { loadReview, type SeenReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
+import { lacksShare } from '../../record/size.ts'
 import { detectionOf } from '../detection.ts'
 import { lineText } from '../lines/json.ts'
 import { actionCall } from '../lines/names.ts'
 import { freeText } from '../options.ts'
 import { restForm } from './form.ts'
-import { hasShare } from './phases.ts'
 import { countedIncidents, isOnFigures, missingOf, type Question, type Topic } from './questions.ts'
 
 /** With a model, the assistant leads. Outside a conversation, nothing remembers what was asked. */
@@ -75,7 +75,7 @@ export function recordText(seen: SeenReview, interview: Interview, turn: Turn): 
     return `${label}: ${compact([...all.slice(0, MOST_LINES), more]).join('; ') || 'not given'}`
   }
   const assumed = missingOf(seen, interview, turn).flatMap(({ topic, incident }) =>
-    topic === 'share' && incident && !hasShare(incident) ? [] : (ASSUMED[topic] ?? []),
+    topic === 'share' && incident && lacksShare(incident) ? [] : (ASSUMED[topic] ?? []),
   )
   const detected = detectionOf({ incidents, all: incidents, lines })
   return [

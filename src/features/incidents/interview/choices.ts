@@ -3,7 +3,7 @@
 import { type Arguments, type Choice, sloCall } from '../../../core/call.ts'
 import { compact } from '../../../core/reply.ts'
 import { capitalized } from '../../../lib/format/text.ts'
-import type { Incident, Line, Phase } from '../../../store/record.ts'
+import type { Incident, Line } from '../../../store/record.ts'
 import { todayOf, weekdayText } from '../../../values/day.ts'
 import { dueText, lastDayIn } from '../../../values/due-day.ts'
 import { GOOD } from '../../../values/outage/share.ts'
@@ -14,7 +14,7 @@ import { clockText } from '../../../values/time-text.ts'
 import { isShare, valuesIn } from '../../../values/values.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { shownRefOf } from '../../record/refs.ts'
-import { isExact, sizeOf, startOf } from '../../record/size.ts'
+import { isExact, lacksEnd, sizeOf, startOf } from '../../record/size.ts'
 import { ownSlos, usualSlos } from '../../slos/choose.ts'
 import { FEW_SLOS } from '../../slos/meant.ts'
 import { possibleOwners } from '../actions/parse/owner.ts'
@@ -66,8 +66,7 @@ export function dayChoices({ incident, turn: { clock, now, context } }: Subject<
       { day },
       incident,
       clock,
-    )(Math.max(...sizeOf(incident, 'least', now).map(({ from, to, isTimed }) => (isTimed ? to : from - DAY_MS / 2)))) <=
-      now
+    )(Math.max(...sizeOf(incident, now).map(({ from, to, isTimed }) => (isTimed ? to : from - DAY_MS / 2)))) <= now
   const named = compact([context.thread.namedDay?.day]).map((day) => Temporal.PlainDate.from(day))
   const days = [...named, ...own, today, yesterday, today.subtract({ days: 2 })].filter(
     (day, at, all) => all.findIndex((each) => each.equals(day)) === at && (own.includes(day) || hasBeen(day)),
@@ -83,28 +82,26 @@ export const halfChoices = ({ incident, turn: { clock } }: Subject): Choice[] =>
     return answer(clockText(start, clock.zone), incident, { half })
   })
 
-const lacksEdge = (edge: 'start' | 'end') => (phase: Phase) =>
-  phase.kind === 'timed' && !phase[edge].isStated && !(edge === 'end' && phase.isRunning)
-
 export function startChoices({ incident, lines, zone }: Subject): Choice[] {
-  const nth = incident.phases.findIndex(lacksEdge('start'))
+  const nth = incident.phases.findIndex((phase) => phase.kind === 'timed' && phase.lacksStart)
   const phase = incident.phases[nth]
   if (phase?.kind !== 'timed') return []
   return eventsOf(lines)
-    .filter(({ at }) => at >= phase.start.low && at <= phase.start.high && at !== phase.end.high)
+    .filter(
+      ({ at }) => at > phase.start - DAY_MS / 2 && at <= phase.start && !(phase.ending === 'known' && at === phase.end),
+    )
     .slice(-MOST_CHOICES)
     .map((line) => edit(lineLabel(line, zone), incident, { start: utcText(line.at), phase: `${nth + 1}` }))
 }
 
 export function endChoices({ incident, lines, zone, turn }: Subject): Choice[] {
-  const nth = incident.phases.findIndex(lacksEdge('end'))
+  const nth = incident.phases.findIndex((phase) => phase.kind === 'timed' && phase.ending !== 'known')
   const open = incident.phases[nth]
   if (open?.kind !== 'timed') return []
-  const { low, high } = open.end
   const phase = `${nth + 1}`
-  const mayBeDown = high === null && turn.now - low < DAY_MS
+  const mayBeDown = turn.now - open.end < DAY_MS
   const choices = eventsOf(lines)
-    .filter(({ at }) => at > low && at <= (high ?? Infinity))
+    .filter(({ at }) => at >= open.end && at > open.start)
     .toSorted((a, b) => cuesOf(b.text).end - cuesOf(a.text).end || b.at - a.at)
     .slice(0, MOST_CHOICES - Number(mayBeDown))
     .toSorted((a, b) => a.at - b.at)
@@ -129,7 +126,7 @@ function stepsChoice(incident: Incident, steps: readonly ShareFrom[]): Choice[] 
   const stepped = isFew ? steppedPhases(incident.phases, steps) : undefined
   if (!stepped?.every(isExact)) return []
   const shares = steps.map(({ percent }) => `${percent}%`)
-  const written = stepped.map(({ start, end }, nth) => `${utcText(start.high)} to ${utcText(end.low)} ${shares[nth]}`)
+  const written = stepped.map(({ start, end }, nth) => `${utcText(start)} to ${utcText(end)} ${shares[nth]}`)
   return [edit(shares.join(', then '), incident, { phases: written.join('; ') })]
 }
 
@@ -167,8 +164,10 @@ export function actionChoices(action: Line, turn: Turn): Choice[] {
 }
 
 /** The first events of the outage, since one of them may be how people learned of it. */
-export const detectionChoices = ({ incident, lines, zone }: Subject): Choice[] =>
-  eventsOf(lines.filter(({ kind, role }) => kind === 'timeline' && role !== 'end'))
-    .filter(({ at }) => at > startOf(incident) && at < (incident.endsAt ?? Infinity))
+export function detectionChoices({ incident, lines, zone, turn }: Subject): Choice[] {
+  const end = lacksEnd(incident, turn.now) ? Infinity : (incident.endsAt ?? Infinity)
+  return eventsOf(lines.filter(({ kind, role }) => kind === 'timeline' && role !== 'end'))
+    .filter(({ at }) => at > startOf(incident) && at < end)
     .slice(0, 2)
     .map((line) => answer(lineLabel(line, zone), incident, { detected: utcText(line.at) }))
+}

@@ -5,8 +5,8 @@ import type { Figures, Phase, Share, TimedPhase, UntimedPhase } from '../../../s
 import type { Ms } from '../../../store/schema.ts'
 import { dateOf, localOf } from '../../../values/time.ts'
 import type { Clock } from '../../../values/types.ts'
-import { exactly, noonOf, UNKNOWN_SHARE } from '../../record/phases.ts'
-import { startOf } from '../../record/size.ts'
+import { endingAt, noonOf, startingAt } from '../../record/phases.ts'
+import { lacksEnd, type Sized, startOf } from '../../record/size.ts'
 import { retimed } from '../corrected-phases.ts'
 
 type Phases = Pick<Figures, 'phases'>
@@ -24,24 +24,21 @@ export interface ToldFigures {
 export const phaseOnDay = (day: Temporal.PlainDate, clock: Clock): UntimedPhase => ({
   kind: 'untimed',
   day: noonOf(day, clock),
-  length: { low: 0, high: null, isStated: false },
-  share: UNKNOWN_SHARE,
+  length: null,
+  share: null,
 })
 
-export const hasStart = ({ phases: [first] }: Phases): boolean => first?.kind === 'timed' && first.start.isStated
+export const hasStart = ({ phases: [first] }: Phases): boolean => first?.kind === 'timed' && !first.lacksStart
 
-/** An outage without times of day has an end once it has a length. */
-export const hasEnd = ({ phases }: Phases): boolean =>
-  phases.every((phase) => (phase.kind === 'timed' ? phase.end.isStated || phase.isRunning : phase.length.high !== null))
-
-export const hasShare = ({ phases, failed }: Figures): boolean =>
-  failed !== null || phases.every(({ share }) => share.isStated)
+/** An outage without times of day has an end once it has a length, and a running one needs none yet. */
+export const hasEnd = (outage: Sized, now: Ms): boolean =>
+  !lacksEnd(outage, now) && outage.phases.every((phase) => phase.kind === 'timed' || phase.length !== null)
 
 /** The outage's values for all that may be assumed of one. */
 export const assumable = (outage: Phases, { zone }: Clock): Required<Assumed> => ({
   day: dateOf(startOf(outage), zone).toString(),
   half: localOf(startOf(outage), zone).hour < 12 ? 'am' : 'pm',
-  share: outage.phases.map(({ share }) => share.low).join(),
+  share: outage.phases.map(({ share }) => share?.value).join(),
 })
 
 /** Returns where each of the outage's times goes if it was on that day, and in that half of it. */
@@ -52,26 +49,22 @@ export function moveTo({ day, half }: ToldFigures, outage: Phases, clock: Clock)
   return (at) => localOf(at, clock.zone).add({ days }).add({ hours }).epochMilliseconds
 }
 
+/** An edge that nobody has stated gives way to one that somebody has. */
 function withEdges(phase: TimedPhase, start: Ms | undefined, end: Ms | undefined): TimedPhase {
-  const lastStart = Math.min(phase.start.high, end ?? Infinity)
-  const openStart = { ...phase.start, low: Math.min(phase.start.low, lastStart), high: lastStart }
-  const openEnd = { ...phase.end, low: Math.max(phase.end.low, start ?? -Infinity) }
-  const keptStart = phase.start.isStated ? phase.start : openStart
-  const keptEnd = phase.end.isStated ? phase.end : openEnd
+  const started = start === undefined ? phase : startingAt(phase, start)
+  const ended = end === undefined ? started : endingAt(started, end)
   return {
-    ...phase,
-    start: start === undefined ? keptStart : exactly(start),
-    end: end === undefined ? keptEnd : exactly(end),
-    isRunning: phase.isRunning && end === undefined,
+    ...ended,
+    start: ended.lacksStart ? Math.min(ended.start, ended.end) : ended.start,
+    end: ended.ending === 'known' ? ended.end : Math.max(ended.start, ended.end),
   }
 }
 
 type Times = Pick<ToldFigures, 'start' | 'end' | 'length'>
 
 function statedTimes(phase: Phase): Times {
-  if (phase.kind !== 'timed') return { length: phase.length.low === phase.length.high ? phase.length.low : undefined }
-  const { start, end } = phase
-  return { start: start.isStated ? start.high : undefined, end: end.isStated ? end.low : undefined }
+  if (phase.kind !== 'timed') return { length: phase.length ?? undefined }
+  return { start: phase.lacksStart ? undefined : phase.start, end: phase.ending === 'known' ? phase.end : undefined }
 }
 
 /** Two of its start, its end and its length give the third. */
@@ -82,32 +75,29 @@ function completedTimes(known: Times, told: Times): Times {
   return { start: end === undefined ? undefined : end - length, end, length }
 }
 
-function withTimes(phase: Phase, told: ToldFigures, { zone }: Clock): Phase {
+function withTimes(phase: Phase, told: ToldFigures): Phase {
   const { start, end, length } = completedTimes(statedTimes(phase), told)
   if (phase.kind === 'timed') return withEdges(phase, start, end)
   const edge = start ?? end
-  if (edge === undefined) return length === undefined ? phase : { ...phase, length: exactly(length) }
-  const open: TimedPhase = {
-    kind: 'timed',
-    start: { low: localOf(edge, zone).startOfDay().epochMilliseconds, high: edge, isStated: false },
-    end: { low: edge, high: null, isStated: false },
-    isRunning: false,
-    share: phase.share,
-  }
-  return withEdges(open, start, end)
+  if (edge === undefined) return length === undefined ? phase : { ...phase, length }
+  return withEdges(
+    { kind: 'timed', start: edge, lacksStart: true, end: edge, ending: 'unknown', share: phase.share },
+    start,
+    end,
+  )
 }
 
 /** A start is the first phase's, and an end the last one's. A share is for those that lack one, or else for all. */
 export function answeredPhases(outage: Phases, told: ToldFigures, clock: Clock): Phase[] {
   const move = moveTo(told, outage, clock)
-  const lacksShare = outage.phases.some(({ share }) => !share.isStated)
+  const lacksShare = outage.phases.some(({ share }) => share === null)
   const last = outage.phases.length - 1
   return outage.phases.map((old, at) => {
     const moved =
       old.kind === 'timed' ? retimed(old, move) : { ...old, ...(told.day && { day: noonOf(told.day, clock) }) }
     const times = { start: at === 0 ? told.start : undefined, end: at === last ? told.end : undefined }
-    const phase = withTimes(moved, { ...times, length: last === 0 ? told.length : undefined }, clock)
-    const keepsShare = lacksShare && phase.share.isStated
+    const phase = withTimes(moved, { ...times, length: last === 0 ? told.length : undefined })
+    const keepsShare = lacksShare && phase.share !== null
     return told.share && !keepsShare ? { ...phase, share: told.share } : phase
   })
 }

@@ -10,7 +10,7 @@ import { rivalsFor } from '../../../values/slo-names.ts'
 import { dayText } from '../../../values/time.ts'
 import type { SeenReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
-import { startOf } from '../../record/size.ts'
+import { lacksShare, startOf } from '../../record/size.ts'
 import { usualSlos } from '../../slos/choose.ts'
 import { detectionOf } from '../detection.ts'
 import { whichRivalText } from '../rivals.ts'
@@ -25,7 +25,7 @@ import {
   sloChoices,
   startChoices,
 } from './choices.ts'
-import { assumable, hasEnd, hasShare, hasStart } from './phases.ts'
+import { assumable, hasEnd, hasStart } from './phases.ts'
 
 const FIGURES = ['day', 'times', 'start', 'end', 'half', 'slo', 'share'] as const
 export type Topic = (typeof FIGURES)[number] | 'cause' | 'fix' | 'detected' | 'actions' | 'owner' | 'due'
@@ -57,10 +57,10 @@ interface Row {
 
 const lacks = ({ lines }: Subject, kind: LineKind): boolean => !lines.some((line) => line.kind === kind)
 
-const lacksTimes = (incident: Incident): boolean => !hasStart(incident) && !hasEnd(incident)
+const lacksTimes = ({ incident, turn }: Subject): boolean => !hasStart(incident) && !hasEnd(incident, turn.now)
 
 const lacksStart = (incident: Incident): boolean =>
-  incident.phases.some((phase) => phase.kind === 'untimed' || !phase.start.isStated)
+  incident.phases.some((phase) => phase.kind === 'untimed' || phase.lacksStart)
 
 function lacksSlo({ incident: { slo, service, objective }, turn }: Subject): boolean {
   if (slo === null && rivalsFor(service, turn.slos).length > 0) return true
@@ -85,24 +85,24 @@ const ROWS: readonly Row[] = [
     choices: dayChoices,
   },
   { topic: 'slo', ask: (asking) => lacksSlo(asking) && sloQuestion(asking), choices: sloChoices },
-  { topic: 'times', ask: ({ incident }) => lacksTimes(incident) && 'From when to when was it?', choices: startChoices },
+  { topic: 'times', ask: (asking) => lacksTimes(asking) && 'From when to when was it?', choices: startChoices },
   {
     topic: 'start',
-    ask: ({ incident }) => lacksStart(incident) && !lacksTimes(incident) && 'When did it start?',
+    ask: (asking) => lacksStart(asking.incident) && !lacksTimes(asking) && 'When did it start?',
     choices: startChoices,
   },
   {
     topic: 'end',
-    ask: ({ incident }) => !hasEnd(incident) && !lacksTimes(incident) && 'When was it over?',
+    ask: (asking) => !hasEnd(asking.incident, asking.turn.now) && !lacksTimes(asking) && 'When was it over?',
     choices: endChoices,
   },
   { topic: 'half', ask: ({ isAssumed }) => isAssumed('half') && 'Did it start am or pm?', choices: halfChoices },
   {
     topic: 'share',
     ask: ({ incident, isAssumed }) =>
-      hasShare(incident)
-        ? isAssumed('share') && 'Did all requests fail, or what share of them?'
-        : 'What share of requests failed?',
+      lacksShare(incident)
+        ? 'What share of requests failed?'
+        : isAssumed('share') && 'Did all requests fail, or what share of them?',
     choices: shareChoices,
   },
   { topic: 'cause', ask: (asking) => lacks(asking, 'cause') && 'What caused it?' },

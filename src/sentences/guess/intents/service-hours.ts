@@ -5,7 +5,7 @@ import type { ReaderContext } from '../../../core/context.ts'
 import type { Candidate } from '../../../core/grammar/candidate.ts'
 import { askForWindow, restsOnWindow } from '../../../features/budgets/typed/period.ts'
 import { phaseOf } from '../../../features/record/phases.ts'
-import { lengthOf, widestOf } from '../../../features/record/size.ts'
+import { lengthOf, openSpellOf } from '../../../features/record/size.ts'
 import { type BusinessHours, businessHoursIn, isBareRange } from '../../../features/slos/hours/business-hours.ts'
 import { hoursText, weekText } from '../../../features/slos/hours/text.ts'
 import { type ToldHours, toldHours } from '../../../features/slos/hours/told.ts'
@@ -90,7 +90,7 @@ function withCountedOutages(
   if (dated.length === 0) return given.includes(':') ? undefined : { read, note: '' }
   if (!told.isPlaced || dated.length < outages.length || read.call.raw.excluded) return undefined
   if (outages.some(({ running }) => running)) return undefined
-  const spells = outages.map((outage) => widestOf(phaseOf(outage, clock)))
+  const spells = outages.map((outage) => openSpellOf(phaseOf(outage, clock)))
   const period = { ...stretch, kind: 'rolling', text: '' } as const
   const spentIn = (counted: Period): Ratio => spentBy([{ spells, failed: null }], { period: counted })
   const spent = spentIn(period)

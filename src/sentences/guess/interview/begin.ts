@@ -10,6 +10,7 @@ import { REHEARSAL } from '../../../features/incidents/no-outage.ts'
 import { sentencesOf } from '../../../features/incidents/timeline/lines.ts'
 import { incidentsOn } from '../../../features/record/reader.ts'
 import type { Turn } from '../../../features/record/receipt.ts'
+import { isOpen } from '../../../features/record/size.ts'
 import { usualSlos } from '../../../features/slos/choose.ts'
 import { hasSloAtHand } from '../../../features/slos/meant.ts'
 import { todayOf } from '../../../values/day.ts'
@@ -23,7 +24,7 @@ import { chanceOfMeaning, surelyMeans } from '../../meanings/review.ts'
 import { plansPart } from '../../trouble/correction.ts'
 import { FUTURE, OURS, PAST, WHAT_IF } from '../../trouble/cues.ts'
 import { splitMessage } from '../../trouble/split.ts'
-import { namesEarlierDay, toldDay } from '../../trouble/told-day.ts'
+import { toldDay } from '../../trouble/told-day.ts'
 import { saysDown } from '../../trouble/told-share.ts'
 import { isPresent, onlyDenies, tellsOfTrouble } from '../../trouble/trouble.ts'
 import { asksAboutPlan, type Statements } from '../reader/read.ts'
@@ -69,16 +70,16 @@ function isSureMention(stated: string, isNamed: boolean, hasDay: boolean): boole
   return isTrouble ? chance >= (isPlaced ? 0.3 : 0.8) : isPlaced && hasTime(stated) && chance >= 0.8
 }
 
-/** How sure it is that a sentence tells of an outage of the team's that's over. */
-function mentionOf(sentence: string, turn: Turn): 'sure' | 'maybe' | undefined {
+/** Whether a sentence seems to tell of an outage of the team's that's over. */
+function mentionsOutage(sentence: string, turn: Turn): boolean {
   const { stated, asked } = splitMessage(sentence)
   const isNamed = slosIn(stated, turn).length > 0
   const hasDay = toldDay(stated, turn.clock) !== undefined
   const isPast = (PAST.test(stated) || hasDay) && !isPresent(stated) && !FUTURE.test(sentence)
-  if (!isPast || stated === '') return undefined
-  if (isSureMention(stated, isNamed, hasDay)) return 'sure'
+  if (!isPast || stated === '') return false
+  if (isSureMention(stated, isNamed, hasDay)) return true
   const tellsStory = chanceOfMeaning(stated, ['outage', 'start', 'end', 'share', 'cause']) >= 0.6
-  return isNamed && tellsStory && asked === '' ? 'maybe' : undefined
+  return isNamed && tellsStory && asked === ''
 }
 
 /** "Checkout had problems last week" names no day, but lies in nearly every window. */
@@ -127,12 +128,9 @@ function isSettled({ findings, write }: Statements): boolean {
   return findings.some(({ kind }) => kind !== 'trouble') || (write !== undefined && !isUnsure)
 }
 
-/** Trouble that may be going on keeps its question, unless it's only the outage of an earlier day that people want to review. */
-function mayBeFailing(sentences: readonly string[], { findings }: Statements, turn: Turn): boolean {
-  const others = sentences.filter((each) => !(wishesReview(each, turn) && namesEarlierDay(each, turn.clock)))
-  const hasReading = findings.some((each) => each.kind === 'trouble' && each.reading)
-  return findings.length > 0 && others.some((each) => tellsOfTrouble(each) && (hasReading || isPresent(each)))
-}
+/** Trouble that may be going on keeps its question, whatever else people want. */
+const mayBeFailing = ({ findings }: Statements): boolean =>
+  findings.some((each) => each.kind === 'trouble' && each.figures.phases.some(isOpen))
 
 /** The words of the wish itself are no action. */
 function wishedFor(report: Answer, wishes: readonly string[]): Answer {
@@ -145,7 +143,7 @@ function wishedFor(report: Answer, wishes: readonly string[]): Answer {
 interface Opening {
   readonly text: string
   readonly name: string | undefined
-  /** It would hold deploys, so its outage has to be on the record at once. */
+  /** The small reader would ask whether it was an outage. */
   readonly isTrouble: boolean
   readonly open: Open
 }
@@ -158,6 +156,13 @@ const firstQuestion = ({ name }: Opening): Answer => ({
 
 const hasOwnDay = (report: Answer): boolean => report.hasValue || !report.call.raw.assumed
 
+/** A day alone puts nothing on the record, so the report waits for a Yes. */
+const asking = (words: string, { call }: Answer): Answer => ({
+  ...questionCandidate(confirmation(`I haven't saved anything. ${words}`, call)),
+  rest: '',
+  hasValue: false,
+})
+
 const NUMBERED = /#(\d{1,9})\b/
 
 /** Without a day, it may be about an outage that the record has. */
@@ -167,21 +172,16 @@ async function afterWish(opening: Opening, wishes: readonly string[]): Promise<A
   if (incident && !isTrouble) return { call: sloCall('review', { incident }), rest: '', hasValue: false }
   const report = reportIn(text, name, open)
   const isNew = hasOwnDay(report) || (isTrouble && !(await hasRecentOutage(open.turn)))
-  return isNew ? wishedFor(report, wishes) : firstQuestion(opening)
+  return isNew ? asking('Should I begin a review of that outage?', wishedFor(report, wishes)) : firstQuestion(opening)
 }
 
 function afterMention(opening: Opening, sentences: readonly string[]): Answer | undefined {
   const { text, name, isTrouble, open } = opening
-  if (tellsOfLastDays(text, opening)) return reportIn(text, name, open)
-  const mentions = open.turn.slos.length > 0 ? sentences.flatMap((each) => mentionOf(each, open.turn) ?? []) : []
-  if (mentions.length === 0) return undefined
+  const isMention = open.turn.slos.length > 0 && sentences.some((each) => mentionsOutage(each, open.turn))
+  if (isTrouble || !(isMention || tellsOfLastDays(text, opening))) return undefined
   const report = reportIn(text, name, open)
   if (hasTime(text) && !report.hasValue) return undefined
-  // "Wallet was down overnight" has to count while its day is open.
-  const mustCount = isTrouble || (name !== undefined && saysDown(text))
-  if (mentions.includes('sure')) return hasOwnDay(report) || mustCount ? report : firstQuestion(opening)
-  const ask = confirmation(`I haven't saved anything. Was that an outage of ${name}?`, report.call)
-  return isTrouble ? undefined : { ...questionCandidate(ask), rest: '', hasValue: false }
+  return asking(name ? `Was that an outage of ${name}?` : 'Was that an outage?', report)
 }
 
 /** In a thread that has an outage, the wish to review it takes up the questions again. */
@@ -194,6 +194,6 @@ export async function readBeginning(text: string, told: Statements, context: Con
   const wishes = sentences.filter((sentence) => wishesReview(sentence, open.turn))
   const goesOn = wishes.length > 0 && !opening.isTrouble && valuesIn(text).length === 0
   if (open.incident) return goesOn ? firstQuestion(opening) : undefined
-  if (mayBeFailing(sentences, told, open.turn)) return undefined
+  if (mayBeFailing(told)) return undefined
   return wishes.length > 0 ? afterWish(opening, wishes) : afterMention(opening, sentences)
 }

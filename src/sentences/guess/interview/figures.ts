@@ -8,8 +8,7 @@ import {
   hasStart,
   phaseOnDay,
 } from '../../../features/incidents/interview/phases.ts'
-import { isLowerBound, leastOf } from '../../../features/incidents/lower-bound.ts'
-import { endOf } from '../../../features/record/phases.ts'
+import { isLowerBound } from '../../../features/incidents/lower-bound.ts'
 import { isRunning, startOf } from '../../../features/record/size.ts'
 import type { Figures } from '../../../store/record.ts'
 import type { Ms } from '../../../store/schema.ts'
@@ -96,12 +95,9 @@ const isOfStage = hasAnyOf(
 function shareOfClause(clause: Clause, setting: Setting): string | undefined {
   const text = withoutDenied(clause.text)
   const [share, other] = valuesIn(text).filter(isShare)
-  // In "30 or 40%", the first number is a share too.
-  const isOneOfTwo =
-    share && valuesIn(text).some(({ kind, to }) => kind === 'number' && to < share.from && share.from - to <= 4)
-  if (other || isOneOfTwo || isOfOther(text)) return undefined
+  if (other || isOfOther(text)) return undefined
   if (!share) return shareInWords(text, setting)
-  if (isLowerBound(share, text) || leastOf(share, text) !== undefined || mayBeOfWhatWorked(text)) return undefined
+  if (isLowerBound(share, text) || mayBeOfWhatWorked(text)) return undefined
   // "Memory was at 85%" is no answer, even if the share was just asked for.
   const isExpected = setting.asked === 'share' || !hasOtherTopic(text)
   if (!mayBeShare(text, isExpected ? 0.15 : 0.5)) return undefined
@@ -158,7 +154,8 @@ function dayIn(clauses: readonly Clause[], setting: Setting): Pick<AnsweredFigur
   const isCorrected = correctsDay(whole, used, setting)
   const isOfReport = !hasOtherTopic(withoutDenied(whole)) || chanceOfMeaning(whole, ['outage', 'start', 'end']) >= 0.5
   const isWanted = asked === 'day' || (lacks('day', 'times') && (isOfReport || !outage))
-  if (!(isWanted || isCorrected) || (outage && isRunning(outage)) || namesOnlyHoliday(whole)) return { used: [] }
+  if (!(isWanted || isCorrected) || (outage && isRunning(outage, turn.now)) || namesOnlyHoliday(whole))
+    return { used: [] }
   // The hours of a night are added to its times later.
   const told = used.flatMap(({ text }) => valuesIn(withoutDenied(text)).filter(namesDay))
   const day = toldDay(told[0]?.text ?? '', turn.clock)
@@ -184,11 +181,10 @@ function halfIn(clauses: readonly Clause[], { asked, lacks }: Setting): 'am' | '
 function corrects({ start, end }: ToldTimes, outage: Figures): boolean {
   const last = outage.phases.at(-1)
   const isOtherStart = start !== undefined && hasStart(outage) && start !== startOf(outage)
-  const isOtherEnd = end !== undefined && last?.kind === 'timed' && hasEnd(outage) && end !== endOf(last)
+  const isOtherEnd = end !== undefined && last?.kind === 'timed' && last.ending === 'known' && end !== last.end
   const length = start !== undefined && end !== undefined ? end - start : undefined
-  const known = last?.kind === 'untimed' ? last.length : undefined
-  const isOtherLength =
-    length !== undefined && known !== undefined && (length < known.low || length > (known.high ?? length))
+  const known = last?.kind === 'untimed' ? last.length : null
+  const isOtherLength = length !== undefined && known !== null && length !== known
   return isOtherStart || isOtherEnd || isOtherLength
 }
 
@@ -210,12 +206,14 @@ function timesFor(
   if (!outage) return told.day ? timesIn(clauses, told.day.toString(), true, setting) : firstTimes(clauses, setting)
   const moved = { ...outage, phases: answeredPhases(outage, told, turn.clock) }
   const times = timesIn(clauses, assumable(moved, turn.clock).day ?? '', false, { ...setting, outage: moved })
-  if (corrects(times, moved)) return { used: [] }
+  // Only the small reader ends a running outage, since that has to ask.
+  const endsIt = times.end !== undefined && isRunning(moved, turn.now)
+  if (endsIt || corrects(times, moved)) return { used: [] }
   const isNear = Math.abs((times.detected ?? 0) - (times.start ?? startOf(moved))) < DAY_MS
   // "The logs have errors at 4:05" may be an earlier start.
   const mayBeStart = setting.asked !== 'detected' && hasStart(moved) && (times.detected ?? 0) < startOf(moved)
   const takesDetection = isNear && !mayBeStart && (lacks('detected', 'times', 'start') || answered === 'detected')
-  const isNew = { start: !hasStart(moved), end: !hasEnd(moved), detected: takesDetection }
+  const isNew = { start: !hasStart(moved), end: !hasEnd(moved, turn.now), detected: takesDetection }
   const { start, end, detected, ...rest } = times
   return {
     ...rest,
@@ -243,7 +241,7 @@ export function figuresIn(clauses: readonly Clause[], message: string, given: Se
   }).flatMap(([what, isAssumed]) => (isAssumed ? what : []))
   // A day beside other times is another outage's, or a part of a correction.
   const keepsDay = dated.used.every((clause) => !hasTimeOfDay(clause) || times.used.includes(clause))
-  if (outage && !keepsDay && (!given.lacks('day') || hasEnd(outage))) return { assumed: [], used: [] }
+  if (outage && !keepsDay && (!given.lacks('day') || hasEnd(outage, turn.now))) return { assumed: [], used: [] }
   const ofHalf = half && given.asked === 'half' ? clauses.slice(0, 1) : []
   return { ...times, ...shared, day, half, assumed, used: [...dated.used, ...times.used, ...shared.used, ...ofHalf] }
 }

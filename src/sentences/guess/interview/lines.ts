@@ -126,8 +126,10 @@ function beginsAction({ text, typed }: Clause, before: readonly Clause[], { turn
 const givesFigure = (text: string): boolean => (hasTime(text) || valuesIn(text).some(isShare)) && isOfOutage(text)
 
 /** Only the small reader ends a running outage, since that has to ask. */
-export const isAllClear = (text: string, { outage }: Setting): boolean =>
-  outage !== undefined && isRunning(outage) && (cuesOf(text).end >= END.works || chanceOfMeaning(text, ['end']) > 0.5)
+export const isAllClear = (text: string, { outage, turn }: Setting): boolean =>
+  outage !== undefined &&
+  isRunning(outage, turn.now) &&
+  (cuesOf(text).end >= END.works || chanceOfMeaning(text, ['end']) > 0.5)
 
 /** Whether a fix begins here, after words on the cause or the outage. */
 function beginsFix({ text }: Clause, lead: string, { asked }: Setting): boolean {

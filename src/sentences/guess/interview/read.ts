@@ -10,9 +10,8 @@ import { hasAnyOf } from '../../../features/documents/terms.ts'
 import { detectionOf } from '../../../features/incidents/detection.ts'
 import { utcText } from '../../../features/incidents/instants.ts'
 import { leadsReviews } from '../../../features/incidents/interview/ask.ts'
-import { assumable, hasEnd, hasStart } from '../../../features/incidents/interview/phases.ts'
+import { assumable, hasStart } from '../../../features/incidents/interview/phases.ts'
 import { countedIncidents, missingOf, type Topic } from '../../../features/incidents/interview/questions.ts'
-import { leastOf } from '../../../features/incidents/lower-bound.ts'
 import { REHEARSAL } from '../../../features/incidents/no-outage.ts'
 import { cuesOf, START } from '../../../features/incidents/timeline/cues.ts'
 import { sentencesOf } from '../../../features/incidents/timeline/lines.ts'
@@ -20,7 +19,6 @@ import { incidentName } from '../../../features/record/describe.ts'
 import { isGuests, openReader, threadReview } from '../../../features/record/reader.ts'
 import type { Turn } from '../../../features/record/receipt.ts'
 import { shownRefOf } from '../../../features/record/refs.ts'
-import { isRunning } from '../../../features/record/size.ts'
 import { unlessRefused } from '../../../lib/refusal.ts'
 import type { Incident } from '../../../store/record.ts'
 import type { Ms, SloRow } from '../../../store/schema.ts'
@@ -28,7 +26,7 @@ import { clockOf } from '../../../values/asker-zone.ts'
 import { todayOf } from '../../../values/day.ts'
 import { keywords } from '../../../values/keywords.ts'
 import { leadingZone } from '../../../values/loose-zones.ts'
-import { hasOtherTopic, withoutValues } from '../../../values/outage/vocabulary.ts'
+import { hasOtherTopic } from '../../../values/outage/vocabulary.ts'
 import { words } from '../../../values/scan/words.ts'
 import { wordSet } from '../../../values/scan/words-beside.ts'
 import { slosCalled, withSharedNames } from '../../../values/slo-names.ts'
@@ -36,7 +34,7 @@ import { sloNamesIn } from '../../../values/slo-names-in.ts'
 import { dateOf, readTime } from '../../../values/time.ts'
 import { clockText } from '../../../values/time-text.ts'
 import { withIanaName, zoneFor } from '../../../values/time-zones.ts'
-import { hasTime, namesDay, valuesIn } from '../../../values/values.ts'
+import { blankOut, hasTime, namesDay, valuesIn } from '../../../values/values.ts'
 import { isJustNow } from '../../interview/assumed.ts'
 import { deniesAll, mayBeLessThanAll } from '../../interview/not-all.ts'
 import type { Answer, Open } from '../../interview/setting.ts'
@@ -45,12 +43,11 @@ import { chanceOfMeaning, surelyMeans } from '../../meanings/review.ts'
 import { CORRECTS, DOWN, OURS, OUTAGE, WHAT_IF } from '../../trouble/cues.ts'
 import { clausesOf } from '../../trouble/edges.ts'
 import { isRelapse } from '../../trouble/relapse.ts'
-import { doubtedEnds } from '../../trouble/second-thought.ts'
 import { splitMessage } from '../../trouble/split.ts'
 import { firstDayOf, toldDay } from '../../trouble/told-day.ts'
 import { isPresent, tellsOfTrouble } from '../../trouble/trouble.ts'
 import { statedTimes } from '../../trouble/unplaced.ts'
-import { namesAnother } from '../reader/doubt.ts'
+import { namesAnother } from '../reader/ask-back.ts'
 import { tellsOfGap } from '../reader/gap.ts'
 import { readAssignment, readPartialDue } from './assign.ts'
 import { isDenial, splitAnswer, textOf } from './clauses.ts'
@@ -151,7 +148,7 @@ const asksToStop = (text: string): boolean =>
 function readYes(text: string, { question, incident, turn }: Open): Call | undefined {
   const [first = ''] = words(text)
   if (!incident || !isYes(first) || valuesIn(text).length > 0 || text.includes('?')) return undefined
-  const isEverybody = question?.topic === 'share' && incident.phases.every(({ share }) => share.isStated)
+  const isEverybody = question?.topic === 'share' && incident.phases.every(({ share }) => share !== null)
   const values = { incident: shownRefOf(incident), share: isEverybody ? '100%' : undefined }
   if (question?.topic === 'day')
     return sloCall('answer-review', { ...values, day: assumable(incident, turn.clock).day })
@@ -193,11 +190,12 @@ function isVague(text: string, open: Open): boolean {
 /** It replaces the answer that was just given, or else the nearest time. One of the outage's own asks first, like every correction. */
 function correctionTo(at: Ms, incident: Incident, { seen, answered, turn }: Open): Candidate {
   const times = statedTimes(incident)
+  const last = incident.phases.at(-1)
   const lines = seen?.lines ?? []
   const detected = detectionOf({ incidents: [incident], all: [incident], lines })?.happenedAt
   const known = Object.entries({
     start: hasStart(incident) ? times[0] : undefined,
-    end: hasEnd(incident) && !isRunning(incident) ? times.at(-1) : undefined,
+    end: last?.kind === 'timed' && last.ending === 'known' ? times.at(-1) : undefined,
     detected,
   }).flatMap(([name, was]) => (was === undefined ? [] : { name, was }))
   const [nearest] = known.toSorted((a, b) => Math.abs(a.was - at) - Math.abs(b.was - at))
@@ -274,16 +272,7 @@ function readAboutQuestion(text: string, open: Open): Answer | undefined {
     : undefined
 }
 
-/** "5 to 30 minutes" and nothing else. It answers the question, but isn't one figure. */
-function isOnlyRange(text: string, { asked }: Open): boolean {
-  const [first, ...others] = valuesIn(text)
-  const upper = others.length > 1 ? undefined : (others[0] ?? first)
-  const isWanted = upper?.kind === 'length' && ['times', 'start', 'end'].includes(asked ?? '')
-  return isWanted && leastOf(upper, text) !== undefined && keywords(withoutValues(text)).length < 2
-}
-
 function readReply(text: string, open: Open): Answer | undefined {
-  if (isOnlyRange(text, open)) return { call: sloCall('interview', { unclear: open.asked }), rest: '', hasValue: false }
   const answer =
     readAssignment(text, open) ?? readPartialDue(text, open) ?? readOtherCause(text, open) ?? readSorted(text, open)
   const confirmed = answer?.hasValue ? undefined : readYes(text, open)
@@ -301,9 +290,7 @@ export async function readAnswer(text: string, context: Context): Promise<Answer
   // What a member repeats after a guest has to count beyond the thread.
   const mayRepeat = open?.incident && isGuests(open.incident) && tellsOfTrouble(text)
   if (!open || mayRepeat || isOtherMatter(text, open)) return undefined
-  const aboutQuestion = readAboutQuestion(text, open)
-  if (aboutQuestion) return aboutQuestion
-  const reply = readReply(text, inNamedZone(text, open))
-  const isPlain = reply?.hasValue || reply?.call.raw.skip !== undefined
-  return !isPlain && doubtedEnds(text, countedIncidents(open.seen), open.turn).length > 0 ? undefined : reply
+  // Without a review, only a plain report may put an outage on the record.
+  if (!interview && hasOtherTopic(blankOut(text, sloNamesIn(text, open.turn.slos)))) return undefined
+  return readAboutQuestion(text, open) ?? readReply(text, inNamedZone(text, open))
 }

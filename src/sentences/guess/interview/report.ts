@@ -6,17 +6,17 @@ import type { Context } from '../../../core/context.ts'
 import type { Finding, FoundLine, NewOutage } from '../../../features/incidents/findings/finding.ts'
 import { draftsIn } from '../../../features/incidents/interview/answer.ts'
 import { leadsReviews } from '../../../features/incidents/interview/ask.ts'
-import { answeredPhases, hasEnd, hasShare, hasStart, phaseOnDay } from '../../../features/incidents/interview/phases.ts'
+import { answeredPhases, hasEnd, hasStart, phaseOnDay } from '../../../features/incidents/interview/phases.ts'
 import type { Topic } from '../../../features/incidents/interview/questions.ts'
-import { checkTimes, inSequence, shareOf, UNKNOWN_SHARE } from '../../../features/record/phases.ts'
+import { checkTimes, inSequence, shareOf } from '../../../features/record/phases.ts'
 import { openReader } from '../../../features/record/reader.ts'
 import type { Turn } from '../../../features/record/receipt.ts'
-import { isRunning, startOf } from '../../../features/record/size.ts'
+import { isOpen, lacksShare, startOf } from '../../../features/record/size.ts'
 import { unlessRefused } from '../../../lib/refusal.ts'
 import type { Figures, Phase } from '../../../store/record.ts'
 import { readImpact } from '../../../values/outage/options.ts'
 import { PLANNED } from '../../../values/outage/planned.ts'
-import { dateOf, localOf } from '../../../values/time.ts'
+import { dateOf } from '../../../values/time.ts'
 import { isShare, namesDay, valuesIn } from '../../../values/values.ts'
 import { partOfDayIn } from '../../interview/assumed.ts'
 import type { Setting } from '../../interview/setting.ts'
@@ -36,37 +36,34 @@ function onNamedDay(figures: Figures, text: string, { context, clock }: Turn): F
   const { time, fromTime = time ?? '' } = values.find(({ kind }) => kind === 'time' || kind === 'range')?.parts ?? {}
   const day = named === undefined ? undefined : Temporal.PlainDate.from(named)
   const half = hoursInPart(fromTime, part) === 12 ? 'pm' : undefined
-  return isRunning(figures) ? figures : { ...figures, phases: answeredPhases(figures, { day, half }, clock) }
+  return figures.phases.some(isOpen) ? figures : { ...figures, phases: answeredPhases(figures, { day, half }, clock) }
 }
 
-/** What people saw stays as the least that it was. */
-function withOpenTimes(phase: Phase, zone: string): Phase {
-  if (phase.kind === 'untimed') return { ...phase, length: { ...phase.length, high: null, isStated: false } }
-  const start = { ...phase.start, low: localOf(phase.start.low, zone).startOfDay().epochMilliseconds, isStated: false }
-  return { ...phase, start, end: { ...phase.end, high: null, isStated: false } }
-}
+/** Its times may be any of several, so Nines asks for them again. */
+const withOpenTimes = (phase: Phase): Phase =>
+  phase.kind === 'untimed' ? { ...phase, length: null } : { ...phase, lacksStart: true, ending: 'unknown' }
 
 /** A time or a share that nothing has used may be the outage's, unless its words are of something else. */
-function withoutUnclear(figures: Figures, { rest }: Sorted, { clock }: Turn): Figures {
+function withoutUnclear(figures: Figures, { rest }: Sorted, { clock, now }: Turn): Figures {
   const doubted = rest
     .split('. ')
     .filter((each) => !each.includes('?') && surelyMeans(each, 'outage', 'start', 'end', 'share'))
   const unused = doubted.flatMap((each) => unplacedValues(each, [figures], clock))
   const [phase, other] = figures.phases
-  if (!phase || other || isRunning(figures)) return figures
+  if (!phase || other || figures.phases.some(isOpen)) return figures
   const hasUnusedTime = unused.some(({ kind }) => kind === 'time' || kind === 'range' || kind === 'length')
-  const timed = hasUnusedTime && hasStart(figures) === hasEnd(figures) ? withOpenTimes(phase, clock.zone) : phase
-  return { ...figures, phases: [unused.some(isShare) ? { ...timed, share: UNKNOWN_SHARE } : timed] }
+  const timed = hasUnusedTime && hasStart(figures) === hasEnd(figures, now) ? withOpenTimes(phase) : phase
+  return { ...figures, phases: [unused.some(isShare) ? { ...timed, share: null } : timed] }
 }
 
 function settingFor(outage: Figures, text: string, turn: Turn): Setting {
   const has: Partial<Record<Topic, boolean>> = {
     day: true,
     half: true,
-    times: hasStart(outage) || hasEnd(outage),
+    times: hasStart(outage) || hasEnd(outage, turn.now),
     start: hasStart(outage),
-    end: hasEnd(outage),
-    share: hasShare(outage),
+    end: hasEnd(outage, turn.now),
+    share: !lacksShare(outage),
   }
   const part = partOfDayIn(text) ?? turn.context.thread.namedDay?.part
   const lacks = (...topics: Topic[]): boolean => topics.some((topic) => !has[topic])
@@ -134,5 +131,5 @@ export async function completeReport(told: Statements, text: string, context: Co
     ...lines,
     ...told.findings.filter(({ kind }) => kind === 'trouble'),
   ]
-  return { ...told, findings, doubt: undefined }
+  return { ...told, findings, askBack: [] }
 }

@@ -3,7 +3,7 @@
 import type { PartOfDay } from '../../../core/thread.ts'
 import { hasAnyOf } from '../../../features/documents/terms.ts'
 import { hasStart } from '../../../features/incidents/interview/phases.ts'
-import { isLowerBound, leastOf, mayBeOfEach, rangeStartOf } from '../../../features/incidents/lower-bound.ts'
+import { isLowerBound, mayBeOfEach, rangeStartOf } from '../../../features/incidents/lower-bound.ts'
 import { cuesOf, END, START } from '../../../features/incidents/timeline/cues.ts'
 import { startOf } from '../../../features/record/size.ts'
 import { unlessRefused } from '../../../lib/refusal.ts'
@@ -287,7 +287,7 @@ function lengthIn(clauses: readonly Clause[], { asked }: Setting): Pick<ToldTime
     if (!value || second || 1000 * value.value >= 2 * DAY_MS || offsetIn(clause.text, value) !== undefined) return []
     const isOfOutage = !hasOtherTopic(clause.text) || chanceOfMeaning(clause.text, ['outage', 'end']) >= LIKELY
     const said = withoutDenied(clause.text)
-    const isExact = !isLowerBound(value, said) && leastOf(value, said) === undefined && !mayBeOfEach(textOf(clauses))
+    const isExact = !isLowerBound(value, said) && !mayBeOfEach(textOf(clauses))
     return isOfOutage && isExact && asked !== 'detected' && asked !== 'share'
       ? { length: 1000 * value.value, used: [clause] }
       : []

@@ -8,13 +8,11 @@ import type { Finding, FoundLine } from '../../../features/incidents/findings/fi
 import { readInstant } from '../../../features/incidents/instants.ts'
 import { linesToKeep } from '../../../features/incidents/lines/parse/labels.ts'
 import { cuesOf } from '../../../features/incidents/timeline/cues.ts'
-import { isDoubt } from '../../../features/record/doubts.ts'
-import { isNoCheaper } from '../../../features/record/permissions.ts'
-import { suggestionsFor } from '../../../features/record/reader.ts'
-import { isExact, isRunning, lengthOf, mayOverlap, sizeOf, startOf } from '../../../features/record/size.ts'
+import { isNoCheaper } from '../../../features/record/bad-news.ts'
+import { isOpen, isRunning, lacksLength, lengthOf, mayOverlap, sizeOf, startOf } from '../../../features/record/size.ts'
 import { withoutMentions } from '../../../lib/format/mentions.ts'
 import { unlessRefused } from '../../../lib/refusal.ts'
-import type { Figures, Incident } from '../../../store/record.ts'
+import type { Figures } from '../../../store/record.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { hasOtherTopic } from '../../../values/outage/vocabulary.ts'
 import { HOUR_MS } from '../../../values/time.ts'
@@ -26,13 +24,14 @@ import { findCorrection } from '../../trouble/correction.ts'
 import { CORRECTS, OUTAGE, UNSURE } from '../../trouble/cues.ts'
 import { clausesOf, edgesIn } from '../../trouble/edges.ts'
 import { findOutages } from '../../trouble/first-report.ts'
+import { latestFigures } from '../../trouble/running.ts'
 import { incidentMeant, type Scene } from '../../trouble/scene.ts'
 import { splitMessage } from '../../trouble/split.ts'
 import { onDay, toldDay } from '../../trouble/told-day.ts'
 import { isNear, statedPercent } from '../../trouble/told-share.ts'
 import { wholeShare } from '../../trouble/unmarked-share.ts'
 import { statedTimes, unplacedValues } from '../../trouble/unplaced.ts'
-import { doubtedValues } from './doubt.ts'
+import { doubtedValues } from './ask-back.ts'
 import { findGap, mayBeGap, tellsOfGap } from './gap.ts'
 import { eitherOutage, weighReport } from './new-or-known.ts'
 import { wholeReadings } from './readings.ts'
@@ -76,13 +75,13 @@ async function newOutages(scene: Scene): Promise<Finding[]> {
 const LATER_MS = 12 * HOUR_MS
 
 const lacksTimes = ({ phases }: Figures): boolean =>
-  phases.some((phase) => phase.kind === 'untimed' && phase.length.high === null)
+  phases.some((phase) => phase.kind === 'untimed' && phase.length === null)
 
 /** "It was down again for 10 minutes" and "failing again, for 20%" give the known outage no new length or share. */
-function isFurtherOutage({ stated, incidents }: Scene): boolean {
+function isFurtherOutage({ stated, incidents, turn }: Scene): boolean {
   const comesBack = cuesOf(stated).comesBack && !CORRECTS.test(stated)
   const hasTimeOfDay = valuesIn(stated).some(({ kind }) => kind === 'time' || kind === 'range')
-  return comesBack && !hasTimeOfDay && !incidents.some(isRunning)
+  return comesBack && !hasTimeOfDay && !incidents.some((each) => isRunning(each, turn.now))
 }
 
 /** In a review, only whole times that lie apart from the known ones make another outage. */
@@ -99,18 +98,8 @@ function isAnotherOutage(scene: Scene): boolean {
   if (!isPlaced || CORRECTS.test(stated) || incidents.some(lacksTimes)) return false
   return findOutages(scene).some(
     ({ figures }) =>
-      (sizeOf(figures, 'most', turn.now) || OUTAGE.test(stated)) &&
-      !incidents.some((known) => mayOverlap(known, figures)),
+      (!lacksLength(figures) || OUTAGE.test(stated)) && !incidents.some((known) => mayOverlap(known, figures)),
   )
-}
-
-/** While an incident has open values, each answer adds to the ones before it, so that one Yes takes them all. */
-async function knownFigures(incident: Incident, { turn }: Scene): Promise<Figures> {
-  const latest = (await suggestionsFor(turn, [incident])).findLast(
-    (each) => each.thread === turn.viewer.thread && !isDoubt(each),
-  )
-  const hasOpenRelapse = latest && latest.phases.length > incident.phases.length && !latest.phases.every(isExact)
-  return latest && (hasOpenRelapse || !incident.phases.every(isExact)) ? latest : incident
 }
 
 /** Whether it's plainly about the outage's own times or share. */
@@ -121,7 +110,7 @@ const isAnswer = ({ stated }: Scene): boolean =>
 function changesBoth(known: Figures, next: Figures): boolean {
   const [before] = known.phases
   const [after, other] = next.phases
-  if (!before?.share.isStated || !after || other) return false
+  if (!before?.share || !after?.share || other) return false
   const isFar = !isNear(statedPercent(before.share), statedPercent(after.share))
   return isFar && !isDeepStrictEqual(statedTimes(known), statedTimes(next))
 }
@@ -139,12 +128,12 @@ function likeliestFigures(scene: Scene, known: Figures): Figures | undefined {
   const isBetter = reading && (isPhase || leftOut(reading.figures).length < leftOut(byCues).length)
   const figures = isBetter ? reading.figures : byCues
   const day = leftOut(figures).some(({ kind }) => kind === 'day') && toldDay(stated, turn.clock)
-  return day && !isRunning(figures) ? onDay(figures, day, turn.clock) : figures
+  return day && !isRunning(figures, turn.now) ? onDay(figures, day, turn.clock) : figures
 }
 
 /** A share of users and the same share of requests cost the same. */
 const isSame = (a: Figures, b: Figures): boolean => {
-  const bare = ({ phases }: Figures): unknown => phases.map((each) => ({ ...each, share: { ...each.share, of: '' } }))
+  const bare = ({ phases }: Figures): unknown => phases.map((each) => ({ ...each, share: each.share?.value }))
   return isDeepStrictEqual(bare(a), bare(b))
 }
 
@@ -152,8 +141,8 @@ const isSame = (a: Figures, b: Figures): boolean => {
 function onlyAdds(scene: Scene, old: Figures, next: Figures): boolean {
   const { stated, turn } = scene
   const isWhole = CORRECTS.test(stated) && doubtedValues(stated, [old, next], scene).length === 0
-  const areExact = [old, next].every((each) => each.phases.length === 1 && !isRunning(each) && statedTimes(each)[1])
-  const isSmall = lengthOf(sizeOf(next, 'seen', turn.now)) < 2 * lengthOf(sizeOf(old, 'seen', turn.now))
+  const areExact = [old, next].every((each) => each.phases.length === 1 && statedTimes(each)[1])
+  const isSmall = lengthOf(sizeOf(next, turn.now)) < 2 * lengthOf(sizeOf(old, turn.now))
   // Beside an alert or a fix, the time may be that one's.
   const tellsMore = clausesOf(stated).some((clause) =>
     surelyMeans(clause, 'event', 'detected', 'cause', 'fix', 'action'),
@@ -164,13 +153,13 @@ function onlyAdds(scene: Scene, old: Figures, next: Figures): boolean {
 async function corrections(scene: Scene): Promise<Finding[]> {
   if (onlyPromises(scene.typed)) return []
   const incident = incidentMeant(scene)
-  const known = incident && (await knownFigures(incident, scene))
+  const known = incident && (await latestFigures(incident, scene))
   const figures = known && likeliestFigures(scene, known)
   if (!incident || !figures || isSame(figures, known)) return []
   if (mayBeGap(known, figures, scene.stated)) return []
   const either = eitherOutage(incident, figures, scene)
   if (either) return [either]
-  const startsRunning = isRunning(figures) && !isRunning(incident)
+  const startsRunning = figures.phases.some(isOpen) && !incident.phases.some(isOpen)
   const fills = isAnswer(scene) && onlyFills(incident, figures) && !startsRunning
   const settles = known === incident && (fills || onlyAdds(scene, incident, figures))
   return [

@@ -4,7 +4,7 @@ import type { Finding } from '../../../features/incidents/findings/finding.ts'
 import { cuesOf, END, START } from '../../../features/incidents/timeline/cues.ts'
 import { phasesBetween } from '../../../features/record/phases.ts'
 import { incidentsOn } from '../../../features/record/reader.ts'
-import { extentOf, isExact, startOf } from '../../../features/record/size.ts'
+import { extentOf, isExact, isOpen, startOf } from '../../../features/record/size.ts'
 import { usualSlos } from '../../../features/slos/choose.ts'
 import { quoted } from '../../../lib/refusal.ts'
 import type { Figures, Incident } from '../../../store/record.ts'
@@ -45,7 +45,10 @@ export function tellsOfGap(stated: string): boolean {
 export function mayBeGap(known: Figures, next: Figures, stated: string): boolean {
   const old = extentOf(known)
   const { startsAt, endsAt } = extentOf(next)
-  const isInside = startsAt > old.startsAt && endsAt !== null && endsAt < (old.endsAt ?? Infinity)
+  const isInside =
+    startsAt > old.startsAt &&
+    endsAt !== null &&
+    endsAt < (known.phases.some(isOpen) ? Infinity : (old.endsAt ?? Infinity))
   const hasRange = valuesIn(stated).some(({ kind }) => kind === 'range')
   return isInside && hasRange && known.phases.every(isExact) && hasOtherTopic(stated) && !CORRECTS.test(stated)
 }
@@ -64,7 +67,7 @@ async function candidatesOf({ incidents, named, turn }: Scene): Promise<readonly
   return incidentsOn(turn, slos, turn.now - DAY_MS, turn.now)
 }
 
-/** Suggests leaving that time out of the one incident that has it. */
+/** Offers to leave that time out of the one incident that has it. */
 export async function findGap(scene: Scene): Promise<Finding[]> {
   const range = valuesIn(withoutDenied(scene.stated)).find(isTimed)
   const found = (await candidatesOf(scene)).flatMap((incident): Finding[] => {

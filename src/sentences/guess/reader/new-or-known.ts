@@ -1,12 +1,14 @@
-// Weighs a report against the record. It may be a new outage, more about a known one, or either, and a running one always asks first.
+// Weighs a report against the record. It may be a new outage, or more about a known one.
 
+import { compact } from '../../../core/reply.ts'
 import { hasAnyOf } from '../../../features/documents/terms.ts'
-import type { Finding, NewOutage, Trouble } from '../../../features/incidents/findings/finding.ts'
+import type { Finding, NewOutage } from '../../../features/incidents/findings/finding.ts'
 import { findMeant, findRetold, nearby } from '../../../features/incidents/log/known.ts'
 import { cuesOf, END } from '../../../features/incidents/timeline/cues.ts'
-import { failingPhase } from '../../../features/record/phases.ts'
+import { afterAllClear, timedPhase } from '../../../features/record/phases.ts'
 import { sloOf } from '../../../features/record/reader.ts'
-import { isRunning, lengthOf, mayOverlap, sizeOf } from '../../../features/record/size.ts'
+import { isOpen, lengthOf, mayOverlap, sizeOf } from '../../../features/record/size.ts'
+import { troubleCall } from '../../../features/slos/asked-trouble.ts'
 import type { Figures, Incident } from '../../../store/record.ts'
 import { isCommonWord } from '../../../values/outage/vocabulary.ts'
 import { isStop, words } from '../../../values/scan/words.ts'
@@ -16,13 +18,14 @@ import { clausesOf } from '../../trouble/edges.ts'
 import { failingOn, withRunning } from '../../trouble/running.ts'
 import type { Scene } from '../../trouble/scene.ts'
 import { saysDown } from '../../trouble/told-share.ts'
+import { statedTimes } from '../../trouble/unplaced.ts'
 import { mayBeGap } from './gap.ts'
 
 /** A report without times of day is most likely about an outage that its day already has. */
 async function isRetold({ on, figures }: NewOutage, { turn, mayStandFor }: Scene): Promise<boolean> {
   const slo = sloOf(on, turn)
   if (!slo || figures.phases.some(({ kind }) => kind === 'timed')) return false
-  const lengthIn = (each: Figures): number => lengthOf(sizeOf(each, 'seen', turn.now))
+  const lengthIn = (each: Figures): number => lengthOf(sizeOf(each, turn.now))
   const others = (await nearby(slo, [figures], turn)).filter(
     (each) => each.counts === 'yes' && mayOverlap(each, figures) && mayStandFor(each),
   )
@@ -33,13 +36,13 @@ async function isRetold({ on, figures }: NewOutage, { turn, mayStandFor }: Scene
 function withAllClear(outage: NewOutage, { stated, turn }: Scene): NewOutage {
   const { phases } = outage.figures
   const last = phases.at(-1)
-  if (last?.kind !== 'timed' || !last.start.isStated || last.end.isStated) return outage
+  if (last?.kind !== 'timed' || last.lacksStart || !isOpen(last)) return outage
   const news = clausesOf(stated).at(-1) ?? ''
   // In "but search is fine", the good news is of something else.
   const isOfIt = OURS.test(news) || words(news).every((word) => isStop(word) || cuesOf(word).end > END.none)
-  if (!last.isRunning || !isOfIt || cuesOf(news).end < END.works) return outage
-  const end = { low: last.start.high, high: turn.now, isStated: true }
-  return { ...outage, figures: { ...outage.figures, phases: phases.with(-1, { ...last, end, isRunning: false }) } }
+  if (!isOfIt || cuesOf(news).end < END.works) return outage
+  const ended = afterAllClear({ ...last, end: last.start }, turn.now)
+  return { ...outage, figures: { ...outage.figures, phases: phases.with(-1, ended) } }
 }
 
 /** "Errors since 14:00, everybody since 14:30" has two times and no end. */
@@ -48,8 +51,8 @@ function stillRunning(outage: NewOutage, { stated, turn }: Scene): NewOutage {
   const lastTimed = clausesOf(stated).findLast(hasTime) ?? ''
   const endsWithSince = words(lastTimed).includes('since') && valuesIn(lastTimed).every(({ kind }) => kind !== 'range')
   const isOver = PAST.test(stated) || cuesOf(stated).end >= END.works
-  if (first?.kind !== 'timed' || !endsWithSince || isOver || isRunning(outage.figures)) return outage
-  const phases = [{ ...failingPhase(turn.now, turn.clock), start: first.start }]
+  if (first?.kind !== 'timed' || !endsWithSince || isOver || outage.figures.phases.some(isOpen)) return outage
+  const phases = [timedPhase(first.start, null, null, turn.now)]
   return { ...outage, figures: { ...outage.figures, phases } }
 }
 
@@ -64,19 +67,19 @@ function onNamedService(outage: NewOutage, { stated, named, asksToLog }: Scene):
     : outage
 }
 
-async function askAboutRunning(reading: NewOutage, scene: Scene): Promise<Finding[]> {
-  const { on, figures } = reading
+async function weighRunning(outage: NewOutage, scene: Scene): Promise<Finding[]> {
+  const { on, figures } = outage
   const slo = sloOf(on, scene.turn)
   const known = slo && (await failingOn([slo], scene)).findLast((each) => each.slo === slo.id)
   const [phase, other] = figures.phases
   if (known && phase?.kind === 'timed' && !other) return [await withRunning(known, phase, scene)]
-  return [{ kind: 'trouble', slo: on.slo, reading }]
+  return [outage]
 }
 
 /** Empty if it only mentions an outage that the record has. */
 export async function weighReport(told: NewOutage, scene: Scene): Promise<Finding[]> {
   const outage = withAllClear(stillRunning(onNamedService(told, scene), scene), scene)
-  if (isRunning(outage.figures)) return askAboutRunning(outage, scene)
+  if (outage.figures.phases.some(isOpen)) return weighRunning(outage, scene)
   if (await isRetold(outage, scene)) return []
   const incident = await findMeant(outage.figures, outage.on, scene.turn)
   const isOfFailure = saysDown(scene.stated) || valuesIn(scene.stated).some(isShare)
@@ -86,13 +89,15 @@ export async function weighReport(told: NewOutage, scene: Scene): Promise<Findin
 
 const goesOnListing = hasAnyOf('and, again, then, plus')
 
-/** Times that lie wholly apart from an incident's may correct it, or be a second outage. Both are offered. */
-export function eitherOutage(incident: Incident, figures: Figures, { stated }: Scene): Trouble | undefined {
-  const isOneSpan = ({ phases: [phase, other] }: Figures): boolean =>
-    !other && phase?.kind === 'timed' && phase.start.isStated && phase.end.isStated
+/** Times that lie wholly apart from an incident's are a second outage if they go on a list. Otherwise they may be one, or correct it. */
+export function eitherOutage(incident: Incident, figures: Figures, { stated }: Scene): Finding | undefined {
+  const isOneSpan = (each: Figures): boolean => each.phases.length === 1 && statedTimes(each).length === 2
   const hasRange = valuesIn(stated).some(({ kind }) => kind === 'range')
   if (!hasRange || !isOneSpan(incident) || !isOneSpan(figures) || mayOverlap(incident, figures)) return undefined
-  const isLikelier = CORRECTS.test(stated) || !goesOnListing(blankOut(stated, valuesIn(stated)))
-  const reading = { on: incident, figures: { ...figures, failed: null, counts: 'yes' as const } }
-  return { kind: 'trouble', slo: incident.slo, reading: { ...reading, rival: { incident, isLikelier } } }
+  const on = { slo: incident.slo, service: incident.service, objective: incident.objective }
+  const second: Figures = { phases: figures.phases, failed: null, counts: 'yes' }
+  if (!CORRECTS.test(stated) && goesOnListing(blankOut(stated, valuesIn(stated))))
+    return { kind: 'outage', on, figures: second }
+  const call = troubleCall({ slos: compact([on.slo]), service: on.service, figures: second })
+  return { kind: 'figures', incident, figures, isBacked: true, readings: [{ label: "No, it's another outage", call }] }
 }

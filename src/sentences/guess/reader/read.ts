@@ -3,9 +3,10 @@
 import { sloCall } from '../../../core/call.ts'
 import type { Context } from '../../../core/context.ts'
 import { type Candidate, orQuestionBack, questionCandidate } from '../../../core/grammar/candidate.ts'
+import type { Part } from '../../../core/parts.ts'
 import { confirmation } from '../../../core/refusals.ts'
 import { compact } from '../../../core/reply.ts'
-import { awaitsLogging, changeCall } from '../../../features/incidents/buttons.ts'
+import { changeCall } from '../../../features/incidents/buttons.ts'
 import type { Finding } from '../../../features/incidents/findings/finding.ts'
 import { linesToKeep } from '../../../features/incidents/lines/parse/labels.ts'
 import type { Naming } from '../../../features/incidents/log/affected.ts'
@@ -13,6 +14,7 @@ import { affectedBy } from '../../../features/incidents/log/affected.ts'
 import { sentencesOf } from '../../../features/incidents/timeline/lines.ts'
 import { incidentName } from '../../../features/record/describe.ts'
 import { isRunning } from '../../../features/record/size.ts'
+import { awaitsLogging } from '../../../features/slos/unconfirmed.ts'
 import { Refusal, unlessRefused } from '../../../lib/refusal.ts'
 import type { Figures } from '../../../store/record.ts'
 import { todayOf } from '../../../values/day.ts'
@@ -33,8 +35,9 @@ import { asksAboutPaste } from '../../alerts/pasted.ts'
 import { asksOfReview, surelyMeans } from '../../meanings/review.ts'
 import { openMessage } from '../../message.ts'
 import { findCorrection, plansPart } from '../../trouble/correction.ts'
-import { CORRECTS, WHAT_IF, WIDER } from '../../trouble/cues.ts'
+import { CORRECTS, OTHER_SIZE, WHAT_IF } from '../../trouble/cues.ts'
 import { findOutages } from '../../trouble/first-report.ts'
+import { onlyReported } from '../../trouble/is-report.ts'
 import { hasSeveralShares } from '../../trouble/parts.ts'
 import { readTrouble, sceneOf, sentenceWithOnlyDay } from '../../trouble/read.ts'
 import { findRecovery } from '../../trouble/recovery.ts'
@@ -44,27 +47,25 @@ import { incidentMeant, objectiveIn, type Scene } from '../../trouble/scene.ts'
 import { namesOnlyHoliday, toldDay } from '../../trouble/told-day.ts'
 import { findTrouble, isBareReport, isPresent, tellsOfTrouble, troubleBeside } from '../../trouble/trouble.ts'
 import { DOWNTIME_AHEAD } from '../record-questions/ahead.ts'
-import { askWhatIsLeftOut, askWhetherItChanges, doubtOf, readingChoices } from './doubt.ts'
+import { askWhatIsLeftOut, askWhetherItChanges, readingChoices } from './ask-back.ts'
 import { figuresIn, figuresInLine, linesBeside } from './figures.ts'
-import type { Doubt } from './keep-doubt.ts'
-import { offerWithMore } from './open-trouble.ts'
+import { troubleWithMore } from './open-trouble.ts'
 import { reportQuestion } from './possible-report.ts'
 import { isTalkOfDay, tellsNothing } from './small-talk.ts'
 import { detectionQuestion, keepCall, onlyPromises } from './words.ts'
 
-/** A call, or a question back that leaves an incident's figures in doubt. */
-type Write = Candidate & { readonly doubt?: Doubt | undefined }
-
 export interface Statements {
   readonly findings: readonly Finding[]
   /** The call that keeps its words, or a question back. */
-  readonly write?: Write | undefined
+  readonly write?: Candidate | undefined
   /** What is left to answer. It's the whole message if the reader has taken no value from it. */
   readonly rest: string
   /** What becomes of it if it turns out to ask nothing that Nines knows. */
-  readonly otherwise?: Write | undefined
-  /** The values that nothing has used. */
-  readonly doubt?: Doubt | undefined
+  readonly otherwise?: Candidate | undefined
+  /** The question about the values that nothing has used. */
+  readonly askBack?: readonly Part[] | undefined
+  /** What it was read against, if it has figures that may go on the record. */
+  readonly scene?: Scene
 }
 
 /** Whether it has a value that an outage may have. A length of days is mostly a setting's. */
@@ -76,7 +77,7 @@ const hasFigure = (stated: string): boolean =>
       (value.kind === 'number' && CORRECTS.test(stated) && (tellsOfTrouble(stated) || !hasOtherTopic(stated))),
   )
 
-function askWhichValue(scene: Scene): Write {
+function askWhichValue(scene: Scene): Candidate {
   const { incidents, stated, turn } = scene
   const meant = incidentMeant(scene)
   const readings = meant ? readingChoices(stated, meant, scene, meant) : []
@@ -86,10 +87,7 @@ function askWhichValue(scene: Scene): Write {
   }))
   const ask = readings.length > 0 ? 'What should it be?' : 'Do you want to put it into the form?'
   const message = `I can't tell what that corrects, so I've changed nothing. ${ask}`
-  return {
-    ...questionCandidate(new Refusal('guess', message).offering([...readings, ...forms])),
-    doubt: doubtOf(scene),
-  }
+  return questionCandidate(new Refusal('guess', message).offering([...readings, ...forms]))
 }
 
 /** Such as "those times are CET". */
@@ -130,9 +128,9 @@ function wordsOf(scene: Scene, text: string): Pick<Statements, 'write' | 'otherw
   const mayCorrect = incidents.length > 0 && hasFigure(stated) && !onlyPromises(text)
   if (asked !== '' && review && onlyTells(text)) return wordsOfRequest(text)
   if (asked !== '') return mayCorrect ? { otherwise: askWhichValue(scene) } : {}
-  // An outage that hit everybody can't have been wider, so that means something else.
-  const isWider = incidents.length > 0 && WIDER.test(stated) && !hasOtherTopic(stated.split(WIDER)[0] ?? '')
-  if (isWider || (incidents.length > 0 && namesZoneOfTimes(stated)) || (mayCorrect && isUnclear(scene)))
+  const hasOtherSize =
+    incidents.length > 0 && OTHER_SIZE.test(stated) && !hasOtherTopic(stated.split(OTHER_SIZE)[0] ?? '')
+  if (hasOtherSize || (incidents.length > 0 && namesZoneOfTimes(stated)) || (mayCorrect && isUnclear(scene)))
     return { write: askWhichValue(scene) }
   const detected = incidents.length > 0 && detectionQuestion(stated)
   if (detected) return { write: questionCandidate(detected) }
@@ -190,7 +188,6 @@ const DATED_EXAMPLE = '/slo log 26 March 14:00-14:30'
 function figuresOfAll(found: readonly Finding[]): Figures[] {
   const all = found.flatMap((each) => {
     if (each.kind === 'figures') return [each.incident, each.figures]
-    if (each.kind === 'trouble') return each.reading?.figures ?? []
     return each.kind === 'outage' ? [each.figures] : []
   })
   return [...new Set(all)]
@@ -205,22 +202,19 @@ function withFigures(found: readonly Finding[], scene: Scene): Statements {
       ? { ...each, readings: readingChoices(stated, each.figures, scene) }
       : each,
   )
-  const isAskedBack = found.some(({ kind }) => kind === 'trouble')
-  const corrected = found.find((each) => each.kind === 'figures')?.incident
-  const doubt = isAskedBack ? undefined : askWhatIsLeftOut(all, scene, corrected)
-  return { findings, rest: onlyTells(asked) ? '' : asked, doubt }
+  return { findings, rest: onlyTells(asked) ? '' : asked, askBack: askWhatIsLeftOut(all, scene), scene }
 }
 
 /** An order such as "make it nine minutes" may be a correction too, but a question isn't. */
-function doubtBeside(scene: Scene, text: string): Doubt | undefined {
+function askBeside(scene: Scene, text: string): Part[] {
   const { stated, asked, turn } = scene
   const isOrder = asked !== '' && !text.includes('?') && !asksOfReview(text) && !WHAT_IF.test(text)
   const told = isOrder ? `${stated} ${asked}`.trim() : stated
-  if (told === '' || onlyPromises(text) || turn.context.asker.forwarded !== undefined) return undefined
+  if (told === '' || onlyPromises(text) || turn.context.asker.forwarded !== undefined) return []
   return askWhetherItChanges(told, scene)
 }
 
-/** For a statement that gave no figures: its words, the lines beside its question, and any doubt about its values. */
+/** For a statement that gave no figures: its words, the lines beside its question, and any question about its values. */
 async function withoutFigures(
   scene: Scene,
   text: string,
@@ -233,11 +227,11 @@ async function withoutFigures(
   const kept: typeof told = findings.length > 0 && isOnlyNote ? {} : told
   const [incident] = scene.incidents
   const lines = incident && scene.asked !== '' && !kept.write ? await linesBeside(scene, incident.startsAt) : []
-  const doubt = kept.write?.ask || findings.length > 0 ? undefined : doubtBeside(scene, text)
+  const askBack = kept.write?.ask || findings.length > 0 ? [] : askBeside(scene, text)
   // The question has no other reply to stand under.
-  if (doubt && scene.asked === '' && !kept.write && !kept.otherwise)
+  if (askBack.length > 0 && scene.asked === '' && !kept.write && !kept.otherwise)
     return { findings, write: askWhichValue(scene), rest: '' }
-  return { findings: [...findings, ...lines], rest: lines.length > 0 ? scene.asked : rest, ...kept, doubt }
+  return { findings: [...findings, ...lines], rest: lines.length > 0 ? scene.asked : rest, ...kept, askBack }
 }
 
 /** A request to log an outage ends in a record or in this offer. */
@@ -259,8 +253,9 @@ export async function readStatements(text: string, context: Context): Promise<St
   const scene = await sceneOf(text, context)
   if (!scene) return { findings: [], rest: text }
   if (scene.review && !text.includes('?') && linesToKeep(text).length > 0)
-    return { findings: await figuresInLine(scene), write: { call: sloCall('note', { text }) }, rest: '' }
-  if (scene.review && !scene.incidents.some(isRunning) && isTalkOfDay(text)) return { findings: [], rest: text }
+    return { findings: await figuresInLine(scene), write: { call: sloCall('note', { text }) }, rest: '', scene }
+  if (scene.review && !scene.incidents.some((each) => isRunning(each, scene.turn.now)) && isTalkOfDay(text))
+    return { findings: [], rest: text }
   if (targetsIn(scene.review ? scene.stated : text).length > 0) return withTarget(scene, text)
   // Downtime that is still ahead is no report, but trouble may stand beside it.
   if (await asksAboutPlan(text, context))
@@ -270,8 +265,8 @@ export async function readStatements(text: string, context: Context): Promise<St
 
 async function readReport(scene: Scene, text: string): Promise<Statements> {
   const write = zoneQuestion(scene)
-  const offer = !write && (await offerWithMore(scene))
-  if (offer) return { findings: [], write: questionCandidate(offer), rest: '' }
+  const again = write ? [] : troubleWithMore(scene)
+  if (again.length > 0) return { findings: again, rest: '' }
   if (namesOnlyHoliday(scene.stated) && findOutages(scene).length > 0)
     return { findings: [], rest: '', write: questionCandidate(new Refusal('bad-date', WHICH_DATE, DATED_EXAMPLE)) }
   const found = write || scene.stated === '' ? [] : await figuresIn(scene)
@@ -285,7 +280,7 @@ async function readWithoutOutage(scene: Scene, text: string, write: Candidate | 
   if (recovery.length > 0) return { findings: recovery, rest: scene.asked }
   const findings = await findTrouble(scene, !scene.review && scene.stated !== '' && findOutages(scene).length > 0)
   if (findings.length > 0 && isBareReport(scene)) return { findings, rest: '' }
-  if (findings.some(({ kind }) => kind === 'figures')) return { findings, rest: scene.asked }
+  if (findings.some(({ kind }) => kind === 'figures')) return { findings, rest: scene.asked, scene }
   const unsure = !write && findings.length === 0 && reportQuestion(scene)
   if (unsure) return { findings, write: questionCandidate(unsure), rest: '' }
   return withoutFigures(scene, text, { findings, write })
@@ -294,11 +289,11 @@ async function readWithoutOutage(scene: Scene, text: string, write: Candidate | 
 /** For a labelled line, which is kept as it is: the outage, or the other start or end, that it tells of. */
 export async function readFiguresInLine(text: string, context: Context): Promise<Finding[]> {
   const scene = hasTime(text) ? await sceneOf(text, context) : undefined
-  return scene ? figuresInLine(scene) : []
+  return scene ? onlyReported(await figuresInLine(scene), scene) : []
 }
 
 /** For what has been kept as it stands: the question about a labelled line's values, or about a day beside a paste's times. */
-export async function readDoubt(text: string, context: Context): Promise<Doubt | undefined> {
+export async function askAboutLine(text: string, context: Context): Promise<Part[]> {
   const [line, other] = linesToKeep(text)
   // In "small fix: it was 30%, not 20%", the label is no kind of line.
   const mayBeOfOutage = line && (['impact', 'note', 'timeline'].includes(line.kind) || CORRECTS.test(line.text))
@@ -306,7 +301,5 @@ export async function readDoubt(text: string, context: Context): Promise<Doubt |
   const beside = text.split('\n').filter((row) => !hasTime(row) && linesToKeep(row).length === 0)
   const told = isOfOutage ? line.text : beside.filter((row) => valuesIn(row).some(namesDay)).join('\n')
   const scene = valuesIn(told).length > 0 ? await sceneOf(told, context) : undefined
-  const doubt = scene && askWhetherItChanges(scene.stated, scene)
-  const isEvent = line?.kind === 'timeline' && !tellsOfTrouble(told) && !valuesIn(told).some(isShare)
-  return doubt && { ...doubt, isLikely: doubt.isLikely && !isEvent }
+  return scene ? askWhetherItChanges(scene.stated, scene) : []
 }

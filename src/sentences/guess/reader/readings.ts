@@ -89,7 +89,7 @@ function ofRange(range: ScannedValue, share: string | undefined, around: Around)
   const asPhase = { phase: stretch(from, to), share }
   if (share || from >= end || to <= start) return [asPhase, asWhole]
   const [only, other] = known.phases
-  if (from <= start || to >= end || other || !only?.share.isStated) return [asWhole]
+  if (from <= start || to >= end || other || !only?.share) return [asWhole]
   const asGap = { phases: `${stretch(start, from)}; ${stretch(to, end)}`, share: `${statedPercent(only.share)}%` }
   return [asGap, asWhole]
 }
@@ -127,8 +127,11 @@ function together(values: readonly ScannedValue[], whole: string | undefined, ar
 function aroundOf(known: Figures, stated: string, clock: Clock): Around {
   const [first] = known.phases
   const last = known.phases.at(-1)
-  const start = first?.kind === 'timed' && first.start.isStated ? first.start.high : undefined
-  const end = last?.kind === 'timed' && (last.end.isStated || isRunning(known)) ? endOf(last) : undefined
+  const start = first?.kind === 'timed' && !first.lacksStart ? first.start : undefined
+  const end =
+    last?.kind === 'timed' && (last.ending === 'known' || isRunning(known, clock.now.epochMilliseconds))
+      ? endOf(last)
+      : undefined
   return { known, start, end, stated, clock }
 }
 
@@ -138,7 +141,7 @@ function possible(all: readonly NewValues[], known: Figures, clock: Clock): Read
   const readings = all.flatMap((given) => {
     // A further phase keeps the last one's share, and gets none that nobody has stated.
     const needsShare = given.phase !== undefined && given.share === undefined
-    if (needsShare && !last?.isStated) return []
+    if (needsShare && !last) return []
     const values = needsShare && last ? { ...given, share: `${statedPercent(last)}%` } : given
     const figures = unlessRefused(() => {
       const next = { ...known, phases: correctedPhases(known.phases, values, sloCall('edit'), clock) }

@@ -7,29 +7,27 @@ import { hasAnyOf } from '../../../features/documents/terms.ts'
 import { changeCall } from '../../../features/incidents/buttons.ts'
 import { readPhaseList, timesIn } from '../../../features/incidents/corrected-phases.ts'
 import { namesPhase } from '../../../features/incidents/option-words.ts'
-import { differenceText } from '../../../features/incidents/suggestions.ts'
 import { cuesOf, START } from '../../../features/incidents/timeline/cues.ts'
-import { figuresText, incidentName, phaseText } from '../../../features/record/describe.ts'
+import { differenceText, figuresText, incidentName, phaseText } from '../../../features/record/describe.ts'
 import { shownRefOf } from '../../../features/record/refs.ts'
-import { EVERYTHING, isExact, isRunning, startOf } from '../../../features/record/size.ts'
+import { isExact, isOpen, startOf } from '../../../features/record/size.ts'
 import { capitalized, cut, listText } from '../../../lib/format/text.ts'
-import { quoted, unlessRefused } from '../../../lib/refusal.ts'
+import { quoted } from '../../../lib/refusal.ts'
 import type { Figures, Incident, Phase } from '../../../store/record.ts'
 import { todayOf, weekdayText } from '../../../values/day.ts'
 import { foreignWords, hasOtherTopic } from '../../../values/outage/vocabulary.ts'
 import { words } from '../../../values/scan/words.ts'
-import { HOUR_MS, readTime } from '../../../values/time.ts'
+import { HOUR_MS } from '../../../values/time.ts'
 import type { Clock, ScannedValue } from '../../../values/types.ts'
-import { hasTime, isShare, valuesIn } from '../../../values/values.ts'
+import { isShare, valuesIn } from '../../../values/values.ts'
 import { chanceOfMeaning, surelyMeans } from '../../meanings/review.ts'
-import { CORRECTS, OUTAGE, PAST, PRESENT, WHAT_IF, WIDER } from '../../trouble/cues.ts'
+import { CORRECTS, OUTAGE, PAST, WHAT_IF } from '../../trouble/cues.ts'
 import { clausesOf } from '../../trouble/edges.ts'
 import { incidentMeant, type Scene } from '../../trouble/scene.ts'
 import { isNear, percentOf, statedPercent } from '../../trouble/told-share.ts'
 import { tellsOfTrouble } from '../../trouble/trouble.ts'
 import { wholeShare } from '../../trouble/unmarked-share.ts'
 import { instantsOf, statedTimes, unplacedValues } from '../../trouble/unplaced.ts'
-import type { Doubt } from './keep-doubt.ts'
 import { allReadings, type Reading } from './readings.ts'
 
 const LONGEST_LABEL = 75
@@ -55,7 +53,7 @@ function isAtOdds(time: ScannedValue, stated: string, figures: Figures, clock: C
   const [at] = instantsOf(time, startOf(figures), clock)
   if (start === undefined || at === undefined) return figures.phases.every(({ kind }) => kind === 'untimed')
   if (at < start) return cuesOf(stated).start >= START.symptom
-  const end = isRunning(figures) ? undefined : later.at(-1)
+  const end = figures.phases.some(isOpen) ? undefined : later.at(-1)
   return end !== undefined && at > end && at - end <= SOON_MS && !cuesOf(stated).closes
 }
 
@@ -80,7 +78,9 @@ function fitsOutage(value: ScannedValue, stated: string, figures: Figures, clock
   if (value.kind === 'length') return compares(stated) && !surelyMeans(stated, 'event', 'fix')
   if (isOfOtherThings(stated)) return false
   if (value.kind === 'number') return true
-  return isShare(value) && figures.phases.some(({ share }) => isNear(statedPercent(share), percentOf(value)))
+  return (
+    isShare(value) && figures.phases.some(({ share }) => isNear(share ? statedPercent(share) : 0, percentOf(value)))
+  )
 }
 
 /** The values that may be the outage's, and aren't in any of these figures. */
@@ -109,7 +109,7 @@ function labelOf(reading: Reading, known: Figures, clock: Clock): string {
   if (values.phases) return 'It was working then'
   const phase = phaseSetBy(reading, clock)
   if (phase) return cut(`Phase ${phaseText(phase, clock)}`, LONGEST_LABEL)
-  return cut(capitalized(differenceText(figures, known, clock)), LONGEST_LABEL)
+  return cut(capitalized(differenceText(known, figures, clock)), LONGEST_LABEL)
 }
 
 /** Without `incident`, they're for one that is about to be saved. */
@@ -134,7 +134,7 @@ const buttonRow = (choices: readonly Choice[], { turn }: Scene): Part =>
 export const namesAnother = hasAnyOf('again, another, a second')
 
 /** "The share was double that" and "we had another outage" have no value that the scanner knows. */
-export function mayChangeInWords(stated: string): boolean {
+function mayChangeInWords(stated: string): boolean {
   if (OUTAGE.test(stated) && namesAnother(stated) && !WHAT_IF.test(stated)) return true
   const values = valuesIn(stated)
   if (values.some(({ kind }) => kind !== 'number' && kind !== 'times')) return false
@@ -158,52 +158,20 @@ function likeliestIncident(stated: string, scene: Scene): Incident | undefined {
   return incidentMeant(scene) ?? scene.incidents.findLast((each) => distance(each) === least)
 }
 
-function isLaterToday(time: string, clock: Clock): boolean {
-  const today = todayOf(clock).toString()
-  const at = unlessRefused(() => readTime({ time, day: today }, clock))
-  return at === undefined || at > clock.now.epochMilliseconds
-}
-
-/** "No dramas" and "actually the standup was 25 minutes" only open like corrections, and mustn't hold deploys. */
-function doubtAbout(incident: Incident, stated: string, values: readonly ScannedValue[], clock: Clock): Doubt {
-  const hasHitAll = incident.phases.every(({ share }) => share.low === EVERYTHING)
-  const fits = (value: ScannedValue): boolean =>
-    mayBeOfOutage(value, stated) || (fitsOutage(value, stated, incident, clock) && !(isShare(value) && hasHitAll))
-  // "My release is at 18:00" isn't about yesterday evening.
-  const isAhead = ({ kind, text }: ScannedValue): boolean =>
-    kind === 'time' && PRESENT.test(stated) && !isOfPast(stated) && isLaterToday(text, clock)
-  const onlyRepeats = hasTime(stated) || valuesIn(stated).some(isShare)
-  const isLikely =
-    values.length > 0
-      ? values.some((value) => !isAhead(value) && (!hasOtherTopic(stated) || fits(value)))
-      : WIDER.test(stated) || (!onlyRepeats && words(stated).length > 1 && isOfFigures(stated))
-  return { stated, values, incident: incident.id, isLikely }
-}
-
-/** For a statement that seems to correct something, whatever its values are. */
-export function doubtOf(scene: Scene): Doubt | undefined {
-  const { stated, turn } = scene
-  const incident = likeliestIncident(stated, scene)
-  return incident && doubtAbout(incident, stated, unplacedValues(stated, [incident], turn.clock), turn.clock)
-}
-
 /** For a statement that has changed no figure of the thread's incidents. */
-export function askWhetherItChanges(stated: string, scene: Scene): Doubt | undefined {
+export function askWhetherItChanges(stated: string, scene: Scene): Part[] {
   const { turn } = scene
   const incident = likeliestIncident(stated, scene)
-  if (!incident) return undefined
+  if (!incident) return []
   const values = doubtedValues(stated, [incident], scene)
-  if (values.length === 0 && !mayChangeInWords(stated)) return undefined
+  if (values.length === 0 && !mayChangeInWords(stated)) return []
   const choices = [
     ...readingChoices(stated, incident, scene, incident),
     { label: 'Change', call: changeCall(incident) },
   ]
   const name = incidentName(incident, turn)
   const ask = `Should ${valuesText(values)} change ${name}? So far I have: ${figuresText(incident, turn.clock)}.`
-  return {
-    ...doubtAbout(incident, stated, values, turn.clock),
-    parts: compact([question(ask), buttonRow(choices, scene)]),
-  }
+  return compact([question(ask), buttonRow(choices, scene)])
 }
 
 function leftOutPart(values: readonly ScannedValue[], [figures, other]: readonly Figures[]): Part | undefined {
@@ -213,15 +181,8 @@ function leftOutPart(values: readonly ScannedValue[], [figures, other]: readonly
   return caveat(values.some(({ kind }) => kind === 'day' || kind === 'period') && without)
 }
 
-/**
- * For figures that have been read: of each outage, or before and after a correction. If a value is missing, the receipt asks already.
- * @param incident the one that they correct
- */
-export function askWhatIsLeftOut(all: readonly Figures[], scene: Scene, incident?: Incident): Doubt | undefined {
-  const { stated } = scene
-  const values = doubtedValues(stated, all, scene)
-  const part = all.length > 0 && values.length > 0 && leftOutPart(values, all)
-  return part
-    ? { stated, values, incident: incident?.id, read: incident && all.at(-1), parts: [part], isLikely: true }
-    : undefined
+/** For figures that have been read: of each outage, or before and after a correction. If a value is missing, the receipt asks already. */
+export function askWhatIsLeftOut(all: readonly Figures[], scene: Scene): Part[] {
+  const values = doubtedValues(scene.stated, all, scene)
+  return compact([all.length > 0 && values.length > 0 && leftOutPart(values, all)])
 }

@@ -1,0 +1,88 @@
+// Asks whether some trouble was an outage. Only its thread remembers the question, and gets it in place of a yes to deploying.
+
+import { type Call, type Choice, sloCall, withArguments } from '../../core/call.ts'
+import { type Part, question, ranked } from '../../core/parts.ts'
+import { compact } from '../../core/reply.ts'
+import type { AskedTrouble, Thread } from '../../core/thread.ts'
+import { cut } from '../../lib/format/text.ts'
+import type { Figures, Incident } from '../../store/record.ts'
+import type { Ms } from '../../store/schema.ts'
+import { areOfOneTeam, rivalsFor } from '../../values/slo-names.ts'
+import { DAY_MS } from '../../values/time.ts'
+import { figuresText, phaseShareText } from '../record/describe.ts'
+import { failingPhase } from '../record/phases.ts'
+import { sloOf } from '../record/reader.ts'
+import type { Turn } from '../record/receipt.ts'
+import { EVERYTHING, isOpen, lacksLength, mayOverlap } from '../record/size.ts'
+import { rivalsText, usualSlos } from './choose.ts'
+import type { Verdict } from './verdict.ts'
+
+const LONGEST_LABEL = 75
+const MOST_RIVALS = 2
+
+export const failingNow = (now: Ms): Figures => ({ phases: [failingPhase(now, now)], failed: null, counts: 'yes' })
+
+/** The call behind the question's yes. */
+export function troubleCall({ slos, service, figures, severity }: Omit<AskedTrouble, 'askedAt'>): Call {
+  const named = { slos: slos.join() || undefined, service: service ?? undefined }
+  return sloCall('answer-trouble', { failing: 'yes', ...named, figures: JSON.stringify(figures), severity })
+}
+
+function yesLabel(figures: Figures, { clock }: Turn): string {
+  const [first] = figures.phases
+  if (first?.kind === 'timed' && first.lacksStart && isOpen(first)) {
+    const isPartial = first.share !== null && first.share.value !== EVERYTHING
+    return isPartial ? `It's failing now, ${phaseShareText(first.share)}` : "It's failing now"
+  }
+  if (lacksLength(figures) && !figures.phases.some(isOpen)) return 'Yes'
+  return `Yes, ${figuresText(figures, clock).replace(', impact unknown', '')}`
+}
+
+function questionOn(trouble: AskedTrouble, turn: Turn): { words: string; choices: Choice[] } {
+  const { service, figures } = trouble
+  const call = troubleCall(trouble)
+  const isNow = figures.phases.some(isOpen)
+  const rivals = trouble.slos.length > 0 ? [] : rivalsFor(service, turn.slos)
+  if (service && rivals.length > 0) {
+    const choices = rivals.map(({ name }) => ({ label: name, call: withArguments(call, { name }) }))
+    const label = areOfOneTeam(rivals) ? 'Another SLO…' : 'Another team…'
+    const another = { label, call: withArguments(call, { name: service }) }
+    return {
+      words: `${rivalsText(service, rivals)} Which one ${isNow ? 'is failing' : 'had an outage'}?`,
+      choices: rivals.length > MOST_RIVALS ? [...choices.slice(0, MOST_RIVALS - 1), another] : choices,
+    }
+  }
+  const names = compact(trouble.slos.map((slo) => sloOf({ slo }, turn)?.name))
+  const subject = names.join(' and ') || service || 'something'
+  const isFailing = `${names.length > 1 ? 'Are' : 'Is'} ${subject} failing right now?`
+  return {
+    words: isNow ? isFailing : `Did ${subject} have an outage?`,
+    choices: [{ label: yesLabel(figures, turn), call }],
+  }
+}
+
+export function troubleQuestion(trouble: AskedTrouble, turn: Turn): (Part | undefined)[] {
+  const { words, choices } = questionOn(trouble, turn)
+  const nothing = { label: 'It was nothing', call: sloCall('answer-trouble', { failing: 'no' }) }
+  const row = [...choices, nothing].map(({ label, call }) => turn.context.button(cut(label, LONGEST_LABEL), call))
+  return [question(`${words} I won't count it unless somebody says so.`), ranked('answer', ...row)]
+}
+
+/** The thread's question, for a day. */
+export const openTrouble = ({ askedTrouble }: Thread, now: Ms): AskedTrouble | undefined =>
+  askedTrouble && now - askedTrouble.askedAt < DAY_MS ? askedTrouble : undefined
+
+/** Whoever has put that outage on the record since has answered, whichever way they did it. */
+export const isAnsweredBy = ({ figures, askedAt }: AskedTrouble, incident: Incident): boolean =>
+  mayOverlap(incident, figures) && Math.max(incident.toldAt, incident.endsAt ?? Infinity) > askedAt
+
+/** The thread's open question, if this verdict would be a yes despite it. */
+export function troubleAgainst({ answer, budget, override }: Verdict, turn: Turn): AskedTrouble | undefined {
+  const trouble = openTrouble(turn.context.thread, turn.now)
+  if (!trouble || answer !== 'yes' || (override && override.since >= trouble.askedAt)) return undefined
+  const { slos, service } = trouble
+  const unplaced = service === null ? usualSlos(turn.slos, turn.viewer.place) : rivalsFor(service, turn.slos)
+  const meant = slos.length > 0 ? slos : unplaced.map(({ id }) => id)
+  const isAnswered = budget.incidents.some((each) => isAnsweredBy(trouble, each))
+  return meant.includes(budget.slo.id) && !isAnswered ? trouble : undefined
+}
