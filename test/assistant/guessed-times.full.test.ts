@@ -1,4 +1,4 @@
-// A time that only the model has guessed is no bound, so no yes rests on it.
+// A time that only the model has guessed fails its check, so no yes rests on it.
 
 import { expect, test } from 'vitest'
 import { finding, openTalkingTeam, phase } from './talking.ts'
@@ -30,9 +30,4 @@ test.each([
 test('the same times give a yes if somebody has stated them', async () => {
   const team = await afterReading('checkout was down 14:00-14:10', phase('14:00', '14:10'))
   expect([await team.isOpen(), await team.within()]).toEqual([true, true])
-})
-
-test("the model's range for a blip frees deploys, but doesn't show that a limit was met", async () => {
-  const team = await afterReading('checkout had a blip earlier', { start: '2027-05-06', end: '1m..15m', share: '100%' })
-  expect([await team.isOpen(), await team.within()]).toEqual([true, undefined])
 })

@@ -101,7 +101,7 @@ describe('a question in a thread', () => {
     expect(await other.isOpen()).toBe(true)
   })
 
-  test('only suggests other figures for what people have logged', async () => {
+  test('keeps worse figures as bad news about what people have logged', async () => {
     const team = await openTalkingTeam('questions')
     await team.say('/slo log checkout 14:00-14:10', team.inThread())
     team.model.reads(LONG)
@@ -204,13 +204,14 @@ test.each([
   expect(await team.isOpen()).toBe(isGone)
 })
 
-test('a verdict offers to agree if somebody has said that there was no outage', async () => {
+test('the answer offers to agree if somebody has said that there was no outage', async () => {
   const { team } = await afterQuestion()
   team.model.reads(finding('false alarm', { state: 'withdrawn' }))
   await team.talk('that was a false alarm')
-  await team.askThere('so?')
+  const asked = await team.askThere('so?')
+  expect(asked.text).toContain('Should I stop counting #1')
   expect(await team.isOpen()).toBe(false)
-  await team.press(await team.say('/slo deploy'), "Yes, don't count #1")
+  await team.press(asked, 'Yes')
   expect(await team.isOpen()).toBe(true)
 })
 

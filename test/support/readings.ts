@@ -9,7 +9,7 @@ interface Item {
 }
 
 export interface FoundOutage extends Item {
-  /** Such as "13:50..14:00-14:30 5%..20%; 2026-12-10 15:00-? ?". A time without a day is on `day`. */
+  /** Such as "14:00-14:30 5%; 2026-12-10 ..15:00-15:10..? ?". A time without a day is on `day`, and "..15:00" is a first sign. */
   readonly phases?: string
   readonly slo?: string
   readonly [field: string]: unknown
@@ -34,7 +34,11 @@ function phasesOf(written: string, usualDay: string) {
   return written.split('; ').map((phase) => {
     const [, day = usualDay, start, end = '', share = '?'] =
       /^(?:(\S{10}) )?([\d:.]+)?-(\S+)(?: (.+))?$/.exec(phase) ?? []
-    return { start: start ? `${day} ${start}` : day, end: end.includes(':') ? `${day} ${end}` : end, share }
+    return {
+      start: start ? `${day} ${start}`.replace(`${day} ..`, `?..${day} `) : day,
+      end: end.includes(':') ? `${day} ${end}` : end,
+      share,
+    }
   })
 }
 

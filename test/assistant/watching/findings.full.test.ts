@@ -75,24 +75,20 @@ test('a minute after a report in another channel, the gate is closed and the car
 
 describe('a report that nobody follows up', () => {
   test.each([
-    ['no end', { phases: '14:00-? ?' }, 'over budget by 23 hours 17 minutes'],
-    ['"still down"', { phases: '14:00-running 100%' }, 'over budget by 23 hours 27 minutes'],
-    ['no SLO', { phases: '12:00-14:00 100%', slo: '?' }, 'nobody has put on an SLO'],
-    ['only a day', { phases: '-? ?' }, 'over budget by 37 hours 27 minutes'],
-  ])(
-    'with %s holds the gate for a day, and then counts at most a day more, on its own SLO',
-    async (_, outage, mention) => {
-      const team = await openTeam({ orders: ['/slo set checkout 99.9 30d', '/slo set search 99.9 30d', '/slo watch'] })
-      team.model.reads(finds({ outages: [outage] }))
-      await team.say('05-03 14:10', 'errors since 14:00, or 12:00')
-      await team.tickAt('05-03 14:30', '05-04 14:00')
-      expect(await team.gate()).toMatchObject({ allowed: false })
+    ['no end', { phases: '14:00-? ?' }, false],
+    ['only a day', { phases: '-? ?' }, false],
+    ['"still down" after ten minutes', { phases: '14:00-running ?' }, true],
+    ['no SLO', { phases: '12:00-14:00 100%', slo: '?' }, true],
+  ])('with %s blocks deploys, and a day later only if it has no length', async (_, outage, allowed) => {
+    const team = await openTeam({ orders: ['/slo set checkout 99.9 30d', '/slo set search 99.9 30d', '/slo watch'] })
+    team.model.reads(finds({ outages: [outage] }))
+    await team.say('05-03 14:10', 'errors since 14:00, or 12:00')
+    await team.tickAt('05-03 14:30')
+    expect(await team.gate()).toMatchObject({ verdict: 'depends' })
 
-      team.setClock('05-04 14:11')
-      expect(await team.gate()).toMatchObject({ allowed: 'slo' in outage, message: expect.stringContaining(mention) })
-      expect(labelsOf(await team.send('/slo deploy checkout'))).not.toContain('Log it')
-    },
-  )
+    team.setClock('05-04 14:11')
+    expect(await team.gate()).toMatchObject({ allowed, message: expect.stringContaining('#1') })
+  })
 
   test.each(['14:00-? ?', '14:00-running ?'])('can be logged with its end, if it was read as %s', async (phases) => {
     const team = await openTeam()
@@ -100,7 +96,6 @@ describe('a report that nobody follows up', () => {
     await team.say('05-03 14:10', 'errors since 14:00', THERE)
     const [, card] = await team.tickAt('05-03 14:30', '05-05 09:00')
     expect(textOf(card)).toContain('end unknown')
-    expect(await team.ask('/slo deploy')).toMatch(/^That depends.*#1/)
     const form = await team.press(card?.reply, /^Log/)
 
     expect(plainReply(await team.fill(form, { when: '2027-05-03 14:00-14:20', share: '50%' }))).toContain('Logged #1')
@@ -183,7 +178,7 @@ describe.each([
     expect(homeCards(team)).toHaveLength(1)
     expect(textOf(card)).toContain('30 minutes')
 
-    await team.press(card?.reply, /^Update to 40 minutes/, atCard)
+    await team.press(card?.reply, /^Update #1.*14:40/, atCard)
     expect(await team.ask('/slo checkout')).toMatch(/^3 minutes left(?!.*nconfirmed)/s)
   })
 })

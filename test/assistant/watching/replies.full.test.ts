@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { type FoundOutage, finds } from '../../support/readings.ts'
 import { GUEST, labelsOf, openTeam, textOf } from './team.ts'
 
-const VAGUE = '00:00..08:00-09:40..10:00 2%..15%'
+const VAGUE = '..08:00-10:00 ?'
 
 async function withCard(phases = VAGUE, lines: Parameters<typeof finds>[0]['lines'] = []) {
   const team = await openTeam()
@@ -31,24 +31,6 @@ async function withCard(phases = VAGUE, lines: Parameters<typeof finds>[0]['line
   return { ...team, card, below, reply }
 }
 
-test.each([
-  ['09:40..09:50-09:55..10:10 5%..9%', ''],
-  ['09:50-10:00..10:10 10%', ''],
-  ['09:50-09:55..10:10 10%', "It's back"],
-])('a remedy that nobody has seen work holds deploys for two hours (%s %s)', async (phases, label) => {
-  const team = await openTeam()
-  await team.say('05-03 10:00', 'checkout has been failing 10% since 09:50, killed the migration', {
-    place: 'incidents',
-    thread: 't1',
-  })
-  team.model.reads(finds({ outages: [{ id: 'o1', phases }] }), '{}')
-  expect(await team.ask('/slo deploy')).toMatch(/^No/)
-  const [card] = await team.tickAt('05-03 10:02', '05-03 10:03')
-  expect((await team.gate()).allowed).toBe(false)
-  await (label ? team.press(card?.reply, label) : team.tickAt('05-03 12:01'))
-  expect((await team.gate()).allowed).toBe(true)
-})
-
 test("saying a shorter length twice doesn't settle a dispute", async () => {
   const team = await withCard()
   const shorter = (by: string) => team.reply('08:00 to 08:15, 100%', '', { phases: '08:00-08:15 100%' }, { by })
@@ -63,7 +45,7 @@ test("a finding under an SLO's old name counts", async () => {
   await team.send('/slo rename checkout pay')
   await team.say('05-03 10:00', 'checkout was down 08:00 to 10:00, 100%', { place: 'incidents', thread: 't1' })
   team.model.reads(finds({ outages: [{ id: 'o1', slo: 'checkout', phases: '08:00-10:00 100%' }] }), '{}')
-  expect(await team.ask('/slo deploy pay')).toMatch(/^No/)
+  expect(await team.ask('/slo deploy pay')).toMatch(/^That depends/)
 })
 
 test("an exclusion doesn't follow its outage to another SLO", async () => {
@@ -72,7 +54,7 @@ test("an exclusion doesn't follow its outage to another SLO", async () => {
   await team.press(await team.send('/slo exclude #1 checkout is a beta'), 'Yes')
   expect(await team.ask('/slo deploy checkout')).toMatch(/^Yes/)
   await team.reply('sorry, it was mail', '', { slo: 'mail', phases: '08:00-10:00 100%' })
-  expect(await team.ask('/slo deploy mail')).toMatch(/^No/)
+  expect(await team.ask('/slo deploy mail')).toMatch(/^That depends/)
 })
 
 test("figures that come with “count it again” aren't dropped in silence", async () => {
@@ -82,16 +64,16 @@ test("figures that come with “count it again” aren't dropped in silence", as
   expect(textOf(answer)).toMatch(/^Should I change #1.*110 minutes/)
 })
 
-test('the worst outage is the one with the largest estimate, and not one that only lacks an end', {
+test('the worst outage is the one with the largest cost, and not one that only lacks an end', {
   tags: 'guessing',
 }, async () => {
   const team = await withCard('08:00-10:00 100%')
-  await team.reply('down again at 10:30', '', { id: 'o2', phases: '10:30-10:31..? 100%' }, { thread: 't9' })
+  await team.reply('down again at 10:30', '', { id: 'o2', phases: '10:30-? 100%' }, { thread: 't9' })
   await team.tickAt('05-05 12:00')
   expect(await team.ask('which was the worst incident?')).toContain('The worst was #1')
 })
 
-test('figures apply at once, and get one answer', async () => {
+test('figures apply at once, and get one answer, which logs them with a press', async () => {
   const team = await withCard()
   const [answer, other] = await team.reply(
     '09:00 to 09:40, 100% failed',
@@ -105,16 +87,17 @@ test('figures apply at once, and get one answer', async () => {
     undefined,
   ])
   expect((await team.gate()).verdict).toBe('yes')
+  expect(textOf({ reply: await team.press(answer?.reply, 'Log it', team.below) })).toContain('Logged #1')
 })
 
 test.each([
-  ['shorter', '09:00-09:50', 'nah, 15 tops', '09:00-09:15'],
+  ['shorter', '09:00-09:50', 'nah, 15 minutes tops', '09:00-09:15'],
   ['longer', '09:00-09:40', 'it was 08:30 to 09:40', '08:30-09:40'],
 ])("another member's %s length gets a question, and the larger one holds deploys", async (_, first, words, second) => {
   const team = await withCard()
   await team.reply(`${first}, 100% failed`, '', { phases: `${first} 100%` })
   const [answer] = await team.reply(words, '', { phases: `${second} 100%` }, { by: 'U7' })
-  expect(labelsOf(answer?.reply)).toContain('Keep it')
+  expect(labelsOf(answer?.reply)).toContain('Yes')
   expect((await team.gate()).allowed).toBe(false)
 })
 
@@ -127,7 +110,7 @@ test.each([
   const [question] = await team.reply(words, says)
   expect(textOf(question)).toMatch(/^Should I stop counting #1.*turns “missed” into “met”/)
   await team.press(question?.reply, 'Yes', { ...team.below, by: GUEST })
-  expect((await team.gate()).verdict).toBe('no')
+  expect((await team.gate()).verdict).toBe('depends')
 
   await team.press(question?.reply, 'Yes', team.below)
   expect((await team.gate()).allowed).toBe(true)
@@ -140,19 +123,19 @@ test("“don't count that one” lifts no freeze without a reason", async () => 
   const reply = await team.press(question?.reply, 'Yes', team.below)
 
   expect(textOf({ reply })).toContain('That needs a reason')
-  expect((await team.gate()).verdict).toBe('no')
+  expect((await team.gate()).verdict).toBe('depends')
 })
 
-test.each([
-  ['no idea', 'unknown', 'Go ahead', {}],
-  ['override it, Jo agrees', 'override', 'Override…', { reason: 'Jo agrees', length: '1h' }],
-])('“%s” changes nothing, and its button opens the gate', async (words, says, label, values) => {
+test('“override it” changes nothing, and its button opens the gate', async () => {
   const team = await withCard()
-  const [post] = await team.reply(words, says)
+  const [post] = await team.reply('override it, Jo agrees', 'override')
   expect((await team.gate()).verdict).toBe('depends')
 
-  const pressed = await team.press(post?.reply, label, team.below)
-  if (label.endsWith('…')) await team.fill(pressed, values, team.below)
+  await team.fill(
+    await team.press(post?.reply, 'Override…', team.below),
+    { reason: 'Jo agrees', length: '1h' },
+    team.below,
+  )
   expect((await team.gate()).allowed).toBe(true)
 })
 
@@ -166,9 +149,16 @@ test("only the first reply that changes nothing gets an answer, and an app's or 
 test('talk elsewhere that calls it planned opens no gate', async () => {
   const team = await withCard('08:00-10:00 100%')
   const there = { place: 'incidents', thread: 't2' }
-  await team.reply('I heard that was planned', '', { phases: '08:00-10:00 100%', state: 'planned' }, there)
+  const posts = await team.reply(
+    'I heard that was planned',
+    '',
+    { phases: '08:00-10:00 100%', state: 'planned' },
+    there,
+  )
 
-  expect(await team.ask('/slo deploy')).toMatch(/^No.*Somebody has said that #1 was planned/)
+  expect(await team.ask('/slo deploy')).toMatch(/^That depends/)
+  expect(posts).toMatchObject([{ place: 'team', ...team.below }])
+  expect(textOf(posts[0])).toMatch(/^Should I change #1.*planned/)
 })
 
 test('a logged, running incident that is excluded hides no new talk of trouble', async () => {

@@ -2,7 +2,7 @@
 
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { openTeam, textOf } from './team.ts'
+import { openTeam, spent, textOf } from './team.ts'
 
 type Team = Awaited<ReturnType<typeof openTeam>>
 type Reading = (request: string) => string
@@ -37,12 +37,6 @@ async function openTold(outage: object, words = SPENT, second?: Reading) {
   return { ...team, card: await tell(team, 12, words, reading([outage]), second) }
 }
 
-/** The least and the most minutes spent, by the gate. */
-async function spent(team: Team): Promise<number[]> {
-  const { bestRemainingSeconds = 2592, worstRemainingSeconds = 2592 } = (await team.gate()).unconfirmed ?? {}
-  return [bestRemainingSeconds, worstRemainingSeconds ?? -Infinity].map((left) => Math.round((2592 - left) / 60))
-}
-
 async function expectHeldForDays(team: Team): Promise<void> {
   expect((await team.gate()).allowed).toBe(false)
   await team.tickAt('05-06 15:00')
@@ -55,7 +49,7 @@ describe('a value with only one meaning needs no second request', () => {
   test.each([
     [{ slo: 'the Checkout API' }, [60, 60]],
     [{ from: '[1]', phases: RIGHT }, [60, 60]],
-    [withPhase({ share: '30-50%' }), [36, 60]],
+    [withPhase({ share: '30-50%' }), [60, 60]],
     [withPhase({ start: `${DAY} 9:10`, end: '11:10' }), [60, 60]],
   ])('%j', async (outage, minutes) => {
     const team = await openTold(outage)
@@ -194,7 +188,8 @@ test('an outage that only the model calls planned counts until a member agrees',
   const team = await openTold({ state: 'planned' })
   expect((await team.gate()).allowed).toBe(false)
 
-  await team.press(await team.send('/slo deploy'), "Yes, don't count #1")
+  const question = team.posts.find((post) => /^Should I.*planned/.test(textOf(post)))
+  await team.press(question?.reply, 'Yes', HOME)
   expect((await team.gate()).allowed).toBe(true)
 })
 

@@ -242,8 +242,6 @@ export async function openTeam({
         message: string
         verdict: string
         unconfirmed?: {
-          bestRemainingSeconds: number
-          estimatedRemainingSeconds: number | null
           remainingSeconds: number
           worstRemainingSeconds: number | null
         }
@@ -269,3 +267,9 @@ export async function openTeam({
 export const textOf = (post: Pick<Post, 'reply'> | undefined): string => (post ? plainReply(post.reply) : '')
 export const labelsOf = (reply: Reply | undefined): string[] =>
   reply?.blocks.flatMap(buttonsIn).map(({ label }) => label) ?? []
+
+/** The minutes that checkout's budget counts and those that its verdict goes by, while it has an unconfirmed outage. */
+export async function spent(team: Pick<Awaited<ReturnType<typeof openTeam>>, 'gate'>): Promise<number[]> {
+  const { remainingSeconds = 2592, worstRemainingSeconds = 2592 } = (await team.gate()).unconfirmed ?? {}
+  return [remainingSeconds, worstRemainingSeconds ?? -Infinity].map((left) => Math.round((2592 - left) / 6) / 10)
+}

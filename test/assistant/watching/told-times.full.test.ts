@@ -3,14 +3,13 @@
 import { describe, expect, test } from 'vitest'
 import { plainReply } from '../../../src/core/replies/plain-text.ts'
 import { finds } from '../../support/readings.ts'
-import { openTeam, textOf } from './team.ts'
+import { openTeam, spent, textOf } from './team.ts'
 
-/** Seen for 27 minutes. The least is 12, and the most 77. */
-const VAGUE = '08:20..09:10-09:22..09:37 100%'
-/** The least is 56 minutes. */
-const LONG = '08:00..08:26-09:22..09:37 100%'
+/** Seen for 27 minutes. */
+const VAGUE = '..09:10-09:22..09:37 100%'
+/** Seen for 71 minutes. */
+const LONG = '..08:26-09:22..09:37 100%'
 const TALK = { thread: 't1' }
-const BUDGET_SECONDS = 2592
 
 async function withOutage(phases = VAGUE) {
   const team = await openTeam()
@@ -18,15 +17,10 @@ async function withOutage(phases = VAGUE) {
   await team.say('05-03 09:38', words, TALK)
   team.model.reads(finds({ outages: [{ phases, title: 'Stuck orders' }] }), '{}')
   const [card] = await team.tickAt('05-03 09:54', '05-03 10:10')
-  /** The least and the most that it costs, in minutes. */
-  async function costs(): Promise<number[]> {
-    const { bestRemainingSeconds, worstRemainingSeconds } = (await team.gate()).unconfirmed ?? {}
-    return [bestRemainingSeconds, worstRemainingSeconds].map((left) => (BUDGET_SECONDS - (left ?? Number.NaN)) / 60)
-  }
-  return { ...team, card, costs }
+  return { ...team, card, costs: () => spent(team) }
 }
 
-describe('a length or times settle the least and the most', () => {
+describe('a length or times settle it', () => {
   test.each([
     ['35m', [35, 35]],
     ['length=27m', [27, 27]],
@@ -35,8 +29,8 @@ describe('a length or times settle the least and the most', () => {
     ['start=09:10 end=09:35', [25, 25]],
     ['start=08:58 end=09:37', [39, 39]],
     ['start=09:10', [27, 27]],
-    ['end=09:37', [27, 77]],
-    ['share=50%', [6, 38.5]],
+    ['end=09:37', [27, 27]],
+    ['share=50%', [13.5, 13.5]],
   ])('/slo edit 1 %s', async (values, costs) => {
     const team = await withOutage()
     const reply = await team.ask(`/slo edit 1 ${values}`)
@@ -48,9 +42,9 @@ describe('a length or times settle the least and the most', () => {
   test.each([
     ['09:10-09:22..? 100%', '35m'],
     ['09:10-09:22..? 100%', '09:10-09:45'],
-    ['08:20..09:10-09:22..? 100%', '35m'],
-    ['08:20..09:10-09:22..? 100%', 'start=09:10 end=09:45'],
-    ['08:20..09:10-09:22..running 100%', '35m'],
+    ['..09:10-09:22..? 100%', '35m'],
+    ['..09:10-09:22..? 100%', 'start=09:10 end=09:45'],
+    ['..09:10-09:22..running 100%', '35m'],
     ['-09:37 100%', '35m'],
   ])('%s, which lacks an edge, takes %s', async (phases, values) => {
     const team = await withOutage(phases)
@@ -60,22 +54,22 @@ describe('a length or times settle the least and the most', () => {
   })
 
   test('the share stays open, and times still count after it was given', async () => {
-    const team = await withOutage('08:20..09:10-09:22..09:37 20%..40%')
+    const team = await withOutage('..09:10-09:22..09:37 ?')
     await team.send('/slo edit 1 30m')
-    expect(await team.costs()).toEqual([6, 12])
+    expect(await team.costs()).toEqual([0, 30])
 
-    const other = await withOutage('08:20..09:10-09:22..09:37 20%..40%')
+    const other = await withOutage('..09:10-09:22..09:37 ?')
     for (const values of ['share=50%', '09:10-09:37']) await other.send(`/slo edit 1 ${values}`)
     expect(await other.costs()).toEqual([13.5, 13.5])
   })
 
-  test('a length makes up no start and no end, and Undo brings the range back', async () => {
+  test('a length makes up no start and no end, and Undo brings its times back', async () => {
     const team = await withOutage()
     const reply = await team.send('/slo edit 1 35m')
 
     expect(textOf(team.card)).not.toMatch(/\d\d:\d\d/)
     await team.press(reply, 'Undo')
-    expect(await team.costs()).toEqual([12, 77])
+    expect(await team.costs()).toEqual([27, 27])
   })
 
   test("a command in the outage's thread is for that outage, and not for a later one", async () => {
@@ -87,34 +81,13 @@ describe('a length or times settle the least and the most', () => {
   })
 })
 
-describe('times that only the model has guessed', () => {
-  const GUESSED = '07:00..07:45-09:37 100%'
-
-  test.each([
-    ['share=50%', /07:45/],
-    ['30m', /07:45|09:07|08:15/],
-  ])('stay unsaid after %s', async (values, guesses) => {
-    const team = await withOutage(GUESSED)
-    await team.send(`/slo edit 1 ${values}`)
-
-    expect(textOf(team.card)).not.toMatch(guesses)
-  })
-
-  test('are shown once a member gives them', async () => {
-    const team = await withOutage(GUESSED)
-    await team.send('/slo edit 1 start=07:45')
-
-    expect(textOf(team.card)).toContain('07:45')
-  })
-})
-
 describe('less than the messages showed', () => {
   test('is asked about, and counts after a yes', async () => {
     const team = await withOutage(LONG)
     const asked = await team.send('/slo edit 1 30m')
 
-    expect(plainReply(asked)).toMatch(/trouble for 56 minutes.*30 minutes/)
-    expect(await team.costs()).toEqual([56, 97])
+    expect(plainReply(asked)).toMatch(/trouble for 71 minutes.*30 minutes/)
+    expect(await team.costs()).toEqual([71, 71])
     await team.press(asked, 'Yes')
     expect(await team.costs()).toEqual([30, 30])
   })
@@ -126,7 +99,7 @@ test.each([
   'start=23:00',
   'when="2027-05-02 20:00 to 2027-05-03 07:40"',
 ])('an overnight %s leaves the detection on its day', async (values) => {
-  const team = await withOutage('00:00..09:10-09:22..09:37 100%')
+  const team = await withOutage('..09:10-09:22..09:37 100%')
   for (const each of ['detected=07:30', values]) await team.send(`/slo edit 1 ${each}`)
   const { answer } = await team.send('/slo review part:summary incident:1')
 

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { type FoundOutage, finds } from '../../support/readings.ts'
-import { GUEST, openTeam } from './team.ts'
+import { GUEST, openTeam, textOf } from './team.ts'
 
 type Team = Awaited<ReturnType<typeof openTeam>>
 
@@ -24,33 +24,30 @@ async function sentFor(team: Team, message: string, where: Parameters<Team['send
 const RETRO = { place: 'team', thread: 'retro' }
 
 describe("the model's record", () => {
-  test('has the bound of an end that nobody saw, once the outage no longer counts as failing', async () => {
+  test("gives an end that nobody saw as unknown, and the outage's cost as its least", async () => {
     const team = await openTeam()
-    await tell(team, 10, 'checkout failing 10% since 09:50, killed the job', { phases: '09:50-10:00..10:10 10%' })
-    expect(await sentFor(team, 'where are we?', RETRO)).toContain('no all-clear so far')
-
+    await tell(team, 10, 'checkout failing 30% since 09:13, killed the job', { phases: '09:13-10:00..? 30%' })
     team.setClock('05-04 10:00')
-    expect(await sentFor(team, 'where are we?', RETRO)).toMatch(/from \S+ \S+ 09:50 and probably over by 10:10/)
-  })
-
-  test('has no total below one of its incidents', async () => {
-    const team = await openTeam()
-    await team.say('05-03 09:02', 'checkout is failing, 25%', HOME)
-    await team.say('05-03 09:09', 'still bad', HOME)
-    await team.say('05-03 09:24', 'all good now', HOME)
-    const outages = [{ phases: '08:30..09:02-09:09..09:24 25%' }, { phases: '06:00-06:05 ?' }]
-    await tell(team, 10, 'also some errors 06:00-06:05', ...outages)
     const sent = await sentFor(team, 'where are we?', RETRO)
 
-    expect(sent).toContain('= at least 1.8 minutes; it cost roughly 5.5 minutes')
-    expect(sent).toContain('At least 1.8 minutes spent')
+    expect(sent).toContain('09:13 with no all-clear so far (last seen failing 10:00)')
+    expect(sent).toContain('it cost at least 14 minutes')
   })
 
-  test("doesn't give a guessed share's cost as the least", async () => {
+  test('gives an unconfirmed cost with two digits', async () => {
     const team = await openTeam()
-    await tell(team, 10, 'checkout had errors 09:00-09:18', { phases: '08:55..09:00-09:18 100%' })
+    await tell(team, 10, '41% failed 02:00-09:00', { phases: '02:00-09:00 41%' })
+    const sent = await sentFor(team, 'where are we?', RETRO)
 
-    expect(await sentFor(team, 'where are we?', RETRO)).toContain('only if everything failed, it cost 18 minutes')
+    expect(sent).toContain('it cost about 170 minutes')
+    expect(sent).not.toMatch(/172|worst|estimate/)
+  })
+
+  test('has no cost for an outage whose impact nobody has stated, and says that it fits', async () => {
+    const team = await openTeam()
+    await tell(team, 10, 'checkout had errors 09:00-09:18', { phases: '09:00-09:18 100%' })
+
+    expect(await sentFor(team, 'where are we?', RETRO)).toContain('its cost is unknown, but it fits the budget')
   })
 })
 
@@ -78,7 +75,7 @@ describe('“wrong service”', () => {
     const team = await openTold()
     await tell(team, 11, 'wrong service, that was search', ...outages)
 
-    expect(await verdicts(team)).toEqual([expect.stringMatching(/^Yes/), expect.stringMatching(/^No.*#1/s)])
+    expect(await verdicts(team)).toEqual([expect.stringMatching(/^Yes/), expect.stringMatching(/^That depends on #1/)])
     expect(await team.ask('/slo incidents teams=all')).not.toContain('#2')
   })
 
@@ -86,17 +83,18 @@ describe('“wrong service”', () => {
     const team = await openTold()
     await tell(team, 11, 'hm, odd', MOVED)
 
-    expect((await verdicts(team))[0]).toMatch(/^No/)
+    expect((await verdicts(team))[0]).toMatch(/^That depends/)
   })
 
   test('counts a logged outage on both, and asks about the first', async () => {
     const team = await openTold()
     await team.send('/slo confirm 1')
-    await tell(team, 11, 'wrong service, that was search', MOVED)
+    const posts = await tell(team, 11, 'wrong service, that was search', MOVED)
 
-    expect(await verdicts(team)).toEqual([expect.stringMatching(/^No/), expect.stringMatching(/^No/)])
-    await team.press(await team.send('/slo deploy checkout'), /don't count #1/)
-    expect((await verdicts(team))[0]).toMatch(/^Yes/)
+    expect(await verdicts(team)).toEqual([expect.stringMatching(/^No/), expect.stringMatching(/^That depends/)])
+    expect(posts.filter(({ place }) => place === 'team').map(textOf)).toContainEqual(
+      expect.stringMatching(/^Should I stop counting #1/),
+    )
   })
 })
 

@@ -5,15 +5,15 @@ import { plainReply } from '../../../src/core/replies/plain-text.ts'
 import { formOf } from '../../../src/core/reply.ts'
 import { hasPrometheus, type PrometheusServer, startPrometheus } from '../../support/prometheus.ts'
 import { type FoundOutage, finds } from '../../support/readings.ts'
-import { at, GUEST, openTeam, textOf } from './team.ts'
+import { at, openTeam, textOf } from './team.ts'
 
 type Team = Awaited<ReturnType<typeof openTeam>>
 
 const HOME = { thread: 't1' }
 const ASKING = { thread: 't9' }
-/** Costs 2 to 90 minutes. */
-const OVERNIGHT = '00:00..08:00-09:40..10:00 2%..15%'
-const STUCK = 'some uploads were stuck overnight'
+/** 120 minutes with an unknown impact. */
+const OVERNIGHT = '..08:00-09:40..10:00 ?'
+const STUCK = 'some uploads were stuck overnight, the first at 08:00 and the last at 09:40'
 const CHECKOUT = '/slo set checkout 99.9 30d open'
 const TWO_SLOS = { orders: [CHECKOUT, '/slo set search 99.9 30d open', '/slo watch'] }
 
@@ -22,10 +22,6 @@ async function tell(team: Team, outages: (FoundOutage | string)[], words = STUCK
   await team.say('05-03 10:00', words, where)
   team.model.reads(finds({ outages }), '{}')
   return (await team.tickAt('05-03 10:16', '05-03 10:31'))[0]
-}
-
-function readsAs(team: Team, phases: string): void {
-  team.model.reads(finds({ day: '2027-05-03', outages: [{ id: 'o1', phases }] }), '{}')
 }
 
 const verdictOf = (team: Team): Promise<string> => team.ask('/slo deploy checkout')
@@ -67,7 +63,7 @@ describe.skipIf(!hasPrometheus)('where Prometheus has counted 5% from 09:00 to 0
       ],
     })
 
-  test.each(['100%', '?', '20%..60%'])('Log stores the measured share in place of %s', async (share) => {
+  test.each(['100%', '?'])('Log stores the measured share in place of %s', async (share) => {
     const team = await connected()
     const card = await tell(team, [`09:00-09:30 ${share}`], 'checkout was broken 09:00-09:30')
     const pressed = await team.press(card?.reply, /^Log/, HOME)
@@ -78,12 +74,11 @@ describe.skipIf(!hasPrometheus)('where Prometheus has counted 5% from 09:00 to 0
 
   test('nobody is asked about a vague outage, and no cost is guessed', async () => {
     const team = await connected()
-    const card = await tell(team, ['00:00..09:20-09:25..10:00 20%..60%'])
+    const card = await tell(team, ['..09:20-09:25..10:00 ?'], 'errors at 09:20 and 09:25, fine now')
 
     expect(await verdictOf(team)).toMatch(/^Yes/)
     expect(textOf(card)).not.toContain('?')
     expect(textOf(card)).not.toContain('Took 1.2%')
-    expect(await documentOf(team, '/slo report')).not.toMatch(/^\|.*20 to 60%/m)
   })
 
   test.each(['running', '10:00..?'])('chat disputes clean counters for two hours: %s', async (end) => {
@@ -98,10 +93,9 @@ describe.skipIf(!hasPrometheus)('where Prometheus has counted 5% from 09:00 to 0
 
 describe('beside the ledger', () => {
   test.each([
-    ['planned work inside the range of its start', '02:00-02:15 planned', '00:00..09:50-09:55..10:00 20%..50%', STUCK],
-    ['a small incident inside the range of its start', '02:00-02:05', '00:00..09:50-09:55..10:00 20%..50%', STUCK],
+    ['planned work inside it', '08:30-08:45 planned', OVERNIGHT, STUCK],
     ['a small incident after its first sign', '08:30-08:35', OVERNIGHT, STUCK],
-    ['an incident that ended before "still down"', '09:50-09:57', '09:50-running 100%', 'still down'],
+    ['an incident that ended before "still down"', '09:50-09:57', '09:50-running 100%', 'still down, since 09:50'],
   ])('%s gives no yes', async (_, logged, phases, words) => {
     const team = await openTeam()
     team.setClock('05-03 09:58')
@@ -111,16 +105,7 @@ describe('beside the ledger', () => {
     expect(await verdictOf(team)).not.toMatch(/^Yes/)
   })
 
-  test("five logged minutes don't give their share to a whole vague night", async () => {
-    const team = await openTeam()
-    team.setClock('05-03 09:58')
-    await team.send('/slo log checkout 08:30-08:35', ASKING)
-    await tell(team, [OVERNIGHT])
-
-    expect(await verdictOf(team)).not.toContain('70 to 90 minutes')
-  })
-
-  test("a typed log doesn't store an estimate", async () => {
+  test("a typed log doesn't store a share that the model has made up", async () => {
     const team = await openTeam()
     await tell(team, ['08:00-10:00 10%..60%'], 'lots of errors 08:00-10:00')
     team.model.says({ text: 'It cost 12 to 72 minutes.' })
@@ -132,55 +117,11 @@ describe('beside the ledger', () => {
   })
 })
 
-describe('the most', () => {
-  test("isn't lowered by an app's words beside a member's thanks", async () => {
-    const team = await openTeam()
-    await tell(team, [OVERNIGHT])
-    await team.say('05-03 11:00', 'Summary: only a handful were hit', { ...HOME, isApp: true })
-    await team.say('05-03 11:01', 'thanks all, lunch?', HOME)
-    readsAs(team, '00:00..08:00-09:40..10:00 1%..3%')
+test("a running outage counts if it's read along with a small one's end", async () => {
+  const team = await openTeam()
+  await tell(team, ['09:00-09:10 2%', '09:50-running 100%'], '2% failed 09:00-09:10, and down since 09:50')
 
-    expect(await verdictOf(team)).toMatch(/^That depends/)
-  })
-
-  test("isn't lowered by a guest", async () => {
-    const team = await openTeam()
-    await tell(team, [OVERNIGHT])
-    await team.say('05-03 11:00', 'only 3% failed', { ...HOME, by: GUEST })
-    readsAs(team, '00:00..08:00-09:40..10:00 3%')
-
-    expect(await verdictOf(team)).toMatch(/^That depends/)
-  })
-
-  test("of an outage with only a day isn't lowered by an app", async () => {
-    const team = await openTeam()
-    await tell(team, ['-09:40..10:00 2%..15%'])
-    await team.say('05-03 11:00', 'only 3% failed', { ...HOME, isApp: true })
-    readsAs(team, '-09:40..10:00 3%')
-
-    expect(await verdictOf(team)).toMatch(/^That depends/)
-  })
-
-  test('keeps a stated length that is one of two phases', async () => {
-    const team = await openTeam()
-    await tell(team, ['02:00-02:30 100%; 02:00..08:00-30m 100%'], 'down 02:00-02:30, and again for 30 minutes later')
-
-    expect(await verdictOf(team)).not.toMatch(/^Yes/)
-  })
-
-  test('adds up two lengths of one day', async () => {
-    const team = await openTeam()
-    await tell(team, ['-20m..30m 100%; -20m..30m 100%'], 'down twice tonight, 20 to 30 minutes each')
-
-    expect(await verdictOf(team)).not.toMatch(/^Yes/)
-  })
-
-  test("counts a running outage that is read along with a vague one's end", async () => {
-    const team = await openTeam()
-    await tell(team, ['08:00..09:00-09:10..10:00 1%..2%', '09:50-running 100%'], 'slow earlier, and down since 09:50')
-
-    expect(await verdictOf(team)).toMatch(/^No.*only deploy the fix/)
-  })
+  expect(await verdictOf(team)).toMatch(/^That depends on #2.*Is it over/s)
 })
 
 describe('a later outage', () => {
@@ -188,74 +129,22 @@ describe('a later outage', () => {
     const team = await openTeam()
     await tell(team, ['07:05-07:55 100%'], 'down 07:05-07:55')
     await team.say('05-03 10:40', 'something else was off today', ASKING)
-    team.model.reads(finds({ outages: ['-10:20..10:40 1%..2%'] }), '{}')
+    team.model.reads(finds({ outages: ['-? ?'] }), '{}')
 
-    expect(await verdictOf(team)).toMatch(/^No, hold/)
+    expect(await team.ask('/slo incidents')).toMatch(/^(?=.*50 minutes)(?=.*unknown length)/s)
   })
 
   test.each([
-    ['that is running', '08:00..09:00-09:10..10:00 1%..2%', '09:50-running 100%'],
-    ['inside the range of a start', '00:00..08:00-09:40..10:00 1%..2%', '02:00-03:00 100%'],
-  ])('%s counts beside a small vague one', async (_, vague, later) => {
+    ['that is running', '09:50-running 100%', 'since 09:50'],
+    ['that began before it', '02:00-03:00 100%', '02:00-03:00'],
+  ])('%s counts beside a small vague one', async (_, later, when) => {
     const team = await openTeam()
-    await tell(team, [vague])
-    await team.say('05-03 10:40', `something else: checkout down ${later}`, ASKING)
+    await tell(team, ['..09:00-09:10..10:00 2%'], '2% failed at 09:00 and 09:10, fine now')
+    await team.say('05-03 10:40', `something else: checkout down ${when}`, ASKING)
     team.model.reads(finds({ outages: [later] }), '{}')
 
-    expect(await verdictOf(team)).toMatch(/^No.*Over budget by at least.*#1/s)
+    expect(await verdictOf(team)).toMatch(/^That depends on #2/)
   })
-})
-
-describe('a No', () => {
-  test("doesn't rest on an estimate once a person has changed the times", async () => {
-    const team = await openTeam()
-    await tell(team, ['08:00-10:00 70%'], 'lots of errors 08:00-10:00')
-    await team.send('/slo edit 1 start=08:10', HOME)
-
-    expect(await verdictOf(team)).toMatch(/^That depends/)
-  })
-
-  test("doesn't rest on a figure that was said of something else", async () => {
-    const team = await openTeam()
-    await tell(team, ['08:00-10:00 50%..100%'], 'lots of errors 08:00-10:00, the disk was at 50%')
-
-    expect(await verdictOf(team)).toMatch(/^That depends/)
-  })
-
-  test.each([
-    ['the disk was at 40%', /^That depends/],
-    ['the alarm is of 03/05/27', /^That depends/],
-    ['40% to 60% failed', /^No, hold/],
-  ])('only rests on a range if somebody has typed both of its ends: %s', async (words, verdict) => {
-    const team = await openTeam()
-    await tell(team, ['08:00-10:00 40%..60%'], `lots of errors 08:00-10:00, ${words}`)
-
-    expect(await verdictOf(team)).toMatch(verdict)
-  })
-
-  test('comes back with "still down" after Go ahead', async () => {
-    const team = await openTeam()
-    await tell(team, ['09:50-running 5%..20%'])
-    team.setClock('05-03 13:00')
-    await team.press(await team.send('/slo deploy'), 'Go ahead')
-    expect(await verdictOf(team)).toMatch(/^Yes/)
-    await team.say('05-03 14:00', 'still failing', HOME)
-    readsAs(team, '09:50-running 5%..20%')
-
-    expect(await verdictOf(team)).toMatch(/^No.*only deploy the fix/)
-  })
-})
-
-test('Go ahead on ten minutes without an end does not cover nine hours', async () => {
-  const team = await openTeam()
-  await tell(team, ['09:50-running 50%..90%'])
-  team.setClock('05-03 13:00')
-  await team.press(await team.send('/slo deploy'), 'Go ahead')
-  expect(await verdictOf(team)).toMatch(/^Yes/)
-  await team.say('05-03 19:00', 'most requests kept failing until 19:00', HOME)
-  readsAs(team, '09:50-19:00 50%..90%')
-
-  expect(await verdictOf(team)).not.toMatch(/^Yes/)
 })
 
 describe('an outage on two services', () => {
@@ -279,38 +168,29 @@ describe('an outage on two services', () => {
 
   test("doesn't log the vague one along with the exact one", async () => {
     const team = await openTeam(TWO_SLOS)
-    await tell(team, onBoth('09:00-10:00 100%', OVERNIGHT), 'checkout was down 09:00-10:00, search flaky overnight')
+    await tell(
+      team,
+      onBoth('09:00-10:00 100%', OVERNIGHT),
+      'checkout was down 09:00-10:00, search flaky at 08:00 and 09:40',
+    )
     await team.send('/slo confirm 1')
 
     expect(await team.ask('/slo deploy search')).toMatch(/^That depends/)
     expect(await ledgerOf(team)).toEqual([{ share: 1, minutes: 60 }])
   })
-
-  test('keeps holding the other after Go ahead', async () => {
-    const team = await openTeam(TWO_SLOS)
-    await tell(team, onBoth('09:50-running 5%..10%'))
-    team.setClock('05-03 12:30')
-    await team.press(await team.send('/slo deploy search'), 'Go ahead')
-
-    expect(await team.ask('/slo deploy search')).toMatch(/^Yes/)
-    expect(await verdictOf(team)).toMatch(/^That depends/)
-  })
 })
 
 describe('a document', () => {
-  test.each([OVERNIGHT, '08:00-running 2%..15%'])(
-    'has no length or cost for %s, which only the model has guessed',
-    async (phases) => {
-      const team = await openTeam()
-      await tell(team, [phases])
-      team.setClock('05-05 12:00')
-      const postmortem = await documentOf(team, '/slo postmortem', HOME)
+  test.each([OVERNIGHT, '08:00-running ?'])('has no cost for %s, whose impact nobody has stated', async (phases) => {
+    const team = await openTeam()
+    await tell(team, [phases])
+    team.setClock('05-05 12:00')
+    const postmortem = await documentOf(team, '/slo postmortem', HOME)
 
-      expect(await documentOf(team, '/slo report')).not.toMatch(/\| 100%|no incidents/i)
-      expect(postmortem).toContain("I can't tell its cost")
-      expect(postmortem).not.toMatch(/(?<!least )\b(18|120) minutes|ongoing|still down|so far/i)
-    },
-  )
+    expect(await documentOf(team, '/slo report')).not.toMatch(/\| 100%|no incidents/i)
+    expect(postmortem).toContain("I can't tell its cost")
+    expect(postmortem).not.toMatch(/ongoing|still down|so far/i)
+  })
 
   test('calls no target met beside an outage of an unknown SLO', async () => {
     const team = await openTeam(TWO_SLOS)
@@ -339,20 +219,6 @@ describe('an answer', () => {
     await team.send('04:45 to 10:00, about 8%', HOME)
     expect(await verdictOf(team)).toMatch(/^Yes.* 1[89] /)
   })
-})
-
-test('a report gives no time to repair if half of the lengths are vague', async () => {
-  const team = await openTeam()
-  await tell(team, ['01:00-01:10 100%', '02:00..03:00-04:00..05:00 1%..2%'])
-
-  expect(await documentOf(team, '/slo report')).toMatch(/^(?!.*to repair).*2 unconfirmed incidents/is)
-})
-
-test("a report doesn't call a target probably met if an outage may have begun hours before anybody saw it", async () => {
-  const team = await openTeam()
-  await tell(team, ['01:00-01:10 100%', '02:00..09:00-09:05 100%'], 'down 01:00-01:10, and again at night until 09:05')
-
-  expect(await documentOf(team, '/slo report')).toContain("| checkout | Can't tell |")
 })
 
 describe("a later reading's correction", () => {
@@ -387,4 +253,52 @@ describe("a later reading's correction", () => {
     expect(postmortem).toContain('Queue deleted')
     expect(postmortem).not.toContain('errors continued')
   })
+})
+
+describe('a reading', () => {
+  test('sees the details that it has to return, and may give a new title', async () => {
+    const team = await openTeam()
+    const outage = { phases: '..08:00-10:00 ?', title: 'Stuck uploads', severity: 'SEV2', detected: '2027-05-03 10:00' }
+    const card = await tell(team, [outage], `SEV2: ${STUCK}`)
+    await team.say('05-03 11:00', 'only treadmill runs', HOME)
+    team.model.reads(finds({ outages: [{ ...outage, id: 'o1', title: 'Stuck treadmill uploads' }] }))
+    await team.tickAt('05-03 11:20')
+
+    expect(team.sent()).toContain('"detected":"2027-05-03 10:00","severity":"SEV2"')
+    expect(textOf(card)).toContain('Stuck treadmill uploads')
+  })
+
+  test.each([
+    ['The ip6 default route was gone', /The ip6 default route was gone/],
+    ['The IPv6 route was gone', /^(?!.*route)/s],
+  ])('is asked once more for a cause that cannot stand: %s', async (second, shown) => {
+    const team = await openTeam()
+    await team.say('05-03 10:00', 'ugh. down 09:00-09:10, ip6 default route', HOME)
+    const reply = (text: string) => finds({ outages: ['09:00-09:10 100%'], lines: [{ kind: 'cause', text }] })
+    team.model.reads(reply('The IPv6 default route was gone'), reply(second))
+    const [card] = await team.tickAt('05-03 10:16', '05-03 10:31')
+
+    expect(team.model.readings).toHaveLength(2)
+    expect(textOf(card)).toMatch(shown)
+    expect(textOf(card)).toContain('10 minutes')
+  })
+
+  test("isn't repeated by a question in a thread that is about no outage", async () => {
+    const team = await openTeam()
+    await team.say('05-03 10:00', 'the release is ready', HOME)
+    team.model.reads('{}')
+    team.model.says({ text: 'Nothing.' })
+    await team.ask('anything to watch out for here?', HOME)
+
+    expect(team.model.readings).toHaveLength(1)
+  })
+})
+
+test('the list of SLOs and incidents only says once that talk is unread', async () => {
+  const team = await openTeam()
+  await team.say('05-03 14:04', 'carts are getting lost', HOME)
+  team.state.isLimited = true
+  await team.tickAt('05-03 14:30', '05-03 15:30')
+
+  expect((await team.ask('/slo list')).match(/messages that I couldn't read/g)).toHaveLength(1)
 })
