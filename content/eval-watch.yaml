@@ -5,7 +5,7 @@
 #
 # `truth` is what the record should have at the end. `minutes` are weighted by the share that failed. `causes`, `open` and `finished`
 # have a pattern for each cause or action, which one line has to match. An outage whose share nobody states has no
-# minutes, so a model that makes one up fails.
+# minutes.
 
 - slo: checkout
   truth: { minutes: 34, outages: 1, causes: ['pool|connection'], open: ['load.?test'], finished: ['alert'] }

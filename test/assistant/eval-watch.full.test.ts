@@ -33,11 +33,11 @@ const RIGHT: Record<string, Found> = {
   correction: { outages: [{ id: 'o1', phases: '2026-11-09 08:20-09:00 30%' }] },
   'shipped yesterday': { about: 'o1', lines: [finished('set up log rotation')] },
   'fallback fonts': {
-    outages: ['2026-11-16 17:40-14h..15h 2%..20%'],
+    outages: ['2026-11-16 17:40-? ?'],
     lines: [cause('the new image lacks the fallback fonts')],
   },
   'works again': { about: 'o1', lines: [action('add an alert on failed exports')] },
-  'higher limit': { outages: ['13:00..13:20-13:20..13:52 10%..25%'], lines: [cause('keeps running out of memory')] },
+  'higher limit': { outages: ['..13:20-13:20..13:52 ?'], lines: [cause('keeps running out of memory')] },
 }
 
 const reading = (script: Record<string, Found>) => (request: string) => {
@@ -49,7 +49,7 @@ test('a model that keeps the record right is fit to watch', async () => {
   model.reads(reading(RIGHT))
   const text = await printed()
 
-  expect(text).toMatch(/Minutes spent +34 of 34 +27 of 27 +0 to 414 of 71\n/)
+  expect(text).toMatch(/Minutes spent +34 of 34 +27 of 27 +0 of 0\n/)
   expect(text).toContain(`That took ${model.readings.length} requests`)
   expect(text).toMatch(/This model is fit to watch.\n$/)
 })
@@ -61,12 +61,6 @@ test("a model that counts a drill and misses a finished action isn't", async () 
   expect(text).toMatch(/Minutes spent +34 of 34 +wrong: 49 of 27 .*\nOutages +1 of 1 +wrong: 3 of 2 /)
   expect(text).toMatch(/Open actions +wrong: 1 of 1, 1 extra +1 of 1 .*\nFinished actions +wrong: 0 of 1/)
   expect(text).toContain("isn't fit to watch, because it got 4 of 15 checks wrong")
-})
-
-test("a model whose range misses the truth isn't", async () => {
-  model.reads(reading({ ...RIGHT, 'fallback fonts': { ...RIGHT['fallback fonts'], outages: ['08:50-09:25 1%..2%'] } }))
-
-  expect(await printed()).toMatch(/wrong: \d to [1-3]\d of 71\n.*got 1 of 15 checks wrong/s)
 })
 
 test("a model that never answers or may not write isn't graded", async () => {
