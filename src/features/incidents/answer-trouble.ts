@@ -85,7 +85,7 @@ function loggedIfPossible(incident: Incident, turn: Turn): Incident {
   const hasFigures = hasTimes(incident, turn.now) && (!lacksShare(incident) || incident.phases.some(isOpen))
   if (!mayBeLogged || !hasFigures) return incident
   const phases = incident.phases.map((phase) => ({ ...phase, share: phase.share ?? shareOf({}) }))
-  return { ...incident, phases: exactPhases(phases, turn.now), isLogged: true }
+  return { ...incident, phases: exactPhases({ ...incident, phases }, turn.now), isLogged: true }
 }
 
 /** Times that turn out to be a second outage's were bad news about the first until then. */

@@ -134,7 +134,7 @@ const buttonRow = (choices: readonly Choice[], { turn }: Scene): Part =>
 export const namesAnother = hasAnyOf('again, another, a second')
 
 /** "The share was double that" and "we had another outage" have no value that the scanner knows. */
-function mayChangeInWords(stated: string): boolean {
+export function mayChangeInWords(stated: string): boolean {
   if (OUTAGE.test(stated) && namesAnother(stated) && !WHAT_IF.test(stated)) return true
   const values = valuesIn(stated)
   if (values.some(({ kind }) => kind !== 'number' && kind !== 'times')) return false
