@@ -20,6 +20,7 @@ import type { Clock } from '../../values/types.ts'
 import type { Change } from '../record/change.ts'
 import { figuresText, incidentName, serviceOf } from '../record/describe.ts'
 import { changesOnly, mayWriteLine } from '../record/permissions.ts'
+import { withQuietEnded } from '../record/phases.ts'
 import { untilSaved } from '../record/races.ts'
 import { findIncidents, loadReview, openReader, type Reader, type SeenReview, sloOf } from '../record/reader.ts'
 import { editsOf, receipt, type Turn } from '../record/receipt.ts'
@@ -168,9 +169,11 @@ async function incidentValues(args: EditArgs, incident: Incident, call: Call, tu
   // With its times left open, the burn's share would stand in for the corrected one.
   const isOnlyShare = args.share !== undefined && timesIn(args) === '' && args.end === undefined
   const shown = isOnlyShare ? await phasesAsMeasured(incident, turn) : incident.phases
-  const phases = correctedPhases(hasBothTimes({ phases: shown }) ? shown : incident.phases, values, call, turn.clock)
+  // Otherwise one that has gone quiet would be taken to last until now.
+  const own = timesIn(args) === '' ? incident.phases : withQuietEnded(incident, turn.now)
+  const phases = correctedPhases(isOnlyShare && hasBothTimes({ phases: shown }) ? shown : own, values, call, turn.clock)
   return {
-    ...(phases !== incident.phases && { phases }),
+    ...(phases !== own && { phases }),
     ...(planned && { counts: 'planned' }),
     ...(planned === false && incident.counts === 'planned' && { counts: 'yes' }),
     ...(args.failed !== undefined && { failed: args.failed ? Number(args.failed) : null, counted: null }),

@@ -18,7 +18,7 @@ import { valuesIn } from '../../values/values.ts'
 import { serviceOf } from '../record/describe.ts'
 import { incidentsOn, openReader, sloOf, threadReview } from '../record/reader.ts'
 import type { Turn } from '../record/receipt.ts'
-import { isOpen, isRunning, startOf } from '../record/size.ts'
+import { isOpen, isRunning, lacksEnd, startOf } from '../record/size.ts'
 import { clockForTimes } from '../slos/ask-zone.ts'
 import { slosMeant } from '../slos/meant.ts'
 import { sloName, when } from '../slos/options.ts'
@@ -81,7 +81,8 @@ async function findRunning(name: string | undefined, call: Call, turn: Turn): Pr
   const named = name === undefined ? [] : oneTeamsSlos(name, turn.slos)
   const isNamed = (each: Incident): boolean =>
     [name ?? '', ...named.map((slo) => slo.name)].map(nameKey).includes(nameKey(serviceOf(each, turn)))
-  const isMeant = (each: Incident): boolean => hasNoEnd(each) && (name === undefined || isNamed(each))
+  const isMeant = (each: Incident): boolean =>
+    (hasNoEnd(each) || lacksEnd(each, turn.now)) && (name === undefined || isNamed(each))
   const ofThread = (await threadReview(turn))?.incidents.filter(isMeant) ?? []
   const meantSlos = (): readonly SloRow[] => (named.length > 0 ? named : slosMeant(name, turn))
   const slos = ofThread.length > 0 ? [...new Set(ofThread.flatMap((each) => sloOf(each, turn) ?? []))] : meantSlos()

@@ -12,7 +12,7 @@ import type { Ms } from '../../store/schema.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { type Change, saveChange } from '../record/change.ts'
 import { incidentName, serviceOf } from '../record/describe.ts'
-import { merged } from '../record/phases.ts'
+import { merged, withQuietEnded } from '../record/phases.ts'
 import { badNewsFor, findIncidents, inOrder, openReader, type Reader } from '../record/reader.ts'
 import { editsOf, receipt, type Turn } from '../record/receipt.ts'
 import { changed } from '../record/rows.ts'
@@ -109,7 +109,7 @@ async function joinedNews(
   turn: Turn,
 ): Promise<Edit[]> {
   return (await badNewsFor(turn, parts)).map((news) => {
-    const phases = unlessRefused(() => merged([...whole.phases, ...news.phases])) ?? news.phases
+    const phases = unlessRefused(() => merged([...whole.phases, ...withQuietEnded(news, turn.now)])) ?? news.phases
     const own = parts.find(({ id }) => id === news.incident)?.failed ?? 0
     const failed = news.failed === null ? null : news.failed - own + (whole.failed ?? 0)
     return changed('news', news, { incident: whole.id, phases, failed })
@@ -193,7 +193,7 @@ export const join = subcommand({
     if (obstacle) throw new Refusal('missing', obstacle, '/slo join 1, 2')
     const [kept, ...gone] = incidents as [Incident, ...Incident[]]
     const values = {
-      phases: merged(incidents.flatMap((each) => each.phases)),
+      phases: merged(incidents.flatMap((each) => withQuietEnded(each, turn.now))),
       failed: kept.failed === null ? null : incidents.reduce((total, { failed }) => total + (failed ?? 0), 0),
       ...mapFields((name) => incidents.find((each) => each[name])?.[name] ?? null),
       postmortemWaiver: incidents.every((each) => each.postmortemWaiver) ? kept.postmortemWaiver : null,

@@ -23,7 +23,7 @@ import { draftText, groundText } from '../incidents/postmortem/state-text.ts'
 import { waiveCall } from '../incidents/postmortem/waive.ts'
 import { incidentName } from '../record/describe.ts'
 import type { Reader } from '../record/reader.ts'
-import { isRunning, startOf } from '../record/size.ts'
+import { startOf } from '../record/size.ts'
 import type { Measurements } from './measured-rows.ts'
 import { namesText } from './scope.ts'
 
@@ -36,8 +36,8 @@ const measureBy =
   (incidents) => {
     const costs = incidents.map(costOf)
     if (!costs.every((each) => each !== undefined)) return undefined
-    const least = ratio(Math.round(costs.reduce((total, { share }) => total + share, 0) * PRECISION), PRECISION)
-    return { least, most: incidents.some(isRunning) ? undefined : least }
+    const seen = ratio(Math.round(costs.reduce((total, { share }) => total + share, 0) * PRECISION), PRECISION)
+    return { seen, feared: seen }
   }
 
 export function loadStatesOf(

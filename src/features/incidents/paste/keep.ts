@@ -35,7 +35,7 @@ import { checkRoom } from '../lines/save.ts'
 import { type Affected, affectedBy } from '../log/affected.ts'
 import { findSame, statedSizeOf, timesOf } from '../log/known.ts'
 import { reviewFor, takesTold } from '../log/review-for.ts'
-import { instant, NOTE_EXAMPLE, prose } from '../options.ts'
+import { freeText, instant, NOTE_EXAMPLE, prose } from '../options.ts'
 import { askToUpdate } from '../other-figures.ts'
 import { checkPasted } from '../postmortem/pasted.ts'
 import { incidentReceipt } from '../receipt.ts'
@@ -160,6 +160,7 @@ const keep = subcommand({
   options: {
     text: needed(prose, 'The timeline'),
     later: optional(instant, 'From when on its times are those after the clocks went back'),
+    hold: optional(freeText, 'The Hold that waits for its times'),
     real: optional(yesOrNo, 'Whether somebody has said that it was no drill'),
   },
   async run({ text, later }, context, raw): Promise<Reply> {
@@ -171,7 +172,7 @@ const keep = subcommand({
     const named = context.thread.namedDay?.day
     const near = first ? startOf(first) : named && noonOf(Temporal.PlainDate.from(named), opened.clock)
     const setting = { ...opened.clock, near: near || undefined, secondPassFrom: later }
-    await settleTimes(paste, setting, { ...raw, text: paste.text }, opened)
+    const lifted = await settleTimes(paste, setting, { ...raw, text: paste.text }, opened)
     const timeline = readTimeline(paste.layout, setting)
     if (!timeline) throw new Refusal('bad-when', "I can't read the times of that timeline.", NOTE_EXAMPLE)
 
@@ -190,7 +191,10 @@ const keep = subcommand({
 
     const edits = home.known ? [...lines, ...home.edits] : [...home.edits, ...lines]
     const news = misfitEdits(misfits, home, turn)
-    const draft = { edits: [...edits, ...news], summary: `keep this timeline (${figuresText(figures, turn.clock)})` }
+    const draft = {
+      edits: [...edits, ...news, ...lifted],
+      summary: `keep this timeline (${figuresText(figures, turn.clock)})`,
+    }
     if (await isGuest(context.asker)) throw await askFirst(draft, turn)
     const skipped = timeline.unread > 0 && `I left out ${plural(timeline.unread, 'line')} whose time doesn't exist.`
     const change = await saveChange(draft, turn)

@@ -1,17 +1,21 @@
-// Asks what a timeline's times mean, if they can be read in two ways, or may be those of a drill.
+// Asks whether a timeline is of a drill, and what its times mean if they can be read in two ways. Until those are clear, it counts as unread.
 
-import { type Call, type Raw, sloCall } from '../../../core/call.ts'
+import { isGuest } from '../../../core/access/viewer.ts'
+import { type Call, type Choice, type Raw, sloCall } from '../../../core/call.ts'
 import { confirmation } from '../../../core/refusals.ts'
 import { Refusal } from '../../../lib/refusal.ts'
+import { privateTo } from '../../../store/audience.ts'
+import type { Edit, Hold } from '../../../store/record.ts'
 import type { Ms } from '../../../store/schema.ts'
 import { dateText } from '../../../values/day.ts'
 import { DAY_MS, dayText } from '../../../values/time.ts'
 import { clockText } from '../../../values/time-text.ts'
 import { namesDay, valuesIn } from '../../../values/values.ts'
-import { NO } from '../../record/change.ts'
+import { NO, saveChange } from '../../record/change.ts'
 import { figuresText, incidentName } from '../../record/describe.ts'
 import { incidentsOn } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
+import { added, deleted, newId } from '../../record/rows.ts'
 import { startOf } from '../../record/size.ts'
 import { clockForTimes } from '../../slos/ask-zone.ts'
 import { usualSlos } from '../../slos/choose.ts'
@@ -52,16 +56,35 @@ async function askIfKnown({ text, layout }: Paste, setting: TimelineContext, raw
 
 function askIfReal({ summary }: Paste, raw: Raw): void {
   if (raw.real || !REHEARSAL.test(summary)) return
-  const question = "That looks like a drill or a test, so I haven't kept it. Was it a real outage?"
-  throw new Refusal('which', question).offering([
+  const choices: Choice[] = [
     { ...NO, label: 'It was nothing' },
     { label: 'Count it', call: sloCall('timeline', { ...raw, real: 'yes' }) },
-  ])
+  ]
+  const question = "That looks like a drill or a test, so I haven't kept it. Was it a real outage?"
+  throw new Refusal('which', question).offering(choices)
 }
 
-/** Throws a Refusal that asks, if the times are open. */
-export async function settleTimes(paste: Paste, setting: TimelineContext, raw: Raw, turn: Turn): Promise<void> {
+async function saveHold(id: string, turn: Turn): Promise<void> {
+  const { workspace, viewer, now, slos, context } = turn
+  if (!slos.some(({ place }) => place === viewer.place) || (await isGuest(context.asker))) return
+  const where = { workspace, place: viewer.place, onlyIn: privateTo(viewer), slo: null, link: null }
+  const hold: Hold = { ...where, id, reason: 'unread', since: now, until: now + DAY_MS }
+  await saveChange({ edits: [added('hold', hold)], summary: 'wait for the times of a timeline' }, turn)
+}
+
+/** Throws a Refusal that asks, if the times are open. Otherwise it resolves to the edit that lifts an earlier question's Hold. */
+export async function settleTimes(paste: Paste, setting: TimelineContext, raw: Raw, turn: Turn): Promise<Edit[]> {
   askIfReal(paste, raw)
-  await askAboutTimes(paste, setting, raw, turn)
-  await askIfKnown(paste, setting, raw, turn)
+  const id = raw.hold ?? newId()
+  try {
+    const waiting = { ...raw, hold: id }
+    await askAboutTimes(paste, setting, waiting, turn)
+    await askIfKnown(paste, setting, waiting, turn)
+  } catch (error) {
+    if (error instanceof Refusal && raw.hold === undefined) await saveHold(id, turn)
+    throw error
+  }
+  if (raw.hold === undefined) return []
+  const holds = await turn.queries.find('hold', { workspace: turn.workspace, place: turn.viewer.place, id })
+  return holds.map((hold) => deleted('hold', hold))
 }

@@ -14,8 +14,8 @@ import { badWhen } from '../../../values/outage/report.ts'
 import { targetKind } from '../../../values/target.ts'
 import { DAY_MS, HOUR_MS, localOf } from '../../../values/time.ts'
 import type { Clock } from '../../../values/types.ts'
-import { allTimed, endOf, noonOf, phaseOf, phasesBetween } from '../../record/phases.ts'
-import { isExact, isOpen, isRunning, shareRatio, sizeOf, startOf } from '../../record/size.ts'
+import { allTimed, endOf, noonOf, phaseOf, phasesBetween, withQuietEnded } from '../../record/phases.ts'
+import { isOpen, isRunning, shareRatio, sizeOf, startOf } from '../../record/size.ts'
 import { oneOf, period, when } from '../../slos/options.ts'
 import { failedCount } from '../../slos/traffic.ts'
 import { correctedPhases, NEW_VALUES, phaseIndex, readPhaseList, retimed } from '../corrected-phases.ts'
@@ -25,6 +25,7 @@ import { meansNow, meansRunning, namesPhase } from '../option-words.ts'
 import { freeText } from '../options.ts'
 import { milestoneOf, momentFor, type Story } from './moments.ts'
 import { sizeUnknown } from './rates.ts'
+import { haveExactSizes } from './spending.ts'
 
 export const OPTIONS = {
   ...NEW_VALUES,
@@ -137,7 +138,7 @@ function imaginedPhases(asked: WhatIf, incident: Incident, story: Story, call: C
   const isOnlyRepeated = phase === 'all' && !Object.values(values).some(Boolean)
   const corrected = isOnlyRepeated
     ? incident.phases
-    : correctedPhases(incident.phases, { ...values, phase }, call, clock)
+    : correctedPhases(withQuietEnded(incident, clock.now.epochMilliseconds), { ...values, phase }, call, clock)
   const step = movedStep(asked, incident, story, clock)
   // A new end already includes the step's delay.
   return step && !values.end && !phases && !length ? withStepAt(corrected, step) : corrected
@@ -176,8 +177,10 @@ function repeatOf(asked: WhatIf, incident: Incident, call: Call, clock: Clock): 
   const { named } = splitAt(repeatsPhase(asked) ? phase : 'all', incident, clock)
   const isChanged = repeatsPhase(asked) && (length ?? share) !== undefined
   const phases = isChanged ? correctedPhases(named, { length, share, phase: 'all' }, call, clock) : named
-  if (phases.some(isOpen)) throw badWhen("It's still running, so I can't tell what it would cost again.")
-  if (!phases.every(isExact)) throw sizeUnknown()
+  const outage = { ...incident, phases }
+  const now = clock.now.epochMilliseconds
+  if (isRunning(outage, now)) throw badWhen("It's still running, so I can't tell what it would cost again.")
+  if (!haveExactSizes([outage], now)) throw sizeUnknown()
   const count = repeatsPhase(asked) ? givenCount(asked) : undefined
   return { phases, failed: count ?? scaledCount(incident, phases, clock), counts: 'yes' }
 }
