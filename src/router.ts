@@ -177,12 +177,13 @@ async function answerLines(read: Candidate, text: string, turn: AnswerTurn): Pro
 }
 
 async function withModel(text: string, turn: AnswerTurn, reading: ThreadReading): Promise<Answered> {
-  const { receipt, isOfMessage } = reading
+  const { receipt, isOfMessage, isUnread } = reading
   const recorded = receipt && isOfMessage ? plainReply(layOut(receipt)) : undefined
   const draft = await readFirstDraft(text, turn.context)
   const gist = { asksToDeploy: asksToDeploy(text), isGeneral: isGeneralQuestion(text), draft }
+  // The assistant would answer a report that nobody has recorded.
   return (
-    (await askAssistant(text, turn, { gist, recorded })) ??
+    (isUnread ? undefined : await askAssistant(text, turn, { gist, recorded })) ??
     withModelFailure(await withoutModel(text, turn).catch((error) => answerError(error, turn)), text, turn)
   )
 }
