@@ -6,7 +6,7 @@ import { CONVERTED } from './logged.ts'
 
 const IS_UNOPENED = sql<boolean>`audience = 'place' and told_in = place and id like ${`${CONVERTED}%`}`
 
-/** The converted outages and suggestions that a team told in its own channel. Others see them if that channel is public. */
+/** The converted outages and bad news that a team told in its own channel. Others see them if that channel is public. */
 export function unopenedOutages(db: Db) {
   return {
     /** The channels that have any, and an open SLO. By default, those of all workspaces. */
@@ -15,7 +15,7 @@ export function unopenedOutages(db: Db) {
         and ${only === undefined ? HAS_THE_APP : sql`workspace = ${only}`}
         and (exists (select 1 from review_incidents where workspace = s.workspace and told_in = s.place and is_logged = 0
             and slo is not null and ${IS_UNOPENED})
-          or exists (select 1 from suggestions where workspace = s.workspace and place = s.place and ${IS_UNOPENED}))`.execute(
+          or exists (select 1 from bad_news where workspace = s.workspace and place = s.place and ${IS_UNOPENED}))`.execute(
         db,
       )
       return rows
@@ -26,7 +26,7 @@ export function unopenedOutages(db: Db) {
       await sql`update review_incidents set audience = 'public' where ${isHere} and is_logged = 0 and slo in ${own}`.execute(
         db,
       )
-      await sql`update suggestions set audience = 'public' where ${isHere}`.execute(db)
+      await sql`update bad_news set audience = 'public' where ${isHere}`.execute(db)
     },
   }
 }
