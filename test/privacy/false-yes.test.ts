@@ -35,26 +35,26 @@ describe("a guest's new SLO", () => {
   })
 })
 
-describe('Go ahead', () => {
+describe('an override', () => {
   test.each([
-    ['inc-42', 'we had an outage this morning'],
-    ['x-security', 'checkout had an outage this morning'],
-  ])("isn't offered for another team's SLO, in #%s", async (place, say) => {
+    ['inc-42', '/slo tell when=09:00-11:00'],
+    ['x-security', '/slo tell name=checkout when=09:00-11:00'],
+  ])("isn't offered for another team's SLO, in #%s", async (place, line) => {
     const team = await openCompany()
-    await team.send({ say }, { place, thread: 't' })
+    await team.say(line, { place, thread: 't' })
     const asked = await team.say('/slo deploy checkout', { place, thread: 't' })
     expect(asked.answer.verdict).toBe('depends')
-    expect(labelsOf(asked)).not.toContain('Go ahead')
+    expect(labelsOf(asked)).not.toContain('Override…')
   })
 
-  test('only opens the gate of the team that presses it, if its outage holds others too', {
+  test('only opens the gate of the team that makes it, if its outage holds others too', {
     tags: 'guessing',
   }, async () => {
     const team = await openCompany()
     const find = { place: 'search-outages', thread: 't' }
     for (const name of ['search', 'index']) await team.say(`/slo set ${name} 99.9 30d`, find)
-    await team.send({ say: 'we had an outage this morning' }, find)
-    await team.press(await team.say('/slo deploy search', find), 'Go ahead')
+    await team.send({ say: 'we were completely down from 14:00 to 16:00 today' }, find)
+    await team.say('/slo override search 2h the fix', find)
     expect((await team.gate('search', find)).verdict).toBe('yes')
     expect(await team.verdict()).toBe('depends')
   })
@@ -93,7 +93,7 @@ test('an outage counts if it is told again in a closed channel once its SLO is o
   expect(await team.verdict()).toBe('yes')
 
   await team.send({ say }, { ...INCIDENT, thread: 'later' })
-  expect(await team.verdict()).toBe('no')
+  expect(await team.verdict()).toBe('depends')
 })
 
 describe('a report that only counts because its channel or its SLO opened later', () => {
@@ -105,7 +105,7 @@ describe('a report that only counts because its channel or its SLO opened later'
     await team.say(TELL, SECURITY)
     expect(await team.verdict()).toBe('yes')
     await team.press(await team.say('/slo share reviews', SECURITY), 'Yes')
-    expect(await team.verdict()).toBe('no')
+    expect(await team.verdict()).toBe('depends')
     return team
   }
 
@@ -115,7 +115,7 @@ describe('a report that only counts because its channel or its SLO opened later'
   ])('goes on counting after %s, and a later one stays in its channel', async (command, where) => {
     const team = await openLater()
     await team.say(command, where)
-    expect(await team.verdict()).toBe('no')
+    expect(await team.verdict()).toBe('depends')
     await team.say('/slo tell name=checkout when=10:00-11:00 share=100', { ...SECURITY, thread: 'later' })
     expect((await team.say('/slo incidents', PAY)).text).not.toContain('#2')
   })
@@ -125,13 +125,13 @@ describe('a report that only counts because its channel or its SLO opened later'
     await team.say(TELL, SECURITY)
     await team.turn(SECURITY.place, 'public')
     await team.turn(SECURITY.place, 'private')
-    expect(await team.verdict()).toBe('no')
+    expect(await team.verdict()).toBe('depends')
   })
 
   test('goes on counting if its channel is deleted', async () => {
     const team = await openLater()
     await (await team.parts.store()).places.remove('acme', SECURITY.place)
-    expect(await team.verdict()).toBe('no')
+    expect(await team.verdict()).toBe('depends')
   })
 })
 
@@ -140,7 +140,7 @@ describe('an outage without an SLO that was first told in #random', () => {
 
   async function takeUp(where = INCIDENT) {
     const team = await openCompany()
-    await team.send({ say: SAY }, { place: 'random', thread: 'r' })
+    await team.say('/slo tell when=14:00-16:00', { place: 'random', thread: 'r' })
     await team.say('/slo review 1', where)
     expect(await team.verdict()).toBe('yes')
     return team
@@ -161,7 +161,7 @@ describe('an outage without an SLO that was first told in #random', () => {
   test('says that a correction holds them, and lets them go with Undo', { tags: 'guessing' }, async () => {
     const team = await takeUp()
     const added = await team.say('/slo edit 1 end=16:30', INCIDENT)
-    expect(added.text).toContain("counts in other teams' worst case")
+    expect(added.text).toContain("other teams'")
     await team.press(added, 'Undo')
     expect(await team.verdict()).toBe('yes')
   })

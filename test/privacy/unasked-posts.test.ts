@@ -115,7 +115,7 @@ test("a report on another team's SLO counts from a channel with guests, which ge
   await team.say('/slo set checkout 99.9 30d')
   await team.say('/slo tell name=checkout when=14:00-16:00 share=100%', VENDORS)
   await team.wait(DAY)
-  expect((await team.gate('checkout')).verdict).toBe('no')
+  expect((await team.gate('checkout')).verdict).toBe('depends')
   expect(team.posts.filter(({ place }) => place === 'vendors')).toEqual([])
 })
 

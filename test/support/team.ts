@@ -85,8 +85,8 @@ export async function openTeam(
       isRestricted: async (person) => (person === undefined ? isGuest : person === GUEST.person),
       ...(thread && { conversation: { id: thread } }),
       ...(!direct && channelReader && { channelReader }),
-      ...who,
       now: Temporal.Instant.fromEpochMilliseconds(now),
+      ...who,
     }
   }
 

@@ -4,12 +4,13 @@ import { type Call, sloCall } from '../../core/call.ts'
 import { compact, type Reply, text } from '../../core/reply.ts'
 import { subcommand } from '../../core/subcommand.ts'
 import { listText } from '../../lib/format/text.ts'
-import { Refusal, unlessRefused } from '../../lib/refusal.ts'
+import { Refusal } from '../../lib/refusal.ts'
 import { WORKSPACE } from '../../store/audience.ts'
 import { mapFields } from '../../store/incident-fields.ts'
 import type { Edit, Figures, Incident } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { DAY_MS } from '../../values/time.ts'
+import { withPhases } from '../record/bad-news.ts'
 import { type Change, saveChange } from '../record/change.ts'
 import { incidentName, serviceOf } from '../record/describe.ts'
 import { merged, withQuietEnded } from '../record/phases.ts'
@@ -109,7 +110,7 @@ async function joinedNews(
   turn: Turn,
 ): Promise<Edit[]> {
   return (await badNewsFor(turn, parts)).map((news) => {
-    const phases = unlessRefused(() => merged([...whole.phases, ...withQuietEnded(news, turn.now)])) ?? news.phases
+    const phases = withPhases(news, whole.phases, turn.now)
     const own = parts.find(({ id }) => id === news.incident)?.failed ?? 0
     const failed = news.failed === null ? null : news.failed - own + (whole.failed ?? 0)
     return changed('news', news, { incident: whole.id, phases, failed })

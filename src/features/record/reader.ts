@@ -16,7 +16,7 @@ import type { Clock } from '../../values/types.ts'
 import { inStepWith, isWorse } from './bad-news.ts'
 import { countsOn, reaches } from './counts-on.ts'
 import { type Filter, type RecordQueries, recordQueries } from './queries.ts'
-import { liesWithin, openSpellOf, QUIET_MS, startOf } from './size.ts'
+import { liesWithin, openSpellOf, QUIET_MS, spellOf, startOf } from './size.ts'
 import { placesOfNamesakes, readableBy } from './visible-slos.ts'
 
 export type ReadContext = Pick<
@@ -154,8 +154,24 @@ export async function incidentsOn(reader: Reader, slos: readonly SloRow[], from:
 
 /** The bad news that these incidents haven't caught up with, the latest last. */
 export async function badNewsFor(reader: Reader, incidents: readonly Incident[]): Promise<BadNews[]> {
-  const { queries, workspace, now } = reader
-  const all = incidents.length > 0 ? await queries.badNews(workspace) : []
+  return incidents.length > 0 ? openAmong(await reader.queries.badNews(reader.workspace), incidents, reader) : []
+}
+
+/** Like `incidentsOn`, with their bad news. A relapse may reach into that time from an older incident. */
+export async function incidentsWithNews(
+  reader: Reader,
+  slos: readonly SloRow[],
+  from: Ms,
+  to: Ms,
+): Promise<{ readonly incidents: Incident[]; readonly badNews: BadNews[] }> {
+  const stored = await reader.queries.badNews(reader.workspace)
+  const reaching = stored.filter(({ phases }) => phases.some((phase) => spellOf(phase).to >= from))
+  const incidents = await incidentsOn(reader, slos, Math.min(from, ...reaching.map(startOf)), to)
+  return { incidents, badNews: openAmong(stored, incidents, reader) }
+}
+
+function openAmong(all: readonly BadNews[], incidents: readonly Incident[], reader: Reader): BadNews[] {
+  const { now } = reader
   const byId = new Map(all.length > 0 ? incidents.map((each) => [each.id, each]) : [])
   const seen = all.flatMap((stored) => {
     const incident = byId.get(stored.incident)

@@ -10,7 +10,7 @@ import { budgetOf } from '../budgets/math/error-budget.ts'
 import { NoData } from '../prometheus/client.ts'
 import { asOutage } from '../record/bad-news.ts'
 import { countsOn } from '../record/counts-on.ts'
-import { badNewsFor, incidentsOn, type Reader } from '../record/reader.ts'
+import { incidentsWithNews, type Reader } from '../record/reader.ts'
 import { hasSize, isExact, isRunning, lacksLength, mayOverlap, type Sized, sizeOf, startOf } from '../record/size.ts'
 import {
   type Account,
@@ -214,12 +214,11 @@ export async function tryBudgets(
 ): Promise<Budget[]> {
   const periods = slos.map(periodOf)
   const [from, to] = [Math.min(...periods.map((it) => it.from)), Math.max(...periods.map((it) => it.to))]
-  // An incident from just before a period may reach into it, by its bad news or for want of an all-clear.
-  const [all, series] = await Promise.all([
-    incidentsOn(reader, slos, from - DAY_MS, to),
+  // An incident from just before a period may reach into it, for want of an all-clear.
+  const [{ incidents: all, badNews }, series] = await Promise.all([
+    incidentsWithNews(reader, slos, from - DAY_MS, to),
     Promise.all(slos.map((slo, at) => loadSeries(slo, periods[at] as Period, reader, waitMs))),
   ])
-  const badNews = await badNewsFor(reader, all)
   return slos.map((slo, at) => {
     const incidents = all.filter((each) => countsOn(each, slo, reader))
     return computeBudget({

@@ -59,7 +59,9 @@ const LONGEST_LABEL = 75
 export function updateButton(incident: Incident, figures: Figures, { context, clock, now }: Maker): Button | undefined {
   if (incident.isLogged && (!hasTimes(figures, now) || lacksShare(figures)))
     return context.button(`Update #${incident.number}…`, sloCall('log-form', { incident: BY_ID + incident.id }))
-  const label = `Update #${incident.number}: ${differenceText(incident, figures, clock)}`
+  const both = `Update #${incident.number}: ${differenceText(incident, figures, clock)}`
+  // Cutting it short would only leave the old figures.
+  const label = both.length > LONGEST_LABEL ? `Update #${incident.number} to ${figuresText(figures, clock)}` : both
   return context.button(cut(label, LONGEST_LABEL), updateCall(incident, figures))
 }
 

@@ -24,25 +24,34 @@ describe('two corrections of one incident', () => {
     return { team, share, end }
   }
 
-  test('count together in the worst case', { tags: 'guessing' }, async () => {
+  test('count together', { tags: 'guessing' }, async () => {
     const { team } = await corrected()
-    const { answer, text } = await team.say('/slo deploy checkout')
 
-    expect(answer.verdict).toBe('depends')
-    expect(text).toContain('over budget by 77 minutes')
+    expect(await team.gate()).toMatchObject({ verdict: 'depends', unconfirmed: { worstRemainingSeconds: 2592 - 7200 } })
   })
 
-  test.for([
-    ['share', 'end'],
-    ['end', 'share'],
-  ] as const)('both stay if the %s is agreed to before the %s', { tags: 'guessing' }, async ([first, second]) => {
-    const asked = await corrected()
-    await asked.team.press(asked[first], 'Yes')
+  test('both stay with a Yes to the second', { tags: 'guessing' }, async () => {
+    const { team, end } = await corrected()
 
-    expect((await asked.team.press(asked[second], 'Yes')).answer).toMatchObject({ seconds: 7200, share: 1 })
+    expect((await team.press(end, 'Yes')).answer).toMatchObject({ seconds: 7200, share: 1 })
+    expect(await team.gate()).not.toHaveProperty('unconfirmed')
   })
 
-  test('a Yes asks again once its value has been changed', { tags: 'guessing' }, async () => {
+  test('the second still counts after a Yes to the first', { tags: 'guessing' }, async () => {
+    const { team, share } = await corrected()
+
+    expect((await team.press(share, 'Yes')).answer).toMatchObject({ seconds: 1800, share: 1 })
+    expect(await verdict(team)).toBe('depends')
+  })
+
+  test('one **Keep it** answers both', { tags: 'guessing' }, async () => {
+    const { team, end } = await corrected()
+    await team.press(end, 'Keep it')
+
+    expect(await team.gate()).not.toHaveProperty('unconfirmed')
+  })
+
+  test('a Yes asks again once the figures have changed', { tags: 'guessing' }, async () => {
     const { team, end } = await corrected()
     await team.say('/slo edit 1 end=11:00')
     const again = await team.press(end, 'Yes')
@@ -50,32 +59,30 @@ describe('two corrections of one incident', () => {
     expect(again.text).toMatch(
       /^That has changed since I asked\. Should I change #1 on checkout from 1 hour.* to 2 hours/,
     )
-    expect((await team.press(again, 'Yes')).answer).toMatchObject({ seconds: 7200, share: 0.1 })
+    expect((await team.press(again, 'Yes')).answer).toMatchObject({ seconds: 7200, share: 1 })
   })
 
-  test('a Yes leaves a later relapse running', { tags: 'guessing' }, async () => {
+  test("a Yes doesn't end a later relapse unasked", { tags: 'guessing' }, async () => {
     const { team, end } = await corrected()
     await team.say('/slo edit 1 phase="since 16:30"')
 
-    expect((await team.press(end, 'Yes')).answer).toMatchObject({
-      running: true,
-      phases: [{ share: 0.1 }, { share: 1 }],
-    })
+    expect((await team.press(end, 'Yes')).text).toContain('has changed since')
+    expect(await verdict(team)).toBe('no')
   })
 
-  test('an exclusion covers neither', { tags: 'guessing' }, async () => {
-    const { team } = await corrected()
-    await team.say('/slo exclude 1 the CDN')
+  test.for(['remove 1', 'exclude 1 the CDN'])(
+    '/slo %s asks before they go along',
+    { tags: 'guessing' },
+    async (line) => {
+      const { team } = await corrected()
+      const asked = await team.say(`/slo ${line}`)
 
-    expect(await verdict(team)).toBe('depends')
-  })
-
-  test("removing the incident doesn't drop them unasked", { tags: 'guessing' }, async () => {
-    const { team } = await corrected()
-
-    expect((await team.say('/slo remove 1')).text).toContain('somebody has suggested')
-    expect(await verdict(team)).toBe('depends')
-  })
+      expect(asked.text).toContain('somebody has reported')
+      expect(await verdict(team)).toBe('depends')
+      await team.press(asked, 'Yes')
+      expect(await verdict(team)).toBe('yes')
+    },
+  )
 })
 
 describe('logging over an unconfirmed outage', () => {
@@ -85,7 +92,7 @@ describe('logging over an unconfirmed outage', () => {
     const asked = await team.say('/slo log checkout yesterday 20:00-22:00 2%', { thread: 'b' })
 
     expect(asked.text).toMatch(/unconfirmed #1 on checkout \(1 hour, yesterday\)\? Yes logs it as 2 hours.*2%/)
-    expect(await verdict(team)).toBe('no')
+    expect(await verdict(team)).toBe('depends')
     await team.press(asked, 'No, log a second one')
     expect((await team.say('/slo checkout')).answer.spentSeconds).toBe(144)
     expect((await team.say('/slo deploy checkout')).text).not.toContain('somebody says')
@@ -105,7 +112,7 @@ describe('logging over an unconfirmed outage', () => {
     await team.say('/slo tell name=checkout when=10:00-10:10 failed=100000', A)
 
     expect((await team.say('/slo log checkout 10:00-10:10', A)).text).toContain('100,000 failed events')
-    expect(await verdict(team)).toBe('no')
+    expect(await verdict(team)).toBe('depends')
   })
 
   test("doesn't ask if nothing gets cheaper", async () => {
@@ -142,7 +149,7 @@ test('starting over asks before it removes an outage, and can keep it', async ()
 
   expect(asked.text).toContain('Should I remove #1 on checkout (down since')
   await team.press(asked, 'Keep it, and move on')
-  expect(await verdict(team)).toBe('no')
+  expect(await verdict(team)).toBe('depends')
 })
 
 test("a late **Don't count it** asks if the outage has grown", async () => {
@@ -150,10 +157,10 @@ test("a late **Don't count it** asks if the outage has grown", async () => {
   await team.say('/slo tell name=checkout when=10:00-11:00', A)
   const held = await team.say('/slo deploy checkout')
   await team.say('/slo edit 1 end=11:30')
-  const asked = await team.press(held, "Don't count #1")
+  const asked = await team.press(held, "Don't count it")
 
   expect(asked.text).toContain('90 minutes')
-  expect(await verdict(team)).toBe('no')
+  expect(await verdict(team)).toBe('depends')
 })
 
 test("a late reading of a message asks before it undoes a colleague's correction", { tags: 'guessing' }, async () => {

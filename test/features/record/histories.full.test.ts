@@ -4,9 +4,17 @@ import * as fc from 'fast-check'
 import { expect, inject, test } from 'vitest'
 import { saveChange, undoChange } from '../../../src/features/record/change.ts'
 import { findIncidents, openReader, type Reader } from '../../../src/features/record/reader.ts'
-import { added, changed, deleted, newId, newIncident, newReview, originOf } from '../../../src/features/record/rows.ts'
+import {
+  added,
+  addedNews,
+  deleted,
+  newId,
+  newIncident,
+  newReview,
+  originOf,
+} from '../../../src/features/record/rows.ts'
 import { Refusal } from '../../../src/lib/refusal.ts'
-import type { Edit, Figures, Incident, Phase, Share } from '../../../src/store/record.ts'
+import type { Edit, Figures, Incident, Phase } from '../../../src/store/record.ts'
 import type { SloRow } from '../../../src/store/schema.ts'
 import { hasPostgres } from '../../support/postgres.ts'
 import { GUEST, openTeam, type Team, type Who } from '../../support/team.ts'
@@ -17,7 +25,7 @@ type Name = keyof typeof HOMES
 const NAMES = Object.keys(HOMES) as Name[]
 
 const KINDS = [
-  ...['log', 'log', 'running', 'tell', 'vague', 'vague', 'vague', 'suggest', 'suggest', 'suggest', 'waive'],
+  ...['log', 'log', 'running', 'tell', 'vague', 'vague', 'vague', 'news', 'news', 'news'],
   ...['hold', 'lift', 'count'],
   ...['edit', 'share', 'planned', 'end', 'exclude', 'include', 'remove', 'confirm'],
   ...['override', 'override', 'target', 'policy', 'wait', 'press', 'press'],
@@ -32,7 +40,6 @@ const anyStep = fc.record({
   pick: fc.nat(59),
   ago: fc.constantFrom(100, 110, 130, 200, 220, 1500),
   length: fc.constantFrom(5, 15, 30, 60),
-  slack: fc.constantFrom(0, 5, 90),
   percent: fc.constantFrom(10, 50, 100),
 })
 type Step = typeof anyStep extends fc.Arbitrary<infer T> ? T : never
@@ -57,19 +64,12 @@ function readerFor({ team }: History, who: Who): Promise<Reader> {
 }
 
 /** Figures as a reading gives them. */
-function vagueFigures({ pick, ago, length, slack, percent }: Step, now: number): Figures {
-  const share: Share = { low: slack ? '0/1' : '1/10', high: `${percent / 10}/10`, isStated: pick % 2 === 0 }
-  const [from, to] = [now - ago * MINUTE, now - (ago - length) * MINUTE]
-  const over = pick % 11 === 0 ? null : to + slack * MINUTE
-  const timed: Phase = {
-    kind: 'timed',
-    start: { low: from - slack * MINUTE, high: from, isStated: slack === 0 },
-    end: { low: to, high: over, isStated: over !== null && pick % 7 !== 0 },
-    isRunning: pick % 22 === 0,
-    share,
-  }
-  const lengths = { low: length * MINUTE, high: (length + slack) * MINUTE, isStated: true }
-  const untimed: Phase = { kind: 'untimed', day: from, length: lengths, share }
+function vagueFigures({ pick, ago, length, percent }: Step, now: number): Figures {
+  const share = pick % 2 === 0 ? { value: `${percent / 10}/10` } : null
+  const start = now - ago * MINUTE
+  const ending = pick % 11 === 0 ? 'none' : pick % 7 === 0 ? 'unknown' : 'known'
+  const timed: Phase = { kind: 'timed', start, end: start + length * MINUTE, ending, share }
+  const untimed: Phase = { kind: 'untimed', day: start, length: length * MINUTE, share }
   return { phases: [pick % 3 === 1 ? untimed : timed], failed: null, counts: 'yes' }
 }
 
@@ -85,14 +85,12 @@ async function editsFor(step: Step, slo: SloRow, incident: Incident | undefined,
   }
   const { workspace, now } = reader
   if (step.kind === 'hold') {
-    const hold = { workspace, place: slo.place, id: newId(), reason: 'trouble', onlyIn: null, link: null } as const
+    const hold = { workspace, place: slo.place, id: newId(), reason: 'unread', onlyIn: null, link: null } as const
     return [added('hold', { ...hold, slo: step.pick % 2 ? slo.id : null, since: now, until: now + HOUR })]
   }
   if (step.kind === 'lift')
     return (await reader.queries.holds(workspace, now)).slice(0, 1).map((each) => deleted('hold', each))
-  if (!incident) return []
-  if (step.kind === 'waive') return incident.isLogged ? [] : [changed('incident', incident, { isWaived: true })]
-  return [added('suggestion', { ...told, workspace, place: told.toldIn, id: newId(), incident: incident.id })]
+  return incident ? [addedNews(incident, told, told)] : []
 }
 
 function commandFor({ kind, name, ago, length, percent, pick }: Step, incident: string, now: number): string {
@@ -125,7 +123,7 @@ async function take(step: Step, who: Who, history: History): Promise<History['pr
   if (!slo) return undefined
   const incidents = await findIncidents(reader, { slo: slo.id })
   const incident = incidents[step.pick % incidents.length]
-  if (['vague', 'suggest', 'waive', 'hold', 'lift'].includes(step.kind)) {
+  if (['vague', 'news', 'hold', 'lift'].includes(step.kind)) {
     const edits = await editsFor(step, slo, incident, reader)
     const change = await saveChange({ edits, summary: 'do that' }, reader).catch(ifRefused)
     if (!change) return undefined
@@ -153,13 +151,15 @@ async function storedRows(history: History) {
     policies: sorted(await queries.find('policy', { workspace })),
     overrides: sorted(await queries.find('override', { workspace })),
     holds: sorted(await queries.find('hold', { workspace })),
-    suggestions: sorted(await queries.find('suggestion', { workspace })),
+    news: sorted(await queries.find('news', { workspace })),
     incidents: sorted(await queries.find('incident', { workspace, isRemoved: false })),
   }
   return { rows, now }
 }
 
-const fractionOf = (share: string): number =>
+type Outage = Figures & { readonly isLogged?: boolean }
+
+const fractionOf = (share = '1/1'): number =>
   share
     .split('/')
     .map(Number)
@@ -171,16 +171,18 @@ function hoursBetween(from: number, to: number): number[] {
 }
 
 /** The seconds that these outages may have cost, counted without the code under test. */
-function mostSpent(outages: readonly Figures[], now: number, shape: Shape): number {
+function mostSpent(outages: readonly Outage[], now: number, shape: Shape): number {
   const counted = outages.filter(({ counts }) => counts === 'yes')
   const failed = counted.reduce((total, each) => total + (each.failed ?? 0), 0)
-  const phases = counted.flatMap((each) => (each.failed === null ? each.phases : []))
+  const phases = counted.flatMap(({ failed, phases, isLogged }) =>
+    failed === null ? phases.map((phase) => ({ ...phase, isLogged })) : [],
+  )
   const timed = phases
     .filter((phase) => phase.kind === 'timed')
-    .map(({ start, end, isRunning, share }) => ({
-      from: start.low,
-      to: isRunning ? now : Math.min(now, end.high ?? end.low + 1440 * MINUTE),
-      share: fractionOf(share.high),
+    .map(({ start, end, ending, share, isLogged }) => ({
+      from: start,
+      to: isLogged && ending === 'none' ? now : Math.min(now, end),
+      share: fractionOf(share?.value),
     }))
   const edges = timed.flatMap(({ from, to }) => [from, to, ...hoursBetween(from, to)]).sort((a, b) => a - b)
   const counts = (at: number): boolean => shape !== 'hours' || new Date(at).getUTCHours() !== 14
@@ -188,13 +190,20 @@ function mostSpent(outages: readonly Figures[], now: number, shape: Shape): numb
     Math.max(0, ...timed.map(({ from, to, share }) => (from <= at && at < to ? share : 0)))
   const costs = [
     ...edges.map((at, nth) => Number(counts(at)) * shareAt(at) * ((edges[nth + 1] ?? at) - at)),
-    ...phases.map((phase) => (phase.kind === 'untimed' ? fractionOf(phase.share.high) * (phase.length.high ?? 0) : 0)),
+    ...phases.map((phase) => (phase.kind === 'untimed' ? fractionOf(phase.share?.value) * (phase.length ?? 0) : 0)),
   ]
   return costs.reduce((total, cost) => total + cost, 0) / 1000 + failed / EVENTS_A_SECOND
 }
 
-const isDownSince = ({ counts, phases }: Figures, since: number): boolean =>
-  counts === 'yes' && phases.some((phase) => phase.kind === 'timed' && phase.isRunning && phase.start.high > since)
+const isDownSince = ({ counts, phases, isLogged }: Outage, since: number, now: number): boolean =>
+  counts === 'yes' &&
+  phases.some(
+    (phase) =>
+      phase.kind === 'timed' &&
+      phase.ending === 'none' &&
+      phase.start > since &&
+      (isLogged || now - phase.end < 2 * HOUR),
+  )
 
 /** Checks an SLO's gate against the stored rows, and resolves to whether it's open. */
 async function checkGate(name: Name, history: History): Promise<boolean> {
@@ -202,25 +211,30 @@ async function checkGate(name: Name, history: History): Promise<boolean> {
   const { rows, now } = await storedRows(history)
   const id = rows.slos.find((each) => each.name === name)?.id
   const incidents = rows.incidents.filter((each) => each.slo === id)
-  const suggestionsOn = (incident: Incident) => rows.suggestions.filter((each) => each.incident === incident.id)
   const { remainingSeconds, unconfirmed = {}, budgetSeconds, minRatio } = gate
-  const { bestRemainingSeconds: best = remainingSeconds, worstRemainingSeconds = remainingSeconds } = unconfirmed
+  const { remainingSeconds: seen = remainingSeconds, worstRemainingSeconds = remainingSeconds } = unconfirmed
   const worst = worstRemainingSeconds ?? -Infinity
-  const estimate = unconfirmed.estimatedRemainingSeconds ?? best
-  expect([worst, estimate, best, remainingSeconds]).toEqual(
-    [worst, estimate, best, remainingSeconds].sort((a, b) => (a < b ? -1 : Number(a > b))),
-  )
+  expect(worst).toBeLessThanOrEqual(seen)
+  expect(seen).toBeLessThanOrEqual(remainingSeconds)
+  if (gate.verdict === 'no' && !incidents.some((each) => each.isLogged && isDownSince(each, 0, now)))
+    expect(remainingSeconds).toBeLessThanOrEqual((minRatio ?? 0) * budgetSeconds)
 
   const override = rows.overrides.find((each) => each.id === id && each.until > now)
   const holds = rows.holds.filter(({ place, until }) => place === HOMES[name] && until > now)
   if (gate.allowed) expect(holds.filter(({ since }) => since > (override?.since ?? 0))).toEqual([])
-  const unwaived = incidents.filter((each) => !each.isWaived)
-  for (const nth of [0, 1, 2]) {
-    const version = (each: Incident): Figures => [each, ...suggestionsOn(each)][nth] ?? each
-    expect(worst).toBeLessThan(budgetSeconds - mostSpent(incidents.map(version), now, history.shape) + 0.001)
+  // News that has no count of its own goes by its incident's, and an incident that went on gives news its end.
+  const isAsStored = (news: Figures, incident: Incident): boolean =>
+    incident.counts === 'yes' &&
+    incident.failed === null &&
+    news.phases.every((it) => it.kind !== 'timed' || it.ending !== 'none')
+  const versions = rows.news.map((news) =>
+    incidents.map((each) => (each.id === news.incident && isAsStored(news, each) ? news : each)),
+  )
+  for (const outages of [incidents, ...versions]) {
+    const left = budgetSeconds - mostSpent(outages, now, history.shape)
+    expect(worst).toBeLessThan(left + 0.001)
     if (!gate.allowed) continue
-    expect(incidents.map(version).filter((each) => isDownSince(each, override?.since ?? 0))).toEqual([])
-    const left = budgetSeconds - mostSpent(unwaived.map(version), now, history.shape)
+    expect(outages.filter((each) => isDownSince(each, override?.since ?? 0, now))).toEqual([])
     if (!override) expect(left).toBeGreaterThan((minRatio ?? 0) * budgetSeconds - 0.001)
   }
   return gate.allowed
@@ -252,7 +266,7 @@ async function play(steps: readonly Step[], shape: Shape, team: Team): Promise<v
 const histories = fc.array(anyStep, { minLength: 4, maxLength: 24, size: 'max' })
 const shapes = fc.constantFrom<Shape>('time', 'hours', 'events')
 
-test('the cases are in order, Undo restores, and only a member or the budget opens the gate', async () => {
+test('no outage is left out, Undo restores, and only a member or the budget opens the gate', async () => {
   const team = await openTeam()
 
   await fc.assert(

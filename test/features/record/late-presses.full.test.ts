@@ -135,9 +135,7 @@ function plan(step: Step, state: State, marker: string): [line: string, intent: 
 function intentOf({ got, label, intent, before, after }: Shown): Intent {
   if (label === 'Undo' || label === 'Redo') return { restores: before, ifStill: after }
   if (/^Don't count/.test(label)) return { ...intent, said: undefined, names: ['counts'], ifStill: after }
-  if (label === 'Yes' && /^Should I change #\d+( on \w+)?: /m.test(got.text))
-    return { id: intent.id, said: intent.said, ifStill: after }
-  if (label.startsWith('Update to')) return { names: ['start', 'end', 'share'], id: intent.id, ifStill: after }
+  if (label.startsWith('Update #')) return { names: 'all', asked: label, ifStill: after }
   if (label === 'Yes') return { names: 'all', asked: got.text, ifStill: after, adds: true }
   if (label === 'The whole outage') return { ...intent, ifStill: after }
   if (label.startsWith('Same as')) return { names: ['removal'] }
@@ -209,7 +207,7 @@ async function play(steps: readonly Step[], history: History, counts: Record<str
     expect(checkChange(before, after, intent), transcript.join('\n')).toEqual([])
     reference.follow(before, after, intent, { text: got.text, label: pressed?.label, under: pressed?.intent })
     const { verdict } = (await team.say('/slo deploy checkout', who)).answer
-    // What a report had beyond the incident that it's taken for becomes a suggestion, which the list doesn't show.
+    // What a report had beyond the incident that it's taken for becomes bad news, which the list doesn't show.
     const counted = pressed?.label.startsWith('Same as') ? before : after
     if (verdict === 'yes') expect(reference.objections(counted), transcript.join('\n')).toEqual([])
     // A join takes every entry along, and so does whatever is added to a joined review.

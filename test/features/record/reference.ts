@@ -151,8 +151,9 @@ export class Reference {
       const changed: string[] = old ? differences(old, after.get(id)) : ['removal']
       return !changed.some((name) => name in said || name === 'removal' || name === 'relapse')
     }
-    const isAnswered = ({ id, said }: (typeof this.open)[number]): boolean =>
-      label !== undefined && /^(Keep it|Undo)/.test(label) && (under?.said ? same(under.said, said) : under?.id === id)
+    // A correction repeats those before it, so one answer may be for them all.
+    const isAnswered = ({ id }: (typeof this.open)[number]): boolean =>
+      label !== undefined && /^(Keep it|Undo)/.test(label) && (under?.id ?? id) === id
     this.open = this.open.filter((each) => isUntouched(each) && !isAnswered(each))
     if (intent.id && intent.said && !label && text.includes(`Should I change #${intent.id}`))
       this.open.push({ id: intent.id, said: intent.said })

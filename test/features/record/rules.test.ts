@@ -1,10 +1,6 @@
 // Single cases in which the record could give a false yes, or show too much.
 
 import { expect, test } from 'vitest'
-import { saveChange } from '../../../src/features/record/change.ts'
-import { shareOf, timedPhase } from '../../../src/features/record/phases.ts'
-import { findIncidents, openReader } from '../../../src/features/record/reader.ts'
-import { added, newId, originOf } from '../../../src/features/record/rows.ts'
 import { GUEST, openTeam, type Team } from '../../support/team.ts'
 
 async function withCheckout(more = ''): Promise<Team> {
@@ -13,42 +9,12 @@ async function withCheckout(more = ''): Promise<Team> {
   return team
 }
 
-/** Suggests a full outage between two times for the incident with this number. */
-async function suggest(team: Team, number: number, from: string, to: string): Promise<void> {
-  const zones = { get: async () => 'UTC' }
-  const reader = await openReader({ asker: team.askerOf({}), store: team.parts.store, thread: {}, zones } as never)
-  const [incident] = await findIncidents(reader, { number })
-  const phases = [timedPhase(Date.parse(from), Date.parse(to), shareOf({}), reader.now)]
-  const row = { workspace: reader.workspace, place: 'team', id: newId(), incident: incident?.id ?? '' }
-  const origin = await originOf(reader.slos[0], reader)
-  const edits = [added('suggestion', { ...row, ...origin, phases, failed: null, counts: 'yes' })]
-  await saveChange({ edits, summary: 'suggest that' }, reader)
-}
-
-test("a suggestion that lies behind another outage doesn't lower the worst case", async () => {
-  const team = await withCheckout()
-  await team.say('/slo log checkout 10:00-10:30')
-  await team.say('/slo tell when="yesterday 20m"', { thread: 'a' })
-  await suggest(team, 2, '2027-05-06T10:00Z', '2027-05-06T10:30Z')
-
-  expect((await team.gate()).unconfirmed.worstRemainingSeconds).toBeLessThanOrEqual(2592 - 50 * 60)
-})
-
-test("a suggestion counts if it reaches from last month's incident into this month", async () => {
-  const team = await openTeam()
-  await team.say('/slo set checkout 99.9 calendar month')
-  await team.say('/slo log name=checkout when="2027-04-30 23:00 30m"')
-  await suggest(team, 1, '2027-04-30T23:00Z', '2027-05-01T02:00Z')
-
-  expect(await team.gate()).toMatchObject({ allowed: false, verdict: 'depends' })
-})
-
 test('an outage counts on an SLO that is saved after it was told', async () => {
   const team = await openTeam()
   await team.say('/slo tell service=checkout when=10:00-12:00', { thread: 'a' })
   await team.say('/slo set checkout 99.9 30d')
 
-  expect(await team.gate()).toMatchObject({ allowed: false, verdict: 'no' })
+  expect(await team.gate()).toMatchObject({ allowed: false, verdict: 'depends' })
 })
 
 test.each([

@@ -3,7 +3,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { isGuest } from '../../../core/access/viewer.ts'
 import { mapFields } from '../../../store/incident-fields.ts'
-import type { Edit, Origin, Review, RowKind } from '../../../store/record.ts'
+import type { Edit, Figures, Incident, Origin, Review, RowKind } from '../../../store/record.ts'
 import { isWorse } from '../../record/bad-news.ts'
 import { type Change, saveChange } from '../../record/change.ts'
 import { changesAnything } from '../../record/complete.ts'
@@ -15,6 +15,7 @@ import { changedFields } from '../../record/permissions.ts'
 import { figuresOnly } from '../../record/phases.ts'
 import { badNewsFor, loadReview, type Reader, type SeenReview, sloOf, threadReview } from '../../record/reader.ts'
 import { added, addedNews, changed, naming, newIncident, originOf } from '../../record/rows.ts'
+import { isOpen } from '../../record/size.ts'
 import { sizedByPrometheus } from '../../slos/measured/size.ts'
 import { revise } from '../figure-edits.ts'
 import { addedLine } from '../lines/save.ts'
@@ -88,6 +89,15 @@ async function isTakenAtOnce({ incident, settles }: OtherFigures, { turn, isRead
   return !isReading && settles === true && isHere && !(await isGuest(turn.context.asker))
 }
 
+/** Whether these figures only say that an unconfirmed outage went on until later. That disputes nothing. */
+function isLaterSign({ phases, failed }: Figures, incident: Incident): boolean {
+  const own = incident.phases.at(-1)
+  const last = phases.at(-1)
+  if (incident.isLogged || incident.counts !== 'yes' || own?.kind !== 'timed' || last?.kind !== 'timed') return false
+  const goneOn = incident.phases.with(-1, { ...own, end: last.end })
+  return isOpen(own) && failed === incident.failed && isDeepStrictEqual(phases, goneOn)
+}
+
 async function figuresEdits(found: OtherFigures, saving: Saving): Promise<Edit[]> {
   const { incident } = found
   const { turn } = saving
@@ -101,10 +111,13 @@ async function figuresEdits(found: OtherFigures, saving: Saving): Promise<Edit[]
   if (replacing && findUnnamed(replacing, turn.now).length === 0) return replacing
   const figures = sized.counts === incident.counts ? { ...sized, counts: countsAfter(incident, sized) } : sized
   if (!isWorse(figures, incident, turn.now)) return []
+  const origin = found.origin ?? originOf(sloOf(incident, turn), turn)
+  if (saving.isReading && isLaterSign(figures, incident) && reachesAll(origin, incident))
+    return [changed('incident', incident, { phases: figures.phases })]
   const known = await badNewsFor(turn, [incident])
   if (known.some(({ phases, failed }) => isDeepStrictEqual([phases, failed], [figures.phases, figures.failed])))
     return []
-  return [addedNews(incident, figures, found.origin ?? originOf(sloOf(incident, turn), turn))]
+  return [addedNews(incident, figures, origin)]
 }
 
 async function lineEdits({ values, known, review: key }: FoundLine, saving: Saving): Promise<Edit[]> {

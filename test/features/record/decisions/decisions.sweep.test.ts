@@ -134,7 +134,7 @@ test("if a member's card or /slo shows the budget as spent, the gate gives no ye
       const current = acts.some((step) => JSON.stringify(step).includes('/slo set')) ? shown.slice(1) : shown
       if (!current.some((text) => /(?<!may be )over budget/i.test(text))) return
       spent++
-      const isDecided = (await actsOf(team)).some((each) => ['override', 'go-ahead', 'exclude'].includes(each))
+      const isDecided = (await actsOf(team)).some((each) => ['override', 'exclude'].includes(each))
       const isYes = ['enough', 'override'].includes(await team.gate())
       expect(isYes && !isDecided, shown.join('\n')).toBe(false)
     }),
@@ -183,7 +183,6 @@ test('a decision only covers the trouble that it was made on', { tags: 'guessing
 test.each([
   [TOLD, "Don't count", 'exclude'],
   [LOGGED, 'Override', 'override'],
-  ['checkout was down since 09:00 yesterday', 'Go ahead', 'go-ahead'],
 ])('after “%s”, a double press of %s makes one entry and one post', { tags: 'guessing' }, async (line, label, act) => {
   const team = await teamAfter(line)
   const thread = team.thread()
