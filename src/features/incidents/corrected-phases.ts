@@ -129,7 +129,10 @@ function withEdges(phases: readonly TimedPhase[], old: Outage, next: Outage, cha
   const stretched = moved.map((phase, at) => {
     const begun = at === 0 && hasNewStart ? startingAt(phase, from) : phase
     if (at === moved.length - 1 && hasNewEnd) return endingAt(begun, to)
-    return begun.ending === 'known' ? begun : { ...begun, end: Math.max(begun.start, begun.end) }
+    if (begun.ending === 'known') return begun
+    // If its old start was all that people had said, that time is no sign of trouble any more.
+    const wasOnlyStart = phase.end === phase.start && !phase.lacksStart && !next.running
+    return { ...begun, end: wasOnlyStart ? begun.start : Math.max(begun.start, begun.end) }
   })
   return stretched.length === 1
     ? stretched

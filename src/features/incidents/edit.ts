@@ -193,6 +193,8 @@ function namedIn(args: EditArgs, incident: Incident, clock: Clock): Named[] {
   return compact([
     (start || written.length > 0) && 'start',
     (end || written.length > 0) && 'end',
+    // A start gives a length to an outage that only had a first report.
+    start && 'unknown',
     (share || written.length > 0 || movesEdge) && 'share',
     args.failed !== undefined && 'failed',
     saysPlanned(args, clock) && 'counts',

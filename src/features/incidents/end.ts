@@ -18,7 +18,7 @@ import { valuesIn } from '../../values/values.ts'
 import { serviceOf } from '../record/describe.ts'
 import { incidentsOn, openReader, sloOf, threadReview } from '../record/reader.ts'
 import type { Turn } from '../record/receipt.ts'
-import { isOpen, isRunning, lacksEnd, startOf } from '../record/size.ts'
+import { isRunning, startOf } from '../record/size.ts'
 import { clockForTimes } from '../slos/ask-zone.ts'
 import { slosMeant } from '../slos/meant.ts'
 import { sloName, when } from '../slos/options.ts'
@@ -42,14 +42,16 @@ function readEnd(words: string, incident: Incident, clock: Clock): Ms {
   if (!time && seconds !== undefined && incident.phases.length === 1) return start + Math.round(seconds * 1000)
   if (!time) throw badWhen('At what time was it back?', ['now'])
   // If it began within the last 12 hours, "2:40" can only mean one time.
-  const near = now - start < DAY_MS / 2 ? now : undefined
+  const recent = now - start < DAY_MS / 2 ? now : undefined
+  const last = incident.phases.at(-1) as TimedPhase
+  // One that has gone quiet was most likely back soon after its last sign.
+  const near = recent ?? (isRunning(incident, now) ? undefined : last.end)
   const end =
     time.kind === 'range'
       ? readRange(time.parts ?? {}, clock, { day }).to
       : readTimeOption(time, 'when', clock, { day, near })
-  const lastStart = (incident.phases.at(-1) as TimedPhase).start
-  if (end <= lastStart)
-    throw badWhen(`It was still down ${timeText(lastStart, clock)}. At what time was it back after that?`, ['now'])
+  if (end <= last.start)
+    throw badWhen(`It was still down ${timeText(last.start, clock)}. At what time was it back after that?`, ['now'])
   if (end - start <= DAY_MS || !/^(?:until |since )?[\d:]+ ?(?:[ap]m)?$/i.test(words)) return end
   const sameDay = end - Math.floor((end - start) / DAY_MS) * DAY_MS
   throw badWhen(
@@ -58,8 +60,11 @@ function readEnd(words: string, incident: Incident, clock: Clock): Ms {
   )
 }
 
-/** Nobody has said that it's over. */
-export const hasNoEnd = ({ phases }: Incident): boolean => phases.some(isOpen)
+/** Nobody has said when it was over. */
+export function hasNoEnd({ phases }: Incident): boolean {
+  const last = phases.at(-1)
+  return last?.kind === 'timed' && last.ending !== 'known'
+}
 
 /** Without a time it's back now, unless it has gone quiet and may have been back for hours. */
 function usualEnd(incident: Incident, { clock, now }: Turn): Ms {
@@ -82,7 +87,7 @@ async function findRunning(name: string | undefined, call: Call, turn: Turn): Pr
   const isNamed = (each: Incident): boolean =>
     [name ?? '', ...named.map((slo) => slo.name)].map(nameKey).includes(nameKey(serviceOf(each, turn)))
   const isMeant = (each: Incident): boolean =>
-    (hasNoEnd(each) || lacksEnd(each, turn.now)) && (name === undefined || isNamed(each))
+    hasNoEnd(each) && (name === undefined || isNamed(each))
   const ofThread = (await threadReview(turn))?.incidents.filter(isMeant) ?? []
   const meantSlos = (): readonly SloRow[] => (named.length > 0 ? named : slosMeant(name, turn))
   const slos = ofThread.length > 0 ? [...new Set(ofThread.flatMap((each) => sloOf(each, turn) ?? []))] : meantSlos()

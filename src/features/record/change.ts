@@ -70,7 +70,8 @@ async function loadSurroundings(edits: readonly Edit[], reader: Reader): Promise
     reviews.size > 0 ? queries.find('incident', { workspace, review: [...reviews], isRemoved: false }) : [],
     disputed.size > 0 ? queries.find('incident', { workspace, id: [...disputed] }) : [],
   ])
-  return [...ofReviews, ...ofNews]
+  const fresh = edits.flatMap(({ kind, before, after }) => (kind === 'incident' && !before && after) || [])
+  return [...ofReviews, ...ofNews, ...fresh.filter(({ id }) => disputed.has(id))]
 }
 
 interface Terms extends Omit<Draft, 'edits'> {

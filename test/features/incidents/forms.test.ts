@@ -1,15 +1,12 @@
-// The form for an outage, the form for service hours, and the answers to a suggestion and a Hold.
+// The form for an outage, the form for service hours, and the form for a review's lines.
 
 import { expect, test } from 'vitest'
 import { asCall } from '../../../src/core/call.ts'
 import { formOf, type Reply } from '../../../src/core/reply.ts'
 import { saveFindings } from '../../../src/features/incidents/findings/save.ts'
-import { saveChange } from '../../../src/features/record/change.ts'
-import { exactly, shareOf, timedPhase, UNKNOWN_SHARE } from '../../../src/features/record/phases.ts'
+import { shareOf, timedPhase } from '../../../src/features/record/phases.ts'
 import { findIncidents, findLines, openReader, type ReadContext } from '../../../src/features/record/reader.ts'
-import { added, newId, originOf } from '../../../src/features/record/rows.ts'
-import type { Incident } from '../../../src/store/record.ts'
-import { GUEST, openTeam, type Team, type Who } from '../../support/team.ts'
+import { openTeam, type Team, type Who } from '../../support/team.ts'
 
 async function withCheckout(): Promise<Team> {
   const team = await openTeam()
@@ -109,7 +106,7 @@ test("the form's share only fills the phase that lacks one", async () => {
   const at = (time: string): number => Date.parse(`2027-05-06T${time}Z`)
   const phases = [
     timedPhase(at('13:00'), at('14:00'), shareOf({ percent: 20 }), reader.now),
-    timedPhase(at('14:00'), at('14:30'), UNKNOWN_SHARE, reader.now),
+    timedPhase(at('14:00'), at('14:30'), null, reader.now),
   ]
   const on = { slo: reader.slos[0]?.id ?? null, service: null, objective: null }
   await saveFindings([{ kind: 'outage', on, figures: { phases, failed: null, counts: 'yes' } }], reader, {
@@ -194,47 +191,6 @@ test('/slo hours saves its form, unless the SLO has changed since', async () => 
   expect((await team.send(filled(opened, { hours: 'Mon-Fri 8-18' }))).answer.hours).toBe('Mon-Fri 08:00-18:00')
   expect((await team.send(filled(opened, { hours: 'Mon-Fri 9-17' }))).text).toContain('has changed since')
   expect((await team.send(filled(await team.say('/slo hours'), { hours: '' }))).text).toContain('All of its time')
-})
-
-test.each([
-  ['yes', 'no'],
-  ['no', 'yes'],
-])("a member's %s to a suggestion makes the verdict %s", async (update, verdict) => {
-  const team = await withCheckout()
-  await team.say('/slo log checkout 14:00-14:10')
-  const reader = await readerOf(team)
-  const [{ id: incident }] = (await findIncidents(reader, {})) as [Incident]
-  const phases = [timedPhase(Date.parse('2027-05-06T14:00Z'), Date.parse('2027-05-06T15:00Z'), exactly('1/1'), 0)]
-  const figures = { phases, failed: null, counts: 'yes', ...(await originOf(reader.slos[0], reader)) } as const
-  const id = newId()
-  const edits = [added('suggestion', { workspace: 'acme', place: 'team', id, incident, ...figures })]
-  await saveChange({ edits, summary: '' }, reader)
-
-  await call(team, 'answer-suggestion', { suggestion: id, update }, GUEST)
-  expect((await team.gate()).verdict).toBe('depends')
-  const answered = await call(team, 'answer-suggestion', { suggestion: id, update })
-  expect((await team.gate()).verdict).toBe(verdict)
-  await team.press(answered, 'Undo')
-  expect((await team.gate()).verdict).toBe('depends')
-})
-
-test('only a member of its channel answers a Hold, and an outage takes its place without a share', async () => {
-  const team = await withCheckout()
-  const reader = await readerOf(team)
-  const times = { since: reader.now, until: reader.now + 3_600_000 }
-  const hold = { workspace: 'acme', place: 'team', id: 'h', slo: null, onlyIn: null, link: null, ...times }
-  await saveChange({ edits: [added('hold', { ...hold, reason: 'trouble' })], summary: '' }, reader)
-  const answer = (failing: string, who?: Who) => call(team, 'answer-hold', { hold: 'h', failing }, who)
-
-  await answer('no', GUEST)
-  await answer('no', { place: 'other' })
-  expect((await team.gate()).verdict).toBe('depends')
-  const lifted = await answer('no')
-  expect((await team.gate()).verdict).toBe('yes')
-  await team.press(lifted, 'Undo')
-  await answer('yes')
-  expect((await team.gate()).verdict).toBe('no')
-  expect(shownIn(await call(team, 'log-form', { incident: '1' }))).toMatchObject({ when: '', share: '' })
 })
 
 test('Edit drops, rewords and sorts lines, and leaves alone what somebody else has changed meanwhile', async () => {

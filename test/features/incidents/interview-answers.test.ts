@@ -136,6 +136,7 @@ test.for([
 test('"a bit of a day" is no length', async () => {
   const { reply } = await threadAfter(
     'We had a bit of a day yesterday, wallet went wonky at half past six in the evening.',
+    'yes',
   )
 
   expect(reply.text).toContain('an unknown length, yesterday 18:30')

@@ -28,17 +28,15 @@ test('a share after the number is used', async () => {
   expect((await say('/slo checkout')).answer.spentSeconds).toBe(9 * 60)
 })
 
-test('the lines that it suggests for a vague outage are about that one, though a later one is on record', {
-  tags: 'guessing',
-}, async () => {
+test('the lines that it suggests for a vague outage are about that one, though a later one is on record', async () => {
   const { say } = await withUnconfirmed()
-  await say('checkout was flaky yesterday', { thread: 'vague' })
+  await say('/slo tell name=checkout when=yesterday', { thread: 'vague' })
   await say('/slo log checkout 16:00-16:05')
-  const forShare = String((await say('/slo log #2')).answer.example)
-  const forTimes = String((await say(forShare)).answer.example)
-
-  expect([forShare, forTimes]).toEqual(['/slo log #2 share=30%', '/slo edit #2 14:02-14:49'])
+  const forTimes = String((await say('/slo log #2')).answer.example)
   expect((await say(forTimes)).text).toContain('#2 on checkout')
+  const forShare = String((await say('/slo log #2')).answer.example)
+
+  expect([forTimes, forShare]).toEqual(['/slo edit #2 14:02-14:49', '/slo log #2 share=30%'])
   expect((await say(forShare)).text).toMatch(/Logged #2 on checkout: 47 minutes.*30%/)
 })
 

@@ -1,4 +1,4 @@
-// Whatever people tell of trouble during a review keeps the gate closed, also if Nines has only asked about it.
+// Whatever people tell of trouble during a review gives its thread no yes, also if Nines has only asked about it.
 // @module-tag guessing
 
 import { expect, test } from 'vitest'
@@ -10,7 +10,8 @@ async function openThread() {
   await team.say('/slo set wallet 99.9 30d')
   const tell = (say: string, who?: Who) => team.send({ say }, { thread: 't', ...who })
   const isOpen = async (): Promise<boolean> => (await team.gate('wallet')).allowed
-  return { ...team, tell, isOpen }
+  const saysYes = async (): Promise<boolean> => (await tell('can we deploy?')).text.startsWith('Yes')
+  return { ...team, tell, isOpen, saysYes }
 }
 
 test.for(['today, for 5 hours', 'today from 10:00 to 14:00'])(
@@ -27,7 +28,7 @@ test.for(['today, for 5 hours', 'today from 10:00 to 14:00'])(
 
 test("a late form for the rest asks before it undoes a colleague's correction", async () => {
   const team = await openThread()
-  const { reply } = await team.press(await team.tell('we had an outage yesterday'), 'Fill in the rest')
+  const { reply } = await team.press(await team.press(await team.tell('we had an outage yesterday'), 'Yes'), 'Fill in the rest')
   const fill = reply.blocks.find((block) => block.kind === 'form')?.submit ?? ''
   await team.say('/slo edit 1 when="yesterday 10:00-14:00" share=100%', { person: 'bob' })
   const sent = await team.send({ fill, values: { when: 'yesterday 10:00-10:10' } }, { thread: 't' })
@@ -49,11 +50,11 @@ test.for([
   'wallet was down 16:00-16:10 and is down again',
   'sev1 on wallet',
   'declaring an incident for wallet',
-])('“%s” keeps the gate closed', async (report) => {
+])('“%s” gives its thread no yes', async (report) => {
   const team = await openThread()
   await team.tell(report)
 
-  expect(await team.isOpen()).toBe(false)
+  expect(await team.saysYes()).toBe(false)
 })
 
 test.for([
@@ -64,12 +65,12 @@ test.for([
   ["we haven't fixed it yet", false],
   ['the cert was not renewed', true],
   ["it's working again", true],
-] as const)('after a short outage, “%s” leaves the gate open: %s', async ([words, isOpen]) => {
+] as const)('after a short outage, “%s” leaves its thread a yes: %s', async ([words, isYes]) => {
   const team = await openThread()
   await team.press(await team.tell('wallet was down today 16:00-16:10'), 'All failed')
   await team.tell(words)
 
-  expect(await team.isOpen()).toBe(isOpen)
+  expect(await team.saysYes()).toBe(isYes)
 })
 
 test.for([

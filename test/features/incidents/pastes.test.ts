@@ -39,7 +39,7 @@ test("a clear timeline becomes an unconfirmed outage with its lines, and pasting
   expect(answer.lines).toHaveLength(7)
 })
 
-test('a timeline without a clear end gives no yes, until its questions are answered', async () => {
+test('a timeline without a clear end counts until its last sign, and asks for the rest', async () => {
   const team = await teamWithSlo()
 
   const pasted = await paste(
@@ -49,10 +49,10 @@ test('a timeline without a clear end gives no yes, until its questions are answe
   const first = await team.press(pasted, 'Today')
 
   expect(first.text).toContain('When was it over?')
-  expect((await team.gate()).verdict).not.toBe('yes')
+  expect((await team.gate()).unconfirmed).toMatchObject({ remainingSeconds: 2592, worstRemainingSeconds: 2592 - 25 * 60 })
   const second = await team.press(first, '10:30 rolled back')
   await team.press(second, 'All failed')
-  expect(await team.gate()).toMatchObject({ verdict: 'yes', unconfirmed: { worstRemainingSeconds: 2592 - 25 * 60 } })
+  expect(await team.gate()).toMatchObject({ verdict: 'yes', unconfirmed: { remainingSeconds: 2592 - 25 * 60 } })
 })
 
 test('deploys wait while a timeline has two readings', async () => {
@@ -68,7 +68,7 @@ test('deploys wait while a timeline has two readings', async () => {
   expect((await team.gate()).verdict).toBe('yes')
 })
 
-test("a timeline doesn't change a logged incident, but the worst case covers it", async () => {
+test("a timeline doesn't change a logged incident, but is bad news about it", async () => {
   const team = await teamWithSlo()
   await team.say('/slo log checkout 14:05-14:10', THREAD)
 
@@ -141,7 +141,7 @@ test("another channel only finds a closed one's postmortem after a member's Yes 
   expect(await search()).toContain('overnight')
 })
 
-test('the worst case covers trouble that a timeline has outside its outages', async () => {
+test('a verdict counts trouble that a timeline has outside its outages', async () => {
   const verdictAfter = async (text: string) => {
     const team = await teamWithSlo()
     await paste(team, text)

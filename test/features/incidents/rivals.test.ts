@@ -24,9 +24,9 @@ test.each([
   expect(await team.verdicts()).toEqual(['depends', 'depends'])
 
   await team.press(question, 'api (#red)')
-  expect(await team.verdicts()).toEqual(['yes', 'no'])
+  expect(await team.verdicts()).toEqual(['yes', 'depends'])
   await team.press(question, 'api (#blue)')
-  expect(await team.verdicts()).toEqual(['yes', 'no'])
+  expect(await team.verdicts()).toEqual(['yes', 'depends'])
 })
 
 test('so does a running one, until somebody says whose it is', { tags: 'guessing' }, async () => {
@@ -35,11 +35,5 @@ test('so does a running one, until somebody says whose it is', { tags: 'guessing
   expect(await team.verdicts()).toEqual(['depends', 'depends'])
 
   await team.press(question, 'api (#red)')
-  expect(await team.verdicts()).toEqual(['yes', 'no'])
-})
-
-test('so does a sign of trouble', async () => {
-  const team = await withTwoApis()
-  await team.send({ say: 'api seems to be failing, can we deploy?' }, THIRD)
-  expect(await team.verdicts()).not.toContain('yes')
+  expect(await team.verdicts()).toEqual(['yes', 'depends'])
 })

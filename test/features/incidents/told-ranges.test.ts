@@ -4,26 +4,25 @@ import { openTeam } from '../../support/team.ts'
 const IN_THREAD = { thread: 'a' }
 
 test.each([
-  ['yesterday', '5 to 30 minutes'],
-  ['yesterday at 14:00', '1-2 hours'],
-  ['yesterday at 14:00', 'up to 30 minutes'],
-  ['yesterday 14:00-14:30', 'between 10 and 40%'],
-])('after "%s", a review asks back about "%s"', { tags: 'guessing' }, async (first, range) => {
+  ['yesterday', '5 to 30 minutes', ': 30 minutes'],
+  ['yesterday at 14:00', '1-2 hours', ': 2 hours'],
+  ['yesterday at 14:00', 'up to 30 minutes', ': 30 minutes'],
+  ['yesterday 14:00-14:30', 'between 10 and 40%', ', 40% affected'],
+])('after "%s", a review takes "%s" at its high end', { tags: 'guessing' }, async (first, range, figure) => {
   const team = await openTeam()
   await team.say('/slo set checkout 99.9')
   for (const line of ["let's review the outage", first]) await team.say(line, IN_THREAD)
 
-  expect((await team.say(range, IN_THREAD)).text).toMatch(/^I need one /)
+  expect((await team.say(range, IN_THREAD)).text).toContain(figure)
 })
 
 test.each([
-  ['checkout was down yesterday for 5 to 30 minutes', '5 minutes to 30 minutes'],
-  ['checkout failed for 10 to 40% of users yesterday 14:00-14:30', 'impact unknown'],
-])('"%s" has no exact figure', { tags: 'guessing' }, async (report, figures) => {
-  const team = await openTeam()
-  await team.say('/slo set checkout 99.9')
-
-  expect((await team.say(report, IN_THREAD)).text).toContain(figures)
+  ['checkout was down yesterday for 5 to 30 minutes', ': 30 minutes'],
+  ['checkout failed for 10 to 40% of users yesterday 14:00-14:30', ', 40% of users'],
+  ['impact: 10-40% of users\n13:00 checkout errors started\n13:10 paged\n14:00 recovered', ', 40% '],
+  ['service,start,duration,impact\ncheckout,2027-05-01 14:02 UTC,10-20 min,5% to 40%', '20 minutes, 1 May 14:02 UTC, 40%'],
+])('%j counts at its high end', { tags: 'guessing' }, async (report, figures) => {
+  expect(await firstReply(report)).toContain(figures)
 })
 
 async function firstReply(report: string, slo = 'checkout'): Promise<string> {

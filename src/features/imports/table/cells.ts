@@ -122,16 +122,24 @@ export const parseNumber = (cell: string): number =>
     ? Number(cell.replace(/[' ](?=\d{3})|[.,](?=\d{3}[.,])/g, '').replace(',', '.'))
     : Number.NaN
 
+/** A range such as "10-20%" or "5 to 30 min" counts at its high end. Any other cell stays as it is. */
+function highEndOf(cell: string): string {
+  const [, low, unit, high = '', rest = ''] = /^([\d.]+)( ?[%a-z]*?) ?(?:[-–]|to) ?([\d.]+)( ?[%a-z]*)$/i.exec(cell) ?? []
+  const isRange = Number(low) < Number(high) && ['', rest.trim()].includes(unit?.trim() ?? '') && rest !== ''
+  return isRange ? high + rest : cell
+}
+
 /**
  * Returns each length in seconds that a cell could mean, keyed by the name of that reading. Throws a Refusal if the
  * cell isn't a length.
  * @param unit the unit in the column's name, if there is one
  */
 export function readLengths(
-  cell: string,
+  written: string,
   unit: string | undefined,
   hasDecimalPoints: boolean,
 ): Readonly<Record<string, number>> {
+  const cell = highEndOf(written)
   const size = unit === undefined ? undefined : secondsOf(unit.replace(/^([hm])\1$/, '$1'))
   const [, days = 0, first, second, third] =
     /^(?:(\d+) days?,? )?(\d+):([0-5]\d)(?::([0-5]\d(?:\.\d+)?))?$/.exec(cell) ?? []
@@ -168,7 +176,8 @@ export function readLengths(
  * Reads a share such as "30%", "half", "2 of 3" or "all" as a number up to 1. Undefined for a bare number or any other
  * word.
  */
-export function readShare(cell: string): number | undefined {
+export function readShare(written: string): number | undefined {
+  const cell = highEndOf(written)
   if (/^(?:all(?: \w+)?|everyone|everybody|full|total)$/i.test(cell)) return 1
   const percent = parseNumber(cell.replace(/ ?%$/, ''))
   if (!Number.isNaN(percent)) return cell.endsWith('%') ? percent / 100 : undefined

@@ -16,7 +16,7 @@ import { DAY_MS } from '../../../values/time.ts'
 import { figuresText, incidentName, lengthText, phaseShareText } from '../../record/describe.ts'
 import { inOrder, loadReview, openReader, type SeenReview, threadReview } from '../../record/reader.ts'
 import type { Turn } from '../../record/receipt.ts'
-import { EVERYTHING, isRunning, lengthOf, sizeOf, startOf } from '../../record/size.ts'
+import { EVERYTHING, isRunning, lacksShare, lengthOf, sizeOf, startOf } from '../../record/size.ts'
 import { type Budget, isUntracked, loadBudget } from '../../slos/budget.ts'
 import { balanceJson } from '../../slos/budget-json.ts'
 import { amountText, balanceSpans, isSettled } from '../../slos/budget-text.ts'
@@ -44,6 +44,8 @@ interface Scenario {
   readonly real: Incident | undefined
   readonly next: Incident | undefined
   readonly extra: readonly Figures[]
+  /** Nobody has stated its impact, so `next` has 100%. */
+  readonly ifAllFailed: boolean
 }
 
 /** Empty if the what-if is only about a saved SLO. */
@@ -77,7 +79,10 @@ async function scenarioOf(asked: WhatIf, { incidents, turn }: Subject, today: Bu
   const real = isOfIncident(asked) ? incidents[0] : undefined
   const story = real && storyOf((await loadReview(turn, real.review)) as SeenReview, [real], clock)
   const next = real && story && imagined(asked, real, story, call, clock)
-  return { real, next, extra: added(asked, next, usualDayIn(today), call, clock) }
+  const extra = added(asked, next, usualDayIn(today), call, clock)
+  if (!next || !lacksShare(next)) return { real, next, extra, ifAllFailed: false }
+  const phases = next.phases.map((phase) => ({ ...phase, share: phase.share ?? { value: EVERYTHING } }))
+  return { real, next: { ...next, phases }, extra, ifAllFailed: true }
 }
 
 /** An imagined outage has no number. It counts like a logged one, since there's no doubt about its figures. */
@@ -144,12 +149,12 @@ function extraText(figures: Figures, hasDay: boolean, { clock, now }: Turn): str
 }
 
 /** Says what was imagined, so that a misread option shows. */
-function premiseText(asked: WhatIf, { real, next, extra }: Scenario, { slo, turn }: Subject): string {
+function premiseText(asked: WhatIf, { real, next, extra, ifAllFailed }: Scenario, { slo, turn }: Subject): string {
   const isChanged = next?.phases !== real?.phases || next?.failed !== real?.failed
   const name = real ? incidentName(real, turn) : ''
   const change = next ? `other figures for ${name} (${figuresText(next, turn.clock)})` : `${name} left out`
   const parts = compact([
-    isChanged && change,
+    isChanged && `${change}${ifAllFailed ? ' if everything failed' : ''}`,
     extra.length > 0 && `another ${listText(extra.map((each) => extraText(each, Boolean(asked.on), turn)))}`,
     asked.target && `a target of ${slo.target}%`,
   ])

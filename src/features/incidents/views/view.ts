@@ -161,7 +161,7 @@ export function gapsOf(view: View): Gap[] {
   const hasShare = incidents.every(({ phases }) => phases.every(({ share }) => share !== null))
   return compact([
     !hasStart && {
-      what: 'when it started and ended',
+      what: incidents.length > 0 && hasEnd ? 'when it started' : 'when it started and ended',
       example: incidents.length > 0 ? '/slo edit start=14:02 end=14:49' : '/slo log 14:02-14:49',
     },
     hasStart && !hasEnd && { what: 'when it ended', example: '/slo edit end=14:49' },

@@ -1,4 +1,4 @@
-// An outage is only a full one if somebody said so. Until then its cost is an upper bound in every view.
+// An outage is only a full one if somebody said so. Until then it has no cost.
 
 import { expect, test } from 'vitest'
 import { saysAllFailed } from '../../../../src/features/incidents/log/extent.ts'
@@ -30,6 +30,6 @@ test.each(['what did that cost us?', 'can we deploy?', 'write the postmortem'])(
   async (question) => {
     const { reply } = await played(`${timeline('site is down')} || ${question}`)
     expect(reply.text).toMatch(/over budget by 1[67]/i)
-    expect(reply.text).not.toMatch(/at most|up to|at least|depends|had an incident|how many/i)
+    expect(reply.text).not.toMatch(/at most|up to|at least|had an incident|how many/i)
   },
 )

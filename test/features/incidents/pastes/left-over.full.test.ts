@@ -106,11 +106,11 @@ describe('one more date, time or share changes the result, or the reply mentions
 })
 
 describe.each([
-  ['\nThe API was down from 07:50 to 08:40.', '07:50 to 08:40'],
-  ['\nThe API failed again between 12:00 and 12:05.', '12:00 and 12:05'],
-  ['Duration: 2 hours\n\nThe API failed.', '2 hours'],
-  ['\n## Summary\n\nOn 1 November 2026 the API was down.', '1 November 2026'],
-])("a summary that the timeline doesn't bear out: %j", (top, named) => {
+  ['\nThe API was down from 07:50 to 08:40.', '07:50 to 08:40', /^That depends/],
+  ['\nThe API failed again between 12:00 and 12:05.', '12:00 and 12:05', /^That depends/],
+  ['Duration: 2 hours\n\nThe API failed.', '2 hours', /^That depends/],
+  ['\n## Summary\n\nOn 1 November 2026 the API was down.', '1 November 2026', /^Yes.*unconfirmed #1/],
+])("a summary that the timeline doesn't bear out: %j", (top, named, verdict) => {
   test('gets no Yes as a document', async () => {
     const { reply, spent } = await imported(document(top))
 
@@ -118,12 +118,12 @@ describe.each([
     expect(await spent()).toBe(0)
   })
 
-  test('is named in a paste, and counts in the worst case', { tags: 'guessing' }, async () => {
+  test('is named in a paste, and is bad news if it gives more trouble', { tags: 'guessing' }, async () => {
     const chat = openChat({ zone: async () => 'UTC' })
     await chat.say('/slo set api 99.9 30d')
 
     expect((await chat.say(document(top))).text).toContain(`it also says “${named}”`)
-    expect((await chat.say('/slo deploy')).text).toMatch(/^(No|That depends)/)
+    expect((await chat.say('/slo deploy')).text).toMatch(verdict)
   })
 })
 

@@ -75,12 +75,12 @@ describe("what's owed", () => {
     expect((await company.list()).text).toMatch(/^No postmortem is owed\./)
   })
 
-  test('a range around a fifth may be owed, until somebody gives the share', { tags: 'guessing' }, async () => {
+  test('an outage without an impact may be owed, until somebody gives the share', { tags: 'guessing' }, async () => {
     const company = await openCompany('13:00-13:30')
     await company.send({ say: VAGUE }, REVIEWS)
 
     expect((await company.list()).text).toMatch(
-      /^1 postmortem is owed, and 1 more may be\..*#1 on checkout, 6 May: 69% of the budget.*#2 on search.*up to 69% of the budget, so it may be owed/s,
+      /^1 postmortem is owed, and 1 more may be\..*#1 on checkout, 6 May: 69% of the budget.*#2 on search.*cost unknown, so it may be owed/s,
     )
     expect(await company.state(2)).toEqual({ state: 'none-seen', owed: null })
     await company.say('/slo confirm 2 10%', REVIEWS)
