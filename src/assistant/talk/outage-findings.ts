@@ -6,7 +6,7 @@ import { namesWhole } from '../../core/platform/history.ts'
 import type { Finding, NewOutage, OtherFigures } from '../../features/incidents/findings/finding.ts'
 import type { Affected } from '../../features/incidents/log/affected.ts'
 import { isNoCheaper } from '../../features/record/bad-news.ts'
-import { isOpen, liesWithin, openSpellOf, type Spell, spellOf } from '../../features/record/size.ts'
+import { isOpen, isRunning, liesWithin, openSpellOf, type Spell, spellOf } from '../../features/record/size.ts'
 import { readWindow } from '../../features/slos/definition.ts'
 import { unlessRefused } from '../../lib/refusal.ts'
 import { filledFields } from '../../store/incident-fields.ts'
@@ -116,18 +116,28 @@ function isInside(figures: Figures, decided: Incident, { record }: Setting): boo
   return liesWithin(figures.phases.map(seen), covered)
 }
 
+/** A moment without an end would pass for a sign of trouble that the incident has already. */
+const withUnknownEnd = (figures: Figures): Figures => ({
+  ...figures,
+  phases: figures.phases.map((phase) =>
+    phase.kind === 'timed' && isOpen(phase) ? { ...phase, ending: 'unknown' } : phase,
+  ),
+})
+
 function otherFigures(found: TalkOutage, told: Figures, incident: Incident, setting: Setting): Figures | undefined {
   const known = latestFigures(incident, setting.record)
   const figures = found.isWithdrawn
     ? { ...figuresOnly(incident), counts: 'excluded' as const }
     : withRepeatsKept(told, known, setting.clock.zone)
+  if (isReadings(incident) && isRunning(incident, setting.clock.now.epochMilliseconds)) return figures
+  // A time that failed its check may have been worse than the record's.
+  if (found.hasLostTime) return { ...withUnknownEnd(figures), counts: 'yes' }
   if (isReadings(incident)) return figures
   if (incident.counts !== 'yes') {
     // People's decision only covers the time that they knew of, whatever state the model repeats.
     return isInside(figures, incident, setting) || found.isWithdrawn ? undefined : { ...figures, counts: 'yes' }
   }
-  // A time that failed its check may have been worse than theirs.
-  const merged = found.hasLostTime ? figures : withPeoples(figures, known, incident)
+  const merged = withPeoples(figures, known, incident)
   return isOvertaken(found, merged, incident, setting) ? undefined : merged
 }
 
