@@ -26,7 +26,7 @@ export function matchOutage(found: TalkOutage, record: TalkRecord, clock: Clock)
   // What members tell has to count for the whole channel.
   const kept = record.incidents.filter((each) => !each.isRemoved && (found.isForeign || !isGuests(each)))
   const named = kept.find(({ id }) => id === found.id)
-  if (named && !mayBeAnother(found, outageOf(named, record, clock), clock.zone)) return named
+  if (named && !mayBeAnother(found, outageOf(named, record, clock), named.toldAt, clock.zone)) return named
   // A second account that only has a part of an outage mustn't replace the first.
   const mayReplace = (incident: Incident): boolean =>
     !isReadings(incident) ||

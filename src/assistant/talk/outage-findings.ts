@@ -5,7 +5,7 @@ import { OPEN } from '../../core/access/rules.ts'
 import { namesWhole } from '../../core/platform/history.ts'
 import type { Finding, NewOutage, OtherFigures } from '../../features/incidents/findings/finding.ts'
 import type { Affected } from '../../features/incidents/log/affected.ts'
-import { isNoCheaper } from '../../features/record/bad-news.ts'
+import { isNoCheaper, isWorse } from '../../features/record/bad-news.ts'
 import { isOpen, isRunning, liesWithin, openSpellOf, type Spell, spellOf } from '../../features/record/size.ts'
 import { readWindow } from '../../features/slos/definition.ts'
 import { unlessRefused } from '../../lib/refusal.ts'
@@ -189,6 +189,10 @@ function knownOutage(found: TalkOutage, told: Figures, incident: Incident, setti
   const origins = setting.originsOf(own, tellersOf(found))
   const origin = origins.find(({ toldIn }) => toldIn === incident.toldIn) ?? origins[0]
   if (!figures || !origin) return []
+  // A decision on an incident that is still running would cover any bad news about it.
+  const isUncounted = incident.counts !== 'yes' && !isReadings(incident) && figures.counts === 'yes'
+  if (isUncounted && !isWorse(figures, incident, setting.clock.now.epochMilliseconds))
+    return newOutages(found, figures, { review: incident.review }, setting)
   const more: Partial<OtherFigures> = {
     details: detailsOf(found, setting),
     ...(isElsewhere && { on: affectedBy(found, slo) }),

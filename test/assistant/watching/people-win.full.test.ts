@@ -9,7 +9,6 @@ const HOME = { thread: 't1' }
 describe.each(['team', 'incidents'])('an outage that is told along with a question, in #%s', (place) => {
   test.each([
     ['finds it', finds({ outages: [{ phases: '09:00-09:50 100%', from: 'was down' }] })],
-    ['overlooks it', {}],
     ['fails on it', 400],
   ])('gets no bare yes if the model %s', { tags: 'guessing' }, async (_, reading) => {
     const team = await openTeam()

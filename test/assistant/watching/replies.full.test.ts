@@ -60,8 +60,8 @@ test("an exclusion doesn't follow its outage to another SLO", async () => {
 test("figures that come with “count it again” aren't dropped in silence", async () => {
   const team = await withCard()
   await team.send('/slo exclude #1 the CDN')
-  const [answer] = await team.reply('08:00 to 09:50, 100%, count it', 'include', { phases: '08:00-09:50 100%' })
-  expect(textOf(answer)).toMatch(/^Should I change #1.*110 minutes/)
+  const [answer] = await team.reply('07:00 to 09:50, 100%, count it', 'include', { phases: '07:00-09:50 100%' })
+  expect(textOf(answer)).toMatch(/^Should I change #1.*07:00/)
 })
 
 test('the worst outage is the one with the largest cost, and not one that only lacks an end', {
@@ -118,12 +118,13 @@ test.each([
 
 test("“don't count that one” lifts no freeze without a reason", async () => {
   const team = await withCard('08:00-10:00 100%')
+  await team.send('/slo confirm 1')
   const [question] = await team.reply("don't count that one", 'exclude')
 
   const reply = await team.press(question?.reply, 'Yes', team.below)
 
   expect(textOf({ reply })).toContain('That needs a reason')
-  expect((await team.gate()).verdict).toBe('depends')
+  expect((await team.gate()).verdict).toBe('no')
 })
 
 test('“override it” changes nothing, and its button opens the gate', async () => {

@@ -72,9 +72,9 @@ describe('a value that is unusable twice', () => {
   test.each([
     [{ slo: 'checkout page' }, '#1 on checkout'],
     [{ phases: null }, 'an unknown time'],
-    [withPhase({ share: '0.4..0.6' }), 'what percentage'],
-    [withPhase({ share: '0.5%' }), 'what percentage'],
-    [withPhase({ share: 0 }), 'what percentage'],
+    [withPhase({ share: '0.4..0.6' }), 'without its impact'],
+    [withPhase({ share: '0.5%' }), 'without its impact'],
+    [withPhase({ share: 0 }), 'without its impact'],
     [withPhase({ start: 'at breakfast' }), 'an unknown time'],
     [withPhase({ start: '2026-05-03 09:10', end: '2026-05-03 11:10' }), 'an unknown time'],
     [withPhase({ start: '2027-03-05 09:10', end: '2027-03-05 11:10' }), 'an unknown time'],

@@ -26,7 +26,7 @@ describe('a length or times settle it', () => {
     ['length=27m', [27, 27]],
     ['90m', [90, 90]],
     ['09:10-09:37', [27, 27]],
-    ['start=09:10 end=09:35', [25, 25]],
+    ['start=09:10 end=09:40', [30, 30]],
     ['start=08:58 end=09:37', [39, 39]],
     ['start=09:10', [27, 27]],
     ['end=09:37', [27, 27]],
@@ -89,7 +89,7 @@ describe('less than the messages showed', () => {
     expect(plainReply(asked)).toMatch(/trouble for 71 minutes.*30 minutes/)
     expect(await team.costs()).toEqual([71, 71])
     await team.press(asked, 'Yes')
-    expect(await team.costs()).toEqual([30, 30])
+    expect(await team.ask('/slo checkout')).toMatch(/^13 minutes left/)
   })
 })
 

@@ -188,7 +188,7 @@ describe('a document', () => {
     const postmortem = await documentOf(team, '/slo postmortem', HOME)
 
     expect(await documentOf(team, '/slo report')).not.toMatch(/\| 100%|no incidents/i)
-    expect(postmortem).toContain("I can't tell its cost")
+    expect(postmortem).toContain("I can't tell what it cost")
     expect(postmortem).not.toMatch(/ongoing|still down|so far/i)
   })
 

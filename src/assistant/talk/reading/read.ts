@@ -13,7 +13,7 @@ import type { SloRow } from '../../../store/schema.ts'
 import type { Clock } from '../../../values/types.ts'
 import { peopleLines } from '../../people-lines.ts'
 import { type Decoded, decodeReply } from './decode.ts'
-import { type Findings, type Said, withFindings } from './items.ts'
+import { type Findings, lastSourceAt, type Said, withFindings } from './items.ts'
 import { hasWhole } from './material.ts'
 import { toPieces } from './pieces.ts'
 import {
@@ -126,7 +126,7 @@ function withNamedSlos(findings: Findings, slos: readonly string[]): Findings {
 function keptApart(later: Findings, earlier: Findings, zone: string): Findings {
   const outages = later.outages.map((outage) => {
     const other = earlier.outages.find(({ id }) => id === outage.id)
-    return other && mayBeAnother(outage, other, zone) ? { ...outage, id: randomUUID() } : outage
+    return other && mayBeAnother(outage, other, lastSourceAt(other), zone) ? { ...outage, id: randomUUID() } : outage
   })
   return { ...later, outages }
 }

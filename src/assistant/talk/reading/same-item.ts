@@ -42,10 +42,15 @@ export const mayShareSlo = (one: TalkOutage, other: TalkOutage): boolean =>
 
 export const hasOnlyDay = ({ phases }: TalkOutage): boolean => phases[0]?.kind === 'untimed' && lacksLength({ phases })
 
-/** Whether a finding with an outage's id may be a second outage just as well as a correction. */
-export function mayBeAnother(finding: TalkOutage, known: TalkOutage, zone: string): boolean {
+/**
+ * Whether a finding with an outage's id may be a second outage just as well as a correction.
+ * @param toldAt when people told of the known one
+ */
+export function mayBeAnother(finding: TalkOutage, known: TalkOutage, toldAt: Ms, zone: string): boolean {
   if (finding.isWithdrawn || known.isWithdrawn) return false
   if (finding.hasLostTime && hasOnlyDay(finding) && !hasOnlyDay(known)) return true
+  const [first] = finding.phases
+  if (lacksLength(known) && first?.kind === 'timed' && first.start > toldAt + WITHOUT_END_MS) return true
   const timesOf = ({ phases }: TalkOutage): string =>
     `${phases.map(spellOf).flatMap(({ from, to }) => [from, to].map((at) => Math.floor(at / MINUTE_MS)))}`
   if (!mayShareSlo(finding, known) && timesOf(finding) !== timesOf(known)) return true

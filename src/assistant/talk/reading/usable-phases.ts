@@ -172,6 +172,16 @@ function withoutStart(usable: readonly WrittenPhase[], written: readonly Written
   return parsePhases([phase], Math.max(...toldAt(evidence)), clock)
 }
 
+/** The phases of the record that a finding repeats, as it does for another SLO that the same incident has hit. */
+function repeatedIn(written: readonly WrittenPhase[], { outages, clock }: Material): Phase[] {
+  return outages.flatMap(({ phases }) =>
+    phases.filter((phase) => {
+      const { start, end } = printPhase(phase, clock.zone)
+      return written.some((each) => each.start === start && each.end === end)
+    }),
+  )
+}
+
 /** Returns at least one phase, whatever the model has written. An outage that loses a time has no length, so no yes rests on it. */
 export function readPhases(
   given: readonly WrittenPhase[],
@@ -180,7 +190,7 @@ export function readPhases(
   const { sources, known, material, complain } = evidence
   const spelled = given.map((phase) => withExactShare(inUsualSpelling(phase), evidence))
   const inWords = spelled.flatMap((phase) => valuesInWords(phase, evidence))
-  const isShown = backingOf(sources, valuesOf(known?.phases ?? []), material)
+  const isShown = backingOf(sources, valuesOf([...(known?.phases ?? []), ...repeatedIn(spelled, material)]), material)
   const isBacked = (value: Value): boolean => isShown(value) || inWords.some((each) => isSameValue(each, value))
   const checking = { ...evidence, isBacked }
   const written = spelled.map((phase) => withWidestTimes(phase, checking))
