@@ -15,7 +15,7 @@ describe.skipIf(!hasPrometheus)('a measured period', () => {
   test.each([
     ['one', '99 30d', 'Met so far', 'Met so far .* 1.3% of the budget'],
     ['one', '99.9 30d', 'Off track', 'Off track .* 13% of the budget'],
-    ['one', '99.988 30d', 'Probably missed', 'Probably missed .* 112% '],
+    ['one', '99.988 30d', 'Off track', 'Off track .* 112% '],
     ['one', '99.99 30d', 'Missed', 'Missed .* 134% '],
     ['probe', '99.9 30d', 'Off track', 'Off track .* 6.67 min \\| 44.64 min'],
     ['probe', '99.99 30d', 'Missed', 'Missed .* 6.67 min \\| 4.46 min'],

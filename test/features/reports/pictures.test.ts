@@ -7,7 +7,7 @@ const overviewIn = ({ blocks }: Reply): Overview | undefined =>
   blocks.flatMap((block) => (block.kind === 'picture' && 'days' in block.overview ? block.overview : []))[0]
 const chartIn = ({ blocks }: Reply) => blocks.flatMap((block) => (block.kind === 'chart' ? block.chart : []))[0]
 
-test("a budget's chart takes an overlap off once, and a range gets no chart", async () => {
+test("a budget's chart takes an overlap off once, and one that leaves out an outage has none", async () => {
   const team = await openTeam()
   await team.say('/slo set checkout 99.9 30d')
   await team.say('/slo log checkout yesterday 10:00-10:30')
@@ -15,7 +15,7 @@ test("a budget's chart takes an overlap off once, and a range gets no chart", as
   const chart = chartIn((await team.say('/slo checkout')).reply)
   expect(chart?.stepped?.steps.map(({ label }) => label)).toEqual(['5 May −30 min', '5 May −10 min'])
   expect(chart?.series[0]?.values.at(-1)).toBe(3.2)
-  await team.say('/slo tell name=checkout when="since 16:50"', { thread: 'alert' })
+  await team.say('/slo tell name=checkout when=2027-05-03', { thread: 'alert' })
   expect(chartIn((await team.say('/slo checkout')).reply)).toBeUndefined()
 })
 

@@ -111,9 +111,9 @@ test('a report only says met in its JSON if its text has no doubt, and asks what
   const resultOf = async () => (await team.say('/slo report')).answer.slos[0].met
   expect(await resultOf()).toBe(true)
 
-  await team.say('/slo tell when="since 16:55"', { thread: 'running' })
+  await team.say('/slo tell when=2027-05-03', { thread: 'unsized' })
   expect(await resultOf()).toBe(null)
-  expect((await team.say('/slo report')).text).toMatch(/Still to settle:.*#2 on checkout.*Is it over/s)
+  expect((await team.say('/slo report')).text).toMatch(/Still to settle:.*#2 on checkout.*How long did it last/s)
 
   await team.say('/slo tell when=12:00-13:00', { thread: 'long' })
   expect(await resultOf()).toBe(false)

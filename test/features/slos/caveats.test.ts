@@ -14,7 +14,7 @@ test("a team's unconfirmed outages count for the leads too, also on an SLO that'
   await team.say('/slo set checkout 99.9 30d shared')
   await team.say('/slo tell name=checkout when=14:00-16:00')
 
-  expect((await team.send({ say: 'can we deploy?' }, LEADS)).text).toMatch(/^No/)
+  expect((await team.send({ say: 'can we deploy?' }, LEADS)).text).toMatch(/^That depends on #1/)
   expect((await team.say('/slo', LEADS)).text).toContain('Over budget')
   expect((await team.say('/slo deploy', { ...LEADS, ...GUEST })).text).not.toContain('#1')
 })

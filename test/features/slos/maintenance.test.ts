@@ -15,9 +15,9 @@ test('an unconfirmed outage holds no deploy until its window ends', async () => 
   expect(await team.gate()).toMatchObject({ verdict: 'yes' })
   await team.wait(61)
 
-  expect(await team.gate()).toMatchObject({ verdict: 'no' })
+  expect(await team.gate()).toMatchObject({ verdict: 'depends' })
 })
 
 test('one that began before the window holds deploys', async () => {
-  expect(await (await failingSince('15:55')).gate()).toMatchObject({ verdict: 'no' })
+  expect(await (await failingSince('15:55')).gate()).toMatchObject({ verdict: 'depends' })
 })

@@ -26,25 +26,57 @@ describe.skipIf(!hasPrometheus)('with a real Prometheus', () => {
     expect(await team.gate()).toMatchObject({ allowed: true })
   })
 
-  async function toldBetween(from: string, to: string) {
+  async function withReading(job: Job, seen: object) {
     const team = await openTalkingTeam('questions', { PROMETHEUS_URL: server.url, PROMETHEUS_WORKSPACES: 'acme' })
     await team.say('/slo set checkout 99 3d')
-    await team.say('/slo connect name:checkout errors:errors_total{job="twice"} total:requests_total{job="twice"}')
+    await team.say(`/slo connect name:checkout errors:errors_total{job="${job}"} total:requests_total{job="${job}"}`)
     await team.wait(110)
-    team.model.reads(finding('flaky', { phases: [{ ...phase(`${from}..2027-05-06 ${to}`, '', '?'), end: '10m..1h' }] }))
+    team.model.reads(finding('flaky', { phases: [seen] }))
     await team.talk('checkout was flaky for a while')
     await team.askThere('how bad was that?')
     return { team, card: await team.say('/slo review part=card incident=1') }
   }
 
-  test('an outage with a length only takes a burn from the hours that people named', async () => {
-    expect((await toldBetween('08:00', '11:00')).card.text).toContain('from 09:00 to 09:10')
-    expect((await toldBetween('03:00', '06:00')).card.text).not.toMatch(/09:00|17:20/)
+  test('a reading gets the times and the impact of the burn that people noticed', async () => {
+    const { team, card } = await withReading('burnt', phase('09:20', '09:50', '?'))
+
+    expect(card.text).toContain('from 09:00 to 09:30 UTC, at 20%')
+    expect((await team.gate()).message).toMatch(/^Yes.* That counts the unconfirmed #1\.$/)
+  })
+
+  test("a yes names a reading that Prometheus doesn't show", async () => {
+    const { team, card } = await withReading('burnt', phase('03:00', '06:00', '?'))
+
+    expect(card.text).not.toContain('09:00')
+    expect((await team.gate()).message).toMatch(/^Yes.* leaves out the unconfirmed #1/)
+  })
+
+  test('a reading that lies in a gap never gives a No', async () => {
+    const { team } = await withReading('vanishes', phase('08:30', '09:15', '?'))
+
+    expect(await team.gate()).toMatchObject({ verdict: 'depends', spentSeconds: 0 })
   })
 
   test('the card asks which burn it was if several fit', async () => {
-    const { team, card } = await toldBetween('08:00', '18:00')
+    const { team, card } = await withReading('twice', { start: '2027-05-06', end: '?', share: '?' })
     expect((await team.press(card, 'today 09:00 UTC')).text).toContain('10 minutes, today 09:00 UTC, 20%')
+  })
+
+  test("a member's times stay beside a burn", async () => {
+    const team = await connected('burnt')
+    await team.say('/slo tell name=checkout when=09:05-09:35')
+
+    expect((await team.say('/slo review')).text).toContain('from 09:05 to 09:35')
+  })
+
+  test.each([
+    ['vanishes', '08:20-09:05', /That counts the unconfirmed #1/],
+    ['calm', '10:00-11:00', /leaves out the unconfirmed #1 \(Prometheus doesn't show it\)/],
+  ] as const)("a member's outage gives “that depends” if the counters miss it (%s)", async (job, when, words) => {
+    const team = await connected(job)
+    await team.say(`/slo tell name=checkout when=${when}`)
+
+    expect(await team.gate()).toMatchObject({ verdict: 'depends', message: expect.stringMatching(words) })
   })
 
   test('a running incident has the count of its failed requests', async () => {
@@ -107,7 +139,7 @@ describe.skipIf(!hasPrometheus)('with a real Prometheus', () => {
     expect(await team.gate()).toMatchObject({ allowed })
   })
 
-  test("a logged outage that Prometheus doesn't show is only in the worst case", async () => {
+  test("a logged outage that Prometheus doesn't show gives “that depends”", async () => {
     const team = await connected('calm')
     await team.say('/slo log checkout 10:00-11:00')
     const gate = await team.gate()
@@ -294,7 +326,7 @@ describe.skipIf(!hasPrometheus)('with a real Prometheus', () => {
     expect(text).toMatch(/1.4% of the budget.*budget for the 4 days with data and the rest of its period/s)
   })
 
-  test("a report of trouble that Prometheus doesn't show is a doubt", async () => {
+  test("a report of trouble that Prometheus doesn't show gives “that depends” while it runs", async () => {
     const team = await connected('calm')
     await team.say('/slo tell name=checkout when="since 16:45"')
 

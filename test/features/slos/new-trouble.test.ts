@@ -71,7 +71,7 @@ test.each([
   expect(await team.gate()).toMatchObject({ allowed })
 })
 
-test('a suggestion that an excluded outage was larger is in the worst case', { tags: 'guessing' }, async () => {
+test('bad news that an excluded outage was larger holds deploys', { tags: 'guessing' }, async () => {
   const team = await teamAfter('/slo log checkout 10:00-12:00 1%', '/slo exclude 1 the CDN')
   await team.send({ say: 'it was actually 100% of users' }, THREAD)
 
@@ -95,7 +95,7 @@ test('nobody has to end a report that was dismissed', async () => {
 test.each([
   ['when=10:00-12:00', false],
   ['when=10:00-10:10', true],
-  ['when="since 16:55"', null],
+  ['when=2027-05-05', null],
 ])('`met` counts the unconfirmed outage %s: %s', async (values, met) => {
   const team = await teamAfter(`/slo tell name=checkout ${values}`)
 
