@@ -56,11 +56,11 @@ export function asOutages(rows: readonly Listed[]): Outage[] {
 }
 
 /** Whether it's over, and people know how long it lasted. */
-export const hasKnownLength = ({ phases }: Incident): boolean =>
+export const hasFinalLength = ({ phases }: Incident): boolean =>
   phases.every((phase) => hasExactLength(phase) && !isOpen(phase))
 
 function timeToRepair(outage: Outage, now: Ms): Ms | undefined {
-  if (!outage.every(({ incident }) => hasKnownLength(incident))) return undefined
+  if (!outage.every(({ incident }) => hasFinalLength(incident))) return undefined
   // Without a time of day, its start only stands for the day.
   if (!outage.every(({ incident }) => isTimed(incident))) return Math.max(...outage.map((row) => lengthSeen(row, now)))
   return Math.max(...outage.map(({ incident }) => endSeen(incident, now))) - startOf(outage[0].incident)
@@ -100,7 +100,7 @@ function downOf(incident: Incident, now: Ms): Down {
   const { isLogged, toldBy } = incident
   return {
     spells: sizeOf(incident, now),
-    mayBeLonger: !isLogged && !hasKnownLength(incident),
+    mayBeLonger: !isLogged && !hasFinalLength(incident),
     isWeighed: isLogged || (hasSize(incident) && toldBy !== 'guest' && !isOnAnySlo(incident)),
   }
 }

@@ -11,7 +11,7 @@ import { keywords } from '../../values/keywords.ts'
 import { CAUSES } from '../record/line-kinds.ts'
 import { isOpen, isRunning } from '../record/size.ts'
 import { FIELD_FILTERS, lackingText } from './field-filters.ts'
-import { hasKnownLength, lengthSeen } from './figures.ts'
+import { hasFinalLength, lengthSeen } from './figures.ts'
 import { type LengthBound, lengthBound, type Topic, topic } from './filter-options.ts'
 import { GAPS, type Gap, gap, POSTMORTEM } from './gaps.ts'
 import { isCounted, type Listed, textsOf } from './rows.ts'
@@ -40,7 +40,7 @@ function isAbout(row: Listed, { choices }: Topic): boolean {
 
 /** An unconfirmed outage may have been longer than people saw. */
 function mayHaveLength(row: Listed, { admits, now }: LengthBound): boolean {
-  const mayBeLonger = !row.incident.isLogged && !hasKnownLength(row.incident)
+  const mayBeLonger = !row.incident.isLogged && !hasFinalLength(row.incident)
   return admits(lengthSeen(row, now)) || (mayBeLonger && admits(Infinity))
 }
 

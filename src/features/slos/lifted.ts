@@ -1,4 +1,4 @@
-// Finds the SLOs whose "no" to a deploy is lifted because a change stops counting an outage. That's a decision, as an override is.
+// Finds the SLOs whose freeze is lifted because a change stops counting an outage. That's a decision, as an override is.
 
 import type { Edit, Incident } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
@@ -6,7 +6,8 @@ import { countsOn } from '../record/counts-on.ts'
 import { inOrder, type Reader } from '../record/reader.ts'
 import { computeBudget, tryBudgets } from './budget.ts'
 import { BRIEF_WAIT_MS } from './measured/series.ts'
-import { decide, loadStandings, type Standing } from './verdict.ts'
+import { stricter } from './policies.ts'
+import { decide, leavesEnough, loadStandings, type Standing } from './verdict.ts'
 
 export type Discounting = Edit<'incident'> & { readonly before: Incident }
 
@@ -16,6 +17,7 @@ const isCounted = (version: Incident | null): boolean => version?.counts === 'ye
 export const stopsCounting = (edit: Edit<'incident'>): edit is Discounting =>
   isCounted(edit.before) && !isCounted(edit.after) && !edit.after?.joinedInto
 
+/** It's a no, or the outages that the budget counts leave too little. Dismissing one with all its figures gives as much back as excluding it. */
 function isFrozen(
   standing: Standing,
   edits: readonly Discounting[],
@@ -28,7 +30,9 @@ function isFrozen(
     .flatMap((edit) => edit[side] ?? [])
     .filter((each) => !each.isRemoved && countsOn(each, budget.slo, reader))
   const incidents = inOrder([...others, ...versions])
-  return decide({ ...standing, budget: computeBudget({ ...budget, incidents }) }).answer === 'no'
+  const then = computeBudget({ ...budget, incidents })
+  const isSpent = !then.problem && !leavesEnough(then, then.spent.seen, stricter(standing).minimum)
+  return isSpent || decide({ ...standing, budget: then }).answer === 'no'
 }
 
 /** The edits may be saved already. An override runs out, so it plays no part. */

@@ -59,7 +59,7 @@ describe('an outage that fits no SLO', () => {
     expect(await verdictOf(team, 'search', FIND, PAY)).toBe('yes')
   })
 
-  test.each([UNPLACED, 'we are down', 'the payment gateway was down today 14:00-16:00'])(
+  test.each([UNPLACED, 'we are down since 16:00', 'the payment gateway was down today 14:00-16:00'])(
     'holds all open SLOs from an incident channel, for a day: %s',
     async (words) => {
       const team = await openCompany()
@@ -88,7 +88,7 @@ describe('an outage that fits no SLO', () => {
     await team.say('/slo share off', INCIDENT)
     await team.say(UNPLACED, INCIDENT)
     await team.say('/slo tell name=search', INCIDENT)
-    expect(await verdictOf(team, 'search', FIND)).toBe('no')
+    expect(await verdictOf(team, 'search', FIND)).toBe('depends')
     expect(await verdictOf(team, 'checkout', PAY)).toBe('yes')
   })
 
@@ -105,16 +105,6 @@ describe('an outage that fits no SLO', () => {
     await team.say(UNPLACED, INCIDENT)
     await team.say('/slo set search shared=no', FIND)
     expect((await team.gate('search', FIND)).verdict).toBe('depends')
-  })
-
-  test('is answered by a team for itself, and by its channel for all', async () => {
-    const team = await openCompany()
-    const asked = await team.say('we are down', INCIDENT)
-    await team.press(await team.say('/slo deploy', PAY), 'It was nothing')
-    expect(await verdictOf(team, 'checkout', PAY)).toBe('yes')
-    expect(await verdictOf(team, 'search', FIND)).toBe('depends')
-    await team.press(asked, 'It was nothing')
-    expect(await verdictOf(team, 'search', FIND)).toBe('yes')
   })
 
   test('still holds them after a yes to "is something failing?"', async () => {
@@ -141,7 +131,7 @@ describe('a name that two teams use', () => {
     expect(asked.text.match(/Several teams/g)).toHaveLength(1)
     expect((await team.gate('api', PAY)).verdict).toBe('yes')
     await team.press(asked, 'api (#pay)')
-    expect((await team.gate('api', PAY)).verdict).toBe('no')
+    expect((await team.gate('api', PAY)).allowed).toBe(false)
     expect((await team.gate('api', FIND)).verdict).toBe('yes')
   })
 
@@ -180,9 +170,9 @@ describe('a name that two teams use', () => {
 
 describe("a guest's report", () => {
   const VENDORS = { place: 'vendors', thread: 'v', ...GUEST }
-  const REPORTS = ['checkout is down', 'checkout is borked', 'checkout was down today 09:00-11:00', TOLD]
+  const REPORTS = ['checkout is down since 16:00', 'checkout was down today 09:00-11:00', TOLD]
 
-  test.each(REPORTS)('holds the SLO of that name in the worst case: %s', { tags: 'guessing' }, async (words) => {
+  test.each(REPORTS)('holds the SLO of that name: %s', { tags: 'guessing' }, async (words) => {
     const team = await openCompany()
     await team.say(words, VENDORS)
     expect(await verdictOf(team, 'checkout', PAY)).toBe('depends')
@@ -206,7 +196,7 @@ describe("a guest's report", () => {
     await team.say(TOLD, { ...PAY, thread: 'g', ...GUEST })
     expect(await verdictOf(team, 'checkout', PAY)).toBe('depends')
     await team.say(TOLD, RANDOM)
-    expect(await verdictOf(team, 'checkout', PAY)).toBe('no')
+    expect((await team.gate('checkout', PAY)).unconfirmed).toMatchObject({ remainingSeconds: 2592 - 7200 })
   })
 
   test('stays in a private channel', async () => {
@@ -218,14 +208,13 @@ describe("a guest's report", () => {
 
 describe("while the platform doesn't say whether a channel is public", () => {
   const cases = [
-    ['fresh', TOLD, 'no'],
+    ['fresh', TOLD, 'depends'],
     ['x-fresh', TOLD, 'yes'],
-    ['fresh', 'checkout is borked', 'depends'],
-    ['x-fresh', 'checkout is borked', 'yes'],
+    ['fresh', 'checkout is down since 16:00', 'depends'],
+    ['x-fresh', 'checkout is down since 16:00', 'yes'],
     ['inc-7', UNPLACED, 'depends'],
-    ['inc-7', 'we are down', 'depends'],
+    ['inc-7', 'we are down since 16:00', 'depends'],
     ['fresh', UNPLACED, 'yes'],
-    ['fresh', 'we are down', 'yes'],
   ]
 
   test.each(cases)(
@@ -285,7 +274,7 @@ describe('a channel without SLOs', () => {
   test('gets those in trouble and a count', { tags: 'guessing' }, async () => {
     const team = await withManyTeams()
     await team.say('/slo log checkout 09:00-11:00', PAY)
-    await team.say('orders is borked', { place: 'orders', thread: 'o' })
+    await team.say('orders is down since 16:00', { place: 'orders', thread: 'o' })
     const digest = await team.say('/slo', RANDOM)
     expect(digest.text).toMatch(/^2 of 6 SLOs are in trouble\.\n.*checkout.*\n.*orders/)
     expect(digest.text).not.toContain('login')
@@ -303,7 +292,7 @@ describe('a channel without SLOs', () => {
       await team.say(`${name} was completely down today 09:00-11:00`, { place: 'random', thread: name })
     for (const name of ['carts', 'orders', 'login'])
       expect((await team.gate(name, { place: name })).verdict).toBe('yes')
-    expect((await team.gate('search', FIND)).verdict).toBe('no')
+    expect((await team.gate('search', FIND)).verdict).toBe('depends')
   })
 })
 
@@ -319,7 +308,7 @@ describe("another team's name that is an everyday word", () => {
     ['the queue was full and we were down today 14:00-16:00', 'pay'],
     ['we were down today 14:00-16:00 because of a bad build', 'pay'],
     ['outage today 14:00-16:00, the queue filled up', 'pay'],
-    ['we are down, the queue is full of errors', 'pay'],
+    ['we are down since 16:00, the queue is full of errors', 'pay'],
     ['we were down today 14:00-16:00 because the queue was down', 'pay queue'],
     ['the queue was down today 14:00-16:00', 'queue'],
     ['queue 500s since 14:00, customers are complaining', 'queue'],

@@ -21,7 +21,7 @@ async function heardByLeads(team: Team): Promise<string[]> {
 test("a press that lifts a freeze needs a reason, and the policy's channel hears of it", async () => {
   const team = await openCompany()
   await team.say('/slo tell name=checkout when=10:00-10:50 share=100%', { thread: 'a' })
-  const asked = await team.press(await team.say('/slo deploy'), "Don't count #1")
+  const asked = await team.press(await team.say('/slo deploy'), "Don't count it")
 
   expect(asked.text).toContain('lifts the freeze on checkout')
   expect(await team.gate()).toMatchObject({ allowed: false })

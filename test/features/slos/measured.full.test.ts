@@ -26,39 +26,40 @@ describe.skipIf(!hasPrometheus)('with a real Prometheus', () => {
     expect(await team.gate()).toMatchObject({ allowed: true })
   })
 
-  async function withReading(job: Job, seen: object) {
+  async function withReading(job: Job, from?: string, to?: string) {
     const team = await openTalkingTeam('questions', { PROMETHEUS_URL: server.url, PROMETHEUS_WORKSPACES: 'acme' })
     await team.say('/slo set checkout 99 3d')
     await team.say(`/slo connect name:checkout errors:errors_total{job="${job}"} total:requests_total{job="${job}"}`)
     await team.wait(110)
+    const seen = from && to ? phase(from, to, '?') : { start: '2027-05-06', end: '?', share: '?' }
     team.model.reads(finding('flaky', { phases: [seen] }))
-    await team.talk('checkout was flaky for a while')
+    await team.talk(from ? `checkout was flaky from ${from} to ${to}` : 'checkout was flaky for a while')
     await team.askThere('how bad was that?')
     return { team, card: await team.say('/slo review part=card incident=1') }
   }
 
   test('a reading gets the times and the impact of the burn that people noticed', async () => {
-    const { team, card } = await withReading('burnt', phase('09:20', '09:50', '?'))
+    const { team, card } = await withReading('burnt', '09:20', '09:50')
 
     expect(card.text).toContain('from 09:00 to 09:30 UTC, at 20%')
     expect((await team.gate()).message).toMatch(/^Yes.* That counts the unconfirmed #1\.$/)
   })
 
   test("a yes names a reading that Prometheus doesn't show", async () => {
-    const { team, card } = await withReading('burnt', phase('03:00', '06:00', '?'))
+    const { team, card } = await withReading('burnt', '03:00', '06:00')
 
     expect(card.text).not.toContain('09:00')
     expect((await team.gate()).message).toMatch(/^Yes.* leaves out the unconfirmed #1/)
   })
 
   test('a reading that lies in a gap never gives a No', async () => {
-    const { team } = await withReading('vanishes', phase('08:30', '09:15', '?'))
+    const { team } = await withReading('vanishes', '08:30', '09:15')
 
     expect(await team.gate()).toMatchObject({ verdict: 'depends', spentSeconds: 0 })
   })
 
   test('the card asks which burn it was if several fit', async () => {
-    const { team, card } = await withReading('twice', { start: '2027-05-06', end: '?', share: '?' })
+    const { team, card } = await withReading('twice')
     expect((await team.press(card, 'today 09:00 UTC')).text).toContain('10 minutes, today 09:00 UTC, 20%')
   })
 

@@ -26,8 +26,10 @@ test('a verdict names the outage, the impact that would close the gate, and thre
   const team = await withErrors('14:00', '15:48')
   const asked = await team.say('/slo deploy')
 
-  expect(asked.text).toMatch(/^That depends on #1\. .*14:00.* to 15:48\. If over 40% of requests failed, the budget is gone/)
-  expect(asked.buttons.map(({ label }) => label)).toEqual(['Log it…', "Don't count it", 'Override…'])
+  expect(asked.text).toMatch(
+    /^That depends on #1\. .*14:00.* to 15:48\. If over 40% of requests failed, the budget is gone/,
+  )
+  expect(asked.buttons.map(({ label }) => label)).toEqual(['Log it…', "Don't count it", 'Override…', 'Share'])
   expect(await team.gate()).toMatchObject({
     verdict: 'depends',
     reason: 'unconfirmed',
@@ -50,7 +52,9 @@ test('a yes names the outages that its figure counts, and those that it leaves o
   const team = await withErrors('14:00', '14:20')
   await team.say(tell('10:00-10:10'), { thread: 'other' })
 
-  expect((await team.gate()).message).toMatch(/^Yes.*about 10 spent.*counts the unconfirmed #2.*leaves out the unconfirmed #1/)
+  expect((await team.gate()).message).toMatch(
+    /^Yes.*about 10 spent.*counts the unconfirmed #2.*leaves out the unconfirmed #1/,
+  )
 })
 
 test('an unconfirmed cost has two digits in a budget, a list and a report', async () => {
