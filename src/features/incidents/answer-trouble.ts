@@ -32,6 +32,7 @@ import type { Affected } from './log/affected.ts'
 import { findSame, knownReply } from './log/known.ts'
 import { reviewFor, takesTold } from './log/review-for.ts'
 import { parseFigures } from './other-figures.ts'
+import { incidentReceipt } from './receipt.ts'
 
 const OPTIONS = {
   failing: needed(yesOrNo, "Whether it's an outage"),
@@ -115,8 +116,9 @@ export async function saveTrouble(answer: Answer, turn: Turn, along: readonly Ed
     ...(await newsOf(figures, thread, turn)),
   ]
   const summary = `add this outage: ${figuresText(figures, turn.clock)}`
-  const reply = await findingsReceipt(await saveChange({ edits, summary }, turn), turn)
-  return withParts(reply, caveat(lacksShare(figures) && incidents.some(({ isLogged }) => isLogged) && ASSUMED_SHARE))
+  const change = await saveChange({ edits, summary }, turn)
+  if (!incidents.some(({ isLogged }) => isLogged)) return findingsReceipt(change, turn)
+  return withParts(await incidentReceipt(change, turn), caveat(lacksShare(figures) && ASSUMED_SHARE))
 }
 
 const FORGOTTEN: Reply = { public: true, blocks: [text("OK, I've dropped that question.")], answer: NOTHING_SAVED }

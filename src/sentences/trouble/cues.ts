@@ -52,6 +52,8 @@ export const DOWN = any(
   "(?:is|are|was|were|been|went|goes|gone|\\p{L}+'(?:s|re))(?: \\w+)? (?:down(?! (?:to (?:\\p{L}|\\d+(?![\\d:]))|with|by))|offline|unavailable|unreachable|dead)",
   'down (?:for|from|since|\\d)|(?:full|total|complete) outage',
 )
+/** Said of a whole service, these mean that it has failed. */
+export const BROKE = any('failed|crash(?:ed|ing)|broke|died|dead|hung|fell over|problems')
 /** An outage in so many words, whatever share it hit. */
 export const OUTAGE = any(
   "(?:had|have|having|has|was|is|\\p{L}+'s) (?:an?|another) (?:\\S+ ){0,3}?(?:outage|incident)",

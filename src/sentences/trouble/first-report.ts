@@ -214,7 +214,9 @@ const UNNAMED: Affected = { slo: null, service: null, objective: null }
 function affectedIn(scene: Scene): Affected[] {
   const { stated, affected, turn, review } = scene
   if (affected.length > 0) return [...affected]
-  const service = failingServiceIn(stated, (word) => turn.context.library.search.knows(word))
+  // A guest may name an SLO that they can't see, and their report only reaches it by that name.
+  const isTerm = turn.viewer.readsWorkspace ? (word: string) => turn.context.library.search.knows(word) : isPart
+  const service = failingServiceIn(stated, isTerm)
   // Without a saved SLO, there's nothing else that a review could be of.
   const isReviewed = hasTime(stated) || (!scene.hasSlo && isPlainOutage(scene))
   if (service) return isReviewed ? [{ ...UNNAMED, service }] : []

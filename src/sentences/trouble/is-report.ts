@@ -7,16 +7,16 @@ import { isWorse } from '../../features/record/bad-news.ts'
 import { mayBeForIncidents } from '../../features/record/other-teams.ts'
 import { lacksShare } from '../../features/record/size.ts'
 import type { Phase } from '../../store/record.ts'
-import { isSaidToFail, neighboursOf } from '../../values/outage/name-place.ts'
-import { ELSEWHERE, FAULT, SYMPTOM } from '../../values/outage/timeline-words.ts'
+import { SERVES } from '../../values/outage/name-place.ts'
+import { ELSEWHERE, SYMPTOM } from '../../values/outage/timeline-words.ts'
 import { foreignWords } from '../../values/outage/vocabulary.ts'
 import { words } from '../../values/scan/words.ts'
 import { wordSet } from '../../values/scan/words-beside.ts'
 import { slosCalled, withSharedNames } from '../../values/slo-names.ts'
 import { sloNamesIn } from '../../values/slo-names-in.ts'
 import type { TextRange } from '../../values/types.ts'
-import { blankOut, valuesIn } from '../../values/values.ts'
-import { DEPLOYS, GOES_ON, OUTAGE, STARTED } from './cues.ts'
+import { blankOut, isShare, valuesIn } from '../../values/values.ts'
+import { BROKE, DEPLOYS, GOES_ON, OUTAGE, STARTED } from './cues.ts'
 import type { Scene } from './scene.ts'
 import { chanceOfOutage, isUpToNow, tellsOfTrouble } from './trouble.ts'
 
@@ -27,38 +27,58 @@ interface Around {
 }
 
 const CLAUSE_END = /[,;.!?] | (?:because|but|so|which) /
-const TROUBLE = [OUTAGE, SYMPTOM, FAULT]
+const TROUBLE = [OUTAGE, SYMPTOM, BROKE]
 
 /** "The checkout API" is checkout, but "the checkout build" is something else. */
 const PARTS = wordSet('api app page pages endpoint flow payments orders logins')
 /** After one of these, a name belongs to something else or to a condition: "the PR for checkout", "we page when checkout is down". */
 const NO_SUBJECT_AFTER = wordSet('of for in to with my his her their when whenever once unless until means mean')
-const VERBS = wordSet('is are was were has have had been went got started began broke fell')
+const VERBS = wordSet('is are was were has have had been went got began broke fell threw took')
 /** "Down to two tickets" and "broken up into modules" tell of no trouble. */
 const TURNS_MEANING = wordSet('to by up into')
 
 const LIKELY = 0.5
 const SURE = 0.9
 
+const isVerb = (word: string): boolean => VERBS.has(word) || word.endsWith('ed')
+
 /** Whether its only words are those of any outage's report. */
 function isPlain(text: string): boolean {
   const rest = TROUBLE.reduce((left, cue) => left.replace(new RegExp(cue, `g${cue.flags}`), ' '), text)
-  return foreignWords(rest).every((word) => PARTS.has(word.toLowerCase()))
+  return foreignWords(rest).every((word) => PARTS.has(word.toLowerCase()) || SERVES.has(word))
 }
 
 const firstTroubleIn = (text: string): RegExpExecArray | undefined =>
   TROUBLE.flatMap((cue) => [cue.exec(text)].filter((match) => match !== null)).toSorted((a, b) => a.index - b.index)[0]
 
-/** "Checkout was throwing errors" and "checkout outage", but not "checkout tests were failing" or "I raised the checkout timeout". */
-function failsAsSubject({ before, after }: Around): boolean {
+/** Whether a name begins what is said, as it does after "30% of" too. */
+function isSubjectAfter(before: string): boolean {
+  const isOfShare = valuesIn(before).some(isShare) && isPlain(before)
+  return isOfShare || !(NO_SUBJECT_AFTER.has(words(before).at(-1) ?? '') || before.endsWith("'s "))
+}
+
+/** For a noun, as in "checkout outage 14:00-15:00". In "checkout errors have been zero" and "checkout outage review", it tells of none. */
+function nounTellsOfTrouble({ before, after }: Around, rest: string): boolean {
+  const saysHowBad = valuesIn(rest).some((value) => isShare(value) && value.value > 0)
+  const isPlainEnough = saysHowBad ? chanceOfOutage(after) >= LIKELY : isPlain(after) && !words(rest).some(isVerb)
+  return isPlain(before) && isPlainEnough
+}
+
+/** "Checkout was throwing errors", but not "checkout tests were failing" or "I raised the checkout timeout". */
+function failsAsSubject(around: Around): boolean {
+  const { before, after } = around
   const trouble = firstTroubleIn(after)
-  if (!trouble || NO_SUBJECT_AFTER.has(words(before).at(-1) ?? '') || before.endsWith("'s ")) return false
-  const lead = after.slice(0, trouble.index)
-  const [next = ''] = words(after.slice(trouble.index + trouble[0].length))
-  if (TURNS_MEANING.has(next) && !trouble[0].startsWith('fail')) return false
-  if (!isPlain(lead) || !tellsOfTrouble(`it${lead}${trouble[0]}`)) return false
-  const hasVerb = words(lead + trouble[0]).some((word) => VERBS.has(word) || word.endsWith('ed'))
-  return (hasVerb && trouble[0].match(/incident|outage/i) === null) || (isPlain(before) && isPlain(after))
+  if (!trouble || !isSubjectAfter(before)) return false
+  const told = after.slice(0, trouble.index) + trouble[0]
+  const rest = after.slice(told.length)
+  const [first = ''] = words(told)
+  // Some cues begin with their subject, as "builds fail" does.
+  const isOfOtherNoun = !isVerb(first) && !told.includes("n't") && words(trouble[0]).length > 1 && !isPlain(first)
+  if (isOfOtherNoun || !isPlain(after.slice(0, trouble.index)) || !tellsOfTrouble(`it${told}`)) return false
+  const isAmount = TURNS_MEANING.has(words(rest)[0] ?? '') || (told.endsWith('down') && /^ [\d.]+%/.test(rest))
+  if (isAmount && !trouble[0].startsWith('fail')) return false
+  const hasVerb = words(told).some(isVerb) || told.includes("n't") || words(before).at(-1) === 'took'
+  return (hasVerb && !/outage|incident/i.test(trouble[0])) || nounTellsOfTrouble(around, rest)
 }
 
 /** "Errors on checkout" and "nobody could use checkout", but not "Ada looked at errors on checkout" or "we couldn't deploy checkout". */
@@ -67,12 +87,13 @@ function failsAsObject({ before, after }: Around): boolean {
   if (!trouble || !tellsOfTrouble(before) || !isPlain(words(after)[0] ?? '')) return false
   const between = before.slice(trouble.index + trouble[0].length)
   if (words(between).length > 2 || DEPLOYS.test(between)) return false
-  return isPlain(before) || chanceOfOutage(`${before}it${after}`) >= SURE
+  const isFelt = isPlain(before.slice(0, trouble.index)) && (isPlain(between) || !words(before).includes('we'))
+  return isFelt || chanceOfOutage(`${before}it${after}`) >= SURE
 }
 
 /** "Checkout is down for 10 minutes" may be a rule or a plan, unless it says since when. */
 const isOnlyGeneral = ({ after }: Around, stated: string): boolean =>
-  /^(?:'s| +(?:is|are|goes))(?! been)\b/i.test(after) &&
+  /^ +(?:is|are|goes)\b/i.test(after) &&
   !(isUpToNow(stated) || GOES_ON.test(stated) || STARTED.test(stated) || words(stated).includes('started'))
 
 /** Where the statement names what an outage is on. */
@@ -91,10 +112,14 @@ function failuresOf(on: Affected, scene: Scene): Around[] {
   return namesOf(on, all, scene).flatMap((name) => {
     const around = {
       before: unnamed.slice(0, name.from).split(CLAUSE_END).at(-1) ?? '',
-      after: unnamed.slice(name.to).split(CLAUSE_END)[0] ?? '',
+      after:
+        unnamed
+          .slice(name.to)
+          .replace(/^'s(?= been)/, ' has')
+          .replace(/^'s/, ' is')
+          .split(CLAUSE_END)[0] ?? '',
     }
-    const servesErrors = isSaidToFail(neighboursOf(stated, name)) && isPlain(around.before)
-    const fails = servesErrors || failsAsSubject(around) || failsAsObject(around)
+    const fails = failsAsSubject(around) || failsAsObject(around)
     return fails && !ELSEWHERE.test(around.before + around.after) ? around : []
   })
 }
@@ -116,13 +141,20 @@ function isReport({ on, figures }: NewOutage, scene: Scene): boolean {
   const hasLeastLength = valuesIn(stated).some((value) => value.kind === 'length' && isLowerBound(value, stated))
   const hasTime = figures.phases.some(hasStatedTime) || hasLeastLength
   if (needsNoName(scene)) return hasTime || (!lacksShare(figures) && turn.slos.length > 0)
-  return hasTime && failuresOf(on, scene).some((around) => !isOnlyGeneral(around, stated))
+  // "Last year" and "in 2019" give no day, so it would count for today.
+  const isUndated = valuesIn(stated).some(({ kind, text }) => kind === 'period' || /^20\d\d$/.test(text))
+  return hasTime && !isUndated && failuresOf(on, scene).some((around) => !isOnlyGeneral(around, stated))
 }
 
 function checked(finding: Finding, scene: Scene): Finding[] {
   if (finding.kind === 'outage') return [isReport(finding, scene) ? finding : { ...finding, kind: 'trouble' }]
-  if (finding.kind !== 'figures' || !isWorse(finding.figures, finding.incident, scene.turn.now)) return [finding]
-  return needsNoName(scene) || failuresOf(finding.incident, scene).length > 0 ? [finding] : []
+  if (finding.kind !== 'figures') return [finding]
+  // A report that adds nothing is still a sign that the outage goes on.
+  const { incident, figures } = finding
+  const isGoodNews = figures !== incident && !isWorse(figures, incident, scene.turn.now)
+  const isOfIt =
+    needsNoName(scene) || failuresOf(incident, scene).length > 0 || (figures === incident && isPlain(scene.stated))
+  return isGoodNews || isOfIt ? [finding] : []
 }
 
 /** Turns each outage that isn't surely reported into a question. The lines that came with it then have no review to go to. */

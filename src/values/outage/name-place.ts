@@ -46,7 +46,7 @@ export function isSaidToBeDown(around: Neighbours): boolean {
 }
 
 const FAILS = wordSet('degraded erroring errored failing broken crashed')
-const SERVES = wordSet('returned returning returns threw throwing throws served serving gave giving')
+export const SERVES = wordSet('returned returning returns threw throwing throws served serving gave giving')
 
 /** "Status timed out" and "status returned 500s", but not "Ada returned at 10". */
 export function isSaidToFail(around: Neighbours): boolean {

@@ -241,7 +241,7 @@ async function mayBeOfOtherDay(text: string, context: Context): Promise<boolean>
   const { review, namedDay } = context.thread
   const [time, other] = valuesIn(text)
   if (review || time?.kind !== 'time' || other || namesDay(time) || isPresent(text)) return false
-  if (!tellsOfTrouble(splitMessage(text).stated)) return false
+  if (words(text).includes('goes') || !tellsOfTrouble(splitMessage(text).stated)) return false
   const clock = await clockOf(context)
   const today = todayOf(clock).toString()
   const at = clock.isAssumed ? undefined : unlessRefused(() => readTime(time.parts ?? {}, clock))

@@ -6,6 +6,7 @@ import { type Candidate, orQuestionBack, questionCandidate } from '../../../core
 import type { Part } from '../../../core/parts.ts'
 import { confirmation } from '../../../core/refusals.ts'
 import { compact } from '../../../core/reply.ts'
+import { parseDefinition } from '../../../features/concepts/definitions.ts'
 import { changeCall } from '../../../features/incidents/buttons.ts'
 import type { Finding } from '../../../features/incidents/findings/finding.ts'
 import { linesToKeep } from '../../../features/incidents/lines/parse/labels.ts'
@@ -251,7 +252,7 @@ export async function readStatements(text: string, context: Context): Promise<St
   // Somebody else has written what's pasted above "what do I do?".
   if (asksAboutPaste(text)) return { findings: await readTrouble(text, context), rest: text }
   const scene = await sceneOf(text, context)
-  if (!scene) return { findings: [], rest: text }
+  if (!scene || (!scene.review && parseDefinition(text, context.library))) return { findings: [], rest: text }
   if (scene.review && !text.includes('?') && linesToKeep(text).length > 0)
     return { findings: await figuresInLine(scene), write: { call: sloCall('note', { text }) }, rest: '', scene }
   if (scene.review && !scene.incidents.some((each) => isRunning(each, scene.turn.now)) && isTalkOfDay(text))
