@@ -86,8 +86,7 @@ async function findRunning(name: string | undefined, call: Call, turn: Turn): Pr
   const named = name === undefined ? [] : oneTeamsSlos(name, turn.slos)
   const isNamed = (each: Incident): boolean =>
     [name ?? '', ...named.map((slo) => slo.name)].map(nameKey).includes(nameKey(serviceOf(each, turn)))
-  const isMeant = (each: Incident): boolean =>
-    hasNoEnd(each) && (name === undefined || isNamed(each))
+  const isMeant = (each: Incident): boolean => hasNoEnd(each) && (name === undefined || isNamed(each))
   const ofThread = (await threadReview(turn))?.incidents.filter(isMeant) ?? []
   const meantSlos = (): readonly SloRow[] => (named.length > 0 ? named : slosMeant(name, turn))
   const slos = ofThread.length > 0 ? [...new Set(ofThread.flatMap((each) => sloOf(each, turn) ?? []))] : meantSlos()

@@ -180,7 +180,9 @@ describe('an answer', () => {
   test('with two times for one is asked again', async () => {
     const team = await openThread()
 
-    expect((await team.tellAll('wallet had a problem yesterday', 'yes', '14:00 or 14:10')).text).toContain('From when to when')
+    expect((await team.tellAll('wallet had a problem yesterday', 'yes', '14:00 or 14:10')).text).toContain(
+      'From when to when',
+    )
   })
 
   test('never swallows new trouble', async () => {

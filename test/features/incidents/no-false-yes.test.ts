@@ -28,7 +28,10 @@ test.for(['today, for 5 hours', 'today from 10:00 to 14:00'])(
 
 test("a late form for the rest asks before it undoes a colleague's correction", async () => {
   const team = await openThread()
-  const { reply } = await team.press(await team.press(await team.tell('we had an outage yesterday'), 'Yes'), 'Fill in the rest')
+  const { reply } = await team.press(
+    await team.press(await team.tell('we had an outage yesterday'), 'Yes'),
+    'Fill in the rest',
+  )
   const fill = reply.blocks.find((block) => block.kind === 'form')?.submit ?? ''
   await team.say('/slo edit 1 when="yesterday 10:00-14:00" share=100%', { person: 'bob' })
   const sent = await team.send({ fill, values: { when: 'yesterday 10:00-10:10' } }, { thread: 't' })

@@ -49,7 +49,10 @@ test('a timeline without a clear end counts until its last sign, and asks for th
   const first = await team.press(pasted, 'Today')
 
   expect(first.text).toContain('When was it over?')
-  expect((await team.gate()).unconfirmed).toMatchObject({ remainingSeconds: 2592, worstRemainingSeconds: 2592 - 25 * 60 })
+  expect((await team.gate()).unconfirmed).toMatchObject({
+    remainingSeconds: 2592,
+    worstRemainingSeconds: 2592 - 25 * 60,
+  })
   const second = await team.press(first, '10:30 rolled back')
   await team.press(second, 'All failed')
   expect(await team.gate()).toMatchObject({ verdict: 'yes', unconfirmed: { remainingSeconds: 2592 - 25 * 60 } })

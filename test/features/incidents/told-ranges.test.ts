@@ -20,7 +20,10 @@ test.each([
   ['checkout was down yesterday for 5 to 30 minutes', ': 30 minutes'],
   ['checkout failed for 10 to 40% of users yesterday 14:00-14:30', ', 40% of users'],
   ['impact: 10-40% of users\n13:00 checkout errors started\n13:10 paged\n14:00 recovered', ', 40% '],
-  ['service,start,duration,impact\ncheckout,2027-05-01 14:02 UTC,10-20 min,5% to 40%', '20 minutes, 1 May 14:02 UTC, 40%'],
+  [
+    'service,start,duration,impact\ncheckout,2027-05-01 14:02 UTC,10-20 min,5% to 40%',
+    '20 minutes, 1 May 14:02 UTC, 40%',
+  ],
 ])('%j counts at its high end', { tags: 'guessing' }, async (report, figures) => {
   expect(await firstReply(report)).toContain(figures)
 })

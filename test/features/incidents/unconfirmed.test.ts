@@ -45,7 +45,10 @@ describe('its cost', () => {
 
 test.each([
   [NO_END, 'from 10:00, last seen failing at 11:30 UTC'],
-  ['2027-05-05\n10:21 Change reaches production\n11:03 Incident declared\n11:45 Service restored', 'first reported at 11:03'],
+  [
+    '2027-05-05\n10:21 Change reaches production\n11:03 Incident declared\n11:45 Service restored',
+    'first reported at 11:03',
+  ],
 ])('a card invents no start and no end for %j', async (paste, times) => {
   expect((await (await teamAfter(paste)).card()).text).toContain(times)
 })

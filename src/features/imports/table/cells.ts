@@ -124,7 +124,8 @@ export const parseNumber = (cell: string): number =>
 
 /** A range such as "10-20%" or "5 to 30 min" counts at its high end. Any other cell stays as it is. */
 function highEndOf(cell: string): string {
-  const [, low, unit, high = '', rest = ''] = /^([\d.]+)( ?[%a-z]*?) ?(?:[-–]|to) ?([\d.]+)( ?[%a-z]*)$/i.exec(cell) ?? []
+  const [, low, unit, high = '', rest = ''] =
+    /^([\d.]+)( ?[%a-z]*?) ?(?:[-–]|to) ?([\d.]+)( ?[%a-z]*)$/i.exec(cell) ?? []
   const isRange = Number(low) < Number(high) && ['', rest.trim()].includes(unit?.trim() ?? '') && rest !== ''
   return isRange ? high + rest : cell
 }
