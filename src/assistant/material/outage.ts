@@ -77,7 +77,7 @@ function sizeText(phase: Phase, isLogged: boolean, hasSum: boolean, now: Ms): st
   const soFar = isLogged && isOpen(phase) ? ' so far' : ''
   if (!hasSum || !share || share.value === EVERYTHING) return `${least}${minutesText(seconds)}${soFar}`
   const cost = mul(seconds, shareRatio(share.value))
-  const product = isLogged ? minutesText(cost) : `${least || 'about '}${minutesText(roughly(cost))}`
+  const product = isLogged ? minutesText(cost) : `${least || 'about '}${minutesText(least ? cost : roughly(cost))}`
   return `${least}${minutesText(seconds)} × ${phaseShareText({ value: share.value })} = ${product}${soFar}`
 }
 
@@ -113,7 +113,7 @@ function spentText({ budget, incidents, spent }: Cost): string {
   const itCost = incidents.some((each) => isRunning(each, now)) ? 'so far it has cost' : 'it cost'
   if (incidents.every(({ isLogged }) => isLogged)) return `${itCost} ${partOf(budget, spent)}`
   const hedge = incidents.every((each) => hasWholeLength(each, now)) ? 'about' : 'at least'
-  return `${itCost} ${hedge} ${partOf(budget, traffic ? spent : roughly(spent))}`
+  return `${itCost} ${hedge} ${partOf(budget, traffic || hedge === 'at least' ? spent : roughly(spent))}`
 }
 
 function ledgerCostText(cost: Cost, isRecent: boolean): string {

@@ -7,6 +7,7 @@ import {
   abs,
   add,
   ceil,
+  compare,
   decimal,
   div,
   equal,
@@ -53,10 +54,11 @@ export const roughAmountText = (budget: Unit, seconds: Ratio): string =>
 /** Whether this figure counts unconfirmed outages. */
 const isRough = (budget: Budget, spent: Ratio): boolean => !equal(spent, budget.spent.logged)
 
-/** Such a figure gets two digits, unless those would turn its result. */
+/** Such a figure gets two digits, unless those would turn its result, or overstate an "at least". */
 export function asShown(budget: Budget, spent: Ratio, isRounded = isRough(budget, spent)): Ratio {
   if (!isRounded) return spent
   const rough = inTwoDigits(budget, spent)
+  if (!isSettled(budget) && compare(rough, spent) > 0) return spent
   return sign(leftAfter(budget, rough)) === sign(leftAfter(budget, spent)) ? rough : spent
 }
 
@@ -198,7 +200,7 @@ function addedText(budget: Budget, { bad, secondsEach, imagined }: Measured): st
 }
 
 /** Such as "**Over budget by 4 minutes**: 47 spent, 43 allowed (99.9% over 30 days)." */
-export function balanceSpans(budget: Budget): readonly Span[] {
+export function balanceSpans(budget: Budget, { namesUnconfirmed = true } = {}): readonly Span[] {
   if (budget.problem) return spans(bold("I can't tell what's left"), `. ${budget.problem}`)
   const source = budget.measured && ` ${sourceText(budget.measured)}${addedText(budget, budget.measured)}`
   const { seen } = budget.spent
@@ -206,6 +208,6 @@ export function balanceSpans(budget: Budget): readonly Span[] {
     bold(leftText(budget, seen, { mayBeMore: !isSettled(budget) })),
     `: ${spentText(budget, seen)} (${objectiveText(budget)}).`,
     source,
-    ...pendingSentences(budget).map((sentence) => ` ${sentence}`),
+    ...(namesUnconfirmed ? pendingSentences(budget) : []).map((sentence) => ` ${sentence}`),
   )
 }

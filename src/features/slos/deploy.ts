@@ -107,6 +107,10 @@ function groundText(verdict: Verdict, reader: Reader): string {
   }
 }
 
+/** The budget leaves out one outage, and has no other that is unconfirmed. */
+const isOnlyDoubt = ({ unconfirmed, sized, badNews, unseen, lapsed }: Budget): boolean =>
+  sized.length + lapsed.length === 0 && unconfirmed.length + badNews.length + unseen.length === 1
+
 function verdictSpans(verdict: Verdict, reader: Reader): readonly Span[] {
   const { budget, override, ground } = verdict
   const hasEnded = override && ground.kind !== 'enough' && hasNewTrouble(budget, override)
@@ -117,7 +121,12 @@ function verdictSpans(verdict: Verdict, reader: Reader): readonly Span[] {
   ])
   const gaps = gapsText(budget, reader.clock)
   const after = compact([gaps, exclusionCaveat(verdict)]).map((sentence) => ` ${sentence}`)
-  return spans(why.length > 0 && `${why.join(' ')} `, ...balanceSpans(budget), ...after)
+  const hasNamedAll = ground.kind === 'unsure' && isOnlyDoubt(budget)
+  return spans(
+    why.length > 0 && `${why.join(' ')} `,
+    ...balanceSpans(budget, { namesUnconfirmed: !hasNamedAll }),
+    ...after,
+  )
 }
 
 const LEADS = {
