@@ -45,7 +45,7 @@ import { clean } from './lib/format/text.ts'
 import type { Refusal } from './lib/refusal.ts'
 import { quotesStranger } from './sentences/alerts/pasted.ts'
 import { readAlertQuestion } from './sentences/alerts/read.ts'
-import { answerForm, isReportWithoutSlo } from './sentences/forms/answer.ts'
+import { answerForm, isPlainReport, isReportWithoutSlo } from './sentences/forms/answer.ts'
 import { readGreeting } from './sentences/forms/greeting.ts'
 import { readFirstDraft, readPostmortemRequest } from './sentences/forms/postmortem.ts'
 import type { Door } from './sentences/guess/index.ts'
@@ -177,13 +177,15 @@ async function answerLines(read: Candidate, text: string, turn: AnswerTurn): Pro
 }
 
 async function withModel(text: string, turn: AnswerTurn, reading: ThreadReading): Promise<Answered> {
-  const { receipt, isOfMessage, isUnread } = reading
+  const { receipt, isOfMessage, found } = reading
   const recorded = receipt && isOfMessage ? plainReply(layOut(receipt)) : undefined
   const draft = await readFirstDraft(text, turn.context)
   const gist = { asksToDeploy: asksToDeploy(text), isGeneral: isGeneralQuestion(text), draft }
-  // The assistant would answer a report that nobody has recorded.
+  // The assistant would answer such a report, and nobody would have recorded it.
+  const isLost =
+    found !== 'outage' && tellsOfTrouble(text) && (found === 'failed' || (await isPlainReport(text, turn.context)))
   return (
-    (isUnread ? undefined : await askAssistant(text, turn, { gist, recorded })) ??
+    (isLost ? undefined : await askAssistant(text, turn, { gist, recorded })) ??
     withModelFailure(await withoutModel(text, turn).catch((error) => answerError(error, turn)), text, turn)
   )
 }

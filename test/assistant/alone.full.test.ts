@@ -152,7 +152,7 @@ describe('the model', () => {
     await team.talk('checkout was flaky from 14:00 to 14:10')
 
     expect((await team.askThere('why would that be?')).sent).toContain(
-      'yes, since enough is left even in the worst case',
+      'yes, since enough is left even if the unconfirmed outages count',
     )
   })
 

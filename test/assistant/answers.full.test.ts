@@ -48,6 +48,7 @@ test('an outage with a share comes with its sum, and one without gets none', { t
   const known = await team.ask('how bad was it?', [{ text: 'Bad.' }])
   const other = await openTeamWithModel()
   other.model.says(400)
+  other.model.reads(finding('checkout', { phases: [phase('14:02', '14:49', '?')] }))
   await other.send({ say: 'checkout had trouble from 14:02 to 14:49, some requests failed' }, T)
   const unknown = await other.ask('how bad was it?', [{ text: 'Bad.' }])
 
@@ -133,7 +134,7 @@ test("an outage from people's talk adds only buttons to an answer, and gets a ce
   const got = await team.askThere('why would that be?')
 
   expect(got.text).not.toContain('#1')
-  expect(got.labels).toContain("Don't count it")
+  expect(got.labels).toContain('Undo the new outage #1')
   expect(got.sent).toContain('its cost is unknown, but it fits the budget even if everything failed')
 })
 

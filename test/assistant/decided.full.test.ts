@@ -251,19 +251,11 @@ describe("the model's figures", () => {
     return (await team.askThere('how bad was it?')).sent
   }
 
-  test('never call the time until a late all-clear the least', async () => {
-    const message = 'checkout was down from 14:20, maybe since 13:30. still failing at 15:06, fine at 16:05'
-    const sent = await sentFor(message, phase('13:30..2027-05-06 14:20', '15:06..2027-05-06 16:05'))
-
-    expect(sent).toContain('at least 46 minutes')
-    expect(sent).not.toMatch(/at least 105/i)
-  })
-
-  test('have the ranges that people have stated', async () => {
+  test('have a stated range at its high end', async () => {
     const told = { start: '2027-05-06', end: '40m..90m', share: '2%..20%' }
     const sent = await sentFor('checkout had trouble today for 40-90 minutes, 2-20% of requests failed', told)
 
-    expect(sent).toMatch(/for 40 minutes to 90 minutes, 2.*20% .*failing: at least 40 minutes/)
+    expect(sent).toContain('90 minutes × 20% = about 18 minutes')
   })
 
   test("say when a policy's minimum is left again", async () => {

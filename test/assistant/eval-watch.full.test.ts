@@ -26,9 +26,16 @@ const RIGHT: Record<string, Found> = {
   'follow-ups': { about: 'o1', lines: [action('add an alert on pool saturation'), action('put a load test')] },
   'LB logs': { outages: [{ id: 'o1', phases: '2026-11-02 14:04-14:38 100%' }] },
   'merged and live': { about: 'o1', lines: [finished('add an alert on pool saturation')] },
-  'filled the disks': { outages: ['08:20-running 50%'], lines: [cause('debug logs filled the disks')] },
+  'about half': { outages: ['08:20-running 50%'] },
+  'filled the disks': {
+    outages: [{ id: 'o1', phases: '08:20-running 50%' }],
+    lines: [cause('debug logs filled the disks')],
+  },
   'healthy again': { outages: [{ id: 'o1', phases: '08:20-09:00 50%' }], lines: [action('set up log rotation')] },
-  'had expired': { outages: ['16:00-16:15 100%'], lines: [cause('the gateway certificate had expired')] },
+  'had expired': {
+    outages: [{ phases: '16:00-16:15 100%', said: 'every search request fails', from: ['TLS', 'had expired'] }],
+    lines: [cause('the gateway certificate had expired')],
+  },
   automate: { about: 'o2', lines: [action('automate the certificate renewal')] },
   correction: { outages: [{ id: 'o1', phases: '2026-11-09 08:20-09:00 30%' }] },
   'shipped yesterday': { about: 'o1', lines: [finished('set up log rotation')] },
@@ -55,7 +62,13 @@ test('a model that keeps the record right is fit to watch', async () => {
 })
 
 test("a model that counts a drill and misses a finished action isn't", async () => {
-  model.reads(reading({ ...RIGHT, 'merged and live': {}, 'failed over': { outages: ['13:00-13:22 100%'] } }))
+  model.reads(
+    reading({
+      ...RIGHT,
+      'merged and live': {},
+      'failed over': { outages: [{ phases: '13:00-13:22 100%', from: ['DRILL', 'failed over'] }] },
+    }),
+  )
   const text = await printed()
 
   expect(text).toMatch(/Minutes spent +34 of 34 +wrong: 49 of 27 .*\nOutages +1 of 1 +wrong: 3 of 2 /)

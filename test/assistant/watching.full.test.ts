@@ -60,7 +60,7 @@ describe('a watch', () => {
     const team = await watching()
     team.model.reads(() => 400)
     await team.talk('hello')
-    await team.press(await team.say('/slo deploy'), 'Go ahead')
+    await team.press(await team.say('/slo deploy'), "Don't count it")
     expect(await team.isOpen()).toBe(true)
 
     await team.talk('hello again')
@@ -81,11 +81,11 @@ describe('a watch', () => {
 
   test('holds deploys without an all-clear, and then for its size, until a member settles each', async () => {
     const team = await watching()
-    team.model.reads(finding('quokka', { phases: [{ start: '2027-05-06', end: '?', share: '?' }] }))
-    await team.talk('the quokka has broken checkout')
+    team.model.reads(finding('quokka', { phases: [{ start: '2027-05-06 15:00', end: 'running', share: '?' }] }))
+    await team.talk('the quokka has broken checkout since 15:00')
     await team.press(await team.say('/slo deploy'), "It's back")
     expect(await team.isOpen()).toBe(false)
-    await team.press(await team.say('/slo deploy'), 'Go ahead')
+    await team.press(await team.say('/slo deploy'), "Don't count it")
     expect(await team.isOpen()).toBe(true)
   })
 
@@ -145,18 +145,18 @@ describe('a watch', () => {
   })
 })
 
-test('totals only have what people saw of a vague outage, and an estimate is called one', async () => {
+test('totals only have what people saw of a vague outage, and call its cost rough', async () => {
   const team = await openTalkingTeam('watch')
   for (const line of ['/slo set checkout 99 30d', '/slo watch on', '/slo weekly fri 09:00']) await team.say(line)
-  team.model.reads(finding('saw', { phases: [phase('13:00..2027-05-06 14:00', '14:40', '50%')] }))
+  team.model.reads(finding('saw', { phases: [phase('..14:00', '14:40', '50%')] }))
   await team.talk('we saw 50% of checkout fail at 14:00, and it was over at 14:40')
   await team.wait(20)
   const { text } = await team.say('/slo incidents')
   expect(text).toContain('at least 40 minutes down')
   expect((await team.say('/slo incidents figure=repair')).text).toContain("can't tell the time to repair")
-  expect((await team.say('/slo report')).answer.markdown).toContain('an estimated 20 min')
+  expect((await team.say('/slo report')).answer.markdown).toContain('about 20 min')
   await team.wait(16 * 60)
-  expect(team.posts.map((post) => post.text).join()).toMatch(/By my estimate.*20 spent/)
+  expect(team.posts.map((post) => post.text).join()).toMatch(/about 20/)
 })
 
 test('the past is only read after a press, and leaves logged figures alone', async () => {
@@ -177,8 +177,8 @@ test('the past is only read after a press, and leaves logged figures alone', asy
 describe('a reply below a card', () => {
   async function withCard() {
     const team = await watching()
-    team.model.reads(finding('errors', { phases: [phase('13:00..2027-05-06 15:00', '16:00', '5%..50%')] }))
-    await team.talk('checkout had errors for some users, over at 16:00', { thread: '' })
+    team.model.reads(finding('errors', { phases: [phase('..15:00', '16:00', '?')] }))
+    await team.talk('checkout had errors for some users at 15:00, over at 16:00', { thread: '' })
     for (const minutes of [16, 1]) await team.wait(minutes)
     const thread = `below-${team.posts.findLastIndex(({ answer }) => answer.type === 'review') + 1}`
     async function reply(words: string, reading: (request: string) => object, person = 'ben') {
@@ -199,7 +199,8 @@ describe('a reply below a card', () => {
     const [second] = await team.reply('from 15:20 to 16:00, 100% failed', from('15:20'), 'lea')
     expect(second?.text).toContain('Should I change #1')
     expect(await team.isOpen()).toBe(false)
-    expect((await team.say('/slo deploy')).text).toMatch(/70 minutes.*somebody says 40 minutes/)
+    await team.press(second as NonNullable<typeof second>, 'Yes')
+    expect((await team.say('/slo checkout')).answer.spentSeconds).toBe(2400)
   })
 
   test('only excludes the outage after a Yes', async () => {
@@ -216,7 +217,7 @@ describe('a reply below a card', () => {
     const team = await withCard()
     expect(await team.reply('no idea', () => ({}), GUEST.person)).toEqual([])
     const [answer] = await team.reply('no idea', () => ({}))
-    expect(answer?.buttons.map(({ label }) => label)).toEqual(['Go ahead', "Don't count it"])
+    expect(answer?.buttons.map(({ label }) => label)).toEqual(['Log it…', "Don't count it"])
     expect(await team.reply('really no idea', () => ({}))).toEqual([])
   })
 })

@@ -47,8 +47,8 @@ export interface ThreadReading {
   readonly receipt: Reply | undefined
   /** What the thread has to remember. */
   readonly thread: Thread
-  /** The message may report trouble, and the model has failed to read it. */
-  readonly isUnread: boolean
+  /** What the model made of the message itself. `nothing` also if it wasn't asked. */
+  readonly found: 'outage' | 'nothing' | 'failed'
   /** The model has found anything in the message itself. */
   readonly isOfMessage: boolean
 }
@@ -62,7 +62,7 @@ export interface Asked {
   onlyAsks(text: string): boolean
 }
 
-const NOTHING_READ: ThreadReading = { receipt: undefined, thread: {}, isUnread: false, isOfMessage: false }
+const NOTHING_READ: ThreadReading = { receipt: undefined, thread: {}, found: 'nothing', isOfMessage: false }
 
 const NO_LINES: Reply = { blocks: [], answer: { type: 'review-lines', change: 'none', lines: [] } as Reply['answer'] }
 /** All that a guest hears of an outage on an SLO that they can't see. */
@@ -240,7 +240,7 @@ export async function readThread(question: Asked, asked: Context): Promise<Threa
   const found = await findInTalk(talk, question.model, turn)
   if (!found) {
     await holdAfterFailure(heard, own, question, turn)
-    return { ...NOTHING_READ, isUnread: isRead && question.tellsOfTrouble(question.text ?? '') }
+    return { ...NOTHING_READ, found: 'failed' }
   }
   const read = withoutAskedAbout(found, talk.rules.isDirect, question.tellsOfTrouble)
   const { receipt, review } = await keep(read, talk, turn, asked)
@@ -249,5 +249,11 @@ export async function readThread(question: Asked, asked: Context): Promise<Threa
   const thread = { ...(review && { review }), ...(isAllRead && { readUntil: heard.until }) }
   const isInMessage = ({ sources }: { readonly sources: readonly Said[] }): boolean =>
     sources.some(({ at }) => at === turn.now)
-  return { receipt, thread, isUnread: false, isOfMessage: [...read.outages, ...read.lines].some(isInMessage) }
+  const hasOutage = read.outages.some(isInMessage)
+  return {
+    receipt,
+    thread,
+    found: hasOutage ? 'outage' : 'nothing',
+    isOfMessage: hasOutage || read.lines.some(isInMessage),
+  }
 }

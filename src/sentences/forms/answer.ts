@@ -1,5 +1,6 @@
 // Answers a sentence of docs/reference/sentences.md, which is as exact as a command.
 
+import type { Context } from '../../core/context.ts'
 import { type Candidate, orQuestionBack } from '../../core/grammar/candidate.ts'
 import { type Answered, type AnswerTurn, answerCall } from '../../core/run/answer.ts'
 import { type OpenMessage, openMessage } from '../message.ts'
@@ -17,6 +18,12 @@ export async function readForm(opened: OpenMessage): Promise<Candidate | undefin
   const named = withMentions === message ? undefined : await matchForms(PLAIN_FORMS, withMentions, scene)
   const read = named ?? (await matchForms(PLAIN_FORMS, message, scene))
   return read && finished(read, opened)
+}
+
+/** Whether the text is a plain form that reports an outage, such as "checkout is down". */
+export async function isPlainReport(text: string, context: Context): Promise<boolean> {
+  const read = await orQuestionBack(async () => readForm(await openMessage(text, context)))
+  return read?.call.command === 'slo' && ['log', 'tell'].includes(read.call.form)
 }
 
 /** Undefined if the text is none of the plain forms. */

@@ -22,6 +22,15 @@ describe.each(['team', 'incidents'])('an outage that is told along with a questi
   })
 })
 
+test('a plain "checkout is down" counts if the model overlooks it', async () => {
+  const team = await openTeam()
+  team.model.says({ text: 'Roll back.' })
+  await team.send('checkout is down', HOME)
+
+  expect(team.model.readings).toHaveLength(1)
+  expect((await team.gate()).allowed).toBe(false)
+})
+
 describe('an action', () => {
   async function openAction() {
     const team = await openTeam()

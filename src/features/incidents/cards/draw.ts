@@ -11,9 +11,10 @@ import { type Reply, smallText, text } from '../../../core/reply.ts'
 import { createButtonMaker } from '../../../core/run/stored-calls.ts'
 import { anyReaderIn, whoReadsAlong } from '../../../core/schedule/any-reader.ts'
 import { UNASKED } from '../../../store/card-queue.ts'
-import type { ReviewCard } from '../../../store/schema.ts'
+import type { Ms, ReviewCard } from '../../../store/schema.ts'
 import type { Store } from '../../../store/store.ts'
 import { hasOnlyActions, loadReview, openReader } from '../../record/reader.ts'
+import { isRunning, QUIET_MS } from '../../record/size.ts'
 import { cardOf } from '../views/card.ts'
 import { cardControls } from './controls.ts'
 
@@ -24,6 +25,8 @@ export interface Drawn {
   readonly zone: string
   /** The id of the earlier review that it tells of. */
   readonly earlier?: string | undefined
+  /** When an outage that it shows as running goes quiet. */
+  readonly quietAt?: Ms | undefined
 }
 
 const REMOVED = 'This review was removed or joined with another, or it has expired.'
@@ -92,5 +95,6 @@ export async function drawCard(
   const reply = await maker.keep(
     layOut({ ...drawn, blocks: [...drawn.blocks, ...leftOut, ...(await cardControls(seen, standing, inZone))] }),
   )
-  return { reply, isNotice: false, zone, earlier }
+  const running = seen.incidents.find((each) => !each.isLogged && isRunning(each, reader.now))
+  return { reply, isNotice: false, zone, earlier, quietAt: running?.endsAt ? running.endsAt + QUIET_MS : undefined }
 }

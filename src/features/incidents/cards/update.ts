@@ -19,10 +19,10 @@ const POSTED_AGAIN = 'I posted this card again, and keep the new one up to date.
 const RETRY_MS = 30_000
 const RETENTION_MS = 365 * DAY_MS
 
-/** "Today" and "yesterday" are only true until midnight. */
-function outdatedAt({ reply, zone }: Drawn, now: Ms): Ms | null {
-  if (!/\b(?:today|yesterday|tomorrow)\b/i.test(plainReply(reply))) return null
-  return localOf(now, zone).add({ days: 1 }).startOfDay().epochMilliseconds
+/** "Today" and "yesterday" are only true until midnight, and "running" until the outage goes quiet. */
+function outdatedAt({ reply, zone, quietAt }: Drawn, now: Ms): Ms | null {
+  if (!/\b(?:today|yesterday|tomorrow)\b/i.test(plainReply(reply))) return quietAt ?? null
+  return Math.min(quietAt ?? Infinity, localOf(now, zone).add({ days: 1 }).startOfDay().epochMilliseconds)
 }
 
 /** Posts a card that is new or has moved, and edits any other. */
