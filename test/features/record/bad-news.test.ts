@@ -1,6 +1,7 @@
 // Bad news about an incident counts until somebody answers it, whatever happens to that incident. The budget is 43.2 minutes.
 
 import { describe, expect, test } from 'vitest'
+import { updateCall } from '../../../src/features/record/bad-news.ts'
 import { saveChange } from '../../../src/features/record/change.ts'
 import { shareOf, timedPhase } from '../../../src/features/record/phases.ts'
 import { findIncidents, openReader } from '../../../src/features/record/reader.ts'
@@ -157,14 +158,12 @@ test("a private channel's news only counts there, and the team neither sees nor 
   expect((await team.say('/slo deploy checkout', vault)).answer.verdict).toBe('depends')
 })
 
-test("an old button for other times doesn't make an incident planned again", { tags: 'guessing' }, async () => {
-  const team = await teamAfter()
-  await team.say('/slo log checkout 10:00-12:00 planned=yes', { thread: 'a' })
-  const asked = await team.send({ say: 'actually it ended at 11:30' }, { thread: 'a' })
-  await team.say('/slo include 1')
-  await team.press(asked, 'Yes')
+test('a button for other times carries no plan, which may have been taken back when it is pressed', async () => {
+  const { incident } = await find(await teamAfter('log checkout 10:00-12:00 planned=yes'), 1)
+  const phases = [ended('10:00', '11:30')]
 
-  expect(await team.gate()).toMatchObject({ verdict: 'no', spentSeconds: 5400 })
+  expect(updateCall(incident, { ...incident, phases }).raw.figures).not.toContain('planned')
+  expect(updateCall({ ...incident, counts: 'yes' }, incident).raw.figures).toContain('planned')
 })
 
 test("an outage that has gone quiet doesn't swallow a later one in a join", async () => {

@@ -110,7 +110,7 @@ test.each(['/slo line line=alert to=done', '/slo action done alert', '/slo actio
     for (const words of [`payments ${HOUR}`, '/slo note action: add an alert']) await company.say('red/a', words)
     await company.press(await company.say('red/b', change), /^Undo/)
 
-    expect(await company.ask('red', '/slo deploy payments')).toMatch(/^No/)
+    expect(await company.ask('red', '/slo deploy payments')).toMatch(/^That depends on #1/)
     expect(await company.ask('red', '/slo deploy checkout')).toMatch(/^Yes/)
   },
 )
