@@ -128,7 +128,7 @@ export interface Thread {
   readonly lastReply?: Shown | undefined
   /** The last question about numbers, which a follow-up changes. */
   readonly question?: Question | undefined
-  /** Its last report lay within a known incident and added nothing, so a change that names no incident asks first. */
+  /** Its last report was only asked about, or lay within a known incident, so a change that names no incident asks first. */
   readonly hasUnsavedReport?: true | undefined
   /** Trouble that nobody has confirmed or dismissed yet. Until they do, this thread gets no yes to deploying. */
   readonly askedTrouble?: AskedTrouble | undefined

@@ -1,4 +1,4 @@
-// Without a language model: a late all-clear, words that take one back, and reports that are too vague to count.
+// Without a language model: a late all-clear, a line that takes one back, and reports that are too vague to count.
 
 import { expect, test } from 'vitest'
 import { openTeam } from '../support/team.ts'
@@ -9,7 +9,8 @@ async function openThread() {
   await team.say('/slo set wallet 99.9 30d')
   const tell = (say: string) => team.send({ say }, { thread: 't' })
   const isOpen = async (): Promise<boolean> => (await team.gate('wallet')).allowed
-  return { ...team, tell, isOpen }
+  const isYesInThread = async (): Promise<boolean> => (await tell('/slo deploy')).answer.verdict === 'yes'
+  return { ...team, tell, isOpen, isYesInThread }
 }
 
 test('an all-clear in another thread offers to end the outage at its time', async () => {
@@ -29,34 +30,7 @@ async function afterAllClear() {
 }
 
 test.for([
-  ['spoke too soon', false],
-  ['ugh, false dawn', false],
-  ['here we go again', false],
-  ["it didn't hold", false],
-  ['thanks again', true],
-  ['looks stable', true],
-  ['human error', true],
-  ['no idea', true],
-] as const)('right after an all-clear, “%s” leaves the gate open: %s', async ([words, isOpen]) => {
-  const team = await afterAllClear()
-  await team.tell(words)
-
-  expect(await team.isOpen()).toBe(isOpen)
-})
-
-test('words that nothing places hold no deploy in the review of an earlier outage', async () => {
-  const team = await openThread()
-  await team.tell('wallet was down today 10:00-10:10')
-  await team.tell('spoke too soon')
-
-  expect(await team.isOpen()).toBe(true)
-})
-
-test.for([
-  ['wallet had problems last week', false],
-  ['we were down for hours last week', false],
   ['wallet was down twice for 30 minutes today', false],
-  ['is wallet down? customers are complaining', false],
   ['wallet was down twice today, 30 minutes in total', true],
   ['wallet had no problems last week', true],
   ['is wallet down?', true],
@@ -68,16 +42,29 @@ test.for([
 })
 
 test.for([
+  'wallet had problems last week',
+  'we were down for hours last week',
+  'is wallet down? customers are complaining',
+])('“%s” only closes the gate after a yes', async (words) => {
+  const team = await openThread()
+  const asked = await team.tell(words)
+  expect(await team.isOpen()).toBe(true)
+
+  await team.press(asked, asked.buttons[0]?.label ?? '')
+  expect(await team.isOpen()).toBe(false)
+})
+
+test.for([
   ['/slo note still down', false],
   ["fix: we rolled back but it's still broken", false],
   ["cause: bad deploy, and it's still failing", false],
   ['/slo note the runbook is out of date', true],
   ['cause: the cache is too small', true],
-] as const)('“%s” is kept, and leaves the gate open: %s', async ([line, isOpen]) => {
+] as const)('“%s” is kept, and its thread gets a yes: %s', async ([line, isOpen]) => {
   const team = await afterAllClear()
 
   expect((await team.tell(line)).text).toContain('Added #1')
-  expect(await team.isOpen()).toBe(isOpen)
+  expect(await team.isYesInThread()).toBe(isOpen)
 })
 
 test.for(['ok cool', 'was that one planned'])('“%s” is no cause', async (words) => {
@@ -88,7 +75,7 @@ test.for(['ok cool', 'was that one planned'])('“%s” is no cause', async (wor
 
 test.for(['twice for 30 minutes', 'twice, 30 minutes each'])("“%s” isn't the whole length", async (answer) => {
   const team = await openThread()
-  await team.tell('we had an outage yesterday')
+  await team.press(await team.tell('we had an outage yesterday'), 'Yes')
   await team.tell(answer)
 
   expect(await team.isOpen()).toBe(false)

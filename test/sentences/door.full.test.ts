@@ -48,17 +48,11 @@ test('free words open it', () => {
   expect(guessing).not.toEqual([])
 })
 
-test('with nothing behind it, a plain form is answered, and trouble still holds deploys', () => {
-  const lines = [
-    SUM,
-    '/slo set checkout 99.9',
-    'what services are there?',
-    'checkout is throwing errors',
-    '/slo deploy',
-  ]
+test('with nothing behind it, a plain form is answered, and can close the gate', () => {
+  const lines = [SUM, '/slo set checkout 99.9', 'what services are there?', 'checkout is down', '/slo deploy']
   const { said, guessing } = talk(lines, './test/support/empty-door.ts')
 
   expect(guessing).toEqual([])
   expect(said.match(/I don't know that one/g)).toHaveLength(1)
-  expect(said).toContain('That depends')
+  expect(said).toContain('No, hold releases')
 })

@@ -109,9 +109,10 @@ test("a recording's offsets aren't times of day", async () => {
   expect(JSON.stringify((await team.review()).incidents ?? [])).not.toContain('T02:40')
 })
 
-test('"checkout keeps crashing" holds deploys for more than an hour', async () => {
+test('"checkout keeps crashing" holds deploys for hours after a yes', async () => {
   const team = await open('checkout keeps crashing')
-  await team.wait(120)
+  await team.say('yes', { thread: 'T' })
+  await team.wait(180)
 
   expect(await team.verdict()).not.toBe('yes')
 })

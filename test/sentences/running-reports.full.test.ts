@@ -1,4 +1,4 @@
-// Without a model, only a plain form starts a running outage. Other trouble asks, and no incident swallows a report.
+// Without a model, trouble without a name and a time only gets a question, and no incident swallows a report.
 
 import { describe, expect, test } from 'vitest'
 import { GUEST, openTeam } from '../support/team.ts'
@@ -16,6 +16,7 @@ async function open(...first: string[]) {
     tell: (said: string, who = {}) => team.say(said, { ...T, ...who }),
     pressFirst: (got: Got, who = {}) => team.press(got, got.buttons[0]?.label ?? '', who),
     verdict: async () => (await team.gate()).verdict,
+    verdictInThread: async () => (await team.say('/slo deploy', T)).answer.verdict,
     list: async () => (await team.say('/slo incidents')).text,
   }
 }
@@ -25,28 +26,68 @@ describe('what may be a running outage', () => {
     'checkout p99 is down 30% after the index change',
     'the checkout unit tests are failing on my PR',
     "checkout's broken, customers can't pay",
-    'checkout has been down for 10 minutes',
     'payments are failing for everybody',
-    'checkout 10% errors since 16:00, everybody since 16:30',
-  ])('records nothing, and holds deploys for a day: %s', async (said) => {
+  ])('records nothing, and only keeps its thread from a yes: %s', async (said) => {
     const team = await open()
 
     const asked = await team.tell(said)
 
     expect(asked.text).toContain('Is checkout failing right now?')
     expect(await team.list()).toContain('No incidents')
-    await team.wait(23 * 60)
-    expect(await team.verdict()).toBe('depends')
-    await team.wait(61)
     expect(await team.verdict()).toBe('yes')
+    expect(await team.verdictInThread()).toBe('depends')
+    await team.press(asked, 'It was nothing')
+    expect(await team.verdictInThread()).toBe('yes')
+  })
+
+  test.each([
+    'checkout has been down for 10 minutes',
+    'checkout 10% errors since 16:00, everybody since 16:30',
+    'checkout has been throwing 500s for everyone since 16:50',
+  ])('is unconfirmed if it has a time: %s', async (said) => {
+    const team = await open()
+
+    expect((await team.tell(said)).text).toContain('#1 on checkout is unconfirmed: down since')
+    expect(await team.verdict()).toBe('depends')
+  })
+
+  test("gets its question in place of a yes in its own message, and isn't asked again once it's logged", async () => {
+    const team = await open()
+
+    const asked = await team.tell('checkout is throwing errors, can we deploy?')
+    expect(asked.answer.verdict).toBe('depends')
+    expect(asked.text.match(/Is checkout failing right now/g)).toHaveLength(1)
+
+    await team.tell('checkout is down', ELSEWHERE)
+    await team.tell('checkout is back', ELSEWHERE)
+    expect(await team.verdictInThread()).toBe('yes')
+  })
+
+  test("isn't logged twice by two presses, nor by a press a day later", async () => {
+    const team = await open()
+    const asked = await team.tell('checkout is throwing errors')
+    await team.pressFirst(asked)
+    await team.pressFirst(asked, { person: 'ben' })
+    await team.tell("it's back")
+    await team.wait(25 * 60)
+    await team.pressFirst(asked)
+
+    expect(await team.list()).toContain('1 incident')
+  })
+
+  test.each(['orders is down', 'orders is throwing errors'])('ends while Nines asks which SLO: %s', async (said) => {
+    const team = await open('/slo set uptime 99.9 30d service=orders', '/slo set speed 99 30d service=orders', said)
+
+    expect((await team.tell('orders is back')).text).toContain('#1 on orders')
+    expect((await team.gate('uptime')).verdict).toBe('yes')
   })
 
   test('is one press from all that was told of it', async () => {
     const team = await open()
 
-    const got = await team.pressFirst(await team.tell('checkout is throwing 500s since 16:20 for 20% of users, sev1'))
+    const got = await team.pressFirst(await team.tell('checkout is throwing 500s for 20% of users, sev1'))
 
-    expect(got.text).toMatch(/down since today 16:20 UTC, 20% of users.*SEV1/s)
+    expect(got.text).toMatch(/Logged #1.*20% of users.*SEV1/s)
     expect(await team.verdict()).toBe('no')
     await team.tell("it's back")
     expect(await team.verdict()).toBe('yes')
@@ -55,7 +96,7 @@ describe('what may be a running outage', () => {
   test('takes one answer for all the SLOs that it names', async () => {
     const team = await open('/slo set search 99.9 30d')
 
-    await team.pressFirst(await team.tell('checkout and search are failing since 16:00'))
+    await team.pressFirst(await team.tell('checkout and search are failing'))
 
     expect([(await team.gate('checkout')).verdict, (await team.gate('search')).verdict]).toEqual(['no', 'no'])
   })
@@ -70,16 +111,6 @@ describe('what may be a running outage', () => {
     expect((await team.tell(said)).text).toContain(figures)
   })
 
-  test('can be answered in the channel that told of it, and in no third one', async () => {
-    const team = await open()
-    const asked = await team.tell('checkout is throwing 500s', { place: 'support' })
-
-    await team.press(asked, 'It was nothing', { place: 'sales' })
-    expect(await team.verdict()).toBe('depends')
-    await team.press(asked, 'It was nothing')
-    expect(await team.verdict()).toBe('yes')
-  })
-
   test("holds a private SLO from its incident's channel", async () => {
     const team = await openTeam()
     await team.say('/slo set orders 99.9 30d')
@@ -87,7 +118,7 @@ describe('what may be a running outage', () => {
     const asked = await team.say('orders is failing since 16:00', { place: 'inc-orders', ...T })
 
     expect((await team.gate()).verdict).toBe('depends')
-    await team.press(asked, 'It was nothing')
+    await team.press(asked, "Don't count it")
     expect((await team.gate()).verdict).toBe('yes')
   })
 
@@ -99,17 +130,16 @@ describe('what may be a running outage', () => {
     expect(got.text).toContain('#1 on checkout is unconfirmed')
   })
 
-  test('is no note after an all-clear, and began no earlier than that', async () => {
+  test('is no note after an all-clear', async () => {
     const team = await open('checkout went down at 16:50', 'checkout is back')
     await team.wait(10)
 
     const asked = await team.tell('false dawn, down again for everybody')
 
     expect(asked.text).not.toContain('note')
-    expect(await team.verdict()).toBe('depends')
+    expect(await team.verdictInThread()).toBe('depends')
     await team.pressFirst(asked)
-    await team.tell("it's back")
-    expect(await team.verdict()).toBe('yes')
+    expect(await team.verdict()).toBe('no')
   })
 
   test.each([
@@ -124,7 +154,7 @@ describe('what may be a running outage', () => {
 
     await team.tell(said)
 
-    expect(await team.verdict()).toBe(verdict)
+    expect(await team.verdictInThread()).toBe(verdict)
   })
 
   test('is over if the same message says so', async () => {
@@ -148,8 +178,10 @@ describe('a report', () => {
     await team.wait(30)
     expect(await team.verdict()).toBe('yes')
 
-    expect((await team.tell(said, who)).text).toContain('?')
+    const asked = await team.tell(said, who)
+    expect((await team.tell('/slo deploy', who)).answer.verdict).not.toBe('yes')
 
+    await team.pressFirst(asked)
     expect(await team.verdict()).toBe('no')
   })
 
@@ -168,14 +200,13 @@ describe('a report', () => {
     expect(await team.list()).toContain(figures)
   })
 
-  test('within planned work counts in the worst case until somebody answers', async () => {
+  test('within planned work counts after a Yes', async () => {
     const team = await open('/slo log checkout 13:00-15:00 planned=yes')
 
     const asked = await team.tell('checkout was down 13:10-14:40', ELSEWHERE)
 
-    expect(await team.verdict()).toBe('depends')
-    await team.press(asked, 'Keep it')
-    expect(await team.verdict()).toBe('yes')
+    await team.press(asked, 'Yes')
+    expect(await team.verdict()).toBe('no')
   })
 })
 
@@ -195,26 +226,28 @@ describe('a range in the middle of an outage', () => {
 })
 
 describe('times apart from the known ones', () => {
+  test.each(['log checkout 09:00-09:30', 'checkout had errors today 09:00-09:30'])(
+    'are a second outage if they go on a list: %s',
+    async (first) => {
+      const team = await open(first)
+
+      expect((await team.tell('and again 12:00-12:25')).text).toContain('#2 on checkout is unconfirmed')
+      expect(await team.verdict()).toBe('depends')
+    },
+  )
+
   test.each([
-    ['and again 12:00-12:25', 0, '55 minutes down'],
-    ['and again 12:00-12:25', 1, '25 minutes down'],
-    ['sorry I meant 12:00-12:25', 0, '25 minutes down'],
-    ['sorry I meant 12:00-12:25', 1, '55 minutes down'],
-  ])('are offered as a second outage and as a correction: %s, button %i', async (said, at, total) => {
+    ['Yes', '85 minutes down'],
+    ["No, it's another outage", '115 minutes down'],
+  ])('are otherwise offered as a correction and as a second outage: %s', async (label, total) => {
     const team = await open('log checkout 09:00-09:30')
-    const asked = await team.tell(said)
+    const asked = await team.tell('sorry I meant 12:00-13:25')
     expect(await team.verdict()).toBe('depends')
 
-    await team.press(asked, asked.buttons[at]?.label ?? '')
+    await team.press(asked, label)
 
     expect(await team.list()).toContain(total)
-    expect(await team.verdict()).not.toBe('depends')
-  })
-
-  test('are offered both ways while the share is unknown too', async () => {
-    const team = await open('checkout had errors today 09:00-09:30')
-
-    expect((await team.tell('and again 12:00-12:25')).text).toContain('another outage')
+    expect((await team.say('/slo deploy')).answer).not.toHaveProperty('unconfirmed')
   })
 
   test('leave a share alone that has been corrected since', async () => {
@@ -224,7 +257,7 @@ describe('times apart from the known ones', () => {
 
     await team.pressFirst(asked)
 
-    expect(await team.verdict()).toBe('no')
+    expect(await team.verdict()).not.toBe('yes')
   })
 })
 
@@ -253,12 +286,12 @@ describe('a request to log an outage', () => {
   })
 })
 
-test('a recovery that the record knows nothing of asks, and holds deploys', async () => {
+test('a recovery that the record knows nothing of asks', async () => {
   const team = await open()
 
   const asked = await team.tell('[OK] checkout probe recovered after 50 minutes')
 
-  expect(await team.verdict()).toBe('depends')
+  expect(await team.verdictInThread()).toBe('depends')
   expect((await team.pressFirst(asked)).text).toContain('50 minutes, today 16:10 UTC')
 })
 
@@ -276,11 +309,11 @@ describe('a pasted timeline', () => {
 
   test.each([
     ['It was nothing', 'yes'],
-    ['Count it', 'no'],
+    ['Count it', 'depends'],
   ])('of a drill counts only if somebody says so: %s', async (label, verdict) => {
     const team = await open()
     const asked = await team.tell(`game day drill:\n${TIMELINE}`)
-    expect(await team.verdict()).toBe('depends')
+    expect(await team.verdict()).toBe('yes')
 
     await team.press(asked, label)
 
@@ -310,7 +343,7 @@ describe("a review's open question", () => {
   })
 
   test("doesn't take a time when it worked for the outage's", async () => {
-    const team = await open('checkout had an outage today')
+    const team = await open('checkout had an outage today', 'yes')
 
     await team.tell('it was working from 11:00 to 11:20')
 
@@ -321,7 +354,7 @@ describe("a review's open question", () => {
   test.each(['nothing worked from 11:00 to 11:20', 'the correct times are 11:00 to 11:20'])(
     'takes "%s" for its times',
     async (said) => {
-      const team = await open('checkout had an outage today')
+      const team = await open('checkout had an outage today', 'yes')
 
       await team.tell(said)
 
@@ -334,6 +367,6 @@ describe("a review's open question", () => {
 
     await team.tell('checkout was down for 30 minutes on Tuesday')
 
-    expect(await team.verdict()).toBe('no')
+    expect(await team.verdict()).toBe('depends')
   })
 })

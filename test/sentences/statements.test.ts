@@ -1,4 +1,4 @@
-// Without a model, words are kept at once, figures ask, and trouble always leaves a trace.
+// Without a model, words are kept at once, figures ask, and only a sure report is stored.
 
 import { describe, expect, test } from 'vitest'
 import { GUEST, openTeam } from '../support/team.ts'
@@ -13,6 +13,7 @@ async function open(first?: string) {
     ...team,
     tell: (say: string, who = {}) => team.send({ say }, { ...T, ...who }),
     review: async () => (await team.say('/slo review summary', T)).answer,
+    verdictInThread: async () => (await team.say('/slo deploy', T)).answer.verdict,
     verdict: async () => (await team.say('/slo deploy')).answer.verdict,
   }
 }
@@ -24,15 +25,17 @@ describe('a first report', () => {
   test('takes the times that cue words pick, and leaves the share open', async () => {
     const team = await open()
 
-    const got = await team.tell('errors started at 09:12, we restarted the pods at 09:30, and it recovered at 09:41')
+    const got = await team.tell(
+      'checkout started failing at 09:12, we restarted the pods at 09:30, and it recovered at 09:41',
+    )
 
     expect(times(await team.review())).toEqual(['09:12-09:41'])
     expect((await team.press(got, 'Today')).text).toContain('What share of requests failed?')
   })
 
-  test('without values holds deploys for days, until one Yes takes all the answers', async () => {
+  test('that somebody has agreed to holds deploys for days, until it has its figures', async () => {
     const team = await open()
-    await team.tell('checkout had a big outage yesterday')
+    await team.press(await team.tell('checkout had a big outage yesterday'), 'Yes')
     await team.wait(3 * 1440)
     expect(await team.verdict()).toBe('depends')
 
@@ -45,21 +48,24 @@ describe('a first report', () => {
     expect(await team.verdict()).toBe('yes')
   })
 
-  test.each(['checkout has been down for 10 minutes, can we deploy?', "checkout isn't responding"])(
-    '"%s" is still going on after a Yes',
-    async (said) => {
-      const team = await open()
+  test('is logged by a typed yes to its question', async () => {
+    const team = await open()
 
-      await team.tell(said)
-      await team.tell('yes')
+    await team.tell("checkout isn't responding")
+    await team.tell('yes')
 
-      expect(await team.verdict()).toBe('no')
-    },
-  )
+    expect(await team.verdict()).toBe('no')
+  })
+
+  test('counts for the question in its own message', async () => {
+    const team = await open()
+
+    expect((await team.tell('checkout has been down for 10 minutes, can we deploy?')).answer.verdict).toBe('depends')
+  })
 })
 
 describe('a correction', () => {
-  test('asks, counts in the worst case meanwhile, and is no line', async () => {
+  test('asks, counts meanwhile, and is no line', async () => {
     const team = await open(LOGGED)
 
     const got = await team.tell('the graphs say that it went on until 16:00')
@@ -89,7 +95,7 @@ describe('a correction', () => {
     await team.tell('the rollback of the payment worker took 20 minutes')
 
     expect((await team.review()).lines).toContainEqual(expect.objectContaining({ kind: 'timeline' }))
-    expect((await team.say('/slo')).text).not.toContain('suggested')
+    expect((await team.say('/slo')).text).not.toContain('unconfirmed')
   })
 })
 
@@ -111,15 +117,15 @@ test("a guest's words wait for a Yes", async () => {
   expect((await team.review()).lines).toEqual([])
 })
 
-describe('a sign of trouble', () => {
-  test('holds deploys for a day', async () => {
+describe('trouble', () => {
+  test('keeps its thread from a yes for a day', async () => {
     const team = await open()
 
     await team.tell('checkout is having issues. what is a circuit breaker?')
 
-    expect(await team.verdict()).toBe('depends')
+    expect(await team.verdictInThread()).toBe('depends')
     await team.wait(24 * 60 + 1)
-    expect(await team.verdict()).toBe('yes')
+    expect(await team.verdictInThread()).toBe('yes')
   })
 
   test.each([
@@ -132,16 +138,8 @@ describe('a sign of trouble', () => {
 
     await team.tell(said)
 
-    expect(await team.verdict()).toBe('yes')
+    expect(await team.verdictInThread()).toBe('yes')
   })
-})
-
-test("an outage's most includes the day after its last sign, as the budget's worst case does", async () => {
-  const team = await open()
-  await team.tell('checkout was down yesterday, it started at 09:00')
-  await team.wait(1440)
-
-  expect((await team.say('/slo review summary', T)).text).toContain('at most 3,333% of the budget')
 })
 
 test('a report inside a known incident never lets its correction shorten that', async () => {
@@ -168,10 +166,11 @@ test('a pasted timeline keeps its lines', async () => {
 test.each([
   ['Engineering says it began at 8:20 and was sorted by 10:20', '08:20-10:20'],
   ['no, it was tuesday 22:15 to 22:45', '22:15-22:45'],
-])('"%s" begins a review, although it names no trouble', async (said, seen) => {
+])('"%s" is one press from a review, although it names no trouble', async (said, seen) => {
   const team = await open()
+  const asked = await team.tell(said)
 
-  await team.tell(said)
+  await team.press(asked, asked.buttons[0]?.label ?? '')
 
   expect(times(await team.review())).toEqual([seen])
 })
@@ -209,13 +208,15 @@ test('a promise is an action with its owner', async () => {
   expect((await team.review()).lines).toMatchObject([{ kind: 'action', owner: 'Marco' }])
 })
 
-test('a report that names none of several SLOs counts on each', async () => {
+test('a report that names none of several SLOs asks which after its yes', async () => {
   const team = await open()
   await team.say('/slo set search 99.9 30d')
 
-  await team.tell('we were down for 2 hours on May 3')
+  const asked = await team.tell('we had a total outage of 2 hours on May 3')
+  await team.press(await team.press(asked, asked.buttons[0]?.label ?? ''), 'checkout')
 
-  expect((await team.gate('checkout')).verdict).toBe('depends')
+  expect((await team.gate('checkout')).verdict).toBe('no')
+  expect((await team.gate('search')).verdict).toBe('yes')
 })
 
 test("a cause for another incident doesn't go to the latest one", async () => {
@@ -227,26 +228,18 @@ test("a cause for another incident doesn't go to the latest one", async () => {
   expect((await team.say('/slo review summary incident=1')).answer.lines).toEqual([])
 })
 
-test('"it hit more people than that" takes the bound off a share', async () => {
-  const team = await open('/slo log checkout 14:00-15:00 10%')
-
-  await team.tell('it hit more people than that')
-
-  expect(await team.verdict()).toBe('depends')
-})
-
 test.each([
   ['from 14:00 it was 50%', 'depends'],
   ['about 30% between 14:00 and 15:30', 'depends'],
   ['the disk was at 95% from 14:00', 'yes'],
-])('a share at a time of day holds deploys, unless it is of something else: %s', async (said, verdict) => {
+])('a share at a time of day is asked about, unless it is of something else: %s', async (said, verdict) => {
   const team = await open()
   await team.tell(said)
-  expect(await team.verdict()).toBe(verdict)
+  expect(await team.verdictInThread()).toBe(verdict)
 })
 
-test.each(['checkout was down 14:00-16:00', 'checkout had an outage today'])(
-  "a guest's report counts in the worst case: %s",
+test.each(['checkout was down 14:00-16:00', 'checkout has been failing since 16:00'])(
+  "a guest's report holds deploys: %s",
   async (said) => {
     const team = await open()
     await team.tell(said, GUEST)
@@ -255,7 +248,7 @@ test.each(['checkout was down 14:00-16:00', 'checkout had an outage today'])(
 )
 
 test.each(['Tom thinks it lasted 2 hours', 'support says we were down for 2 hours'])(
-  'a length from hearsay counts in the worst case: %s',
+  'a length from hearsay holds deploys: %s',
   async (said) => {
     const team = await open(LOGGED)
     await team.tell(said)

@@ -1,4 +1,4 @@
-// Without a model, no sign of trouble ends in a plain yes, and no instruction or statement in a review ends in silence.
+// Without a model, no trouble ends in a plain yes in its thread, and no instruction or statement in a review ends in silence.
 
 import { expect, test } from 'vitest'
 import { openTeam } from '../support/team.ts'
@@ -10,7 +10,8 @@ async function after(lines: string) {
   const tell = (say: string) => team.send({ say }, { thread: 'T' })
   const all = lines.split(' || ')
   for (const line of all.slice(0, -1)) await tell(line)
-  return { team, last: await tell(all.at(-1) ?? '') }
+  const verdict = async () => (await tell('/slo deploy checkout')).answer.verdict
+  return { team, verdict, last: await tell(all.at(-1) ?? '') }
 }
 
 const SEARCH = '/slo log search today 09:00-09:10'
@@ -32,10 +33,10 @@ test.each([
   'checkout seems flaky',
   '/slo log checkout today 14:00-14:10 || new conversation || checkout was flaky this morning',
 ])('checkout may not deploy after: %s', async (lines) => {
-  const { team, last } = await after(lines)
+  const { verdict, last } = await after(lines)
 
   expect(last.text).not.toBe('')
-  expect((await team.gate('checkout')).allowed).toBe(false)
+  expect(['no', 'depends']).toContain(await verdict())
 })
 
 test.each([
@@ -49,7 +50,7 @@ test.each([
   "/slo log checkout today 09:00-09:10 || new conversation || what's left after checkout went down?",
   "forget the search slo, we've shut it down",
 ])('checkout may still deploy after: %s', async (lines) => {
-  expect((await (await after(lines)).team.gate('checkout')).allowed).toBe(true)
+  expect(await (await after(lines)).verdict()).toBe('yes')
 })
 
 test('a question with words that may tell of trouble gets no plain yes, and a press closes the gate', async () => {
@@ -73,8 +74,8 @@ test.each([
   [`${SEARCH} || thanks`, /^$/],
   [`${SEARCH} || makes sense`, /^$/],
   ["/slo log search yesterday 09:00-09:10 || new conversation || let's review yesterday's outage", /#1 on search/],
-  ["let's review Tuesday's checkout outage", /#1 on checkout is unconfirmed.*4 May/],
-  ["ok starting the review for yesterday's checkout incident", /#1 on checkout is unconfirmed.*yesterday/],
+  ["let's review Tuesday's checkout outage || yes", /#1 on checkout is unconfirmed.*4 May/],
+  ["ok starting the review for yesterday's checkout incident || yes", /#1 on checkout is unconfirmed.*yesterday/],
   [`${SEARCH} || new conversation || how is search doing? || what if it were 99.95?`, /10 spent/],
   [`${ACTION} || that's done`, /^Closed #1, action 1/],
   [`${ACTION} || new conversation || any open actions? || Tom's one is done`, /changed nothing/],
@@ -86,7 +87,8 @@ test.each([
 test("another service's outage isn't taken for the channel's only SLO", async () => {
   const team = await openTeam()
   await team.say('/slo set checkout 99.9 30d')
-  const { text } = await team.send({ say: 'the billing service was down from 14:00 to 16:00' }, { thread: 'T' })
+  const asked = await team.send({ say: 'the billing service was down from 14:00 to 16:00' }, { thread: 'T' })
+  const { text } = await team.press(asked, asked.buttons[0]?.label ?? '')
 
   expect(text).not.toContain('on checkout')
   expect((await team.gate()).verdict).toBe('depends')

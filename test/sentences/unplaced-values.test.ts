@@ -17,7 +17,7 @@ const REPORT = 'checkout failed for 20% of requests on Monday 10:00-10:40'
 test.each([
   [
     'Final number is 23%, that shard is a bit busier than the rest.',
-    'Share 20% of requests → 23%',
+    'Impact 20% of requests → 23%',
     '3 May 10:00 UTC, 23%',
   ],
   ["I've got my weekend muddled, it was the Sunday.", 'It was on Sun 2 May', '40 minutes, 2 May 10:00 UTC'],
@@ -73,7 +73,7 @@ test.each([
   ['it had been limping before that, 5% errors from 09:50', '50 minutes in 2 phases, 3 May 09:50 UTC, 5%, then 20%'],
 ])('a time with a share of its own is offered as a phase: "%s"', async (said, figures) => {
   const { say } = await openReview(REPORT)
-  expect((await say(said)).text).toContain(`Should I change #1 on checkout: ${figures}`)
+  expect((await say(said)).text).toContain(`→ ${figures}`)
 })
 
 test('a correction uses the day beside its time', async () => {
@@ -82,7 +82,8 @@ test('a correction uses the day beside its time', async () => {
 })
 
 test("a first report asks about a day that it hasn't used", async () => {
-  const { team, first } = await openReview('A week ago today checkout refused all orders from 08:30.')
+  const { team, first: asked } = await openReview('A week ago today checkout refused all orders from 08:30.')
+  const first = await team.press(asked, 'Yes')
   expect(first.text).toContain('Which day was that?')
   expect((await team.press(first, 'Thu 29 Apr')).text).toContain('29 Apr 08:30')
 })
@@ -102,7 +103,7 @@ test.each([
   ["checkout was down yesterday from 10:00 to 10:30 because of last night's migration", 'yesterday 10:00 UTC'],
   ['checkout on Monday: fully down 06:00 to 06:10, then 25% errors until 06:50', '3 May 06:00 UTC, 100%, then 25%'],
   ['checkout fell over on monday around 10am, was dead for like 20 mins', '20 minutes, 3 May 10:00 UTC'],
-  ['the EU region was down 13:00-14:10 today', '70 minutes, today 13:00 UTC, impact unknown'],
+  ['checkout was down in the EU region 13:00-14:10 today', '70 minutes, today 13:00 UTC, impact unknown'],
   ['Context: checkout was down on Saturday from midnight to 01:40.', '1 May 00:00 UTC'],
 ])('"%s" is on the record as told', async (report, figures) => {
   expect((await openReview(report)).first.text).toContain(figures)
@@ -113,10 +114,10 @@ test.each([
   'note: checkout is down right now',
   'timeline: 16:30 checkout is down again',
   'update: checkout is still down',
-])('after "%s" the gate says no yes', async (said) => {
-  const { team, say } = await openReview('checkout was down yesterday 14:00-14:10')
+])('after "%s" its thread gets no yes', async (said) => {
+  const { say } = await openReview('checkout was down yesterday 14:00-14:10')
   await say(said)
-  expect((await team.say('/slo deploy')).text).not.toMatch(/^Yes/)
+  expect((await say('/slo deploy')).text).not.toMatch(/^Yes/)
 })
 
 test('"it is down again" holds the review\'s SLO while another one is down', async () => {
@@ -136,9 +137,9 @@ test.each([
   "checkout isn't down for everyone, only in the EU since 16:00",
   "checkout wasn't down until 14:00, and it came back at 15:30",
   "checkout wasn't down all day, only 14:00-15:00",
-])('"%s" only limits an outage, so the gate says no yes', async (report) => {
-  const { team } = await openReview(report)
-  expect((await team.say('/slo deploy')).text).not.toMatch(/^Yes/)
+])('"%s" only limits an outage, so its thread gets no yes', async (report) => {
+  const { say } = await openReview(report)
+  expect((await say('/slo deploy')).text).not.toMatch(/^Yes/)
 })
 
 test("good news in the next sentence doesn't turn a share into its rest", async () => {
@@ -148,8 +149,8 @@ test("good news in the next sentence doesn't turn a share into its rest", async 
 })
 
 test('maintenance that is still to come gives a running outage no day', async () => {
-  const { say } = await openReview('checkout is down for 20 minutes now, maintenance on sunday')
-  expect((await say('yes')).text).toContain('down since today 16:40 UTC')
+  const { first } = await openReview('checkout is down for 20 minutes now, maintenance on sunday')
+  expect(first.text).toContain('down since today 16:40 UTC')
 })
 
 test('a share that happens to be the rest of the known one is still new', async () => {
@@ -188,7 +189,7 @@ test("a bare number doesn't turn a what-if's seconds into minutes", async () => 
 test("the time that a correction takes back isn't kept as the detection", async () => {
   const { say } = await openReview(REPORT)
   const asked = await say('it actually started at 10:10, the 10:00 thing was a different alert')
-  expect(asked.text.trim()).toBe('Should I change #1 on checkout: start 10:00 → 10:10?')
+  expect(asked.text.trim()).toBe('Should I change #1 on checkout and log it: start 10:00 → 10:10?')
 })
 
 test('a day below a pasted timeline is asked about', async () => {
@@ -201,7 +202,7 @@ test('a day below a pasted timeline is asked about', async () => {
 test("an SLO's name with a range is never taken for a what-if", async () => {
   const { first } = await openReview("G'day, checkout carked it Saturday, 14:00 till 15:30.")
   expect(first.text).not.toContain('what-if')
-  expect(first.text).toMatch(/outage of checkout\?|unconfirmed/)
+  expect(first.text).toMatch(/Did checkout have an outage\?/)
 })
 
 test('a fix is kept as one, but not what was tried in vain', async () => {

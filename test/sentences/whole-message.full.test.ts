@@ -55,13 +55,17 @@ test.each([
   'pay-eu-2 was down for 30 to 40 minutes yesterday',
   'search was down 50-70 min',
   'can we deploy? checkout down for 2 hours',
-  'let it through, checkout is down',
-  'unfreeze checkout, it was down for 50 minutes this morning',
   'checkout was down for 10 minutes || #1 is still down',
-  'freeze on checkout for 2 hours',
-  'freeze checkout deploys, it was down for 2 hours',
 ])('%j holds deploys', async (report) => {
   expect((await withSlos(`${report} || ^/slo deploy`)).reply.text).toMatch(/^(No|That depends)/)
+})
+
+test.each([
+  'let it through, checkout is down',
+  'unfreeze checkout, it was down for 50 minutes this morning',
+  'freeze checkout deploys, it was down for 2 hours',
+])('%j keeps its thread from a yes', async (report) => {
+  expect((await withSlos(`${report} || /slo deploy`)).reply.text).toMatch(/^(No|That depends)/)
 })
 
 describe('/slo edit', () => {

@@ -70,10 +70,11 @@ function figuresOf({ figures: json, start, end, share }: Answer, { clock, now }:
   return figures
 }
 
-/** Throws a Refusal that asks which of the channel's SLOs, unless the trouble was told of something else. */
-function affectedOf({ slos = '', service, name }: Answer, turn: Turn): Affected[] {
+/** Throws a Refusal that asks which of several SLOs. Trouble that wasn't put on the channel's only one may be of something else. */
+function affectedOf({ slos = '', service, name, figures }: Answer, turn: Turn): Affected[] {
   const asked = turn.slos.filter(({ id }) => slos.split(',').includes(id))
-  const needsSlo = name !== undefined || (asked.length === 0 && service === undefined && ownSlos(turn).length > 0)
+  const isOfTeam = ownSlos(turn).length > (figures === undefined ? 0 : 1)
+  const needsSlo = name !== undefined || (asked.length === 0 && service === undefined && isOfTeam)
   const meant = needsSlo ? [sloMeant(name, turn)] : asked
   if (meant.length === 0) return [{ slo: null, service: service || null, objective: null }]
   return meant.map(({ id }) => ({ slo: id, service: null, objective: null }))
@@ -133,6 +134,6 @@ export const answerTrouble = subcommand({
       answer.failing === 'no'
         ? FORGOTTEN
         : await untilSaved(await openReader(context), (turn) => saveTrouble(answer, turn))
-    return { ...reply, thread: { ...reply.thread, askedTrouble: undefined } }
+    return { ...reply, thread: { hasUnsavedReport: undefined, ...reply.thread, askedTrouble: undefined } }
   },
 })

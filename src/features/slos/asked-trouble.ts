@@ -13,7 +13,7 @@ import { figuresText, phaseShareText } from '../record/describe.ts'
 import { failingPhase } from '../record/phases.ts'
 import { sloOf } from '../record/reader.ts'
 import type { Turn } from '../record/receipt.ts'
-import { EVERYTHING, isOpen, lacksLength, mayOverlap } from '../record/size.ts'
+import { EVERYTHING, isOpen, lacksLength, mayOverlap, spellOf } from '../record/size.ts'
 import { rivalsText, usualSlos } from './choose.ts'
 import type { Verdict } from './verdict.ts'
 
@@ -73,8 +73,11 @@ export const openTrouble = ({ askedTrouble }: Thread, now: Ms): AskedTrouble | u
   askedTrouble && now - askedTrouble.askedAt < DAY_MS ? askedTrouble : undefined
 
 /** Whoever has put that outage on the record since has answered, whichever way they did it. */
-export const isAnsweredBy = ({ figures, askedAt }: AskedTrouble, incident: Incident): boolean =>
-  mayOverlap(incident, figures) && Math.max(incident.toldAt, incident.endsAt ?? Infinity) > askedAt
+export function isAnsweredBy({ figures, askedAt }: AskedTrouble, incident: Incident): boolean {
+  const isFull = incident.phases.every((phase) => spellOf(phase).share === EVERYTHING)
+  const hasGoneOn = isFull && (incident.endsAt ?? Infinity) > askedAt
+  return mayOverlap(incident, figures) && (incident.toldAt > askedAt || hasGoneOn)
+}
 
 /** The thread's open question, if this verdict would be a yes despite it. */
 export function troubleAgainst({ answer, budget, override }: Verdict, turn: Turn): AskedTrouble | undefined {

@@ -106,23 +106,6 @@ export const RECORD_FORMS: readonly PlainForm[] = [
     },
   },
   {
-    does: 'Asks for its right length',
-    templates: ['[<sorry>] (it|the (outage|incident)) (was|lasted|went on) <much> (longer|shorter) <than-told>'],
-    examples: ['it was longer than we thought'],
-    after: LOGGED,
-    read: leftToGuessing,
-  },
-  {
-    does: 'Asks for its right impact',
-    templates: [
-      '[<sorry>] (it|the (outage|incident)) was <much> (bigger|larger|wider|smaller) <than-told>',
-      '[<sorry>] (it|the (outage|incident)) (hit|affected) <much> (more|fewer) (people|users|customers|requests) <than-told>',
-    ],
-    examples: ['it hit more people than that'],
-    after: LOGGED,
-    read: leftToGuessing,
-  },
-  {
     does: 'Gives a part of it its own impact',
     templates: ['[from] {range} [it] (was|hit) [only] <users>', 'since {time} [,] [it (is|has been)] [only] <users>'],
     examples: ['14:20-14:49 was only 30% of requests'],

@@ -9,7 +9,7 @@ import { cuesOf, END } from '../../features/incidents/timeline/cues.ts'
 import { checkTimes } from '../../features/record/phases.ts'
 import { isExact, isRunning, lengthOf, sizeOf, startOf } from '../../features/record/size.ts'
 import { unlessRefused } from '../../lib/refusal.ts'
-import type { Figures } from '../../store/record.ts'
+import type { Figures, Phase } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { dateText } from '../../values/day.ts'
 import { phrasesIn } from '../../values/outage/clauses.ts'
@@ -203,10 +203,22 @@ const namesAnother = hasAnyOf('a second, another, too, also')
 const isFurther = (stated: string): boolean =>
   cuesOf(stated).relapse || (namesAnother(stated) && !CORRECTS.test(stated))
 
+/** Whoever gives the share of now also says that an outage without a known end has gone on. */
+const goingOn = (phases: readonly Phase[]): Phase[] =>
+  phases.map((phase, at) =>
+    phase.kind === 'timed' && phase.ending === 'unknown' && at === phases.length - 1
+      ? { ...phase, ending: 'none' }
+      : phase,
+  )
+
 /** "Now it's at 70%" leaves the share until now as it was. */
 function isShareOfNow({ stated, turn }: Scene, known: Figures): boolean {
   const isOfNow = words(stated).includes('now') && !hasTime(stated) && !CORRECTS.test(stated)
-  return isOfNow && isRunning(known, turn.now) && known.phases.every((phase) => phase.share !== null)
+  return (
+    isOfNow &&
+    isRunning({ phases: goingOn(known.phases) }, turn.now) &&
+    known.phases.every((phase) => phase.share !== null)
+  )
 }
 
 function newValues(scene: Scene, known: Figures): NewValues {
@@ -259,10 +271,9 @@ export function findCorrection(scene: Scene, known: Figures): Figures | undefine
   const moved = onOtherDay(scene, known)
   const values = newValues(scene, known)
   const hasValues = Object.values(values).some((value) => value !== undefined)
+  const old = values.phase && isShareOfNow(scene, known) ? goingOn(known.phases) : (moved ?? known).phases
   return unlessRefused(() => {
-    const phases = hasValues
-      ? correctedPhases((moved ?? known).phases, values, sloCall('edit'), turn.clock)
-      : moved?.phases
+    const phases = hasValues ? correctedPhases(old, values, sloCall('edit'), turn.clock) : moved?.phases
     if (phases) checkTimes({ phases, counts }, turn.now)
     return phases && { phases, failed, counts }
   })

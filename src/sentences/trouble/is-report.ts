@@ -53,8 +53,8 @@ const firstTroubleIn = (text: string): RegExpExecArray | undefined =>
 
 /** Whether a name begins what is said, as it does after "30% of" too. */
 function isSubjectAfter(before: string): boolean {
-  const isOfShare = valuesIn(before).some(isShare) && isPlain(before)
-  return isOfShare || !(NO_SUBJECT_AFTER.has(words(before).at(-1) ?? '') || before.endsWith("'s "))
+  const isOfAmount = valuesIn(before).length > 0 && isPlain(before)
+  return isOfAmount || !(NO_SUBJECT_AFTER.has(words(before).at(-1) ?? '') || before.endsWith("'s "))
 }
 
 /** For a noun, as in "checkout outage 14:00-15:00". In "checkout errors have been zero" and "checkout outage review", it tells of none. */

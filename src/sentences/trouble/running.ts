@@ -5,7 +5,8 @@ import { cuesOf } from '../../features/incidents/timeline/cues.ts'
 import { isWorse } from '../../features/record/bad-news.ts'
 import { allTimed, failingPhase, merged, shareOf, startingAt } from '../../features/record/phases.ts'
 import { badNewsFor, incidentsOn } from '../../features/record/reader.ts'
-import { isOpen, isRunning } from '../../features/record/size.ts'
+import { EVERYTHING, isOpen, isRunning, spellOf } from '../../features/record/size.ts'
+import { failingNow } from '../../features/slos/asked-trouble.ts'
 import type { Figures, Incident, TimedPhase } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { hasOtherTopic } from '../../values/outage/vocabulary.ts'
@@ -53,5 +54,10 @@ export async function goesOn(incident: Incident, scene: Scene): Promise<Finding[
   // A review keeps any other words as a note, and a question has its own answer.
   const onlySaysStill = still && !hasOtherTopic(blankOut(stated, sloNamesIn(stated, named)))
   if (isNews) return [found]
+  // An override only covers the part that was known to fail.
+  const isPartial = incident.phases.every((phase) => spellOf(phase).share !== EVERYTHING)
+  const overrides = isPartial && !still ? await turn.queries.overrides(turn.workspace, turn.now) : []
+  if (overrides.some(({ id }) => id === incident.slo))
+    return [{ kind: 'trouble', on: incident, figures: failingNow(turn.now) }]
   return asked === '' && (!review || onlySaysStill) ? [unchanged(incident)] : []
 }

@@ -8,7 +8,7 @@ import type { OutageChange } from '../../values/outage/types.ts'
 import { exact } from '../../values/scan/numbers.ts'
 import { words } from '../../values/scan/words.ts'
 import type { ScannedValue } from '../../values/types.ts'
-import { isShare, valuesIn, withoutDenied } from '../../values/values.ts'
+import { isShare, namesDay, valuesIn, withoutDenied } from '../../values/values.ts'
 import { chanceOfMeaning, surelyMeans } from '../meanings/review.ts'
 import { CORRECTS, DOWN } from './cues.ts'
 import { clausesOf } from './edges.ts'
@@ -31,10 +31,13 @@ export const statedPercent = ({ value }: Share): number => Number(exact(100 * to
 /** A corrected share is mostly within a quarter of the old one. */
 export const isNear = (a: number, b: number): boolean => Math.max(a, b) <= 1.25 * Math.min(a, b)
 
-/** "Checkout hard down" has no verb. */
+/** "Checkout hard down" and "down yesterday" have no verb. */
 export function saysDown(stated: string): boolean {
   const said = words(stated)
-  return DOWN.test(stated) || said.some((word, at) => word === 'down' && said[at - 1] === 'hard')
+  const beforeDay = valuesIn(stated).some(
+    (value) => namesDay(value) && stated.slice(0, value.from).toLowerCase().endsWith('down '),
+  )
+  return DOWN.test(stated) || beforeDay || said.some((word, at) => word === 'down' && said[at - 1] === 'hard')
 }
 
 /** The share in "half of the payments not going through", whose words are those for the share that was fine. */

@@ -203,7 +203,7 @@ async function isNews(scene: Scene, isReport: boolean): Promise<boolean> {
 const onSlo = (slo: string | null): Affected => ({ slo, service: null, objective: null })
 
 /** One without an SLO may be on any of the channel's. In a review, "again" means that review's service. */
-function affectedMeant({ stated, affected, incidents, turn }: Scene): readonly Affected[] {
+export function affectedMeant({ stated, affected, incidents, turn }: Scene): readonly Affected[] {
   if (affected.length > 0) return affected
   if (incidents.length > 0 && words(stated).includes('again')) return incidents
   const own = ownSlos(turn)

@@ -8,7 +8,7 @@ import { partsOfReply } from '../../../core/replies/layout.ts'
 import { compact, type Reply, text } from '../../../core/reply.ts'
 import type { Incident } from '../../../store/record.ts'
 import type { Change } from '../../record/change.ts'
-import { figuresOnly } from '../../record/phases.ts'
+import { figuresOnly, withQuietEnded } from '../../record/phases.ts'
 import { untilSaved } from '../../record/races.ts'
 import { badNewsFor, openReader, threadReview } from '../../record/reader.ts'
 import { editsOf, type Turn } from '../../record/receipt.ts'
@@ -93,11 +93,17 @@ function withTroubleAsked(reply: Reply, first: Trouble, all: readonly Trouble[],
   const askedTrouble = {
     slos: [...new Set(compact(all.map(({ on }) => on.slo)))],
     service: first.on.service,
-    figures: figuresOnly(first.figures),
+    figures: { ...figuresOnly(first.figures), phases: withQuietEnded(first.figures, turn.now) },
     severity: first.details?.severity ?? undefined,
     askedAt: turn.now,
   }
-  return { ...withParts(reply, ...troubleQuestion(askedTrouble, turn)), thread: { ...reply.thread, askedTrouble } }
+  // Outside a review, the next change may only mean this trouble, so it asks first.
+  const thread = {
+    ...reply.thread,
+    askedTrouble,
+    ...(!turn.context.thread.review && !reply.thread?.review && { hasUnsavedReport: true as const }),
+  }
+  return { ...withParts(reply, ...troubleQuestion(askedTrouble, turn)), thread }
 }
 
 export async function keepFindings(findings: readonly Finding[], context: Context): Promise<Reply> {

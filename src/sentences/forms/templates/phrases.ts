@@ -11,8 +11,7 @@ export const PHRASES: Readonly<Record<string, string>> = {
   when: '[,] ([on] {day}|[at|on|from] {moment})',
   users: '{share} [of [the|our] (users|customers|requests|traffic)]',
   details: '[<when>] [(,|at) <users>] [, planned]',
-  much: '[actually] [even|much|way|far|a (lot|bit)]',
-  'than-told': 'than (that|(we|I) (thought|said)) [[,] (sorry|tbh|though|actually)]',
+
   'has-slo': '{name} has (a|an) ({target} (SLO|target)|(SLO|target) of {target}) [(over|per) {window}]',
   left: "(,|.) (what's|what is|how much [budget] is) left [?]",
   action: '(action [item] [#] {number}|the (first|second|third|last) action [item])',

@@ -15,7 +15,7 @@ import { isStop, words } from '../../../values/scan/words.ts'
 import { blankOut, hasTime, isShare, valuesIn } from '../../../values/values.ts'
 import { CORRECTS, OURS, PAST } from '../../trouble/cues.ts'
 import { clausesOf } from '../../trouble/edges.ts'
-import { failingOn, withRunning } from '../../trouble/running.ts'
+import { failingOn, goesOn, withRunning } from '../../trouble/running.ts'
 import type { Scene } from '../../trouble/scene.ts'
 import { saysDown } from '../../trouble/told-share.ts'
 import { statedTimes } from '../../trouble/unplaced.ts'
@@ -72,8 +72,8 @@ async function weighRunning(outage: NewOutage, scene: Scene): Promise<Finding[]>
   const slo = sloOf(on, scene.turn)
   const known = slo && (await failingOn([slo], scene)).findLast((each) => each.slo === slo.id)
   const [phase, other] = figures.phases
-  if (known && phase?.kind === 'timed' && !other) return [await withRunning(known, phase, scene)]
-  return [outage]
+  if (!known || phase?.kind !== 'timed' || other) return [outage]
+  return phase.lacksStart && !phase.share ? goesOn(known, scene) : [await withRunning(known, phase, scene)]
 }
 
 /** Empty if it only mentions an outage that the record has. */

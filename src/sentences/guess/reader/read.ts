@@ -51,7 +51,7 @@ import { DOWNTIME_AHEAD } from '../record-questions/ahead.ts'
 import { askWhatIsLeftOut, askWhetherItChanges, readingChoices } from './ask-back.ts'
 import { figuresIn, figuresInLine, linesBeside } from './figures.ts'
 import { troubleWithMore } from './open-trouble.ts'
-import { reportQuestion } from './possible-report.ts'
+import { denialReply, possibleTrouble } from './possible-report.ts'
 import { isTalkOfDay, tellsNothing } from './small-talk.ts'
 import { detectionQuestion, keepCall, onlyPromises } from './words.ts'
 
@@ -282,9 +282,12 @@ async function readWithoutOutage(scene: Scene, text: string, write: Candidate | 
   const findings = await findTrouble(scene, !scene.review && scene.stated !== '' && findOutages(scene).length > 0)
   if (findings.length > 0 && isBareReport(scene)) return { findings, rest: '' }
   if (findings.some(({ kind }) => kind === 'figures')) return { findings, rest: scene.asked, scene }
-  const unsure = !write && findings.length === 0 && reportQuestion(scene)
-  if (unsure) return { findings, write: questionCandidate(unsure), rest: '' }
-  return withoutFigures(scene, text, { findings, write })
+  if (write || findings.length > 0) return withoutFigures(scene, text, { findings, write })
+  const denial = denialReply(scene)
+  if (denial) return { findings, write: questionCandidate(denial), rest: '' }
+  const possible = possibleTrouble(scene)
+  if (possible.length > 0) return { findings: possible, rest: '' }
+  return withoutFigures(scene, text, { findings })
 }
 
 /** For a labelled line, which is kept as it is: the outage, or the other start or end, that it tells of. */

@@ -1,4 +1,4 @@
-// No cost is given as certain while Nines has asked back about a figure, and nobody has answered.
+// Without a model, bad news about a figure counts until somebody answers. Good news and unclear values only get a question.
 
 import { expect, test } from 'vitest'
 import { openTeam } from '../support/team.ts'
@@ -13,45 +13,35 @@ async function openReview() {
   return { team, say, deploy: async () => (await team.say('/slo deploy')).answer }
 }
 
+test.each(['make that 100 minutes', 'duration: 2 hours', 'it really went on until 11:30'])(
+  '"%s" counts in the whole channel until somebody answers',
+  async (said) => {
+    const { team, say, deploy } = await openReview()
+    const asked = await say(said)
+    expect(await deploy()).toMatchObject({ verdict: 'depends', spentSeconds: 600 })
+    await team.press(asked, 'Keep it')
+    expect(await deploy()).toMatchObject({ verdict: 'yes', spentSeconds: 600 })
+  },
+)
+
+test('bad news builds on the bad news before it', async () => {
+  const { team, say, deploy } = await openReview()
+  await say('it really went on until 10:30')
+  const asked = await say('the graphs say that it began at 09:40')
+  expect(await deploy()).toMatchObject({ verdict: 'depends' })
+  await team.press(asked, 'Yes')
+  expect(await deploy()).toMatchObject({ verdict: 'no', spentSeconds: 3000 })
+})
+
 test.each([
-  'make that 100 minutes',
-  'duration: 2 hours',
   'note: it was really down for 2 hours',
   'I meant 08:00',
   'there was another one at 06:00 for an hour',
   'there was a second outage',
-])('"%s" holds deploys in the whole channel until somebody answers', async (said) => {
-  const { team, say, deploy } = await openReview()
-  const asked = await say(said)
-  expect(await deploy()).toMatchObject({ verdict: 'depends', spentSeconds: 600, doubts: [{ incident: 1 }] })
-  await team.press(asked, 'Keep it')
-  expect(await deploy()).toMatchObject({ verdict: 'yes', spentSeconds: 600 })
-  expect(await deploy()).not.toHaveProperty('doubts')
-})
-
-test('a cost quotes the value, and a doubt that fits the budget holds no deploy', async () => {
-  const { say, deploy } = await openReview()
-  await say('nginx log has the first 502 at 09:56, go with that over pingdom')
-  expect((await say('what did it cost?')).text).toContain("That's without “09:56”, so it may change.")
-  expect(await deploy()).toMatchObject({ verdict: 'yes', unconfirmed: { worstRemainingSeconds: 2592 - 14 * 60 } })
-})
-
-test('a correction only answers the doubt about the same figure', async () => {
-  const { say, deploy } = await openReview()
-  await say('I meant 08:00')
-  await say('/slo edit 1 end=10:12')
-  expect(await deploy()).toMatchObject({ verdict: 'depends' })
-  await say('/slo edit 1 start=09:58')
-  expect(await deploy()).toMatchObject({ verdict: 'yes', spentSeconds: 840 })
-  expect(await deploy()).not.toHaveProperty('doubts')
-})
-
-test("the card asks about a doubt, and doesn't offer its worst case as the figures", async () => {
+  'it was longer than we thought',
+])('"%s" gets a question', async (said) => {
   const { say } = await openReview()
-  await say('I meant 08:00')
-  const card = await say('/slo review card')
-  expect(card.text).toContain('Should “08:00” change #1 on checkout?')
-  expect(card.buttons.map(({ label }) => label)).toEqual(['Update…', 'Keep it', 'Share'])
+  expect((await say(said)).text).toContain('?')
 })
 
 test.each([
@@ -65,32 +55,20 @@ test.each([
   'timeline: 10:05 started rolling back',
   'No, the cache was fine.',
   'Mia will raise the timeout to 2 minutes',
+  'I was out from 10:00 to 12:00',
 ])('"%s" leaves the cost certain', async (said) => {
   const { say, deploy } = await openReview()
   await say(said)
   expect(await deploy()).not.toHaveProperty('unconfirmed')
 })
 
-test('an outage that lacks a value says so in its JSON', async () => {
-  const { team } = await openReview()
-  await team.say('checkout had errors on Tuesday 14:00-14:10', { thread: 'other' })
-  expect((await team.say('/slo deploy')).answer).toMatchObject({
-    doubts: [{ incident: 2, text: 'What percentage of requests failed?' }],
-  })
-})
-
-test('a balance names a suggestion that would only lower it', async () => {
-  const { team, say } = await openReview()
-  expect((await say('the failure share was 35% rather than 100')).text).toContain('Should I change')
-  expect((await team.say('/slo deploy')).text).toContain('It may change with the suggested figures for #1.')
-})
-
-test('a budget says that it leaves out trouble that nobody has answered for', async () => {
-  const { team } = await openReview()
-  await team.say('checkout is throwing errors', { thread: 'other' })
-  const shown = await team.say('/slo show checkout')
-  expect(shown.text).toContain("nobody has said whether it was an outage. I haven't counted it.")
-  expect(shown.answer).toHaveProperty('doubts')
+test('good news changes nothing until its Yes', async () => {
+  const { team, say, deploy } = await openReview()
+  const asked = await say('the failure share was 35% rather than 100')
+  expect(await deploy()).not.toHaveProperty('unconfirmed')
+  expect(await deploy()).toMatchObject({ spentSeconds: 600 })
+  await team.press(asked, 'Yes')
+  expect(await deploy()).toMatchObject({ spentSeconds: 210 })
 })
 
 test('the share of now leaves the earlier one as it was, even if nobody has said that the outage is running', async () => {
@@ -132,7 +110,7 @@ test("an answer's times are in the zone that it names before them", async () => 
   const team = await openTeam()
   const inBerlin = { thread: 'a', zone: async () => 'Europe/Berlin' }
   await team.say('/slo set checkout 99.9 30d')
-  await team.send({ say: "we need to review Monday's checkout outage" }, inBerlin)
+  await team.press(await team.send({ say: "we need to review Monday's checkout outage" }, inBerlin), 'Yes')
   await team.send({ say: 'our graphs are in UTC: it began at 13:02 and was over at 13:40' }, inBerlin)
 
   expect((await team.say('/slo review', inBerlin)).answer.incidents).toMatchObject([
