@@ -50,7 +50,7 @@ test.for([
   const asked = await team.tell(words)
   expect(await team.isOpen()).toBe(true)
 
-  await team.press(asked, asked.buttons[0]?.label ?? '')
+  await team.press(asked, asked.buttons.find(({ label }) => /^(Yes|It's failing)/.test(label))?.label ?? '')
   expect(await team.isOpen()).toBe(false)
 })
 

@@ -111,7 +111,7 @@ test("a recording's offsets aren't times of day", async () => {
 
 test('"checkout keeps crashing" holds deploys for hours after a yes', async () => {
   const team = await open('checkout keeps crashing')
-  await team.say('yes', { thread: 'T' })
+  await team.tell('yes')
   await team.wait(180)
 
   expect(await team.verdict()).not.toBe('yes')

@@ -26,14 +26,6 @@ export function rangeStartOf(upper: ScannedValue, text: string): ScannedValue | 
   return isRange ? lower : undefined
 }
 
-/** The least that a value was, in its own unit. Undefined unless it ends a range, or follows "up to". */
-export function leastOf(upper: ScannedValue, text: string): number | undefined {
-  const lower = rangeStartOf(upper, text)
-  if (!lower) return words(text.slice(0, upper.from)).slice(-2).join(' ') === 'up to' ? 0 : undefined
-  const least = lower.kind === 'number' ? (lower.value * upper.value) / Number.parseFloat(upper.text) : lower.value
-  return least < upper.value ? least : 0
-}
-
 export function isLowerBound({ from, to, kind }: ScannedValue, text: string): boolean {
   // With "each", a report has an outage for each time.
   if (kind === 'length' && mayBeOfEach(text) && !words(text).includes('each')) return true

@@ -230,7 +230,9 @@ export async function findTrouble(scene: Scene, isReport = false): Promise<Findi
   if (!scene.hasSlo || parseDefinition(scene.typed, turn.context.library)) return []
   if (!(await isNews(scene, isReport))) {
     const others = alsoHit(scene).map(({ id }) => onSlo(id))
-    return troubleOn(others, review?.incidents.at(-1) ?? failingNow(turn.now), scene)
+    const known = review?.incidents.at(-1)
+    // A count of failed events is of its own SLO.
+    return known ? troubleOn(others, { ...known, failed: null, counted: null }, scene) : []
   }
   const failing = (await failingMeant(scene)).at(-1)
   if (failing) return isOfNow(stated) && tellsOfTrouble(stated) ? goesOn(failing, scene) : []
