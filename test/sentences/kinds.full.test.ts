@@ -169,6 +169,6 @@ test('"today" stays the day on which it was said', async () => {
   const send = thread()
   await send({ say: 'down 14:00-14:10 today, slo 99.9' })
 
-  const { answer } = await send({ say: 'another outage 14:00-14:10 today' }, FRIDAY.add({ hours: 24 }))
+  const { answer } = await send({ say: 'another outage 14:00-14:10 today, for everybody' }, FRIDAY.add({ hours: 24 }))
   expect(answer).toMatchObject(spent(20))
 })

@@ -56,7 +56,7 @@ test('downtime "in a month" is a sum, and no outage of the saved SLO', async () 
   expect((await team.gate('wallet')).verdict).toBe('yes')
 })
 
-test('a report isn't lost, though it asks for the uptime of a month', async () => {
+test('a report is kept, though it asks for the uptime of a month', async () => {
   const { team } = await lastReply("wallet went down for 2 hours just now, what's the uptime for a month?")
 
   expect((await team.gate('wallet')).verdict).not.toBe('yes')
