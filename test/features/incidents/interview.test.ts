@@ -114,12 +114,20 @@ describe('the questions', () => {
   test.each([
     'can we do a postmortem',
     'I need to do an incident review',
-    "I've been asked to put together the review of Friday's wallet outage",
   ])('begin after "%s"', async (words) => {
     const team = await openThread()
 
     expect(labels(await team.tell(words))).toContain('Skip')
   })
+
+  test.each(['we had an outage', "I've been asked to put together the review of Friday's wallet outage"])(
+    'begin after a Yes to "%s"',
+    async (words) => {
+      const team = await openThread()
+
+      expect(labels(await team.press(await team.tell(words), 'Yes'))).toContain('Skip')
+    },
+  )
 
   test.each(['what is a postmortem?', 'wallet deploy went fine yesterday', 'I need to review the PR for wallet'])(
     'don\'t begin after "%s"',

@@ -39,7 +39,7 @@ describe('its cost', () => {
     const team = await teamAfter('/slo set checkout 99.9 calendar month', '/slo log checkout yesterday 10:00-12:52')
     await team.say('/slo log checkout 14:00-14:30')
 
-    expect((await team.card()).text).toContain('(172 of 45 minutes), and you were over budget by 127 minutes')
+    expect((await team.card()).text).toContain('(172 of 44.6 minutes), and you were over budget by 127.4 minutes')
   })
 })
 

@@ -40,7 +40,7 @@ export const fullDateText = (at: Ms, zone: string): string =>
 export function durationText(incident: Incident, now: Ms): string {
   if (lacksLength(incident)) return 'an unknown time'
   const length = lengthOf(sizeOf(incident, now))
-  const shown = minutesText(incident.isLogged ? length : Math.round(length / MINUTE_MS) * MINUTE_MS || length)
+  const shown = minutesText(incident.isLogged ? length : Math.floor(length / MINUTE_MS) * MINUTE_MS || length)
   return `${hasKnownLength(incident, now) ? '' : 'at least '}${shown}${isRunning(incident, now) ? ' so far' : ''}`
 }
 

@@ -194,6 +194,7 @@ export async function readBeginning(text: string, told: Statements, context: Con
   const wishes = sentences.filter((sentence) => wishesReview(sentence, open.turn))
   const goesOn = wishes.length > 0 && !opening.isTrouble && valuesIn(text).length === 0
   if (open.incident) return goesOn ? firstQuestion(opening) : undefined
-  if (mayBeFailing(told)) return undefined
+  const isOfPast = wishes.some((wish) => toldDay(wish, open.turn.clock)) && sentences.length === 1
+  if (mayBeFailing(told) && !isOfPast) return undefined
   return wishes.length > 0 ? afterWish(opening, wishes) : afterMention(opening, sentences)
 }
