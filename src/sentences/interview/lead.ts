@@ -33,9 +33,11 @@ function assumedOf(incident: Incident, turn: AnswerTurn, { clock }: Turn): Assum
   const { thread } = turn.context
   const message = messageOf(turn.input)
   const values = assumable(incident, clock)
-  if (message === undefined) {
+  // A typed yes to the question about some trouble is like its button.
+  const isYes = message !== undefined && thread.askedTrouble !== undefined && valuesIn(message).length === 0
+  if (message === undefined || isYes) {
     const lacksDay = thread.namedDay?.day !== values.day && !isRecent(incident, clock)
-    return 'press' in turn.input ? { share: EVERYTHING, ...(lacksDay && { day: values.day }) } : {}
+    return 'press' in turn.input || isYes ? { share: EVERYTHING, ...(lacksDay && { day: values.day }) } : {}
   }
   const assumed = assumedIn(message, incident, thread, clock).filter(
     (what) => what !== 'share' || !splitMessage(message).asksToLog,

@@ -111,10 +111,7 @@ describe('the questions', () => {
     expect((await team.press(stopped, 'Go on')).text).toContain('What fixed it?')
   })
 
-  test.each([
-    'can we do a postmortem',
-    'I need to do an incident review',
-  ])('begin after "%s"', async (words) => {
+  test.each(['can we do a postmortem', 'I need to do an incident review'])('begin after "%s"', async (words) => {
     const team = await openThread()
 
     expect(labels(await team.tell(words))).toContain('Skip')
