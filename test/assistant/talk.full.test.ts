@@ -114,7 +114,7 @@ describe('a question in a thread', () => {
   test("doesn't bring back an outage that people have removed", async () => {
     const { team } = await afterQuestion()
     await team.say('/slo remove 1')
-    await team.talk('that quokka thing of 14:00-16:00 again')
+    await team.talk('that quokka thing again')
     await team.askThere('how bad was that?')
     expect(await team.isOpen()).toBe(true)
   })

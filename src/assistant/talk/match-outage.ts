@@ -48,6 +48,8 @@ function partAfter(phase: Phase, endedAt: Ms, removedAt: Ms): Phase[] {
 
 /** Undefined if people have removed all of it. */
 export function withoutRemoved(found: TalkOutage, record: TalkRecord, clock: Clock): Figures | undefined {
+  const { unchecked, ...checked } = found
+  if (unchecked && !withoutRemoved({ ...checked, phases: unchecked }, record, clock)) return undefined
   // A reading that withdraws its own outage isn't a decision, so later talk may bring that back.
   const wasWithdrawn = ({ id }: Incident): boolean =>
     record.entries.some(({ incident, act, purpose }) => incident === id && act === 'remove' && purpose === 'reading')

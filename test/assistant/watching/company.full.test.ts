@@ -148,8 +148,8 @@ describe('unread talk', () => {
 
   test('is only passed for the team that goes ahead', async () => {
     const team = await withUnreadTalk('incidents')
-    expect(labelsOf(await team.send('/slo deploy checkout', THERE))).not.toContain('Go ahead')
-    await team.press(await team.send('/slo deploy'), 'Go ahead')
+    expect(labelsOf(await team.send('/slo deploy checkout', THERE))).not.toContain("Don't count it")
+    await team.press(await team.send('/slo deploy'), "Don't count it")
 
     expect(await team.held()).toEqual(['search'])
   })
@@ -219,7 +219,7 @@ describe('a finding', () => {
     const team = await found('secret')
 
     expect(await team.held()).toEqual([])
-    expect(await team.ask('/slo deploy checkout', { place: 'secret' })).toMatch(/^No/)
+    expect(await team.ask('/slo deploy checkout', { place: 'secret' })).toMatch(/^That depends/)
     expect(team.cards().map(({ place }) => place)).toEqual(['secret'])
   })
 
@@ -232,7 +232,7 @@ describe('a finding', () => {
     await team.say('05-03 14:32', DOWN, THERE)
     team.model.reads(withAction())
 
-    expect(await team.ask('/slo deploy')).toMatch(/^No.*90 spent/)
+    expect(await team.ask('/slo deploy')).toMatch(/^That depends.*90 spent/)
   })
 
   test.each([

@@ -147,7 +147,7 @@ describe.each<[string, (team: Team, isDown: boolean) => unknown]>([
     const held = await team.send('/slo deploy')
     expect(textOf({ reply: held })).toMatch(/^That depends/)
 
-    await team.press(held, 'Go ahead')
+    await team.press(held, "Don't count it")
     expect(await team.gate()).toMatchObject({ allowed: true })
   })
 })

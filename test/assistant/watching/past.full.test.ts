@@ -178,7 +178,8 @@ test('reading the past again reopens no action that somebody has closed', async 
 test("the summary asks for the size that decides today's budget", async () => {
   const team = await openNewTeam()
   team.write('04-22 12:00', 'checkout had errors 09:00-11:00')
-  team.model.reads(finds({ outages: [{ phases: '2027-04-22 09:00-11:00 ?', from: 'had errors' }] }))
+  const found = finds({ outages: [{ phases: '2027-04-22 09:00-11:00 ?', from: 'had errors' }] })
+  team.model.reads((request) => (request.includes('had errors') ? found(request) : {}))
   await team.order()
   await team.finish()
   expect(textOf(team.posts[0])).toMatch(/Today's budget depends on what follows.*#1 on checkout: 2 hours, 22 Apr/s)

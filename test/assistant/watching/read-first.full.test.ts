@@ -60,7 +60,7 @@ test("a model that answers in another channel knows of the team's outage", async
 
   await team.ask('was anything down?', { place: 'random', thread: 'T1' })
 
-  expect(team.model.requests.at(-1)?.join()).toContain('90 minutes spent')
+  expect(team.model.requests.at(-1)?.join()).toContain('about 90 spent')
 })
 
 test("another team's talk is only read if the call or a lookup is about that team", async () => {

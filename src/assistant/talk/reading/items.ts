@@ -51,6 +51,8 @@ export interface TalkOutage extends Figures, SomeFields {
   readonly sources: readonly Said[]
   /** The values that a member has put into words which only the model can read. */
   readonly inWords?: readonly Value[] | undefined
+  /** The phases as the model gave them, if a time failed its check. They only tell which outage it meant. */
+  readonly unchecked?: Figures['phases'] | undefined
   /** It only holds by the words of a guest, another company or a forward. */
   readonly isForeign?: boolean
   /** The model gave a time, or an SLO, that couldn't be used. That's no sign that the talk lacks it. */

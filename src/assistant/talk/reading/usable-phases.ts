@@ -186,7 +186,7 @@ function repeatedIn(written: readonly WrittenPhase[], { outages, clock }: Materi
 export function readPhases(
   given: readonly WrittenPhase[],
   evidence: Evidence,
-): Pick<TalkOutage, 'phases' | 'inWords' | 'hasLostTime'> {
+): Pick<TalkOutage, 'phases' | 'inWords' | 'hasLostTime' | 'unchecked'> {
   const { sources, known, material, complain } = evidence
   const spelled = given.map((phase) => withExactShare(inUsualSpelling(phase), evidence))
   const inWords = spelled.flatMap((phase) => valuesInWords(phase, evidence))
@@ -205,5 +205,6 @@ export function readPhases(
   if (!parsed && !isTimeLost)
     complain('Give at least one phase. Each ends after its start, before the next one, and not after now.')
   const phases = parsed ?? withoutStart(usable, written, evidence)
-  return { phases, inWords, hasLostTime: (isTimeLost || !parsed) && lacksLength({ phases }) }
+  const hasLostTime = (isTimeLost || !parsed) && lacksLength({ phases })
+  return { phases, inWords, hasLostTime, unchecked: hasLostTime ? parseTogether(written, evidence) : undefined }
 }
