@@ -4,7 +4,7 @@ import { digestOf } from '../../../core/overwrite.ts'
 import { oneLine, shortened } from '../../../lib/format/text.ts'
 import { firstIdOf } from '../../../store/action-progress.ts'
 import { fieldFacts, filledFields } from '../../../store/incident-fields.ts'
-import type { Incident, Line, Phase, Postmortem } from '../../../store/record.ts'
+import type { Incident, Line, Postmortem } from '../../../store/record.ts'
 import { dateTimeText } from '../../../values/time.ts'
 import { figuresText } from '../../record/describe.ts'
 import { FIELDS, lineTitle } from '../../record/line-kinds.ts'
@@ -23,17 +23,6 @@ interface Item {
   readonly value: string
 }
 
-const digestedValue = <T>(value: T, isStated = true) => ({ low: value, high: value, isStated })
-
-/** The digests of stored postmortems were taken of this shape. */
-function digestedPhase(phase: Phase): unknown {
-  const share = phase.share && { ...digestedValue(phase.share.value), of: phase.share.of }
-  if (phase.kind === 'untimed') return { kind: phase.kind, day: phase.day, length: digestedValue(phase.length), share }
-  const start = digestedValue(phase.start, !phase.lacksStart)
-  const end = digestedValue(phase.end, phase.ending === 'known')
-  return { kind: phase.kind, start, end, isRunning: phase.ending === 'none', share }
-}
-
 /**
  * Stored postmortems have this digest, so its input mustn't change. It has a place for the severity and the lead. Any other field only
  * counts once it has a value, or declaring one would make every postmortem look outdated.
@@ -42,7 +31,7 @@ function incidentDigest(incident: Incident, slo: string | undefined): string {
   const { phases, failed, counts, severity, lead, note, isLogged } = incident
   const others = filledFields({ ...incident, severity: null, lead: null })
   const facts = [severity, lead && `led by ${lead}`, !isLogged && 'unconfirmed', note]
-  return digestOf([phases.map(digestedPhase), failed, counts, slo, facts, ...Object.entries(others).sort()])
+  return digestOf([phases, failed, counts, slo, facts, ...Object.entries(others).sort()])
 }
 
 function incidentItem(incident: Incident, reader: Reader): Item {
