@@ -81,7 +81,7 @@ test('a removed workspace has no row in any table', async () => {
   expect(await columnsWith(config, (value) => value === 'W1')).toEqual([])
 })
 
-test('what 1.14 would have deleted keeps its date, and a suggestion goes when its incident leaves the window', async () => {
+test('what 1.14 would have deleted keeps its date, and bad news goes when its incident leaves the window', async () => {
   const { config, store } = await openConverted()
   const after = async (days: number) => {
     await store.deleteExpired(nowAfter(days).epochMilliseconds)
@@ -95,6 +95,6 @@ test('what 1.14 would have deleted keeps its date, and a suggestion goes when it
   const later = await after(31)
   expect(words.filter((word) => hasWord(later, word))).toEqual(['heron'])
 
-  expect((await after(89)).suggestions).not.toEqual([])
-  expect((await after(93)).suggestions).toEqual([])
+  expect((await after(89)).bad_news).not.toEqual([])
+  expect((await after(93)).bad_news).toEqual([])
 })

@@ -1,4 +1,4 @@
-// Each release's typed lines, and from 2.0 on its buttons, get the JSON that they got there, on a store that the release wrote.
+// Each release's typed lines, and from 2.0 on its buttons, get the JSON that they got there but for the changelog, on a store that it wrote.
 
 import { describe, expect, test } from 'vitest'
 import { buttonsIn } from '../../src/core/reply.ts'
@@ -11,7 +11,80 @@ interface Turn {
   readonly place?: string
   readonly thread?: string
   readonly now: string
-  readonly answer: { readonly type: string }
+  readonly answer: Answer
+}
+
+interface Answer {
+  readonly type: string
+  readonly verdict?: string
+  readonly remainingSeconds?: number
+  readonly incidents?: readonly { readonly running?: true; readonly unconfirmed?: true }[]
+  readonly unconfirmed?: object
+  readonly budget?: object
+}
+
+/** The JSON of an unconfirmed outage's best case, its estimate and its doubts went in 4.0. */
+const GONE = ['bestRemainingSeconds', 'estimatedRemainingSeconds', 'doubts']
+
+/** A recorded answer as the changelog of 4.0 has it, where an unconfirmed outage gives "that depends" at most. */
+function withOneDoubt(recorded: Answer): Answer {
+  const answer: Answer = JSON.parse(
+    JSON.stringify(recorded, (name, value) => (GONE.includes(name) ? undefined : value)),
+  )
+  const { verdict, unconfirmed, remainingSeconds = 0, incidents = [] } = answer
+  const isNoByFacts = remainingSeconds <= 0 || incidents.some(({ running }) => running)
+  return verdict === 'no' && unconfirmed && !isNoByFacts ? { ...answer, verdict: 'depends' } : answer
+}
+
+/** What's left of the budget with the outages that it counts, and with all of them. */
+type Left = readonly [remainingSeconds: number, worstRemainingSeconds: number | null]
+
+/** An unconfirmed outage counts up to its last sign now, and a budget only counts one that has a length and an impact. */
+const RECOUNTED: Readonly<Record<string, Left>> = {
+  '2.0.0 open-running: left alone': [1437, 1437],
+  '2.0.0 open-running: Change': [1437, 1437],
+  '2.0.0 open-no-end: left alone': [2592, null],
+  '2.0.0 open-no-end: Log…': [2592, null],
+  '2.0.0 open-unused: left alone': [2592, 1392],
+  '2.0.0 open-unused: Log…': [2592, 1392],
+  '2.0.0 open-sum: left alone': [2592, 1872],
+  '2.0.0 open-sum: Log…': [2592, 1872],
+  '3.0.0 open-no-end: Still down': [-8511, -8511],
+}
+
+function recounted(answer: Answer, [remainingSeconds, worstRemainingSeconds]: Left): Answer {
+  const left = { remainingSeconds, worstRemainingSeconds }
+  if (answer.budget) return { ...answer, budget: { remainingSeconds, unconfirmed: left } }
+  return answer.unconfirmed ? { ...answer, unconfirmed: { ...answer.unconfirmed, ...left } } : answer
+}
+
+/** A review without the figures that went up to the present while its unconfirmed outage was running. */
+function withoutRunningTime(answer: Answer & { readonly costs?: unknown }): Answer {
+  const { costs: _, incidents = [], ...review } = answer
+  if (answer.type !== 'review' || !incidents.some(({ running, unconfirmed }) => running && unconfirmed)) return answer
+  return { ...review, incidents: incidents.map((each) => ({ ...each, seconds: expect.any(Number) })) }
+}
+
+/** The upgrade ends signs of trouble, and makes a suggestion bad news, whose card has other buttons. */
+const ENDED_BUTTON = /slo\.answer-(?:hold|suggestion)\?/
+const WITH_SIGN_OF_TROUBLE = /^open-(?:hold|trouble): left alone/
+
+/** A thread's turns with the answers that the changelog of 4.0 gives them. */
+function turnsAfterUpgrade(release: string, name: string, turns: readonly Turn[]): Turn[] {
+  const [first] = turns
+  if (first?.press && ENDED_BUTTON.test(first.press)) {
+    const answer = { type: 'refusal', code: expect.stringMatching(/^(?:unknown-button|not-running)$/) }
+    return [{ ...first, answer }]
+  }
+  const left = RECOUNTED[`${release} ${name}`]
+  return turns.map((turn) => {
+    const answer = withoutRunningTime(withOneDoubt(turn.answer))
+    if (WITH_SIGN_OF_TROUBLE.test(name) && answer.verdict) return { ...turn, answer: { ...answer, verdict: 'yes' } }
+    // An old button asks before it makes an outage cheaper, since it can't recognise its figures. The form only asked too.
+    if (turn.press?.includes('slo.exclude') && answer.type === 'review-form')
+      return { ...turn, answer: { type: 'refusal' } }
+    return { ...turn, answer: left ? recounted(answer, left) : answer }
+  })
 }
 
 /** By an answer's type, the fields that may differ: wording, rankings, and what follows the library or the quiz's questions. */
@@ -52,8 +125,10 @@ async function expectSameAnswers(release: string, turns: readonly Turn[]): Promi
     // If **Don't count it** lifts a freeze, it needs a reason now.
     const form = answer.type === 'decision' && reply.blocks.find((block) => block.kind === 'form')
     if (form) ({ reply } = await bot.answer({ fill: form.submit, values: { reason: 'a false alarm' } }, asker))
-    // 2.0.0's **Don't count it** doesn't say which figures it was made for, so it asks.
-    const yes = press?.includes('slo.exclude') && reply.blocks.flatMap(buttonsIn).find(({ label }) => label === 'Yes')
+    // These buttons have no digest of their figures, or one of another shape, so they ask again.
+    const yes =
+      /slo\.(?:exclude|publish)/.test(press ?? '') &&
+      reply.blocks.flatMap(buttonsIn).find(({ label }) => label === 'Yes')
     if (yes && answer.type !== 'refusal') ({ reply } = await bot.answer({ press: yes.token, on: 'public' }, asker))
     // 2.0.0 said that a target was met while an unconfirmed outage could miss it.
     const wasTooSure = /^[0-2]\./.test(release) && 'unconfirmed' in answer
@@ -82,11 +157,6 @@ describe.each(RELEASES.filter((release) => !isBeforeRecord(release)))('%s', (rel
 
   test.each(linesOf<{ name: string; turns: Turn[] }>(`releases/${release}-threads.jsonl`))(
     'goes on in $name',
-    // The outage of **It's failing now** has since joined its thread's review.
-    ({ name, turns }) =>
-      expectSameAnswers(
-        release,
-        turns.filter(({ say }) => !(release === '2.0.0' && name.endsWith("It's failing now") && say === '/slo review')),
-      ),
+    ({ name, turns }) => expectSameAnswers(release, turnsAfterUpgrade(release, name, turns)),
   )
 })

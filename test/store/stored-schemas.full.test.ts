@@ -32,6 +32,11 @@ const KEY = Buffer.from('a key that only the tests hold!!')
 
 type AllTables = Tables & RecordTables
 type Rows = { readonly [Table in keyof AllTables]?: readonly AllTables[Table][] }
+type OldRows = Omit<Rows, 'holds' | 'changes'> & {
+  readonly suggestions?: readonly object[]
+  readonly holds?: readonly { readonly reason: string }[]
+  readonly changes?: readonly { readonly kind: string }[]
+}
 
 /** All rows of a store, with the names that the code has for tables and columns. */
 async function rowsOf(config: StoreConfig): Promise<Rows> {
@@ -73,6 +78,27 @@ afterAll(() => rmSync(scratch, { recursive: true, force: true }))
 const REPLACED = 'incidents unlogged_incidents review_lines channel_reviews outages outage_numbers decisions'.split(' ')
 /** 3.0 gives these other rows. upgrade.long.test.ts and the tests of watching look at what those mean. */
 const REWRITTEN = 'sharing watches watch_cursors watch_stops missed_talk past_readings'.split(' ')
+/** Schema 37 renames the first, and deletes the signs of trouble in the second. */
+const ENDED = ['suggestions', 'holds']
+
+/** Schema 37 gives these columns other values, or drops them. upgrade-doubts.long.test.ts looks at what those mean. */
+const OF_RANGES = ['phases', 'startsAt', 'endsAt', 'isWaived', 'basis', 'known']
+
+/** The record's rows as far as schema 37 keeps them. Each stored suggestion costs more than its incident. */
+function withoutRanges({ suggestions = [], holds = [], changes = [], ...stored }: OldRows): Rows {
+  const without = (names: readonly string[], all: readonly object[] = []): never[] =>
+    all.map((row) => Object.fromEntries(Object.entries(row).filter(([name]) => !names.includes(name))) as never)
+  const renamed = changes.map((row) => (row.kind === 'suggestion' ? { ...row, kind: 'news' } : row))
+  return {
+    ...stored,
+    reviewIncidents: without(OF_RANGES, stored.reviewIncidents),
+    postmortems: without(OF_RANGES, stored.postmortems),
+    overrides: without(OF_RANGES, stored.overrides),
+    badNews: without([...OF_RANGES, 'expiresAt'], suggestions),
+    holds: holds.filter(({ reason }) => reason !== 'trouble') as never[],
+    changes: without(['nth'], renamed),
+  }
+}
 
 async function openBotIn(store: StoreConfig) {
   const parts = remembering({ store })
@@ -89,14 +115,17 @@ describe.each(ENGINES)('a store on $name', ({ fresh }) => {
   describe.each(NAMES)('written as %s', (name) => {
     /** The SQLite file as it was written. Both engines hold the same rows, so it says what to expect of both. */
     const written: StoreConfig = { engine: 'sqlite', file: join(scratch, name, 'nines.db') }
-    const isBeforeCompany = Number(name.replace('schema-', '')) < 32
+    const version = Number(name.replace('schema-', ''))
+    const isBeforeCompany = version < 32
+    const hasRanges = version < 37
     let stored: Rows
     const rows = <T extends keyof Tables>(table: T): NonNullable<Rows[T]> => stored[table] ?? []
     let config: StoreConfig
 
     beforeAll(async () => {
       await restore(name, written)
-      stored = await rowsOf(written)
+      const all = await rowsOf(written)
+      stored = hasRanges ? withoutRanges(all) : all
     })
     beforeEach(async () => {
       config = await fresh()
@@ -111,7 +140,7 @@ describe.each(ENGINES)('a store on $name', ({ fresh }) => {
       // A table without rows would prove nothing.
       expect(Object.keys(before).filter((table) => Object.keys(before[table] ?? {}).length === 0)).toEqual([])
       // Newer tables may have come.
-      const changed = isBeforeCompany ? [...REPLACED, ...REWRITTEN] : []
+      const changed = [...(isBeforeCompany ? [...REPLACED, ...REWRITTEN] : []), ...(hasRanges ? ENDED : [])]
       const kept = Object.entries(before).filter(([table]) => !changed.includes(table))
       expect(after).toEqual({ ...after, ...Object.fromEntries(kept) })
     })
@@ -291,11 +320,11 @@ describe.each(ENGINES)('a store on $name', ({ fresh }) => {
       expect(await say('/slo audit')).toContain('shipping the fix')
     })
 
-    test('counts a suggestion in the worst case, and holds deploys for a sign of trouble', async () => {
+    test('counts a suggestion as bad news, and no longer holds deploys for a sign of trouble', async () => {
       const say = await openRecord()
 
-      expect(await say('/slo mail', { place: `${place}1` })).toMatch(/worst case.*18 minutes left/)
-      expect(await say('/slo deploy maps', { place: `${place}2` })).toMatch(/^That depends.*reported trouble/)
+      expect(await say('/slo review incident=1', { place: `${place}1` })).toMatch(/10 minutes.*25 minutes/s)
+      expect(await say('/slo deploy maps', { place: `${place}2` })).toMatch(/^Yes/)
     })
   })
 

@@ -3,13 +3,13 @@
 import * as fc from 'fast-check'
 import type { Asker } from '../../src/core/asker.ts'
 import type { Input } from '../../src/core/input.ts'
-import type { Poster } from '../../src/core/platform/adapter.ts'
 import type { ThreadMessage } from '../../src/core/platform/history.ts'
 import { buttonsIn, type Reply } from '../../src/core/reply.ts'
 import { mention } from '../../src/lib/format/mentions.ts'
 import type { StoreConfig } from '../../src/store/config.ts'
 import { serveModel } from '../support/model-server.ts'
 import { finds } from '../support/readings.ts'
+import { askerAt, PLACES, PUBLIC, posterWith, SLOS, TEAMS } from './office.ts'
 
 export interface Order {
   readonly root: string
@@ -21,18 +21,16 @@ export interface Order {
 /** The markers that each viewer gets, and each SLO's verdict and worst case at home, by workspace. */
 export type Survey = Record<
   string,
-  { markers: Record<string, string[]>; gates: Record<string, { verdict: string; worst: number | null }> }
+  {
+    markers: Record<string, string[]>
+    gates: Record<string, { verdict: string; worst: number | null; isSpentByLogged: boolean }>
+  }
 >
 
 const { root, store, seeds, fills }: Order = JSON.parse(process.argv[2] ?? '')
 const { open }: typeof import('../../src/cli/open.ts') = await import(`${root}/src/cli/open.ts`)
 const { readEnvironment }: typeof import('../../src/cli/config.ts') = await import(`${root}/src/cli/config.ts`)
 
-/** A name that begins with "x-" is private. */
-const TEAMS = { checkout: 'pay', search: 'find', mail: 'post', vault: 'x-safe' }
-const SLOS = Object.keys(TEAMS) as (keyof typeof TEAMS)[]
-const PUBLIC = ['pay', 'find', 'post', 'incidents', 'reviews', 'inc-mail']
-const PLACES = [...PUBLIC, 'x-safe', 'x-board', 'dm', 'thread-of-pay']
 const ASKED_AT = Date.parse('2027-05-06T23:00Z')
 
 let now = Date.parse('2027-05-06T17:00Z')
@@ -40,14 +38,7 @@ const instant = () => Temporal.Instant.fromEpochMilliseconds(now)
 const talk: (ThreadMessage & { workspace: string; place: string; thread: string })[] = []
 const inChannel = (workspace: string, place: string) =>
   talk.filter((each) => each.workspace === workspace && each.place === place)
-const isChannel = (place: string) => place !== 'dm' && !place.startsWith('thread-')
-const describe = async (_: string, name: string) =>
-  isChannel(name) ? { name, isPrivate: name.startsWith('x-') } : undefined
-const visibilityOf = (name: string) => (!isChannel(name) ? 'missing' : PUBLIC.includes(name) ? 'public' : 'private')
-const channels = {
-  describe,
-  locate: async (_: string, places: string[]) =>
-    new Map(places.map((name) => [name, { name, visibility: visibilityOf(name) }])),
+const poster = posterWith({
   lookUp: async (_: string, given: string) => ({ place: given.slice(1), name: given.slice(1), isIn: true }),
   read: async (workspace: string, place: string, thread: string, from: number) => ({
     messages: inChannel(workspace, place).filter((each) => each.thread === thread && each.at >= from),
@@ -56,9 +47,7 @@ const channels = {
     inChannel(workspace, place).map(({ thread, at }) => ({ thread, lastAt: at })),
   isGuest: async () => false,
   conversationOf: (_: string, thread: string) => thread,
-}
-const posted = async () => ({ outcome: 'posted', reference: `${now}` })
-const poster = { post: posted, edit: posted, channels: () => channels } as unknown as Poster
+})
 
 const model = await serveModel()
 const watching = {
@@ -68,22 +57,8 @@ const watching = {
 }
 const { bot, parts } = await open({ ...readEnvironment(fills ? watching : {}), store }, { poster })
 
-function askerIn(workspace: string, place: string, thread: string, isGuest = false): Asker {
-  const isPrivateThread = place.startsWith('thread-')
-  const channel = isPrivateThread ? 'pay' : place
-  return {
-    ...{ workspace, place, person: isGuest ? 'gus' : 'mia', name: 'Mia', manager: true, cannotPost: false },
-    ...(isPrivateThread ? { channel, conversation: { id: place } } : { thread, conversation: { id: thread } }),
-    isPrivateThread,
-    isOutsider: false,
-    direct: place === 'dm',
-    hasOutsiders: async () => false,
-    isRestricted: async () => isGuest,
-    zone: async () => 'UTC',
-    channelReader: { describe: (id = channel) => describe('', id) } as never,
-    now: instant(),
-  }
-}
+const askerIn = (workspace: string, place: string, thread: string, isGuest = false): Asker =>
+  askerAt({ workspace, place, thread, isGuest }, now)
 
 const step = fc.record({
   act: fc.constantFrom(
@@ -218,7 +193,11 @@ for (const workspace of seeds.map((seed) => `W${seed}`)) {
     )
     const { verdict, unconfirmed, remainingSeconds } = answer as never as Record<string, never>
     const { worstRemainingSeconds: worst } = unconfirmed ?? { worstRemainingSeconds: remainingSeconds }
-    found.gates[slo] = { verdict: String(verdict), worst: worst ?? null }
+    found.gates[slo] = {
+      verdict: String(verdict),
+      worst: worst ?? null,
+      isSpentByLogged: Number(remainingSeconds) <= 0,
+    }
   }
   survey[workspace] = found
 }

@@ -12,7 +12,6 @@ import type { Order, Survey } from './upgrade-office.ts'
 const RELEASES = { '2.0.0': '3220f4415', '2.0.1': 'dbaa7f610' }
 const FIRST_SEED = Number(process.env.SEED ?? 1)
 const WORKSPACES = 6
-const STRICTNESS = ['yes', 'depends', 'no']
 
 async function survey(order: Order): Promise<Survey> {
   const args = [join(import.meta.dirname, 'upgrade-office.ts'), JSON.stringify(order)]
@@ -41,7 +40,8 @@ function brokenPromises(then: Survey[string], now: Survey[string]): string[] {
   })
   const ofGates = Object.entries(then.gates).flatMap(([slo, old]) => {
     const { verdict = 'yes', worst = null } = now.gates[slo] ?? {}
-    const isLaxer = STRICTNESS.indexOf(verdict) < STRICTNESS.indexOf(old.verdict)
+    // Since 4.0, only logged incidents give a No.
+    const isLaxer = verdict !== old.verdict && (verdict === 'yes' || (old.verdict === 'no' && old.isSpentByLogged))
     const isBetter = worst !== null && worst > (old.worst ?? -Infinity)
     return isLaxer || isBetter ? `${slo} goes from ${JSON.stringify(old)} to ${verdict}, ${worst}` : []
   })

@@ -6,6 +6,8 @@ export interface Budget {
   /** The seconds that are left in the worst case. Null if that has no bound. */
   readonly worst: number | null
   readonly verdict: string
+  /** The logged incidents leave budget, and there are others. No recorded answer has this. */
+  readonly isUnconfirmed?: boolean
 }
 
 /** A line of every-kind.jsonl. */
@@ -126,7 +128,9 @@ function verdictOf({ answer, text }: Said): string {
 export function budgetOf(said: Said): Budget | null {
   const { type, unconfirmed, remainingSeconds = null } = said.answer
   if (type === 'refusal') return null
-  return { worst: unconfirmed ? unconfirmed.worstRemainingSeconds : remainingSeconds, verdict: verdictOf(said) }
+  const verdict = verdictOf(said)
+  if (!unconfirmed) return { worst: remainingSeconds, verdict }
+  return { worst: unconfirmed.worstRemainingSeconds, verdict, isUnconfirmed: (remainingSeconds ?? 0) > 0 }
 }
 
 /** Asks the questions behind a recorded view again. Only the names of its SLOs are taken from the recording. */
