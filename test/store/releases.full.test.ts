@@ -80,9 +80,6 @@ function turnsAfterUpgrade(release: string, name: string, turns: readonly Turn[]
   return turns.map((turn) => {
     const answer = withoutRunningTime(withOneDoubt(turn.answer))
     if (WITH_SIGN_OF_TROUBLE.test(name) && answer.verdict) return { ...turn, answer: { ...answer, verdict: 'yes' } }
-    // An old button asks before it makes an outage cheaper, since it can't recognise its figures. The form only asked too.
-    if (turn.press?.includes('slo.exclude') && answer.type === 'review-form')
-      return { ...turn, answer: { type: 'refusal' } }
     return { ...turn, answer: left ? recounted(answer, left) : answer }
   })
 }

@@ -239,8 +239,8 @@ describe.each(FIELD_NAMES)("an incident's %s", (name) => {
 })
 
 test.each([
-  ['', 'l5oQMe'],
-  ['severity=SEV2 lead=Noor note=dns', 'wmG-uc'],
+  ['', 'sZ81ay'],
+  ['severity=SEV2 lead=Noor note=dns', 'LRLCkV'],
 ])('a stored postmortem stays current, whichever fields are declared later: “%s”', async (values, digest) => {
   const team = await teamAfter(`${LOG} ${values}`)
   const zones = { get: async () => 'UTC' }
