@@ -7,7 +7,7 @@ import type { Reader } from '../record/reader.ts'
 import { type Budget, computeBudget, mayTouch } from '../slos/budget.ts'
 import { loadPolicies, quotedPolicy, stricter } from '../slos/policies.ts'
 import { EXAMPLE_POLICY } from '../slos/policy-words.ts'
-import { leavesEnough } from '../slos/verdict.ts'
+import { leavesEnough, onlyHereText } from '../slos/verdict.ts'
 
 const CLOSED = '\nThat leaves too little budget for a deploy.'
 
@@ -19,7 +19,10 @@ function budgetBefore(edits: readonly Edit<'incident'>[], budget: Budget, reader
   return computeBudget({ ...budget, incidents: [...others, ...earlier] })
 }
 
-/** Empty unless the gate is closed, and the edits have closed it or logged an outage. Only the SLO's own channel gets its policy. */
+/**
+ * Empty unless the edits have closed the gate or logged an outage while it's closed, or only this place's budget is spent. Only the
+ * SLO's own channel gets its policy.
+ */
 export async function closedGateText(
   edits: readonly Edit<'incident'>[],
   budget: Budget,
@@ -27,12 +30,16 @@ export async function closedGateText(
 ): Promise<string> {
   const { slo, period, now } = budget
   const counted = edits.filter(
-    ({ after }) => after?.isLogged && after.counts === 'yes' && !after.isRemoved && mayTouch(after, period, now),
+    ({ after }) => after?.counts === 'yes' && !after.isRemoved && mayTouch(after, period, now),
   )
   if (slo.id === '' || budget.problem || counted.length === 0) return ''
   const policy = stricter((await loadPolicies([slo], reader))(slo))
   const isEnough = (each: Budget): boolean => leavesEnough(each, each.spent.logged, policy.minimum)
-  if (isEnough(budget)) return ''
+  if (isEnough(budget)) {
+    const onlyHere = !leavesEnough(budget, budget.spent.seen, policy.minimum) && onlyHereText([budget], reader)
+    return onlyHere ? `\n${onlyHere}` : ''
+  }
+  if (!counted.some(({ after }) => after?.isLogged)) return ''
   const wasClosed = !isEnough(budgetBefore(edits, budget, reader))
   if (wasClosed && counted.every(({ before }) => before?.isLogged)) return ''
   if (policy.place === WORKSPACE) return `${CLOSED} The workspace's policy needs ${policy.minimum}% left.`

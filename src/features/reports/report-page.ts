@@ -17,7 +17,7 @@ import {
   goesByShare,
   hasEstimatedEvents,
   hedgeOf,
-  isSettled,
+  lacksFigure,
   roughAmountText,
 } from '../slos/budget-text.ts'
 import { uptimeText } from '../slos/figures.ts'
@@ -77,9 +77,7 @@ const cellText = (budget: Budget, amount: Ratio): string =>
     : `${(toNumber(amount) / 60).toLocaleString('en-US', { maximumFractionDigits: 2 })} min`
 
 function usedCell(budget: Budget): string {
-  const { seen } = budget.spent
-  if (sign(seen) === 0 && !isSettled(budget)) return 'unknown'
-  return `${hedgeOf(budget)}${cellText(budget, asShown(budget, seen))}${hasEstimatedEvents(budget) ? ' (estimated)' : ''}`
+  return `${hedgeOf(budget)}${cellText(budget, asShown(budget, budget.spent.seen))}${hasEstimatedEvents(budget) ? ' (estimated)' : ''}`
 }
 
 /** "Met so far" beside an uptime below the target would look like a mistake. */
@@ -92,7 +90,7 @@ function budgetTable(report: Report): Block[] {
   const { standings } = report
   const rows = standings.map((standing) => {
     const { budget } = standing
-    const hasFigures = standing.result !== 'unmeasured' && standing.result !== 'untracked'
+    const hasFigures = standing.result !== 'unmeasured' && standing.result !== 'untracked' && !lacksFigure(budget)
     const uptime = hasFigures ? uptimeText(budget) : 'unknown'
     const used = hasFigures ? usedCell(budget) : 'unknown'
     const allowed = standing.result === 'unmeasured' ? 'unknown' : cellText(budget, budget.allowed)

@@ -11,7 +11,7 @@ import { incidentName } from '../record/describe.ts'
 import { pastRecordText } from '../record/past-text.ts'
 import type { Reader } from '../record/reader.ts'
 import type { Budget } from '../slos/budget.ts'
-import { amountText, hedgeOf, isSettled, unconfirmedText, uncountedText } from '../slos/budget-text.ts'
+import { amountText, hedgeOf, lacksFigure, unconfirmedText, uncountedText } from '../slos/budget-text.ts'
 import { excludedIn, excludedText } from '../slos/exclusions.ts'
 import { countedTimeText } from '../slos/hours/text.ts'
 import { caveatsText, coverageText } from '../slos/measured/text.ts'
@@ -47,7 +47,7 @@ export function resultText({ budget, result, badMonths, decisions }: Standing): 
 /** Such as "33%", "about 33%" or "at least 20%". */
 export function usedText(budget: Budget): string {
   const { spent, allowed } = budget
-  if (sign(spent.seen) === 0 && !isSettled(budget)) return 'unknown'
+  if (lacksFigure(budget)) return 'unknown'
   return hedgeOf(budget) + (sign(allowed) === 0 ? amountText(budget, spent.seen) : aboutShare(div(spent.seen, allowed)))
 }
 

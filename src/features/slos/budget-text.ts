@@ -85,9 +85,11 @@ export function leftText(
   const left = leftAfter(budget, spent)
   if (sign(left) === 0) return 'No budget left'
   const isShare = goesByShare(budget)
-  const gap = isShare
+  const shown = isShare
     ? aboutShare(div(abs(left), budget.allowed))
     : balanceParts(budget, asShown(budget, spent, isRounded)).gap
+  // An allowance such as 44.6 minutes would give a rough figure a third digit.
+  const gap = isRounded && /\d\d\./.test(shown) ? amountText(budget, inTwoDigits(budget, left)) : shown
   const about = isShare || gap === balanceParts(budget, spent).gap ? '' : 'about '
   if (sign(left) < 0) return `Over budget by ${mayBeMore ? 'at least ' : about}${gap}`
   return capitalized(`${mayBeMore ? 'at most ' : about}${gap}${isShare ? ' of the budget' : ''} left`)
@@ -170,6 +172,9 @@ function lapsedText({ lapsed }: Budget): string {
 
 /** Whether the budget's figure counts all that may have been spent. */
 export const isSettled = ({ spent: { seen, feared } }: Budget): boolean => feared !== undefined && equal(seen, feared)
+
+/** Whether all that a budget knows of is outages that it can't count. */
+export const lacksFigure = (budget: Budget): boolean => sign(budget.spent.seen) === 0 && !isSettled(budget)
 
 /** The word before what a budget has spent: "at least " if that leaves out an outage, and "about " if it counts an unconfirmed one. */
 export function hedgeOf(budget: Budget): string {

@@ -11,7 +11,7 @@ import { DAY_MS } from '../../values/time.ts'
 import type { Clock } from '../../values/types.ts'
 import { startOf } from '../record/size.ts'
 import { type Budget, isMet, isUntracked, leftAfter, uptimeOf } from './budget.ts'
-import { isSettled, objectiveText } from './budget-text.ts'
+import { isSettled, lacksFigure, objectiveText } from './budget-text.ts'
 import { savedAt, targetAsRatio } from './objective.ts'
 import { isCurrent } from './outlook.ts'
 
@@ -19,7 +19,7 @@ export const FIGURES = ['uptime', 'used', 'left', 'burn', 'pace', 'track', 'targ
 export type Figure = (typeof FIGURES)[number]
 
 /** A figure that follows what was spent. It's only a bound if the budget leaves out an outage. */
-export function boundText(budget: Budget, goes: 'up' | 'down', figureOf: (spent: Ratio) => string): string {
+function boundText(budget: Budget, goes: 'up' | 'down', figureOf: (spent: Ratio) => string): string {
   const figure = figureOf(budget.spent.seen)
   return isSettled(budget) ? figure : `${goes === 'up' ? 'at least' : 'at most'} ${figure}`
 }
@@ -90,6 +90,7 @@ export function figureText(budget: Budget, figure: Figure): string {
   if (figure === 'target') return `The target is ${objectiveText(budget)}`
   if (!hasBegun(budget)) return "That period hasn't begun"
   if (budget.problem) return budget.slo.indicator ? 'I have no figures from Prometheus' : 'It has no budget then'
+  if (lacksFigure(budget)) return "I can't tell yet"
   if (figure === 'uptime') return `${uptimeSentence(budget)} ${soFarText(budget.period, budget.now)}`
   if (sign(budget.allowed) === 0) return 'This SLO has no budget'
   if (figure === 'used') return `${capitalized(usedText(budget))} of the budget is used`

@@ -16,7 +16,7 @@ import type { Turn } from '../record/receipt.ts'
 import { isRunning } from '../record/size.ts'
 import { type Budget, isUntracked, leftAfter, loadBudget, tryBudgets, withData } from './budget.ts'
 import { budgetAnswer, budgetJson, budgetRowJson, budgetsAnswer, shareOfBudget } from './budget-json.ts'
-import { balanceSpans } from './budget-text.ts'
+import { balanceSpans, lacksFigure } from './budget-text.ts'
 import { budgetChart } from './chart.ts'
 import { correctedNameText, ownSlos } from './choose.ts'
 import { loadDecided } from './decided.ts'
@@ -94,7 +94,7 @@ function standingSpans({ budget, other }: Shown, figure: Figure | undefined, { c
     (each) => each.counts === 'yes' && isRunning(asMeasured(each, budget), budget.now),
   )
   const rest = sentences(
-    figure !== 'uptime' && hasBegun(budget) && `${uptimeSentence(budget)}.`,
+    figure !== 'uptime' && hasBegun(budget) && !lacksFigure(budget) && `${uptimeSentence(budget)}.`,
     running && `#${running.number} ${running.isLogged ? 'is still' : 'may still be'} going on.`,
   )
   const compared = other && comparedText(budget, other, clock)

@@ -126,7 +126,7 @@ test.each([
   [['/slo log search 2027-05-04 10:00-10:20'], '30 minutes down'],
   [['/slo log search 2027-05-04 10:00-12:10 5%'], 'the same as 16.5 minutes fully down'],
   [['/slo log checkout 2027-05-03 14:00-14:20 50%'], 'the same as 15 minutes fully down'],
-  [['search failed for some users yesterday 10:00 to 11:00'], 'the same as 10 minutes to 70 minutes fully down'],
+  [['search failed for some users yesterday 10:00 to 11:00'], 'the same as at least 10 minutes fully down'],
 ])("a report's summary weighs each outage by its share: %s", { tags: 'guessing' }, async (lines, weighted) => {
   const team = await company()
   for (const say of lines) await team.send({ say }, { ...FIND, thread: 'U' })

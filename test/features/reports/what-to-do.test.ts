@@ -51,7 +51,7 @@ test('a report and the weekly post list an action that was postponed before it w
   for (const text of texts) expect(text).toContain('due Wed 30 Jun, first 20 May, moved once')
 })
 
-test('a report\'s file has each result once, and it and the weekly post say "unconfirmed" once', async () => {
+test("a report's file has each result once, and it and the weekly post name the unconfirmed outages", async () => {
   const team = await teamWithOpenAction()
   await team.say('/slo set search 99.9 30d')
   for (const name of ['checkout', 'search'])
@@ -61,5 +61,6 @@ test('a report\'s file has each result once, and it and the weekly post say "unc
   const { markdown } = (await team.say('/slo report')).answer
   const weekly = team.posts.find(({ answer }) => answer.type === 'slo-review')?.text
   expect(markdown.match(/Met so far/g)).toHaveLength(2)
-  for (const text of [markdown, weekly]) expect(text.match(/unconfirmed/g)).toHaveLength(1)
+  expect(markdown).toMatch(/The results count the unconfirmed #\d and #\d\./)
+  expect(weekly?.match(/That counts the unconfirmed #/g)).toHaveLength(2)
 })

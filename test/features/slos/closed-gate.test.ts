@@ -86,7 +86,7 @@ test.each([
 
   expect(told).toContain("only counts here until it's logged")
   expect(told).not.toContain(CLOSED)
-  expect(await company.ask(place, '/slo deploy checkout')).toMatch(/^No.*gate leaves out #1/s)
+  expect(await company.ask(place, '/slo deploy checkout')).toMatch(/^That depends on #1.*gate leaves out #1/s)
   expect(await company.mayDeploy('red')).toEqual(['red'])
   const logged = await company.ask(place, '/slo confirm 1')
   expect(logged).toContain(CLOSED)
@@ -101,9 +101,11 @@ test("a logged outage isn't said to wait for its logging, if another one does", 
   expect(await company.ask('secret/b', '/slo log checkout today 12:00-12:25')).toContain('gate leaves out #1,')
 })
 
-test('a report in a public channel says that it closed the gate', async () => {
+test("a report in a public channel holds the team's deploys, and isn't said to count only there", async () => {
   const company = await openCompany()
+  const told = await company.ask('green/a', '/slo tell name=checkout when="today 09:00-10:00" share=100%')
 
-  expect(await company.ask('green/a', '/slo tell name=checkout when="today 09:00-10:00" share=100%')).toContain(CLOSED)
+  expect(told).toContain('Over budget by about 15 minutes')
+  expect(told).not.toContain('only counts here')
   expect(await company.mayDeploy('red')).toEqual([])
 })

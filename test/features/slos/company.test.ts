@@ -19,6 +19,13 @@ async function openCompany(silent = new Set<string>()): Promise<Team> {
   return team
 }
 
+/** Tells an outage, and agrees if Nines asks whether it was one. */
+async function report(team: Team, words: string, who: Who): Promise<void> {
+  const told = await team.say(words, who)
+  const yes = told.buttons.find(({ label }) => label.startsWith('Yes'))
+  if (yes) await team.press(told, yes.label)
+}
+
 /** Checks that the team, its gate and another public channel all get the same one. */
 async function verdictOf(team: Team, name: string, home: Who, elsewhere: Who = { place: 'random' }): Promise<string> {
   const { verdict } = await team.gate(name, home)
@@ -39,7 +46,7 @@ describe('an outage that fits no SLO', () => {
 
   test('is named beside a yes in the channel where it was told', { tags: 'guessing' }, async () => {
     const team = await openCompany()
-    await team.say(UNPLACED, RANDOM)
+    await team.say('/slo tell when=14:00-16:00', RANDOM)
     expect((await team.say('/slo deploy checkout', RANDOM)).text).toContain("I haven't counted #1")
   })
 
@@ -54,7 +61,7 @@ describe('an outage that fits no SLO', () => {
   test("holds its own team's SLOs for everybody, and no others", async () => {
     const team = await openCompany()
     await team.say('/slo set refunds 99.9 30d', PAY)
-    await team.say(UNPLACED, { ...PAY, thread: 'p' })
+    await report(team, UNPLACED, { ...PAY, thread: 'p' })
     expect(await verdictOf(team, 'checkout', PAY)).toBe('depends')
     expect(await verdictOf(team, 'search', FIND, PAY)).toBe('yes')
   })
@@ -107,9 +114,9 @@ describe('an outage that fits no SLO', () => {
     expect((await team.gate('search', FIND)).verdict).toBe('depends')
   })
 
-  test('still holds them after a yes to "is something failing?"', async () => {
+  test('holds them while it runs', async () => {
     const team = await openCompany()
-    await team.press(await team.say('we are down', INCIDENT), "It's failing now")
+    await team.say('we are down', INCIDENT)
     expect(await verdictOf(team, 'search', FIND)).toBe('depends')
   })
 })
@@ -210,11 +217,10 @@ describe("while the platform doesn't say whether a channel is public", () => {
   const cases = [
     ['fresh', TOLD, 'depends'],
     ['x-fresh', TOLD, 'yes'],
-    ['fresh', 'checkout is down since 16:00', 'depends'],
-    ['x-fresh', 'checkout is down since 16:00', 'yes'],
-    ['inc-7', UNPLACED, 'depends'],
-    ['inc-7', 'we are down since 16:00', 'depends'],
-    ['fresh', UNPLACED, 'yes'],
+    ['fresh', 'checkout has been throwing errors since 16:00', 'depends'],
+    ['x-fresh', 'checkout has been throwing errors since 16:00', 'yes'],
+    ['inc-7', '/slo tell when=14:00-16:00', 'depends'],
+    ['fresh', '/slo tell when=14:00-16:00', 'yes'],
   ]
 
   test.each(cases)(
@@ -315,7 +321,7 @@ describe("another team's name that is an everyday word", () => {
     ['we had a queue outage today 14:00-16:00', 'queue'],
   ])("in a team's channel, %s holds %s", async (words, held) => {
     const team = await withNouns()
-    await team.say(words, { ...PAY, thread: 'p' })
+    await report(team, words, { ...PAY, thread: 'p' })
     for (const place of ['pay', 'queue', 'build'])
       expect([place, await isHeld(team, place)]).toEqual([place, held.includes(place)])
   })

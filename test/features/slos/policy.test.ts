@@ -67,7 +67,7 @@ test('an unconfirmed outage that would cross the minimum holds the deploy in oth
   const chat = openChat()
   await chat.say(`/slo set api 99.9 30d || ${PLAIN} || ^api was down today 14:00-14:35, all requests failed`)
 
-  expect((await chat.say('^/slo deploy')).text).toMatch(/^No, hold releases\. Your policy needs 25%/)
+  expect((await chat.say('^/slo deploy')).text).toMatch(/^That depends on #1\..* less than 25% of the budget is left/)
   expect((await gate(chat)).answer).toMatchObject({ allowed: false, reason: 'unconfirmed' })
 })
 

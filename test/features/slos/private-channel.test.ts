@@ -20,11 +20,11 @@ const DOWN = '/slo tell name=checkout when="since 16:50"'
 test("an incident's channel counts its outage", async () => {
   const verdictIn = await withPrivateTeam('open', DOWN)
 
-  expect((await verdictIn('inc-123')).answer.verdict).toBe('no')
+  expect((await verdictIn('inc-123')).answer.verdict).toBe('depends')
 })
 
-test("an incident's channel counts the figures that it has suggested", { tags: 'guessing' }, async () => {
-  const verdictIn = await withPrivateTeam('open', '/slo log checkout 14:00-14:10', 'it was longer than we thought')
+test("an incident's channel counts its bad news", { tags: 'guessing' }, async () => {
+  const verdictIn = await withPrivateTeam('open', '/slo log checkout 14:00-14:10', 'it actually lasted until 16:00')
 
   expect((await verdictIn('inc-123')).answer.verdict).toBe('depends')
 })
@@ -32,5 +32,5 @@ test("an incident's channel counts the figures that it has suggested", { tags: '
 test.each(['open', 'yes'])('with shared=%s, any other channel counts it too', async (shared) => {
   const verdictIn = await withPrivateTeam(shared, DOWN)
 
-  expect((await verdictIn('random')).answer.verdict).toBe('no')
+  expect((await verdictIn('random')).answer.verdict).toBe('depends')
 })

@@ -14,6 +14,6 @@ test.each([
     if (got.buttons.some(({ label }) => label === 'Yes')) await team.press(got, 'Yes')
   }
 
-  expect((await team.say('/slo deploy search')).answer.verdict).toBe('no')
-  expect((await team.say('/slo deploy search', { place: 'other' })).answer.verdict).toBe('no')
+  expect((await team.say('/slo deploy search')).answer.verdict).toBe('depends')
+  expect((await team.say('/slo deploy search', { place: 'other' })).answer.verdict).toBe('depends')
 })

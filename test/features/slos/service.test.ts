@@ -88,8 +88,8 @@ describe('a service with several SLOs', () => {
   })
 
   test.each([
-    [['orders and mail are down'], 'team'],
-    [['orders and mail are down'], 'support'],
+    [['orders and mail were down today 01:00-16:00'], 'team'],
+    [['orders and mail were down today 01:00-16:00'], 'support'],
     [['orders is down', 'mail is down'], 'team'],
     [['orders is down', 'mail is down'], 'support'],
   ])('after %j in #%s, an answer on one service lets no other go', { tags: 'guessing' }, async (said, place) => {

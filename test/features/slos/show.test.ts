@@ -45,10 +45,12 @@ test("who decided, and why, is for those who may read the SLO's channel", async 
   expect(text).not.toMatch(/Mia|CDN|hotfix/)
 })
 
-test("a guest's report makes the figures a range", async () => {
+test("a guest's report gives no figure", async () => {
   const { say } = await withCheckout()
   await say('/slo tell name=checkout when=14:00-15:00', { ...GUEST, thread: 't' })
-  expect((await say('/slo checkout figure=used', { thread: 't' })).text).toContain('0% to 139% of the budget is used')
+  expect((await say('/slo checkout figure=used', { thread: 't' })).text).toMatch(
+    /^I can't tell yet.*leaves out the unconfirmed #1/,
+  )
   expect((await say('/slo measure what=met', { thread: 't' })).text).toMatch(/^That depends/)
 })
 
