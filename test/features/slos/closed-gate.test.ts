@@ -59,8 +59,9 @@ test.each([
   for (const each of logged) await company.say('red', `/slo log checkout today ${each}`)
   await company.say('red/b', `/slo tell name=checkout ${told}`)
 
-  expect(await company.ask('red/b', '/slo review part=card')).toContain(`${left} minutes left after it`)
-  expect(await company.ask('red', '/slo checkout')).toContain(`${left} minutes left`)
+  const rough = Math.round(Number(left))
+  expect(await company.ask('red/b', '/slo review part=card')).toContain(`about ${rough} minutes left after it`)
+  expect(await company.ask('red', '/slo checkout')).toContain(`About ${rough} minutes left`)
   await company.say('red/b', '/slo log')
   expect(await company.ask('red', '/slo checkout')).toContain(`${left} minutes left`)
 })

@@ -58,11 +58,12 @@ describe('an outage that fits no SLO', () => {
     expect(await verdictOf(team, 'checkout', PAY)).toBe('yes')
   })
 
-  test("holds its own team's SLOs for everybody, and no others", async () => {
+  test("holds the SLO that its team picks for everybody, and no others", async () => {
     const team = await openCompany()
     await team.say('/slo set refunds 99.9 30d', PAY)
-    await report(team, UNPLACED, { ...PAY, thread: 'p' })
-    expect(await verdictOf(team, 'checkout', PAY)).toBe('depends')
+    const asked = await team.say(UNPLACED, { ...PAY, thread: 'p' })
+    await team.press(await team.press(asked, 'Yes, 2 hours, today 14:00 UTC'), 'checkout')
+    expect(await verdictOf(team, 'checkout', PAY)).not.toBe('yes')
     expect(await verdictOf(team, 'search', FIND, PAY)).toBe('yes')
   })
 

@@ -27,8 +27,9 @@ async function mayDeploy(team: Team): Promise<boolean> {
   return allowed
 }
 
-async function expectNoYesForHours(team: Team): Promise<void> {
-  for (const minutes of [1, 60, 180]) {
+/** An unconfirmed outage only runs for two hours after its last sign. */
+async function expectNoYesForHours(team: Team, { isLogged = false } = {}): Promise<void> {
+  for (const minutes of [1, 60, isLogged ? 180 : 55]) {
     await team.wait(minutes)
     expect(await mayDeploy(team)).toBe(false)
   }
@@ -55,7 +56,7 @@ describe.each([
     const team = await withCheckout(known)
     await type(team, 'second', line)
 
-    await expectNoYesForHours(team)
+    await expectNoYesForHours(team, { isLogged: line.startsWith('/slo log') })
   })
 
   test('if it was told first', async () => {
@@ -91,9 +92,7 @@ test.each([
   ['today 13:00-16:00 planned=yes', tell('today 13:30-15:30'), true],
 ])('after /slo log checkout %s, only a larger share is more than that work: %s', async (work, report, isAllowed) => {
   const team = await withCheckout(`/slo log checkout ${work}`)
-  const told = await team.say(report, { thread: 'second' })
-  // A report that lies within the work may correct it.
-  if (isAllowed && told.text.includes('lies within')) await team.press(told, 'Keep it')
+  await team.say(report, { thread: 'second' })
 
   expect(await mayDeploy(team)).toBe(isAllowed)
 })
