@@ -58,7 +58,10 @@ export function sizeOf({ phases, isLogged = false }: Sized, now: Ms): Spell[] {
 
 /** A phase's spell, which never ends if the phase is open or has no length. That makes comparing two independent of the time. */
 export function openSpellOf(phase: Phase): Spell {
-  const isEndless = phase.kind === 'timed' ? isOpen(phase) : phase.length === null
+  const isEndless =
+    phase.kind === 'timed'
+      ? isOpen(phase) || (phase.ending === 'unknown' && phase.end === phase.start)
+      : phase.length === null
   return isEndless ? { ...spellOf(phase), to: Infinity } : spellOf(phase)
 }
 

@@ -113,7 +113,8 @@ export const LEDGER_FORMS: readonly PlainForm[] = [
       const isKnown = scene.review?.incidents.some((each) => isOn(each, service, scene))
       // Another team's outage takes its name.
       const hasSlo = scene.slos.some(({ isOthers }) => !isOthers || name !== undefined)
-      const [running, other] = hasSlo ? await runningOn(name, scene) : []
+      // An excluded incident that nobody has ended hides no new one.
+      const [running, other] = (hasSlo ? await runningOn(name, scene) : []).filter((it) => it.counts !== 'excluded')
       if (running && !other && time === 'now' && mayBeFull(running))
         return sloCall('log', { name, when: `since ${utcText(startOf(running))}`, note: text })
       if (!hasSlo || isKnown || running) return undefined

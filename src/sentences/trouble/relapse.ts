@@ -17,8 +17,11 @@ const HALF_DAY_MS = 12 * HOUR_MS
 /** One with a range of its own is a whole outage, and needs none of this. */
 export function isRelapse(stated: string): boolean {
   const times = valuesIn(stated).filter(isTimed)
-  const saysSo = cuesOf(stated).comesBack || words(stated).includes('back')
-  return times.length === 1 && times[0]?.kind === 'time' && saysSo && surelyMeans(stated, 'outage')
+  if (times.length !== 1 || times[0]?.kind !== 'time') return false
+  const { comesBack } = cuesOf(stated)
+  // "It's down again since 16:00" also reads as a start.
+  if (comesBack && isPresent(stated.replace('again', ''))) return surelyMeans(stated, 'outage', 'start')
+  return (comesBack || words(stated).includes('back')) && surelyMeans(stated, 'outage')
 }
 
 /** Undefined unless it lies after a known end. It keeps the last share, so a statement with another is left to the form. */

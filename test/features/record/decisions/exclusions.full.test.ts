@@ -53,7 +53,7 @@ describe('an exclusion', () => {
 
     test('hides no report from another thread', async () => {
       const { team } = await excludedAs('nothing failed')
-      await team.aside('checkout is still down')
+      await team.aside('checkout is down')
       expect(await team.gate()).not.toBe('enough')
     })
 
