@@ -18,6 +18,10 @@ test.each([
 
 test.each([
   ['checkout was down yesterday for 5 to 30 minutes', ': 30 minutes'],
+  [
+    '# Postmortem\n## Summary\nOn 2027-05-03, 10-40% of checkout requests failed.\n## Timeline\n- 14:05 checkout errors started\n- 14:11 pager fired\n- 14:41 fully recovered',
+    ': 36 minutes, 3 May 14:05 UTC, 40%',
+  ],
   ['checkout failed for 10 to 40% of users yesterday 14:00-14:30', ', 40% of users'],
   ['impact: 10-40% of users\n13:00 checkout errors started\n13:10 paged\n14:00 recovered', ', 40% '],
   [

@@ -10,7 +10,14 @@ import { daysMeant } from '../../../values/day.ts'
 import { TROUBLE } from '../../../values/outage/roles.ts'
 import { words } from '../../../values/scan/words.ts'
 import { daysIn, daysLaterIn } from '../../../values/stamps.ts'
-import { findMentions, isOfBudget, isOfTrouble, type Mention, sentencesIn } from '../../../values/stated-values.ts'
+import {
+  findMentions,
+  isOfBudget,
+  isOfTrouble,
+  type Mention,
+  percentHit,
+  sentencesIn,
+} from '../../../values/stated-values.ts'
 import { localOf, readRange, readTimeOption } from '../../../values/time.ts'
 import type { Clock } from '../../../values/types.ts'
 import { isUsed, type Meaning, type Result } from '../../../values/unused.ts'
@@ -108,6 +115,8 @@ function isUnusedLength(mention: Mention, { isSummary, isOfSlo }: Sentence, outa
 function hangsOnTime({ from, to }: Mention, { text, mentions }: Sentence): boolean {
   const isBeside = (other: Mention): boolean =>
     other.to <= from ? from - other.to <= ' to '.length : other.from >= to && other.from - to <= ' and '.length
+  // The 10 of "on 3 May, 10-40% failed" is the low end of an impact.
+  if (mentions.some((other) => other.from >= to && isBeside(other) && percentHit(other) !== undefined)) return false
   const countsNothing = !/^ ?\p{L}{4}/u.test(text.slice(to))
   const isSigned = text[from - 1] === '+'
   return (
