@@ -111,7 +111,7 @@ export interface KnownCalls {
     'start-review': never
     'tell': 'when' | 'phases' | 'share' | 'name' | 'service' | 'target' | 'window' | 'severity' | 'lead' | 'failed'
     'tidy': 'act' | 'sources' | 'count'
-    'timeline': 'text' | 'later' | 'real'
+    'timeline': 'text' | 'later' | 'hold' | 'real'
     'tracker': 'address'
     'undo': 'change'
     'waive': 'incident' | 'name' | 'reason' | 'turn'
