@@ -23,7 +23,7 @@ describe.each([
     const office = await withSlos()
     await office.say(inThread('a'), '/slo tell name=checkout when="2027-05-04 10:00-10:50" share=100%')
     const refused = await office.say(inThread('b'), '/slo deploy checkout')
-    const form = (await pressLabel(office, refused, "Don't count #1")).find(({ how }) => how === 'form') as Shown
+    const form = (await pressLabel(office, refused, "Don't count it")).find(({ how }) => how === 'form') as Shown
 
     expect(textOf(await office.fill(form, { reason: 'it was staging' }))).toContain('it was staging')
     expect(textOf(await office.say(inThread('b'), '/slo deploy checkout'))).toContain('Yes, you can deploy.')

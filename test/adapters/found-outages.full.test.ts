@@ -9,7 +9,7 @@ import { PLATFORMS } from './channels.ts'
 import type { Seen } from './contract.ts'
 import { openWatchedTeam, postsOf, textOf } from './watched-team.ts'
 
-const VAGUE = '10:00..11:00-12:00..13:00 5%..50%'
+const VAGUE = '..14:02-14:02..? ?'
 const ADD_TO_REVIEW = MESSAGE_MENU.find(({ name }) => name === 'Add to review') as MenuItem
 
 async function open(platform: (typeof PLATFORMS)[number]) {
@@ -35,23 +35,23 @@ async function open(platform: (typeof PLATFORMS)[number]) {
 describe.each(PLATFORMS)('on %s', (platform) => {
   test("an old It's back doesn't end a relapse", async () => {
     await using team = await open(platform)
-    const { thread, card } = await team.find('13:50-13:55..running 100%')
+    const { thread, card } = await team.find('..14:02-running')
     team.setClock('05-01 15:00')
-    await team.say('team', 'it was fine from 14:00, but is down again since 14:58', thread)
-    team.model.reads(finds({ outages: ['13:50-14:00 100%; 14:58-15:00..running 100%'] }))
+    await team.say('team', 'it was fine from 14:10, but is down again since 14:58', thread)
+    team.model.reads(finds({ outages: ['..14:02-14:10; 14:58-running 100%'] }))
     await team.tickAt('05-01 15:20')
 
     expect(textOf(await team.press(card, "It's back"))).toContain('has changed since')
     expect(await team.gate()).toBe(409)
   })
 
-  test("Log… turns no guess into a fact, and logs nothing until it has people's times and share", async () => {
+  test("Log it… turns no guess into a fact, and logs nothing until it has people's times and share", async () => {
     await using team = await open(platform)
     const { card } = await team.find(VAGUE)
     const send = async (values: Record<string, string>): Promise<string> =>
-      textOf(await team.fill((await team.press(card, 'Log…'))[0], values))
+      textOf(await team.fill((await team.press(card, 'Log it…'))[0], values))
 
-    expect(JSON.stringify(await team.press(card, 'Log…'))).not.toMatch(/value":"[^"]*(?:1[0-3]:00|\d%)/)
+    expect(JSON.stringify(await team.press(card, 'Log it…'))).not.toMatch(/value":"[^"]*(?:1[0-3]:00|\d%)/)
     expect(await send({ share: '1%' })).toContain('When did it start and end?')
     expect(await send({ when: '11:00-11:10' })).toContain('What share')
     expect(await team.gate()).toBe(409)

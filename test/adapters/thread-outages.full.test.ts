@@ -58,7 +58,7 @@ describe.each(PLATFORMS)('on %s', (platform) => {
     const verdict = await team.ask('incident', 'can we deploy?', thread, ANSWER)
     expect(await team.gate()).toBe(409)
 
-    await team.press(verdict, /^Update to/)
+    await team.press(verdict, /^Update #1/)
     expect(textOf(await team.ask('team', '/slo deploy'))).toMatch(/^No.*Over budget by 16 minutes/)
   })
 

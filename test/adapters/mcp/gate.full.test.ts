@@ -74,7 +74,7 @@ test("a correction that waits for a yes reaches another thread's verdict", async
   const { chat } = await gateAfter('/slo log checkout yesterday 09:00-09:10 || actually it ended at 12:00')
 
   expect((await chat.say('^/slo deploy')).text).toMatch(
-    /^That depends\. It turns on the suggested figures for #1\..* over budget by 79 minutes/,
+    /^That depends on #1\. I have it as 10 minutes.* somebody says 3 hours/,
   )
 })
 
@@ -88,8 +88,7 @@ test('a correction that adds little still counts if the budget has less', async 
 
 test("dismissing one correction doesn't dismiss the next", async () => {
   const { ask, chat } = await gateAfter(`${TWO_LOGGED} || actually #1 ended at 12:00`)
-  const shown = await chat.press((await chat.say('/slo deploy', OTHER)).tokenOf('Show #1'), OTHER)
-  await chat.press(shown.tokenOf('Keep it'), OTHER)
+  await chat.press((await chat.say('/slo deploy', OTHER)).tokenOf('Keep it'), OTHER)
 
   expect((await ask('')).status).toBe(200)
   await chat.say('actually #2 ended at 13:00')
@@ -220,7 +219,7 @@ test("a direct chat's typed verdict doesn't pass over the outage that it has jus
     AT_PROMPT,
   )
 
-  expect(text).toMatch(/^No, hold releases\..* That counts the unconfirmed #1/)
+  expect(text).toMatch(/^That depends on #1\..* That counts the unconfirmed #1/)
 })
 
 test('a small correction leaves it open', async () => {
@@ -328,8 +327,8 @@ test.each([
 
     expect((await gate(secret)).status).toBe(409)
     for (const asked of ['/slo deploy', 'can we deploy?'])
-      expect((await chat.say(asked, later)).text).toMatch(/^That depends\. It turns on the suggested figures/)
-    await chat.say('Show #1 || Keep it', later)
+      expect((await chat.say(asked, later)).text).toMatch(/^That depends on #1\./)
+    await chat.say('Keep it', later)
     expect((await gate(secret)).status).toBe(200)
     expect((await chat.say('can we deploy?', later)).text).toMatch(/^Yes/)
   },
@@ -339,7 +338,7 @@ test.each([
   ["checkout wasn't hit", 200],
   ['Checkout is unaffected.', 200],
   ['btw, checkout was not impacted at all', 200],
-  ["checkout wasn't working either", 409],
+  ["checkout wasn't working either, from 09:00 to 12:00", 409],
 ])('a service that was spared is not in doubt: %s', async (said, status) => {
   const { ask } = await gateAfter(`${SEARCH} || ${said}`)
 

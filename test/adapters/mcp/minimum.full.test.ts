@@ -32,7 +32,7 @@ test.each([
 ])('none says yes after "%s"', { tags: 'guessing' }, async (told) => {
   const { mcp, gate, chat } = await verdictsAfter(`^${told}`)
 
-  for (const text of [mcp, chat]) expect(text).toContain('No, hold releases')
+  for (const text of [mcp, chat]) expect(text).toContain('That depends on #1.')
   expect(mcp).not.toContain('Yes')
   expect(gate).not.toBe(200)
 })
