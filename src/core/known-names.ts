@@ -40,10 +40,8 @@ export interface KnownCalls {
     'actions': 'as' | 'incident' | 'name' | 'overdue' | 'owner' | 'due' | 'page' | 'about' | 'teams'
     'add': 'text' | 'sent' | 'author' | 'link' | 'incident'
     'answer-hold': 'failing' | 'hold' | 'until' | 'name'
-    'answer-trouble': 'failing' | 'slos' | 'service' | 'name' | 'figures' | 'start' | 'end' | 'share' | 'severity'
     'answer-review': 'incident' | 'name' | 'day' | 'half' | 'start' | 'end' | 'length' | 'when' | 'share' | 'detected' | 'noticed' | 'cause' | 'fix' | 'tried' | 'unsorted' | 'actions' | 'assigned' | 'assumed' | 'skip' | 'filled'
-    'take-figures': 'incident' | 'figures'
-    'drop-news': 'news'
+    'answer-trouble': 'failing' | 'slos' | 'service' | 'name' | 'figures' | 'start' | 'end' | 'share' | 'severity'
     'approve': 'change' | 'answer'
     'ask': 'question' | 'lines' | 'term' | 'incident' | 'name' | 'search'
     'audit': 'name' | 'incident' | 'only' | 'before'
@@ -57,6 +55,7 @@ export interface KnownCalls {
     'deploy': 'name'
     'disconnect': 'name'
     'discover': 'name'
+    'drop-news': 'news'
     'drop-postmortem': 'version'
     'edit': 'incident' | 'name' | 'when' | 'planned' | 'note' | 'move' | 'start' | 'detected' | 'end' | 'length' | 'share' | 'phases' | 'phase' | 'severity' | 'lead' | 'failed' | 'title' | 'zone' | 'service' | 'target' | 'repeats' | 'nth' | 'asks'
     'end': 'name' | 'when'
@@ -109,6 +108,7 @@ export interface KnownCalls {
     'sort-notes': 'incident' | 'notes' | 'plain' | 'a' | 'b' | 'c' | 'd' | 'e' | 'f' | 'g' | 'h' | 'i' | 'j'
     'start-over': never
     'start-review': never
+    'take-figures': 'incident' | 'figures'
     'tell': 'when' | 'phases' | 'share' | 'name' | 'service' | 'target' | 'window' | 'severity' | 'lead' | 'failed'
     'tidy': 'act' | 'sources' | 'count'
     'timeline': 'text' | 'later' | 'hold' | 'real'
