@@ -2,10 +2,10 @@
 
 import { sql } from 'kysely'
 import type { Figures, Incident, Suggestion } from './ranges.ts'
-import type { Known, Postmortem } from './record.ts'
+import type { Known, Override, Postmortem } from './record.ts'
 import { type Fields, type RecordTables, recordOf, rewriteEntries } from './record-rows.ts'
 import type { Db } from './schema.ts'
-import { extentOf, isWorse, knownAfter, type Told, toSeen } from './to-seen/figures.ts'
+import { extentOf, isWorse, knownAfter, knownIn, type Told, toSeen } from './to-seen/figures.ts'
 import { type AddedLine, addNotes, type Note } from './to-seen/notes.ts'
 import { basisAfter } from './to-seen/postmortems.ts'
 import { applied, doubtsIn } from './to-seen/suggested.ts'
@@ -53,11 +53,16 @@ function readersKey({ audience, toldIn, thread }: Suggestion, { id, slo }: Incid
   return [id, toldIn, audience === 'thread' && thread].join()
 }
 
+/** Bad news with the figures of several suggestions, and the last of those. */
+interface Combined {
+  readonly last: Suggestion
+  readonly figures: Told
+}
+
 /** Suggestions counted together, so each piece of bad news builds on the one before it, unless that would lose some of it. */
-async function keepAsBadNews(
-  suggestions: readonly Suggestion[],
-  { db, workspace, incidents }: Workspace,
-): Promise<void> {
+async function keepAsBadNews(suggestions: readonly Suggestion[], old: Workspace): Promise<Combined[]> {
+  const { db, workspace, incidents } = old
+  const combined: Combined[] = []
   const latest = new Map<string, Told>()
   for (const suggestion of suggestions) {
     const incident = incidents.get(suggestion.incident) as Incident
@@ -65,6 +70,7 @@ async function keepAsBadNews(
     const alone = outcomeOf(suggestion, incident)
     const together = outcomeOf(suggestion, incident, latest.get(key))
     const news = isWorse(toSeen(alone), toSeen(together)) ? alone : together
+    if (latest.has(key) && news === together) combined.push({ last: suggestion, figures: news })
     latest.set(key, news)
     const { phases, failed, counted } = toSeen(news)
     await recordOf(db)
@@ -73,24 +79,26 @@ async function keepAsBadNews(
       .where((eb) => eb.and({ workspace, id: suggestion.id }))
       .execute()
   }
+  return combined
 }
 
-/** Resolves to the notes with what isn't kept as bad news. */
-async function convertSuggestions(old: Workspace): Promise<Note[]> {
+/** The notes have what isn't kept as bad news. */
+async function convertSuggestions(old: Workspace): Promise<{ notes: Note[]; combined: Combined[] }> {
   const { db, workspace, incidents } = old
   const suggestions = await load<Suggestion>(db, 'badNews', workspace)
   suggestions.sort((a, b) => a.toldAt - b.toldAt || (a.id < b.id ? -1 : 1))
   const incidentOf = ({ incident }: Suggestion): Incident => incidents.get(incident) as Incident
   const bad = new Set(suggestions.filter((each) => isBadNews(each, incidentOf(each))))
-  await keepAsBadNews([...bad], old)
+  const combined = await keepAsBadNews([...bad], old)
   for (const ids of inBatches(suggestions.filter((each) => !bad.has(each)).map(({ id }) => id)))
     await recordOf(db).deleteFrom('badNews').where('workspace', '=', workspace).where('id', 'in', ids).execute()
-  return suggestions.map((source) => {
+  const notes = suggestions.map((source) => {
     const incident = incidentOf(source)
     const suggested = { said: source, basis: source.basis ?? incident, own: incident }
     const word = bad.has(source) ? noteOnBadNews : noteOnSuggestion
     return { source, incident, text: word(suggested, `#${incident.number}`, zoneOf(incident, old)) }
   })
+  return { notes, combined }
 }
 
 /** Resolves to the notes with what their figures don't keep. */
@@ -113,8 +121,17 @@ async function convertIncidents(old: Workspace): Promise<Note[]> {
     })
 }
 
+/** An override knew each suggestion that counted for its team, so it also covers what those come to together. */
+function knownTogether({ place, since, known }: Override, combined: readonly Combined[]): Known[] {
+  const wasKnown = ({ incident, audience, toldIn, toldAt }: Suggestion): boolean =>
+    toldAt <= since &&
+    (audience === 'public' || (toldIn === place && audience !== 'thread')) &&
+    known.some((each) => each.incident === incident)
+  return combined.flatMap(({ last, figures }) => (wasKnown(last) ? knownIn(toSeen(figures), last.incident, since) : []))
+}
+
 /** What becomes of a row, by its kind. The log's copies get the same as the tables, or Undo would find their rows changed. */
-function conversions({ incidents }: Workspace, added: readonly AddedLine[]) {
+function conversions({ incidents }: Workspace, added: readonly AddedLine[], combined: readonly Combined[]) {
   const addedTo = Map.groupBy(added, ({ review }) => review)
   function knownOf(known: Known): Known {
     const incident = incidents.get(known.incident)
@@ -133,7 +150,10 @@ function conversions({ incidents }: Workspace, added: readonly AddedLine[]) {
       ...row,
       basis: basisAfter(row.basis as Postmortem['basis'], incidents, addedTo.get(`${row.review}`)),
     }),
-    override: (row: Fields): Fields => ({ ...row, known: (row.known as Known[]).map(knownOf) }),
+    override(row: Fields): Fields {
+      const override = row as unknown as Override
+      return { ...row, known: [...override.known.map(knownOf), ...knownTogether(override, combined)] }
+    },
   }
 }
 
@@ -178,8 +198,9 @@ async function convertWorkspace(db: Db, workspace: string): Promise<void> {
     incidents: new Map(incidents.map((each) => [each.id, each])),
     zones: new Map(reviews.map(({ id, zone }) => [id, zone])),
   }
-  const notes = [...(await convertIncidents(old)), ...(await convertSuggestions(old))]
-  const convert = conversions(old, await addNotes(db, workspace, notes))
+  const { notes, combined } = await convertSuggestions(old)
+  const added = await addNotes(db, workspace, [...(await convertIncidents(old)), ...notes])
+  const convert = conversions(old, added, combined)
   await convertColumn(old, 'postmortems', 'basis', convert.postmortem)
   await convertColumn(old, 'overrides', 'known', convert.override)
   await convertLog(old, convert)

@@ -24,6 +24,8 @@ export interface Deed {
   readonly phases?: readonly Phase[]
   /** The suggestion that becomes bad news, and some values of one of its phases. */
   readonly news?: { readonly id: string; readonly phase: Partial<TimedPhase> }
+  /** That bad news is about an outage without an SLO, and from the channel that reported it. */
+  readonly goesAlong?: boolean
   /** Words of the note that it becomes. */
   readonly note?: string
 }
@@ -151,7 +153,8 @@ function planAmendment(act: Step['act'], incident: Old.Incident, at: number, rea
   function suggest(phases: readonly Old.Phase[], becomes: string | Partial<TimedPhase>): Planned {
     const edit = suggesting(incident, { ...incident, phases }, origin)
     const fate = typeof becomes === 'string' ? { note: becomes } : { news: { id: edit.after.id, phase: becomes } }
-    return { edits: [edit], incident: incident.id, ...fate }
+    const goesAlong = incident.slo === null && origin.toldIn === incident.toldIn && origin.audience !== 'thread'
+    return { edits: [edit], incident: incident.id, goesAlong, ...fate }
   }
   const end = phase.end.low
   const later = end + (5 + at) * MINUTE

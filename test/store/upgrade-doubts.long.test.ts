@@ -13,7 +13,16 @@ import { Refusal } from '../../src/lib/refusal.ts'
 import { ROOT } from '../../src/lib/runtime/paths.ts'
 import { ENGINES } from '../support/stores.ts'
 import type { Deed, Filled, Order } from './doubts-office.ts'
-import { ASKED_AT, type Gate, marksIn, type Office, openOffice, type Survey, surveyOf } from './doubts-survey.ts'
+import {
+  ASKED_AT,
+  type Gate,
+  marksIn,
+  type Office,
+  openOffice,
+  type Survey,
+  surveyOf,
+  type View,
+} from './doubts-survey.ts'
 import { askerAt, PUBLIC, type Seat, SLOS } from './office.ts'
 
 const RELEASE = '9e739fc53'
@@ -39,6 +48,12 @@ function saidBeside({ place, isGuest }: Seat, { deeds }: Filled): number[] {
   const isAloud = ({ seat }: Deed): boolean => seat.place === place && (!seat.isGuest || PUBLIC.includes(place))
   return isGuest ? marksIn(deeds.filter(isAloud).map(({ note }) => note)) : []
 }
+
+/** Since 4.0, whoever counts an outage without an SLO also counts the bad news from its channel. */
+const goingAlong = ({ incidents }: View, { deeds }: Filled): number[] =>
+  marksIn(
+    deeds.filter(({ goesAlong, incident = '' }) => goesAlong && incidents.includes(incident)).map(({ news }) => news),
+  )
 
 describe.each(ENGINES)('in $name', ({ fresh }) => {
   let office: Office
@@ -113,7 +128,9 @@ describe.each(ENGINES)('in $name', ({ fresh }) => {
 
         expect.soft(changes, who).toEqual(old.changes)
         expect.soft(incidents?.toSorted(), who).toEqual(old.incidents.toSorted())
-        expect.soft(lacking(marks, [...old.marks, ...saidBeside(old.seat, then)]), who).toEqual([])
+        expect
+          .soft(lacking(marks, [...old.marks, ...saidBeside(old.seat, then), ...goingAlong(old, then)]), who)
+          .toEqual([])
       }
     expect(filled.flatMap((then) => surveyAfter(then).views.flatMap(({ marks }) => marks))).not.toEqual([])
   })

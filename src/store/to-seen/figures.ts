@@ -98,6 +98,22 @@ function isKnownAs({ from, to, share }: Known, phase: Old.Phase): boolean {
   return from === phase.day && to === (phase.length.high && phase.day + phase.length.high)
 }
 
+/** What an override from that time would know of these figures, as far as they've ended. */
+export function knownIn({ phases, failed }: Figures, incident: string, overBy: Ms): Known[] {
+  return phases
+    .filter((phase) => !isOpen(phase))
+    .map((phase) => ({
+      incident,
+      from: startOf(phase),
+      to: endOf(phase),
+      length: endOf(phase) - startOf(phase),
+      share: phase.share?.value ?? EVERYTHING,
+      failed,
+      isTimed: phase.kind === 'timed',
+      overBy,
+    }))
+}
+
 /** An override knew an outage by its guessed bounds. Without those it counts for more, which mustn't look like new trouble. */
 export function knownAfter(known: Known, told: Told): Known {
   const seen = toSeen(told)
