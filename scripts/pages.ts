@@ -256,7 +256,7 @@ export function answersPage(commands: Commands): string {
     '|---|---|',
     ...Object.entries(LINE_KEYS).map(([key, about]) => `| \`${key}\` | ${about} |`),
     '',
-    "A budget's plain fields count the logged incidents, except in a review and in the reply to a report. `unconfirmed` has what's left at [the best case, the estimate and the worst case](counting.md#an-outages-size), which is null without a bound. `doubts` has the open questions that may still change an outage's figures. `met` is null if that's uncertain, or the SLO didn't exist yet. A model's answer is in `words`, and its draft in `draft`.",
+    "A budget's plain fields count the logged incidents, except in a review and in the reply to a report. In `unconfirmed`, `remainingSeconds` also counts the [unconfirmed outages](counting.md#an-unconfirmed-outage) that have a length and an impact. `worstRemainingSeconds` counts all of them, and is null if one has no length. `met` is null if that's uncertain, or the SLO didn't exist yet. A model's answer is in `words`, and its draft in `draft`.",
     '',
     '## Shared shapes',
     '',

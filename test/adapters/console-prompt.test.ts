@@ -39,7 +39,7 @@ test.each(['\r', '\n', '\r\n'])('a paste with %j between its lines is one messag
 test("a form's bad field is asked for again, and loses none of the others", async () => {
   const { shown } = await type('start a review\rshop\r2024-11-13 14:02-14:49 UTC\r\r120\r99.9\r')
 
-  expect(shown).toMatch(/over 100%.*#1 on shop.*109% of the budget/s)
+  expect(shown).toMatch(/over 100%.*#1 on shop.*about 110% of the budget/s)
 })
 
 test('the greeting and a postmortem fit a narrow terminal', async () => {

@@ -6,7 +6,7 @@ import { namesWhole } from '../../core/platform/history.ts'
 import type { Finding, NewOutage, OtherFigures } from '../../features/incidents/findings/finding.ts'
 import type { Affected } from '../../features/incidents/log/affected.ts'
 import { isNoCheaper, isWorse } from '../../features/record/bad-news.ts'
-import { isOpen, isRunning, liesWithin, openSpellOf, type Spell, spellOf } from '../../features/record/size.ts'
+import { hasSize, isOpen, isRunning, liesWithin, openSpellOf, type Spell, spellOf } from '../../features/record/size.ts'
 import { readWindow } from '../../features/slos/definition.ts'
 import { unlessRefused } from '../../lib/refusal.ts'
 import { filledFields } from '../../store/incident-fields.ts'
@@ -71,13 +71,11 @@ function newOutages(found: TalkOutage, figures: Figures, story: Story, setting: 
 }
 
 /**
- * Whether members have cleared up a report for which nobody had given a share. A later first reading wouldn't have found an outage
+ * Whether members have cleared up a report that had no length or no impact. A later first reading wouldn't have found an outage
  * there, so the record mustn't depend on when the talk was read.
  */
-function isClearedUp({ sources }: TalkOutage, { phases, failed }: Incident, { isFresh }: Setting): boolean {
-  const hasSize = failed !== null || phases.some(({ share }) => share)
-  return !hasSize && sources.filter(isFresh).every(({ text, ownWords }) => ownWords === text)
-}
+const isClearedUp = ({ sources }: TalkOutage, incident: Incident, { isFresh }: Setting): boolean =>
+  !hasSize(incident) && sources.filter(isFresh).every(({ text, ownWords }) => ownWords === text)
 
 /** Whether a member's own words have the new values. Nothing backs that an outage was planned. */
 function isBacked(found: TalkOutage, incident: Incident, setting: Setting): boolean {

@@ -331,17 +331,10 @@ export function partText(budget: Budget, seconds: Ratio, incidents: readonly Inc
   return `${about}${aboutShare(share)} of the budget${which}${goesByShare(budget) ? '' : ` (${amounts})`}`
 }
 
-/** What was left when the incidents began or ended, such as "25 minutes left". */
-export function leftThenText({ budget, incidents }: Cost, spent: Ratio): string {
-  const end = lastEnd(incidents, budget.now)
-  const countsUnconfirmed = budget.sized.some(({ startsAt }) => startsAt <= end)
-  return leftText(budget, spent, { isRounded: countsUnconfirmed })
-}
-
 function balanceText(cost: Cost): string {
   const { budget, incidents, spentAtEnd } = cost
   if (!cost.isBalanceExact) return ''
-  const left = uncapitalized(leftThenText(cost, spentAtEnd))
+  const left = uncapitalized(leftText(budget, spentAtEnd))
   const isOver = sign(leftAfter(budget, spentAtEnd)) < 0
   if (incidents.some((each) => isRunning(each, budget.now))) return isOver ? `, and you're ${left}` : `, with ${left}`
   return isOver ? `, and you were ${left} after it` : `, with ${left} after it`

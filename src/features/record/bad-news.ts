@@ -60,6 +60,9 @@ function withCorrection(phase: Phase, old: Phase, next: Phase, isLogged: boolean
   if (phase.kind !== 'timed' || old.kind !== 'timed' || next.kind !== 'timed')
     return { ...(isDeepStrictEqual({ ...phase, share }, { ...old, share }) ? next : phase), share }
   const repeatsEnd = phase.ending === old.ending && (phase.end === old.end || (isLogged && isOpen(old)))
+  const isMoved = next.start !== old.start && next.end !== old.end
+  // With one time of its own and one of a moved incident, it would have a length that nobody has reported.
+  if (isMoved && !(repeatsEnd && phase.start === old.start)) return { ...phase, share }
   const { end, ending } = repeatsEnd ? next : phase
   return { ...(phase.start === old.start ? next : phase), end, ending, share }
 }

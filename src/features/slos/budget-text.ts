@@ -55,8 +55,8 @@ export const roughAmountText = (budget: Unit, seconds: Ratio): string =>
 const isRough = (budget: Budget, spent: Ratio): boolean => !equal(spent, budget.spent.logged)
 
 /** Such a figure gets two digits, unless those would turn its result, or overstate an "at least". */
-export function asShown(budget: Budget, spent: Ratio, isRounded = isRough(budget, spent)): Ratio {
-  if (!isRounded) return spent
+export function asShown(budget: Budget, spent: Ratio): Ratio {
+  if (!isRough(budget, spent)) return spent
   const rough = inTwoDigits(budget, spent)
   if (!isSettled(budget) && compare(rough, spent) > 0) return spent
   return sign(leftAfter(budget, rough)) === sign(leftAfter(budget, spent)) ? rough : spent
@@ -77,22 +77,13 @@ export function balanceParts({ allowed, traffic }: Budget, spent: Ratio): Return
  * Such as "29 minutes left" or "Over budget by 4 minutes".
  * @param mayBeMore whether the figure leaves out an outage
  */
-export function leftText(
-  budget: Budget,
-  spent: Ratio,
-  { mayBeMore = false, isRounded = isRough(budget, spent) } = {},
-): string {
+export function leftText(budget: Budget, spent: Ratio, { mayBeMore = false } = {}): string {
   const left = leftAfter(budget, spent)
   if (sign(left) === 0) return 'No budget left'
   const isShare = goesByShare(budget)
-  const shown = isShare
-    ? aboutShare(div(abs(left), budget.allowed))
-    : balanceParts(budget, asShown(budget, spent, isRounded)).gap
-  // An allowance such as 44.6 minutes would give a rough figure a third digit.
-  const gap = isRounded && /\d\d\./.test(shown) ? amountText(budget, inTwoDigits(budget, left)) : shown
-  const about = isShare || gap === balanceParts(budget, spent).gap ? '' : 'about '
-  if (sign(left) < 0) return `Over budget by ${mayBeMore ? 'at least ' : about}${gap}`
-  return capitalized(`${mayBeMore ? 'at most ' : about}${gap}${isShare ? ' of the budget' : ''} left`)
+  const gap = isShare ? aboutShare(div(abs(left), budget.allowed)) : balanceParts(budget, spent).gap
+  if (sign(left) < 0) return `Over budget by ${mayBeMore ? 'at least ' : ''}${gap}`
+  return capitalized(`${mayBeMore ? 'at most ' : ''}${gap}${isShare ? ' of the budget' : ''} left`)
 }
 
 /** Whether an SLO that counts events has an incident without a count, whose events come from the usual traffic. */

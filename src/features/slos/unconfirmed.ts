@@ -78,18 +78,19 @@ function findNews(outage: Incident, budget: Budget): { news: BadNews; incident: 
   return news && incident && { news, incident }
 }
 
+/** There's only room for one of the last two. An outage that nobody has put on an SLO may well be nobody's. */
+function outageButtons(outage: Incident, maker: Maker): Button[] {
+  if (!isLoggable(outage, maker)) return []
+  const back = outage.slo !== null && backButton(outage, maker)
+  return compact([logButton(outage, maker), back || dismissButton(outage, maker.context)])
+}
+
 /** What settles the outage that a verdict depends on. */
 export function settleButtons(outage: Incident, budget: Budget, maker: Maker): Button[] {
   if (!seesIncident(outage, maker)) return []
   const { context } = maker
   const found = findNews(outage, budget)
-  const settling = found
-    ? newsButtons(found.news, found.incident, maker)
-    : compact(
-        isLoggable(outage, maker)
-          ? [logButton(outage, maker), backButton(outage, maker) ?? dismissButton(outage, context)]
-          : [],
-      )
+  const settling = found ? newsButtons(found.news, found.incident, maker) : outageButtons(outage, maker)
   if (settling.length > 0) return settling
   return compact([
     context.button(`Show #${outage.number}`, sloCall('review', { part: 'card', incident: BY_ID + outage.id })),
@@ -113,8 +114,9 @@ function criticalShare(outage: Incident, budget: Budget, minimum: number | null)
   if (measured || !spent.feared || outage.failed !== null || outage.phases.some(({ share }) => share)) return undefined
   const rest = fearedIn({ ...budget, incidents: budget.incidents.filter((each) => each !== outage) }, budget)
   const cost = spentBy([accountOf(outage, now)], budget)
+  if (!rest || !equal(rest, spent.seen) || !leavesEnough(budget, rest, minimum)) return undefined
   // An overlap counts once, so the cost then doesn't grow with the impact.
-  if (!rest || !leavesEnough(budget, rest, minimum) || !equal(sub(spent.feared, rest), cost)) return undefined
+  if (!equal(sub(spent.feared, rest), cost)) return undefined
   const room = sub(leftAfter(budget, rest), mul(budget.allowed, ratio(minimum ?? 0, 100)))
   const percent = floor(mul(div(room, cost), ratio(100)))
   return percent > 0n ? percent : undefined
@@ -135,5 +137,6 @@ export function dependsText(outage: Incident, budget: Budget, minimum: number | 
   const result = minimum === null ? 'the budget is gone' : `less than ${minimum}% of the budget is left`
   const percent = criticalShare(outage, budget, minimum)
   if (percent) return `${seen} If over ${percent}% of requests failed, ${result}.`
-  return `${seen} ${questionOn(outage, now) ?? `If that counts, ${result}.`}`
+  const hasOthers = budget.unconfirmed.length + budget.badNews.length > 1
+  return `${seen} ${questionOn(outage, now) ?? `If ${hasOthers ? 'all that is unconfirmed' : 'that'} counts, ${result}.`}`
 }

@@ -74,6 +74,17 @@ test.for([
   expect(await feared(team)).toBe(minutes)
 })
 
+test.for(['15:50-15:55', '15:50-16:00', 'yesterday'])(
+  'news on the end keeps its length after /slo edit 1 %s',
+  async (times) => {
+    const team = await teamAfter('log checkout 14:00-14:10')
+    await tell(team, 1, [ended('14:00', '16:00')])
+    await team.say(`/slo edit 1 ${times}`)
+
+    expect(await feared(team)).toBe(120)
+  },
+)
+
 test('news on a part counts beside the other part after a join', async () => {
   const team = await teamAfter('log checkout 10:00-10:20', 'log checkout 15:00-15:10', 'log checkout 16:00-16:01')
   await tell(team, 2, [ended('15:00', '15:30')])

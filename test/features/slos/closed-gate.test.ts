@@ -106,7 +106,7 @@ test("a report in a public channel holds the team's deploys, and isn't said to c
   const company = await openCompany()
   const told = await company.ask('green/a', '/slo tell name=checkout when="today 09:00-10:00" share=100%')
 
-  expect(told).toContain('Over budget by about 15 minutes')
+  expect(told).toContain('Over budget by 15.4 minutes: about 60 spent')
   expect(told).not.toContain('only counts here')
   expect(await company.mayDeploy('red')).toEqual([])
 })

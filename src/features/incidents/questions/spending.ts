@@ -19,12 +19,12 @@ import {
   withData,
 } from '../../slos/budget.ts'
 import { balanceJson, leavesAt, loggedJson } from '../../slos/budget-json.ts'
-import { balanceSpans, isSettled, objectiveText } from '../../slos/budget-text.ts'
+import { balanceSpans, isSettled, leftText, objectiveText } from '../../slos/budget-text.ts'
 import { figureText, untrackedText, youngRecordText } from '../../slos/figures.ts'
 import { objectiveUntil, periodAt } from '../../slos/objective.ts'
 import { isCurrent, minimumBackText, outlookText, recoveryText, runsOutText } from '../../slos/outlook.ts'
 import { loadPolicies, stricter } from '../../slos/policies.ts'
-import { type Cost, costText, knownCost, leftThenText, partText } from '../cost.ts'
+import { type Cost, costText, knownCost, partText } from '../cost.ts'
 import { measured, type Sentence } from './answer.ts'
 import { holdsSubject, loadBudgetFor, loadCostsOf, type Subject, subjectJson } from './subject.ts'
 
@@ -117,7 +117,7 @@ export function availabilityReply(spending: Spending): Reply {
 export function beforeReply(spending: Spending): Reply {
   const sentence = spending.costs.flatMap((cost, at) => [
     at > 0 && ' ',
-    bold(leftThenText(cost, cost.spentAtStart)),
+    bold(leftText(cost.budget, cost.spentAtStart)),
     ` before this incident (${objectiveText(cost.budget)}).`,
     !cost.isBalanceExact && ' That only counts the outages whose size is known.',
   ])
