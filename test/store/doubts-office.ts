@@ -251,7 +251,6 @@ async function fill(workspace: string, { sharing, closed, overridden, steps }: P
 
 const filled: Filled[] = []
 for (const seed of seeds)
-  for (const each of await fc.sample(plan, { seed, numRuns: 1, unbiased: true }))
-    filled.push(await fill(`W${seed}`, each))
+  for (const each of await fc.sample(plan, { seed, numRuns: 1 })) filled.push(await fill(`W${seed}`, each))
 await office.parts.close()
 console.log(JSON.stringify(filled))

@@ -33,7 +33,7 @@ const KEY = Buffer.from('a key that only the tests hold!!')
 type AllTables = Tables & RecordTables
 type Rows = { readonly [Table in keyof AllTables]?: readonly AllTables[Table][] }
 type OldRows = Omit<Rows, 'holds' | 'changes'> & {
-  readonly suggestions?: readonly object[]
+  readonly suggestions?: readonly { readonly phases: string }[]
   readonly holds?: readonly { readonly reason: string }[]
   readonly changes?: readonly { readonly kind: string }[]
 }
@@ -84,17 +84,19 @@ const ENDED = ['suggestions', 'holds']
 /** Schema 37 gives these columns other values, or drops them. upgrade-doubts.long.test.ts looks at what those mean. */
 const OF_RANGES = ['phases', 'startsAt', 'endsAt', 'isWaived', 'basis', 'known']
 
-/** The record's rows as far as schema 37 keeps them. Each stored suggestion costs more than its incident. */
+/** The record's rows as far as schema 37 keeps them. */
 function withoutRanges({ suggestions = [], holds = [], changes = [], ...stored }: OldRows): Rows {
   const without = (names: readonly string[], all: readonly object[] = []): never[] =>
     all.map((row) => Object.fromEntries(Object.entries(row).filter(([name]) => !names.includes(name))) as never)
+  // One without a length only stood for an outage's missing end. All others cost more than their incidents.
+  const costlier = suggestions.filter(({ phases }) => !phases.includes('"length":{"low":0,"high":null'))
   const renamed = changes.map((row) => (row.kind === 'suggestion' ? { ...row, kind: 'news' } : row))
   return {
     ...stored,
     reviewIncidents: without(OF_RANGES, stored.reviewIncidents),
     postmortems: without(OF_RANGES, stored.postmortems),
     overrides: without(OF_RANGES, stored.overrides),
-    badNews: without([...OF_RANGES, 'expiresAt'], suggestions),
+    badNews: without([...OF_RANGES, 'expiresAt'], costlier),
     holds: holds.filter(({ reason }) => reason !== 'trouble') as never[],
     changes: without(['nth'], renamed),
   }

@@ -80,7 +80,9 @@ const BY_WHAT_PEOPLE_SAW: Readonly<Record<string, number>> = {
 
 /** The best that a recorded answer may become in 4.0, where an unconfirmed outage gives "that depends" at most. */
 function bestFor(then: Budget, now: Budget, name: string): Budget {
-  const seen = BY_WHAT_PEOPLE_SAW[name]
+  const counted = BY_WHAT_PEOPLE_SAW[name]
+  // More is left once the outage is out of the window.
+  const seen = counted && Math.max(counted, then.worst ?? counted)
   if (seen !== undefined && seen > 0 && then.verdict === 'depends') return { verdict: 'yes', worst: seen }
   return { verdict: then.verdict === 'no' && now.isUnconfirmed ? 'depends' : then.verdict, worst: seen ?? then.worst }
 }

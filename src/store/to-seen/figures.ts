@@ -17,7 +17,7 @@ export type Told = Old.Figures & Partial<Pick<Old.Incident, 'isLogged' | 'toldBy
 /** A stated range counts at its high end, and a guess is unknown. */
 export function seenShare({ low, high, isStated, of }: Old.Share, { isLogged, toldBy }: Told): Share | null {
   // Schema 30 took the mark off the impacts that people had given 1.x outside a review.
-  const isUnmarked = low === high && high !== EVERYTHING && toldBy !== 'model'
+  const isUnmarked = low === high && toldBy !== 'model'
   const isAnything = low === '0/1' && high === EVERYTHING
   if (!isLogged && (isAnything || !(isStated || isUnmarked))) return null
   return of ? { value: high, of } : { value: high }
