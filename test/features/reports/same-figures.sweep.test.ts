@@ -2,6 +2,8 @@
 
 import { expect, test } from 'vitest'
 import { postmortemAnswer } from '../../../src/features/incidents/views/postmortem.ts'
+import { reportAnswer } from '../../../src/features/reports/report.ts'
+import type { BalanceJson } from '../../../src/features/slos/budget-json.ts'
 import { createRandom, type Random } from '../../../src/lib/math/random.ts'
 import { runsOf } from '../../support/sweeps.ts'
 import { type Company, openCompany } from '../record/teams/company.ts'
@@ -100,11 +102,19 @@ async function write(outage: Outage, { name, place }: Team, { ask }: Company): P
 
 const amountIn = (text = ''): number => Number(/\d[\d,.]*/.exec(text)?.[0].replaceAll(',', '') ?? 0)
 
-/** What the SLO has used, and the row of each outage that has a cost. */
+/** What logged and unconfirmed outages have spent, in the SLO's unit. */
+function totalIn(balance: BalanceJson | undefined): number {
+  const allowed = balance?.budgetSeconds ?? Number.NaN
+  const left = balance?.unconfirmed?.remainingSeconds ?? balance?.remainingSeconds ?? Number.NaN
+  const total = (1 - left / allowed) * (balance?.budgetEvents ?? allowed / 60)
+  return Number(total.toFixed(6))
+}
+
+/** What the SLO has used, in JSON and in its cell, and the row of each outage that has a cost. */
 async function readReport(period: string, { name }: Slo, place: string, { say }: Company) {
   const { answer } = await say(place, `/slo report name=${name} period=${period}`)
-  const lines = 'markdown' in answer ? `${answer.markdown}`.split('\n') : []
-  const rows = lines.map((line) => line.split('|').map((cell) => cell.trim().replaceAll('\\', '')))
+  const { slos, markdown } = reportAnswer.parse(answer)
+  const rows = markdown.split('\n').map((line) => line.split('|').map((cell) => cell.trim().replaceAll('\\', '')))
   const costColumn = rows.find(([, first]) => first === 'Incident')?.indexOf('Cost') ?? -1
   const outages = rows.flatMap((row) => {
     const [, incident = '', what = ''] = row
@@ -112,15 +122,30 @@ async function readReport(period: string, { name }: Slo, place: string, { say }:
     if (!ref || /planned|excluded|unknown length/.test(what)) return []
     return [[ref, { length: amountIn(what), cost: amountIn(row[costColumn]) }] as const]
   })
-  return { total: amountIn(rows.find(([, first]) => first === name)?.[5]), rows: new Map(outages) }
+  return {
+    total: totalIn(slos[0]),
+    used: rows.find(([, first]) => first === name)?.[5] ?? '',
+    rows: new Map(outages),
+  }
+}
+
+/** A total with an unconfirmed cost has two digits, unless those would overstate an "at least". */
+function checkUsed(used: string, total: number, isRough: boolean): void {
+  const rounded = Number(total.toPrecision(2))
+  const isOverstated = used.startsWith('at least') && rounded > total
+  expect(amountIn(used), used).toBe(isRough && !isOverstated ? rounded : total)
+  if (isRough) expect(used).toMatch(/^(?:about|at least) /)
+  else expect(used).not.toContain('about')
 }
 
 async function checkTotals(outages: readonly Outage[], slo: Slo, company: Company): Promise<void> {
   const totals: number[] = []
   for (const period of [...MONTHS, 'Q2']) {
-    const { total, rows } = await readReport(period, slo, slo.place, company)
+    const { total, used, rows } = await readReport(period, slo, slo.place, company)
     const counted = outages.filter((each) => isCounted(each) && [monthOf(each), 'Q2'].includes(period))
     expect(total, `${slo.name} in ${period}`).toBeCloseTo(sum(counted.map((each) => costOf(each, slo))))
+    const isRough = counted.some((each) => each.kind === 'unconfirmed' && costOf(each, slo) > 0)
+    checkUsed(used, total, isRough)
     expect(rows.size).toBe(counted.length)
     expect(sum([...rows.values()].map(({ cost }) => cost))).toBeCloseTo(total)
     totals.push(total)
@@ -177,7 +202,9 @@ test.each(RUNS)(
       const before = await readReport('Q2', slo, slo.place, company)
       for (const [ref, { kind }] of outages)
         if (kind === 'unconfirmed') expect(await company.ask(slo.place, `/slo confirm ${ref}`)).toMatch(/^Logged/)
-      expect((await readReport('Q2', slo, slo.place, company)).total).toBe(before.total)
+      const after = await readReport('Q2', slo, slo.place, company)
+      expect(after.total).toBe(before.total)
+      checkUsed(after.used, after.total, false)
     }
   },
 )

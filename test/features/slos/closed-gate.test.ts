@@ -59,9 +59,8 @@ test.each([
   for (const each of logged) await company.say('red', `/slo log checkout today ${each}`)
   await company.say('red/b', `/slo tell name=checkout ${told}`)
 
-  const rough = Math.round(Number(left))
-  expect(await company.ask('red/b', '/slo review part=card')).toContain(`about ${rough} minutes left after it`)
-  expect(await company.ask('red', '/slo checkout')).toContain(`About ${rough} minutes left`)
+  expect(await company.ask('red/b', '/slo review part=card')).toContain(`with ${left} minutes left after it`)
+  expect(await company.ask('red', '/slo checkout')).toContain(`${left} minutes left: about 30 spent`)
   await company.say('red/b', '/slo log')
   expect(await company.ask('red', '/slo checkout')).toContain(`${left} minutes left`)
 })

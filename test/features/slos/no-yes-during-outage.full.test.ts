@@ -67,6 +67,19 @@ describe.each([
   })
 })
 
+test.each([
+  [tell('since 16:50'), 'yes'],
+  [tell('since 16:00'), 'depends'],
+  ['/slo log checkout since 16:50 share=1%', 'no'],
+])('two quiet hours after %s, the verdict is “%s”', async (line, verdict) => {
+  const team = await withCheckout(line)
+  await team.wait(119)
+  expect(await mayDeploy(team)).toBe(false)
+  await team.wait(2)
+
+  expect(await team.gate()).toMatchObject({ verdict })
+})
+
 test('a running outage ends once somebody logs it', async () => {
   const team = await withCheckout(`${tell('since 16:50')} || /slo log checkout today 16:50-16:58`)
 
