@@ -121,7 +121,7 @@ function verdictSpans(verdict: Verdict, reader: Reader): readonly Span[] {
   ])
   const gaps = gapsText(budget, reader.clock)
   const after = compact([gaps, exclusionCaveat(verdict)]).map((sentence) => ` ${sentence}`)
-  const hasNamedAll = ground.kind === 'unsure' && isOnlyDoubt(budget)
+  const hasNamedAll = ground.kind === 'unsure' && !budget.measured && isOnlyDoubt(budget)
   return spans(
     why.length > 0 && `${why.join(' ')} `,
     ...balanceSpans(budget, { namesUnconfirmed: !hasNamedAll }),

@@ -302,3 +302,15 @@ test('the list of SLOs and incidents only says once that talk is unread', async 
 
   expect((await team.ask('/slo list')).match(/messages that I couldn't read/g)).toHaveLength(1)
 })
+
+test('a member clears up a lone report that everything is down', async () => {
+  const team = await openTeam(TWO_SLOS)
+  await tell(team, ['..10:00-10:00..? 100%'], 'checkout is down, it says that the certificate is not valid yet')
+  expect(await verdictOf(team)).toMatch(/^That depends/)
+
+  await team.say('05-03 10:40', 'never mind, my own clock was wrong', HOME)
+  team.model.reads(finds({ outages: [{ state: 'withdrawn', phases: '..10:00-10:00..? 100%' }] }), '{}')
+  await team.tickAt('05-03 10:56', '05-03 11:11')
+
+  expect(await verdictOf(team)).toMatch(/^Yes/)
+})
