@@ -46,11 +46,14 @@ function minutesText(seconds: Ratio): string {
 export const amountOf = ({ traffic }: Pick<Budget, 'traffic'>, seconds: Ratio): string =>
   traffic ? `${countText(ceil(mul(abs(seconds), traffic)))} requests` : minutesText(seconds)
 
-/** Such as "14.1 minutes (33% of the budget)". */
-export function partOf(budget: Budget, seconds: Ratio): string {
+/**
+ * Such as "14.1 minutes (33% of the budget)".
+ * @param shown the amount to print, if that's rounded
+ */
+export function partOf(budget: Budget, seconds: Ratio, shown = seconds): string {
   if (budget.measured) return partText(budget, seconds)
   const share = sign(budget.allowed) > 0 ? ` (${aboutShare(div(abs(seconds), budget.allowed))} of the budget)` : ''
-  return amountOf(budget, seconds) + share
+  return amountOf(budget, shown) + share
 }
 
 export function leftOf(budget: Budget, spent: Ratio): string {
@@ -113,7 +116,7 @@ function spentText({ budget, incidents, spent }: Cost): string {
   const itCost = incidents.some((each) => isRunning(each, now)) ? 'so far it has cost' : 'it cost'
   if (incidents.every(({ isLogged }) => isLogged)) return `${itCost} ${partOf(budget, spent)}`
   const hedge = incidents.every((each) => hasWholeLength(each, now)) ? 'about' : 'at least'
-  return `${itCost} ${hedge} ${partOf(budget, traffic || hedge === 'at least' ? spent : roughly(spent))}`
+  return `${itCost} ${hedge} ${partOf(budget, spent, traffic || hedge === 'at least' ? spent : roughly(spent))}`
 }
 
 function ledgerCostText(cost: Cost, isRecent: boolean): string {
