@@ -14,6 +14,7 @@ import { type Reader, sloOf } from './reader.ts'
 import {
   EVERYTHING,
   hasExactLength,
+  hasTimes,
   isExact,
   isOpen,
   isRunning,
@@ -205,8 +206,7 @@ export function phaseText(phase: Phase, clock: Clock): string {
 export function questionOn(incident: Incident, now: Ms): string | undefined {
   if (incident.slo === null) return 'Which service was it?'
   if (isRunning(incident, now)) return 'Is it over?'
-  const hasLength = incident.phases.every(hasExactLength) && !lacksEnd(incident, now)
-  if (hasLength) return lacksShare(incident) ? 'What percentage of requests failed?' : undefined
+  if (hasTimes(incident, now)) return lacksShare(incident) ? 'What percentage of requests failed?' : undefined
   return lacksShare(incident)
     ? 'How long did it last, and what percentage of requests failed?'
     : 'How long did it last?'
