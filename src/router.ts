@@ -208,13 +208,17 @@ function mayLeadReview({ changes = {} }: Answered, { input, context, isWhole }: 
   return !isWhole && (touchesReview || isSentence(input))
 }
 
+/** The answers that show an outage's figures, or the budget that it has spent. */
+const ON_OUTAGE = ['incident', 'decision', 'timeline', 'error-budget', 'gate', 'review', 'review-measure']
+
 /** What a thread remembers of an answer for its follow-ups, whether the call was said, typed or pressed. */
 function remember(request: CallRequest, reply: Reply, context: Context, refusal?: Refusal): Thread {
   const { call, next } = request
   const answered = reply.answer.type
   if (answered === 'quiet') return {}
+  const shown: Thread = { answered, ...(ON_OUTAGE.includes(answered) && { isOnOutage: true }) }
   if (call.command === 'slo')
-    return withZoneKept({ answered, ...rememberRecord(call, reply) }, reply.thread, context.thread)
-  if (!next && !isCalculation(context.commands, call)) return { answered }
+    return withZoneKept({ ...shown, ...rememberRecord(call, reply) }, reply.thread, context.thread)
+  if (!next && !isCalculation(context.commands, call)) return shown
   return withZoneKept({ answered, ...rememberSum(request, context, refusal) }, reply.thread, context.thread)
 }

@@ -162,6 +162,8 @@ export interface Thread {
   readonly document?: string | undefined
   /** The last practice question of the quiz, for "why?" and "next". */
   readonly practice?: Practice | undefined
+  /** The last answer showed an outage or its budget, so "it" means that outage. Any other message clears it, even small talk. */
+  readonly isOnOutage?: true | undefined
   /** Takes back the last write. Any other answer clears it. */
   readonly undo?: Call | undefined
 }

@@ -61,7 +61,7 @@ export interface Answered {
 }
 
 /** "Undo" and "it" only mean the last reply, so every reply clears them, even a refusal. */
-const MOVED_ON: Thread = { undo: undefined, document: undefined }
+const MOVED_ON: Thread = { undo: undefined, document: undefined, isOnOutage: undefined }
 
 const ONLY_MEMBERS = 'That has figures from another channel, so only a member of this workspace can open it.'
 

@@ -36,7 +36,7 @@ import { incidentNumber, note, sloName, when } from '../slos/options.ts'
 import { correctedPhases, keepingEnd, NEW_VALUES, timesIn } from './corrected-phases.ts'
 import { latestOf } from './detection.ts'
 import { givenFields, INCIDENT_OPTIONS, REVIEW_OPTIONS } from './fields.ts'
-import { revise, saveRevision } from './figure-edits.ts'
+import { askIfLogged, revise, saveRevision } from './figure-edits.ts'
 import { findIncident, findReview, NTH, WHICH } from './find.ts'
 import { readDetection } from './instants.ts'
 import { withOpenFigure } from './interview/ask.ts'
@@ -309,7 +309,10 @@ export const edit = subcommand({
   },
   changes: true,
   options: OPTIONS,
-  plumbing: { asks: optional(yesOrNo, "Whether the review's next open question follows") },
+  plumbing: {
+    asks: optional(yesOrNo, "Whether the review's next open question follows"),
+    unsure: optional(yesOrNo, 'Whether its words may be about something else'),
+  },
   fields: ['incident', 'when', 'share', 'planned', 'note'],
   wording: { order: 'Change the incident' },
   example: '/slo edit last 57m',
@@ -322,7 +325,7 @@ export const edit = subcommand({
     const changesCost = OF_COST.some((name) => args[name] !== undefined)
     return changesCost ? overwriteFor('still change', args, context) : undefined
   },
-  async run({ asks, ...args }, context, { asks: _, ...raw }): Promise<Reply> {
+  async run({ asks, unsure, ...args }, context, { asks: _, unsure: __, ...raw }): Promise<Reply> {
     const given = Object.keys(raw).filter((name) => !['incident', 'name', 'nth'].includes(name))
     if (given.length === 0) throw new Refusal('missing', 'What should I change?', '/slo edit last 57m')
     const call = sloCall('edit', raw)
@@ -334,7 +337,9 @@ export const edit = subcommand({
         ? ((await loadReview(reader, incident.review)) as SeenReview)
         : await findReview(args, call, reader, { isChange: true })
       const pinned = incident ? withArguments(call, { incident: shownRefOf(incident), nth: undefined }) : call
-      return revisionReceipt(await saveRevision(await planEdit(args, incident, seen, pinned, reader), reader), reader)
+      const edits = await planEdit(args, incident, seen, pinned, reader)
+      if (unsure) await askIfLogged(edits, reader)
+      return revisionReceipt(await saveRevision(edits, reader), reader)
     })
     return asks ? withOpenFigure(reply, await openReader(context)) : reply
   },

@@ -8,6 +8,7 @@ import { subcommand } from '../../core/subcommand.ts'
 import { Refusal } from '../../lib/refusal.ts'
 import type { Incident, TimedPhase } from '../../store/record.ts'
 import type { Ms, SloRow } from '../../store/schema.ts'
+import { yesOrNo } from '../../values/choice.ts'
 import { readChange } from '../../values/outage/options.ts'
 import { badWhen } from '../../values/outage/report.ts'
 import { nameKey, oneTeamsSlos } from '../../values/slo-names.ts'
@@ -18,14 +19,14 @@ import { valuesIn } from '../../values/values.ts'
 import { serviceOf } from '../record/describe.ts'
 import { incidentsOn, openReader, sloOf, threadReview } from '../record/reader.ts'
 import type { Turn } from '../record/receipt.ts'
-import { isRunning, startOf } from '../record/size.ts'
+import { isRunning, LATE_MS, startOf } from '../record/size.ts'
 import { clockForTimes } from '../slos/ask-zone.ts'
 import { slosMeant } from '../slos/meant.ts'
 import { sloName, when } from '../slos/options.ts'
 import { nameFirst } from '../slos/unnamed.ts'
 import { correctedPhases } from './corrected-phases.ts'
 import { revisionReceipt } from './edit.ts'
-import { revise, saveRevision } from './figure-edits.ts'
+import { askIfLogged, revise, saveRevision } from './figure-edits.ts'
 import { isChannels, whichIncident } from './find.ts'
 import { utcText } from './instants.ts'
 import { overwriteOf } from './stale-buttons.ts'
@@ -66,11 +67,12 @@ export function hasNoEnd({ phases }: Incident): boolean {
   return last?.kind === 'timed' && last.ending !== 'known'
 }
 
-/** Without a time it's back now, unless it has gone quiet and may have been back for hours. */
-function usualEnd(incident: Incident, { clock, now }: Turn): Ms {
-  if (isRunning(incident, now)) return now
-  const lastSign = timeText((incident.phases.at(-1) as TimedPhase).end, clock)
-  throw badWhen(`When was it back? #${incident.number} was last seen failing ${lastSign}.`, ['now'])
+/** Without a time it's back now, unless it has gone quiet or the words come so late that it may have been back for long. */
+function usualEnd(incident: Incident, { clock, context, now }: Turn): Ms {
+  const lastSign = (incident.phases.at(-1) as TimedPhase).end
+  const isLate = context.isInWords && !incident.isLogged && now - lastSign > LATE_MS
+  if (isRunning(incident, now) && !isLate) return now
+  throw badWhen(`When was it back? #${incident.number} was last seen failing ${timeText(lastSign, clock)}.`, ['now'])
 }
 
 /** Without a running one, each service's latest that has gone quiet. */
@@ -114,6 +116,7 @@ export const end = subcommand({
     name: optional(sloName, 'Which SLO'),
     when: optional(when, 'When it was back, such as 14:49; now by default'),
   },
+  plumbing: { unsure: optional(yesOrNo, 'Whether its words may be about something else') },
   wording: { order: 'End the incident' },
   example: '/slo end checkout 14:49',
   job: 'Record outages',
@@ -126,11 +129,11 @@ export const end = subcommand({
     const turn = await openReader(context)
     return overwriteOf('end', await findRunning(name, sloCall('end', raw), turn), turn)
   },
-  async run({ name, when: words }, context, raw): Promise<Reply> {
+  async run({ name, when: words }, context, { unsure, ...raw }): Promise<Reply> {
     const call = sloCall('end', raw)
     const turn = { ...(await openReader(context)), clock: await clockForTimes(words, call, context) }
     // An outage that got worse may be two running incidents, and "back" ends both.
-    const edits = (await findRunning(name, call, turn)).map((incident) => {
+    const revised = (await findRunning(name, call, turn)).map((incident) => {
       const at = words === undefined ? usualEnd(incident, turn) : readEnd(words, incident, turn.clock)
       return revise(
         incident,
@@ -139,6 +142,8 @@ export const end = subcommand({
         ['end'],
       )
     })
-    return revisionReceipt(await saveRevision((await Promise.all(edits)).flat(), turn), turn)
+    const edits = (await Promise.all(revised)).flat()
+    if (unsure) await askIfLogged(edits, turn)
+    return revisionReceipt(await saveRevision(edits, turn), turn)
   },
 })

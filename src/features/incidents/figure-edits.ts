@@ -15,7 +15,7 @@ import { countsAfter } from '../record/coverage.ts'
 import { figuresText, lengthText, revisionText } from '../record/describe.ts'
 import { findUnnamed } from '../record/guard.ts'
 import { mayDropNews } from '../record/permissions.ts'
-import { checkTimes } from '../record/phases.ts'
+import { checkTimes, figuresOnly } from '../record/phases.ts'
 import { badNewsFor, type Reader, sloOf } from '../record/reader.ts'
 import { editsOf } from '../record/receipt.ts'
 import { changed, deleted, naming, originOf } from '../record/rows.ts'
@@ -126,6 +126,17 @@ function loggedByYes(edit: Edit, reader: Reader): Edit {
   if (edit.kind !== 'incident' || !edit.before || !edit.after) return edit
   if (edit.after.phases === edit.before.phases || !yesLogs(edit.after, reader)) return edit
   return { ...edit, after: { ...edit.after, phases: exactPhases(edit.after, reader.now), isLogged: true } }
+}
+
+export const UNSURE = "I'm not sure that's about the outage."
+
+const changesLoggedFigures = ({ before, after }: Edit<'incident'>): boolean =>
+  before?.isLogged === true && after !== null && !isDeepStrictEqual(figuresOnly(before), figuresOnly(after))
+
+/** For words such as "it's back", where "it" may be something else. Throws a Refusal that asks before logged figures change. */
+export async function askIfLogged(edits: readonly Edit[], reader: Reader): Promise<void> {
+  if (editsOf('incident', { edits }).some(changesLoggedFigures))
+    throw await askMeanwhile({ edits, summary: revisionSummary(edits, reader) }, reader, UNSURE)
 }
 
 /** Saves a revision. Throws a Refusal that asks first if it makes an incident ten times as long, or if planning one turns a result. */

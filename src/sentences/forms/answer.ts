@@ -1,8 +1,11 @@
 // Answers a sentence of docs/reference/sentences.md, which is as exact as a command.
 
+import { withArguments } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import { type Candidate, orQuestionBack } from '../../core/grammar/candidate.ts'
 import { type Answered, type AnswerTurn, answerCall } from '../../core/run/answer.ts'
+import { hasAnyOf } from '../../features/documents/terms.ts'
+import { pointerIn } from '../../values/pointer.ts'
 import { type OpenMessage, openMessage } from '../message.ts'
 import { withNotes } from '../notes.ts'
 import { withOnlyBudget } from '../only-budget.ts'
@@ -13,11 +16,23 @@ import { PLAIN_FORMS } from './table.ts'
 export const finished = (read: Candidate, { message, scene }: OpenMessage): Candidate =>
   withNotes({ ...read, message }, message, scene.context)
 
+const namesOutage = hasAnyOf('outage, incident, the start, the end')
+
+/** After "the status page is down too", "it's back" may be about that. Such a change asks before it touches a logged incident. */
+function markedIfUnsure(read: Candidate, { message, scene }: OpenMessage): Candidate {
+  const { call } = read
+  const { names, text } = message
+  const changesOutage = call.command === 'slo' && ['edit', 'end'].includes(call.form) && !read.ask
+  if (!changesOutage || scene.thread.isOnOutage) return read
+  const isNamed = names.length > 0 || namesOutage(text) || pointerIn(text).incident !== undefined
+  return isNamed ? read : { ...read, call: withArguments(call, { unsure: 'yes' }) }
+}
+
 export async function readForm(opened: OpenMessage): Promise<Candidate | undefined> {
   const { message, withMentions, scene } = opened
   const named = withMentions === message ? undefined : await matchForms(PLAIN_FORMS, withMentions, scene)
   const read = named ?? (await matchForms(PLAIN_FORMS, message, scene))
-  return read && finished(read, opened)
+  return read && finished(markedIfUnsure(read, opened), opened)
 }
 
 /** Whether the text is a plain form that reports an outage, such as "checkout is down". */

@@ -24,6 +24,10 @@ import { weeklyCall } from './weekly-post.ts'
 const mayBeFull = ({ isLogged, slo, phases }: Incident): boolean =>
   !isLogged && slo !== null && phases.length === 1 && phases.every((phase) => spellOf(phase).share === EVERYTHING)
 
+/** A plan for a part of the requests doesn't explain that all of them fail. */
+const isPartialPlan = ({ counts, phases }: Incident): boolean =>
+  counts === 'planned' && phases.slice(-1).some((phase) => spellOf(phase).share !== EVERYTHING)
+
 export const LEDGER_FORMS: readonly PlainForm[] = [
   {
     does: 'Saves an SLO',
@@ -110,11 +114,13 @@ export const LEDGER_FORMS: readonly PlainForm[] = [
       // It has to count while Nines asks which SLO, and a command that asks stores nothing.
       if (rivalsFor(service, scene.slos).length > 0) return sloCall('tell', { name, when: `since ${time}` })
       // In a review it's most likely about the outage that is there already.
-      const isKnown = scene.review?.incidents.some((each) => isOn(each, service, scene))
+      const isKnown = scene.review?.incidents.some((each) => isOn(each, service, scene) && !isPartialPlan(each))
       // Another team's outage takes its name.
       const hasSlo = scene.slos.some(({ isOthers }) => !isOthers || name !== undefined)
       // An excluded incident that nobody has ended hides no new one.
-      const [running, other] = (hasSlo ? await runningOn(name, scene) : []).filter((it) => it.counts !== 'excluded')
+      const [running, other] = (hasSlo ? await runningOn(name, scene) : []).filter(
+        (it) => it.counts !== 'excluded' && !isPartialPlan(it),
+      )
       if (running && !other && time === 'now' && mayBeFull(running))
         return sloCall('log', { name, when: `since ${utcText(startOf(running))}`, note: text })
       if (!hasSlo || isKnown || running) return undefined

@@ -3,7 +3,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { isGuest } from '../../../core/access/viewer.ts'
 import { type Call, type Raw, sloCall } from '../../../core/call.ts'
-import { caveat, withParts } from '../../../core/parts.ts'
+import { caveat, question, ranked, withParts } from '../../../core/parts.ts'
 import { compact, type Maybe, type Reply, text } from '../../../core/reply.ts'
 import { subcommand } from '../../../core/subcommand.ts'
 import type { Assumed, Interview } from '../../../core/thread.ts'
@@ -12,7 +12,7 @@ import { quoted, Refusal } from '../../../lib/refusal.ts'
 import type { Edit, Figures, Incident, Line, Named } from '../../../store/record.ts'
 import { DAY_MS, dateOf } from '../../../values/time.ts'
 import { timeText } from '../../../values/time-text.ts'
-import { askFirst } from '../../record/change.ts'
+import { askFirst, NO } from '../../record/change.ts'
 import { figuresText, incidentName } from '../../record/describe.ts'
 import { lineTitle } from '../../record/line-kinds.ts'
 import { mayWriteLine } from '../../record/permissions.ts'
@@ -35,7 +35,7 @@ import { ownSlos, usualSlos } from '../../slos/choose.ts'
 import { owners } from '../actions/parse/action.ts'
 import { readActions } from '../actions/read.ts'
 import { planEdit, revisionReceipt } from '../edit.ts'
-import { revise, saveRevision } from '../figure-edits.ts'
+import { revise, revisionSummary, saveRevision, UNSURE } from '../figure-edits.ts'
 import { findIncident } from '../find.ts'
 import { actionsText } from '../forms/actions-box.ts'
 import { besideField } from '../forms/send.ts'
@@ -236,6 +236,20 @@ async function save({ incident, edits: planned }: Planned, turn: Turn): Promise<
   return withParts(await revisionReceipt(await saveRevision(edits, turn), turn), caveat(words))
 }
 
+/** Keeps the words of a message, and asks whether its figures are the outage's. */
+async function askAboutFigures({ edits }: Planned, answers: Answers, call: Call, turn: Turn): Promise<Reply> {
+  const { incident, cause, fix, tried, unsorted, actions } = answers
+  const worded = await plan({ incident, cause, fix, tried, unsorted, actions }, call, turn)
+  const reply: Reply =
+    worded.edits.length > 0 ? await save(worded, turn) : { public: true, blocks: [], answer: NOTHING_SAVED }
+  const { button } = turn.context
+  return withParts(
+    reply,
+    question(`${UNSURE} Should I ${revisionSummary(edits, turn)}?`),
+    ranked('answer', button('Yes', call), button(NO.label, NO.call)),
+  )
+}
+
 /** What the answers have stated is no longer assumed, and what they leave unsaid is from now on. */
 function assumedAfter(answers: Answers, incident: Incident, { context, clock }: Turn): Assumed {
   const { when, day = when, half = when, share, assumed = '' } = answers
@@ -265,9 +279,11 @@ export const answerReview = subcommand({
   hidden: 'plumbing',
   changes: true,
   options: ANSWERS,
-  async run(answers, context, raw): Promise<Reply> {
+  async run(answers, context, { unsure, ...raw }): Promise<Reply> {
     const saving = untilSaved(await openReader(context), async (turn): Promise<Reply> => {
-      const planned = await plan(answers, sloCall('answer-review', raw), turn)
+      const call = sloCall('answer-review', raw)
+      const planned = await plan(answers, call, turn)
+      if (unsure && editsOf('incident', planned).length > 0) return askAboutFigures(planned, answers, call, turn)
       const reply = await save(planned, turn)
       const { incident, seen } = planned
       const before = context.thread.interview

@@ -39,6 +39,7 @@ export const ANSWERS = {
   assigned: optional(prose, 'The owners and days of actions that it has, as JSON'),
   assumed: optional(freeText, 'What nobody has said of it, such as "day half"'),
   skip: optional(freeText, 'The question to leave open, unless these answer it'),
+  unsure: optional(yesOrNo, 'Whether its figures may be about something else, and wait for a Yes'),
   filled: optional(yesOrNo, 'Whether the values come from the form'),
 }
 export type Answers = Partial<Args<typeof ANSWERS>>

@@ -29,6 +29,7 @@ import { hasSeveralShares } from '../../trouble/parts.ts'
 import { namesOnlyHoliday, toldDay } from '../../trouble/told-day.ts'
 import { deniedSuccess, failedPercent } from '../../trouble/told-share.ts'
 import { hitsEverybody } from '../../trouble/unmarked-share.ts'
+import { isOnlyValue } from './certainty.ts'
 import { type Clause, takesBack } from './clauses.ts'
 import { type Moment, type ToldTimes, timesIn } from './times.ts'
 
@@ -57,7 +58,7 @@ const hasTimeOfDay = ({ text }: Clause): boolean =>
 function askedShare(typed: string): number | undefined {
   const text = typed.replaceAll('ish', '')
   const [value, other] = valuesIn(text)
-  const isOfShare = !hasOtherTopic(text) || chanceOfMeaning(text, ['share', 'outage']) >= 0.5
+  const isOfShare = isOnlyValue(text) || chanceOfMeaning(text, ['share', 'outage']) >= 0.5
   if (!value) return isOfAll(text) && !isLimited(text) && isOfShare ? 100 : undefined
   const isOutOf = other?.kind === 'number' && text.slice(value.to, other.from).includes(' out of ')
   if (isOutOf && value.kind === 'number' && value.value <= other.value)

@@ -50,9 +50,12 @@ import { statedTimes } from '../../trouble/unplaced.ts'
 import { namesAnother } from '../reader/ask-back.ts'
 import { tellsOfGap } from '../reader/gap.ts'
 import { readAssignment, readPartialDue } from './assign.ts'
+import { isOnlyValue, isSigned, isSureAnswer, mayBePause } from './certainty.ts'
 import { isDenial, splitAnswer, textOf } from './clauses.ts'
+import type { AnsweredFigures } from './figures.ts'
 import { isPromise } from './lines.ts'
 import { figureOptions, sortMessage } from './sort.ts'
+import { isIdiom } from './times.ts'
 
 export async function openSetting(interview: Interview, context: Context): Promise<Open> {
   const turn = await openReader(context)
@@ -136,8 +139,14 @@ const asksForTime = hasAnyOf(
   'hang on, hold on, good question, one sec, a sec, one moment, let me, lemme, checking, brb',
 )
 
-const isLookingItUp = (text: string): boolean =>
-  asksForTime(text) && words(text).length <= 7 && valuesIn(text).length === 0
+/** "Hang on" and "just a minute" measure nothing, but "a minute later" does. */
+function isLookingItUp(text: string, { asked }: Open): boolean {
+  const [value, other] = valuesIn(text)
+  if (words(text).length > 7 || other) return false
+  if (!value) return asksForTime(text)
+  const endsInIdiom = isIdiom(value, text) && words(text.slice(value.to)).length === 0
+  return endsInIdiom && asked !== 'detected' && mayBePause(text, 1000 * value.value) && !hasOtherTopic(text)
+}
 
 const OF_STOPPING = wordSet('please stop asking questions me now the these just enough ok')
 
@@ -209,10 +218,25 @@ function correctionTo(at: Ms, incident: Incident, { seen, answered, turn }: Open
 const isOnlyDetection = (values: object): boolean =>
   Object.keys(values).every((name) => name === 'detected' || name === 'noticed')
 
+/** "It was checkout" and "checkout broke" say what was hit, but "not search" and "ask the search team" don't. */
+function saysWhatWasHit(clause: string, { slos }: Turn): boolean {
+  const rest = blankOut(clause, sloNamesIn(clause, withSharedNames(slos)))
+  return isOnlyValue(rest) || tellsOfTrouble(clause) || surelyMeans(clause, 'outage', 'start', 'share')
+}
+
 /** The one SLO that a message names, unless the outage has its own. */
 function namedSlo(text: string, { incident, turn }: Open): string | undefined {
-  const [slo, other] = incident?.slo ? [] : new Set(slosIn(text, turn))
+  if (incident?.slo) return undefined
+  const told = incident ? clausesOf(text).filter((clause) => saysWhatWasHit(clause, turn)) : [text]
+  const [slo, other] = new Set(told.flatMap((each) => slosIn(each, turn)))
   return other ? undefined : slo?.name
+}
+
+/** Whether the message may be about something else, although it has a figure that the outage lacks. */
+function mayBeRemark(text: string, { day, half, start, end, length, share, used }: AnsweredFigures): boolean {
+  if ((day ?? half ?? start ?? end ?? length ?? share) === undefined) return false
+  if (length !== undefined && used.length === 1 && (asksForTime(text) || mayBePause(text, length))) return true
+  return !used.some((clause) => isSureAnswer(clause.text))
 }
 
 export function readSorted(text: string, open: Open): Answer | undefined {
@@ -228,7 +252,8 @@ export function readSorted(text: string, open: Open): Answer | undefined {
   if (!hasValue && !hasLine) return skip ? { call: sloCall('interview', { skip }), rest, hasValue } : undefined
   const onlyDetects = !hasLine && isOnlyDetection(values)
   const which = { incident: incident && shownRefOf(incident), name, skip }
-  const figured = hasValue ? { ...values, assumed: figures.assumed.join(' ') } : {}
+  const unsure = incident && mayBeRemark(text, figures) ? 'yes' : undefined
+  const figured = hasValue ? { ...values, assumed: figures.assumed.join(' '), unsure } : {}
   return {
     call: sloCall('answer-review', { ...which, ...figured, ...lines }),
     rest,
@@ -267,12 +292,13 @@ function readAboutQuestion(text: string, open: Open): Answer | undefined {
   if (!question) return undefined
   if (asksToStop(text)) return { call: sloCall('interview', { stop: 'yes' }), rest: '', hasValue: true }
   if (declines(text, open)) return { call: sloCall('interview', { skip: question.key }), rest: '', hasValue: true }
-  return isLookingItUp(text)
+  return isLookingItUp(text, open)
     ? { call: sloCall('interview', { unclear: 'later' }), rest: '', hasValue: false }
     : undefined
 }
 
 function readReply(text: string, open: Open): Answer | undefined {
+  if (isSigned(text) && words(text).length === 1) return undefined
   const answer =
     readAssignment(text, open) ?? readPartialDue(text, open) ?? readOtherCause(text, open) ?? readSorted(text, open)
   const confirmed = answer?.hasValue ? undefined : readYes(text, open)

@@ -273,7 +273,7 @@ const IDIOMS = ['a day', 'a minute', 'a second']
 const BEFORE_LENGTHS = wordSet('for lasted about around roughly maybe like down')
 
 /** "What a day" and "wait a minute" measure nothing. */
-function isIdiom({ text, from }: ScannedValue, clause: string): boolean {
+export function isIdiom({ text, from }: ScannedValue, clause: string): boolean {
   const before = words(clause.slice(0, from)).at(-1)
   return IDIOMS.includes(text.toLowerCase()) && before !== undefined && !BEFORE_LENGTHS.has(before)
 }
