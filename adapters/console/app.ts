@@ -44,7 +44,7 @@ const LEAVING = ['exit', 'quit', '/exit', '/quit']
 export const usualGreeting = (bot: Bot, isResumed = false): readonly Block[] =>
   compact([
     textBlock(
-      `Hi! Tell me about an incident in your own words, as in "checkout had an outage yesterday". Or try "we were down 47 minutes, SLO 99.9 over 30 days" or ${bot.typed('/concept cap')}.`,
+      `Hi! Tell me about an incident in your own words, as in "checkout had an outage at 09:10". Or try "we were down 47 minutes, SLO 99.9 over 30 days" or ${bot.typed('/concept cap')}.`,
     ),
     isResumed &&
       textBlock("We're going on with your last thread, so its numbers still count. Type /new to begin another."),

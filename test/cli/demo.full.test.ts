@@ -18,7 +18,7 @@ import { plainReply } from '../../src/core/replies/plain-text.ts'
 import { DEMO_ANSWERS, TOUR_ANSWERS } from '../support/demo.ts'
 
 const STEPS = TOUR.map(({ say }) => say)
-const REPORT = 'about a third of charges failed yesterday from 14:05 to 14:41'
+const REPORT = 'about a third of payments failed yesterday from 14:05 to 14:41'
 const HINT = /\s*[-─]*\s*(?:Next in|That's) the tour.*/s
 
 async function openDemo(time = '2027-01-01T12:00[UTC]') {
@@ -69,7 +69,7 @@ test.each([
     expect(await ask('/slo review 4')).toContain('bank timeout too low')
 
     await bot.answer({ call: sloCall('move-on') }, asker)
-    expect(await ask(STORY)).toMatch(/^#6 on search is unconfirmed.*From when to when/s)
+    expect(await ask(STORY)).toMatch(/^#6 on search is unconfirmed.*When was it over/s)
   },
 )
 

@@ -34,9 +34,13 @@ function balanceText(budget: Budget, { clock }: Reader): string {
   const isYoung = savedAt(slo) > period.from
   const begins =
     isYoung && `That assumes no other outage before ${dayStamp(savedAt(slo), clock.zone)}, when the SLO was saved.`
-  if (!isSettled(budget) || budget.sized.length > 0) return compact([plainText(balanceSpans(budget)), begins]).join(' ')
+  if (!isSettled(budget)) return compact([plainText(balanceSpans(budget)), begins]).join(' ')
+  const uptime = achievedText(uptimeOf(budget, spent.seen), targetAsRatio(budget.target))
+  if (budget.sized.length > 0) {
+    const figures = `That's ${leftOf(budget, spent.seen)}, and its uptime is about ${uptime}.`
+    return compact([plainText(balanceSpans(budget)), figures, begins]).join(' ')
+  }
   if (sign(spent.logged) === 0) return compact(['Nothing is spent.', begins]).join(' ')
-  const uptime = achievedText(uptimeOf(budget, spent.logged), targetAsRatio(budget.target))
   const balance = `${partOf(budget, spent.logged)} spent, ${leftOf(budget, spent.logged)}.`
   return compact([balance, `Its uptime is ${uptime}.`, begins, outlookText(budget, clock)]).join(' ')
 }

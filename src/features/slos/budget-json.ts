@@ -160,6 +160,12 @@ function listedJson(budget: Budget, incidents: readonly Incident[]): z.infer<typ
   })
 }
 
+/** An unconfirmed outage that is running only counts up to its last sign, so it may have spent the rest by now. */
+function metJson(budget: Budget): boolean | null {
+  const met = isUntracked(budget) ? undefined : isMet(budget)
+  return met && budget.unconfirmed.some((each) => isRunning(each, budget.now)) ? null : (met ?? null)
+}
+
 /** Where a budget's figures come from. */
 export function sourceJson({ slo, measured }: Budget): Pick<BudgetJson, 'source' | 'coveredRatio'> {
   const source = slo.indicator ? 'prometheus' : 'ledger'
@@ -196,7 +202,7 @@ export function budgetJson(budget: Budget, taken: 'logged' | 'seen' = 'logged'):
     remainingRatio: shareOfBudget(budget, left),
     availability: isUntracked(budget) ? null : toNumber(most(ZERO, sub(ONE, div(spent, whole)))),
     uptime: isUntracked(budget) ? null : toNumber(uptimeOf(budget, spent)),
-    met: isUntracked(budget) ? null : (isMet(budget) ?? null),
+    met: metJson(budget),
     incidents: listedJson(
       budget,
       budget.incidents.filter(({ isLogged }) => isLogged || taken === 'seen'),

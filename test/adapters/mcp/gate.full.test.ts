@@ -95,13 +95,13 @@ test("dismissing one correction doesn't dismiss the next", async () => {
   expect((await ask('')).status).toBe(409)
 })
 
-test('a relapse without times is no yes until somebody says that it was nothing', { tags: 'guessing' }, async () => {
+test('a relapse without times is no yes until somebody dismisses it', { tags: 'guessing' }, async () => {
   const { ask, chat } = await gateAfter('/slo log checkout today 09:00-09:10')
-  const verdict = await chat.say('it is down again || can we deploy?')
+  const report = await chat.say('it is down again')
 
-  expect(verdict.text).toMatch(/^That depends/)
+  expect((await chat.say('can we deploy?')).text).toMatch(/^That depends/)
   expect(await ask('')).toMatchObject({ status: 409, reason: 'unconfirmed' })
-  await chat.press(verdict.tokenOf('It was nothing'))
+  await chat.press(report.tokenOf("Don't count it"))
   expect((await chat.say('can we deploy?')).text).toMatch(/^Yes/)
   expect((await ask('')).status).toBe(200)
 })
@@ -111,7 +111,7 @@ const TWO_LOGGED = '/slo log checkout today 09:00-09:10 || /slo log checkout yes
 
 test.each([
   [`${SMALL} || it is down again`, 409],
-  [`${SMALL} || it is down again || it was nothing`, 200],
+  [`${SMALL} || it is down again || Don't count it`, 200],
   [`${SMALL} || actually it ended at 12:00`, 409],
   [`${SMALL} || actually it ended at 12:00 || no`, 200],
   [`${SMALL} || actually it ended at 10:20`, 200],
@@ -152,7 +152,7 @@ test.each([
   ['checkout was down yesterday from 09:00 to 09:30', 200],
   ['checkout was down for 3 hours || start over', 409],
   ['checkout was down for 3 hours || start over || yes', 200],
-  ["checkout was down yesterday from 09:00 to 12:00 || /slo deploy || Don't count it", 200],
+  ['checkout was down yesterday from 09:00 to 12:00 || /slo exclude 1 it was a drill || yes', 200],
   ["checkout fell over at 16:42 || /slo deploy || Don't count it", 200],
   [`${SMALL} || it is down again || new conversation`, 409],
   [`${SMALL} || actually it ended at 12:00`, 409],
@@ -182,14 +182,11 @@ describe.each([
 ])('in %s, the gate and both kinds of verdict agree', (_, where) => {
   test.each([
     [`${SEARCH} || checkout was also down from 09:00`, false],
-    [`${SMALL} || it lasted longer than that`, false],
-    [`${SMALL} || it lasted longer than that || Keep it`, true],
     [`${RELAPSE} || new conversation`, false],
-    [`${RELAPSE} || new conversation || can we deploy? || It was nothing`, true],
+    [`${RELAPSE} || Don't count it || new conversation`, true],
     [`${CORRECTION} || new conversation`, false],
     [`${CORRECTION} || no || new conversation`, true],
     ['/slo log checkout today 09:00-09:10 || actually it ended at 09:20 || new conversation', true],
-    ["/slo log checkout today 16:30-16:40 || It's not over, still down", false],
   ])('%s', { tags: 'guessing' }, async (said, isYes) => {
     const { chat, token, gate } = await openApi()
     await chat.say(`${SAVED} || ${said}`, where)
@@ -199,6 +196,17 @@ describe.each([
       expect((await chat.say(asked, where)).text).toMatch(isYes ? /^(checkout: )?Yes/ : /^That depends/)
   })
 })
+
+test.each([`${SMALL} || it lasted longer than that`, `${SMALL} || It's not over, still down`])(
+  'trouble without a time only holds its own thread: %s',
+  { tags: 'guessing' },
+  async (said) => {
+    const { ask, chat } = await gateAfter(said)
+
+    expect((await chat.say('/slo deploy checkout')).text).toMatch(/^That depends/)
+    expect((await ask('')).status).toBe(200)
+  },
+)
 
 test.each([
   ['America/New_York', '12:00', 409],
