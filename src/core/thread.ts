@@ -108,6 +108,8 @@ export interface AskedTrouble {
   readonly service: string | null
   readonly figures: Figures
   readonly severity?: string | undefined
+  /** The question is whether this incident was worse than the record has it. Its `ref` tells when its figures have changed since. */
+  readonly incident?: { readonly ref: string; readonly number: number }
   /** In epoch milliseconds. */
   readonly askedAt: number
 }

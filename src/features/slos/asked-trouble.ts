@@ -10,9 +10,10 @@ import type { Ms } from '../../store/schema.ts'
 import { areOfOneTeam, rivalsFor } from '../../values/slo-names.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { figuresText, phaseShareText } from '../record/describe.ts'
-import { failingPhase } from '../record/phases.ts'
+import { failingPhase, figuresOnly } from '../record/phases.ts'
 import { sloOf } from '../record/reader.ts'
 import type { Turn } from '../record/receipt.ts'
+import { BY_ID, idIn, shownRefOf } from '../record/refs.ts'
 import { EVERYTHING, isOpen, lacksLength, mayOverlap, spellOf } from '../record/size.ts'
 import { rivalsText, usualSlos } from './choose.ts'
 import type { Verdict } from './verdict.ts'
@@ -28,6 +29,15 @@ export function troubleCall({ slos, service, figures, severity }: Omit<AskedTrou
   return sloCall('answer-trouble', { failing: 'yes', ...named, figures: JSON.stringify(figures), severity })
 }
 
+/** For words that may mean that an incident was worse than the record has it. */
+export const mayBeWorse = (incident: Incident, askedAt: Ms): AskedTrouble => ({
+  slos: compact([incident.slo]),
+  service: incident.service,
+  figures: figuresOnly(incident),
+  incident: { ref: shownRefOf(incident), number: incident.number },
+  askedAt,
+})
+
 function yesLabel(figures: Figures, { clock }: Turn): string {
   const [first] = figures.phases
   if (first?.kind === 'timed' && first.lacksStart && isOpen(first)) {
@@ -39,7 +49,12 @@ function yesLabel(figures: Figures, { clock }: Turn): string {
 }
 
 function questionOn(trouble: AskedTrouble, turn: Turn): { words: string; choices: Choice[] } {
-  const { service, figures } = trouble
+  const { service, figures, incident } = trouble
+  if (incident) {
+    const form = sloCall('log-form', { incident: `${BY_ID}${idIn(incident.ref)}` })
+    const words = `Was #${incident.number} worse than ${figuresText(figures, turn.clock)}?`
+    return { words, choices: [{ label: `Change #${incident.number}`, call: form }] }
+  }
   const call = troubleCall(trouble)
   const isNow = figures.phases.some(isOpen)
   const rivals = trouble.slos.length > 0 ? [] : rivalsFor(service, turn.slos)
@@ -69,8 +84,12 @@ export function troubleQuestion(trouble: AskedTrouble, turn: Turn): (Part | unde
 }
 
 /** The thread's question, for a day. */
-export const openTrouble = ({ askedTrouble }: Thread, now: Ms): AskedTrouble | undefined =>
+const openQuestion = ({ askedTrouble }: Thread, now: Ms): AskedTrouble | undefined =>
   askedTrouble && now - askedTrouble.askedAt < DAY_MS ? askedTrouble : undefined
+
+/** The same, if a yes to it would add an outage. */
+export const openTrouble = (thread: Thread, now: Ms): AskedTrouble | undefined =>
+  thread.askedTrouble?.incident ? undefined : openQuestion(thread, now)
 
 /** Whoever has put that outage on the record since has answered, whichever way they did it. */
 export function isAnsweredBy({ figures, askedAt }: AskedTrouble, incident: Incident): boolean {
@@ -81,11 +100,13 @@ export function isAnsweredBy({ figures, askedAt }: AskedTrouble, incident: Incid
 
 /** The thread's open question, if this verdict would be a yes despite it. */
 export function troubleAgainst({ answer, budget, override }: Verdict, turn: Turn): AskedTrouble | undefined {
-  const trouble = openTrouble(turn.context.thread, turn.now)
+  const trouble = openQuestion(turn.context.thread, turn.now)
   if (!trouble || answer !== 'yes' || (override && override.since >= trouble.askedAt)) return undefined
   const { slos, service } = trouble
   const unplaced = service === null ? usualSlos(turn.slos, turn.viewer.place) : rivalsFor(service, turn.slos)
   const meant = slos.length > 0 ? slos : unplaced.map(({ id }) => id)
-  const isAnswered = budget.incidents.some((each) => isAnsweredBy(trouble, each))
+  const isAnswered = trouble.incident
+    ? budget.incidents.every((each) => shownRefOf(each) !== trouble.incident?.ref)
+    : budget.incidents.some((each) => isAnsweredBy(trouble, each))
   return meant.includes(budget.slo.id) && !isAnswered ? trouble : undefined
 }

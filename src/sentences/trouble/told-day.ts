@@ -67,7 +67,7 @@ export const isDayOfOutage = (stated: string): boolean =>
 export const hasReadDay = ({ when = '', doubts }: OutageReport): boolean =>
   valuesIn(when).some(namesDay) && !doubts.some((text) => valuesIn(text).some(namesDay))
 
-const OF_HOLIDAYS = wordSet('good black cyber easter boxing whit')
+export const OF_HOLIDAYS = wordSet('good black cyber easter boxing whit')
 
 /** "Good Friday" isn't last Friday. */
 export function namesOnlyHoliday(stated: string): boolean {

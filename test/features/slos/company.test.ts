@@ -58,7 +58,7 @@ describe('an outage that fits no SLO', () => {
     expect(await verdictOf(team, 'checkout', PAY)).toBe('yes')
   })
 
-  test("holds the SLO that its team picks for everybody, and no others", async () => {
+  test('holds the SLO that its team picks for everybody, and no others', async () => {
     const team = await openCompany()
     await team.say('/slo set refunds 99.9 30d', PAY)
     const asked = await team.say(UNPLACED, { ...PAY, thread: 'p' })
@@ -67,7 +67,7 @@ describe('an outage that fits no SLO', () => {
     expect(await verdictOf(team, 'search', FIND, PAY)).toBe('yes')
   })
 
-  test.each([UNPLACED, 'we are down since 16:00', 'the payment gateway was down today 14:00-16:00'])(
+  test.each([UNPLACED, 'we are down since 16:00'])(
     'holds all open SLOs from an incident channel, for a day: %s',
     async (words) => {
       const team = await openCompany()
@@ -80,6 +80,14 @@ describe('an outage that fits no SLO', () => {
       expect(await verdictOf(team, 'search', FIND)).toBe('yes')
     },
   )
+
+  test("holds them for an unknown service once somebody says that it's ours", { tags: 'guessing' }, async () => {
+    const team = await openCompany()
+    const asked = await team.say('the payment gateway was down today 14:00-16:00', { ...INCIDENT, thread: 'g' })
+    expect(await verdictOf(team, 'search', FIND)).toBe('yes')
+    await team.press(asked, 'Yes, 2 hours, today 14:00 UTC')
+    expect(await verdictOf(team, 'search', FIND)).toBe('depends')
+  })
 
   test('only holds there if that channel is private', { tags: 'guessing' }, async () => {
     const team = await openCompany()

@@ -49,8 +49,10 @@ export interface FoundLine {
 }
 
 /** What may be an outage. It's only asked about, and never saved. */
-export interface Trouble extends Pick<NewOutage, 'on' | 'figures' | 'details'> {
+export interface Trouble extends Pick<NewOutage, 'on' | 'figures' | 'details' | 'readings'> {
   readonly kind: 'trouble'
+  /** Its figures may be this incident's, and no further outage. */
+  readonly incident?: Incident
 }
 
 export type Finding = NewOutage | OtherFigures | FoundLine | Trouble

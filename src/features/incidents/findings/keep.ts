@@ -13,7 +13,7 @@ import { untilSaved } from '../../record/races.ts'
 import { badNewsFor, openReader, threadReview } from '../../record/reader.ts'
 import { editsOf, type Turn } from '../../record/receipt.ts'
 import { shownRefOf } from '../../record/refs.ts'
-import { troubleQuestion } from '../../slos/asked-trouble.ts'
+import { mayBeWorse, troubleQuestion } from '../../slos/asked-trouble.ts'
 import { linesText } from '../interview/answer.ts'
 import { NOTHING_SAVED } from '../interview/ask.ts'
 import { findSame, knownReply } from '../log/known.ts'
@@ -106,11 +106,21 @@ function withTroubleAsked(reply: Reply, first: Trouble, all: readonly Trouble[],
   return { ...withParts(reply, ...troubleQuestion(askedTrouble, turn)), thread }
 }
 
+/** Figures that may not be the incident's at all are only a question, although they're bad news. */
+function withWorseAsked(saved: Reply | undefined, incident: Incident, told: Trouble, turn: Turn): Promise<Reply> {
+  const row = (told.readings ?? []).map(({ label, call }) => turn.context.button(label, call))
+  const asked = withParts(askToUpdate(incident, told.figures, turn), ranked('answer', ...row))
+  const reply = saved ? withParts(saved, ...partsOfReply(asked, 'change', 'usual')) : asked
+  const thread = { ...reply.thread, askedTrouble: mayBeWorse(incident, turn.now) }
+  return withOwnReview({ ...reply, public: true, thread }, incident, turn)
+}
+
 export async function keepFindings(findings: readonly Finding[], context: Context): Promise<Reply> {
   const turn = await openReader(context)
   const reply = await saveAndAsk(findings, turn)
   const troubles = findings.filter((finding) => finding.kind === 'trouble')
   const [first] = troubles
   if (!first) return reply ?? alreadyKnownReply(findings, turn)
+  if (first.incident) return withWorseAsked(reply, first.incident, first, turn)
   return withTroubleAsked(reply ?? { public: true, blocks: [], answer: NOTHING_SAVED }, first, troubles, turn)
 }

@@ -9,6 +9,7 @@ import { readInstant } from '../../../features/incidents/instants.ts'
 import { linesToKeep } from '../../../features/incidents/lines/parse/labels.ts'
 import { cuesOf } from '../../../features/incidents/timeline/cues.ts'
 import { isNoCheaper } from '../../../features/record/bad-news.ts'
+import { figuresOnly } from '../../../features/record/phases.ts'
 import { isOpen, isRunning, lacksLength, lengthOf, mayOverlap, sizeOf, startOf } from '../../../features/record/size.ts'
 import { withoutMentions } from '../../../lib/format/mentions.ts'
 import { unlessRefused } from '../../../lib/refusal.ts'
@@ -27,6 +28,7 @@ import { findOutages } from '../../trouble/first-report.ts'
 import { latestFigures } from '../../trouble/running.ts'
 import { incidentMeant, type Scene } from '../../trouble/scene.ts'
 import { splitMessage } from '../../trouble/split.ts'
+import { toldCount } from '../../trouble/told-count.ts'
 import { onDay, toldDay } from '../../trouble/told-day.ts'
 import { isNear, statedPercent } from '../../trouble/told-share.ts'
 import { wholeShare } from '../../trouble/unmarked-share.ts'
@@ -61,10 +63,22 @@ export async function linesBeside(scene: Scene, near: Ms): Promise<Finding[]> {
   return lines.map((values) => ({ kind: 'line', values }))
 }
 
+/** A known incident only takes a count from a report if that's higher than its own. */
+function withCount(found: readonly Finding[], failed: number | null): Finding[] {
+  return found.map((each) => {
+    if (failed === null || each.kind === 'line' || failed <= (each.figures.failed ?? 0)) return each
+    return { ...each, figures: { ...figuresOnly(each.figures), failed } }
+  })
+}
+
 async function newOutages(scene: Scene): Promise<Finding[]> {
   const outages = findOutages(scene)
   const findings: Finding[] = []
-  for (const outage of outages) findings.push(...(await weighReport(outage, scene)))
+  for (const outage of outages) {
+    // Among several outages, nothing says whose a count is.
+    const failed = outages.length === 1 ? toldCount(outage.on, scene) : null
+    findings.push(...withCount(await weighReport(outage, scene), failed))
+  }
   const [first] = outages
   if (!first || findings.length === 0) return []
   const isNew = findings.some(({ kind }) => kind !== 'figures')
@@ -154,8 +168,12 @@ async function corrections(scene: Scene): Promise<Finding[]> {
   if (onlyPromises(scene.typed)) return []
   const incident = incidentMeant(scene)
   const known = incident && (await latestFigures(incident, scene))
-  const figures = known && likeliestFigures(scene, known)
-  if (!incident || !figures || isSame(figures, known)) return []
+  if (!incident || !known) return []
+  const figures = likeliestFigures(scene, known)
+  const failed = toldCount(incident, scene)
+  if (failed !== null && failed !== known.failed)
+    return [{ kind: 'figures', incident, figures: { ...figuresOnly(figures ?? known), failed }, isBacked: true }]
+  if (!figures || isSame(figures, known)) return []
   if (mayBeGap(known, figures, scene.stated)) return []
   const either = eitherOutage(incident, figures, scene)
   if (either) return [either]

@@ -15,6 +15,7 @@ import { affectedBy } from '../../../features/incidents/log/affected.ts'
 import { sentencesOf } from '../../../features/incidents/timeline/lines.ts'
 import { incidentName } from '../../../features/record/describe.ts'
 import { isRunning } from '../../../features/record/size.ts'
+import { mayBeWorse } from '../../../features/slos/asked-trouble.ts'
 import { awaitsLogging } from '../../../features/slos/unconfirmed.ts'
 import { Refusal, unlessRefused } from '../../../lib/refusal.ts'
 import type { Figures } from '../../../store/record.ts'
@@ -91,6 +92,14 @@ function askWhichValue(scene: Scene): Candidate {
   return questionCandidate(new Refusal('guess', message).offering([...readings, ...forms]))
 }
 
+/** The outage may have been worse, so the thread gets no yes to deploying until somebody answers. */
+function askWhetherWorse(scene: Scene): Candidate {
+  const asked = askWhichValue(scene)
+  const incident = incidentMeant(scene) ?? scene.incidents.at(-1)
+  if (!incident || plansPart(scene.stated)) return asked
+  return { ...asked, next: { ...asked.next, askedTrouble: mayBeWorse(incident, scene.turn.now) } }
+}
+
 /** Such as "those times are CET". */
 function namesZoneOfTimes(stated: string): boolean {
   const isZone = (word: string): boolean => valuesIn(`10:00 ${word}`)[0]?.parts?.zone !== undefined
@@ -131,8 +140,8 @@ function wordsOf(scene: Scene, text: string): Pick<Statements, 'write' | 'otherw
   if (asked !== '') return mayCorrect ? { otherwise: askWhichValue(scene) } : {}
   const hasOtherSize =
     incidents.length > 0 && OTHER_SIZE.test(stated) && !hasOtherTopic(stated.split(OTHER_SIZE)[0] ?? '')
-  if (hasOtherSize || (incidents.length > 0 && namesZoneOfTimes(stated)) || (mayCorrect && isUnclear(scene)))
-    return { write: askWhichValue(scene) }
+  if (hasOtherSize || (mayCorrect && isUnclear(scene))) return { write: askWhetherWorse(scene) }
+  if (incidents.length > 0 && namesZoneOfTimes(stated)) return { write: askWhichValue(scene) }
   const detected = incidents.length > 0 && detectionQuestion(stated)
   if (detected) return { write: questionCandidate(detected) }
   const call = review && !asksOfReview(text) && keepCall(text)

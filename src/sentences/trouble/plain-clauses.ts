@@ -1,0 +1,182 @@
+// Splits a statement into clauses, and tells which of them have only the words of an outage's report.
+
+import { hasAnyOf } from '../../features/documents/terms.ts'
+import { linesToKeep } from '../../features/incidents/lines/parse/labels.ts'
+import type { Affected } from '../../features/incidents/log/affected.ts'
+import { cuesOf, END } from '../../features/incidents/timeline/cues.ts'
+import { sentencesOf } from '../../features/incidents/timeline/lines.ts'
+import { clausesIn } from '../../values/outage/clauses.ts'
+import { SERVES } from '../../values/outage/name-place.ts'
+import { SYMPTOM } from '../../values/outage/timeline-words.ts'
+import { foreignWords } from '../../values/outage/vocabulary.ts'
+import { isStop, words } from '../../values/scan/words.ts'
+import { wordSet } from '../../values/scan/words-beside.ts'
+import { NAME, slosCalled, withSharedNames } from '../../values/slo-names.ts'
+import { sloNamesIn } from '../../values/slo-names-in.ts'
+import { replaceRange } from '../../values/spots.ts'
+import { blankOut, valuesIn, withoutDenied } from '../../values/values.ts'
+import { BROKE, CORRECTS, DEPLOYS, DOWN, NOT_UNTIL, OUTAGE } from './cues.ts'
+import type { Scene } from './scene.ts'
+import { OF_HOLIDAYS } from './told-day.ts'
+import { chanceOfOutage, tellsOfTrouble } from './trouble.ts'
+
+export interface Clause {
+  /** The name of the outage's SLO or service has become NAME. */
+  readonly text: string
+  /** Whether it names that one, or only another SLO. */
+  readonly subject: 'named' | 'other' | 'none'
+  readonly isPlain: boolean
+  /** What leads up to it is plain too: its sentence so far, or without a name the whole message, since that says what "it" is. */
+  readonly hasPlainLead: boolean
+}
+
+const OTHER_NAME = 'otherservice'
+const LIST_OF_NAMES = new RegExp(
+  `(?:${NAME}|${OTHER_NAME})(?:(?:, | and |, and | ?[&/+] ?)(?:${NAME}|${OTHER_NAME}))+`,
+  'g',
+)
+
+/** A cause or a consequence begins with one of these. */
+const NEXT_CLAUSE = / (?=(?:and|but|so|which|when|while|after|during|with|until (?:we|the|it)) )/gi
+
+/** What can be down. In "checkout traffic was down", something has only become less. */
+const SUBJECTS = wordSet(
+  `${NAME} ${OTHER_NAME} it we that this both all everything site website prod production service system api app page pages endpoint flow payments logins database db`,
+)
+const SAID_TO_BE_DOWN = /(\p{L}+)(?:'s|'re| (?:is|are|was|were|went|ha[sd] been|have been))(?: \w+)? down\b/u
+const DOWN_BY_AMOUNT = /\bdown (?:to |by |[\d.]+%)/
+
+/** These are no sign of another topic either. */
+const ALSO_PLAIN = wordSet(
+  'orders timing timed nobody every some lots least issues trouble happening real part single payment stop kept',
+)
+
+/** The word that says what didn't work may be any, as in "couldn't pay" and "stopped taking". */
+const INABILITY = /(?:\w+n't|not|cannot|unable to|stopped|no(?:body| one) c(?:an|ould)) (\w+)/gi
+/** A success rate that falls is trouble, unlike traffic that does. */
+const LESS_SUCCESS = /success rate \w+/i
+/** A cause may stand first, as in "a bad deploy took checkout down". */
+const TOOK_DOWN = new RegExp(`^.* took (?:${NAME} down|down ${NAME})`)
+/** Whoever was hit, as in "for EU users" and "in eu-west-1". */
+const HIT = /\bfor (?:\S+ ){1,3}(?=users|customers|people)|\bin (?:(?:the )?\S+ region|\S+-\d)/i
+/** In a review, people pass on what others have seen: "support says it began at 8:20". */
+const SOURCE = new RegExp(
+  `^(?!no)(?:\\w+ ){1,2}(?:says?|shows?|thinks) (?:that )?(?=it |we |${NAME})|\\bI meant?\\b`,
+  'i',
+)
+
+const isReportWord = (word: string): boolean =>
+  [SUBJECTS, ALSO_PLAIN, SERVES, OF_HOLIDAYS].some((set) => set.has(word.toLowerCase())) ||
+  SYMPTOM.test(word) ||
+  BROKE.test(word)
+
+const isInability = (phrase: string, verb: string): boolean =>
+  (SYMPTOM.test(phrase) && !SYMPTOM.test(verb) && !DEPLOYS.test(verb)) || ['fixed', 'back'].includes(verb)
+
+/** Each phrase for trouble becomes one word. */
+const simplified = (clause: string): string =>
+  clause
+    .replace(TOOK_DOWN, `${NAME} down`)
+    .replace(OUTAGE, 'outage')
+    .replace(LESS_SUCCESS, (phrase) => (SYMPTOM.test(phrase) ? 'errors' : phrase))
+    .replace(HIT, 'for ')
+    .replace(INABILITY, (phrase, verb) => (isInability(phrase, verb) ? 'down' : phrase))
+
+function isPlain(clause: string): boolean {
+  const text = simplified(clause)
+  // "Didn't end until 16:00" denies no trouble.
+  const foreign = foreignWords(NOT_UNTIL.test(text) ? text.replace(/n't| not\b/, '') : text)
+  const subject = SAID_TO_BE_DOWN.exec(clause)?.[1]?.toLowerCase()
+  const isOfOtherThing = subject !== undefined && !SUBJECTS.has(subject) && !isStop(subject)
+  const isImagined = words(text).includes('could')
+  return foreign.every(isReportWord) && !isOfOtherThing && !isImagined && !DOWN_BY_AMOUNT.test(clause)
+}
+
+const MOST_NAMES = 2
+
+/** A guest or a new workspace has no SLO to compare with, so an unknown word or two may be names. */
+function possibleNames(text: string): readonly string[] {
+  const opening = text.slice(0, clausesIn(text)[0]?.to)
+  const unknown = foreignWords(simplified(opening)).filter((word) => !isReportWord(word) && !isStop(word.toLowerCase()))
+  return unknown.length <= MOST_NAMES ? unknown : []
+}
+
+/** "Checkout and search" is one subject, so a list becomes one name. */
+function withNamesMasked({ slo, service }: Affected, { stated, review, turn: { slos } }: Scene): string {
+  const [labelled, other] = linesToKeep(stated)
+  const text = withoutDenied(labelled && !other ? stated.slice(stated.indexOf(':') + 1).trim() : stated)
+  const isOwn = (name: string): boolean =>
+    slo === null ? name.toLowerCase() === service?.toLowerCase() : slosCalled(name, slos).some(({ id }) => id === slo)
+  const masked = sloNamesIn(text, withSharedNames(slos)).reduceRight(
+    (rest, name) => replaceRange(rest, name, isOwn(text.slice(name.from, name.to)) ? NAME : OTHER_NAME),
+    text,
+  )
+  const unseen = review || slos.length > 0 ? [] : possibleNames(masked)
+  const withService = (service ? [service] : unseen).reduce(
+    (rest, name) => rest.replace(new RegExp(`\\b${RegExp.escape(name)}\\b`, 'gi'), NAME),
+    masked,
+  )
+  return withService.replace(LIST_OF_NAMES, (list) => (list.includes(NAME) ? NAME : OTHER_NAME))
+}
+
+/** No clause ends inside a value, such as "between 13:00 and 15:00". */
+function splitClauses(sentence: string): string[] {
+  const masked = blankOut(sentence, valuesIn(sentence), '_')
+  const starts = [
+    ...clausesIn(sentence).map(({ from }) => from),
+    ...masked.matchAll(NEXT_CLAUSE).map(({ index }) => index),
+  ]
+  const cuts = [...new Set(starts)].sort((a, b) => a - b)
+  return cuts.map((from, at) => sentence.slice(from, cuts[at + 1]).trim())
+}
+
+function subjectOf(text: string): Clause['subject'] {
+  if (text.includes(NAME)) return 'named'
+  return text.includes(OTHER_NAME) ? 'other' : 'none'
+}
+
+/** A report may follow the team's own story, as in "we deployed at 9, and checkout was down until 10", or the words of a correction. */
+function leadsUpToReport({ text, isPlain }: Clause, next: Clause['subject']): boolean {
+  if (!text.endsWith(',')) return isPlain
+  const isStory = next === 'named' && (words(text)[0] === 'we' || valuesIn(text).some(({ kind }) => kind === 'time'))
+  return isPlain || isStory || CORRECTS.test(text)
+}
+
+export function reportClauses(on: Affected, scene: Scene): Clause[] {
+  const clauses: Clause[] = []
+  for (const sentence of sentencesOf(withNamesMasked(on, scene))) {
+    const opening = clauses.length
+    for (const text of splitClauses(sentence)) {
+      const subject = subjectOf(text)
+      const lead = clauses.slice(subject === 'named' ? opening : 0)
+      const hasPlainLead = lead.every((each) => leadsUpToReport(each, subject))
+      clauses.push({ text, subject, isPlain: isPlain(scene.review ? text.replace(SOURCE, '') : text), hasPlainLead })
+    }
+  }
+  return clauses
+}
+
+const LIKELY = 0.5
+
+/** "Errors on checkout" does, but "the checkout timeout is 5 minutes" and "the errors are gone" don't. */
+export function saysItFailed(clause: string): boolean {
+  if (DOWN.test(clause) || OUTAGE.test(clause)) return true
+  const isNone = valuesIn(clause).some(({ value, kind }) => value === 0 && kind !== 'time')
+  if (!tellsOfTrouble(clause) || isNone || cuesOf(clause).end >= END.better) return false
+  const hasVerb = BROKE.test(clause) || clause.includes("n't") || words(clause).some((word) => word.endsWith('ing'))
+  return hasVerb || chanceOfOutage(clause.replace(NAME, 'it')) >= LIKELY
+}
+
+const DENIALS = wordSet('not no never none nobody wasn weren didn isn aren unaffected')
+const DENIED = wordSet(
+  `${NAME} but and it we that is are was were really actually users customers down affected impacted impact hit`,
+)
+const retracts = hasAnyOf('false alarm, kidding, ignore, never mind')
+
+/** Such as "it wasn't" and "we were not affected". */
+export function takesBack({ text }: Clause): boolean {
+  const said = words(text)
+  const rest = said.filter((word) => !DENIALS.has(word))
+  const onlyDenies = rest.length > 0 && rest.length < said.length && rest.every((word) => DENIED.has(word))
+  return onlyDenies || retracts(text)
+}
