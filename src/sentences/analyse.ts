@@ -16,6 +16,8 @@ import type { TextRange } from '../values/types.ts'
 import { blankOut, targetsIn, valuesIn, withoutDenied } from '../values/values.ts'
 import { asksOfOldFix, asksOfPast } from './alerts/questions.ts'
 
+const PLAIN_YES = 'y|yes|yep|yeah|yup|sure|ok|okay|please'
+
 const NOT_THEIRS = [/```[\s\S]*?```/g, /`[^`\n]*`/g, /^[^\S\n]*>.*$/gm, /<?https?:\/\/[^\s>]+>?/g]
 
 /** "SLO `99.9%`" is formatting, not a quote. */
@@ -33,8 +35,10 @@ function withoutQuotations(text: string): string {
   return unquotedText === '' ? stripCodeAndBlockquoteMarks(text) : unquotedText
 }
 
-const YES =
-  /^(?=.*\b(?:y|yes|yep|yeah|yup|sure|ok|okay|please|right|correct|exactly|do|go|confirm\w*|save|remember|one|first|good)\b)(?:[\s,]*\b(?:y|yes|yep|yeah|yup|sure|ok|okay|please|(?:that's )?(?:right|correct)|exactly|do(?: it)?|go (?:ahead|for it)|sounds good|confirm(?:ed)?|(?:save|remember|(?<=(?:yes|yep|yeah|sure|ok),? )log)(?: it| that)?|that one|(?:the )?first(?: one)?|(?<=(?:yes|yep|yeah|sure),? )thanks)\b){1,5}[\s.!]*$/i
+const YES = new RegExp(
+  String.raw`^(?=.*\b(?:${PLAIN_YES}|right|correct|exactly|do|go|confirm\w*|save|remember|one|first|good)\b)(?:[\s,]*\b(?:${PLAIN_YES}|(?:that's )?(?:right|correct)|exactly|do(?: it)?|go (?:ahead|for it)|sounds good|confirm(?:ed)?|(?:save|remember|(?<=(?:yes|yep|yeah|sure|ok),? )log)(?: it| that)?|that one|(?:the )?first(?: one)?|(?<=(?:yes|yep|yeah|sure),? )thanks)\b){1,5}[\s.!]*$`,
+  'i',
+)
 const NO =
   /^(?:[\s,]*\b(?:no|nope|nah|neither|cancel|never ?mind|don't|leave it|not that|(?<=no,? )thanks)\b){1,4}[\s.!]*$/i
 

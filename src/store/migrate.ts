@@ -30,7 +30,7 @@ async function tableVersions(): Promise<Map<string, number>> {
     },
     plugins: [new CamelCasePlugin()],
     log({ query }) {
-      const [, name] = /^(?:create table|alter table "\w+" rename to) "(\w+)"/.exec(query.sql) ?? []
+      const [, name] = /(?:^create table|rename to) "(\w+)"/.exec(query.sql) ?? []
       if (name && !versions.has(name)) versions.set(name, version)
     },
   })

@@ -5,6 +5,7 @@
 
 import { capitalized } from '../lib/format/text.ts'
 import { quoted, Refusal } from '../lib/refusal.ts'
+import { PART_OF_DAY } from './scan/alternatives.ts'
 import { numberOf } from './scan/numbers.ts'
 import { MONTH, YEAR_IN_WORDS } from './scan/times.ts'
 import type { Clock } from './types.ts'
@@ -201,7 +202,7 @@ const normalizeDayText = (text: string): string =>
     .replace(/,|(?<=[a-z])\./g, ' ')
     .replace(/\s+/g, ' ')
     .trim()
-    .replace(/^(?:on )?(?:the )?|['’]s\b|(?<!this|last) (?:morning|afternoon|evening|night)$/g, '')
+    .replace(new RegExp(String.raw`^(?:on )?(?:the )?|['’]s\b|(?<!this|last) (?:${PART_OF_DAY})$`, 'g'), '')
 
 const YEAR_AT_END = new RegExp(String.raw`(?<=\d\w*|${MONTH}) (?:of )?(${YEAR_IN_WORDS}|next year)$`)
 

@@ -26,6 +26,7 @@ import { hasOwnSpelling, outageQuantitiesIn } from './outage/quantities.ts'
 import { MOST_OUTAGES, tooMany } from './outage/report.ts'
 import { gaugeAround } from './outage/unclear-number.ts'
 import { onlyQuantity, quantitiesIn } from './quantity.ts'
+import { SPENT } from './scan/alternatives.ts'
 import { overlap, spotsOfOneValue } from './spots.ts'
 import { ANY_TIME, pinRange } from './time.ts'
 import type { Clock, Quantity } from './types.ts'
@@ -49,8 +50,10 @@ const EXPECTS = 'outages such as 47m, 14:02-14:49, "30% for 20m", or requests: "
 const isTime = ({ kind }: Quantity): boolean => kind === 'duration' || kind === 'clock' || kind === 'colon'
 
 /** What says that a share is of something else than of users or requests. */
-const NOT_IMPACT =
-  /^\s*(?:of (?:the |our )?(?:error )?budget|used|left|remaining|spent|burned|burnt|consumed|gone|eaten|slo|sla|target)(?![\p{L}])/iu
+const NOT_IMPACT = new RegExp(
+  String.raw`^\s*(?:of (?:the |our )?(?:error )?budget|used|left|remaining|${SPENT}|slo|sla|target)(?![\p{L}])`,
+  'iu',
+)
 const NOT_IMPACT_BEFORE =
   /(?:used|burned|burnt|spent|consumed|slo|sla|target)(?:\s+(?:up|of|is|about|already|was))*\s*$/iu
 

@@ -7,6 +7,8 @@ import type { Spot, ValueKind } from './kind.ts'
 import { matchesOf } from './scan/patterns.ts'
 import { spotOfMatch } from './spots.ts'
 
+const WORKING_DAYS = '(?:week|work|working|business) ?days?'
+
 export type Day = (typeof DAYS)[number]
 
 const WEEKDAYS: readonly Day[] = ['mon', 'tue', 'wed', 'thu', 'fri']
@@ -14,7 +16,7 @@ const WEEKEND: readonly Day[] = ['sat', 'sun']
 
 const NAMES: readonly (readonly [RegExp, readonly Day[]])[] = [
   [/^(?:daily|(?:every|each) ?day|all(?: ?days)?|7 days)$/, DAYS],
-  [/^(?:(?:on )?(?:week|work|working|business) ?days?|every (?:week|work) ?day)$/, WEEKDAYS],
+  [new RegExp(`^(?:(?:on )?${WORKING_DAYS}|every (?:week|work) ?day)$`), WEEKDAYS],
   [/^(?:(?:on |at )?(?:the )?weekends?)$/, WEEKEND],
 ]
 const DAY = new RegExp(`^(?:on )?${WEEKDAY}s?$`)
@@ -79,8 +81,7 @@ const inWeekOrder = (days: readonly Day[]): readonly Day[] => DAYS.filter((day) 
 
 const DAYS_EXAMPLE = '/quiz daily 09:00 Europe/Berlin mon,wed,fri'
 const DAY_WORD = '(?:mon|tue|tues|wed|wednes|thu|thur|thurs|fri|sat|satur|sun)(?:days?)?s?'
-const GROUP =
-  'every ?day|each day|all days|(?:every )?(?:week|work|working|business) ?days?|every (?:week|work)day|weekends?'
+const GROUP = `every ?day|each day|all days|(?:every )?${WORKING_DAYS}|every (?:week|work)day|weekends?`
 const JOIN = String.raw`\s*(?:,|;|&|\+|/|-|–|\band\b|\bto\b|\b(?:through|until)\b|,\s*and\b)\s*(?:on )?|\s+`
 const LISTED = `(?:${GROUP}|${DAY_WORD}|${SHORT_DAYS})`
 const LIST = `${LISTED}(?:(?:${JOIN})${LISTED})*`

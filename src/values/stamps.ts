@@ -1,6 +1,7 @@
 // Finds the timestamps of a timeline's line, and the dates and zones that its headings state once for all lines.
 
 import { TIME } from './clock-time.ts'
+import { DAY_AFTER } from './scan/alternatives.ts'
 import { FULL_DATE } from './scan/full-scan.ts'
 import { matchesOf } from './scan/patterns.ts'
 import { MONTH, WEEKDAY, YEAR_IN_WORDS } from './scan/times.ts'
@@ -149,7 +150,7 @@ export function zoneNamesIn(line: string): readonly string[] {
 
 /** By how many days a time lies after the day that its story is on: "23:03 the next day", "the night before". */
 export const daysLaterIn = (text: string): number =>
-  Number(/\b(?:next|following) (?:day|morning)\b/i.test(text)) -
+  Number(new RegExp(String.raw`\b${DAY_AFTER}\b`, 'i').test(text)) -
   Number(/\b(?:day|night|evening) before\b(?! \w)/i.test(text))
 
 /** Whether a line may be a remark such as "all times UTC". */

@@ -20,9 +20,14 @@ import type { Spot, ValueKind, ValueSource } from './kind.ts'
 import { type Label, labelMatcher, patternOf, wordsAround } from './nearby-words.ts'
 import { sparedIn } from './outage/list.ts'
 import { onlyQuantity, quantitiesIn, quantityAmid } from './quantity.ts'
+import { SPENT } from './scan/alternatives.ts'
 import { overlap } from './spots.ts'
 import { refuseStrayWords } from './stray-words.ts'
 import type { Quantity } from './types.ts'
+
+const ATTAINED = 'attained|achieved|reached|measured'
+
+const UP_TO_VALUE = String.raw`(?:\s+(?:is|was|of|at|only|about|currently))*\W*$`
 
 export interface Target {
   /** 0 to 1. */
@@ -58,8 +63,9 @@ const sensible = (value: Ratio): boolean => compare(value, HALF) >= 0 && compare
 const hasNine = (quantity: Quantity): boolean => compare(ratioOf(quantity) ?? HALF, ratio(9, 10)) >= 0
 
 /** What follows or precedes a share that is no target. */
-const NOT_AFTER =
-  /^\s*(?:%|percent)?\s*(?:errors?|used|left|remain(?:ing|s)|spent|burned|burnt|consumed|gone|eaten|fail(?:ed|ing|ures?)?|los[st]|impact|degrad(?:ed|ation)|headroom|shared|parallel(?:izable)?|utili[sz]ation|slow|5xx|of (?:(?:the|our|all) )?(?:budget|users|customers|traffic))\b/
+const NOT_AFTER = new RegExp(
+  String.raw`^\s*(?:%|percent)?\s*(?:errors?|used|left|remain(?:ing|s)|${SPENT}|fail(?:ed|ing|ures?)?|los[st]|impact|degrad(?:ed|ation)|headroom|shared|parallel(?:izable)?|utili[sz]ation|slow|5xx|of (?:(?:the|our|all) )?(?:budget|users|customers|traffic))\b`,
+)
 /** "1% per hour" is a rate, "99.9 % per 30 days" a target over a window. */
 const PER = /^\s*(?:%|percent)?\s*per\b/
 const NOT_BEFORE =
@@ -168,12 +174,16 @@ export function readTarget(text: string, name = 'target'): Target {
 
 const EXAMPLE = '/budget 99.9 30d reached 99.85%'
 const ATTAINED_EXPECTS = 'the percentage you reached, such as 99.85%'
-const BEFORE =
-  /(?<!\p{L})(?:attained|achieved|reached|measured|actual(?:ly)?|sli|slo status|got|success rate|(?:we|it)(?:['’]re| are| were| is| was) (?:now |currently )?at)(?:\s+(?:is|was|of|at|only|about|currently))*\W*$/iu
-const AFTER =
-  /^\s*(?:of (?:the |all |our )?(?:requests|calls|checks) )?(?:attained|achieved|reached|measured|actual|good|ok|succeeded|successful|success(?: rate)?|so far)(?!\p{L})/iu
+const BEFORE = new RegExp(
+  String.raw`(?<!\p{L})(?:${ATTAINED}|actual(?:ly)?|sli|slo status|got|success rate|(?:we|it)(?:['’]re| are| were| is| was) (?:now |currently )?at)${UP_TO_VALUE}`,
+  'iu',
+)
+const AFTER = new RegExp(
+  String.raw`^\s*(?:of (?:the |all |our )?(?:requests|calls|checks) )?(?:${ATTAINED}|actual|good|ok|succeeded|successful|success(?: rate)?|so far)(?!\p{L})`,
+  'iu',
+)
 /** These are said of targets too, and count only where another percentage is called the target. */
-const WEAK = /(?<!\p{L})(?:availability|uptime)(?:\s+(?:is|was|of|at|only|about|currently))*\W*$/iu
+const WEAK = new RegExp(String.raw`(?<!\p{L})(?:availability|uptime)${UP_TO_VALUE}`, 'iu')
 const isTarget = labelMatcher({
   before: 'slo|sla|target|objective|goal|promised?',
   after: 'slo|sla|target|objective|goal',
@@ -242,7 +252,7 @@ export const attained: ValueKind<Ratio> = {
   expects: ATTAINED_EXPECTS,
   example: EXAMPLE,
   early: true,
-  words: 'attained|achieved|reached|measured|actual|sli|success rate|succeeded|so far',
+  words: `${ATTAINED}|actual|sli|success rate|succeeded|so far`,
   likely: ['99.95%', '99.85%', '99.5%'],
   spot(passage): Spot[] {
     const found = attainedIn(passage)

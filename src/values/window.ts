@@ -7,6 +7,7 @@ import { type CalendarWindow, calendarWindowsIn, pinCalendar, readCalendar } fro
 import type { Spot, ValueKind, ValueSource } from './kind.ts'
 import { type Words, wordsAround } from './nearby-words.ts'
 import { quantitiesIn, quantityAmid } from './quantity.ts'
+import { PERIODIC } from './scan/alternatives.ts'
 import { nearestUnit } from './scan/lengths.ts'
 import { scan } from './scan/scan.ts'
 import { isStop } from './scan/words.ts'
@@ -23,7 +24,7 @@ const DAY = 86_400
 /** Windows that are one word, the surest first. The last needs a typed line. */
 const IN_A_WORD = [
   /(?<![\p{L}\d-])(?:per|each|every|rolling|a|over the|in the|for the|of the|last|past) (hour|day|week|month|quarter(?! of\b)|year)(?!\p{L})/iu,
-  /(?<!\p{L})(hourly|daily|weekly|monthly|quarterly|yearly|annually|annual)(?!\p{L})/iu,
+  new RegExp(String.raw`(?<!\p{L})(${PERIODIC})(?!\p{L})`, 'iu'),
   /(?<![\p{L}\d-])(week|month|quarter(?! of\b)|year)(?!\p{L})/iu,
 ]
 

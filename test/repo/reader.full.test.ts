@@ -9,7 +9,7 @@ import { parseAst } from 'rolldown/parseAst'
 import { describe, expect, test } from 'vitest'
 
 /** The characters of English patterns in the whole source. Names, comments, options' labels and plain forms' templates cost nothing. */
-const WHOLE_SOURCE = 144_454
+const WHOLE_SOURCE = 144_301
 
 /** The characters of English patterns in each feature. They parse the values of options and the formats of files. */
 const FEATURES = {

@@ -6,6 +6,7 @@ import type { Period } from '../../values/budget-period.ts'
 import { dateText, readDay } from '../../values/day.ts'
 import { readOutages } from '../../values/outage/options.ts'
 import type { Outage } from '../../values/outage/types.ts'
+import { PART_OF_DAY } from '../../values/scan/alternatives.ts'
 import { HOUR_MS, localOf } from '../../values/time.ts'
 import { timeText } from '../../values/time-text.ts'
 import type { Clock } from '../../values/types.ts'
@@ -50,7 +51,7 @@ export async function readTimes(given: string, context: Context, clock: Clock): 
     if (end !== Infinity) return period(start, end, `in the ${lengthText(end - start)} from ${timeText(start, clock)}`)
     return period(start - HOUR_MS, start + HOUR_MS, `within an hour of ${timeText(start, clock)}`)
   }
-  const hours = PARTS_OF_DAY[/(?:morning|afternoon|evening|night)$/i.exec(words)?.[0].toLowerCase() ?? '']
+  const hours = PARTS_OF_DAY[new RegExp(`(?:${PART_OF_DAY})$`, 'i').exec(words)?.[0].toLowerCase() ?? '']
   if (!hours || found[0]?.kind !== 'day') return readPeriod(words, context, clock.zone)
   const midnight = readDay(found[0].text, clock).toPlainDateTime()
   const at = (hour: number): number => midnight.add({ hours: hour }).toZonedDateTime(clock.zone).epochMilliseconds

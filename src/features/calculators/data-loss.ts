@@ -12,11 +12,13 @@ import { orNothing, withSynonyms } from '../../values/phrases.ts'
 import { askFor } from '../budgets/replies/calculation.ts'
 import { calculator } from './calculator.ts'
 
+const TIMES_A_DAY = String.raw`(?:times|x) (?:a day|per day|daily)\b`
+
 /** How often, as people say it. */
 const OFTEN: readonly (readonly [RegExp, string])[] = [
   [/(?<![\p{L}\d-])(?:every minute|each minute)(?![\p{L}])/iu, '1m'],
-  [/\b(?:three|3) ?(?:times|x) (?:a day|per day|daily)\b/iu, '8h'],
-  [/\b(?:four|4) ?(?:times|x) (?:a day|per day|daily)\b/iu, '6h'],
+  [new RegExp(String.raw`\b(?:three|3) ?${TIMES_A_DAY}`, 'iu'), '8h'],
+  [new RegExp(String.raw`\b(?:four|4) ?${TIMES_A_DAY}`, 'iu'), '6h'],
   [/\bevery (?:other|second) (?:day|night)\b/iu, '48h'],
   ...[2, 3, 4, 6, 8, 12].map((hours) => [new RegExp(`(?<![\\d.])${hours}-hourly\\b`, 'iu'), `${hours}h`] as const),
   [/\btwice (?:a day|daily)\b/iu, '12h'],

@@ -20,7 +20,7 @@ import { unplacedValues } from './unplaced.ts'
 
 /** "Checkout is down for 10 minutes" may be a rule or a plan, unless it says since when. */
 const isOnlyGeneral = ({ text }: Clause, stated: string): boolean =>
-  /^(?:is|are|goes)\b/.test(text.split(`${NAME} `)[1] ?? '') &&
+  ['is', 'are', 'goes'].includes(text.split(`${NAME} `)[1]?.split(' ')[0] ?? '') &&
   !(isUpToNow(stated) || GOES_ON.test(stated) || STARTED.test(stated) || stated.includes('started'))
 
 /** "Last year" and "in 2019" give no day, so the outage would count for today. */

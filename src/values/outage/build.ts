@@ -3,6 +3,7 @@
 import { omitUndefined } from '../../lib/omit-undefined.ts'
 import { Refusal, unlessRefused } from '../../lib/refusal.ts'
 import { dayOf, readDay } from '../day.ts'
+import { PART_OF_DAY } from '../scan/alternatives.ts'
 import { WEEKDAY } from '../scan/times.ts'
 import {
   isAbsolute,
@@ -27,8 +28,10 @@ import type { Outage } from './types.ts'
 type ValueGroup = readonly [ScannedValue, ScannedValue?]
 
 /** Before a time, these make it the end. What falls over or blows up has only begun. */
-const ENDS =
-  /(?<!\b(?:fell|falls?|fallen|keeled|tipped|blew|piled|backed|showed) )\b(?:until|till?|end(?:ed|ing|s)?|finished|back|over|recover(?:ed|y)|resolved|restored|fixed|mitigated|up|clear|normal|(?:working|serving|healthy|fine) again|stopped)(?:\s+(?:again|at|on|\w+day|morning|afternoon|evening|night|since|by|around|about|as of|was|is|it|time|to|only|already|should|be))*:?\s+$/i
+const ENDS = new RegExp(
+  String.raw`(?<!\b(?:fell|falls?|fallen|keeled|tipped|blew|piled|backed|showed) )\b(?:until|till?|end(?:ed|ing|s)?|finished|back|over|recover(?:ed|y)|resolved|restored|fixed|mitigated|up|clear|normal|(?:working|serving|healthy|fine) again|stopped)(?:\s+(?:again|at|on|\w+day|${PART_OF_DAY}|since|by|around|about|as of|was|is|it|time|to|only|already|should|be))*:?\s+$`,
+  'i',
+)
 export const isEnd = (text: string, { from }: TextRange): boolean => ENDS.test(text.slice(Math.max(0, from - 60), from))
 
 /** How far apart two values stand. Another clause is far. */
@@ -141,7 +144,8 @@ function partsWith(partOfDay: string, { parts = {} }: ScannedValue): Record<stri
 
 /** The scanner ends a value before "in the afternoon", and at the day of "yesterday evening". */
 function withPartOfDay(value: ScannedValue, text: string): ScannedValue {
-  const [words, partOfDay] = /^ (?:in the )?(morning|afternoon|evening|night)\b/i.exec(text.slice(value.to)) ?? []
+  const [words, partOfDay] =
+    new RegExp(String.raw`^ (?:in the )?(${PART_OF_DAY})\b`, 'i').exec(text.slice(value.to)) ?? []
   const changed = partOfDay && partsWith(partOfDay, value)
   return changed ? { ...value, text: value.text + words, parts: { ...value.parts, ...changed } } : value
 }

@@ -1,5 +1,6 @@
 // Finds the note of a report: the words that give no value, as they were typed.
 
+import { SHORTER } from '../scan/alternatives.ts'
 import type { TextRange } from '../types.ts'
 import { phrasesIn } from './clauses.ts'
 import { type Placement, placeValues } from './place.ts'
@@ -10,7 +11,7 @@ import { foreignWords } from './vocabulary.ts'
 const AFTER_VALUE =
   /^(?:[\s,;:.)]+|[–—-] |(?:(?:not |un)?planned(?:=\w+)?|(?:scheduled )?maintenance(?: window)?$|counts$|each$|of (?:all |the |our )*(?:users|customers|traffic|requests)|(?:on|for|against)(?= {2}))\b)*/i
 
-const DIRECTION = /^ (?:longer|shorter|sooner|faster|quicker|less|more|later|earlier)\b/i
+const DIRECTION = new RegExp(String.raw`^ (?:longer|${SHORTER}|more|later|earlier)\b`, 'i')
 
 interface Report {
   readonly written: string

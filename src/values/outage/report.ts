@@ -4,6 +4,7 @@
 import { listText } from '../../lib/format/text.ts'
 import { omitUndefined } from '../../lib/omit-undefined.ts'
 import { quoted, Refusal } from '../../lib/refusal.ts'
+import { SHORTER } from '../scan/alternatives.ts'
 import { exact } from '../scan/numbers.ts'
 import { wordsOf } from '../scan/words-beside.ts'
 import { DAY_MS } from '../time.ts'
@@ -54,7 +55,7 @@ function shareOf({ value, role, before, after }: Placement): Share {
 
 /** "It began 5 minutes earlier" moves the start, and any other difference the end. */
 function changeByDifference({ value, before, after }: Placement): OutageChange {
-  const seconds = /^ (?:shorter|sooner|faster|quicker|less|earlier)/i.test(after) ? -value.value : value.value
+  const seconds = new RegExp(`^ (?:${SHORTER}|earlier)`, 'i').test(after) ? -value.value : value.value
   const movesStart = BEGAN.test(before) && /^ (?:earlier|sooner|later)/i.test(after)
   return movesStart ? { startBy: seconds } : { endBy: seconds }
 }

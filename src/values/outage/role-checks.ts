@@ -1,5 +1,6 @@
 // Tells from the words beside a value whether it's what a rule of `role-rules.ts` is for. That table has an example for each check.
 
+import { SHORTER } from '../scan/alternatives.ts'
 import { words } from '../scan/words.ts'
 import { hasTime, isShare } from '../values.ts'
 import { CAUSE } from './clauses.ts'
@@ -86,7 +87,7 @@ export function isUnknownDifference(beside: Beside): boolean {
   return !typed && isBeyondLimit(beside)
 }
 
-const COMPARED = /^ (?:longer|shorter|sooner|faster|quicker|less|later|earlier(?! (?:this|in|on)\b| $))\b/i
+const COMPARED = new RegExp(String.raw`^ (?:longer|${SHORTER}|later|earlier(?! (?:this|in|on)\b| $))\b`, 'i')
 const WENT_ON = /\b(?:(?:dragged|gone|went|carried) on|lasted|continued)(?: for)? another $/i
 
 export function isDifference({ before, after, isLater }: Beside): boolean {

@@ -1,6 +1,7 @@
 // Numbers as people write them in a question: "1,500", "99,9 %", "12M", "4.995.120", "three", "a dozen", "ninety-nine point nine".
 
 import { decimal, fromNumber, mul, neg, type Ratio, ratio, toNumber } from '../../lib/math/rational.ts'
+import { TWO_TO_NINE } from './alternatives.ts'
 
 const SMALL: Readonly<Record<string, number>> = {
   ...Object.fromEntries(
@@ -29,11 +30,11 @@ const SCALES: Readonly<Record<string, number>> = {
   trillion: 1e12,
 }
 
-export const TWO_TO_TEN = 'two|three|four|five|six|seven|eight|nine|ten'
+export const TWO_TO_TEN = `${TWO_TO_NINE}|ten`
 export const ONE_TO_TWELVE = `one|${TWO_TO_TEN}|eleven|twelve`
 const UNDER_TWENTY = `zero|${ONE_TO_TWELVE}|thirteen|fourteen|fifteen|sixteen|seventeen|eighteen|nineteen`
 const TENS = 'twenty|thirty|forty|fifty|sixty|seventy|eighty|ninety'
-const ONE_WORD = `(?:(?:${TENS})(?:[- ](?:one|two|three|four|five|six|seven|eight|nine)(?![a-zà-ž]))?|${UNDER_TWENTY}|(?:a |half a )?dozen)`
+const ONE_WORD = `(?:(?:${TENS})(?:[- ](?:one|${TWO_TO_NINE})(?![a-zà-ž]))?|${UNDER_TWENTY}|(?:a |half a )?dozen)`
 /** "twenty-five", "one hundred and ten", "a thousand", "three million" */
 export const WORDS = `(?:(?:(?:${ONE_WORD}|(?:half )?an?) )?(?:hundred(?: thousand| million)?|thousand|million|billion|trillion)(?: and ${ONE_WORD})?|${ONE_WORD})(?![a-zà-ž])`
 

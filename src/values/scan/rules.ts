@@ -4,6 +4,7 @@
 
 import { decimal, div, mul, ONE, type Ratio, ratio, sum } from '../../lib/math/rational.ts'
 import type { ScannedKind } from '../types.ts'
+import { PART_OF_DAY, PERIODIC, TWO_TO_NINE } from './alternatives.ts'
 import {
   ADVERBS,
   CALENDAR_UNIT,
@@ -197,7 +198,7 @@ export const RULES: readonly Rule[] = [
   ),
   rule(
     'part',
-    String.raw`(?:(?:(?:an? |one )(?:half|third|fifth|sixth|eighth|tenth)|(?:two|three|four|five|six|seven|eight|nine|\d) (?:thirds|quarters|fifths|tenths)|half|½)(?! (?:past|an?|of an?|of hour|${UNIT})(?![a-zà-ž])|-|[a-zà-ž])|(?:(?:an? |one )?quarter|third|fifth|tenth)(?= (?:of (?!an? |hour)|the |our |all |free|spare|headroom)))(?: (?:of|the|our|all|my|their|its|these|those)(?![a-zà-ž]))*(?: (?!(?:for|was|were|is|are|had|have|has|could|got|in|on|from|saw|and|used|gone|left|spent|down|out|at|to|a|an|weekly|monthly|quarterly|yearly|annual|months?|weeks?|budget)(?![a-zà-ž]))[a-zà-ž]+)?`,
+    String.raw`(?:(?:(?:an? |one )(?:half|third|fifth|sixth|eighth|tenth)|(?:${TWO_TO_NINE}|\d) (?:thirds|quarters|fifths|tenths)|half|½)(?! (?:past|an?|of an?|of hour|${UNIT})(?![a-zà-ž])|-|[a-zà-ž])|(?:(?:an? |one )?quarter|third|fifth|tenth)(?= (?:of (?!an? |hour)|the |our |all |free|spare|headroom)))(?: (?:of|the|our|all|my|their|its|these|those)(?![a-zà-ž]))*(?: (?!(?:for|was|were|is|are|had|have|has|could|got|in|on|from|saw|and|used|gone|left|spent|down|out|at|to|a|an|weekly|monthly|quarterly|yearly|annual|months?|weeks?|budget)(?![a-zà-ž]))[a-zà-ž]+)?`,
     ([text]) => readFraction(text),
   ),
   rule('length', '(?<=(?:every|each|per) )(?<word>night|morning|evening)(?![a-zà-ž])', () => 86_400),
@@ -217,7 +218,7 @@ export const RULES: readonly Rule[] = [
   ),
   rule(
     'day',
-    String.raw`(?:the )?(?<!per |a |\/)day \d{1,2}(?![\w%]|[.,]\d)|(?:the )?night(?= )|${DAY}(?:['’]s)?(?: (?:morning|afternoon|evening|night))?|overnight|(?:the |last |this )?weekend|tomorrow|tonight`,
+    String.raw`(?:the )?(?<!per |a |\/)day \d{1,2}(?![\w%]|[.,]\d)|(?:the )?night(?= )|${DAY}(?:['’]s)?(?: (?:${PART_OF_DAY}))?|overnight|(?:the |last |this )?weekend|tomorrow|tonight`,
     ([text]) => (/^night/i.test(text) ? undefined : Number.NaN),
   ),
   rule(
@@ -254,7 +255,7 @@ export const RULES: readonly Rule[] = [
   rule('period', '(?<todate>week|month|quarter|year)[ -]to[ -]date|(?<td>[mqy]td)(?![a-zà-ž])', unknown),
   rule(
     'length',
-    '(?<word>hourly|daily|weekly|monthly|quarterly|yearly|annually|annual|nightly)(?![a-zà-ž])',
+    `(?<word>${PERIODIC}|nightly)(?![a-zà-ž])`,
     ({ groups }) => ADVERBS[groups?.word?.toLowerCase() ?? ''],
   ),
   rule(

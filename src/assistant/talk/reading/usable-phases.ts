@@ -167,7 +167,7 @@ function withoutStart(usable: readonly WrittenPhase[], written: readonly Written
   const day = `${dateOf(Math.min(...starts, ...toldAt(evidence)), clock.zone)}`
   const { start, end = UNKNOWN, share = UNKNOWN } = usable.at(-1) ?? {}
   const isOnly = usable.length === 1
-  const keepsEnd = (isOnly && start === UNKNOWN) || /(?:\?|running)$/.test(end)
+  const keepsEnd = (isOnly && start === UNKNOWN) || end.endsWith(UNKNOWN) || end.endsWith('running')
   const phase = { start: day, end: keepsEnd ? end : UNKNOWN, share: isOnly ? share : UNKNOWN }
   return parsePhases([phase], Math.max(...toldAt(evidence)), clock)
 }

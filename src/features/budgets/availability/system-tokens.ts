@@ -6,6 +6,8 @@ import { readNumber, TWO_TO_TEN } from '../../../values/scan/numbers.ts'
 import { compile, matchesOf } from '../../../values/scan/patterns.ts'
 import { isStop } from '../../../values/scan/words.ts'
 
+const BEFORE_FIGURE = String.raw`\s+(?:of|at|with|each)(?![\p{L}])`
+
 export const MOST_PARTS = 1000
 const EXAMPLE = '/availability lb 99.99 > (app 99.9 x3 need 2) > (db 99.95 || replica 99.9)'
 export const EXPRESSION = {
@@ -46,10 +48,10 @@ const TOKEN = new RegExp(
     String.raw`(?<parallel>\|\|?|∥|(?<!\p{L})or(?!\p{L}))`,
     String.raw`(?<series>->|=>|→|>|[,;+&*·]|(?<=[\d%)]\s?)(?<=(?:[5-9]\d|\.\d+|\))\s?%?\s?)(?!(?<=\s)x\d+(?![\d.%]))[x×](?=\s?(?:9\d|\d+\.\d))|(?<!\p{L})(?:and|then|behind|plus|in front of|followed by|depends on|backed by|on top of|calls|talks to|which uses|that uses|with)(?!\p{L}))`,
     String.raw`(?<open>\()|(?<close>\))`,
-    String.raw`(?<![\p{L}\d.])(?:any |needs? )?(?<k>${COUNT})[ -](?:out )?of[ -](?<n>${COUNT})(?![\p{L}\d.])(?:\s*(?:x|×)(?![\p{L}]))?(?:\s+(?:${COPIES})(?![\p{L}]))?(?:\s+(?:of|at|with|each)(?![\p{L}]))?`,
+    String.raw`(?<![\p{L}\d.])(?:any |needs? )?(?<k>${COUNT})[ -](?:out )?of[ -](?<n>${COUNT})(?![\p{L}\d.])(?:\s*(?:x|×)(?![\p{L}]))?(?:\s+(?:${COPIES})(?![\p{L}]))?(?:${BEFORE_FIGURE})?`,
     String.raw`(?<![\p{L}\d])(?:needs?|needing|needed|require[sd]?|at least|(?:needs? )?(?:a )?(?:quorum|majority) of)\s*=?\s*(?<need>${COUNT})(?![\p{L}\d.]|[ -](?:out )?of[ -](?:${COUNT})(?!\p{L}))(?:\s+(?:up|alive|needed))?`,
     String.raw`(?<![\p{L}\d.])(?<needed>${COUNT})\s+(?:(?:are|is|must|have|has|of|them|needs?|to|be|must be)\s+)+(?:needed|required|up|alive|enough|suffices?)(?!\p{L})`,
-    String.raw`(?<pair>(?<!\p{L})(?:(?:a |an )?(?:[\p{L}/-]+ )?(?:pair|couple)(?: of)?|twin)(?!\p{L})(?=[^,;>|()]*?\d))|[x×]\s?(?<times>\d+)(?![\d.%\p{L}])|(?<![\p{L}\d.])(?!(?:[5-9]\d|100) x\d+(?![\d.%])|[7-9]\d ?[x×] ?[5-9]\d(?![.\d])|9\d ?[x×] ?9\d|9\d (?:\p{L}*[^\Ws\d][ =:]+){1,2}\d)(?<count>${COUNT})\s?(?:[x×](?=\s*(?:[5-9]\d|100|0?\.\d|\(|[\p{L}]{2,}))|(?:(?!(?:or|and|then|plus|with|behind)\s)[\p{L}]+\s+)?(?<noun>${COPIES}|${DISTINCT})(?!\p{L})(?=(?:,\s*(?:each|both|all|every))?[^,;>|()]*?\d|\s*,\s*\d[\d.]*\s?%? each)|(?:[\p{L}-]+\s+){1,3}?(?=(?:at|of|with)\s\d[\d.]*\s?%?\s(?:each|apiece)(?!\p{L}))|(?<![5-9]\d|100)(?=\s\d\d(?:[.%\s]|$)))(?:\s+(?:of|at|with|each)(?![\p{L}]))*`,
+    String.raw`(?<pair>(?<!\p{L})(?:(?:a |an )?(?:[\p{L}/-]+ )?(?:pair|couple)(?: of)?|twin)(?!\p{L})(?=[^,;>|()]*?\d))|[x×]\s?(?<times>\d+)(?![\d.%\p{L}])|(?<![\p{L}\d.])(?!(?:[5-9]\d|100) x\d+(?![\d.%])|[7-9]\d ?[x×] ?[5-9]\d(?![.\d])|9\d ?[x×] ?9\d|9\d (?:\p{L}*[^\Ws\d][ =:]+){1,2}\d)(?<count>${COUNT})\s?(?:[x×](?=\s*(?:[5-9]\d|100|0?\.\d|\(|[\p{L}]{2,}))|(?:(?!(?:or|and|then|plus|with|behind)\s)[\p{L}]+\s+)?(?<noun>${COPIES}|${DISTINCT})(?!\p{L})(?=(?:,\s*(?:each|both|all|every))?[^,;>|()]*?\d|\s*,\s*\d[\d.]*\s?%? each)|(?:[\p{L}-]+\s+){1,3}?(?=(?:at|of|with)\s\d[\d.]*\s?%?\s(?:each|apiece)(?!\p{L}))|(?<![5-9]\d|100)(?=\s\d\d(?:[.%\s]|$)))(?:${BEFORE_FIGURE})*`,
     String.raw`(?<target>(?<![\p{L}\d.])${NINES}(?!\p{L})|(?<![\p{L}\d.])\d+(?:[.,]\d+)?\s?%?(?![\p{L}\d]))`,
     String.raw`(?<word>[\p{L}_][\p{L}\p{N}_-]*)`,
     String.raw`(?<space>[\s.?!:%'"/=~-]+)`,

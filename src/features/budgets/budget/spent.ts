@@ -5,6 +5,7 @@ import { quoted, Refusal } from '../../../lib/refusal.ts'
 import type { Spot, ValueKind, ValueSource } from '../../../values/kind.ts'
 import { wordsAround } from '../../../values/nearby-words.ts'
 import { onlyQuantity, quantitiesIn, shareOf } from '../../../values/quantity.ts'
+import { SPENT } from '../../../values/scan/alternatives.ts'
 import { spotOfMatch } from '../../../values/spots.ts'
 import { refuseStrayWords } from '../../../values/stray-words.ts'
 import { type Window, windowOfRate } from '../../../values/window.ts'
@@ -18,7 +19,7 @@ export type Prior =
 /** A million times the budget: what is above was not measured. */
 const MOST = ratio(1_000_000)
 
-const USED = 'used|spent|burned|burnt|consumed|gone|eaten|through'
+const USED = `used|${SPENT}|through`
 const LEFT = 'left|remaining|remains|unspent'
 const PRIOR_AFTER = new RegExp(
   `^\\s*(?:of )?(?:(?:the |our |my |error )*budget )?(?:(?:is|was|has been|have been|already|had been|still) )*(${USED}|${LEFT})(?![\\p{L}])`,

@@ -3,6 +3,7 @@
 // Lists, tables, chat logs and status pages differ only in where the time stands: beside its text, above it or below it.
 
 import { matchesInAnyScript } from '../../../lib/format/text.ts'
+import { DAY_AFTER } from '../../../values/scan/alternatives.ts'
 import {
   dayIn,
   daysLaterIn,
@@ -162,7 +163,7 @@ function findRole(lines: readonly Line[], at: number, shape: Shape, isAfterEntry
   return isOutsideList ? 'prose beside' : 'prose'
 }
 
-const NEXT_DAY = /^\W*(?:(?:the )?(?:next|following) (?:day|morning)|day [2-9]|\+1 ?d?\b)/i
+const NEXT_DAY = new RegExp(String.raw`^\W*(?:(?:the )?${DAY_AFTER}|day [2-9]|\+1 ?d?\b)`, 'i')
 
 /** Gives each time its text and its day. `beside` has the times from sentences before and after a list. */
 function collectEntries(lines: readonly Line[], shape: Shape, firstDay: string | undefined) {

@@ -2,6 +2,7 @@
 
 import { matchesInAnyScript } from '../../../lib/format/text.ts'
 import { WITHOUT_COLON } from '../../../values/clock-time.ts'
+import { DAY_AFTER } from '../../../values/scan/alternatives.ts'
 import { dayIn, type Stamp, stampsIn } from '../../../values/stamps.ts'
 import { withRelativeTimes } from './relative.ts'
 
@@ -108,8 +109,10 @@ function splitRequest(all: readonly Line[]): { readonly lines: Line[]; readonly 
 export const STATUS = /^(?:resolved|monitoring|identified|investigating|update|completed)\b/i
 export const POSTED = /^(?:posted|updated)\b(?:.*\bago\b)?\W*$/i
 /** A heading between the lines, which belongs to none of them. */
-export const PHASE =
-  /^(?:lead-?up|impact|detection|response|investigation|diagnosis|mitigation|recovery|resolution|aftermath|follow-?up|(?:incident|outage|phase|day) #?\d|(?:the )?(?:next|following) (?:day|morning))\W*$/i
+export const PHASE = new RegExp(
+  String.raw`^(?:lead-?up|impact|detection|response|investigation|diagnosis|mitigation|recovery|resolution|aftermath|follow-?up|(?:incident|outage|phase|day) #?\d|(?:the )?${DAY_AFTER})\W*$`,
+  'i',
+)
 export const AUTHOR = /^@?\p{L}[\p{L}\d._-]*(?: \p{Lu}[\p{L}.-]*){0,2}$/u
 
 /** Whether a line is just a time, perhaps with a status or with who wrote the message below it. */

@@ -5,6 +5,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type { Facts, Question } from '../../../core/question.ts'
 import { omitUndefined } from '../../../lib/omit-undefined.ts'
 import type { Outage } from '../../../values/outage/types.ts'
+import { SHORTER } from '../../../values/scan/alternatives.ts'
 import { unusedValues } from '../../../values/unused.ts'
 import { knownIn, resizeOutage } from '../../sum-facts/thread.ts'
 import { ANEW, IN_TOTAL, oneByOne, pointedAt, type Sentence } from '../sums/follow-up.ts'
@@ -15,8 +16,10 @@ import type { WeighedReading } from '../sums/question.ts'
 const REPLACES =
   /\b(?:no|nope|not|actually|so?rr?y|oops|typo|wrong|correct\w*|instead|rather|if|meant?|really|only|just(?! now)|closer|like|make|call|says?|said|shows?|should|(?:has|puts) it|measured|duration|revised|grown|edit|nearer|use|with|now|updated?|assum\w+|suppos\w+|exact\w*|precise\w*|round|lasted|took|ended|began|started|until|back|original|each|(?<!there )was|is|it['’]?s|would|had it)\b|[*?→]|[-=]>|^s\//i
 /** The number beside these is a difference or a factor, with # for the number. */
-const DIFFERENCE =
-  /# (?:longer|shorter|sooner|faster|quicker|slower|less|fewer|higher|lower|off|too (?:many|much|long|high|low)|as (?:long|many|much|bad))\b|\b(?:(?<!followed |caused |hit )by|minus|subtract|deduct|except(?: for)?|all but) (?:about |the )?#/i
+const DIFFERENCE = new RegExp(
+  String.raw`# (?:longer|${SHORTER}|slower|fewer|higher|lower|off|too (?:many|much|long|high|low)|as (?:long|many|much|bad))\b|\b(?:(?<!followed |caused |hit )by|minus|subtract|deduct|except(?: for)?|all but) (?:about |the )?#`,
+  'i',
+)
 const SEPARATE = /\b(?:also|another|plus|too|separate\w*|on top|as well|there was|we had)\b/i
 /** Takes something out of what was counted. */
 export const EXCEPTS =
