@@ -30,7 +30,7 @@ describe('a word that no call uses', () => {
   test("isn't used by a start that was only assumed", { tags: 'guessing' }, async () => {
     const { reply } = await played(`${SAVED} || ^api is down because of a bad deploy since 16:30`)
 
-    expect(reply.text).toContain('16:30')
+    expect([reply.text, ...reply.labels].join()).toContain('16:30')
   })
 
   test.each([

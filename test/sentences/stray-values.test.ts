@@ -74,7 +74,7 @@ describe("a review's open question", () => {
     ['it was search', true],
   ] as const)('for the service takes “%s”: %s', async ([words, isTaken]) => {
     const team = await openThread('/slo set search 99.9 30d')
-    const tell = (say: string) => team.send({ say }, { place: 'incidents', placeName: 'incidents', thread: 'i' })
+    const tell = (say: string) => team.send({ say }, { place: 'incidents', thread: 'i' })
     expect((await tell('the site was down from 14:00 to 16:00')).text).toContain('Which service was it?')
     await tell(words)
 

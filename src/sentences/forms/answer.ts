@@ -6,6 +6,8 @@ import { type Candidate, orQuestionBack } from '../../core/grammar/candidate.ts'
 import { type Answered, type AnswerTurn, answerCall } from '../../core/run/answer.ts'
 import { hasAnyOf } from '../../features/documents/terms.ts'
 import { pointerIn } from '../../values/pointer.ts'
+import { words } from '../../values/scan/words.ts'
+import { isOfService } from '../../values/slo-names.ts'
 import { type OpenMessage, openMessage } from '../message.ts'
 import { withNotes } from '../notes.ts'
 import { withOnlyBudget } from '../only-budget.ts'
@@ -24,7 +26,8 @@ function markedIfUnsure(read: Candidate, { message, scene }: OpenMessage): Candi
   const { names, text } = message
   const changesOutage = call.command === 'slo' && ['edit', 'end'].includes(call.form) && !read.ask
   if (!changesOutage || scene.thread.isOnOutage) return read
-  const isNamed = names.length > 0 || namesOutage(text) || pointerIn(text).incident !== undefined
+  const namesService = words(text).some((word) => scene.slos.some((slo) => isOfService(slo, word)))
+  const isNamed = names.length > 0 || namesService || namesOutage(text) || pointerIn(text).incident !== undefined
   return isNamed ? read : { ...read, call: withArguments(call, { unsure: 'yes' }) }
 }
 

@@ -343,14 +343,14 @@ test.each([
 )
 
 test.each([
-  ["checkout wasn't hit", 200],
-  ['Checkout is unaffected.', 200],
-  ['btw, checkout was not impacted at all', 200],
-  ["checkout wasn't working either, from 09:00 to 12:00", 409],
-])('a service that was spared is not in doubt: %s', async (said, status) => {
-  const { ask } = await gateAfter(`${SEARCH} || ${said}`)
+  ["checkout wasn't hit", 'Yes'],
+  ['Checkout is unaffected.', 'Yes'],
+  ['btw, checkout was not impacted at all', 'Yes'],
+  ["checkout wasn't working either", 'That depends'],
+])('a service that was spared is not in doubt: %s', async (said, verdict) => {
+  const { chat } = await gateAfter(`${SEARCH} || ${said}`)
 
-  expect((await ask('slo=checkout')).status).toBe(status)
+  expect((await chat.say('/slo deploy checkout')).text).toContain(verdict)
 })
 
 test.each([

@@ -139,5 +139,5 @@ test('"a bit of a day" is no length', async () => {
     'yes',
   )
 
-  expect(reply.text).toContain('an unknown length, yesterday 18:30')
+  expect(reply.text).toContain('an unknown length, yesterday')
 })

@@ -8,7 +8,7 @@ import { chanceOfMeaning } from '../../meanings/review.ts'
 
 const BESIDE_A_VALUE = wordSet(
   // Hedges.
-  'about around roughly approx approximately maybe probably perhaps like ish say i d think guess believe or so nearly almost just only some',
+  'about around roughly approx approximately maybe probably perhaps like ish say i d think guess believe or so nearly almost up just only some',
   'sorry actually oh ah um hm hmm well ok okay yes yeah yep no nope',
   'at on in out of from to till til until by for since between and a an the our it that this they them was were s is',
   // The questions' own words.

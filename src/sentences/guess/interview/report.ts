@@ -92,11 +92,24 @@ function linesOf({ lines, figures }: Sorted, known: readonly FoundLine[], turn: 
   return [...kept, ...found, ...(isDetected ? [detection] : [])]
 }
 
+/** A Yes to the question about trouble stores its figures, so those mustn't have such a length either. */
+async function withoutLoneLengths(told: Statements, text: string, context: Context): Promise<Statements> {
+  if (!told.findings.some(({ kind }) => kind === 'trouble') || lengthWithinRange(text)) return told
+  const turn = await openReader(context)
+  const findings = told.findings.map((each) =>
+    each.kind === 'trouble' && !each.incident
+      ? { ...each, figures: withoutLoneLength(each.figures, text, turn) }
+      : each,
+  )
+  return { ...told, findings }
+}
+
 /** Any other statements stay as they are. */
 export async function completeReport(told: Statements, text: string, context: Context): Promise<Statements> {
   const outages = told.findings.filter((each): each is NewOutage => each.kind === 'outage')
   const [first] = outages
-  if (!first || !leadsReviews(context) || outages.some(({ figures }) => figures !== first.figures)) return told
+  if (!first) return withoutLoneLengths(told, text, context)
+  if (!leadsReviews(context) || outages.some(({ figures }) => figures !== first.figures)) return told
   // Its values are then of the planned part too, which the small reader has taken off.
   if (PLANNED.test(text)) return told
   // The ends of that range aren't the outage's.
