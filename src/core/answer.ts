@@ -12,8 +12,7 @@ export interface Answer {
   /** The answer in a language model's words. */
   readonly words?: string | undefined
   readonly documents?: readonly object[] | number | undefined
-  /** What may still change a review's figures, and the facts of a review that has no incident yet. */
-  readonly doubts?: readonly object[] | undefined
+  /** The facts of a review that has no incident yet. */
   readonly facts?: object | undefined
   /** Its figures are those of a what-if. */
   readonly hypothetical?: boolean | undefined

@@ -9,7 +9,7 @@ import { PLATFORMS } from './channels.ts'
 import type { Seen } from './contract.ts'
 import { openWatchedTeam, postsOf, textOf } from './watched-team.ts'
 
-const VAGUE = '..14:02-14:02..? ?'
+const VAGUE = '-? ?'
 const ADD_TO_REVIEW = MESSAGE_MENU.find(({ name }) => name === 'Add to review') as MenuItem
 
 async function open(platform: (typeof PLATFORMS)[number]) {

@@ -120,7 +120,7 @@ test.each([
   ['show me incident 4 || what was the cause?', /Cause: a config push(?!.*300ms)/s],
   ['log it || have we had this before? || summary', /36 minutes/],
   ['log it || who owns the CI timeout check?', /reject timeouts.*Raj/s],
-  ['log it || search was down for 10 minutes today', /^(?!#6 on payments)#6.* is unconfirmed/],
+  ['log it || search was down for 10 minutes today || yes', /^(?!#6 on payments)#6.* is unconfirmed/],
   ['log it || how did we do in December?', /December 2026/],
   ['log it || write the postmortem || publish it', /^Should I publish the postmortem/],
   ['/new || /tour || summary', /36 minutes/],
@@ -150,8 +150,8 @@ test.each([
   ['what did that cost us? || yep', /^Should I log this outage\?/],
   ['what did that cost us? || yes please', /^Should I log this outage\?/],
   ['what did that cost us? || thanks', /^$/],
-  ['it was down 14:00 to 14:41', /^Should I change #5 on payments: start 14:05 → 14:00\?/],
-  ['it was down yesterday 14:00 to 14:41', /^Should I change #5 on payments: start 14:05 → 14:00\?/],
+  ['it was down 14:00 to 14:41', /^Should I change #5 on payments and log it: start 14:05 → 14:00\?/],
+  ['it was down yesterday 14:00 to 14:41', /^Should I change #5 on payments and log it: start 14:05 → 14:00\?/],
 ])('in a thread of yesterday: %s', { tags: 'guessing' }, async (said, expected) => {
   const { ask } = await openDemo()
   let last = ''

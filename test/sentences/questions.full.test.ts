@@ -50,10 +50,10 @@ test('a burn rate starts from what a saved SLO has left', async () => {
   expect(answer.exhaustsInSeconds).toBeCloseTo((2592 - 1800) / 0.02, -1)
 })
 
-test("a calculation doesn't go by a record whose outage has no size", async () => {
-  const { answer } = await after(SAVED, 'checkout had a big outage yesterday', '/budget burn checkout 2%')
+test('a calculation says if the record leaves out an outage that has no size', async () => {
+  const { text } = await after(SAVED, '/slo tell name=checkout when=yesterday', '/budget burn checkout 2%')
 
-  expect(answer).toMatchObject({ type: 'refusal', code: 'unknown-size' })
+  expect(text).toContain('leaves out the unconfirmed #1')
 })
 
 test.each([

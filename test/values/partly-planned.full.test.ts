@@ -44,7 +44,7 @@ test.each([
 test('an upgrade that ran over is asked about, and then only its overrun counts', { tags: 'guessing' }, async () => {
   const said = `${SAVED} || the api upgrade was scheduled for 02:00-03:00 but we weren't back until 03:25`
 
-  expect((await played(said, 'Yes')).reply.text).toContain('25 spent')
+  expect((await played(`${said} || yes`)).reply.text).toContain('#1 on api is unconfirmed: 25 minutes')
 })
 
 test.each(['3h, partly planned', '1h of which 2h planned'])('/slo log api %s is asked about', async (line) => {

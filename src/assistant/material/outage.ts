@@ -19,7 +19,7 @@ import {
 } from '../../features/record/size.ts'
 import { type Budget, isMet, leftAfter } from '../../features/slos/budget.ts'
 import { aboutShare, countText, plural, roughly } from '../../lib/format/numbers.ts'
-import { abs, ceil, div, mul, type Ratio, ratio, sign, toFixed } from '../../lib/math/rational.ts'
+import { abs, ceil, div, floor, mul, type Ratio, ratio, sign, toFixed } from '../../lib/math/rational.ts'
 import type { Figures, Incident, Phase, TimedPhase } from '../../store/record.ts'
 import type { Ms } from '../../store/schema.ts'
 import { DAY_MS, dateTimeText, localOf } from '../../values/time.ts'
@@ -61,6 +61,12 @@ export function leftOf(budget: Budget, spent: Ratio): string {
   return sign(left) < 0 ? `over budget by ${amountOf(budget, left)}` : `${partOf(budget, left)} left`
 }
 
+/** An "at least" has to stay true. From ten minutes on, it needs no part of one. */
+function roundedDown(seconds: Ratio): Ratio {
+  const minutes = floor(div(seconds, ratio(60)))
+  return minutes < 10n ? seconds : ratio(60n * minutes)
+}
+
 function timesText({ start, lacksStart, end, ending }: TimedPhase, isLogged: boolean, zone: string): string {
   const from = lacksStart
     ? `first reported ${stamp(start, zone)}, and nobody knows when it began,`
@@ -80,7 +86,9 @@ function sizeText(phase: Phase, isLogged: boolean, hasSum: boolean, now: Ms): st
   const soFar = isLogged && isOpen(phase) ? ' so far' : ''
   if (!hasSum || !share || share.value === EVERYTHING) return `${least}${minutesText(seconds)}${soFar}`
   const cost = mul(seconds, shareRatio(share.value))
-  const product = isLogged ? minutesText(cost) : `${least || 'about '}${minutesText(least ? cost : roughly(cost))}`
+  const product = isLogged
+    ? minutesText(cost)
+    : `${least || 'about '}${minutesText(least ? roundedDown(cost) : roughly(cost))}`
   return `${least}${minutesText(seconds)} × ${phaseShareText({ value: share.value })} = ${product}${soFar}`
 }
 
@@ -116,7 +124,8 @@ function spentText({ budget, incidents, spent }: Cost): string {
   const itCost = incidents.some((each) => isRunning(each, now)) ? 'so far it has cost' : 'it cost'
   if (incidents.every(({ isLogged }) => isLogged)) return `${itCost} ${partOf(budget, spent)}`
   const hedge = incidents.every((each) => hasWholeLength(each, now)) ? 'about' : 'at least'
-  return `${itCost} ${hedge} ${partOf(budget, spent, traffic || hedge === 'at least' ? spent : roughly(spent))}`
+  const rounded = hedge === 'about' ? roughly(spent) : roundedDown(spent)
+  return `${itCost} ${hedge} ${partOf(budget, spent, traffic ? spent : rounded)}`
 }
 
 function ledgerCostText(cost: Cost, isRecent: boolean): string {

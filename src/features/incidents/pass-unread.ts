@@ -23,7 +23,7 @@ export async function passUnread(until: Ms, turn: Turn): Promise<Reply> {
     )
   // A stored Hold takes its place, so that lifting it is in the audit log and can be undone.
   const hold = { ...unread, id: newId(), slo: null }
-  const summary = 'go ahead despite unread messages'
+  const summary = 'let deploys pass despite unread messages'
   await saveChange({ edits: [added('hold', hold)], summary }, turn)
   await store.claims.release(workspace, passedKey(viewer.place))
   await store.claims.claim(workspace, passedKey(viewer.place), unread.since)

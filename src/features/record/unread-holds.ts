@@ -13,7 +13,7 @@ const PASSED = 'unread-passed/'
 
 export const isOfWatch = ({ id }: Hold): boolean => id === ID
 
-/** The key of a claim. It's dated at the last unread message that a member of this team has said to go ahead over. */
+/** The key of a claim. It's dated at the last unread message that a member of this team has let deploys pass over. */
 export const passedKey = (place: string): string => PASSED + place
 
 /** Talk holds its channel's own SLOs, and an incident channel's holds all open ones. It takes one of a reader's SLOs. */

@@ -97,7 +97,8 @@ export const hasEstimatedEvents = ({ traffic, incidents, sized }: Budget): boole
 export function spentText(budget: Budget, spent: Ratio): string {
   if (budget.measured && goesByShare(budget)) return countsText(budget.measured, budget.measured)
   const parts = balanceParts(budget, asShown(budget, spent))
-  const hedge = isRough(budget, spent) ? 'about ' : hasEstimatedEvents(budget) ? 'an estimated ' : ''
+  const ifLogged = hasEstimatedEvents(budget) ? 'an estimated ' : ''
+  const hedge = isRough(budget, spent) ? 'about ' : ifLogged
   const amount = sign(spent) === 0 ? 'nothing' : hedge + parts.spent
   return `${amount} spent, ${parts.allowed} allowed`
 }

@@ -185,7 +185,8 @@ export function aboutBalance(spent: Ratio, allowed: Ratio): { spent: string; all
 /** A length to two digits of its seconds, its minutes or, from ten hours on, its hours. */
 export function roughly(seconds: Ratio): Ratio {
   const size = abs(seconds)
-  const unit = ratio(isBelow(size, 60) ? 1 : isBelow(size, 36_000) ? 60 : 3600)
+  const minutesOrHours = isBelow(size, 36_000) ? 60 : 3600
+  const unit = ratio(isBelow(size, 60) ? 1 : minutesOrHours)
   return mul(decimal(toPrecision(div(seconds, unit), 2)), unit)
 }
 

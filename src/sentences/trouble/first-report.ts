@@ -50,7 +50,9 @@ function isOfPart({ stated, asksToLog, turn }: Scene): boolean {
 function shareIn(scene: Scene): Share | null {
   const { stated, report, asksToLog } = scene
   const { percent, of } = { ...deniedSuccess(stated), ...report.change }
-  const shares = valuesIn(stated).filter((value) => isShare(value) && !report.aside.includes(value.text))
+  // In "half of it planned", that's a part of its time.
+  const isOfPlan = Boolean(report.plannedSeconds) && percent === undefined
+  const shares = valuesIn(stated).filter((value) => isShare(value) && !isOfPlan && !report.aside.includes(value.text))
   if (shares.length > 1 || vagueShares(stated).length > 0) return null
   if (percent !== undefined && percent > 0 && percent <= 100) return shareOf({ percent, ...(of && { of }) })
   const isTotal = asksToLog || saysDown(stated) || EVERYBODY.test(stated) || hitsEverybody(stated)

@@ -37,7 +37,7 @@ test("a report by somebody whose profile fails isn't saved as a guest's, and sti
   expect(await read(ADA, '/slo incidents')).not.toContain('#1')
   expect(await read(ADA, '/slo deploy checkout')).toMatch(/^That depends/)
   await say(BOB, REPORT)
-  expect(await read(ADA, '/slo deploy checkout')).toMatch(/^No/)
+  expect(await read(ADA, '/slo deploy checkout')).toContain('That counts the unconfirmed #1')
 })
 
 test('a question or a refused change by them holds nothing, and says why it got less', async () => {
@@ -57,7 +57,7 @@ test("the workspace's list stands in for a profile that fails", async () => {
   failing.add('users.info')
 
   expect(textOf(await say(BOB, REPORT))).not.toContain(COULD_NOT_CHECK)
-  expect(await read(ADA, '/slo deploy checkout')).toMatch(/^No/)
+  expect(await read(ADA, '/slo deploy checkout')).toContain('That counts the unconfirmed #1')
 })
 
 test.for(['conversations.info', 'conversations.members'])(

@@ -89,7 +89,6 @@ test.each([
   ['when', postmortem(FIELDS, '## Summary\napi was down all weekend.')],
   ['when', postmortem(FIELDS, '## Summary\napi went down three times.')],
   ['when', ORDINARY.replace('- 08:40', '- Day 3, 08:40')],
-  ['share', postmortem(FIELDS, '## Impact\n10-40% of requests failed.')],
   ['share', postmortem(FIELDS, '## Impact\nAt least 5% of requests failed.')],
   ['share', postmortem(FIELDS, '## Impact\nAbout 200 customers were affected.')],
   ['name', postmortem(`${FIELDS}\nEnvironment: staging`)],

@@ -23,9 +23,9 @@ export function checkPasted(
   if (!postmortem || !last) return { phases: read, misfits }
   const day = localOf(last.start, reader.clock.zone).toPlainDate().toString()
   const { share, disputing } = readStatedOutage(postmortem, day, reader)
-  // A misfit says how long the outage may have been, which becomes bad news.
+  // A misfit says how long the outage may have been, which becomes bad news. Without one, its length is unknown.
   const unexplained = misfits.length === 0 ? disputing.slice(0, 1) : []
-  const timed = unexplained.length > 0 ? read.with(-1, { ...last, ending: 'unknown' }) : read
+  const timed = unexplained.length > 0 ? read.with(-1, { ...last, end: last.start, ending: 'unknown' }) : read
   const isShareOpen = share.value === undefined && share.quotes.length > 0
   return {
     phases: isShareOpen ? timed.map((phase) => ({ ...phase, share: null })) : timed,
