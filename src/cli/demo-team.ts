@@ -17,7 +17,7 @@ export const SUGGESTIONS = [
 ]
 
 /** How a review of one's own may begin. */
-export const STORY = 'search had an outage yesterday at 09:10'
+export const STORY = 'search had an outage yesterday at 09:00'
 
 /** It takes none of the operator's settings but the cache, so it can't reach their database, model or documents. */
 export const demoConfig = ({ NINES_CACHE_DIR } = process.env): Config => ({

@@ -163,7 +163,8 @@ export function saysItFailed(clause: string): boolean {
   if (DOWN.test(clause) || OUTAGE.test(clause)) return true
   const isNone = valuesIn(clause).some(({ value, kind }) => value === 0 && kind !== 'time')
   if (!tellsOfTrouble(clause) || isNone || cuesOf(clause).end >= END.better) return false
-  const hasVerb = BROKE.test(clause) || clause.includes("n't") || words(clause).some((word) => word.endsWith('ing'))
+  const hasVerb =
+    BROKE.test(clause) || clause.includes("n't") || words(clause).some((word) => word === 'had' || word.endsWith('ing'))
   return hasVerb || chanceOfOutage(clause.replace(NAME, 'it')) >= LIKELY
 }
 
