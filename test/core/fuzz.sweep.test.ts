@@ -448,7 +448,7 @@ const OFTEN = ['availability', 'downtime', 'composition', 'error-budget', 'incid
 const OF_ALL = ['refusal', 'retracted']
 
 /** An answer is what its command declares: numbers that are numbers, above all. */
-function checkAnswer({ doubts, facts, ...answer }: Reply['answer']): void {
+function checkAnswer({ facts, ...answer }: Reply['answer']): void {
   if (OF_ALL.includes(answer.type)) return
   const fits = commands.some((command) => command.answer.safeParse(answer).success)
   expect([fits, fits || answer]).toEqual([true, true])

@@ -86,7 +86,15 @@ async function editsFor(step: Step, slo: SloRow, incident: Incident | undefined,
   const { workspace, now } = reader
   if (step.kind === 'hold') {
     const hold = { workspace, place: slo.place, id: newId(), reason: 'unread', onlyIn: null, link: null } as const
-    return [added('hold', { ...hold, toldIn: reader.viewer.place, slo: step.pick % 2 ? slo.id : null, since: now, until: now + HOUR })]
+    return [
+      added('hold', {
+        ...hold,
+        toldIn: reader.viewer.place,
+        slo: step.pick % 2 ? slo.id : null,
+        since: now,
+        until: now + HOUR,
+      }),
+    ]
   }
   if (step.kind === 'lift')
     return (await reader.queries.holds(workspace, now)).slice(0, 1).map((each) => deleted('hold', each))
