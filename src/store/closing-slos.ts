@@ -51,7 +51,7 @@ interface LateReport {
   readonly toldIn: string
 }
 
-/** The outages and the bad news that only count for everybody because their channel or their SLO has opened since they were told. */
+/** Finds the reports that count for everybody only because their channel or their SLO was opened later. */
 async function findLateReports(db: Db, workspace: string): Promise<LateReport[]> {
   const isLate = sql`workspace = ${workspace} and audience = 'place' and told_in in ${openPlacesOf(workspace)}`
   const isOnOpenSlo = sql`is_removed = 0 and slo in (select id from ${openSlosOf(workspace)})`
