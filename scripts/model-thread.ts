@@ -1,4 +1,5 @@
-// Plays the thread of the manual's picture through the real bot, with a language model's recorded replies.
+// Plays the thread of the manual's picture through the real bot, with a language model's recorded replies. The first
+// paragraph of its answer is edited by hand, to fit an unconfirmed outage.
 //
 // Run this file to record them again, as recorded-model.ts says.
 

@@ -90,6 +90,10 @@ export function threadPicture(messages: readonly (Said | Reply)[]): string {
     let x = LEFT
     for (const label of labels) {
       const width = label.length * 8 + 24
+      if (x + width > WIDTH) {
+        x = LEFT
+        y += 36
+      }
       shapes.push(
         `<rect x="${x}" y="${y + 12}" width="${width}" height="28" rx="6" fill="none" stroke="#bbb"/>`,
         `<text x="${x + width / 2}" y="${y + 31}" text-anchor="middle" font-size="13" font-weight="700">${escaped(label)}</text>`,
