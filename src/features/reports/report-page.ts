@@ -33,6 +33,7 @@ import { postmortemLines } from './owed.ts'
 import { relapsesTitle, relapseText, shownActions } from './relapses.ts'
 import {
   effectText,
+  excludedAmount,
   incidentsSummary,
   limitsText,
   otherRecurring,
@@ -95,7 +96,9 @@ function budgetTable(report: Report): Block[] {
     const used = hasFigures ? usedCell(budget) : 'unknown'
     const allowed = standing.result === 'unmeasured' ? 'unknown' : cellText(budget, budget.allowed)
     const target = `${budget.target}%${limitText(budget.period)}`
-    return [budget.slo.name, resultText(standing), uptime, target, used, allowed]
+    const excluded = excludedAmount(standing)
+    const leftOut = excluded ? cellText(budget, excluded) : ''
+    return [budget.slo.name, resultText(standing), uptime, target, used, allowed, leftOut]
   })
   const effect = effectText(report)
   const notes = compact([
@@ -103,7 +106,7 @@ function budgetTable(report: Report): Block[] {
     standings.some(isBehindSoFar) &&
       "Uptime only covers the time so far, so it can be below a target whose budget for the whole period isn't spent.",
   ])
-  const head = ['Service', 'Result', 'Uptime', 'Target', 'Used', 'Allowed']
+  const head = ['Service', 'Result', 'Uptime', 'Target', 'Used', 'Allowed', 'Excluded']
   return [...table('Error budgets', head, rows), ...notes.map((note) => text(note))]
 }
 

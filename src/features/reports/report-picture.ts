@@ -22,7 +22,7 @@ import { notableBurns } from '../slos/measured/trouble.ts'
 import { savedAt } from '../slos/objective.ts'
 import { exclusionsEffect } from './decisions.ts'
 import type { Report, Standing } from './gather.ts'
-import { badMonthsText, reportName, usedText } from './report-text.ts'
+import { badMonthsText, excludedAmountText, reportName, usedText } from './report-text.ts'
 import { LABELS, type Result, resultOf } from './result.ts'
 import { isCounted } from './rows.ts'
 
@@ -73,7 +73,8 @@ function rowOf(standing: Standing): OverviewRow {
   if (row.tone === 'none') return { ...row, figures: '' }
   const { seen } = budget.spent
   const used = shareOfBudget(budget, seen) ?? sign(seen) * OFF_THE_SCALE
-  return { ...row, figures: compact([usedText(budget), monthsNote(standing)]).join(', '), used }
+  const figures = compact([usedText(budget), excludedAmountText(standing), monthsNote(standing)])
+  return { ...row, figures: figures.join(', '), used }
 }
 
 /** A connected SLO has a record of the days with data, and any other of those since it was saved. */

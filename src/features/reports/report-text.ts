@@ -3,16 +3,17 @@
 import { compact } from '../../core/reply.ts'
 import { aboutShare, countText, plural } from '../../lib/format/numbers.ts'
 import { capitalized, listText, uncapitalized } from '../../lib/format/text.ts'
-import { div, sign } from '../../lib/math/rational.ts'
+import { div, type Ratio, sign } from '../../lib/math/rational.ts'
 import { quoted } from '../../lib/refusal.ts'
 import { recordFromOf } from '../../store/past-readings.ts'
+import type { Incident } from '../../store/record.ts'
 import { DAY_MS } from '../../values/time.ts'
 import { incidentName } from '../record/describe.ts'
 import { pastRecordText } from '../record/past-text.ts'
 import type { Reader } from '../record/reader.ts'
 import type { Budget } from '../slos/budget.ts'
 import { amountText, hedgeOf, lacksFigure, unconfirmedText, uncountedText } from '../slos/budget-text.ts'
-import { excludedIn, excludedText } from '../slos/exclusions.ts'
+import { excludedIn, excludedText, spentIfCounted } from '../slos/exclusions.ts'
 import { countedTimeText } from '../slos/hours/text.ts'
 import { caveatsText, coverageText } from '../slos/measured/text.ts'
 import { savedAt } from '../slos/objective.ts'
@@ -64,21 +65,39 @@ export function effectText({ standings }: Report): string {
   return sentences.join(' ')
 }
 
-/** Such as "March 2027. Missed: checkout. Met: search and api." */
+/** A report that somebody has dismissed was no outage, unless a result turns on it. */
+const excludedOutages = ({ budget, decisions }: Standing): Incident[] =>
+  excludedIn(budget).filter(({ isLogged }) => isLogged || decisions.effect)
+
+/** The seconds of budget that an SLO's exclusions have given back. Undefined if that's nothing. */
+export function excludedAmount(standing: Standing): Ratio | undefined {
+  const amount = spentIfCounted(standing.budget, excludedOutages(standing))
+  return sign(amount) > 0 ? amount : undefined
+}
+
+/** Such as "30 minutes excluded". Empty if nothing is. */
+export function excludedAmountText(standing: Standing): string {
+  const amount = excludedAmount(standing)
+  return amount ? `${amountText(standing.budget, amount)} excluded` : ''
+}
+
+/** A long list is cut short, so those with an exclusion come first. */
+function sloNames(standings: readonly Standing[]): string {
+  const all = standings.map((each) => ({ name: each.budget.slo.name, excluded: excludedAmountText(each) }))
+  const sorted = all.toSorted((a, b) => Number(!a.excluded) - Number(!b.excluded))
+  return namesText(sorted.map(({ name, excluded }) => (excluded ? `${name} (${excluded})` : name)))
+}
+
+/** Such as "March 2027. Missed: checkout. Met: search (30 minutes excluded) and api." */
 export function headline(report: Report, reader: Reader): string {
   const groups = [...Map.groupBy(report.standings, (each) => resultText(each).replace('*', ''))].map(
-    ([result, all]) => `${result}: ${namesText(all.map(({ budget }) => budget.slo.name))}.`,
+    ([result, all]) => `${result}: ${sloNames(all)}.`,
   )
   return compact([`${reportName(report, reader)}.`, ...groups, effectText(report)]).join(' ')
 }
 
-/** A report that somebody has dismissed was no outage, unless a result turns on it. */
 function exclusionsText({ standings }: Report, reader: Reader): string {
-  const names = standings.flatMap(({ budget, decisions }) =>
-    excludedIn(budget)
-      .filter(({ isLogged }) => isLogged || decisions.effect)
-      .map((each) => incidentName(each, reader)),
-  )
+  const names = standings.flatMap(excludedOutages).map((each) => incidentName(each, reader))
   return names.length > 0 ? `That leaves out ${excludedText([...new Set(names)])}.` : ''
 }
 

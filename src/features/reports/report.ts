@@ -41,7 +41,15 @@ import { joinChoice } from './overlaps.ts'
 import { recordingLine, relapsesTitle, relapseText } from './relapses.ts'
 import { reportPage, severityCounts } from './report-page.ts'
 import { reportPicture } from './report-picture.ts'
-import { followUpText, headline, incidentsSummary, limitsText, otherRecurring, recurringText } from './report-text.ts'
+import {
+  excludedAmount,
+  followUpText,
+  headline,
+  incidentsSummary,
+  limitsText,
+  otherRecurring,
+  recurringText,
+} from './report-text.ts'
 import { resultOf } from './result.ts'
 import { isLogged } from './rows.ts'
 import { type Scope, slosIn } from './scope.ts'
@@ -62,6 +70,8 @@ export const reportAnswer = figuresAnswer.extend({
       source: z.enum(['ledger', 'prometheus']),
       /** The numbers of its excluded incidents, if its result rests on a decision. */
       excluded: z.array(z.number()).optional(),
+      /** What its excluded outages would have spent, if anything. */
+      excludedSeconds: z.number().optional(),
     }),
   ),
   severities: z.array(z.strictObject({ severity: z.string().nullable(), count: z.number() })),
@@ -98,6 +108,7 @@ function wasMet({ result, badMonths }: Standing, hasHold: boolean): boolean | nu
 function standingJson(standing: Standing, { hasHold }: Report): ReportJson['slos'][number] {
   const { budget, result, decisions } = standing
   const excluded = excludedIn(budget).map(({ number }) => number)
+  const amount = excludedAmount(standing)
   const named = { name: budget.slo.name, target: toNumber(targetAsRatio(budget.target)) }
   if (result === 'unmeasured')
     return {
@@ -114,6 +125,7 @@ function standingJson(standing: Standing, { hasHold }: Report): ReportJson['slos
     met: wasMet(standing, hasHold),
     source: sourceJson(budget).source,
     ...(decisions.effect && excluded.length > 0 && { excluded }),
+    ...(amount && { excludedSeconds: toNumber(amount) }),
   }
 }
 

@@ -3,6 +3,7 @@
 import { compact } from '../../core/reply.ts'
 import { plural } from '../../lib/format/numbers.ts'
 import { listText } from '../../lib/format/text.ts'
+import { most, type Ratio, sub, ZERO } from '../../lib/math/rational.ts'
 import type { Incident } from '../../store/record.ts'
 import { type Budget, computeBudget, isMet } from './budget.ts'
 import { decide, type Verdict } from './verdict.ts'
@@ -25,6 +26,13 @@ function withExclusionsCounted(lowered: Lowered): Budget | undefined {
   if (leftOut.length === 0) return undefined
   const incidents = budget.incidents.map((each) => (leftOut.includes(each) ? asCounted(each) : each))
   return computeBudget({ ...budget, incidents })
+}
+
+/** The seconds of budget that these excluded outages would add if they counted. */
+export function spentIfCounted(budget: Budget, excluded: readonly Incident[]): Ratio {
+  if (excluded.length === 0) return ZERO
+  const incidents = budget.incidents.map((each) => (excluded.includes(each) ? asCounted(each) : each))
+  return most(ZERO, sub(computeBudget({ ...budget, incidents }).spent.seen, budget.spent.seen))
 }
 
 export const isOverspent = (budget: Budget): boolean => isMet(budget) === false

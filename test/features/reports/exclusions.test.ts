@@ -53,6 +53,20 @@ test("one that changes no result needs no Yes, and the verdict doesn't name it",
   expect((await team.gate()).message).not.toContain('excluded')
 })
 
+test("a report has the excluded minutes in the SLO's own row, without what another outage has spent anyway", async () => {
+  const team = await teamAfter('/slo log 14:00-14:30')
+  await team.say('/slo set search 99.9 calendar month')
+  await team.say(EXCLUDE)
+  await team.say('/slo log checkout 14:20-14:35', { thread: 'other' })
+  const { text, answer } = await team.say('/slo report', LEADS)
+
+  expect(text).toContain('Met so far: checkout (20 minutes excluded) and search.')
+  expect(answer.markdown).toMatch(/\| Excluded \|\n.*\n\| checkout .*\| 15 min \|.*\| 20 min \|\n/)
+  expect(text).toContain('checkout: met so far, 34%, 20 minutes excluded. search: met so far, 0%.')
+  expect(answer.slos[0]).toMatchObject({ spentSeconds: 900, excludedSeconds: 1200 })
+  expect(answer.slos[1]).not.toHaveProperty('excludedSeconds')
+})
+
 test("a quarter's report says which month an exclusion has saved", async () => {
   const team = await teamAfter('/slo log 14:00-15:00', '30d')
   await team.press(await team.say(EXCLUDE), 'Yes')

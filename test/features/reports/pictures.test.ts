@@ -31,7 +31,7 @@ test("a report's picture keeps its results short, and explains its star", async 
   expect(year?.rows[0]).toMatchObject({ result: 'Missed', figures: '23%, missed in March and April' })
   const month = await team.say('/slo report')
   expect(overviewIn(month.reply)?.rowsNote).toMatch(/^\* /)
-  expect(month.text).toContain('Met so far: api and checkout.')
+  expect(month.text).toContain('Met so far: checkout (1 hour excluded) and api.')
 })
 
 test('the weekly post has a picture with the days of its outages', async () => {
