@@ -33,9 +33,11 @@ import { readTypedLine } from './core/run/typed-line.ts'
 import { type Thread, withZoneKept } from './core/thread.ts'
 import { withAwaitedAsked } from './features/budgets/awaited.ts'
 import { readImport } from './features/imports/recognise.ts'
+import { bringUpEarlier } from './features/incidents/bring-up-earlier.ts'
 import type { Finding } from './features/incidents/findings/finding.ts'
 import { readLabelledLines } from './features/incidents/lines/labelled.ts'
 import { readPastedTimeline } from './features/incidents/paste/recognise.ts'
+import type { Change } from './features/record/change.ts'
 import { readAfterHome } from './features/slo-command/after-home.ts'
 import { askIfLargerThanSaid } from './features/slo-command/larger-than-said.ts'
 import { completeCall, completeLine } from './features/slos/calculations/complete.ts'
@@ -64,8 +66,14 @@ const openDoor = async (): Promise<Door> => (await import('./sentences/guess/ind
 
 /** A refusal, a failure of the store or a bug becomes a reply. */
 export async function route(opened: OpenTurn): Promise<Answered> {
-  const turn = { ...opened, remember }
-  const answered = await answerInput(turn).catch((error) => answerError(error, turn))
+  const saved: Change[] = []
+  async function onSaved(change: Change): Promise<void> {
+    saved.push(change)
+    await opened.context.onSaved?.(change)
+  }
+  const turn = { ...opened, context: { ...opened.context, onSaved }, remember }
+  const bare = await answerInput(turn).catch((error) => answerError(error, turn))
+  const answered = (await bringUpEarlier(bare, saved, turn.context).catch(unlessBug)) ?? bare
   return mayLeadReview(answered, turn) ? leadReview(answered, turn) : answered
 }
 

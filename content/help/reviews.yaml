@@ -146,7 +146,7 @@ similar:
   title: Find earlier incidents
   answer: >-
     In a review, ask "has this happened before?", or type `/slo similar split brain`.
-    I go by the words and the kind of failure in what your team has given me, until somebody records a repeat with `/slo edit 2 repeats=1`.
+    If a new cause is clearly like an earlier one, I say so myself. `/slo edit 2 repeats=1` records a repeat.
   asked: [how do you know if something happened before, how do I search past incidents, can you find similar incidents,
     do you remember earlier outages, how do you match repeat incidents, can you spot recurring causes,
     do you know about incidents from before you were installed, how do you remember that it has happened before,

@@ -40,6 +40,7 @@ import { askAbout } from './commands/waiting.ts'
 import { offerForAnswer } from './drafts/postmortem.ts'
 import { draftsFor } from './drafts/several.ts'
 import { converse } from './loop.ts'
+import { pickedParts } from './material/earlier.ts'
 import { forAllReaders, loadMaterial } from './material/material.ts'
 import { memberBehind } from './member.ts'
 import { MODEL_FAILED, uncheckedText, writingIsOff } from './model-words.ts'
@@ -160,9 +161,10 @@ async function assist(message: string, context: Context, model: Model, asking: A
   )
   const reply = joinReply({ written, question, verdict }, work)
   // What was saved from a message may be all that there's to say.
-  if (!reply && asking.recorded) return { reply: NOTHING_TO_ADD, writes: false }
-  if (!reply) model.overrule('silent')
-  return reply && { reply, writes: work.receipts.length > 0 }
+  const said = reply ?? (asking.recorded ? NOTHING_TO_ADD : undefined)
+  if (!said) model.overrule('silent')
+  const earlier = pickedParts(round?.sources ?? [], dialogue.material)
+  return said && { reply: withParts(said, ...earlier), writes: work.receipts.length > 0 }
 }
 
 /** The router's step. Undefined without a model, or if it fails or is at its limit. It may throw a Refusal. */

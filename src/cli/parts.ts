@@ -93,7 +93,7 @@ export function openParts(config: StoreConfig, given: PartsOptions): Parts {
   }
 
   async function tickPosts(now: Temporal.Instant): Promise<void> {
-    const sending = { store: await store(), poster, log, prometheus, library: given.library }
+    const sending = { store: await store(), poster, log, prometheus }
     await sendScheduledPosts(POSTS, sending, now).catch(jobFailed(log, 'sending scheduled posts'))
   }
 

@@ -37,7 +37,7 @@ test('what a review is missing keeps its names', async () => {
     return 'missing' in answer && answer.missing
   }
   await bot.answer({ say: '/slo set checkout 99.9 30d' }, who)
-  const rest = ['when it was detected', 'the root cause', 'the fix', 'lessons', 'actions']
+  const rest = ['when it was detected', 'the root cause', 'the fix', 'actions']
 
   expect(await missingAfter('/slo log checkout 20m')).toEqual(['when it started and ended', ...rest])
   expect(await missingAfter('/slo log checkout since 08:00')).toContain('when it ended')

@@ -78,6 +78,8 @@ export interface Material {
   readonly slos: RecordRows['slos']
   /** Those of other reviews that the model may get. */
   readonly otherLines: readonly Line[]
+  /** The earlier outages of which the model may say that one had the same cause. */
+  readonly candidates: NonNullable<RecordRows['candidates']>
   within(room: number): Fitted
   /** Whether members have typed all of it, so that nobody else can have planted an instruction there. */
   isFromMembers(): Promise<boolean>
@@ -258,6 +260,7 @@ export async function loadMaterial(subject: Subject, reader: Turn): Promise<Mate
     authors,
     slos: record.slos,
     otherLines: record.otherLines ?? [],
+    candidates: record.candidates ?? [],
     within: (room) => fitted(parts, room),
     isFromMembers,
   }

@@ -16,6 +16,7 @@ import type { Incident, Line } from '../../store/record.ts'
 import type { SloRow } from '../../store/schema.ts'
 import { actionsApartText } from './actions-apart.ts'
 import { loadBudgetRows, otherPeriodText, otherSlosText } from './budgets.ts'
+import { type EarlierRows, earlierForAnswer, earlierForPostmortem, NO_EARLIER } from './earlier.ts'
 import type { OtherRow } from './others.ts'
 import { phaseLines } from './outage.ts'
 import { materialQueries } from './queries.ts'
@@ -43,6 +44,7 @@ export interface RecordRows {
   readonly restated?: ReadonlyMap<string, Line>
   /** Other reviews' notes that have words of the message. */
   readonly recalled: readonly string[]
+  readonly candidates?: EarlierRows['candidates']
   /** The lines that `others` may have. */
   readonly otherLines?: readonly Line[]
   /** The most relevant first. */
@@ -87,11 +89,16 @@ function originsOf(
   }
 }
 
-/** A text that is kept and published takes no other review's words along, except the workspace's own of an outage that it repeats. */
-function forKeptText(row: Listed, { view }: Topic, { viewer }: Reader): Listed {
-  const isRepeated = view?.repeated?.some(({ review }) => review === row.incident.review)
+/** A text that is kept and published takes no other review's words along, except the workspace's own of an outage that it repeats or is like. */
+function forKeptText(row: Listed, { repeated }: EarlierRows, { viewer }: Reader): Listed {
+  const isRepeated = repeated.some(({ review }) => review === row.incident.review)
   const lines = isRepeated ? row.lines.filter((line) => isWorkspaces(viewer, line)) : []
   return { ...row, incident: { ...row.incident, note: '' }, lines }
+}
+
+function loadEarlier({ view, isDraft }: Topic, reader: Reader, isKept: boolean): Promise<EarlierRows> | EarlierRows {
+  if (view && isKept) return earlierForPostmortem(view, reader)
+  return view && !isDraft ? earlierForAnswer(view, reader) : { ...NO_EARLIER, repeated: view?.repeated ?? [] }
 }
 
 const NO_ROWS = { slos: [], budgets: [], review: [], recalled: [], others: [], otherCount: 0, remarks: [] } as const
@@ -106,9 +113,10 @@ export async function loadRecord(topic: Topic, reader: Reader<Context>, isKept: 
     return { ...NO_ROWS, recalled: recalled.rows, remarks, ...originsOf([], recalled.lines) }
   }
   const [slos, channel] = await Promise.all([loadRelevantSlos(topic, reader), isDraft ? [] : channelRows(reader)])
-  const relevant = await loadRelevantIncidents(slos, topic, reader)
+  const earlier = await loadEarlier(topic, reader, isKept)
+  const relevant = await loadRelevantIncidents(slos, topic, earlier.repeated, reader)
   const listed = await asListed(relevant.incidents, reader, [...OF_OTHER_INCIDENTS, 'title'])
-  const others = listed.map((row) => (isKept ? forKeptText(row, topic, reader) : row))
+  const others = listed.map((row) => (isKept ? forKeptText(row, earlier, reader) : row))
   const incidents = [...(view?.incidents ?? []), ...others.map(({ incident }) => incident)]
   const otherLines = others.flatMap((row) => row.lines)
   const lines = [...(view?.lines ?? []), ...(view?.unsorted ?? []), ...otherLines]
@@ -128,7 +136,8 @@ export async function loadRecord(topic: Topic, reader: Reader<Context>, isKept: 
     budgets,
     review: view ? reviewRows(view, setting) : [],
     ...(view && { restated: restatedRows(view, setting) }),
-    recalled: recalled.rows,
+    recalled: [...earlier.rows, ...recalled.rows],
+    candidates: earlier.candidates,
     others: once.map((row, at) => otherRow(row, at < MOST_WITH_LINES, setting)),
     otherLines,
     otherCount: relevant.count,
@@ -139,7 +148,7 @@ export async function loadRecord(topic: Topic, reader: Reader<Context>, isKept: 
       !isDraft && (await actionsApartText(reader)),
       ...channel,
     ]),
-    ...originsOf(incidents, [...lines, ...recalled.lines], editors),
+    ...originsOf(incidents, [...lines, ...earlier.lines, ...recalled.lines], editors),
   }
 }
 

@@ -87,6 +87,7 @@ export interface RelevantIncidents {
 export async function loadRelevantIncidents(
   { focus, troubled }: RelevantSlos,
   { view }: Topic,
+  repeated: readonly Incident[],
   reader: Reader,
 ): Promise<RelevantIncidents> {
   const { now, viewer, slos } = reader
@@ -103,7 +104,7 @@ export async function loadRelevantIncidents(
   )
   const distinct = (incidents: readonly Incident[]): Incident[] =>
     distinctRows(incidents.filter(({ review }) => review !== view?.review.id))
-  const first = [...(view?.repeated ?? []), ...inOrder([...ofFocus, ...withoutSlo]).toReversed(), ...ofTroubled]
+  const first = [...repeated, ...inOrder([...ofFocus, ...withoutSlo]).toReversed(), ...ofTroubled]
   const ofAny = others === slos ? latest : []
   const incidents = distinct([...first, ...ofAny.slice(0, MOST.ofAny)]).slice(0, MOST.incidents)
   return { incidents, count: distinct([...first, ...latest]).length }

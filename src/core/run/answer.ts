@@ -168,7 +168,10 @@ export async function withReceipt(answered: Answered, receipt: Reply | undefined
     return { ...answered, changes: { ...receipt?.thread, ...answered.changes } }
   const saved = await answerReply(receipt, turn, { writes: true })
   const { outcome, changes } = answered
-  if (outcome.reply.answer.type === 'quiet' && outcome.reply.blocks.length === 0) return saved
+  if (outcome.reply.answer.type === 'quiet' && outcome.reply.blocks.length === 0) {
+    const added = withParts(saved.outcome.reply, ...(outcome.reply.parts ?? []))
+    return { ...saved, outcome: { ...saved.outcome, reply: added } }
+  }
   const reply = withParts(outcome.reply, ...partsOfReply(receipt, 'change', 'first'))
   const joined: Answered = {
     ...answered,

@@ -23,12 +23,10 @@ interface Sending<S extends Store = Store> extends Pick<Context, 'prometheus'> {
   readonly store: S
   readonly poster: Poster
   readonly log: LogProblem
-  /** Returns the library as it is now. */
-  readonly library?: () => Context['library']
 }
 
 /** What a post is written from. */
-interface Writing<S extends Store> extends Pick<Sending<S>, 'store' | 'poster' | 'prometheus' | 'library'> {
+interface Writing<S extends Store> extends Pick<Sending<S>, 'store' | 'poster' | 'prometheus'> {
   readonly now: Temporal.Instant
   /** The local date that the post belongs to, even if it's late: 2026-11-23. */
   readonly date: string

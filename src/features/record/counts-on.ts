@@ -64,3 +64,7 @@ export function waitsOn(told: Incident | Hold, slo: SloRow, from: Standpoint): b
   if (told.audience !== 'unknown' || countsOn(told, slo, from)) return false
   return 'phases' in told ? countsOn({ ...told, audience: 'public' }, slo, from) : told.slo === slo.id
 }
+
+/** A logged one has happened even if it's excluded. Planned work and a dismissed report are no outages. */
+export const isOutage = ({ counts, isLogged }: Incident): boolean =>
+  counts === 'yes' || (counts === 'excluded' && isLogged)

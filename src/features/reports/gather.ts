@@ -1,7 +1,6 @@
 // Gathers all that a report on a month, a quarter or a year has, in a fixed number of queries.
 
 import { OPEN } from '../../core/access/rules.ts'
-import type { Context } from '../../core/context.ts'
 import { storedPastReadings } from '../../store/past-readings.ts'
 import type { BadNews, Edit, Entry } from '../../store/record.ts'
 import type { Ms, PastReadingRow, SloRow } from '../../store/schema.ts'
@@ -14,7 +13,7 @@ import { DAY_MS, localOf } from '../../values/time.ts'
 import { type History, loadHistory } from '../incidents/actions/history.ts'
 import type { PostmortemState } from '../incidents/postmortem/state.ts'
 import { loadRepeats, type Repeats, repeatedBy } from '../incidents/repeats.ts'
-import { countsOn } from '../record/counts-on.ts'
+import { countsOn, isOutage } from '../record/counts-on.ts'
 import { badNewsFor, findIncidents, inOrder, type Reader } from '../record/reader.ts'
 import { startOf } from '../record/size.ts'
 import { type Budget, computeBudget } from '../slos/budget.ts'
@@ -32,7 +31,7 @@ import { logQueries } from './log-queries.ts'
 import { loadMeasurements, type Measurements } from './measured-rows.ts'
 import { loadOpenActions, type OpenActions } from './open-actions.ts'
 import { findOverlaps } from './overlaps.ts'
-import { loadStatesOf } from './owed.ts'
+import { loadOwedBefore, loadStatesOf } from './owed.ts'
 import { groupByCause, groupByRepeats, type Recurring, recurringCauses } from './recurring.ts'
 import { findRelapses, type Relapse } from './relapses.ts'
 import { mayBeMissed, type Result, rankOf, resultOf } from './result.ts'
@@ -46,7 +45,6 @@ export interface ReportRequest {
   /** Any time in the period. */
   readonly at: Ms
   readonly zone: string
-  readonly library?: Context['library'] | undefined
 }
 
 export interface Standing {
@@ -83,6 +81,8 @@ export interface Report {
   readonly unreviewed: readonly Listed[]
   /** Of the period's outages, as they stand today. */
   readonly postmortems: readonly PostmortemState[]
+  /** Those that are still owed from the months before. */
+  readonly owedBefore: readonly PostmortemState[]
   /** Something in the period may tell of an outage, and wasn't read. */
   readonly hasHold: boolean
   /** It stays true after the hold for that talk has lapsed. */
@@ -174,7 +174,7 @@ async function loadUnfinished(
   const reviews = new Set(older.map(({ review }) => review))
   const ids = new Set<string | null>(slos.map(({ id }) => id))
   const ofReviews = await findIncidents(reader, { review: [...reviews] })
-  const unfinished = ofReviews.filter((each) => ids.has(each.slo) && each.counts === 'yes' && startOf(each) < to)
+  const unfinished = ofReviews.filter((each) => ids.has(each.slo) && isOutage(each) && startOf(each) < to)
   return asOutages(await asListed(unfinished, reader, OF_CAUSES))
 }
 
@@ -186,6 +186,7 @@ async function loadRepeated(outages: readonly Outage[], repeats: Repeats, reader
 
 async function loadCauses(
   request: ReportRequest,
+  loaded: readonly Listed[],
   { figures, before, actions }: Pick<Report, 'figures' | 'before' | 'actions'>,
   reader: Reader,
 ): Promise<Pick<Report, 'recurring' | 'relapses' | 'history'>> {
@@ -193,10 +194,12 @@ async function loadCauses(
     loadUnfinished(request, actions, before.period.from, reader),
     loadRepeats(reader),
   ])
-  const recent = [...before.outages, ...figures.outages]
+  const isRecent = (start: Ms): boolean => start >= before.period.from && start < figures.period.to
+  // The figures leave out an excluded outage, but its cause has come back anyway.
+  const recent = asOutages(loaded.filter(({ incident }) => isOutage(incident) && isRecent(startOf(incident))))
   const groups = [
     ...groupByRepeats([...recent, ...(await loadRepeated(recent, repeats, reader))], repeats),
-    ...(await groupByCause([...older, ...recent], repeats, request.library)),
+    ...(await groupByCause([...older, ...recent], repeats)),
   ]
   const history = await loadHistory(
     groups.flatMap(({ told }) => told.flatMap(({ row }) => row.lines)),
@@ -240,6 +243,7 @@ export async function gatherReport(request: ReportRequest, reader: Reader): Prom
   const months = unit === 'half' || unit === 'year' ? monthsIn(period, zone, now) : []
   const rows = inPeriod(loaded, period, now)
   const postmortems = await loadStatesOf(rows, measurements, reader)
+  const owedBefore = await loadOwedBefore(period.from, slos, reader)
   return {
     request,
     id: periodId(unit, period, zone),
@@ -249,11 +253,12 @@ export async function gatherReport(request: ReportRequest, reader: Reader): Prom
     before,
     overlaps: findOverlaps(figures, now),
     months: months.map((month) => figuresIn(loaded, month, now)),
-    ...(await loadCauses(request, { figures, before, actions }, reader)),
+    ...(await loadCauses(request, loaded, { figures, before, actions }, reader)),
     actions,
     measurements,
     unreviewed: figures.outages.flatMap(([row]) => (lacks(row, 'review') ? row : [])),
     postmortems: [...postmortems.values()],
+    owedBefore: owedBefore.filter(({ incidents }) => !incidents.some(({ review }) => postmortems.has(review))),
     past: places.includes(reader.viewer.place) ? past.filter(({ orderedAt }) => orderedAt >= period.from) : [],
     hasUnreadTalk,
     hasHold: holds.some((hold) => hold.since < period.to && slos.some((slo) => countsOn(hold, slo, reader))),

@@ -1,8 +1,9 @@
 // /slo monthly, and the post that it schedules: last month's report, on the 1st.
 
+import { sloCall } from '../../core/call.ts'
 import type { Context } from '../../core/context.ts'
 import { optional } from '../../core/option.ts'
-import { type Block, code, type Reply, text } from '../../core/reply.ts'
+import { type Block, buttons, code, type Reply, text } from '../../core/reply.ts'
 import { offerAlwaysAnswer } from '../../core/run/outsiders.ts'
 import { postButton } from '../../core/schedule/post-button.ts'
 import type { ScheduledPost } from '../../core/schedule/send-posts.ts'
@@ -13,17 +14,39 @@ import { zoneLabel } from '../../lib/format/zone.ts'
 import { Refusal } from '../../lib/refusal.ts'
 import { ifAnswered } from '../../lib/runtime/timeout.ts'
 import type { WeeklyRow } from '../../store/schema.ts'
+import { dateText } from '../../values/day.ts'
+import { DAY_MS } from '../../values/time.ts'
+import { startOf } from '../record/size.ts'
 import { placeKey } from '../slos/choose.ts'
 import { keepsZone } from '../slos/hours/change.ts'
+import { savedAt } from '../slos/objective.ts'
 import { oneOf } from '../slos/options.ts'
+import { gatherReport, type Report } from './gather.ts'
 import { zoneFor } from './listing.ts'
 import { MONTHLY, nextReportAt } from './monthly-rhythm.ts'
 import { lackOfSlos, openPosting } from './posting.ts'
 import { reportReply } from './report.ts'
+import { followUpText } from './report-text.ts'
+import { mayBeMissed } from './result.ts'
 
 const KIND = 'slo-monthly'
 const EXAMPLE = '/slo monthly turn=on'
 const TIME = '09:00'
+
+const LEAST_RECORD_MS = 14 * DAY_MS
+
+/** One line in place of the report, if the record only began late in its month and leaves nothing to act on. */
+function thinReply(report: Report): Reply | undefined {
+  const { request, rows, standings, figures, relapses, id } = report
+  const starts = [...request.slos.map(savedAt), ...rows.slice(0, 1).map(({ incident }) => startOf(incident))]
+  const since = Math.min(...starts)
+  const hasRecord = request.slos.some(({ indicator }) => indicator) || figures.period.to - since >= LEAST_RECORD_MS
+  const hasNews = standings.some(({ result, decisions }) => mayBeMissed(result) || decisions.effect)
+  if (hasRecord || hasNews || relapses.length > 0 || followUpText(report)) return undefined
+  const words = `My record only begins on ${dateText(since, request.zone)}, so I'm skipping the report on ${figures.period.name}.`
+  const anyway = postButton('Show it anyway', sloCall('report', { period: id }))
+  return { blocks: [text(words), ...buttons([anyway])], answer: { type: 'slo-review' } }
+}
 
 export const monthlyPost: ScheduledPost = {
   kind: KIND,
@@ -40,12 +63,8 @@ export const monthlyPost: ScheduledPost = {
     if (waitsUntil > reader.now) return { waitsUntil }
     const zone = zoneFor(slos, reader)
     const at = first.subtract({ days: 1 }).toZonedDateTime(zone).epochMilliseconds
-    return reportReply(
-      { slos, isNamed: false, unit: 'month', at, zone, library: writing.library?.() },
-      {},
-      reader,
-      postButton,
-    )
+    const report = await gatherReport({ slos, isNamed: false, unit: 'month', at, zone }, reader)
+    return thinReply(report) ?? reportReply(report, {}, reader, postButton)
   },
 }
 

@@ -7,7 +7,9 @@ import { countText, plural } from '../../lib/format/numbers.ts'
 import { capitalized, listText } from '../../lib/format/text.ts'
 import { ratio } from '../../lib/math/rational.ts'
 import type { Incident, Line } from '../../store/record.ts'
+import type { Ms, SloRow } from '../../store/schema.ts'
 import { pastDayText } from '../../values/day.ts'
+import { DAY_MS } from '../../values/time.ts'
 import { titleLineOf } from '../incidents/detection.ts'
 import { refOf } from '../incidents/find.ts'
 import { onePerService } from '../incidents/lines/names.ts'
@@ -21,10 +23,11 @@ import {
 } from '../incidents/postmortem/state.ts'
 import { draftText, groundText } from '../incidents/postmortem/state-text.ts'
 import { waiveCall } from '../incidents/postmortem/waive.ts'
+import { isOutage } from '../record/counts-on.ts'
 import { incidentName } from '../record/describe.ts'
-import type { Reader } from '../record/reader.ts'
+import { incidentsOn, type Reader } from '../record/reader.ts'
 import { startOf } from '../record/size.ts'
-import type { Measurements } from './measured-rows.ts'
+import { loadMeasurements, type Measurements } from './measured-rows.ts'
 import { namesText } from './scope.ts'
 
 export const OWED_RULE = "One is owed for 20% of a budget, SEV0 to SEV2 or P0 to P2, until it's published or waived."
@@ -56,6 +59,18 @@ export function owedAmong(states: Iterable<PostmortemState | undefined>): Postmo
   return [...new Set(states)].filter(mayBeOwed).sort((a, b) => rank(a) - rank(b) || began(b) - began(a))
 }
 
+/** An imported history would otherwise fill every post. */
+export const OWED_DAYS = 90
+
+/** Those that are still owed, or may be, for the outages of the 90 days before a time. */
+export async function loadOwedBefore(to: Ms, slos: readonly SloRow[], reader: Reader): Promise<PostmortemState[]> {
+  const span = { from: to - OWED_DAYS * DAY_MS, to }
+  const incidents = await incidentsOn(reader, slos, span.from, span.to)
+  const hit = slos.filter(({ id }) => incidents.some(({ slo }) => slo === id))
+  const outages = incidents.map((incident) => ({ incident }))
+  return owedAmong((await loadStatesOf(outages, await loadMeasurements(hit, span, reader), reader)).values())
+}
+
 /** Such as "2 postmortems are owed, and 1 more may be". */
 export function owedCountText(owed: readonly PostmortemState[]): string {
   const certain = owed.filter(isOwed).length
@@ -71,8 +86,7 @@ export function owedText(state: PostmortemState, reader: Reader): string {
   const reasons = grounds.filter(({ isCertain }) => isCertain === grounds[0]?.isCertain)
   const weighty = reasons.flatMap((ground) => ground.incidents)
   // All teams that the outage hit owe its one postmortem, whichever incident is the reason.
-  const counted = incidents.filter(({ counts }) => counts === 'yes')
-  const named = [...new Set([...onePerService([...weighty, ...counted], reader), ...weighty])]
+  const named = [...new Set([...onePerService([...weighty, ...incidents.filter(isOutage)], reader), ...weighty])]
   const names = listText(named.map((each) => incidentName(each, reader)))
   const day = pastDayText(startOf(incidents[0] as Incident), reader.clock)
   const reasonText = (ground: Ground): string =>

@@ -1,22 +1,20 @@
-// Finds the causes that came back: those that people have recorded, and otherwise those with the same words or the same kind of failure.
+// Finds the causes that came back: those that people have recorded, and otherwise those that are clearly alike.
 
-import type { Context } from '../../core/context.ts'
-import { compact } from '../../core/reply.ts'
-import { mapInSlices } from '../../lib/runtime/time-slices.ts'
+import { createPause } from '../../lib/runtime/time-slices.ts'
 import type { Period } from '../../values/budget-period.ts'
 import { keywords } from '../../values/keywords.ts'
+import { type Cause, isAlike, readCause } from '../incidents/alike.ts'
+import { causesOf } from '../incidents/earlier.ts'
 import { type Repeats, repeatedBy } from '../incidents/repeats.ts'
-import { createFailureFinder } from '../incidents/views/failures.ts'
-import { searchWords } from '../incidents/views/line-match.ts'
 import { startOf } from '../record/size.ts'
 import type { Outage } from './figures.ts'
-import { type Listed, textsOf } from './rows.ts'
+import type { Listed } from './rows.ts'
 
 export interface Recurring {
   readonly kind: CauseGroup['kind']
-  /** The wording that the causes share, or else the library's name for their failure. */
+  /** As it was first worded. */
   readonly cause: string
-  /** More than one if they only seem the same kind of failure. */
+  /** More than one if they only seem the same. */
   readonly wordings: readonly string[]
   readonly count: number
   readonly before: number
@@ -28,19 +26,14 @@ export interface Told {
 }
 
 export interface CauseGroup {
-  /** The library's name for the failure, or else the words that the causes share. For recorded repeats, it's the first one's review. */
+  /** The first one's cause. For recorded repeats, it's the first one's review. */
   readonly kind: string
   readonly isRecorded: boolean
   /** At least two outages, in order. */
   readonly told: readonly Told[]
 }
 
-/** Its review's causes, or else its note. One that only names its service says nothing. */
-function causesOf(row: Listed): string[] {
-  const recorded = textsOf(row, ['cause', 'trigger'])
-  const all = recorded.length > 0 ? recorded : compact([row.incident.note])
-  return all.filter((cause) => searchWords(cause, compact([row.slo])).length > 0)
-}
+const causesIn = ({ lines, incident }: Listed): string[] => causesOf({ lines, incidents: [incident] })
 
 /** So "the cert expired" and "expired cert" are the same. */
 const wordsOf = (cause: string): string => [...new Set(keywords(cause))].sort().join(' ')
@@ -58,35 +51,51 @@ export function groupByRepeats(outages: readonly Outage[], repeats: Repeats): Ca
   const byReview = Map.groupBy(outages, ([{ incident }]) => incident.review)
   const rows = [...byReview.values()].flatMap(([first]) => first?.[0] ?? [])
   const all = rows
-    .map((row) => ({ row, cause: causesOf(row)[0] ?? '' }))
+    .map((row) => ({ row, cause: causesIn(row)[0] ?? '' }))
     .sort((a, b) => startOf(a.row.incident) - startOf(b.row.incident))
   return [...Map.groupBy(all, ({ row }) => firstOf(row.incident.review))]
     .map(([kind, told]) => ({ kind, isRecorded: true, told }))
     .filter(({ told }) => told.length > 1)
 }
 
-/** It only guesses that an outage is a repeat if nobody has said. Without the library, only the same words match. */
-export async function groupByCause(
-  outages: readonly Outage[],
-  repeats: Repeats,
-  library: Context['library'] | undefined,
-): Promise<CauseGroup[]> {
-  const all = outages.flatMap(([row]) => causesOf(row).map((cause) => ({ row, cause })))
-  if (all.length < 2) return []
-  const failureOf = library && createFailureFinder({ library })
-  const causes = [...new Set(all.map(({ cause }) => cause))]
-  const kinds = new Map(await mapInSlices(causes, (it) => [it, failureOf?.(it)?.title ?? wordsOf(it)] as const))
+/** A year may have thousands of causes, so each is only compared with the latest few of each failure that it may describe. */
+const MOST_COMPARED = 20
+
+/** Maps each cause to the first that it's like. One that says too little to be like any, such as "unknown", is left out. */
+async function firstsAlike(texts: readonly string[]): Promise<Map<string, string>> {
+  const firsts = new Map<string, string>()
+  const byFailure = new Map<string, { text: string; cause: Cause }[]>()
+  const pause = createPause()
+  for (const text of new Set(texts)) {
+    await pause()
+    const cause = readCause(text)
+    const failures = cause.failures().size > 0 ? [...cause.failures().keys()] : ['none']
+    const known = failures.flatMap((id) => byFailure.get(id) ?? []).find((each) => isAlike(each.cause, cause))
+    if (known) firsts.set(text, known.text)
+    if (known || !isAlike(cause, cause)) continue
+    firsts.set(text, text)
+    for (const id of failures) byFailure.set(id, [...(byFailure.get(id) ?? []), { text, cause }].slice(-MOST_COMPARED))
+  }
+  return firsts
+}
+
+/** It only guesses that an outage is a repeat if nobody has said. */
+export async function groupByCause(outages: readonly Outage[], repeats: Repeats): Promise<CauseGroup[]> {
+  const told = outages.flatMap(([row]) => causesIn(row).map((cause) => ({ row, cause })))
+  if (told.length < 2) return []
+  const kinds = await firstsAlike(told.map(({ cause }) => cause))
+  const all = told.filter(({ cause }) => kinds.has(cause))
   const mayBeGuessed = ({ row }: Told, at: number): boolean => at === 0 || !repeats.has(row.incident.review)
   return [...Map.groupBy(all, ({ cause }) => kinds.get(cause) ?? cause)]
     .map(([kind, group]) => ({ kind, isRecorded: false, told: separate(group).filter(mayBeGuessed) }))
     .filter(({ told }) => told.length > 1)
 }
 
-export function nameOfCause({ kind, isRecorded, told }: CauseGroup): Pick<Recurring, 'cause' | 'wordings'> {
+export function nameOfCause({ isRecorded, told }: CauseGroup): Pick<Recurring, 'cause' | 'wordings'> {
   const first = told.find(({ cause }) => cause)?.cause ?? ''
   if (isRecorded) return { cause: first, wordings: [first] }
   const wordings = [...new Map(told.map(({ cause }) => [wordsOf(cause), cause])).values()]
-  return { cause: wordings.length > 1 ? kind : (wordings[0] ?? kind), wordings }
+  return { cause: first, wordings }
 }
 
 /** Those of a period that it or the period before had too. The most frequent come first. */

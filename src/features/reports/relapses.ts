@@ -18,8 +18,6 @@ import { namesText } from './scope.ts'
 export interface Relapse {
   readonly kind: CauseGroup['kind']
   readonly cause: string
-  /** Different words only seem to be the same cause. */
-  readonly isSure: boolean
   readonly isRecorded: boolean
   /** The outage that has come back. For a guess, it's the one whose review has the actions. */
   readonly first: Told
@@ -51,12 +49,11 @@ function guessedRelapse(group: CauseGroup, period: Period, history: History): Re
     const wasOpen = (action: Line, during: Told): boolean => wasOpenAt(action, startOfTold(during), history)
     const again = later.filter((each) => all.some((action) => wasOpen(action, each)))
     if (again.length === 0) continue
-    const { cause, wordings } = nameOfCause({ ...group, told: [first, ...again] })
+    const { cause } = first
     const actions = all.filter((action) => again.some((each) => wasOpen(action, each)))
     return {
       ...group,
       cause,
-      isSure: wordings.length === 1,
       first,
       again,
       actions: likeliestFirst(actions, first.cause),
@@ -74,7 +71,7 @@ function recordedRelapse(group: CauseGroup, period: Period, history: History): R
     again.some((each) => startOfTold(each) > startOfTold(own) && wasOpenAt(action, startOfTold(each), history))
   const actions = group.told.flatMap((own) => actionsOf(own).filter((each) => !each.isDone || cameTooLate(each, own)))
   const { cause } = nameOfCause(group)
-  return { ...group, cause, isSure: true, first, again, actions: likeliestFirst(actions, cause) }
+  return { ...group, cause, first, again, actions: likeliestFirst(actions, cause) }
 }
 
 const isStillOpen = ({ actions }: Relapse): boolean => actions.some(({ isDone }) => !isDone)
@@ -104,9 +101,9 @@ export const shownActions = ({ actions }: Relapse): readonly Line[] => actions.s
 
 /** Such as "“the disk filled up”: #4 on api (12 May), after #1 on api (7 Apr). Finish its action 1: rotate the logs (Ben, …)." */
 export function relapseText(relapse: Relapse, reader: Reader, history: History): string {
-  const { cause, isSure, isRecorded, first, told, again, actions } = relapse
+  const { cause, isRecorded, first, told, again, actions } = relapse
   function outageText(outage: Told): string {
-    const hasOwnCause = isRecorded ? ![cause, ''].includes(outage.cause) : !isSure
+    const hasOwnCause = ![cause, ''].includes(outage.cause)
     const details = compact([dayText(startOfTold(outage), reader.clock), hasOwnCause && quoted(outage.cause, 100)])
     return `${incidentName(outage.row.incident, reader)} (${details.join(', ')})`
   }
@@ -116,11 +113,10 @@ export function relapseText(relapse: Relapse, reader: Reader, history: History):
     const lead = action.isDone ? `Check that ${name} is enough` : `Finish ${name}`
     return `${lead}: ${lineText(action, reader, history)}.`
   }
-  const name = isSure ? quoted(cause, 100) : `${cause}, it seems`
   const repeat = again.length === 1 ? ' repeats' : ' repeat'
   const more = actions.length - MOST_ACTIONS
   return compact([
-    cause && `${name}:`,
+    cause && `${quoted(cause, 100)}:`,
     `${namesText(again.map(outageText))}${isRecorded ? repeat : ', after'} ${outageText(first)}.`,
     ...shownActions(relapse).map(todoText),
     more > 0 && `${plural(more, 'more action was', 'more actions were')} open.`,

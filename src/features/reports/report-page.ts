@@ -6,6 +6,7 @@ import { countText, plural } from '../../lib/format/numbers.ts'
 import { uncapitalized } from '../../lib/format/text.ts'
 import { compare, type Ratio, sign, toNumber } from '../../lib/math/rational.ts'
 import { titleLineOf } from '../incidents/detection.ts'
+import { isOutage } from '../record/counts-on.ts'
 import { figuresText, incidentName, lengthText } from '../record/describe.ts'
 import type { Reader } from '../record/reader.ts'
 import { hasSize } from '../record/size.ts'
@@ -23,7 +24,7 @@ import {
 import { uptimeText } from '../slos/figures.ts'
 import { limitText } from '../slos/hours/text.ts'
 import { targetAsRatio } from '../slos/objective.ts'
-import type { Outage } from './figures.ts'
+import { asOutages, type Outage } from './figures.ts'
 import { comparedText, downtimeText } from './figures-text.ts'
 import type { Report, Standing } from './gather.ts'
 import { burnLines } from './measured-rows.ts'
@@ -174,8 +175,8 @@ function actionSections({ actions, relapses }: Report): Block[] {
   ]
 }
 
-const decidedIn = (outages: readonly Outage[], reader: Reader): string[] =>
-  outages.flatMap(([{ incident, lines }]) =>
+const decidedIn = ({ rows }: Report, reader: Reader): string[] =>
+  asOutages(rows.filter(({ incident }) => isOutage(incident))).flatMap(([{ incident, lines }]) =>
     lines
       .filter(({ kind }) => kind === 'decision')
       .map(({ text, author }) => `${incidentName(incident, reader)}: ${text}${author ? ` (${author})` : ''}`),
@@ -198,9 +199,9 @@ export function reportPage(report: Report, reader: Reader): string {
     ...budgetTable(report),
     ...compact([summary, limitsText(report, reader)]).map((line) => text(line)),
     ...actionSections(report),
-    ...section('Postmortems', postmortemLines(report.postmortems, reader)),
+    ...section('Postmortems', postmortemLines([...report.postmortems, ...report.owedBefore], reader)),
     ...section('Decisions and uncounted time', decisions),
-    ...section('Decided in reviews', decidedIn(figures.outages, reader)),
+    ...section('Decided in reviews', decidedIn(report, reader)),
     ...incidentTable(report, reader),
     ...section('Burns without an outage', burnLines(report.measurements, reader.clock)),
     ...section('Times to repair and detect', times),

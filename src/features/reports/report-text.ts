@@ -22,7 +22,7 @@ import type { Report, Standing } from './gather.ts'
 import { burnCountText } from './measured-rows.ts'
 import { slippingText } from './open-actions.ts'
 import { overlapsText } from './overlaps.ts'
-import { owedAmong, owedCountText } from './owed.ts'
+import { OWED_DAYS, owedAmong, owedCountText } from './owed.ts'
 import type { Recurring } from './recurring.ts'
 import { LABELS, resultOf } from './result.ts'
 import { namesText, unseenText } from './scope.ts'
@@ -140,16 +140,17 @@ export function recurringText({ cause, wordings, count, before }: Recurring): st
   const times = `${plural(count, 'incident')}${before > 0 ? `, and ${countText(before)} in the period before` : ''}`
   if (wordings.length === 1) return `${quoted(cause, 100)} (${times})`
   const quotes = wordings.slice(0, MOST_QUOTED).map((each) => quoted(each, 100))
-  return `${cause}, it seems (${times}): ${listText(quotes)}`
+  return `${listText(quotes)}, which look alike (${times})`
 }
 
 /** What's still to do. Empty if nothing is. */
-export function followUpText({ actions, unreviewed, postmortems }: Report): string {
-  const owed = owedAmong(postmortems)
+export function followUpText({ actions, unreviewed, postmortems, owedBefore }: Report): string {
+  const owed = owedAmong([...postmortems, ...owedBefore])
+  const earlier = owedBefore.length > 0 ? ` (${countText(owedBefore.length)} from the ${OWED_DAYS} days before)` : ''
   const slipping = slippingText(actions, { withNoun: true })
   return compact([
     slipping && `${slipping}.`,
-    owed.length > 0 && `${owedCountText(owed)}.`,
+    owed.length > 0 && `${owedCountText(owed)}${earlier}.`,
     unreviewed.length > 0 && `${plural(unreviewed.length, 'incident has', 'incidents have')} no review.`,
   ]).join(' ')
 }

@@ -26,7 +26,7 @@ import { readPeriod } from '../../values/asked-period.ts'
 import { calendarUnit } from '../../values/calendar-unit.ts'
 import { isoText } from '../../values/time-text.ts'
 import { lineFields, linesJson } from '../incidents/lines/json.ts'
-import { mayBeOwed } from '../incidents/postmortem/state.ts'
+import { mayBeOwed, type PostmortemState } from '../incidents/postmortem/state.ts'
 import { stateFields, stateJson } from '../incidents/postmortem/state-text.ts'
 import { openReader, type Reader } from '../record/reader.ts'
 import { balanceFields, balanceJson, sourceJson } from '../slos/budget-json.ts'
@@ -55,6 +55,8 @@ import { isLogged } from './rows.ts'
 import { type Scope, slosIn } from './scope.ts'
 import { figuresAnswer, trendAnswer } from './spread.ts'
 import { settleBlocks } from './to-settle.ts'
+
+const postmortemFields = stateFields.extend({ incidents: z.array(z.number()) })
 
 export const reportAnswer = figuresAnswer.extend({
   type: z.literal('slo-report'),
@@ -89,7 +91,9 @@ export const reportAnswer = figuresAnswer.extend({
   postponed: z.number(),
   unreviewed: z.number(),
   /** Those that are needed or written, each with the numbers of its incidents. */
-  postmortems: z.array(stateFields.extend({ incidents: z.array(z.number()) })),
+  postmortems: z.array(postmortemFields),
+  /** Those that are still owed from the 90 days before the period. */
+  owedBefore: z.array(postmortemFields),
   markdown: z.string(),
   draft: z.string().optional(),
 })
@@ -129,6 +133,11 @@ function standingJson(standing: Standing, { hasHold }: Report): ReportJson['slos
   }
 }
 
+const postmortemJson = (state: PostmortemState): z.infer<typeof postmortemFields> => ({
+  incidents: state.incidents.map(({ number }) => number),
+  ...stateJson(state),
+})
+
 function reportJson(report: Report, markdown: string): ReportJson {
   const { figures, before, months, recurring, request } = report
   const relapses = report.relapses.slice(0, MOST_RECURRING)
@@ -167,7 +176,8 @@ function reportJson(report: Report, markdown: string): ReportJson {
     unreviewed: report.unreviewed.filter(isLogged).length,
     postmortems: report.postmortems
       .filter(({ need, progress }) => need !== 'none' || progress !== 'none-seen')
-      .map((each) => ({ incidents: each.incidents.map(({ number }) => number), ...stateJson(each) })),
+      .map(postmortemJson),
+    owedBefore: report.owedBefore.map(postmortemJson),
     markdown,
   }
 }
@@ -189,13 +199,12 @@ function relapseBlocks({ relapses, history }: Report, reader: Reader): Block[] {
 export type MakeButton = (label: string, call: Call) => Button | undefined
 
 export async function reportReply(
-  request: ReportRequest,
+  report: Report,
   { name, teams }: Scope,
   reader: Reader,
   button: MakeButton,
 ): Promise<Reply<ReportJson>> {
-  const report = await gatherReport(request, reader)
-  const { id, before, actions, unreviewed } = report
+  const { request, id, before, actions, unreviewed } = report
   const [recurring] = otherRecurring(report)
   const page = reportPage(report, reader)
   const withNames = await loadMentionReplacer(reader.context.asker, [page])
@@ -207,6 +216,7 @@ export async function reportReply(
     limitsText(report, reader),
   ])
   const earlier = periodId(request.unit, before.period, request.zone)
+  const owedIn = report.owedBefore.length > 0 ? undefined : id
   const joining = joinChoice(report.overlaps, reader)
   return {
     blocks: [
@@ -220,8 +230,8 @@ export async function reportReply(
         button(before.period.name ?? earlier, sloCall('report', { name, period: earlier, teams })),
         actions.overdue.length > 0 &&
           button('Overdue actions', sloCall('actions', { incident: 'all', name, overdue: 'yes', teams })),
-        report.postmortems.some(mayBeOwed) &&
-          button('Owed postmortems', sloCall('incidents', { name, period: id, missing: 'postmortem', teams })),
+        [...report.postmortems, ...report.owedBefore].some(mayBeOwed) &&
+          button('Owed postmortems', sloCall('incidents', { name, period: owedIn, missing: 'postmortem', teams })),
         unreviewed.length > 0 &&
           button('Without a review', sloCall('incidents', { name, period: id, missing: 'review', teams })),
       ]),
@@ -242,7 +252,7 @@ async function requestFor(scope: Scope, given: string, reader: Reader<Context>):
   if (unit === undefined || unit === 'week')
     throw askBack('A report is for a month, a quarter or a year. Which one?').offering([listing])
   if (period.from > now) throw askBack("That hasn't begun yet. Which period do you mean?")
-  return { slos, isNamed: scope.name !== undefined, unit, at: period.from, zone, library: context.library }
+  return { slos, isNamed: scope.name !== undefined, unit, at: period.from, zone }
 }
 
 export const report = subcommand({
@@ -264,7 +274,7 @@ export const report = subcommand({
   async run({ period = 'this month', ...scope }, context): Promise<Reply<ReportJson>> {
     const reader = await openReader(context)
     const request = await requestFor(scope, period, reader)
-    const reply = await reportReply(request, scope, reader, context.button)
+    const reply = await reportReply(await gatherReport(request, reader), scope, reader, context.button)
     const [first] = request.slos
     return withParts(reply, first && caveat(correctedNameText(scope.name, first).trim()))
   },

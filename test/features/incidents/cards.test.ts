@@ -76,11 +76,12 @@ test("a card stops naming an earlier outage's action once that is closed", async
   await chat.mention('/slo set checkout 99.9 30d')
   await chat.mention('/slo log checkout yesterday 10m note="expired TLS certificate on the gateway"')
   await chat.mention('/slo note action: automate the renewal incident=1')
-  const second = await chat.mention('/slo log checkout 5m note="expired TLS certificate on the gateway"')
+  await chat.mention('/slo log checkout 5m')
+  const second = await chat.mention('/slo edit 2 repeats=1')
   expect(second.at(-1)?.text).toContain('automate the renewal')
 
   const redrawn = (await chat.mention('/slo line "action 1" done incident=1')).filter(({ how }) => how === 'replaced')
 
-  expect(redrawn.find(({ text }) => text.includes('An earlier outage'))?.text).not.toContain('automate')
+  expect(redrawn.find(({ text }) => text.includes('It repeats'))?.text).not.toContain('automate')
   expect(redrawn).toHaveLength(2)
 })

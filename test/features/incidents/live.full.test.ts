@@ -40,12 +40,6 @@ test('a second owner is never dropped', async () => {
   expect(await lines('action')).toMatchObject([{ owners: ['somebody', 'Raj'] }])
 })
 
-test('what went well is no lesson', async () => {
-  const { record } = await played(`${PASTE} || went well: the page came fast`)
-
-  expect((await record()).missing).toContain('lessons')
-})
-
 test("a what-if that names its end isn't lengthened by a later detection as well", async () => {
   const { chat } = await played(`${SET} || ${PASTE}`)
   const { answer } = await chat.send(slo('what-if', { detected: '14:40', end: '15:02' }))

@@ -21,7 +21,7 @@ test('the card has the cost, the cause and what is missing', async () => {
   expect(text).toContain('ended · 36 minutes')
   expect(text).toContain('It took 42% of the budget (18 of 43 minutes), with 25 minutes left after it.')
   expect(text).toContain('Cause: the TLS certificate expired.')
-  expect(text).toContain('Still missing: when it was detected, the fix and lessons.')
+  expect(text).toContain('Still missing: when it was detected and the fix.')
 })
 
 test('an overlap is charged to the earlier incident', async () => {
@@ -30,16 +30,6 @@ test('an overlap is charged to the earlier incident', async () => {
   const { answer } = await team.say('/slo postmortem 2')
   expect(answer.markdown).toContain('That allows 43.2 minutes, and this outage spent 15.')
   expect(answer.costs).toMatchObject([{ spentSeconds: 900, remainingAtStartSeconds: 1812, remainingAtEndSeconds: 612 }])
-})
-
-test('a card names an earlier outage with the same cause, and not one with another', async () => {
-  const team = await reviewed()
-  await team.say('/slo log checkout 10:00-10:05', { thread: 't2' })
-  await team.say('/slo note cause: an expired TLS certificate', { thread: 't2' })
-  await team.say('/slo log checkout 12:00-12:05', { thread: 't3' })
-  await team.say('/slo note cause: the disk filled up', { thread: 't3' })
-  expect((await team.say('/slo review 2')).text).toMatch(/#1 on checkout.*still open: automate renewal/)
-  expect((await team.say('/slo review 3')).text).not.toContain('similar cause')
 })
 
 test("people's words stay text in the postmortem", async () => {

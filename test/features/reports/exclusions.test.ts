@@ -101,3 +101,29 @@ test('marking an outage as planned afterwards asks too, and is named like an exc
   expect(gate).toMatchObject({ allowed: true, excluded: [1] })
   expect((await team.say('/slo report')).text).toContain('change to #1, checkout would have missed')
 })
+
+test('an excluded outage keeps its repeat, its action and its postmortem, also in later reports', async () => {
+  const team = await teamAfter('/slo log 2027-04-12 14:00-14:30')
+  await team.say('/slo note #1 cause: the TLS certificate expired')
+  await team.say('/slo note #1 action: renew certificates automatically')
+  await team.wait(DAY)
+  await team.say('/slo log 14:00-14:30', { thread: 'again' })
+  await team.say('/slo note #2 cause: an expired TLS certificate on the ingress')
+  for (const number of [1, 2]) await team.say(`/slo exclude ${number} the vendor`)
+  const { text, answer, buttons } = await team.say('/slo report', LEADS)
+
+  expect(text).toMatch(/^A cause came back.*#2 on checkout.*Finish action 1 of #1/s)
+  expect(text).toContain('2 postmortems are owed (1 from the 90 days before).')
+  expect(answer).toMatchObject({ count: 0, postmortems: [{ incidents: [2] }], owedBefore: [{ incidents: [1] }] })
+  expect((await team.press({ text, buttons }, 'Owed postmortems', LEADS)).text).toMatch(/^2 postmortems are owed/)
+})
+
+test('a dismissed false alarm owes no postmortem, and is no earlier outage', async () => {
+  const team = await teamAfter('/slo tell name=checkout when=10:00-10:30 share=100%')
+  await team.say('/slo note #1 cause: the TLS certificate expired')
+  await team.say(EXCLUDE)
+  await team.say('/slo log 14:00-14:01', { thread: 'again' })
+
+  expect((await team.say('/slo note #2 cause: the TLS certificate expired')).text).not.toContain('#1')
+  expect((await team.say('/slo report')).text).not.toMatch(/postmortem|came back/i)
+})

@@ -59,7 +59,7 @@ test('the same words are only a guess until somebody has said', async () => {
   const team = await company()
   await team.say('/slo log checkout 2027-05-04 14:00-14:10', PAY)
   await team.say('/slo note #3 cause: twice the workers, each with its own pool', PAY)
-  expect((await team.say('/slo review 3', PAY)).text).toContain('similar cause')
+  expect((await team.say('/slo postmortem 3', PAY)).text).toContain('similar cause')
   await team.wait(24 * 60)
   await team.say('/slo log checkout 10:00-10:10', PAY)
   await team.say('/slo note #4 cause: twice the workers, each with its own pool', PAY)
@@ -67,9 +67,8 @@ test('the same words are only a guess until somebody has said', async () => {
 
   for (const number of [3, 4]) await team.say(`/slo edit ${number} repeats=none`, PAY)
   expect((await team.say('/slo report this month', PAY)).text).not.toContain('came back')
-  const card = await team.say('/slo review 3', PAY)
-  expect(card.text).not.toContain('similar cause')
-  expect(card.answer.repeats).toBeNull()
+  expect((await team.say('/slo postmortem 3', PAY)).text).not.toContain('similar cause')
+  expect((await team.say('/slo review 3', PAY)).answer.repeats).toBeNull()
 })
 
 test.each([

@@ -46,7 +46,11 @@ async function sourceLink({ review, incidents }: SeenReview, { viewer, store }: 
   return source?.visibility === 'public' ? smallText(link('Where people reported it', review.link)) : []
 }
 
-function usualControls(seen: SeenReview, isOut: boolean, reader: CardReader): Block[] {
+function usualControls(
+  seen: SeenReview,
+  { isOut, repeat }: Pick<Card, 'isOut' | 'repeat'>,
+  reader: CardReader,
+): Block[] {
   const { context } = reader
   const { incidents } = seen
   const which = pointerTo(seen)
@@ -63,6 +67,7 @@ function usualControls(seen: SeenReview, isOut: boolean, reader: CardReader): Bl
       ...changeButtons(settled, reader),
       ...dismissible.map((each) => backButton(each, reader)),
       ...(incidents.length === 1 ? incidents.map((only) => objectionButton(only, reader)) : []),
+      repeat && context.button(repeat.label, repeat.call),
       context.button('Postmortem', sloCall('postmortem', which)),
       where && context.button(where.label, where.call),
     ]),
@@ -80,13 +85,17 @@ function usualControls(seen: SeenReview, isOut: boolean, reader: CardReader): Bl
 /** While bad news waits, the card asks about the latest instead. */
 export async function cardControls(
   seen: SeenReview,
-  { costs, isOut }: Pick<Card, 'costs' | 'isOut'>,
+  { costs, isOut, repeat }: Pick<Card, 'costs' | 'isOut' | 'repeat'>,
   reader: CardReader,
 ): Promise<Block[]> {
   const latest = (await badNewsFor(reader, seen.incidents)).at(-1)
   const incident = seen.incidents.find(({ id }) => id === latest?.incident)
   if (!latest || !incident)
-    return [...burnChoice(costs, reader), ...(await sourceLink(seen, reader)), ...usualControls(seen, isOut, reader)]
+    return [
+      ...burnChoice(costs, reader),
+      ...(await sourceLink(seen, reader)),
+      ...usualControls(seen, { isOut, repeat }, reader),
+    ]
   const words = `Somebody reports other figures for ${incidentName(incident, reader)}: ${figuresText(latest, reader.clock)}.`
   return [text(words), ...buttons(newsButtons(latest, incident, reader))]
 }

@@ -5,7 +5,7 @@ import type { BadNews, Incident } from '../../../store/record.ts'
 import type { Ms, SloRow } from '../../../store/schema.ts'
 import { budgetOf } from '../../budgets/math/error-budget.ts'
 import { asOutage } from '../../record/bad-news.ts'
-import { countsOn } from '../../record/counts-on.ts'
+import { countsOn, isOutage } from '../../record/counts-on.ts'
 import { isGuests, type Reader } from '../../record/reader.ts'
 import { hasSize, isRunning, lacksLength } from '../../record/size.ts'
 import { SEVERE } from '../../record/waiver.ts'
@@ -89,12 +89,17 @@ function recordedPart(slo: SloRow, incidents: readonly Incident[], { reader: { n
   return { seen, feared: feared && most(seen, feared) }
 }
 
+export const isExcluded = ({ counts }: Incident): boolean => counts === 'excluded'
+
 /** One for each budget that the incidents of one service may have spent. Nothing is certain of one that nobody has put on an SLO. */
 function partsOf(incidents: readonly Incident[], basis: Basis): Part[] {
   const { reader, measure } = basis
   const first = incidents[0] as Incident
   const own = objectiveOf(first, reader)
-  if (own) return [own.indicator ? (measure?.(incidents) ?? UNKNOWN) : recordedPart(own, incidents, basis)]
+  if (own && !own.indicator) return [recordedPart(own, incidents, basis)]
+  // Prometheus' counts leave out what's excluded, so people's figures are all that hints at its size.
+  if (own && incidents.some(isExcluded)) return [{ ...recordedPart(own, incidents, basis), seen: ZERO }]
+  if (own) return [measure?.(incidents) ?? UNKNOWN]
   const possible = reader.slos.filter((slo) => countsOn(first, slo, reader))
   return possible.map((slo) => (slo.indicator ? UNKNOWN : { ...recordedPart(slo, incidents, basis), seen: ZERO }))
 }
@@ -105,10 +110,10 @@ const reaches = (part: Ratio | undefined): boolean => part === undefined || comp
 const isSevere = ({ severity, counts, isLogged }: Incident): boolean =>
   SEVERE.has(severity) && (isLogged || counts !== 'excluded')
 
-/** The grounds of one review, the certain ones first. Empty if it needs no postmortem. */
+/** The grounds of one review, the certain ones first. Empty if it needs no postmortem. An exclusion spares a budget, but no lesson. */
 export function groundsOf(incidents: readonly Incident[], basis: Basis): Ground[] {
-  const counted = incidents.filter(({ counts }) => counts === 'yes')
-  const byService = Map.groupBy(counted, ({ slo, service }) => slo ?? service)
+  const outages = incidents.filter(isOutage)
+  const byService = Map.groupBy(outages, ({ slo, service }) => slo ?? service)
   const byCost = [...byService.values()].flatMap((own) => {
     const mayGrow = own.some((each) => isRunning(each, basis.reader.now))
     const parts = partsOf(own, basis).map((each) => (mayGrow ? { ...each, feared: undefined } : each))

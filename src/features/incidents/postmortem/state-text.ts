@@ -3,7 +3,7 @@
 import { z } from 'zod'
 import { aboutShare } from '../../../lib/format/numbers.ts'
 import { equal, sign } from '../../../lib/math/rational.ts'
-import type { Ground } from './owed.ts'
+import { type Ground, isExcluded } from './owed.ts'
 import { isOwed, type PostmortemState } from './state.ts'
 
 export const stateFields = z.strictObject({
@@ -26,7 +26,8 @@ export function groundText({ part, incidents, isCertain }: Ground): string {
   const { seen, feared } = part
   if (sign(seen) === 0) return 'cost unknown'
   const about = incidents.every(({ isLogged }) => isLogged) ? '' : 'about '
-  return `${feared && equal(seen, feared) ? about : 'at least '}${aboutShare(seen)} of the budget`
+  const ifCounted = incidents.some(isExcluded) ? ' if it counted' : ''
+  return `${feared && equal(seen, feared) ? about : 'at least '}${aboutShare(seen)} of the budget${ifCounted}`
 }
 
 export const draftText = ({ progress }: PostmortemState): string =>

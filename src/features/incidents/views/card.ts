@@ -1,5 +1,6 @@
 // A review's card: its figures, cost, main lines and gaps at a glance.
 
+import type { Choice } from '../../../core/call.ts'
 import { type Block, bold, compact, list, type Reply, smallText, spans, text } from '../../../core/reply.ts'
 import { plural } from '../../../lib/format/numbers.ts'
 import { capitalized, listText, oneLine, shortened } from '../../../lib/format/text.ts'
@@ -9,11 +10,11 @@ import { countedText, incidentName, serviceOf } from '../../record/describe.ts'
 import { LESSONS } from '../../record/line-kinds.ts'
 import type { Reader, SeenReview } from '../../record/reader.ts'
 import { isRunning, lacksEnd } from '../../record/size.ts'
+import { earlierOutageText, findRepeated, repeatChoice } from '../earlier.ts'
 import { lineText } from '../lines/json.ts'
 import { stateText } from '../postmortem/state-text.ts'
 import { type ReviewJson, reviewJson } from './json.ts'
 import { sliceLine } from './measured.ts'
-import { earlierOutageText, findRepeated } from './search.ts'
 import {
   actionsText,
   causeText,
@@ -87,10 +88,15 @@ function alsoText({ title = '', incidents, reader }: View): string | false {
   return namesSome && ` (also ${listText(unnamed.slice(0, MOST_INCIDENTS))})`
 }
 
+/** Whoever gives a cause hears of an outage like it in the reply. A watch gets no reply, so then the card has to say it. */
+const isFoundByWatch = (view: View): boolean => linesOf(view, 'cause').some(({ setBy }) => setBy === '')
+
 export interface Card {
   readonly reply: Reply<ReviewJson>
   /** The id of the earlier review that it tells of. */
   readonly earlier: string | undefined
+  /** Records that it repeats that one, unless somebody has. */
+  readonly repeat: Choice | undefined
   /** Its postmortem is published, and has no later draft. */
   readonly isOut: boolean
   readonly costs: View['costs']
@@ -100,7 +106,7 @@ export interface Card {
 export async function cardOf(seen: SeenReview, reader: Reader): Promise<Card> {
   const view = await viewOf(seen, reader)
   const { incidents } = view
-  const [earlier] = await findRepeated(view, { isForTeam: true })
+  const [earlier] = view.repeated || isFoundByWatch(view) ? await findRepeated(view) : []
   const paragraphs = [
     [
       ...incidents.slice(0, MOST_INCIDENTS).map((each) => incidentText(each, view)),
@@ -126,5 +132,6 @@ export async function cardOf(seen: SeenReview, reader: Reader): Promise<Card> {
     look: 'card',
   }
   const isOut = view.postmortem?.progress === 'published' && !view.postmortem.hasLaterDraft
-  return { reply, earlier: earlier?.incident.review, costs: view.costs, isOut }
+  const repeat = earlier && !earlier.isRecorded && incidents[0] ? repeatChoice(incidents[0], earlier) : undefined
+  return { reply, earlier: earlier?.incident.review, repeat, costs: view.costs, isOut }
 }

@@ -132,10 +132,15 @@ function actionBlocks(view: View): Block[] {
   return rows.length > 0 ? [heading('Actions'), table({ caption: 'Actions', head, rows })] : []
 }
 
+export interface EarlierOutage extends Similar {
+  /** Who has excluded it and why, as a sentence. Empty if nobody has. */
+  readonly exclusion: string
+}
+
 export interface Findings {
   /** Whether the usual burn rate alerts would have paged, as a sentence. */
   readonly paging: string
-  readonly earlier: readonly Similar[]
+  readonly earlier: readonly EarlierOutage[]
   /** It has label values, so only for readers who may see those. */
   readonly breakdown?: SloBreakdown | undefined
 }
@@ -163,7 +168,7 @@ export function postmortemText(view: View, { paging, earlier, breakdown }: Findi
     ...actionBlocks(view),
     ...section(
       earlier[0]?.isRecorded ? 'Earlier outages that it repeats' : 'Earlier outages with a similar cause',
-      earlier.map((each) => similarText(each, reader)),
+      earlier.map((each) => compact([similarText(each, reader), each.exclusion]).join(' ')),
     ),
     ...(forCustomers ? [heading('For customers'), text(forCustomers)] : []),
     ...section('Loose ends', [gapsText(view)]),

@@ -2,7 +2,7 @@
 
 import { crc32 } from 'node:zlib'
 import type { Context } from '../../../core/context.ts'
-import { chancesOf, type LinearModel } from '../../../lib/math/regression.ts'
+import { addScores, chancesOf, type LinearModel } from '../../../lib/math/regression.ts'
 import { weightsPath } from '../../../lib/runtime/paths.ts'
 import { openModels } from '../../../lib/runtime/weights.ts'
 import { keywords } from '../../../values/keywords.ts'
@@ -12,9 +12,11 @@ export const CAUSE_WEIGHTS = weightsPath('causes')
 /** Only this many characters of a cause are read, since it has named its failure by then. */
 const LONGEST = 1000
 
+const featuresOf = (words: readonly string[]): number[] => [...new Set(['', ...words])].map((each) => crc32(each))
+
 /** Turns a cause into the hashed keywords that the model reads. After changing this, run `npm run learn -- causes`. */
 export function causeFeatures(cause: string): number[] {
-  return [...new Set(['', ...keywords(cause.slice(0, LONGEST))])].map((each) => crc32(each))
+  return featuresOf(keywords(cause.slice(0, LONGEST)))
 }
 
 /**
@@ -52,28 +54,30 @@ export function entryFor(cause: string, context: Pick<Context, 'library'>): Conc
   return best && best.score >= LIKELY ? best.entry : undefined
 }
 
-/**
- * Returns a faster `entryFor`, for thousands of causes. The library's search takes milliseconds per cause, so the
- * finder only checks whether a cause has all the words of a failure's name, and falls back on the learned weights.
- */
-export function createFailureFinder({ library }: Pick<Context, 'library'>): (cause: string) => Concept | undefined {
+/** Smaller chances make no difference, and a report may hold thousands of causes. */
+const LEAST_CHANCE = 0.03
+
+/** The chances of the failures that some keywords may describe, by the learned weights alone. That takes microseconds. */
+export function failureChances(words: readonly string[]): Map<string, number> {
   const { head, models } = openModels(CAUSE_WEIGHTS)
-  const names = library.concepts
-    .filter(({ kind }) => kind === 'failure')
-    .flatMap((entry) => [entry.title, ...entry.aliases].map((name) => ({ entry, words: keywords(name) })))
-    .filter(({ words }) => words.length > 1)
-  const byFirstWord = Map.groupBy(names, ({ words }) => words[0])
-  return (cause) => {
-    const causeWords = new Set(keywords(cause.slice(0, LONGEST)))
-    const [named] = [...causeWords]
-      .flatMap((word) => byFirstWord.get(word) ?? [])
-      .filter(({ words }) => words.every((word) => causeWords.has(word)))
-      .sort((a, b) => b.words.length - a.words.length)
-    if (named) return named.entry
-    const likely = chancesOf(models[0] as LinearModel, causeFeatures(cause)).findIndex((chance) => chance >= LIKELY)
-    const entry = library.concept(head.names?.[likely] ?? '')
-    return entry?.kind === 'failure' ? entry : undefined
-  }
+  const chances = new Map<string, number>()
+  chancesOf(models[0] as LinearModel, featuresOf(words)).forEach((chance, at) => {
+    if (chance >= LEAST_CHANCE) chances.set(head.names?.[at] ?? '', chance)
+  })
+  return chances
+}
+
+/** How much more some keywords speak for any other failure than for this one, in log odds. It's 0 if they speak for this one. */
+export function leadOver(id: string, words: readonly string[]): number {
+  const { head, models } = openModels(CAUSE_WEIGHTS)
+  const model = models[0] as LinearModel
+  const scores = new Float64Array(model.classes)
+  addScores(
+    model,
+    words.map((word) => crc32(word)),
+    scores,
+  )
+  return Math.max(...scores) - (scores[head.names?.indexOf(id) ?? -1] ?? 0)
 }
 
 /** The reply says that it's a guess and has the next two on buttons, so it may lead with less than an even chance. */

@@ -32,11 +32,14 @@ function coreOf(keyword: string): string {
   return core.length > EVERYDAY_LENGTH || ending === 'i' ? core : keyword
 }
 
+/** Whether a keyword can tell one incident from another. */
+export const isTelling = (word: string): boolean => word.length > 1 && !/^\d\d?$/.test(word) && !COMMON.has(word)
+
 /** The words of a text that can tell one incident from another. */
 export function searchWords(text: string, slos: readonly SloRow[]): readonly string[] {
   const names = new Set(slos.flatMap(({ name }) => keywords(name)))
   return [...new Set(keywords(text.replace(PACKAGE, '')))]
-    .filter((word) => word.length > 1 && !/^\d\d?$/.test(word) && !COMMON.has(word) && !names.has(word))
+    .filter((word) => isTelling(word) && !names.has(word))
     .slice(0, MOST_WORDS)
 }
 

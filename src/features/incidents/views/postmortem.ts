@@ -35,6 +35,7 @@ import { elsewhereText } from '../../record/elsewhere.ts'
 import type { Turn } from '../../record/receipt.ts'
 import { startOf } from '../../record/size.ts'
 import { costFields, costJson } from '../cost.ts'
+import { exclusionText, findRepeated, loadExclusions } from '../earlier.ts'
 import { WHICH } from '../find.ts'
 import { linesRef } from '../lines/names.ts'
 import { failingSpells, firstPage } from '../paging.ts'
@@ -44,10 +45,9 @@ import { stateFields, stateJson, stateText } from '../postmortem/state-text.ts'
 import { waiveCall } from '../postmortem/waive.ts'
 import { haveExactSizes } from '../questions/spending.ts'
 import { shareChoice } from '../sharing/review.ts'
-import { postmortemText, standaloneText } from './document.ts'
+import { type EarlierOutage, postmortemText, standaloneText } from './document.ts'
 import { incidentsJson, reviewedFields } from './json.ts'
 import { breakdownOf, graphOf, outageOf, WAIT_MS } from './measured.ts'
-import { findRepeated, type Similar } from './search.ts'
 import { fullDateText, minutesText } from './story.ts'
 import {
   findView,
@@ -90,7 +90,7 @@ function pagingText(after: Ms | null | undefined, name: string): string {
 }
 
 /** Puts names in place of mentions. That has to happen before they're escaped for the file. */
-async function withNames(view: View, earlier: readonly Similar[]): Promise<[View, Similar[]]> {
+async function withNames(view: View, earlier: readonly EarlierOutage[]): Promise<[View, EarlierOutage[]]> {
   const { lines, title, incidents, reader } = view
   const named = await loadMentionReplacer(reader.context.asker, [JSON.stringify([lines, title, incidents, earlier])])
   const ofLine = (line: Line): Line => ({
@@ -106,8 +106,22 @@ async function withNames(view: View, earlier: readonly Similar[]): Promise<[View
   })
   return [
     { ...view, title: title && named(title), lines: lines.map(ofLine), incidents: incidents.map(ofIncident) },
-    earlier.map((each) => ({ ...each, text: named(each.text), openActions: each.openActions.map(ofLine) })),
+    earlier.map((each) => ({
+      ...each,
+      text: named(each.text),
+      exclusion: named(each.exclusion),
+      openActions: each.openActions.map(ofLine),
+    })),
   ]
+}
+
+async function loadEarlier(view: View): Promise<EarlierOutage[]> {
+  const repeated = (await findRepeated(view)).slice(0, MOST_EARLIER)
+  const exclusions = await loadExclusions(
+    repeated.map(({ incident }) => incident),
+    view.reader,
+  )
+  return repeated.map((each) => ({ ...each, exclusion: exclusionText(exclusions.get(each.incident.id)) }))
 }
 
 type PostmortemReply = Reply<z.infer<typeof postmortemAnswer>>
@@ -123,8 +137,7 @@ export async function postmortemReply(view: View<Turn>): Promise<PostmortemReply
   const balance = cost && costJson(cost)
   const page =
     cost && haveExactSizes([first], reader.now) ? firstPage(failingSpells(first, cost.budget), cost.budget) : undefined
-  const repeated = await findRepeated(view, { library: reader.context.library, isForTeam: true })
-  const [named, earlier] = await withNames(view, repeated.slice(0, MOST_EARLIER))
+  const [named, earlier] = await withNames(view, await loadEarlier(view))
   const outage = outageOf(view)
   const breakdown = await breakdownOf(outage, reader)
   const graph = await graphOf(outage, breakdown, view, WAIT_MS)

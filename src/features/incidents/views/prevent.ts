@@ -10,10 +10,11 @@ import { subcommand } from '../../../core/subcommand.ts'
 import { Refusal } from '../../../lib/refusal.ts'
 import { answerCall } from '../../concepts/calls.ts'
 import { openReader, threadReview } from '../../record/reader.ts'
+import { earlierOutageText, findRepeated } from '../earlier.ts'
 import { findReview, WHICH, type Which } from '../find.ts'
 import { freeText, NOTE_EXAMPLE } from '../options.ts'
 import { LIKELY, MOST_OFFERED, rankFailures, worthAGuess } from './failures.ts'
-import { causeWords, earlierOutageText, findRepeated } from './search.ts'
+import { causeWords } from './search.ts'
 import { HIDDEN_TEXT, type View, viewOf } from './view.ts'
 
 type Failures = ReturnType<typeof rankFailures>
@@ -61,7 +62,7 @@ export const prevent = subcommand({
     })
     const others = choicesFor(failures.slice(1)).map(({ label, call }) => context.answerButton(label, call))
     // An earlier outage's open actions are the team's own answer.
-    const [earlier] = view ? await findRepeated(view, { library: context.library }) : []
+    const [earlier] = view ? await findRepeated(view) : []
     const repeat = view && earlier && earlierOutageText(earlier, view.reader)
     return withParts(advice, ranked('first', ...others), caveat(repeat))
   },

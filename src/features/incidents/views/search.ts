@@ -3,7 +3,7 @@
 import type { Context } from '../../../core/context.ts'
 import { compact } from '../../../core/reply.ts'
 import { plural } from '../../../lib/format/numbers.ts'
-import { oneLine, shortened, withStop } from '../../../lib/format/text.ts'
+import { listText, oneLine, shortened, withStop } from '../../../lib/format/text.ts'
 import type { LineKind } from '../../../store/line-groups.ts'
 import type { Incident, Line } from '../../../store/record.ts'
 import { inBatches } from '../../../store/update-rows.ts'
@@ -12,8 +12,9 @@ import { incidentName } from '../../record/describe.ts'
 import { CAUSES, LESSONS, NOTES, REMEDIES } from '../../record/line-kinds.ts'
 import { findIncidents, findLines, type Reader } from '../../record/reader.ts'
 import { startOf } from '../../record/size.ts'
+import { lineText } from '../lines/json.ts'
 import { findEntries, fitsTest, matchLines, searchWords } from './line-match.ts'
-import { type SearchScope, searchTexts } from './search-texts.ts'
+import { searchTexts } from './search-texts.ts'
 import { durationText, fullDateText, notesOf } from './story.ts'
 import { linesOf, type View } from './view.ts'
 
@@ -26,14 +27,11 @@ export interface Similar {
   readonly isClose: boolean
   /** Somebody has recorded that the outage at hand repeats it. */
   readonly isRecorded?: true
-  readonly sharedWords: number
   readonly openActions: readonly Line[]
 }
 
-export interface Search extends SearchScope {
+export interface Search {
   readonly words: string
-  /** Only causes and notes are searched, since words in a timeline don't make it the same cause. */
-  readonly isForCause?: boolean
   /** It adds other names for the same failure. */
   readonly library?: Context['library']
   readonly keeps: (incident: Incident) => boolean
@@ -51,13 +49,8 @@ export const causeWords = (view: Pick<View, 'lines' | 'incidents'>): string =>
     .join('. ') || notesOf(view).join('. ')
 
 /** The lines that fit, and the incidents of the reviews that may have such a line or note. */
-async function loadSearched(
-  kinds: readonly LineKind[],
-  fits: (text: string) => boolean,
-  reader: Reader,
-  scope: SearchScope = {},
-) {
-  const texts = await reader.store.use(searchTexts).load(reader.viewer, kinds, scope)
+async function loadSearched(fits: (text: string) => boolean, reader: Reader) {
+  const texts = await reader.store.use(searchTexts).load(reader.viewer, SEARCHED)
   const fitting = texts.filter(({ text }) => fits(text))
   if (fitting.length === 0) return { incidents: [], lines: [] }
   const ids = compact(fitting.map(({ id }) => id))
@@ -76,23 +69,19 @@ async function loadOpenActions(reviews: readonly string[], reader: Reader): Prom
 }
 
 /** The close ones come first, then those with more of the words, then the latest. */
-export async function findSimilar(
-  { words, isForCause, library, keeps, ...scope }: Search,
-  reader: Reader,
-): Promise<Similar[]> {
+export async function findSimilar({ words, library, keeps }: Search, reader: Reader): Promise<Similar[]> {
   const query = words.slice(0, LONGEST_QUERY)
   const wanted = searchWords(query, reader.slos)
   if (wanted.length === 0) return []
   const entries = library ? findEntries(query, { library }) : []
-  const kinds = isForCause ? CAUSES : SEARCHED
-  const { incidents, lines } = await loadSearched(kinds, fitsTest(wanted, entries), reader, scope)
+  const { incidents, lines } = await loadSearched(fitsTest(wanted, entries), reader)
   if (incidents.length === 0) return []
   const linesByReview = Map.groupBy(lines, ({ review }) => review)
   const byReview = Map.groupBy(incidents.filter(keeps), ({ review }) => review)
   const actions = await loadOpenActions([...byReview.keys()], reader)
   const found = [...byReview].flatMap(([review, ofReview]) => {
     const own = { lines: linesByReview.get(review) ?? [] }
-    const texts = [...linesOf(own, ...kinds).map(({ text }) => text), ...ofReview.map(({ note }) => note)]
+    const texts = [...linesOf(own, ...SEARCHED).map(({ text }) => text), ...ofReview.map(({ note }) => note)]
     const match = matchLines(texts.filter(Boolean), wanted, entries)
     if (!match) return []
     const openActions = actions.get(review) ?? []
@@ -105,44 +94,15 @@ export async function findSimilar(
 /** One incident of each review whose notes or lines have one of an alert's names, the latest first. */
 export async function findNaming(names: readonly string[], reader: Reader): Promise<Incident[]> {
   const isNaming = (text: string): boolean => names.some((name) => hasName(text, name))
-  const { incidents, lines } = await loadSearched(SEARCHED, isNaming, reader)
+  const { incidents, lines } = await loadSearched(isNaming, reader)
   const reviews = new Set(lines.map(({ review }) => review))
   const naming = incidents.filter(({ review, note }) => reviews.has(review) || isNaming(note))
   return [...new Map(naming.map((each) => [each.review, each])).values()].reverse()
 }
 
-interface Scope extends Pick<Search, 'library'> {
-  /** Only the outages of the teams that this one hit count. */
-  readonly isForTeam?: boolean
-}
+const MOST_ACTIONS = 2
 
-/** Those that an outage is recorded to repeat, each with its cause. */
-export async function asRecorded(repeated: readonly Incident[], reader: Reader): Promise<Similar[]> {
-  if (repeated.length === 0) return []
-  const all = await findLines(reader, { review: repeated.map(({ review }) => review), kind: [...CAUSES, 'action'] })
-  return repeated.map((incident) => {
-    const own = { lines: all.filter(({ review }) => review === incident.review), incidents: [incident] }
-    const openActions = linesOf(own, 'action').filter(({ isDone }) => !isDone)
-    return { incident, text: causeWords(own), isClose: true, isRecorded: true, sharedWords: 0, openActions }
-  })
-}
-
-/** The outages that this one repeats. If nobody has said, it's the earlier ones with much the same cause, and one with an open action comes first. */
-export async function findRepeated(view: View, { isForTeam, ...scope }: Scope): Promise<Similar[]> {
-  const [first] = view.incidents
-  if (!first) return []
-  if (view.repeated) return asRecorded(view.repeated, view.reader)
-  const teams = isForTeam ? [...new Set(view.incidents.map(({ place }) => place))] : undefined
-  const keeps = (each: Incident): boolean =>
-    each.counts === 'yes' && startOf(each) < startOf(first) && (teams?.includes(each.place) ?? true)
-  const search = { ...scope, words: causeWords(view), isForCause: true, teams, except: view.review.id, keeps }
-  const found = await findSimilar(search, view.reader)
-  return found
-    .filter(({ isClose }) => isClose)
-    .sort((a, b) => Math.sign(b.openActions.length) - Math.sign(a.openActions.length))
-}
-
-/** Such as "#1 on web, 20 August 2027, 18 minutes: connection saturation. 1 action is still open: add a pool." */
+/** Such as "#1 on web, 20 August 2027, 18 minutes: connection saturation. 1 action is still open: add a pool (Ben)." */
 export function similarText({ incident, text, openActions }: Similar, reader: Reader): string {
   const facts = [
     incidentName(incident, reader),
@@ -152,11 +112,10 @@ export function similarText({ incident, text, openActions }: Similar, reader: Re
     ...(incident.counts === 'yes' ? [] : [incident.counts]),
   ]
   const what = withStop(compact([facts.join(', '), shortened(oneLine(text), 140)]).join(': '))
-  const [action] = openActions
-  if (!action) return what
+  if (openActions.length === 0) return what
+  const named = openActions
+    .slice(0, MOST_ACTIONS)
+    .map((action) => lineText({ ...action, text: shortened(oneLine(action.text), 100) }, reader))
   const count = `${plural(openActions.length, 'action is', 'actions are')} still open`
-  return `${what} ${count}${openActions.length > 1 ? ', such as' : ''}: ${withStop(shortened(oneLine(action.text), 100))}`
+  return `${what} ${count}${openActions.length > MOST_ACTIONS ? ', such as' : ''}: ${listText(named)}.`
 }
-
-export const earlierOutageText = (earlier: Similar, reader: Reader): string =>
-  `${earlier.isRecorded ? 'It repeats' : 'An earlier outage had a similar cause.'} ${similarText(earlier, reader)}`

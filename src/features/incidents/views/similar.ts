@@ -23,12 +23,13 @@ import type { Turn } from '../../record/receipt.ts'
 import { startOf } from '../../record/size.ts'
 import { exclusiveEnd } from '../../slos/objective.ts'
 import { period } from '../../slos/options.ts'
+import { asRecorded, findAlike } from '../earlier.ts'
 import { refOf } from '../find.ts'
 import { freeText } from '../options.ts'
 import { loadRepeated } from '../repeats.ts'
 import { namesText } from '../sharing/texts.ts'
 import { searchWords } from './line-match.ts'
-import { asRecorded, causeWords, findSimilar, type Similar, similarText } from './search.ts'
+import { causeWords, findSimilar, type Similar, similarText } from './search.ts'
 
 export const similarAnswer = z.strictObject({
   type: z.literal('similar-incidents'),
@@ -72,6 +73,14 @@ async function search(words: string, { own, isInPeriod }: Scope, turn: Turn): Pr
     documents: documents.slice(0, MOST_SHOWN),
     notSearched: notSearchedText(corpus, documents.length > 0),
   }
+}
+
+/** Sharing some words with a review's cause isn't being like it. So those are only shown if nothing is, and never as close. */
+async function searchByCause(own: SeenReview, scope: Scope, turn: Turn): Promise<Found> {
+  const found = await search(causeWords(own), scope, turn)
+  const alike = (await findAlike(own, turn)).filter(({ incident }) => scope.isInPeriod?.(startOf(incident)) ?? true)
+  if (alike.length === 0) return { ...found, incidents: found.incidents.map((each) => ({ ...each, isClose: false })) }
+  return { ...found, incidents: alike, documents: found.documents.filter(({ isClose }) => isClose) }
 }
 
 const hasCloseMatch = ({ incidents }: Found): boolean => incidents.some(({ isClose }) => isClose)
@@ -170,9 +179,9 @@ export const similar = subcommand({
     if (!asked && !cause)
       throw new Refusal('missing', 'What should I look for? Give me a few words of what failed.', EXAMPLE, [], 'text')
 
-    const found = await search(asked || cause, scope, turn)
-    const triesCause = asked && cause && args.cause === 'yes' && !hasCloseMatch(found)
-    const byCause = triesCause ? await search(cause, scope, turn) : undefined
+    const found = own && !asked ? await searchByCause(own, scope, turn) : await search(asked, scope, turn)
+    const triesCause = own && asked && cause && args.cause === 'yes' && !hasCloseMatch(found)
+    const byCause = triesCause ? await searchByCause(own, scope, turn) : undefined
     return foundReply(byCause && hasCloseMatch(byCause) ? byCause : found, scope, turn)
   },
 })

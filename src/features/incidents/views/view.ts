@@ -169,7 +169,6 @@ export function gapsOf(view: View): Gap[] {
     view.detectedAt === undefined && { what: 'when it was detected', example: '/slo edit detected=14:10' },
     lacks('cause', 'the root cause'),
     lacks('fix', 'the fix'),
-    lacks('lesson', 'lessons'),
     lacks('action', 'actions'),
   ])
 }

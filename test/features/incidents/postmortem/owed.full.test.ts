@@ -68,10 +68,12 @@ describe("what's owed", () => {
     expect(await company.owed()).toEqual(owed === false ? [] : [1])
   })
 
-  test('an excluded outage owes none by its cost', async () => {
+  test('an excluded outage still owes one, until that is waived', async () => {
     const company = await openCompany('14:00-14:30')
     await company.say('/slo exclude 1 the CDN is outside our contract', PAY)
 
+    expect((await company.list()).text).toMatch(/^1 postmortem is owed\..*of the budget if it counted/s)
+    await company.say('/slo waive 1 their postmortem will do', PAY)
     expect((await company.list()).text).toMatch(/^No postmortem is owed\./)
   })
 

@@ -1,0 +1,90 @@
+// Decides whether two causes are clearly alike. A wrong yes costs more than a missed one.
+//
+// Words alone can't tell, since "Redis ran out of memory" and "Redis failed over" share the rarest one. Nor can the kind of failure, since
+// a company has many outages of each. So both have to agree, and the words in which the causes differ mustn't point to another failure.
+
+import { keywords } from '../../values/keywords.ts'
+import { failureChances, leadOver } from './views/failures.ts'
+import { isTelling } from './views/line-match.ts'
+
+export interface Cause {
+  readonly words: ReadonlySet<string>
+  /** Those of its words that not every outage has. */
+  readonly telling: ReadonlySet<string>
+  /** The chance of each failure that it may describe, by the library's id. Most comparisons are over before they need that. */
+  failures(): ReadonlyMap<string, number>
+}
+
+/** A cause has named its failure by then. */
+const LONGEST = 1000
+
+export function readCause(text: string): Cause {
+  const words = keywords(text.slice(0, LONGEST))
+  let failures: ReadonlyMap<string, number> | undefined
+  return {
+    words: new Set(words),
+    telling: new Set(words.filter(isTelling)),
+    failures() {
+      failures ??= failureChances(words)
+      return failures
+    },
+  }
+}
+
+/** The failure that both most likely describe, and the chance that they describe the same one. */
+function commonFailure(one: Cause, other: Cause): { id: string; chance: number } {
+  const common = [...one.failures()].map(([id, chance]) => ({ id, chance: chance * (other.failures().get(id) ?? 0) }))
+  const [likeliest] = common.sort((a, b) => b.chance - a.chance)
+  return { id: likeliest?.id ?? '', chance: common.reduce((total, { chance }) => total + chance, 0) }
+}
+
+const sharedWords = (one: Cause, other: Cause): number => one.telling.intersection(other.telling).size
+
+/** From 0 if they share no word, to 1 if they share all. */
+const overlap = (one: Cause, other: Cause): number =>
+  sharedWords(one, other) / Math.max(1, Math.sqrt(one.telling.size * other.telling.size))
+
+/** For ordering causes by how near they are to one, whether they're alike or not. */
+export const nearness = (one: Cause, other: Cause): number => commonFailure(one, other).chance + overlap(one, other)
+
+/** These only say how a fault came about, or whose it was. Two bad deploys may have nothing else in common. */
+const BROAD_FAILURES: ReadonlySet<string> = new Set([
+  'bad-deploy',
+  'configuration-error',
+  'dependency-failure',
+  'latent-bug',
+  'monitoring-gap',
+  'operator-error',
+  'software-bug',
+  'testing-gap',
+  'third-party-outage',
+])
+
+/** These were chosen on the pairs in test/features/incidents/causes.txt. */
+const LEAST = { overlap: 0.08, overlapOfPart: 0.75, overlapIfBroad: 0.75, chance: 0.12, both: 0.075 }
+/** Any word leans towards some failure, so the words that differ may do that a little, and more so if much else agrees. */
+const LEEWAY = { always: 0.8, perSharedWord: 0.2, mostWords: 4 }
+
+/** One only adds details to the other. */
+const isPart = (one: Cause, other: Cause): boolean =>
+  one.words.isSubsetOf(other.words) || other.words.isSubsetOf(one.words)
+
+/** Such as "the spool disk filled up" and "logs filled the spool disk". This works in any language. */
+function hasSameWords(one: Cause, other: Cause): boolean {
+  return isPart(one, other) && sharedWords(one, other) > 1 && overlap(one, other) >= LEAST.overlapOfPart
+}
+
+/** Such as "NTP had stopped, and the clocks drifted" and "clock skew on the auth nodes". */
+function hasSameFailure(one: Cause, other: Cause): boolean {
+  const words = overlap(one, other)
+  if (words < LEAST.overlap) return false
+  const { id, chance } = commonFailure(one, other)
+  if (chance < LEAST.chance || chance * words < LEAST.both) return false
+  if (BROAD_FAILURES.has(id) && words < LEAST.overlapIfBroad) return false
+  const leeway = LEEWAY.always + chance + LEEWAY.perSharedWord * Math.min(sharedWords(one, other), LEEWAY.mostWords)
+  const differing = [one.words.difference(other.words), other.words.difference(one.words)]
+  // A single word, such as "ingress", only says where it happened.
+  return isPart(one, other) || differing.every((each) => each.size < 2 || leadOver(id, [...each]) <= leeway)
+}
+
+export const isAlike = (one: Cause, other: Cause): boolean => hasSameFailure(one, other) || hasSameWords(one, other)

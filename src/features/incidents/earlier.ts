@@ -1,0 +1,129 @@
+// Finds the earlier outages that a review repeats or whose cause was like its own, of any team that the reader may read.
+
+import { type Choice, sloCall } from '../../core/call.ts'
+import { compact } from '../../core/reply.ts'
+import { mention } from '../../lib/format/mentions.ts'
+import { quoted } from '../../lib/refusal.ts'
+import type { Entry, Incident, Line } from '../../store/record.ts'
+import { tracesOf } from '../../values/keywords.ts'
+import { isOutage } from '../record/counts-on.ts'
+import { findIncidents, findLines, type Reader } from '../record/reader.ts'
+import { withReadableAuthor } from '../record/seen-edits.ts'
+import { mayOverlap, startOf } from '../record/size.ts'
+import { type Cause, isAlike, nearness, readCause } from './alike.ts'
+import { refOf } from './find.ts'
+import { type Similar, similarText } from './views/search.ts'
+import { type ReviewText, searchTexts } from './views/search-texts.ts'
+import { notesOf } from './views/story.ts'
+import { linesOf, type View } from './views/view.ts'
+
+type Reviewed = Pick<View, 'lines' | 'incidents'>
+
+const KINDS = ['cause', 'trigger'] as const
+/** Reading a cause takes a hundred times as long as looking for words in it, so only so many are read. */
+const MOST_READ = 300
+const MOST_LOADED = 30
+const MOST_CAUSES = 5
+
+/** Its root causes, or else its triggers, or else its notes. Outages with other causes may well share a trigger. */
+export function causesOf(review: Reviewed): string[] {
+  const byKind = KINDS.map((kind) => linesOf(review, kind).map(({ text }) => text))
+  return byKind.find((texts) => texts.length > 0) ?? notesOf(review)
+}
+
+/** Those with most of the causes' words first, and then the latest. */
+function worthReading(texts: readonly ReviewText[], causes: readonly Cause[]): ReviewText[] {
+  const spellings = [...new Set(causes.flatMap(({ telling }) => [...telling]))].map(tracesOf)
+  const counted = texts.map((each) => {
+    const lower = each.text.toLowerCase()
+    return { each, count: spellings.filter((traces) => traces.some((trace) => lower.includes(trace))).length }
+  })
+  counted.sort((a, b) => b.count - a.count || b.each.at - a.each.at)
+  return counted.slice(0, MOST_READ).map(({ each }) => each)
+}
+
+export interface Earlier extends Similar {
+  /** Its causes and its actions, as far as they can be read here. */
+  readonly lines: readonly Line[]
+}
+
+/** Each with its first cause. */
+async function withLines(incidents: readonly Incident[], reader: Reader): Promise<Earlier[]> {
+  if (incidents.length === 0) return []
+  const all = await findLines(reader, { review: incidents.map(({ review }) => review), kind: [...KINDS, 'action'] })
+  return incidents.map((incident) => {
+    const lines = all.filter(({ review }) => review === incident.review)
+    const [text = ''] = causesOf({ lines, incidents: [incident] })
+    const openActions = linesOf({ lines }, 'action').filter(({ isDone }) => !isDone)
+    return { incident, text, isClose: true, openActions, lines }
+  })
+}
+
+/** The outages before this one whose causes are nearest to these, the nearest first. `isClose` says whether one is clearly alike. */
+export async function findNearest(own: Reviewed, reader: Reader, texts = causesOf(own)): Promise<Earlier[]> {
+  const [first] = own.incidents
+  const causes = texts.slice(0, MOST_CAUSES).map(readCause)
+  if (!first || causes.length === 0) return []
+  const stored = await reader.store.use(searchTexts).load(reader.viewer, KINDS, first)
+  const ranked = worthReading(stored, causes)
+    .map(({ review, text }) => {
+      const cause = readCause(text)
+      const near = Math.max(...causes.map((each) => nearness(each, cause)))
+      return { review, text, near, isClose: causes.some((each) => isAlike(each, cause)) }
+    })
+    .sort((a, b) => Number(b.isClose) - Number(a.isClose) || b.near - a.near)
+    .slice(0, MOST_LOADED)
+  if (ranked.length === 0) return []
+
+  const incidents = await findIncidents(reader, { review: [...new Set(ranked.map(({ review }) => review))] })
+  // One from the same time may be this very outage, as another team has seen it.
+  const isEarlier = (each: Incident): boolean => startOf(each) < startOf(first) && !mayOverlap(each, first)
+  const byReview = Map.groupBy(incidents.filter(isOutage).filter(isEarlier), ({ review }) => review)
+  const firsts = [...byReview.values()].flatMap(([incident]) => incident ?? [])
+  const loaded = new Map((await withLines(firsts, reader)).map((each) => [each.incident.review, each]))
+  const found = ranked.flatMap(({ review, text, isClose }) => {
+    const earlier = loaded.get(review)
+    const isCause = earlier && causesOf({ ...earlier, incidents: byReview.get(review) ?? [] }).includes(text)
+    return isCause ? { ...earlier, text, isClose } : []
+  })
+  return found.filter((each) => found.find(({ incident }) => incident === each.incident) === each)
+}
+
+/** The outages before this one with clearly the same cause. One with an open action comes first. */
+export async function findAlike(own: Reviewed, reader: Reader, texts?: string[]): Promise<Earlier[]> {
+  const alike = (await findNearest(own, reader, texts)).filter(({ isClose }) => isClose)
+  return alike.sort((a, b) => Math.sign(b.openActions.length) - Math.sign(a.openActions.length))
+}
+
+export async function asRecorded(repeated: readonly Incident[], reader: Reader): Promise<Earlier[]> {
+  return (await withLines(repeated, reader)).map((each) => ({ ...each, isRecorded: true }))
+}
+
+/** The outages that this one repeats. If nobody has said, it's those that were alike. */
+export const findRepeated = (view: View): Promise<Earlier[]> =>
+  view.repeated ? asRecorded(view.repeated, view.reader) : findAlike(view, view.reader)
+
+export const earlierOutageText = (earlier: Similar, reader: Reader): string =>
+  `${earlier.isRecorded ? 'It repeats' : 'This looks like'} ${similarText(earlier, reader)}`
+
+/** The press that records a repeat. */
+export const repeatChoice = (own: Incident, { incident }: Similar): Choice => ({
+  label: `It repeats #${incident.number}`,
+  call: sloCall('edit', { incident: refOf(own), repeats: refOf(incident) }),
+})
+
+/** The decisions by which these incidents are excluded, by their ids. Who decided and why is blank for those who may not know. */
+export async function loadExclusions(incidents: readonly Incident[], reader: Reader): Promise<Map<string, Entry>> {
+  const incident = incidents.filter(({ counts }) => counts === 'excluded').map(({ id }) => id)
+  if (incident.length === 0) return new Map()
+  const entries = await reader.queries.find('entry', { workspace: reader.workspace, incident, isWaiting: false })
+  const decisions = entries.filter(({ act }) => act === 'exclude').sort((a, b) => a.sequence - b.sequence)
+  return new Map(decisions.map((entry) => [entry.incident ?? '', withReadableAuthor(entry, reader)]))
+}
+
+/** Such as "@Mia excluded it: “it was the vendor”." Empty if neither who nor why is known. */
+export function exclusionText(entry: Pick<Entry, 'person' | 'reason'> | undefined): string {
+  if (!entry?.person && !entry?.reason) return ''
+  const who = entry.person ? mention(entry.person) : 'Somebody'
+  return `${compact([`${who} excluded it`, entry.reason && quoted(entry.reason, 200)]).join(': ')}.`
+}
