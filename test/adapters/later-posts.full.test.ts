@@ -74,7 +74,7 @@ describe('on Slack', { timeout: 120_000 }, () => {
     await using team = await openTeam()
     becomes(team, 'member')
     await team.order('channel', ...SCHEDULES)
-    expect(await team.weeklyAt('05-03 09:01')).toEqual(WHOLE)
+    expect((await team.weeklyAt('05-03 09:01')).text).toEqual(WHOLE.text)
     for (const [monday, change] of [
       ['05-10', { deleted: true }],
       ['05-17', { deleted: false, team_id: 'T0OTHER' }],

@@ -12,8 +12,7 @@ import { incidentName } from '../record/describe.ts'
 import { actionsElsewhereText } from '../record/elsewhere.ts'
 import type { Reader } from '../record/reader.ts'
 
-export interface ListedAction {
-  readonly id: string
+export interface ListedAction extends Pick<Line, 'id' | 'due' | 'place'> {
   readonly words: string
 }
 
@@ -53,7 +52,7 @@ export async function loadOpenActions(
   function listed(action: Line): ListedAction {
     const names = listText(onePerService(incidentsOf(action), reader).map((each) => incidentName(each, reader)))
     const name = names ? `${names}, action ${action.number}: ` : apartName(action)
-    return { id: action.id, words: `${name}${lineText(action, reader, history)}` }
+    return { id: action.id, due: action.due, place: action.place, words: `${name}${lineText(action, reader, history)}` }
   }
   const { overdue = [], postponed = [], unplanned = [] } = Object.groupBy(open.toSorted(byDueDay), stateOf)
   return {

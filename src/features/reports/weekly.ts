@@ -7,24 +7,28 @@ import { postButton } from '../../core/schedule/post-button.ts'
 import { WEEKLY } from '../../core/schedule/rhythms.ts'
 import { scheduleAnswerOf, type WeeklyPost, weeklySubcommand } from '../../core/schedule/weekly.ts'
 import { plural } from '../../lib/format/numbers.ts'
+import { listText, uncapitalized } from '../../lib/format/text.ts'
 import type { Incident } from '../../store/record.ts'
-import type { SloRow } from '../../store/schema.ts'
-import { DAY_MS } from '../../values/time.ts'
-import { countsOn } from '../record/counts-on.ts'
+import { todayOf } from '../../values/day.ts'
+import type { TimeSpan } from '../../values/types.ts'
+import type { PostmortemState } from '../incidents/postmortem/state.ts'
+import { overlapOf } from '../prometheus/steps.ts'
+import { countsOn, isOutage } from '../record/counts-on.ts'
 import { figuresText } from '../record/describe.ts'
 import { incidentsOn, type Reader } from '../record/reader.ts'
-import { mayTouch, tryBudgets } from '../slos/budget.ts'
-import { balanceSpans } from '../slos/budget-text.ts'
+import { type Budget, mayTouch, tryBudgets } from '../slos/budget.ts'
+import { shareOfBudget } from '../slos/budget-json.ts'
+import { balanceSpans, isSettled, leftText } from '../slos/budget-text.ts'
 import { type Lowered, leftOutText } from '../slos/exclusions.ts'
 import { caveatsText } from '../slos/measured/text.ts'
+import { notableBurns } from '../slos/measured/trouble.ts'
 import { periodAt } from '../slos/objective.ts'
 import { outlookUnder } from '../slos/outlook.ts'
 import { loadPolicies, type Policies, stricter } from '../slos/policies.ts'
 import { loadReplanned } from '../slos/replanned.ts'
 import { exclusionsEffect } from './decisions.ts'
-import { loadMeasurements } from './measured-rows.ts'
-import { loadOpenActions, type OpenActions, slippingText } from './open-actions.ts'
-import { loadStatesOf, owedAmong, owedCountText, owedText } from './owed.ts'
+import { type ListedAction, loadOpenActions, type OpenActions, slippingText } from './open-actions.ts'
+import { loadOwedBefore, OWED_DAYS, owedCountText, owedText } from './owed.ts'
 import { lackOfSlos, openPosting, type Posting } from './posting.ts'
 import { weeklyPicture } from './report-picture.ts'
 import { rankOf, resultOf } from './result.ts'
@@ -33,11 +37,8 @@ import { namesText, unseenText } from './scope.ts'
 const MOST_NAMED = 3
 const MOST_ACTIONS = 10
 const MOST_POSTMORTEMS = 5
-/** An imported history would otherwise fill every post. */
-const OWED_DAYS = 90
-
-/** A logged one has happened even if it's excluded. Planned work and a dismissed report are no outages. */
-const isOutage = ({ counts, isLogged }: Incident): boolean => counts === 'yes' || (counts === 'excluded' && isLogged)
+const DAYS_UNTIL_LEADS_HEAR = 14
+const TITLE = 'Error budgets this week'
 
 function weekText(incidents: readonly Incident[], { clock }: Reader): string {
   if (incidents.length === 0) return 'No outage counted in the last 7 days.'
@@ -65,23 +66,28 @@ function budgetLine(lowered: Lowered, policies: Policies, ofWeek: readonly Incid
   return spans(`${budget.slo.name}: `, ...balanceSpans(budget), ` ${sentences.join(' ')}`)
 }
 
-function actionBlocks(actions: OpenActions): Block[] {
-  const { count, overdue, postponed } = actions
-  if (count === 0) return []
-  const open = `${plural(count, 'action from a review is', 'actions from reviews are')} still open`
-  const button = buttons([postButton('Open actions', sloCall('actions', { incident: 'all' }))])
-  const slipping = slippingText(actions)
-  const late = [...overdue, ...postponed].slice(0, MOST_ACTIONS).map(({ words }) => spans(words))
-  return [text(`${open}.`, slipping && ` ${slipping}.`), ...(late.length > 0 ? [list(late)] : []), ...button]
+/** A channel without SLOs gets all teams' post, so it only hears of their actions once those are well overdue. */
+function lateActions({ overdue, postponed }: OpenActions, { slos, reader }: Posting) {
+  const { viewer, clock } = reader
+  const isTeams = slos.every(({ place }) => place === viewer.place)
+  const isOwn = ({ place }: ListedAction): boolean => isTeams || place === viewer.place
+  const longAgo = todayOf(clock).subtract({ days: DAYS_UNTIL_LEADS_HEAR }).toString()
+  return {
+    overdue: overdue.filter((each) => isOwn(each) || (each.due ?? '') <= longAgo),
+    postponed: postponed.filter(isOwn),
+  }
 }
 
-async function postmortemBlocks(slos: readonly SloRow[], reader: Reader): Promise<Block[]> {
-  const span = { from: reader.now - OWED_DAYS * DAY_MS, to: reader.now }
-  const incidents = await incidentsOn(reader, slos, span.from, span.to)
-  const hit = slos.filter(({ id }) => incidents.some(({ slo }) => slo === id))
-  const outages = incidents.map((incident) => ({ incident }))
-  const states = await loadStatesOf(outages, await loadMeasurements(hit, span, reader), reader)
-  const owed = owedAmong(states.values())
+function actionBlocks(actions: OpenActions, late: readonly ListedAction[]): Block[] {
+  if (actions.count === 0) return []
+  const open = `${plural(actions.count, 'action from a review is', 'actions from reviews are')} still open`
+  const button = buttons([postButton('Open actions', sloCall('actions', { incident: 'all' }))])
+  const slipping = slippingText(actions)
+  const rows = late.slice(0, MOST_ACTIONS).map(({ words }) => spans(words))
+  return [text(`${open}.`, slipping && ` ${slipping}.`), ...(rows.length > 0 ? [list(rows)] : []), ...button]
+}
+
+function postmortemBlocks(owed: readonly PostmortemState[], reader: Reader): Block[] {
   if (owed.length === 0) return []
   return [
     text(`From the last ${OWED_DAYS} days, ${owedCountText(owed)}.`),
@@ -90,27 +96,49 @@ async function postmortemBlocks(slos: readonly SloRow[], reader: Reader): Promis
   ]
 }
 
-async function weeklyBlocks({ reader, slos }: Posting): Promise<Block[]> {
+/** Whether a budget is certain to hold without any decision, has enough left for a deploy, and has had no burn this week. */
+function isWell(lowered: Lowered, policies: Policies, week: TimeSpan): boolean {
+  const { budget } = lowered
+  if (resultOf(budget) !== 'met' || !isSettled(budget) || exclusionsEffect(lowered)) return false
+  const used = shareOfBudget(budget, budget.spent.seen) ?? 0
+  const hasMinimum = 100 * (1 - used) >= (stricter(policies).minimum ?? 0)
+  return hasMinimum && notableBurns(budget).every((burn) => overlapOf(burn, week) <= 0)
+}
+
+function quietText(budgets: readonly Budget[]): string {
+  const balances = budgets.map((each) => `${each.slo.name} has ${uncapitalized(leftText(each, each.spent.seen))}`)
+  const state = budgets.length > MOST_NAMED ? `all ${budgets.length} budgets hold` : listText(balances)
+  return `: no outage counted, and ${state}.`
+}
+
+async function weeklyBlocks(posting: Posting): Promise<Block[]> {
+  const { reader, slos } = posting
   const { clock, now } = reader
   const week = periodAt({ window: '7d', zone: clock.zone }, clock.now)
-  const [budgets, incidents, actions, policiesOf] = await Promise.all([
+  const [budgets, incidents, actions, policiesOf, owed] = await Promise.all([
     tryBudgets(reader, slos),
     incidentsOn(reader, slos, week.from, week.to),
     loadOpenActions(reader, slos, { withOwn: true }),
     loadPolicies(slos, reader),
+    loadOwedBefore(now, slos, reader),
   ])
   const replannedIn = await loadReplanned(budgets, reader)
   const replanned = new Set(budgets.flatMap(replannedIn).map(({ id }) => id))
   const ofWeek = incidents.filter((each) => (isOutage(each) || replanned.has(each.id)) && mayTouch(each, week, now))
   const worstFirst = budgets.toSorted((a, b) => rankOf(resultOf(a)) - rankOf(resultOf(b)))
   const lowered = worstFirst.map((budget) => ({ budget, replanned: replannedIn(budget) }))
+  const { overdue, postponed } = lateActions(actions, posting)
+  const troubled = lowered.filter((each) => !isWell(each, policiesOf(each.budget.slo), week))
+  const news = [ofWeek, troubled, owed, overdue]
+  if (news.every((each) => each.length === 0)) return [text(bold(TITLE), quietText(worstFirst))]
+
   const lines = lowered.map((each) => budgetLine(each, policiesOf(each.budget.slo), ofWeek, reader))
   return [
-    text(bold('Error budgets this week')),
+    text(bold(TITLE)),
     list(lines),
     ...weeklyPicture(lowered, { period: week, incidents: ofWeek.filter(({ counts }) => counts === 'yes') }, reader),
-    ...(await postmortemBlocks(slos, reader)),
-    ...actionBlocks(actions),
+    ...postmortemBlocks(owed, reader),
+    ...actionBlocks(actions, [...overdue, ...postponed]),
     ...smallText(actions.elsewhere),
     ...smallText(unseenText(slos, reader)),
   ]
